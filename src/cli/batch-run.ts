@@ -11,10 +11,10 @@ import { numericLeaves } from './statistics.ts';
 export interface BatchRunResult {
   readonly scenario: string;
   readonly mode: Mode;
-  readonly leaves: [string, number][];
-  readonly read: number[];
-  readonly write: number[];
-  readonly undone: DroppedRequests;
+  readonly numbersByPath: [string, number][];
+  readonly readLatencies: number[];
+  readonly writeLatencies: number[];
+  readonly droppedRequests: DroppedRequests;
 }
 
 export interface BatchRunOptions {
@@ -45,13 +45,13 @@ export function* measureBatchRun({
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
     // Leave out the failure counts (`reasons`). Reports omit zero counts, so a mean over runs would be too high.
-    leaves: [...numericLeaves({ ...report, reasons: {} })],
-    undone: {
+    numbersByPath: [...numericLeaves({ ...report, reasons: {} })],
+    droppedRequests: {
       ...(skipped && { skipped }),
       ...(fullKeys && { fullKeys }),
       ...(interventionWarnings && { interventionWarnings }),
     },
-    read: read.map((micros) => micros / 1000),
-    write: write.map((micros) => micros / 1000),
+    readLatencies: read.map((micros) => micros / 1000),
+    writeLatencies: write.map((micros) => micros / 1000),
   };
 }

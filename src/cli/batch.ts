@@ -33,33 +33,36 @@ export async function simulateBatch(
   run: Run,
   runOptions: BatchRunOptions,
   runs: number,
-): Promise<{ readonly many: BatchReport; readonly remarks: readonly BatchWarning[] }> {
+): Promise<{ readonly report: BatchReport; readonly warnings: readonly BatchWarning[] }> {
   const inputs = Array.from({ length: runs }, (_, index) => ({
     ...runOptions,
     run: { ...run, seed: run.seed + index },
   }));
   const results = (await runTasks('batchRun', inputs, (done) => `${done} of ${runs} runs`)).flat();
-  const remarks = (['skipped', 'fullKeys', 'interventionWarnings'] as const).flatMap(
+  const warnings = (['skipped', 'fullKeys', 'interventionWarnings'] as const).flatMap(
     (what): BatchWarning[] => {
-      const having = results.filter(({ undone }) => undone[what]);
+      const having = results.filter(({ droppedRequests }) => droppedRequests[what]);
       const [first] = having;
       if (!first) return [];
       return [
         {
           seed: run.seed + results.indexOf(first),
           runs: having.length,
-          [what]: first.undone[what],
+          [what]: first.droppedRequests[what],
         },
       ];
     },
   );
-  return { many: { ...summary(results), ...(isAsShipped(run) && { asShipped: true }) }, remarks };
+  return {
+    report: { ...summary(results), ...(isAsShipped(run) && { asShipped: true }) },
+    warnings,
+  };
 }
 
 function summary(results: readonly BatchRunResult[]): BatchReport {
   const values = new Map<string, number[]>();
-  for (const { leaves } of results) {
-    for (const [name, value] of leaves) {
+  for (const { numbersByPath } of results) {
+    for (const [name, value] of numbersByPath) {
       const known = values.get(name);
       if (known) known.push(value);
       else values.set(name, [value]);
@@ -73,8 +76,8 @@ function summary(results: readonly BatchRunResult[]): BatchReport {
     runs: results.length,
     metrics,
     pooled: {
-      'latencyMs.read': summarise(results.flatMap(({ read }) => read)),
-      'latencyMs.write': summarise(results.flatMap(({ write }) => write)),
+      'latencyMs.read': summarise(results.flatMap(({ readLatencies }) => readLatencies)),
+      'latencyMs.write': summarise(results.flatMap(({ writeLatencies }) => writeLatencies)),
     },
   };
 }

@@ -49,7 +49,7 @@ const REQUIREMENTS = [...BATTERY_TESTS, ...ASKED_OF_RUNS];
 
 const runJson = (one: BatteryRun, targets: Targets) => ({
   failure: one.test,
-  about: one.about,
+  about: one.failureTargets,
   verdict: one.verdict,
   untested: one.verdict === 'untested' ? whyUntested(one, one.incident) : null,
   availability: availabilityVerdictOf(one, targets),
@@ -75,10 +75,10 @@ export async function battery(
   const targets = TARGETS[options.targets];
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);
-  const { battery: says, checklist } = w.says;
+  const { battery: messages, checklist } = w.messages;
   const [[plan]] = (await runTasks('planBattery', [chosen.run])) as [[BatteryPlan]];
   const incidents = await runTasks('incident', plan.cases, (n) =>
-    says.progress({ n, of: plan.cases.length }),
+    messages.progress({ n, of: plan.cases.length }),
   );
   const all = batteryRunsOf(plan, incidents.flat());
   const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];
@@ -118,19 +118,19 @@ export async function battery(
   const linkLine = (one: BatteryRun | null, indent: string): string[] =>
     one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
   const lines = () => [
-    `${says.title}: ${scenario}, ${setupOf(w, chosen)}`,
-    says.span({ from: moment(plan.from), to: moment(plan.to), seed }),
+    `${messages.title}: ${scenario}, ${setupOf(w, chosen)}`,
+    messages.span({ from: moment(plan.from), to: moment(plan.to), seed }),
     ...tests.flatMap(({ name, verdict, availability, runs }) => [
       '',
-      `${says.tests[name]} · ${says.safety}: ${says.verdicts[verdict]} · ${w.says.kpis.names.availability}: ${says.verdicts[availability]}`,
-      ...(runs.length === 0 ? [`  ${says.untested}`] : []),
+      `${messages.tests[name]} · ${messages.safety}: ${messages.verdicts[verdict]} · ${w.messages.kpis.names.availability}: ${messages.verdicts[availability]}`,
+      ...(runs.length === 0 ? [`  ${messages.untested}`] : []),
       ...runs.flatMap((one) => {
         const { title, text } = batteryRunText(w, one);
         return [`  ${title}: ${text}`, ...linkLine(one, '    ')];
       }),
     ]),
     '',
-    says.legend,
+    messages.legend,
     availabilityLegend(w, targets),
     '',
     `${checklist.title} ${checklist.worst[worstAnswerOf(answers)]}`,
@@ -142,9 +142,12 @@ export async function battery(
     '',
     checklist.team,
     ...ASKED_OF_TEAM.map((name) => `  ${checklist.ofTeam[name]}`),
-    ...(unmet.size > 0 ? ['', says.unmet({ names: [...unmet].join(', ') })] : []),
+    ...(unmet.size > 0 ? ['', messages.unmet({ names: [...unmet].join(', ') })] : []),
   ];
   const result = options.json ? json() : forTerminal(`${lines().join('\n')}\n`);
   const isBroken = all.some(({ verdict }) => verdict === 'broken');
-  return { ...printed(result, chosen.warnings, [], cli), code: isBroken || unmet.size > 0 ? 1 : 0 };
+  return {
+    ...printed(result, chosen.warnings, [], cli),
+    exitCode: isBroken || unmet.size > 0 ? 1 : 0,
+  };
 }

@@ -28,50 +28,50 @@ export async function breakScenario(
   cli: CliWords,
 ): Promise<CommandResult> {
   const options = optionsFrom(values, cli);
-  const { runs, from } = seedOptions(cli, values, BREAK_RUNS);
+  const { runs: maxRuns, from } = seedOptions(cli, values, BREAK_RUNS);
   const goals = values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS)];
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const progress = await runTasks(
     'break',
-    goals.map((goal) => ({ run: chosen.run, goal, runs, from })),
-    (n) => w.says.battery.progress({ n, of: goals.length * runs }),
+    goals.map((goal) => ({ run: chosen.run, goal, maxRuns, from })),
+    (n) => w.messages.battery.progress({ n, of: goals.length * maxRuns }),
   );
   const results = goals.map((goal, at) => ({ goal, ...progress[at]!.at(-1)! }));
-  const findings = results.map(({ goal, tried, found, isUntested }) => ({
+  const findings = results.map(({ goal, runsTried, counterexample, isUntested }) => ({
     goal,
-    runs: tried,
+    runs: runsTried,
     ...(isUntested && { untested: true }),
-    found: found && {
-      seed: found.run.seed,
-      faults: found.faults.map(({ kind, target, ...span }) => ({
+    found: counterexample && {
+      seed: counterexample.run.seed,
+      faults: counterexample.faults.map(({ kind, target, ...span }) => ({
         kind,
         target,
         fromMs: inMs(span.from),
         toMs: inMs(span.to),
       })),
-      requests: found.requests,
-      incident: incidentJson(found.incident),
-      link: linkTo(found),
+      requests: counterexample.addedRequestCount,
+      incident: incidentJson(counterexample.incident),
+      link: linkTo(counterexample),
     },
   }));
   const lines = results.flatMap((one) => [
     '',
-    w.says.break.goals[one.goal],
+    w.messages.break.goals[one.goal],
     ...[
       ...findingLines(w, one.goal, one),
-      ...(one.found ? [linkTo(one.found) ?? cli.swarm.noLink] : []),
+      ...(one.counterexample ? [linkTo(one.counterexample) ?? cli.swarm.noLink] : []),
     ].map((line) => `  ${line}`),
   ]);
   const { name: scenario } = chosen.scenario;
-  const text = [`${w.says.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
+  const text = [`${w.messages.break.title}: ${scenario}, ${setupOf(w, chosen)}`, ...lines, ''].join(
     '\n',
   );
   // An outage counts as a failure (exit code 1) only if the search looked for nothing else. It is no surprise
   // otherwise: cutting enough links stops any strongly consistent system.
   const isFailure = results.some(
-    ({ goal, found }) => found && (goal !== 'outage' || goals.length === 1),
+    ({ goal, counterexample }) => counterexample && (goal !== 'outage' || goals.length === 1),
   );
   const result = options.json ? { scenario, findings } : forTerminal(text);
-  return { ...printed(result, chosen.warnings, [], cli), code: isFailure ? 1 : 0 };
+  return { ...printed(result, chosen.warnings, [], cli), exitCode: isFailure ? 1 : 0 };
 }

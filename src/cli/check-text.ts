@@ -46,8 +46,8 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
     witness: proof && proof.operations.map((one) => witnessJson(one, proof)),
     explanation: explanation && explanationSentences(words, explanation).join(' '),
     steps,
-    ...(judged.promised && { consistencyModels: judged.promised }),
-    ...(judged.assumed && { assumed: judged.assumed.value }),
+    ...(judged.requestedModels && { consistencyModels: judged.requestedModels }),
+    ...(judged.inferredInitial && { assumed: judged.inferredInitial.value }),
     ...(judged.breaches.length > 0 && { breaches: judged.breaches.map(({ kind }) => kind) }),
     ...(judged.isolation && {
       anomalies: judged.isolation.anomalies.map(({ name }) => name),
@@ -55,7 +55,7 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
       ...(judged.isolation.isUnproven && { holdsProven: false }),
     }),
     ...(model === 'unchecked' && { unchecked: operations }),
-    ...(judged.converges && { converges: judged.converges }),
+    ...(judged.satisfiedEventualModel && { converges: judged.satisfiedEventualModel }),
     ...(judged.warnings.length > 0 && {
       warnings: judged.warnings.map((warning) => recordWarningText(words, warning)),
     }),
@@ -64,12 +64,21 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
 
 function witnessJson(
   operation: ExplainedRecordOperation,
-  { operations, blame, fine }: Explanation,
+  { operations, offendingIndex, validResults }: Explanation,
 ): object {
-  const { process, f, key, asked, answered, type, at } = operation;
+  const { process, f, key, invokedValue, returnedValue, type, at } = operation;
   const events = at && [at.call, at.end === Infinity ? null : at.end];
-  const blamed = operations[blame] === operation;
-  return { process, f, key, asked, answered, type, events, ...(blamed && { blamed, fine }) };
+  const blamed = operations[offendingIndex] === operation;
+  return {
+    process,
+    f,
+    key,
+    asked: invokedValue,
+    answered: returnedValue,
+    type,
+    events,
+    ...(blamed && { blamed, fine: validResults }),
+  };
 }
 
 export function checkedText(
@@ -92,9 +101,9 @@ function linesOf(
   if (judged.kind === 'broken') return [`${id}: ${recordProblemText(words, judged.problem)}`];
   const why = judged.explanation ? explanationSentences(words, judged.explanation) : [];
   const indented = why.map((sentence) => `  ${sentence}`);
-  const say = words.judged;
+  const messages = words.judged;
   if (judged.kind === 'transactions') {
-    return [say.transactions({ id, levels: levelsText(words, judged.verdicts) }), ...indented];
+    return [messages.transactions({ id, levels: levelsText(words, judged.verdicts) }), ...indented];
   }
   const { model, operations } = judged.judgement;
   const verdict = verdictText(words, judged);
@@ -107,10 +116,12 @@ function linesOf(
     const named = isolationSentences(words, judged.isolation);
     indented.unshift(...named.map((sentence) => `  ${sentence}`));
   }
-  if (judged.assumed !== null) {
-    indented.unshift(`  ${say.assumed({ value: JSON.stringify(judged.assumed.value) })}`);
+  if (judged.inferredInitial !== null) {
+    indented.unshift(
+      `  ${messages.assumed({ value: JSON.stringify(judged.inferredInitial.value) })}`,
+    );
   }
-  return [say.history({ id, model, operations: count(operations), verdict }), ...indented];
+  return [messages.history({ id, model, operations: count(operations), verdict }), ...indented];
 }
 
 function summary(judged: readonly JudgedRecord[], words: RecordMessages): string {

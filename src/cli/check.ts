@@ -37,7 +37,7 @@ export async function check(
   const { values, positionals, language, words: cli } = parsed(argv, OPTIONS);
   const format = choice(cli, '--format', values.format ?? 'auto', FORMATS);
   const model = choice(cli, '--model', values.model ?? 'auto', ['auto', ...MODELS, 'causal']);
-  const promised = values['consistency-models']
+  const requestedModels = values['consistency-models']
     ?.split(',')
     .map((name) =>
       choice(cli, '--consistency-models', name.trim().replace(/^:/, ''), ISOLATION_MODELS),
@@ -56,13 +56,18 @@ export async function check(
     ...(values.init !== undefined && { init: initialValueOf(values.init) }),
   };
   for await (const record of recordsOf(path, options, cli)) {
-    judged.push(judgeRecord(record, { causal: model === 'causal', ...(promised && { promised }) }));
+    judged.push(
+      judgeRecord(record, {
+        checksCausal: model === 'causal',
+        ...(requestedModels && { requestedModels }),
+      }),
+    );
   }
   const [words, { rules }] = await Promise.all([loadRecords(language), loadJudge(language)]);
   return {
     text: values.json ? checkedJson(judged, words) : checkedText(judged, words, rules),
-    code: exitCode(judged),
-    complaint: parseErrorSummary(judged, words, cli),
+    exitCode: exitCode(judged),
+    stderr: parseErrorSummary(judged, words, cli),
   };
 }
 

@@ -23,7 +23,7 @@ export interface ChosenRun {
   readonly end: Micros;
   readonly readings: Readings;
   readonly warnings: readonly Warning[];
-  readonly place: Source['place'];
+  readonly locationOf: Source['locationOf'];
 }
 
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
@@ -46,10 +46,10 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
   const scenario = resolveScenario(run);
   if (!scenario.ok) {
     const { problem } = scenario;
-    throw new UsageError(`${source.place(run, problem.path)}${problemLine(words, problem)}`);
+    throw new UsageError(`${source.locationOf(run, problem.path)}${problemLine(words, problem)}`);
   }
   // A saved run may extend past the scenario's duration; simulate up to the saved time.
-  const end = options.until ?? Math.max(scenario.value.duration, source.saved);
+  const end = options.until ?? Math.max(scenario.value.duration, source.savedPlayhead);
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
   const all = {
     ...COMMON_READINGS,
@@ -59,7 +59,7 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
   const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));
-  return { run, scenario: scenario.value, end, readings, warnings, place: source.place };
+  return { run, scenario: scenario.value, end, readings, warnings, locationOf: source.locationOf };
 }
 
 export function printed(
@@ -68,15 +68,17 @@ export function printed(
   ofRun: readonly string[],
   cli: CliWords,
 ): CommandResult {
-  const warnings = [...ofInput, ...ofRun.map((text) => ({ text, place: '' }))];
-  const lines = warnings.map(({ place, text }) => cli.warnings.line({ text: `${place}${text}` }));
+  const warnings = [...ofInput, ...ofRun.map((text) => ({ text, location: '' }))];
+  const lines = warnings.map(({ location, text }) =>
+    cli.warnings.line({ text: `${location}${text}` }),
+  );
   return {
     text:
       typeof result === 'string'
         ? result
         : json({ ...result, warnings: warnings.map(({ text }) => text) }),
-    code: 0,
-    complaint: lines.length > 0 ? lines.join('\n') : null,
+    exitCode: 0,
+    stderr: lines.length > 0 ? lines.join('\n') : null,
   };
 }
 

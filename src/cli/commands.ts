@@ -69,11 +69,11 @@ export async function runCommand(
       return 0;
     }
     process.stdout.write(result.text);
-    if (result.complaint !== null) process.stderr.write(`${result.complaint}\n`);
-    return result.code;
+    if (result.stderr !== null) process.stderr.write(`${result.stderr}\n`);
+    return result.exitCode;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    for (const line of [error.message, ...error.others]) {
+    for (const line of [error.message, ...error.furtherMessages]) {
       process.stderr.write(`${line.replaceAll('\n', ' ')}\n`);
     }
     return 2;

@@ -277,9 +277,9 @@ export async function decide(
         date: new Date(),
         warnings,
         load,
-        encoded: encodeDecision(file),
+        encodedDecision: encodeDecision(file),
       }),
     );
   };
-  return { text: printed(), code: outcome.recommendation.chosen ? 0 : 1, complaint: null };
+  return { text: printed(), exitCode: outcome.recommendation.chosen ? 0 : 1, stderr: null };
 }

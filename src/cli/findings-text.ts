@@ -26,41 +26,55 @@ export function reasonRows({ reasons }: Findings, { findings }: CliWords): Row[]
 
 function moneyRows({ money }: Findings, words: CliWords): Row[] {
   if (!money) return [];
-  const say = words.findings;
+  const messages = words.findings;
   const { atFirst, onAccounts, onTheWay, paidOut, made, spentCredits } = money;
   const sums = [
-    say.onAccounts({ atFirst: rupees(atFirst), now: rupees(onAccounts) }),
-    ...(onTheWay > 0 ? [say.onTheWay({ sum: rupees(onTheWay) })] : []),
-    ...(paidOut > 0 ? [say.paidOut({ sum: rupees(paidOut) })] : []),
+    messages.onAccounts({ atFirst: rupees(atFirst), now: rupees(onAccounts) }),
+    ...(onTheWay > 0 ? [messages.onTheWay({ sum: rupees(onTheWay) })] : []),
+    ...(paidOut > 0 ? [messages.paidOut({ sum: rupees(paidOut) })] : []),
   ];
   const verdict =
-    made === 0 ? say.conserved : say[made > 0 ? 'made' : 'gone']({ sum: rupees(Math.abs(made)) });
+    made === 0
+      ? messages.conserved
+      : messages[made > 0 ? 'made' : 'gone']({ sum: rupees(Math.abs(made)) });
   const spent = spentCredits.map(({ account, rupees: sum, balance }) =>
-    say.spentCredit({ account, sum: rupees(sum), balance: rupees(balance) }),
+    messages.spentCredit({ account, sum: rupees(sum), balance: rupees(balance) }),
   );
-  const rows: Row[] = [[say.money, `${verdict}; ${sums.join(', ')}`]];
+  const rows: Row[] = [[messages.money, `${verdict}; ${sums.join(', ')}`]];
   return spent.length === 0
     ? rows
-    : [...rows, [say.saga, `${say.noIsolation}: ${truncatedList(spent, words)}`]];
+    : [...rows, [messages.saga, `${messages.noIsolation}: ${truncatedList(spent, words)}`]];
 }
 
-function invariantRows({ invariants }: Findings, { findings: say }: CliWords): Row[] {
+function invariantRows({ invariants }: Findings, { findings: messages }: CliWords): Row[] {
   if (invariants.length === 0) return [];
   const breached = invariants
     .filter(({ breaches }) => breaches > 0)
-    .map(({ name, promised, breaches }) => say.breached({ name, promised, by: count(breaches) }));
-  return [[say.invariants, breached.length === 0 ? say.noBreach : breached.join('; ')]];
+    .map(({ name, promised, breaches }) =>
+      messages.breached({ name, promised, by: count(breaches) }),
+    );
+  return [[messages.invariants, breached.length === 0 ? messages.noBreach : breached.join('; ')]];
 }
 
-function leaderRows({ metrics }: RunReport, { findings: say }: CliWords): Row[] {
+function leaderRows({ metrics }: RunReport, { findings: messages }: CliWords): Row[] {
   const { 'raft.leaderChanges': changes, 'raft.leaderlessMs': without = 0 } = metrics;
   if (changes === undefined) return [];
-  return [[say.leader, say.leaderIs({ changes: count(changes), ms: count(Math.round(without)) })]];
+  return [
+    [
+      messages.leader,
+      messages.leaderIs({ changes: count(changes), ms: count(Math.round(without)) }),
+    ],
+  ];
 }
 
-const splitBrainRows = ({ splitBrainMs }: Findings, { findings: say }: CliWords): Row[] =>
+const splitBrainRows = ({ splitBrainMs }: Findings, { findings: messages }: CliWords): Row[] =>
   splitBrainMs
-    ? [[say.splitBrain, say.primaries({ time: forTerminal(duration(splitBrainMs * 1000)) })]]
+    ? [
+        [
+          messages.splitBrain,
+          messages.primaries({ time: forTerminal(duration(splitBrainMs * 1000)) }),
+        ],
+      ]
     : [];
 
 export const findingRows = (report: RunReport, words: CliWords): Row[] => [
@@ -79,21 +93,21 @@ export function findingWarnings(
   { skipped = [], fullKeys = [] }: Pick<Findings, 'skipped' | 'fullKeys'>,
   words: CliWords,
 ): string[] {
-  const say = words.findings;
+  const messages = words.findings;
   const requests = skipped.map(({ atMs, client, ...request }) =>
-    say.request({
+    messages.request({
       ...request,
       client: forTerminal(client),
       at: exactSeconds(Math.round(atMs * 1000)),
     }),
   );
   const keys = fullKeys.map(({ key, limit, failed }) =>
-    say.fullKey({ key, limit: count(limit), failed: count(failed) }),
+    messages.fullKey({ key, limit: count(limit), failed: count(failed) }),
   );
   return [
     ...(requests.length > 0
-      ? [say.skipped({ n: count(requests.length), requests: truncatedList(requests, words) })]
+      ? [messages.skipped({ n: count(requests.length), requests: truncatedList(requests, words) })]
       : []),
-    ...(keys.length > 0 ? [say.full({ keys: truncatedList(keys, words) })] : []),
+    ...(keys.length > 0 ? [messages.full({ keys: truncatedList(keys, words) })] : []),
   ];
 }

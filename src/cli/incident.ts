@@ -20,7 +20,7 @@ import { forTerminal } from './usage.ts';
 
 /** Wording for CLI reports. Things are named by id, not display name, so users can paste them into options. */
 export const wordingIn = (language: Language): Wording => ({
-  says: { en, 'hi-Latn': hiLatn, hi }[language],
+  messages: { en, 'hi-Latn': hiLatn, hi }[language],
   name: (kind, id) => {
     const mode = kind === 'mode' && MODES.find((each) => each === id);
     return mode ? modeLabelsIn(language)[mode].term : id;
@@ -37,22 +37,30 @@ const periodJson = <Period extends { since: number; until: number | null }>({
 }: Period) => ({ ...rest, sinceMs: inMs(since), untilMs: inMs(until) });
 
 export function incidentJson(incident: Incident) {
-  const { requests, wrong, unanswered, inconsistent, classes, broken, kpis } = incident;
-  return {
+  const {
     requests,
-    wrong,
+    unansweredOrInconsistent,
     unanswered,
     inconsistent,
-    waiting: incident.waiting,
-    skipped: incident.skipped,
-    late: incident.late,
+    countsByClass,
+    violatedGuarantees,
+    kpis,
+  } = incident;
+  return {
+    requests,
+    wrong: unansweredOrInconsistent,
+    unanswered,
+    inconsistent,
+    waiting: incident.queuedRequests,
+    skipped: incident.unsentRequests,
+    late: incident.lateAnswers,
     stalled: incident.stalled,
     overdue: incident.overdue,
     stalls: incident.stalls.map(periodJson),
     splitBrains: incident.splitBrains.map(periodJson),
     recoveryPointMs: inMs(incident.recoveryPoint),
-    classes,
-    broken,
+    classes: countsByClass,
+    broken: violatedGuarantees,
     kpis: Object.fromEntries(
       KPI_NAMES.map((name) =>
         KPIS[name] === 'time' ? [`${name}Ms`, inMs(kpis[name])] : [name, kpis[name]],
@@ -63,11 +71,11 @@ export function incidentJson(incident: Incident) {
 
 function detailsJson({ causes, sites, events, suspicions, alerts }: Incident) {
   return {
-    causes: causes.map(({ operations, first, last, ...rest }) => ({
+    causes: causes.map(({ operations, firstAt, lastAt, ...rest }) => ({
       ...rest,
       count: operations.length + rest.notSent,
-      firstMs: inMs(first),
-      lastMs: inMs(last),
+      firstMs: inMs(firstAt),
+      lastMs: inMs(lastAt),
     })),
     sites: sites.map(({ unanswered, inconsistent, longestOutage, ...rest }) => ({
       ...rest,
@@ -75,23 +83,23 @@ function detailsJson({ causes, sites, events, suspicions, alerts }: Incident) {
       inconsistent: inconsistent.length,
       longestOutageMs: inMs(longestOutage),
     })),
-    events: events.map(({ what, noticedAt }) => ({
-      kind: what.kind,
-      atMs: inMs(what.at),
+    events: events.map(({ intervention, noticedAt }) => ({
+      kind: intervention.kind,
+      atMs: inMs(intervention.at),
       noticedAtMs: inMs(noticedAt),
     })),
-    suspicions: suspicions.map(({ by, of, since, until, faultSince }) => ({
-      by,
-      of,
+    suspicions: suspicions.map(({ observer, suspectedHosts, since, until, faultSince }) => ({
+      by: observer,
+      of: suspectedHosts,
       sinceMs: inMs(since),
       untilMs: inMs(until),
       faultSinceMs: inMs(faultSince),
     })),
-    alerts: alerts.map(({ name, raised, cleared, isTrue }) => ({
+    alerts: alerts.map(({ name, raisedAt, clearedAt, isTruePositive }) => ({
       name,
-      raisedMs: inMs(raised),
-      clearedMs: inMs(cleared),
-      isTrue,
+      raisedMs: inMs(raisedAt),
+      clearedMs: inMs(clearedAt),
+      isTrue: isTruePositive,
     })),
   };
 }
@@ -104,12 +112,12 @@ export async function incidentOutput(
   const { run, scenario, end: until } = chosen;
   const w = wordingIn(options.language);
   const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[Incident]];
-  const { wrong } = incident;
-  const others = wrong > 0 ? alternativesTo(run, scenario) : [];
+  const { unansweredOrInconsistent } = incident;
+  const others = unansweredOrInconsistent > 0 ? alternativesTo(run, scenario) : [];
   const reruns = await runTasks(
     'incident',
     others.map((other) => ({ run: other.run, until })),
-    (n) => w.says.battery.progress({ n, of: others.length }),
+    (n) => w.messages.battery.progress({ n, of: others.length }),
   );
   const list = adviceOf(incident, others, reruns.flat());
   const targets = TARGETS[options.targets];
@@ -129,12 +137,14 @@ export async function incidentOutput(
   const printable = incidentReport(w, {
     language: options.language,
     system: scenario.name,
-    setup: setupOf(w, chosen),
+    setupName: setupOf(w, chosen),
     seed: run.seed,
     incident,
     targets,
     advice:
-      wrong > 0 ? { list, reruns: reruns.flat().filter(Boolean).length, before: incident } : null,
+      unansweredOrInconsistent > 0
+        ? { list, reruns: reruns.flat().filter(Boolean).length, before: incident }
+        : null,
     link: report.link,
   });
   return options.html ? htmlOf(printable) : forTerminal(plainTextOf(printable));

@@ -12,7 +12,7 @@ import type { CommandPrefix } from './usage.ts';
 
 export interface SimulateOptions {
   /** A built-in scenario's name, a file, a share link or just its URL fragment. Null with --list or --help. */
-  readonly what: string | null;
+  readonly source: string | null;
   readonly mode: Mode | null;
   /** Name of one of the scenario's alternative configurations; null if none was chosen. */
   readonly strategy: string | null;
@@ -24,16 +24,16 @@ export interface SimulateOptions {
   readonly runs: number | null;
   /** Names of the metrics to compute in a batch of runs; null for all. */
   readonly readings: readonly string[] | null;
-  readonly history: string | null;
+  readonly historyPath: string | null;
   /** Export payments to EDN as `update` operations, which only this project's `check` understands. */
-  readonly updates: boolean;
-  readonly trace: string | null;
+  readonly exportsUpdates: boolean;
+  readonly tracePath: string | null;
   readonly printScenario: boolean;
   readonly incident: boolean;
   /** Output the incident report as a printable HTML page. */
   readonly html: boolean;
   readonly targets: TargetPreset;
-  readonly list: boolean;
+  readonly listsScenarios: boolean;
   readonly help: boolean;
   readonly json: boolean;
   readonly language: Language;
@@ -59,8 +59,8 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   const { usage } = words;
   if (positionals.length > 1)
     throw new UsageError(usage.oneScenario({ given: positionals.join(', ') }));
-  const what = positionals[0] ?? null;
-  if (what === null && !values.list && !values.help) {
+  const source = positionals[0] ?? null;
+  if (source === null && !values.list && !values.help) {
     throw new UsageError(usage.whatToSimulate({ usage: simulateUsage(invocation) }));
   }
   const readings = values.readings?.flatMap((list) => list.trim().split(/\s*,\s*/)) ?? null;
@@ -79,7 +79,7 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   if (lone) throw new UsageError(usage.needs({ option: `--${lone}`, other: '--incident' }));
   if (values.html && values.json)
     throw new UsageError(usage.notBoth({ option: '--html', other: '--json' }));
-  return { ...optionsFrom(values, words), what, runs, readings };
+  return { ...optionsFrom(values, words), source, runs, readings };
 }
 
 type Values = ReturnType<typeof parsed<typeof OPTIONS>>['values'];
@@ -87,7 +87,7 @@ type Values = ReturnType<typeof parsed<typeof OPTIONS>>['values'];
 /** Validates the parsed options of `simulate`, and of other commands that share them. */
 export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
   return {
-    what: null,
+    source: null,
     mode: values.mode === undefined ? null : choice(words, '--mode', values.mode, MODES),
     strategy: values.strategy ?? null,
     settings: (values.set ?? []).map((text) => setting(words, text)),
@@ -99,14 +99,14 @@ export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
     until: values.until === undefined ? null : until(words, values.until),
     runs: null,
     readings: null,
-    history: values.history ?? null,
-    updates: values.updates === true,
-    trace: values.trace ?? null,
+    historyPath: values.history ?? null,
+    exportsUpdates: values.updates === true,
+    tracePath: values.trace ?? null,
     printScenario: values['print-scenario'] ?? false,
     incident: values.incident ?? false,
     html: values.html ?? false,
     targets: choice(words, '--targets', values.targets ?? 'fintech', PRESETS),
-    list: values.list ?? false,
+    listsScenarios: values.list ?? false,
     help: values.help ?? false,
     json: values.json ?? false,
     language: choice(words, '--lang', values.lang ?? 'en', LINK_LANGUAGES),

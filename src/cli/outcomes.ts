@@ -30,11 +30,11 @@ function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeR
 }
 
 export function outcomesJson(simulation: Simulation) {
-  const { wholeRun, latestFault, named } = reportedOutcomes(simulation);
+  const { wholeRun, latestFault, namedWindow } = reportedOutcomes(simulation);
   return {
     ...windowJson(simulation, wholeRun),
     latestFault: latestFault && windowJson(simulation, latestFault),
-    ...(named && { named: windowJson(simulation, named) }),
+    ...(namedWindow && { named: windowJson(simulation, namedWindow) }),
   };
 }
 

@@ -28,16 +28,16 @@ export async function simulate(
   const options = simulateOptions(argv, invocation);
   if (options.help) return `${simulateUsage(invocation)}\n`;
   const cli = CLI_WORDS[options.language];
-  if (options.what === null) {
+  if (options.source === null) {
     const all = BUILT_IN.map((one) => (builtInSystem(one.name) ? expandCrowd(one) : one));
     return options.json ? json(all.map(listed)) : listText(all, cli);
   }
-  const chosen = chosenRun(options.what, options, cli);
+  const chosen = chosenRun(options.source, options, cli);
   const { run, end, readings, warnings } = chosen;
   if (options.printScenario) return printed(scenarioText(run), warnings, [], cli);
   if (options.runs !== null) {
     const question = { until: end, readings, readingsOnly: options.readings !== null };
-    const { many, remarks } = await simulateBatch(run, question, options.runs);
+    const { report: many, warnings: remarks } = await simulateBatch(run, question, options.runs);
     const ofRuns = remarks.flatMap(({ seed, runs, ...found }) =>
       [
         ...interventionWarningsOf(found, chosen, cli).map(({ text }) => text),
@@ -79,14 +79,19 @@ function simulateOne(
   options: SimulateOptions,
   words: CliWords,
 ): RunReport {
-  const trace = options.trace === null ? null : new ChromeTrace();
+  const trace = options.tracePath === null ? null : new ChromeTrace();
   const { simulation, report } = simulateRun(run, end, trace, readings);
-  if (options.history !== null) {
-    const format = options.history.endsWith('.edn') ? 'edn' : 'jsonl';
-    write(words, '--history', options.history, runText(simulation, format, options.updates));
+  if (options.historyPath !== null) {
+    const format = options.historyPath.endsWith('.edn') ? 'edn' : 'jsonl';
+    write(
+      words,
+      '--history',
+      options.historyPath,
+      runText(simulation, format, options.exportsUpdates),
+    );
   }
-  if (trace && options.trace !== null)
-    write(words, '--trace', options.trace, trace.text(simulation));
+  if (trace && options.tracePath !== null)
+    write(words, '--trace', options.tracePath, trace.text(simulation));
   return report;
 }
 

@@ -17,20 +17,20 @@ export interface Warning {
   /** The message, prefixed with the field's path, as printed by `--json`. */
   readonly text: string;
   /** Location prefix such as "my.json, line 31: ", or empty. */
-  readonly place: string;
+  readonly location: string;
 }
 
 export interface Source {
   readonly run: Run;
   readonly warnings: readonly Warning[];
   /** Simulated time at which the run was saved; 0 for a new run. */
-  readonly saved: Micros;
+  readonly savedPlayhead: Micros;
   /** Returns the location prefix ("my.json, line 31: ") of the field at `path`; empty if not in a file. */
-  readonly place: (run: Run, path: string) => string;
+  readonly locationOf: (run: Run, path: string) => string;
 }
 
 export function sourceRun(what: string, words: CliWords): Source {
-  const nowhere = { saved: 0, warnings: [], place: () => '' };
+  const nowhere = { savedPlayhead: 0, warnings: [], locationOf: () => '' };
   // Prefer an exact built-in name, then an existing file, then a built-in name in another letter case.
   const name = builtIn(what) || !existsSync(what) ? builtInName(what) : undefined;
   if (name !== undefined) return { run: firstRun(name), ...nowhere };
@@ -42,14 +42,14 @@ export function sourceRun(what: string, words: CliWords): Source {
     return {
       ...nowhere,
       run: { ...run, engineRevision: ENGINE_REVISION },
-      saved: playhead,
+      savedPlayhead: playhead,
       warnings,
     };
   }
   return fileRun(what, words);
 }
 
-const unplaced = (text: string): Warning => ({ text, place: '' });
+const unplaced = (text: string): Warning => ({ text, location: '' });
 
 function shortened(link: string): string {
   const shown = 40;
@@ -75,7 +75,7 @@ export function fileRun(path: string, words: CliWords): Source {
   const text = fileText(path, words);
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
-  throw invalidFileError(path, words, [read.problem, ...(read.others ?? [])]);
+  throw invalidFileError(path, words, [read.problem, ...(read.otherProblems ?? [])]);
 }
 
 function sourceOf(path: string, words: CliWords, file: RunFile): Source {
@@ -83,15 +83,15 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
   const { run, playhead, json } = file;
   return {
     run: { ...run, engineRevision: ENGINE_REVISION },
-    saved: playhead ?? endOfInterventions(run),
+    savedPlayhead: playhead ?? endOfInterventions(run),
     warnings: [
       ...revisionWarnings(file, words).map(unplaced),
       ...[...duplicateFieldWarnings(json), ...textWarnings(run, json)].map((warning) => ({
         text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
-        place: `${place({ line: json.lineOf(warning.path) })}: `,
+        location: `${place({ line: json.lineOf(warning.path) })}: `,
       })),
     ],
-    place: (now, field) => {
+    locationOf: (now, field) => {
       const line = lineOfField(file, now, field);
       return line === null ? '' : `${place({ line })}: `;
     },

@@ -23,14 +23,17 @@ export interface SwarmRequest {
   readonly from: number;
   readonly runs: number;
   /** If set, ignore violations of other properties. Used to check that an injected bug violates this one. */
-  readonly only: string | undefined;
+  readonly onlyProperty: string | undefined;
   /** Whether to build a share link to the first failing run. This is slow, because the run is shrunk first. */
-  readonly links: boolean;
+  readonly linksFirstFailure: boolean;
 }
 
 /** Resolves to each seed's failure or null, in order. With `untilFound`, the list ends at the first failure. */
-function trySeeds({ profile, from, runs, only }: SwarmRequest, untilFound: boolean) {
-  const inputs = { length: runs, at: (index: number) => [from + index, profile, only] as const };
+function trySeeds({ profile, from, runs, onlyProperty }: SwarmRequest, untilFound: boolean) {
+  const inputs = {
+    length: runs,
+    at: (index: number) => [from + index, profile, onlyProperty] as const,
+  };
   const runner = createTaskRunner();
   const results: (SwarmFailure | null)[] = [];
   let done = 0;
@@ -68,7 +71,7 @@ export async function swarmOf(request: SwarmRequest, untilFound: boolean): Promi
       ? {
           seed: failure.seed,
           promise: failure.promise,
-          link: request.links ? linkOf(failure) : null,
+          link: request.linksFirstFailure ? linkOf(failure) : null,
         }
       : null,
   };

@@ -29,32 +29,42 @@ export async function bugTable(
   const good = rows.every((row) => row.seed !== null && row.sound.broken === 0);
   return {
     text: json ? `${JSON.stringify(rows)}\n` : rows.map((row) => line(row, words)).join(''),
-    code: good ? 0 : 1,
-    complaint: null,
+    exitCode: good ? 0 : 1,
+    stderr: null,
   };
 }
 
 async function rowOf(bug: Bug, from: number, runs: number): Promise<Row> {
-  const { name, protocol, promise, profile } = bug;
-  const search = await swarmOf({ profile, from, runs, only: promise, links: false }, true);
+  const { name, protocol, promise: property, profile } = bug;
+  const search = await swarmOf(
+    { profile, from, runs, onlyProperty: property, linksFirstFailure: false },
+    true,
+  );
   const seed = search.firstFailure?.seed ?? null;
   const control = {
     profile: withoutBug(profile),
     from: seed ?? from,
     runs: runs + 1,
-    only: undefined,
+    onlyProperty: undefined,
   };
-  const clean = await swarmOf({ ...control, links: false }, false);
+  const clean = await swarmOf({ ...control, linksFirstFailure: false }, false);
   const broken = clean.safetyViolations + clean.livenessFailures;
-  return { name, protocol, promise, seed, tried: search.runs, sound: { runs: clean.runs, broken } };
+  return {
+    name,
+    protocol,
+    promise: property,
+    seed,
+    tried: search.runs,
+    sound: { runs: clean.runs, broken },
+  };
 }
 
 const NAME_WIDTH = Math.max(...BUGS.map(({ name }) => name.length));
-const PROPERTY_WIDTH = Math.max(...BUGS.map(({ promise }) => promise.length));
+const PROPERTY_WIDTH = Math.max(...BUGS.map(({ promise: property }) => property.length));
 
 function line(row: Row, { swarm: messages }: CliWords): string {
-  const { name, promise, seed, tried } = row;
+  const { name, promise: property, seed, tried } = row;
   const found = seed === null ? messages.never({ n: tried }) : messages.found({ seed, n: tried });
   const without = messages.without({ n: row.sound.runs, broken: row.sound.broken });
-  return `${name.padEnd(NAME_WIDTH)}  ${promise.padEnd(PROPERTY_WIDTH)}  ${found}; ${without}\n`;
+  return `${name.padEnd(NAME_WIDTH)}  ${property.padEnd(PROPERTY_WIDTH)}  ${found}; ${without}\n`;
 }

@@ -82,13 +82,19 @@ export async function swarm(
   const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
   const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);
   const modes = protocol ? modesOf(protocol) : aimed.modes;
-  const only = injectBug ? bug.promise : undefined;
-  const request = { profile: { ...aimed, modes }, from, runs, only, links: true };
+  const onlyProperty = injectBug ? bug.promise : undefined;
+  const request = {
+    profile: { ...aimed, modes },
+    from,
+    runs,
+    onlyProperty,
+    linksFirstFailure: true,
+  };
   const result = await swarmOf(request, injectBug && !values.all);
   return {
     text: json ? `${JSON.stringify(result)}\n` : formatResult(result, words),
-    code: result.firstFailure ? 1 : 0,
-    complaint: null,
+    exitCode: result.firstFailure ? 1 : 0,
+    stderr: null,
   };
 }
 
@@ -99,10 +105,10 @@ interface Listed {
 }
 
 const bugs = ({ mistakes }: CliWords) =>
-  BUGS.map(({ name, protocol, promise }) => ({
+  BUGS.map(({ name, protocol, promise: property }) => ({
     name,
     protocol,
-    promise,
+    promise: property,
     text: mistakes.list[name].text,
   }));
 
@@ -133,9 +139,12 @@ function formatResult(result: SwarmResult, { swarm: messages, mistakes }: CliWor
     }),
   ];
   if (firstFailure) {
-    const { seed, promise, link } = firstFailure;
-    const text = mistakes.promises[promise as keyof typeof mistakes.promises];
-    lines.push(messages.first({ seed: String(seed), promise, text }), link ?? messages.noLink);
+    const { seed, promise: property, link } = firstFailure;
+    const text = mistakes.promises[property as keyof typeof mistakes.promises];
+    lines.push(
+      messages.first({ seed: String(seed), promise: property, text }),
+      link ?? messages.noLink,
+    );
   }
   return `${lines.join('\n')}\n`;
 }

@@ -64,10 +64,10 @@ export async function systems(
     : BUILT_IN_SYSTEMS.filter(
         ({ scenario }) => requestedName === null || scenario.name === requestedName,
       );
-  const warnings = file?.warnings.map(({ place, text }) =>
-    words.warnings.line({ text: place + text }),
+  const warnings = file?.warnings.map(({ location, text }) =>
+    words.warnings.line({ text: location + text }),
   );
-  const complaint = warnings?.join('\n') || null;
+  const stderr = warnings?.join('\n') || null;
   const isBuiltIn = !own || own.builtIn !== undefined;
   const textOf = async ({ scenario, text }: SystemRecord, one: typeof language) =>
     isBuiltIn ? loadText(own?.builtIn ?? scenario.name, one) : textIn(text, one);
@@ -80,8 +80,8 @@ export async function systems(
     const text = chosen[0]!.text ?? (isBuiltIn ? Object.fromEntries(await Promise.all(texts)) : {});
     return {
       text: systemText({ ...chosen[0]!, ...(Object.keys(text).length > 0 && { text }) }),
-      code: 0,
-      complaint,
+      exitCode: 0,
+      stderr,
     };
   }
   if (own?.record.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
@@ -89,7 +89,7 @@ export async function systems(
   for (const system of chosen) {
     const { name } = system.scenario;
     const text = await textOf(system, language);
-    for (const { claim, borne } of await claimsOf(system, from, runs)) {
+    for (const { claim, result } of await claimsOf(system, from, runs)) {
       const { id, range, mean } = claim;
       rows.push({
         system: name,
@@ -100,14 +100,14 @@ export async function systems(
         range,
         ...(mean && { meanRange: mean }),
         runs,
-        ...borne,
+        ...result,
       });
     }
   }
   return {
     text: values.json ? `${JSON.stringify(rows)}\n` : formatRows(rows, words),
-    code: rows.every(({ holds }) => holds) ? 0 : 1,
-    complaint,
+    exitCode: rows.every(({ holds }) => holds) ? 0 : 1,
+    stderr,
   };
 }
 
@@ -134,24 +134,26 @@ const PRINTED: Readonly<Record<Claim['unit'], (value: number) => string>> = {
   ms: (value) => `${Math.abs(value) < 0.1 ? Number(value.toFixed(4)) : rounded(value)} ms`,
 };
 
-function formatRows(rows: readonly Row[], { systems: says }: CliWords): string {
+function formatRows(rows: readonly Row[], { systems: messages }: CliWords): string {
   return rows
     .map((row) => {
       const print = (value: number): string =>
         Number.isNaN(value) ? '-' : PRINTED[row.unit](value);
       const [least, most] = row.range.map(print);
-      const measured = says.measured({
+      const measured = messages.measured({
         mean: print(row.mean),
         least: print(row.least),
         most: print(row.most),
         within: String(row.within),
         runs: String(row.runs),
       });
-      const range = least === most ? least! : says.range({ least: least!, most: most! });
+      const range = least === most ? least! : messages.range({ least: least!, most: most! });
       const [low, high] = row.meanRange?.map(print) ?? [];
       const mean =
-        low && high ? `, ${says.onAverage({ range: says.range({ least: low, most: high }) })}` : '';
-      return `${row.holds ? says.holds : says.fails}  ${row.system}: ${row.says}\n    ${says.claimed({ range })}${mean}; ${measured}\n`;
+        low && high
+          ? `, ${messages.onAverage({ range: messages.range({ least: low, most: high }) })}`
+          : '';
+      return `${row.holds ? messages.holds : messages.fails}  ${row.system}: ${row.says}\n    ${messages.claimed({ range })}${mean}; ${measured}\n`;
     })
     .join('');
 }

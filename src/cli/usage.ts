@@ -4,19 +4,19 @@ import type { CliWords } from '../i18n/cli/index.ts';
 import { problemText } from '../i18n/problems.ts';
 
 export class UsageError extends Error {
-  readonly others: readonly string[];
+  readonly furtherMessages: readonly string[];
 
   constructor(first: string | undefined, others: readonly string[] = []) {
     super(first);
-    this.others = others;
+    this.furtherMessages = others;
   }
 }
 
 export interface CommandResult {
   readonly text: string;
-  readonly code: number;
+  readonly exitCode: number;
   /** Text for stderr about unusable or suspicious input, or null. */
-  readonly complaint: string | null;
+  readonly stderr: string | null;
 }
 
 export type CommandPrefix = (command: string) => string;

@@ -32,7 +32,7 @@ export function warningsOf(
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
     text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
-    place: own.has(warning.path) ? source.place(run, warning.path) : '',
+    location: own.has(warning.path) ? source.locationOf(run, warning.path) : '',
   }));
   const more = scenarioWarnings.length - listed.length;
   const others = [
@@ -44,7 +44,7 @@ export function warningsOf(
       : []),
     ...sharesIgnored(scenario, words),
   ];
-  return [...source.warnings, ...listed, ...others.map((text) => ({ text, place: '' }))];
+  return [...source.warnings, ...listed, ...others.map((text) => ({ text, location: '' }))];
 }
 
 const MAX_LISTED_INTERVENTIONS = 10;
@@ -52,7 +52,7 @@ const MAX_LISTED_INTERVENTIONS = 10;
 /** Words the interventions that did nothing or went wrong, each with its line if it comes from a file's timeline. */
 export function interventionWarningsOf(
   { interventionWarnings: all = [] }: Pick<Findings, 'interventionWarnings'>,
-  { run, place }: Pick<Source, 'run' | 'place'>,
+  { run, locationOf }: Pick<Source, 'run' | 'locationOf'>,
   { problems }: CliWords,
 ): readonly Warning[] {
   const written = all.length > 0 && writtenScenario(run);
@@ -65,11 +65,13 @@ export function interventionWarningsOf(
         interventionWarningText(problems, { ...warning, at: Math.round(atMs * 1000) }),
       );
       const path = paths[entry];
-      return path ? { text: `${path}: ${text}`, place: place(run, path) } : { text, place: '' };
+      return path
+        ? { text: `${path}: ${text}`, location: locationOf(run, path) }
+        : { text, location: '' };
     });
   const more = all.length - listed.length;
   return more > 0
-    ? [...listed, { text: problems.moreWarnings({ n: String(more) }), place: '' }]
+    ? [...listed, { text: problems.moreWarnings({ n: String(more) }), location: '' }]
     : listed;
 }
 

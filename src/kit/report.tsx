@@ -18,7 +18,7 @@ export function rendered(
   if (typeof node === 'string') return node;
   const { class: className, ...others } = node.attributes;
   const children = node.children.map((child) => rendered(child, heading, linked));
-  if (node.counts && linked) return linked(node.counts, children);
+  if (node.countedOperations && linked) return linked(node.countedOperations, children);
   return createElement(
     node.tag === 'h2' ? heading : node.tag,
     { className, ...others },

@@ -26,8 +26,10 @@ const heldUntil = (time: Micros, points: readonly ChartPoint[]): ChartPoint[] =>
 function chartedSeconds({ series, time, outcomes: { window } }: Metrics): readonly OutcomeSecond[] {
   const from = Math.max(window.until ?? window.since, time - (RECENT + 1) * SECOND);
   const unsettled = series.findIndex(
-    ({ at, isOpen }, i) =>
-      i > 0 && series[i - 1]!.at >= Math.max(from, at - SECOND) && (isOpen || at + SECOND > time),
+    ({ at, hasPendingRequests }, i) =>
+      i > 0 &&
+      series[i - 1]!.at >= Math.max(from, at - SECOND) &&
+      (hasPendingRequests || at + SECOND > time),
   );
   return unsettled < 0 ? series : series.slice(0, unsettled);
 }

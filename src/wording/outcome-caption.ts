@@ -22,10 +22,10 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
   const isInWindow =
     overspent && overspent.since >= window.since && overspent.since <= example.dueAt;
   if (isInWindow) return `${words.verdict.paidFrom(overspent)} ${words.caption.allConfirmed}`;
-  const { outcome, record, missed, violation, client } = example;
+  const { outcome, record, missedWrite, violation, client } = example;
   const isPayment =
     outcome === 'otherAnomaly' && record.op.f === 'update' && record.outcome === 'ok';
-  if (!isPayment || violation?.kind === 'fork' || missed?.outcome !== 'ok')
+  if (!isPayment || violation?.kind === 'fork' || missedWrite?.outcome !== 'ok')
     return anomalyText(words, state.scenario, example);
   const name = personName(words, state.scenario.clients[client]!.id);
   return words.caption.paidFromStale({

@@ -63,7 +63,7 @@ export function gradedVerdict(
 export function anomalyText(
   words: Messages,
   scenario: Scenario,
-  { outcome, client, record, missed, violation, witnesses = [] }: JudgedRequest,
+  { outcome, client, record, missedWrite, violation, witnesses = [] }: JudgedRequest,
 ): string {
   const { verdict } = words;
   const nameOf = (index: number): string => personName(words, scenario.clients[index]?.id ?? '');
@@ -71,15 +71,15 @@ export function anomalyText(
   if (!record) return '';
   if (outcome === 'lostWrite')
     return verdict.lost({ a: b, amount: amountAsked(record), repaired: false });
-  if (outcome === 'staleRead' && missed) {
-    const [shown, made] = [record.seen?.data ?? 0, missed.data ?? amountAsked(missed)];
-    const after = record.finishedAt - missed.finishedAt;
-    return verdict.stale({ b, shown, after, a: nameOf(missed.client), made });
+  if (outcome === 'staleRead' && missedWrite) {
+    const [shown, made] = [record.seen?.data ?? 0, missedWrite.data ?? amountAsked(missedWrite)];
+    const after = record.finishedAt - missedWrite.finishedAt;
+    return verdict.stale({ b, shown, after, a: nameOf(missedWrite.client), made });
   }
   if (!violation) return verdict.order({ b });
   const evidence = evidenceContext(words, scenario, [
     ...witnesses,
-    ...(missed ? [missed] : []),
+    ...(missedWrite ? [missedWrite] : []),
     record,
   ]);
   return violationText(evidence, violation).headline;

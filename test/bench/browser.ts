@@ -24,10 +24,7 @@ export async function browserRate(root: string): Promise<BenchRow> {
   });
 }
 
-async function timeRounds(
-  root: string,
-  { browser, address, folder }: BuiltPage,
-): Promise<number[][]> {
+async function timeRounds(root: string, { browser, url, folder }: BuiltPage): Promise<number[][]> {
   const { build } = await import('vite');
   await build({
     root,
@@ -44,7 +41,7 @@ async function timeRounds(
   // Use a blank page, because the app's CSP forbids starting other workers.
   writeFileSync(join(folder, 'speed.html'), '<!doctype html><title>speed</title>');
   const page = await browser.newPage();
-  await page.goto(new URL('speed.html', address).href);
+  await page.goto(new URL('speed.html', url).href);
   await page.evaluate(`window.workers = [new Worker('speed.js'), new Worker('speed.js')]`);
   const run = freshRun(saturated(), 'cp');
   const times: number[][] = [[], [], []];

@@ -171,7 +171,7 @@ interface PendingOperation {
   readonly wallet: number;
   readonly operation: OperationId;
   /** Version the operation observed when it took effect; null until then. */
-  saw: OperationId | null;
+  observedVersion: OperationId | null;
 }
 
 /** Generates a linearizable history of clients that share a few wallets. */
@@ -183,8 +183,8 @@ function* clientEvents(operations: number): Generator<HistoryEvent> {
   for (let begun = 0; begun < operations;) {
     const client = next() % CLIENTS;
     const open = pending[client]!;
-    if (open && open.saw === null) {
-      open.saw = held[open.wallet]!;
+    if (open && open.observedVersion === null) {
+      open.observedVersion = held[open.wallet]!;
       if (open.f !== 'read') held[open.wallet] = open.operation;
       continue;
     }
@@ -193,7 +193,7 @@ function* clientEvents(operations: number): Generator<HistoryEvent> {
       wallet: next() % WALLETS,
       operation: operationId(client, begun++),
     };
-    pending[client] = open ? null : { f, wallet, operation, saw: null };
+    pending[client] = open ? null : { f, wallet, operation, observedVersion: null };
     yield {
       index,
       time: index,
@@ -203,8 +203,8 @@ function* clientEvents(operations: number): Generator<HistoryEvent> {
       f,
       key: `wallet-${wallet}`,
       operation,
-      ...(f === 'read' ? (open ? { version: open.saw! } : {}) : { version: operation }),
-      ...(open && f === 'update' ? { seen: open.saw! } : {}),
+      ...(f === 'read' ? (open ? { version: open.observedVersion! } : {}) : { version: operation }),
+      ...(open && f === 'update' ? { seen: open.observedVersion! } : {}),
     };
     index++;
   }

@@ -45,12 +45,13 @@ export function decisionSpeed(root: string, runs = DECISION_RUNS): BenchRow {
     const shared = resolveDecision({ ...DEFAULT_DECISION, levels: SHARED_LEVELS });
     if (!shared.ok) throw new Error(shared.problem.kind);
     const options = ['--runs', String(runs), '--json'];
-    const cells = planGrid(shared.value.decision).rows.flatMap(({ level, run, failures }) =>
-      failures.map((failure, i) => {
-        const timeline = failure.toSorted((a, b) => a.at - b.at);
-        const text = JSON.stringify({ ...(run.scenario as Scenario), timeline });
-        return ['simulate', saved(`${level}-${i}.json`, text), ...options];
-      }),
+    const cells = planGrid(shared.value.decision).rows.flatMap(
+      ({ level, run, interventionsByColumn }) =>
+        interventionsByColumn.map((failure, i) => {
+          const timeline = failure.toSorted((a, b) => a.at - b.at);
+          const text = JSON.stringify({ ...(run.scenario as Scenario), timeline });
+          return ['simulate', saved(`${level}-${i}.json`, text), ...options];
+        }),
     );
     const decide = ['decide', saved('decision.json', decisionText(DEFAULT_DECISION)), ...options];
     // The CLI builds itself on first launch, so run the current and baseline CLIs once before timing them.

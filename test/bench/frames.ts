@@ -25,43 +25,43 @@ const DASHED = `document.querySelector('.dashboard .chart-line[data-style=other]
 const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay')`;
 
 interface Frames {
-  readonly light: PageProfile;
-  readonly alone: PageProfile;
-  readonly three: PageProfile;
+  readonly lightTraffic: PageProfile;
+  readonly singleRun: PageProfile;
+  readonly threeRuns: PageProfile;
   readonly imported: ImportTimings;
 }
 
 export async function frameTimes(root: string): Promise<BenchRow> {
   const frames = await withBuiltPage(root, measureFrames);
   if (frames === null) return notMeasured('P7', NO_CHROMIUM);
-  const { light, alone, three, imported } = frames;
+  const { lightTraffic, singleRun, threeRuns, imported } = frames;
   const details = {
-    heavyP95Ms: tenths(gapAt(alone, 0.95)),
-    medianMs: tenths(gapAt(alone, 0.5)),
-    maxMs: tenths(gapAt(alone, 1)),
-    mainMsAFrame: tenths(alone.main),
-    longTasks: alone.tasks.length,
-    longestTaskMs: longest(alone),
-    commitsASecond: tenths(alone.commits),
+    heavyP95Ms: tenths(gapAt(singleRun, 0.95)),
+    medianMs: tenths(gapAt(singleRun, 0.5)),
+    maxMs: tenths(gapAt(singleRun, 1)),
+    mainMsAFrame: tenths(singleRun.mainThreadMsPerFrame),
+    longTasks: singleRun.longTasksMs.length,
+    longestTaskMs: longest(singleRun),
+    commitsASecond: tenths(singleRun.reactCommits),
     messagesInFlight: inFlight(),
-    frames: alone.gaps.length,
-    threeSystemsP95Ms: tenths(gapAt(three, 0.95)),
-    threeSystemsMedianMs: tenths(gapAt(three, 0.5)),
-    threeSystemsMainMsAFrame: tenths(three.main),
-    threeSystemsLongestTaskMs: longest(three),
-    threeSystemsCommitsASecond: tenths(three.commits),
-    importMs: Math.round(imported.tookMs),
-    importLongestTaskMs: Math.round(Math.max(0, ...imported.tasks)),
+    frames: singleRun.frameIntervalsMs.length,
+    threeSystemsP95Ms: tenths(gapAt(threeRuns, 0.95)),
+    threeSystemsMedianMs: tenths(gapAt(threeRuns, 0.5)),
+    threeSystemsMainMsAFrame: tenths(threeRuns.mainThreadMsPerFrame),
+    threeSystemsLongestTaskMs: longest(threeRuns),
+    threeSystemsCommitsASecond: tenths(threeRuns.reactCommits),
+    importMs: Math.round(imported.timeToVerdictMs),
+    importLongestTaskMs: Math.round(Math.max(0, ...imported.longTasksMs)),
   };
-  return measuredRow('P7', gapAt(light, 0.95), details, {
+  return measuredRow('P7', gapAt(lightTraffic, 0.95), details, {
     met:
-      Math.max(longest(alone), ...imported.tasks) <= TASK_MAX_MS &&
+      Math.max(longest(singleRun), ...imported.longTasksMs) <= TASK_MAX_MS &&
       details.heavyP95Ms <= HEAVY_P95_MAX_MS,
     reason: `also, with heavy traffic: p95 within ${HEAVY_P95_MAX_MS} ms and no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
   });
 }
 
-const longest = ({ tasks }: PageProfile): number => Math.round(Math.max(0, ...tasks));
+const longest = ({ longTasksMs }: PageProfile): number => Math.round(Math.max(0, ...longTasksMs));
 
 function inFlight(): number {
   const simulation = createSimulation(RUN);
@@ -89,9 +89,9 @@ async function measureFrames(built: BuiltPage): Promise<Frames> {
   const others = (['ap', 'tunable'] as const).map((mode) => ({ ...RUN, mode }));
   return {
     // The dashed line comes with the cut, whose frame must be measured too.
-    light: await measurePlayback(built, [LIGHT], CHARTS, DASHED),
-    alone: await measurePlayback(built, [RUN], CHARTS, DASHED),
-    three: await measurePlayback(built, [RUN, ...others], THREE),
+    lightTraffic: await measurePlayback(built, [LIGHT], CHARTS, DASHED),
+    singleRun: await measurePlayback(built, [RUN], CHARTS, DASHED),
+    threeRuns: await measurePlayback(built, [RUN, ...others], THREE),
     imported: await measureImport(built, WHOLE),
   };
 }

@@ -22,14 +22,18 @@ const MODELS: readonly Model[] = [...JUDGED_MODELS, 'causal'];
 const dataOf = (model: Model): JudgedModel => (model === 'causal' ? 'register' : model);
 
 /** Generates a history in EDN. Strips the header comment with the initial values, so `check` must infer them. */
-function textOf(model: JudgedModel, events: number, seed: number): string {
+function textOf(model: JudgedModel, eventCount: number, seed: number): string {
   // Lose no replies in bank histories: identical transfers with unknown outcomes would leave the check undecided.
-  const history = historyOf(model, { events, seed, ...(model === 'bank' && { lost: 0 }) });
+  const history = historyOf(model, {
+    eventCount,
+    seed,
+    ...(model === 'bank' && { lostRepliesPerThousand: 0 }),
+  });
   return writeHistories([history], 'edn').replace(/^;;.*\n/, '');
 }
 
 function costOf(model: Model, texts: readonly string[]) {
-  const options = { causal: model === 'causal' };
+  const options = { checksCausal: model === 'causal' };
   const profiler = new GCProfiler();
   profiler.start();
   const [heap, cpu] = [getHeapStatistics().used_heap_size, process.cpuUsage()];

@@ -11,9 +11,9 @@ const LINES = 20_000;
 
 export interface ImportTimings {
   /** Time from dropping the file on the page until the check's result appears. */
-  readonly tookMs: number;
+  readonly timeToVerdictMs: number;
   /** Durations of the main-thread tasks that took over 50 ms. */
-  readonly tasks: readonly number[];
+  readonly longTasksMs: readonly number[];
 }
 
 export async function measureImport(built: BuiltPage, run: Run): Promise<ImportTimings> {
@@ -25,10 +25,10 @@ export async function measureImport(built: BuiltPage, run: Run): Promise<ImportT
   const begin = performance.now();
   await page.evaluate(`dispatchEvent(new DragEvent('drop', { dataTransfer: window.dropped }))`);
   await page.getByText(says.verdicts.ok, { exact: true }).waitFor();
-  const tookMs = performance.now() - begin;
-  const tasks = (await page.evaluate(WATCHED)) as number[];
+  const timeToVerdictMs = performance.now() - begin;
+  const longTasksMs = (await page.evaluate(WATCHED)) as number[];
   await page.close();
-  return { tookMs, tasks };
+  return { timeToVerdictMs, longTasksMs };
 }
 
 function historyOf(run: Run): string {

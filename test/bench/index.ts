@@ -58,7 +58,7 @@ export async function bench(argv: readonly string[], root: string): Promise<stri
   const { json, only } = options(argv);
   const rows: Partial<Record<RowName, BenchRow>> = {};
   for (const name of only) {
-    showProgress(`${name}: ${BENCH_GOALS[name].what}`);
+    showProgress(`${name}: ${BENCH_GOALS[name].description}`);
     const measure = MEASURES[name];
     rows[name] = measure ? await measure(root) : notMeasured(name, 'not measured yet');
   }
@@ -78,12 +78,12 @@ function options(argv: readonly string[]): { json: boolean; only: RowName[] } {
 }
 
 function line(name: RowName, row: BenchRow): string {
-  const { what, better } = BENCH_GOALS[name];
+  const { description, better } = BENCH_GOALS[name];
   const bound = better === 'less' ? 'at most' : 'at least';
   const state = row.met ? 'met' : 'not met';
   const value = row.value === null ? '-' : `${row.value} ${row.unit}`;
   const details = Object.entries(row.details ?? {}).map(([key, number]) => `${key} ${number}`);
   const notes = [...details, ...(row.reason === undefined ? [] : [row.reason])].join(', ');
-  const text = `${name.padEnd(4)}${what}: ${value} (${bound} ${row.budget}; ${state})`;
+  const text = `${name.padEnd(4)}${description}: ${value} (${bound} ${row.budget}; ${state})`;
   return notes === '' ? `${text}\n` : `${text}\n    ${notes}\n`;
 }

@@ -18,32 +18,32 @@ const TIMEOUT_MS = 20_000;
 interface Loaded {
   readonly files: readonly string[];
   /** Time from navigation to the first pixel on the message canvas; null on timeout. */
-  readonly messageMs: number | null;
+  readonly firstMessagePaintMs: number | null;
   readonly drawsWithoutScript: boolean;
 }
 
 export async function firstLoad(root: string): Promise<BenchRow> {
-  const row = await withBuiltPage(root, async ({ browser, address, folder }) => {
+  const row = await withBuiltPage(root, async ({ browser, url, folder }) => {
     const loaded: Loaded = {
-      ...(await measureLoad(browser, address)),
-      drawsWithoutScript: await rendersWithoutScript(browser, address),
+      ...(await measureLoad(browser, url)),
+      drawsWithoutScript: await rendersWithoutScript(browser, url),
     };
     const kb = (names: readonly string[]): number =>
       names.reduce((sum, name) => sum + wireBytes(join(folder, name)), 0) / 1000;
     const script = kb(loaded.files.filter((name) => name.endsWith('.js')));
     const wire = kb(loaded.files);
-    const { messageMs, drawsWithoutScript } = loaded;
+    const { firstMessagePaintMs, drawsWithoutScript } = loaded;
     const details = {
       wireKB: Math.round(wire * 10) / 10,
       files: loaded.files.length,
-      firstMessageMs: messageMs === null ? null : Math.round(messageMs),
+      firstMessageMs: firstMessagePaintMs === null ? null : Math.round(firstMessagePaintMs),
       firstFrameWithoutScript: drawsWithoutScript ? 1 : 0,
     };
     return measuredRow('P9', script, details, {
       met:
         wire <= WIRE_MAX_KB &&
-        messageMs !== null &&
-        messageMs <= MESSAGE_MAX_MS &&
+        firstMessagePaintMs !== null &&
+        firstMessagePaintMs <= MESSAGE_MAX_MS &&
         drawsWithoutScript,
       reason:
         `also: at most ${WIRE_MAX_KB} KB for all files, a first moving message within ` +
@@ -62,7 +62,7 @@ function wireBytes(file: string): number {
 async function measureLoad(
   browser: Browser,
   address: string,
-): Promise<Pick<Loaded, 'files' | 'messageMs'>> {
+): Promise<Pick<Loaded, 'files' | 'firstMessagePaintMs'>> {
   const requested = new Set<string>();
   const context = await browser.newContext();
   context.on('response', (response) => {
@@ -71,10 +71,10 @@ async function measureLoad(
   });
   const page = await context.newPage();
   await page.goto(address);
-  const messageMs = (await pollPage(page, FIRST_PIXEL, TIMEOUT_MS)) as number | null;
+  const firstMessagePaintMs = (await pollPage(page, FIRST_PIXEL, TIMEOUT_MS)) as number | null;
   await page.waitForLoadState('networkidle');
   await context.close();
-  return { files: [...requested].sort(), messageMs };
+  return { files: [...requested].sort(), firstMessagePaintMs };
 }
 
 /** Page script, polled every frame: the current time once a canvas has a pixel, otherwise false. */

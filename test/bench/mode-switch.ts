@@ -52,8 +52,7 @@ class SwitchCase {
 interface SwitchTiming {
   readonly toggleMs: number;
   readonly ms: number;
-  /** Chart updates per second while the page switches to the new consistency mode. */
-  readonly fills: number;
+  readonly chartUpdatesPerSecond: number;
 }
 
 const radioOf = (mode: Mode): string => `input[type=radio][value=${mode}]`;
@@ -137,7 +136,7 @@ async function measureSwitches(built: BuiltPage): Promise<BenchRow> {
     ];
     reported[`${name}Ms`] = medianOf(waited);
     reported[`${name}PrefetchedMs`] = medianOf(ready);
-    reported[`${name}FillsASecond`] = medianOf(waited, 'fills');
+    reported[`${name}FillsASecond`] = medianOf(waited, 'chartUpdatesPerSecond');
     toggles.push([...waited, ...ready]);
   }
   const details = {

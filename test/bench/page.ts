@@ -8,7 +8,7 @@ export const NO_CHROMIUM = 'no Chromium found: install one or set CHROMIUM_PATH'
 
 export interface BuiltPage {
   readonly browser: Browser;
-  readonly address: string;
+  readonly url: string;
   readonly folder: string;
 }
 
@@ -46,8 +46,8 @@ async function served<T>(
     args: CHROMIUM_ARGUMENTS,
   });
   try {
-    const address = server.resolvedUrls?.local[0] ?? '';
-    return await measure({ browser, address, folder: outDir });
+    const url = server.resolvedUrls?.local[0] ?? '';
+    return await measure({ browser, url, folder: outDir });
   } finally {
     await browser.close();
     await server.close();

@@ -64,7 +64,7 @@ export const waitUntilIdle = (page: Page): Promise<void> => waitFor(page, IS_IDL
 
 /** Opens a share link in a new page. `script` runs before the page's own scripts. */
 export async function openLink(
-  { browser, address }: BuiltPage,
+  { browser, url }: BuiltPage,
   link: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
   script = '',
 ): Promise<Page> {
@@ -75,6 +75,6 @@ export async function openLink(
     serviceWorkers: 'block',
   });
   await page.addInitScript(TRACK_WORKERS + script);
-  await page.goto(`${address}#${encoded.value}`);
+  await page.goto(`${url}#${encoded.value}`);
   return page;
 }

@@ -60,7 +60,7 @@ async function measure(built: BuiltPage): Promise<BenchRow> {
     withDrawerMs,
     scrollP95Ms: tenths(gapAt(scrolled, 0.95)),
     scrollMedianMs: tenths(gapAt(scrolled, 0.5)),
-    mainMsAFrame: tenths(scrolled.main),
+    mainMsAFrame: tenths(scrolled.mainThreadMsPerFrame),
     blankFrames: await page.evaluate<number>('window.blankFrames'),
   };
   return measuredRow('P21', ms, details, {

@@ -10,7 +10,7 @@ export interface BenchRow {
 }
 
 export interface Goal {
-  readonly what: string;
+  readonly description: string;
   readonly unit: string;
   readonly budget: number;
   readonly moonshot: number;
@@ -69,13 +69,13 @@ const WHY_MISSED: Partial<Record<RowName, string>> = {
 };
 
 function goal(
-  what: string,
+  description: string,
   unit: string,
   budget: number,
   moonshot: number,
   better: 'less' | 'more',
 ): Goal {
-  return { what, unit, budget, moonshot, better };
+  return { description, unit, budget, moonshot, better };
 }
 
 const rounded = (value: number): number => Number(value.toPrecision(4));

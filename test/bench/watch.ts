@@ -1,13 +1,11 @@
 import type { Page } from 'playwright';
 
 export interface PageProfile {
-  /** Intervals between frames, in ms. */
-  readonly gaps: readonly number[];
+  readonly frameIntervalsMs: readonly number[];
   /** Durations of the main-thread tasks that took over 50 ms. */
-  readonly tasks: readonly number[];
-  /** Main-thread busy time per frame, in ms. */
-  readonly main: number;
-  readonly commits: number;
+  readonly longTasksMs: readonly number[];
+  readonly mainThreadMsPerFrame: number;
+  readonly reactCommits: number;
 }
 
 /** Init script that counts React commits through the DevTools hook. Must run before the page loads. */
@@ -43,10 +41,14 @@ export async function watch(page: Page, seconds: number): Promise<PageProfile> {
     return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0);
   };
   const before = await busy();
-  const seen = (await page.evaluate(watchFor(seconds))) as Omit<PageProfile, 'main'>;
-  const main = ((await busy()) - before) / Math.max(1, seen.gaps.length);
+  const seen = (await page.evaluate(watchFor(seconds))) as Omit<
+    PageProfile,
+    'mainThreadMsPerFrame'
+  >;
+  const mainThreadMsPerFrame =
+    ((await busy()) - before) / Math.max(1, seen.frameIntervalsMs.length);
   await session.detach();
-  return { ...seen, main };
+  return { ...seen, mainThreadMsPerFrame };
 }
 
 const watchFor = (seconds: number): string => `new Promise((resolve) => {
@@ -70,6 +72,8 @@ const watchFor = (seconds: number): string => `new Promise((resolve) => {
 })`;
 
 /** The frame interval at quantile `share` (0 to 1), in ms. */
-export function gapAt({ gaps }: PageProfile, share: number): number {
-  return gaps.toSorted((a, b) => a - b)[Math.ceil(share * gaps.length) - 1] ?? 0;
+export function gapAt({ frameIntervalsMs }: PageProfile, share: number): number {
+  return (
+    frameIntervalsMs.toSorted((a, b) => a - b)[Math.ceil(share * frameIntervalsMs.length) - 1] ?? 0
+  );
 }

@@ -8,14 +8,14 @@ import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/en
 export type JudgedModel = Exclude<RecordedModel, 'unchecked' | 'merging'>;
 
 export interface HistoryWorkload {
-  readonly events: number;
+  readonly eventCount: number;
   readonly seed?: number;
-  readonly clients?: number;
+  readonly clientCount?: number;
   /** The number of keys in use at once. A key is retired once its write count reaches `writes`. */
-  readonly keys?: number;
-  readonly writes?: number;
+  readonly activeKeyCount?: number;
+  readonly writesPerKey?: number;
   /** Operations per thousand that get no reply. About half of those take no effect. */
-  readonly lost?: number;
+  readonly lostRepliesPerThousand?: number;
 }
 
 interface Request {
@@ -27,42 +27,42 @@ interface Request {
 }
 
 class Store {
-  private state: number;
-  private values = 0;
-  private retired = 0;
+  private randomState: number;
+  private valuesIssued = 0;
+  private retiredKeyCount = 0;
   private readonly writes: number;
-  private readonly active: { name: number; writes: number }[];
-  private readonly held = new Map<string, unknown>();
+  private readonly activeKeys: { name: number; writes: number }[];
+  private readonly valuesByKey = new Map<string, unknown>();
 
-  constructor({ seed = 1, keys = 10, writes = 32 }: HistoryWorkload) {
-    this.state = 48_271 * seed;
-    this.writes = writes;
-    this.active = Array.from({ length: keys }, (_, name) => ({ name, writes: 0 }));
+  constructor({ seed = 1, activeKeyCount = 10, writesPerKey = 32 }: HistoryWorkload) {
+    this.randomState = 48_271 * seed;
+    this.writes = writesPerKey;
+    this.activeKeys = Array.from({ length: activeKeyCount }, (_, name) => ({ name, writes: 0 }));
   }
 
-  below(end: number): number {
-    return (this.state = (this.state * 48_271) % 2_147_483_647) % end;
+  randomBelow(end: number): number {
+    return (this.randomState = (this.randomState * 48_271) % 2_147_483_647) % end;
   }
 
-  fresh(): number {
-    return ++this.values;
+  nextUniqueValue(): number {
+    return ++this.valuesIssued;
   }
 
   key(isWrite: boolean): string {
-    const slot = this.active[this.below(this.active.length)]!;
+    const slot = this.activeKeys[this.randomBelow(this.activeKeys.length)]!;
     const { name } = slot;
     if (isWrite && ++slot.writes === this.writes) {
-      Object.assign(slot, { name: this.active.length + this.retired++, writes: 0 });
+      Object.assign(slot, { name: this.activeKeys.length + this.retiredKeyCount++, writes: 0 });
     }
     return String(name);
   }
 
   get<Value>(key: string, first: Value): Value {
-    return this.held.has(key) ? (this.held.get(key) as Value) : first;
+    return this.valuesByKey.has(key) ? (this.valuesByKey.get(key) as Value) : first;
   }
 
   set<Value>(key: string, value: unknown, answer: Value): Value {
-    this.held.set(key, value);
+    this.valuesByKey.set(key, value);
     return answer;
   }
 }
@@ -76,7 +76,7 @@ const keyed =
     write: (store: Store, key: string) => Omit<Request, 'key'>,
   ): RequestGenerator =>
   (store) => {
-    const isWrite = store.below(2) === 0;
+    const isWrite = store.randomBelow(2) === 0;
     const key = store.key(isWrite);
     if (isWrite) return { key, ...write(store, key) };
     return { f: read, key, value: null, apply: () => store.get(key, first) };
@@ -84,7 +84,10 @@ const keyed =
 
 const register = (others: readonly string[]): RequestGenerator =>
   keyed('read', null, (store, key) => {
-    const [f, made] = [others[store.below(others.length + 1)] ?? 'write', store.fresh()];
+    const [f, made] = [
+      others[store.randomBelow(others.length + 1)] ?? 'write',
+      store.nextUniqueValue(),
+    ];
     const now = (): unknown => store.get(key, null);
     if (f === 'write') return { f, value: made, apply: () => store.set(key, made, made) };
     if (f === 'update') return { f, value: made, apply: () => store.set(key, made, [now(), made]) };
@@ -108,13 +111,13 @@ const adding = <State>(
     return { f, value, apply };
   });
 
-const fresh = (store: Store): number => store.fresh();
+const fresh = (store: Store): number => store.nextUniqueValue();
 const appended = (list: readonly number[], value: number): readonly number[] => [...list, value];
 const set = adding(['read', 'add'], [], fresh, appended);
 const counter = adding(
   ['read', 'add'],
   0,
-  (store) => 1 + store.below(5),
+  (store) => 1 + store.randomBelow(5),
   (sum, value: number) => sum + value,
 );
 
@@ -131,9 +134,13 @@ const queue: RequestGenerator = (store) => {
 const transactions =
   (read: string, write: string): RequestGenerator =>
   (store) => {
-    const steps = Array.from({ length: 1 + store.below(4) }, () => {
-      const isWrite = store.below(2) === 0;
-      return [isWrite ? write : read, store.key(isWrite), isWrite ? store.fresh() : null] as const;
+    const steps = Array.from({ length: 1 + store.randomBelow(4) }, () => {
+      const isWrite = store.randomBelow(2) === 0;
+      return [
+        isWrite ? write : read,
+        store.key(isWrite),
+        isWrite ? store.nextUniqueValue() : null,
+      ] as const;
     });
     const apply = (): unknown =>
       steps.map(([f, key, value]) => {
@@ -149,10 +156,10 @@ const ACCOUNTS = Object.keys(BALANCES);
 
 const bank: RequestGenerator = (store) => {
   const now = () => store.get<Readonly<Record<string, number>>>('', BALANCES);
-  if (store.below(2) === 0) return { f: 'read', key: null, value: null, apply: now };
-  const at = store.below(ACCOUNTS.length);
-  const [from, to] = [ACCOUNTS[at]!, ACCOUNTS[(at + 1 + store.below(4)) % ACCOUNTS.length]!];
-  const value = { from, to, amount: 1 + store.below(5) };
+  if (store.randomBelow(2) === 0) return { f: 'read', key: null, value: null, apply: now };
+  const at = store.randomBelow(ACCOUNTS.length);
+  const [from, to] = [ACCOUNTS[at]!, ACCOUNTS[(at + 1 + store.randomBelow(4)) % ACCOUNTS.length]!];
+  const value = { from, to, amount: 1 + store.randomBelow(5) };
   const apply = (): unknown => {
     const moved = { [from]: now()[from]! - value.amount, [to]: now()[to]! + value.amount };
     return moved[from]! < 0 ? undefined : store.set('', { ...now(), ...moved }, value);
@@ -161,7 +168,7 @@ const bank: RequestGenerator = (store) => {
 };
 
 const mutex: RequestGenerator = (store) => {
-  const [key, takes] = [store.key(true), store.below(2) === 0];
+  const [key, takes] = [store.key(true), store.randomBelow(2) === 0];
   const apply = () => (store.get(key, false) === takes ? undefined : store.set(key, takes, null));
   return { f: takes ? 'acquire' : 'release', key, value: null, apply };
 };
@@ -177,7 +184,7 @@ const WORKLOADS: Readonly<Record<JudgedModel, readonly [init: unknown, asks: Req
     adding(
       ['get', 'append'],
       '',
-      (store) => `${store.fresh()} `,
+      (store) => `${store.nextUniqueValue()} `,
       (text, more: string) => text + more,
     ),
   ],
@@ -197,7 +204,7 @@ const WORKLOADS: Readonly<Record<JudgedModel, readonly [init: unknown, asks: Req
 export const JUDGED_MODELS = Object.keys(WORKLOADS) as readonly JudgedModel[];
 
 export function historyOf(model: JudgedModel, workload: HistoryWorkload): RecordedHistory {
-  const { clients: count = 10, lost = 10 } = workload;
+  const { clientCount: count = 10, lostRepliesPerThousand = 10 } = workload;
   const [init, nextRequest] = WORKLOADS[model];
   const store = new Store(workload);
   const events: RecordedEvent[] = [];
@@ -206,8 +213,8 @@ export function historyOf(model: JudgedModel, workload: HistoryWorkload): Record
     open: null as Request | null,
     done: null as { readonly isLost: boolean; readonly answer: unknown } | null,
   }));
-  while (events.length < workload.events) {
-    const client = clients[store.below(count)]!;
+  while (events.length < workload.eventCount) {
+    const client = clients[store.randomBelow(count)]!;
     const { process, open, done } = client;
     if (!open) {
       const { f, key, value } = (client.open = nextRequest(store));
@@ -219,8 +226,8 @@ export function historyOf(model: JudgedModel, workload: HistoryWorkload): Record
       events.push({ process, type, f: open.f, key: open.key, value });
       Object.assign(client, { process: process + (isLost ? count : 0), open: null, done: null });
     } else {
-      const isLost = store.below(1000) < lost;
-      client.done = { isLost, answer: isLost && store.below(2) === 0 ? null : open.apply() };
+      const isLost = store.randomBelow(1000) < lostRepliesPerThousand;
+      client.done = { isLost, answer: isLost && store.randomBelow(2) === 0 ? null : open.apply() };
     }
   }
   return { id: model, model, init, events };

@@ -9,8 +9,8 @@ import { scratchFolder } from './scratch.ts';
 const { folder, put } = scratchFolder();
 
 interface Checked {
-  readonly code: number;
-  readonly complaint: string | null;
+  readonly exitCode: number;
+  readonly stderr: string | null;
   readonly text: string;
   readonly objects: readonly Readonly<Record<string, unknown>>[];
 }
@@ -35,7 +35,7 @@ const SESSIONS =
 
 describe('the `check` command with `--json`', () => {
   test('prints one object per history in file order, and continues past an unreadable one', async () => {
-    const { objects, code, complaint } = await checked(
+    const { objects, exitCode, stderr } = await checked(
       put('all.jsonl', [STALE, HALF, GOOD, SESSIONS].join('\n')),
     );
     expect(objects[2]).toEqual({
@@ -68,10 +68,8 @@ describe('the `check` command with `--json`', () => {
       line: 2,
     });
     expect(objects[3]).toEqual({ id: 'reads', rc: true, ra: true, cc: false });
-    expect(code).toBe(2);
-    expect(complaint).toMatch(
-      /^1 of 4 histories cannot be read\. The first: all\.jsonl:2: Line 2: /,
-    );
+    expect(exitCode).toBe(2);
+    expect(stderr).toMatch(/^1 of 4 histories cannot be read\. The first: all\.jsonl:2: Line 2: /);
   });
 
   test.each([
@@ -82,15 +80,15 @@ describe('the `check` command with `--json`', () => {
   ])(
     'the worst result among a file’s histories determines the exit code: %i',
     async (code, lines) => {
-      expect((await checked(put('code.jsonl', lines.join('\n')))).code).toBe(code);
+      expect((await checked(put('code.jsonl', lines.join('\n')))).exitCode).toBe(code);
     },
   );
 
   test('when a history cannot be decided, its verdicts are null and the exit code is 3', async () => {
     // Two sessions wrote the same value, so it is ambiguous which write the read saw.
     const twice = '{"id":"twice","sessions":[[[["w","x",1]]],[[["w","x",1]]],[[["r","x",1]]]]}';
-    const { objects, code } = await checked(put('twice.jsonl', twice));
-    expect([objects, code]).toEqual([[{ id: 'twice', rc: null, ra: null, cc: null }], 3]);
+    const { objects, exitCode } = await checked(put('twice.jsonl', twice));
+    expect([objects, exitCode]).toEqual([[{ id: 'twice', rc: null, ra: null, cc: null }], 3]);
   });
 
   test('gives the same history different verdicts under different --model values', async () => {
@@ -217,7 +215,7 @@ test('`check --model causal` exits with 3 (undecidable) if the same value is wri
   const path = put('twice.jsonl', HISTORY('register', '0', write, write, read));
   const found = await check([path, '--model', 'causal']);
   expect(found).toMatchObject({
-    code: 3,
+    exitCode: 3,
     text: expect.stringContaining('Some values were written more than once') as string,
   });
 });
@@ -225,5 +223,5 @@ test('`check --model causal` exits with 3 (undecidable) if the same value is wri
 test('the `check` command treats two maps as equal if only the order of their fields differs', async () => {
   const read = '[1,"invoke","read",null],[1,"ok","read",{"b":[{"d":2,"c":1}],"a":1}]';
   const path = put('maps.jsonl', HISTORY('register', '{"a":1,"b":[{"c":1,"d":2}]}', read));
-  expect(await checked(path)).toMatchObject({ code: 0, objects: [{ verdict: 'ok' }] });
+  expect(await checked(path)).toMatchObject({ exitCode: 0, objects: [{ verdict: 'ok' }] });
 });

@@ -44,9 +44,9 @@ for (const [tag, cases] of byTier(
 
 test('--print-scenario moves a saved run’s user actions into the scenario’s timeline', async () => {
   const run = runOf({ seed: 9, interventions: [pay(ms(1100), 'asha', 30)] });
-  const { text, complaint } = await output(saved(JSON.stringify(run)), '--print-scenario');
+  const { text, stderr } = await output(saved(JSON.stringify(run)), '--print-scenario');
   expect(JSON.parse(text).timeline).toEqual(run.interventions);
-  expect(complaint).toContain('Run it with --seed 9');
+  expect(stderr).toContain('Run it with --seed 9');
 });
 
 test('--print-scenario keeps a scenario’s strategies (named presets of settings) unless --strategy selects one', async () => {

@@ -14,10 +14,10 @@ import { scratchFolder } from './scratch.ts';
 const { put } = scratchFolder();
 
 async function simulateJson(...options: string[]) {
-  const { text, code, complaint } = (await simulate([...options, '--json'])) as CommandResult;
-  expect(code).toBe(0);
+  const { text, exitCode, stderr } = (await simulate([...options, '--json'])) as CommandResult;
+  expect(exitCode).toBe(0);
   const report = JSON.parse(text) as RunReport & { readonly warnings: readonly string[] };
-  return { report, lines: complaint?.split('\n') ?? [] };
+  return { report, lines: stderr?.split('\n') ?? [] };
 }
 
 async function refusal(...options: string[]): Promise<string> {

@@ -91,7 +91,9 @@ test('reports all unknown names in a case study file at once, each with its line
   const hosts = TRAINS.scenario.hosts.map(({ id }) => id).join(', ');
   expect(readSystemFile(text)).toMatchObject({
     problem: { path: 'tries.0.host', parameters: { line: lineOf('pune'), choices: hosts } },
-    others: [{ path: 'text.en.end.mixed', parameters: { line: lineOf('{runs}'), id: 'runs' } }],
+    otherProblems: [
+      { path: 'text.en.end.mixed', parameters: { line: lineOf('{runs}'), id: 'runs' } },
+    ],
   });
 });
 

@@ -60,7 +60,10 @@ test('a CRDT history exported by an earlier release gets the verdict `unknown`',
     [0, 'ok', 'read', 3, 'likes'],
   ];
   const [record] = read(JSON.stringify({ id: 'old', model: 'merging', init: null, events }));
-  expect(judgeRecord(record!)).toMatchObject({ why: 'merges', judgement: { verdict: 'unknown' } });
+  expect(judgeRecord(record!)).toMatchObject({
+    unknownBecause: 'merges',
+    judgement: { verdict: 'unknown' },
+  });
 });
 
 test('concurrent CRDT sales beyond the stock are reported as overselling, not as double booking', () => {

@@ -163,7 +163,7 @@ for (const [mode, format] of [
     expect(text).toBe(runText(replayed(run, MOMENT), format));
 
     const found = await commandCheck([path]);
-    expect(typeof found === 'string' ? null : found.code).toBe(mode === 'ap' ? 1 : 0);
+    expect(typeof found === 'string' ? null : found.exitCode).toBe(mode === 'ap' ? 1 : 0);
     const panel = await openHistories(page);
     await check(panel, download.suggestedFilename(), text);
     const verdict = says.verdicts[mode === 'ap' ? 'violated' : 'ok'];

@@ -21,7 +21,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
 }) => {
   const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };
   const run = runOf('cp', { interventions: [cut], settings: [{ path: 'crowd.size', value: 10 }] });
-  const { wrong: n, requests: of } = incidentIn({ run, until: 7_000_000 })!;
+  const { unansweredOrInconsistent: n, requests: of } = incidentIn({ run, until: 7_000_000 })!;
   await openRun(page, run, 7_000_000);
   await injectAxe(page);
   await inspect(page, 'Incident');

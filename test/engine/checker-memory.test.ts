@@ -12,7 +12,13 @@ test('the linearizability checker keeps the details of recently overwritten vers
   const retired = new RetiredVersions();
   // The first 100 versions are written by clients 0 and 1, and the rest by client 2.
   const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
-  const dead = { epoch: 3, failed: false, next: null, fOp: 0, proof: NO_PROOF };
+  const dead = {
+    epoch: 3,
+    writeFailed: false,
+    nextVersion: null,
+    firstCompletedOp: 0,
+    proof: NO_PROOF,
+  };
   const epochs = () => versions.map((version) => retired.find(version)?.epoch);
   versions.slice(0, 600).forEach((version) => retired.retire({ ...dead, version }, false));
   expect(epochs()).toEqual(versions.map((_, at) => (at < 600 ? 3 : undefined)));
@@ -59,10 +65,10 @@ test('after a mode switch, reading a pre-switch value is a violation once a newe
 test('`PreSwitchVersions.appears` is true only the first time it sees a version that was written before the mode switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
-    ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));
+    ordinals.map((ordinal) => inheritance.isFirstSighting(operationId(0, ordinal)));
   expect(appears(1, 1, 2)).toEqual([true, false, true]);
-  inheritance.made(operationId(0, 7));
-  inheritance.made(operationId(0, 9));
+  inheritance.recordWrite(operationId(0, 7));
+  inheritance.recordWrite(operationId(0, 9));
   expect(appears(6, 7, 8, 9)).toEqual([true, false, false, false]);
-  expect(inheritance.appears(operationId(1, 8))).toBe(true);
+  expect(inheritance.isFirstSighting(operationId(1, 8))).toBe(true);
 });

@@ -9,8 +9,8 @@ import type { Breakers } from '../../src/engine/protocol/raft/breakers.ts';
 
 const SETTINGS = { after: 3, pause: 100 };
 const [EARLIER, TRIAL] = [1, 2];
-const entered = (breakers: Breakers, needs: string[], now: number, isUnderWay = true) =>
-  admitThroughBreakers(breakers, { id: TRIAL, needs }, SETTINGS, now, () => isUnderWay);
+const entered = (breakers: Breakers, requiredServices: string[], now: number, isUnderWay = true) =>
+  admitThroughBreakers(breakers, { id: TRIAL, requiredServices }, SETTINGS, now, () => isUnderWay);
 const timeouts = (count: number, from: Breakers, now: number): Breakers =>
   Array.from({ length: count }).reduce<Breakers>(
     (breakers) => recordBreakerTimeout(breakers, 'bank', EARLIER, SETTINGS, now),

@@ -201,7 +201,8 @@ test('an exported history marks CRDT keys as unchecked and still includes the re
     const judged = read(text).map((record) => judgeRecord(record));
     expect(
       judged.map(
-        (one) => one.kind === 'history' && [one.judgement.model, recordVerdict(one), one.why],
+        (one) =>
+          one.kind === 'history' && [one.judgement.model, recordVerdict(one), one.unknownBecause],
       ),
     ).toEqual([
       [format === 'edn' ? 'rw-register' : 'update-register', 'ok', null],

@@ -137,7 +137,7 @@ describe('parsing a table of round-trip times between sites', () => {
 
   test('the top-left cell is read as a heading, not a site, when that makes the round-trip times plausible', () => {
     const table = valueOf(readRoundTripTable('A,B,C\nB,1\nC,25,2'));
-    expect(table).toMatchObject({ names: ['B', 'C'], skipped: ['A'] });
+    expect(table).toMatchObject({ names: ['B', 'C'], skippedNames: ['A'] });
   });
 
   test('warns if a site’s round trip to itself is longer than that to another site', () => {

@@ -23,9 +23,11 @@ const decisionWith = (change: Partial<DecisionInput> = {}): DecisionInput => ({
 
 /** Simulates one consistency level (`row`) under the failures `ids` with seed 1, and returns the results. */
 function cellsOf(plan: GridPlan, row: number, ids = plan.columns.map(({ id }) => id)) {
-  const { run, failures } = plan.rows[row]!;
-  const chosen = ids.map((id) => failures[plan.columns.findIndex((one) => one.id === id)]!);
-  const task = gridTask(plan, { run, failures: chosen }, 1);
+  const { run, interventionsByColumn } = plan.rows[row]!;
+  const chosen = ids.map(
+    (id) => interventionsByColumn[plan.columns.findIndex((one) => one.id === id)]!,
+  );
+  const task = gridTask(plan, { run, interventionsByColumn: chosen }, 1);
   return [...measureFailures(task)].map((figures) => summariseCell([figures]));
 }
 
@@ -85,9 +87,14 @@ describe(
     );
 
     test('when the data is money, levels that lose writes are ruled out, and the fastest of the rest is chosen', () => {
-      const { standings, chosen, tied, forgone } = engine.recommend(plan, grid());
-      expect(standings.map(({ struck }) => struck)).toEqual([null, null, 'breaks', 'breaks']);
-      expect([chosen?.level, tied[0]?.level, forgone?.level]).toEqual([
+      const { standings, chosen, tied, mostAvailableUnsafe } = engine.recommend(plan, grid());
+      expect(standings.map(({ ruledOutBecause }) => ruledOutBecause)).toEqual([
+        null,
+        null,
+        'breaks',
+        'breaks',
+      ]);
+      expect([chosen?.level, tied[0]?.level, mostAvailableUnsafe?.level]).toEqual([
         'RAFT',
         'SERIAL',
         'LOCAL_QUORUM',
@@ -95,15 +102,15 @@ describe(
     });
 
     test('the recommended level changes when the assumed hours of outage cross the reported break-even value', () => {
-      const { rival } = engine.recommend(plan, grid());
+      const { closestRival } = engine.recommend(plan, grid());
       const chosenAt = (hours: number) => {
         const decision = decisionWith({
-          hours: { ...DEFAULT_DECISION.hours, [rival!.kind]: hours },
+          hours: { ...DEFAULT_DECISION.hours, [closestRival!.kind]: hours },
         });
         return engine.recommend({ ...plan, decision }, grid()).chosen?.level;
       };
-      const step = rival!.more ? 0.001 : -0.001;
-      expect([chosenAt(rival!.hours - step), chosenAt(rival!.hours + step)]).toEqual([
+      const step = closestRival!.more ? 0.001 : -0.001;
+      expect([chosenAt(closestRival!.hours - step), chosenAt(closestRival!.hours + step)]).toEqual([
         'RAFT',
         'SERIAL',
       ]);
@@ -112,12 +119,15 @@ describe(
     test('a consistency level that lacks the required guarantee is not recommended, even if its runs show no anomaly', () => {
       const clean = grid()[2]!.map((one) => ({ ...one, lostWrites: 0, doubledWrites: 0 }));
       const rows = plan.rows.slice(2).toReversed();
-      const { standings, chosen, nearest } = engine.recommend({ ...plan, rows }, [
+      const { standings, chosen, leastUnsafe } = engine.recommend({ ...plan, rows }, [
         grid()[3]!,
         clean,
       ]);
-      expect(standings.map(({ struck }) => struck)).toEqual(['breaks', 'not-guaranteed']);
-      expect([chosen, ...nearest.map(({ level }) => level)]).toEqual([
+      expect(standings.map(({ ruledOutBecause }) => ruledOutBecause)).toEqual([
+        'breaks',
+        'not-guaranteed',
+      ]);
+      expect([chosen, ...leastUnsafe.map(({ level }) => level)]).toEqual([
         null,
         'QUORUM',
         'LOCAL_QUORUM',
@@ -140,7 +150,7 @@ describe(
         const calm = cell('RAFT', 'none');
         const sites = calm.sites.map((site) => ({
           ...site,
-          exposed: 10,
+          requestsDuringFailure: 10,
           requests: 10,
           lostWrites: 1,
           timedOutWrites: 2,
@@ -159,7 +169,11 @@ describe(
       const prices = { ...DEFAULT_DECISION.prices, machineMonth: 0 };
       // Give LOCAL_QUORUM (row 3) enough lost writes with no failure that it costs more than Raft beyond the noise.
       const [calm, ...others] = grid()[3]!;
-      const sites = calm!.sites.map((site) => ({ ...site, lostWrites: 100, exposed: 15_000 }));
+      const sites = calm!.sites.map((site) => ({
+        ...site,
+        lostWrites: 100,
+        requestsDuringFailure: 15_000,
+      }));
       const cells = grid().with(3, [{ ...calm!, sites }, ...others]);
       const costs = (off: number) => {
         const decision = decisionWith({ prices, hours: { ...DEFAULT_DECISION.hours, off } });
@@ -177,8 +191,10 @@ describe(
     ] as const)(
       'the comparison counts the same anomalies as a standalone run (consistency level %s, failure %s)',
       (level, failure) => {
-        const { run, failures } = plan.rows.find((row) => row.level === level)!;
-        const interventions = [...failures[plan.columns.findIndex(({ id }) => id === failure)]!];
+        const { run, interventionsByColumn } = plan.rows.find((row) => row.level === level)!;
+        const interventions = [
+          ...interventionsByColumn[plan.columns.findIndex(({ id }) => id === failure)]!,
+        ];
         const simulation = createSimulation({ ...run, interventions });
         simulation.runUntil(GRID_RUN_END);
         const value = (measure: 'lostWrites' | 'staleReads') =>
@@ -200,17 +216,19 @@ describe(
 );
 
 test('a run forked from another run midway has the same trace hash as one simulated from the start', () => {
-  const { run, failures } = plan.rows[0]!;
+  const { run, interventionsByColumn } = plan.rows[0]!;
   const until = engine.DESTROYED_AT + 500_000;
-  const alone = failures.map((interventions) => {
+  const alone = interventionsByColumn.map((interventions) => {
     const simulation = simulated({ ...run, interventions: [...interventions] }, until, {
       measured: false,
     });
     return simulation.traceHash();
   });
-  const branches = [...branchesOf(createSimulation(run, { measured: false }), failures, until)];
+  const branches = [
+    ...branchesOf(createSimulation(run, { measured: false }), interventionsByColumn, until),
+  ];
   expect(branches.map((branch) => branch.traceHash())).toEqual(alone);
-  expect(new Set(alone).size).toBe(failures.length);
+  expect(new Set(alone).size).toBe(interventionsByColumn.length);
 });
 
 test('the simulation that compares consistency levels uses direct network links, even if an indirect route is faster', () => {
@@ -241,7 +259,7 @@ test('a witness site without clients counts toward the quorum, and has no availa
   const [witnessOff, delhiOff] = cellsOf(uneven, 0, ['off:Witness', 'off:Delhi']);
   expect(witnessOff!.sites.map(({ availability }) => availability)).toEqual([1, 1, null]);
   expect(delhiOff!.sites.map(({ availability }) => availability)).toEqual([1, 0, null]);
-  expect(uneven.rate).toBeLessThan(30);
+  expect(uneven.requestsPerSecond).toBeLessThan(30);
 });
 
 test.each([10_000, 5_000_000])(
@@ -271,8 +289,8 @@ test.each([10_000, 5_000_000])(
       decisionWith({ sites, roundTripsMs, deadline, levels: engine.DECISION_LEVELS }),
     );
     expect(columns).toHaveLength(1 + 16 + 2 + 16);
-    for (const { run, failures } of rows) {
-      const resolved = resolveScenario({ ...run, interventions: failures.flat() });
+    for (const { run, interventionsByColumn } of rows) {
+      const resolved = resolveScenario({ ...run, interventions: interventionsByColumn.flat() });
       expect(resolved.ok || resolved.problem).toBe(true);
     }
   },

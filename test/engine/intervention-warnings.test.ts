@@ -111,10 +111,14 @@ test('the command line names the entry by its place in the file, counting those 
   scenario.hosts.push({ id: 'spare', site: 'east' });
   const { report, simulation } = reported(scenario, [], {}, 3000);
   expect(
-    interventionWarningsOf(report, { run: simulation.run, place: (_, path) => path }, CLI_WORDS.en),
+    interventionWarningsOf(
+      report,
+      { run: simulation.run, locationOf: (_, path) => path },
+      CLI_WORDS.en,
+    ),
   ).toEqual([
     {
-      place: 'timeline.1',
+      location: 'timeline.1',
       text: 'timeline.1: “crash” at 2 s has no effect: no service runs on spare.',
     },
   ]);

@@ -231,7 +231,8 @@ test('latency jitter rarely changes the order in which a coordinator asks replic
     const orders = new Set<unknown>();
     for (let at = 0; at <= 20 * SECOND; at += SECOND / 10) {
       simulation.runUntil(at);
-      for (const { state } of simulation.replicas) orders.add((state as DynamoState).nearness);
+      for (const { state } of simulation.replicas)
+        orders.add((state as DynamoState).peersByDistance);
     }
     // Each of the four coordinators starts with its own nearest-first order. Allow four more orders due to jitter.
     expect(orders.size).toBeLessThanOrEqual(4 + 4);

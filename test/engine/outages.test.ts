@@ -24,7 +24,7 @@ const planted = (marks: string, more: object = {}) =>
     return { id: at, outcome, ...times, ...stream } as OperationRecord;
   });
 const rto = (...streams: OperationRecord[][]): number =>
-  longestOutageOf(streams.flat().sort((a, b) => a.invokedAt - b.invokedAt)).length / MS;
+  longestOutageOf(streams.flat().sort((a, b) => a.invokedAt - b.invokedAt)).duration / MS;
 const CALM = '.'.repeat(12);
 
 test.each([

@@ -158,7 +158,7 @@ describe('the window', () => {
       scenario: naming(ms(3050), ms(4000)),
     });
     expect(reportedOutcomes(simulation)).toMatchObject({
-      named: { requests: 1, correct: 1 },
+      namedWindow: { requests: 1, correct: 1 },
       latestFault: { requests: 2 },
     });
     expect([naming(1, 2), naming(2, 1)].map((one) => parseScenario(one).ok)).toEqual([true, false]);

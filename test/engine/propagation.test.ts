@@ -7,24 +7,32 @@ test('the delivery records of replication messages survive a round trip through 
   const version = operationId(3, 1);
   const ended = [
     {
-      flight: 10,
+      messageId: 10,
       from: 0,
       to: 1,
       sentAt: 5,
       at: 70,
-      fate: 'beaten',
-      beatenBy: operationId(199, 1400),
+      status: 'beaten',
+      supersededBy: operationId(199, 1400),
     },
-    { flight: 11, from: 0, to: 2, sentAt: 5, at: 71, fate: 'arrived', beatenBy: null },
-    { flight: 12, from: 0, to: 3, sentAt: 6, at: 72, fate: 'beaten', beatenBy: 0 },
-    { flight: 20, from: 30, to: 4, sentAt: 6, at: 3e9, fate: 'arrived', beatenBy: null },
-    { flight: 21, from: 30, to: 0, sentAt: 6, at: 74, fate: 'beaten', beatenBy: operationId(0, 0) },
+    { messageId: 11, from: 0, to: 2, sentAt: 5, at: 71, status: 'arrived', supersededBy: null },
+    { messageId: 12, from: 0, to: 3, sentAt: 6, at: 72, status: 'beaten', supersededBy: 0 },
+    { messageId: 20, from: 30, to: 4, sentAt: 6, at: 3e9, status: 'arrived', supersededBy: null },
+    {
+      messageId: 21,
+      from: 30,
+      to: 0,
+      sentAt: 6,
+      at: 74,
+      status: 'beaten',
+      supersededBy: operationId(0, 0),
+    },
   ];
-  const flightOf = ({ flight: id, from, to, sentAt, at: dueAt }: (typeof ended)[number]) =>
+  const flightOf = ({ messageId: id, from, to, sentAt, at: dueAt }: (typeof ended)[number]) =>
     ({ id, from, to, sentAt, dueAt, carries: [version] }) as unknown as Flight;
   const carriage = new Propagation();
   for (const one of ended) carriage.sent(flightOf(one));
   for (const one of ended)
-    carriage.arrived(flightOf(one), version, one.at, one.beatenBy ?? version);
-  expect(carriage.of(version)).toMatchObject(ended);
+    carriage.arrived(flightOf(one), version, one.at, one.supersededBy ?? version);
+  expect(carriage.carriersOf(version)).toMatchObject(ended);
 });

@@ -123,9 +123,9 @@ describe('parsing a scenario file with malformed JSON', () => {
 test('when a field appears twice, the last value wins, as in `JSON.parse`, and the duplicate is reported', () => {
   const twice = CLEAN.replace('"duration"', '"duration": 1000, "seed": 1, "duration"');
   const json = readJson(twice);
-  expect(json.ok && json.value.twice).toEqual(['duration']);
+  expect(json.ok && json.value.duplicatePaths).toEqual(['duration']);
   expect(json.ok && json.value.value).toEqual({ ...(JSON.parse(CLEAN) as object), seed: 1 });
-  expect(readJson('{"a": [{"b": 1, "b": 1}]}')).toMatchObject({ value: { twice: [] } });
+  expect(readJson('{"a": [{"b": 1, "b": 1}]}')).toMatchObject({ value: { duplicatePaths: [] } });
 });
 
 test('a scenario file may omit the `cuts` and `timeline` fields', () => {
@@ -160,7 +160,7 @@ describe('validation errors in a scenario file', () => {
   test('all errors in a file are reported at once', () => {
     const wrong = CLEAN.replace('"duration"', '"length"').replace('"latency"', '"delay"');
     const read = readRunFile(wrong);
-    const problems = read.ok ? [] : [read.problem, ...(read.others ?? [])];
+    const problems = read.ok ? [] : [read.problem, ...(read.otherProblems ?? [])];
     expect(new Set(problems.map(({ kind, path }) => `${path} ${kind}`))).toEqual(
       new Set([
         'duration missing',
@@ -176,7 +176,7 @@ describe('validation errors in a scenario file', () => {
       interventions: [],
     };
     const inRun = readRunFile(JSON.stringify(run, null, 1));
-    expect(!inRun.ok && inRun.others?.map(({ path }) => path)).toContain('scenario.length');
+    expect(!inRun.ok && inRun.otherProblems?.map(({ path }) => path)).toContain('scenario.length');
   });
 
   test('an error in a saved simulation run’s JSON file gives the line of the invalid field', () => {

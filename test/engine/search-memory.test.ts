@@ -5,9 +5,9 @@ test('the linearizability search’s cache recognizes every search state added t
   const known = new Configurations();
   const all = Array.from({ length: 1000 }, (_, at) => [at % 7, at]);
   for (const each of all) expect(known.add(each, [1, 1])).toBe(true);
-  const before = known.compared;
+  const before = known.comparisonCount;
   for (const each of all) expect(known.add(each, [1, 1])).toBe(false);
-  expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
+  expect(known.comparisonCount).toBeGreaterThanOrEqual(before + all.length);
 });
 
 test('the search cache prunes a state if it has already reached that state using only some of the same indeterminate operations', () => {
@@ -23,5 +23,5 @@ test('the linearizability search’s cache tells apart two search states whose h
   expect(known.add([0, 0], [])).toBe(true);
   // This state's hash collides with that of [0, 0]. Pick new numbers if the hash function changes.
   expect(known.add([1, -423013408], [])).toBe(true);
-  expect(known.compared).toBe(1);
+  expect(known.comparisonCount).toBe(1);
 });

@@ -86,15 +86,15 @@ function transactionsIn(lines: string): WeakModelTransaction[] {
 test('the happens-before relation stays transitive whatever order its edges are added in', () => {
   const places = [0, 1, 2, 3];
   const chains = {
-    chains: places.map((place) => [place]),
-    chain: Int32Array.from(places),
-    place: new Int32Array(4),
+    sessions: places.map((place) => [place]),
+    sessionOf: Int32Array.from(places),
+    positionInSession: new Int32Array(4),
   };
   const view = new SessionView(new PartialOrder(4, chains, []), chains);
   for (const from of [2, 1, 0]) view.add({ from, to: from + 1, why: 'overwrite' });
-  expect([view.precedes(0, 3), view.precedes(3, 0), view.broken]).toEqual([true, false, false]);
+  expect([view.precedes(0, 3), view.precedes(3, 0), view.hasCycle]).toEqual([true, false, false]);
   view.add({ from: 3, to: 0, why: 'overwrite' });
-  expect(view.broken).toBe(true);
+  expect(view.hasCycle).toBe(true);
 });
 
 test.each(CASES)('detects a violation of %s consistency in the history: %s', (model, lines) => {

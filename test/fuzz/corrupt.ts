@@ -6,14 +6,14 @@ const SPECIAL_CHARACTERS = Array.from('{}[]()"\\:;,#_-+.0189eEaZ \n\t\0%=/é₹�
 export function corruptText(text: string, dice: Dice): string {
   let corrupted = text;
   for (let left = dice.between(1, 3); left > 0; left--) {
-    const at = dice.below(corrupted.length + 1);
+    const at = dice.integerBelow(corrupted.length + 1);
     const to = at + dice.between(1, dice.chance(80) ? 4 : 400);
     const [head, part, tail] = [
       corrupted.slice(0, at),
       corrupted.slice(at, to),
       corrupted.slice(to),
     ];
-    switch (dice.below(6)) {
+    switch (dice.integerBelow(6)) {
       case 0:
         corrupted = head + tail;
         break;
@@ -84,7 +84,7 @@ export function corruptData(data: unknown, dice: Dice): unknown {
     if (!place) return data;
     const [holder, name] = place;
     const value = holder[name];
-    switch (dice.below(7)) {
+    switch (dice.integerBelow(7)) {
       case 0:
         if (Array.isArray(holder)) holder.splice(Number(name), 1);
         else delete holder[name];

@@ -84,7 +84,10 @@ test('QUORUM needs a majority of all replicas, and LOCAL_QUORUM a majority of th
   const regionOf = (replica: number): string => (replica < 3 ? 'mumbai' : 'delhi');
   const owners = [0, 1, 2, 3, 4, 5];
   const need = (level: ConsistencyLevel): number =>
-    requirement(level, owners, regionOf, 'mumbai').reduce((sum, share) => sum + share.need, 0);
+    requirement(level, owners, regionOf, 'mumbai').reduce(
+      (sum, share) => sum + share.requiredCount,
+      0,
+    );
   expect(LEVELS.map((level) => [level, need(level)])).toEqual([
     ['ONE', 1],
     ['TWO', 2],
@@ -156,7 +159,7 @@ test('a sloppy quorum picks a fallback replica in the same datacentre as the una
   const config = dynamoConfig([0, 1, 2, 3, 4, 5], settings);
   for (const key of ['wallet', 'bonus', 'rent']) {
     const walk = walkUnder(config, key);
-    const { targets } = placedOf(walk, config, (replica) => walk.standIns.includes(replica));
+    const { targets } = placedOf(walk, config, (replica) => walk.fallbacks.includes(replica));
     expect(targets).toHaveLength(2);
     for (const { replica, owner } of targets) expect(inCityOf(owner)).toContain(replica);
   }

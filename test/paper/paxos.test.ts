@@ -214,7 +214,9 @@ describe('a Paxos proposer', () => {
     const id = nodes.invoke(0, pay(100));
     const step = { state: nodes.state(0), config: nodes.config } as DynamoStep;
     const proposer = step.state.paxos.proposers.get(id)!;
-    const ranges = [0, 1, 40].map((losses) => backOffRange(step, { ...proposer, losses }));
+    const ranges = [0, 1, 40].map((ballotsLost) =>
+      backOffRange(step, { ...proposer, ballotsLost }),
+    );
     expect(ranges).toEqual([
       [2 * MS, 8 * MS],
       [2 * MS, 16 * MS],

@@ -56,7 +56,7 @@ function elections(
     hosts: members.map((site) => ({ site, disk: null, clockOffset: 0 })),
     network: new FibreNetwork({ sites: SERVERS, fibres, detectionDelay: 200 * MS }),
     clients: new SimulatedClients([]),
-    access: [],
+    accessLinks: [],
     observers: [watcher],
     interventions: members.slice(0, down).map((host) => ({ kind: 'crash', at: 1, host })),
   };

@@ -283,7 +283,7 @@ test('if a proposer’s message to itself is dropped, it still prevotes for its 
   one.step({ kind: 'invoke', request: payment(1) }, true);
   expect(one.cast()).toEqual([]);
   one.step({ kind: 'timeout', timer: 'gossip' });
-  expect([one.cast(), one.state().pending]).toEqual([['prevote 0 1'], []]);
+  expect([one.cast(), one.state().messagesToSelf]).toEqual([['prevote 0 1'], []]);
 });
 
 test('a block whose prevote quorum arrives late is proposed again in a later round (Algorithm 1, line 42)', () => {
@@ -330,7 +330,7 @@ test('one sender cannot flood the message log with votes for later rounds or the
   const one = replica();
   for (let round = 2; round < 50; round++)
     for (const height of [1, 2]) one.votes('prevote', round, null, [0], { height });
-  expect(one.state()).toMatchObject({ round: 0, log: [{ round: 49 }], early: [] });
+  expect(one.state()).toMatchObject({ round: 0, log: [{ round: 49 }], nextHeightMessages: [] });
 });
 
 test('a full mempool refuses new requests, but not a retry of a request that is already in the mempool', () => {

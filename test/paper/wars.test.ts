@@ -62,7 +62,7 @@ function wars({ read, write, legs, copies, after }: Model): Outcome {
 
 const dice = new Dice(2012);
 const sampler = (latency: LatencySpec) => (): number =>
-  sampleDelay(latency, dice.below(2 ** 32) / 2 ** 32) / 1000;
+  sampleDelay(latency, dice.integerBelow(2 ** 32) / 2 ** 32) / 1000;
 
 function rowsOf({ fresh, read, write }: Outcome, after: readonly number[]): Published[] {
   const common = { subject: { kind: 'leader-mean' }, tolerance: 0.02 } as const;
@@ -124,17 +124,17 @@ const S: LatencySpec = { kind: 'pareto', scale: 1500, alpha: 3.8 };
 const AFTER = [0, 5, 40];
 const LEGS = { w: sampler(W), a: sampler(A), r: sampler(R), s: sampler(S) };
 
-const systemOf = (copies: number, read: number, write: number): Scenario =>
+const systemOf = (replicationFactor: number, readQuorum: number, writeQuorum: number): Scenario =>
   quorumSystem({
     name: 'wars',
-    copies,
-    read,
-    write,
+    replicationFactor,
+    readQuorum,
+    writeQuorum,
     latency: exponential(1000),
-    classes: { copy: W, 'copy-reply': A, request: R, answer: S },
+    latencyByClass: { copy: W, 'copy-reply': A, request: R, answer: S },
     fanout: 'all',
     readAfter: AFTER.map((ms) => ms * 1000),
-    writes: 200,
+    writeCount: 200,
   });
 
 test.each([
@@ -181,13 +181,13 @@ test('the simulator matches the WARS model of quorum staleness across three data
 test('the CLI and `runExperiment` agree on a run’s fraction of non-stale reads and on its write latency', () => {
   const scenario = quorumSystem({
     name: 'told',
-    copies: 3,
-    read: 1,
-    write: 1,
+    replicationFactor: 3,
+    readQuorum: 1,
+    writeQuorum: 1,
     latency: R,
     fanout: 'random-quorum',
     readAfter: [0, 2500],
-    writes: 100,
+    writeCount: 100,
   });
   const run = runOf({ scenario });
   const { metrics, latencyMs } = simulateRun(run, null).report;

@@ -103,9 +103,9 @@ test('the `perRegion` setting gives each key exactly that many replicas in each 
   const regions = ['west', 'west', 'west', 'south', 'south', 'south'];
   const nodes = new Cluster(6, { regions, perRegion: 2 });
   for (const key of ['wallet', 'a', 'b', 'c']) {
-    const { owners, standIns } = walkOf(nodes.state(0).ring, key);
+    const { owners, fallbacks } = walkOf(nodes.state(0).ring, key);
     const places = owners.map((owner) => regions[owner]).sort((a, b) => (a! < b! ? -1 : 1));
     expect(places).toEqual(['south', 'south', 'west', 'west']);
-    expect(standIns).toHaveLength(2);
+    expect(fallbacks).toHaveLength(2);
   }
 });

@@ -128,8 +128,8 @@ describe('detecting session guarantee violations', () => {
     const id = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 9 } });
     driver.complete(id, { outcome: 'declined', seen: { id: INITIAL, data: 0 } });
     expect(driver.found.filter(({ expected }) => expected === paid)).toHaveLength(2);
-    expect(driver.checker.latest(1)).toEqual(driver.found.slice(-1));
-    expect(driver.checker.latest(9)).toEqual(driver.found);
+    expect(driver.checker.latestViolations(1)).toEqual(driver.found.slice(-1));
+    expect(driver.checker.latestViolations(9)).toEqual(driver.found);
   });
 
   test('the monotonic-writes and writes-follow-reads guarantees are checked only for the first 32 clients', () => {

@@ -56,7 +56,9 @@ test('the computed minimum overlap of read and write quorums matches brute force
       [asks, shown.read],
     ] as const) {
       expect(shortage(required, cover, regionOf)).toBeNull();
-      expect(new Set(cover).size).toBe(required.reduce((sum, { need }) => sum + need, 0));
+      expect(new Set(cover).size).toBe(
+        required.reduce((sum, { requiredCount }) => sum + requiredCount, 0),
+      );
     }
   });
 });

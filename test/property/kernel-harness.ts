@@ -162,7 +162,7 @@ export interface KernelSetup {
   /** Site of each client; the access latency is 10 µs. */
   readonly clientSites?: readonly number[];
   readonly interventions?: readonly ResolvedIntervention[];
-  readonly recorder?: NonNullable<KernelSpec['recorder']>;
+  readonly recorder?: NonNullable<KernelSpec['onRandomDraw']>;
 }
 
 const constant = (micros: number): Delay => ({ kind: 'constant', micros });
@@ -204,10 +204,10 @@ export function startKernel(setup: KernelSetup): {
     }),
     ...(setup.inStreams && { streams: (core, port) => new Streams(core, port) }),
     clients,
-    access: (setup.clientSites ?? []).map((site) => ({ site, delay: constant(10) })),
+    accessLinks: (setup.clientSites ?? []).map((site) => ({ site, delay: constant(10) })),
     observers: [watcher],
     interventions: setup.interventions ?? [],
-    ...(setup.recorder && { recorder: setup.recorder }),
+    ...(setup.recorder && { onRandomDraw: setup.recorder }),
   });
   kernel.start();
   return { kernel, watcher, clients };

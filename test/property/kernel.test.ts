@@ -241,7 +241,7 @@ test('a host crash takes down its replicas of every service', () => {
     hosts: [0, 1].map(() => ({ site: 0, disk: null, clockOffset: 0 })),
     network,
     clients: new ScriptedClients(),
-    access: [],
+    accessLinks: [],
     observers: [],
     interventions: [crash(10, 1), restart(20, 1)],
   });
@@ -306,11 +306,15 @@ test('postponing a timer adds no event to the queue', () => {
   const replica = new Replica(0, 0, 0, 0, scriptedProtocol, {});
   const queued: number[] = [];
   const queue = (at: number): void => void queued.push(at);
-  for (let now = 0; now < 1000; now++) timers.set(timers.of(replica, 'election'), now + 150, queue);
+  for (let now = 0; now < 1000; now++)
+    timers.set(timers.indexOf(replica, 'election'), now + 150, queue);
   expect(queued).toEqual([150]);
-  expect(timers.ring(150, 0, [replica], queue)).toBeNull();
+  expect(timers.onQueuedEvent(150, 0, [replica], queue)).toBeNull();
   expect(queued).toEqual([150, 1149]);
-  expect(timers.ring(1149, 0, [replica], queue)).toMatchObject({ name: 'election', firings: 1 });
+  expect(timers.onQueuedEvent(1149, 0, [replica], queue)).toMatchObject({
+    name: 'election',
+    firings: 1,
+  });
 });
 
 test('each timeout is drawn at random from [min, max], independently for each firing and each replica', () => {

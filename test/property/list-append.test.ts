@@ -62,18 +62,18 @@ function execute(all: readonly Plan[]): RecordedTransaction[] {
     .toSorted((a, b) => a.call - b.call)
     .map(({ ...each }, at) => ({ each, at }))
     .map(({ each, at }) => {
-      const { plan, call, end } = each;
-      const steps = [...done].find(
-        ([of]) => (of as typeof each).call === call && (of as typeof each).plan === plan,
+      const { plan, call: invokeIndex, end } = each;
+      const microOperations = [...done].find(
+        ([of]) => (of as typeof each).call === invokeIndex && (of as typeof each).plan === plan,
       )![1];
       const type = plan.outcome === 'ok' || plan.outcome === 'fail' ? plan.outcome : 'info';
       return {
         at,
         process: plan.process,
         type,
-        steps,
-        call,
-        end: type === 'info' ? Infinity : end,
+        microOperations,
+        invokeIndex,
+        completeIndex: type === 'info' ? Infinity : end,
       };
     });
 }
@@ -97,7 +97,7 @@ function hasOrder(
     left.some((next): boolean => {
       if (left.some((other) => other !== next && isFirst(other, next))) return false;
       const after = new Map(lists);
-      for (const { f, key, value } of next.steps) {
+      for (const { f, key, value } of next.microOperations) {
         const list = after.get(key) ?? [];
         if (f === 'append') after.set(key, [...list, value]);
         else if (next.type === 'ok' && JSON.stringify(value) !== JSON.stringify(list)) return false;
@@ -124,14 +124,17 @@ test('the list-append checker finds the same strongest serializability level as 
       const all = execute(plan);
       // Corrupt some reads plausibly: substitute another read's list, or a prefix of it.
       for (const [which, what, how] of changes) {
-        const reads = all.flatMap(({ steps }) => steps.filter(({ f }) => f === 'r'));
+        const reads = all.flatMap(({ microOperations }) =>
+          microOperations.filter(({ f }) => f === 'r'),
+        );
         const read = reads[which % Math.max(1, reads.length)] as { value: unknown } | undefined;
         const other = reads[what % Math.max(1, reads.length)]!;
         if (!read) return;
         const list = other.value as unknown[];
         read.value = how % 3 === 0 ? other.value : list.slice(0, how % (list.length + 1));
       }
-      const inTime = (a: RecordedTransaction, b: RecordedTransaction): boolean => a.end < b.call;
+      const inTime = (a: RecordedTransaction, b: RecordedTransaction): boolean =>
+        a.completeIndex < b.invokeIndex;
       const bySession = (a: RecordedTransaction, b: RecordedTransaction): boolean =>
         a.process === b.process && inTime(a, b);
       const { holds, anomalies } = judge(all);
@@ -194,14 +197,14 @@ test.each(PLANTED)(
   (name, holds, anomaly) => {
     forAll(50, plans, (all) => {
       const before = execute(all);
-      const from = 1 + Math.max(...before.map(({ call }) => call + 100));
+      const from = 1 + Math.max(...before.map(({ invokeIndex }) => invokeIndex + 100));
       const planted = anomaly.map((steps, i): RecordedTransaction => ({
         at: before.length + i,
         process: `planted ${i}`,
         type: 'ok',
-        steps: stepsIn(steps),
-        call: from + i,
-        end: from + 100 + i,
+        microOperations: stepsIn(steps),
+        invokeIndex: from + i,
+        completeIndex: from + 100 + i,
       }));
       const found = judge([...before, ...planted]);
       expect([found.anomalies.map((each) => each.name), found.holds]).toEqual([
@@ -215,12 +218,16 @@ test.each(PLANTED)(
 );
 
 test('an anomaly that depends on real-time or process order gets the suffix -realtime or -process', () => {
-  const write = { at: 0, type: 'ok', steps: [{ f: 'append', key: 'p', value: 1 }] } as const;
-  const read = { at: 1, type: 'ok', steps: [{ f: 'r', key: 'p', value: [] }] } as const;
+  const write = {
+    at: 0,
+    type: 'ok',
+    microOperations: [{ f: 'append', key: 'p', value: 1 }],
+  } as const;
+  const read = { at: 1, type: 'ok', microOperations: [{ f: 'r', key: 'p', value: [] }] } as const;
   const named = (a: number | string, b: number | string) => {
     const { anomalies, holds } = judge([
-      { ...write, process: a, call: 0, end: 1 },
-      { ...read, process: b, call: 2, end: 3 },
+      { ...write, process: a, invokeIndex: 0, completeIndex: 1 },
+      { ...read, process: b, invokeIndex: 2, completeIndex: 3 },
     ]);
     return [anomalies.map(({ name }) => name), holds];
   };

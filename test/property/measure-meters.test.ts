@@ -222,10 +222,10 @@ test('the metrics sampler keeps a bounded number of evenly spaced samples, and s
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
   forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
     const sampler = new Sampler();
-    for (let n = 1; n <= first; n++) sampler.take({ ...counters, sent: sampler.nextAt });
+    for (let n = 1; n <= first; n++) sampler.takeSample({ ...counters, sent: sampler.nextAt });
     const before = sampler.samples;
     const copy = sampler.clone();
-    for (let n = 1; n <= more; n++) copy.take({ ...counters, sent: copy.nextAt });
+    for (let n = 1; n <= more; n++) copy.takeSample({ ...counters, sent: copy.nextAt });
     expect(sampler.samples).toEqual(before);
     for (const { every, list } of [before, copy.samples]) {
       expect(list.length).toBeLessThanOrEqual(SAMPLES_MAX);

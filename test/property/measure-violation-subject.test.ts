@@ -16,12 +16,12 @@ test('every violation, except a read of a never-written value, is traced to an o
       const violation = checker.push(event);
       if (!violation || violation.kind === 'thin-air') continue;
       counts[violation.kind]++;
-      const { reader, missed } = readerOf(violation, history, () => undefined);
+      const { reader, missedVersion } = readerOf(violation, history, () => undefined);
       expect(reader?.seen).toBeDefined();
-      expect(missed).toBeDefined();
-      expect(reader!.seen!.id).not.toBe(missed);
-      if (missed === INITIAL) continue;
-      expect(history.operation(missed!)!.invokedIndex).toBeLessThan(reader!.finishedIndex);
+      expect(missedVersion).toBeDefined();
+      expect(reader!.seen!.id).not.toBe(missedVersion);
+      if (missedVersion === INITIAL) continue;
+      expect(history.operation(missedVersion!)!.invokedIndex).toBeLessThan(reader!.finishedIndex);
     }
   });
   expect(Math.min(...Object.values(counts))).toBeGreaterThan(10);

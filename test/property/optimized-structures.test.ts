@@ -84,7 +84,7 @@ test.each([
     }
     if (when === 'after') stamp();
     const read = records[2]!;
-    expect(rounds.finish().status(read.client)['read-your-writes'].verdict).toBe(verdict);
+    expect(rounds.flush().status(read.client)['read-your-writes'].verdict).toBe(verdict);
     expect(broken).toEqual(verdict === 'violated' ? [read.id] : []);
   },
 );
@@ -115,7 +115,7 @@ test('the deduplication table keeps each client’s 16 latest writes, and a retr
     for (const { kept: actual, model } of all) {
       for (const { id } of commands) {
         const later = [...model.keys()].filter((it) => it > id && clientOf(it) === clientOf(id));
-        expect(actual.of(id)).toBe(later.length < 16 ? model.get(id) : undefined);
+        expect(actual.versionOf(id)).toBe(later.length < 16 ? model.get(id) : undefined);
       }
     }
   });
@@ -150,10 +150,10 @@ test('replicas share the cached result of applying a log entry only if they held
 
 test('changing a clone of `OperationMarks` does not affect the original, and vice versa', () => {
   const marks = new OperationMarks();
-  for (let i = 0; i < 5000; i++) marks.began();
+  for (let i = 0; i < 5000; i++) marks.addOperation();
   marks.add(0, 1);
   const clone = marks.clone();
-  clone.began();
+  clone.addOperation();
   clone.add(0, 2);
   clone.add(5000, 4);
   marks.add(4999, 8);

@@ -20,9 +20,9 @@ import { forAll } from '../for-all.ts';
 type State = ReadonlyMap<string, unknown>;
 
 /** Returns the state after the transaction, or null if its reads contradict `state`. */
-function after({ type, steps }: RecordedTransaction, state: State): State | null {
+function after({ type, microOperations }: RecordedTransaction, state: State): State | null {
   const own = new Map(state);
-  for (const { f, key, value } of steps) {
+  for (const { f, key, value } of microOperations) {
     if (f === 'w') own.set(key, value);
     else if (type === 'ok' && (own.get(key) ?? null) !== value) return null;
   }
@@ -45,7 +45,7 @@ function hasOrder(
     left.some((next) => {
       if (next.type === 'fail' || left.some((other) => other.type === 'ok' && isFirst(other, next)))
         return false;
-      const writes = next.steps.filter(({ f }) => f === 'w');
+      const writes = next.microOperations.filter(({ f }) => f === 'w');
       const isPossible = (isSnapshot ? states : [now]).some(
         (state) => after(next, state) && writes.every(({ key }) => state.get(key) === now.get(key)),
       );
@@ -56,7 +56,8 @@ function hasOrder(
   );
 }
 
-const inTime = (a: RecordedTransaction, b: RecordedTransaction): boolean => a.end < b.call;
+const inTime = (a: RecordedTransaction, b: RecordedTransaction): boolean =>
+  a.completeIndex < b.invokeIndex;
 const LEVELS = [
   [inTime, false],
   [
@@ -107,7 +108,7 @@ function hasOrderedSnapshots(
     left.some((next) => {
       if (next.type === 'fail' || left.some((one) => one.type === 'ok' && isFirst(one, next)))
         return false;
-      const writes = next.steps.filter(({ f }) => f === 'w');
+      const writes = next.microOperations.filter(({ f }) => f === 'w');
       const isPossible = done
         .slice(done.findLastIndex(([one]) => !one || isFirst(one, next)))
         .some(
@@ -147,7 +148,13 @@ test('the fast read/write-register check gives the same verdict as the general s
   const verdicts = new Set<string>();
   const runs = process.env['PROVE'] ? 5000 : 300;
   forAll(runs, fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
-    const history = historyOf('rw-register', { events: 80, seed, clients: 7, keys: 3, lost: 60 });
+    const history = historyOf('rw-register', {
+      eventCount: 80,
+      seed,
+      clientCount: 7,
+      activeKeyCount: 3,
+      lostRepliesPerThousand: 60,
+    });
     // Move one completion earlier, which may break linearizability.
     const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
     const { call, end } = ends[which % ends.length]!;
@@ -169,7 +176,12 @@ test('the fast read/write-register check gives the same verdict as the general s
 
 test('a serializable history stays serializable when shuffled and checked without timing', () => {
   forAll(process.env['PROVE'] ? 2000 : 100, fc.integer({ min: 1, max: 40_000 }), (seed) => {
-    const history = historyOf('rw-register', { events: 160, seed, keys: 4, lost: 0 });
+    const history = historyOf('rw-register', {
+      eventCount: 160,
+      seed,
+      activeKeyCount: 4,
+      lostRepliesPerThousand: 0,
+    });
     const events = operationsOf(history.events)
       .toSorted((a, b) => ((a.index * seed) % 101) - ((b.index * seed) % 101))
       .flatMap(({ index: process, f, key, asked, answered, type }): RecordedEvent[] => [
@@ -184,12 +196,12 @@ test('a serializable history stays serializable when shuffled and checked withou
 test.each(JUDGED_MODELS)(
   'for the %s model, the checker’s search steps grow linearly with history length when keys are short-lived',
   (model) => {
-    const [few, many] = [2000, 20_000].map((events) => {
+    const [few, many] = [2000, 20_000].map((eventCount) => {
       const history = historyOf(model, {
-        events,
-        clients: 5,
-        writes: 8,
-        lost: model === 'bank' ? 0 : 10,
+        eventCount,
+        clientCount: 5,
+        writesPerKey: 8,
+        lostRepliesPerThousand: model === 'bank' ? 0 : 10,
       });
       return judged(writeHistories([history], 'jsonl')).judgement;
     });

@@ -116,7 +116,7 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
         // Check minimality: the counterexample becomes linearizable once any one operation is removed, along with the
         // operations that may have read its value.
         const rest = part.without([member]);
-        expect(rest.members).not.toContain(member);
+        expect(rest.operationIndexes).not.toContain(member);
         expect(isExplained(alone(history, rest.operations))).toBe(true);
       }
       expect(witness!.operations).toContain(witness!.blame);

@@ -107,7 +107,7 @@ test.each([
     );
     expect(incident).toMatchObject({
       inconsistent: outcomes.anomalies,
-      wrong: outcomes.requests - outcomes.correct,
+      unansweredOrInconsistent: outcomes.requests - outcomes.correct,
     });
 
     click(house.words.bar.beside);

@@ -133,7 +133,7 @@ export function runRandomRaft(seed: number, bug?: RaftBug): RandomRaftRun {
     })),
     network: new FibreNetwork({ sites: size, fibres, detectionDelay: 200 * MS }),
     clients,
-    access: clients.configs.map(({ place }) => ({
+    accessLinks: clients.configs.map(({ place }) => ({
       site: place,
       delay: { kind: 'constant', micros: MS },
     })),

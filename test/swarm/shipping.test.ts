@@ -74,7 +74,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
       at: dice.between(2 * S, REPAIRED_AT + S),
       service: 'main',
       host: dice.oneOf(service.hosts),
-      ...(dice.chance(40) && { hosts: dice.some(service.hosts) }),
+      ...(dice.chance(40) && { hosts: dice.subsetOf(service.hosts) }),
       ...(dice.chance(30) && { delay: dice.between(1, 3 * S) }),
     }));
     return withTimeline(run, takeovers);
@@ -157,9 +157,9 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
   );
 
   test('Raft’s safety invariants are skipped for forced failovers, but checked for planned leadership transfers', () => {
-    expect(applicableProperties(drawn(1).scenario).promises).toEqual([]);
-    const { promises } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
-    expect(promises.map(({ name }) => name)).toContain('leader-completeness');
+    expect(applicableProperties(drawn(1).scenario).properties).toEqual([]);
+    const { properties } = applicableProperties(drawRun(1, { ...RAFT, transfers: S }).scenario);
+    expect(properties.map(({ name }) => name)).toContain('leader-completeness');
   });
 });
 
@@ -180,8 +180,8 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
     });
     plant(simulation, tamper);
     simulation.runUntil(END);
-    const { promises, knobs } = applicableProperties(run.scenario);
-    const broken = promises.filter(({ kept }) => !kept({ simulation, invariants }, knobs));
+    const { properties, conditions } = applicableProperties(run.scenario);
+    const broken = properties.filter(({ kept }) => !kept({ simulation, invariants }, conditions));
     return { broken: broken.map(({ name }) => name), handovers };
   }
 

@@ -94,7 +94,7 @@ test('randomly generated runs at consistency level SERIAL are valid and exercise
   for (let seed = 1; seed <= 10; seed++) {
     const run = drawRun(seed, SERIAL_PROFILE);
     expect(scenarioProblems(run.scenario)).toEqual([]);
-    const names = applicableProperties(run.scenario).promises.map(({ name }) => name);
+    const names = applicableProperties(run.scenario).properties.map(({ name }) => name);
     expect(names).toEqual(expect.arrayContaining(['serial-is-linearizable', 'answers-again']));
     const simulation = simulated(run, run.scenario.duration);
     expect(simulation.history.at(-1)!.invokedAt).toBeGreaterThan(RECOVERED_AT);
@@ -113,7 +113,7 @@ test('the random run generator makes valid runs that together exercise every cor
     expect(parseRun(run).ok).toBe(true);
     expect(scenarioProblems(run.scenario)).toEqual([]);
     expect(drawRun(seed, profile)).toEqual(run);
-    for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
+    for (const { name } of applicableProperties(run.scenario).properties) given.add(name);
   }
   // Random runs never enable Dynamo's `age` option (reads report their staleness), so add a run that does.
   const aged = drawRun(1, {
@@ -127,7 +127,7 @@ test('the random run generator makes valid runs that together exercise every cor
     drawRun(1, SERIAL_PROFILE),
     ...ON_BLOCKS.map((profile) => drawRun(1, profile)),
   ])
-    for (const { name } of applicableProperties(scenario).promises) given.add(name);
+    for (const { name } of applicableProperties(scenario).properties) given.add(name);
   expect([...given].toSorted()).toEqual(SWARM_PROPERTIES.map(({ name }) => name).toSorted());
 });
 
@@ -149,7 +149,7 @@ test('reads are checked for freshness only when read and write quorums overlap a
       services: { main: { ...main, read: level, write: level, dynamo } },
       timeline: [],
     };
-    return applicableProperties(system).promises.some(
+    return applicableProperties(system).properties.some(
       ({ name }) => name === 'quorum-reads-are-fresh',
     );
   };

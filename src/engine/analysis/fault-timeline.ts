@@ -25,7 +25,7 @@ export interface Partition {
 interface Stretch {
   readonly since: Micros;
   readonly until: Micros;
-  readonly faults: readonly WindowFault[];
+  readonly faultKinds: readonly WindowFault[];
   readonly partition: Partition | undefined;
 }
 
@@ -107,52 +107,59 @@ function partitionOf(
 }
 
 export class FaultTimeline {
-  private readonly stretches: readonly Stretch[];
-  private readonly downtimes: readonly (readonly FaultSpan[])[];
+  private readonly faultPeriods: readonly Stretch[];
+  private readonly downtimesByHost: readonly (readonly FaultSpan[])[];
 
   constructor(scenario: Scenario, world: World, interventions: readonly Intervention[]) {
     const spans = spansOf(scenario, [...scenario.timeline, ...interventions]);
     const edges = [...new Set(spans.flatMap(({ since, until }) => [since, until]))].sort(
       (a, b) => a - b,
     );
-    this.stretches = edges.map((since, at) => {
+    this.faultPeriods = edges.map((since, at) => {
       const active = spans.filter((span) => span.since <= since && since < span.until);
       const cut = active.flatMap(({ kind, target }) =>
         kind === 'cut' ? scenario.fibres.findIndex(({ id }) => id === target) : [],
       );
       const partition = cut.length > 0 ? partitionOf(scenario, world, cut) : undefined;
-      const faults = active.map(({ kind }) => (kind === 'cut' && partition ? 'partition' : kind));
-      return { since, until: edges[at + 1] ?? Infinity, faults, partition };
+      const faultKinds = active.map(({ kind }) =>
+        kind === 'cut' && partition ? 'partition' : kind,
+      );
+      return { since, until: edges[at + 1] ?? Infinity, faultKinds, partition };
     });
-    this.downtimes = scenario.hosts.map(({ id }) =>
+    this.downtimesByHost = scenario.hosts.map(({ id }) =>
       spans.filter(({ kind, target }) => target === id && (kind === 'crash' || kind === 'pause')),
     );
   }
 
-  /** When a fault begins or ends, in order. */
-  get edges(): Micros[] {
-    return this.stretches.map(({ since }) => since);
+  get faultChangeTimes(): Micros[] {
+    return this.faultPeriods.map(({ since }) => since);
   }
 
   readonly wasDown = (host: number, from: Micros, to: Micros): boolean =>
-    this.downtimes[host]!.some(({ since, until }) => since <= to && from < until);
+    this.downtimesByHost[host]!.some(({ since, until }) => since <= to && from < until);
 
   /** From the latest fault that hit a healthy system until all faults were repaired. Null before the first fault. */
   latestWindow(now: Micros): OutcomeWindow | null {
     const end =
-      1 + this.stretches.findLastIndex(({ since, faults }) => since <= now && faults.length > 0);
+      1 +
+      this.faultPeriods.findLastIndex(
+        ({ since, faultKinds }) => since <= now && faultKinds.length > 0,
+      );
     if (end === 0) return null;
     const start =
-      1 + this.stretches.findLastIndex(({ faults }, at) => at < end && faults.length === 0);
-    const own = this.stretches.slice(start, end);
+      1 +
+      this.faultPeriods.findLastIndex(({ faultKinds }, at) => at < end && faultKinds.length === 0);
+    const own = this.faultPeriods.slice(start, end);
     const { until } = own.at(-1)!;
-    const faults = [...new Set(lasting(own, now).flatMap((stretch) => stretch.faults))];
+    const faults = [...new Set(lasting(own, now).flatMap((stretch) => stretch.faultKinds))];
     return { kind: 'fault', since: own[0]!.since, until: until <= now ? until : null, faults };
   }
 
   latestPartition({ kind, since, until }: OutcomeWindow, now: Micros): Partition | undefined {
     if (kind === 'run') return undefined;
-    const own = this.stretches.filter((one) => one.until > since && one.since < (until ?? now + 1));
+    const own = this.faultPeriods.filter(
+      (one) => one.until > since && one.since < (until ?? now + 1),
+    );
     return lasting(own, now).findLast(({ partition }) => partition)?.partition;
   }
 }

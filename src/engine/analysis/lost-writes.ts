@@ -11,10 +11,10 @@ export function lostWritesIn(
   window: OutcomeWindow,
   part?: KeySubset,
 ): OperationRecord[] {
-  const { judge, has } = counterAt(simulation, part);
+  const { judge, includesRequest } = counterAt(simulation, part);
   const requests = judge.source;
   return requests.lostWrites
     .flatMap(({ version }) => requests.history.operation(version) ?? [])
-    .filter((write) => has(write) && judge.outcome(write) === 'lostWrite')
+    .filter((write) => includesRequest(write) && judge.outcome(write) === 'lostWrite')
     .filter((write) => isDueIn(window, judge.dueAt(write)) || isLaterLoss(judge, window, write));
 }

@@ -93,24 +93,29 @@ function widest(spans: readonly DelayRange[]): DelayRange | null {
 
 interface RouteDelay extends DelayRange {
   /** Expected latency, which routing minimizes. */
-  readonly cost: number;
+  readonly expectedLatency: number;
 }
 
 function joined(first: RouteDelay, second: RouteDelay): RouteDelay {
   const most = first.most === null || second.most === null ? null : first.most + second.most;
-  return { cost: first.cost + second.cost, least: first.least + second.least, most };
+  return {
+    expectedLatency: first.expectedLatency + second.expectedLatency,
+    least: first.least + second.least,
+    most,
+  };
 }
 
 function pairSpan({ sites, fibres, hosts }: Scenario): DelayRange | null {
   const routes = new Map<string, RouteDelay>();
   const offer = (a: string, b: string, route: RouteDelay): void => {
     const pair = JSON.stringify([a, b]);
-    if (route.cost < (routes.get(pair)?.cost ?? Infinity)) routes.set(pair, route);
+    if (route.expectedLatency < (routes.get(pair)?.expectedLatency ?? Infinity))
+      routes.set(pair, route);
   };
   const routeOf = (a: string, b: string): RouteDelay | undefined =>
     routes.get(JSON.stringify([a, b]));
   for (const { a, b, latency } of fibres) {
-    const route = { ...delayRangeOf(latency), cost: expected(latency) };
+    const route = { ...delayRangeOf(latency), expectedLatency: expected(latency) };
     offer(a, b, route);
     offer(b, a, route);
   }

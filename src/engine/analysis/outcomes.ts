@@ -16,9 +16,9 @@ import type { NamedWindow, Run } from '../scenario/types.ts';
 
 export interface OutcomeScope {
   /** Counts only these keys. Pass the same object each time, or counting starts again. */
-  readonly part?: KeySubset | undefined;
+  readonly keySubset?: KeySubset | undefined;
   /** Replaces the latest fault's window, once it has begun. */
-  readonly named?: NamedWindow | undefined;
+  readonly namedWindow?: NamedWindow | undefined;
 }
 
 export interface RunOutcomes<S = Side> {
@@ -31,23 +31,23 @@ export interface RunOutcomes<S = Side> {
 /** Follows a run forwards, through any of its clones. */
 export class OutcomeCounter {
   readonly judge: RequestJudge;
-  readonly has: (request: AnyRequest) => boolean;
+  readonly includesRequest: (request: AnyRequest) => boolean;
   faults: FaultTimeline;
-  private readonly part: KeySubset | undefined;
+  private readonly keySubset: KeySubset | undefined;
   private readonly wholeRun: WindowTally;
   private seconds = { name: '', tally: new SecondsTally() };
-  private windowed: { readonly name: string; readonly tally: WindowTally } | null = null;
+  private windowTally: { readonly name: string; readonly tally: WindowTally } | null = null;
   private run: Run;
-  private events: number;
+  private eventsCounted: number;
 
   constructor({ scenario, run, now, events, requests }: Simulation, part?: KeySubset) {
     this.run = run;
-    this.events = events;
-    this.part = part;
-    this.has = (request) => !part || isInSubset(part, request);
+    this.eventsCounted = events;
+    this.keySubset = part;
+    this.includesRequest = (request) => !part || isInSubset(part, request);
     this.faults = new FaultTimeline(scenario, requests.measurer.world, run.interventions);
     this.judge = new RequestJudge({ ...requests, now, wasDown: this.faults.wasDown });
-    this.wholeRun = new WindowTally(this.judge, this.has);
+    this.wholeRun = new WindowTally(this.judge, this.includesRequest);
   }
 
   /** Moves on to `simulation`. Returns false if that is not a continuation of what has been counted. */
@@ -58,7 +58,7 @@ export class OutcomeCounter {
   ): boolean {
     const before: JudgeSource = this.judge.source;
     const same = run === this.run ? Infinity : sameUntil(this.run.interventions, run.interventions);
-    if (part !== this.part || Math.min(now, same) < before.now || events < this.events)
+    if (part !== this.keySubset || Math.min(now, same) < before.now || events < this.eventsCounted)
       return false;
     // A rolled-back write stops being lost if its branch of the log wins after all.
     if (before.lostWrites.some(({ version }, at) => version !== requests.lostWrites[at]?.version))
@@ -66,7 +66,7 @@ export class OutcomeCounter {
     if (same < Infinity)
       this.faults = new FaultTimeline(scenario, requests.measurer.world, run.interventions);
     this.run = run;
-    this.events = events;
+    this.eventsCounted = events;
     this.judge.advance({ ...requests, now, wasDown: this.faults.wasDown });
     return true;
   }
@@ -79,21 +79,21 @@ export class OutcomeCounter {
   }
 
   read(named?: NamedWindow): RunOutcomes {
-    const { judge, has } = this;
+    const { judge, includesRequest } = this;
     const window = this.window(named);
     const { sides = [], sideOf } = this.faults.latestPartition(window, judge.source.now) ?? {};
     const wholeRun = { ...this.wholeRun.read(WHOLE_RUN), sides: [] };
     const own = named ? [named.since, named.until ?? Infinity] : [];
     if (this.seconds.name !== own.join())
       this.seconds = { name: own.join(), tally: new SecondsTally() };
-    const edges = [...this.faults.edges, ...own].sort((a, b) => a - b);
-    const series = this.seconds.tally.read(judge, has, sideOf, edges);
+    const edges = [...this.faults.faultChangeTimes, ...own].sort((a, b) => a - b);
+    const series = this.seconds.tally.read(judge, includesRequest, sideOf, edges);
     if (window.kind === 'run') return { outcomes: wholeRun, wholeRun, series };
     const name = [window.kind, window.since, named?.until].join();
-    if (this.windowed?.name !== name)
-      this.windowed = { name, tally: new WindowTally(judge, has, window.since) };
-    const counted = this.windowed.tally.read(window, wholeRun.anomalies);
-    const bySide = this.windowed.tally.routes.bySide(sideOf);
+    if (this.windowTally?.name !== name)
+      this.windowTally = { name, tally: new WindowTally(judge, includesRequest, window.since) };
+    const counted = this.windowTally.tally.read(window, wholeRun.anomalies);
+    const bySide = this.windowTally.tally.routes.bySide(sideOf);
     const asked = sides
       .filter(({ id }) => id in bySide)
       .map((side) => ({ ...side, ...bySide[side.id]! }));
@@ -114,24 +114,24 @@ export function counterAt(simulation: Simulation, part?: KeySubset): OutcomeCoun
 
 export const countOutcomes = (
   simulation: Simulation,
-  { part, named }: OutcomeScope = {},
-): RunOutcomes => counterAt(simulation, part).read(named);
+  { keySubset, namedWindow }: OutcomeScope = {},
+): RunOutcomes => counterAt(simulation, keySubset).read(namedWindow);
 
 export interface ReportedOutcomes {
   readonly wholeRun: Outcomes<Side>;
   readonly latestFault: Outcomes<Side> | null;
   /** Of the window that the scenario names, once it has begun. */
-  readonly named: Outcomes<Side> | null;
+  readonly namedWindow: Outcomes<Side> | null;
 }
 
 /** The outcomes of all services, in each window that a report lists. */
 export function reportedOutcomes(simulation: Simulation): ReportedOutcomes {
   const { outcomes, wholeRun } = countOutcomes(simulation);
-  const named = simulation.scenario.shown?.window;
-  const own = named && countOutcomes(simulation, { named }).outcomes;
+  const namedWindow = simulation.scenario.shown?.window;
+  const own = namedWindow && countOutcomes(simulation, { namedWindow }).outcomes;
   return {
     wholeRun,
     latestFault: outcomes.window.kind === 'fault' ? outcomes : null,
-    named: own?.window.kind === 'named' ? own : null,
+    namedWindow: own?.window.kind === 'named' ? own : null,
   };
 }

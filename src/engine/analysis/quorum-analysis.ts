@@ -84,9 +84,9 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
   const config = resolveDynamoConfig(
     protocolSetup(service, scenario, { protocol: dynamoProtocol.name }),
   );
-  const walk = walkUnder(config, key);
-  const { write, read, shared, sharedAtHome } = leastSharing(config, walk);
-  const of = { config, walk, hosts: service.hosts };
+  const preferenceList = walkUnder(config, key);
+  const { write, read, shared, sharedAtHome } = leastSharing(config, preferenceList);
+  const of = { config, preferenceList, hosts: service.hosts };
   return {
     kept: replicationFactorOf(config),
     copies: quorumReplicasOf(of, write, read),
@@ -94,7 +94,7 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
     read: levelRequirementOf(config.read, read),
     shared,
     sharedAtHome,
-    standIns: config.quorum === 'sloppy' && walk.standIns.length > 0,
+    standIns: config.quorum === 'sloppy' && preferenceList.fallbacks.length > 0,
     cuts: scenario.cuts.map((cut) => ({
       id: cut.id,
       sides: sidesOf(scenario, cut.fibres)
@@ -107,7 +107,7 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
 
 interface Configured {
   readonly config: DynamoConfig;
-  readonly walk: PreferenceList;
+  readonly preferenceList: PreferenceList;
   readonly hosts: readonly string[];
 }
 
@@ -145,20 +145,20 @@ function levelRequirementOf(
   level: ConsistencyLevelName | number,
   required: Requirement,
 ): LevelRequirement {
-  const need = required.reduce((sum, share) => sum + share.need, 0);
+  const need = required.reduce((sum, share) => sum + share.requiredCount, 0);
   if (level === 'EACH_QUORUM') return { need, where: 'every-region' };
   const own = level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
   return { need, where: own ? 'own-region' : 'anywhere' };
 }
 
 function quorumReplicasOf(
-  { config, walk, hosts }: Configured,
+  { config, preferenceList, hosts }: Configured,
   write: Requirement,
   read: Requirement,
 ) {
   const region = regionOf(config);
   // Sort by host order, which users see, rather than ring order.
-  const owners = [...walk.owners].sort((a, b) => a - b);
+  const owners = [...preferenceList.owners].sort((a, b) => a - b);
   const covers = leastOverlap(write, read, owners, region);
   return owners.map((owner) => ({
     host: hosts[owner]!,
@@ -169,14 +169,14 @@ function quorumReplicasOf(
 }
 
 function sideAbility(
-  { config, walk, hosts }: Configured,
+  { config, preferenceList, hosts }: Configured,
   name: string,
   joined: readonly string[],
 ): SideAbility {
   const here = config.members.filter((member) => joined.includes(hosts[member]!));
   const parts: { hosts: string[]; powers: ReadWriteAbility }[] = [];
   for (const coordinator of here) {
-    const powers = quorumAbilitiesOf(config, walk, coordinator, (replica) =>
+    const powers = quorumAbilitiesOf(config, preferenceList, coordinator, (replica) =>
       here.includes(replica),
     );
     const alike = parts.find(
@@ -185,7 +185,12 @@ function sideAbility(
     if (alike) alike.hosts.push(hosts[coordinator]!);
     else parts.push({ hosts: [hosts[coordinator]!], powers });
   }
-  const copies = walk.owners.filter((owner) => here.includes(owner)).length;
-  const idle = config.quorum === 'sloppy' ? here.length - copies : 0;
-  return { name, copies, standIns: Math.min(idle, walk.owners.length - copies), parts };
+  const replicaCount = preferenceList.owners.filter((owner) => here.includes(owner)).length;
+  const idle = config.quorum === 'sloppy' ? here.length - replicaCount : 0;
+  return {
+    name,
+    copies: replicaCount,
+    standIns: Math.min(idle, preferenceList.owners.length - replicaCount),
+    parts,
+  };
 }

@@ -18,8 +18,8 @@ export interface RequestQuery extends RequestFilter {
 
 export interface ListedRequest extends JudgedRequest {
   /** The index of the client's site, and the id of its side in the window's latest partition. */
-  readonly place: number;
-  readonly side: number | undefined;
+  readonly siteIndex: number;
+  readonly sideId: number | undefined;
   /** Of a stale read: how many writes it missed (`k`), and for how long it had been out of date (`t`). */
   readonly staleness: { readonly k: number; readonly t: Micros } | undefined;
 }
@@ -41,16 +41,16 @@ const selections = new WeakMap<OutcomeCounter, { name: string; selection: Reques
 export function listRequests(
   simulation: Simulation,
   { figure, side, place, client, wholeRun, ids, from = Infinity, limit = Infinity }: RequestQuery,
-  { part, named }: OutcomeScope = {},
+  { keySubset, namedWindow }: OutcomeScope = {},
 ): RequestList {
-  const counter = counterAt(simulation, part);
-  const { judge, has, faults } = counter;
+  const counter = counterAt(simulation, keySubset);
+  const { judge, includesRequest, faults } = counter;
   const { history, measurer } = judge.source;
-  const window = wholeRun ? WHOLE_RUN : counter.window(named);
+  const window = wholeRun ? WHOLE_RUN : counter.window(namedWindow);
   const partition = faults.latestPartition(window, simulation.now);
   const sideOf = (one: AnyRequest) => partition?.sideOf(one.place, judge.replicaOf(one).site);
   const matches = (one: AnyRequest): boolean =>
-    has(one) &&
+    includesRequest(one) &&
     (place === undefined || one.place === place) &&
     (client === undefined || one.client === client) &&
     (side === undefined || sideOf(one) === side);
@@ -69,8 +69,8 @@ export function listRequests(
     from: first,
     requests: found.slice(first, first + limit).map((one) => ({
       ...judge.describe(one, isSent(one) ? one.outcome === null : isOfWaiting(figure)),
-      place: one.place,
-      side: sideOf(one),
+      siteIndex: one.place,
+      sideId: sideOf(one),
       staleness: isSent(one) ? measurer.staleness(one.id) : undefined,
     })),
     latestByHand: history.hasManualOperations

@@ -24,7 +24,7 @@ function sourcesOf(transactions: Transactions, init: unknown): Sources {
   const writers = new Map<string, RecordedTransaction[]>();
   for (const one of transactions) {
     const last = new Map(
-      one.steps.filter(({ f }) => f === 'w').map(({ key, value }) => [key, value]),
+      one.microOperations.filter(({ f }) => f === 'w').map(({ key, value }) => [key, value]),
     );
     for (const [key, value] of last) {
       const version = versionOf(key, value);
@@ -32,7 +32,7 @@ function sourcesOf(transactions: Transactions, init: unknown): Sources {
     }
   }
   const sources = new Map<MicroOperation, RecordedTransaction | null>();
-  for (const step of transactions.flatMap(({ steps }) => steps)) {
+  for (const step of transactions.flatMap(({ microOperations }) => microOperations)) {
     const version = versionOf(step.key, step.value);
     const isInitial = version === versionOf(step.key, firstUnder(init, step.key));
     const all = [...(writers.get(version) ?? []), ...(isInitial ? [null] : [])];
@@ -46,7 +46,7 @@ function unitsWithin(part: Transactions, sources: Sources, init: unknown): reado
   const members = new Set<unknown>([...part, null]);
   const isKnown = (step: MicroOperation) => step.f === 'w' || members.has(sources.get(step));
   const units = unitsOf(
-    part.map((one) => ({ ...one, steps: one.steps.filter(isKnown) })),
+    part.map((one) => ({ ...one, microOperations: one.microOperations.filter(isKnown) })),
     init,
   );
   return typeof units === 'string' ? [] : units;
@@ -55,14 +55,14 @@ function unitsWithin(part: Transactions, sources: Sources, init: unknown): reado
 /** A search for an order that satisfies `level`. Changes `units`. */
 function searchAt(level: Isolation, units: readonly SerialUnit[]): SerialOrder {
   if (level === 'snapshot-isolation') return new SerialOrder(readsApartFromWrites(units), false);
-  if (level === 'serializable') for (const unit of units) unit.after = null;
+  if (level === 'serializable') for (const unit of units) unit.sessionPredecessor = null;
   return new SerialOrder(units, level === 'strict-serializable');
 }
 
 /** An order in which each write precedes its readers, which is all that read committed asks. */
 function readOrder(units: readonly SerialUnit[]): readonly SerialUnit[] {
   const [seen, order] = [new Set<SerialUnit>(), new Set<SerialUnit>()];
-  const open = units.toSorted((a, b) => b.end - a.end);
+  const open = units.toSorted((a, b) => b.completeIndex - a.completeIndex);
   for (let unit = open.pop(); unit; unit = open.pop()) {
     if (seen.has(unit)) order.add(unit);
     else open.push(unit, ...unit.reads.flatMap(({ from }) => from ?? []));
@@ -75,8 +75,8 @@ function readOrder(units: readonly SerialUnit[]): readonly SerialUnit[] {
 function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): void {
   const places = new Map<SerialUnit | null, number>(units.map((unit, at) => [unit, at]));
   const [latest, next] = [new Map<string, number>(), new Map<string, number>()];
-  for (const [at, { writes }] of units.entries()) {
-    for (const key of writes) {
+  for (const [at, { writtenKeys }] of units.entries()) {
+    for (const key of writtenKeys) {
       const before = latest.get(key) ?? -1;
       if (before >= 0) graph.add(before, at, KIND.ww);
       next.set(`${before} ${key}`, at);
@@ -127,20 +127,22 @@ export function blindWriteAnomaly(
   const order =
     ISOLATION.slice(ISOLATION.indexOf(level) + 1, ISOLATION.indexOf('read-committed'))
       .map((lower) => searchAt(lower, units))
-      .find((search) => search.run(stepsFor(2 * units.length)))?.calls ??
-    readOrder(units).map(({ call }) => call);
+      .find((search) => search.run(stepsFor(2 * units.length)))?.orderedInvokeIndexes ??
+    readOrder(units).map(({ invokeIndex }) => invokeIndex);
   // Under snapshot isolation a transaction appears twice. The map keeps its later place, which is its commit.
   const places = new Map(order.map((call, at) => [call, at]));
-  const inOrder = <T extends { readonly call: number }>(list: readonly T[]): T[] =>
+  const inOrder = <T extends { readonly invokeIndex: number }>(list: readonly T[]): T[] =>
     list
-      .filter(({ call }) => places.has(call))
-      .sort((a, b) => places.get(a.call)! - places.get(b.call)!);
+      .filter(({ invokeIndex }) => places.has(invokeIndex))
+      .sort((a, b) => places.get(a.invokeIndex)! - places.get(b.invokeIndex)!);
   const { anomalies } = isolationOf(inOrder(proof), {
-    found: [],
-    happened: new Uint8Array(units.length).fill(1),
-    depend: (graph) => addDependencies(graph, inOrder(units)),
+    anomalies: [],
+    isCommitted: new Uint8Array(units.length).fill(1),
+    addDependencies: (graph) => addDependencies(graph, inOrder(units)),
   });
   const cycle = anomalies.find(({ name }) => name !== 'lost-update' && rulesOut(name, level));
-  const operations = proof.toSorted((a, b) => a.end - b.end).map(({ at }) => at);
+  const operations = proof
+    .toSorted((a, b) => a.completeIndex - b.completeIndex)
+    .map(({ at }) => at);
   return cycle ? { name: cycle.name, count: 1, operations, edges: [] } : null;
 }

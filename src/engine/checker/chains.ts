@@ -10,25 +10,26 @@ import type { Block, Cluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, Cluster> {
   /** Returns edges that prove `version` took effect: a chain of updates from it to a version that was read. */
-  shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
+  proofOfEffect(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
     let at = version;
     while (at !== null) {
       const known = this.get(at) ?? retired.find(at);
       if (!known) break;
-      if (known.fOp !== 0) return [...edges, [at, known.fOp, 'reads-from']];
-      if (known.next !== null) edges.push([at, known.next, 'update']);
-      at = known.next;
+      if (known.firstCompletedOp !== 0)
+        return [...edges, [at, known.firstCompletedOp, 'reads-from']];
+      if (known.nextVersion !== null) edges.push([at, known.nextVersion, 'update']);
+      at = known.nextVersion;
     }
     return edges;
   }
 
   /** Returns, as evidence edges, the updates that link `version` to the chain of versions in `block`. */
-  links(block: Block, version: VersionId): EvidenceEdge[] {
-    const wanted = new Set([version, block.fVersion, block.sVersion]);
+  chainEdges(block: Block, version: VersionId): EvidenceEdge[] {
+    const wanted = new Set([version, block.firstCompletedVersion, block.lastInvokedVersion]);
     const edges: EvidenceEdge[] = [];
     let inside = false;
-    for (let c = this.get(block.tail); c; c = this.before(c)) {
+    for (let c = this.get(block.tail); c; c = this.predecessorOf(c)) {
       inside = wanted.delete(c.version) || inside;
       if (wanted.size === 0) break;
       if (inside && c.previous !== null) edges.push([c.previous, c.version, 'update']);
@@ -43,18 +44,23 @@ export class VersionChains extends Map<VersionId, Cluster> {
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;
     for (const cluster of this.values()) {
-      if (cluster.f === BEFORE || cluster.f >= call || cluster.call < since) continue;
-      if (!newest || cluster.s > newest.s) newest = cluster;
+      if (
+        cluster.firstCompletionIndex === BEFORE ||
+        cluster.firstCompletionIndex >= call ||
+        cluster.invokeIndex < since
+      )
+        continue;
+      if (!newest || cluster.lastInvokeIndex > newest.lastInvokeIndex) newest = cluster;
     }
     return newest;
   }
 
-  before(cluster: Cluster): Cluster | undefined {
+  predecessorOf(cluster: Cluster): Cluster | undefined {
     return cluster.previous === null ? undefined : this.get(cluster.previous);
   }
 
-  after(cluster: Cluster): Cluster | undefined {
-    return cluster.next === null ? undefined : this.get(cluster.next);
+  successorOf(cluster: Cluster): Cluster | undefined {
+    return cluster.nextVersion === null ? undefined : this.get(cluster.nextVersion);
   }
 
   clone(): VersionChains {

@@ -78,13 +78,13 @@ export function staleInChain(
   const links = [version, ...chain.map((cluster) => cluster.version)];
   return violation(
     event,
-    newer.fByRead ? 'backwards' : 'stale',
+    newer.isFirstCompletedRead ? 'backwards' : 'stale',
     [version, newer.version],
     [
       [version, event.operation, 'reads-from'],
       ...links.slice(1).map((to, i): EvidenceEdge => [links[i]!, to, 'update']),
-      [newer.version, newer.fOp, 'reads-from'],
-      [newer.fOp, event.operation, 'real-time'],
+      [newer.version, newer.firstCompletedOp, 'reads-from'],
+      [newer.firstCompletedOp, event.operation, 'real-time'],
     ],
   );
 }
@@ -100,18 +100,19 @@ export function blockConflict(
   [u, v]: readonly [Block, Block],
   links: readonly EvidenceEdge[],
 ): Violation {
-  const kind = v.f < call ? (v.fByRead ? 'backwards' : 'stale') : 'order';
+  const kind =
+    v.firstCompletionIndex < call ? (v.isFirstCompletedRead ? 'backwards' : 'stale') : 'order';
   return violation(
     event,
     kind,
-    [version, v.fVersion],
+    [version, v.firstCompletedVersion],
     [
       [version, event.operation, 'reads-from'],
       ...endsOf(u),
       ...endsOf(v),
       ...links,
-      [v.fOp, u.sOp, 'real-time'],
-      [u.fOp, v.sOp, 'real-time'],
+      [v.firstCompletedOp, u.lastInvokedOp, 'real-time'],
+      [u.firstCompletedOp, v.lastInvokedOp, 'real-time'],
     ],
   );
 }
@@ -119,8 +120,8 @@ export function blockConflict(
 /** Returns reads-from edges for the first operation in `block` to complete and the last one to begin. */
 function endsOf(block: Block): EvidenceEdge[] {
   return [
-    [block.fVersion, block.fOp, 'reads-from'],
-    [block.sVersion, block.sOp, 'reads-from'],
+    [block.firstCompletedVersion, block.firstCompletedOp, 'reads-from'],
+    [block.lastInvokedVersion, block.lastInvokedOp, 'reads-from'],
   ];
 }
 
@@ -131,18 +132,18 @@ export function readOfRetired(
   dead: RetiredVersion,
   shown: readonly EvidenceEdge[] = [],
 ): Violation {
-  if (event.f === 'update' && dead.next !== null) {
-    return fork(event, version, dead.next, event.version ?? event.operation, shown);
+  if (event.f === 'update' && dead.nextVersion !== null) {
+    return fork(event, version, dead.nextVersion, event.version ?? event.operation, shown);
   }
-  const { newer, newerOp, newerByRead, newerStart, olderOp } = dead.proof;
+  const { newerVersion, newerOp, newerByRead, newerStart, olderOp } = dead.proof;
   return violation(
     event,
     newerByRead ? 'backwards' : 'stale',
-    [version, newer],
+    [version, newerVersion],
     [
       [version, event.operation, 'reads-from'],
       [version, olderOp, 'reads-from'],
-      [newer, newerOp, 'reads-from'],
+      [newerVersion, newerOp, 'reads-from'],
       [olderOp, newerStart, 'real-time'],
       [newerOp, event.operation, 'real-time'],
     ],

@@ -12,7 +12,7 @@ import { registerEffectOf } from './search/registers.ts';
 export interface ImportedRecords {
   readonly records: readonly OperationRecord[];
   /** How many results could not be tied to one version, such as a read of a value that was written twice. */
-  readonly undecided: number;
+  readonly ambiguousCount: number;
 }
 
 const REGISTERS: ReadonlySet<RecordedModel> = new Set([
@@ -39,13 +39,17 @@ export function imported({ model, init, events }: RecordedHistory): ImportedReco
   const effects = operations.map((operation) => registerEffectOf(model, operation));
   const versions = new Versions(init, operationId(sessions.size, 0));
   operations.forEach(({ key, call }, at) => {
-    if ('made' in (effects[at] ?? {})) versions.wrote(key, effects[at]!.made, ids[at]!, call);
+    if ('writtenValue' in (effects[at] ?? {}))
+      versions.recordWrite(key, effects[at]!.writtenValue, ids[at]!, call);
   });
-  let undecided = 0;
+  let ambiguousCount = 0;
   const records = operations.map((operation, at): OperationRecord => {
     const effect = effects[at] ?? {};
-    const saw = 'saw' in effect ? versions.seen(operation, effect.saw, ids[at]!) : undefined;
-    if (('saw' in effect && saw === undefined) || 'missed' in effect) undecided++;
+    const saw =
+      'readValue' in effect
+        ? versions.versionRead(operation, effect.readValue, ids[at]!)
+        : undefined;
+    if (('readValue' in effect && saw === undefined) || 'excludedValue' in effect) ambiguousCount++;
     const { type, call, end } = operation;
     return {
       id: ids[at]!,
@@ -65,7 +69,7 @@ export function imported({ model, init, events }: RecordedHistory): ImportedReco
       ...(saw === undefined ? {} : { seen: { id: saw, data: null } }),
     };
   });
-  return { records, undecided };
+  return { records, ambiguousCount };
 }
 
 function operationOf({ f, key: name }: RecordedOperation, saw: VersionId | undefined): Operation {
@@ -79,42 +83,50 @@ function operationOf({ f, key: name }: RecordedOperation, saw: VersionId | undef
 }
 
 class Versions {
-  private readonly init: unknown;
-  private readonly unwritten: OperationId;
-  private readonly writers = new Map<string, { readonly id: VersionId; readonly call: number }[]>();
+  private readonly initialState: unknown;
+  private readonly unwrittenVersionId: OperationId;
+  private readonly writers = new Map<
+    string,
+    { readonly id: VersionId; readonly invokeIndex: number }[]
+  >();
 
   /** `unwritten` is the id returned for values that were never written. */
   constructor(init: unknown, unwritten: OperationId) {
-    this.init = init;
-    this.unwritten = unwritten;
+    this.initialState = init;
+    this.unwrittenVersionId = unwritten;
   }
 
-  wrote(key: string | null, value: unknown, id: VersionId, call: number): void {
-    this.of(key, value).push({ id, call });
+  recordWrite(key: string | null, value: unknown, id: VersionId, invokeIndex: number): void {
+    this.writesOf(key, value).push({ id, invokeIndex });
   }
 
   /**
    * Returns the version that an operation read, by finding the write of `value`. The operation's own write (`own`) is
    * not a candidate. Returns undefined if several writes could be the source.
    */
-  seen({ key, end }: RecordedOperation, value: unknown, own: OperationId): VersionId | undefined {
-    const writers = this.of(key, value).filter(({ id }) => id !== own);
-    const begun = writers.filter(({ call }) => call < end);
+  versionRead(
+    { key, end }: RecordedOperation,
+    value: unknown,
+    own: OperationId,
+  ): VersionId | undefined {
+    const writers = this.writesOf(key, value).filter(({ id }) => id !== own);
+    const begun = writers.filter(({ invokeIndex }) => invokeIndex < end);
     const possible = begun.length > 0 ? begun : writers;
     if (possible.length > 1) return undefined;
-    return possible[0]?.id ?? this.unwritten;
+    return possible[0]?.id ?? this.unwrittenVersionId;
   }
 
-  private of(
+  private writesOf(
     key: string | null,
     value: unknown,
-  ): { readonly id: VersionId; readonly call: number }[] {
+  ): { readonly id: VersionId; readonly invokeIndex: number }[] {
     const name = JSON.stringify([key, value]);
     let writers = this.writers.get(name);
     if (!writers) {
       const isFirst =
-        JSON.stringify(value ?? null) === JSON.stringify(firstUnder(this.init, key) ?? null);
-      this.writers.set(name, (writers = isFirst ? [{ id: INITIAL, call: -1 }] : []));
+        JSON.stringify(value ?? null) ===
+        JSON.stringify(firstUnder(this.initialState, key) ?? null);
+      this.writers.set(name, (writers = isFirst ? [{ id: INITIAL, invokeIndex: -1 }] : []));
     }
     return writers;
   }

@@ -11,13 +11,13 @@ export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
 
 /**
  * A node in the version ancestry tree. It is immutable, because cloned checkers share nodes. A root's `parent` and
- * `jump` point to the root itself.
+ * `skipAncestor` point to the root itself.
  */
 class Node {
   readonly version: VersionId;
   readonly depth: number;
   readonly parent: Node;
-  readonly jump: Node;
+  readonly skipAncestor: Node;
   readonly root: Node;
   /** The top of this node's first-child path: climb while the node is a first child. Speeds up `isAncestorOf`. */
   readonly line: Node;
@@ -28,7 +28,7 @@ class Node {
     this.parent = parent ?? this;
     this.depth = parent ? parent.depth + 1 : 0;
     this.root = parent ? parent.root : this;
-    this.jump = parent ? jumpFrom(parent) : this;
+    this.skipAncestor = parent ? jumpFrom(parent) : this;
     this.line = parent && !parent.isCarriedOn ? parent.line : this;
     if (parent) parent.isCarriedOn = true;
   }
@@ -38,8 +38,8 @@ class Node {
     let node = later;
     while (node.line !== this.line) {
       if (node.line.depth <= this.depth) return false;
-      const { jump, parent } = node.line;
-      node = jump.depth >= this.depth ? jump : parent;
+      const { skipAncestor, parent } = node.line;
+      node = skipAncestor.depth >= this.depth ? skipAncestor : parent;
     }
     return true;
   }
@@ -47,18 +47,20 @@ class Node {
 
 /** Returns the skew-binary jump pointer for a new child of `parent`. A jump pointer is a shortcut to an ancestor. */
 function jumpFrom(parent: Node): Node {
-  const { jump, depth } = parent;
-  return depth - jump.depth === jump.depth - jump.jump.depth ? jump.jump : parent;
+  const { skipAncestor, depth } = parent;
+  return depth - skipAncestor.depth === skipAncestor.depth - skipAncestor.skipAncestor.depth
+    ? skipAncestor.skipAncestor
+    : parent;
 }
 
 export class Lineage {
   private nodes = new ByOperation<Node>();
   /** For each version whose parent is still unknown, its descendants. Parents are listed before their children. */
-  private detached = new Map<VersionId, VersionId[]>();
+  private descendantsOfOrphans = new Map<VersionId, VersionId[]>();
 
   /** Records that `version` was derived from `parent`. Later calls for the same version are ignored. */
-  link(version: VersionId, parent: VersionId): void {
-    const waiting = this.detached.get(version);
+  setParent(version: VersionId, parent: VersionId): void {
+    const waiting = this.descendantsOfOrphans.get(version);
     if (!waiting) {
       if (this.nodes.get(version)) return;
       if (parent === INITIAL) this.addRoot(version);
@@ -66,9 +68,9 @@ export class Lineage {
       return;
     }
     // Ignore a parent that would make `version` its own ancestor. Only a faulty history has such a cycle.
-    const kinship = this.kinship(version, parent);
+    const kinship = this.relationOf(version, parent);
     if (kinship === 'ancestor' || kinship === 'same') return;
-    this.detached.delete(version);
+    this.descendantsOfOrphans.delete(version);
     if (parent === INITIAL) return;
     const parents = waiting.map((each) => this.nodes.get(each)!.parent.version);
     this.addChild(version, parent);
@@ -76,7 +78,7 @@ export class Lineage {
   }
 
   /** How `a` is related to `b`, as far as is known. The initial version is an ancestor of all others. */
-  kinship(a: VersionId, b: VersionId): Kinship {
+  relationOf(a: VersionId, b: VersionId): Kinship {
     if (a === b) return 'same';
     if (a === INITIAL) return 'ancestor';
     if (b === INITIAL) return 'descendant';
@@ -90,7 +92,8 @@ export class Lineage {
   clone(): Lineage {
     const copy = new Lineage();
     copy.nodes = this.nodes.clone();
-    for (const [root, others] of this.detached) copy.detached.set(root, others.slice());
+    for (const [root, others] of this.descendantsOfOrphans)
+      copy.descendantsOfOrphans.set(root, others.slice());
     return copy;
   }
 
@@ -105,9 +108,9 @@ export class Lineage {
     let under = this.nodes.get(parent);
     if (!under) {
       under = this.addRoot(parent);
-      this.detached.set(parent, []);
+      this.descendantsOfOrphans.set(parent, []);
     }
     this.nodes.set(version, new Node(version, under));
-    this.detached.get(under.root.version)?.push(version);
+    this.descendantsOfOrphans.get(under.root.version)?.push(version);
   }
 }

@@ -11,11 +11,11 @@ import type { Verdict, Violation } from './verdict.ts';
 export class LinearizabilityChecker {
   private registers = new ByKey<RegisterChecker>();
   private violated = false;
-  private readonly midway: boolean;
+  private readonly startsMidRun: boolean;
 
   /** Set `midway` if the checker starts mid-run, at a mode switch, and so has not seen the earlier operations. */
   constructor(midway = false) {
-    this.midway = midway;
+    this.startsMidRun = midway;
   }
 
   /** Processes the next event. Returns the violation that the event makes certain, or null. */
@@ -23,7 +23,7 @@ export class LinearizabilityChecker {
     const { service, key } = event;
     let register = this.registers.get(service, key);
     if (!register) {
-      register = new RegisterChecker(this.midway ? new PreSwitchVersions() : null);
+      register = new RegisterChecker(this.startsMidRun ? new PreSwitchVersions() : null);
       this.registers.set(service, key, register);
     }
     const found = register.push(event);
@@ -36,7 +36,7 @@ export class LinearizabilityChecker {
   }
 
   clone(): LinearizabilityChecker {
-    const copy = new LinearizabilityChecker(this.midway);
+    const copy = new LinearizabilityChecker(this.startsMidRun);
     copy.violated = this.violated;
     copy.registers = this.registers.clone((register) => register.clone());
     return copy;

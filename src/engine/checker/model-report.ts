@@ -91,11 +91,11 @@ export function modelReportOfRecorded(
 ): ModelReport | null {
   const found = imported(history);
   if (!found) return null;
-  const { records, undecided } = found;
-  const searched = undecided > 0 ? (judgement ?? judgeLinearizable(history)) : null;
+  const { records, ambiguousCount } = found;
+  const searched = ambiguousCount > 0 ? (judgement ?? judgeLinearizable(history)) : null;
   // Imported histories have event indices instead of times, so the time bound on staleness cannot be checked.
   const bounds = { k: options.bounds?.k ?? BOUNDS.k, t: Infinity };
-  return judged(records, { ...options, bounds }, undecided, searched);
+  return judged(records, { ...options, bounds }, ambiguousCount, searched);
 }
 
 /** Checks an imported history against one weak consistency model, using only sessions and values, not real time. */
@@ -103,7 +103,7 @@ export function judgeRecorded(history: RecordedHistory, model: WeakModel): Model
   const found = imported(history);
   if (!found) return null;
   const judged = new WeakModels(transactionsOfRecords(found.records)).judge(model);
-  const isSure = judged.verdict !== 'ok' || found.undecided === 0;
+  const isSure = judged.verdict !== 'ok' || found.ambiguousCount === 0;
   return isSure ? judged : { verdict: 'unknown', why: 'undecided', proof: null };
 }
 
@@ -158,7 +158,7 @@ function judged(
   const results: Partial<Record<ConsistencyModel, ModelResult>> = {};
   results.linearizable = offline
     ? result(ofJudgement(offline), true)
-    : result(replay.linearizable(models));
+    : result(replay.checkLinearizability(models));
   const holds = (model: ConsistencyModel): boolean =>
     results[model]?.verdict === 'ok' ||
     CONSISTENCY_MODELS.some((other) => WEAKER[other].includes(model) && holds(other));
@@ -168,13 +168,13 @@ function judged(
       ? result({ verdict: 'ok' }, true)
       : result(models.judge(model, operations));
   }
-  const sessions = replay.sessions(models, holds('weak-causal'));
+  const sessions = replay.checkSessions(models, holds('weak-causal'));
   for (const guarantee of SESSION_GUARANTEES) results[guarantee] = result(sessions[guarantee]);
   const { first, worst, reads: measured } = recencyOf(replay.events, replay.lookup, bounds);
   results['bounded-staleness'] = result({
     verdict: first === null ? 'ok' : 'violated',
     checked: measured,
-    proof: first === null ? null : proofOfLag(records, replay.place(first)),
+    proof: first === null ? null : proofOfLag(records, replay.positionOf(first)),
   });
   Object.assign(results, agreement(records, replicas));
   return {
@@ -245,32 +245,38 @@ function propagateVerdicts(
 class HistoryReplay {
   readonly events: readonly HistoryEvent[];
   private readonly records: readonly OperationRecord[];
-  private readonly places: ReadonlyMap<OperationId, number>;
+  private readonly positionsById: ReadonlyMap<OperationId, number>;
 
   constructor(records: readonly OperationRecord[]) {
     this.records = records;
-    this.places = new Map(records.map(({ id }, place) => [id, place]));
+    this.positionsById = new Map(records.map(({ id }, place) => [id, place]));
     // `eventsOf` returns a sparse array (it skips uninformative events), and `filter` removes the holes.
     this.events = eventsOf(records).filter(() => true);
   }
 
   readonly lookup = (id: OperationId): OperationRecord | undefined =>
-    this.records[this.places.get(id) ?? -1];
+    this.records[this.positionsById.get(id) ?? -1];
 
-  place(id: OperationId): number {
-    return this.places.get(id) ?? -1;
+  positionOf(id: OperationId): number {
+    return this.positionsById.get(id) ?? -1;
   }
 
-  linearizable(models: WeakModels): Pick<ModelResult, 'verdict' | 'proof' | 'operations'> {
+  checkLinearizability(models: WeakModels): Pick<ModelResult, 'verdict' | 'proof' | 'operations'> {
     const checker = new LinearizabilityChecker();
     for (const event of this.events) {
       const found = checker.push(event);
       if (!found) continue;
-      const places = found.operations.map((id) => this.place(id)).filter((at) => at >= 0);
+      const places = found.operations.map((id) => this.positionOf(id)).filter((at) => at >= 0);
       const operations = places.toSorted((a, b) => a - b);
       const proof: ModelProof | null =
         found.kind === 'thin-air'
-          ? { kind: found.kind, operations, blame: this.place(found.blame), cycle: [], support: [] }
+          ? {
+              kind: found.kind,
+              operations,
+              blame: this.positionOf(found.blame),
+              cycle: [],
+              support: [],
+            }
           : models.proofInTime(operations);
       return { verdict: 'violated', proof, operations: proof?.operations ?? operations };
     }
@@ -278,11 +284,11 @@ class HistoryReplay {
   }
 
   /** Checks the session guarantees. Set `hold` if they are already known to hold and only the read counts are needed. */
-  sessions(
+  checkSessions(
     models: WeakModels,
     hold: boolean,
   ): Record<Guarantee, Pick<ModelResult, 'verdict' | 'checked' | 'proof'>> {
-    const checker = new SessionChecker(this.isOlder, hold ? undefined : Infinity);
+    const checker = new SessionChecker(this.compareVersions, hold ? undefined : Infinity);
     for (const event of this.events) checker.push(event, this.lookup(event.operation)!);
     const clients = [...new Set(this.records.map(({ client }) => client))];
     const all = clients.map((client) => checker.status(client));
@@ -298,17 +304,17 @@ class HistoryReplay {
   }
 
   private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModels) {
-    const from = this.place(returned);
+    const from = this.positionOf(returned);
     // The read returned a value that nobody wrote, so it is invalid rather than stale.
     if (from < 0 && returned !== INITIAL) return models.proofOfFlaw();
-    return models.proofOfOld(this.place(blame), from, this.place(expected));
+    return models.proofOfOld(this.positionOf(blame), from, this.positionOf(expected));
   }
 
   /**
    * Compares two versions written by one client: negative if `a` is older. Returns undefined if different clients wrote
    * them, or if the earlier write was not acknowledged.
    */
-  private readonly isOlder = (a: VersionId, b: VersionId): number | undefined => {
+  private readonly compareVersions = (a: VersionId, b: VersionId): number | undefined => {
     if (clientOf(a) !== clientOf(b)) return undefined;
     const earlier = this.lookup(Math.min(a, b));
     return earlier?.outcome === 'ok' ? a - b : undefined;

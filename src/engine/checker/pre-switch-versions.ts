@@ -7,26 +7,28 @@ import type { ClientId, VersionId } from '../model.ts';
 
 export class PreSwitchVersions {
   /** For each client, the id of its first version after the mode switch. Lower ids predate the switch. */
-  private readonly first = new Map<ClientId, VersionId>();
-  private readonly seen = new Set<VersionId>();
+  private readonly firstVersionAfterSwitch = new Map<ClientId, VersionId>();
+  private readonly observedVersions = new Set<VersionId>();
 
-  made(version: VersionId): void {
+  recordWrite(version: VersionId): void {
     const client = clientOf(version);
-    if (!this.first.has(client)) this.first.set(client, version);
+    if (!this.firstVersionAfterSwitch.has(client))
+      this.firstVersionAfterSwitch.set(client, version);
   }
 
   /** True if `version` predates the mode switch and has not been observed before. */
-  appears(version: VersionId): boolean {
-    const first = this.first.get(clientOf(version)) ?? Infinity;
-    if (version >= first || this.seen.has(version)) return false;
-    this.seen.add(version);
+  isFirstSighting(version: VersionId): boolean {
+    const first = this.firstVersionAfterSwitch.get(clientOf(version)) ?? Infinity;
+    if (version >= first || this.observedVersions.has(version)) return false;
+    this.observedVersions.add(version);
     return true;
   }
 
   clone(): PreSwitchVersions {
     const copy = new PreSwitchVersions();
-    for (const [client, version] of this.first) copy.first.set(client, version);
-    for (const version of this.seen) copy.seen.add(version);
+    for (const [client, version] of this.firstVersionAfterSwitch)
+      copy.firstVersionAfterSwitch.set(client, version);
+    for (const version of this.observedVersions) copy.observedVersions.add(version);
     return copy;
   }
 }

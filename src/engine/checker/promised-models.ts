@@ -36,11 +36,11 @@ function forbids(model: IsolationModel, name: AnomalyName): boolean {
 function orderedSnapshots({ model, init, events }: RecordedHistory, order: Counted): Verdict {
   const transactions = operationsOf(events).map(transactionOf);
   if (model === 'list-append') {
-    const { search } = SEARCHES.find(
+    const { edgeFilter } = SEARCHES.find(
       ({ name, counted }) => name === 'G-nonadjacent' && counted === order,
     )!;
     const graph = dependenciesOf(transactions, new Lists(transactions, init), true);
-    return graph.components(search).knots.length > 0 ? 'violated' : 'ok';
+    return graph.components(edgeFilter).cyclicComponents.length > 0 ? 'violated' : 'ok';
   }
   const units = unitsOf(transactions, init);
   if (typeof units === 'string') return 'unknown';
@@ -69,7 +69,7 @@ function verdictUnder(
 
 export interface PromisedJudgement extends IsolationJudgement {
   /** Those of the promised models that have this verdict. */
-  readonly promised: readonly IsolationModel[];
+  readonly requestedModels: readonly IsolationModel[];
 }
 
 /** Every one of `models` must hold. Only the anomalies that one of them forbids are reported. */
@@ -81,9 +81,11 @@ export function judgePromised(
   const found = judgeIsolation(history, options);
   const verdicts = models.map((model) => verdictUnder(model, history, found));
   const verdict = (['violated', 'unknown'] as const).find((one) => verdicts.includes(one)) ?? 'ok';
-  const promised = models.filter((_, at) => verdicts[at] === verdict);
-  const isStrict = promised.some((model) => definitionOf(model)[0] === 'strict-serializable');
-  if (isStrict && verdict === found.verdict) return { ...found, promised };
+  const requestedModels = models.filter((_, at) => verdicts[at] === verdict);
+  const isStrict = requestedModels.some(
+    (model) => definitionOf(model)[0] === 'strict-serializable',
+  );
+  if (isStrict && verdict === found.verdict) return { ...found, requestedModels };
   const anomalies = found.anomalies.filter(({ name }) =>
     models.some((model) => forbids(model, name)),
   );
@@ -94,7 +96,7 @@ export function judgePromised(
   return {
     ...found,
     verdict,
-    promised,
+    requestedModels,
     anomalies,
     witness,
     firstBad: null,

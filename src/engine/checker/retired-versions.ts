@@ -10,16 +10,16 @@ export interface RetiredVersion {
   readonly version: VersionId;
   /** The checker's epoch when it retired this version. A violation starts a new epoch and invalidates older proofs. */
   readonly epoch: number;
-  readonly failed: boolean;
-  readonly next: VersionId | null;
+  readonly writeFailed: boolean;
+  readonly nextVersion: VersionId | null;
   /** The first operation that returned this version; 0 if none did. */
-  readonly fOp: OperationId;
+  readonly firstCompletedOp: OperationId;
   readonly proof: RetirementProof;
 }
 
 /** Evidence that a version was overwritten: its replacement, and the operations that prove their order. */
 export interface RetirementProof {
-  readonly newer: VersionId;
+  readonly newerVersion: VersionId;
   readonly newerOp: OperationId;
   readonly newerByRead: boolean;
   readonly newerStart: OperationId;
@@ -31,7 +31,7 @@ export interface RetirementProof {
  * after a violation.
  */
 export const NO_PROOF: RetirementProof = {
-  newer: 0,
+  newerVersion: 0,
   newerOp: 0,
   newerByRead: false,
   newerStart: 0,
@@ -43,21 +43,25 @@ export const LONG_AGO = -1;
 const ROW = 128;
 const ROWS = 4;
 
-/** Builds the proof that `version` overwrote an older version. `fOp` is the first operation that saw `version`. */
-export const supersededBy = ({ version, fOp, fByRead }: Cluster): RetirementProof => ({
+/** Builds the proof that `version` overwrote an older version. `firstCompletedOp` is the first operation that saw `version`. */
+export const supersededBy = ({
+  version,
+  firstCompletedOp,
+  isFirstCompletedRead,
+}: Cluster): RetirementProof => ({
   ...NO_PROOF,
-  newer: version,
-  newerOp: fOp,
-  newerByRead: fByRead,
+  newerVersion: version,
+  newerOp: firstCompletedOp,
+  newerByRead: isFirstCompletedRead,
 });
 
 export class RetiredVersions {
   /** The batch of retired versions being filled, oldest first. Lookups are rare, so a list suffices. */
-  private currentRow: RetiredVersion[] = [];
+  private currentBatch: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
-  private rows: readonly (readonly RetiredVersion[])[] = [];
-  /** For each client, the highest version id that has been evicted from `rows`. Immutable, so clones share it. */
-  private last: ReadonlyMap<ClientId, VersionId> = new Map();
+  private fullBatches: readonly (readonly RetiredVersion[])[] = [];
+  /** For each client, the highest version id that has been evicted from `fullBatches`. Immutable, so clones share it. */
+  private highestEvictedByClient: ReadonlyMap<ClientId, VersionId> = new Map();
 
   /**
    * Records a version that the checker no longer tracks in full. Set `again` if it was retired before, to replace its
@@ -65,37 +69,48 @@ export class RetiredVersions {
    */
   retire(retired: RetiredVersion, again: boolean): void {
     const place = again
-      ? this.currentRow.findIndex(({ version }) => version === retired.version)
+      ? this.currentBatch.findIndex(({ version }) => version === retired.version)
       : -1;
-    this.currentRow[place < 0 ? this.currentRow.length : place] = retired;
-    if (this.currentRow.length < ROW) return;
-    this.rows = [...this.rows, this.currentRow];
-    this.currentRow = [];
-    if (this.rows.length <= ROWS) return;
-    const last = new Map(this.last);
-    for (const { version } of this.rows[0]!) {
-      last.set(clientOf(version), Math.max(version, last.get(clientOf(version)) ?? 0));
+    this.currentBatch[place < 0 ? this.currentBatch.length : place] = retired;
+    if (this.currentBatch.length < ROW) return;
+    this.fullBatches = [...this.fullBatches, this.currentBatch];
+    this.currentBatch = [];
+    if (this.fullBatches.length <= ROWS) return;
+    const highestEvictedByClient = new Map(this.highestEvictedByClient);
+    for (const { version } of this.fullBatches[0]!) {
+      highestEvictedByClient.set(
+        clientOf(version),
+        Math.max(version, highestEvictedByClient.get(clientOf(version)) ?? 0),
+      );
     }
-    this.last = last;
-    this.rows = this.rows.slice(1);
+    this.highestEvictedByClient = highestEvictedByClient;
+    this.fullBatches = this.fullBatches.slice(1);
   }
 
   find(version: VersionId): RetiredVersion | undefined {
-    for (let i = this.rows.length; i >= 0; i--) {
-      const retired = (this.rows[i] ?? this.currentRow).findLast(
+    for (let i = this.fullBatches.length; i >= 0; i--) {
+      const retired = (this.fullBatches[i] ?? this.currentBatch).findLast(
         (each) => each.version === version,
       );
       if (retired) return retired;
     }
-    if (version > (this.last.get(clientOf(version)) ?? -Infinity)) return undefined;
-    return { version, epoch: LONG_AGO, failed: false, next: null, fOp: 0, proof: NO_PROOF };
+    if (version > (this.highestEvictedByClient.get(clientOf(version)) ?? -Infinity))
+      return undefined;
+    return {
+      version,
+      epoch: LONG_AGO,
+      writeFailed: false,
+      nextVersion: null,
+      firstCompletedOp: 0,
+      proof: NO_PROOF,
+    };
   }
 
   clone(): RetiredVersions {
     const copy = new RetiredVersions();
-    copy.currentRow = this.currentRow.slice();
-    copy.rows = this.rows;
-    copy.last = this.last;
+    copy.currentBatch = this.currentBatch.slice();
+    copy.fullBatches = this.fullBatches;
+    copy.highestEvictedByClient = this.highestEvictedByClient;
     return copy;
   }
 }

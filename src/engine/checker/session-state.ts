@@ -9,9 +9,9 @@ import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 export interface Floor {
   readonly version: VersionId;
   /** If the session depends on `version` only through another session's write, that write. Otherwise null. */
-  readonly via: VersionId | null;
+  readonly viaWrite: VersionId | null;
   /** Links to another `Floor` for the same key. A key has several if its versions are concurrent. */
-  readonly beside: Floor | undefined;
+  readonly nextConcurrent: Floor | undefined;
 }
 
 /**
@@ -29,10 +29,10 @@ export const SESSION_GUARANTEES = [
 ] as const satisfies readonly Guarantee[];
 
 export class GuaranteeState {
-  checked = 0;
-  undecided = 0;
+  readsChecked = 0;
+  readsUndecided = 0;
   violations = 0;
-  first: SessionViolation | null = null;
+  firstViolation: SessionViolation | null = null;
   readonly guarantee: Guarantee;
   /** By key, the oldest version that this session may still read. Entries are immutable, so clones can share them. */
   private floors: (Floor | undefined)[] = [];
@@ -46,31 +46,42 @@ export class GuaranteeState {
   }
 
   /** Requires the session's later reads of `key` to see at least `version`. Returns false if nothing changed. */
-  raise(key: number, version: VersionId, via: VersionId | null, ageOf: CompareVersions): boolean {
+  raiseFloor(
+    key: number,
+    version: VersionId,
+    viaWrite: VersionId | null,
+    ageOf: CompareVersions,
+  ): boolean {
     const latest = this.floors[key];
     let staying: Floor[] | undefined;
-    for (let floor = latest; floor; floor = floor.beside) {
+    for (let floor = latest; floor; floor = floor.nextConcurrent) {
       const age = ageOf(version, floor.version);
       if (age === 'undecided') (staying ??= []).push(floor);
       else if (age !== 'newer') return false;
     }
-    this.floors[key] = { version, via, beside: staying?.reduceRight(linked, undefined) };
+    this.floors[key] = {
+      version,
+      viaWrite,
+      nextConcurrent: staying?.reduceRight(linked, undefined),
+    };
     return true;
   }
 
   clone(): GuaranteeState {
     const copy = new GuaranteeState(this.guarantee);
-    copy.checked = this.checked;
-    copy.undecided = this.undecided;
+    copy.readsChecked = this.readsChecked;
+    copy.readsUndecided = this.readsUndecided;
     copy.violations = this.violations;
-    copy.first = this.first;
+    copy.firstViolation = this.firstViolation;
     copy.floors = this.floors.slice();
     return copy;
   }
 }
 
-const linked = (beside: Floor | undefined, floor: Floor): Floor =>
-  floor.beside === beside ? floor : { version: floor.version, via: floor.via, beside };
+const linked = (nextConcurrent: Floor | undefined, floor: Floor): Floor =>
+  floor.nextConcurrent === nextConcurrent
+    ? floor
+    : { version: floor.version, viaWrite: floor.viaWrite, nextConcurrent };
 
 /** A session's reads and writes, in order. Packed as numbers, because objects would slow the GC in long runs. */
 class AccessLog {
@@ -79,24 +90,24 @@ class AccessLog {
    * A flat array with two numbers per access: the version, then `2 * key + isWrite`. Clones share the array, which is
    * only appended to, and each clone reads up to its own `length`.
    */
-  private numbers: number[] = [];
+  private packedAccesses: number[] = [];
 
   push(key: number, version: VersionId, wrote: boolean): void {
     const end = 2 * this.length++;
-    if (this.numbers.length !== end) this.numbers = this.numbers.slice(0, end);
-    this.numbers.push(version, 2 * key + (wrote ? 1 : 0));
+    if (this.packedAccesses.length !== end) this.packedAccesses = this.packedAccesses.slice(0, end);
+    this.packedAccesses.push(version, 2 * key + (wrote ? 1 : 0));
   }
 
   keyAt(index: number): number {
-    return this.numbers[2 * index + 1]! >> 1;
+    return this.packedAccesses[2 * index + 1]! >> 1;
   }
 
   versionAt(index: number): VersionId {
-    return this.numbers[2 * index]!;
+    return this.packedAccesses[2 * index]!;
   }
 
   isWrite(index: number): boolean {
-    return (this.numbers[2 * index + 1]! & 1) === 1;
+    return (this.packedAccesses[2 * index + 1]! & 1) === 1;
   }
 
   clone(): AccessLog {
@@ -107,27 +118,33 @@ class AccessLog {
 export class SessionState {
   accesses = new AccessLog();
   /** Version vector: how many of each client's reads and writes are in this session's causal past. */
-  known: number[] = [];
-  readonly duties: Readonly<Record<Guarantee, GuaranteeState>>;
+  causalPast: number[] = [];
+  readonly guarantees: Readonly<Record<Guarantee, GuaranteeState>>;
   /** The per-guarantee states in `duties` as an array, because every read iterates over them. */
-  readonly allDuties: readonly GuaranteeState[];
+  readonly guaranteeList: readonly GuaranteeState[];
 
   constructor(duties = perGuarantee((guarantee) => new GuaranteeState(guarantee))) {
-    this.duties = duties;
-    this.allDuties = SESSION_GUARANTEES.map((guarantee) => duties[guarantee]);
+    this.guarantees = duties;
+    this.guaranteeList = SESSION_GUARANTEES.map((guarantee) => duties[guarantee]);
   }
 
   status(guarantee: Guarantee): SessionStatus[Guarantee] {
-    const { checked, undecided, violations, first } = this.duties[guarantee];
-    const isSure = checked > 0 && undecided === 0;
+    const { readsChecked, readsUndecided, violations, firstViolation } = this.guarantees[guarantee];
+    const isSure = readsChecked > 0 && readsUndecided === 0;
     const verdict = violations > 0 ? 'violated' : isSure ? 'ok' : 'unknown';
-    return { verdict, checked, undecided, violations, first };
+    return {
+      verdict,
+      checked: readsChecked,
+      undecided: readsUndecided,
+      violations,
+      first: firstViolation,
+    };
   }
 
   clone(): SessionState {
-    const copy = new SessionState(perGuarantee((guarantee) => this.duties[guarantee].clone()));
+    const copy = new SessionState(perGuarantee((guarantee) => this.guarantees[guarantee].clone()));
     copy.accesses = this.accesses.clone();
-    copy.known = this.known.slice();
+    copy.causalPast = this.causalPast.slice();
     return copy;
   }
 }

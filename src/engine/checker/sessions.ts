@@ -38,12 +38,12 @@ export class SessionChecker {
   private lineage = new Lineage();
   private sessions: SessionState[] = [];
   /** Copy-on-write flags: true if a session's state is not shared with a clone. */
-  private own: boolean[] = [];
-  private keys = new ByKey<number>();
+  private ownsSession: boolean[] = [];
+  private keyIndexes = new ByKey<number>();
   private keyCount = 0;
   /** For each write, the number of earlier reads and writes in its session. These are its causal dependencies. */
-  private origins = new ByOperation<number>();
-  private found = new ChunkedList<SessionViolation>();
+  private sessionPositionOfWrite = new ByOperation<number>();
+  private foundViolations = new ChunkedList<SessionViolation>();
 
   constructor(order: VersionOrder = () => undefined, readers = READERS) {
     this.order = order;
@@ -60,29 +60,31 @@ export class SessionChecker {
     if (event.type !== 'ok') return NOTHING;
     const key = this.keyOf(event);
     const seen = event.f === 'read' ? event.version : event.seen;
-    if (event.f !== 'read' && seen !== undefined) this.lineage.link(record.id, seen);
+    if (event.f !== 'read' && seen !== undefined) this.lineage.setParent(record.id, seen);
     // A compare-and-set is not a read: its `seen` is only the version that it expected.
     const broken =
-      seen === undefined || op.f === 'cas' ? NOTHING : this.read(event, client, key, seen);
-    if (event.f !== 'read') this.wrote(client, key, record.id);
+      seen === undefined || op.f === 'cas' ? NOTHING : this.checkRead(event, client, key, seen);
+    if (event.f !== 'read') this.recordWrite(client, key, record.id);
     return broken;
   }
 
   recordInvocation({ id, client }: OperationRecord): void {
-    this.origins.set(id, this.at(client)?.accesses.length ?? 0);
+    this.sessionPositionOfWrite.set(id, this.at(client)?.accesses.length ?? 0);
   }
 
   get violations(): readonly SessionViolation[] {
-    return this.found.toArray();
+    return this.foundViolations.toArray();
   }
 
-  latest(count: number): readonly SessionViolation[] {
-    const from = Math.max(0, this.found.length - count);
-    return Array.from({ length: this.found.length - from }, (_, i) => this.found.at(from + i)!);
+  latestViolations(count: number): readonly SessionViolation[] {
+    const from = Math.max(0, this.foundViolations.length - count);
+    return Array.from({ length: this.foundViolations.length - from }, (_, i) =>
+      this.foundViolations.at(from + i)!,
+    );
   }
 
   get violationCount(): number {
-    return this.found.length;
+    return this.foundViolations.length;
   }
 
   status(client: ClientId): SessionStatus {
@@ -95,40 +97,45 @@ export class SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();
     copy.sessions = this.sessions.slice();
-    copy.own = this.sessions.map(() => false);
-    this.own.fill(false);
-    copy.keys = this.keys.clone((number) => number);
+    copy.ownsSession = this.sessions.map(() => false);
+    this.ownsSession.fill(false);
+    copy.keyIndexes = this.keyIndexes.clone((number) => number);
     copy.keyCount = this.keyCount;
-    copy.origins = this.origins.clone();
-    copy.found = this.found.clone();
+    copy.sessionPositionOfWrite = this.sessionPositionOfWrite.clone();
+    copy.foundViolations = this.foundViolations.clone();
     return copy;
   }
 
-  private read(
+  private checkRead(
     event: HistoryEvent,
     client: ClientId,
     key: number,
     version: VersionId,
   ): readonly SessionViolation[] {
-    const session = this.writable(client);
+    const session = this.writableSession(client);
     let broken = NOTHING;
-    for (const guaranteeState of session.allDuties) {
-      const violation = this.judge(guaranteeState, event, client, key, version);
+    for (const guaranteeState of session.guaranteeList) {
+      const violation = this.checkGuarantee(guaranteeState, event, client, key, version);
       if (!violation) continue;
       guaranteeState.violations++;
-      guaranteeState.first ??= violation;
-      this.found.push(violation);
+      guaranteeState.firstViolation ??= violation;
+      this.foundViolations.push(violation);
       broken = [...broken, violation];
     }
-    const isNew = session.duties['monotonic-reads'].raise(key, version, null, this.ageOf);
+    const isNew = session.guarantees['monotonic-reads'].raiseFloor(
+      key,
+      version,
+      null,
+      this.compareVersions,
+    );
     if (isNew) session.accesses.push(key, version, false);
-    this.learn(session, client, version);
+    this.inheritCausalPast(session, client, version);
     return broken;
   }
 
-  private wrote(client: ClientId, key: number, version: VersionId): void {
-    const session = this.writable(client);
-    session.duties['read-your-writes'].raise(key, version, null, this.ageOf);
+  private recordWrite(client: ClientId, key: number, version: VersionId): void {
+    const session = this.writableSession(client);
+    session.guarantees['read-your-writes'].raiseFloor(key, version, null, this.compareVersions);
     session.accesses.push(key, version, true);
   }
 
@@ -136,27 +143,32 @@ export class SessionChecker {
    * Called when `client` reads `write`. The client's later reads must then reflect everything that the writer had read
    * or written before that write.
    */
-  private learn(session: SessionState, client: ClientId, write: VersionId): void {
+  private inheritCausalPast(session: SessionState, client: ClientId, write: VersionId): void {
     const author = clientOf(write);
     if (write === INITIAL || author === client || client >= this.readers) return;
-    const until = this.origins.get(write);
+    const until = this.sessionPositionOfWrite.get(write);
     if (until === undefined) return;
     const { accesses } = this.at(author) ?? NOBODY;
-    const { duties, known } = session;
-    for (let i = known[author] ?? 0; i < until; i++) {
+    const { guarantees, causalPast } = session;
+    for (let i = causalPast[author] ?? 0; i < until; i++) {
       const guaranteeState = accesses.isWrite(i)
-        ? duties['monotonic-writes']
-        : duties['writes-follow-reads'];
-      guaranteeState.raise(accesses.keyAt(i), accesses.versionAt(i), write, this.ageOf);
+        ? guarantees['monotonic-writes']
+        : guarantees['writes-follow-reads'];
+      guaranteeState.raiseFloor(
+        accesses.keyAt(i),
+        accesses.versionAt(i),
+        write,
+        this.compareVersions,
+      );
     }
-    known[author] = Math.max(known[author] ?? 0, until);
+    causalPast[author] = Math.max(causalPast[author] ?? 0, until);
   }
 
   /**
    * Checks one session guarantee for a read: the version returned must not be older than the guarantee allows. Returns
    * at most one violation.
    */
-  private judge(
+  private checkGuarantee(
     guaranteeState: GuaranteeState,
     event: HistoryEvent,
     client: ClientId,
@@ -165,12 +177,12 @@ export class SessionChecker {
   ): SessionViolation | null {
     let floor = guaranteeState.floorOf(key);
     if (!floor) return null;
-    guaranteeState.checked++;
+    guaranteeState.readsChecked++;
     let undecided = false;
     let violation: SessionViolation | null = null;
-    for (; floor; floor = floor.beside) {
-      const { version: expected, via } = floor;
-      const basis = this.ageOf(returned, expected);
+    for (; floor; floor = floor.nextConcurrent) {
+      const { version: expected, viaWrite } = floor;
+      const basis = this.compareVersions(returned, expected);
       undecided ||= basis === 'undecided';
       if (basis !== 'values' && basis !== 'versions') continue;
       const { guarantee } = guaranteeState;
@@ -185,16 +197,16 @@ export class SessionChecker {
         blame,
         returned,
         expected,
-        via,
+        via: viaWrite,
         basis,
       };
     }
-    if (undecided && !violation) guaranteeState.undecided++;
+    if (undecided && !violation) guaranteeState.readsUndecided++;
     return violation;
   }
 
-  private readonly ageOf: CompareVersions = (a, b) => {
-    const kinship = this.lineage.kinship(a, b);
+  private readonly compareVersions: CompareVersions = (a, b) => {
+    const kinship = this.lineage.relationOf(a, b);
     if (kinship === 'same') return 'same';
     if (kinship !== 'none') return kinship === 'ancestor' ? 'values' : 'newer';
     const order = this.order(a, b);
@@ -203,8 +215,8 @@ export class SessionChecker {
   };
 
   private keyOf({ service, key }: HistoryEvent): number {
-    let number = this.keys.get(service, key);
-    if (number === undefined) this.keys.set(service, key, (number = this.keyCount++));
+    let number = this.keyIndexes.get(service, key);
+    if (number === undefined) this.keyIndexes.set(service, key, (number = this.keyCount++));
     return number;
   }
 
@@ -212,14 +224,14 @@ export class SessionChecker {
     return this.sessions[client];
   }
 
-  private writable(client: ClientId): SessionState {
+  private writableSession(client: ClientId): SessionState {
     while (this.sessions.length <= client) {
       this.sessions.push(new SessionState());
-      this.own.push(true);
+      this.ownsSession.push(true);
     }
-    if (!this.own[client]) {
+    if (!this.ownsSession[client]) {
       this.sessions[client] = this.sessions[client]!.clone();
-      this.own[client] = true;
+      this.ownsSession[client] = true;
     }
     return this.sessions[client]!;
   }

@@ -13,10 +13,10 @@ export interface RecordedTransaction {
   readonly process: number | string;
   /** `info` means that the outcome and the read results are unknown. */
   readonly type: 'ok' | 'fail' | 'info';
-  readonly steps: readonly MicroOperation[];
+  readonly microOperations: readonly MicroOperation[];
   /** Event indices of invocation and completion. `end` is Infinity if the outcome is unknown. */
-  readonly call: number;
-  readonly end: number;
+  readonly invokeIndex: number;
+  readonly completeIndex: number;
 }
 
 const SHORT: Readonly<Record<string, MicroOperation['f']>> = {
@@ -28,14 +28,23 @@ const SHORT: Readonly<Record<string, MicroOperation['f']>> = {
 };
 
 export function transactionOf(operation: RecordedOperation): RecordedTransaction {
-  const { index: at, process, type, asked, answered, call, end, key: of } = operation;
+  const {
+    index: at,
+    process,
+    type,
+    asked,
+    answered,
+    call: invokeIndex,
+    end: completeIndex,
+    key: of,
+  } = operation;
   const rawSteps = (type === 'ok' ? (answered ?? asked) : asked) as readonly (readonly unknown[])[];
-  const steps = rawSteps.map(([f, key, value]): MicroOperation => {
+  const microOperations = rawSteps.map(([f, key, value]): MicroOperation => {
     // If the whole transaction has a key, use it as a prefix for the keys that its steps access.
     const name = of === null ? String(key) : `${of}/${String(key)}`;
     return { f: SHORT[String(f)]!, key: name, value: value ?? null };
   });
-  return { at, process, type, steps, call, end };
+  return { at, process, type, microOperations, invokeIndex, completeIndex };
 }
 
 /** A Map key for `value`, such that structurally equal values share one key. */
@@ -43,12 +52,12 @@ export const valueKeyOf = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
 
 /** The versions that a transaction read and then overwrote or appended to, as JSON of [key, value]. */
-export function updatesOf({ type, steps }: RecordedTransaction): readonly string[] {
+export function updatesOf({ type, microOperations }: RecordedTransaction): readonly string[] {
   if (type !== 'ok') return [];
   const seen = new Map<string, unknown>();
   const touched = new Set<string>();
   const written = new Map<string, MicroOperation['f']>();
-  for (const { f, key, value } of steps) {
+  for (const { f, key, value } of microOperations) {
     if (f !== 'r') written.set(key, f);
     else if (!touched.has(key)) seen.set(key, value);
     touched.add(key);

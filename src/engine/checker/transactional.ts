@@ -90,12 +90,12 @@ function judgeByGraphAndSearch(
   const { anomalies, holds } = isolationOf(transactions, records, !isUntimed);
   // If every key's version order is known (`isWhole`), then so is every dependency. An acyclic graph then proves that a
   // valid order exists, and no search is needed.
-  const isWhole = records instanceof Lists || records.isWhole;
+  const isUnambiguous = records instanceof Lists || records.hasTotalOrder;
   const strongestLevel = (most: Isolation | null) =>
-    isWhole ? { holds: most } : strongestSatisfied(transactions, init, most);
+    isUnambiguous ? { holds: most } : strongestSatisfied(transactions, init, most);
   const [simplest] = anomalies;
   if (simplest) {
-    const firstBad = firstBadOf(history, operations, isWhole);
+    const firstBad = firstBadOf(history, operations, isUnambiguous);
     const witness = witnessOf(simplest);
     return {
       ...judged,
@@ -106,12 +106,12 @@ function judgeByGraphAndSearch(
       ...strongestLevel(holds),
     };
   }
-  if (isWhole) return { ...judged, verdict: 'ok', anomalies, holds };
+  if (isUnambiguous) return { ...judged, verdict: 'ok', anomalies, holds };
   if (isUntimed) {
     const found = strongestLevel(holds);
     if (found.holds !== holds) return { ...judged, verdict: 'violated', anomalies, ...found };
     if (!('isUnproven' in found)) return { ...judged, verdict: 'ok', anomalies, holds };
-    const isAmbiguous = records.twice.size > 0;
+    const isAmbiguous = records.duplicateWrites.size > 0;
     return { ...judged, verdict: 'unknown', anomalies, ...(isAmbiguous && { why: 'undecided' }) };
   }
   const searched = { ...judgeLinearizable(history, options), anomalies };
@@ -132,7 +132,7 @@ function strongestSatisfied(
     // These two levels need no search for a serial order: they only forbid cycles among known dependencies.
     if (holds === 'read-committed' || holds === 'read-uncommitted') return { holds };
     if (units === 'impossible') continue;
-    if (holds === 'serializable') for (const unit of units) unit.after = null;
+    if (holds === 'serializable') for (const unit of units) unit.sessionPredecessor = null;
     const parts = holds === 'snapshot-isolation' ? readsApartFromWrites(units) : units;
     const found = new SerialOrder(parts, false).run(stepsFor(parts.length));
     if (found !== false) return found ? { holds } : { holds, isUnproven: true };

@@ -19,85 +19,85 @@ export const NOT_YET = 2 ** 30 - 1;
 export interface Cluster {
   readonly version: VersionId;
   /** Event index of the write's invocation; `BEFORE` for an initial value. */
-  readonly call: number;
+  readonly invokeIndex: number;
   /** The write's outcome. An `unknown` write may take effect at any later time, or never. */
-  write: 'open' | 'ok' | 'unknown';
+  writeOutcome: 'open' | 'ok' | 'unknown';
   previous: VersionId | null;
-  next: VersionId | null;
+  nextVersion: VersionId | null;
   /** If a compare-and-set wrote this version, the version that it expected to replace. */
-  readonly expects: VersionId | null;
+  readonly expectedVersion: VersionId | null;
   /**
    * The id of this version's `Block` (a chain of successive updates). 0 if nothing has observed the version, in which
    * case its write may not have taken effect.
    */
-  block: number;
-  f: number;
-  fOp: OperationId;
-  fByRead: boolean;
-  s: number;
-  sOp: OperationId;
+  blockId: number;
+  firstCompletionIndex: number;
+  firstCompletedOp: OperationId;
+  isFirstCompletedRead: boolean;
+  lastInvokeIndex: number;
+  lastInvokedOp: OperationId;
 }
 
 export interface Block {
   readonly id: number;
   tail: VersionId;
-  f: number;
-  /** The block's first operation to complete. It completed at event index `f`, and read or wrote `fVersion`. */
-  fOp: OperationId;
-  fVersion: VersionId;
-  fByRead: boolean;
-  s: number;
-  sOp: OperationId;
-  sVersion: VersionId;
+  firstCompletionIndex: number;
+  /** The block's first operation to complete. It completed at event index `firstCompletionIndex`, and read or wrote `firstCompletedVersion`. */
+  firstCompletedOp: OperationId;
+  firstCompletedVersion: VersionId;
+  isFirstCompletedRead: boolean;
+  lastInvokeIndex: number;
+  lastInvokedOp: OperationId;
+  lastInvokedVersion: VersionId;
 }
 
-export const initialCluster = (version: VersionId, block: number): Cluster => ({
+export const initialCluster = (version: VersionId, blockId: number): Cluster => ({
   version,
-  call: BEFORE,
-  write: 'ok',
+  invokeIndex: BEFORE,
+  writeOutcome: 'ok',
   previous: null,
-  next: null,
-  expects: null,
-  block,
-  f: BEFORE,
-  fOp: version,
-  fByRead: false,
-  s: BEFORE,
-  sOp: version,
+  nextVersion: null,
+  expectedVersion: null,
+  blockId,
+  firstCompletionIndex: BEFORE,
+  firstCompletedOp: version,
+  isFirstCompletedRead: false,
+  lastInvokeIndex: BEFORE,
+  lastInvokedOp: version,
 });
 
 /** Creates the record (`Cluster`) of a write that no operation has observed yet. */
 export function unseen(
   version: VersionId,
-  call: number,
-  write: Cluster['write'],
-  expects: VersionId | null,
+  invokeIndex: number,
+  writeOutcome: Cluster['writeOutcome'],
+  expectedVersion: VersionId | null,
 ): Cluster {
   return {
     version,
-    call,
-    write,
+    invokeIndex,
+    writeOutcome,
     previous: null,
-    next: null,
-    expects,
-    block: 0,
-    f: NOT_YET,
-    fOp: 0,
-    fByRead: false,
-    s: call,
-    sOp: version,
+    nextVersion: null,
+    expectedVersion,
+    blockId: 0,
+    firstCompletionIndex: NOT_YET,
+    firstCompletedOp: 0,
+    isFirstCompletedRead: false,
+    lastInvokeIndex: invokeIndex,
+    lastInvokedOp: version,
   };
 }
 
 export function contradict(u: Block, v: Block): boolean {
-  return u.f < v.s && v.f < u.s;
+  return u.firstCompletionIndex < v.lastInvokeIndex && v.firstCompletionIndex < u.lastInvokeIndex;
 }
 
 /** Extends `zone` to cover an operation invoked at event index `call`. Returns true if the zone changed. */
 export function widen(zone: Cluster | Block, call: number, op: OperationId): boolean {
-  if (call <= zone.s) return false;
-  zone.s = call;
-  zone.sOp = op;
+  if (call <= zone.lastInvokeIndex) return false;
+  zone.lastInvokeIndex = call;
+  zone.lastInvokedOp = op;
   return true;
 }
 
@@ -105,27 +105,27 @@ export function singletonBlock(id: number, cluster: Cluster): Block {
   return {
     id,
     tail: cluster.version,
-    f: cluster.f,
-    fOp: cluster.fOp,
-    fVersion: cluster.version,
-    fByRead: cluster.fByRead,
-    s: cluster.s,
-    sOp: cluster.sOp,
-    sVersion: cluster.version,
+    firstCompletionIndex: cluster.firstCompletionIndex,
+    firstCompletedOp: cluster.firstCompletedOp,
+    firstCompletedVersion: cluster.version,
+    isFirstCompletedRead: cluster.isFirstCompletedRead,
+    lastInvokeIndex: cluster.lastInvokeIndex,
+    lastInvokedOp: cluster.lastInvokedOp,
+    lastInvokedVersion: cluster.version,
   };
 }
 
 export function joinBlocks(front: Block, behind: Block): void {
-  if (behind.f < front.f) {
-    front.f = behind.f;
-    front.fOp = behind.fOp;
-    front.fVersion = behind.fVersion;
-    front.fByRead = behind.fByRead;
+  if (behind.firstCompletionIndex < front.firstCompletionIndex) {
+    front.firstCompletionIndex = behind.firstCompletionIndex;
+    front.firstCompletedOp = behind.firstCompletedOp;
+    front.firstCompletedVersion = behind.firstCompletedVersion;
+    front.isFirstCompletedRead = behind.isFirstCompletedRead;
   }
-  if (behind.s > front.s) {
-    front.s = behind.s;
-    front.sOp = behind.sOp;
-    front.sVersion = behind.sVersion;
+  if (behind.lastInvokeIndex > front.lastInvokeIndex) {
+    front.lastInvokeIndex = behind.lastInvokeIndex;
+    front.lastInvokedOp = behind.lastInvokedOp;
+    front.lastInvokedVersion = behind.lastInvokedVersion;
   }
   front.tail = behind.tail;
 }

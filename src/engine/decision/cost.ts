@@ -54,10 +54,14 @@ export function hourCostOf(
   const aTimeout = data === 'money' ? (prices.latePercent / 100) * prices.latePenalty : 0;
   const aRefusal = (prices.neverReturnPercent / 100) * prices.margin;
   return {
-    refused: anHour(aRefusal, (site) => blended(site, site.misses, site.contendedMisses)),
+    refused: anHour(aRefusal, (site) => blended(site, site.unanswered, site.contendedUnanswered)),
     // Writes that are destroyed with a data centre are lost once, not every hour.
-    lost: anHour(busy * aLostWrite, ({ lostWrites, destroyedWrites, exposed }) =>
-      shareEstimate((lostWrites - destroyedWrites) / (exposed || 1), exposed, canLose),
+    lost: anHour(busy * aLostWrite, ({ lostWrites, destroyedWrites, requestsDuringFailure }) =>
+      shareEstimate(
+        (lostWrites - destroyedWrites) / (requestsDuringFailure || 1),
+        requestsDuringFailure,
+        canLose,
+      ),
     ),
     late: anHour(aTimeout, (site) => blended(site, site.timedOutWrites, site.contendedTimeouts)),
   };

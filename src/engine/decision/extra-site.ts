@@ -68,8 +68,8 @@ export interface ExtraSite {
   readonly row: readonly CellSummary[];
   readonly standing: Standing;
   /** Rupees a year: for its machines, and saved on unanswered requests and late reversals. */
-  readonly cost: number;
-  readonly saving: Estimate;
+  readonly yearlyCost: number;
+  readonly yearlySaving: Estimate;
 }
 
 export function extraSiteOf(
@@ -83,8 +83,8 @@ export function extraSiteOf(
     plan,
     row,
     standing: standingOf(plan, level, row),
-    cost: machineCostOf(plan.decision) - machineCostOf(today.plan.decision),
-    saving: difference(
+    yearlyCost: machineCostOf(plan.decision) - machineCostOf(today.plan.decision),
+    yearlySaving: difference(
       totalOf(yearLossesOf(today.plan, level, before)),
       totalOf(yearLossesOf(plan, level, row)),
     ),

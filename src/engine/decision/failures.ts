@@ -16,16 +16,16 @@ export interface GridColumn {
   readonly id: string;
   readonly kind: FailureKind;
   /** Indices of the data centres that this failure targets. */
-  readonly sites: readonly number[];
+  readonly affectedSites: readonly number[];
 }
 
 export function columnsOf(decision: DecisionInput): GridColumn[] {
   const all = [...decision.sites.keys()];
   const hosting = all.filter((i) => decision.sites[i]!.replicas > 0);
-  const column = (kind: FailureKind, ...sites: number[]): GridColumn => ({
-    id: [kind, ...sites.map((i) => decision.sites[i]!.id)].join(':'),
+  const column = (kind: FailureKind, ...affectedSites: number[]): GridColumn => ({
+    id: [kind, ...affectedSites.map((i) => decision.sites[i]!.id)].join(':'),
     kind,
-    sites,
+    affectedSites,
   });
   const pairs = hosting.flatMap((a, i) => hosting.slice(i + 1).map((b) => column('apart', a, b)));
   return [
@@ -62,18 +62,18 @@ function probesOf(decision: DecisionInput, { clients }: Scenario, lost: Place): 
 export function interventionsOf(
   decision: DecisionInput,
   scenario: Scenario,
-  { kind, sites }: GridColumn,
+  { kind, affectedSites }: GridColumn,
   slowSite: number,
 ): Intervention[] {
   const { from, to } = FAILURE_SPAN;
-  const place = placeOf(scenario, sites[0] ?? slowSite);
+  const place = placeOf(scenario, affectedSites[0] ?? slowSite);
   switch (kind) {
     case 'none':
       return [];
     case 'off':
       return cutOff(scenario, [place], FAILURE_SPAN);
     case 'apart':
-      return apart(place, placeOf(scenario, sites[1]!), FAILURE_SPAN);
+      return apart(place, placeOf(scenario, affectedSites[1]!), FAILURE_SPAN);
     case 'slow': {
       const path = `fibres.${scenario.fibres.find(({ a }) => a === place.hosts[0])!.id}.extra`;
       return [

@@ -16,7 +16,7 @@ export interface GridRow {
   readonly level: DecisionLevel;
   readonly run: Run;
   /** The interventions that inject each failure, indexed by the grid's column. */
-  readonly failures: readonly (readonly Intervention[])[];
+  readonly interventionsByColumn: readonly (readonly Intervention[])[];
 }
 
 export interface GridPlan {
@@ -25,43 +25,45 @@ export interface GridPlan {
   readonly columns: readonly GridColumn[];
   readonly leaderSite: number;
   /** Requests per second and number of keys in each simulated run. */
-  readonly rate: number;
-  readonly keys: number;
+  readonly requestsPerSecond: number;
+  readonly keyCount: number;
   /** A real key's request rate over a simulated key's. 1 unless the keys are busier or quieter than a run allows. */
   readonly keyRateRatio: number;
 }
 
 export function planGrid(decision: DecisionInput): GridPlan {
   const { sites, levels } = decision;
-  const { traffic, keys } = sampleOf(decision);
+  const { traffic, keys: keyCount } = sampleOf(decision);
   const leaderSite = leaderSiteOf(decision);
   const first = servingSitesOf(decision)[0]!;
   const busiest = sites[leaderSite]!.rate === sites[first]!.rate ? leaderSite : first;
   const columns = columnsOf(decision);
   const rows = levels.map((level) => {
-    const run = levelRun(decision, level, { traffic, keys, readShare: 0.5 });
+    const run = levelRun(decision, level, { traffic, keyCount, readShare: 0.5 });
     // Slow down the most critical replica: the Raft leader, or else a coordinator in the busiest data centre.
     const slowSite = level === 'RAFT' ? leaderSite : busiest;
-    const failures = columns.map((column) =>
+    const interventionsByColumn = columns.map((column) =>
       interventionsOf(decision, run.scenario as Scenario, column, slowSite),
     );
-    return { level, run, failures };
+    return { level, run, interventionsByColumn };
   });
-  const rate = rateOf(traffic);
-  const ratio = decision.keys ? totalRateOf(decision) / decision.keys / (rate / keys) : 1;
+  const requestsPerSecond = rateOf(traffic);
+  const ratio = decision.keys
+    ? totalRateOf(decision) / decision.keys / (requestsPerSecond / keyCount)
+    : 1;
   const keyRateRatio = Math.abs(ratio - 1) < 0.05 ? 1 : ratio;
-  return { decision, rows, columns, leaderSite, rate, keys, keyRateRatio };
+  return { decision, rows, columns, leaderSite, requestsPerSecond, keyCount, keyRateRatio };
 }
 
 /** The number of real keys: as given, or as many as the sample's keys stand for. */
-export const realKeysOf = ({ decision, rate, keys }: GridPlan): number =>
-  decision.keys ?? Math.max(1, Math.round((keys * totalRateOf(decision)) / rate));
+export const realKeysOf = ({ decision, requestsPerSecond, keyCount }: GridPlan): number =>
+  decision.keys ?? Math.max(1, Math.round((keyCount * totalRateOf(decision)) / requestsPerSecond));
 
 export const gridTask = (
   { decision }: GridPlan,
-  { run, failures }: Omit<GridRow, 'level'>,
+  { run, interventionsByColumn }: Omit<GridRow, 'level'>,
   seed: number,
-): GridTask => ({ run: { ...run, seed }, sites: decision.sites.length, failures });
+): GridTask => ({ run: { ...run, seed }, siteCount: decision.sites.length, interventionsByColumn });
 
 /** Nearest-rank latency percentiles in ms, or null with no requests. Unanswered requests count as Infinity. */
 export interface Percentiles {
@@ -70,16 +72,16 @@ export interface Percentiles {
 }
 
 const COUNTS = [
-  'exposed',
+  'requestsDuringFailure',
   'staleReads',
   'lostWrites',
   'doubledWrites',
   'destroyedWrites',
   'answeredReads',
-  'misses',
+  'unanswered',
   'timedOutWrites',
   'contended',
-  'contendedMisses',
+  'contendedUnanswered',
   'contendedTimeouts',
 ] as const;
 type Counts = Pick<SiteFigures, (typeof COUNTS)[number]>;
@@ -94,7 +96,7 @@ export interface SiteSummary extends Counts {
   /** What the city is judged by: `availability`, or that of its reads or writes alone if most of them fail. */
   readonly uptime: number | null;
   readonly designEffect: number;
-  readonly work: SiteFigures['work'];
+  readonly messagesPerRequest: SiteFigures['messagesPerRequest'];
   readonly readMs: Percentiles;
   readonly writeMs: Percentiles;
   readonly outageMs: number;
@@ -106,7 +108,7 @@ export interface CellSummary extends Counts {
   /** The least available data centre: its index, its `uptime`, and that figure's range across runs. */
   readonly worstSite: number;
   readonly availability: number;
-  readonly range: readonly [number, number];
+  readonly availabilityRange: readonly [number, number];
   /** The highest p99 write latency of any data centre, in ms. */
   readonly writeP99: number;
   readonly messagesPerRequest: number;
@@ -151,7 +153,9 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
       ...availabilityOf(figures),
       requests,
       designEffect: designEffectOf(byRun, requests / runs.length),
-      work: figures[0]!.work.map((__, i) => sumBy(figures, ({ work }) => work[i]!) / runs.length),
+      messagesPerRequest: figures[0]!.messagesPerRequest.map(
+        (__, i) => sumBy(figures, ({ messagesPerRequest }) => messagesPerRequest[i]!) / runs.length,
+      ),
       readMs: percentilesOf(figures.flatMap(({ readMs }) => readMs)),
       writeMs: percentilesOf(figures.flatMap(({ writeMs }) => writeMs)),
       outageMs: Math.max(...figures.map(({ outageMs }) => outageMs)),
@@ -170,9 +174,9 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
     sites,
     worstSite,
     availability: shares[worstSite]!,
-    range: [Math.min(...byRun), Math.max(...byRun)],
+    availabilityRange: [Math.min(...byRun), Math.max(...byRun)],
     writeP99: Math.max(...sites.map(({ writeMs }) => writeMs.p99 ?? 0)),
-    messagesPerRequest: sumBy(runs, ({ messages }) => messages) / counts.exposed,
+    messagesPerRequest: sumBy(runs, ({ messages }) => messages) / counts.requestsDuringFailure,
     worstRun: harm.indexOf(Math.max(...harm)),
     recovery: runs[0]!.recovery && { rpoMs: worst('rpoMs'), rtoMs: worst('rtoMs') },
   };

@@ -43,17 +43,20 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const { sites, deadline } = decision;
   const total = sumBy(sites, ({ rate }) => rate);
   // Spread the load over as many clients as the limit allows; with only a few, requests would arrive in bursts.
-  const room = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
+  const maxClients = Math.min(CLIENTS_MAX, 2 * offered * Math.max(1, deadline / SECOND));
   const coordinators = homeSitesOf(decision).map((home) => sites[home]!.replicas);
-  const spare = room - sumBy(coordinators, Number);
+  const spare = maxClients - sumBy(coordinators, Number);
   const traffic = sites.map(({ rate }, i) => {
     const replicas = coordinators[i]!;
     const clients = replicas * (1 + Math.max(0, Math.floor((spare * rate) / total / replicas)));
-    const gap = Math.min(60 * SECOND, (clients * SECOND * total) / (offered * rate));
-    return { clients: rate === 0 ? 0 : clients, gap };
+    const meanRequestInterval = Math.min(
+      60 * SECOND,
+      (clients * SECOND * total) / (offered * rate),
+    );
+    return { clientCount: rate === 0 ? 0 : clients, meanRequestInterval };
   });
   const serviceMicros = serviceMicrosOf(decision);
-  const shape = { traffic, keys: keyCountOf(traffic), readShare: 0, serviceMicros, end: TO };
+  const shape = { traffic, keyCount: keyCountOf(traffic), readShare: 0, serviceMicros, end: TO };
   const run = levelRun(decision, level, shape);
   if (!resolveScenario(run).ok) return null;
   const simulation = createSimulation(run, { measured: false });

@@ -25,16 +25,16 @@ export interface SiteFigures {
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
   /** Of those requests: the unanswered ones, and the writes among them whose outcome is unknown. */
-  readonly misses: number;
+  readonly unanswered: number;
   readonly timedOutWrites: number;
   /** The same for the requests that met a rival for their key. */
   readonly contended: number;
-  readonly contendedMisses: number;
+  readonly contendedUnanswered: number;
   readonly contendedTimeouts: number;
   /** The longest outage, measured from an unanswered request to the next answered request. */
   readonly outageMs: number;
   /** Number of requests sent during the failure. The following fields count only these requests. */
-  readonly exposed: number;
+  readonly requestsDuringFailure: number;
   readonly answeredReads: number;
   readonly staleReads: number;
   readonly lostWrites: number;
@@ -43,7 +43,7 @@ export interface SiteFigures {
   /** Of the lost writes, those that only a destroyed data centre held. */
   readonly destroyedWrites: number;
   /** For each replica, the messages that it processes for an average request. Counted only with no failure. */
-  readonly work: readonly number[];
+  readonly messagesPerRequest: readonly number[];
 }
 
 export interface RunFigures {
@@ -59,12 +59,12 @@ export interface RunFigures {
 export interface GridTask {
   readonly run: Run;
   /** Number of data centres. They come first in the scenario's list of sites. */
-  readonly sites: number;
-  readonly failures: readonly (readonly Intervention[])[];
+  readonly siteCount: number;
+  readonly interventionsByColumn: readonly (readonly Intervention[])[];
 }
 
 /** The lost writes: acknowledged writes from which no replica's final version descends. */
-function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationRecord[] {
+function lostWritesIn(simulation: Simulation, { parentVersions }: Tally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
    * For each key, the time back to which its final version's ancestry can be traced. Earlier writes may be ancestors
@@ -77,7 +77,7 @@ function lostWritesIn(simulation: Simulation, { parents }: Tally): OperationReco
       while (version !== undefined && !surviving.has(version)) {
         surviving.add(version);
         const write = simulation.operation(version)!;
-        version = write.seen?.id ?? parents.get(version);
+        version = write.seen?.id ?? parentVersions.get(version);
         if (version === undefined) unknownBefore.set(key, child);
         else if (write.outcome === 'ok') child = write.finishedAt;
       }
@@ -136,12 +136,12 @@ const isTimedOutWrite = (one: OperationRecord): boolean =>
   !isRead(one) && one.outcome === 'unknown';
 
 /** Reads and writes weigh half each, whatever the run happened to draw. */
-function workOf(requests: readonly OperationRecord[], { processed }: Tally): number[] {
+function workOf(requests: readonly OperationRecord[], { requestsByReplica }: Tally): number[] {
   const reads = requests.filter(isRead).length;
   const weights = new Map(
     requests.map((one) => [one.id, 0.5 / (isRead(one) ? reads : requests.length - reads)]),
   );
-  return processed.map((ids) => sumBy(ids, (id) => weights.get(id) ?? 0));
+  return requestsByReplica.map((ids) => sumBy(ids, (id) => weights.get(id) ?? 0));
 }
 
 function figuresOf(
@@ -159,7 +159,7 @@ function figuresOf(
   const doubled = doubledIn(merges ? [] : history);
   const lost = new Set(merges ? [] : lostWritesIn(simulation, tally));
   const ofSite = (site: number): SiteFigures => {
-    const all = history.filter(({ place, byHand }) => place === site && !byHand);
+    const all = history.filter(({ place, byHand: isManual }) => place === site && !isManual);
     const exposed = all.filter(({ invokedAt }) => isDuring(invokedAt));
     const settled = exposed.filter((one) => one.invokedAt >= SETTLED_AT && isDuring(one.deadline));
     const contended = settled.filter(({ id }) => tally.contended.has(id));
@@ -170,19 +170,19 @@ function figuresOf(
     return {
       readMs: settled.filter(isRead).map(latencyMsOf),
       writeMs: settled.filter((one) => !isRead(one)).map(latencyMsOf),
-      misses: settled.filter(isMiss).length,
+      unanswered: settled.filter(isMiss).length,
       timedOutWrites: settled.filter(isTimedOutWrite).length,
       contended: contended.length,
-      contendedMisses: contended.filter(isMiss).length,
+      contendedUnanswered: contended.filter(isMiss).length,
       contendedTimeouts: contended.filter(isTimedOutWrite).length,
       outageMs: outageMsOf(isReadOnly ? all.filter((one) => !isRead(one)) : all),
-      exposed: exposed.length,
+      requestsDuringFailure: exposed.length,
       answeredReads: count((one) => isRead(one) && isServed(one)),
       staleReads: count(({ id }) => stale.has(id)),
       lostWrites: destroyedWrites + count((one) => lost.has(one) && !loss?.destroyed.has(one)),
       doubledWrites: count(({ id }) => doubled.has(id)),
       destroyedWrites,
-      work: isCalm ? workOf(exposed, tally) : [],
+      messagesPerRequest: isCalm ? workOf(exposed, tally) : [],
     };
   };
   return {
@@ -202,13 +202,17 @@ function endOf(failure: readonly Intervention[]): Micros {
   return failure.every(({ kind }) => kind === 'set') ? FAILURE_SPAN.to + SECOND : GRID_RUN_END;
 }
 
-export function* measureFailures({ run, sites, failures }: GridTask): Generator<RunFigures> {
+export function* measureFailures({
+  run,
+  siteCount,
+  interventionsByColumn,
+}: GridTask): Generator<RunFigures> {
   const tally = new Tally(replicaSitesOf(run.scenario as Scenario));
   const start = createSimulation(run, { measured: false, observers: () => [tally] });
   let nth = 0;
-  for (const branch of branchesOf(start, failures, FAILURE_SPAN.to)) {
-    const failure = failures[nth++]!;
+  for (const branch of branchesOf(start, interventionsByColumn, FAILURE_SPAN.to)) {
+    const failure = interventionsByColumn[nth++]!;
     branch.runUntil(endOf(failure));
-    yield figuresOf(branch, tally, sites, failure.length === 0);
+    yield figuresOf(branch, tally, siteCount, failure.length === 0);
   }
 }

@@ -13,11 +13,11 @@ export interface Recommendation {
   /** The other levels that were about as available, so that latency decided. */
   readonly tied: readonly Standing[];
   /** The level that wins after the smallest change in the assumed hours of one kind of failure, if any does. */
-  readonly rival: (Crossing & { readonly level: DecisionLevel }) | null;
+  readonly closestRival: (Crossing & { readonly level: DecisionLevel }) | null;
   /** The most available level that lacks only the guarantee. Null unless it is more available than the chosen one. */
-  readonly forgone: Standing | null;
+  readonly mostAvailableUnsafe: Standing | null;
   /** If no consistency level meets the requirements: the two levels with the fewest lost writes and double spends. */
-  readonly nearest: readonly Standing[];
+  readonly leastUnsafe: readonly Standing[];
 }
 
 const MINUTE = 1 / 60;
@@ -63,7 +63,7 @@ function rivalOf(
 ) {
   const { hours } = plan.decision;
   const fitting = standings.flatMap((one, row) =>
-    one.struck ? [] : { one, unanswered: unansweredOf(cells[row]!) },
+    one.ruledOutBecause ? [] : { one, unanswered: unansweredOf(cells[row]!) },
   );
   const crossings = TROUBLES.flatMap((kind) => {
     const winnerAt = (changed: number): DecisionLevel => {
@@ -85,21 +85,30 @@ function rivalOf(
 
 export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const standings = standingsOf(plan, cells);
-  const [chosen, ...tied] = bestOf(standings.filter(({ struck }) => !struck));
+  const [chosen, ...tied] = bestOf(standings.filter(({ ruledOutBecause }) => !ruledOutBecause));
   if (!chosen) {
     const harm = (one: Standing): number => one.lostWrites + one.doubledWrites;
-    const nearest = standings.toSorted((a, b) => harm(a) - harm(b) || byHours(a, b)).slice(0, 2);
-    return { standings, chosen: null, tied, rival: null, forgone: null, nearest };
+    const leastUnsafe = standings
+      .toSorted((a, b) => harm(a) - harm(b) || byHours(a, b))
+      .slice(0, 2);
+    return {
+      standings,
+      chosen: null,
+      tied,
+      closestRival: null,
+      mostAvailableUnsafe: null,
+      leastUnsafe,
+    };
   }
-  const [forgone = null] = standings
-    .filter((one) => one.struck && !one.shortfall && beats(one, chosen))
+  const [mostAvailableUnsafe = null] = standings
+    .filter((one) => one.ruledOutBecause && !one.shortfall && beats(one, chosen))
     .toSorted(byHours);
   return {
     standings,
     chosen,
     tied,
-    rival: rivalOf(plan, cells, standings, chosen),
-    forgone,
-    nearest: [],
+    closestRival: rivalOf(plan, cells, standings, chosen),
+    mostAvailableUnsafe,
+    leastUnsafe: [],
   };
 }

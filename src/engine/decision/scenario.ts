@@ -122,7 +122,7 @@ function levelSettings(
 
 export interface RunShape {
   readonly traffic: readonly Traffic[];
-  readonly keys: number;
+  readonly keyCount: number;
   readonly readShare: number;
   readonly serviceMicros?: Micros;
   /** When the clients stop; absent means never. */
@@ -136,7 +136,7 @@ export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: R
   const [order, homes] = [canonicalOrderOf(decision), homeSitesOf(decision)];
   const { hubs, hostsAt, sites, fibres } = networkOf(decision, order);
   const prefix = KEY_PREFIX[data];
-  const keys = Array.from({ length: shape.keys }, (_, i) => `${prefix}${i + 1}`);
+  const keys = Array.from({ length: shape.keyCount }, (_, i) => `${prefix}${i + 1}`);
   const client = (id: string, site: number, nth: number): ClientSettings => ({
     id,
     site: hubs[site]!.id,
@@ -146,14 +146,16 @@ export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: R
     deadline,
   });
   const clients = order.flatMap((site) => {
-    const { clients: length, gap } = traffic[site]!;
-    const gapMin = Math.floor(Math.max(gap / 2, Math.min(deadline + 1, 0.9 * gap)));
+    const { clientCount: length, meanRequestInterval } = traffic[site]!;
+    const gapMin = Math.floor(
+      Math.max(meanRequestInterval / 2, Math.min(deadline + 1, 0.9 * meanRequestInterval)),
+    );
     const workload = {
       kind: 'open-loop' as const,
       start: SECOND,
       ...(end !== undefined && { end }),
       gapMin,
-      gapMax: Math.round(2 * gap - gapMin),
+      gapMax: Math.round(2 * meanRequestInterval - gapMin),
       keys,
       readShare,
       payMin: 1,

@@ -20,13 +20,13 @@ function recoveryMsOf(writes: readonly OperationRecord[]): number {
 
 export function siteLossOf(
   history: readonly OperationRecord[],
-  { siteOf, replicated }: Tally,
+  { siteOf, replicatedOffSite }: Tally,
   lostSite: number,
 ): { destroyed: Set<OperationRecord>; recovery: Recovery } {
   const writes = history.filter(({ op }) => op.f !== 'read');
   const destroyed = writes.filter(
     ({ id, replica, outcome }) =>
-      siteOf[replica] === lostSite && outcome === 'ok' && !replicated.has(id),
+      siteOf[replica] === lostSite && outcome === 'ok' && !replicatedOffSite.has(id),
   );
   const elsewhere = writes.filter(
     ({ replica, invokedAt }) => siteOf[replica] !== lostSite && invokedAt >= FAILURE_SPAN.from,

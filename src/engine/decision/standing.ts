@@ -10,7 +10,7 @@ import { columnHoursOf, downtimeOf, unansweredOf } from './year.ts';
 export interface Standing {
   readonly level: DecisionLevel;
   /** Why it was ruled out, or null. `site-loss`: it can lose writes with a data centre, and another level cannot. */
-  readonly struck: 'breaks' | 'not-guaranteed' | 'site-loss' | Standing['shortfall'];
+  readonly ruledOutBecause: 'breaks' | 'not-guaranteed' | 'site-loss' | Standing['shortfall'];
   /**
    * Why it cannot serve the traffic even with no failure, safe or not. `too-slow`: over half of some city's reads, or of
    * its writes, miss the deadline. `hot-keys`: a key gets requests faster than Paxos finishes them.
@@ -21,11 +21,11 @@ export interface Standing {
   readonly lostWrites: number;
   readonly doubledWrites: number;
   /** The data centres that can take confirmed writes with them. */
-  readonly soleHolders: readonly number[];
+  readonly sitesWithUnreplicatedWrites: readonly number[];
   /** Requests a second, in the user's mix of cities, at which the busiest machine has no idle time left. */
-  readonly capacity: number;
+  readonly maxRequestsPerSecond: number;
   /** Hours a year unanswered: for each city (null without clients), and for the worst one. */
-  readonly cityHours: readonly (number | null)[];
+  readonly downHoursByCity: readonly (number | null)[];
   readonly downHours: Estimate;
   /** The p99 write latency of the slowest data centre when there is no failure. */
   readonly writeP99: number;
@@ -33,8 +33,11 @@ export interface Standing {
 
 /** Weights each city's messages by its real rate, because the sample overstates quiet cities. */
 function capacityOf(decision: DecisionInput, { sites }: CellSummary): number {
-  const messagesASecond = sites[0]!.work.map((_, replica) =>
-    sumBy(sites, ({ work }, i) => work[replica]! * decision.sites[i]!.rate),
+  const messagesASecond = sites[0]!.messagesPerRequest.map((_, replica) =>
+    sumBy(
+      sites,
+      ({ messagesPerRequest }, i) => messagesPerRequest[replica]! * decision.sites[i]!.rate,
+    ),
   );
   return (
     (totalRateOf(decision) * SECOND) / (Math.max(...messagesASecond) * serviceMicrosOf(decision))
@@ -42,9 +45,12 @@ function capacityOf(decision: DecisionInput, { sites }: CellSummary): number {
 }
 
 /** For keys that are busier than a run can make them: Paxos serves a key's requests one after another. */
-function hasHotKeys({ rate, keys, keyRateRatio }: GridPlan, { sites }: CellSummary): boolean {
+function hasHotKeys(
+  { requestsPerSecond, keyCount, keyRateRatio }: GridPlan,
+  { sites }: CellSummary,
+): boolean {
   const quickestMs = Math.min(...sites.map(({ readMs }) => readMs.p50 ?? Infinity));
-  return keyRateRatio > 1 && ((keyRateRatio * rate) / keys) * quickestMs > 1000;
+  return keyRateRatio > 1 && ((keyRateRatio * requestsPerSecond) / keyCount) * quickestMs > 1000;
 }
 
 function shortfallOf(
@@ -68,21 +74,21 @@ export function standingOf(
   const doubledWrites = sumBy(row, (cell) => cell.doubledWrites);
   const conflicts = lostWrites - sumBy(row, (cell) => cell.destroyedWrites) + doubledWrites;
   const shortfall = shortfallOf(plan, level, calm);
-  const seenToLose = plan.columns.flatMap(({ sites }, i) =>
-    row[i]!.destroyedWrites > 0 ? sites : [],
+  const seenToLose = plan.columns.flatMap(({ affectedSites }, i) =>
+    row[i]!.destroyedWrites > 0 ? affectedSites : [],
   );
   const { cities, worst } = downtimeOf(unansweredOf(row), columnHoursOf(plan));
   return {
     level,
-    struck:
+    ruledOutBecause:
       conflicts > 0 ? 'breaks' : isConflictFree(decision, level) ? shortfall : 'not-guaranteed',
     shortfall,
     runs: sumBy(row, (cell) => cell.runs),
     lostWrites,
     doubledWrites,
-    soleHolders: [...new Set([...soleHoldersOf(decision, level), ...seenToLose])],
-    capacity: capacityOf(decision, calm),
-    cityHours: cities.map(({ value }, i) => (decision.sites[i]!.rate > 0 ? value : null)),
+    sitesWithUnreplicatedWrites: [...new Set([...soleHoldersOf(decision, level), ...seenToLose])],
+    maxRequestsPerSecond: capacityOf(decision, calm),
+    downHoursByCity: cities.map(({ value }, i) => (decision.sites[i]!.rate > 0 ? value : null)),
     downHours: worst,
     writeP99: calm.writeP99,
   };
@@ -94,10 +100,13 @@ export function standingsOf(plan: GridPlan, cells: GridCells): Standing[] {
   // In both cases the risk is a warning.
   const mustSurvive =
     plan.decision.data !== 'merges' &&
-    standings.some(({ struck, soleHolders }) => !struck && soleHolders.length === 0);
+    standings.some(
+      ({ ruledOutBecause, sitesWithUnreplicatedWrites }) =>
+        !ruledOutBecause && sitesWithUnreplicatedWrites.length === 0,
+    );
   return standings.map((one) =>
-    mustSurvive && !one.struck && one.soleHolders.length > 0
-      ? { ...one, struck: 'site-loss' }
+    mustSurvive && !one.ruledOutBecause && one.sitesWithUnreplicatedWrites.length > 0
+      ? { ...one, ruledOutBecause: 'site-loss' }
       : one,
   );
 }

@@ -11,13 +11,13 @@ export const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at <
 export class Tally implements Observer {
   messages = 0;
   /** Maps each write to the version it read. The history does not record this for unacknowledged writes. */
-  readonly parents = new Map<VersionId, VersionId>();
+  readonly parentVersions = new Map<VersionId, VersionId>();
   /** The requests that Paxos delayed because another request was using their key. */
   readonly contended = new Set<OperationId>();
   /** For each replica, the request behind each message that it had to process. Heartbeats and votes cost no time. */
-  processed: OperationId[][] = [];
+  requestsByReplica: OperationId[][] = [];
   /** The writes that had reached a second data centre by `DESTROYED_AT`. */
-  replicated = new Set<VersionId>();
+  replicatedOffSite = new Set<VersionId>();
   private replicatedAtFork: ReadonlySet<VersionId> | undefined;
   /** Each replica's data centre. */
   readonly siteOf: readonly number[];
@@ -28,10 +28,10 @@ export class Tally implements Observer {
 
   clone(): Tally {
     this.messages = 0;
-    this.parents.clear();
+    this.parentVersions.clear();
     this.contended.clear();
-    this.processed = this.siteOf.map(() => []);
-    this.replicated = new Set((this.replicatedAtFork ??= this.replicated));
+    this.requestsByReplica = this.siteOf.map(() => []);
+    this.replicatedOffSite = new Set((this.replicatedAtFork ??= this.replicatedOffSite));
     return this;
   }
 
@@ -39,15 +39,15 @@ export class Tally implements Observer {
     if (serves === 0) return;
     if (isDuring(sentAt)) this.messages++;
     const version = messageClass === 'copy' && (payload as { version?: HeldVersion }).version;
-    if (version && version.seen) this.parents.set(version.value.id, version.seen.id);
+    if (version && version.seen) this.parentVersions.set(version.value.id, version.seen.id);
   }
 
   delivered(flight: Flight): void {
     const { from, to, serves, messageClass, dueAt } = flight;
     if (to < 0 || messageClass === 'beat' || messageClass === 'vote') return;
-    if (serves !== 0) this.processed[to]?.push(serves);
+    if (serves !== 0) this.requestsByReplica[to]?.push(serves);
     if (dueAt <= DESTROYED_AT && from >= 0 && this.siteOf[from] !== this.siteOf[to])
-      for (const id of flight.carries) this.replicated.add(id);
+      for (const id of flight.carries) this.replicatedOffSite.add(id);
   }
 
   noted(

@@ -17,15 +17,17 @@ const RATE_MIN = 3;
 const GROWTH_MAX = 4;
 const KEYS_MAX = 1000;
 
-/** The clients of one data centre. A client sends one request at a time, so `gap` must exceed the request deadline. */
+/** The clients of one data centre. A client sends one request at a time, so `meanRequestInterval` must exceed the request deadline. */
 export interface Traffic {
-  readonly clients: number;
-  /** Mean time between a client's requests. */
-  readonly gap: Micros;
+  readonly clientCount: number;
+  readonly meanRequestInterval: Micros;
 }
 
 export const rateOf = (traffic: readonly Traffic[]): number =>
-  sumBy(traffic, ({ clients, gap }) => (clients * SECOND) / gap);
+  sumBy(
+    traffic,
+    ({ clientCount, meanRequestInterval }) => (clientCount * SECOND) / meanRequestInterval,
+  );
 
 const wholeKeys = (keys: number): number =>
   Math.max(1, Math.min(KEYS_MAX, Math.ceil(keys - 0.001)));
@@ -40,12 +42,15 @@ function trafficOf(decision: DecisionInput, growth: number): Traffic[] {
   const scale = Math.min(1, (MEAN_RATE_MAX * active) / totalRateOf(decision));
   const shortest = 1.2 * deadline;
   return sites.map(({ rate }, i) => {
-    if (rate === 0) return { clients: 0, gap: shortest };
+    if (rate === 0) return { clientCount: 0, meanRequestInterval: shortest };
     const { replicas } = sites[homes[i]!]!;
     const wanted = growth * Math.max(RATE_MIN, rate * scale);
     const even = replicas * Math.ceil((wanted * shortest) / SECOND / replicas - 1e-9);
-    const clients = Math.min(even, Math.floor(CLIENTS_MAX / active));
-    return { clients, gap: Math.round(Math.max(shortest, (clients * SECOND) / wanted)) };
+    const clientCount = Math.min(even, Math.floor(CLIENTS_MAX / active));
+    return {
+      clientCount,
+      meanRequestInterval: Math.round(Math.max(shortest, (clientCount * SECOND) / wanted)),
+    };
   });
 }
 

@@ -24,21 +24,21 @@ const NOTHING: readonly never[] = [];
 /** An event log line into which repeated events can still be merged. Mutable for speed, so never exposed. */
 interface Entry {
   /** Identifies the event log that may mutate this entry. Any other log that shares it must copy it first. */
-  readonly pen: object;
-  readonly serial: number;
-  readonly first: Micros;
+  readonly ownerToken: object;
+  readonly sequenceNumber: number;
+  readonly firstAt: Micros;
   readonly slot: Slot;
-  last: Micros;
-  count: number;
-  readonly telling: LogPolicy;
+  lastAt: Micros;
+  repeatCount: number;
+  readonly policy: LogPolicy;
   /** The ids of this entry's operations, with 0 for each background one. Empty if the user issued none of them. */
-  readonly hands: readonly OperationId[];
+  readonly manualOperations: readonly OperationId[];
   /** `happening` is this entry's latest event; `events` is the operation history's length when it occurred. */
-  happening: Happening;
-  events: number;
+  event: Happening;
+  historyLength: number;
   /** The operation's record, for `invoked` and `answered` events. */
   record: OperationRecord | undefined;
-  all: readonly number[];
+  listedIds: readonly number[];
   line: LogEvent | null;
 }
 
@@ -56,16 +56,15 @@ export class EventLog implements Observer {
   private attached: Attached | null = null;
   private entries: Entry[] = [];
   /** Each entry's event kind and replica index packed into one number, to find repeats quickly. */
-  private topics: number[] = [];
-  private begun = 0;
+  private repeatKeys: number[] = [];
+  private entriesCreated = 0;
   /** Copy-on-write token: only entries that hold it may be edited in place. Cloning replaces it. */
-  private pen = {};
-  /** How many violations and lost writes have already been logged. */
-  private violations = 0;
-  private lostWrites = 0;
+  private ownerToken = {};
+  private loggedViolations = 0;
+  private loggedLostWrites = 0;
   private reunitedAt: Micros | null = null;
   /** Id of the message that the user last dropped, so that it is not also logged as a network loss. */
-  private dropped = -1;
+  private lastDroppedMessageId = -1;
 
   constructor(world: World) {
     this.world = world;
@@ -79,13 +78,13 @@ export class EventLog implements Observer {
 
   clone(): EventLog {
     const copy = new EventLog(this.world);
-    this.pen = {};
+    this.ownerToken = {};
     // Copy only the newest entries; older ones are never shown.
     copy.entries = this.entries.slice(-EVENT_LOG_LINES);
-    copy.topics = this.topics.slice(-EVENT_LOG_LINES);
-    copy.begun = this.begun;
-    copy.violations = this.violations;
-    copy.lostWrites = this.lostWrites;
+    copy.repeatKeys = this.repeatKeys.slice(-EVENT_LOG_LINES);
+    copy.entriesCreated = this.entriesCreated;
+    copy.loggedViolations = this.loggedViolations;
+    copy.loggedLostWrites = this.loggedLostWrites;
     copy.reunitedAt = this.reunitedAt;
     return copy;
   }
@@ -110,11 +109,11 @@ export class EventLog implements Observer {
       messageClass,
       serves,
     });
-    if (action === 'drop') this.dropped = id;
+    if (action === 'drop') this.lastDroppedMessageId = id;
   }
 
   died({ id, death, messageClass, from, to, serves }: Flight): void {
-    if (!death || id === this.dropped) return;
+    if (!death || id === this.lastDroppedMessageId) return;
     const { why, fibre, at } = death;
     // Attribute lost background messages, such as heartbeats, to no replica, so they share one log line.
     const slot = serves === 0 ? NOWHERE : from >= 0 ? from : to;
@@ -158,19 +157,23 @@ export class EventLog implements Observer {
     if (!measurer) return;
     const { foundViolations, foundLostWrites, reunitedAt } = measurer;
     const isUpToDate =
-      this.violations === foundViolations.length && this.lostWrites === foundLostWrites.length;
+      this.loggedViolations === foundViolations.length &&
+      this.loggedLostWrites === foundLostWrites.length;
     if (!isUpToDate || reunitedAt !== this.reunitedAt) this.catchUp(now, measurer);
   }
 
   private catchUp(now: Micros, { foundViolations, foundLostWrites, reunitedAt }: Measurer): void {
-    while (this.violations < foundViolations.length) {
-      const violation = foundViolations.at(this.violations++)!;
+    while (this.loggedViolations < foundViolations.length) {
+      const violation = foundViolations.at(this.loggedViolations++)!;
       const client = this.attached?.history.operation(violation.blame)?.client ?? -1;
       const slot = this.world.clientSlots[client] ?? NOWHERE;
       this.add(now, slot, { kind: 'contradiction', violation });
     }
-    while (this.lostWrites < foundLostWrites.length) {
-      this.add(now, NOWHERE, { kind: 'write-lost', write: foundLostWrites.at(this.lostWrites++)! });
+    while (this.loggedLostWrites < foundLostWrites.length) {
+      this.add(now, NOWHERE, {
+        kind: 'write-lost',
+        write: foundLostWrites.at(this.loggedLostWrites++)!,
+      });
     }
     if (reunitedAt !== this.reunitedAt) {
       if (reunitedAt !== null) this.add(now, NOWHERE, { kind: 'reunited' });
@@ -178,79 +181,86 @@ export class EventLog implements Observer {
     }
   }
 
-  private add(now: Micros, actor: Slot, happening: Happening, record?: OperationRecord): void {
-    const policy = logPolicyOf(happening);
+  private add(now: Micros, actor: Slot, event: Happening, record?: OperationRecord): void {
+    const policy = logPolicyOf(event);
     const { chorus, lists } = policy;
     const slot = chorus ? NOWHERE : actor;
-    const listed = chorus ? [actor] : (lists?.(happening) ?? NOTHING);
-    const manualIds = record?.byHand === false ? NOTHING : this.manualIdsIn(policy, happening);
-    const events = this.attached?.history.events ?? 0;
+    const listed = chorus ? [actor] : (lists?.(event) ?? NOTHING);
+    const manualIds = record?.byHand === false ? NOTHING : this.manualIdsIn(policy, event);
+    const historyLength = this.attached?.history.events ?? 0;
     const topic = slot * KINDS + policy.number;
-    const entry = this.repeated(now, topic, policy, happening, manualIds, record);
+    const entry = this.findRepeatedEntry(now, topic, policy, event, manualIds, record);
     if (entry) {
-      entry.last = now;
-      entry.count++;
-      entry.happening = happening;
-      entry.events = events;
+      entry.lastAt = now;
+      entry.repeatCount++;
+      entry.event = event;
+      entry.historyLength = historyLength;
       entry.record = record;
       entry.line = null;
       if (listed.length === 0) return;
-      for (const one of listed) if (!entry.all.includes(one)) entry.all = [...entry.all, one];
+      for (const one of listed)
+        if (!entry.listedIds.includes(one)) entry.listedIds = [...entry.listedIds, one];
       return;
     }
-    const { pen } = this;
-    const serial = this.begun++;
-    this.topics.push(topic);
+    const { ownerToken } = this;
+    const sequenceNumber = this.entriesCreated++;
+    this.repeatKeys.push(topic);
     this.entries.push({
-      pen,
-      serial,
-      first: now,
+      ownerToken,
+      sequenceNumber,
+      firstAt: now,
       slot,
-      last: now,
-      count: 1,
-      telling: policy,
-      hands: manualIds,
-      happening,
-      events,
+      lastAt: now,
+      repeatCount: 1,
+      policy,
+      manualOperations: manualIds,
+      event,
+      historyLength,
       record,
-      all: listed,
+      listedIds: listed,
       line: null,
     });
     // Trim in batches, so that most additions copy nothing.
     if (this.entries.length > 2 * EVENT_LOG_LINES) {
       this.entries = this.entries.slice(-EVENT_LOG_LINES);
-      this.topics = this.topics.slice(-EVENT_LOG_LINES);
+      this.repeatKeys = this.repeatKeys.slice(-EVENT_LOG_LINES);
     }
   }
 
-  private manualIdsIn(policy: LogPolicy, happening: Happening): readonly OperationId[] {
+  private manualIdsIn(policy: LogPolicy, event: Happening): readonly OperationId[] {
     const history = this.attached?.history;
     if (!history?.hasManualOperations || !policy.names) return NOTHING;
-    const names = policy.names(happening);
+    const names = policy.names(event);
     for (let i = 0; i < names.length; i++)
       if (history.isManual(names[i]!)) return manualIdsAmong(names, history);
     return NOTHING;
   }
 
   /** Returns a recent log entry that `happening` duplicates, or null. The caller may mutate that entry. */
-  private repeated(
+  private findRepeatedEntry(
     now: Micros,
     topic: number,
     policy: LogPolicy,
-    happening: Happening,
+    event: Happening,
     manualIds: readonly OperationId[],
     record: OperationRecord | undefined,
   ): Entry | null {
-    const { entries, topics } = this;
-    const oldest = Math.max(0, topics.length - FOLD_REACH * this.world.services.length);
-    for (let i = topics.length - 1; i >= oldest; i--) {
-      if (topics[i] !== topic) continue;
+    const { entries, repeatKeys } = this;
+    const oldest = Math.max(0, repeatKeys.length - FOLD_REACH * this.world.services.length);
+    for (let i = repeatKeys.length - 1; i >= oldest; i--) {
+      if (repeatKeys[i] !== topic) continue;
       const entry = entries[i]!;
-      if (policy.atOnce && entry.last !== now) continue;
-      if (manualIds !== entry.hands && String(manualIds) !== String(entry.hands)) continue;
-      if (policy.joins?.(entry.happening, happening, entry.record, record) === false) continue;
-      if (now - entry.last > FOLD_WITHIN || !this.mayFold(happening)) return null;
-      return entry.pen === this.pen ? entry : (entries[i] = { ...entry, pen: this.pen });
+      if (policy.atOnce && entry.lastAt !== now) continue;
+      if (
+        manualIds !== entry.manualOperations &&
+        String(manualIds) !== String(entry.manualOperations)
+      )
+        continue;
+      if (policy.joins?.(entry.event, event, entry.record, record) === false) continue;
+      if (now - entry.lastAt > FOLD_WITHIN || !this.canMerge(event)) return null;
+      return entry.ownerToken === this.ownerToken
+        ? entry
+        : (entries[i] = { ...entry, ownerToken: this.ownerToken });
     }
     return null;
   }
@@ -259,9 +269,9 @@ export class EventLog implements Observer {
    * True if the event may be merged into an earlier log line. Commits and the starts of quorum rounds normally get a
    * line each. Under background traffic they are merged too, or they would flood the log.
    */
-  private mayFold(happening: Happening): boolean {
-    const { kind } = happening;
-    if (kind === 'gathering') return happening.have > 1 || this.hasGeneratedTraffic;
+  private canMerge(event: Happening): boolean {
+    const { kind } = event;
+    if (kind === 'gathering') return event.have > 1 || this.hasGeneratedTraffic;
     return kind !== 'committed' || this.hasGeneratedTraffic;
   }
 
@@ -271,10 +281,29 @@ export class EventLog implements Observer {
   }
 
   private lineOf(entry: Entry): LogEvent {
-    const { serial, first, last, count, slot, all, telling: policy, happening, events } = entry;
-    const operations = [...new Set(policy.names?.(happening))].flatMap(
-      (id) => this.attached?.history.operationAt(id, events) ?? [],
+    const {
+      sequenceNumber,
+      firstAt,
+      lastAt,
+      repeatCount,
+      slot,
+      listedIds,
+      policy,
+      event,
+      historyLength,
+    } = entry;
+    const operations = [...new Set(policy.names?.(event))].flatMap(
+      (id) => this.attached?.history.operationAt(id, historyLength) ?? [],
     );
-    return { serial, first, last, count, slot, happening, all, operations };
+    return {
+      serial: sequenceNumber,
+      first: firstAt,
+      last: lastAt,
+      count: repeatCount,
+      slot,
+      happening: event,
+      all: listedIds,
+      operations,
+    };
   }
 }

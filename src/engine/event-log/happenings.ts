@@ -97,9 +97,9 @@ export interface LogPolicy<H = Happening> {
    */
   readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
   /** The ids of the operations that this event's log line mentions. Id 0 stands for the initial value. */
-  readonly names?: (happening: H) => readonly OperationId[];
+  readonly names?: (event: H) => readonly OperationId[];
   /** The indexes of the links or replicas that an event concerns, so that a merged log line can list them all. */
-  readonly lists?: (happening: H) => readonly number[];
+  readonly lists?: (event: H) => readonly number[];
   /** Merge the same event at different replicas into one log line. */
   readonly chorus?: true;
   /** Merge events into one log line only if they happen at the same instant. */
@@ -107,13 +107,12 @@ export interface LogPolicy<H = Happening> {
 }
 
 /** Calls between services, and their results, are logged under the client operation that caused them. */
-const id = (happening: { readonly id: OperationId }) => [parentOperation(happening.id)];
-const operation = (happening: { readonly operation: OperationId }) => [happening.operation];
-const version = (happening: { readonly version: VersionId }) => [happening.version];
-const fibre = (happening: { readonly fibre: number }) =>
-  happening.fibre < 0 ? [] : [happening.fibre];
-const replica = (happening: { readonly replica: ReplicaId }) => [happening.replica];
-const owner = (happening: { readonly owner: ReplicaId }) => [happening.owner];
+const id = (event: { readonly id: OperationId }) => [parentOperation(event.id)];
+const operation = (event: { readonly operation: OperationId }) => [event.operation];
+const version = (event: { readonly version: VersionId }) => [event.version];
+const fibre = (event: { readonly fibre: number }) => (event.fibre < 0 ? [] : [event.fibre]);
+const replica = (event: { readonly replica: ReplicaId }) => [event.replica];
+const owner = (event: { readonly owner: ReplicaId }) => [event.owner];
 
 type Why = { readonly why: string };
 const why = (a: Why, b: Why): boolean => a.why === b.why;

@@ -15,10 +15,10 @@ export class Moments implements Observer {
   reelectedAt: Micros | null = null;
   /** When a Paxos proposer last lost a round to a rival. */
   contendedAt: Micros | null = null;
-  private last: Micros = -1;
+  private lastAt: Micros = -1;
 
   noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
-    if (this.last !== now) this.times.push((this.last = now));
+    if (this.lastAt !== now) this.times.push((this.lastAt = now));
     if (kind === 'paxos-lost') this.contendedAt = now;
     if (kind === 'became-leader' && this.led.length > 0) this.reelectedAt = now;
     if (kind === 'became-leader' || kind === 'stepped-down') this.led = [...this.led, now];
@@ -27,7 +27,7 @@ export class Moments implements Observer {
   clone(): Moments {
     const copy = new Moments();
     copy.times = this.times.clone();
-    copy.last = this.last;
+    copy.lastAt = this.lastAt;
     copy.led = this.led;
     copy.reelectedAt = this.reelectedAt;
     copy.contendedAt = this.contendedAt;

@@ -12,8 +12,8 @@ export function lineOfNote(
   { time, slot, note }: { time: Micros; slot: Slot; note: { readonly kind: string } },
   recordOf: (id: OperationId) => OperationRecord | undefined,
 ): LogEvent {
-  const happening = note as Happening;
-  const { chorus, lists } = logPolicyOf(happening);
+  const event = note as Happening;
+  const { chorus, lists } = logPolicyOf(event);
   const ids = new Set(operationsIn(note));
   return {
     serial: 0,
@@ -21,8 +21,8 @@ export function lineOfNote(
     last: time,
     count: 1,
     slot,
-    happening,
-    all: chorus ? [slot] : (lists?.(happening) ?? []),
+    happening: event,
+    all: chorus ? [slot] : (lists?.(event) ?? []),
     operations: [...ids].flatMap((id) => (id === 0 ? [] : (recordOf(id) ?? []))),
   };
 }

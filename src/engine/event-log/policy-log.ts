@@ -12,23 +12,24 @@ export interface PolicyChange extends Pick<PolicyNote, 'rule'> {
 }
 
 export class PolicyLog implements Observer {
-  private list = new ChunkedList<PolicyChange>();
-  private acting = new Set<Slot>();
+  private recordedChanges = new ChunkedList<PolicyChange>();
+  private replicasWithActiveRule = new Set<Slot>();
 
   get changes(): readonly PolicyChange[] {
-    return this.list.items;
+    return this.recordedChanges.items;
   }
 
   noted(time: Micros, slot: Slot, note: { readonly kind: string }): void {
     if (note.kind !== 'policy-changed') return;
     const { rule, seen } = note as PolicyNote;
-    this.list.push({ time, slot, rule, seen });
-    if (rule) this.acting.add(slot);
-    else this.acting.delete(slot);
+    this.recordedChanges.push({ time, slot, rule, seen });
+    if (rule) this.replicasWithActiveRule.add(slot);
+    else this.replicasWithActiveRule.delete(slot);
   }
 
   crashed(time: Micros, slot: Slot): void {
-    if (this.acting.delete(slot)) this.list.push({ time, slot, rule: null, seen: null });
+    if (this.replicasWithActiveRule.delete(slot))
+      this.recordedChanges.push({ time, slot, rule: null, seen: null });
   }
 
   stepped(time: Micros, slot: Slot, { kind }: { readonly kind: string }): void {
@@ -37,8 +38,8 @@ export class PolicyLog implements Observer {
 
   clone(): PolicyLog {
     const copy = new PolicyLog();
-    copy.list = this.list.clone();
-    copy.acting = new Set(this.acting);
+    copy.recordedChanges = this.recordedChanges.clone();
+    copy.replicasWithActiveRule = new Set(this.replicasWithActiveRule);
     return copy;
   }
 }

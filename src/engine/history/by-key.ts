@@ -4,15 +4,15 @@ import type { Key } from '../model.ts';
 export class ByKey<T> {
   private readonly services = new Map<string, Map<Key, T>>();
   /** Cache of the last service looked up; most runs have only one. */
-  private latest: { readonly service: string; readonly keys: Map<Key, T> } | null = null;
+  private lastLookup: { readonly service: string; readonly keys: Map<Key, T> } | null = null;
 
   get(service: string, key: Key): T | undefined {
-    if (this.latest?.service !== service) {
+    if (this.lastLookup?.service !== service) {
       const keys = this.services.get(service);
       if (!keys) return undefined;
-      this.latest = { service, keys };
+      this.lastLookup = { service, keys };
     }
-    return this.latest.keys.get(key);
+    return this.lastLookup.keys.get(key);
   }
 
   set(service: string, key: Key, item: T): void {

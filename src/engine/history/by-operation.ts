@@ -11,7 +11,7 @@ const EMPTY = Array.from({ length: 1 << (CLIENT_BITS + ORDINAL_BITS) }, () => un
 
 interface Tile<T> {
   /** Copy-on-write token of the map that owns this tile. Any other map must copy it before writing. */
-  readonly pen: object;
+  readonly ownerToken: object;
   readonly items: (T | undefined)[];
 }
 
@@ -23,39 +23,39 @@ export class ByOperation<T> {
    * The entries, in a 2D grid of tiles indexed by client id + 1 and operation number. The + 1 makes room for the
    * initial version, whose client id is -1.
    */
-  private rows: (Tile<T> | undefined)[][] = [];
-  private pen = {};
+  private tiles: (Tile<T> | undefined)[][] = [];
+  private ownerToken = {};
 
   get(id: OperationId): T | undefined {
     const client = clientOf(id) + 1;
     const ordinal = ordinalOf(id);
-    const tile = this.rows[client >> CLIENT_BITS]?.[ordinal >> ORDINAL_BITS];
+    const tile = this.tiles[client >> CLIENT_BITS]?.[ordinal >> ORDINAL_BITS];
     return tile?.items[placeOf(client, ordinal)];
   }
 
   ofClient(client: ClientId): T[] {
-    const row = this.rows[(client + 1) >> CLIENT_BITS] ?? [];
+    const row = this.tiles[(client + 1) >> CLIENT_BITS] ?? [];
     const isOwn = (item: T | undefined, place: number): item is T =>
       item !== undefined && place === placeOf(client + 1, place >> CLIENT_BITS);
     return row.flatMap((tile) => tile?.items.filter(isOwn) ?? []);
   }
 
   set(id: OperationId, item: T): void {
-    const { pen } = this;
+    const { ownerToken } = this;
     const client = clientOf(id) + 1;
     const ordinal = ordinalOf(id);
-    const row = (this.rows[client >> CLIENT_BITS] ??= []);
+    const row = (this.tiles[client >> CLIENT_BITS] ??= []);
     let tile = row[ordinal >> ORDINAL_BITS];
-    if (tile?.pen !== pen) {
-      tile = row[ordinal >> ORDINAL_BITS] = { pen, items: (tile?.items ?? EMPTY).slice() };
+    if (tile?.ownerToken !== ownerToken) {
+      tile = row[ordinal >> ORDINAL_BITS] = { ownerToken, items: (tile?.items ?? EMPTY).slice() };
     }
     tile.items[placeOf(client, ordinal)] = item;
   }
 
   clone(): ByOperation<T> {
     const copy = new ByOperation<T>();
-    copy.rows = this.rows.map((row) => row.slice());
-    this.pen = {};
+    copy.tiles = this.tiles.map((row) => row.slice());
+    this.ownerToken = {};
     return copy;
   }
 }

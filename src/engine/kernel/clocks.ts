@@ -10,35 +10,37 @@ export class Clocks {
   private readonly core: Core;
   private readonly hosts: readonly HostSpec[];
   /** Fast path: true if no host starts with a clock offset or drift. */
-  private readonly exact: boolean;
+  private readonly hasNoSkew: boolean;
 
   constructor(core: Core, hosts: readonly HostSpec[]) {
     this.core = core;
     this.hosts = hosts;
-    this.exact = hosts.every(({ clockOffset, clockDrift }) => !clockOffset && !clockDrift);
+    this.hasNoSkew = hosts.every(({ clockOffset, clockDrift }) => !clockOffset && !clockDrift);
   }
 
   /** The replica's wall clock, used for timestamps. */
-  shown(replica: Owner): Micros {
-    const gained = this.exact ? 0 : this.gained(replica);
+  wallClock(replica: Owner): Micros {
+    const gained = this.hasNoSkew ? 0 : this.accumulatedDrift(replica);
     return unboxed(this.core.now + replica.clockOffset + gained);
   }
 
   /** The replica's monotonic clock, used for timeouts. It drifts, but skew changes do not affect it. */
-  steady(replica: Owner): Micros {
-    if (this.exact) return this.core.now;
-    return unboxed(this.core.now + this.hosts[replica.host]!.clockOffset + this.gained(replica));
+  monotonicClock(replica: Owner): Micros {
+    if (this.hasNoSkew) return this.core.now;
+    return unboxed(
+      this.core.now + this.hosts[replica.host]!.clockOffset + this.accumulatedDrift(replica),
+    );
   }
 
   /** Drift accumulated since time 0; negative for a slow clock. */
-  private gained({ host }: Owner): Micros {
+  private accumulatedDrift({ host }: Owner): Micros {
     const { clockDrift = 0 } = this.hosts[host]!;
     return clockDrift === 0 ? 0 : Math.round((this.core.now * clockDrift) / SECOND);
   }
 
   /** The simulated time that passes while the replica's clock advances by `span`. */
-  trueSpan({ host }: Owner, span: Micros): Micros {
-    if (this.exact) return span;
+  trueDuration({ host }: Owner, span: Micros): Micros {
+    if (this.hasNoSkew) return span;
     const { clockDrift = 0 } = this.hosts[host]!;
     return clockDrift === 0 ? span : Math.round((span * SECOND) / (SECOND + clockDrift));
   }

@@ -27,15 +27,15 @@ export class DeliveryFilter {
   private readonly transport: Transport;
   /** Messages queued by a `hold` fault between two hosts, in arrival order. */
   private held: Transit[];
-  private readonly backlogs: (Transit | DueTimer)[][];
+  private readonly pausedBacklogs: (Transit | DueTimer)[][];
 
   constructor(core: Core, transport: Transport, hosts: number, original?: DeliveryFilter) {
     this.core = core;
     this.transport = transport;
     this.pairs = original?.pairs.clone() ?? new Pairs(hosts);
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
-    this.backlogs =
-      original?.backlogs.map((backlog) =>
+    this.pausedBacklogs =
+      original?.pausedBacklogs.map((backlog) =>
         backlog.map((item) => (item instanceof Transit ? item.clone() : item)),
       ) ?? Array.from({ length: hosts }, () => []);
   }
@@ -47,7 +47,7 @@ export class DeliveryFilter {
     const { pairs } = this;
     if (from >= 0 && pairs.any) {
       if (pairs.has('block', from, replica.host)) {
-        this.kill(transit, 'block');
+        this.drop(transit, 'block');
         return false;
       }
       if (pairs.has('hold', from, replica.host)) {
@@ -62,7 +62,7 @@ export class DeliveryFilter {
   }
 
   defer(due: DueTimer, host: number): void {
-    this.backlogs[host]!.push(due);
+    this.pausedBacklogs[host]!.push(due);
   }
 
   /** Removes and returns the messages that are no longer held, in arrival order. */
@@ -75,36 +75,36 @@ export class DeliveryFilter {
 
   /** Takes a message out of the waiting queues, because the user has chosen to drop or hold that message. */
   withdraw(transit: Transit): void {
-    for (const list of [this.held, ...this.backlogs]) {
+    for (const list of [this.held, ...this.pausedBacklogs]) {
       const place = list.indexOf(transit);
       if (place >= 0) list.splice(place, 1);
     }
   }
 
   drain(host: number): Backlog {
-    return this.backlogs[host]!.splice(0);
+    return this.pausedBacklogs[host]!.splice(0);
   }
 
   waitingAt(host: number): number {
-    return this.backlogs[host]!.reduce((n, item) => n + (item instanceof Transit ? 1 : 0), 0);
+    return this.pausedBacklogs[host]!.reduce((n, item) => n + (item instanceof Transit ? 1 : 0), 0);
   }
 
   get waiting(): readonly Transit[] {
-    const queued = this.backlogs.flatMap((backlog) =>
+    const queued = this.pausedBacklogs.flatMap((backlog) =>
       backlog.filter((item): item is Transit => item instanceof Transit),
     );
     return queued.length === 0 ? this.held : [...this.held, ...queued];
   }
 
   clone(core: Core, transport: Transport): DeliveryFilter {
-    return new DeliveryFilter(core, transport, this.backlogs.length, this);
+    return new DeliveryFilter(core, transport, this.pausedBacklogs.length, this);
   }
 
   private queue(transit: Transit, host: number): void {
-    if (this.backlogs[host]!.length >= BACKLOG_MAX) this.kill(transit, 'overload');
+    if (this.pausedBacklogs[host]!.length >= BACKLOG_MAX) this.drop(transit, 'overload');
     else {
       this.wait(transit, 'paused');
-      this.backlogs[host]!.push(transit);
+      this.pausedBacklogs[host]!.push(transit);
     }
   }
 
@@ -115,7 +115,7 @@ export class DeliveryFilter {
     }
   }
 
-  private kill(transit: Transit, why: 'block' | 'overload'): void {
+  private drop(transit: Transit, why: 'block' | 'overload'): void {
     this.transport.die(transit, { at: this.core.now, why, fibre: -1, where: -1 });
   }
 }

@@ -13,63 +13,66 @@ const DISK = purpose('disk');
 
 export class Disk {
   private readonly host: number;
-  private readonly delay: Delay | null;
-  private readonly instant: boolean;
-  private endsAt: Micros = Infinity;
-  private syncs = 0;
+  private readonly syncLatency: Delay | null;
+  private readonly isInstant: boolean;
+  private syncEndsAt: Micros = Infinity;
+  private syncCount = 0;
   /** Extra microseconds added to each new sync, to simulate a slow disk. */
-  extra: Micros = 0;
+  extraSyncLatency: Micros = 0;
   /** Number of records that the running sync covers, for each replica on the host. */
-  private covered: number[] = [];
+  private recordsInSync: number[] = [];
 
   constructor(host: number, delay: Delay | null) {
     this.host = host;
-    this.delay = delay;
-    this.instant = delay === null || (delay.kind === 'constant' && delay.micros === 0);
+    this.syncLatency = delay;
+    this.isInstant = delay === null || (delay.kind === 'constant' && delay.micros === 0);
   }
 
   /** True if appended records become durable at once. */
   get takesNoTime(): boolean {
-    return this.instant && this.extra === 0 && this.endsAt === Infinity;
+    return this.isInstant && this.extraSyncLatency === 0 && this.syncEndsAt === Infinity;
   }
 
   /** Starts a sync if one is needed. Returns its end time, or Infinity if none was started. */
-  begin(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
+  beginSync(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
     // A sync in progress takes its full time, even if the slow-disk fault has since ended.
-    if (this.endsAt < Infinity) return Infinity;
+    if (this.syncEndsAt < Infinity) return Infinity;
     if (this.takesNoTime) {
       for (const replica of replicas) replica.sync(replica.appended);
       return Infinity;
     }
     if (!replicas.some(({ wantsSync }) => wantsSync)) return Infinity;
-    this.covered = replicas.map(({ appended }) => appended);
-    this.endsAt = now + this.duration(draws) + this.extra;
-    return this.endsAt;
+    this.recordsInSync = replicas.map(({ appended }) => appended);
+    this.syncEndsAt = now + this.sampleSyncDuration(draws) + this.extraSyncLatency;
+    return this.syncEndsAt;
   }
 
   /** Completes the sync due at `now`. Returns false if a crash has cancelled it. */
-  end(now: Micros, replicas: readonly Replica[]): boolean {
-    if (this.endsAt !== now) return false;
-    this.endsAt = Infinity;
-    replicas.forEach((replica, i) => replica.sync(this.covered[i]!));
+  finishSync(now: Micros, replicas: readonly Replica[]): boolean {
+    if (this.syncEndsAt !== now) return false;
+    this.syncEndsAt = Infinity;
+    replicas.forEach((replica, i) => replica.sync(this.recordsInSync[i]!));
     return true;
   }
 
-  private duration(draws: KeyedRandom): Micros {
-    if (this.delay === null) return 0;
-    return sampleDelay(this.delay, draws.uniform(DISK, this.host, 0, 0, 0, this.syncs++, 0));
+  private sampleSyncDuration(draws: KeyedRandom): Micros {
+    if (this.syncLatency === null) return 0;
+    return sampleDelay(
+      this.syncLatency,
+      draws.uniform(DISK, this.host, 0, 0, 0, this.syncCount++, 0),
+    );
   }
 
   crash(): void {
-    this.endsAt = Infinity;
+    this.syncEndsAt = Infinity;
   }
 
   clone(): Disk {
-    const copy = new Disk(this.host, this.delay);
-    copy.endsAt = this.endsAt;
-    copy.syncs = this.syncs;
-    copy.extra = this.extra;
-    copy.covered = this.covered;
+    const copy = new Disk(this.host, this.syncLatency);
+    copy.syncEndsAt = this.syncEndsAt;
+    copy.syncCount = this.syncCount;
+    copy.extraSyncLatency = this.extraSyncLatency;
+    copy.recordsInSync = this.recordsInSync;
     return copy;
   }
 }

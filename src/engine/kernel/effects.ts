@@ -21,7 +21,7 @@ import type { Reason } from './transit.ts';
 export type Note = ProtocolTypes['Note'];
 
 export interface HostPort {
-  arm(
+  setTimer(
     replica: Replica,
     name: string,
     min: Micros,
@@ -29,7 +29,7 @@ export interface HostPort {
     reason: Reason,
     mean?: Micros,
   ): void;
-  cancel(replica: Replica, name: string): void;
+  cancelTimer(replica: Replica, name: string): void;
   syncsAtOnce(replica: Replica): boolean;
 }
 
@@ -41,22 +41,22 @@ const AFTER_SYNC = 2 ** 16;
 
 export class Effects implements Out<ProtocolTypes> {
   /** Reused buffer: only the first `count` items belong to the current step. */
-  readonly list: (Transit | Note)[] = [];
+  readonly buffer: (Transit | Note)[] = [];
   count = 0;
   private readonly host: HostPort;
   /** Undefined if this engine build does not support calls between services. */
   private readonly calls: Calls | undefined;
-  private readonly noted: boolean;
+  private readonly recordsNotes: boolean;
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
   /** Bit mask of the replicas that were sent a message while handling this input. Replica i uses bit i % 16. */
-  private written = 0;
+  private recipientMask = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
     this.host = host;
     this.calls = calls;
-    this.noted = noted;
+    this.recordsNotes = noted;
   }
 
   /**
@@ -64,43 +64,45 @@ export class Effects implements Out<ProtocolTypes> {
    */
   begin(replica: Replica, reason: Reason, afterSync: boolean): void {
     this.count = 0;
-    this.written = 0;
+    this.recipientMask = 0;
     this.replica = replica;
     this.reason = reason;
     this.firstOrdinal = afterSync ? AFTER_SYNC : 0;
   }
 
   send(to: ReplicaId, message: ProtocolTypes['Message']): void {
-    const replica = this.stepping();
+    const replica = this.currentReplica();
     const messageClass = replica.protocol.messageClass(message);
     const slot = replica.slotOf(to);
-    const ordinal = this.mark(slot) ? this.nextOrdinal(slot, messageClass) : this.firstOrdinal;
-    this.list[this.count++] = messageTo(to, replica, message, messageClass, this.reason, ordinal);
+    const ordinal = this.markRecipient(slot)
+      ? this.nextOrdinal(slot, messageClass)
+      : this.firstOrdinal;
+    this.buffer[this.count++] = messageTo(to, replica, message, messageClass, this.reason, ordinal);
   }
 
   setTimer(timer: string, min: Micros, max: Micros, mean?: Micros): void {
-    this.host.arm(this.stepping(), timer, min, max, this.reason, mean);
+    this.host.setTimer(this.currentReplica(), timer, min, max, this.reason, mean);
   }
 
   cancelTimer(timer: string): void {
-    this.host.cancel(this.stepping(), timer);
+    this.host.cancelTimer(this.currentReplica(), timer);
   }
 
   respond(id: OperationId, reply: Reply): void {
-    const replica = this.stepping();
+    const replica = this.currentReplica();
     const asker = replica.open.get(id);
     if (asker === undefined) return;
     replica.open.delete(id);
-    if (asker >= 0) this.mark(asker);
-    this.list[this.count++] = answerTo(asker, replica, id, reply, this.reason);
+    if (asker >= 0) this.markRecipient(asker);
+    this.buffer[this.count++] = answerTo(asker, replica, id, reply, this.reason);
   }
 
   persist(record: ProtocolTypes['Record'], wait = true): void {
-    this.stepping().append(record, wait);
+    this.currentReplica().append(record, wait);
   }
 
   persistMeanwhile(record: ProtocolTypes['Record']): boolean {
-    const replica = this.stepping();
+    const replica = this.currentReplica();
     replica.append(record, false);
     if (this.host.syncsAtOnce(replica)) return true;
     replica.announce(record, this.reason);
@@ -108,31 +110,31 @@ export class Effects implements Out<ProtocolTypes> {
   }
 
   note(note: Note): void {
-    if (this.noted) this.list[this.count++] = note;
+    if (this.recordsNotes) this.buffer[this.count++] = note;
   }
 
   call(service: string, request: Request, attempt: number, era: number): void {
     if (!this.calls) throw new Error('services call each other with the whole engine only');
-    const transit = this.calls(this.stepping(), service, request, attempt, era);
-    this.mark(transit.to);
-    this.list[this.count++] = transit;
+    const transit = this.calls(this.currentReplica(), service, request, attempt, era);
+    this.markRecipient(transit.to);
+    this.buffer[this.count++] = transit;
   }
 
   /**
    * Records a send to replica `slot`. Returns true if this step may already have sent to it. False positives are
    * possible, because slots share a 16-bit mask.
    */
-  private mark(slot: number): boolean {
-    const before = this.written;
-    this.written |= 1 << (slot & 15);
-    return this.written === before;
+  private markRecipient(slot: number): boolean {
+    const before = this.recipientMask;
+    this.recipientMask |= 1 << (slot & 15);
+    return this.recipientMask === before;
   }
 
   /** The sequence number for the next message to `to` in this message class. Numbering restarts with each input. */
   private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;
     for (let i = 0; i < this.count; i++) {
-      const effect = this.list[i]!;
+      const effect = this.buffer[i]!;
       if (effect instanceof Transit && effect.to === to && effect.messageClass === messageClass) {
         count++;
       }
@@ -140,7 +142,7 @@ export class Effects implements Out<ProtocolTypes> {
     return count;
   }
 
-  private stepping(): Replica {
+  private currentReplica(): Replica {
     if (!this.replica) throw new Error('an effect outside a step');
     return this.replica;
   }

@@ -14,46 +14,46 @@ export class EventQueue {
   // The keys of a 4-ary min-heap. Unused slots hold Infinity, so comparing four children needs no bounds check.
   private keys = new Float64Array(64).fill(Infinity);
   private values = new Int32Array(64);
-  private end = ROOT;
+  private heapEnd = ROOT;
   /** True if a pop left the root empty. The next push fills the root directly, which saves a heap operation. */
-  private vacant = false;
-  private base: Micros = 0;
+  private isRootVacant = false;
+  private baseTime: Micros = 0;
   private sequence = 0;
-  /** Events too far ahead for the heap (at or after `base + HORIZON`), in insertion order. */
-  private far: { readonly time: Micros; readonly value: number }[] = [];
+  /** Events too far ahead for the heap (at or after `baseTime + HORIZON`), in insertion order. */
+  private farFutureEvents: { readonly time: Micros; readonly value: number }[] = [];
 
   get size(): number {
-    return this.end - ROOT - (this.vacant ? 1 : 0) + this.far.length;
+    return this.heapEnd - ROOT - (this.isRootVacant ? 1 : 0) + this.farFutureEvents.length;
   }
 
   /** Adds an event. `time` must not be before the last popped event; `value` is any 32-bit integer. */
   push(time: Micros, value: number): void {
-    const ahead = time - this.base;
+    const ahead = time - this.baseTime;
     if (ahead >= HORIZON) {
-      this.far.push({ time, value });
+      this.farFutureEvents.push({ time, value });
       return;
     }
     if (this.sequence === SEQUENCES) this.renumber();
     const key = ahead * SEQUENCES + this.sequence++;
-    if (this.vacant) {
-      this.vacant = false;
-      this.sink(key, value);
+    if (this.isRootVacant) {
+      this.isRootVacant = false;
+      this.siftDown(key, value);
     } else {
-      this.rise(key, value);
+      this.siftUp(key, value);
     }
   }
 
   nextTime(): Micros {
-    if (this.vacant) this.fill();
-    if (this.end > ROOT) return this.base + Math.floor(this.keys[ROOT]! * SEQUENCE);
-    return this.far.length === 0 ? Infinity : this.nearestFar();
+    if (this.isRootVacant) this.fillRoot();
+    if (this.heapEnd > ROOT) return this.baseTime + Math.floor(this.keys[ROOT]! * SEQUENCE);
+    return this.farFutureEvents.length === 0 ? Infinity : this.earliestFarFutureTime();
   }
 
   /** Removes the next event and returns its value. Throws RangeError if the queue is empty. */
   pop(): number {
-    if (this.vacant) this.fill();
-    if (this.end === ROOT) this.advance();
-    this.vacant = true;
+    if (this.isRootVacant) this.fillRoot();
+    if (this.heapEnd === ROOT) this.refillHeap();
+    this.isRootVacant = true;
     return this.values[ROOT]!;
   }
 
@@ -61,27 +61,27 @@ export class EventQueue {
     const copy = new EventQueue();
     copy.keys = this.keys.slice();
     copy.values = this.values.slice();
-    copy.end = this.end;
-    copy.vacant = this.vacant;
-    copy.base = this.base;
+    copy.heapEnd = this.heapEnd;
+    copy.isRootVacant = this.isRootVacant;
+    copy.baseTime = this.baseTime;
     copy.sequence = this.sequence;
-    copy.far = this.far.slice();
+    copy.farFutureEvents = this.farFutureEvents.slice();
     return copy;
   }
 
-  private fill(): void {
-    this.vacant = false;
-    const last = --this.end;
+  private fillRoot(): void {
+    this.isRootVacant = false;
+    const last = --this.heapEnd;
     const key = this.keys[last]!;
     this.keys[last] = Infinity;
-    if (last > ROOT) this.sink(key, this.values[last]!);
+    if (last > ROOT) this.siftDown(key, this.values[last]!);
   }
 
-  private sink(key: number, value: number): void {
-    const { keys, values, end } = this;
+  private siftDown(key: number, value: number): void {
+    const { keys, values, heapEnd } = this;
     let hole = ROOT;
     let child = ROOT + 1;
-    while (child < end) {
+    while (child < heapEnd) {
       // Find the smallest child without conditional jumps, which the CPU would often mispredict here.
       const left = child + +(keys[child + 1]! < keys[child]!);
       const right = child + 2 + +(keys[child + 3]! < keys[child + 2]!);
@@ -97,10 +97,10 @@ export class EventQueue {
     values[hole] = value;
   }
 
-  private rise(key: number, value: number): void {
-    if (this.end + 4 > this.keys.length) this.grow();
+  private siftUp(key: number, value: number): void {
+    if (this.heapEnd + 4 > this.keys.length) this.grow();
     const { keys, values } = this;
-    let hole = this.end++;
+    let hole = this.heapEnd++;
     while (hole > ROOT) {
       const parent = (hole >> 2) + 2;
       const parentKey = keys[parent]!;
@@ -122,33 +122,33 @@ export class EventQueue {
     this.values = values;
   }
 
-  private nearestFar(): Micros {
+  private earliestFarFutureTime(): Micros {
     let least = Infinity;
-    for (const { time } of this.far) if (time < least) least = time;
+    for (const { time } of this.farFutureEvents) if (time < least) least = time;
     return least;
   }
 
-  /** Refills the empty heap from the list of far-future events, and moves `base` to the earliest of them. */
-  private advance(): void {
-    if (this.far.length === 0) throw new RangeError('the event queue is empty');
-    this.base = this.nearestFar();
+  /** Refills the empty heap from the list of far-future events, and moves `baseTime` to the earliest of them. */
+  private refillHeap(): void {
+    if (this.farFutureEvents.length === 0) throw new RangeError('the event queue is empty');
+    this.baseTime = this.earliestFarFutureTime();
     this.sequence = 0;
-    const waiting = this.far;
-    this.far = [];
+    const waiting = this.farFutureEvents;
+    this.farFutureEvents = [];
     // Push in insertion order, so that ties keep their order.
     for (const { time, value } of waiting) this.push(time, value);
   }
 
   /** Reassigns sequence numbers 0, 1, ... within each microsecond, preserving the order. */
   private renumber(): void {
-    if (this.vacant) this.fill();
-    const count = this.end - ROOT;
+    if (this.isRootVacant) this.fillRoot();
+    const count = this.heapEnd - ROOT;
     const ticks = new Float64Array(count);
     const order = new Int32Array(count);
     for (let i = 0; i < count; i++) {
       ticks[i] = Math.floor(this.keys[ROOT]! * SEQUENCE);
       order[i] = this.values[ROOT]!;
-      this.fill();
+      this.fillRoot();
     }
     let rank = 0;
     this.sequence = 0;
@@ -160,6 +160,6 @@ export class EventQueue {
       this.values[ROOT + i] = order[i]!;
       this.sequence = Math.max(this.sequence, rank + 1);
     }
-    this.end = ROOT + count;
+    this.heapEnd = ROOT + count;
   }
 }

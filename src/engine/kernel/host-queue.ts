@@ -7,7 +7,7 @@ import type { Transit } from './transit.ts';
 
 interface Waiting {
   readonly transit: Transit;
-  readonly micros: Micros;
+  readonly serviceTime: Micros;
   readonly isRequest: boolean;
 }
 
@@ -23,19 +23,18 @@ const INPUTS_MAX = 10_000;
 
 export class HostQueue {
   /** Maximum number of waiting inputs, excluding the one being processed. */
-  private readonly bound: number;
-  /** If true, `bound` limits only new requests, not other messages, so that work in progress can finish. */
-  private readonly countsRequests: boolean;
+  private readonly capacity: number;
+  private readonly limitsOnlyRequests: boolean;
   rejections = NO_REJECTIONS;
   private waiting: Waiting[] = [];
   /** Number of requests in `waiting`, excluding one that is being processed. */
-  private requests = 0;
+  private waitingRequestCount = 0;
   /** Time at which the input being processed finishes; Infinity if the host is idle. */
-  private endsAt: Micros = Infinity;
+  private busyUntil: Micros = Infinity;
 
   constructor(bound: number, countsRequests = false) {
-    this.bound = bound;
-    this.countsRequests = countsRequests;
+    this.capacity = bound;
+    this.limitsOnlyRequests = countsRequests;
   }
 
   /** Number of inputs in the queue, including the one being processed. */
@@ -47,49 +46,50 @@ export class HostQueue {
    * Enqueues an input. Returns its finish time if processing starts now, Infinity if it must wait, or null if the queue
    * is full.
    */
-  offer(now: Micros, transit: Transit, micros: Micros, isRequest: boolean): Micros | null {
+  offer(now: Micros, transit: Transit, serviceTime: Micros, isRequest: boolean): Micros | null {
     const { length } = this.waiting;
-    const isFull = this.countsRequests
-      ? length > INPUTS_MAX || (isRequest && length > 0 && this.requests >= this.bound)
-      : length > this.bound;
+    const isFull = this.limitsOnlyRequests
+      ? length > INPUTS_MAX ||
+        (isRequest && length > 0 && this.waitingRequestCount >= this.capacity)
+      : length > this.capacity;
     if (isFull) {
       if (isRequest) this.rejections = { count: this.rejections.count + 1, lastAt: now };
       return null;
     }
-    this.waiting.push({ transit, micros, isRequest });
-    if (isRequest) this.requests++;
-    return this.waiting.length === 1 ? this.begin(now) : Infinity;
+    this.waiting.push({ transit, serviceTime, isRequest });
+    if (isRequest) this.waitingRequestCount++;
+    return this.waiting.length === 1 ? this.startNext(now) : Infinity;
   }
 
   /** Dequeues the input that finishes at `now`, or returns null if none does. `nextAt` is when the next one finishes. */
-  end(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
+  finishCurrent(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
     const [first] = this.waiting;
-    if (this.endsAt !== now || !first) return null;
+    if (this.busyUntil !== now || !first) return null;
     this.waiting.shift();
-    return { done: first.transit, nextAt: this.begin(now) };
+    return { done: first.transit, nextAt: this.startNext(now) };
   }
 
   clear(): readonly Transit[] {
     const transits = this.waiting.map(({ transit }) => transit);
     this.waiting = [];
-    this.requests = 0;
-    this.endsAt = Infinity;
+    this.waitingRequestCount = 0;
+    this.busyUntil = Infinity;
     return transits;
   }
 
   clone(): HostQueue {
-    const copy = new HostQueue(this.bound, this.countsRequests);
+    const copy = new HostQueue(this.capacity, this.limitsOnlyRequests);
     copy.waiting = this.waiting.map((one) => ({ ...one, transit: one.transit.clone() }));
-    copy.requests = this.requests;
+    copy.waitingRequestCount = this.waitingRequestCount;
     copy.rejections = this.rejections;
-    copy.endsAt = this.endsAt;
+    copy.busyUntil = this.busyUntil;
     return copy;
   }
 
-  private begin(now: Micros): Micros {
+  private startNext(now: Micros): Micros {
     const first = this.waiting[0];
-    if (first?.isRequest) this.requests--;
-    this.endsAt = first ? now + first.micros : Infinity;
-    return this.endsAt;
+    if (first?.isRequest) this.waitingRequestCount--;
+    this.busyUntil = first ? now + first.serviceTime : Infinity;
+    return this.busyUntil;
   }
 }

@@ -9,28 +9,28 @@ const DEATHS_IN_A_ROW = 256;
 export class InFlight {
   /** Messages in flight. Lost or delivered messages stay here as long as a queued event refers to them. */
   places: (Transit | undefined)[] = [];
-  private free: number[] = [];
-  /** The newest batch of lost messages. Full batches move to `rows` and never change, so clones share them. */
-  private deaths: Transit[] = [];
-  private rows: readonly (readonly Transit[])[] = [];
+  private freeIndexes: number[] = [];
+  /** The newest batch of lost messages. Full batches move to `lossBatches` and never change, so clones share them. */
+  private recentLosses: Transit[] = [];
+  private lossBatches: readonly (readonly Transit[])[] = [];
 
   add(transit: Transit): number {
-    const place = this.free.pop() ?? this.places.length;
+    const place = this.freeIndexes.pop() ?? this.places.length;
     this.places[place] = transit;
     return place;
   }
 
   remove(place: number): void {
     this.places[place] = undefined;
-    this.free.push(place);
+    this.freeIndexes.push(place);
   }
 
   died(transit: Transit, now: Micros): void {
-    this.deaths.push(transit);
-    if (this.deaths.length < DEATHS_IN_A_ROW) return;
-    const remembered = this.rows.filter((row) => row.at(-1)!.death!.at > now - DEATHS_STAY);
-    this.rows = [...remembered, this.deaths];
-    this.deaths = [];
+    this.recentLosses.push(transit);
+    if (this.recentLosses.length < DEATHS_IN_A_ROW) return;
+    const remembered = this.lossBatches.filter((row) => row.at(-1)!.death!.at > now - DEATHS_STAY);
+    this.lossBatches = [...remembered, this.recentLosses];
+    this.recentLosses = [];
   }
 
   /** Lists, in send order, the messages that are in flight, are waiting, or were lost in the last `recent` µs. */
@@ -38,7 +38,7 @@ export class InFlight {
     const flights: Transit[] = [...waiting];
     for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
     const since = now - recent;
-    for (const row of [...this.rows, this.deaths]) {
+    for (const row of [...this.lossBatches, this.recentLosses]) {
       // Each batch is sorted by loss time, so skip the batch if its last message was lost before `since`.
       if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
       for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
@@ -49,9 +49,9 @@ export class InFlight {
   clone(): InFlight {
     const copy = new InFlight();
     copy.places = this.places.map((transit) => transit?.clone());
-    copy.free = this.free.slice();
-    copy.deaths = this.deaths.slice();
-    copy.rows = this.rows;
+    copy.freeIndexes = this.freeIndexes.slice();
+    copy.recentLosses = this.recentLosses.slice();
+    copy.lossBatches = this.lossBatches;
     return copy;
   }
 }

@@ -47,28 +47,28 @@ export class Interception {
   private readonly port: InterceptionPort;
   private readonly manualReply: ManualReply;
   /** Maps the id of each message that is held, or will be held on arrival, to the time of its release. */
-  private stopped: ReadonlyMap<number, Micros>;
+  private releaseTimes: ReadonlyMap<number, Micros>;
   private held: readonly Transit[];
   /** Interventions whose target message has not appeared yet. */
-  private awaited: readonly ResolvedMessageIntervention[];
+  private awaitingTarget: readonly ResolvedMessageIntervention[];
   /** Times of interventions whose target message does not exist. */
-  private missed: readonly Micros[];
-  private doubled: number;
+  private unmatchedTimes: readonly Micros[];
+  private duplicateCount: number;
   /** Maps a duplicate message's id to the original's id, for messages that must take effect only once. */
-  private readonly same: Map<number, number>;
+  private readonly originalIdOf: Map<number, number>;
   /** Ids of duplicated messages that were already delivered once. Later copies have no effect. */
-  private readonly letIn: Set<number>;
+  private readonly deliveredOnce: Set<number>;
 
   constructor(port: InterceptionPort, original?: Interception) {
     this.port = port;
     this.manualReply = new ManualReply(port, original?.manualReply);
-    this.stopped = original?.stopped ?? new Map();
+    this.releaseTimes = original?.releaseTimes ?? new Map();
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
-    this.awaited = original?.awaited ?? [];
-    this.missed = original?.missed ?? [];
-    this.doubled = original?.doubled ?? 0;
-    this.same = new Map(original?.same);
-    this.letIn = new Set(original?.letIn);
+    this.awaitingTarget = original?.awaitingTarget ?? [];
+    this.unmatchedTimes = original?.unmatchedTimes ?? [];
+    this.duplicateCount = original?.duplicateCount ?? 0;
+    this.originalIdOf = new Map(original?.originalIdOf);
+    this.deliveredOnce = new Set(original?.deliveredOnce);
   }
 
   clone(port: InterceptionPort): Interception {
@@ -80,27 +80,27 @@ export class Interception {
   }
 
   holds({ id }: Pick<Flight, 'id'>): boolean {
-    return this.stopped.has(id);
+    return this.releaseTimes.has(id);
   }
 
   /** True if any message is held, or any intervention is waiting for its message or has missed it. */
   get any(): boolean {
-    return this.stopped.size + this.awaited.length + this.missed.length > 0;
+    return this.releaseTimes.size + this.awaitingTarget.length + this.unmatchedTimes.length > 0;
   }
 
   /** The times of the interventions that failed because their target message was never found in flight. */
   get inVain(): readonly Micros[] {
-    const gone = this.awaited.filter(({ serves }) => this.port.clients.isOver(serves));
-    return [...this.missed, ...gone.map(({ at }) => at)];
+    const gone = this.awaitingTarget.filter(({ serves }) => this.port.clients.isOver(serves));
+    return [...this.unmatchedTimes, ...gone.map(({ at }) => at)];
   }
 
   /** The times of the interventions that have not met their message so far. */
   get unmatched(): readonly Micros[] {
-    return this.awaited.map(({ at }) => at);
+    return this.awaitingTarget.map(({ at }) => at);
   }
 
   changes(act: ResolvedMessageIntervention | ResolvedAnswerIntervention): boolean {
-    if (act.kind === 'answer') return this.manualReply.changes(act);
+    if (act.kind === 'answer') return this.manualReply.wouldChange(act);
     const transit = this.find(act);
     if (!transit) return false;
     if (act.deed === 'hold') return !this.holds(transit);
@@ -118,22 +118,25 @@ export class Interception {
     if (act.isOwn) return;
     if (act.deed === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
-      this.awaited = this.awaited.filter((hold) => hold.deed !== 'hold' || !isSame(hold, act));
+      this.awaitingTarget = this.awaitingTarget.filter(
+        (hold) => hold.deed !== 'hold' || !isSame(hold, act),
+      );
     } else if (act.serves === 0 || clients.isOver(act.serves)) {
-      this.missed = [...this.missed, act.at];
-    } else this.awaited = [...this.awaited, act];
+      this.unmatchedTimes = [...this.unmatchedTimes, act.at];
+    } else this.awaitingTarget = [...this.awaitingTarget, act];
   }
 
   /** Called when a message arrives. Returns true if the message must be dropped or held back instead of delivered. */
   intercepts(transit: Transit): boolean {
-    return this.stops(transit) || this.manualReply.takes(transit);
+    return this.holdsOnArrival(transit) || this.manualReply.tryAnswer(transit);
   }
 
-  private stops(transit: Transit): boolean {
-    if (this.awaited.length + this.stopped.size + this.same.size === 0) return false;
-    const act = this.awaited.find((one) => this.isTarget(one, transit));
+  private holdsOnArrival(transit: Transit): boolean {
+    if (this.awaitingTarget.length + this.releaseTimes.size + this.originalIdOf.size === 0)
+      return false;
+    const act = this.awaitingTarget.find((one) => this.isTarget(one, transit));
     if (act) {
-      this.awaited = this.awaited.filter((one) => one !== act);
+      this.awaitingTarget = this.awaitingTarget.filter((one) => one !== act);
       this.handle(act, transit);
       if (transit.fate === 'died') return true;
     }
@@ -149,7 +152,7 @@ export class Interception {
       case 'drop':
         return this.drop(transit);
       case 'double':
-        return this.double(transit);
+        return this.duplicate(transit);
       case 'hold':
         return this.hold(act, transit);
       case 'release':
@@ -160,7 +163,7 @@ export class Interception {
   private drop(transit: Transit): void {
     const { core, mail } = this.port;
     const { now } = core;
-    const isHere = this.takeOut(transit);
+    const isHere = this.removeFromHeld(transit);
     const leg = transit.route.find(({ enter, exit }) => enter <= now && now < exit);
     const onItsWay = !isHere && leg !== undefined && leg.fibre >= 0;
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
@@ -170,44 +173,44 @@ export class Interception {
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
-  private double(transit: Transit): void {
+  private duplicate(transit: Transit): void {
     const { mail, clients, replicas } = this.port;
     // A message from before a mode switch is unreadable to the new protocol, so do not duplicate it.
     if (transit.id < (replicas[transit.to]?.since ?? 0)) return;
-    const twin = transit.twin(mixHash(transit.index, DUPLICATE_SALT + this.doubled++));
+    const twin = transit.twin(mixHash(transit.index, DUPLICATE_SALT + this.duplicateCount++));
     mail.post(twin);
     if (transit.from < 0) return clients.sentAgain(transit.serves);
     if (transit.to >= 0 && !isRelayed(transit, this.port.replicas)) return;
-    const first = this.same.get(transit.id) ?? transit.id;
-    this.same.set(transit.id, first).set(twin.id, first);
+    const first = this.originalIdOf.get(transit.id) ?? transit.id;
+    this.originalIdOf.set(transit.id, first).set(twin.id, first);
   }
 
   private hold(act: ResolvedMessageIntervention, transit: Transit): void {
     const until = this.port.core.now + act.duration;
-    this.stopped = new Map([...this.stopped, [transit.id, until]]);
+    this.releaseTimes = new Map([...this.releaseTimes, [transit.id, until]]);
     if (until < Infinity) {
       this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
     }
     // If the message is already waiting for another reason, move it to the list of held messages.
-    if (this.takeOut(transit)) this.wait(transit);
+    if (this.removeFromHeld(transit)) this.wait(transit);
   }
 
   private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
     // `isOwn` means that a hold has timed out. Ignore the timeout if the message was since held again.
-    if (isOwn && this.stopped.get(transit.id) !== at) return;
-    this.stopped = new Map([...this.stopped].filter(([id]) => id !== transit.id));
-    if (!this.takeOut(transit)) return;
+    if (isOwn && this.releaseTimes.get(transit.id) !== at) return;
+    this.releaseTimes = new Map([...this.releaseTimes].filter(([id]) => id !== transit.id));
+    if (!this.removeFromHeld(transit)) return;
     transit.fate = 'flying';
     transit.dueAt = this.port.core.now;
-    if (!this.isRepeat(transit) && !this.manualReply.takes(transit)) this.port.arrive(transit);
+    if (!this.isRepeat(transit) && !this.manualReply.tryAnswer(transit)) this.port.arrive(transit);
   }
 
   /** Discards a duplicate of a delivered message, recording it as delivered. Returns true if it did. */
   private isRepeat(transit: Transit): boolean {
-    const first = this.same.get(transit.id);
+    const first = this.originalIdOf.get(transit.id);
     if (first === undefined) return false;
-    if (!this.letIn.has(first)) {
-      this.letIn.add(first);
+    if (!this.deliveredOnce.has(first)) {
+      this.deliveredOnce.add(first);
       return false;
     }
     this.port.mail.deliver(transit);
@@ -221,7 +224,7 @@ export class Interception {
     for (const observer of core.subscribers.waiting) observer.waiting(core.now, transit, 'held');
   }
 
-  private takeOut(transit: Transit): boolean {
+  private removeFromHeld(transit: Transit): boolean {
     if (transit.fate !== 'waiting') return false;
     this.held = this.held.filter((one) => one !== transit);
     this.port.gate.withdraw(transit);

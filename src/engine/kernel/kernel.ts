@@ -42,12 +42,12 @@ export class Kernel implements ClientOut {
   private readonly core: Core;
   private readonly transport: Transport;
   private readonly deliveryFilter: DeliveryFilter;
-  private readonly members: Replicas;
+  private readonly replicaSet: Replicas;
   private readonly interception: Interception | null;
   private readonly alarms: (Alarm | undefined)[];
   private readonly freeAlarms: number[];
   /** Pending interventions, sorted by time. Those at the same time keep the order in which they were listed. */
-  private interventions: readonly ResolvedIntervention[];
+  private pendingInterventions: readonly ResolvedIntervention[];
   private started: boolean;
 
   /** Creates a stopped kernel at time 0. Attach observers before calling `start`. Only `clone` passes `original`. */
@@ -57,7 +57,7 @@ export class Kernel implements ClientOut {
     this.core =
       original?.core.clone() ??
       new Core(
-        new KeyedRandom(spec.seed, spec.recorder),
+        new KeyedRandom(spec.seed, spec.onRandomDraw),
         spec.observers,
         spec.trace ?? new Trace(),
       );
@@ -66,23 +66,23 @@ export class Kernel implements ClientOut {
     );
     this.transport =
       original?.transport.clone(this.core) ??
-      new Transport(this.core, spec.access, sites, spec.network, spec.streams ?? null);
+      new Transport(this.core, spec.accessLinks, sites, spec.network, spec.streams ?? null);
     this.deliveryFilter =
       original?.deliveryFilter.clone(this.core, this.transport) ??
       new DeliveryFilter(this.core, this.transport, spec.hosts.length);
-    this.members = new Replicas(
+    this.replicaSet = new Replicas(
       this.core,
       this.transport,
       this.deliveryFilter,
       spec,
-      original?.members,
+      original?.replicaSet,
     );
     const port = this.interceptionPort();
     this.interception = original?.interception?.clone(port) ?? spec.interception?.(port) ?? null;
     this.alarms = original?.alarms.slice() ?? [];
     this.freeAlarms = original?.freeAlarms.slice() ?? [];
-    this.interventions =
-      original?.interventions ?? spec.interventions.toSorted((a, b) => a.at - b.at);
+    this.pendingInterventions =
+      original?.pendingInterventions ?? spec.interventions.toSorted((a, b) => a.at - b.at);
     this.started = original?.started ?? false;
   }
 
@@ -101,11 +101,11 @@ export class Kernel implements ClientOut {
 
   /** The replicas of all services, indexed by `Slot`. Clones of the kernel do not share these objects. */
   get replicas(): readonly ReplicaView[] {
-    return this.members.all;
+    return this.replicaSet.all;
   }
 
   steady(slot: Slot): Micros {
-    return this.members.clocks.steady(this.members.all[slot]!);
+    return this.replicaSet.clocks.monotonicClock(this.replicaSet.all[slot]!);
   }
 
   /** For each link, the position of its cut in per mille from end a, or -1 if it is intact. */
@@ -115,11 +115,11 @@ export class Kernel implements ClientOut {
 
   /** For each host, the number of inputs queued or in service. */
   get queues(): readonly number[] {
-    return this.members.queues;
+    return this.replicaSet.queueLengths;
   }
 
   get rejections(): readonly Rejections[] {
-    return this.members.rejections;
+    return this.replicaSet.rejections;
   }
 
   /** Message counts so far, including messages between clients and replicas. */
@@ -140,7 +140,7 @@ export class Kernel implements ClientOut {
   /** A host's added disk sync delay (µs) and, if it is paused, how many messages are waiting for it. */
   host(index: number): { readonly diskExtra: Micros; readonly waiting: number } {
     return {
-      diskExtra: this.members.diskExtra(index),
+      diskExtra: this.replicaSet.extraDiskLatency(index),
       waiting: this.deliveryFilter.waitingAt(index),
     };
   }
@@ -170,13 +170,13 @@ export class Kernel implements ClientOut {
   start(): void {
     if (this.started) throw new Error('the kernel has started already');
     this.started = true;
-    for (const replica of this.members.all) this.members.boot(replica);
+    for (const replica of this.replicaSet.all) this.replicaSet.boot(replica);
     this.clients.start(0, this);
   }
 
   /** The time of the next event or intervention, or Infinity. A lower bound, as a timer may have been postponed. */
   nextAt(): Micros {
-    return Math.min(this.core.queue.nextTime(), this.interventions[0]?.at ?? Infinity);
+    return Math.min(this.core.queue.nextTime(), this.pendingInterventions[0]?.at ?? Infinity);
   }
 
   runUntil(t: Micros): void {
@@ -184,16 +184,16 @@ export class Kernel implements ClientOut {
     const { core } = this;
     for (;;) {
       const eventAt = core.queue.nextTime();
-      const intervention = this.interventions[0];
+      const intervention = this.pendingInterventions[0];
       if (intervention && intervention.at <= eventAt) {
         if (intervention.at > t) break;
-        this.interventions = this.interventions.slice(1);
+        this.pendingInterventions = this.pendingInterventions.slice(1);
         core.now = unboxed(intervention.at);
         this.apply(intervention);
       } else {
         if (eventAt > t || eventAt === Infinity) break;
         core.now = unboxed(eventAt);
-        this.process(core.queue.pop());
+        this.processEvent(core.queue.pop());
       }
     }
     if (t > core.now && t < Infinity) core.now = unboxed(t);
@@ -202,16 +202,16 @@ export class Kernel implements ClientOut {
   /** Schedules an intervention. Those with equal times run in the order added. Throws RangeError unless `at` > now. */
   intervene(intervention: ResolvedIntervention): void {
     if (!(intervention.at > this.core.now)) throw new RangeError('an intervention in the past');
-    const later = this.interventions.findIndex(({ at }) => at > intervention.at);
-    this.interventions = this.interventions.toSpliced(
-      later < 0 ? this.interventions.length : later,
+    const later = this.pendingInterventions.findIndex(({ at }) => at > intervention.at);
+    this.pendingInterventions = this.pendingInterventions.toSpliced(
+      later < 0 ? this.pendingInterventions.length : later,
       0,
       intervention,
     );
   }
 
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void {
-    const to = this.members.all[slot];
+    const to = this.replicaSet.all[slot];
     if (!to) throw new RangeError(`no replica ${slot}`);
     const reason = { cause: attemptCause(request.id, attempt), depth: 0, index: 0 };
     this.transport.post(requestTo(to, clientEndpoint(client), request, reason, 0));
@@ -232,51 +232,51 @@ export class Kernel implements ClientOut {
   }
 
   private interceptionPort(): InterceptionPort {
-    const { core, transport, deliveryFilter, clients, members } = this;
+    const { core, transport, deliveryFilter, clients, replicaSet } = this;
     return {
       core,
       mail: transport,
       gate: deliveryFilter,
       clients,
-      replicas: members.all,
+      replicas: replicaSet.all,
       arrive: (transit) => this.arrive(transit),
       plan: (intervention) => this.intervene(intervention),
     };
   }
 
-  private process(value: number): void {
+  private processEvent(value: number): void {
     const named = eventIndexOf(value);
     switch (eventKindOf(value)) {
       case EVENT.transit:
-        return this.arrival(named);
+        return this.onArrivalEvent(named);
       case EVENT.timer:
-        return this.members.timerEvent(named);
+        return this.replicaSet.onTimerEvent(named);
       case EVENT.sync:
-        return this.members.syncEvent(named);
+        return this.replicaSet.onSyncDone(named);
       case EVENT.alarm:
-        return this.ringAlarm(named);
+        return this.fireAlarm(named);
       case EVENT.lazySync:
-        return this.members.lazySyncEvent(named);
+        return this.replicaSet.lazySyncEvent(named);
       case EVENT.served:
-        return this.members.servedEvent(named);
+        return this.replicaSet.onServiceDone(named);
       default:
         return this.transport.updateTables();
     }
   }
 
-  private arrival(place: number): void {
+  private onArrivalEvent(place: number): void {
     const transit = this.transport.ring(place);
     if (transit && !this.interception?.intercepts(transit)) this.arrive(transit);
   }
 
   private arrive(transit: Transit): void {
-    if (transit.to >= 0) return this.members.receive(transit);
+    if (transit.to >= 0) return this.replicaSet.receive(transit);
     this.transport.deliver(transit);
     const { id, reply } = transit.payload as ReplyMessage;
     this.clients.reply(this.core.now, -1 - transit.to, id, reply, this);
   }
 
-  private ringAlarm(place: number): void {
+  private fireAlarm(place: number): void {
     const { core } = this;
     const { client, token } = this.alarms[place]!;
     this.alarms[place] = undefined;
@@ -287,7 +287,7 @@ export class Kernel implements ClientOut {
   }
 
   private apply(intervention: ResolvedIntervention): void {
-    const { core, transport, members } = this;
+    const { core, transport, replicaSet } = this;
     for (const observer of core.subscribers.intervening) observer.intervening(intervention);
     switch (intervention.kind) {
       case 'cut':
@@ -297,23 +297,23 @@ export class Kernel implements ClientOut {
       case 'heal':
         return intervention.fibres.forEach((fibre) => transport.heal(fibre));
       case 'crash':
-        return members.crash(intervention.host);
+        return replicaSet.crash(intervention.host);
       case 'restart':
-        return members.restart(intervention.host);
+        return replicaSet.restart(intervention.host);
       case 'block':
       case 'unblock':
       case 'hold':
       case 'release':
-        intervention.pairs.forEach((pair) => this.setPair(intervention.kind, pair));
-        return intervention.kind === 'release' ? members.releaseHeld() : undefined;
+        intervention.pairs.forEach((pair) => this.setPairFault(intervention.kind, pair));
+        return intervention.kind === 'release' ? replicaSet.releaseHeld() : undefined;
       case 'pause':
-        return members.pause(intervention.host);
+        return replicaSet.pause(intervention.host);
       case 'resume':
-        return members.resume(intervention.host);
+        return replicaSet.resume(intervention.host);
       case 'skew':
-        return members.skew(intervention.host, intervention.offset);
+        return replicaSet.skew(intervention.host, intervention.offset);
       case 'set':
-        return this.set(intervention);
+        return this.applySetting(intervention);
       case 'storm':
         return intervention.fibres.forEach((fibre) =>
           transport.storm(fibre, intervention.duration),
@@ -326,12 +326,12 @@ export class Kernel implements ClientOut {
       case 'members':
         core.traced(TRACED.members, intervention.service);
         intervention.members.forEach((id) => core.trace.integer(id));
-        return members.instruct(intervention);
+        return replicaSet.deliverOperatorRequest(intervention);
       case 'takeover':
       case 'transfer':
         core.traced(TRACED[intervention.kind], intervention.service);
         core.trace.integer(intervention.to);
-        return members.instruct(intervention);
+        return replicaSet.deliverOperatorRequest(intervention);
       case 'switch':
         return this.switchMode(intervention);
       case 'message':
@@ -345,22 +345,22 @@ export class Kernel implements ClientOut {
   }
 
   private switchMode(intervention: Extract<ResolvedIntervention, { kind: 'switch' }>): void {
-    const { core, members, clients } = this;
+    const { core, replicaSet, clients } = this;
     core.traced(TRACED.switch, intervention.service);
     core.trace.text(intervention.mode);
     const leaves = ({ service, protocol }: ReplicaView): boolean =>
       service === intervention.service && protocol.name !== intervention.protocol.name;
-    if (members.all.some(leaves))
+    if (replicaSet.all.some(leaves))
       for (const observer of core.subscribers.switching) observer.switching(intervention.service);
-    const protocolChanged = members.switchMode(intervention);
-    const isThere = (slot: Slot): boolean => members.all[slot]!.service === intervention.service;
+    const protocolChanged = replicaSet.switchMode(intervention);
+    const isThere = (slot: Slot): boolean => replicaSet.all[slot]!.service === intervention.service;
     if (protocolChanged) clients.switched(core.now, isThere);
     const protocol = protocolChanged ? intervention.protocol : null;
     for (const observer of core.subscribers.switched)
       observer.switched(core.now, intervention.service, protocol, intervention.mode);
   }
 
-  private setPair(kind: 'block' | 'unblock' | 'hold' | 'release', pair: HostPair): void {
+  private setPairFault(kind: 'block' | 'unblock' | 'hold' | 'release', pair: HostPair): void {
     const { core, deliveryFilter } = this;
     core.traced(TRACED[kind], pair[0]);
     core.trace.integer(pair[1]);
@@ -372,13 +372,17 @@ export class Kernel implements ClientOut {
     }
   }
 
-  private set({ what, index, value }: Extract<ResolvedIntervention, { kind: 'set' }>): void {
+  private applySetting({
+    what,
+    index,
+    value,
+  }: Extract<ResolvedIntervention, { kind: 'set' }>): void {
     const { core } = this;
     core.traced(TRACED.set, index);
     core.trace.integer(SETTINGS.indexOf(what));
     // The trace hashes only integers, so scale up the value, which may be a fraction.
     core.trace.whole(Math.round(value * MILLION));
-    if (what === 'disk') this.members.slowDisk(index, value);
+    if (what === 'disk') this.replicaSet.slowDisk(index, value);
     else if (what === 'rate') this.clients.setAdmissionRate(core.now, value, this);
     else this.transport.set(index, what, value);
   }

@@ -12,35 +12,37 @@ import type { Transit } from './transit.ts';
 
 export class ManualReply {
   private readonly port: InterceptionPort;
-  private ready: ReadonlyMap<ClientId, ResolvedAnswerIntervention>;
+  private pendingReplies: ReadonlyMap<ClientId, ResolvedAnswerIntervention>;
 
   constructor(port: InterceptionPort, original?: ManualReply) {
     this.port = port;
-    this.ready = original?.ready ?? new Map();
+    this.pendingReplies = original?.pendingReplies ?? new Map();
   }
 
-  changes({ client, tells }: ResolvedAnswerIntervention): boolean {
-    return this.ready.get(client)?.tells !== tells;
+  wouldChange({ client, tells: replyValue }: ResolvedAnswerIntervention): boolean {
+    return this.pendingReplies.get(client)?.tells !== replyValue;
   }
 
   apply(act: ResolvedAnswerIntervention): void {
     const { core } = this.port;
     core.traced(TRACED.answer, act.client);
     core.trace.deeply([act.tells]);
-    this.ready = new Map([...this.ready, [act.client, act]]);
+    this.pendingReplies = new Map([...this.pendingReplies, [act.client, act]]);
   }
 
   /** Answers an arriving request with the reply that the user chose for it, if any. Returns true if it did. */
-  takes(transit: Transit): boolean {
-    if (this.ready.size === 0 || transit.from >= 0) return false;
+  tryAnswer(transit: Transit): boolean {
+    if (this.pendingReplies.size === 0 || transit.from >= 0) return false;
     const { core, mail, replicas } = this.port;
     const request = transit.payload as Request;
     const replica = replicas[transit.to]!;
-    const tells = this.ready.get(request.client)?.tells;
-    const fits = tells === null || (tells !== undefined && request.op.f === 'read');
+    const replyValue = this.pendingReplies.get(request.client)?.tells;
+    const fits = replyValue === null || (replyValue !== undefined && request.op.f === 'read');
     if (!fits || !replica.up || replica.paused) return false;
-    this.ready = new Map([...this.ready].filter(([client]) => client !== request.client));
-    const reply = this.replyTo(request, replica, tells);
+    this.pendingReplies = new Map(
+      [...this.pendingReplies].filter(([client]) => client !== request.client),
+    );
+    const reply = this.replyTo(request, replica, replyValue);
     const { cause, depth, index } = transit;
     const reason = { cause, depth: depth + 1, index };
     const { now, subscribers: audience } = core;
@@ -56,13 +58,14 @@ export class ManualReply {
    * Builds the reply that the user chose: the value `tells`, or a refusal if `tells` is null. Reuses the id of an
    * existing version with that value, if any, because the checkers compare version ids and not values.
    */
-  private replyTo({ id, op }: Request, receiver: Replica, tells: number | null): Reply {
-    if (tells === null) return { outcome: 'failed', answeredBy: [] };
+  private replyTo({ id, op }: Request, receiver: Replica, replyValue: number | null): Reply {
+    if (replyValue === null) return { outcome: 'failed', answeredBy: [] };
     const held = [receiver, ...this.port.replicas]
       .filter(({ service }) => service === receiver.service)
       .map(({ protocol, state }) => state && protocol.held(state, op.key))
-      .find((value) => value?.data === tells);
-    const seen = held ?? this.known(id, op.key, tells) ?? { id, data: tells };
+      .find((value) => value?.data === replyValue);
+    const seen = held ??
+      this.latestVersionWithValue(id, op.key, replyValue) ?? { id, data: replyValue };
     return { outcome: 'ok', seen, answeredBy: [receiver.id] };
   }
 
@@ -70,12 +73,16 @@ export class ManualReply {
    * Searches past operations for the latest version of `key` with the value `tells`. Looks only at the service that
    * received operation `asking`.
    */
-  private known(asking: OperationId, key: Key, tells: number): Value | undefined {
+  private latestVersionWithValue(
+    asking: OperationId,
+    key: Key,
+    replyValue: number,
+  ): Value | undefined {
     const records = this.port.clients.history?.records ?? [];
     const service = records.findLast(({ id }) => id === asking)?.service;
     return records
       .filter((one) => one.service === service && one.op.key === key)
       .flatMap(({ id, seen, data }) => [seen, data === undefined ? undefined : { id, data }])
-      .findLast((value) => value?.data === tells);
+      .findLast((value) => value?.data === replyValue);
   }
 }

@@ -10,16 +10,16 @@ import type { Reason, Transit } from './transit.ts';
 export class Outbox {
   private readonly core: Core;
   private readonly transport: Transport;
-  private readonly all: readonly Replica[];
+  private readonly replicas: readonly Replica[];
 
   constructor(core: Core, transport: Transport, all: readonly Replica[]) {
     this.core = core;
     this.transport = transport;
-    this.all = all;
+    this.replicas = all;
   }
 
   /** Sends a message or reply. The journal records it depends on must already be synced. */
-  leave({ protocol, slot }: Replica, transit: Transit): void {
+  send({ protocol, slot }: Replica, transit: Transit): void {
     const { core, transport } = this;
     if (transit.kind === 'reply') {
       const { id, reply } = transit.payload as ReplyMessage;
@@ -43,7 +43,7 @@ export class Outbox {
     this.transport.die(transit, { at: core.now, why, fibre: -1, where: -1 });
     const reason = { cause, depth: depth + 1, index };
     if (kind !== 'request') {
-      if (why === 'overload' && kind !== 'reply') this.sendBack(replica, transit, reason);
+      if (why === 'overload' && kind !== 'reply') this.bounceToSender(replica, transit, reason);
       return;
     }
     const request = transit.payload as Request;
@@ -54,14 +54,17 @@ export class Outbox {
     }
     const failure = why === 'down' ? 'replica-down' : 'overload';
     const reply: Reply = { outcome: 'failed', why: failure, answeredBy: [] };
-    this.leave(replica, answerTo(from, replica, request.id, reply, reason));
+    this.send(replica, answerTo(from, replica, request.id, reply, reason));
   }
 
-  private sendBack(replica: Replica, { from, payload }: Transit, reason: Reason): void {
+  private bounceToSender(replica: Replica, { from, payload }: Transit, reason: Reason): void {
     const { protocol } = replica;
     const message = protocol.refusal?.(payload as ProtocolTypes['Message']);
     if (!message) return;
     const messageClass = protocol.messageClass(message);
-    this.leave(replica, messageTo(this.all[from]!.id, replica, message, messageClass, reason, 0));
+    this.send(
+      replica,
+      messageTo(this.replicas[from]!.id, replica, message, messageClass, reason, 0),
+    );
   }
 }

@@ -7,30 +7,30 @@ export type PairFault = 'block' | 'hold';
 const BIT: Readonly<Record<PairFault, number>> = { block: 1, hold: 2 };
 
 export class Pairs {
-  private readonly hosts: number;
+  private readonly hostCount: number;
   private readonly faults: Uint8Array;
   /** Number of active faults, for a fast path when there are none. */
-  private count = 0;
+  private activeFaultCount = 0;
 
   constructor(hosts: number, original?: Pairs) {
-    this.hosts = hosts;
+    this.hostCount = hosts;
     this.faults = original?.faults.slice() ?? new Uint8Array(hosts * hosts);
-    this.count = original?.count ?? 0;
+    this.activeFaultCount = original?.activeFaultCount ?? 0;
   }
 
   get any(): boolean {
-    return this.count > 0;
+    return this.activeFaultCount > 0;
   }
 
   has(fault: PairFault, from: number, to: number): boolean {
-    return (this.faults[from * this.hosts + to]! & BIT[fault]) !== 0;
+    return (this.faults[from * this.hostCount + to]! & BIT[fault]) !== 0;
   }
 
   /** Turns a fault on or off. Returns false if nothing changed. */
   set(fault: PairFault, [from, to]: HostPair, on: boolean): boolean {
     if (this.has(fault, from, to) === on) return false;
-    this.faults[from * this.hosts + to]! ^= BIT[fault];
-    this.count += on ? 1 : -1;
+    this.faults[from * this.hostCount + to]! ^= BIT[fault];
+    this.activeFaultCount += on ? 1 : -1;
     return true;
   }
 
@@ -39,12 +39,12 @@ export class Pairs {
     if (!this.any) return pairs;
     this.faults.forEach((bits, place) => {
       if ((bits & BIT[fault]) === 0) return;
-      pairs.push([Math.floor(place / this.hosts), place % this.hosts]);
+      pairs.push([Math.floor(place / this.hostCount), place % this.hostCount]);
     });
     return pairs;
   }
 
   clone(): Pairs {
-    return new Pairs(this.hosts, this);
+    return new Pairs(this.hostCount, this);
   }
 }

@@ -48,7 +48,7 @@ export class Replica implements ReplicaView {
   held: Transit[] = [];
   /** Outgoing messages wait until this many journal records, including truncated ones, are on disk. */
   gate = 0;
-  private announced: readonly Announced[] = [];
+  private syncsToReport: readonly Announced[] = [];
   boots = 0;
   paused = false;
   /** Time of the next sync of a periodic commit log; Infinity if none is planned. */
@@ -106,14 +106,14 @@ export class Replica implements ReplicaView {
     while (this.up && this.missed.length > 0) {
       const [succeed, ...later] = this.missed;
       this.missed = later;
-      protocolChanged = this.succeed(succeed!) || protocolChanged;
+      protocolChanged = this.applyModeSwitch(succeed!) || protocolChanged;
     }
     if (this.missed.length === 0) this.outdated = false;
     return protocolChanged;
   }
 
   /** Applies one mode switch. As a simplification, the converted state reaches the disk instantly. */
-  private succeed(succeed: ModeTransition): boolean {
+  private applyModeSwitch(succeed: ModeTransition): boolean {
     const successor = succeed(this);
     if (!successor) return false;
     const { protocol, config, syncInterval, journal } = successor;
@@ -138,14 +138,15 @@ export class Replica implements ReplicaView {
   }
 
   announce(record: JournalRecord, reason: Reason): void {
-    this.announced = [...this.announced, { record, number: this.appended, reason }];
+    this.syncsToReport = [...this.syncsToReport, { record, number: this.appended, reason }];
   }
 
-  /** Removes the newly synced records from `announced`. Returns the newest, to report to the protocol. */
+  /** Removes the newly synced records from `syncsToReport`. Returns the newest, to report to the protocol. */
   takeAnnounced(): Announced | undefined {
-    if (this.announced.length === 0) return undefined;
-    const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
-    if (latest) this.announced = this.announced.filter(({ number }) => number > this.onDisk);
+    if (this.syncsToReport.length === 0) return undefined;
+    const latest = this.syncsToReport.findLast(({ number }) => number <= this.onDisk);
+    if (latest)
+      this.syncsToReport = this.syncsToReport.filter(({ number }) => number > this.onDisk);
     return latest;
   }
 
@@ -216,7 +217,7 @@ export class Replica implements ReplicaView {
     this.lazySyncDue = false;
     this.open.clear();
     this.held = [];
-    this.announced = [];
+    this.syncsToReport = [];
   }
 
   clone(): Replica {
@@ -240,7 +241,7 @@ export class Replica implements ReplicaView {
     copy.open = new Map(this.open);
     copy.held = this.held.map((transit) => transit.clone());
     copy.gate = this.gate;
-    copy.announced = this.announced;
+    copy.syncsToReport = this.syncsToReport;
     copy.boots = this.boots;
     copy.paused = this.paused;
     copy.lazySyncAt = this.lazySyncAt;

@@ -47,10 +47,10 @@ export class Replicas implements HostPort {
   private readonly disks: readonly Disk[];
   /** Each host's input queue; null if none of its replicas has a service time. */
   private readonly hostQueues: readonly (HostQueue | null)[];
-  private readonly units: readonly Micros[];
+  private readonly serviceTimes: readonly Micros[];
   private readonly timers: Timers;
   /** The name of each service's current protocol. Replicas that are down or paused may not have switched yet. */
-  private readonly protocols: string[];
+  private readonly protocolNames: string[];
   private readonly deliveryFilter: DeliveryFilter;
   private readonly effects: Effects;
   private readonly queueTimer: (at: Micros, timer: number) => void;
@@ -72,14 +72,15 @@ export class Replicas implements HostPort {
     this.disks =
       original?.disks.map((disk) => disk.clone()) ??
       spec.hosts.map(({ disk }, host) => new Disk(host, disk));
-    this.units = spec.services.flatMap(({ replicas }) =>
+    this.serviceTimes = spec.services.flatMap(({ replicas }) =>
       replicas.map(({ serviceMicros }) => serviceMicros ?? 0),
     );
     this.hostQueues =
       original?.hostQueues.map((hostQueue) => hostQueue?.clone() ?? null) ??
       this.byHost.map((replicas, host) => this.hostQueueOf(replicas, spec.hosts[host]!));
     this.timers = original?.timers.clone() ?? new Timers();
-    this.protocols = original?.protocols.slice() ?? spec.services.map((each) => each.protocol.name);
+    this.protocolNames =
+      original?.protocolNames.slice() ?? spec.services.map((each) => each.protocol.name);
     this.effects = new Effects(this, core.subscribers.noted.length > 0, spec.calls?.(this.all));
     this.queueTimer = (at, timer) => core.schedule(at, EVENT.timer, timer);
   }
@@ -97,13 +98,13 @@ export class Replicas implements HostPort {
   private begin(replica: Replica, cause: number): void {
     const input = {
       kind: 'started',
-      now: this.clocks.shown(replica),
-      steady: this.clocks.steady(replica),
+      now: this.clocks.wallClock(replica),
+      steady: this.clocks.monotonicClock(replica),
     } as const;
     this.step(replica, input, { cause, depth: 0, index: 0 });
   }
 
-  get queues(): readonly number[] {
+  get queueLengths(): readonly number[] {
     return this.hostQueues.map((hostQueue) => hostQueue?.length ?? 0);
   }
 
@@ -118,21 +119,21 @@ export class Replicas implements HostPort {
     if (!replica.up) return this.outbox.refuse(replica, transit, 'down');
     const hostQueue = this.hostQueues[replica.host];
     const micros = hostQueue ? this.serviceMicros(replica, transit) : 0;
-    if (!hostQueue || micros === 0) return this.take(replica, transit);
+    if (!hostQueue || micros === 0) return this.handleMessage(replica, transit);
     const endsAt = hostQueue.offer(this.core.now, transit, micros, isRequest(replica, transit));
     if (endsAt === null) this.outbox.refuse(replica, transit, 'overload');
     else if (endsAt < Infinity) this.core.schedule(endsAt, EVENT.served, replica.host);
   }
 
-  servedEvent(host: number): void {
+  onServiceDone(host: number): void {
     const { core } = this;
-    const served = this.hostQueues[host]?.end(core.now);
+    const served = this.hostQueues[host]?.finishCurrent(core.now);
     if (!served) return;
     if (served.nextAt < Infinity) core.schedule(served.nextAt, EVENT.served, host);
-    this.take(this.all[served.done.to]!, served.done);
+    this.handleMessage(this.all[served.done.to]!, served.done);
   }
 
-  private take(replica: Replica, transit: Transit): void {
+  private handleMessage(replica: Replica, transit: Transit): void {
     const { core, transport } = this;
     const { from, to, cause } = transit;
     if (transit.id < replica.since) {
@@ -141,8 +142,8 @@ export class Replicas implements HostPort {
     }
     const message = transit.payload as ProtocolTypes['Message'];
     transport.deliver(transit, isClientLeg(transit) ? null : replica.protocol.numbers?.(message));
-    const now = this.clocks.shown(replica);
-    const steady = this.clocks.steady(replica);
+    const now = this.clocks.wallClock(replica);
+    const steady = this.clocks.monotonicClock(replica);
     const index = mixHash(mixHash(transit.index, from), transit.classIndex);
     const reason = { cause, depth: transit.depth + 1, index };
     if (transit.kind === 'request') {
@@ -160,7 +161,7 @@ export class Replicas implements HostPort {
   }
 
   private serviceMicros({ protocol, slot }: Replica, transit: Transit): Micros {
-    const unit = this.units[slot]!;
+    const unit = this.serviceTimes[slot]!;
     if (unit === 0 || isClientLeg(transit) || !protocol.serviceMicros) return unit;
     return protocol.serviceMicros(transit.payload as ProtocolTypes['Message'], unit);
   }
@@ -169,13 +170,13 @@ export class Replicas implements HostPort {
     replicas: readonly Replica[],
     { queue, queueCounts }: HostSpec,
   ): HostQueue | null {
-    const takesTime = replicas.some(({ slot }) => this.units[slot]! > 0);
+    const takesTime = replicas.some(({ slot }) => this.serviceTimes[slot]! > 0);
     return takesTime ? new HostQueue(queue ?? QUEUE, queueCounts === 'requests') : null;
   }
 
-  timerEvent(named: number): void {
+  onTimerEvent(named: number): void {
     const { now } = this.core;
-    const timer = this.timers.ring(now, named, this.all, this.queueTimer);
+    const timer = this.timers.onQueuedEvent(now, named, this.all, this.queueTimer);
     if (!timer) return;
     const replica = this.all[timer.replica]!;
     if (replica.paused) this.deliveryFilter.defer({ timer: named, deadline: now }, replica.host);
@@ -188,16 +189,16 @@ export class Replicas implements HostPort {
     const hash = hashText(timer.name);
     core.trace.integer(hash);
     const cause = timerCause(replica.slot, hash, timer.firings);
-    const now = this.clocks.shown(replica);
-    const steady = this.clocks.steady(replica);
+    const now = this.clocks.wallClock(replica);
+    const steady = this.clocks.monotonicClock(replica);
     const input = { kind: 'timeout', now, steady, timer: timer.name } as const;
     this.step(replica, input, { cause, depth: 0, index: 0 });
   }
 
-  syncEvent(host: number): void {
+  onSyncDone(host: number): void {
     const { core } = this;
     const replicas = this.byHost[host]!;
-    if (!this.disks[host]!.end(core.now, replicas)) return;
+    if (!this.disks[host]!.finishSync(core.now, replicas)) return;
     core.traced(TRACED.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
@@ -219,7 +220,7 @@ export class Replicas implements HostPort {
     }
     // Pass on the messages queued while the host was paused, so that they fail like any sent to a crashed host.
     for (const item of this.deliveryFilter.drain(host))
-      if (item instanceof Transit) this.receiveLate(item);
+      if (item instanceof Transit) this.receiveDeferred(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.outbox.refuse(this.all[transit.to]!, transit, 'down');
     }
@@ -255,22 +256,26 @@ export class Replicas implements HostPort {
       if (!replica.paused) continue;
       replica.paused = false;
       for (const observer of core.subscribers.resumed) observer.resumed(core.now, replica.slot);
-      this.catchUp(replica);
+      this.applyPendingSwitches(replica);
       this.flushSynced(replica);
     }
     for (const item of this.deliveryFilter.drain(host)) {
-      if (item instanceof Transit) this.receiveLate(item);
-      else this.fireLate(item);
+      if (item instanceof Transit) this.receiveDeferred(item);
+      else this.fireDeferredTimer(item);
     }
   }
 
   /** Delivers a membership or leadership change request to the replicas it concerns. Down or paused ones miss it. */
-  instruct(request: OperatorRequest): void {
+  deliverOperatorRequest(request: OperatorRequest): void {
     const { now: order } = this.core;
     const epoch = highestEpoch(this.all, request.service);
     for (const replica of this.all) {
       if (replica.service !== request.service || !replica.up || replica.paused) continue;
-      const times = { now: this.clocks.shown(replica), steady: this.clocks.steady(replica), order };
+      const times = {
+        now: this.clocks.wallClock(replica),
+        steady: this.clocks.monotonicClock(replica),
+        order,
+      };
       const input = operatorInput(request, replica.id, times, epoch);
       if (!input) continue;
       const cause = timerCause(replica.slot, hashText(input.kind), order);
@@ -283,8 +288,8 @@ export class Replicas implements HostPort {
    * they recover.
    */
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
-    const protocolChanged = this.protocols[service] !== protocol.name;
-    this.protocols[service] = protocol.name;
+    const protocolChanged = this.protocolNames[service] !== protocol.name;
+    this.protocolNames[service] = protocol.name;
     // Tell old-protocol messages from new ones by message id. Their send times could be equal.
     const { sent } = this.transport;
     for (const replica of this.all) {
@@ -294,12 +299,12 @@ export class Replicas implements HostPort {
         replica.outdated = true;
       }
       replica.missed = [...replica.missed, succeed];
-      this.catchUp(replica);
+      this.applyPendingSwitches(replica);
     }
     return protocolChanged;
   }
 
-  private catchUp(replica: Replica): void {
+  private applyPendingSwitches(replica: Replica): void {
     if (replica.paused || !replica.catchUp()) return;
     this.timers.cancelAll(replica);
     this.begin(replica, timerCause(replica.slot, SWITCH, this.core.now));
@@ -312,11 +317,11 @@ export class Replicas implements HostPort {
   }
 
   slowDisk(host: number, extra: Micros): void {
-    this.disks[host]!.extra = extra;
+    this.disks[host]!.extraSyncLatency = extra;
   }
 
-  diskExtra(host: number): Micros {
-    return this.disks[host]!.extra;
+  extraDiskLatency(host: number): Micros {
+    return this.disks[host]!.extraSyncLatency;
   }
 
   releaseHeld(): void {
@@ -324,34 +329,49 @@ export class Replicas implements HostPort {
       this.all[from]!.host,
       this.all[to]!.host,
     ]);
-    for (const transit of free) this.receiveLate(transit);
+    for (const transit of free) this.receiveDeferred(transit);
   }
 
-  private receiveLate(transit: Transit): void {
+  private receiveDeferred(transit: Transit): void {
     transit.fate = 'flying';
     transit.dueAt = this.core.now;
     this.receive(transit);
   }
 
   /** Fires a timer that expired during a pause, unless the replica has reset it since resuming. */
-  private fireLate({ timer: named, deadline }: DueTimer): void {
+  private fireDeferredTimer({ timer: named, deadline }: DueTimer): void {
     const timer = this.timers.fire(named, deadline, this.all);
     if (timer) this.timeout(this.all[timer.replica]!, timer);
   }
 
-  arm(replica: Replica, name: string, min: Micros, max: Micros, reason: Reason, mean = 0): void {
+  setTimer(
+    replica: Replica,
+    name: string,
+    min: Micros,
+    max: Micros,
+    reason: Reason,
+    mean = 0,
+  ): void {
     const { core, timers } = this;
-    const timer = timers.of(replica, name);
+    const timer = timers.indexOf(replica, name);
     let wait = min;
     if (max > min) {
       const { cause, index } = reason;
-      const u = core.draws.uniform(TIMEOUT, replica.slot, timers.hash(timer), 0, 0, cause, index);
+      const u = core.draws.uniform(
+        TIMEOUT,
+        replica.slot,
+        timers.nameHash(timer),
+        0,
+        0,
+        cause,
+        index,
+      );
       wait = timerDelay(min, max, mean, u);
     }
-    timers.set(timer, core.now + this.clocks.trueSpan(replica, wait), this.queueTimer);
+    timers.set(timer, core.now + this.clocks.trueDuration(replica, wait), this.queueTimer);
   }
 
-  cancel(replica: Replica, name: string): void {
+  cancelTimer(replica: Replica, name: string): void {
     this.timers.cancel(replica, name);
   }
 
@@ -363,13 +383,13 @@ export class Replicas implements HostPort {
   private flushSynced(replica: Replica): void {
     if (replica.paused) return;
     if (replica.held.length > 0) {
-      for (const transit of replica.release()) this.outbox.leave(replica, transit);
+      for (const transit of replica.release()) this.outbox.send(replica, transit);
     }
     const synced = replica.takeAnnounced();
     if (!synced) return;
     const { record, reason } = synced;
-    const now = this.clocks.shown(replica);
-    const steady = this.clocks.steady(replica);
+    const now = this.clocks.wallClock(replica);
+    const steady = this.clocks.monotonicClock(replica);
     this.step(replica, { kind: 'synced', now, steady, record }, reason);
   }
 
@@ -378,8 +398,8 @@ export class Replicas implements HostPort {
     effects.begin(replica, reason, input.kind === 'synced');
     replica.step(input, effects);
     core.stepped(replica.slot, input);
-    if (replica.unsynced) this.wantSync(replica);
-    for (let i = 0; i < effects.count; i++) this.applyEffect(replica, effects.list[i]!);
+    if (replica.unsynced) this.requestSync(replica);
+    for (let i = 0; i < effects.count; i++) this.applyEffect(replica, effects.buffer[i]!);
   }
 
   private applyEffect(replica: Replica, effect: Transit | Note): void {
@@ -389,11 +409,11 @@ export class Replicas implements HostPort {
     } else if (effect.after > replica.onDisk) {
       replica.held.push(effect);
     } else {
-      this.outbox.leave(replica, effect);
+      this.outbox.send(replica, effect);
     }
   }
 
-  private wantSync(replica: Replica): void {
+  private requestSync(replica: Replica): void {
     if (replica.wantsSync) return this.beginSync(replica.host);
     const at = replica.planLazySync(this.core.now);
     if (at !== null) this.core.schedule(at, EVENT.lazySync, replica.slot);
@@ -406,7 +426,7 @@ export class Replicas implements HostPort {
 
   private beginSync(host: number): void {
     const { core } = this;
-    const endsAt = this.disks[host]!.begin(core.now, this.byHost[host]!, core.draws);
+    const endsAt = this.disks[host]!.beginSync(core.now, this.byHost[host]!, core.draws);
     if (endsAt < Infinity) core.schedule(endsAt, EVENT.sync, host);
   }
 }

@@ -237,10 +237,10 @@ export interface KernelSpec {
   /** Builds the messages for calls between services. Required if services call each other. */
   readonly calls?: CallsFor;
   readonly clients: ClientPort;
-  readonly access: readonly AccessSpec[];
+  readonly accessLinks: readonly AccessSpec[];
   readonly observers: readonly Observer[];
   /** Scripted interventions, each with `at` > 0. Simultaneous ones run in list order. */
   readonly interventions: readonly ResolvedIntervention[];
-  readonly recorder?: (drawn: RecordedDraw) => void;
+  readonly onRandomDraw?: (drawn: RecordedDraw) => void;
   readonly trace?: Trace;
 }

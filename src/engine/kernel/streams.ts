@@ -33,14 +33,14 @@ export interface StreamPort {
 }
 
 /**
- * Head-of-line blocking on one connection: the messages in `behind` have arrived, but wait for earlier ones in
+ * Head-of-line blocking on one connection: the messages in `blockedMessages` have arrived, but wait for earlier ones in
  * `missing`. Both hold indices into the in-flight list.
  */
 interface Gaps {
-  readonly missing: readonly number[];
-  readonly behind: readonly number[];
+  readonly missingMessages: readonly number[];
+  readonly blockedMessages: readonly number[];
 }
-const NONE: Gaps = { missing: [], behind: [] };
+const NONE: Gaps = { missingMessages: [], blockedMessages: [] };
 
 /** Upper bound on the number of clients plus replicas, so that a sender and a receiver can be packed into one number. */
 const ENDS = 2 ** 20;
@@ -67,14 +67,15 @@ export class Streams {
   /** Returns true if delivery must wait: the message was lost and will be resent, or is out of order. */
   defers(transit: Transit, place: number): boolean {
     if (transit.doom !== null) {
-      return transit.doom.why === 'loss' && this.sendAgain(transit, place);
+      return transit.doom.why === 'loss' && this.retransmit(transit, place);
     }
     if (this.gaps.size === 0) return false;
     const connection = connectionOf(transit);
     const gaps = this.gaps.get(connection);
     if (!gaps) return false;
-    transit.waits = this.isBehind(transit, gaps);
-    if (transit.waits) this.gaps.set(connection, { ...gaps, behind: [...gaps.behind, place] });
+    transit.waits = this.isBlockedByGap(transit, gaps);
+    if (transit.waits)
+      this.gaps.set(connection, { ...gaps, blockedMessages: [...gaps.blockedMessages, place] });
     else this.close(transit);
     return transit.waits;
   }
@@ -86,26 +87,29 @@ export class Streams {
     if (!gaps) return;
     const { places } = this.port.inFlight;
     const others = (place: number): boolean => places[place] !== transit;
-    const missing = gaps.missing.filter(others);
-    const waiting = gaps.behind.filter(others);
+    const missing = gaps.missingMessages.filter(others);
+    const waiting = gaps.blockedMessages.filter(others);
     transit.resent = null;
     transit.waits = false;
     const isFree = (place: number): boolean =>
       !missing.some((lost) => places[lost]!.resent && places[lost]!.id < places[place]!.id);
     const next = waiting.filter(isFree).toSorted((a, b) => places[a]!.id - places[b]!.id);
-    for (const place of next) this.letIn(places[place]!, place);
-    const left = { missing: [...missing, ...next], behind: waiting.filter((one) => !isFree(one)) };
-    if (left.missing.length === 0) this.gaps.delete(connection);
+    for (const place of next) this.deliver(places[place]!, place);
+    const left = {
+      missingMessages: [...missing, ...next],
+      blockedMessages: waiting.filter((one) => !isFree(one)),
+    };
+    if (left.missingMessages.length === 0) this.gaps.delete(connection);
     else this.gaps.set(connection, left);
   }
 
-  private letIn(transit: Transit, place: number): void {
+  private deliver(transit: Transit, place: number): void {
     transit.waits = false;
     transit.dueAt = this.core.now;
     this.port.enqueue(transit, place);
   }
 
-  private sendAgain(transit: Transit, place: number): boolean {
+  private retransmit(transit: Transit, place: number): boolean {
     const { sentAt, dueAt, resent, abandoned } = transit;
     if (abandoned) return false;
     const { losses, since } = resent ?? { losses: 0, since: sentAt };
@@ -113,7 +117,7 @@ export class Streams {
     const runsOutAt = sentAt + (2 * (dueAt - sentAt) + LEAST_VARIANCE) * 2 ** timeouts;
     if (runsOutAt > since + CONNECTION_TIMEOUT) return false;
     const packet = transit.clone();
-    if (resent === null) this.open(connectionOf(transit), place);
+    if (resent === null) this.openGap(connectionOf(transit), place);
     const drawIndex = mixHash(transit.index, RESENT + losses);
     transit.resent = {
       losses: losses + 1,
@@ -123,21 +127,21 @@ export class Streams {
       runsOutAt,
       weather: drawIndex,
     };
-    this.leave(transit, place, runsOutAt);
+    this.scheduleResend(transit, place, runsOutAt);
     this.port.lose(packet, transit);
     return true;
   }
 
-  private open(connection: number, place: number): void {
-    const { missing, behind } = this.gaps.get(connection) ?? NONE;
-    this.gaps.set(connection, { missing: [...missing, place], behind });
+  private openGap(connection: number, place: number): void {
+    const { missingMessages, blockedMessages } = this.gaps.get(connection) ?? NONE;
+    this.gaps.set(connection, { missingMessages: [...missingMessages, place], blockedMessages });
   }
 
   /** True if a message sent before `transit` is still missing. May also fast-retransmit the missing message. */
-  private isBehind(transit: Transit, { missing }: Gaps): boolean {
+  private isBlockedByGap(transit: Transit, { missingMessages }: Gaps): boolean {
     const { places } = this.port.inFlight;
-    const earlier = missing.filter((place) => places[place]!.id < transit.id);
-    for (const place of earlier) this.reportGap(places[place]!, place, transit);
+    const earlier = missingMessages.filter((place) => places[place]!.id < transit.id);
+    for (const place of earlier) this.fastRetransmit(places[place]!, place, transit);
     return earlier.length > 0;
   }
 
@@ -145,15 +149,15 @@ export class Streams {
    * Fast retransmit: resends `lost` once the sender learns that `later` has arrived. To allow for reordering, it waits
    * at least 1.25 round trips after the last send (RFC 8985, 6.2).
    */
-  private reportGap(lost: Transit, place: number, later: Transit): void {
+  private fastRetransmit(lost: Transit, place: number, later: Transit): void {
     if (!lost.resent || later.sentAt < lost.resent.lastLeft) return;
     const { lastLeft } = lost.resent;
     const oneWayDelay = later.dueAt - later.sentAt;
     const resendAt = Math.max(this.core.now + oneWayDelay, lastLeft + Math.ceil(2.5 * oneWayDelay));
-    if (resendAt < lost.sentAt) this.leave(lost, place, resendAt);
+    if (resendAt < lost.sentAt) this.scheduleResend(lost, place, resendAt);
   }
 
-  private leave(transit: Transit, place: number, at: Micros): void {
+  private scheduleResend(transit: Transit, place: number, at: Micros): void {
     transit.sentAt = at;
     this.port.network.send(at, transit, this.core.draws);
     this.port.enqueue(transit, place);

@@ -14,14 +14,14 @@ interface Timer {
   readonly replica: number;
   readonly name: string;
   /** Hash of the name, computed lazily, since most per-operation timers never need it. */
-  hash: number | null;
-  readonly passing: boolean;
+  nameHash: number | null;
+  readonly isTemporary: boolean;
   /** When the timer fires; Infinity if it is not set. */
   deadline: Micros;
   /** Time of the timer's current queued event; Infinity if none. */
   queuedAt: Micros;
   /** How many events in the event queue belong to this timer, including ones for outdated deadlines. */
-  queued: number;
+  queuedEventCount: number;
   firings: number;
 }
 
@@ -39,16 +39,16 @@ export const timerDelay = (min: Micros, max: Micros, mean: Micros, draw: number)
 
 export class Timers {
   private timers: (Timer | undefined)[] = [];
-  private free: number[] = [];
+  private freeIndexes: number[] = [];
 
   /** Returns the index of the replica's timer `name`, creating it if needed. The caller must then set its deadline. */
-  of(replica: Replica, name: string): number {
+  indexOf(replica: Replica, name: string): number {
     return replica.timers.get(name) ?? this.create(replica, name);
   }
 
-  hash(index: number): number {
+  nameHash(index: number): number {
     const timer = this.timers[index]!;
-    return (timer.hash ??= hashText(timer.name));
+    return (timer.nameHash ??= hashText(timer.name));
   }
 
   /** Sets a timer's deadline. Queues no new event if one already queued will fire by then. */
@@ -73,19 +73,19 @@ export class Timers {
    * Handles a timer's queued event. Returns the timer if it is due; null if it was cancelled or rescheduled. If its
    * replica is paused, the timer stays pending until `fire` is called.
    */
-  ring(
+  onQueuedEvent(
     now: Micros,
     index: number,
     replicas: readonly Replica[],
     queue: QueueTimer,
   ): FiredTimer | null {
     const timer = this.timers[index]!;
-    timer.queued--;
+    timer.queuedEventCount--;
     if (timer.queuedAt === now) {
       timer.queuedAt = Infinity;
       if (timer.deadline === now) {
         const replica = replicas[timer.replica]!;
-        if (!replica.paused) this.spend(timer, replica, index);
+        if (!replica.paused) this.markFired(timer, replica, index);
         return timer;
       }
       if (timer.deadline < Infinity) this.queue(timer, index, queue);
@@ -98,18 +98,18 @@ export class Timers {
   fire(index: number, deadline: Micros, replicas: readonly Replica[]): FiredTimer | null {
     const timer = this.timers[index];
     if (timer?.deadline !== deadline) return null;
-    this.spend(timer, replicas[timer.replica]!, index);
+    this.markFired(timer, replicas[timer.replica]!, index);
     return timer;
   }
 
   clone(): Timers {
     const copy = new Timers();
     copy.timers = this.timers.map((timer) => timer && { ...timer });
-    copy.free = this.free.slice();
+    copy.freeIndexes = this.freeIndexes.slice();
     return copy;
   }
 
-  private spend(timer: Timer, replica: Replica, index: number): void {
+  private markFired(timer: Timer, replica: Replica, index: number): void {
     timer.deadline = Infinity;
     timer.firings++;
     this.forgetIdle(replica, index);
@@ -117,20 +117,20 @@ export class Timers {
 
   private queue(timer: Timer, index: number, queue: QueueTimer): void {
     timer.queuedAt = timer.deadline;
-    timer.queued++;
+    timer.queuedEventCount++;
     queue(timer.deadline, index);
   }
 
   private create(replica: Replica, name: string): number {
-    const index = this.free.pop() ?? this.timers.length;
+    const index = this.freeIndexes.pop() ?? this.timers.length;
     this.timers[index] = {
       replica: replica.slot,
       name,
-      hash: null,
-      passing: name.includes('/'),
+      nameHash: null,
+      isTemporary: name.includes('/'),
       deadline: Infinity,
       queuedAt: Infinity,
-      queued: 0,
+      queuedEventCount: 0,
       firings: 0,
     };
     replica.timers.set(name, index);
@@ -139,9 +139,9 @@ export class Timers {
 
   private forgetIdle(replica: Replica, index: number): void {
     const timer = this.timers[index]!;
-    if (!timer.passing || timer.queued > 0 || timer.deadline < Infinity) return;
+    if (!timer.isTemporary || timer.queuedEventCount > 0 || timer.deadline < Infinity) return;
     this.timers[index] = undefined;
-    this.free.push(index);
+    this.freeIndexes.push(index);
     replica.timers.delete(timer.name);
   }
 }

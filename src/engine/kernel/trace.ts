@@ -58,12 +58,12 @@ function put(at: number, x: number): number {
 
 export class Trace {
   /** The hash's low and high halves. A typed array keeps them as integers, which is faster than floats. */
-  private readonly halves = Int32Array.of(0x243f6a88, 0x85a308d3);
-  private readonly texts: Map<string, number>;
-  private readonly kinds: { kind: string; hash: number }[] = [];
+  private readonly hashHalves = Int32Array.of(0x243f6a88, 0x85a308d3);
+  private readonly stringHashCache: Map<string, number>;
+  private readonly kindHashCache: { kind: string; hash: number }[] = [];
 
   constructor(texts = new Map<string, number>()) {
-    this.texts = texts;
+    this.stringHashCache = texts;
   }
 
   event(time: Micros, kind: number, entity: number): void {
@@ -111,7 +111,7 @@ export class Trace {
   }
 
   protected fold(end: number): void {
-    const { halves: lanes } = this;
+    const { hashHalves: lanes } = this;
     let low = lanes[0]!;
     let high = lanes[1]!;
     for (let i = 0; i < end; i++) {
@@ -133,17 +133,17 @@ export class Trace {
   }
 
   private hashOf(text: string): number {
-    let hash = this.texts.get(text);
+    let hash = this.stringHashCache.get(text);
     if (hash === undefined) {
       hash = hashText(text);
-      if (this.texts.size < MAX_CACHED_STRINGS) this.texts.set(text, hash);
+      if (this.stringHashCache.size < MAX_CACHED_STRINGS) this.stringHashCache.set(text, hash);
     }
     return hash;
   }
 
   /** A class of messages is mostly of one kind, so remembering its latest kind saves a lookup per message. */
   private hashOfKind({ classIndex, kind }: Transit): number {
-    const latest = (this.kinds[classIndex] ??= { kind, hash: this.hashOf(kind) });
+    const latest = (this.kindHashCache[classIndex] ??= { kind, hash: this.hashOf(kind) });
     if (latest.kind !== kind) {
       latest.kind = kind;
       latest.hash = this.hashOf(kind);
@@ -192,17 +192,17 @@ export class Trace {
   }
 
   prefixHash(): number {
-    return mixHash(mixHash(this.halves[0]!, this.halves[1]!), 1) >>> 0;
+    return mixHash(mixHash(this.hashHalves[0]!, this.hashHalves[1]!), 1) >>> 0;
   }
 
   hash(): string {
-    const second = mixHash(mixHash(this.halves[1]!, this.halves[0]!), 2) >>> 0;
+    const second = mixHash(mixHash(this.hashHalves[1]!, this.hashHalves[0]!), 2) >>> 0;
     return hex(this.prefixHash()) + hex(second);
   }
 
   clone(): Trace {
-    const copy = new Trace(this.texts);
-    copy.halves.set(this.halves);
+    const copy = new Trace(this.stringHashCache);
+    copy.hashHalves.set(this.hashHalves);
     return copy;
   }
 }

@@ -23,8 +23,8 @@ export class Transport implements StreamPort {
   delivered = 0;
   lost = 0;
   private readonly core: Core;
-  private readonly access: readonly AccessSpec[];
-  private readonly sites: readonly number[];
+  private readonly accessLinks: readonly AccessSpec[];
+  private readonly replicaSites: readonly number[];
   /** Current site of each client; initially the site of its access link. */
   private readonly clientSites: number[];
   /** TCP-like retransmission. Null means messages are datagrams and losses are final. */
@@ -39,8 +39,8 @@ export class Transport implements StreamPort {
     original?: Transport,
   ) {
     this.core = core;
-    this.access = access;
-    this.sites = sites;
+    this.accessLinks = access;
+    this.replicaSites = sites;
     this.network = network;
     this.inFlight = original?.inFlight.clone() ?? new InFlight();
     this.clientSites = original?.clientSites.slice() ?? access.map(({ site }) => site);
@@ -52,7 +52,14 @@ export class Transport implements StreamPort {
   }
 
   clone(core: Core): Transport {
-    return new Transport(core, this.access, this.sites, this.network.clone(), null, this);
+    return new Transport(
+      core,
+      this.accessLinks,
+      this.replicaSites,
+      this.network.clone(),
+      null,
+      this,
+    );
   }
 
   post(transit: Transit): void {
@@ -62,8 +69,8 @@ export class Transport implements StreamPort {
     transit.sentAt = core.now;
     transit.fromSite = this.siteOf(from);
     transit.toSite = this.siteOf(to);
-    if (from < 0) transit.accessBefore = this.accessTime(from, transit);
-    if (to < 0) transit.accessAfter = this.accessTime(to, transit);
+    if (from < 0) transit.accessBefore = this.accessLatency(from, transit);
+    if (to < 0) transit.accessAfter = this.accessLatency(to, transit);
     this.network.send(core.now, transit, core.draws);
     this.enqueue(transit, this.inFlight.add(transit));
     core.sent(transit);
@@ -141,19 +148,21 @@ export class Transport implements StreamPort {
     const { core, inFlight, network } = this;
     core.traced(TRACED.cut, fibre);
     core.trace.integer(where);
-    if (network.cut(core.now, fibre, where, inFlight.places, core.draws)) this.changed(fibre, true);
+    if (network.cut(core.now, fibre, where, inFlight.places, core.draws))
+      this.onLinkChanged(fibre, true);
   }
 
   heal(fibre: number): void {
     const { core, inFlight, network } = this;
     core.traced(TRACED.heal, fibre);
-    if (network.heal(core.now, fibre, inFlight.places, core.draws)) this.changed(fibre, false);
+    if (network.heal(core.now, fibre, inFlight.places, core.draws))
+      this.onLinkChanged(fibre, false);
   }
 
   set(fibre: number, what: 'loss' | 'extra', value: number): void {
     const { core, inFlight, network } = this;
     network.set(core.now, fibre, what, value, inFlight.places, core.draws);
-    this.followNetwork();
+    this.updateInFlight();
   }
 
   storm(fibre: number, duration: Micros): void {
@@ -161,28 +170,28 @@ export class Transport implements StreamPort {
     core.traced(TRACED.storm, fibre);
     core.trace.whole(duration);
     network.storm(core.now, fibre, core.now + duration, inFlight.places, core.draws);
-    this.followNetwork();
+    this.updateInFlight();
   }
 
   updateTables(): void {
     const { core, inFlight, network } = this;
     core.traced(TRACED.tables, 0);
     network.updateTables(core.now, inFlight.places, core.draws);
-    this.followNetwork();
+    this.updateInFlight();
   }
 
-  private changed(fibre: number, cut: boolean): void {
+  private onLinkChanged(fibre: number, cut: boolean): void {
     const { core, network } = this;
     core.schedule(core.now + network.detectionDelay, EVENT.tables, 0);
     for (const observer of core.subscribers.cutChanged) observer.cutChanged(core.now, fibre, cut);
-    this.followNetwork();
+    this.updateInFlight();
   }
 
   /**
    * Updates in-flight messages after a cut or heal. Drops those that are lost immediately, and reschedules those that
    * will now arrive, or be lost, at a different time.
    */
-  private followNetwork(): void {
+  private updateInFlight(): void {
     this.inFlight.places.forEach((transit, place) => {
       if (transit?.fate !== 'flying' || transit.endsAt === transit.queuedAt) return;
       if (transit.doom && transit.endsAt === this.core.now) this.die(transit, transit.doom);
@@ -197,14 +206,14 @@ export class Transport implements StreamPort {
   }
 
   private siteOf(end: Endpoint): number {
-    return end < 0 ? this.clientSites[-1 - end]! : this.sites[end]!;
+    return end < 0 ? this.clientSites[-1 - end]! : this.replicaSites[end]!;
   }
 
   /** Latency of a client's access link, at least 1 microsecond. */
-  private accessTime(end: Endpoint, { from, to, cause, index }: Transit): Micros {
+  private accessLatency(end: Endpoint, { from, to, cause, index }: Transit): Micros {
     const client = -1 - end;
     const drawn = this.core.draws.uniform(ACCESS, client, from, to, 0, cause, index);
-    return unboxed(Math.max(1, sampleDelay(this.access[client]!.delay, drawn)));
+    return unboxed(Math.max(1, sampleDelay(this.accessLinks[client]!.delay, drawn)));
   }
 
   private recordLoss(transit: Transit, death: DeathRecord): void {

@@ -26,23 +26,28 @@ export const READ_AFTER: Readonly<Record<CustomQuorumSystem['disks'], readonly n
 const SHARE = 0.99;
 
 /** Builds an experiment for a user-defined quorum system. It has no published values to compare with. */
-export function customExperiment({ copies, read, write, disks }: CustomQuorumSystem): {
+export function customExperiment({
+  copies: replicaCount,
+  read: readQuorum,
+  write: writeQuorum,
+  disks,
+}: CustomQuorumSystem): {
   readonly published: readonly ExperimentRow[];
   readonly scenarios: Experiment['scenarios'];
   readonly runs: number;
 } {
-  const quorums = { r: read, w: write };
+  const quorums = { r: readQuorum, w: writeQuorum };
   const after = READ_AFTER[disks];
   const system = quorumSystem({
     name: 'own',
-    copies,
-    read,
-    write,
+    replicationFactor: replicaCount,
+    readQuorum,
+    writeQuorum,
     latency: SSD,
-    classes: { copy: disks === 'ssd' ? SSD : DISK },
+    latencyByClass: { copy: disks === 'ssd' ? SSD : DISK },
     fanout: 'all',
     readAfter: after.map((t) => t * 1000),
-    writes: 100,
+    writeCount: 100,
   });
   const time = (kind: 'read' | 'write'): ExperimentRow => ({
     row: kind,

@@ -16,16 +16,18 @@ const uniform = (min: number, max: number): LatencySpec => ({
 
 interface Cluster {
   readonly latency: LatencySpec;
-  readonly answers?: LatencySpec;
-  /** Election timeout range, in ms. */
-  readonly timeouts: readonly [min: number, max: number];
+  readonly replyLatency?: LatencySpec;
+  readonly electionTimeoutRangeMs: readonly [min: number, max: number];
   readonly raft?: RaftScenarioSettings;
   /** If true, the first server crashes at the start, like a failed leader. */
-  readonly crash?: boolean;
+  readonly crashesFirstServer?: boolean;
 }
 
-function cluster(name: string, { latency, answers, timeouts, raft, crash }: Cluster): Scenario {
-  const [min, max] = timeouts;
+function cluster(
+  name: string,
+  { latency, replyLatency, electionTimeoutRangeMs, raft, crashesFirstServer }: Cluster,
+): Scenario {
+  const [min, max] = electionTimeoutRangeMs;
   return {
     version: 1,
     name,
@@ -38,7 +40,7 @@ function cluster(name: string, { latency, answers, timeouts, raft, crash }: Clus
         a,
         b,
         latency,
-        ...(answers && { classes: { 'vote-reply': answers } }),
+        ...(replyLatency && { classes: { 'vote-reply': replyLatency } }),
       })),
     ),
     hosts: SERVERS.map((id) => ({ id, site: id })),
@@ -58,7 +60,7 @@ function cluster(name: string, { latency, answers, timeouts, raft, crash }: Clus
     },
     clients: [],
     cuts: [],
-    timeline: crash ? [{ kind: 'crash', at: 1, host: 'a' }] : [],
+    timeline: crashesFirstServer ? [{ kind: 'crash', at: 1, host: 'a' }] : [],
   };
 }
 
@@ -95,8 +97,8 @@ const lan = (max: number, median: number, mean: number): Experiment => ({
   scenarios: {
     cluster: cluster(`raft-lan-150-${max}`, {
       latency: uniform(2, 3),
-      answers: uniform(12, 13),
-      timeouts: [150, max],
+      replyLatency: uniform(12, 13),
+      electionTimeoutRangeMs: [150, max],
       raft: {
         heartbeat: 75 * MS,
         elapsed: { kind: 'uniform', min: 1, max: 75 * MS },
@@ -107,7 +109,7 @@ const lan = (max: number, median: number, mean: number): Experiment => ({
           e: { log: [1, 1, 1, 1] },
         },
       },
-      crash: true,
+      crashesFirstServer: true,
     }),
   },
 });
@@ -123,7 +125,10 @@ const WAN: Experiment = {
   ],
   runs: 5000,
   scenarios: {
-    cluster: cluster('raft-wan-300-600', { latency: uniform(30, 40), timeouts: [300, 600] }),
+    cluster: cluster('raft-wan-300-600', {
+      latency: uniform(30, 40),
+      electionTimeoutRangeMs: [300, 600],
+    }),
   },
 };
 
@@ -145,8 +150,8 @@ const splitting = (latency: number): [string, Scenario] => {
   const name = `latency-${latency}`;
   const scenario = cluster(`split-vote-${latency * 1000}`, {
     latency: { kind: 'constant', micros: latency * 1000 * MS },
-    timeouts: [1000, 2000],
-    crash: true,
+    electionTimeoutRangeMs: [1000, 2000],
+    crashesFirstServer: true,
   });
   return [name, scenario];
 };

@@ -71,18 +71,18 @@ function systems(
 ): Experiment['scenarios'] {
   return Object.fromEntries(
     pairs.map((pair) => {
-      const [read, write] = pair;
+      const [readQuorum, writeQuorum] = pair;
       const system = quorumSystem({
         name: `${name}-${nameOf(pair)}`,
-        copies: 3,
-        read,
-        write,
+        replicationFactor: 3,
+        readQuorum,
+        writeQuorum,
         latency: SSD,
-        classes: { copy },
+        latencyByClass: { copy },
         fanout: 'all',
         // Freshness is measured only for R = W = 1. The other (R, W) pairs measure only latency.
         readAfter: nameOf(pair) === 'r1-w1' ? readAfter : [0],
-        writes: 200,
+        writeCount: 200,
       });
       return [nameOf(pair), system];
     }),
@@ -130,11 +130,11 @@ export const PBS_EXACT: Experiment = {
   scenarios: {
     'r1-w1': quorumSystem({
       name: 'pbs-exact',
-      copies: 2,
-      read: 1,
-      write: 1,
+      replicationFactor: 2,
+      readQuorum: 1,
+      writeQuorum: 1,
       latency: { kind: 'constant', micros: 1 },
-      classes: {
+      latencyByClass: {
         copy: {
           kind: 'mixture',
           parts: [
@@ -145,7 +145,7 @@ export const PBS_EXACT: Experiment = {
       },
       fanout: 'all',
       readAfter: [0, 10_000],
-      writes: 500,
+      writeCount: 500,
     }),
   },
 };
@@ -162,16 +162,16 @@ const within = (pair: Pair, shares: Readonly<Record<number, number>>): Published
     statistic: { kind: 'share', from: 0, below: Number(k) },
   }));
 
-const randomQuorums = ([read, write]: Pair) =>
+const randomQuorums = ([readQuorum, writeQuorum]: Pair) =>
   quorumSystem({
-    name: `k-staleness-${nameOf([read, write])}`,
-    copies: 3,
-    read,
-    write,
+    name: `k-staleness-${nameOf([readQuorum, writeQuorum])}`,
+    replicationFactor: 3,
+    readQuorum,
+    writeQuorum,
     latency: { kind: 'constant', micros: 1000 },
     fanout: 'random-quorum',
     readAfter: [0],
-    writes: 500,
+    writeCount: 500,
   });
 
 export const K_STALENESS: Experiment = {

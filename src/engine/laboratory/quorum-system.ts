@@ -14,16 +14,16 @@ const GAP = 10 * SECOND;
 
 export interface QuorumSystem {
   readonly name: string;
-  readonly copies: number;
-  readonly read: number;
-  readonly write: number;
+  readonly replicationFactor: number;
+  readonly readQuorum: number;
+  readonly writeQuorum: number;
   /** One-way latency between coordinator and replica. `classes` overrides it by message class. */
   readonly latency: LatencySpec;
-  readonly classes?: ClassLatencies;
+  readonly latencyByClass?: ClassLatencies;
   readonly fanout: 'all' | 'random-quorum';
   /** One entry per reading client: how long it waits after a write is acknowledged before it reads, in µs. */
   readonly readAfter: readonly Micros[];
-  readonly writes: number;
+  readonly writeCount: number;
 }
 
 const SILENT: DynamoScenarioSettings = {
@@ -38,10 +38,20 @@ const SILENT: DynamoScenarioSettings = {
 };
 
 export function quorumSystem(system: QuorumSystem): Scenario {
-  const { name, copies, read, write, latency, classes, fanout, readAfter, writes } = system;
-  const replicas = Array.from({ length: copies }, (_, index) => `copy-${index + 1}`);
+  const {
+    name,
+    replicationFactor: replicaCount,
+    readQuorum,
+    writeQuorum,
+    latency,
+    latencyByClass,
+    fanout,
+    readAfter,
+    writeCount,
+  } = system;
+  const replicas = Array.from({ length: replicaCount }, (_, index) => `copy-${index + 1}`);
   const places = ['coordinator', ...replicas];
-  const duration = (writes + 1) * GAP;
+  const duration = (writeCount + 1) * GAP;
   const client = {
     site: 'coordinator',
     service: 'main',
@@ -60,7 +70,7 @@ export function quorumSystem(system: QuorumSystem): Scenario {
       a: 'coordinator',
       b: id,
       latency,
-      ...(classes && { classes }),
+      ...(latencyByClass && { classes: latencyByClass }),
     })),
     hosts: places.map((id) => ({ id, site: id })),
     services: {
@@ -68,8 +78,8 @@ export function quorumSystem(system: QuorumSystem): Scenario {
         mode: 'tunable',
         hosts: places,
         initial: { wallet: 0 },
-        read,
-        write,
+        read: readQuorum,
+        write: writeQuorum,
         readRepair: 'off',
         dynamo: { ...SILENT, readFanout: fanout, writeFanout: fanout },
       },

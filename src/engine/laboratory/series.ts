@@ -92,12 +92,12 @@ function operations(simulation: Simulation): Series {
 
 function manualSeries(simulation: Simulation): Series {
   const { history, scenario, replicas } = simulation;
-  const byHand = history.filter((record) => record.byHand);
-  if (byHand.length === 0) return {};
+  const manualOperations = history.filter((record) => record.byHand);
+  if (manualOperations.length === 0) return {};
   const past = vectorClocksOf(simulation);
   const series: Record<string, number[]> = {};
   const add = (name: string, value: number): void => void (series[name] ??= []).push(value);
-  for (const { id, client, outcome } of byHand) {
+  for (const { id, client, outcome } of manualOperations) {
     const phone = scenario.clients[client]!.id;
     add(`answers-${phone}`, Number(outcome === 'ok'));
     past.get(id)?.forEach((count, slot) => {

@@ -7,7 +7,7 @@ import { appended, INITIAL } from '../model.ts';
 import type { ClientId, Key, VersionId } from '../model.ts';
 
 /**
- * A version in the ancestry graph, shared between simulation clones. Its only mutable field, `met`, is the id of the
+ * A version in the ancestry graph, shared between simulation clones. Its only mutable field, `lastSearchId`, is the id of the
  * last search that visited it.
  */
 interface VersionNode {
@@ -16,8 +16,8 @@ interface VersionNode {
    * The version's position in the order in which versions first reached a replica; -1 until then. A parent always comes
    * before its children.
    */
-  readonly birth: number;
-  met: number;
+  readonly appearanceOrder: number;
+  lastSearchId: number;
 }
 
 /** A client's list of seen versions of a key is pruned of redundant ancestors once it is this long. */
@@ -28,24 +28,24 @@ let searches = 0;
 
 export class Ancestry {
   private versions = new ByOperation<VersionNode>();
-  private birthCount = 0;
+  private appearanceCount = 0;
   /** The versions that each session has seen, by key and then client. */
-  private contexts = new Map<Key, (readonly VersionId[] | undefined)[]>();
+  private seenBySession = new Map<Key, (readonly VersionId[] | undefined)[]>();
 
   constructor() {
-    this.born(INITIAL);
+    this.recordAppearance(INITIAL);
   }
 
   /** Called when a write starts. Makes its `version` descend from every version of `key` that the client has seen. */
-  begin(version: VersionId, client: ClientId, key: Key): void {
-    const known = this.contexts.get(key)?.[client];
-    if (known) this.set(version, known, this.birthOf(version));
+  beginWrite(version: VersionId, client: ClientId, key: Key): void {
+    const known = this.seenBySession.get(key)?.[client];
+    if (known) this.set(version, known, this.appearanceOrderOf(version));
   }
 
   /** Records that the client's session has seen `version`, and so its ancestors. */
-  learn(version: VersionId, client: ClientId, key: Key): void {
-    let contexts = this.contexts.get(key);
-    if (!contexts) this.contexts.set(key, (contexts = []));
+  recordSeen(version: VersionId, client: ClientId, key: Key): void {
+    let contexts = this.seenBySession.get(key);
+    if (!contexts) this.seenBySession.set(key, (contexts = []));
     const known = contexts[client] ?? NONE;
     if (known.includes(version)) return;
     // Ancestors of `version` are redundant in `known`. Pruning them is slow, so wait until the list is long.
@@ -56,10 +56,10 @@ export class Ancestry {
     contexts[client] = appended(news, version);
   }
 
-  descends(version: VersionId, parent: VersionId): void {
+  addParent(version: VersionId, parent: VersionId): void {
     const parents = this.parentsOf(version);
     if (version === parent || parents.includes(parent)) return;
-    this.set(version, appended(parents, parent), this.birthOf(version));
+    this.set(version, appended(parents, parent), this.appearanceOrderOf(version));
   }
 
   parentsOf(version: VersionId): readonly VersionId[] {
@@ -67,21 +67,21 @@ export class Ancestry {
   }
 
   /** Records that the version has appeared on a replica. Returns true the first time. */
-  born(version: VersionId): boolean {
-    if (this.isBorn(version)) return false;
-    this.set(version, this.parentsOf(version), this.birthCount++);
+  recordAppearance(version: VersionId): boolean {
+    if (this.hasAppeared(version)) return false;
+    this.set(version, this.parentsOf(version), this.appearanceCount++);
     return true;
   }
 
-  isBorn(version: VersionId): boolean {
-    return this.birthOf(version) >= 0;
+  hasAppeared(version: VersionId): boolean {
+    return this.appearanceOrderOf(version) >= 0;
   }
 
-  among(candidates: ReadonlySet<VersionId>, version: VersionId): VersionId[] {
+  ancestorsAmong(candidates: ReadonlySet<VersionId>, version: VersionId): VersionId[] {
     let oldest = Infinity;
-    for (const each of candidates) oldest = Math.min(oldest, this.birthOf(each));
+    for (const each of candidates) oldest = Math.min(oldest, this.appearanceOrderOf(each));
     const found: VersionId[] = [];
-    this.search(version, oldest, (each) => {
+    this.someAncestor(version, oldest, (each) => {
       if (candidates.has(each)) found.push(each);
       return false;
     });
@@ -91,19 +91,23 @@ export class Ancestry {
   isAncestor(ancestor: VersionId, version: VersionId): boolean {
     if (ancestor === version || ancestor === INITIAL) return true;
     if (this.parentsOf(version).includes(ancestor)) return true;
-    return this.search(version, this.birthOf(ancestor), (each) => each === ancestor);
+    return this.someAncestor(
+      version,
+      this.appearanceOrderOf(ancestor),
+      (each) => each === ancestor,
+    );
   }
 
   clone(): Ancestry {
     const copy = new Ancestry();
     copy.versions = this.versions.clone();
-    copy.birthCount = this.birthCount;
-    for (const [key, contexts] of this.contexts) copy.contexts.set(key, contexts.slice());
+    copy.appearanceCount = this.appearanceCount;
+    for (const [key, contexts] of this.seenBySession) copy.seenBySession.set(key, contexts.slice());
     return copy;
   }
 
   /** True if `version` or one of its ancestors satisfies `ends`. Skips ancestors older than `oldest`. */
-  private search(
+  private someAncestor(
     version: VersionId,
     oldest: number,
     ends: (version: VersionId) => boolean,
@@ -115,8 +119,12 @@ export class Ancestry {
       for (const parent of parents) {
         const known = this.versions.get(parent);
         if (known) {
-          if (known.met === search || (known.birth >= 0 && known.birth < oldest)) continue;
-          known.met = search;
+          if (
+            known.lastSearchId === search ||
+            (known.appearanceOrder >= 0 && known.appearanceOrder < oldest)
+          )
+            continue;
+          known.lastSearchId = search;
           if (known.parents.length > 0) ahead.push(known.parents);
         }
         if (ends(parent)) return true;
@@ -125,11 +133,11 @@ export class Ancestry {
     return false;
   }
 
-  private birthOf(version: VersionId): number {
-    return this.versions.get(version)?.birth ?? -1;
+  private appearanceOrderOf(version: VersionId): number {
+    return this.versions.get(version)?.appearanceOrder ?? -1;
   }
 
-  private set(id: VersionId, parents: readonly VersionId[], birth: number): void {
-    this.versions.set(id, { parents, birth, met: 0 });
+  private set(id: VersionId, parents: readonly VersionId[], appearanceOrder: number): void {
+    this.versions.set(id, { parents, appearanceOrder, lastSearchId: 0 });
   }
 }

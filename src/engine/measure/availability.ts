@@ -16,48 +16,48 @@ export function isServed(record: OperationRecord): boolean {
 
 export class AvailabilityMeter {
   private operations = { invoked: 0, ok: 0, declined: 0, failed: 0, unknown: 0 };
-  private open = 0;
-  private byPlace: Count[] = [];
-  private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
+  private pendingCount = 0;
+  private bySite: Count[] = [];
+  private byDefinition: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
   /**
-   * Both arrays are indexed by client. `waiting` holds the client's pending operation. `holding` has one bit (`MARK`)
+   * Both arrays are indexed by client. `pendingByClient` holds the client's pending operation. `marksByClient` has one bit (`MARK`)
    * for each availability metric that counts that operation.
    */
-  private waiting: OperationId[] = [];
-  private holding: number[] = [];
+  private pendingByClient: OperationId[] = [];
+  private marksByClient: number[] = [];
 
   invoked(id: OperationId, ownReplicaLive: boolean): void {
     this.operations.invoked++;
-    this.open++;
+    this.pendingCount++;
     const client = clientOf(id);
-    while (this.waiting.length <= client) {
-      this.waiting.push(NO_OPERATION);
-      this.holding.push(0);
+    while (this.pendingByClient.length <= client) {
+      this.pendingByClient.push(NO_OPERATION);
+      this.marksByClient.push(0);
     }
-    this.waiting[client] = id;
-    this.holding[client] = ownReplicaLive ? MARK.sticky : 0;
+    this.pendingByClient[client] = id;
+    this.marksByClient[client] = ownReplicaLive ? MARK.sticky : 0;
   }
 
   /** Called when a live replica receives the request. `majority` is true if it can reach a majority. */
   received(id: OperationId, majority: boolean): void {
     const client = clientOf(id);
     // Ignore a request that its client is no longer waiting for, such as one that arrives after the client timed out.
-    if (this.waiting[client] !== id) return;
-    this.holding[client]! |= MARK.total | (majority ? MARK.majority : 0);
+    if (this.pendingByClient[client] !== id) return;
+    this.marksByClient[client]! |= MARK.total | (majority ? MARK.majority : 0);
   }
 
   /** Counts a finished operation. Returns which availability metrics it counts towards, as `MARK` bits. */
   finished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
-    this.open--;
+    this.pendingCount--;
     this.operations[record.outcome]++;
     const yes = isServed(record);
-    add(this.byPlace, record.place, yes);
-    const all = this.holding[record.client]!;
+    add(this.bySite, record.place, yes);
+    const all = this.marksByClient[record.client]!;
     // Exclude a request that reached no live replica from all availability metrics: no system could have served it.
     const marks = (all & MARK.total) === 0 ? 0 : all;
-    this.waiting[record.client] = NO_OPERATION;
-    const { total, sticky, majority } = this.formal;
+    this.pendingByClient[record.client] = NO_OPERATION;
+    const { total, sticky, majority } = this.byDefinition;
     if (marks & MARK.total) close(total, yes);
     if (marks & MARK.sticky) close(sticky, yes);
     if (marks & MARK.majority) close(majority, yes);
@@ -69,12 +69,12 @@ export class AvailabilityMeter {
       Array.from({ length: places }, (_, place) => ({ ...(counts[place] ?? none()) }));
     return {
       // Pending operations count as unknown, so that the outcomes add up to `invoked`.
-      operations: { ...this.operations, unknown: this.operations.unknown + this.open },
-      byPlace: all(this.byPlace),
+      operations: { ...this.operations, unknown: this.operations.unknown + this.pendingCount },
+      byPlace: all(this.bySite),
       formal: {
-        total: { ...this.formal.total },
-        sticky: { ...this.formal.sticky },
-        majority: { ...this.formal.majority },
+        total: { ...this.byDefinition.total },
+        sticky: { ...this.byDefinition.sticky },
+        majority: { ...this.byDefinition.majority },
       },
     };
   }
@@ -82,16 +82,16 @@ export class AvailabilityMeter {
   clone(): AvailabilityMeter {
     const copy = new AvailabilityMeter();
     copy.operations = { ...this.operations };
-    copy.open = this.open;
-    copy.byPlace = copied(this.byPlace);
+    copy.pendingCount = this.pendingCount;
+    copy.bySite = copied(this.bySite);
     const [total, sticky, majority] = copied([
-      this.formal.total,
-      this.formal.sticky,
-      this.formal.majority,
+      this.byDefinition.total,
+      this.byDefinition.sticky,
+      this.byDefinition.majority,
     ]);
-    copy.formal = { total: total!, sticky: sticky!, majority: majority! };
-    copy.waiting = this.waiting.slice();
-    copy.holding = this.holding.slice();
+    copy.byDefinition = { total: total!, sticky: sticky!, majority: majority! };
+    copy.pendingByClient = this.pendingByClient.slice();
+    copy.marksByClient = this.marksByClient.slice();
     return copy;
   }
 }

@@ -20,11 +20,11 @@ import { readerOf } from './violation-subject.ts';
 import type { OrderOf } from './violation-subject.ts';
 import type { World } from './world.ts';
 
-/** A write's coordinator and start time. `keeps` is true if the coordinator also stores the key. */
+/** A write's coordinator and start time. `storesKey` is true if the coordinator also stores the key. */
 interface Origin {
   readonly slot: Slot;
   readonly at: Micros;
-  readonly keeps: boolean;
+  readonly storesKey: boolean;
 }
 
 interface Outage {
@@ -37,7 +37,7 @@ interface Outage {
 const SUSPICION: Micros = 1_000_000;
 
 /** Each kind of cause with the message outcomes that imply it, in order of precedence. */
-const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['fate'][]])[] = [
+const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['status'][]])[] = [
   ['crash', 'down'],
   ['cut', 'cut', 'block'],
   ['loss', 'loss'],
@@ -57,7 +57,7 @@ interface Miss {
   readonly reader: OperationRecord;
   readonly write: OperationRecord;
   readonly history: History;
-  readonly carriage: Propagation;
+  readonly propagation: Propagation;
   readonly orderOf: OrderOf;
   readonly depth: number;
 }
@@ -65,18 +65,18 @@ interface Miss {
 export class Causes {
   private readonly world: World;
   private origins = new ByOperation<Origin>();
-  private answers = new ByOperation<Micros>();
+  private answerTimes = new ByOperation<Micros>();
   /** When each version first appeared on a replica, which is always its coordinator. */
-  private appearances = new ByOperation<Micros>();
+  private firstStoredTimes = new ByOperation<Micros>();
   private outages: Outage[][];
   /** For each write, the replicas that got no hint because they had been down too long. */
   private notHintedFor = new ByOperation<readonly Slot[]>();
-  readonly eras: CutIntervals;
+  readonly cutIntervals: CutIntervals;
   private readonly faultIntervals: FaultIntervals;
   readonly leases: Leases;
   localReads = new LocalReads();
   /** Names of the services that reply without consensus (not through Raft), now or earlier in the run. */
-  private weak: ReadonlySet<string>;
+  private servicesWithoutConsensus: ReadonlySet<string>;
 
   constructor(
     world: World,
@@ -85,11 +85,11 @@ export class Causes {
     leases = new Leases(world),
   ) {
     this.world = world;
-    this.eras = eras;
+    this.cutIntervals = eras;
     this.faultIntervals = faultIntervals;
     this.leases = leases;
     this.outages = world.slots.map(() => []);
-    this.weak = new Set(
+    this.servicesWithoutConsensus = new Set(
       world.services.flatMap(({ name, agreesBy }) => (agreesBy === 'versions' ? [name] : [])),
     );
   }
@@ -97,23 +97,26 @@ export class Causes {
   clone(): Causes {
     const copy = new Causes(
       this.world,
-      this.eras.clone(),
+      this.cutIntervals.clone(),
       this.faultIntervals.clone(),
       this.leases.clone(),
     );
     copy.origins = this.origins.clone();
-    copy.answers = this.answers.clone();
-    copy.appearances = this.appearances.clone();
+    copy.answerTimes = this.answerTimes.clone();
+    copy.firstStoredTimes = this.firstStoredTimes.clone();
     copy.outages = this.outages.map((outages) => outages.map((each) => ({ ...each })));
     copy.notHintedFor = this.notHintedFor.clone();
     copy.localReads = this.localReads.clone();
-    copy.weak = this.weak;
+    copy.servicesWithoutConsensus = this.servicesWithoutConsensus;
     return copy;
   }
 
   /** Records that a service switched protocol. Its consistency violations are then no longer assumed to be Raft bugs. */
   switched(service: number): void {
-    this.weak = new Set([...this.weak, this.world.services[service]!.name]);
+    this.servicesWithoutConsensus = new Set([
+      ...this.servicesWithoutConsensus,
+      this.world.services[service]!.name,
+    ]);
   }
 
   invoked(id: OperationId, origin: Origin): void {
@@ -121,11 +124,11 @@ export class Causes {
   }
 
   responded(id: OperationId, at: Micros): void {
-    this.answers.set(id, at);
+    this.answerTimes.set(id, at);
   }
 
   appeared(version: VersionId, at: Micros): void {
-    this.appearances.set(version, at);
+    this.firstStoredTimes.set(version, at);
   }
 
   crashed(slot: Slot, at: Micros): void {
@@ -147,7 +150,7 @@ export class Causes {
   }
 
   cutChanged(since: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
-    this.eras.began(since, labels, cut);
+    this.cutIntervals.began(since, labels, cut);
   }
 
   pairChanged(now: Micros, fault: PairFault, [from, to]: HostPair, on: boolean): void {
@@ -167,36 +170,37 @@ export class Causes {
     return this.world.slots[slot]!.host;
   }
 
-  of(
+  causeOf(
     violation: Violation,
     history: History,
     propagation: Propagation,
     orderOf: OrderOf,
   ): ViolationCause {
-    const { reader, missed } = readerOf(violation, history, orderOf);
-    const write = missed === undefined ? undefined : history.operation(missed);
+    const { reader, missedVersion } = readerOf(violation, history, orderOf);
+    const write = missedVersion === undefined ? undefined : history.operation(missedVersion);
     if (violation.kind === 'thin-air') return { kind: 'bug' };
     // A local Raft read may be stale by design, so a violation that involves one is not a bug.
     const hasLocalRead = violation.operations.some((id) => this.localReads.has(id));
     if (!reader) return { kind: hasLocalRead ? 'lag' : 'bug' };
-    const replica = this.leases.answeredBy(reader.id);
-    if (replica !== undefined && missed !== undefined) {
+    const replica = this.leases.expiredLeaderOf(reader.id);
+    if (replica !== undefined && missedVersion !== undefined) {
       const at = this.answeredAt(reader);
-      return { kind: 'skew', lease: true, missed, reader: reader.id, replica, at };
+      return { kind: 'skew', lease: true, missed: missedVersion, reader: reader.id, replica, at };
     }
     const local = write && this.localReads.causeOf(reader, write, this.world, this);
     if (local) return local;
     // In a linearizable service a violation is a bug, unless it involves a local read, which may be stale.
-    if (!this.weak.has(reader.service)) return { kind: hasLocalRead ? 'lag' : 'bug' };
+    if (!this.servicesWithoutConsensus.has(reader.service))
+      return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
-    return this.missing({ reader, write, history, carriage: propagation, orderOf, depth: 0 });
+    return this.causeOfMiss({ reader, write, history, propagation, orderOf, depth: 0 });
   }
 
   private serviceOf({ service }: OperationRecord): World['services'][number] | undefined {
     return this.world.services.find(({ name }) => name === service);
   }
 
-  private missing(miss: Miss): ViolationCause {
+  private causeOfMiss(miss: Miss): ViolationCause {
     const { reader, write } = miss;
     const slots = this.serviceOf(reader)?.slots ?? [];
     const answering = reader.reply?.answeredBy.length ? reader.reply.answeredBy : [reader.replica];
@@ -214,44 +218,53 @@ export class Causes {
   }
 
   private answeredAt(reader: OperationRecord): Micros {
-    return this.answers.get(reader.id) ?? reader.finishedAt;
+    return this.answerTimes.get(reader.id) ?? reader.finishedAt;
   }
 
   private causeAt(miss: Miss, slot: Slot): Candidate {
-    const { reader, write, carriage: propagation } = miss;
+    const { reader, write, propagation } = miss;
     const answeredAt = this.answeredAt(reader);
     const towards = propagation
-      .of(write.id)
+      .carriersOf(write.id)
       .filter(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
-    const ended = (...fates: Carrier['fate'][]): Carrier | undefined =>
-      towards.find(({ fate, at }) => fates.includes(fate) && at <= answeredAt);
+    const ended = (...fates: Carrier['status'][]): Carrier | undefined =>
+      towards.find(({ status, at }) => fates.includes(status) && at <= answeredAt);
     for (const [kind, ...fates] of FATES) {
       const carrier = ended(...fates);
       if (!carrier) continue;
-      const { dueAt, at } = carrier;
-      return { cause: { kind, ...this.sent(carrier), ...this.whereDied(carrier), at }, dueAt };
+      const { scheduledArrival, at } = carrier;
+      return {
+        cause: { kind, ...this.messageDetails(carrier), ...this.whereDropped(carrier), at },
+        dueAt: scheduledArrival,
+      };
     }
-    const earliest = towards.toSorted((a, b) => a.dueAt - b.dueAt)[0];
-    if (!earliest) return { cause: this.neverSent(miss, slot), dueAt: Infinity };
+    const earliest = towards.toSorted((a, b) => a.scheduledArrival - b.scheduledArrival)[0];
+    if (!earliest) return { cause: this.causeOfUnsent(miss, slot), dueAt: Infinity };
     const beaten = ended('beaten');
     if (beaten)
-      return { cause: this.beaten(miss, slot, beaten.beatenBy, beaten), dueAt: beaten.dueAt };
-    const { dueAt } = earliest;
-    const sent = this.sent(earliest);
+      return {
+        cause: this.causeOfOverwrite(miss, slot, beaten.supersededBy, beaten),
+        dueAt: beaten.scheduledArrival,
+      };
+    const { scheduledArrival: dueAt } = earliest;
+    const sent = this.messageDetails(earliest);
     const arrived = ended('arrived');
     if (arrived && this.crashedSince(slot, arrived.at, answeredAt)) {
-      return { cause: { kind: 'crash', ...this.sent(arrived) }, dueAt: arrived.dueAt };
+      return {
+        cause: { kind: 'crash', ...this.messageDetails(arrived) },
+        dueAt: arrived.scheduledArrival,
+      };
     }
-    const { waits } = earliest;
-    if (waits && !arrived && (earliest.fate === 'flying' || earliest.at > answeredAt)) {
-      const lag = Math.max(0, answeredAt - waits.since);
-      return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
+    const { hold } = earliest;
+    if (hold && !arrived && (earliest.status === 'flying' || earliest.at > answeredAt)) {
+      const lag = Math.max(0, answeredAt - hold.since);
+      return { cause: { kind: 'lag', lag, waited: hold.why, ...sent }, dueAt };
     }
     // An overdue message may still be queued at the receiver. So treat a message in flight as arriving at its due time
     // or at the read's reply, whichever is later.
-    const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
+    const arrival = earliest.status === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
-      return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
+      return { cause: this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
     // `lag` is how late the write arrived. It counts from the read's reply if the write arrived after that reply, and
     // otherwise from the read's start.
@@ -259,26 +272,36 @@ export class Causes {
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
     const at = arrival > answeredAt ? answeredAt : Math.floor((asked + arrival) / 2);
-    return { cause: { kind: 'lag', lag, ...sent, at, ...(waits && { waited: waits.why }) }, dueAt };
+    return { cause: { kind: 'lag', lag, ...sent, at, ...(hold && { waited: hold.why }) }, dueAt };
   }
 
-  private sent({ flight, from }: Carrier): Pick<ViolationCause, 'flight' | 'sender'> {
-    return { flight, sender: this.world.slots[from]!.replica };
+  private messageDetails({ messageId, from }: Carrier): Pick<ViolationCause, 'flight' | 'sender'> {
+    return { flight: messageId, sender: this.world.slots[from]!.replica };
   }
 
-  private whereDied({ fate, fibre, from, to }: Carrier): Pick<ViolationCause, 'fibre' | 'pair'> {
-    if (fate === 'block') return { pair: [this.hostOf(from), this.hostOf(to)] };
-    return fate === 'cut' && fibre >= 0 ? { fibre } : {};
+  private whereDropped({
+    status,
+    droppedOnLink,
+    from,
+    to,
+  }: Carrier): Pick<ViolationCause, 'fibre' | 'pair'> {
+    if (status === 'block') return { pair: [this.hostOf(from), this.hostOf(to)] };
+    return status === 'cut' && droppedOnLink >= 0 ? { fibre: droppedOnLink } : {};
   }
 
   /**
    * Finds why a read missed a write when its replica kept version `by` instead. If `by` was acknowledged before the
    * missed write began, the cause is clock skew.
    */
-  private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
+  private causeOfOverwrite(
+    miss: Miss,
+    slot: Slot,
+    by: VersionId | null,
+    carrier?: Carrier,
+  ): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
-    const flight = carrier ? this.sent(carrier) : {};
+    const flight = carrier ? this.messageDetails(carrier) : {};
     if (winner?.id === reader.id) {
       // The missed write lost to the version that this same read-modify-write created. So the write arrived after the
       // operation's read phase: blame replication lag.
@@ -288,14 +311,14 @@ export class Causes {
     // No other write replaced the missed one, so the replica never applied it. At most, it stored the write as a hint.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
-    if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
+    if (isOlder && carrier?.status !== 'beaten') return this.outOfReach(miss, slot);
     if (winner.outcome === 'ok' && winner.finishedIndex < write.invokedIndex) {
       return { kind: 'skew', ...flight };
     }
     if (depth >= DEPTH) return { kind: 'lag', ...flight };
     const [early, late] =
       winner.invokedIndex < write.invokedIndex ? [winner, write] : [write, winner];
-    return this.missing({ ...miss, reader: late, write: early, depth: depth + 1 });
+    return this.causeOfMiss({ ...miss, reader: late, write: early, depth: depth + 1 });
   }
 
   /**
@@ -305,34 +328,35 @@ export class Causes {
   private originOf(write: OperationRecord): Origin | undefined {
     const service = this.serviceOf(write);
     const slot = service?.agreesBy === 'log' ? service.slots[write.replica] : undefined;
-    const presumed = slot === undefined ? undefined : { slot, at: write.invokedAt, keeps: false };
+    const presumed =
+      slot === undefined ? undefined : { slot, at: write.invokedAt, storesKey: false };
     return this.origins.get(write.id) ?? presumed;
   }
 
-  private neverSent(miss: Miss, slot: Slot): ViolationCause {
+  private causeOfUnsent(miss: Miss, slot: Slot): ViolationCause {
     const { reader, write } = miss;
     const origin = this.originOf(write);
-    if (origin?.slot !== slot || !origin.keeps) return this.outOfReach(miss, slot);
+    if (origin?.slot !== slot || !origin.storesKey) return this.outOfReach(miss, slot);
     // The same replica handled the missed write and the read. If it crashed between them, blame the crash.
     if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
-    const at = this.appearances.get(write.id) ?? 0;
+    const at = this.firstStoredTimes.get(write.id) ?? 0;
     // The read began before the write was applied, so blame replication lag.
     if (at > reader.invokedAt) return { kind: 'lag', lag: at - reader.invokedAt };
-    return this.beaten(miss, slot, reader.seen?.id ?? null);
+    return this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null);
   }
 
-  private outOfReach({ reader, write, carriage: propagation }: Miss, slot: Slot): ViolationCause {
+  private outOfReach({ reader, write, propagation }: Miss, slot: Slot): ViolationCause {
     const origin = this.originOf(write);
     if (!origin) return { kind: 'lag' };
     const answeredAt = this.answeredAt(reader);
-    const carried = propagation.of(write.id);
+    const carried = propagation.carriersOf(write.id);
     const unseen = this.origins.get(write.id) ? Infinity : origin.at;
-    const madeAt = this.appearances.get(write.id) ?? unseen;
+    const madeAt = this.firstStoredTimes.get(write.id) ?? unseen;
     const leftAt = Math.min(madeAt, ...carried.map(({ sentAt }) => sentAt));
     // An ordinary race: the write had not been sent anywhere yet when the read was answered.
     if (leftAt > answeredAt) return { kind: 'lag' };
     const carriers = carried.map(({ to }) => to);
-    const holders = [...(origin.keeps ? [origin.slot] : []), ...carriers];
+    const holders = [...(origin.storesKey ? [origin.slot] : []), ...carriers];
     // Look for faults in two time windows: around the time of the write, and while the read was running.
     const readWindow = [reader.invokedAt - SUSPICION, answeredAt] as const;
     const moments = [[origin.at - SUSPICION, origin.at + SUSPICION] as const, readWindow];
@@ -342,15 +366,15 @@ export class Causes {
     if (holders.length > 0 && holders.every(isGone)) return { kind: 'crash' };
     // Hinted handoff stores no hint for a replica that has been down too long. If that happened to this write and the
     // replica is reachable again, the missing hint is the cause of the stale read.
-    const isBack = !others.some((other) => this.areApart(other, slot, ...readWindow));
+    const isBack = !others.some((other) => this.werePartitioned(other, slot, ...readWindow));
     if (isBack && this.notHintedFor.get(write.id)?.includes(slot)) return { kind: 'lost-hint' };
     for (const [from, to] of moments) {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
-        const interval = this.eras.apart(other, slot, from, to);
+        const interval = this.cutIntervals.partitionBetween(other, slot, from, to);
         // If the write was never sent to the stale replica, also report which replica had it.
         const holder = wasSent ? {} : this.holder(other);
-        if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
+        if (interval) return { kind: 'cut', cut: interval.cutLinks, ...holder };
         const block = this.blockBetween(other, slot, from, to);
         if (block) return { kind: 'cut', pair: [block.from, block.to], ...holder };
       }
@@ -361,14 +385,15 @@ export class Causes {
       const waited = this.holdOrPause(slot, others, from, to);
       if (waited) {
         const lag = Math.max(0, answeredAt - Math.max(waited.since, origin.at));
-        return { kind: 'lag', lag, waited: waited.what === 'hold' ? 'held' : 'paused' };
+        return { kind: 'lag', lag, waited: waited.kind === 'hold' ? 'held' : 'paused' };
       }
     }
     return { kind: 'lag' };
   }
 
-  private areApart(a: Slot, b: Slot, from: Micros, to: Micros): boolean {
-    const isCut = this.eras.apart(a, b, from, to) || this.blockBetween(a, b, from, to);
+  private werePartitioned(a: Slot, b: Slot, from: Micros, to: Micros): boolean {
+    const isCut =
+      this.cutIntervals.partitionBetween(a, b, from, to) || this.blockBetween(a, b, from, to);
     return isCut !== undefined || this.wasDown(b, from, to);
   }
 

@@ -14,12 +14,12 @@ import type { LiveRunState, World } from './world.ts';
 type Stamp = readonly [number, number];
 /** What replicas must reach to converge: the highest Raft log index, or each key's newest version. */
 type Target = {
-  /** The log fork that `index` refers to. Forced takeovers fork the log, and the highest-ranked fork wins. */
-  readonly branch: number;
-  readonly index: number;
-  readonly newest: ReadonlyMap<Key, HeldVersion>;
+  /** The log fork that `logIndex` refers to. Forced takeovers fork the log, and the highest-ranked fork wins. */
+  readonly logFork: number;
+  readonly logIndex: number;
+  readonly newestVersions: ReadonlyMap<Key, HeldVersion>;
   /** For CRDT keys: the join of all replicas' version vectors. */
-  readonly merged: ReadonlyMap<Key, VersionVector>;
+  readonly mergedVectors: ReadonlyMap<Key, VersionVector>;
 };
 
 const QUIET: Micros = 10_000_000;
@@ -40,14 +40,14 @@ export class Convergence {
   private readonly world: World;
   private targets: readonly Target[] = [];
   /** Each unconverged replica, with the number of keys or log entries that it lacks. Null until measuring begins. */
-  private lagging: Map<Slot, number> | null = null;
+  private missingByReplica: Map<Slot, number> | null = null;
   /** The last time that a lagging replica made progress or a message needed for convergence was dropped. */
   private lastActivityAt: Micros = 0;
   /** The longest delay of a message between replicas since measuring began. */
-  private slowest: Micros = 0;
+  private longestMessageDelay: Micros = 0;
   private cutCount = 0;
   /** True once a heal or restart has happened. Convergence is then measured from the last of these. */
-  private healed = false;
+  private hasHealed = false;
   private at: Micros | null = null;
 
   constructor(world: World) {
@@ -63,24 +63,24 @@ export class Convergence {
    * Null if no replica is known to lag.
    */
   get stuckSince(): Micros | null {
-    return this.lagging && this.lagging.size > 0
-      ? this.lastActivityAt + SYNC_HOPS * this.slowest
+    return this.missingByReplica && this.missingByReplica.size > 0
+      ? this.lastActivityAt + SYNC_HOPS * this.longestMessageDelay
       : null;
   }
 
   /** True once a link has healed or a host has restarted. */
   get healedBefore(): boolean {
-    return this.healed;
+    return this.hasHealed;
   }
 
   clone(): Convergence {
     const copy = new Convergence(this.world);
     copy.targets = this.targets;
-    copy.lagging = this.lagging && new Map(this.lagging);
+    copy.missingByReplica = this.missingByReplica && new Map(this.missingByReplica);
     copy.lastActivityAt = this.lastActivityAt;
-    copy.slowest = this.slowest;
+    copy.longestMessageDelay = this.longestMessageDelay;
     copy.cutCount = this.cutCount;
-    copy.healed = this.healed;
+    copy.hasHealed = this.hasHealed;
     copy.at = this.at;
     return copy;
   }
@@ -88,103 +88,105 @@ export class Convergence {
   cutChanged(now: Micros, cut: boolean, replicas: readonly ReplicaView[]): void {
     this.cutCount += cut ? 1 : -1;
     if (cut) {
-      this.lagging = null;
+      this.missingByReplica = null;
       this.at = null;
     } else {
-      this.healed = true;
-      this.begin(now, replicas);
+      this.hasHealed = true;
+      this.startTiming(now, replicas);
     }
   }
 
   restarted(now: Micros, replicas: readonly ReplicaView[]): void {
-    this.healed = true;
-    this.begin(now, replicas);
+    this.hasHealed = true;
+    this.startTiming(now, replicas);
   }
 
   /** Called on a mode switch. If convergence is being timed, recomputes the state that replicas must reach. */
   switched(now: Micros, replicas: readonly ReplicaView[]): void {
-    if (this.lagging) this.begin(now, replicas);
+    if (this.missingByReplica) this.startTiming(now, replicas);
   }
 
   /** A crashed replica is not required to converge until it restarts. */
   crashed(now: Micros, slot: Slot): void {
-    this.lagging?.delete(slot);
-    this.conclude(now);
+    this.missingByReplica?.delete(slot);
+    this.finishIfConverged(now);
   }
 
   isTracking(now: Micros): boolean {
-    return this.lagging ? this.lagging.size > 0 : !this.healed && now > this.world.duration - QUIET;
+    return this.missingByReplica
+      ? this.missingByReplica.size > 0
+      : !this.hasHealed && now > this.world.duration - QUIET;
   }
 
   /** Call before the events at `now`. If no fault has healed, timing starts 10 s before the run ends. */
-  reach(now: Micros, replicas: readonly ReplicaView[]): void {
+  advanceTo(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;
-    if (!this.healed && this.lagging === null && now > start && start >= 0) {
-      this.begin(start, replicas);
+    if (!this.hasHealed && this.missingByReplica === null && now > start && start >= 0) {
+      this.startTiming(start, replicas);
     }
   }
 
   delivered({ from, to, sentAt, dueAt }: Flight): void {
-    if (!this.lagging?.size || from < 0 || to < 0) return;
-    this.slowest = Math.max(this.slowest, dueAt - sentAt);
+    if (!this.missingByReplica?.size || from < 0 || to < 0) return;
+    this.longestMessageDelay = Math.max(this.longestMessageDelay, dueAt - sentAt);
   }
 
   died({ from, to, messageClass, death }: Flight): void {
-    if (!this.lagging?.size || from < 0 || to < 0) return;
+    if (!this.missingByReplica?.size || from < 0 || to < 0) return;
     if (SYNC_CLASSES.has(messageClass)) this.lastActivityAt = death!.at;
   }
 
   /** Called after a replica handles an input. `anew` is true for its first input after booting. */
   stepped(now: Micros, replica: ReplicaView, anew: boolean): void {
-    if (!this.lagging?.size) return;
+    if (!this.missingByReplica?.size) return;
     const { slot, protocol, state } = replica;
-    const before = this.lagging.get(slot);
+    const before = this.missingByReplica.get(slot);
     if (before === undefined) return;
     if (!anew && protocol.agreesBy === 'versions' && protocol.changed?.(state!).length === 0)
       return;
-    const lacks = this.lacking(replica);
+    const lacks = this.missingCount(replica);
     if (lacks < before) this.lastActivityAt = now;
     if (lacks > 0) {
-      this.lagging.set(slot, lacks);
+      this.missingByReplica.set(slot, lacks);
       return;
     }
-    this.lagging.delete(slot);
-    this.conclude(now);
+    this.missingByReplica.delete(slot);
+    this.finishIfConverged(now);
   }
 
-  private begin(now: Micros, replicas: readonly ReplicaView[]): void {
+  private startTiming(now: Micros, replicas: readonly ReplicaView[]): void {
     if (this.cutCount > 0) return;
     this.at = null;
     this.targets = this.world.services.map((service) =>
       targetOf(service.slots.map((slot) => replicas[slot]!)),
     );
     this.lastActivityAt = now;
-    this.slowest = 0;
+    this.longestMessageDelay = 0;
     const lag = replicas
       .filter(isLive)
-      .map((view): [Slot, number] => [view.slot, this.lacking(view)]);
-    this.lagging = new Map(lag.filter(([, lacks]) => lacks > 0));
-    this.conclude(now);
+      .map((view): [Slot, number] => [view.slot, this.missingCount(view)]);
+    this.missingByReplica = new Map(lag.filter(([, lacks]) => lacks > 0));
+    this.finishIfConverged(now);
   }
 
-  private conclude(now: Micros): void {
-    if (this.lagging?.size === 0 && this.at === null) this.at = now;
+  private finishIfConverged(now: Micros): void {
+    if (this.missingByReplica?.size === 0 && this.at === null) this.at = now;
   }
 
-  private lacking(replica: ReplicaView): number {
+  private missingCount(replica: ReplicaView): number {
     const { state, protocol, service, outdated } = replica;
-    const { branch, index, newest, merged } = this.targets[service]!;
+    const { logFork, logIndex, newestVersions, mergedVectors } = this.targets[service]!;
     if (!state || outdated) return Infinity;
     if (protocol.agreesBy === 'log') {
       const own = branchOf(replica);
-      if (own !== branch) return own > branch ? 0 : Infinity;
+      if (own !== logFork) return own > logFork ? 0 : Infinity;
       // Count the unapplied log entries. After a switch to Raft, also count old data that is not in the log yet.
       const { lastApplied } = protocol.facts(state);
-      return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
+      return Math.max(0, logIndex - lastApplied) + protocol.hintsFor(state).length;
     }
     const held = versionsOn(replica);
     let lacks = 0;
-    for (const [key, { stamp, value }] of newest) {
+    for (const [key, { stamp, value }] of newestVersions) {
       const own = held(key);
       // One value can have different timestamps on different replicas: after a retry on another replica, or after a
       // switch away from Raft if only some replicas had compacted the value's log entry.
@@ -195,7 +197,7 @@ export class Convergence {
             JSON.stringify(own.value.is) !== JSON.stringify(value.is)));
       if (isBehind && protocol.responsible(state, key)) lacks++;
     }
-    for (const [key, changes] of merged) {
+    for (const [key, changes] of mergedVectors) {
       if (!protocol.responsible(state, key)) continue;
       if (!dominates(held(key)?.merged ?? NO_HISTORY, changes)) lacks++;
     }
@@ -207,29 +209,34 @@ export class Convergence {
 const isLive = ({ state, paused }: ReplicaView): boolean => state !== undefined && !paused;
 
 function targetOf(replicas: readonly ReplicaView[]): Target {
-  const newest = new Map<Key, HeldVersion>();
-  const merged = new Map<Key, VersionVector>();
-  let index = 0;
+  const newestVersions = new Map<Key, HeldVersion>();
+  const mergedVectors = new Map<Key, VersionVector>();
+  let logIndex = 0;
   // Skip a replica that missed a mode switch: its timestamps are not comparable with the others'.
   const sources = onSurvivingBranch(replicas.filter(({ state, outdated }) => state && !outdated));
   for (const { state, protocol } of sources) {
     if (!state) continue;
     if (protocol.agreesBy === 'log') {
-      index = Math.max(index, protocol.facts(state).commitIndex);
+      logIndex = Math.max(logIndex, protocol.facts(state).commitIndex);
       continue;
     }
     const hints = protocol.hintsFor(state).map(({ version }) => version);
     for (const version of [...protocol.versions(state), ...hints]) {
       const { key, stamp, merged: changes } = version;
       if (changes) {
-        merged.set(key, joinVectors(merged.get(key) ?? NO_HISTORY, changes));
+        mergedVectors.set(key, joinVectors(mergedVectors.get(key) ?? NO_HISTORY, changes));
         continue;
       }
-      const known = newest.get(key);
-      if (!known || older(known.stamp, stamp)) newest.set(key, version);
+      const known = newestVersions.get(key);
+      if (!known || older(known.stamp, stamp)) newestVersions.set(key, version);
     }
   }
-  return { branch: sources[0] ? branchOf(sources[0]) : 0, index, newest, merged };
+  return {
+    logFork: sources[0] ? branchOf(sources[0]) : 0,
+    logIndex,
+    newestVersions,
+    mergedVectors,
+  };
 }
 
 export function agree(world: World, { replicas }: LiveRunState): boolean {

@@ -14,12 +14,12 @@ export class CrashedState {
   /** By replica index: the versions that the replica held when it crashed. Kept while it is down. */
   private heldAtCrash: Held[] = [];
   /** By version: the replicas that lost it in a crash. */
-  private forgotten = new ByOperation<readonly Slot[]>();
+  private lostInCrashBy = new ByOperation<readonly Slot[]>();
 
   clone(): CrashedState {
     const copy = new CrashedState();
     copy.heldAtCrash = this.heldAtCrash.slice();
-    copy.forgotten = this.forgotten.clone();
+    copy.lostInCrashBy = this.lostInCrashBy.clone();
     return copy;
   }
 
@@ -36,14 +36,14 @@ export class CrashedState {
       const ahead = [version];
       for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
         if (this.hasForgotten(slot, v) || ancestry.isAncestor(v, recovered)) continue;
-        this.forgotten.set(v, [...(this.forgotten.get(v) ?? NO_SLOTS), slot]);
+        this.lostInCrashBy.set(v, [...(this.lostInCrashBy.get(v) ?? NO_SLOTS), slot]);
         ahead.push(...ancestry.parentsOf(v));
       }
     }
   }
 
   hasForgotten(slot: Slot, version: VersionId): boolean {
-    return this.forgotten.get(version)?.includes(slot) === true;
+    return this.lostInCrashBy.get(version)?.includes(slot) === true;
   }
 
   versionsOnCrashed(key: Key): VersionId[] {

@@ -24,7 +24,7 @@ export interface CrdtMeasures {
 }
 
 interface Observation {
-  readonly shown: number;
+  readonly displayedValue: number;
   readonly slot: Slot;
 }
 
@@ -34,10 +34,10 @@ const MAX_OBSERVATIONS = 4096;
 export class CrdtConsistencyMeter {
   private readonly world: World;
   private observations = new Map<string, Observation>();
-  private least = new Map<string, number>();
+  private lowestValues = new Map<string, number>();
   /** Number of comparisons between replicas, keyed by "service/key". */
-  private compared = new Map<string, number>();
-  private readonly applied: number[] = [];
+  private comparisonCounts = new Map<string, number>();
+  private readonly appliedIndexes: number[] = [];
   unlike: CrdtMismatch | null = null;
 
   constructor(world: World) {
@@ -47,8 +47,8 @@ export class CrdtConsistencyMeter {
   clone(): CrdtConsistencyMeter {
     const copy = new CrdtConsistencyMeter(this.world);
     copy.observations = new Map(this.observations);
-    copy.least = new Map(this.least);
-    copy.compared = new Map(this.compared);
+    copy.lowestValues = new Map(this.lowestValues);
+    copy.comparisonCounts = new Map(this.comparisonCounts);
     copy.unlike = this.unlike;
     return copy;
   }
@@ -63,8 +63,8 @@ export class CrdtConsistencyMeter {
         .reduce((all, each) => all + each, 0);
     return {
       unlike: unlike && has(unlike.service, unlike.key) ? unlike : null,
-      belowZero: 0 - sum(this.least),
-      compared: sum(this.compared),
+      belowZero: 0 - sum(this.lowestValues),
+      compared: sum(this.comparisonCounts),
     };
   }
 
@@ -72,29 +72,30 @@ export class CrdtConsistencyMeter {
     if (!state) return;
     // Skip Raft inputs that applied no log entry, such as heartbeats.
     const applied = protocol.agreesBy === 'log' ? protocol.facts(state).lastApplied : 0;
-    if (applied > 0 && applied === this.applied[slot]) return;
-    this.applied[slot] = applied;
+    if (applied > 0 && applied === this.appliedIndexes[slot]) return;
+    this.appliedIndexes[slot] = applied;
     const { name: service, keys } = this.world.services[this.world.slots[slot]!.service]!;
     for (const key of protocol.changed?.(state) ?? keys) {
       if (!this.world.merges?.(service, key)) continue;
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
-      this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
+      this.lowestValues.set(name, Math.min(this.lowestValues.get(name) ?? 0, value.data ?? 0));
       // Compare only CRDT states, which have a `mark` (a hash of their changes). Other values come from a replicated
       // log and are checked elsewhere. Stop after the first mismatch.
       if (value.mark === undefined || this.unlike) continue;
-      const shown = hashText32(this.world.shows!(service, key, value));
+      const displayedValue = hashText32(this.world.shows!(service, key, value));
       // Replicas that have merged the same updates must show the same value. Identify those updates by version vector,
       // since hashes could collide.
       const { merged } = protocol.versions(state).find((version) => version.key === key)!;
       const knowing = `${name}/${merged!.join()}`;
       const known = this.observations.get(knowing);
       if (!known) {
-        this.remember(knowing, { shown, slot });
+        this.remember(knowing, { displayedValue, slot });
         continue;
       }
-      if (known.slot !== slot) this.compared.set(name, (this.compared.get(name) ?? 0) + 1);
-      if (known.shown !== shown) {
+      if (known.slot !== slot)
+        this.comparisonCounts.set(name, (this.comparisonCounts.get(name) ?? 0) + 1);
+      if (known.displayedValue !== displayedValue) {
         this.unlike = { at: now, service, key, slots: [known.slot, slot] };
       }
     }

@@ -6,34 +6,34 @@ import type { World } from './world.ts';
 interface CutInterval {
   readonly since: Micros;
   /** For each site, the id of its connected component. Sites with equal ids can reach each other in this interval. */
-  readonly labels: readonly number[];
-  readonly cut: readonly number[];
+  readonly componentOfSite: readonly number[];
+  readonly cutLinks: readonly number[];
 }
 
 export class CutIntervals {
   private readonly world: World;
-  private list: readonly CutInterval[];
+  private intervals: readonly CutInterval[];
 
   constructor(world: World, list: readonly CutInterval[] = []) {
     this.world = world;
-    this.list = list;
+    this.intervals = list;
   }
 
-  began(since: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
-    this.list = [...this.list, { since, labels, cut: [...cut] }];
+  began(since: Micros, componentOfSite: readonly number[], cut: ReadonlySet<number>): void {
+    this.intervals = [...this.intervals, { since, componentOfSite, cutLinks: [...cut] }];
   }
 
-  apart(a: Slot, b: Slot, from: Micros, to: Micros): CutInterval | undefined {
+  partitionBetween(a: Slot, b: Slot, from: Micros, to: Micros): CutInterval | undefined {
     const [here, there] = [this.world.slots[a]!.site, this.world.slots[b]!.site];
-    return this.list.find(
-      ({ since, labels }, i) =>
+    return this.intervals.find(
+      ({ since, componentOfSite }, i) =>
         since <= to &&
-        (this.list[i + 1]?.since ?? Infinity) >= from &&
-        labels[here] !== labels[there],
+        (this.intervals[i + 1]?.since ?? Infinity) >= from &&
+        componentOfSite[here] !== componentOfSite[there],
     );
   }
 
   clone(): CutIntervals {
-    return new CutIntervals(this.world, this.list);
+    return new CutIntervals(this.world, this.intervals);
   }
 }

@@ -62,31 +62,27 @@ interface Holder {
   readonly slot: Slot;
   readonly view: ReplicaView;
   readonly versionOf: ReturnType<typeof versionsOn>;
-  /**
-   * True if this replica's timestamps can be compared with the others'. That requires it to run the service's current
-   * protocol and, if the log has forked, to hold the branch that will survive.
-   */
-  readonly inForce: boolean;
+  readonly hasComparableStamps: boolean;
 }
 
 function holdersOf(live: readonly ReplicaView[]): readonly Holder[] {
   const surviving = onSurvivingBranch(live.filter(({ outdated }) => !outdated));
   return live.map((view) => {
     const { slot, protocol, state } = view;
-    const inForce =
+    const hasComparableStamps =
       surviving.includes(view) &&
       (protocol.agreesBy === 'versions' || protocol.hintsFor(state!).length === 0);
-    return { slot, view, versionOf: versionsOn(view), inForce };
+    return { slot, view, versionOf: versionsOn(view), hasComparableStamps };
   });
 }
 
 function behindOn(holders: readonly Holder[], key: Key): readonly Slot[] {
   const held = holders.map(({ versionOf }) => versionOf(key));
-  const anyInForce = holders.some(({ inForce }) => inForce);
+  const anyInForce = holders.some(({ hasComparableStamps }) => hasComparableStamps);
   let newest: HeldVersion | undefined;
   for (let at = 0; at < held.length; at++) {
     const version = held[at];
-    if (anyInForce && !holders[at]!.inForce) continue;
+    if (anyInForce && !holders[at]!.hasComparableStamps) continue;
     if (version && (!newest || newer(version, newest))) newest = version;
   }
   if (newest?.merged) return lacking(holders, held);

@@ -1,7 +1,7 @@
 import type { Micros } from '../model.ts';
 
 export interface FaultInterval {
-  readonly what: 'block' | 'hold' | 'pause';
+  readonly kind: 'block' | 'hold' | 'pause';
   /** For `block` or `hold`, the sending and receiving host indices. For `pause`, `from` is the host and `to` is -1. */
   readonly from: number;
   readonly to: number;
@@ -18,18 +18,18 @@ export class FaultIntervals {
   }
 
   /** Records the start of a fault, unless it is already open: every replica on a paused host reports the same pause. */
-  began(what: FaultInterval['what'], from: number, to: number, since: Micros): void {
-    if (this.list.some((each) => isOpen(each, what, from, to))) return;
-    this.list = [...this.list, { what, from, to, since, until: Infinity }];
+  began(kind: FaultInterval['kind'], from: number, to: number, since: Micros): void {
+    if (this.list.some((each) => isOpen(each, kind, from, to))) return;
+    this.list = [...this.list, { kind, from, to, since, until: Infinity }];
   }
 
-  ended(what: FaultInterval['what'], from: number, to: number, until: Micros): void {
+  ended(what: FaultInterval['kind'], from: number, to: number, until: Micros): void {
     this.list = this.list.map((each) => (isOpen(each, what, from, to) ? { ...each, until } : each));
   }
 
   /** Finds a fault between two hosts, in either direction, that overlaps [`since`, `until`]. */
   between(
-    what: FaultInterval['what'],
+    what: FaultInterval['kind'],
     a: number,
     b: number,
     since: Micros,
@@ -37,7 +37,7 @@ export class FaultIntervals {
   ): FaultInterval | undefined {
     return this.list.find(
       (each) =>
-        each.what === what &&
+        each.kind === what &&
         ((each.from === a && each.to === b) || (each.from === b && each.to === a)) &&
         each.since <= until &&
         each.until >= since,
@@ -51,9 +51,9 @@ export class FaultIntervals {
 
 function isOpen(
   each: FaultInterval,
-  what: FaultInterval['what'],
+  what: FaultInterval['kind'],
   from: number,
   to: number,
 ): boolean {
-  return each.what === what && each.from === from && each.to === to && each.until === Infinity;
+  return each.kind === what && each.from === from && each.to === to && each.until === Infinity;
 }

@@ -7,15 +7,15 @@ export class FreshnessMeter {
   /** The reads in the current window, plus older ones not yet pruned. */
   private reads: { readonly at: Micros; readonly fresh: boolean }[] = [];
 
-  read(at: Micros, fresh: boolean): void {
+  recordRead(at: Micros, fresh: boolean): void {
     this.reads.push({ at, fresh });
     // Prune only once half the reads have expired, so that most calls copy nothing.
     const since = at - FRESHNESS_WINDOW;
-    if (this.reads[this.reads.length >> 1]!.at <= since) this.reads = this.after(since);
+    if (this.reads[this.reads.length >> 1]!.at <= since) this.reads = this.readsSince(since);
   }
 
   measure(now: Micros): Measures['freshness'] {
-    const reads = this.after(now - FRESHNESS_WINDOW);
+    const reads = this.readsSince(now - FRESHNESS_WINDOW);
     return { fresh: reads.filter(({ fresh }) => fresh).length, reads: reads.length };
   }
 
@@ -25,7 +25,7 @@ export class FreshnessMeter {
     return copy;
   }
 
-  private after(since: Micros): FreshnessMeter['reads'] {
+  private readsSince(since: Micros): FreshnessMeter['reads'] {
     return this.reads.filter(({ at }) => at > since);
   }
 }

@@ -22,12 +22,12 @@ interface Tally {
   hasLog: boolean;
   hadLog: boolean;
   elections: number;
-  /** The winner of the latest election. `heardAt` is the last time it was known to be leading. */
+  /** The winner of the latest election. `lastLedAt` is the last time it was known to be leading. */
   leader: Slot | null;
-  heardAt: Micros;
+  lastLedAt: Micros;
   /** Start of the current leaderless gap; null if there is a leader or none is needed. */
-  since: Micros | null;
-  readonly gaps: Micros[];
+  leaderlessSince: Micros | null;
+  readonly leaderlessDurations: Micros[];
 }
 
 /** The kinds of Raft event after which the leader may have changed. */
@@ -41,13 +41,13 @@ const LEADERSHIP_NOTES = new Set([
 export class LeadershipMeter implements Observer {
   private readonly world: World;
   private readonly replicas: () => readonly ReplicaView[];
-  private readonly reach: ReplicaReachability;
+  private readonly reachability: ReplicaReachability;
   private readonly tallies: readonly Tally[];
 
   constructor(world: World, replicas: () => readonly ReplicaView[]) {
     this.world = world;
     this.replicas = replicas;
-    this.reach = new ReplicaReachability(world);
+    this.reachability = new ReplicaReachability(world);
     this.tallies = world.services.map(({ agreesBy }) => {
       const hasLog = agreesBy === 'log';
       return {
@@ -55,9 +55,9 @@ export class LeadershipMeter implements Observer {
         hadLog: hasLog,
         elections: 0,
         leader: null,
-        heardAt: 0,
-        since: hasLog ? 0 : null,
-        gaps: [],
+        lastLedAt: 0,
+        leaderlessSince: hasLog ? 0 : null,
+        leaderlessDurations: [],
       };
     });
   }
@@ -67,16 +67,21 @@ export class LeadershipMeter implements Observer {
   }
 
   until(now: Micros): readonly Leaders[] {
-    return this.tallies.flatMap(({ hadLog, elections, since, gaps }, service) => {
-      if (!hadLog) return [];
-      const all = since === null ? gaps : [...gaps, now - since];
-      return {
-        service: this.world.services[service]!.name,
-        changes: Math.max(0, elections - 1),
-        leaderless: all.reduce((sum, gap) => sum + gap, 0),
-        longest: all.reduce((most, gap) => Math.max(most, gap), 0),
-      };
-    });
+    return this.tallies.flatMap(
+      ({ hadLog, elections, leaderlessSince, leaderlessDurations }, service) => {
+        if (!hadLog) return [];
+        const all =
+          leaderlessSince === null
+            ? leaderlessDurations
+            : [...leaderlessDurations, now - leaderlessSince];
+        return {
+          service: this.world.services[service]!.name,
+          changes: Math.max(0, elections - 1),
+          leaderless: all.reduce((sum, gap) => sum + gap, 0),
+          longest: all.reduce((most, gap) => Math.max(most, gap), 0),
+        };
+      },
+    );
   }
 
   noted(now: Micros, slot: Slot, { kind }: { readonly kind: string }): void {
@@ -85,61 +90,62 @@ export class LeadershipMeter implements Observer {
     const isElected = kind === 'became-leader';
     // The leaderless period starts at the old leader's last message, unless a fault has already started it.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
-      tally.since ??= tally.heardAt;
+      tally.leaderlessSince ??= tally.lastLedAt;
     if (isElected) tally.leader = slot;
-    this.review(now);
-    if (isElected && tally.elections++ === 0) tally.gaps.length = 0;
+    this.updateLeaders(now);
+    if (isElected && tally.elections++ === 0) tally.leaderlessDurations.length = 0;
   }
 
   delivered({ from, service, messageClass, dueAt }: Flight): void {
     const tally = this.tallies[service]!;
     const isOfLeader =
       from === tally.leader && (messageClass === 'beat' || messageClass === 'copy');
-    if (isOfLeader) tally.heardAt = Math.max(tally.heardAt, dueAt);
+    if (isOfLeader) tally.lastLedAt = Math.max(tally.lastLedAt, dueAt);
   }
 
   cutChanged(now: Micros, fibre: number, cut: boolean): void {
-    this.reach.cutChanged(fibre, cut);
-    this.review(now);
+    this.reachability.cutChanged(fibre, cut);
+    this.updateLeaders(now);
   }
 
   pairChanged(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void {
-    this.reach.pairChanged(fault, pair, on);
-    this.review(now);
+    this.reachability.pairChanged(fault, pair, on);
+    this.updateLeaders(now);
   }
 
   switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
     const tally = this.tallies[service]!;
     if (protocol) tally.hasLog = protocol.agreesBy === 'log';
     tally.hadLog ||= tally.hasLog;
-    this.review(now);
+    this.updateLeaders(now);
   }
 
-  readonly crashed = (now: Micros): void => this.review(now);
+  readonly crashed = (now: Micros): void => this.updateLeaders(now);
   readonly restarted = this.crashed;
   readonly paused = this.crashed;
   readonly resumed = this.crashed;
 
-  private review(now: Micros): void {
-    this.reach.forget();
+  private updateLeaders(now: Micros): void {
+    this.reachability.clearCache();
     this.tallies.forEach((tally, service) => {
       const { slots } = this.world.services[service]!;
-      if (tally.hasLog && !slots.some((slot) => this.leads(slot))) tally.since ??= now;
-      else if (tally.since !== null) {
-        tally.gaps.push(now - tally.since);
-        tally.since = null;
-        tally.heardAt = now;
+      if (tally.hasLog && !slots.some((slot) => this.isLeading(slot)))
+        tally.leaderlessSince ??= now;
+      else if (tally.leaderlessSince !== null) {
+        tally.leaderlessDurations.push(now - tally.leaderlessSince);
+        tally.leaderlessSince = null;
+        tally.lastLedAt = now;
       }
     });
   }
 
-  private leads(slot: Slot): boolean {
+  private isLeading(slot: Slot): boolean {
     const replicas = this.replicas();
     const { state, protocol, paused, outdated } = replicas[slot]!;
     if (!state || paused || outdated) return false;
     const { role, term } = protocol.facts(state);
     if (role !== 'leader') return false;
-    const following = this.reach
+    const following = this.reachability
       .from(slot, replicas)
       .filter((other) => other.state && other.protocol.facts(other.state).term <= term);
     return formsMajority(following, '');

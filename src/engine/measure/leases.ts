@@ -23,10 +23,10 @@ export class Leases {
     return copy;
   }
 
-  trusted(slot: Slot, read: OperationId, { replicas }: LiveRunState): void {
+  recordLeaseRead(slot: Slot, read: OperationId, { replicas }: LiveRunState): void {
     const { service, replica } = this.world.slots[slot]!;
     const others = this.world.services[service]!.slots.filter((other) => other !== slot);
-    if (!others.some((other) => this.outruns(other, slot))) return;
+    if (!others.some((other) => this.hasFasterClock(other, slot))) return;
     const termOf = (at: Slot): number => {
       const { state, protocol } = replicas[at]!;
       return state ? protocol.facts(state).term : 0;
@@ -34,11 +34,11 @@ export class Leases {
     if (others.some((other) => termOf(other) > termOf(slot))) this.expiredReads.set(read, replica);
   }
 
-  answeredBy(read: OperationId): ReplicaId | undefined {
+  expiredLeaderOf(read: OperationId): ReplicaId | undefined {
     return this.expiredReads.get(read);
   }
 
-  private outruns(follower: Slot, leader: Slot): boolean {
+  private hasFasterClock(follower: Slot, leader: Slot): boolean {
     const { slots, services } = this.world;
     const { service, drift } = slots[leader]!;
     const { driftBound } = services[service]!;

@@ -9,7 +9,7 @@ import type { ViolationCause } from './measures.ts';
 import type { World } from './world.ts';
 
 interface Faults {
-  readonly eras: CutIntervals;
+  readonly cutIntervals: CutIntervals;
   blockBetween(a: Slot, b: Slot, from: Micros, to: Micros): FaultInterval | undefined;
   wasDown(slot: Slot, from: Micros, to: Micros): boolean;
 }
@@ -51,8 +51,8 @@ export class LocalReads {
     const holder = write.reply?.answeredBy[0] ?? write.replica;
     const source = services.find(({ name }) => name === write.service)!.slots[holder]!;
     const since = Math.max(write.invokedAt, at - CATCHING_UP);
-    const interval = faults.eras.apart(source, slot, since, at);
-    if (interval) return { kind: 'cut', cut: interval.cut, holder, ...about };
+    const interval = faults.cutIntervals.partitionBetween(source, slot, since, at);
+    if (interval) return { kind: 'cut', cut: interval.cutLinks, holder, ...about };
     const block = faults.blockBetween(source, slot, since, at);
     if (block) return { kind: 'cut', pair: [block.from, block.to], holder, ...about };
     // Blame a crash if the replica that took the write (`source`) or the one that served the read (`slot`) was down. A

@@ -18,17 +18,17 @@ export function learnLog(
   const learn = (write: OperationRecord): void => {
     const { id, op, outcome } = write;
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
-    if (ancestry.isBorn(id)) return;
+    if (ancestry.hasAppeared(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
       // First process the write that this one read (`seen`). If the two overlapped, it may come later in the history.
       learn(seen);
-      ancestry.descends(id, seen.id);
+      ancestry.addParent(id, seen.id);
     }
     const others = confirmed.get(op.key) ?? [];
     const before = others.findLast(({ finishedIndex }) => finishedIndex < write.invokedIndex);
-    if (before) ancestry.descends(id, before.id);
-    ancestry.born(id);
+    if (before) ancestry.addParent(id, before.id);
+    ancestry.recordAppearance(id);
     if (outcome !== 'ok') return;
     others.push(write);
     confirmed.set(op.key, others);
@@ -47,8 +47,8 @@ export function learnHeld(ancestry: Ancestry, stamps: Stamps, held: readonly Hel
   const latest = new Map<Key, VersionId>();
   for (const { key, value, stamp } of held.toSorted((a, b) => byStamp(a.stamp, b.stamp))) {
     const before = latest.get(key);
-    if (before !== undefined) ancestry.descends(value.id, before);
-    ancestry.born(value.id);
+    if (before !== undefined) ancestry.addParent(value.id, before);
+    ancestry.recordAppearance(value.id);
     stamps.set(value.id, stamp);
     latest.set(key, value.id);
   }

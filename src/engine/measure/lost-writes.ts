@@ -30,27 +30,27 @@ interface Switched {
 
 export class LostWrites {
   private readonly world: World;
-  private slots: ReadonlyMap<string, readonly Slot[]>;
+  private replicasByService: ReadonlyMap<string, readonly Slot[]>;
   private switches: ReadonlyMap<string, Switched> = new Map();
   private ancestry = new Ancestry();
   /** For each replica, by index, the latest version of each key that it is known to hold. */
-  private held: Map<Key, VersionId>[];
+  private versionsByReplica: Map<Key, VersionId>[];
   /** By replica index: true if the replica was running Raft when it handled its last input. */
-  private wasLogged: boolean[] = [];
+  private wasRaftReplica: boolean[] = [];
   private crashedState = new CrashedState();
   /** Each version's timestamp when it first appeared on a Dynamo replica. */
   stamps = new Stamps();
   /** Possibly lost writes, by key: they were acknowledged, but no live replica has them or a version based on them. */
-  private suspects = new Map<Key, Set<VersionId>>();
+  private possiblyLost = new Map<Key, Set<VersionId>>();
   /** The possibly lost writes that need rechecking. Checking all would be slow: a partition can leave hundreds. */
   private toRecheck = new Set<VersionId>();
-  private found = new ChunkedList<LostWrite>();
+  private confirmedLosses = new ChunkedList<LostWrite>();
   private lost = new ByOperation<true>();
 
   constructor(world: World) {
     this.world = world;
-    this.held = world.slots.map(() => new Map());
-    this.slots = new Map(
+    this.versionsByReplica = world.slots.map(() => new Map());
+    this.replicasByService = new Map(
       world.services.flatMap(({ name, agreesBy, slots }) =>
         agreesBy === 'versions' ? [[name, slots] as const] : [],
       ),
@@ -58,21 +58,21 @@ export class LostWrites {
   }
 
   get list(): Growing<LostWrite> {
-    return this.found;
+    return this.confirmedLosses;
   }
 
   clone(): LostWrites {
     const copy = new LostWrites(this.world);
-    copy.slots = this.slots;
+    copy.replicasByService = this.replicasByService;
     copy.switches = this.switches;
     copy.ancestry = this.ancestry.clone();
-    copy.held = this.held.map((held) => new Map(held));
-    copy.wasLogged = this.wasLogged.slice();
+    copy.versionsByReplica = this.versionsByReplica.map((held) => new Map(held));
+    copy.wasRaftReplica = this.wasRaftReplica.slice();
     copy.crashedState = this.crashedState.clone();
     copy.stamps = this.stamps.clone();
-    for (const [key, versions] of this.suspects) copy.suspects.set(key, new Set(versions));
+    for (const [key, versions] of this.possiblyLost) copy.possiblyLost.set(key, new Set(versions));
     copy.toRecheck = new Set(this.toRecheck);
-    copy.found = this.found.clone();
+    copy.confirmedLosses = this.confirmedLosses.clone();
     copy.lost = this.lost.clone();
     return copy;
   }
@@ -80,7 +80,7 @@ export class LostWrites {
   /** When a blind write is invoked, records that it descends from every version of the key that its client has seen. */
   began(record: OperationRecord): void {
     if (record.op.f !== 'write' || this.slotsOf(record).length === 0) return;
-    this.ancestry.begin(record.id, record.client, record.op.key);
+    this.ancestry.beginWrite(record.id, record.client, record.op.key);
   }
 
   /**
@@ -90,10 +90,10 @@ export class LostWrites {
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
     // If the request has already created a version, this is a retry at another coordinator. A retry, like a blind
     // write, may overwrite the versions in `there`.
-    const isAgain = this.ancestry.isBorn(id);
+    const isAgain = this.ancestry.hasAppeared(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
-        this.ancestry.descends(id, view.protocol.held(view.state!, op.key).id);
+        this.ancestry.addParent(id, view.protocol.held(view.state!, op.key).id);
     }
     if (isAgain) this.recheckKey(op.key);
   }
@@ -107,9 +107,9 @@ export class LostWrites {
     if (this.slotsOf(record).length === 0) return;
     // A blind write supersedes every version that its client has seen, so record those versions.
     const { overwrites } = this.world;
-    if (overwrites && record.seen) this.ancestry.learn(record.seen.id, client, op.key);
+    if (overwrites && record.seen) this.ancestry.recordSeen(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
-    if (overwrites) this.ancestry.learn(record.id, client, op.key);
+    if (overwrites) this.ancestry.recordSeen(record.id, client, op.key);
     if (outcome === 'ok' && !this.cannotBeLost(record) && !this.survives(record)) {
       this.suspect(record.id, op.key);
     }
@@ -129,8 +129,8 @@ export class LostWrites {
     const { name, slots } = this.world.services[service]!;
     this.switches = new Map([...this.switches, [name, { at: now, agreesBy }]]);
     this.stamps.beginAnew();
-    if (this.slots.has(name)) return;
-    this.slots = new Map([...this.slots, [name, slots]]);
+    if (this.replicasByService.has(name)) return;
+    this.replicasByService = new Map([...this.replicasByService, [name, slots]]);
     this.adopt(slots, watched);
     for (const slot of slots) this.stepped(slot, watched, null);
   }
@@ -146,8 +146,8 @@ export class LostWrites {
 
   /** Called on a crash. A replica that is down counts as holding nothing. */
   crashed(slot: Slot, history: History): void {
-    const before = this.held[slot]!;
-    this.held[slot] = new Map();
+    const before = this.versionsByReplica[slot]!;
+    this.versionsByReplica[slot] = new Map();
     this.crashedState.crashed(slot, before);
     for (const [key, version] of before) {
       this.suspectFrom(version, history);
@@ -160,17 +160,18 @@ export class LostWrites {
    */
   restarted(slot: Slot, watched: LiveRunState): void {
     this.stepped(slot, watched, null);
-    this.crashedState.restarted(slot, this.held[slot]!, this.ancestry);
-    for (const key of this.suspects.keys()) this.recheckKey(key);
+    this.crashedState.restarted(slot, this.versionsByReplica[slot]!, this.ancestry);
+    for (const key of this.possiblyLost.keys()) this.recheckKey(key);
   }
 
   /** Call when a message or hint carrying `versions` ceases to exist, to recheck whether they are now lost. */
-  ended(versions: readonly VersionId[], history: History): void {
-    if (this.suspects.size === 0) return;
+  onCarrierGone(versions: readonly VersionId[], history: History): void {
+    if (this.possiblyLost.size === 0) return;
     for (let i = 0; i < versions.length; i++) {
       const version = versions[i]!;
       const key = history.operation(version)?.op.key;
-      if (key !== undefined && this.suspects.get(key)?.has(version)) this.toRecheck.add(version);
+      if (key !== undefined && this.possiblyLost.get(key)?.has(version))
+        this.toRecheck.add(version);
     }
   }
 
@@ -183,11 +184,11 @@ export class LostWrites {
     if (!view?.state) return NONE;
     const { keys, slots } = this.world.services[view.service]!;
     let newborn = NONE;
-    const known = this.held[slot]!;
+    const known = this.versionsByReplica[slot]!;
     const keysToCheck = changed ?? keys;
     const logged = view.protocol.agreesBy === 'log';
-    const leftLog = !logged && this.wasLogged[slot];
-    this.wasLogged[slot] = logged;
+    const leftLog = !logged && this.wasRaftReplica[slot];
+    this.wasRaftReplica[slot] = logged;
     for (let i = 0; i < keysToCheck.length; i++) {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
@@ -201,21 +202,21 @@ export class LostWrites {
       )
         continue;
       known.set(key, version);
-      if (this.ancestry.born(version)) {
+      if (this.ancestry.recordAppearance(version)) {
         newborn = appended(newborn, version);
-        this.describeBirth(versionsOn(view)(key), version);
+        this.recordNewVersion(versionsOn(view)(key), version);
         // Under Raft (`logged`), the log orders all writes. So a new version counts as descending from the previous
         // one, even if its write did not read that version.
-        if (logged && before !== undefined) this.ancestry.descends(version, before);
+        if (logged && before !== undefined) this.ancestry.addParent(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
       // Record that `version` descends from `seen`, the version that its write read. `seen` comes from the replica,
       // because the history lacks it for unacknowledged writes.
-      if (seen !== undefined) this.ancestry.descends(version, seen);
+      if (seen !== undefined) this.ancestry.addParent(version, seen);
       // When a replica switches away from Raft, it applies several log entries in one step. The intermediate version
       // `seen` may then be unrecorded, so link it to the replica's previous version.
-      if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
-        this.ancestry.descends(seen, before);
+      if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.hasAppeared(seen))
+        this.ancestry.addParent(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
         this.suspectFrom(before, watched.history);
       }
@@ -227,24 +228,29 @@ export class LostWrites {
   /** Notes that a fallback replica stored `version` as a hint. Returns true if no replica held it before. */
   hinted(slot: Slot, version: VersionId, { replicas }: LiveRunState): boolean {
     const { state, protocol } = replicas[slot]!;
-    if (!state || !this.ancestry.born(version)) return false;
+    if (!state || !this.ancestry.recordAppearance(version)) return false;
     const hint = protocol.hintsFor(state).findLast((each) => each.version.value.id === version);
-    this.describeBirth(hint?.version, version);
+    this.recordNewVersion(hint?.version, version);
     return true;
   }
 
-  private describeBirth(born: HeldVersion | undefined, version: VersionId): void {
+  private recordNewVersion(born: HeldVersion | undefined, version: VersionId): void {
     if (born?.value.id !== version) return;
     this.stamps.set(version, born.stamp);
-    if (born.seen) this.ancestry.descends(version, born.seen.id);
+    if (born.seen) this.ancestry.addParent(version, born.seen.id);
   }
 
   /** Decides which suspect writes (`toRecheck`) are really lost. Call it after any event that could change the answer. */
-  settle(now: Micros, watched: LiveRunState, propagation: Propagation, causes: Causes): void {
-    if (this.toRecheck.size > 0) this.decide(now, watched, propagation, causes);
+  confirmLosses(
+    now: Micros,
+    watched: LiveRunState,
+    propagation: Propagation,
+    causes: Causes,
+  ): void {
+    if (this.toRecheck.size > 0) this.recheckSuspects(now, watched, propagation, causes);
   }
 
-  private decide(
+  private recheckSuspects(
     now: Micros,
     watched: LiveRunState,
     propagation: Propagation,
@@ -255,10 +261,10 @@ export class LostWrites {
     for (const version of toRecheck) {
       const write = watched.history.operation(version)!;
       if (this.survives(write)) {
-        this.clear(version, write.op.key);
+        this.clearSuspicion(version, write.op.key);
         continue;
       }
-      const holders = this.holders(this.slotsOf(write), write.op.key);
+      const holders = this.heldVersions(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
       // A write on a crashed replica is not lost yet: the replica may restart, and a later update may build on the
@@ -266,8 +272,8 @@ export class LostWrites {
       if (this.isOnCrashedReplica(write)) continue;
       if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
         continue;
-      this.clear(version, write.op.key);
-      this.found.push(this.describe(write, now, replaced, holders, watched, causes));
+      this.clearSuspicion(version, write.op.key);
+      this.confirmedLosses.push(this.describe(write, now, replaced, holders, watched, causes));
       this.lost.set(version, true);
     }
   }
@@ -287,17 +293,17 @@ export class LostWrites {
   }
 
   private suspect(version: VersionId, key: Key): void {
-    const known = this.suspects.get(key);
+    const known = this.possiblyLost.get(key);
     if (known) known.add(version);
-    else this.suspects.set(key, new Set([version]));
+    else this.possiblyLost.set(key, new Set([version]));
     this.toRecheck.add(version);
   }
 
-  private clear(version: VersionId, key: Key): void {
-    const known = this.suspects.get(key);
+  private clearSuspicion(version: VersionId, key: Key): void {
+    const known = this.possiblyLost.get(key);
     known?.delete(version);
     this.toRecheck.delete(version);
-    if (known?.size === 0) this.suspects.delete(key);
+    if (known?.size === 0) this.possiblyLost.delete(key);
   }
 
   /**
@@ -305,11 +311,12 @@ export class LostWrites {
    * removed. Any other is queued for a recheck if every replica now holds a later timestamp.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
-    const suspects = this.suspects.get(key);
+    const suspects = this.possiblyLost.get(key);
     if (!suspects) return;
-    const holders = this.holders(slots, key);
+    const holders = this.heldVersions(slots, key);
     if (holders.indexOf(version) === holders.lastIndexOf(version)) {
-      for (const safe of this.ancestry.among(suspects, version)) this.clear(safe, key);
+      for (const safe of this.ancestry.ancestorsAmong(suspects, version))
+        this.clearSuspicion(safe, key);
     }
     const oldest = holders.reduce((a, b) => (this.stamps.beats(a, b) ? b : a));
     for (const suspect of suspects)
@@ -317,21 +324,23 @@ export class LostWrites {
   }
 
   private recheckKey(key: Key): void {
-    for (const version of this.suspects.get(key) ?? []) this.toRecheck.add(version);
+    for (const version of this.possiblyLost.get(key) ?? []) this.toRecheck.add(version);
   }
 
   private slotsOf(write: OperationRecord): readonly Slot[] {
-    return this.slots.get(write.service) ?? NO_SLOTS;
+    return this.replicasByService.get(write.service) ?? NO_SLOTS;
   }
 
-  private holders(slots: readonly Slot[], key: Key): VersionId[] {
-    return slots.map((slot) => this.held[slot]!.get(key)).filter((held) => held !== undefined);
+  private heldVersions(slots: readonly Slot[], key: Key): VersionId[] {
+    return slots
+      .map((slot) => this.versionsByReplica[slot]!.get(key))
+      .filter((held) => held !== undefined);
   }
 
   private survives(write: OperationRecord): boolean {
     let searched: VersionId | undefined;
     for (const slot of this.slotsOf(write)) {
-      const held = this.held[slot]!.get(write.op.key);
+      const held = this.versionsByReplica[slot]!.get(write.op.key);
       // Replicas usually hold the same version, so avoid repeating the search.
       if (held === undefined || held === searched) continue;
       if (this.ancestry.isAncestor(write.id, held)) return true;
@@ -351,7 +360,7 @@ export class LostWrites {
     watched: LiveRunState,
     propagation: Propagation,
   ): boolean {
-    if (propagation.of(write.id).some(({ fate }) => fate === 'flying')) return true;
+    if (propagation.carriersOf(write.id).some(({ status }) => status === 'flying')) return true;
     return this.slotsOf(write).some((slot) => {
       const { state, protocol } = watched.replicas[slot]!;
       // Search from the end: the hint for a possibly lost write is usually among the newest.

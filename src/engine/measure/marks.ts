@@ -5,7 +5,7 @@ export class OperationMarks {
   private length = 0;
   private chunks: Uint8Array[] = [];
   /** For each chunk, true if no clone shares it, so that it can be written in place. */
-  private owns: boolean[] = [];
+  private ownsChunk: boolean[] = [];
 
   /** A snapshot of each operation's flag bits (`MARK`), indexed by position in the history. */
   get bytes(): Uint8Array {
@@ -16,18 +16,18 @@ export class OperationMarks {
     return bytes;
   }
 
-  began(): void {
+  addOperation(): void {
     if (this.length++ % CHUNK > 0) return;
-    this.owns[this.chunks.length] = true;
+    this.ownsChunk[this.chunks.length] = true;
     this.chunks.push(new Uint8Array(CHUNK));
   }
 
   add(position: number, marks: number): void {
-    const { chunks, owns } = this;
+    const { chunks, ownsChunk } = this;
     const chunk = position >> CHUNK_BITS;
-    if (!owns[chunk]) {
+    if (!ownsChunk[chunk]) {
       chunks[chunk] = chunks[chunk]!.slice();
-      owns[chunk] = true;
+      ownsChunk[chunk] = true;
     }
     chunks[chunk]![position & (CHUNK - 1)]! |= marks;
   }
@@ -36,7 +36,7 @@ export class OperationMarks {
     const copy = new OperationMarks();
     copy.length = this.length;
     copy.chunks = this.chunks.slice();
-    copy.owns = this.owns.fill(false).slice();
+    copy.ownsChunk = this.ownsChunk.fill(false).slice();
     return copy;
   }
 }

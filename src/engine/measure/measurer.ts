@@ -45,20 +45,20 @@ const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements Observer {
   readonly world: World;
-  private readonly slots: ReadonlyMap<string, readonly Slot[]>;
-  private watched: LiveRunState | null = null;
+  private readonly replicasByService: ReadonlyMap<string, readonly Slot[]>;
+  private runState: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
   private sessions: SessionRounds;
   private stalenessMeter = new StalenessMeter();
   private trafficMeter = new TrafficMeter();
   private availability = new AvailabilityMeter();
   /** Tracks stale reads and lost writes. Null if no service can have any. */
-  private readonly missed: MissedWrites | null;
+  private readonly missedWrites: MissedWrites | null;
   /**
    * Equals `missed` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is null
    * until then, to avoid the cost of tracking.
    */
-  private activeMissed: MissedWrites | null;
+  private activeMissedWrites: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
   private sampler = new Sampler();
@@ -67,10 +67,10 @@ export class Measurer implements Observer {
   private violations = new ChunkedList<FoundViolation>();
   private staleReads = new ByOperation<Staleness>();
   private freshness = new FreshnessMeter();
-  private reach: ReplicaReachability;
+  private reachability: ReplicaReachability;
   private epoch: Measures['epoch'] = { since: 0, switched: false, verdict: 'ok', violations: 0 };
   /** By service name: a checker for the operations begun since the service's last protocol switch. */
-  private sinceSwitch = new Map<string, LinearizabilityChecker>();
+  private checkersSinceSwitch = new Map<string, LinearizabilityChecker>();
 
   constructor(
     world: World,
@@ -78,31 +78,31 @@ export class Measurer implements Observer {
     crdtMeter: CrdtConsistencyMeter | null = null,
   ) {
     this.world = world;
-    this.slots = new Map(world.services.map(({ name, slots }) => [name, slots]));
-    this.missed = missed;
-    this.activeMissed = missed?.isConcerned ? missed : null;
+    this.replicasByService = new Map(world.services.map(({ name, slots }) => [name, slots]));
+    this.missedWrites = missed;
+    this.activeMissedWrites = missed?.isConcerned ? missed : null;
     this.crdtMeter = crdtMeter;
-    this.sessions = this.inRounds(new SessionChecker((a, b) => this.orderOf(a, b)));
+    this.sessions = this.batched(new SessionChecker((a, b) => this.compareVersions(a, b)));
     this.convergence = new Convergence(world);
-    this.reach = new ReplicaReachability(world);
+    this.reachability = new ReplicaReachability(world);
     this.series = new SeriesMeter(world);
   }
 
   /** Connects the run's replicas and history. Call at the start and on every clone. */
   attach(watched: LiveRunState): void {
-    this.watched = watched;
+    this.runState = watched;
     watched.history.listen((event, record) => this.onEvent(event, record));
   }
 
   clone(): Measurer {
-    const sessions = this.sessions.finish();
+    const sessions = this.sessions.flush();
     const copy = new Measurer(
       this.world,
-      this.missed?.clone() ?? null,
+      this.missedWrites?.clone() ?? null,
       this.crdtMeter?.clone() ?? null,
     );
     copy.checker = this.checker.clone();
-    copy.sessions = copy.inRounds(sessions.clone((a, b) => copy.orderOf(a, b)));
+    copy.sessions = copy.batched(sessions.clone((a, b) => copy.compareVersions(a, b)));
     copy.stalenessMeter = this.stalenessMeter.clone();
     copy.trafficMeter = this.trafficMeter.clone();
     copy.availability = this.availability.clone();
@@ -113,9 +113,10 @@ export class Measurer implements Observer {
     copy.violations = this.violations.clone();
     copy.staleReads = this.staleReads.clone();
     copy.freshness = this.freshness.clone();
-    copy.reach = this.reach.clone();
+    copy.reachability = this.reachability.clone();
     copy.epoch = this.epoch;
-    for (const [name, checker] of this.sinceSwitch) copy.sinceSwitch.set(name, checker.clone());
+    for (const [name, checker] of this.checkersSinceSwitch)
+      copy.checkersSinceSwitch.set(name, checker.clone());
     return copy;
   }
 
@@ -130,11 +131,11 @@ export class Measurer implements Observer {
 
   /** Unlike `foundLostWrites`, includes rolled-back writes, which may return. */
   get lostWrites(): readonly LostWrite[] {
-    return this.missed?.allLost(this.attached()) ?? NONE_LOST.items;
+    return this.missedWrites?.allLost(this.attached()) ?? NONE_LOST.items;
   }
 
   session(client: ClientId): SessionStatus {
-    return this.sessions.finish().status(client);
+    return this.sessions.flush().status(client);
   }
 
   /** The time of the next sample. A sample includes the events at its own instant. */
@@ -150,7 +151,7 @@ export class Measurer implements Observer {
       const { replicas, keys } = divergence({ services: [service] }, watched);
       return { name: service.name, replicas, keys };
     });
-    this.sampler.take({
+    this.sampler.takeSample({
       sent: messages.sent,
       serving: this.trafficMeter.traffic.serving,
       lost: messages.lost,
@@ -167,7 +168,7 @@ export class Measurer implements Observer {
   }
 
   get foundLostWrites(): Growing<LostWrite> {
-    return this.missed?.lost ?? NONE_LOST;
+    return this.missedWrites?.lost ?? NONE_LOST;
   }
 
   /** When the replicas converged after the last heal; null if they have not, or no fault was healed. */
@@ -177,19 +178,22 @@ export class Measurer implements Observer {
 
   measures(now: Micros): Measures {
     const watched = this.attached();
-    const sessions = this.sessions.finish();
+    const sessions = this.sessions.flush();
     return {
       ...this.availability.measures(this.world.sites),
       ...this.series.measures(),
       verdict: this.checker.verdict(),
       violations: this.violations.items,
-      underRule: this.underRule(),
+      underRule: this.verdictSinceSwitch(),
       epoch: this.epoch,
       staleReads: this.trafficMeter.stale.reads,
       stale: this.trafficMeter.stale,
       latency: this.trafficMeter.latency(),
       traffic: this.trafficMeter.traffic,
-      sessions: { violations: sessions.violationCount, latest: sessions.latest(LATEST_SESSIONS) },
+      sessions: {
+        violations: sessions.violationCount,
+        latest: sessions.latestViolations(LATEST_SESSIONS),
+      },
       divergence: divergence(this.world, watched),
       hints: hintsWaiting(this.world, watched),
       freshness: this.freshness.measure(now),
@@ -199,7 +203,7 @@ export class Measurer implements Observer {
       agree: agree(this.world, watched),
       convergedAt: this.convergence.convergedAt,
       stuckSince: this.convergence.stuckSince,
-      ...(this.missed?.splitBrains && { splitBrains: this.missed.splitBrains }),
+      ...(this.missedWrites?.splitBrains && { splitBrains: this.missedWrites.splitBrains }),
       ...this.crdtMeter?.measures(),
     };
   }
@@ -210,27 +214,27 @@ export class Measurer implements Observer {
 
   sent(flight: Flight): void {
     this.trafficMeter.sent(flight.serves);
-    this.activeMissed?.sent(flight);
+    this.activeMissedWrites?.sent(flight);
   }
 
   delivered(flight: Flight): void {
     this.convergence.delivered(flight);
-    this.activeMissed?.delivered(flight);
+    this.activeMissedWrites?.delivered(flight);
   }
 
   died(flight: Flight): void {
     this.convergence.died(flight);
-    this.activeMissed?.died(flight, this.attached());
+    this.activeMissedWrites?.died(flight, this.attached());
   }
 
   waiting(now: Micros, flight: Flight, why: 'held' | 'paused'): void {
-    this.activeMissed?.waiting(now, flight, why);
+    this.activeMissedWrites?.waiting(now, flight, why);
   }
 
   invoked(now: Micros, slot: Slot, request: Request): void {
     const reached = this.reachedFrom(slot);
     this.availability.received(request.id, formsMajority(reached, request.op.key));
-    this.activeMissed?.invoked(now, slot, request, this.attached(), reached);
+    this.activeMissedWrites?.invoked(now, slot, request, this.attached(), reached);
   }
 
   /** A request rejected for overload still reached a live replica, so it counts against CAP availability. */
@@ -240,88 +244,96 @@ export class Measurer implements Observer {
 
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void {
     this.crdtMeter?.stepped(now, slot, this.attached().replicas[slot]!);
-    this.activeMissed?.stepped(now, slot, input, this.attached());
-    if (this.convergence.isTracking(now)) this.converge(now, slot, input.kind === 'started');
+    this.activeMissedWrites?.stepped(now, slot, input, this.attached());
+    if (this.convergence.isTracking(now))
+      this.trackConvergence(now, slot, input.kind === 'started');
   }
 
-  private converge(now: Micros, slot: Slot, anew: boolean): void {
+  private trackConvergence(now: Micros, slot: Slot, anew: boolean): void {
     const { replicas } = this.attached();
-    this.convergence.reach(now, replicas);
+    this.convergence.advanceTo(now, replicas);
     const before = this.convergence.convergedAt;
     this.convergence.stepped(now, replicas[slot]!, anew);
-    this.turnEpoch(before);
+    this.startEpoch(before);
   }
 
   responded(now: Micros, slot: Slot, id: OperationId): void {
-    this.activeMissed?.responded(now, slot, id);
+    this.activeMissedWrites?.responded(now, slot, id);
   }
 
   noted(now: Micros, slot: Slot, note: VersionNote): void {
-    this.missed?.noted(now, slot, note, this.attached());
+    this.missedWrites?.noted(now, slot, note, this.attached());
   }
 
   crashed(now: Micros, slot: Slot): void {
-    this.reach.forget();
-    this.missed?.crashed(now, slot, this.attached());
+    this.reachability.clearCache();
+    this.missedWrites?.crashed(now, slot, this.attached());
     const before = this.convergence.convergedAt;
     this.convergence.crashed(now, slot);
-    this.turnEpoch(before);
+    this.startEpoch(before);
   }
 
   restarted(now: Micros, slot: Slot): void {
-    this.reach.forget();
+    this.reachability.clearCache();
     const watched = this.attached();
-    this.missed?.restarted(now, slot, watched);
+    this.missedWrites?.restarted(now, slot, watched);
     const before = this.convergence.convergedAt;
     this.convergence.restarted(now, watched.replicas);
-    this.turnEpoch(before);
+    this.startEpoch(before);
   }
 
   cutChanged(now: Micros, fibre: number, cut: boolean): void {
-    this.reach.cutChanged(fibre, cut);
-    this.series.cutChanged(now, this.reach.cut);
-    this.missed?.cutChanged(now, this.reach.labels, this.reach.cut);
+    this.reachability.cutChanged(fibre, cut);
+    this.series.cutChanged(now, this.reachability.cutLinks);
+    this.missedWrites?.cutChanged(
+      now,
+      this.reachability.componentOfSite,
+      this.reachability.cutLinks,
+    );
     const before = this.convergence.convergedAt;
     this.convergence.cutChanged(now, cut, this.attached().replicas);
-    this.turnEpoch(before);
+    this.startEpoch(before);
   }
 
   pairChanged(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void {
-    this.reach.pairChanged(fault, pair, on);
-    this.missed?.pairChanged(now, fault, pair, on);
+    this.reachability.pairChanged(fault, pair, on);
+    this.missedWrites?.pairChanged(now, fault, pair, on);
     const before = this.convergence.convergedAt;
     this.convergence.cutChanged(now, on, this.attached().replicas);
-    this.turnEpoch(before);
+    this.startEpoch(before);
   }
 
   /** A paused replica counts as down until it resumes, but loses no state. */
   paused(now: Micros, slot: Slot): void {
-    this.reach.forget();
-    this.missed?.paused(now, slot, this.attached());
+    this.reachability.clearCache();
+    this.missedWrites?.paused(now, slot, this.attached());
     const before = this.convergence.convergedAt;
     this.convergence.crashed(now, slot);
-    this.turnEpoch(before);
+    this.startEpoch(before);
   }
 
   resumed(now: Micros, slot: Slot): void {
-    this.reach.forget();
-    this.missed?.resumed(now, slot, this.attached());
+    this.reachability.clearCache();
+    this.missedWrites?.resumed(now, slot, this.attached());
     const before = this.convergence.convergedAt;
     this.convergence.restarted(now, this.attached().replicas);
-    this.turnEpoch(before);
+    this.startEpoch(before);
   }
 
   switching(service: number): void {
-    this.missed?.switching(service, this.attached());
+    this.missedWrites?.switching(service, this.attached());
   }
 
   /** Called on a mode switch. Starts a new checking period (`epoch`), so that each mode is judged separately. */
   switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
     this.epoch = { since: now, switched: true, verdict: 'ok', violations: 0 };
     if (protocol === null) return;
-    this.sinceSwitch.set(this.world.services[service]!.name, new LinearizabilityChecker(true));
-    this.activeMissed = this.missed;
-    this.missed?.switched(now, service, protocol.agreesBy, this.attached());
+    this.checkersSinceSwitch.set(
+      this.world.services[service]!.name,
+      new LinearizabilityChecker(true),
+    );
+    this.activeMissedWrites = this.missedWrites;
+    this.missedWrites?.switched(now, service, protocol.agreesBy, this.attached());
     this.convergence.switched(now, this.attached().replicas);
   }
 
@@ -329,15 +341,15 @@ export class Measurer implements Observer {
     const { replicas } = this.attached();
     if (event.type === 'invoke') {
       // Use the client's current replica, since the client may have been moved.
-      const own = replicas[this.slots.get(record.service)?.[record.replica] ?? -1];
+      const own = replicas[this.replicasByService.get(record.service)?.[record.replica] ?? -1];
       this.availability.invoked(record.id, own !== undefined && own.up && !own.paused);
-      this.activeMissed?.began(record);
-      this.marks.began();
+      this.activeMissedWrites?.began(record);
+      this.marks.addOperation();
     } else {
       this.mark(record, this.availability.finished(record));
       this.trafficMeter.finished(record);
       this.series.finished(record);
-      this.activeMissed?.finished(record);
+      this.activeMissedWrites?.finished(record);
     }
     if (!this.world.merges?.(event.service, event.key)) this.checkRegister(event, record);
   }
@@ -346,7 +358,8 @@ export class Measurer implements Observer {
     if (event.type !== 'invoke') this.measureStaleness(event, record);
     this.sessions.push(event, record);
     const inAll = this.checker.push(event);
-    const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
+    const later =
+      this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
     // If the whole run is linearizable, so is the part since the protocol switch. Ignore `sinceSwitch` then.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
@@ -354,7 +367,7 @@ export class Measurer implements Observer {
     // run, and `underRule` for the part since the last protocol switch.
     const violation = underRule ?? inAll;
     if (!violation) return;
-    const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
+    const cause = this.missedWrites?.causeOf(violation, this.attached()) ?? BUG;
     // Mutate `violation`: the checker no longer needs it, and in V8 this is faster than a spread copy.
     const found = Object.assign(violation, { cause });
     this.violations.push(underRule ? found : { ...found, inherited: true });
@@ -369,9 +382,9 @@ export class Measurer implements Observer {
     const staleness = this.stalenessMeter.push(event, record, (id) => history.operation(id));
     if (!staleness) return;
     const fresh = staleness.k === 0;
-    this.freshness.read(event.time, fresh);
+    this.freshness.recordRead(event.time, fresh);
     if (fresh) return;
-    this.trafficMeter.wasStale({ read: record.id, ...staleness });
+    this.trafficMeter.recordStaleRead({ read: record.id, ...staleness });
     this.staleReads.set(record.id, staleness);
     this.mark(record, MARK.stale);
   }
@@ -380,36 +393,36 @@ export class Measurer implements Observer {
     this.marks.add(this.attached().history.positionOf(id)!, marks);
   }
 
-  private inRounds(checker: SessionChecker): SessionRounds {
-    return new SessionRounds(checker, this.missed?.stamps, (record) =>
+  private batched(checker: SessionChecker): SessionRounds {
+    return new SessionRounds(checker, this.missedWrites?.stamps, (record) =>
       this.mark(record, MARK.session),
     );
   }
 
-  private orderOf(a: VersionId, b: VersionId): number | undefined {
-    return this.missed?.orderOf(a, b);
+  private compareVersions(a: VersionId, b: VersionId): number | undefined {
+    return this.missedWrites?.orderOf(a, b);
   }
 
   /** Starts a fresh linearizability verdict when the replicas converge after a heal, restart or resume. */
-  private turnEpoch(before: Micros | null): void {
+  private startEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;
     this.epoch = { since: now, switched: false, verdict: 'ok', violations: 0 };
   }
 
-  private underRule(): Verdict {
+  private verdictSinceSwitch(): Verdict {
     const inAll = this.checker.verdict();
-    if (this.sinceSwitch.size === 0 || inAll === 'ok') return inAll;
-    const verdicts = [...this.sinceSwitch.values()].map((checker) => checker.verdict());
+    if (this.checkersSinceSwitch.size === 0 || inAll === 'ok') return inAll;
+    const verdicts = [...this.checkersSinceSwitch.values()].map((checker) => checker.verdict());
     return verdicts.includes('violated') ? 'violated' : 'ok';
   }
 
   reachedFrom(slot: Slot): readonly ReplicaView[] {
-    return this.reach.from(slot, this.attached().replicas);
+    return this.reachability.from(slot, this.attached().replicas);
   }
 
   attached(): LiveRunState {
-    if (!this.watched) throw new Error('the measures are not attached to a run');
-    return this.watched;
+    if (!this.runState) throw new Error('the measures are not attached to a run');
+    return this.runState;
   }
 }

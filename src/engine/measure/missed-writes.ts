@@ -41,10 +41,10 @@ export class MissedWrites {
   private causes: Causes;
   private lostWrites: LostWrites;
   /** A message that carries written values and has been delivered to a replica, but not yet processed. */
-  private arriving: Flight | null = null;
-  private switchedOver: ReadonlyMap<number, Micros> = new Map();
+  private unprocessedMessage: Flight | null = null;
+  private switchTimes: ReadonlyMap<number, Micros> = new Map();
   /** Acknowledged writes that were already missing from every replica's log when the protocol was switched. */
-  private undone: readonly LostWrite[] = [];
+  private rolledBackBeforeSwitch: readonly LostWrite[] = [];
   /** Time spent with several primaries at once, by service. Null until a replica has forced a takeover. */
   splitBrains: SplitBrains | null = null;
 
@@ -59,10 +59,10 @@ export class MissedWrites {
     copy.propagation = this.propagation.clone();
     copy.causes = this.causes.clone();
     copy.lostWrites = this.lostWrites.clone();
-    copy.arriving = this.arriving;
-    copy.undone = this.undone;
+    copy.unprocessedMessage = this.unprocessedMessage;
+    copy.rolledBackBeforeSwitch = this.rolledBackBeforeSwitch;
     copy.splitBrains = this.splitBrains;
-    copy.switchedOver = this.switchedOver;
+    copy.switchTimes = this.switchTimes;
     return copy;
   }
 
@@ -78,13 +78,13 @@ export class MissedWrites {
   /** The writes in `lost`, plus those rolled back when a branch of a forked log was abandoned. */
   allLost(watched: LiveRunState): readonly LostWrite[] {
     const undone = this.world.services.flatMap((_, service) => this.rolledBack(service, watched));
-    if (undone.length + this.undone.length === 0) return this.lost.items;
-    const all = [...this.lost.items, ...this.undone, ...undone];
+    if (undone.length + this.rolledBackBeforeSwitch.length === 0) return this.lost.items;
+    const all = [...this.lost.items, ...this.rolledBackBeforeSwitch, ...undone];
     return [...new Map(all.map((write) => [write.version, write])).values()];
   }
 
   private rolledBack(service: number, watched: LiveRunState): readonly LostWrite[] {
-    return rolledBack(this.world.services[service]!, watched, this.switchedOver.get(service) ?? 0);
+    return rolledBack(this.world.services[service]!, watched, this.switchTimes.get(service) ?? 0);
   }
 
   get stamps(): Stamps {
@@ -100,7 +100,7 @@ export class MissedWrites {
 
   causeOf(violation: Violation, watched: LiveRunState): ViolationCause {
     const { history } = watched;
-    const cause = this.causes.of(violation, history, this.propagation, (a, b) =>
+    const cause = this.causes.causeOf(violation, history, this.propagation, (a, b) =>
       this.orderOf(a, b),
     );
     const blamed = history.operation(violation.blame)!;
@@ -128,13 +128,13 @@ export class MissedWrites {
   }
 
   delivered(flight: Flight): void {
-    if (flight.carries.length > 0) this.arriving = flight;
+    if (flight.carries.length > 0) this.unprocessedMessage = flight;
   }
 
   died(flight: Flight, watched: LiveRunState): void {
     if (!this.mayMiss(flight.service)) return;
     this.propagation.died(flight);
-    this.ended(flight.death!.at, flight.carries, watched);
+    this.onCarrierGone(flight.death!.at, flight.carries, watched);
   }
 
   waiting(now: Micros, flight: Flight, why: 'held' | 'paused'): void {
@@ -152,23 +152,23 @@ export class MissedWrites {
     const { state, protocol, service } = replicas[slot]!;
     if (!state || !this.mayMiss(service)) return;
     if (request.op.f === 'read') return;
-    const keeps = protocol.responsible(state, request.op.key);
-    this.causes.invoked(request.id, { slot, at: now, keeps });
+    const storesKey = protocol.responsible(state, request.op.key);
+    this.causes.invoked(request.id, { slot, at: now, storesKey });
     // Under Raft, do not track the write yet: which version it replaces is unknown until it is in the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
     // This write replaces the version on its coordinator. If the coordinator does not store the key, a blind write
     // replaces the versions on all reachable replicas instead.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
-    const there = keeps ? [replicas[slot]!] : others;
+    const there = storesKey ? [replicas[slot]!] : others;
     this.lostWrites.invoked(request, there);
   }
 
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>, watched: LiveRunState): void {
     const { protocol, state, service } = watched.replicas[slot]!;
     if (this.mayMiss(service)) {
-      if (input.kind === 'deliver' && this.arriving?.to === slot) {
-        this.land(now, slot, this.arriving, watched);
+      if (input.kind === 'deliver' && this.unprocessedMessage?.to === slot) {
+        this.recordArrival(now, slot, this.unprocessedMessage, watched);
       }
       const changed = input.kind === 'started' || !state ? null : protocol.changed?.(state);
       if (changed?.length !== 0) {
@@ -176,8 +176,8 @@ export class MissedWrites {
         for (let i = 0; i < newborn.length; i++) this.causes.appeared(newborn[i]!, now);
       }
     }
-    this.arriving = null;
-    this.settle(now, watched);
+    this.unprocessedMessage = null;
+    this.confirmLosses(now, watched);
   }
 
   responded(now: Micros, slot: Slot, id: OperationId): void {
@@ -188,11 +188,13 @@ export class MissedWrites {
     const { kind } = note;
     if (kind === 'took-over') this.splitBrains ??= {};
     if (this.splitBrains && PRIMARY_NOTES.has(kind)) this.countPrimaries(now, watched);
-    if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
+    if (kind === 'leased-read')
+      this.causes.leases.recordLeaseRead(slot, note.id as OperationId, watched);
     if (kind === 'local-read' || kind === 'block-read')
       this.causes.localReads.answered(note.id as OperationId, slot, now);
     // A handed-off hint is deleted. It may have been a write's last copy, so check for lost writes.
-    if (kind === 'hint-handed-off') this.ended(now, note.versions as readonly VersionId[], watched);
+    if (kind === 'hint-handed-off')
+      this.onCarrierGone(now, note.versions as readonly VersionId[], watched);
     if (kind !== 'no-hint' && kind !== 'hint-stored') return;
     const version = note.version as VersionId;
     if (kind === 'no-hint') {
@@ -207,29 +209,29 @@ export class MissedWrites {
     this.causes.crashed(slot, now);
     this.countPrimaries(now, watched);
     this.lostWrites.crashed(slot, watched.history);
-    this.settle(now, watched);
+    this.confirmLosses(now, watched);
   }
 
   restarted(now: Micros, slot: Slot, watched: LiveRunState): void {
     this.causes.restarted(slot, now);
     this.lostWrites.restarted(slot, watched);
-    this.settle(now, watched);
+    this.confirmLosses(now, watched);
   }
 
   /** Call just before a protocol switch. Records an acknowledged write as lost if no replica's log has it. */
   switching(service: number, watched: LiveRunState): void {
-    const since = this.switchedOver.get(service) ?? 0;
+    const since = this.switchTimes.get(service) ?? 0;
     const gone = rolledBack(this.world.services[service]!, watched, since, (all) => all);
-    this.undone = [...this.undone, ...gone];
+    this.rolledBackBeforeSwitch = [...this.rolledBackBeforeSwitch, ...gone];
   }
 
   /** Called on a mode switch. Decides whether each acknowledged write was carried over, superseded or lost. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
-    this.switchedOver = new Map([...this.switchedOver, [service, now]]);
+    this.switchTimes = new Map([...this.switchTimes, [service, now]]);
     this.causes.switched(service);
     this.countPrimaries(now, watched);
     this.lostWrites.switched(now, service, agreesBy, watched);
-    this.settle(now, watched);
+    this.confirmLosses(now, watched);
   }
 
   /** Called when the set of cut links changes. `labels`: the connected component of each site. */
@@ -256,13 +258,18 @@ export class MissedWrites {
   }
 
   private mayMiss(service: number): boolean {
-    return this.world.services[service]!.agreesBy === 'versions' || this.switchedOver.has(service);
+    return this.world.services[service]!.agreesBy === 'versions' || this.switchTimes.has(service);
   }
 
   /** After a replica processes a message, records whether it kept the versions that the message carried. */
-  private land(now: Micros, slot: Slot, flight: Flight, { replicas, history }: LiveRunState): void {
+  private recordArrival(
+    now: Micros,
+    slot: Slot,
+    flight: Flight,
+    { replicas, history }: LiveRunState,
+  ): void {
     const { state, protocol } = replicas[slot]!;
-    this.lostWrites.ended(flight.carries, history);
+    this.lostWrites.onCarrierGone(flight.carries, history);
     if (!state) return;
     for (let i = 0; i < flight.carries.length; i++) {
       const version = flight.carries[i]!;
@@ -274,13 +281,13 @@ export class MissedWrites {
     }
   }
 
-  private ended(now: Micros, versions: readonly VersionId[], watched: LiveRunState): void {
-    this.lostWrites.ended(versions, watched.history);
-    this.settle(now, watched);
+  private onCarrierGone(now: Micros, versions: readonly VersionId[], watched: LiveRunState): void {
+    this.lostWrites.onCarrierGone(versions, watched.history);
+    this.confirmLosses(now, watched);
   }
 
-  private settle(now: Micros, watched: LiveRunState): void {
-    this.lostWrites.settle(now, watched, this.propagation, this.causes);
+  private confirmLosses(now: Micros, watched: LiveRunState): void {
+    this.lostWrites.confirmLosses(now, watched, this.propagation, this.causes);
   }
 }
 

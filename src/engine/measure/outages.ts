@@ -8,7 +8,7 @@ type Routed = Pick<OperationRecord, 'place' | 'service' | 'replica' | 'op'>;
 type Timed = Routed & Pick<OperationRecord, 'invokedAt' | 'finishedAt'>;
 
 export interface Outage<R = OperationRecord> {
-  readonly length: Micros;
+  readonly duration: Micros;
   readonly unanswered: readonly R[];
 }
 
@@ -24,7 +24,7 @@ function outagesIn<R extends Timed>(requests: readonly R[], isFailed: IsFailed<R
     if (unanswered.length === 0) return;
     const last = unanswered.reduce((at, { finishedAt }) => Math.max(at, finishedAt), 0);
     const end = recovered && recovered.invokedAt <= last ? recovered.finishedAt : last;
-    outages.push({ length: end - unanswered[0]!.invokedAt, unanswered });
+    outages.push({ duration: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
   // A success ends an outage only if at least half of the requests in the next `RECOVERY_WINDOW` succeed.
@@ -58,7 +58,7 @@ export function longestOutageAmong<R extends Timed>(
   }
   return [...streams.values()]
     .flatMap((stream) => outagesIn(stream, isFailed))
-    .reduce((a, b) => (b.length > a.length ? b : a), { length: 0, unanswered: [] });
+    .reduce((a, b) => (b.duration > a.duration ? b : a), { duration: 0, unanswered: [] });
 }
 
 /** The longest outage among the finished operations. An answer to a retry, after the deadline, is part of it. */

@@ -14,24 +14,24 @@ export interface Wait {
 }
 
 export interface Carrier {
-  readonly flight: number;
+  readonly messageId: number;
   readonly from: Slot;
   readonly to: Slot;
   readonly sentAt: Micros;
   /** Scheduled arrival time, even if the message was dropped. */
-  readonly dueAt: Micros;
-  fate: CarrierFate;
+  readonly scheduledArrival: Micros;
+  status: CarrierFate;
   at: Micros;
   /** Index of the link on which the message was dropped, or -1. */
-  fibre: number;
-  beatenBy: VersionId | null;
-  waits: Wait | null;
+  droppedOnLink: number;
+  supersededBy: VersionId | null;
+  hold: Wait | null;
 }
 
 /** The messages that carry one version between replicas. */
 interface Carried {
   /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
-  readonly pen: object;
+  readonly ownerToken: object;
   readonly carriers: Carrier[];
 }
 
@@ -51,20 +51,21 @@ const FLAGS = 4;
 /** Upper bound on the number of replicas. */
 const SLOT_LIMIT = 2 ** 12;
 
-const isPlain = ({ fate, at, dueAt, waits }: Carrier): boolean =>
-  (fate === 'arrived' || fate === 'beaten') && at === dueAt && waits === null;
+const isPlain = ({ status, at, scheduledArrival, hold }: Carrier): boolean =>
+  (status === 'arrived' || status === 'beaten') && at === scheduledArrival && hold === null;
 
 function pack(carriers: readonly Carrier[]): Packed {
   const numbers: number[] = [];
   let last: Carrier | undefined;
   for (const carrier of carriers) {
-    const { flight, from, to, sentAt, dueAt, beatenBy } = carrier;
-    const isApart = last?.flight !== flight - 1 || last.sentAt !== sentAt;
-    const flags = (isApart ? HAS_ID_AND_TIME : 0) + (beatenBy === null ? 0 : BEATEN);
+    const { messageId, from, to, sentAt, scheduledArrival, supersededBy } = carrier;
+    const isApart = last?.messageId !== messageId - 1 || last.sentAt !== sentAt;
+    const flags = (isApart ? HAS_ID_AND_TIME : 0) + (supersededBy === null ? 0 : BEATEN);
     // Keep every element a small integer: in V8, one float would double the array's size.
-    numbers.push(unboxed((from * SLOT_LIMIT + to) * FLAGS + flags), unboxed(dueAt));
-    if (isApart) numbers.push(unboxed(flight), unboxed(sentAt));
-    if (beatenBy !== null) numbers.push(unboxed(clientOf(beatenBy)), unboxed(ordinalOf(beatenBy)));
+    numbers.push(unboxed((from * SLOT_LIMIT + to) * FLAGS + flags), unboxed(scheduledArrival));
+    if (isApart) numbers.push(unboxed(messageId), unboxed(sentAt));
+    if (supersededBy !== null)
+      numbers.push(unboxed(clientOf(supersededBy)), unboxed(ordinalOf(supersededBy)));
     last = carrier;
   }
   // Copy to drop the spare capacity that `push` leaves.
@@ -86,9 +87,9 @@ function unpack(numbers: Packed): Carrier[] {
       sentAt,
       dueAt,
     });
-    carrier.fate = head & BEATEN ? 'beaten' : 'arrived';
+    carrier.status = head & BEATEN ? 'beaten' : 'arrived';
     carrier.at = dueAt;
-    if (head & BEATEN) carrier.beatenBy = operationId(numbers[i++]!, numbers[i++]!);
+    if (head & BEATEN) carrier.supersededBy = operationId(numbers[i++]!, numbers[i++]!);
     carriers.push(carrier);
   }
   return carriers;
@@ -99,18 +100,18 @@ const REPEATS = 3;
 
 export class Propagation {
   private carriers = new ByOperation<Carried | Packed>();
-  private owner = {};
+  private ownerToken = {};
   /** Time of the latest random packet loss, keyed by "from/to". */
-  private losses = new Map<string, Micros>();
+  private lastPacketLossAt = new Map<string, Micros>();
 
-  of(version: VersionId): readonly Carrier[] {
+  carriersOf(version: VersionId): readonly Carrier[] {
     const known = this.carriers.get(version) ?? [];
-    return 'pen' in known ? known.carriers : unpack(known);
+    return 'ownerToken' in known ? known.carriers : unpack(known);
   }
 
   lostBetween(a: Slot, b: Slot, from: Micros, to: Micros): boolean {
     return [`${a}/${b}`, `${b}/${a}`].some((pair) => {
-      const at = this.losses.get(pair);
+      const at = this.lastPacketLossAt.get(pair);
       return at !== undefined && at >= from && at <= to;
     });
   }
@@ -128,9 +129,9 @@ export class Propagation {
     const { carriers } = this.writable(version);
     const carrier = latestOf(carriers, flight.id);
     if (!carrier) return;
-    carrier.fate = held === version ? 'arrived' : 'beaten';
+    carrier.status = held === version ? 'arrived' : 'beaten';
     carrier.at = at;
-    carrier.beatenBy = held === version ? null : held;
+    carrier.supersededBy = held === version ? null : held;
     if (carriers.every(isPlain)) this.carriers.set(version, pack(carriers));
   }
 
@@ -138,26 +139,26 @@ export class Propagation {
   waiting(flight: Flight, why: Wait['why'], now: Micros): void {
     for (const version of flight.carries) {
       const carrier = this.carrier(version, flight);
-      if (carrier) carrier.waits = { why, since: carrier.waits?.since ?? now };
+      if (carrier) carrier.hold = { why, since: carrier.hold?.since ?? now };
     }
   }
 
   died(flight: Flight): void {
     const { death } = flight;
     if (!death) throw new Error(`flight ${flight.id} died of nothing`);
-    const { why: fate, at, fibre } = death;
-    if (fate === 'loss') this.losses.set(`${flight.from}/${flight.to}`, at);
+    const { why: status, at, fibre: droppedOnLink } = death;
+    if (status === 'loss') this.lastPacketLossAt.set(`${flight.from}/${flight.to}`, at);
     for (const version of flight.carries) {
       const carrier = this.carrier(version, flight);
-      if (carrier) Object.assign(carrier, { fate, at, fibre });
+      if (carrier) Object.assign(carrier, { status, at, droppedOnLink });
     }
   }
 
   clone(): Propagation {
     const copy = new Propagation();
     copy.carriers = this.carriers.clone();
-    this.owner = {};
-    copy.losses = new Map(this.losses);
+    this.ownerToken = {};
+    copy.lastPacketLossAt = new Map(this.lastPacketLossAt);
     return copy;
   }
 
@@ -166,10 +167,10 @@ export class Propagation {
   }
 
   private writable(version: VersionId): Carried {
-    const { owner: pen } = this;
+    const { ownerToken } = this;
     const known = this.carriers.get(version);
-    if (known && 'pen' in known && known.pen === pen) return known;
-    const own = { pen, carriers: known ? this.of(version).map(copied) : [] };
+    if (known && 'ownerToken' in known && known.ownerToken === ownerToken) return known;
+    const own = { ownerToken, carriers: known ? this.carriersOf(version).map(copied) : [] };
     this.carriers.set(version, own);
     return own;
   }
@@ -177,8 +178,30 @@ export class Propagation {
 
 /** Copies field by field, because in V8 a spread would change the object's shape and slow down property access. */
 function copied(carrier: Carrier): Carrier {
-  const { flight, from, to, sentAt, dueAt, fate, at, fibre, beatenBy, waits } = carrier;
-  return { flight, from, to, sentAt, dueAt, fate, at, fibre, beatenBy, waits };
+  const {
+    messageId,
+    from,
+    to,
+    sentAt,
+    scheduledArrival,
+    status,
+    at,
+    droppedOnLink,
+    supersededBy,
+    hold,
+  } = carrier;
+  return {
+    messageId,
+    from,
+    to,
+    sentAt,
+    scheduledArrival,
+    status,
+    at,
+    droppedOnLink,
+    supersededBy,
+    hold,
+  };
 }
 
 function carrierOf({
@@ -186,19 +209,19 @@ function carrierOf({
   from,
   to,
   sentAt,
-  dueAt,
+  dueAt: scheduledArrival,
 }: Pick<Flight, 'id' | 'from' | 'to' | 'sentAt' | 'dueAt'>): Carrier {
   return {
-    flight: id,
+    messageId: id,
     from,
     to,
     sentAt,
-    dueAt,
-    fate: 'flying',
+    scheduledArrival,
+    status: 'flying',
     at: sentAt,
-    fibre: -1,
-    beatenBy: null,
-    waits: null,
+    droppedOnLink: -1,
+    supersededBy: null,
+    hold: null,
   };
 }
 
@@ -212,6 +235,6 @@ function dropRepeat(carriers: Carrier[], to: Slot): void {
 
 function latestOf(carriers: readonly Carrier[], flight: number): Carrier | undefined {
   for (let i = carriers.length - 1; i >= 0; i--)
-    if (carriers[i]!.flight === flight) return carriers[i];
+    if (carriers[i]!.messageId === flight) return carriers[i];
   return undefined;
 }

@@ -6,18 +6,18 @@ import type { World } from './world.ts';
 
 export class ReplicaReachability {
   private readonly world: World;
-  readonly cut: Set<number>;
-  labels: readonly number[];
+  readonly cutLinks: Set<number>;
+  componentOfSite: readonly number[];
   /** Directed host pairs whose messages are dropped or held back, e.g. "block 0/2" or "hold 0/2" (host indices). */
-  private readonly parted: Set<string>;
+  private readonly blockedPairs: Set<string>;
   /** Cache of the replicas that each replica can reach. Cleared on every fault. */
-  private known: (readonly ReplicaView[] | undefined)[] = [];
+  private reachableCache: (readonly ReplicaView[] | undefined)[] = [];
 
   constructor(world: World, original?: ReplicaReachability) {
     this.world = world;
-    this.cut = new Set(original?.cut);
-    this.labels = original?.labels ?? siteComponents(world, this.cut);
-    this.parted = new Set(original?.parted);
+    this.cutLinks = new Set(original?.cutLinks);
+    this.componentOfSite = original?.componentOfSite ?? siteComponents(world, this.cutLinks);
+    this.blockedPairs = new Set(original?.blockedPairs);
   }
 
   clone(): ReplicaReachability {
@@ -25,42 +25,43 @@ export class ReplicaReachability {
   }
 
   cutChanged(fibre: number, cut: boolean): void {
-    if (cut) this.cut.add(fibre);
-    else this.cut.delete(fibre);
-    this.labels = siteComponents(this.world, this.cut);
-    this.forget();
+    if (cut) this.cutLinks.add(fibre);
+    else this.cutLinks.delete(fibre);
+    this.componentOfSite = siteComponents(this.world, this.cutLinks);
+    this.clearCache();
   }
 
   pairChanged(fault: PairFault, pair: HostPair, on: boolean): void {
     const name = `${fault} ${pair.join('/')}`;
-    if (on) this.parted.add(name);
-    else this.parted.delete(name);
-    this.forget();
+    if (on) this.blockedPairs.add(name);
+    else this.blockedPairs.delete(name);
+    this.clearCache();
   }
 
   /** Clears the cache. Call when a replica becomes live or stops being live. */
-  forget(): void {
-    this.known = [];
+  clearCache(): void {
+    this.reachableCache = [];
   }
 
   from(slot: Slot, replicas: readonly ReplicaView[]): readonly ReplicaView[] {
-    return (this.known[slot] ??= this.search(slot, replicas));
+    return (this.reachableCache[slot] ??= this.findReachable(slot, replicas));
   }
 
-  private search(slot: Slot, replicas: readonly ReplicaView[]): readonly ReplicaView[] {
+  private findReachable(slot: Slot, replicas: readonly ReplicaView[]): readonly ReplicaView[] {
     const { host, site, service } = this.world.slots[slot]!;
     const all = this.world.services[service]!.slots.map((other) => replicas[other]!);
     return all.filter(({ up, paused, slot: other }) => {
       const there = this.world.slots[other]!;
-      if (!up || paused || this.labels[there.site] !== this.labels[site]) return false;
-      return !this.isParted(host, there.host);
+      if (!up || paused || this.componentOfSite[there.site] !== this.componentOfSite[site])
+        return false;
+      return !this.isBlocked(host, there.host);
     });
   }
 
   /** True if either direction between two hosts is blocked or held: a round trip needs both. */
-  private isParted(a: number, b: number): boolean {
+  private isBlocked(a: number, b: number): boolean {
     return [`${a}/${b}`, `${b}/${a}`].some(
-      (pair) => this.parted.has(`block ${pair}`) || this.parted.has(`hold ${pair}`),
+      (pair) => this.blockedPairs.has(`block ${pair}`) || this.blockedPairs.has(`hold ${pair}`),
     );
   }
 }

@@ -10,27 +10,27 @@ const FINEST: Micros = 250_000;
 export const SAMPLES_MAX = 240;
 
 export class Sampler {
-  private every: Micros = FINEST;
+  private interval: Micros = FINEST;
   private list: readonly MeterSample[] = [];
 
   get nextAt(): Micros {
-    return ((this.list.at(-1)?.at ?? 0) / this.every + 1) * this.every;
+    return ((this.list.at(-1)?.at ?? 0) / this.interval + 1) * this.interval;
   }
 
   get samples(): MeterSamples {
-    return { every: this.every, list: this.list };
+    return { every: this.interval, list: this.list };
   }
 
-  take(counters: Omit<MeterSample, 'at'>): void {
+  takeSample(counters: Omit<MeterSample, 'at'>): void {
     this.list = [...this.list, { at: this.nextAt, ...counters }];
     if (this.list.length <= SAMPLES_MAX) return;
-    this.every *= 2;
-    this.list = this.list.filter(({ at }) => at % this.every === 0);
+    this.interval *= 2;
+    this.list = this.list.filter(({ at }) => at % this.interval === 0);
   }
 
   clone(): Sampler {
     const copy = new Sampler();
-    copy.every = this.every;
+    copy.interval = this.interval;
     copy.list = this.list;
     return copy;
   }

@@ -13,9 +13,9 @@ const ROUND = 4096;
 export class SessionRounds {
   private readonly checker: SessionChecker;
   private readonly stamps: Stamps | undefined;
-  private readonly broken: (record: OperationRecord) => void;
+  private readonly onViolation: (record: OperationRecord) => void;
   /** The operations to check in the next batch. Held as records, not history events, to create less garbage. */
-  private readonly records: OperationRecord[] = [];
+  private readonly pendingBatch: OperationRecord[] = [];
 
   /** `broken` is called for each operation that violates a session guarantee. */
   constructor(
@@ -25,26 +25,26 @@ export class SessionRounds {
   ) {
     this.checker = checker;
     this.stamps = stamps;
-    this.broken = broken;
+    this.onViolation = broken;
     // The checker reads the current timestamps, so check the buffered operations before any timestamp changes.
-    if (stamps) stamps.beforeChange = () => this.finish();
+    if (stamps) stamps.beforeChange = () => this.flush();
   }
 
   push({ type, f, version, seen }: HistoryEvent, record: OperationRecord): void {
     if (type === 'invoke' ? f === 'read' : type !== 'ok') return;
     if (type === 'ok' && version !== undefined) this.stamps?.relyOn(version);
     if (type === 'ok' && seen !== undefined) this.stamps?.relyOn(seen);
-    if (this.records.push(record) === ROUND) this.finish();
+    if (this.pendingBatch.push(record) === ROUND) this.flush();
   }
 
   /** Checks the pending batch and returns the up-to-date checker. */
-  finish(): SessionChecker {
-    const { checker, records } = this;
-    for (const record of records) {
+  flush(): SessionChecker {
+    const { checker, pendingBatch } = this;
+    for (const record of pendingBatch) {
       if (record.outcome === null) checker.recordInvocation(record);
-      else if (checker.push(completionEvent(record), record).length > 0) this.broken(record);
+      else if (checker.push(completionEvent(record), record).length > 0) this.onViolation(record);
     }
-    records.length = 0;
+    pendingBatch.length = 0;
     return checker;
   }
 }

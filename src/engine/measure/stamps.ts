@@ -15,15 +15,15 @@ export class Stamps {
   /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;
   /** Number of protocol switches so far. Timestamps set after a switch are newer than all earlier ones. */
-  private eras: number;
+  private switchCount: number;
 
   constructor(stamps = new ByOperation<Stamp | null>(), eras = 0) {
     this.stamps = stamps;
-    this.eras = eras;
+    this.switchCount = eras;
   }
 
   beginAnew(): void {
-    this.eras++;
+    this.switchCount++;
   }
 
   get(version: VersionId): Stamp | undefined {
@@ -37,7 +37,10 @@ export class Stamps {
 
   set(version: VersionId, stamp: Stamp): void {
     if (this.stamps.get(version) !== undefined) this.beforeChange?.();
-    this.stamps.set(version, this.eras === 0 ? stamp : [stamp[0] + this.eras * ERA, stamp[1]]);
+    this.stamps.set(
+      version,
+      this.switchCount === 0 ? stamp : [stamp[0] + this.switchCount * ERA, stamp[1]],
+    );
   }
 
   /** True if `held` has the later timestamp, so `version` can never replace it. */
@@ -48,6 +51,6 @@ export class Stamps {
   }
 
   clone(): Stamps {
-    return new Stamps(this.stamps.clone(), this.eras);
+    return new Stamps(this.stamps.clone(), this.switchCount);
   }
 }

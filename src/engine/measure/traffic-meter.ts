@@ -15,15 +15,15 @@ export const MAX_LISTED_STALE_READS = 50;
 export class TrafficMeter {
   stale: StaleSummary = { reads: 0, worstK: 0, worstT: 0, latest: [] };
   private counts = { sent: 0, serving: 0, answered: 0 };
-  private reads = new ExactQuantiles();
-  private writes = new ExactQuantiles();
+  private readLatencies = new ExactQuantiles();
+  private writeLatencies = new ExactQuantiles();
 
   get traffic(): TrafficCounts {
     return { ...this.counts };
   }
 
   latency(): Measures['latency'] {
-    return { read: summary(this.reads), write: summary(this.writes) };
+    return { read: summary(this.readLatencies), write: summary(this.writeLatencies) };
   }
 
   sent(serves: OperationId): void {
@@ -34,11 +34,11 @@ export class TrafficMeter {
   finished(record: OperationRecord): void {
     if (isServed(record)) this.counts.answered++;
     if (record.outcome !== 'ok') return;
-    const list = record.op.f === 'read' ? this.reads : this.writes;
+    const list = record.op.f === 'read' ? this.readLatencies : this.writeLatencies;
     list.add(record.finishedAt - record.invokedAt);
   }
 
-  wasStale(read: StaleRead): void {
+  recordStaleRead(read: StaleRead): void {
     const { reads, worstK, worstT, latest } = this.stale;
     this.stale = {
       reads: reads + 1,
@@ -52,8 +52,8 @@ export class TrafficMeter {
     const copy = new TrafficMeter();
     copy.stale = this.stale;
     copy.counts = { ...this.counts };
-    copy.reads = this.reads.clone();
-    copy.writes = this.writes.clone();
+    copy.readLatencies = this.readLatencies.clone();
+    copy.writeLatencies = this.writeLatencies.clone();
     return copy;
   }
 }

@@ -6,7 +6,7 @@ import type { VersionId } from '../model.ts';
 
 interface ViolationSubject {
   readonly reader: OperationRecord | undefined;
-  readonly missed: VersionId | undefined;
+  readonly missedVersion: VersionId | undefined;
 }
 
 /** Compares two versions by timestamp: negative if `a` is older, undefined if either is unknown. */
@@ -20,10 +20,10 @@ export function readerOf(
   const [first, second] = violation.versions;
   if (violation.kind === 'fork') {
     const [a, b] = [history.operation(first ?? 0), history.operation(second ?? 0)];
-    if (!a || !b) return { reader: undefined, missed: undefined };
+    if (!a || !b) return { reader: undefined, missedVersion: undefined };
     return a.invokedIndex < b.invokedIndex
-      ? { reader: b, missed: a.id }
-      : { reader: a, missed: b.id };
+      ? { reader: b, missedVersion: a.id }
+      : { reader: a, missedVersion: b.id };
   }
   const orders = violation.edges.filter(({ why, from }) => why === 'real-time' && from !== INITIAL);
   if (violation.kind === 'order' && orders.length === 0) {
@@ -32,13 +32,13 @@ export function readerOf(
   if (second === INITIAL) {
     // Find the stale reader: the operation that read the initial value after version `first` had been observed.
     const staleEdge = orders.find(({ to }) => to !== violation.blame) ?? orders[0];
-    return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
+    return { reader: history.operation(staleEdge?.to ?? violation.blame), missedVersion: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
     // `violation.blame` is the operation that revealed the violation. The stale read may be a different operation.
-    return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
+    return { reader: history.operation(orders[0]?.to ?? violation.blame), missedVersion: second };
   }
-  return { reader: history.operation(violation.blame), missed: second };
+  return { reader: history.operation(violation.blame), missedVersion: second };
 }
 
 /** Given two conflicting versions, returns the newer one and the operation that read the older one. */
@@ -54,6 +54,6 @@ function subjectOfOrderConflict(
   const isOlder = wasOver(a, b) || (!wasOver(b, a) && (orderOf(first!, second!) ?? -1) < 0);
   const shown = edges.find(({ from, why }) => from === second && why === 'reads-from');
   return isOlder || !shown
-    ? { reader: history.operation(blame), missed: second }
-    : { reader: history.operation(shown.to), missed: first };
+    ? { reader: history.operation(blame), missedVersion: second }
+    : { reader: history.operation(shown.to), missedVersion: first };
 }

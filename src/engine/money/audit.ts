@@ -12,22 +12,21 @@ export const hasAccounts = ({ services }: Pick<Scenario, 'services'>): boolean =
 export class Audit implements Observer {
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];
-  private readonly accounts: readonly (readonly Key[])[];
+  private readonly accountsByService: readonly (readonly Key[])[];
   /**
    * For each service, the state of the replica that has applied the most log entries, even if that replica has since
    * crashed.
    */
-  private readonly furthest: (LedgerReplica & {
+  private readonly mostAdvancedReplicas: (LedgerReplica & {
     readonly branch: number;
     readonly index: number;
   })[] = [];
-  /** The lowest balance of each account that has been below zero. */
-  private readonly lowest = new Map<Key, number>();
+  private readonly lowestNegativeBalances = new Map<Key, number>();
 
   constructor(scenario: Scenario, replicas: () => readonly ReplicaView[]) {
     this.scenario = scenario;
     this.replicas = replicas;
-    this.accounts = Object.values(scenario.services).map(accountsAt);
+    this.accountsByService = Object.values(scenario.services).map(accountsAt);
   }
 
   clone(): never {
@@ -40,21 +39,22 @@ export class Audit implements Observer {
     if (!state) return;
     const index = lastAppliedOf({ protocol, state });
     const branch = branchOf(replica);
-    const known = this.furthest[service];
+    const known = this.mostAdvancedReplicas[service];
     if (known && (branch - known.branch || index - known.index) <= 0) return;
-    this.furthest[service] = { protocol, state, branch, index };
-    for (const account of this.accounts[service]!) {
+    this.mostAdvancedReplicas[service] = { protocol, state, branch, index };
+    for (const account of this.accountsByService[service]!) {
       const balance = protocol.held(state, account).data ?? 0;
-      if (balance < (this.lowest.get(account) ?? 0)) this.lowest.set(account, balance);
+      if (balance < (this.lowestNegativeBalances.get(account) ?? 0))
+        this.lowestNegativeBalances.set(account, balance);
     }
   }
 
   money(): Money | null {
-    return moneyBy(this.scenario, (service) => this.furthest[service]);
+    return moneyBy(this.scenario, (service) => this.mostAdvancedReplicas[service]);
   }
 
   /** The sum over all accounts of their worst overdraft, in rupees. */
   get belowZero(): number {
-    return [...this.lowest.values()].reduce((sum, balance) => sum - balance, 0);
+    return [...this.lowestNegativeBalances.values()].reduce((sum, balance) => sum - balance, 0);
   }
 }

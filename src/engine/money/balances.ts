@@ -28,21 +28,21 @@ export interface Booked {
 const FATES: Readonly<Record<string, Booked['fate']>> = { done: 'taken', queued: 'open' };
 
 export interface AccountBook {
-  readonly way: PaymentMethod;
+  readonly paymentMethod: PaymentMethod;
   /** The service that holds the account. */
-  readonly home: string;
+  readonly homeService: string;
   readonly key: Key;
   /** The account's initial balance, in rupees. */
-  readonly first: number;
+  readonly initialBalance: number;
   readonly balance: number;
   /** Each payment's status in this account's ledger, keyed by the client's operation id. */
-  readonly booked: ReadonlyMap<OperationId, Booked>;
+  readonly postings: ReadonlyMap<OperationId, Booked>;
   /** True if the payment `id`, which is not in the ledger yet, may still be recorded there. */
-  readonly mayCome: (id: OperationId) => boolean;
+  readonly mayStillBePosted: (id: OperationId) => boolean;
   /** The interval between settlement batches, if payments are settled in batches. */
-  readonly every?: Micros;
+  readonly batchInterval?: Micros;
   /** The clients' updates to this account, in history order. */
-  readonly asked: readonly OperationRecord[];
+  readonly clientUpdates: readonly OperationRecord[];
 }
 
 export type LedgerSource = Pick<Simulation, 'scenario' | 'history' | 'replicas'>;
@@ -77,14 +77,14 @@ export function convergedContent(
   return inOrder.at(-1)?.value ?? first;
 }
 
-function bookedIn(method: PaymentMethod, content: Content): AccountBook['booked'] {
+function bookedIn(method: PaymentMethod, content: Content): AccountBook['postings'] {
   if (method === 'wallet')
     return new Map(ledgerOf(content).entries.map(({ id }) => [id, { fate: 'taken' }]));
   const { postings } = method === 'card' ? accountOf(content) : clearingOf(content);
   return new Map(
-    postings.map(({ id, fate, ...more }): [OperationId, Booked] => [
+    postings.map(({ id, fate: status, ...more }): [OperationId, Booked] => [
       parentOperation(id),
-      { ...more, fate: FATES[fate] ?? 'refused' },
+      { ...more, fate: FATES[status] ?? 'refused' },
     ]),
   );
 }
@@ -94,40 +94,43 @@ export function booksIn(run: LedgerSource): readonly AccountBook[] {
   const kinds = new Map(Object.entries(scenario.services).map(([id, one]) => [id, kindsOf(one)]));
   const accounts = new Map<
     string,
-    { way: PaymentMethod; home: string; asked: OperationRecord[] }
+    { paymentMethod: PaymentMethod; homeService: string; clientUpdates: OperationRecord[] }
   >();
   for (const one of history) {
     const { service, op } = one;
     const method = METHODS[kinds.get(service)!(op.key).name];
     if (!method || op.f !== 'update') continue;
-    const home = method === 'wallet' ? service : bankOf(op.key);
-    const name = `${home}/${op.key}`;
-    if (!accounts.has(name)) accounts.set(name, { way: method, home, asked: [] });
-    accounts.get(name)!.asked.push(one);
+    const homeService = method === 'wallet' ? service : bankOf(op.key);
+    const name = `${homeService}/${op.key}`;
+    if (!accounts.has(name))
+      accounts.set(name, { paymentMethod: method, homeService, clientUpdates: [] });
+    accounts.get(name)!.clientUpdates.push(one);
   }
-  const copies = replicasByService(run);
-  return [...accounts.values()].map(({ way: method, home, asked }): AccountBook => {
-    const { key } = asked[0]!.op;
-    const kind = kinds.get(home)!(key);
-    const first = scenario.services[home]!.initial[key]!;
-    const all = copies.get(home)!;
-    const versions = all.flatMap(({ held }) => held.get(key) ?? []);
-    const content = convergedContent(versions, kind, kind.initial(first));
-    return {
-      way: method,
-      home,
-      key,
-      first,
-      balance: content.data ?? 0,
-      booked: bookedIn(method, content),
-      // True if the payment may still reach the ledger. Card payments and bank transfers are always retried, but a
-      // wallet payment survives only if some replica has it.
-      mayCome: (id) =>
-        method !== 'wallet' ||
-        versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||
-        all.some(({ replica }) => isOnDisk(replica, key, id)),
-      ...(kind.batches && { every: kind.batches.every }),
-      asked,
-    };
-  });
+  const replicas = replicasByService(run);
+  return [...accounts.values()].map(
+    ({ paymentMethod: method, homeService, clientUpdates }): AccountBook => {
+      const { key } = clientUpdates[0]!.op;
+      const kind = kinds.get(homeService)!(key);
+      const initialBalance = scenario.services[homeService]!.initial[key]!;
+      const all = replicas.get(homeService)!;
+      const versions = all.flatMap(({ held }) => held.get(key) ?? []);
+      const content = convergedContent(versions, kind, kind.initial(initialBalance));
+      return {
+        paymentMethod: method,
+        homeService,
+        key,
+        initialBalance,
+        balance: content.data ?? 0,
+        postings: bookedIn(method, content),
+        // True if the payment may still reach the ledger. Card payments and bank transfers are always retried, but a
+        // wallet payment survives only if some replica has it.
+        mayStillBePosted: (id) =>
+          method !== 'wallet' ||
+          versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||
+          all.some(({ replica }) => isOnDisk(replica, key, id)),
+        ...(kind.batches && { batchInterval: kind.batches.every }),
+        clientUpdates,
+      };
+    },
+  );
 }

@@ -22,8 +22,10 @@ export interface PartMeasures extends Measures {
 }
 
 export function releasedBill(run: LedgerSource, service: string): BillSeen {
-  const books = booksIn(run).filter(({ home }) => home === service);
-  const all = books.flatMap(({ asked, booked, way }) => asked.map((one) => ({ one, booked, way })));
+  const books = booksIn(run).filter(({ homeService }) => homeService === service);
+  const all = books.flatMap(({ clientUpdates, postings, paymentMethod }) =>
+    clientUpdates.map((one) => ({ one, booked: postings, way: paymentMethod })),
+  );
   const phones = all
     .filter(({ one }) => one.byHand)
     .map(({ one, booked, way }): [string, Fared] => [

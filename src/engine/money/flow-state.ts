@@ -33,9 +33,9 @@ function inLedger(content: Content, call: OperationId): CallEffect {
 
 /** The effect that one call of a multi-step payment had on the account whose state is `content`. */
 function inAccount(content: Content, call: OperationId): CallEffect {
-  const { fate = 'none', repeats } =
+  const { fate: status = 'none', repeats } =
     accountOf(content).postings?.find(({ id }) => id === call) ?? {};
-  return { effect: fate === 'busy' ? 'refused' : fate, ...(repeats && { repeats }) };
+  return { effect: status === 'busy' ? 'refused' : status, ...(repeats && { repeats }) };
 }
 
 /** Queries the current state of multi-step payments. Each replica and key is read lazily, at most once. */

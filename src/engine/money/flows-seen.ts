@@ -192,7 +192,9 @@ export function flowsSeen(simulation: Simulation, flows: Flows, service: string)
   );
   const late = asked.filter(({ outcome }) => outcome === 'unknown');
   const pending = late.filter(({ id }) => flows.inquiry(id)?.told === null);
-  const latest = new Map(asked.filter(({ byHand }) => byHand).map((one) => [one.client, one]));
+  const latest = new Map(
+    asked.filter(({ byHand: isManual }) => isManual).map((one) => [one.client, one]),
+  );
   const ends = late.flatMap(({ id, service: caller, op }) => {
     const table = read.tableOf(caller, op.key)!;
     const stage = stageIn(read.newest(caller, op.key), id);

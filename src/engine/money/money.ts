@@ -191,8 +191,8 @@ export function moneyBy(
   /** For each payment, the money that has been debited but not yet credited. */
   const owed = new Map<OperationId, number>();
   for (const posting of postings.values()) {
-    const { id, amount, fate } = posting;
-    if (amount < 0 ? counts(posting) : fate === 'done')
+    const { id, amount, fate: status } = posting;
+    if (amount < 0 ? counts(posting) : status === 'done')
       owed.set(parentOperation(id), (owed.get(parentOperation(id)) ?? 0) - amount);
   }
   for (const [payment, rupees] of owed) away[destinationOf(payment)] += Math.max(0, rupees);

@@ -154,10 +154,10 @@ function tallyOf(
 function pendingStatusOf(flows: FlowQueries, id: OperationId): PendingPaymentStatus | null {
   const inquiry = flows.inquiry(id);
   if (!inquiry) return null;
-  const { checks, nextAt, seen, told } = inquiry;
+  const { checks, nextAt, seen, told: recordedOutcome } = inquiry;
   const stage =
     (seen && paymentsOf<Stage>(seen.content).find((one) => one.id === id)?.stage) ?? null;
-  return { checks, nextAt, last: seen && { stage, at: seen.at }, told };
+  return { checks, nextAt, last: seen && { stage, at: seen.at }, told: recordedOutcome };
 }
 
 function trackLastPayment(
@@ -230,15 +230,15 @@ function signsOf(simulation: Simulation, banks: readonly BankView[]): PaymentsVi
  * between banks (a payment switch). Null if there is no such service.
  */
 export function paymentsViewOf(simulation: Simulation, flows: FlowQueries): PaymentsView | null {
-  const { scenario, history, hands } = simulation;
+  const { scenario, history, hands: manualOperations } = simulation;
   const [caller] = Object.entries(scenario.services).find(([, one]) => payersAt(one)[0]) ?? [];
   if (caller === undefined) return null;
   const money = moneyIn(simulation);
   const known = new Map(paymentsIn(simulation).map((payment) => [payment.id, payment]));
   const banks = banksOf(simulation, caller, flows);
-  const byHand = hands.filter(paymentFieldsOf);
-  const phones = [...new Set(byHand.map(({ client }) => client))].map((index) => {
-    const own = byHand.filter(({ client }) => client === index);
+  const manualPayments = manualOperations.filter(paymentFieldsOf);
+  const phones = [...new Set(manualPayments.map(({ client }) => client))].map((index) => {
+    const own = manualPayments.filter(({ client }) => client === index);
     return [scenario.clients[index]!.id, trackLastPayment(own, known, money, flows)] as const;
   });
   return {

@@ -57,36 +57,44 @@ export function paymentAmountOf({ op }: OperationRecord): number {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-type Discrepancy = Omit<Conflict, 'way' | 'key' | 'payments'> & { of: readonly OperationRecord[] };
+type Discrepancy = Omit<Conflict, 'way' | 'key' | 'payments'> & {
+  operations: readonly OperationRecord[];
+};
 
 function discrepancyOf(
   one: OperationRecord,
-  { booked, mayCome, every = Infinity }: AccountBook,
+  { postings, mayStillBePosted, batchInterval = Infinity }: AccountBook,
 ): Discrepancy | null {
-  const { fate, batch = 0 } = booked.get(one.id) ?? {};
-  const [of, rupees] = [[one], paymentAmountOf(one)];
+  const { fate: status, batch = 0 } = postings.get(one.id) ?? {};
+  const [operations, rupees] = [[one], paymentAmountOf(one)];
   if (one.outcome !== 'ok')
-    return fate === 'taken' ? { kind: 'untold', of, rupees: -rupees } : null;
-  if (fate === 'refused') return { kind: 'declined', of, rupees };
-  if (fate !== 'taken') return { kind: mayCome(one.id) ? 'waiting' : 'forgotten', of, rupees };
-  const isLate = batch - one.invokedAt > every + BATCH_GRACE;
-  return isLate ? { kind: 'late', of, rupees: 0, paidAt: batch } : null;
+    return status === 'taken' ? { kind: 'untold', operations, rupees: -rupees } : null;
+  if (status === 'refused') return { kind: 'declined', operations, rupees };
+  if (status !== 'taken')
+    return { kind: mayStillBePosted(one.id) ? 'waiting' : 'forgotten', operations, rupees };
+  const isLate = batch - one.invokedAt > batchInterval + BATCH_GRACE;
+  return isLate ? { kind: 'late', operations, rupees: 0, paidAt: batch } : null;
 }
 
 /** The balance below which an account is overdrawn: 0, or its initial balance if that was negative. */
 const floorOf = (first: number): number => Math.min(0, first);
 
-function belowZero({ asked, booked, first }: AccountBook): Discrepancy | null {
-  const taken = asked.filter(({ id }) => booked.get(id)?.fate === 'taken');
-  const left = first - sum(taken.map(paymentAmountOf));
-  const short = floorOf(first) - left;
+function belowZero({ clientUpdates, postings, initialBalance }: AccountBook): Discrepancy | null {
+  const taken = clientUpdates.filter(({ id }) => postings.get(id)?.fate === 'taken');
+  const left = initialBalance - sum(taken.map(paymentAmountOf));
+  const short = floorOf(initialBalance) - left;
   if (short <= 0) return null;
   const lastOfEach = new Map(taken.map((one) => [one.replica, one]));
   const knew = [...lastOfEach.values()].map(
     ({ seen }) => new Set(seen && ledgerOf(seen).entries.map(({ id }) => id)),
   );
-  const of = taken.filter(({ id }) => knew.some((ids) => !ids.has(id)));
-  return { kind: 'below-zero', of, rupees: short, from: left + sum(of.map(paymentAmountOf)) };
+  const operations = taken.filter(({ id }) => knew.some((ids) => !ids.has(id)));
+  return {
+    kind: 'below-zero',
+    operations,
+    rupees: short,
+    from: left + sum(operations.map(paymentAmountOf)),
+  };
 }
 
 /** Reconciles the accounts in `books` with the replies to clients. Discrepancies are sorted by kind. */
@@ -103,18 +111,25 @@ export function reconcile(
     amount: paymentAmountOf(one),
   });
   const conflicts = books.flatMap((book) =>
-    [belowZero(book), ...book.asked.map((one) => discrepancyOf(one, book))]
+    [belowZero(book), ...book.clientUpdates.map((one) => discrepancyOf(one, book))]
       .filter((found) => found !== null)
-      .map(({ of, ...found }): Conflict => {
-        return { ...found, way: book.way, key: book.key, payments: of.map(paid) };
+      .map(({ operations, ...found }): Conflict => {
+        return { ...found, way: book.paymentMethod, key: book.key, payments: operations.map(paid) };
       }),
   );
   const rank = ({ kind }: Conflict): number => CONFLICT_KINDS.indexOf(kind);
-  const answered = books.flatMap(({ asked }) => asked.filter(({ outcome }) => outcome === 'ok'));
+  const answered = books.flatMap(({ clientUpdates }) =>
+    clientUpdates.filter(({ outcome }) => outcome === 'ok'),
+  );
   return {
     conflicts: conflicts.sort((a, b) => rank(a) - rank(b) || a.payments[0]!.at - b.payments[0]!.at),
     told: sum(answered.map(paymentAmountOf)),
-    covered: sum(books.map(({ first, balance }) => first - Math.max(floorOf(first), balance))),
+    covered: sum(
+      books.map(
+        ({ initialBalance, balance }) =>
+          initialBalance - Math.max(floorOf(initialBalance), balance),
+      ),
+    ),
   };
 }
 

@@ -38,32 +38,33 @@ export class Conditions {
   private readonly settings: (readonly Setting[])[];
   private readonly storms: (readonly Storm[])[];
   /** By link: true if it is lossless and was never changed, which allows a fast path. */
-  private readonly plain: boolean[];
+  private readonly isUnimpairedByLink: boolean[];
 
   constructor(fibres: readonly { readonly loss: number }[], original?: Conditions) {
     this.initial = original?.initial ?? fibres.map(({ loss }) => ({ since: 0, loss, extra: 0 }));
     this.settings = original?.settings.slice() ?? fibres.map(() => []);
     this.storms = original?.storms.slice() ?? fibres.map(() => []);
-    this.plain = original?.plain.slice() ?? fibres.map(({ loss }) => loss === 0);
+    this.isUnimpairedByLink =
+      original?.isUnimpairedByLink.slice() ?? fibres.map(({ loss }) => loss === 0);
   }
 
-  isPlain(fibre: number): boolean {
-    return this.plain[fibre]!;
+  isUnimpaired(fibre: number): boolean {
+    return this.isUnimpairedByLink[fibre]!;
   }
 
   set(now: Micros, fibre: number, what: 'loss' | 'extra', value: number): void {
-    this.plain[fibre] = false;
-    const current = this.setting(fibre, now);
+    this.isUnimpairedByLink[fibre] = false;
+    const current = this.settingAt(fibre, now);
     this.settings[fibre] = [...this.settings[fibre]!, { ...current, since: now, [what]: value }];
   }
 
-  storm(from: Micros, fibre: number, until: Micros): void {
-    this.plain[fibre] = false;
+  addStorm(from: Micros, fibre: number, until: Micros): void {
+    this.isUnimpairedByLink[fibre] = false;
     this.storms[fibre] = [...this.storms[fibre]!, { from, until }];
   }
 
   at(now: Micros, fibre: number): FibreCondition {
-    const { loss, extra } = this.setting(fibre, now);
+    const { loss, extra } = this.settingAt(fibre, now);
     let stormUntil: Micros | null = null;
     for (const { from, until } of this.storms[fibre]!) {
       if (from <= now && now < until) stormUntil = Math.max(stormUntil ?? 0, until);
@@ -75,15 +76,15 @@ export class Conditions {
    * The time to cross the link for a message that enters at `enter`, including any slowdown from faults. `usual` is the
    * normal propagation time, and `onTheWire` the normal transmission time.
    */
-  crossing(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
-    if (this.isPlain(fibre)) return usual + onTheWire;
-    const { extra } = this.setting(fibre, enter);
+  crossingTime(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
+    if (this.isUnimpaired(fibre)) return usual + onTheWire;
+    const { extra } = this.settingAt(fibre, enter);
     if (!this.isStormy(fibre, enter)) return usual + onTheWire + extra;
     return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extra;
   }
 
-  loss(fibre: number, enter: Micros): number {
-    const { loss } = this.setting(fibre, enter);
+  lossProbability(fibre: number, enter: Micros): number {
+    const { loss } = this.settingAt(fibre, enter);
     return this.isStormy(fibre, enter) ? Math.min(1, loss + STORM_LOSS) : loss;
   }
 
@@ -97,7 +98,7 @@ export class Conditions {
     return new Conditions([], this);
   }
 
-  private setting(fibre: number, at: Micros): Setting {
+  private settingAt(fibre: number, at: Micros): Setting {
     const settings = this.settings[fibre]!;
     for (let i = settings.length - 1; i >= 0; i--) {
       if (settings[i]!.since <= at) return settings[i]!;

@@ -14,18 +14,17 @@ export interface FastPathHop {
   readonly fibre: number;
   readonly forward: boolean;
   readonly delay: Delay;
-  /** Extra delay for a link between regions. */
-  readonly remote: Micros;
+  readonly crossRegionDelay: Micros;
   /** The precomputed hash of this link. Combined with a message's identity, it determines that message's random delay. */
-  readonly prefix: number;
+  readonly linkHash: number;
 }
 
 const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
   setKey(from, to, classIndex, reason.cause, index);
 
 /** Draws a message's random delay on one link. Call `drawFor` with the message first. */
-const crossing = ({ delay, remote, prefix }: FastPathHop): Micros =>
-  unboxed(Math.max(1, sampleDelay(delay, keyedDraw(prefix))) + remote);
+const crossing = ({ delay, crossRegionDelay, linkHash }: FastPathHop): Micros =>
+  unboxed(Math.max(1, sampleDelay(delay, keyedDraw(linkHash))) + crossRegionDelay);
 
 export class FastPath implements RouteResolver {
   private readonly hops: readonly FastPathHop[];

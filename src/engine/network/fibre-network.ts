@@ -48,12 +48,12 @@ type Flying = readonly (Transit | undefined)[];
 export class FibreNetwork implements Network {
   private readonly spec: NetworkSpec;
   /** The routes with no link cut. A message that has no working route follows these until it is lost at a cut. */
-  private readonly intact: RoutingTable;
+  private readonly faultFreeRoutes: RoutingTable;
   private readonly latencies: LinkLatencies;
-  private position: Int16Array;
+  private cutPositions: Int16Array;
   private changedAt: Float64Array;
   /** By link: 1 if the routing tables consider it cut. */
-  private known: Uint8Array;
+  private isKnownCut: Uint8Array;
   private table: RoutingTable;
   /** Paths computed from `table`, with the same indexing. Clones share the cache until the table changes. */
   private pathCache: (LinkPath | undefined)[];
@@ -67,16 +67,18 @@ export class FibreNetwork implements Network {
 
   constructor(spec: NetworkSpec, original?: FibreNetwork) {
     this.spec = spec;
-    this.intact = original?.intact ?? routingTable(spec.sites, spec.fibres, () => false);
+    this.faultFreeRoutes =
+      original?.faultFreeRoutes ?? routingTable(spec.sites, spec.fibres, () => false);
     this.latencies =
       original?.latencies ?? new LinkLatencies(spec.sites, spec.fibres, spec.paths ?? []);
-    this.table = original?.table ?? this.intact;
+    this.table = original?.table ?? this.faultFreeRoutes;
     this.pathCache = original?.pathCache ?? new Array<LinkPath>(this.table.length);
     this.fastPaths = original?.fastPaths ?? new Array<FastPath>(this.table.length);
     this.hasDuplication = spec.fibres.some(({ duplication }) => duplication);
-    this.position = original?.position.slice() ?? new Int16Array(spec.fibres.length).fill(WHOLE);
+    this.cutPositions =
+      original?.cutPositions.slice() ?? new Int16Array(spec.fibres.length).fill(WHOLE);
     this.changedAt = original?.changedAt.slice() ?? new Float64Array(spec.fibres.length);
-    this.known = original?.known.slice() ?? new Uint8Array(spec.fibres.length);
+    this.isKnownCut = original?.isKnownCut.slice() ?? new Uint8Array(spec.fibres.length);
     this.conditions = original?.conditions.clone() ?? new Conditions(spec.fibres);
   }
 
@@ -85,7 +87,7 @@ export class FibreNetwork implements Network {
   }
 
   get cuts(): readonly number[] {
-    return Array.from(this.position);
+    return Array.from(this.cutPositions);
   }
 
   clone(): FibreNetwork {
@@ -97,14 +99,14 @@ export class FibreNetwork implements Network {
     const place = toSite * this.spec.sites + fromSite;
     let path = this.fastPaths[place];
     if (path === undefined) path = this.fastPaths[place] = this.fastPath(fromSite, toSite, draws);
-    if (path === null || resent !== null) return this.plan(now, transit, draws);
+    if (path === null || resent !== null) return this.planRoute(now, transit, draws);
     transit.course = path;
     transit.dueAt = now + (path.duration(transit) || LOCAL);
   }
 
   private fastPath(from: number, to: number, draws: KeyedRandom): FastPath | null {
     const hops = this.pathBetween(from, to).map(({ fibre, forward }) => {
-      const isPlain = this.position[fibre] === WHOLE && this.conditions.isPlain(fibre);
+      const isPlain = this.cutPositions[fibre] === WHOLE && this.conditions.isUnimpaired(fibre);
       const isOpen = isPlain && this.spec.fibres[fibre]!.capacity === undefined;
       return isOpen ? this.latencies.hop(fibre, forward, draws) : null;
     });
@@ -115,7 +117,7 @@ export class FibreNetwork implements Network {
     this.fastPaths = new Array<FastPath>(this.table.length);
   }
 
-  private plan(now: Micros, transit: Transit, draws: KeyedRandom): void {
+  private planRoute(now: Micros, transit: Transit, draws: KeyedRandom): void {
     const at = now + transit.accessBefore;
     const access = at > now ? [{ fibre: -1, forward: true, enter: now, exit: at }] : NOWHERE;
     this.completeRoute(transit, access, transit.fromSite, at, draws);
@@ -133,8 +135,8 @@ export class FibreNetwork implements Network {
   }
 
   cut(now: Micros, fibre: number, where: number, flying: Flying, draws: KeyedRandom): boolean {
-    if (this.position[fibre] !== WHOLE) return false;
-    this.position[fibre] = where;
+    if (this.cutPositions[fibre] !== WHOLE) return false;
+    this.cutPositions[fibre] = where;
     this.changedAt[fibre] = now;
     this.clearFastPaths();
     // Scan all messages in flight: cuts are too rare to justify an index by link.
@@ -149,8 +151,8 @@ export class FibreNetwork implements Network {
   }
 
   heal(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): boolean {
-    if (this.position[fibre] === WHOLE) return false;
-    this.position[fibre] = WHOLE;
+    if (this.cutPositions[fibre] === WHOLE) return false;
+    this.cutPositions[fibre] = WHOLE;
     this.changedAt[fibre] = now;
     this.clearFastPaths();
     for (const transit of flying) {
@@ -174,7 +176,7 @@ export class FibreNetwork implements Network {
   }
 
   storm(now: Micros, fibre: number, until: Micros, flying: Flying, draws: KeyedRandom): void {
-    this.conditions.storm(now, fibre, until);
+    this.conditions.addStorm(now, fibre, until);
     this.retime(now, fibre, flying, draws);
   }
 
@@ -184,35 +186,39 @@ export class FibreNetwork implements Network {
 
   updateTables(now: Micros, flying: Flying, draws: KeyedRandom): void {
     let changed = false;
-    this.position.forEach((where, fibre) => {
+    this.cutPositions.forEach((where, fibre) => {
       const isCut = where === WHOLE ? 0 : 1;
       // Routing notices a cut or heal only once it has lasted for `detectionDelay`.
-      if (this.known[fibre] === isCut || this.changedAt[fibre]! + this.spec.detectionDelay > now)
+      if (
+        this.isKnownCut[fibre] === isCut ||
+        this.changedAt[fibre]! + this.spec.detectionDelay > now
+      )
         return;
-      this.known[fibre] = isCut;
+      this.isKnownCut[fibre] = isCut;
       changed = true;
     });
     if (!changed) return;
     this.table = routingTable(
       this.spec.sites,
       this.spec.fibres,
-      (fibre) => this.known[fibre] === 1,
+      (fibre) => this.isKnownCut[fibre] === 1,
     );
     this.pathCache = new Array<LinkPath>(this.table.length);
     this.clearFastPaths();
     for (const transit of flying) {
-      if (transit?.fate === 'flying') this.replan(transit, now, draws);
+      if (transit?.fate === 'flying') this.reroute(transit, now, draws);
     }
   }
 
   /** Reroutes a message from its next site if its route uses a link now known to be cut. */
-  private replan(transit: Transit, now: Micros, draws: KeyedRandom): void {
+  private reroute(transit: Transit, now: Micros, draws: KeyedRandom): void {
     const { route } = transit;
     const next = route.findIndex((leg) => leg.fibre >= 0 && leg.enter >= now);
     if (next < 0) return;
     const { fibre, forward, enter } = route[next]!;
     if (transit.doom && transit.doom.at < enter) return;
-    if (!route.some((leg, i) => i >= next && leg.fibre >= 0 && this.known[leg.fibre] === 1)) return;
+    if (!route.some((leg, i) => i >= next && leg.fibre >= 0 && this.isKnownCut[leg.fibre] === 1))
+      return;
     const { a, b } = this.spec.fibres[fibre]!;
     this.completeRoute(transit, route.slice(0, next), forward ? a : b, enter, draws);
     this.predictDrop(transit, now, draws);
@@ -233,7 +239,7 @@ export class FibreNetwork implements Network {
     for (const leg of before) route[legs++] = leg;
     for (const { fibre, forward } of path) {
       const enter = time;
-      time += this.crossing(fibre, forward, enter, transit, draws);
+      time += this.crossingTime(fibre, forward, enter, transit, draws);
       route[legs++] = { fibre, forward, enter, exit: time };
     }
     if (accessAfter > 0) {
@@ -249,7 +255,7 @@ export class FibreNetwork implements Network {
     const known = this.pathCache[row + from];
     if (known) return known;
     // If cuts leave no route, use the fault-free one, so that the map shows the message being dropped at the cut.
-    const table = this.table[row + from]! >= 0 ? this.table : this.intact;
+    const table = this.table[row + from]! >= 0 ? this.table : this.faultFreeRoutes;
     const path = [];
     for (let site = from; site !== to;) {
       const fibre = table[row + site]!;
@@ -274,7 +280,7 @@ export class FibreNetwork implements Network {
         const enter = time;
         const access = leg.exit - leg.enter;
         time +=
-          leg.fibre < 0 ? access : this.crossing(leg.fibre, leg.forward, enter, transit, draws);
+          leg.fibre < 0 ? access : this.crossingTime(leg.fibre, leg.forward, enter, transit, draws);
         return { ...leg, enter, exit: time };
       });
       transit.dueAt = time;
@@ -282,18 +288,18 @@ export class FibreNetwork implements Network {
     }
   }
 
-  private crossing(
+  private crossingTime(
     fibre: number,
     forward: boolean,
     enter: Micros,
     transit: Transit,
     draws: KeyedRandom,
   ): Micros {
-    const usual = this.latencies.crossing(fibre, forward, transit, draws);
+    const usual = this.latencies.crossingTime(fibre, forward, transit, draws);
     const { capacity } = this.spec.fibres[fibre]!;
     const bytes = capacity === undefined ? 0 : (this.spec.bytes?.(transit) ?? 0);
     const onTheWire = bytes === 0 ? 0 : Math.ceil((bytes * 1_000_000) / capacity!);
-    return unboxed(this.conditions.crossing(fibre, enter, usual, onTheWire));
+    return unboxed(this.conditions.crossingTime(fibre, enter, usual, onTheWire));
   }
 
   /** Records in `transit.doom` the first random loss or cut that lies ahead of the message, if any. */
@@ -301,7 +307,8 @@ export class FibreNetwork implements Network {
     transit.doom = null;
     for (const leg of transit.route) {
       if (leg.fibre < 0 || leg.exit < now) continue;
-      if (this.position[leg.fibre] === WHOLE && this.conditions.isPlain(leg.fibre)) continue;
+      if (this.cutPositions[leg.fibre] === WHOLE && this.conditions.isUnimpaired(leg.fibre))
+        continue;
       transit.doom = this.dropOn(leg, transit, now, draws);
       if (transit.doom) return;
     }
@@ -310,7 +317,7 @@ export class FibreNetwork implements Network {
   private dropOn(leg: Leg, transit: Transit, now: Micros, draws: KeyedRandom): DeathRecord | null {
     const { fibre, forward, enter, exit } = leg;
     if (this.conditions.flaps(fibre, enter, draws)) return deathOn(leg, enter, 'loss');
-    const loss = this.conditions.loss(fibre, enter);
+    const loss = this.conditions.lossProbability(fibre, enter);
     const length = exit - enter;
     let lostAt = Infinity;
     if (loss > 0) {
@@ -319,7 +326,7 @@ export class FibreNetwork implements Network {
       // needed.
       if (drawn < loss) lostAt = enter + Math.floor((drawn / loss) * length);
     }
-    const where = this.position[fibre]!;
+    const where = this.cutPositions[fibre]!;
     if (where !== WHOLE) {
       const share = forward ? where : 1000 - where;
       const cutAt = enter + Math.floor((length * share) / 1000);

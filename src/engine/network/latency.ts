@@ -22,9 +22,9 @@ export interface PathSpec {
 
 interface Path extends PathSpec {
   /** Sum of the links' expected latencies along the shortest route between the two sites. */
-  readonly distance: number;
+  readonly expectedLatency: number;
   /** Identifies this path to the random number generator. Negative, to avoid clashing with link indices. */
-  readonly entity: number;
+  readonly randomKey: number;
 }
 
 const LATENCY = purpose('latency');
@@ -52,42 +52,42 @@ function delayOf(classes: ClassDelays | undefined, transit: Transit): Delay | un
 
 export class LinkLatencies {
   private readonly fibres: readonly FibreSpec[];
-  private readonly sites: number;
+  private readonly siteCount: number;
   private readonly paths: ReadonlyMap<number, Path>;
 
   constructor(sites: number, fibres: readonly FibreSpec[], paths: readonly PathSpec[]) {
     this.fibres = fibres;
-    this.sites = sites;
+    this.siteCount = sites;
     const open = fibres.map(({ a, b }, index) => ({ a, b, cost: costOf(fibres[index]!) }));
     this.paths = new Map(
       paths.map((path) => {
         const place = path.from * sites + path.to;
-        const distance = distances(sites, open, path.to)[path.from]!;
-        return [place, { ...path, distance, entity: -1 - place }];
+        const expectedLatency = distances(sites, open, path.to)[path.from]!;
+        return [place, { ...path, expectedLatency, randomKey: -1 - place }];
       }),
     );
   }
 
   /** Returns the link's precomputed delay parameters, or null if its delay depends on message class or site pair. */
   hop(fibre: number, forward: boolean, draws: KeyedRandom): FastPathHop | null {
-    const { latency, reverse, classes, remote = 0 } = this.fibres[fibre]!;
+    const { latency, reverse, classes, remote: crossRegionDelay = 0 } = this.fibres[fibre]!;
     if (classes || this.paths.size > 0) return null;
     const delay = forward ? latency : (reverse ?? latency);
-    return { fibre, forward, delay, remote, prefix: draws.prefix(LATENCY, fibre) };
+    return { fibre, forward, delay, crossRegionDelay, linkHash: draws.prefix(LATENCY, fibre) };
   }
 
   /** Samples the time that a message takes to cross one link (at least 1 µs). */
-  crossing(fibre: number, forward: boolean, transit: Transit, draws: KeyedRandom): Micros {
+  crossingTime(fibre: number, forward: boolean, transit: Transit, draws: KeyedRandom): Micros {
     const spec = this.fibres[fibre]!;
     const remote = spec.remote ?? 0;
     const path =
       this.paths.size > 0
-        ? this.paths.get(transit.fromSite * this.sites + transit.toSite)
+        ? this.paths.get(transit.fromSite * this.siteCount + transit.toSite)
         : undefined;
     if (path) {
       const delay = delayOf(path.classes, transit) ?? path.latency;
-      const whole = sampleDelay(delay, draw(draws, path.entity, transit));
-      return Math.max(1, Math.round((whole * costOf(spec)) / path.distance)) + remote;
+      const whole = sampleDelay(delay, draw(draws, path.randomKey, transit));
+      return Math.max(1, Math.round((whole * costOf(spec)) / path.expectedLatency)) + remote;
     }
     const oneWay = forward ? spec.latency : (spec.reverse ?? spec.latency);
     const delay = delayOf(spec.classes, transit) ?? oneWay;

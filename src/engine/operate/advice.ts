@@ -88,7 +88,7 @@ export function adviceOf(
   const sound = alternatives.flatMap((alternative, at) => {
     const result = results[at];
     const isComparable = result && result.requests >= (1 - MARGIN) * incident.requests;
-    return isComparable && result.broken.length === 0 ? [{ alternative, result }] : [];
+    return isComparable && result.violatedGuarantees.length === 0 ? [{ alternative, result }] : [];
   });
   const harms = (['unanswered', 'inconsistent'] as const).toSorted(
     (a, b) => incident[b] - incident[a],
@@ -98,7 +98,11 @@ export function adviceOf(
       .filter(
         ({ result }) => incident[helps] > 0 && result[helps] <= (1 - MARGIN) * incident[helps],
       )
-      .sort((a, b) => a.result[helps] - b.result[helps] || a.result.wrong - b.result.wrong)
+      .sort(
+        (a, b) =>
+          a.result[helps] - b.result[helps] ||
+          a.result.unansweredOrInconsistent - b.result.unansweredOrInconsistent,
+      )
       .map(({ alternative, result: { unanswered, inconsistent } }) => ({
         ...alternative,
         helps,

@@ -11,12 +11,12 @@ import type { Watch } from './watch.ts';
 
 export interface Alert {
   readonly name: AlertName;
-  readonly raised: Micros;
-  cleared: Micros | null;
+  readonly raisedAt: Micros;
+  clearedAt: Micros | null;
   /** The monitored metric's highest value while the alert was firing. */
   peak: number;
   /** False for a false alarm: replicas were suspected to be down, but none had a fault. */
-  isTrue: boolean;
+  isTruePositive: boolean;
 }
 
 const tickOf = (time: Micros): number => Math.ceil(time / TICK);
@@ -38,7 +38,7 @@ function failingSpans(
     const at = failedAt(one);
     return [
       ...(at === null ? [] : [{ one, at, isAnswer: false }]),
-      ...(one.state === 'answered' ? [{ one, at: one.until, isAnswer: true }] : []),
+      ...(one.state === 'answered' ? [{ one, at: one.settledAt, isAnswer: true }] : []),
     ];
   });
   const spans: Span[] = [];
@@ -95,7 +95,7 @@ export function alertsOf(
   ): Signal => {
     const failed = recent(all.flatMap((one) => failedAt(one) ?? []));
     const known = recent(
-      all.flatMap((one) => failedAt(one) ?? (one.state === 'waiting' ? [] : one.until)),
+      all.flatMap((one) => failedAt(one) ?? (one.state === 'waiting' ? [] : one.settledAt)),
     );
     const failing = during(failingSpans(all, failedAt));
     return {
@@ -104,7 +104,9 @@ export function alertsOf(
     };
   };
   const right = ongoing(suspicions.all.filter(({ faultSince }) => faultSince !== null));
-  const answers = recent(due.flatMap(({ state, until }) => (state === 'answered' ? until : [])));
+  const answers = recent(
+    due.flatMap(({ state, settledAt }) => (state === 'answered' ? settledAt : [])),
+  );
   const stalledFor = new Float64Array(ticks.length);
   for (const { since, noticedAt, answeredAt } of stallsOf(due, baseline, thresholds.outage)) {
     const from = tickOf(noticedAt);
@@ -114,16 +116,17 @@ export function alertsOf(
   }
   const signals: Record<AlertName, Signal> = {
     suspicion: { valueAt: ongoing(suspicions.all) },
-    lag: { valueAt: (tick) => ticks[tick]!.lag },
+    lag: { valueAt: (tick) => ticks[tick]!.replicationLag },
     violation: {
       valueAt: recent(measures.violations.map(({ time }) => time)),
       isHeldAt: (tick) => answers(tick) === 0,
     },
     refusedWrites: share(
       due.filter(({ request }) => isSent(request) && request.op.f !== 'read'),
-      ({ request, until }) => (isSent(request) && request.outcome === 'failed' ? until : null),
+      ({ request, settledAt }) =>
+        isSent(request) && request.outcome === 'failed' ? settledAt : null,
     ),
-    errors: share(due, ({ missedAt }) => missedAt),
+    errors: share(due, ({ failedOrOverdueAt }) => failedOrOverdueAt),
     outage: { valueAt: (tick) => stalledFor[tick]! },
     splitBrain: { valueAt: ongoing(primaries.splitBrains) },
   };
@@ -135,15 +138,21 @@ export function alertsOf(
       if (value > 0 && value >= thresholds[name]) {
         if (!open)
           alerts.push(
-            (open = { name, raised: tick * TICK, cleared: null, peak: 0, isTrue: false }),
+            (open = {
+              name,
+              raisedAt: tick * TICK,
+              clearedAt: null,
+              peak: 0,
+              isTruePositive: false,
+            }),
           );
         open.peak = Math.max(open.peak, value);
-        open.isTrue ||= name !== 'suspicion' || right(tick) > 0;
+        open.isTruePositive ||= name !== 'suspicion' || right(tick) > 0;
       } else if (open && !signals[name].isHeldAt?.(tick)) {
-        open.cleared = tick * TICK;
+        open.clearedAt = tick * TICK;
         open = null;
       }
     }
   }
-  return alerts.sort((a, b) => a.raised - b.raised);
+  return alerts.sort((a, b) => a.raisedAt - b.raisedAt);
 }

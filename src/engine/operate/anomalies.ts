@@ -17,7 +17,7 @@ import type { Watch } from './watch.ts';
 export interface WrongAnswer {
   readonly anomaly: AnswerAnomaly;
   /** The guarantee that this anomaly violates; null if the configuration allows it. */
-  readonly breaks: string | null;
+  readonly violatedGuarantee: string | null;
 }
 
 const ANOMALY_OF: Partial<Record<RequestOutcome, AnswerAnomaly>> = {
@@ -63,10 +63,10 @@ export function anomaliesOf({ simulation, audit }: Watch, measures: Measures) {
     linearizable.has(serviceOf(id)) ? 'linearizable' : promised('linearizable');
 
   const wrong = new Map<OperationId, WrongAnswer>();
-  const add = (id: OperationId, anomaly: AnswerAnomaly, breaks: string | null): void => {
+  const add = (id: OperationId, anomaly: AnswerAnomaly, violatedGuarantee: string | null): void => {
     const known = wrong.get(id);
-    if (simulation.operation(id) && (!known || (breaks && !known.breaks)))
-      wrong.set(id, { anomaly, breaks });
+    if (simulation.operation(id) && (!known || (violatedGuarantee && !known.violatedGuarantee)))
+      wrong.set(id, { anomaly, violatedGuarantee });
   };
   for (const { version } of measures.lostWrites)
     add(version, 'lost-write', promised('nothing-lost'));

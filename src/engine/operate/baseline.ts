@@ -13,15 +13,15 @@ import { groupBy, originOf } from './demand.ts';
 const P99_TIMES = 3;
 
 export class Baseline {
-  private readonly watched: Simulation;
+  private readonly observedRun: Simulation;
   private readonly end: Micros | undefined;
   private readonly longestDeadline: Micros;
   private run: Run | null = null;
-  private faultFree: Simulation | null = null;
+  private faultFreeRun: Simulation | null = null;
   private p99 = { at: -1, byOrigin: new Map<string, Micros>() };
 
   constructor(watched: Simulation, end?: Micros) {
-    this.watched = watched;
+    this.observedRun = watched;
     this.end = end;
     this.longestDeadline = Math.max(0, ...watched.scenario.clients.map(({ deadline }) => deadline));
   }
@@ -30,22 +30,23 @@ export class Baseline {
   stallLimit(request: AnyRequest, least: Micros): Micros {
     // The p99 is of answers within their deadline, so short deadlines settle it without a second simulation.
     if (P99_TIMES * this.longestDeadline <= least) return least;
-    const { now, run } = this.watched;
-    if (this.p99.at !== now || this.run !== run) this.p99 = { at: now, byOrigin: this.measure() };
+    const { now, run } = this.observedRun;
+    if (this.p99.at !== now || this.run !== run)
+      this.p99 = { at: now, byOrigin: this.measureP99() };
     return Math.max(least, P99_TIMES * (this.p99.byOrigin.get(originOf(request)) ?? 0));
   }
 
-  private measure(): Map<string, Micros> {
-    const { now, run } = this.watched;
-    if (!this.faultFree || this.run !== run) {
+  private measureP99(): Map<string, Micros> {
+    const { now, run } = this.observedRun;
+    if (!this.faultFreeRun || this.run !== run) {
       const interventions = run.interventions.filter(({ kind }) => kind === 'invoke');
       this.run = run;
-      this.faultFree = createSimulation(
+      this.faultFreeRun = createSimulation(
         { ...calmOf(run).run, interventions },
         { measured: false, chronicle: false, ...(this.end !== undefined && { end: this.end }) },
       );
     }
-    const simulation = this.faultFree;
+    const simulation = this.faultFreeRun;
     const sent = () => simulation.history.filter(({ invokedAt }) => invokedAt <= now);
     if (simulation.now < now) simulation.runUntil(now);
     // Look ahead for the open requests: a blockchain has confirmed nothing yet when its first payment is 5 s old.

@@ -146,14 +146,18 @@ export function planBattery(given: Run): BatteryPlan {
     Math.floor(peers.length / 2) + 1,
   );
   const every = Math.min(CRASH_EVERY, Math.floor((TO - FROM) / (majority.length + 1)));
-  const { about: side, faults: partition, ...split } = planSplit(before, leader, ofPeers, span);
+  const {
+    failureTargets: side,
+    faults: partition,
+    ...split
+  } = planSplit(before, leader, ofPeers, span);
   const deadlines = scenario.clients.map((client) => client.deadline);
   const until = Math.max(start + END, to + Math.min(Math.max(...deadlines), WAIT_MAX));
   const cases: BatteryCase[] = [];
   /** Adds a test case, unless `faults` is an empty array. Pass null for a test that needs no faults. */
   const add = (
     test: BatteryCase['test'],
-    about: readonly string[],
+    failureTargets: readonly string[],
     faults: Intervention[] | null,
     base = calm,
   ) => {
@@ -163,7 +167,7 @@ export function planBattery(given: Run): BatteryPlan {
     );
     cases.push({
       test,
-      about,
+      failureTargets,
       run: { ...base.run, interventions },
       until,
       ...(test === 'split-brain' && { split }),

@@ -114,7 +114,8 @@ function drawRequests(
   const sharing = all.filter(
     (one) => goal === 'outage' || (one.service === service && one.key === key),
   );
-  const phones = sharing.length > PHONES_MAX ? dice.some(sharing).slice(0, PHONES_MAX) : sharing;
+  const phones =
+    sharing.length > PHONES_MAX ? dice.subsetOf(sharing).slice(0, PHONES_MAX) : sharing;
   const soon = (most: number): Micros => (GRAIN / 10) * dice.between(1, most);
   // Protocols are most vulnerable just after a fault begins and around its repair, so send requests then.
   const times =
@@ -149,13 +150,15 @@ function draw(
 }
 
 const REACHED: Record<BreakGoal, (incident: Incident) => boolean> = {
-  violation: ({ violations, breached, broken }) =>
-    violations > 0 || broken.length > 0 || breached.some(({ name }) => name === 'not-below-zero'),
+  violation: ({ violations, violatedInvariants, violatedGuarantees }) =>
+    violations > 0 ||
+    violatedGuarantees.length > 0 ||
+    violatedInvariants.some(({ name }) => name === 'not-below-zero'),
   'lost-write': ({ kpis }) => kpis.lostWrites! > 0,
   outage: ({ kpis }) => kpis.longestOutage! >= OUTAGE,
 };
 
-const sentIn = ({ requests, skipped }: Incident): number => requests - skipped;
+const sentIn = ({ requests, unsentRequests }: Incident): number => requests - unsentRequests;
 
 const clientOf = (one: Intervention): string => ('client' in one ? one.client : '');
 
@@ -212,7 +215,7 @@ function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incide
 export function* searchForBreak({
   run: given,
   goal,
-  runs,
+  maxRuns,
   from = 1,
 }: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
@@ -245,20 +248,32 @@ export function* searchForBreak({
     hadRequests ||= incident.requests > 0;
     return REACHED[goal](incident) ? incident : null;
   };
-  let found: Finding | null = null;
-  for (let tried = 1; tried <= runs; tried++) {
-    const most: number = found ? found.faults.length - 1 : Infinity;
-    const drawn = draw(scenario, goal, from + tried - 1, most, start);
+  let counterexample: Finding | null = null;
+  for (let runsTried = 1; runsTried <= maxRuns; runsTried++) {
+    const most: number = counterexample ? counterexample.faults.length - 1 : Infinity;
+    const drawn = draw(scenario, goal, from + runsTried - 1, most, start);
     if (reached(drawn)) {
       const trial = shrunk(drawn, goal, reached);
       const { faults, requests } = trial;
       const [incident, until] = [reached(trial)!, endOf(trial)];
       const shown = goal === 'violation' && incident.firstViolation;
-      const moment = shown ? shown.at + GRAIN : until;
-      found = { run: runOf(trial), until, moment, faults, requests: requests.length, incident };
+      const showAt = shown ? shown.at + GRAIN : until;
+      counterexample = {
+        run: runOf(trial),
+        until,
+        showAt,
+        faults,
+        addedRequestCount: requests.length,
+        incident,
+      };
     }
-    const isOver = tried === runs || found?.faults.length === 0;
-    yield { tried, found, isOver, ...(isOver && !hadRequests && { isUntested: true }) };
+    const isOver = runsTried === maxRuns || counterexample?.faults.length === 0;
+    yield {
+      runsTried,
+      counterexample,
+      isOver,
+      ...(isOver && !hadRequests && { isUntested: true }),
+    };
     if (isOver) return;
   }
 }

@@ -10,10 +10,10 @@ import type { Micros } from '../model.ts';
 export interface Epoch {
   readonly since: Micros;
   /** For each site, the connected component of the network that it is in. */
-  readonly components: readonly number[];
+  readonly componentOfSite: readonly number[];
   /** By run-wide replica index: whether the replica is up and not paused. */
-  readonly live: readonly boolean[];
-  readonly parted: readonly HostPair[];
+  readonly isLiveByReplica: readonly boolean[];
+  readonly blockedPairs: readonly HostPair[];
   /** The leaders that can reach a majority. */
   readonly leaders: readonly Slot[];
 }
@@ -37,16 +37,24 @@ const LEADERSHIP_NOTES = new Set(['became-leader', 'stepped-down', 'changed-memb
 export class Connectivity implements Observer {
   readonly world: World;
   private readonly replicas: () => readonly ReplicaView[];
-  private readonly reach: ReplicaReachability;
-  private readonly parted = new Map<string, HostPair>();
+  private readonly reachability: ReplicaReachability;
+  private readonly blockedPairs = new Map<string, HostPair>();
   private readonly epochs: Epoch[];
 
   constructor(world: World, replicas: () => readonly ReplicaView[]) {
     this.world = world;
     this.replicas = replicas;
-    this.reach = new ReplicaReachability(world);
-    const live = world.slots.map(() => true);
-    this.epochs = [{ since: 0, components: this.reach.labels, live, parted: [], leaders: [] }];
+    this.reachability = new ReplicaReachability(world);
+    const isLiveByReplica = world.slots.map(() => true);
+    this.epochs = [
+      {
+        since: 0,
+        componentOfSite: this.reachability.componentOfSite,
+        isLiveByReplica,
+        blockedPairs: [],
+        leaders: [],
+      },
+    ];
   }
 
   clone(): never {
@@ -66,57 +74,65 @@ export class Connectivity implements Observer {
    * Returns the start of the latest continuous period in which `holds` was true. Null if there is no such period, or it
    * had ended by time `after`.
    */
-  lastBegan(holds: (epoch: Epoch) => boolean, after: Micros): Micros | null {
+  startOfLatestPeriod(holds: (epoch: Epoch) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);
     if (last < 0 || (this.epochs[last + 1]?.since ?? Infinity) <= after) return null;
     return this.epochs[this.epochs.findLastIndex((one, at) => at < last && !holds(one)) + 1]!.since;
   }
 
   /** True if replica `to` is live and can exchange messages with replica `from` in both directions. */
-  reaches({ components, live, parted }: Epoch, from: Slot, to: Slot): boolean {
+  reaches(
+    { componentOfSite, isLiveByReplica, blockedPairs }: Epoch,
+    from: Slot,
+    to: Slot,
+  ): boolean {
     const [a, b] = [this.world.slots[from]!, this.world.slots[to]!];
     const isBetween = ([x, y]: HostPair): boolean =>
       (x === a.host && y === b.host) || (x === b.host && y === a.host);
-    return live[to]! && components[a.site] === components[b.site] && !parted.some(isBetween);
+    return (
+      isLiveByReplica[to]! &&
+      componentOfSite[a.site] === componentOfSite[b.site] &&
+      !blockedPairs.some(isBetween)
+    );
   }
 
   cutChanged(now: Micros, fibre: number, cut: boolean): void {
-    this.reach.cutChanged(fibre, cut);
-    this.begin(now);
+    this.reachability.cutChanged(fibre, cut);
+    this.beginEpoch(now);
   }
 
   pairChanged(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void {
-    this.reach.pairChanged(fault, pair, on);
-    if (on) this.parted.set(`${fault} ${pair.join()}`, pair);
-    else this.parted.delete(`${fault} ${pair.join()}`);
-    this.begin(now);
+    this.reachability.pairChanged(fault, pair, on);
+    if (on) this.blockedPairs.set(`${fault} ${pair.join()}`, pair);
+    else this.blockedPairs.delete(`${fault} ${pair.join()}`);
+    this.beginEpoch(now);
   }
 
   noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
-    if (LEADERSHIP_NOTES.has(kind)) this.begin(now);
+    if (LEADERSHIP_NOTES.has(kind)) this.beginEpoch(now);
   }
 
-  readonly crashed = (now: Micros): void => this.begin(now);
+  readonly crashed = (now: Micros): void => this.beginEpoch(now);
   readonly restarted = this.crashed;
   readonly paused = this.crashed;
   readonly resumed = this.crashed;
   readonly switched = this.crashed;
 
-  private begin(since: Micros): void {
-    const { reach, epochs } = this;
+  private beginEpoch(since: Micros): void {
+    const { reachability, epochs } = this;
     const replicas = this.replicas();
-    reach.forget();
+    reachability.clearCache();
     const leads = ({ slot, state, paused, protocol }: ReplicaView): boolean =>
       state !== undefined &&
       !paused &&
       protocol.facts(state).role === 'leader' &&
-      formsMajority(reach.from(slot, replicas), '');
+      formsMajority(reachability.from(slot, replicas), '');
     if (this.current.since === since) epochs.pop();
     epochs.push({
       since,
-      components: reach.labels,
-      live: replicas.map(({ up, paused }) => up && !paused),
-      parted: [...this.parted.values()],
+      componentOfSite: reachability.componentOfSite,
+      isLiveByReplica: replicas.map(({ up, paused }) => up && !paused),
+      blockedPairs: [...this.blockedPairs.values()],
       leaders: replicas.filter(leads).map(({ slot }) => slot),
     });
   }

@@ -11,11 +11,11 @@ export interface DueRequest {
   readonly state: 'answered' | 'unanswered' | 'waiting';
   readonly dueAt: Micros;
   /** When it settled, or the present if it is still waiting. */
-  readonly until: Micros;
+  readonly settledAt: Micros;
   /** The same, but including the backoff before a retry under a new id. */
   readonly waitedUntil: Micros;
   /** When it failed, was skipped or passed its deadline, whichever came first. It may still be answered later. */
-  readonly missedAt: Micros | null;
+  readonly failedOrOverdueAt: Micros | null;
 }
 
 /** For each operation that is retried under a new id: when its backoff ended, or the present if it has not. */
@@ -47,9 +47,9 @@ export function dueRequestsOf(simulation: Simulation): DueRequest[] {
       request,
       state,
       dueAt,
-      until,
+      settledAt: until,
       waitedUntil,
-      missedAt: isMissed ? Math.min(until, deadline) : null,
+      failedOrOverdueAt: isMissed ? Math.min(until, deadline) : null,
     };
   };
   return [
@@ -66,8 +66,8 @@ export function dueRequestsOf(simulation: Simulation): DueRequest[] {
 export const isSkipped = ({ request, state }: DueRequest): boolean =>
   state === 'unanswered' && !isSent(request);
 
-export const isLate = ({ state, missedAt }: DueRequest): boolean =>
-  state === 'answered' && missedAt !== null;
+export const isLate = ({ state, failedOrOverdueAt }: DueRequest): boolean =>
+  state === 'answered' && failedOrOverdueAt !== null;
 
 /** Requests from one site to one service are monitored together, so that answers elsewhere hide no outage. */
 export const originOf = ({ place, service }: AnyRequest): string => `${place} ${service}`;

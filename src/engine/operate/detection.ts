@@ -35,14 +35,14 @@ const WITHOUT_FAULT = new Set<UnansweredReason>([
 /** Why a request had no answer by `time`. */
 function reasonAt(
   watch: Watch,
-  { request, state, until }: DueRequest,
+  { request, state, settledAt }: DueRequest,
   time: Micros,
 ): UnansweredReason {
   if (!isSent(request)) return watch.skipped.get(request) ?? 'client-busy';
-  if (state === 'unanswered' && until <= time)
+  if (state === 'unanswered' && settledAt <= time)
     return watch.outOfReach.get(request.id) ?? whyWithinReach(watch, request);
   if (request.invokedAt > time) return 'client-busy';
-  const finishedAt = Math.min(time, until);
+  const finishedAt = Math.min(time, settledAt);
   return (
     whyOutOfReachAt(watch, request, finishedAt) ??
     whyWithinReach(watch, { ...request, finishedAt, why: 'timed-out' })
@@ -56,8 +56,8 @@ function explains(
   fault: Intervention,
   alert: Alert,
 ): boolean {
-  const { name, raised } = alert;
-  const isBetween = (time: Micros): boolean => time >= fault.at && time <= raised;
+  const { name, raisedAt } = alert;
+  const isBetween = (time: Micros): boolean => time >= fault.at && time <= raisedAt;
   if (name === 'violation')
     return measures.violations.some(
       ({ time, cause }) => isBetween(time) && VIOLATION_CAUSES[fault.kind]?.includes(cause.kind),
@@ -68,13 +68,14 @@ function explains(
   // A second primary is the sign of a takeover, not of the fault before it.
   if (name === 'splitBrain') return false;
   // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
-  if (name === 'lag') return raised - watch.ticks[raised / TICK]!.lag > fault.at - SECOND;
+  if (name === 'lag')
+    return raisedAt - watch.ticks[raisedAt / TICK]!.replicationLag > fault.at - SECOND;
   const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));
   return due.some((one) => {
-    const hasMissed = one.missedAt !== null && isBetween(one.missedAt);
-    const isStalled = name === 'outage' && one.dueAt < raised && one.until > raised - TICK;
+    const hasMissed = one.failedOrOverdueAt !== null && isBetween(one.failedOrOverdueAt);
+    const isStalled = name === 'outage' && one.dueAt < raisedAt && one.settledAt > raisedAt - TICK;
     if (!hasMissed && !isStalled) return false;
-    const reason = reasonAt(watch, one, raised);
+    const reason = reasonAt(watch, one, raisedAt);
     return reason.startsWith('queue-') ? isOfHost : !WITHOUT_FAULT.has(reason);
   });
 }
@@ -93,9 +94,9 @@ export function firstSignOf(
   );
   const alert = alerts.find(
     (one) =>
-      one.raised >= fault.at &&
-      one.raised < (suspicion?.since ?? until) &&
+      one.raisedAt >= fault.at &&
+      one.raisedAt < (suspicion?.since ?? until) &&
       explains(watch, measures, due, fault, one),
   );
-  return alert?.raised ?? suspicion?.since ?? null;
+  return alert?.raisedAt ?? suspicion?.since ?? null;
 }

@@ -23,14 +23,14 @@ export const WITHOUT_QUORUM: Reasons = [
 
 /** When the request's wait stopped having one of the `excluded` reasons. Null if it had one to its end. */
 function countedSince(watch: Watch, one: DueRequest, excluded: Reasons): Micros | null {
-  const { request, state, dueAt, until } = one;
+  const { request, state, dueAt, settledAt } = one;
   if (excluded.length === 0) return dueAt;
   if (state === 'unanswered') {
     const reason = isSent(request) ? watch.outOfReach.get(request.id) : watch.skipped.get(request);
     if (excluded.includes(reason)) return null;
     if (!isSent(request) || request.invokedAt === dueAt) return dueAt;
   }
-  const epochs = watch.connectivity.during(dueAt, until);
+  const epochs = watch.connectivity.during(dueAt, settledAt);
   const last = epochs.findLastIndex(({ since }) =>
     excluded.includes(whyOutOfReachAt(watch, request, since)),
   );
@@ -46,13 +46,13 @@ export function longestDowntime(
 ): Micros {
   const isInStall = duringStall(stalls);
   const hasFailed = (one: DueRequest): boolean => {
-    const { request, state, until } = one;
+    const { request, state, settledAt } = one;
     if (state === 'unanswered' || isInStall(one)) return true;
     // Time in a waiting room that keeps moving is latency.
     if (!isSent(request)) return false;
-    const [waited, least] = [until - request.invokedAt, THRESHOLDS.outage];
+    const [waited, least] = [settledAt - request.invokedAt, THRESHOLDS.outage];
     return (
-      until > request.deadline ||
+      settledAt > request.deadline ||
       (waited >= least && waited >= watch.baseline.stallLimit(request, least))
     );
   };
@@ -74,5 +74,5 @@ export function longestDowntime(
     };
   });
   spans.sort((a, b) => a.invokedAt - b.invokedAt);
-  return longestOutageAmong(spans, ({ isFailed }) => isFailed).length;
+  return longestOutageAmong(spans, ({ isFailed }) => isFailed).duration;
 }

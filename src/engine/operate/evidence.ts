@@ -15,7 +15,7 @@ export type Mishap = 'lost' | 'rerouted' | 'misdirected' | 'full' | 'contended';
 export interface RequestEvidence {
   /** The last time at which a message for this request was in flight, or a replica answered the request. */
   activeUntil: Micros;
-  readonly mishaps: Set<Mishap>;
+  readonly messageFaults: Set<Mishap>;
   /** Calls to other services: the calling replica, and the one called. */
   readonly calls: (readonly [from: Slot, to: Slot])[];
 }
@@ -24,7 +24,7 @@ export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
   /** The times of each kind of `Mishap`, such as a lost message or heartbeat, per service and in order. */
-  private readonly times = new Map<string, Micros[]>();
+  private readonly messageFaultTimes = new Map<string, Micros[]>();
 
   constructor(connectivity: Connectivity) {
     this.connectivity = connectivity;
@@ -34,23 +34,23 @@ export class Evidence implements Observer {
     throw new Error('evidence is recorded for one run, and for no branch of it');
   }
 
-  of(id: OperationId): RequestEvidence {
+  forRequest(id: OperationId): RequestEvidence {
     const parent = parentOperation(id);
     let known = this.requests.get(parent);
     if (!known)
-      this.requests.set(parent, (known = { activeUntil: 0, mishaps: new Set(), calls: [] }));
+      this.requests.set(parent, (known = { activeUntil: 0, messageFaults: new Set(), calls: [] }));
     return known;
   }
 
   /** True if any message of the service had this problem between `from` and `to`. */
-  befell(service: number, mishap: Mishap, from: Micros, to: Micros): boolean {
-    const times = this.times.get(`${service} ${mishap}`) ?? [];
+  hadMessageFault(service: number, mishap: Mishap, from: Micros, to: Micros): boolean {
+    const times = this.messageFaultTimes.get(`${service} ${mishap}`) ?? [];
     return (times[lastAtOrBefore(times, to, (time) => time)] ?? -Infinity) >= from;
   }
 
   sent({ serves, dueAt, kind, from, to }: Flight): void {
     if (serves <= 0) return;
-    const own = this.of(serves);
+    const own = this.forRequest(serves);
     own.activeUntil = Math.max(own.activeUntil, dueAt);
     const isNewCall =
       kind === 'request' && from >= 0 && !own.calls.some(([a, b]) => a === from && b === to);
@@ -58,7 +58,7 @@ export class Evidence implements Observer {
   }
 
   responded(now: Micros, _slot: Slot, id: OperationId): void {
-    const own = this.of(id);
+    const own = this.forRequest(id);
     own.activeUntil = Math.max(own.activeUntil, now);
   }
 
@@ -81,17 +81,17 @@ export class Evidence implements Observer {
   }
 
   overloaded(_now: Micros, _slot: Slot, { id }: Request): void {
-    this.of(id).mishaps.add('full');
+    this.forRequest(id).messageFaults.add('full');
   }
 
   noted(_now: Micros, _slot: Slot, note: { kind: string; operation?: OperationId }): void {
-    if (note.kind === 'paxos-lost') this.of(note.operation!).mishaps.add('contended');
+    if (note.kind === 'paxos-lost') this.forRequest(note.operation!).messageFaults.add('contended');
   }
 
   private record(at: Micros, { serves, service }: Flight, mishap: Mishap): void {
-    if (serves > 0) this.of(serves).mishaps.add(mishap);
-    const times = this.times.get(`${service} ${mishap}`) ?? [];
+    if (serves > 0) this.forRequest(serves).messageFaults.add(mishap);
+    const times = this.messageFaultTimes.get(`${service} ${mishap}`) ?? [];
     if (at > (times.at(-1) ?? -1)) times.push(at);
-    this.times.set(`${service} ${mishap}`, times);
+    this.messageFaultTimes.set(`${service} ${mishap}`, times);
   }
 }

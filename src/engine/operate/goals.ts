@@ -13,7 +13,7 @@ export const BREAK_RUNS = 200;
 export interface BreakQuestion {
   readonly run: Run;
   readonly goal: BreakGoal;
-  readonly runs: number;
+  readonly maxRuns: number;
   /** The first seed that the search tries. */
   readonly from?: number;
 }
@@ -28,17 +28,17 @@ export interface Fault {
 
 export interface Finding extends TimedRun {
   /** The simulated time at which the map best shows the failure that was found. */
-  readonly moment: Micros;
+  readonly showAt: Micros;
   readonly faults: readonly Fault[];
   /** The number of requests that the search added to the scenario's own traffic. */
-  readonly requests: number;
+  readonly addedRequestCount: number;
   readonly incident: Incident;
 }
 
 export interface BreakProgress {
-  readonly tried: number;
+  readonly runsTried: number;
   /** The smallest counterexample found so far; null if none. */
-  readonly found: Finding | null;
+  readonly counterexample: Finding | null;
   readonly isOver: boolean;
   /** Set if no run contained a client request. A search that finds no failure then proves nothing. */
   readonly isUntested?: true;

@@ -19,10 +19,10 @@ export interface Cause {
   readonly operations: OperationId[];
   /** Its requests that were never sent, and so are not among `operations`. */
   notSent: number;
-  /** `first` is when the earliest request with this cause was due, and `client` is its client. */
-  readonly first: Micros;
+  /** `firstAt` is when the earliest request with this cause was due, and `client` is its client. */
+  readonly firstAt: Micros;
   readonly client: string;
-  last: Micros;
+  lastAt: Micros;
   readonly sites: string[];
 }
 
@@ -40,15 +40,15 @@ interface SiteImpact {
 export interface Impact {
   /** The settled requests, sent or not. `wrong` counts those that were `unanswered` or `inconsistent`. */
   readonly requests: number;
-  readonly wrong: number;
+  readonly unansweredOrInconsistent: number;
   readonly unanswered: number;
   readonly inconsistent: number;
   /** Answers that came after their deadline. `stalled` of them had waited while their site got no answer at all. */
-  readonly late: number;
+  readonly lateAnswers: number;
   readonly stalled: number;
   /** Requests that are still waiting past their deadline. They are not among `requests`. */
   readonly overdue: number;
-  readonly classes: Readonly<Record<IncidentClass, number>>;
+  readonly countsByClass: Readonly<Record<IncidentClass, number>>;
   /** The unanswered and inconsistent requests grouped by reason, most frequent first. */
   readonly causes: readonly Cause[];
   readonly sites: readonly SiteImpact[];
@@ -65,7 +65,7 @@ function classify(
 ): [IncidentClass, Cause['reason']] | null {
   if (state === 'waiting') return null;
   const found = isSent(request) && wrong.get(request.id);
-  if (found && found.breaks) return ['bug', found.anomaly];
+  if (found && found.violatedGuarantee) return ['bug', found.anomaly];
   if (state === 'answered') return found ? ['chosen-availability', found.anomaly] : null;
   const reason = isSent(request)
     ? (watch.outOfReach.get(request.id) ?? whyWithinReach(watch, request))
@@ -80,22 +80,22 @@ function causesOf(watch: Watch, due: readonly DueRequest[], wrong: WrongAnswers)
     const found = classify(watch, one, wrong);
     if (!found) continue;
     const [kind, reason] = found;
-    const { request, dueAt, until } = one;
+    const { request, dueAt, settledAt } = one;
     const cause = causes.get(found.join()) ?? {
       class: kind,
       reason,
       operations: [],
       notSent: 0,
-      first: dueAt,
+      firstAt: dueAt,
       client: scenario.clients[request.client]!.id,
-      last: 0,
+      lastAt: 0,
       sites: [],
     };
     const site = scenario.sites[request.place]!.id;
     if (!cause.sites.includes(site)) cause.sites.push(site);
     if (isSent(request)) cause.operations.push(request.id);
     else cause.notSent++;
-    cause.last = Math.max(cause.last, until);
+    cause.lastAt = Math.max(cause.lastAt, settledAt);
     causes.set(found.join(), cause);
   }
   return [...causes.values()].sort((a, b) => sizeOf(b) - sizeOf(a));
@@ -125,7 +125,7 @@ export function impactOf(
         notSent: own.filter(isSkipped).length,
         inconsistent: idsOf('answered').filter((id) => wrong.has(id)),
         stalled: own.filter((one) => isLate(one) && isInStall(one)).length,
-        overdue: waiting.filter(({ missedAt }) => missedAt !== null).length,
+        overdue: waiting.filter(({ failedOrOverdueAt }) => failedOrOverdueAt !== null).length,
         longestOutage: Math.max(
           longestDowntime(watch, own, stalls),
           ...stalls.map(({ request, since, until }) =>
@@ -144,11 +144,13 @@ export function impactOf(
     requests: total((site) => site.requests),
     unanswered,
     inconsistent,
-    wrong: unanswered + inconsistent,
-    late: due.filter(isLate).length,
+    unansweredOrInconsistent: unanswered + inconsistent,
+    lateAnswers: due.filter(isLate).length,
     stalled: total((site) => site.stalled),
     overdue: total((site) => site.overdue),
-    classes: Object.fromEntries(INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)])) as never,
+    countsByClass: Object.fromEntries(
+      INCIDENT_CLASSES.map((kind) => [kind, countOf(kind)]),
+    ) as never,
     causes,
     sites,
   };

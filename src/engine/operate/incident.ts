@@ -24,12 +24,12 @@ import type { Kpis, Thresholds } from './targets.ts';
 import { Watch } from './watch.ts';
 
 /**
- * A period in which host `by` suspected that the hosts listed in `of` had failed. An empty list means that `by` lost
+ * A period in which host `observer` suspected that the hosts listed in `of` had failed. An empty list means that `observer` lost
  * its majority and stepped down as leader.
  */
 export interface HostSuspicion {
-  readonly by: string;
-  readonly of: string[];
+  readonly observer: string;
+  readonly suspectedHosts: string[];
   readonly since: Micros;
   readonly until: Micros | null;
   readonly faultSince: Micros | null;
@@ -48,24 +48,27 @@ export interface Incident extends Impact {
   readonly outcomes: ReportedOutcomes;
   readonly at: Micros;
   /** Requests that are still in the admission queue. They are not among `requests`. */
-  readonly waiting: number;
+  readonly queuedRequests: number;
   /** Requests that a busy client never sent. They are among `unanswered`. */
-  readonly skipped: number;
+  readonly unsentRequests: number;
   /** The periods in which a site had requests due and got no answer from a service. */
   readonly stalls: readonly { site: string; service: string; since: Micros; until: Micros }[];
   readonly splitBrains: readonly SplitBrainPeriod[];
   /** RPO in time: from the start of the first lost write to the acknowledgement of the last. */
   readonly recoveryPoint: Micros;
   readonly coverage: Coverage;
-  readonly broken: readonly string[];
+  readonly violatedGuarantees: readonly string[];
   /** The scenario's invariants that were violated, whether or not the run's mode guarantees them. */
-  readonly breached: readonly InvariantResult[];
+  readonly violatedInvariants: readonly InvariantResult[];
   /** The number of consistency violations. The same request may also count as a stale read or a lost write. */
   readonly violations: number;
   /** The first consistency violation: when it was detected, and the clients whose replies prove it. */
   readonly firstViolation: { at: Micros; isRace: boolean; clients: readonly string[] } | null;
   /** Faults, repairs and other interventions, except requests. `noticedAt` is when a fault was first detected. */
-  readonly events: readonly { readonly what: Intervention; readonly noticedAt: Micros | null }[];
+  readonly events: readonly {
+    readonly intervention: Intervention;
+    readonly noticedAt: Micros | null;
+  }[];
   readonly suspicions: readonly HostSuspicion[];
   readonly alerts: readonly Alert[];
   readonly kpis: Kpis;
@@ -96,14 +99,17 @@ function eventsOf(
   const all = [...scenario.timeline, ...run.interventions]
     .filter(({ kind, at }) => kind !== 'invoke' && at <= now)
     .sort((a, b) => a.at - b.at);
-  return all.map((what) => {
-    if (!beginsFault(what)) return { what, noticedAt: null };
-    const later = all.filter(({ at }) => at > what.at);
+  return all.map((intervention) => {
+    if (!beginsFault(intervention)) return { intervention, noticedAt: null };
+    const later = all.filter(({ at }) => at > intervention.at);
     const repaired = later.find(repairsFault)?.at ?? Infinity;
-    const next = later.find((one) => beginsFault(one) && one.at >= what.at + INSTANT);
+    const next = later.find((one) => beginsFault(one) && one.at >= intervention.at + INSTANT);
     const until = Math.min(next?.at ?? Infinity, repaired + window);
-    const { at } = all.find((one) => beginsFault(one) && one.at > what.at - INSTANT)!;
-    return { what, noticedAt: firstSignOf(watch, measures, due, alerts, { ...what, at }, until) };
+    const { at } = all.find((one) => beginsFault(one) && one.at > intervention.at - INSTANT)!;
+    return {
+      intervention,
+      noticedAt: firstSignOf(watch, measures, due, alerts, { ...intervention, at }, until),
+    };
   });
 }
 
@@ -112,11 +118,12 @@ function suspicionsOf({ simulation, suspicions, connectivity }: Watch): HostSusp
     simulation.scenario.hosts[connectivity.world.slots[slot]!.host]!.id;
   const groups = new Map<string, HostSuspicion>();
   const rounded = (time: Micros | null) => time && Math.round(time / 100_000);
-  for (const { by: slot, of, since, until, faultSince } of suspicions.all) {
-    const by = hostOf(slot);
-    const name = [by, of === null, rounded(since), rounded(until), faultSince].join();
-    const group = groups.get(name) ?? { by, of: [], since, until, faultSince };
-    if (of !== null && !group.of.includes(hostOf(of))) group.of.push(hostOf(of));
+  for (const { observer: slot, suspect, since, until, faultSince } of suspicions.all) {
+    const observer = hostOf(slot);
+    const name = [observer, suspect === null, rounded(since), rounded(until), faultSince].join();
+    const group = groups.get(name) ?? { observer, suspectedHosts: [], since, until, faultSince };
+    if (suspect !== null && !group.suspectedHosts.includes(hostOf(suspect)))
+      group.suspectedHosts.push(hostOf(suspect));
     groups.set(name, group);
   }
   return [...groups.values()];
@@ -138,10 +145,10 @@ function coverageOf(
 ): Coverage {
   const { since, until } = (latestFault ?? wholeRun).window;
   const asked = new Set<string>();
-  for (const { request, dueAt, until: settledAt } of due) {
+  for (const { request, dueAt, settledAt } of due) {
     if (settledAt < since || dueAt >= (until ?? Infinity)) continue;
     asked.add(scenario.services[request.service]!.hosts[request.replica]!);
-    for (const [, callee] of isSent(request) ? evidence.of(request.id).calls : [])
+    for (const [, callee] of isSent(request) ? evidence.forRequest(request.id).calls : [])
       asked.add(scenario.hosts[replicas[callee]!.host]!.id);
   }
   return {
@@ -159,16 +166,19 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
   const outcomes = reportedOutcomes(simulation);
   const due = dueRequestsOf(simulation);
   const stalls = stallsOf(due, watch.baseline, THRESHOLDS.outage);
-  const { wrong, breached } = anomaliesOf(watch, measures);
+  const { wrong, breached: violatedInvariants } = anomaliesOf(watch, measures);
   const impact = impactOf(watch, due, stalls, byOutcome(simulation, wrong));
   const { availability, anomalies, unchecked, lostWrite, notSent } = outcomes.wholeRun;
   // An answer that no checker covers counts only where the audit of the money has found fault with some.
   const checked = availability.answered - (impact.inconsistent > anomalies ? 0 : unchecked);
   const alerts = alertsOf(watch, measures, due, thresholds);
   const events = eventsOf(watch, measures, due, alerts, thresholds.window);
-  const delays = events.flatMap(({ what, noticedAt }) => (noticedAt ? [noticedAt - what.at] : []));
-  const repairedAt = events.findLast(({ what }) => repairsFault(what) && what.kind !== 'set')?.what
-    .at;
+  const delays = events.flatMap(({ intervention, noticedAt }) =>
+    noticedAt ? [noticedAt - intervention.at] : [],
+  );
+  const repairedAt = events.findLast(
+    ({ intervention }) => repairsFault(intervention) && intervention.kind !== 'set',
+  )?.intervention.at;
   const { convergedAt, lostWrites, latency } = measures;
   const leaders = watch.leadership
     .until(now)
@@ -182,15 +192,15 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     lostWrites: lostWrite,
     timeToConverge: repairedAt && convergedAt ? Math.max(0, convergedAt - repairedAt) : null,
     leaderChanges: leaders.length > 0 ? leaders.reduce((n, { changes }) => n + changes, 0) : null,
-    falseAlarms: alerts.filter(({ isTrue }) => !isTrue).length,
+    falseAlarms: alerts.filter(({ isTruePositive }) => !isTruePositive).length,
   };
   return {
     at: now,
     ...impact,
     outcomes,
     kpis,
-    waiting: simulation.congestion.waiting,
-    skipped: notSent,
+    queuedRequests: simulation.congestion.waiting,
+    unsentRequests: notSent,
     stalls: stalls.map(({ request: { place, service }, since, until }) => ({
       site: scenario.sites[place]!.id,
       service,
@@ -201,13 +211,13 @@ export function incidentOf(watch: Watch, thresholds: Thresholds = THRESHOLDS): I
     recoveryPoint:
       lostWrite > 0 ? Math.round(FAILOVER_MEASURES.recoveryPoint(simulation, {}).value! * 1000) : 0,
     coverage: coverageOf(watch, due, outcomes),
-    broken: [
+    violatedGuarantees: [
       ...new Set([
-        ...breached.flatMap(({ name, promised }) => (promised ? [name] : [])),
-        ...[...wrong.values()].flatMap(({ breaks }) => breaks ?? []),
+        ...violatedInvariants.flatMap(({ name, promised }) => (promised ? [name] : [])),
+        ...[...wrong.values()].flatMap(({ violatedGuarantee }) => violatedGuarantee ?? []),
       ]),
     ],
-    breached,
+    violatedInvariants,
     violations: measures.violations.length,
     firstViolation: firstViolationOf(watch, measures),
     events,

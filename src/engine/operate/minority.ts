@@ -12,13 +12,13 @@ export interface Split {
   readonly leavesQuorum: boolean;
 }
 
-/** `places` begins with that of `leader`, a host of `service`. `about` names the places or hosts that are cut off. */
+/** `places` begins with that of `leader`, a host of `service`. `failureTargets` names the places or hosts that are cut off. */
 export function planSplit(
   simulation: Simulation,
   { service, host: leader }: { readonly service: string; readonly host: string },
   places: readonly Place[],
   span: FailureSpan,
-): Split & { about: string[]; faults: Intervention[] } {
+): Split & { failureTargets: string[]; faults: Intervention[] } {
   const { scenario } = simulation;
   const { hosts: peers, initial } = scenario.services[service]!;
   const [key = ''] = Object.keys(initial);
@@ -39,7 +39,7 @@ export function planSplit(
     );
     const leavesQuorum =
       parts.length === 2 && parts.some(({ hosts }) => !hosts.includes(leader) && isQuorum(hosts));
-    return { about: side.map(({ id }) => id), faults, minority, leavesQuorum };
+    return { failureTargets: side.map(({ id }) => id), faults, minority, leavesQuorum };
   };
   // Places with clients come first: a deposed leader that nobody asks cannot answer wrongly.
   const hasClients = ({ hosts }: Place): number =>
@@ -56,5 +56,5 @@ export function planSplit(
   // The leader's place is a hub, or holds too many replicas. Blocking its host leaves the others their routes.
   const group = (hosts: string[]): Place => ({ id: '', sites: [], hosts });
   const faults = apart(group([leader]), group(others), span);
-  return { about: [leader], faults, minority: [leader], leavesQuorum: true };
+  return { failureTargets: [leader], faults, minority: [leader], leavesQuorum: true };
 }

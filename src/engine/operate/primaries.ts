@@ -27,15 +27,15 @@ export class Primaries implements Observer {
   }
 
   noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
-    if (PRIMARY_NOTES.has(kind)) this.review(now);
+    if (PRIMARY_NOTES.has(kind)) this.updateSplitBrains(now);
   }
 
-  readonly crashed = (now: Micros): void => this.review(now);
+  readonly crashed = (now: Micros): void => this.updateSplitBrains(now);
   readonly paused = this.crashed;
   readonly resumed = this.crashed;
   readonly switched = this.crashed;
 
-  private review(now: Micros): void {
+  private updateSplitBrains(now: Micros): void {
     Object.keys(this.scenario.services).forEach((service, index) => {
       const rivals = rivalPrimaries(this.replicas().filter((one) => one.service === index));
       const hosts = rivals.map(({ host }) => this.scenario.hosts[host]!.id);

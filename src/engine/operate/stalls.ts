@@ -21,7 +21,7 @@ type Limits = Pick<Baseline, 'stallLimit'>;
 
 function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Micros): Stall[] {
   const answers = requests
-    .flatMap(({ state, until }) => (state === 'answered' ? until : []))
+    .flatMap(({ state, settledAt }) => (state === 'answered' ? settledAt : []))
     .sort((a, b) => a - b);
   const stalls: Stall[] = [];
   let [next, previous] = [0, 0];
@@ -46,7 +46,7 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
       const showsAt =
         one.dueAt <= since + limit
           ? since + limit
-          : Math.min(one.missedAt ?? Infinity, one.dueAt + limit);
+          : Math.min(one.failedOrOverdueAt ?? Infinity, one.dueAt + limit);
       const waitedUntil = Math.min(one.waitedUntil, end);
       if (showsAt > waitedUntil) continue;
       noticedAt = Math.min(noticedAt, showsAt);
@@ -67,9 +67,9 @@ export const stallsOf = (requests: readonly DueRequest[], limits: Limits, least:
 /** Returns a test of whether a request waited during a stall of its site. */
 export function duringStall(stalls: readonly Stall[]): (one: DueRequest) => boolean {
   const byOrigin = groupBy(stalls, ({ request }) => originOf(request));
-  return ({ request, dueAt, until }) => {
+  return ({ request, dueAt, settledAt }) => {
     const own = byOrigin.get(originOf(request)) ?? [];
-    const latest = own[lastAtOrBefore(own, until - 1, ({ since }) => since)];
+    const latest = own[lastAtOrBefore(own, settledAt - 1, ({ since }) => since)];
     return latest !== undefined && dueAt < latest.until;
   };
 }

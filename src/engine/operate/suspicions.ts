@@ -5,9 +5,9 @@ import type { Input, Micros, ProtocolTypes } from '../model.ts';
 import type { Connectivity } from './connectivity.ts';
 
 export interface Suspicion {
-  readonly by: Slot;
+  readonly observer: Slot;
   /** The suspected replica. Null if this entry instead records a leader stepping down for lack of a majority. */
-  readonly of: Slot | null;
+  readonly suspect: Slot | null;
   readonly since: Micros;
   until: Micros | null;
   /** When the fault that caused the suspicion began; null for a false suspicion. */
@@ -31,19 +31,19 @@ const FROM_LEADER = new Set(['append-entries', 'install-snapshot']);
 
 export class Suspicions implements Observer {
   readonly all: Suspicion[] = [];
-  private readonly open: Suspicion[][];
+  private readonly activeByObserver: Suspicion[][];
   private readonly connectivity: Connectivity;
   private readonly replicas: () => readonly ReplicaView[];
   /** The leader that each replica last followed. The entry is removed once the replica suspects that leader. */
-  private readonly followed = new Map<Slot, Slot>();
+  private readonly lastLeaderOf = new Map<Slot, Slot>();
   /** `heard[receiver][sender]` is the send time of the latest message that showed the sender to be alive. */
-  private readonly heard: Micros[][];
+  private readonly lastHeardAt: Micros[][];
 
   constructor(connectivity: Connectivity, replicas: () => readonly ReplicaView[]) {
     this.connectivity = connectivity;
     this.replicas = replicas;
-    this.open = connectivity.world.slots.map(() => []);
-    this.heard = connectivity.world.slots.map(() => []);
+    this.activeByObserver = connectivity.world.slots.map(() => []);
+    this.lastHeardAt = connectivity.world.slots.map(() => []);
   }
 
   clone(): never {
@@ -52,23 +52,24 @@ export class Suspicions implements Observer {
 
   noted(now: Micros, by: Slot, { kind, replica, why }: Note): void {
     if (kind === 'suspected') this.begin(now, by, this.peer(by, replica!));
-    else if (kind === 'alive-again') this.end(now, by, ({ of }) => of === this.peer(by, replica!));
+    else if (kind === 'alive-again')
+      this.end(now, by, ({ suspect }) => suspect === this.peer(by, replica!));
     else if (kind === 'stepped-down' && why === 'lost-majority') this.begin(now, by, null);
     else if (kind === 'became-leader') this.end(now, by);
     // A forced takeover triggers an election timeout, which must not count as suspecting the old leader.
-    else if (kind === 'took-over') this.followed.delete(by);
+    else if (kind === 'took-over') this.lastLeaderOf.delete(by);
   }
 
   stepped(now: Micros, by: Slot, input: Input<ProtocolTypes>): void {
-    if (input.kind === 'timeout' && input.timer === 'election' && this.followed.has(by))
-      this.begin(now, by, this.followed.get(by)!);
+    if (input.kind === 'timeout' && input.timer === 'election' && this.lastLeaderOf.has(by))
+      this.begin(now, by, this.lastLeaderOf.get(by)!);
     if (input.kind !== 'deliver') return;
     const { kind, term, epoch = 0 } = input.message as Message;
     if (!FROM_LEADER.has(kind)) return;
     const replica = this.replicas()[by]!;
     if (term !== replica.protocol.facts(replica.state!).term || epoch !== branchOf(replica)) return;
     this.end(now, by);
-    this.followed.set(by, this.peer(by, input.from));
+    this.lastLeaderOf.set(by, this.peer(by, input.from));
   }
 
   delivered({ from, to, kind, sentAt }: Flight): void {
@@ -78,7 +79,7 @@ export class Suspicions implements Observer {
       FROM_LEADER.has(kind) ||
       kind === 'append-entries-reply' ||
       this.replicas()[to]!.protocol.agreesBy !== 'log';
-    if (isSign) this.heard[to]![from] = Math.max(sentAt, this.heard[to]![from] ?? 0);
+    if (isSign) this.lastHeardAt[to]![from] = Math.max(sentAt, this.lastHeardAt[to]![from] ?? 0);
   }
 
   crashed(now: Micros, slot: Slot): void {
@@ -99,17 +100,17 @@ export class Suspicions implements Observer {
    * The start time of the fault that made replica `by` suspect replica `of`, even if that fault has ended. Null if the
    * suspicion is unfounded.
    */
-  private faultOf(by: Slot, of: Slot): Micros | null {
+  private faultStartOf(by: Slot, of: Slot): Micros | null {
     const { connectivity } = this;
-    const silentSince = this.heard[by]![of] ?? 0;
-    const own = connectivity.lastBegan(
+    const silentSince = this.lastHeardAt[by]![of] ?? 0;
+    const own = connectivity.startOfLatestPeriod(
       (epoch) => !connectivity.reaches(epoch, by, of),
       silentSince,
     );
-    if (own !== null || !this.followed.has(by)) return own;
+    if (own !== null || !this.lastLeaderOf.has(by)) return own;
     // The follower can still reach the leader that it suspects. Check whether a fault made that leader step down.
     const stepDown = this.all.findLast(
-      (one) => one.by === of && one.of === null && one.since >= silentSince,
+      (one) => one.observer === of && one.suspect === null && one.since >= silentSince,
     );
     return stepDown?.faultSince ?? null;
   }
@@ -119,24 +120,26 @@ export class Suspicions implements Observer {
     const { protocol, state, id: self } = this.replicas()[by]!;
     const times = protocol.deciders(state!, '').groups.flatMap((voters) => {
       const faults = voters
-        .flatMap((id) => (id === self ? [] : (this.faultOf(by, this.peer(by, id)) ?? [])))
+        .flatMap((id) => (id === self ? [] : (this.faultStartOf(by, this.peer(by, id)) ?? [])))
         .sort((a, b) => a - b);
       return faults[Math.ceil(voters.length / 2) - 1] ?? [];
     });
     return times.length > 0 ? Math.min(...times) : null;
   }
 
-  private begin(since: Micros, by: Slot, of: Slot | null): void {
-    const faultSince = of === null ? this.majorityLostAt(by) : this.faultOf(by, of);
-    const suspicion = { by, of, since, until: null, faultSince };
-    this.followed.delete(by);
+  private begin(since: Micros, observer: Slot, suspect: Slot | null): void {
+    const faultSince =
+      suspect === null ? this.majorityLostAt(observer) : this.faultStartOf(observer, suspect);
+    const suspicion = { observer, suspect, since, until: null, faultSince };
+    this.lastLeaderOf.delete(observer);
     this.all.push(suspicion);
-    this.open[by]!.push(suspicion);
+    this.activeByObserver[observer]!.push(suspicion);
   }
 
   private end(now: Micros, by: Slot, ends: (one: Suspicion) => boolean = () => true): void {
-    this.followed.delete(by);
-    for (const one of this.open[by]!) if (ends(one)) one.until = Math.max(now, one.since);
-    this.open[by] = this.open[by]!.filter(({ until }) => until === null);
+    this.lastLeaderOf.delete(by);
+    for (const one of this.activeByObserver[by]!)
+      if (ends(one)) one.until = Math.max(now, one.since);
+    this.activeByObserver[by] = this.activeByObserver[by]!.filter(({ until }) => until === null);
   }
 }

@@ -16,7 +16,10 @@ interface Watched {
   readonly connectivity: Connectivity;
   readonly evidence: Evidence;
   readonly suspicions: Suspicions;
-  readonly ticks: readonly { readonly backlog: readonly number[]; readonly isSlowed: boolean }[];
+  readonly ticks: readonly {
+    readonly queueDelayByService: readonly number[];
+    readonly isSlowed: boolean;
+  }[];
 }
 
 type Attempt = Pick<
@@ -65,10 +68,14 @@ export function whyOutOfReach(watched: Watched, record: Attempt): UnansweredReas
   const { op, reply, place } = record;
   const slot = slotOf(watched, record);
   const epochs = connectivity.during(record.invokedAt, record.finishedAt);
-  if (epochs.some(({ live }) => !live[slot])) return 'replica-down';
-  if (epochs.some(({ components }) => components[place] !== components[slots[slot]!.site]))
+  if (epochs.some(({ isLiveByReplica }) => !isLiveByReplica[slot])) return 'replica-down';
+  if (
+    epochs.some(
+      ({ componentOfSite }) => componentOfSite[place] !== componentOfSite[slots[slot]!.site],
+    )
+  )
     return 'replica-unreachable';
-  const { mishaps, calls } = evidence.of(record.id);
+  const { messageFaults, calls } = evidence.forRequest(record.id);
   const peersOf = (one: Slot): readonly Slot[] => services[slots[one]!.service]!.slots;
   for (const epoch of epochs) {
     const lack = lackOf(watched, epoch, slot, op.key, op.f === 'read');
@@ -79,10 +86,10 @@ export function whyOutOfReach(watched: Watched, record: Attempt): UnansweredReas
     const serves = (from: Slot, to: Slot): boolean =>
       connectivity.reaches(epoch, from, to) && !lackOf(watched, epoch, to, op.key, false);
     const isCutOff = ([from, to]: (typeof calls)[number]): boolean =>
-      epoch.live[from]! && !peersOf(to).some((peer) => serves(from, peer));
+      epoch.isLiveByReplica[from]! && !peersOf(to).some((peer) => serves(from, peer));
     if (calls.some(isCutOff)) return 'service-unreachable';
   }
-  if (record.why === 'timed-out' && mishaps.has('lost')) return 'messages-lost';
+  if (record.why === 'timed-out' && messageFaults.has('lost')) return 'messages-lost';
   const isPartitioned = (epoch: Epoch): boolean =>
     slots.some((_, other) => !connectivity.reaches(epoch, slot, other));
   return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
@@ -115,7 +122,9 @@ export function whySkipped(
 ): UnansweredReason {
   const outOfReach = whyOutOfReachAt(watched, request, request.dueAt, blocking);
   if (outOfReach) return outOfReach;
-  return watched.evidence.of(blocking).mishaps.has('full') ? 'queue-full' : 'client-busy';
+  return watched.evidence.forRequest(blocking).messageFaults.has('full')
+    ? 'queue-full'
+    : 'client-busy';
 }
 
 /** A timeout is blamed on queueing if a service's queueing delay exceeded this fraction of the client's wait. */
@@ -127,15 +136,15 @@ const AFTER_LOSS = 2_000_000;
 export function whyWithinReach(watched: Watched, record: OperationRecord): UnansweredReason {
   const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
-  const { mishaps, calls, activeUntil } = evidence.of(record.id);
-  if (why === 'overload' || mishaps.has('full')) return 'queue-full';
+  const { messageFaults, calls, activeUntil } = evidence.forRequest(record.id);
+  if (why === 'overload' || messageFaults.has('full')) return 'queue-full';
   if (why === 'switched') return 'mode-switch';
   if (isLimit(record)) return 'limit';
   const slot = slotOf(watched, record);
   const involved = [slot, ...calls.map(([, callee]) => callee)];
   const services = [...new Set(involved.map((one) => connectivity.world.slots[one]!.service))];
   const befell = (mishap: Mishap, since = from): boolean =>
-    services.some((service) => evidence.befell(service, mishap, since, to));
+    services.some((service) => evidence.hadMessageFault(service, mishap, since, to));
   const ticks = watched.ticks.slice(Math.floor(from / TICK), Math.ceil(to / TICK) + 1);
   const epochs = connectivity.during(from, to);
   const isLeaderless = (service: number): boolean => {
@@ -143,11 +152,11 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
     const elects = slots.some((one) => (simulation.facts(one)?.role ?? 'member') !== 'member');
     return elects && epochs.some(({ leaders }) => !leaders.some((one) => slots.includes(one)));
   };
-  const isQueued = ({ backlog }: Watched['ticks'][number]): boolean =>
-    services.some((service) => backlog[service]! > QUEUE_SHARE * (to - from));
+  const isQueued = ({ queueDelayByService }: Watched['ticks'][number]): boolean =>
+    services.some((service) => queueDelayByService[service]! > QUEUE_SHARE * (to - from));
   const isElecting = services.some(isLeaderless);
   const isWhole = epochs.every((epoch) =>
-    epoch.live.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
+    epoch.isLiveByReplica.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
   // True if dropped messages (of kind `mishap`) can explain the failure: some were dropped during or just before the
   // request. An election while a replica was unreachable takes precedence as the cause.
@@ -159,16 +168,16 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   if (isElecting) return 'election';
   if (why === 'timed-out' && befell('rerouted')) return 'messages-lost';
   const suspectsWrongly = suspicions.all.some(
-    ({ by, of, since, until }) =>
-      by === slot &&
+    ({ observer, suspect, since, until }) =>
+      observer === slot &&
       since <= to &&
       (until ?? Infinity) >= from &&
-      (of === null || epochs.some((epoch) => connectivity.reaches(epoch, by, of))),
+      (suspect === null || epochs.some((epoch) => connectivity.reaches(epoch, observer, suspect))),
   );
   if (suspectsWrongly) return 'false-suspicion';
   if (why === 'no-leader' || why === 'stepped-down') return 'election';
-  if (mishaps.has('contended')) return 'contention';
-  if (mishaps.has('misdirected')) return 'undetected';
+  if (messageFaults.has('contended')) return 'contention';
+  if (messageFaults.has('misdirected')) return 'undetected';
   if (activeUntil >= to || ticks.some(({ isSlowed }) => isSlowed)) return 'short-timeout';
   return 'unknown';
 }

@@ -19,7 +19,7 @@ export interface BatteryCase extends TimedRun {
   /** The failure that this test run injects, such as a one-way partition or a leader crash. */
   readonly test: BatteryTest | 'one-way' | 'leader-crash' | 'restart' | 'load';
   /** The places or hosts that the failure affects. For a `load` test, it holds the traffic multiplier instead. */
-  readonly about: readonly string[];
+  readonly failureTargets: readonly string[];
   readonly split?: Split;
 }
 
@@ -55,9 +55,9 @@ export function whyUntested({ test, split }: BatteryCase, { coverage, splitBrain
 }
 
 function verdictOf(one: BatteryCase, incident: Incident): BatteryVerdict {
-  const { broken, inconsistent, breached } = incident;
-  if (broken.length > 0) return 'broken';
-  if (inconsistent > 0 || breached.length > 0) return 'not-promised';
+  const { violatedGuarantees, inconsistent, violatedInvariants } = incident;
+  if (violatedGuarantees.length > 0) return 'broken';
+  if (inconsistent > 0 || violatedInvariants.length > 0) return 'not-promised';
   return whyUntested(one, incident) ? 'untested' : 'kept';
 }
 
@@ -178,11 +178,15 @@ export function checklistOf(
   const partitions = of('split-brain', 'isolation', 'partial-partition', 'one-way');
   // A partition of hosts that never talk to each other harms nobody, and there is nothing to notice.
   const noticeable = partitions.filter(
-    ({ test, incident: { wrong, kpis } }) =>
-      test === 'split-brain' || kpis.timeToDetect !== null || wrong + kpis.longestOutage! > 0,
+    ({ test, incident: { unansweredOrInconsistent, kpis } }) =>
+      test === 'split-brain' ||
+      kpis.timeToDetect !== null ||
+      unansweredOrInconsistent + kpis.longestOutage! > 0,
   );
-  const atNormalLoad = all.filter(({ test, about }) => test !== 'load' || about[0] === '1');
-  const twice = of('load').filter(({ about }) => about[0] === '2');
+  const atNormalLoad = all.filter(
+    ({ test, failureTargets }) => test !== 'load' || failureTargets[0] === '1',
+  );
+  const twice = of('load').filter(({ failureTargets }) => failureTargets[0] === '2');
   return [
     ask('choice', isolated, (one) => worstSiteOf(one)?.share, targets.availability, -1),
     ask('consensus', of('leader-crash'), (one) => one.longestLeaderless, plan.deadline),
@@ -209,7 +213,7 @@ export function checklistOf(
     ask(
       'safety',
       all.filter(({ verdict }) => verdict !== 'untested'),
-      ({ broken }) => broken.length,
+      ({ violatedGuarantees }) => violatedGuarantees.length,
       0,
     ),
   ];

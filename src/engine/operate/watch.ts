@@ -22,15 +22,15 @@ import { whyOutOfReach, whySkipped } from './unanswered.ts';
 /** The state of the run at a whole multiple of `TICK`. */
 export interface TickSample {
   /** The greatest replication lag, as of the last whole second. */
-  readonly lag: Micros;
+  readonly replicationLag: Micros;
   /** By service: the longest wait that a new message would have in any of its hosts' queues. */
-  readonly backlog: readonly Micros[];
+  readonly queueDelayByService: readonly Micros[];
   readonly isSlowed: boolean;
 }
 
 export class Watch {
   readonly simulation: Simulation;
-  readonly ticks: TickSample[] = [{ lag: 0, backlog: [], isSlowed: false }];
+  readonly ticks: TickSample[] = [{ replicationLag: 0, queueDelayByService: [], isSlowed: false }];
   /** Requests left unanswered because another replica or service was unreachable, each with its reason. */
   readonly outOfReach = new Map<OperationId, UnansweredReason>();
   /** Requests that were never sent, each with its reason. */
@@ -44,9 +44,9 @@ export class Watch {
   audit: Audit | null = null;
   private readonly lag = new LagSampler();
   private readonly log: RequestLog;
-  private open: OperationId[] = [];
+  private pendingOperations: OperationId[] = [];
   private readonly latestOperation = new Map<ClientId, OperationId>();
-  private seen = 0;
+  private operationsSeen = 0;
 
   /** `end` overrides the scenario's duration. */
   constructor(run: Run, end?: Micros) {
@@ -102,14 +102,14 @@ export class Watch {
         );
       }
     };
-    while (this.seen < operations.length) {
-      const { id, client, invokedAt } = operations.at(this.seen++)!;
+    while (this.operationsSeen < operations.length) {
+      const { id, client, invokedAt } = operations.at(this.operationsSeen++)!;
       judgeSkippedBefore(invokedAt);
-      this.open.push(id);
+      this.pendingOperations.push(id);
       this.latestOperation.set(client, id);
     }
     judgeSkippedBefore(Infinity);
-    this.open = this.open.filter((id) => {
+    this.pendingOperations = this.pendingOperations.filter((id) => {
       const record: OperationRecord = simulation.operation(id)!;
       if (record.outcome === null) return true;
       const reason = isServed(record) ? null : whyOutOfReach(this, record);
@@ -123,18 +123,20 @@ export class Watch {
     const services = this.connectivity.world.services.map(({ slots }) =>
       slots.map((at) => replicas[at]!),
     );
-    const backlog = Object.values(scenario.services).map(({ serviceMicros = 0 }, service) =>
-      Math.max(
-        ...services[service]!.map(
-          ({ host }) =>
-            Math.max(0, (queues[host] ?? 0) - 1) *
-            (scenario.hosts[host]!.serviceMicros ?? serviceMicros),
+    const queueDelayByService = Object.values(scenario.services).map(
+      ({ serviceMicros = 0 }, service) =>
+        Math.max(
+          ...services[service]!.map(
+            ({ host }) =>
+              Math.max(0, (queues[host] ?? 0) - 1) *
+              (scenario.hosts[host]!.serviceMicros ?? serviceMicros),
+          ),
         ),
-      ),
     );
     return {
-      lag: now % SECOND === 0 ? this.lag.sample(now, services) : this.ticks.at(-1)!.lag,
-      backlog,
+      replicationLag:
+        now % SECOND === 0 ? this.lag.sample(now, services) : this.ticks.at(-1)!.replicationLag,
+      queueDelayByService,
       isSlowed:
         Object.values(faults.fibres).some(({ extra, stormUntil }) => extra > 0 || stormUntil) ||
         Object.values(faults.hosts).some(({ diskExtra }) => diskExtra > 0),

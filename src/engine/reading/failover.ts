@@ -22,8 +22,8 @@ export const FAILOVER_MEASURES = {
         ? { ...one, outcome: 'unknown' as const, finishedAt: run.now }
         : one,
     );
-    const { length, unanswered } = longestOutageOf(requests);
-    const value = requests.length === 0 ? null : length / 1000;
+    const { duration, unanswered } = longestOutageOf(requests);
+    const value = requests.length === 0 ? null : duration / 1000;
     return { value, operations: unanswered.map(({ id }) => id) };
   },
 

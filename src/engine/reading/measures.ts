@@ -106,7 +106,7 @@ export const CONFLICTS = {
 } as const;
 
 const accounts = (run: Simulation, { service, key }: KeyFilter) =>
-  booksIn(run).filter((book) => matches(service, book.home) && matches(key, book.key));
+  booksIn(run).filter((book) => matches(service, book.homeService) && matches(key, book.key));
 
 export function discrepancies(
   run: Simulation,
@@ -119,8 +119,8 @@ export function discrepancies(
 }
 
 function posted(run: Simulation, filter: Filter): Operations {
-  const taken = booksIn(run).flatMap(({ booked }) =>
-    [...booked].flatMap(([id, { fate }]) => (fate === 'taken' ? [id] : [])),
+  const taken = booksIn(run).flatMap(({ postings }) =>
+    [...postings].flatMap(([id, { fate }]) => (fate === 'taken' ? [id] : [])),
   );
   return among(run, filter, taken);
 }

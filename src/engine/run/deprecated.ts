@@ -28,8 +28,8 @@ export const isUnfinishedScenario = (data: unknown): data is Scenario =>
  * True if nothing is cut, blocked, held, paused or down.
  * @deprecated Ignores slow disks and lossy links. `convergenceStatusOf` says when replicas must agree.
  */
-export function isWhole(sight: Parameters<typeof isFaultFree>[0]): boolean {
-  return isFaultFree(sight);
+export function isWhole(state: Parameters<typeof isFaultFree>[0]): boolean {
+  return isFaultFree(state);
 }
 
 /**

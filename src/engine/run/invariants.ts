@@ -23,8 +23,12 @@ function registersBelowZero({ history, scenario }: Simulation): number {
   for (const { service, op, data, seen } of history) {
     const [name, value] = [`${service}/${op.key}`, Math.min(data ?? 0, seen?.data ?? 0)];
     if (value >= (lowest.get(name) ?? 0)) continue;
-    const { name: kind, join, told } = kindsOf(scenario.services[service]!)(op.key);
-    if (!join && !told && kind !== KINDS.board.name) lowest.set(name, value);
+    const {
+      name: kind,
+      join,
+      told: recordedOutcome,
+    } = kindsOf(scenario.services[service]!)(op.key);
+    if (!join && !recordedOutcome && kind !== KINDS.board.name) lowest.set(name, value);
   }
   return [...lowest.values()].reduce((sum, value) => sum - value, 0);
 }

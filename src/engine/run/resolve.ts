@@ -62,8 +62,8 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
       for (const name of Object.keys(PROTOCOLS)) delete service[name as keyof ProtocolSettings];
     }
   }
-  const unfit = applyTraffic(draft, run);
-  if (unfit) return unfit;
+  const failure = applyTraffic(draft, run);
+  if (failure) return failure;
   for (const { path, value } of strategy.value) {
     const problem = assign(draft, path, value);
     if (problem) return problem;

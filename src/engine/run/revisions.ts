@@ -12,7 +12,7 @@ import type { Intervention, KeySettings, Scenario } from '../scenario/types.ts';
 interface Played {
   readonly scenario: Scenario;
   /** The scenario's timeline and the user's interventions. */
-  readonly acts: readonly Intervention[];
+  readonly interventions: readonly Intervention[];
   /** The resolved settings of each service. A service that switched mode during the run appears once per mode. */
   readonly services: readonly ResolvedService[];
 }
@@ -31,9 +31,9 @@ const corrected =
 const logged = ({ services }: Played): readonly ResolvedService[] =>
   services.filter(({ protocol }) => protocolNamed(fullEngineParts, protocol).agreesBy === 'log');
 
-const hasDisks = ({ scenario, acts }: Played): boolean =>
+const hasDisks = ({ scenario, interventions }: Played): boolean =>
   scenario.hosts.some(({ disk }) => disk !== undefined) ||
-  acts.some((act) => act.kind === 'set' && act.path.endsWith('.disk'));
+  interventions.some((act) => act.kind === 'set' && act.path.endsWith('.disk'));
 
 const retriesWithSameId = ({ scenario, services }: Played): boolean =>
   scenario.clients.some(({ retries = 0 }) => retries > 0) ||
@@ -55,7 +55,7 @@ const merging = (played: Played): readonly ResolvedService[] =>
 const GUARANTEED_ENTRIES = 500;
 
 /** True if the run might bring a key to its size limit. Each character of text counts as one change. */
-function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService): boolean {
+function mayFill({ scenario, interventions }: Played, { id, settings }: ResolvedService): boolean {
   const kindOf = fullEngineParts.kindsOf(settings);
   const asked = new Map<string, number>();
   const count = (key: string, more: number) => asked.set(key, (asked.get(key) ?? 0) + more);
@@ -65,7 +65,7 @@ function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService):
     const rushed = rush ? (rush.end - rush.start) * rush.times : 0;
     for (const key of keys) count(key, (end - start + rushed) / gapMin);
   }
-  for (const act of acts) {
+  for (const act of interventions) {
     if (act.kind !== 'invoke' || act.act.kind !== 'change') continue;
     const { key, change } = act.act;
     count(key, change.kind === 'act' ? String(change.fields['text'] ?? ' ').length : 1);
@@ -74,9 +74,11 @@ function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService):
   return [...asked].some(([key, most]) => most > GUARANTEED_ENTRIES && isSized(kindOf(key)));
 }
 
-function isRead({ scenario, acts }: Played, { id }: ResolvedService): boolean {
+function isRead({ scenario, interventions }: Played, { id }: ResolvedService): boolean {
   const scripted = new Set(
-    acts.flatMap((act) => (act.kind === 'invoke' && act.act.kind === 'check' ? act.client : [])),
+    interventions.flatMap((act) =>
+      act.kind === 'invoke' && act.act.kind === 'check' ? act.client : [],
+    ),
   );
   return scenario.clients.some(
     ({ id: client, service, workload, follows }) =>
@@ -85,8 +87,11 @@ function isRead({ scenario, acts }: Played, { id }: ResolvedService): boolean {
   );
 }
 
-function mayHaveSoleVoter({ acts }: Played, { id, hosts, settings }: ResolvedService): boolean {
-  const byOperator = acts.flatMap((act) => {
+function mayHaveSoleVoter(
+  { interventions }: Played,
+  { id, hosts, settings }: ResolvedService,
+): boolean {
+  const byOperator = interventions.flatMap((act) => {
     if (!('service' in act) || act.service !== id || act.kind === 'switch') return [];
     if (act.kind === 'members') return [act.hosts];
     return act.hosts || act.kind === 'takeover' ? [[act.host, ...(act.hosts ?? [])]] : [];
@@ -100,23 +105,26 @@ function mayHaveSoleVoter({ acts }: Played, { id, hosts, settings }: ResolvedSer
 }
 
 /**
- * Changes in engine behaviour. `since` is the revision that introduced a change, and `meets` tests whether the change
+ * Changes in engine behaviour. `sinceRevision` is the revision that introduced a change, and `affects` tests whether the change
  * affects a given run.
  */
 const DIFFERENCES = {
   /** Since engine revision 2, moving a client to another host (`move`) also relocates it to that host's site. */
-  'moved-phones': { since: 2, meets: ({ acts }) => acts.some(({ kind }) => kind === 'move') },
+  'moved-phones': {
+    sinceRevision: 2,
+    affects: ({ interventions }) => interventions.some(({ kind }) => kind === 'move'),
+  },
   /** Since revision 3, a coordinator that queries only some replicas picks those with the lowest measured RTT. */
-  'nearest-copies': { since: 3, meets: corrected('nearest-copies') },
+  'nearest-copies': { sinceRevision: 3, affects: corrected('nearest-copies') },
   /**
    * Since engine revision 3, stored hints never expire. The hint window only stops new hints for a replica that has
    * been down too long.
    */
-  'kept-notes': { since: 3, meets: corrected('kept-notes') },
+  'kept-notes': { sinceRevision: 3, affects: corrected('kept-notes') },
   /** Since engine revision 3, some modes default to blocking read repair. */
   'repair-first': {
-    since: 3,
-    meets: ({ services }) =>
+    sinceRevision: 3,
+    affects: ({ services }) =>
       services.some(
         ({ readRepair, settings }) =>
           readRepair === 'blocking' && settings.readRepair === undefined,
@@ -124,17 +132,17 @@ const DIFFERENCES = {
   },
   /** Since revision 3, messages lost on a link are retransmitted. */
   'sent-again': {
-    since: 3,
-    meets: ({ scenario, acts }) =>
+    sinceRevision: 3,
+    affects: ({ scenario, interventions }) =>
       scenario.fibres.some(({ loss }) => loss !== undefined && loss > 0) ||
-      acts.some(
+      interventions.some(
         (act) => act.kind === 'storm' || (act.kind === 'set' && act.path.endsWith('.loss')),
       ),
   },
   /** Since revision 3, a Raft leader that is the sole voter does not step down. */
   'lone-leader': {
-    since: 3,
-    meets: (played) =>
+    sinceRevision: 3,
+    affects: (played) =>
       logged(played).some((service) => {
         const { deciders } = protocolNamed(fullEngineParts, service.protocol);
         return deciders(protocolSetup(service, played.scenario), '').length === 1;
@@ -144,63 +152,67 @@ const DIFFERENCES = {
    * Since revision 4, the `asShipped` option (real databases' defaults) makes hinted handoff run on a timer. Before,
    * hints were delivered as soon as their target replica was reachable again.
    */
-  'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
+  'notes-in-turn': { sinceRevision: 4, affects: corrected('notes-in-turn') },
   /** Since revision 3, a Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
-    since: 3,
-    meets: (played) => logged(played).length > 0 && hasDisks(played),
+    sinceRevision: 3,
+    affects: (played) => logged(played).length > 0 && hasDisks(played),
   },
   /** Since engine revision 5, a coordinator writes a CRDT change to its disk before sending it to other replicas. */
-  'disk-first': { since: 5, meets: (played) => merging(played).length > 0 && hasDisks(played) },
+  'disk-first': {
+    sinceRevision: 5,
+    affects: (played) => merging(played).length > 0 && hasDisks(played),
+  },
   /** Since revision 5, a CRDT change is attributed to the replica that made it, even if clients set the timestamps. */
   'merged-by-replica': {
-    since: 5,
-    meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
+    sinceRevision: 5,
+    affects: (played) =>
+      merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
   },
   /**
    * Since engine revision 5, a request that exceeds a replica's spending or stock limit has the outcome `failed`. This
    * includes an `add` of a negative amount.
    */
   'limits-fail': {
-    since: 5,
-    meets: hasKeys(
+    sinceRevision: 5,
+    affects: hasKeys(
       ({ kind, join, limit }) =>
         kind === 'shares' || kind === 'terminal' || (join === 'merge' && limit !== undefined),
     ),
   },
   /** Since engine revision 5, a change to a key that has reached its size limit fails with the reason `size-limit`. */
   'size-limit': {
-    since: 5,
-    meets: (played) => played.services.some((service) => mayFill(played, service)),
+    sinceRevision: 5,
+    affects: (played) => played.services.some((service) => mayFill(played, service)),
   },
   /** Since engine revision 5, two-phase commit tells the payer when a payment fails for insufficient funds. */
-  'two-phase-funds': { since: 5, meets: hasKeys(({ kind }) => kind === 'two-phase') },
+  'two-phase-funds': { sinceRevision: 5, affects: hasKeys(({ kind }) => kind === 'two-phase') },
   /** Since revision 5, a half-open circuit breaker lets only one trial request through at a time. */
-  'one-trial': { since: 5, meets: corrected('one-trial') },
+  'one-trial': { sinceRevision: 5, affects: corrected('one-trial') },
   /**
    * Since engine revision 5, the `asShipped` option makes Raft match etcd in leader stickiness, disk stalls and the
    * request timeout.
    */
-  'like-etcd': { since: 5, meets: corrected('like-etcd') },
+  'like-etcd': { sinceRevision: 5, affects: corrected('like-etcd') },
   /** Since engine revision 5, with real-world defaults (`asShipped`), Dynamo stamps writes with the raw clock time. */
-  'bare-clock': { since: 5, meets: corrected('bare-clock') },
+  'bare-clock': { sinceRevision: 5, affects: corrected('bare-clock') },
   /** Since engine revision 5, replicas that hold the same value count as converged even if its timestamps differ. */
   'same-value': {
-    since: 5,
-    meets: (played) =>
+    sinceRevision: 5,
+    affects: (played) =>
       logged(played).length < played.services.length &&
-      played.acts.some(
+      played.interventions.some(
         ({ kind }) => kind === 'switch' || (kind === 'move' && retriesWithSameId(played)),
       ),
   },
   /** Since revision 6, longest-chain replicas relay and rebroadcast the payments in their mempool. */
-  'transaction-relay': { since: 6, meets: corrected('transaction-relay') },
+  'transaction-relay': { sinceRevision: 6, affects: corrected('transaction-relay') },
   /** Since revision 6, `asShipped` gives Paxos Cassandra's backoff, contention timeout and unknown outcomes. */
-  'paxos-contention': { since: 6, meets: corrected('paxos-contention') },
+  'paxos-contention': { sinceRevision: 6, affects: corrected('paxos-contention') },
   /** Since revision 6, the data of a Raft leader that is the only voter has the age 0. */
   'sole-voter-age': {
-    since: 6,
-    meets: (played) =>
+    sinceRevision: 6,
+    affects: (played) =>
       corrected('sole-voter-age')({
         ...played,
         services: played.services.filter(
@@ -210,7 +222,7 @@ const DIFFERENCES = {
   },
 } as const satisfies Record<
   string,
-  { readonly since: number; readonly meets: (played: Played) => boolean }
+  { readonly sinceRevision: number; readonly affects: (played: Played) => boolean }
 >;
 
 export type EngineDifference = keyof typeof DIFFERENCES;
@@ -229,9 +241,9 @@ export function differencesSince(
         : [],
     ),
   ]);
-  const played = { scenario, acts, services };
+  const played = { scenario, interventions: acts, services };
   return (Object.keys(DIFFERENCES) as EngineDifference[]).filter((name) => {
-    const { since, meets } = DIFFERENCES[name];
-    return since > revision && meets(played);
+    const { sinceRevision, affects } = DIFFERENCES[name];
+    return sinceRevision > revision && affects(played);
   });
 }

@@ -340,8 +340,8 @@ export function scenarioProblems(data: unknown): readonly Problem[] {
 
 /** Returns `data` as a scenario if its structure is right, even if some field values are invalid. Otherwise null. */
 export function unfinishedScenario(data: unknown): Scenario | null {
-  const { value, isBuilt } = judgeShape(scenarioSchema, data);
-  return isBuilt ? (value as Scenario) : null;
+  const { value, hasValidStructure } = judgeShape(scenarioSchema, data);
+  return hasValidStructure ? (value as Scenario) : null;
 }
 
 /** Validates a run given as plain data. Does not check that a named built-in scenario exists. */

@@ -51,7 +51,7 @@ function withoutStrategies(scenario: Scenario): Scenario {
   const { strategies, invariants, system: _, ...rest } = scenario;
   const remaining = invariants?.map((each) => ({
     ...each,
-    promisedIn: each.promisedIn.filter((rule) => !Object.hasOwn(strategies ?? {}, rule)),
+    promisedIn: each.promisedIn.filter((guarantor) => !Object.hasOwn(strategies ?? {}, guarantor)),
   }));
   return { ...rest, ...(remaining && { invariants: remaining }) };
 }

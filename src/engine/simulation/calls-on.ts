@@ -28,8 +28,8 @@ export function callsOn({
   };
   return callsBy((from, service) => {
     const name = `${from}/${service}`;
-    const copies = known.get(name) ?? replicasByDistance(from, service);
-    known.set(name, copies);
-    return copies;
+    const replicas = known.get(name) ?? replicasByDistance(from, service);
+    known.set(name, replicas);
+    return replicas;
   });
 }

@@ -53,11 +53,11 @@ class Composed implements Simulation {
   readonly scenario: Scenario;
   private readonly kernel: Kernel;
   private readonly parts: EngineParts;
-  private current: Run;
+  private currentRun: Run;
 
   constructor(run: Run, scenario: Scenario, kernel: Kernel, parts: EngineParts) {
     this.parts = parts;
-    this.current = run;
+    this.currentRun = run;
     this.scenario = scenario;
     this.kernel = kernel;
     const { history } = this.clients;
@@ -67,7 +67,7 @@ class Composed implements Simulation {
   }
 
   get run(): Run {
-    return this.current;
+    return this.currentRun;
   }
   get now(): Micros {
     return this.kernel.now;
@@ -116,7 +116,7 @@ class Composed implements Simulation {
     return { rejections: this.kernel.rejections, rate, waiting, waitingClients, retrying, skipped };
   }
   get requests(): Simulation['requests'] {
-    const [{ history, log, room }, measurer] = [this.clients, this.measured()];
+    const [{ history, log, room }, measurer] = [this.clients, this.requireMeasurer()];
     const queued = room.tickets.filter((ticket) => typeof ticket !== 'number');
     return { history, log, queued, measurer, lostWrites: measurer.lostWrites };
   }
@@ -168,12 +168,12 @@ class Composed implements Simulation {
   }
 
   measures(part?: KeySubset): Measures {
-    const [measurer, { partly }] = [this.measured(), this.parts];
+    const [measurer, { partly }] = [this.requireMeasurer(), this.parts];
     return part && partly ? partly.measuresIn(this, measurer, part) : measurer.measures(this.now);
   }
 
   session(client: ClientId): SessionStatus {
-    return this.measured().session(client);
+    return this.requireMeasurer().session(client);
   }
 
   facts(slot: number): ReplicaFacts | undefined {
@@ -189,9 +189,9 @@ class Composed implements Simulation {
   looks(id: string, key: Key): readonly (ReplicaReadStatus | null)[] {
     const { scenario, kernel, replicas } = this;
     const service = Object.keys(scenario.services).indexOf(id);
-    const measured = this.measured();
+    const requireMeasurer = this.requireMeasurer();
     const lookAt = this.parts.partly?.looksAt(this.activeProtocol(id), key, {
-      reachedFrom: (slot) => measured.reachedFrom(slot),
+      reachedFrom: (slot) => requireMeasurer.reachedFrom(slot),
       steady: (slot) => kernel.steady(slot),
     });
     return replicas.map((replica) =>
@@ -273,8 +273,8 @@ class Composed implements Simulation {
   intervene(intervention: Intervention): InterventionRefusal | null {
     if (intervention.at <= this.now) return { kind: 'in-the-past' };
     const { scenario, kernel, clients } = this;
-    const resolved = resolveIntervention(scenario, intervention, this.switching);
-    if ('unknown' in resolved) return { kind: 'unknown-entity', what: resolved.unknown };
+    const resolved = resolveIntervention(scenario, intervention, this.modeSwitching);
+    if ('unknownId' in resolved) return { kind: 'unknown-entity', what: resolved.unknownId };
     // Apply the same validation to a live intervention as to one in a loaded run.
     const refusedBy = this.parts.refusedBy?.(scenario, intervention) ?? null;
     if (refusedBy !== null) return { kind: 'unknown-entity', what: refusedBy };
@@ -285,17 +285,17 @@ class Composed implements Simulation {
   }
 
   replay(intervention: Intervention): void {
-    this.record(intervention, resolveOrThrow(this.scenario, intervention, this.switching));
+    this.record(intervention, resolveOrThrow(this.scenario, intervention, this.modeSwitching));
   }
 
   private record(intervention: Intervention, resolved: ResolvedIntervention): void {
     this.kernel.intervene(resolved);
-    const interventions = [...this.current.interventions, intervention];
-    this.current = { ...this.current, interventions };
+    const interventions = [...this.currentRun.interventions, intervention];
+    this.currentRun = { ...this.currentRun, interventions };
   }
 
   clone(): Simulation {
-    return new Composed(this.current, this.scenario, this.kernel.clone(), this.parts);
+    return new Composed(this.currentRun, this.scenario, this.kernel.clone(), this.parts);
   }
 
   get whole(): boolean {
@@ -303,14 +303,14 @@ class Composed implements Simulation {
   }
 
   mode(service: string): Mode {
-    return modeAt(this.scenario, this.current.interventions, service, this.now);
+    return modeAt(this.scenario, this.currentRun.interventions, service, this.now);
   }
 
-  private get switching(): Switching {
-    return switchingOf(this.scenario, this.current.seed, this.parts);
+  private get modeSwitching(): Switching {
+    return switchingOf(this.scenario, this.currentRun.seed, this.parts);
   }
 
-  private measured(): Measurer {
+  private requireMeasurer(): Measurer {
     const { measurer } = this;
     if (!measurer) throw new Error('this simulation was composed without measures');
     return measurer;
@@ -348,7 +348,7 @@ function resolveOrThrow(
   switching: Switching,
 ): ResolvedIntervention {
   const resolved = resolveIntervention(scenario, intervention, switching);
-  if ('unknown' in resolved) throw new Error(`nothing is called ${resolved.unknown}`);
+  if ('unknownId' in resolved) throw new Error(`nothing is called ${resolved.unknownId}`);
   return resolved;
 }
 
@@ -377,7 +377,7 @@ export function composeSimulation(
     ...(parts.interception && { interception: parts.interception }),
     ...(parts.calls && { calls: parts.calls(topology) }),
     clients: flowing?.clients ?? new SimulatedClients(topology.clients, options.history),
-    access: topology.access,
+    accessLinks: topology.access,
     observers: [
       ...(measured
         ? [new Measurer(world, parts.missed?.(world) ?? null, parts.knowledge?.(world) ?? null)]
@@ -390,7 +390,7 @@ export function composeSimulation(
       ...(options.observers?.(() => kernel.replicas, { scenario, world }) ?? []),
     ],
     interventions,
-    ...(options.recorder && { recorder: options.recorder }),
+    ...(options.recorder && { onRandomDraw: options.recorder }),
     ...(options.trace && { trace: options.trace }),
   });
   const simulation = new Composed(run, scenario, kernel, parts);

@@ -39,10 +39,10 @@ const RECORDS: Readonly<Record<string, RunningRecord>> = PROTOCOLS;
 function conductOf(service: ServiceSettings): PollingPolicy {
   const kindOf = kindsOf(service);
   return {
-    checks: service.checks,
-    keeps: (key) => kindOf(key).calls !== undefined,
-    told: (key, content, id, change) => kindOf(key).told?.(content, id, change) ?? null,
-    callOff: (key, content, id) => kindOf(key).callOff?.(content, id) ?? null,
+    schedule: service.checks,
+    recordsWriteIds: (key) => kindOf(key).calls !== undefined,
+    recordedOutcome: (key, content, id, change) => kindOf(key).told?.(content, id, change) ?? null,
+    cancellationOf: (key, content, id) => kindOf(key).callOff?.(content, id) ?? null,
   };
 }
 

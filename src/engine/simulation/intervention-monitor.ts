@@ -65,20 +65,20 @@ export interface MonitoredRun {
 export class InterventionMonitor implements Observer {
   private readonly run: MonitoredRun;
   private kernel!: Kernel;
-  private readonly found: InterventionWarning[];
+  private readonly recordedWarnings: InterventionWarning[];
   private readonly modes: Mode[];
   /** Each service's unfinished change. */
-  private readonly changes: Map<number, VoterChange>;
+  private readonly pendingVoterChanges: Map<number, VoterChange>;
   /** Interventions whose message was not in flight at their time. It may still be sent. */
-  private readonly early: ResolvedIntervention[];
+  private readonly awaitingMessage: ResolvedIntervention[];
 
   constructor(run: MonitoredRun, original?: InterventionMonitor) {
     this.run = run;
-    this.found = original?.found.slice() ?? [];
+    this.recordedWarnings = original?.recordedWarnings.slice() ?? [];
     this.modes =
       original?.modes.slice() ?? Object.values(run.scenario.services).map(({ mode }) => mode);
-    this.changes = new Map(original?.changes);
-    this.early = original?.early.slice() ?? [];
+    this.pendingVoterChanges = new Map(original?.pendingVoterChanges);
+    this.awaitingMessage = original?.awaitingMessage.slice() ?? [];
   }
 
   clone(): InterventionMonitor {
@@ -95,11 +95,11 @@ export class InterventionMonitor implements Observer {
     const isOver = this.kernel.now >= this.run.world.duration;
     const missed = new Set([...inVain, ...(isOver ? unmatched : [])]);
     return [
-      ...this.found,
-      ...[...this.changes.values()].flatMap(
+      ...this.recordedWarnings,
+      ...[...this.pendingVoterChanges.values()].flatMap(
         (change) => this.quorumLost(change) ?? this.overdue(change) ?? [],
       ),
-      ...this.early
+      ...this.awaitingMessage
         .filter(({ at }) => missed.has(at))
         .map((act) => this.warning(act, ['no-message'])),
     ].sort((a, b) => a.at - b.at);
@@ -111,7 +111,7 @@ export class InterventionMonitor implements Observer {
     const { kernel, modes } = this;
     this.reviewChanges();
     const empty = emptyHosts(act, kernel);
-    if (empty.length > 0) this.found.push(this.warning(act, ['no-replica', empty]));
+    if (empty.length > 0) this.recordedWarnings.push(this.warning(act, ['no-replica', empty]));
     else if (
       changesSomething(
         act,
@@ -120,46 +120,49 @@ export class InterventionMonitor implements Observer {
         (service) => modes[service]!,
       )
     )
-      this.follow(act);
-    else if (act.kind === 'message' && act.deed !== 'release') this.early.push(act);
+      this.trackVoterChange(act);
+    else if (act.kind === 'message' && act.deed !== 'release') this.awaitingMessage.push(act);
     // A release also cancels a hold that still waits for its message.
     else if (act.kind !== 'message' || !kernel.touched?.any)
-      this.found.push(this.warning(act, whyIneffective(act, kernel)));
+      this.recordedWarnings.push(this.warning(act, whyIneffective(act, kernel)));
   }
 
   noted(_now: Micros, slot: Slot, note: { readonly kind: string; readonly step?: string }): void {
-    if (this.changes.size === 0) return;
+    if (this.pendingVoterChanges.size === 0) return;
     const { service } = this.kernel.replicas[slot]!;
-    const change = this.changes.get(service);
+    const change = this.pendingVoterChanges.get(service);
     if (!change) return;
     const { request } = change;
-    if (note.kind === 'committed' && isFinished(change, this.kernel)) this.changes.delete(service);
+    if (note.kind === 'committed' && isFinished(change, this.kernel))
+      this.pendingVoterChanges.delete(service);
     if (note.kind !== 'transfer' || note.step !== 'aborted' || request.kind !== 'transfer') return;
     const { host } = replicasOf(this.kernel, service)[request.to]!;
-    this.found.push(this.quorumLost(change) ?? this.warning(request, ['aborted', [host]]));
-    this.changes.delete(service);
+    this.recordedWarnings.push(
+      this.quorumLost(change) ?? this.warning(request, ['aborted', [host]]),
+    );
+    this.pendingVoterChanges.delete(service);
   }
 
-  private follow(act: ResolvedIntervention): void {
+  private trackVoterChange(act: ResolvedIntervention): void {
     if (!('service' in act)) return;
-    const replaced = this.changes.get(act.service);
+    const replaced = this.pendingVoterChanges.get(act.service);
     const overdue = replaced && this.overdue(replaced);
-    if (overdue) this.found.push(overdue);
-    this.changes.delete(act.service);
+    if (overdue) this.recordedWarnings.push(overdue);
+    this.pendingVoterChanges.delete(act.service);
     if (act.kind === 'switch') this.modes[act.service] = act.mode as Mode;
     else if (act.kind !== 'takeover')
-      this.changes.set(act.service, {
+      this.pendingVoterChanges.set(act.service, {
         request: act,
-        before: votersOf(replicasOf(this.kernel, act.service)),
+        previousVoters: votersOf(replicasOf(this.kernel, act.service)),
       });
   }
 
   /** Records a lost quorum before the next intervention can repair it. */
   private reviewChanges(): void {
-    for (const [service, change] of this.changes) {
+    for (const [service, change] of this.pendingVoterChanges) {
       const warning = this.quorumLost(change);
-      if (warning) this.found.push(warning);
-      if (warning || isFinished(change, this.kernel)) this.changes.delete(service);
+      if (warning) this.recordedWarnings.push(warning);
+      if (warning || isFinished(change, this.kernel)) this.pendingVoterChanges.delete(service);
     }
   }
 

@@ -7,7 +7,7 @@ import { parseSetPath } from '../scenario/set-path.ts';
 import type { Intervention, Mode, Scenario } from '../scenario/types.ts';
 
 interface Unknown {
-  readonly unknown: string;
+  readonly unknownId: string;
 }
 
 class UnknownName extends Error {
@@ -40,7 +40,7 @@ export function resolveIntervention(
   try {
     return resolve(scenario, intervention, switching);
   } catch (problem) {
-    if (problem instanceof UnknownName) return { unknown: problem.id };
+    if (problem instanceof UnknownName) return { unknownId: problem.id };
     throw problem;
   }
 }
@@ -130,13 +130,13 @@ function resolveSet(
 
 function resolveMessage(
   { hosts, clients }: Scenario,
-  { at, deed, message, duration = Infinity }: Extract<Intervention, { kind: 'message' }>,
+  { at, deed: action, message, duration = Infinity }: Extract<Intervention, { kind: 'message' }>,
 ): ResolvedIntervention {
   const { class: messageClass, between, relayed = false, serves, nth = 0 } = message;
   return {
     kind: 'message',
     at,
-    deed,
+    deed: action,
     messageClass,
     hosts: between ? [position(hosts, between[0]), position(hosts, between[1])] : null,
     relayed,

@@ -46,7 +46,9 @@ function mergingIn(
         Object.keys(initial).flatMap((key) => (holds(kinds.get(id)!(key)) ? [`${id}/${key}`] : [])),
       ),
     );
-  const apart = keysWhere(({ join, told }) => join !== undefined || told !== undefined);
+  const apart = keysWhere(
+    ({ join, told: recordedOutcome }) => join !== undefined || recordedOutcome !== undefined,
+  );
   if (apart.size === 0) return { merges: null };
   return {
     merges: (service, key) => apart.has(`${service}/${key}`),

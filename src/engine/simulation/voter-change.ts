@@ -12,7 +12,7 @@ type Groups = VoterGroups['groups'];
 export interface VoterChange {
   readonly request: Extract<ResolvedIntervention, { kind: 'members' | 'takeover' | 'transfer' }>;
   /** The voters when it was asked for. */
-  readonly before: Groups;
+  readonly previousVoters: Groups;
 }
 
 export const replicasOf = ({ replicas }: Kernel, service: number): readonly ReplicaView[] =>
@@ -44,7 +44,7 @@ const hasQuorum = (side: readonly ReplicaView[], groups: Groups): boolean =>
 
 /** The unreachable voters that stop the service, if the former voters could have gone on without them. */
 export function missingVoters(
-  { request, before }: VoterChange,
+  { request, previousVoters }: VoterChange,
   kernel: Kernel,
   world: World,
 ): readonly ReplicaView[] {
@@ -57,7 +57,7 @@ export function missingVoters(
     .filter(({ up, paused }) => up && !paused)
     .map(({ slot }) => reach.from(slot, kernel.replicas));
   if (sides.some((side) => hasQuorum(side, votersOf(side)))) return [];
-  const healthy = sides.find((side) => hasQuorum(side, before));
+  const healthy = sides.find((side) => hasQuorum(side, previousVoters));
   if (!healthy) return [];
   const voters = votersOf(healthy).flat();
   return replicas.filter((replica) => voters.includes(replica.id) && !healthy.includes(replica));

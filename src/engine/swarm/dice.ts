@@ -11,25 +11,25 @@ export class Dice {
     this.state = mix32((seed >>> 0) ^ mix32(Math.floor(seed / 2 ** 32) + GOLDEN + stream));
   }
 
-  below(limit: number): number {
+  integerBelow(limit: number): number {
     this.state = mix32(this.state + GOLDEN);
     return Math.floor((this.state / 2 ** 32) * limit);
   }
 
   between(min: number, max: number): number {
-    return min + this.below(max - min + 1);
+    return min + this.integerBelow(max - min + 1);
   }
 
   chance(percent: number): boolean {
-    return this.below(100) < percent;
+    return this.integerBelow(100) < percent;
   }
 
   oneOf<Item>(items: readonly Item[]): Item {
-    return items[this.below(items.length)]!;
+    return items[this.integerBelow(items.length)]!;
   }
 
-  some<Item>(items: readonly Item[]): Item[] {
-    const sure = this.below(items.length);
+  subsetOf<Item>(items: readonly Item[]): Item[] {
+    const sure = this.integerBelow(items.length);
     return items.filter((_, at) => at === sure || this.chance(50));
   }
 }

@@ -20,7 +20,7 @@ export const pairsOf = (hosts: readonly string[]): Pair[] =>
 function drawKind(dice: Dice, weights: FaultWeights): FaultKind | null {
   const kinds = Object.entries(weights) as [FaultKind, number][];
   const sum = kinds.reduce((all, [, weight]) => all + weight, 0);
-  let left = dice.below(Math.max(1, sum));
+  let left = dice.integerBelow(Math.max(1, sum));
   return kinds.find(([, weight]) => (left -= weight) < 0)?.[0] ?? null;
 }
 
@@ -48,25 +48,25 @@ function drawFault(
   const set = (path: string, value: number): Intervention => ({ kind: 'set', at, path, value });
   switch (kind) {
     case 'cut':
-      return { kind: repairs ? 'heal' : 'cut', at, fibres: dice.some(fibres) };
+      return { kind: repairs ? 'heal' : 'cut', at, fibres: dice.subsetOf(fibres) };
     case 'crash':
       return { kind: repairs ? 'restart' : 'crash', at, host };
     case 'pause':
       return { kind: repairs ? 'resume' : 'pause', at, host };
     case 'block':
-      return { kind: repairs ? 'unblock' : 'block', at, pairs: dice.some(pairsOf(hosts)) };
+      return { kind: repairs ? 'unblock' : 'block', at, pairs: dice.subsetOf(pairsOf(hosts)) };
     case 'hold':
-      return { kind: repairs ? 'release' : 'hold', at, pairs: dice.some(pairsOf(hosts)) };
+      return { kind: repairs ? 'release' : 'hold', at, pairs: dice.subsetOf(pairsOf(hosts)) };
     case 'skew':
       return { kind, at, host, offset: dice.between(-3000, 3000) * MS };
     case 'storm':
-      return { kind, at, fibres: dice.some(fibres), duration: dice.between(500, 5000) * MS };
+      return { kind, at, fibres: dice.subsetOf(fibres), duration: dice.between(500, 5000) * MS };
     case 'loss':
-      return set(`fibres.${fibre}.loss`, repairs ? 0 : dice.below(30) / 100);
+      return set(`fibres.${fibre}.loss`, repairs ? 0 : dice.integerBelow(30) / 100);
     case 'delay':
       return set(`fibres.${fibre}.extra`, repairs ? 0 : dice.between(1, 300) * MS);
     case 'disk':
-      return set(`hosts.${host}.disk`, repairs ? 0 : dice.below(200) * MS);
+      return set(`hosts.${host}.disk`, repairs ? 0 : dice.integerBelow(200) * MS);
   }
 }
 
@@ -84,7 +84,11 @@ export function drawFaults(
   const weights = { ...(Object.fromEntries(usual) as FaultWeights), ...profile.weather };
   const pace = profile.pace ?? dice.oneOf([1000, 2000, 5000]) * MS;
   const faults: Intervention[] = [];
-  for (let at = profile.calm + dice.below(pace); at < end; at += dice.between(1 * MS, 2 * pace)) {
+  for (
+    let at = profile.calm + dice.integerBelow(pace);
+    at < end;
+    at += dice.between(1 * MS, 2 * pace)
+  ) {
     const kind = drawKind(dice, weights);
     if (kind === 'crash' && profile.downtime !== null) {
       const host = dice.oneOf(breakable.hosts);
@@ -103,11 +107,11 @@ export function drawMembershipChanges(
   end: Micros,
   isRolling = false,
 ): Intervention[] {
-  const allButOne = (): string[] => hosts.toSpliced(dice.below(2 * hosts.length), 1);
+  const allButOne = (): string[] => hosts.toSpliced(dice.integerBelow(2 * hosts.length), 1);
   const changes: Intervention[] = [];
   if (pace === 0) return changes;
   for (let at = pace; at < end; at += dice.between(1 * MS, 2 * pace)) {
-    const voters = isRolling ? allButOne() : dice.some(hosts);
+    const voters = isRolling ? allButOne() : dice.subsetOf(hosts);
     changes.push({ kind: 'members', at, service: 'main', hosts: voters });
   }
   return changes;
@@ -122,7 +126,7 @@ export function drawTransfers(
   const transfers: Intervention[] = [];
   if (pace === 0) return transfers;
   for (let at = pace; at < end; at += dice.between(1 * MS, 2 * pace)) {
-    const voters = dice.chance(20) && { hosts: dice.some(hosts) };
+    const voters = dice.chance(20) && { hosts: dice.subsetOf(hosts) };
     transfers.push({ kind: 'transfer', at, service: 'main', host: dice.oneOf(hosts), ...voters });
   }
   return transfers;
@@ -162,16 +166,16 @@ export function drawMessageFaults(
   at: Micros,
 ): Intervention[] {
   return Array.from({ length: times }, (): Intervention => {
-    const serves = { client: dice.oneOf(clients), operation: dice.below(OPERATIONS) };
+    const serves = { client: dice.oneOf(clients), operation: dice.integerBelow(OPERATIONS) };
     const candidates = [
       { class: dice.oneOf(OF_CLIENTS) },
       { class: dice.oneOf(OF_CLIENTS), between: dice.oneOf(pairsOf(hosts)), relayed: true },
       { class: dice.oneOf(BETWEEN), between: dice.oneOf(pairsOf(hosts)) },
     ] as const;
     const message: MessageName = { ...dice.oneOf(candidates), serves };
-    const deed = dice.oneOf(['double', 'double', 'hold', 'drop'] as const);
+    const action = dice.oneOf(['double', 'double', 'hold', 'drop'] as const);
     const duration = dice.between(1, 3000) * MS;
-    return { kind: 'message', at, deed, message, ...(deed === 'hold' && { duration }) };
+    return { kind: 'message', at, deed: action, message, ...(action === 'hold' && { duration }) };
   });
 }
 
@@ -186,7 +190,7 @@ export function drawCrdtEdits(
   const acts: Intervention[] = [];
   for (let at = 1000 * MS; at < until; at += dice.between(1, 1000) * MS) {
     const item = dice.oneOf(ITEMS);
-    const place = dice.below(20);
+    const place = dice.integerBelow(20);
     const [key, name, fields] = dice.oneOf([
       ['green', 'add', { item }],
       // The suffix makes this item unique, so none of the random `remove` operations can delete it.

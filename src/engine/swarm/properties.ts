@@ -19,16 +19,16 @@ export const SWARM_PROPERTIES: readonly SwarmProperty[] = [
 
 /** The correctness properties that this scenario's configuration guarantees. */
 export function applicableProperties(scenario: Scenario): {
-  promises: readonly SwarmProperty[];
-  knobs: SwarmConditions;
+  properties: readonly SwarmProperty[];
+  conditions: SwarmConditions;
 } {
   const mode = modeAt(scenario, [], 'main', END);
   const service = resolveServiceInMode('main', scenario.services['main']!, mode);
   const faults = new Set(scenario.timeline.filter(({ at }) => at < END).map(({ kind }) => kind));
-  const knobs = { scenario, service, faults };
+  const conditions = { scenario, service, faults };
   const pays = isPaying(scenario);
   const merges = mergesAny(service.settings);
-  const promises = SWARM_PROPERTIES.filter(
+  const properties = SWARM_PROPERTIES.filter(
     ({ protocol, kind, given, merging, paying, afterSwitch }) =>
       protocol === service.protocol &&
       pays === (paying === true) &&
@@ -36,7 +36,7 @@ export function applicableProperties(scenario: Scenario): {
       (afterSwitch === true || !faults.has('switch')) &&
       // Skip Raft's properties after a forced takeover, which deliberately gives up its guarantees.
       (modePreset(mode).agreesBy !== 'log' || !faults.has('takeover')) &&
-      given(knobs),
+      given(conditions),
   );
-  return { promises, knobs };
+  return { properties, conditions };
 }

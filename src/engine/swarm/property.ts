@@ -23,8 +23,8 @@ export interface SwarmProperty {
   readonly protocol: string;
   /** Safety must hold throughout; liveness must hold once all faults are repaired. */
   readonly kind: 'safety' | 'liveness';
-  readonly given: (knobs: SwarmConditions) => boolean;
-  readonly kept: (seen: SwarmObservation, knobs: SwarmConditions) => boolean;
+  readonly given: (conditions: SwarmConditions) => boolean;
+  readonly kept: (seen: SwarmObservation, conditions: SwarmConditions) => boolean;
   /** Set if the property applies to runs with CRDTs instead of registers. */
   readonly merging?: true;
   /** Set if the property is for payments that span several services. */

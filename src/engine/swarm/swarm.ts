@@ -28,9 +28,9 @@ export function firstViolatedProperty(
 ): SwarmProperty | null {
   const seen = observeRun(run);
   seen.simulation.runUntil(until ?? run.scenario.duration);
-  const { promises, knobs } = applicableProperties(run.scenario);
-  const asked = promises.filter(({ name }) => only === undefined || name === only);
-  return asked.find((promise) => !promise.kept(seen, knobs)) ?? null;
+  const { properties, conditions } = applicableProperties(run.scenario);
+  const asked = properties.filter(({ name }) => only === undefined || name === only);
+  return asked.find((property) => !property.kept(seen, conditions)) ?? null;
 }
 
 function observeRun(run: SwarmRun): SwarmObservation {
@@ -58,15 +58,15 @@ export interface SwarmViolation {
 }
 
 /** Finds when the property was first violated, to within 20 ms. For liveness, that is the recovery deadline. */
-export function locateViolation({ run, promise, kind }: SwarmFailure): SwarmViolation {
-  const { promises, knobs } = applicableProperties(run.scenario);
-  const asked = promises.find(({ name }) => name === promise);
+export function locateViolation({ run, promise: property, kind }: SwarmFailure): SwarmViolation {
+  const { properties, conditions } = applicableProperties(run.scenario);
+  const asked = properties.find(({ name }) => name === property);
   if (kind === 'liveness' || !asked) return { at: RECOVERED_AT, evidence: null };
   const seen = observeRun(run);
   let at = 0;
   do seen.simulation.runUntil((at += STEP));
-  while (at < run.scenario.duration && asked.kept(seen, knobs));
-  return { at, evidence: evidenceOf(seen, promise) };
+  while (at < run.scenario.duration && asked.kept(seen, conditions));
+  return { at, evidence: evidenceOf(seen, property) };
 }
 
 /** Generates and checks the run for a seed. Returns null if no property is violated. */
@@ -83,7 +83,7 @@ const TRIES = 200;
  * no later than before.
  */
 export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
-  const { promise, run, kind } = failure;
+  const { promise: property, run, kind } = failure;
   const { at: brokenAt } = locateViolation(failure);
   const until = kind === 'liveness' ? run.scenario.duration : brokenAt;
   const whole = run.scenario;
@@ -100,7 +100,7 @@ export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
     let found = false;
     for (let from = 0; from < faults.length && tries < most; tries++) {
       const fewer = [...faults.slice(0, from), ...faults.slice(from + size)];
-      if (firstViolatedProperty(runOf(fewer), promise, until)) {
+      if (firstViolatedProperty(runOf(fewer), property, until)) {
         faults = fewer;
         found = true;
       } else from += size;

@@ -26,12 +26,13 @@ export interface ShapeReport {
   /** The validation errors, at most one per field. */
   readonly problems: readonly Problem[];
   /** True if the structure matches the schema, even if some values are out of range. */
-  readonly isBuilt: boolean;
+  readonly hasValidStructure: boolean;
 }
 
 export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unknown): ShapeReport {
   const deep = firstTooDeep(data);
-  if (deep !== null) return { value: data, problems: [tooDeep(deep).problem], isBuilt: false };
+  if (deep !== null)
+    return { value: data, problems: [tooDeep(deep).problem], hasValidStructure: false };
   const { output, issues = [] } = v.safeParse(schema, data, { message });
   const problems = new Map<string, Problem>();
   // Put `parseShape`'s error first, so that this function and `parseShape` blame the same field.
@@ -42,10 +43,10 @@ export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unkn
     const { problem } = fromIssue(issue);
     if (!problems.has(problem.path)) problems.set(problem.path, problem);
   }
-  const isBuilt = issues.every(({ kind, type, received }) =>
+  const hasValidStructure = issues.every(({ kind, type, received }) =>
     kind === 'schema' ? received === 'NaN' : type !== 'max_length',
   );
-  return { value: output, problems: [...problems.values()], isBuilt };
+  return { value: output, problems: [...problems.values()], hasValidStructure };
 }
 
 const tooDeep = (path: string): ReturnType<typeof refused> =>

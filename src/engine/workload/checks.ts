@@ -28,13 +28,18 @@ export interface CheckSchedule {
 
 export interface PollingPolicy {
   /** When clients poll for the outcome of a write. If undefined, they poll only when the user tells them to. */
-  readonly checks: CheckSchedule | undefined;
+  readonly schedule: CheckSchedule | undefined;
   /** True if the key's value records the id of each write, so that clients can poll for a write's outcome. */
-  readonly keeps: (key: Key) => boolean;
+  readonly recordsWriteIds: (key: Key) => boolean;
   /** The outcome of write `id`, read from the key's value. Null if the write is unfinished or not recorded. */
-  readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
+  readonly recordedOutcome: (
+    key: Key,
+    content: Content,
+    id: OperationId,
+    change: Change,
+  ) => string | null;
   /** Builds a change that stops write `id` from applying when it arrives. Null if it has already arrived. */
-  readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
+  readonly cancellationOf: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
 /** Polling state of a write whose outcome was unknown (shown as Pending). */
@@ -71,7 +76,7 @@ function contentIn({ outcome, seen, data, is }: Reply): Content | null {
 }
 
 export class CheckingClients extends SimulatedClients {
-  private readonly conducts: readonly PollingPolicy[];
+  private readonly pollingPolicies: readonly PollingPolicy[];
   /**
    * For each client, its writes that ended with an unknown outcome, oldest first, including those resolved since. The
    * lists are immutable.
@@ -79,7 +84,7 @@ export class CheckingClients extends SimulatedClients {
   private readonly inquiries: (readonly Inquiry[])[];
 
   /** For each client, the send times of its latest status polls. */
-  private readonly checkedAt: (readonly Micros[])[];
+  private readonly recentPollTimes: (readonly Micros[])[];
 
   /** `original` is passed only by `clone`. */
   constructor(
@@ -89,13 +94,13 @@ export class CheckingClients extends SimulatedClients {
     original?: CheckingClients,
   ) {
     super(configs, history, original);
-    this.conducts = policies;
+    this.pollingPolicies = policies;
     this.inquiries = original?.inquiries.slice() ?? configs.map(() => []);
-    this.checkedAt = original?.checkedAt.slice() ?? configs.map(() => []);
+    this.recentPollTimes = original?.recentPollTimes.slice() ?? configs.map(() => []);
   }
 
   override clone(): CheckingClients {
-    return new CheckingClients(this.configs, this.conducts, this.history.clone(), this);
+    return new CheckingClients(this.configs, this.pollingPolicies, this.history.clone(), this);
   }
 
   inquiry(id: OperationId): Inquiry | undefined {
@@ -104,15 +109,15 @@ export class CheckingClients extends SimulatedClients {
 
   /** The clients that polled for a payment's status in the last second. A client appears once per poll. */
   checking(now: Micros): ClientId[] {
-    return this.checkedAt.flatMap((times, client) => recent(times, now).map(() => client));
+    return this.recentPollTimes.flatMap((times, client) => recent(times, now).map(() => client));
   }
 
   /** Handles a client's timer. A negative `token` means a status check is due; other timers go to the base class. */
   override alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void {
-    if (token < 0) return this.check(now, operationId(client, -token - 1), out);
+    if (token < 0) return this.pollStatus(now, operationId(client, -token - 1), out);
     const open = this.openOperation(client);
     super.alarm(now, client, token, out);
-    this.afterwards(now, open, out);
+    this.followUpReply(now, open, out);
   }
 
   override reply(
@@ -122,24 +127,24 @@ export class CheckingClients extends SimulatedClients {
     reply: Reply,
     out: ClientOut,
   ): void {
-    if (clientOf(id) >= CHECKERS) return this.learn(now, parentOperation(id), reply, out);
+    if (clientOf(id) >= CHECKERS) return this.onStatusReply(now, parentOperation(id), reply, out);
     const open = this.openOperation(client);
     super.reply(now, client, id, reply, out);
-    this.afterwards(now, open, out);
+    this.followUpReply(now, open, out);
   }
 
   /**
    * Follows up on a reply. If an update's outcome is unknown, schedules status checks for it. If the outcome is known,
    * uses the reply to resolve the client's earlier pending writes where possible.
    */
-  private afterwards(now: Micros, id: OperationId | null, out: ClientOut): void {
+  private followUpReply(now: Micros, id: OperationId | null, out: ClientOut): void {
     if (id === null) return;
     const { client, op, outcome, reply } = this.history.operation(id)!;
-    const { checks, keeps } = this.conducts[client]!;
-    if (!reply || !keeps(op.key)) return;
-    if (outcome !== 'unknown') return this.learn(now, id, reply, out);
+    const { schedule, recordsWriteIds } = this.pollingPolicies[client]!;
+    if (!reply || !recordsWriteIds(op.key)) return;
+    if (outcome !== 'unknown') return this.onStatusReply(now, id, reply, out);
     if (op.f !== 'update') return;
-    const nextAt = checks ? now + checks.first : null;
+    const nextAt = schedule ? now + schedule.first : null;
     const all = [
       ...this.inquiries[client]!,
       { id, checks: 0, nextAt, pause: 0, seen: null, told: null },
@@ -150,13 +155,13 @@ export class CheckingClients extends SimulatedClients {
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
 
-  private check(now: Micros, id: OperationId, out: ClientOut): void {
+  private pollStatus(now: Micros, id: OperationId, out: ClientOut): void {
     const inquiry = this.inquiry(id)!;
     if (inquiry.nextAt !== now) return;
     const { client, op } = this.history.operation(id)!;
-    const { pause, growth, most } = this.conducts[client]!.checks!;
-    this.ask(idOf(id, inquiry.checks % CALL_OFF), { f: 'read', key: op.key }, inquiry, out);
-    this.checkedAt[client] = [...recent(this.checkedAt[client]!, now), now];
+    const { pause, growth, most } = this.pollingPolicies[client]!.schedule!;
+    this.sendPoll(idOf(id, inquiry.checks % CALL_OFF), { f: 'read', key: op.key }, inquiry, out);
+    this.recentPollTimes[client] = [...recent(this.recentPollTimes[client]!, now), now];
     const checks = inquiry.checks + 1;
     const wait = checks === 1 ? pause : inquiry.pause * growth;
     const nextAt = checks < most ? now + wait : null;
@@ -164,40 +169,42 @@ export class CheckingClients extends SimulatedClients {
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
 
-  private learn(now: Micros, about: OperationId, reply: Reply, out: ClientOut): void {
+  private onStatusReply(now: Micros, about: OperationId, reply: Reply, out: ClientOut): void {
     const content = contentIn(reply);
     if (!content) return;
     const { client, op: asked } = this.history.operation(about)!;
-    const policy = this.conducts[client]!;
+    const policy = this.pollingPolicies[client]!;
     let isCalledOff = false;
     for (const inquiry of this.inquiries[client]!) {
       if (inquiry.told !== null) continue;
       const { id } = inquiry;
       const { op } = this.history.operation(id)!;
       if (op.f !== 'update' || op.key !== asked.key) continue;
-      const told = policy.told(op.key, content, id, op.change);
-      const nextAt = told === null ? inquiry.nextAt : null;
-      this.replace({ ...inquiry, seen: { content, at: now }, told, nextAt });
-      // Send at most one cancellation per call. Its reply calls `learn` again, which cancels the next pending write.
-      const change = policy.checks && policy.callOff(op.key, content, id);
+      const recordedOutcome = policy.recordedOutcome(op.key, content, id, op.change);
+      const nextAt = recordedOutcome === null ? inquiry.nextAt : null;
+      this.replace({ ...inquiry, seen: { content, at: now }, told: recordedOutcome, nextAt });
+      // Send at most one cancellation per call. Its reply calls `onStatusReply` again, which cancels the next pending write.
+      const change = policy.schedule && policy.cancellationOf(op.key, content, id);
       if (!change || isCalledOff) continue;
-      this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);
+      this.sendPoll(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);
       isCalledOff = true;
     }
-    if (policy.checks) this.resume(now, client, policy.checks, out);
+    if (policy.schedule) this.resumePolling(now, client, policy.schedule, out);
   }
 
   /**
    * Resumes status polling for the client's newest unresolved write that is not being polled. A client polls at most
    * `AT_ONCE` writes at a time.
    */
-  private resume(
+  private resumePolling(
     now: Micros,
     client: ClientId,
     { pause, most }: CheckSchedule,
     out: ClientOut,
   ): void {
-    const pending = this.inquiries[client]!.filter(({ told }) => told === null);
+    const pending = this.inquiries[client]!.filter(
+      ({ told: recordedOutcome }) => recordedOutcome === null,
+    );
     if (pending.filter(({ nextAt }) => nextAt !== null).length >= AT_ONCE) return;
     const resting = pending.findLast(({ nextAt, checks }) => nextAt === null && checks < most);
     if (!resting) return;
@@ -205,7 +212,7 @@ export class CheckingClients extends SimulatedClients {
     out.setAlarm(client, now + pause, -ordinalOf(resting.id) - 1);
   }
 
-  private ask(id: OperationId, op: Operation, inquiry: Inquiry, out: ClientOut): void {
+  private sendPoll(id: OperationId, op: Operation, inquiry: Inquiry, out: ClientOut): void {
     const client = clientOf(inquiry.id);
     out.request(client, this.slotOf(client), { id, client: clientOf(id), op }, inquiry.checks);
   }

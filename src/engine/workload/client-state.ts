@@ -17,49 +17,49 @@ export interface OpenOperation {
   readonly id: OperationId;
   readonly ordinal: number;
   readonly op: Operation;
-  readonly shown: Content | undefined;
+  readonly lastSeenContent: Content | undefined;
   /**
    * When the current attempt times out. Automatic resends do not extend it. Infinity during a backoff or while the
    * request is in the admission queue.
    */
   deadline: Micros;
   /**
-   * `round` counts the retries so far. `isInDoubt` is true if an earlier attempt with the same operation id may have
+   * `retryCount` counts the retries so far. `isInDoubt` is true if an earlier attempt with the same operation id may have
    * taken effect.
    */
-  round: number;
+  retryCount: number;
   isInDoubt: boolean;
-  /** `attempts` counts the requests sent in this `round`; `refused` counts those known to have been refused. */
+  /** `attempts` counts the requests sent in this `retryCount`; `refusedAttempts` counts those known to have been refused. */
   attempts: number;
-  refused: number;
+  refusedAttempts: number;
   /** Time of the next attempt; Infinity means never. */
-  againAt: Micros;
+  nextAttemptAt: Micros;
 }
 
 /** A request in the admission queue. A manual request is already recorded in the history, so only its id is queued. */
 export type QueuedRequest = UnsentRequest | OperationId;
 
-export const NOTHING_SHOWN: ClientState['shown'] = {};
+export const NOTHING_SHOWN: ClientState['lastSeenContent'] = {};
 
 export interface ClientState {
   /** The sequence number of this client's next operation, whether from the user or the workload. */
-  ordinal: number;
-  /** Number of workload operations so far. `nextAt` is the time of the next one. */
+  nextOrdinal: number;
+  /** Number of workload operations so far. `nextArrivalAt` is the time of the next one. */
   arrivals: number;
-  nextAt: Micros;
+  nextArrivalAt: Micros;
   /** Jepsen-style process number, replaced after each unknown outcome. */
   process: number;
-  open: OpenOperation | null;
+  pending: OpenOperation | null;
   /** An operation that the client will retry under a new id once its backoff delay has passed, or null. */
-  repeat: OpenOperation | null;
+  awaitingRetry: OpenOperation | null;
   /** The client's current site and coordinator. Changed by a `move` intervention. */
-  place: number;
-  slot: Slot;
+  site: number;
+  coordinator: Slot;
   replica: ReplicaId;
   /** For each key, the last structured value (such as a list) that this client saw. It is replaced, never mutated. */
-  shown: Readonly<Record<Key, Content>>;
+  lastSeenContent: Readonly<Record<Key, Content>>;
   /** The highest log position seen in any reply; null if the service has no session guarantees. */
-  position: LogPosition | null;
+  highestLogPosition: LogPosition | null;
 }
 
 type Alarm = 'arrival' | 'deadline' | 'retry';
@@ -74,14 +74,19 @@ export const ADMIT = tokenOf('arrival', 2 ** 24);
 
 export function advanceSession(state: ClientState, reply: Reply | null | undefined): void {
   if (!reply?.position) return;
-  if (!state.position || isBefore(state.position, reply.position)) state.position = reply.position;
+  if (!state.highestLogPosition || isBefore(state.highestLogPosition, reply.position))
+    state.highestLogPosition = reply.position;
 }
 
 /**
  * Prepares a read request. A linearizable read gets the `linearizable` flag. Any other read carries the latest log
  * position that the client has seen, so that it is not served older data.
  */
-export function asRead(request: Request, { position }: ClientState, linearizable = false): Request {
+export function asRead(
+  request: Request,
+  { highestLogPosition }: ClientState,
+  linearizable = false,
+): Request {
   if (linearizable) return { ...request, linearizable };
-  return position ? { ...request, after: position } : request;
+  return highestLogPosition ? { ...request, after: highestLogPosition } : request;
 }

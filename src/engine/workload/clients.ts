@@ -47,7 +47,7 @@ export interface ClientConfig {
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
 /**
- * Upper bound on the attempts in one round of retries. It keeps `round * ATTEMPTS + attempt` unique, so that each
+ * Upper bound on the attempts in one round of retries. It keeps `retryCount * ATTEMPTS + attempt` unique, so that each
  * attempt gets its own random numbers.
  */
 const ATTEMPTS = 128;
@@ -81,19 +81,22 @@ export class SimulatedClients implements ClientPort {
     this.followers =
       original?.followers ?? configs.flatMap(({ follows }, client) => (follows ? [client] : []));
     this.states =
-      original?.states.map((state) => ({ ...state, open: state.open && { ...state.open } })) ??
-      configs.map(({ place, slot, replica }, client) => ({
-        ordinal: 0,
+      original?.states.map((state) => ({
+        ...state,
+        pending: state.pending && { ...state.pending },
+      })) ??
+      configs.map(({ place: site, slot: coordinator, replica }, client) => ({
+        nextOrdinal: 0,
         arrivals: 0,
-        nextAt: 0,
+        nextArrivalAt: 0,
         process: client,
-        open: null,
-        repeat: null,
-        place,
-        slot,
+        pending: null,
+        awaitingRetry: null,
+        site,
+        coordinator,
         replica,
-        shown: NOTHING_SHOWN,
-        position: null,
+        lastSeenContent: NOTHING_SHOWN,
+        highestLogPosition: null,
       }));
   }
 
@@ -102,12 +105,12 @@ export class SimulatedClients implements ClientPort {
   }
 
   openOperation(client: ClientId): OperationId | null {
-    return this.state(client).open?.id ?? null;
+    return this.state(client).pending?.id ?? null;
   }
 
   get retrying(): ClientId[] {
-    return this.states.flatMap(({ open, repeat }, client) =>
-      repeat || open?.round ? [client] : [],
+    return this.states.flatMap(({ pending, awaitingRetry }, client) =>
+      awaitingRetry || pending?.retryCount ? [client] : [],
     );
   }
 
@@ -119,8 +122,10 @@ export class SimulatedClients implements ClientPort {
   start(_now: Micros, out: ClientOut): void {
     this.configs.forEach(({ workload }, client) => {
       if (!workload) return;
-      this.state(client).nextAt = firstArrival(workload, client, (p, c, i) => out.draw(p, c, i));
-      this.awaitArrival(client, workload, out);
+      this.state(client).nextArrivalAt = firstArrival(workload, client, (p, c, i) =>
+        out.draw(p, c, i),
+      );
+      this.scheduleArrival(client, workload, out);
     });
   }
 
@@ -131,46 +136,49 @@ export class SimulatedClients implements ClientPort {
     const alarm = ALARMS[token % 3];
     if (alarm === 'arrival') {
       const { follows } = this.config(client);
-      if (follows) this.follow(now, client, operationId(follows.client, ordinal), out);
-      else this.arrive(now, client, out);
-    } else if (state.open?.ordinal === ordinal) {
-      const { open } = state;
+      if (follows) this.scheduleReadBack(now, client, operationId(follows.client, ordinal), out);
+      else this.onArrival(now, client, out);
+    } else if (state.pending?.ordinal === ordinal) {
+      const { pending } = state;
       if (alarm === 'deadline') {
-        if (now >= open.deadline) this.endTry(now, client, open, TIMED_OUT, out);
-      } else if (now >= open.againAt) {
-        if (open.deadline === Infinity) this.startTry(now, client, open, out);
-        else this.send(now, client, open, out);
+        if (now >= pending.deadline) this.endAttempt(now, client, pending, TIMED_OUT, out);
+      } else if (now >= pending.nextAttemptAt) {
+        if (pending.deadline === Infinity) this.startAttempt(now, client, pending, out);
+        else this.send(now, client, pending, out);
       }
-    } else if (state.repeat?.ordinal === ordinal && now >= state.repeat.againAt) {
-      const { id, op, round } = state.repeat;
-      state.repeat = null;
-      const open = this.record(now, client, op, this.history.operation(id)!.byHand);
-      open.round = round;
+    } else if (
+      state.awaitingRetry?.ordinal === ordinal &&
+      now >= state.awaitingRetry.nextAttemptAt
+    ) {
+      const { id, op, retryCount } = state.awaitingRetry;
+      state.awaitingRetry = null;
+      const open = this.recordInvocation(now, client, op, this.history.operation(id)!.byHand);
+      open.retryCount = retryCount;
       this.firstTries.set(open.id, this.firstTries.get(id)!);
-      this.startTry(now, client, open, out);
+      this.startAttempt(now, client, open, out);
     }
   }
 
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void {
-    const { open } = this.state(client);
+    const { pending } = this.state(client);
     // Ignore duplicate replies, and late ones whose operation has already ended as "unknown".
-    if (open?.id !== id || open.refused === open.attempts) return;
+    if (pending?.id !== id || pending.refusedAttempts === pending.attempts) return;
     if (reply.outcome === 'failed') {
-      open.refused++;
-      if (this.tryAgain(now, client, open, out)) return;
+      pending.refusedAttempts++;
+      if (this.scheduleRetry(now, client, pending, out)) return;
       // Keep waiting while another attempt is unanswered, because that attempt may still take effect.
-      if (open.refused < open.attempts) return;
+      if (pending.refusedAttempts < pending.attempts) return;
     }
-    this.endTry(now, client, open, reply, out);
-    if (reply.outcome === 'ok' && open.op.f !== 'read')
-      this.notifyFollowers(now, client, open, out);
+    this.endAttempt(now, client, pending, reply, out);
+    if (reply.outcome === 'ok' && pending.op.f !== 'read')
+      this.notifyFollowers(now, client, pending, out);
   }
 
   /**
    * Handles the result of one attempt. After a failure or timeout, schedules another under the same id if the client's
    * `retry` policy allows it. Otherwise finishes the operation.
    */
-  private endTry(
+  private endAttempt(
     now: Micros,
     client: ClientId,
     open: OpenOperation,
@@ -179,32 +187,42 @@ export class SimulatedClients implements ClientPort {
   ): void {
     const { retry } = this.config(client);
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
-    const pause = isAnswered ? undefined : retry?.backoff[open.round];
+    const pause = isAnswered ? undefined : retry?.backoff[open.retryCount];
     if (pause === undefined) {
       // No retry follows: the request was answered, or its retries have run out. If they ran out and an earlier attempt
       // may have taken effect, report a timeout (outcome unknown) instead of a failure.
-      return this.close(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
+      return this.completeOperation(
+        now,
+        client,
+        open,
+        open.isInDoubt && !isAnswered ? TIMED_OUT : reply,
+      );
     }
-    if (open.round++ === 0) this.firstTries.set(open.id, open.id);
-    const draw = out.draw('retry', client, open.ordinal * 64 + open.round);
-    Object.assign(open, { deadline: Infinity, attempts: 0, refused: 0 });
-    open.againAt = now + withJitter(pause, draw);
-    out.setAlarm(client, open.againAt, tokenOf('retry', open.ordinal));
+    if (open.retryCount++ === 0) this.firstTries.set(open.id, open.id);
+    const draw = out.draw('retry', client, open.ordinal * 64 + open.retryCount);
+    Object.assign(open, { deadline: Infinity, attempts: 0, refusedAttempts: 0 });
+    open.nextAttemptAt = now + withJitter(pause, draw);
+    out.setAlarm(client, open.nextAttemptAt, tokenOf('retry', open.ordinal));
     if (retry!.id === 'same') {
       open.isInDoubt ||= reply.outcome === 'unknown';
     } else {
-      this.close(now, client, open, reply);
-      this.state(client).repeat = open;
+      this.completeOperation(now, client, open, reply);
+      this.state(client).awaitingRetry = open;
     }
   }
 
   /** Schedules a retry after a backoff. Returns false if retries or time have run out. */
-  private tryAgain(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): boolean {
+  private scheduleRetry(
+    now: Micros,
+    client: ClientId,
+    open: OpenOperation,
+    out: ClientOut,
+  ): boolean {
     if (open.attempts > this.config(client).retries) return false;
     const draw = out.draw('backoff', client, open.ordinal * 64 + open.attempts);
     const againAt = now + uniformInteger(BACKOFF_MIN, BACKOFF_MAX, draw);
     if (againAt >= open.deadline) return false;
-    open.againAt = againAt;
+    open.nextAttemptAt = againAt;
     out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
     return true;
   }
@@ -222,7 +240,12 @@ export class SimulatedClients implements ClientPort {
     }
   }
 
-  private follow(now: Micros, client: ClientId, written: OperationId, out: ClientOut): void {
+  private scheduleReadBack(
+    now: Micros,
+    client: ClientId,
+    written: OperationId,
+    out: ClientOut,
+  ): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
     // Inherit the writer's session state: the two clients stand for one user at different sites.
@@ -236,19 +259,19 @@ export class SimulatedClients implements ClientPort {
    */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     if (!this.acceptsRequest(client)) {
-      this.state(client).ordinal++;
+      this.state(client).nextOrdinal++;
       this.log.skipped.push(this.unsent(now, client, manualOperation(act as ManualRequest)));
       return;
     }
-    const open = this.record(now, client, manualOperation(act as ManualRequest), true);
-    if (!this.room.isInUse) return this.startTry(now, client, open, out);
+    const open = this.recordInvocation(now, client, manualOperation(act as ManualRequest), true);
+    if (!this.room.isInUse) return this.startAttempt(now, client, open, out);
     this.room.enter(client, open.id);
     this.admit(now, out);
   }
 
   private isBusy(client: ClientId): boolean {
-    const { open, repeat } = this.state(client);
-    return open !== null || repeat !== null;
+    const { pending, awaitingRetry } = this.state(client);
+    return pending !== null || awaitingRetry !== null;
   }
 
   /** True if the client can take a user's request: it is idle and has no request in the admission queue (`room`). */
@@ -270,15 +293,15 @@ export class SimulatedClients implements ClientPort {
       this.log.skipped.push(this.unsent(now, client, op));
       return;
     }
-    const { open } = this.state(client);
-    if (open) this.close(now, client, open, TIMED_OUT);
-    this.startTry(now, client, this.record(now, client, op, false), out);
+    const { pending } = this.state(client);
+    if (pending) this.completeOperation(now, client, pending, TIMED_OUT);
+    this.startAttempt(now, client, this.recordInvocation(now, client, op, false), out);
   }
 
   private unsent(dueAt: Micros, client: ClientId, op: Operation): UnsentRequest {
-    const { place, replica } = this.state(client);
+    const { site, replica } = this.state(client);
     const { service, deadline } = this.config(client);
-    return { client, service, op, place, replica, dueAt, deadline: dueAt + deadline };
+    return { client, service, op, place: site, replica, dueAt, deadline: dueAt + deadline };
   }
 
   private admit(now: Micros, out: ClientOut): void {
@@ -286,78 +309,86 @@ export class SimulatedClients implements ClientPort {
       now,
       (client, ticket) => typeof ticket === 'number' || !this.isBusy(client),
       (client, ticket) => {
-        const { open } = this.state(client);
+        const { pending } = this.state(client);
         if (typeof ticket !== 'number') {
-          const admitted = this.record(now, client, ticket.op, false);
+          const admitted = this.recordInvocation(now, client, ticket.op, false);
           this.log.queuedAt.set(admitted.id, ticket.dueAt);
-          return this.startTry(now, client, admitted, out);
+          return this.startAttempt(now, client, admitted, out);
         }
         // A mode switch may have ended the user's operation while it was queued. If so, do not send it.
-        if (open?.id === ticket) this.startTry(now, client, open, out);
+        if (pending?.id === ticket) this.startAttempt(now, client, pending, out);
       },
     );
     if (at !== null) out.setAlarm(0, at, ADMIT);
   }
 
   sentAgain(id: OperationId): void {
-    const { open } = this.state(clientOf(id));
-    if (open?.id === id && open.attempts > 0) open.attempts++;
+    const { pending } = this.state(clientOf(id));
+    if (pending?.id === id && pending.attempts > 0) pending.attempts++;
   }
 
   isOver(id: OperationId): boolean {
-    const { open, ordinal } = this.state(clientOf(id));
-    return ordinalOf(id) < ordinal && open?.id !== id;
+    const { pending, nextOrdinal } = this.state(clientOf(id));
+    return ordinalOf(id) < nextOrdinal && pending?.id !== id;
   }
 
-  move(client: ClientId, { slot, replica, place }: Parameters<ClientPort['move']>[1]): void {
-    Object.assign(this.state(client), { slot, replica, place });
+  move(
+    client: ClientId,
+    { slot: coordinator, replica, place: site }: Parameters<ClientPort['move']>[1],
+  ): void {
+    Object.assign(this.state(client), { coordinator, replica, site });
   }
 
   /** At a mode switch, pending reads fail and pending writes end as `unknown`, so none spans two protocols. */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void {
     this.states.forEach((state, client) => {
-      const { open, slot } = state;
-      if (!isThere(slot)) return;
+      const { pending, coordinator } = state;
+      if (!isThere(coordinator)) return;
       // Reset the session: a log position from the old protocol is meaningless in the new one.
-      state.position = null;
-      if (!open) return;
-      const outcome = open.op.f === 'read' ? 'failed' : 'unknown';
-      this.close(now, client, open, { outcome, why: 'switched', answeredBy: [] });
+      state.highestLogPosition = null;
+      if (!pending) return;
+      const outcome = pending.op.f === 'read' ? 'failed' : 'unknown';
+      this.completeOperation(now, client, pending, { outcome, why: 'switched', answeredBy: [] });
     });
   }
 
   slotOf(client: ClientId): Slot {
-    return this.state(client).slot;
+    return this.state(client).coordinator;
   }
 
-  private arrive(now: Micros, client: ClientId, out: ClientOut): void {
+  private onArrival(now: Micros, client: ClientId, out: ClientOut): void {
     const state = this.state(client);
     const { workload } = this.config(client);
     if (!workload) throw new Error(`client ${client} has no workload`);
     const draw = (purpose: string, c: ClientId, i: number): number => out.draw(purpose, c, i);
     this.request(now, client, drawOperation(workload, client, state.arrivals, now, draw), out);
-    state.nextAt = nextArrival(workload, client, state.arrivals, now, draw);
+    state.nextArrivalAt = nextArrival(workload, client, state.arrivals, now, draw);
     state.arrivals++;
-    this.awaitArrival(client, workload, out);
+    this.scheduleArrival(client, workload, out);
   }
 
-  private awaitArrival(client: ClientId, workload: OpenLoop, out: ClientOut): void {
-    const { nextAt } = this.state(client);
-    if (workload.end === undefined || nextAt <= workload.end) {
-      out.setAlarm(client, nextAt, tokenOf('arrival', 0));
+  private scheduleArrival(client: ClientId, workload: OpenLoop, out: ClientOut): void {
+    const { nextArrivalAt } = this.state(client);
+    if (workload.end === undefined || nextArrivalAt <= workload.end) {
+      out.setAlarm(client, nextArrivalAt, tokenOf('arrival', 0));
     }
   }
 
   /** Opens an operation in the history, without sending it. */
-  private record(now: Micros, client: ClientId, asked: Operation, byHand: boolean): OpenOperation {
+  private recordInvocation(
+    now: Micros,
+    client: ClientId,
+    asked: Operation,
+    isManual: boolean,
+  ): OpenOperation {
     const state = this.state(client);
     const config = this.config(client);
     const op: Operation =
       asked.f === 'write' && config.mergedWrites?.has(asked.key)
         ? { f: 'update', key: asked.key, change: { kind: 'add', amount: asked.data! } }
         : asked;
-    const ordinal = state.ordinal++;
-    const id = operationId(client, ordinal);
+    const nextOrdinal = state.nextOrdinal++;
+    const id = operationId(client, nextOrdinal);
     const deadline = unboxed(now + config.deadline);
     this.history.invoke({
       id,
@@ -367,26 +398,27 @@ export class SimulatedClients implements ClientPort {
       op,
       invokedAt: now,
       deadline,
-      place: state.place,
-      byHand,
+      place: state.site,
+      byHand: isManual,
       replica: state.replica,
     });
-    const shown = op.f === 'update' && op.change.kind === 'act' ? state.shown[op.key] : undefined;
-    return (state.open = {
+    const lastSeenContent =
+      op.f === 'update' && op.change.kind === 'act' ? state.lastSeenContent[op.key] : undefined;
+    return (state.pending = {
       id,
-      ordinal,
+      ordinal: nextOrdinal,
       op,
-      shown,
+      lastSeenContent,
       deadline: Infinity,
-      round: 0,
+      retryCount: 0,
       isInDoubt: false,
       attempts: 0,
-      refused: 0,
-      againAt: now,
+      refusedAttempts: 0,
+      nextAttemptAt: now,
     });
   }
 
-  private startTry(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
+  private startAttempt(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
     open.deadline = now + this.config(client).deadline;
     out.setAlarm(client, open.deadline, tokenOf('deadline', open.ordinal));
     this.send(now, client, open, out);
@@ -396,21 +428,28 @@ export class SimulatedClients implements ClientPort {
     const state = this.state(client);
     const { retries, retryAfter, linearizableReads } = this.config(client);
     const attempt = open.attempts++;
-    if (attempt + open.round > 0) this.log.retried.set(open.id, true);
+    if (attempt + open.retryCount > 0) this.log.retried.set(open.id, true);
     const againAt = retryAfter === undefined || attempt >= retries ? Infinity : now + retryAfter;
-    open.againAt = againAt;
-    const { id, op, shown } = open;
-    const request = shown ? { id, client, op, shown } : { id, client, op };
+    open.nextAttemptAt = againAt;
+    const { id, op, lastSeenContent } = open;
+    const request = lastSeenContent
+      ? { id, client, op, shown: lastSeenContent }
+      : { id, client, op };
     const sent = op.f === 'read' ? asRead(request, state, linearizableReads) : request;
-    out.request(client, state.slot, sent, open.round * ATTEMPTS + attempt);
+    out.request(client, state.coordinator, sent, open.retryCount * ATTEMPTS + attempt);
     if (againAt < open.deadline) out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
   }
 
-  private close(now: Micros, client: ClientId, open: OpenOperation, reply: Reply): void {
+  private completeOperation(
+    now: Micros,
+    client: ClientId,
+    open: OpenOperation,
+    reply: Reply,
+  ): void {
     const state = this.state(client);
-    state.open = null;
+    state.pending = null;
     const shown = contentIn(reply);
-    if (shown) state.shown = { ...state.shown, [open.op.key]: shown };
+    if (shown) state.lastSeenContent = { ...state.lastSeenContent, [open.op.key]: shown };
     advanceSession(state, reply);
     if (reply.outcome === 'unknown') state.process += this.configs.length;
     this.history.complete(open.id, now, reply);

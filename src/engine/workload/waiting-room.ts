@@ -30,8 +30,8 @@ export class WaitingRoom<T> {
   /** Requests let in per second; 0 means no limit. */
   rate = 0;
   waiting = 0;
-  private issued = 0;
-  private lines: Line<T>[] = [];
+  private ticketsIssued = 0;
+  private queuesByClient: Line<T>[] = [];
   private lastAdmittedAt = -Infinity;
   /** When the pending admission timer fires; Infinity if there is none. */
   private alarmAt = Infinity;
@@ -42,20 +42,24 @@ export class WaitingRoom<T> {
   }
 
   get clients(): ClientId[] {
-    return this.lines.flatMap(({ front }, client) => (front ? [client] : []));
+    return this.queuesByClient.flatMap(({ front }, client) => (front ? [client] : []));
   }
 
   /** Every queued request, in no particular order. */
   get tickets(): T[] {
     const tickets: T[] = [];
-    for (const list of this.lines.flatMap(({ front, back }) => [front, back]))
+    for (const list of this.queuesByClient.flatMap(({ front, back }) => [front, back]))
       for (let at = list; at; at = at.next) tickets.push(at.ticket);
     return tickets;
   }
 
   enter(client: ClientId, ticket: T): void {
-    const { front, back } = this.lines[client] ?? EMPTY;
-    this.lines[client] = lineOf(front, { ticket, number: this.issued++, next: back });
+    const { front, back } = this.queuesByClient[client] ?? EMPTY;
+    this.queuesByClient[client] = lineOf(front, {
+      ticket,
+      number: this.ticketsIssued++,
+      next: back,
+    });
     this.waiting++;
   }
 
@@ -75,8 +79,8 @@ export class WaitingRoom<T> {
       if (now < dueAt) return this.alarm(dueAt);
       const client = this.oldest(isReady);
       if (client < 0) return this.alarm(now + POLL);
-      const { front, back } = this.lines[client]!;
-      this.lines[client] = lineOf(front!.next, back);
+      const { front, back } = this.queuesByClient[client]!;
+      this.queuesByClient[client] = lineOf(front!.next, back);
       this.waiting--;
       this.lastAdmittedAt = now;
       letIn(client, front!.ticket);
@@ -85,12 +89,14 @@ export class WaitingRoom<T> {
   }
 
   clone(): WaitingRoom<T> {
-    return Object.assign(new WaitingRoom<T>(), this, { lines: this.lines.slice() });
+    return Object.assign(new WaitingRoom<T>(), this, {
+      queuesByClient: this.queuesByClient.slice(),
+    });
   }
 
   private oldest(isReady: (client: ClientId, ticket: T) => boolean): ClientId {
     let [found, least] = [-1, Infinity];
-    this.lines.forEach(({ front }, client) => {
+    this.queuesByClient.forEach(({ front }, client) => {
       if (front && front.number < least && isReady(client, front.ticket))
         [found, least] = [client, front.number];
     });

@@ -260,10 +260,10 @@ function Paper(props: {
     status === 'done' && key === loadKeyOf(outcome.plan.decision) ? points : null,
   );
   const [date] = useState(() => new Date());
-  const encoded = useMemo(() => encodeDecision(file), [file]);
+  const encodedDecision = useMemo(() => encodeDecision(file), [file]);
   return (
     <PrintedReport
-      report={decisionReport(text, outcome, { language, date, warnings, load, encoded })}
+      report={decisionReport(text, outcome, { language, date, warnings, load, encodedDecision })}
     />
   );
 }

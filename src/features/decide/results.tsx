@@ -135,8 +135,8 @@ function OpenedCell(props: {
     place.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   const see = (): void => {
-    const { run, failures } = plan.rows[props.row]!;
-    const interventions = [...failures[props.column]!];
+    const { run, interventionsByColumn } = plan.rows[props.row]!;
+    const interventions = [...interventionsByColumn[props.column]!];
     actions.openRun({ ...run, seed: cell.worstRun + 1, interventions }, FAILURE_SPAN.from - SECOND);
     actions.openPanel(null);
     actions.play(true);
@@ -163,7 +163,7 @@ function OpenedCell(props: {
   ];
   const summary = says.summary({
     n: cell.runs,
-    range: [...new Set(cell.range.map(flooredPercent))].join('–'),
+    range: [...new Set(cell.availabilityRange.map(flooredPercent))].join('–'),
     messages: count(cell.messagesPerRequest),
     rupees: rupeeEstimate(
       text,

@@ -18,7 +18,9 @@ export function CheckOptions({
   const [init, setInit] = useState(choices.init ?? '');
   const checked = judged.kind === 'history' ? judged : null;
   const needsInit =
-    judged.kind === 'broken' ? judged.problem.kind === 'no-beginning' : Boolean(checked?.assumed);
+    judged.kind === 'broken'
+      ? judged.problem.kind === 'no-beginning'
+      : Boolean(checked?.inferredInitial);
   return (
     <>
       {checked?.isolation && (
@@ -31,7 +33,7 @@ export function CheckOptions({
           />
         </label>
       )}
-      {checked?.why === 'guessed' && (
+      {checked?.unknownBecause === 'guessed' && (
         <QuietButton onClick={() => judge.judgeAs('kv-append')}>{text.confirm}</QuietButton>
       )}
       {(needsInit || choices.init !== undefined) && (

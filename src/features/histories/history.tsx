@@ -37,7 +37,7 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
       <div className="judge-verdict" data-finding={finding}>
         <FindingMark finding={finding} />
         <p className="panel-lead" ref={lead} tabIndex={-1} aria-live="polite">
-          {judged.kind === 'history' && judged.promised && judged.why === null
+          {judged.kind === 'history' && judged.requestedModels && judged.unknownBecause === null
             ? verdictText(context.records, judged)
             : leadOf(text, history)}
         </p>
@@ -91,15 +91,17 @@ function aboutText(
   if (judged.kind === 'transactions') {
     return text.about({ id, what: levelsText(records, judged.verdicts) });
   }
-  const { assumed, badLine, judgement, why } = judged;
+  const { inferredInitial, violationLine, judgement, unknownBecause } = judged;
   const { firstBad, model, operations } = judgement;
   return [
     text.about({ id, what: text.operations({ model, n: operations }) }),
     ...(firstBad === null || isEventualModelName(model)
       ? []
-      : [text.since({ at: placeText(records, firstBad, badLine) })]),
-    ...(why === null ? [] : [text.undecided[why]]),
-    ...(assumed === null ? [] : [records.judged.assumed({ value: JSON.stringify(assumed.value) })]),
+      : [text.since({ at: placeText(records, firstBad, violationLine) })]),
+    ...(unknownBecause === null ? [] : [text.undecided[unknownBecause]]),
+    ...(inferredInitial === null
+      ? []
+      : [records.judged.assumed({ value: JSON.stringify(inferredInitial.value) })]),
   ].join(' ');
 }
 
@@ -109,7 +111,7 @@ function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { promises, again } = useStore(judge.store);
   if (history.judged.kind === 'broken') return null;
   // The other models' results would rest on the same doubtful initial value.
-  if (history.judged.kind === 'history' && history.judged.why === 'initial') return null;
+  if (history.judged.kind === 'history' && history.judged.unknownBecause === 'initial') return null;
   if (!promises) return again && <CheckingModels />;
   const { ladder: report, rules } = promises;
   // For a history of transactions, isolation levels are reported instead of consistency models.

@@ -27,10 +27,10 @@ export function RecordPicture(props: {
 export function recordPicture(
   strings: ProofMessages,
   records: RecordMessages,
-  { operations, contradiction, blame }: ExplanationLike,
+  { operations, contradiction, offendingIndex }: ExplanationLike,
   firstBad: number | null,
 ): ProofDiagramModel {
-  const { partOf, arrows } = proofRoles(contradiction, blame);
+  const { partOf, arrows } = proofRoles(contradiction, offendingIndex);
   const ends = operations.map(({ at }) => at?.end);
   return buildProofDiagram(
     operations.map((operation, place) => {

@@ -24,19 +24,19 @@ export function briefText(
   scenario: Scenario,
   request: JudgedRequest,
 ): { answer: string; finding: string } {
-  const { outcome, record, missed, replacedBy, violation, isDown } = request;
+  const { outcome, record, missedWrite, replacedBy, violation, wasReplicaDown } = request;
   if (record?.outcome && (outcome === 'refused' || outcome === 'timedOut')) {
     const { head, tail } = ticketText(words, record, askedHost(scenario, record));
-    return { answer: head, finding: isDown ? text.down : tail };
+    return { answer: head, finding: wasReplicaDown ? text.down : tail };
   }
   const finding = (): string => {
-    if (outcome === 'notSent') return isDown ? text.down : text.brief.notSent;
+    if (outcome === 'notSent') return wasReplicaDown ? text.down : text.brief.notSent;
     if (outcome === 'waiting') return record ? '' : text.queued;
     if (outcome !== 'staleRead' && outcome !== 'otherAnomaly')
       return replacedBy ? text.brief.replaced(describeWrite(words, scenario, replacedBy)) : '';
     if (violation?.kind === 'thin-air') return text.brief.neverWritten;
     const describe = outcome === 'staleRead' ? text.brief.missed : text.brief.conflicts;
-    return missed ? describe(describeWrite(words, scenario, missed)) : '';
+    return missedWrite ? describe(describeWrite(words, scenario, missedWrite)) : '';
   };
   return { answer: answerText(words, scenario, request), finding: finding() };
 }
@@ -49,7 +49,8 @@ export function requestFinding(
   request: JudgedRequest,
 ): string {
   const { requests: text } = says;
-  const { outcome, record, missed, lost, replacedBy, violation, isDown } = request;
+  const { outcome, record, missedWrite, lostWrite, replacedBy, violation, wasReplicaDown } =
+    request;
   const about = (write: OperationRecord) => describeWrite(words, scenario, write);
   const valueOf = (write: OperationRecord, sees: number) => ({
     ...about(write),
@@ -62,30 +63,32 @@ export function requestFinding(
   const sentences = (): (string | null | undefined | false)[] => {
     switch (outcome) {
       case 'staleRead':
-        return [missed && expected(missed)];
+        return [missedWrite && expected(missedWrite)];
       case 'lostWrite':
         return [
           text.lost,
-          replacedBy ? text.replaced(about(replacedBy)) : lost && says.lostCause[lost.cause],
+          replacedBy
+            ? text.replaced(about(replacedBy))
+            : lostWrite && says.lostCause[lostWrite.cause],
         ];
       case 'otherAnomaly':
         if (violation?.kind === 'thin-air') return [text.neverWritten];
-        if (!missed) return [words.verdict.noOrder];
+        if (!missedWrite) return [words.verdict.noOrder];
         if (violation?.kind === 'order')
           return [
-            missed.data === undefined
+            missedWrite.data === undefined
               ? words.verdict.noOrder
-              : text.conflicts(valueOf(missed, missed.data)),
+              : text.conflicts(valueOf(missedWrite, missedWrite.data)),
           ];
-        return [violation?.kind === 'fork' && text.sameValue, expected(missed)];
+        return [violation?.kind === 'fork' && text.sameValue, expected(missedWrite)];
       case 'refused':
       case 'timedOut':
         return [
-          isDown && text.down,
+          wasReplicaDown && text.down,
           record && whyText(words, says, record, askedHost(scenario, record)),
         ];
       case 'notSent':
-        return [isDown && text.down, text.notSent];
+        return [wasReplicaDown && text.down, text.notSent];
       case 'waiting':
         return [!record && text.queued];
       case 'correct':

@@ -49,13 +49,13 @@ function Verdicts(
     Record<'verdict' | 'availability', BatteryVerdict | AvailabilityVerdict>,
 ) {
   const { w, verdict, availability } = props;
-  const { battery: says } = w.says;
+  const { battery: says } = w.messages;
   return (
     <span className="operate-verdicts">
       <Mark of={verdict} text={`${says.safety}: ${says.verdicts[verdict]}`} />{' '}
       <Mark
         of={availability}
-        text={`${w.says.kpis.names.availability}: ${says.verdicts[availability]}`}
+        text={`${w.messages.kpis.names.availability}: ${says.verdicts[availability]}`}
       />
     </span>
   );
@@ -75,7 +75,7 @@ function Open(props: ViewProps & { plan: BatteryPlan; one: BatteryRun; what: str
 
 export function BatteryView(props: ViewProps) {
   const { w, operate, state } = props;
-  const { battery: says, checklist } = w.says;
+  const { battery: says, checklist } = w.messages;
   const { battery } = state;
   const plan = battery?.plan;
   const all = plan ? batteryRunsOf(plan, battery.incidents) : [];

@@ -7,10 +7,13 @@ import type { ViewProps } from './parts.tsx';
 
 export function BreakView(props: ViewProps) {
   const { w, operate, state } = props;
-  const { break: says } = w.says;
+  const { break: says } = w.messages;
   const { openPanel } = useActions();
   const goals = state.search?.goals ?? [];
-  const done = goals.reduce((sum, { tried, isOver }) => sum + (isOver ? BREAK_RUNS : tried), 0);
+  const done = goals.reduce(
+    (sum, { runsTried, isOver }) => sum + (isOver ? BREAK_RUNS : runsTried),
+    0,
+  );
   return (
     <>
       <p className="second">{says.lead}</p>
@@ -24,7 +27,7 @@ export function BreakView(props: ViewProps) {
       />
       {goals.map((progress, at) => {
         const goal = GOALS[at]!;
-        const { found, isOver } = progress;
+        const { counterexample, isOver } = progress;
         const [headline, ...details] = findingLines(w, goal, progress);
         return (
           <section key={goal}>
@@ -35,7 +38,7 @@ export function BreakView(props: ViewProps) {
             {/* Screen readers announce only the final result, not each run's progress. */}
             {!isOver && <p>{headline}</p>}
             <output>{isOver && headline}</output>
-            {found && (
+            {counterexample && (
               <>
                 <ul>
                   {details.map((line) => (
@@ -45,8 +48,8 @@ export function BreakView(props: ViewProps) {
                 <OpenButton
                   w={w}
                   what={says.goals[goal]}
-                  run={found.run}
-                  at={found.moment}
+                  run={counterexample.run}
+                  at={counterexample.showAt}
                   onOpen={() => openPanel(null)}
                 />
               </>

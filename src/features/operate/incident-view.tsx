@@ -28,7 +28,7 @@ const linked = (ids: readonly number[], text: ReactNode) => (
 
 function AsOf({ w, at }: Pick<ViewProps, 'w'> & { readonly at: number }) {
   const isPlaying = useApp((state) => state.playing);
-  const { asOf, trails } = w.says.report;
+  const { asOf, trails } = w.messages.report;
   return (
     <p className="second">
       <b>{asOf({ at: moment(at) })}</b> {isPlaying && trails}
@@ -41,15 +41,15 @@ export function IncidentView(props: ViewProps) {
   const { live, targets } = state;
   const shell = useShell();
   const scenario = useApp((now) => now.scenario.name);
-  const { name: setup } = useRunName();
+  const { name: setupName } = useRunName();
   const { url } = usePageAddress();
   const fragment = useMemo(
     () => live && linkTo({ run: live.run, until: live.incident.at }),
     [live],
   );
-  if (!live) return !state.failed && <p>{w.says.measuring}</p>;
+  if (!live) return !state.failed && <p>{w.messages.measuring}</p>;
   const { run, incident } = live;
-  const { advice: says } = w.says;
+  const { advice: says } = w.messages;
   // Use the cached advice (from rerunning the incident with other settings) only if it was computed for this run, at or
   // before the current time.
   const reruns =
@@ -66,7 +66,7 @@ export function IncidentView(props: ViewProps) {
   const report = incidentReport(w, {
     language: shell.language,
     system: systemMessage(shell, 'name') ?? placeName(shell.words, scenario),
-    setup,
+    setupName,
     seed: run.seed,
     incident,
     targets,
@@ -82,11 +82,11 @@ export function IncidentView(props: ViewProps) {
       <AsOf w={w} at={incident.at} />
       {rendered(summaryOf(w, incident))}
       <button type="button" className="button quiet" onClick={print}>
-        {w.says.report.print}
+        {w.messages.report.print}
       </button>
-      {incident.wrong > 0 && rendered(causesOf(w, incident), 'h3', linked)}
+      {incident.unansweredOrInconsistent > 0 && rendered(causesOf(w, incident), 'h3', linked)}
       {hasImpact(incident) && rendered(impactOf(w, incident), 'h3', linked)}
-      {incident.wrong > 0 && (
+      {incident.unansweredOrInconsistent > 0 && (
         <>
           <h3>{says.title}</h3>
           <p className="second">{says.lead}</p>

@@ -21,9 +21,9 @@ const UNITS = {
 
 export function MonitorView(props: ViewProps) {
   const { w, operate, state } = props;
-  const { monitor: says, alerts: names } = w.says;
+  const { monitor: says, alerts: names } = w.messages;
   const { thresholds, live } = state;
-  if (!live) return !state.failed && <p>{w.says.measuring}</p>;
+  if (!live) return !state.failed && <p>{w.messages.measuring}</p>;
   const { incident } = live;
   const threshold = (name: keyof typeof thresholds, label: string) => (
     <LimitField
@@ -38,7 +38,7 @@ export function MonitorView(props: ViewProps) {
     <>
       <p className="second">
         {says.lead} {incident.events.length === 0 && says.tryFault}{' '}
-        {incident.requests === 0 && w.says.report.noRequests}
+        {incident.requests === 0 && w.messages.report.noRequests}
       </p>
       <table>
         <thead>
@@ -50,7 +50,7 @@ export function MonitorView(props: ViewProps) {
         <tbody>
           {ALERTS.map((name) => {
             const own = incident.alerts.filter((alert) => alert.name === name);
-            const isRaised = own.at(-1)?.cleared === null;
+            const isRaised = own.at(-1)?.clearedAt === null;
             return (
               <tr key={name} className={isRaised ? 'bad' : undefined}>
                 <th scope="row">
@@ -75,14 +75,17 @@ export function MonitorView(props: ViewProps) {
   );
 }
 
-function statusOf({ says: { monitor: says } }: Wording, alerts: readonly Alert[]): string {
+function statusOf({ messages: { monitor: says } }: Wording, alerts: readonly Alert[]): string {
   const last = alerts.at(-1);
   if (!last) return says.quiet;
-  const [at, untrue] = [moment(last.raised), alerts.filter(({ isTrue }) => !isTrue).length];
+  const [at, untrue] = [
+    moment(last.raisedAt),
+    alerts.filter(({ isTruePositive }) => !isTruePositive).length,
+  ];
   return [
-    last.cleared === null
+    last.clearedAt === null
       ? says.raisedSince({ at })
-      : says.cleared({ from: at, to: moment(last.cleared) }),
+      : says.cleared({ from: at, to: moment(last.clearedAt) }),
     ...(alerts.length > 1 ? [says.times({ n: alerts.length })] : []),
     ...(untrue > 0 ? [says.falseAlarms({ n: untrue })] : []),
   ].join('; ');
@@ -91,7 +94,7 @@ function statusOf({ says: { monitor: says } }: Wording, alerts: readonly Alert[]
 const LISTED = 12;
 
 function Suspicions({ w, operate, state, incident }: ViewProps & { readonly incident: Incident }) {
-  const { monitor: says, report } = w.says;
+  const { monitor: says, report } = w.messages;
   const listOf = (all: readonly HostSuspicion[]) => (
     <ul className="plain-list">
       {all.slice(-LISTED).map((one, at) => {
@@ -113,7 +116,9 @@ function Suspicions({ w, operate, state, incident }: ViewProps & { readonly inci
           </li>
         );
       })}
-      {all.length > LISTED && <li className="second">{w.says.more({ n: all.length - LISTED })}</li>}
+      {all.length > LISTED && (
+        <li className="second">{w.messages.more({ n: all.length - LISTED })}</li>
+      )}
     </ul>
   );
   const now = incident.suspicions.filter(({ until }) => until === null);
@@ -143,7 +148,7 @@ function Suspicions({ w, operate, state, incident }: ViewProps & { readonly inci
 const PRESETS = Object.keys(TARGETS) as TargetPreset[];
 
 export function TargetPresets({ w, operate, state }: ViewProps) {
-  const { kpis: says } = w.says;
+  const { kpis: says } = w.messages;
   const preset = PRESETS.find((id) =>
     KPI_NAMES.every((name) => TARGETS[id][name] === state.targets[name]),
   );
@@ -168,7 +173,7 @@ export function TargetPresets({ w, operate, state }: ViewProps) {
 
 function Kpis(props: ViewProps & { readonly incident: Incident }) {
   const { w, operate, state, incident } = props;
-  const { kpis: says } = w.says;
+  const { kpis: says } = w.messages;
   const { targets } = state;
   return (
     <section>

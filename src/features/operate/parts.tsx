@@ -26,7 +26,7 @@ export function OpenButton(props: {
   };
   return (
     <button type="button" className="link" onClick={open}>
-      {props.w.says.open}
+      {props.w.messages.open}
       <span className="sr-only">{`: ${props.what}`}</span>
     </button>
   );
@@ -51,12 +51,12 @@ export function JobButton(
         className="button quiet"
         onClick={isRunning ? operate.stop : props.start}
       >
-        {isRunning ? w.says.stop : props.label}
+        {isRunning ? w.messages.stop : props.label}
       </button>
       {(isRunning || done < of) && (
         <label>
           <progress value={done} max={of || 1} />
-          <span className="second">{of > 0 && w.says.battery.progress({ n: done, of })}</span>
+          <span className="second">{of > 0 && w.messages.battery.progress({ n: done, of })}</span>
         </label>
       )}
     </div>
@@ -89,7 +89,7 @@ export function LimitField(props: {
         parse={parse}
         value={rounded(props.value / scale)}
         suffix={<span aria-hidden="true">{sign}</span>}
-        error={props.w.says.numberUpTo({ most })}
+        error={props.w.messages.numberUpTo({ most })}
         onChange={(value) => props.onChange(rounded(value * scale))}
       />
     </span>

@@ -51,7 +51,9 @@ const isSameSystem = (a: Run, b: Run): boolean =>
 export function resultsFor(run: Run, { battery, search }: OperateState) {
   const [tested, searched] = [
     battery ? [battery.run, ...(battery.plan?.cases ?? []).map((one) => one.run)] : [],
-    search ? [search.run, ...search.goals.flatMap(({ found }) => found?.run ?? [])] : [],
+    search
+      ? [search.run, ...search.goals.flatMap(({ counterexample }) => counterexample?.run ?? [])]
+      : [],
   ];
   const has = (runs: readonly Run[], one?: Run): boolean =>
     one !== undefined && runs.some((other) => isSameSystem(other, one));
@@ -176,9 +178,13 @@ function createOperate(app: App) {
 
   function searchForBreaks(): void {
     const { run } = app.store.getState();
-    const goals = GOALS.map((): BreakProgress => ({ tried: 0, found: null, isOver: false }));
+    const goals = GOALS.map((): BreakProgress => ({
+      runsTried: 0,
+      counterexample: null,
+      isOver: false,
+    }));
     const show = () => store.setState({ search: { run, goals: [...goals] } });
-    const questions = GOALS.map((goal) => ({ run, goal, runs: BREAK_RUNS }));
+    const questions = GOALS.map((goal) => ({ run, goal, maxRuns: BREAK_RUNS }));
     show();
     store.setState({ running: 'break', failed: false });
     runner.start('break', questions, {

@@ -7,7 +7,7 @@ import { useApp, useShell } from '../../kit/context.ts';
 import { systemMessage } from '../../kit/controls.ts';
 import { placesOf } from '../../wording/places.ts';
 
-export function useWording(says: OperateMessages): Wording {
+export function useWording(messages: OperateMessages): Wording {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
   return useMemo(() => {
@@ -22,6 +22,6 @@ export function useWording(says: OperateMessages): Wording {
           .flatMap((key) => systemMessage({ system }, key) ?? [])
           .at(0) ?? id,
     };
-    return { says, name: (kind, id) => names[kind](id) };
-  }, [says, words, system, scenario]);
+    return { messages, name: (kind, id) => names[kind](id) };
+  }, [messages, words, system, scenario]);
 }

@@ -28,7 +28,7 @@ export interface RawEvent {
   readonly value: unknown;
   /** Undefined if the format has no key field; the key may then be part of the value. */
   readonly key: unknown;
-  readonly others?: Readonly<Record<string, unknown>>;
+  readonly otherFields?: Readonly<Record<string, unknown>>;
 }
 
 export interface HistoryMetadata {
@@ -38,18 +38,18 @@ export interface HistoryMetadata {
   /** Whether each value is a [key, value] pair (Jepsen's independent keys). */
   readonly independent: boolean | undefined;
   /** True if the file names its data model. Such a history is accepted even if it is empty or has no replies. */
-  readonly isDeclared: boolean;
+  readonly declaresModel: boolean;
 }
 
 export interface BuiltHistory {
   readonly history: RecordedHistory;
   /** Candidates for the initial state, overall or per key. Empty if the file declares the initial state. */
-  readonly beginnings: readonly InitialCandidates[];
+  readonly initialCandidates: readonly InitialCandidates[];
   /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
-  readonly fits: readonly RecordedModel[];
-  readonly isDeclared: boolean;
+  readonly fittingModels: readonly RecordedModel[];
+  readonly declaresModel: boolean;
   /** Indexes of the `fail` events of writes whose error is a time-out. */
-  readonly timeouts: readonly number[];
+  readonly timeoutIndexes: readonly number[];
   readonly warnings: readonly RecordWarning[];
 }
 
@@ -70,16 +70,16 @@ const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);
 export class HistoryBuilder {
   readonly warnings = new Warnings();
   private events: RecordedEvent[] = [];
-  readonly lines: number[] = [];
-  private readonly open = new Map<number | string, Open>();
+  readonly lineNumbers: number[] = [];
+  private readonly pendingByProcess = new Map<number | string, Open>();
   /** Maps each process whose last operation has an unknown outcome (`info`) to that event's line number. */
-  private readonly crashed = new Map<number | string, number>();
-  private keyed = false;
+  private readonly crashLineByProcess = new Map<number | string, number>();
+  private hasKeys = false;
   /** Indexes of `fail` events that report a missing key. */
-  private readonly absences = new Set<number>();
-  private readonly timeouts: number[] = [];
+  private readonly notFoundIndexes = new Set<number>();
+  private readonly timeoutIndexes: number[] = [];
   /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */
-  private uninvoked: RecordError | null = null;
+  private lateInvokeError: RecordError | null = null;
 
   get length(): number {
     return this.events.length;
@@ -91,45 +91,45 @@ export class HistoryBuilder {
     if (this.events.length === RECORD_LIMITS.events) {
       throw new RecordError('too-many', line, { limit: RECORD_LIMITS.events });
     }
-    const open = this.open.get(raw.process as number | string);
+    const open = this.pendingByProcess.get(raw.process as number | string);
     const event = checked(raw, line, open?.event.f, this.length);
-    if (raw.key !== undefined && raw.key !== null) this.keyed = true;
+    if (raw.key !== undefined && raw.key !== null) this.hasKeys = true;
     if (
       this.length === 0 &&
       event.type !== 'invoke' &&
       isTransaction(withWholeSteps(event.value))
     ) {
-      this.uninvoked = completesNothing(event, line);
+      this.lateInvokeError = completesNothing(event, line);
     }
-    if (this.uninvoked) {
-      if (event.type === 'invoke') throw this.uninvoked;
+    if (this.lateInvokeError) {
+      if (event.type === 'invoke') throw this.lateInvokeError;
       this.push({ ...event, type: 'invoke' }, line);
     } else if (event.type === 'invoke') {
       if (raw.process === undefined) throw new RecordError('missing', line, { field: 'process' });
-      this.begin(event, line, open);
-    } else this.finish(event, line, open);
-    if (raw.others) this.noteOthers(raw.others, event, line);
-    this.push(raw.others?.['final?'] === true ? { ...event, isFinal: true } : event, line);
+      this.addInvocation(event, line, open);
+    } else this.addCompletion(event, line, open);
+    if (raw.otherFields) this.warnOfOtherFields(raw.otherFields, event, line);
+    this.push(raw.otherFields?.['final?'] === true ? { ...event, isFinal: true } : event, line);
   }
 
   private push(event: RecordedEvent, line: number): void {
     this.events.push(event);
-    this.lines.push(line);
+    this.lineNumbers.push(line);
   }
 
-  private noteOthers(
-    others: NonNullable<RawEvent['others']>,
+  private warnOfOtherFields(
+    others: NonNullable<RawEvent['otherFields']>,
     { type, f }: RecordedEvent,
     line: number,
   ) {
-    if (type === 'fail' && saysAbsent(others['error'])) this.absences.add(this.length);
+    if (type === 'fail' && saysAbsent(others['error'])) this.notFoundIndexes.add(this.length);
     if (
       type === 'fail' &&
       f !== 'read' &&
       f !== 'get' &&
       isIndefinite(others['error'] ?? others['exception'])
     )
-      this.timeouts.push(this.length);
+      this.timeoutIndexes.push(this.length);
     for (const [field, value] of Object.entries(others)) {
       const isReason = REASONS.has(field) && (type === 'fail' || type === 'info');
       if (value === null || isReason || NEUTRAL.has(field)) continue;
@@ -137,16 +137,16 @@ export class HistoryBuilder {
     }
   }
 
-  private begin(event: RecordedEvent, line: number, open: Open | undefined): void {
-    const since = open?.line ?? this.crashed.get(event.process);
+  private addInvocation(event: RecordedEvent, line: number, open: Open | undefined): void {
+    const since = open?.line ?? this.crashLineByProcess.get(event.process);
     if (since !== undefined) {
       const process = inputExcerpt(event.process);
       throw new RecordError(open ? 'busy' : 'gone', line, { process, since });
     }
-    this.open.set(event.process, { event, line });
+    this.pendingByProcess.set(event.process, { event, line });
   }
 
-  private finish(event: RecordedEvent, line: number, open: Open | undefined): void {
+  private addCompletion(event: RecordedEvent, line: number, open: Open | undefined): void {
     if (!open) throw completesNothing(event, line);
     if (open.event.f !== event.f || open.event.key !== event.key) {
       const parameters = {
@@ -156,25 +156,25 @@ export class HistoryBuilder {
       };
       throw new RecordError('other-operation', line, { ...parameters, since: open.line });
     }
-    this.open.delete(event.process);
-    if (event.type === 'info') this.crashed.set(event.process, line);
+    this.pendingByProcess.delete(event.process);
+    if (event.type === 'info') this.crashLineByProcess.set(event.process, line);
   }
 
   build(metadata: HistoryMetadata, origin: HistoryFormat, line: number): BuiltHistory {
-    const { id, model: named, init, isDeclared } = metadata;
-    if (this.events.length === 0 && !isDeclared) throw new RecordError('no-history', line);
-    if (metadata.independent ?? (!this.keyed && isIndependent(this.events))) {
-      this.events = this.separated();
+    const { id, model: named, init, declaresModel } = metadata;
+    if (this.events.length === 0 && !declaresModel) throw new RecordError('no-history', line);
+    if (metadata.independent ?? (!this.hasKeys && isIndependent(this.events))) {
+      this.events = this.eventsWithSplitKeys();
     }
     if (hasRenamedTransactions(this.events)) this.events = this.events.map(asTransaction);
     const model = named ?? inferModel(this.events, origin);
-    const isUntimed = this.uninvoked !== null;
-    if (this.uninvoked && !isTransactional(model)) throw this.uninvoked;
+    const isUntimed = this.lateInvokeError !== null;
+    if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
-    if (model === 'bank') this.events = withNamedBalances(this.events, this.lines);
+    if (model === 'bank') this.events = withNamedBalances(this.events, this.lineNumbers);
     const events = this.events.map((event) => spelledOut(model, event));
     events.forEach((event, at) => this.check(model, event, at));
-    compareAnswers(events, this.lines, this.warnings);
+    compareAnswers(events, this.lineNumbers, this.warnings);
     // For a register, `init: null` is a real initial value. For other models, it means "no initial value given".
     const hasInit = init !== undefined && (init !== null || misfitFirst(model, null) === null);
     const absent = this.absentKeys();
@@ -194,10 +194,10 @@ export class HistoryBuilder {
       events.every((event) => misfit(each, event) === null);
     return {
       history: { id, model, init: first, events, ...(isUntimed && { isUntimed }) },
-      beginnings: possible,
-      fits: named ? [] : MODELS.filter(isFit),
-      isDeclared,
-      timeouts: this.timeouts,
+      initialCandidates: possible,
+      fittingModels: named ? [] : MODELS.filter(isFit),
+      declaresModel,
+      timeoutIndexes: this.timeoutIndexes,
       warnings: this.warnings.all,
     };
   }
@@ -208,7 +208,7 @@ export class HistoryBuilder {
    */
   private absentKeys(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
-    if (this.absences.size === 0) return absent;
+    if (this.notFoundIndexes.size === 0) return absent;
     // `existing` maps each key known to exist to the evidence: a write or a read. `before` records, per process,
     // whether its operation's key was already known to exist at invocation.
     const existing = new Map<string | null, 'write' | 'read'>();
@@ -218,10 +218,10 @@ export class HistoryBuilder {
       if (type === 'ok' && WRITES.has(f)) existing.set(key, 'write');
       const hasValue = (f === 'read' && value !== null) || (f === 'get' && Boolean(value));
       if (type === 'ok' && hasValue && !existing.has(key)) existing.set(key, 'read');
-      if (!this.absences.has(at)) return;
+      if (!this.notFoundIndexes.has(at)) return;
       absent.add(key);
       const proof = before.get(process);
-      if (proof) this.warnings.add(`absent-after-${proof}`, this.lines[at]!);
+      if (proof) this.warnings.add(`absent-after-${proof}`, this.lineNumbers[at]!);
     });
     return absent;
   }
@@ -232,21 +232,21 @@ export class HistoryBuilder {
     const { f, value } = event;
     if (found.expected === null) {
       const known = Object.keys(OPERATIONS[model]).join(', ');
-      throw new RecordError('unknown-operation', this.lines[at]!, {
+      throw new RecordError('unknown-operation', this.lineNumbers[at]!, {
         f: inputExcerpt(f),
         model,
         known,
       });
     }
     const parameters = { f, expected: found.expected, found: inputExcerpt(value) };
-    throw new RecordError('unsuited', this.lines[at]!, parameters);
+    throw new RecordError('unsuited', this.lineNumbers[at]!, parameters);
   }
 
-  private separated(): RecordedEvent[] {
+  private eventsWithSplitKeys(): RecordedEvent[] {
     const asked = new Map<number | string, { readonly key: string; readonly line: number }>();
     return this.events.map((event, at) => {
       const { process, type, f, value } = event;
-      const line = this.lines[at]!;
+      const line = this.lineNumbers[at]!;
       const pair = keyedValue(event);
       if (type === 'invoke') {
         if (pair === null) {

@@ -33,7 +33,7 @@ export function initialWarnings(
 ): readonly RecordWarning[] {
   const warnings = new Warnings();
   for (const { key, value, isRejected, isOfOtherKey } of beginnings.flatMap(
-    ({ doubts = [] }) => doubts,
+    ({ suspectValues = [] }) => suspectValues,
   )) {
     const parameters = { what: inputExcerpt(key === null ? value : { [key]: value }) };
     const isChosen = JSON.stringify(firstUnder(init, key)) === JSON.stringify(value);

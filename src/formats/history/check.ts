@@ -55,7 +55,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | {
       readonly kind: 'history';
       /** Why the verdict is unknown; null for other verdicts. */
-      readonly why:
+      readonly unknownBecause:
         | ModelVerdict['why']
         | 'merges'
         | 'unanswered'
@@ -65,9 +65,9 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         | 'untimed'
         | 'unsettled'
         | 'behind';
-      /** The initial state used for the check. `assumed` is set only if it was inferred from the history. */
+      /** The initial state used for the check. `inferredInitial` is set only if it was inferred from the history. */
       readonly init: unknown;
-      readonly assumed: { readonly value: unknown } | null;
+      readonly inferredInitial: { readonly value: unknown } | null;
       readonly judgement: Omit<Judgement, 'model'> & {
         /** `causal` means the history was checked for causal consistency instead of linearizability. */
         readonly model: Judgement['model'] | 'causal';
@@ -78,17 +78,17 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
         'verdict' | 'anomalies' | 'holds' | 'isUnproven'
       > | null;
       /** If models were promised: those of them that the verdict is about. */
-      readonly promised?: readonly IsolationModel[];
+      readonly requestedModels?: readonly IsolationModel[];
       /** The first violation of each domain invariant, regardless of the consistency model. */
       readonly breaches: readonly FirstBreach[];
       readonly explanation: Explanation | null;
       /** Line of the first violating event. Null if there is none or the history is on a single line. */
-      readonly badLine: number | null;
+      readonly violationLine: number | null;
       /**
        * For a set or counter history not shown to be linearizable: the eventual consistency model that it satisfies
        * instead. Otherwise null.
        */
-      readonly converges: RecordedModel | null;
+      readonly satisfiedEventualModel: RecordedModel | null;
       readonly warnings: readonly RecordWarning[];
     }
   | {
@@ -105,25 +105,27 @@ type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['fi
 export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): JudgedRecord {
   if (record.kind === 'broken') return record;
   const model = record.kind === 'history' ? record.history.model : null;
-  if (options.promised && !(model && isTransactional(model)))
+  if (options.requestedModels && !(model && isTransactional(model)))
     return broken(
       new RecordError('not-transactional', record.line, { model: model ?? 'sessions' }),
       record.id,
     );
   if (record.kind === 'transactions') return judgeSessions(record);
   if (isUnchecked(record.history.model)) return uncheckedRecord(record);
-  const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
+  const judged = options.checksCausal
+    ? judgeCausal(record, options)
+    : judgeHistory(record, options);
   if (judged.kind !== 'history') return judged;
-  const why = doubtAbout(record, judged, options);
-  if (why === null) return judged;
+  const unknownBecause = doubtAbout(record, judged, options);
+  if (unknownBecause === null) return judged;
   return {
     ...judged,
-    why,
+    unknownBecause,
     judgement: { ...judged.judgement, verdict: 'unknown', firstBad: null, witness: null },
     isolation: judged.isolation && { verdict: 'unknown', anomalies: [] },
     explanation: null,
-    badLine: null,
-    warnings: why === 'initial' ? judged.warnings : record.warnings,
+    violationLine: null,
+    warnings: unknownBecause === 'initial' ? judged.warnings : record.warnings,
   };
 }
 
@@ -136,14 +138,14 @@ function doubtAbout(
   if (verdict === 'violated' && hasGuessedOperations(record)) return 'guessed';
   if (verdict !== 'ok') return null;
   // If no operation has a result, the file may have been misparsed.
-  if (!hasResults(record.history) && !record.isDeclared) return 'unanswered';
+  if (!hasResults(record.history) && !record.declaresModel) return 'unanswered';
   const holds = (other: ReadRecord): boolean =>
     recordVerdict(judgeRecord(other, { ...options, explained: false })) === 'ok';
-  if (record.ifAnswered && !holds(record.ifAnswered)) return 'ambiguous';
+  if (record.withUnknownStatusesAsOk && !holds(record.withUnknownStatusesAsOk)) return 'ambiguous';
   const doubts = futureReads(record, init);
   if (doubts.length === 0) return null;
   const history = { ...record.history, init: withoutDoubts(init, doubts) };
-  return holds({ ...record, history, beginnings: [] }) ? null : 'initial';
+  return holds({ ...record, history, initialCandidates: [] }) ? null : 'initial';
 }
 
 /**
@@ -154,7 +156,7 @@ const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
 const STEPS_TO_LOCATE = 200_000;
 
 function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedRecord {
-  const { id, line, lines, beginnings } = record;
+  const { id, line, lines, initialCandidates } = record;
   const breachesOf = (history: RecordedHistory): readonly FirstBreach[] =>
     Object.values(judgeRecordedDomain(history)).flatMap(({ first }) => first ?? []);
   const likely = breachesOf(record.history);
@@ -165,7 +167,7 @@ function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedReco
   const judgement: AnyJudgement = isBreached ? { ...found, verdict: 'violated' } : found;
   const { verdict, firstBad } = judgement;
   const { model, init } = history;
-  const lacksTimes = history.isUntimed && options.promised?.some(needsRealTime);
+  const lacksTimes = history.isUntimed && options.requestedModels?.some(needsRealTime);
   const undecided = lacksTimes ? 'untimed' : 'why' in judgement ? judgement.why : undefined;
   const proof = verdict === 'violated' ? explanationOf(history, judgement) : null;
   // A counter's total does not show which additions it contains.
@@ -178,20 +180,20 @@ function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedReco
     kind: 'history',
     id,
     line,
-    why: verdict === 'unknown' ? (undecided ?? 'budget') : null,
+    unknownBecause: verdict === 'unknown' ? (undecided ?? 'budget') : null,
     init,
-    assumed: beginnings.length > 0 && !isEmpty ? { value: init } : null,
+    inferredInitial: initialCandidates.length > 0 && !isEmpty ? { value: init } : null,
     judgement,
     isolation: 'anomalies' in judgement ? isolationOf(judgement) : null,
     breaches: history === record.history ? likely : breachesOf(history),
-    ...('promised' in judgement && { promised: judgement.promised }),
+    ...('requestedModels' in judgement && { requestedModels: judgement.requestedModels }),
     explanation,
-    badLine: lineOf(lines, firstBad),
-    converges: verdict === 'ok' ? null : convergentModel(history),
+    violationLine: lineOf(lines, firstBad),
+    satisfiedEventualModel: verdict === 'ok' ? null : convergentModel(history),
     warnings: [
       ...record.warnings,
-      ...initialWarnings(beginnings, init, verdict),
-      ...(verdict === 'violated' ? timeoutWarnings(record.timeouts, lines, explanation) : []),
+      ...initialWarnings(initialCandidates, init, verdict),
+      ...(verdict === 'violated' ? timeoutWarnings(record.timeoutIndexes, lines, explanation) : []),
       ...answerWarnings(history, judgement, options),
     ],
   };
@@ -221,11 +223,11 @@ function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): Judged
     ...NOT_SEARCHED,
     id,
     line,
-    why: isMerging ? 'merges' : null,
+    unknownBecause: isMerging ? 'merges' : null,
     init,
     judgement,
     explanation: null,
-    badLine: null,
+    violationLine: null,
     warnings: isMerging ? warnings : [...warnings, warning('not-registers', { n: operations })],
   };
 }
@@ -233,10 +235,10 @@ function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): Judged
 /** Default result fields for when no linearizability search was run. */
 const NOT_SEARCHED = {
   kind: 'history',
-  assumed: null,
+  inferredInitial: null,
   isolation: null,
   breaches: [],
-  converges: null,
+  satisfiedEventualModel: null,
 } as const;
 
 const unsearched = (
@@ -291,7 +293,7 @@ function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord
   // key at a time, and a linearizable history is always causally consistent.
   const isLinearizable =
     found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
-  const { verdict, why, proof } = isLinearizable ? IMPLIED : found;
+  const { verdict, why: unknownBecause, proof } = isLinearizable ? IMPLIED : found;
   const operations = operationsOf(events);
   const holds = (until: number): boolean => judge(until)?.verdict !== 'violated';
   const bad = verdict === 'violated' ? firstBad(events.length, holds) : null;
@@ -299,13 +301,13 @@ function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord
     ...NOT_SEARCHED,
     id,
     line,
-    why,
+    unknownBecause,
     init: history.init,
     judgement: unsearched('causal', verdict, operations.length, bad),
     explanation:
       proof && withFailedWrite(explainCausal(proof, operations), operations, history.init),
-    badLine: lineOf(lines, bad),
-    warnings: [...warnings, ...initialWarnings(record.beginnings, history.init, verdict)],
+    violationLine: lineOf(lines, bad),
+    warnings: [...warnings, ...initialWarnings(record.initialCandidates, history.init, verdict)],
   };
 }
 

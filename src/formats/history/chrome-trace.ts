@@ -38,9 +38,8 @@ export class ChromeTrace {
   private readonly names: TraceNames;
   /** Pass this observer when creating the simulation, so that it sees the first message. */
   readonly log = new RunLog();
-  private readonly bands: Band[] = [];
-  /** Start time of each active fault, by name. */
-  private readonly open = new Map<string, Micros>();
+  private readonly faultSpans: Band[] = [];
+  private readonly activeFaultStarts = new Map<string, Micros>();
 
   constructor(names: TraceNames = {}) {
     this.names = names;
@@ -56,8 +55,9 @@ export class ChromeTrace {
       this.sampleFaults(simulation);
     }
     simulation.runUntil(end);
-    for (const [name, from] of this.open) this.bands.push({ name, from, to: end });
-    this.open.clear();
+    for (const [name, from] of this.activeFaultStarts)
+      this.faultSpans.push({ name, from, to: end });
+    this.activeFaultStarts.clear();
   }
 
   text(simulation: Simulation): string {
@@ -75,19 +75,20 @@ export class ChromeTrace {
       ...passages.flatMap((passage) => message(now, nameOf, passage)),
       ...arrows(now, nameOf, passages),
       ...notes(this.log.notes),
-      ...bandEvents(simulation, this.bands),
+      ...bandEvents(simulation, this.faultSpans),
     ];
   }
 
   private sampleFaults(simulation: Simulation): void {
     const { now } = simulation;
     const broken = new Set(activeFaults(simulation));
-    for (const [name, from] of this.open) {
+    for (const [name, from] of this.activeFaultStarts) {
       if (broken.has(name)) continue;
-      this.bands.push({ name, from, to: now });
-      this.open.delete(name);
+      this.faultSpans.push({ name, from, to: now });
+      this.activeFaultStarts.delete(name);
     }
-    for (const name of broken) if (!this.open.has(name)) this.open.set(name, now);
+    for (const name of broken)
+      if (!this.activeFaultStarts.has(name)) this.activeFaultStarts.set(name, now);
   }
 }
 
@@ -168,12 +169,12 @@ function namerOf(simulation: Simulation, names: TraceNames): Namer {
   return ({ kind, from, to }) => `${kind}: ${nameOf(from)} to ${nameOf(to)}`;
 }
 
-function message(now: Micros, nameOf: Namer, { flight, endedAt, after }: Passage): TraceEvent[] {
-  const { id, sentAt, serves, fate, death } = flight;
+function message(now: Micros, nameOf: Namer, { flight, endedAt, causedBy }: Passage): TraceEvent[] {
+  const { id, sentAt, serves, fate: status, death } = flight;
   // Skip a lost message that is still waiting to be resent. Its `sentAt` is the time of that future resend.
   if (sentAt > now) return [];
   const same = { name: nameOf(flight), cat: 'message', id, pid: PROCESS.messages, tid: 0 };
-  const args = { serves, after: after ?? undefined, fate, death: death?.why };
+  const args = { serves, after: causedBy ?? undefined, fate: status, death: death?.why };
   return [
     { ...same, ph: 'b', ts: sentAt, args },
     { ...same, ph: 'e', ts: Math.min(endedAt, now) },
@@ -194,8 +195,8 @@ function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): Trace
     return at;
   };
   const drawn = passages.flatMap(({ flight, endedAt }): TraceEvent[] => {
-    const { id, from, to, sentAt, fate, messageClass } = flight;
-    if (fate !== 'delivered' || messageClass === 'beat' || endedAt > now) return [];
+    const { id, from, to, sentAt, fate: status, messageClass } = flight;
+    if (status !== 'delivered' || messageClass === 'beat' || endedAt > now) return [];
     const same = { name: nameOf(flight), cat: 'arrow', id };
     return [
       { ...same, ...stepAt(from, sentAt), ph: 's' },

@@ -21,32 +21,32 @@ interface Current {
   readonly builder: HistoryBuilder;
   readonly line: number;
   /** The history's opening bracket, or null if its events are not in a list. */
-  readonly opener: string | null;
-  readonly said: Header;
+  readonly openingBracket: string | null;
+  readonly header: Header;
   /** The history's first error. Parsing continues only to find where the history ends. */
-  failed: ReadRecord | null;
+  firstError: ReadRecord | null;
 }
 
 export class EdnHistories implements Notation {
   private readonly options: ReadOptions;
   private readonly text = new EdnText();
   private current: Current | null = null;
-  private found = 0;
+  private historyCount = 0;
   /** Set at the end of input, or after a syntax error, from which parsing cannot recover. */
-  private over = false;
+  private isFinished = false;
 
   constructor(options: ReadOptions) {
     this.options = options;
   }
 
   push(text: string): ReadRecord[] {
-    if (this.over) return [];
+    if (this.isFinished) return [];
     this.text.push(text);
     return this.read();
   }
 
   end(): ReadRecord[] {
-    if (this.over) return [];
+    if (this.isFinished) return [];
     this.text.end();
     return this.read();
   }
@@ -54,10 +54,10 @@ export class EdnHistories implements Notation {
   private read(): ReadRecord[] {
     const records: ReadRecord[] = [];
     try {
-      while (!this.over && this.step(records));
+      while (!this.isFinished && this.step(records));
     } catch (error) {
-      this.over = true;
-      records.push(broken(error, this.id(this.current?.said)));
+      this.isFinished = true;
+      records.push(broken(error, this.id(this.current?.header)));
     }
     return records;
   }
@@ -67,21 +67,21 @@ export class EdnHistories implements Notation {
     const first = this.text.peek();
     if (first === null) return false;
     if (first === '') {
-      this.over = true;
-      if (this.current?.opener) {
-        const { opener, line } = this.current;
-        throw new RecordError('unclosed', line, { opener });
+      this.isFinished = true;
+      if (this.current?.openingBracket) {
+        const { openingBracket, line } = this.current;
+        throw new RecordError('unclosed', line, { opener: openingBracket });
       }
-      if (this.current || this.found === 0) records.push(this.finish());
+      if (this.current || this.historyCount === 0) records.push(this.finish());
       return false;
     }
-    if (this.current?.opener && /[)\]}]/.test(first)) {
-      this.text.leave(this.current.opener, this.current.line);
+    if (this.current?.openingBracket && /[)\]}]/.test(first)) {
+      this.text.leaveList(this.current.openingBracket, this.current.line);
       records.push(this.finish());
       return true;
     }
-    if (!this.current?.opener) {
-      const entered = this.text.enter();
+    if (!this.current?.openingBracket) {
+      const entered = this.text.enterList();
       if (entered === null) return false;
       if (entered) {
         if (this.current) records.push(this.finish());
@@ -96,14 +96,14 @@ export class EdnHistories implements Notation {
     return true;
   }
 
-  private begin(opener: string | null): Current {
-    const said = this.text.comments.splice(0).map(headerOf);
+  private begin(openingBracket: string | null): Current {
+    const header = this.text.comments.splice(0).map(headerOf);
     this.current = {
       builder: new HistoryBuilder(),
       line: this.text.lineNumber,
-      opener,
-      said: Object.assign({}, ...said) as Header,
-      failed: null,
+      openingBracket,
+      header: Object.assign({}, ...header) as Header,
+      firstError: null,
     };
     return this.current;
   }
@@ -111,32 +111,32 @@ export class EdnHistories implements Notation {
   private add(event: Edn, line: number): void {
     const current = this.current ?? this.begin(null);
     this.text.comments.length = 0;
-    if (current.failed) return;
+    if (current.firstError) return;
     try {
       current.builder.add(rawEvent(event, line), line);
     } catch (error) {
       // Mark only this history as failed, so that later histories in the file are still read. A history that is not
       // enclosed in brackets is the only one in its file, so in that case rethrow the error.
-      if (current.opener === null) throw error;
-      current.failed = broken(error, this.id(current.said));
+      if (current.openingBracket === null) throw error;
+      current.firstError = broken(error, this.id(current.header));
     }
   }
 
   private finish(): ReadRecord {
-    const { builder, said, failed, line } = this.current ?? this.begin(null);
-    const options = { ...this.options, name: this.id(said) };
-    this.found++;
+    const { builder, header, firstError, line } = this.current ?? this.begin(null);
+    const options = { ...this.options, name: this.id(header) };
+    this.historyCount++;
     this.current = null;
-    if (failed) return failed;
-    if (typeof said.events === 'number' && said.events !== builder.length) {
+    if (firstError) return firstError;
+    if (typeof header.events === 'number' && header.events !== builder.length) {
       return broken(new RecordError('breaks-off', this.text.lineNumber), options.name);
     }
-    return buildRecord(builder, options, 'edn', line, said);
+    return buildRecord(builder, options, 'edn', line, header);
   }
 
-  private id(said: Partial<HistoryMetadata> = {}): string {
+  private id(header: Partial<HistoryMetadata> = {}): string {
     const { name } = this.options;
-    return said.id ?? (this.found === 0 ? name : `${name}:${this.found + 1}`);
+    return header.id ?? (this.historyCount === 0 ? name : `${name}:${this.historyCount + 1}`);
   }
 }
 
@@ -145,10 +145,10 @@ function headerOf(comment: string): Header {
   const map = /^;+\s*(\{.*\})\s*$/.exec(comment)?.[1];
   if (map === undefined) return {};
   try {
-    const said = ednValue(map, 1).value as Readonly<Record<string, Edn>>;
-    const { id, model, init, independent, events } = said;
+    const header = ednValue(map, 1).value as Readonly<Record<string, Edn>>;
+    const { id, model, init, independent, events } = header;
     if (typeof id !== 'string' || !isModel(model)) return {};
-    return { id, model, init, independent: independent === true, isDeclared: true, events };
+    return { id, model, init, independent: independent === true, declaresModel: true, events };
   } catch (error) {
     // Comments are free text, so ignore any that do not parse.
     if (error instanceof RecordError) return {};
@@ -163,10 +163,10 @@ function rawEvent(event: Edn, line: number): RawEvent {
   if (Array.isArray(event)) {
     // An optional fifth item is the error.
     const [process, type, f, value] = rejectSymbols((event as readonly Edn[]).slice(0, 4), line);
-    const others = event.length > 4 ? { error: (event as readonly Edn[])[4] } : {};
-    return { process, type, f, value, key: undefined, others };
+    const otherFields = event.length > 4 ? { error: (event as readonly Edn[])[4] } : {};
+    return { process, type, f, value, key: undefined, otherFields };
   }
   const { process, type, f, value, key, ...others } = event as Readonly<Record<string, Edn>>;
   for (const field of [process, type, f, value, key]) rejectSymbols(field, line);
-  return { process, type, f, value, key, others };
+  return { process, type, f, value, key, otherFields: others };
 }

@@ -60,12 +60,12 @@ export class EdnText {
   private ended = false;
   /** Line number of `text[counted]`. */
   private line: number;
-  private counted = 0;
+  private linesCountedTo = 0;
   /**
    * After an incomplete value, parsing waits until the buffer is this long. Doubles on each retry, to avoid quadratic
    * work.
    */
-  private retryLength = 0;
+  private retryAtLength = 0;
   /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
   readonly comments: string[] = [];
 
@@ -76,7 +76,7 @@ export class EdnText {
   push(text: string): void {
     this.lineAt(this.at);
     this.text = this.text.slice(this.at) + text;
-    this.counted = 0;
+    this.linesCountedTo = 0;
     this.at = 0;
   }
 
@@ -94,7 +94,7 @@ export class EdnText {
 
   /** Returns the next value's first character, '' at the end, or null if more input is needed. */
   peek(): string | null {
-    return this.atomically(() => {
+    return this.parseOrRewind(() => {
       this.skip(0);
       if (!this.ended && this.at === this.text.length) throw new NeedMoreInput();
       return this.text.charAt(this.at);
@@ -105,8 +105,8 @@ export class EdnText {
    * If the next value is a list whose items are lists or maps, steps inside it and returns true. Otherwise returns
    * false, or null if more input is needed.
    */
-  enter(): boolean | null {
-    return this.atomically(() => {
+  enterList(): boolean | null {
+    return this.parseOrRewind(() => {
       const from = this.at;
       if (!/[[(]/.test(this.text.charAt(from))) return false;
       this.at++;
@@ -121,30 +121,30 @@ export class EdnText {
   }
 
   /** Consumes the closing bracket of the list opened on line `since`. Call after `peek`. */
-  leave(opener: string, since: number): void {
-    if (this.text[this.at] !== CLOSES[opener]) this.crossed(opener, since);
+  leaveList(opener: string, since: number): void {
+    if (this.text[this.at] !== CLOSES[opener]) this.throwMismatchedBracket(opener, since);
     this.at++;
   }
 
-  private crossed(opener: string, since: number): never {
+  private throwMismatchedBracket(opener: string, since: number): never {
     const closer = this.text.charAt(this.at);
     throw new RecordError('mismatched', this.lineNumber, { opener, closer, since });
   }
 
   /** Returns the next value, or null if more input is needed. */
   next(): { readonly value: Edn } | null {
-    return this.atomically(() => ({ value: this.value(0) }));
+    return this.parseOrRewind(() => ({ value: this.value(0) }));
   }
 
   /** Runs the parser function `read`. If the input ends too early, rewinds for a later retry and returns null. */
-  private atomically<T>(read: () => T): T | null {
+  private parseOrRewind<T>(read: () => T): T | null {
     const { at } = this;
     const size = this.text.length - at;
-    if (!this.ended && size < Math.min(this.retryLength, RECORD_LIMITS.event)) return null;
+    if (!this.ended && size < Math.min(this.retryAtLength, RECORD_LIMITS.event)) return null;
     const comments = this.comments.length;
     try {
       const found = read();
-      this.retryLength = 0;
+      this.retryAtLength = 0;
       return found;
     } catch (error) {
       if (!(error instanceof NeedMoreInput)) throw error;
@@ -154,21 +154,21 @@ export class EdnText {
     if (size > RECORD_LIMITS.event) {
       throw new RecordError('too-long', this.lineNumber, { limit: RECORD_LIMITS.event });
     }
-    this.retryLength = size * 2;
+    this.retryAtLength = size * 2;
     return null;
   }
 
   private lineAt(position: number): number {
-    if (position < this.counted) {
+    if (position < this.linesCountedTo) {
       // Count lines backwards. This happens only when an error points to an earlier opening bracket.
-      return this.line - newlines(this.text, position, this.counted);
+      return this.line - newlines(this.text, position, this.linesCountedTo);
     }
-    this.line += newlines(this.text, this.counted, position);
-    this.counted = position;
+    this.line += newlines(this.text, this.linesCountedTo, position);
+    this.linesCountedTo = position;
     return this.line;
   }
 
-  private open(from: number): never {
+  private throwUnclosed(from: number): never {
     if (!this.ended) throw new NeedMoreInput();
     throw new RecordError('unclosed', this.lineAt(from), { opener: this.text[from]! });
   }
@@ -227,7 +227,7 @@ export class EdnText {
     if (this.at === this.text.length && !this.ended) throw new NeedMoreInput();
     if (token.startsWith('#') && !token.startsWith('##')) return this.value(depth + 1);
     const known = atom(token);
-    return known === undefined ? this.refuse(token, from) : known;
+    return known === undefined ? this.throwBadToken(token, from) : known;
   }
 
   /**
@@ -246,27 +246,27 @@ export class EdnText {
     return value;
   }
 
-  private refuse(token: string, from: number): never {
+  private throwBadToken(token: string, from: number): never {
     throw new RecordError('not-edn', this.lineAt(from), { text: inputExcerpt(token) });
   }
 
   private items(depth: number): Edn[] {
     const from = this.at++;
     const items: Edn[] = [];
-    while (!this.closed(from, depth)) items.push(this.value(depth + 1));
+    while (!this.consumeClosingBracket(from, depth)) items.push(this.value(depth + 1));
     return items;
   }
 
   private map(depth: number): Edn {
     const from = this.at++;
     const fields = new Map<string, Edn>();
-    while (!this.closed(from, depth)) {
+    while (!this.consumeClosingBracket(from, depth)) {
       const key = this.value(depth + 1);
       const name = ednKeyName(key);
       if (fields.has(name)) {
         throw new RecordError('twice', this.lineAt(this.at), { field: inputExcerpt(name) });
       }
-      if (this.closed(from, depth)) {
+      if (this.consumeClosingBracket(from, depth)) {
         throw new RecordError('odd-map', this.lineAt(this.at), { field: inputExcerpt(name) });
       }
       fields.set(name, this.value(depth + 1));
@@ -275,13 +275,13 @@ export class EdnText {
   }
 
   /** Consumes a closing bracket if one is next. Throws unless it matches the opening bracket at position `from`. */
-  private closed(from: number, depth: number): boolean {
+  private consumeClosingBracket(from: number, depth: number): boolean {
     this.skip(depth + 1);
     const here = this.text[this.at];
-    if (here === undefined) this.open(from);
+    if (here === undefined) this.throwUnclosed(from);
     if (here !== '}' && here !== ']' && here !== ')') return false;
     const opener = this.text[from]!;
-    if (here !== CLOSES[opener]) this.crossed(opener, this.lineAt(from));
+    if (here !== CLOSES[opener]) this.throwMismatchedBracket(opener, this.lineAt(from));
     this.at++;
     return true;
   }
@@ -294,13 +294,13 @@ export class EdnText {
       const next = this.text[this.at++];
       if (next === '"') return text;
       const escape = next === undefined ? undefined : this.text[this.at++];
-      if (escape === undefined) this.open(from);
+      if (escape === undefined) this.throwUnclosed(from);
       if (escape === 'u') {
-        if (this.text.length < this.at + 4) this.open(from);
+        if (this.text.length < this.at + 4) this.throwUnclosed(from);
         const digits = this.text.slice(this.at, (this.at += 4));
-        if (!/^[\da-fA-F]{4}$/.test(digits)) this.refuse(`\\u${digits}`, from);
+        if (!/^[\da-fA-F]{4}$/.test(digits)) this.throwBadToken(`\\u${digits}`, from);
         text += String.fromCharCode(Number.parseInt(digits, 16));
-      } else text += ESCAPES.get(escape) ?? this.refuse(`\\${escape}`, from);
+      } else text += ESCAPES.get(escape) ?? this.throwBadToken(`\\${escape}`, from);
     }
   }
 
@@ -312,7 +312,7 @@ export class EdnText {
     if (/^.$/su.test(name)) return name;
     const code = /^u([\da-fA-F]{4})$/.exec(name)?.[1];
     if (code !== undefined) return String.fromCharCode(Number.parseInt(code, 16));
-    return CHARACTERS.get(name) ?? this.refuse(`\\${name}`, from);
+    return CHARACTERS.get(name) ?? this.throwBadToken(`\\${name}`, from);
   }
 }
 

@@ -16,8 +16,8 @@ export interface ExplainedRecordOperation {
   readonly process: number | string;
   readonly f: string;
   readonly key: string | null;
-  readonly asked: unknown;
-  readonly answered: unknown;
+  readonly invokedValue: unknown;
+  readonly returnedValue: unknown;
   readonly type: RecordedOperation['type'];
   /** Event indexes; `end` is Infinity if the outcome is unknown. Null if the history is untimed. */
   readonly at: { readonly call: number; readonly end: number } | null;
@@ -48,8 +48,8 @@ export interface Explanation {
     | `${ConvergenceBreach['kind']}-${'element' | 'sum'}`
     | null;
   /** `blame` is the index of the offending operation. `fine` lists the results that it could validly have returned. */
-  readonly blame: number;
-  readonly fine: readonly unknown[];
+  readonly offendingIndex: number;
+  readonly validResults: readonly unknown[];
   /** The wrong set element or counter total, if the violation concerns a set or a counter. */
   readonly value?: unknown;
 }
@@ -124,8 +124,17 @@ type Describer = (at: number) => ExplainedRecordOperation;
 export const operationDescriber =
   (operations: readonly RecordedOperation[]): Describer =>
   (at) => {
-    const { process, f, key, asked, answered, type, call, end } = operations[at]!;
-    return { process, f, key, asked, answered, type, at: { call, end } };
+    const {
+      process,
+      f,
+      key,
+      asked: invokedValue,
+      answered: returnedValue,
+      type,
+      call,
+      end,
+    } = operations[at]!;
+    return { process, f, key, invokedValue, returnedValue, type, at: { call, end } };
   };
 
 export function explainTransactions(
@@ -143,7 +152,7 @@ export function explainTransactions(
     const contested = accesses.filter(({ key }) => writers.get(key)! > 1);
     const shown = contested.length > 0 ? contested : accesses;
     const steps = shown.map(({ f, key, value }) => [f, key, value]);
-    const fields = { asked: steps, answered: steps, type: 'ok' as const };
+    const fields = { invokedValue: steps, returnedValue: steps, type: 'ok' as const };
     return { process: session, f: 'txn', key: null, ...fields, at: null };
   };
   return explainProof(proof, describe);
@@ -166,7 +175,7 @@ function explained(
   members: readonly number[],
   edges: readonly Because[],
   blame: number,
-  fine: readonly unknown[],
+  validResults: readonly unknown[],
   flaw: Explanation['flaw'],
   describe: Describer,
 ): Explanation {
@@ -178,7 +187,7 @@ function explained(
     operations: order.map(describe),
     contradiction: contradiction && reindexCycle(order, contradiction),
     flaw,
-    blame: order.indexOf(blame),
-    fine,
+    offendingIndex: order.indexOf(blame),
+    validResults,
   };
 }

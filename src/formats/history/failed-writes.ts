@@ -22,11 +22,15 @@ function valuesWritten({ f, asked }: RecordedOperation): readonly unknown[] {
     : [];
 }
 
-function hasSeen({ f, asked, answered }: ExplainedRecordOperation, value: unknown): boolean {
-  if (f === 'get') return value !== '' && String(answered).includes(String(value));
-  if (f === 'txn') return stepsOf(answered, 'r').some((step) => isSame(step, value));
-  if (f === 'cas' || f === 'update') return isSame(itemsOf(answered ?? asked)[0], value);
-  return [answered, ...itemsOf(answered)].some((seen) => isSame(seen, value));
+function hasSeen(
+  { f, invokedValue, returnedValue }: ExplainedRecordOperation,
+  value: unknown,
+): boolean {
+  if (f === 'get') return value !== '' && String(returnedValue).includes(String(value));
+  if (f === 'txn') return stepsOf(returnedValue, 'r').some((step) => isSame(step, value));
+  if (f === 'cas' || f === 'update')
+    return isSame(itemsOf(returnedValue ?? invokedValue)[0], value);
+  return [returnedValue, ...itemsOf(returnedValue)].some((seen) => isSame(seen, value));
 }
 
 const UNEXPLAINED: readonly Explanation['flaw'][] = [
@@ -42,7 +46,7 @@ export function withFailedWrite(
   operations: readonly RecordedOperation[],
   init: unknown,
 ): Explanation {
-  const reader = explanation.operations[explanation.blame];
+  const reader = explanation.operations[explanation.offendingIndex];
   if (
     !reader?.at ||
     reader.type !== 'ok' ||
@@ -65,7 +69,7 @@ export function withFailedWrite(
     explained.has(JSON.stringify(value)) ||
     (reader.f === 'txn' &&
       isSame(firstUnder(init, String(itemsOf(value)[0])), itemsOf(value)[1])) ||
-    explanation.fine.some((answered) => hasSeen({ ...reader, answered }, value));
+    explanation.validResults.some((returnedValue) => hasSeen({ ...reader, returnedValue }, value));
   const failed = begun.findLast(
     (one) =>
       one.type === 'fail' &&
@@ -73,5 +77,5 @@ export function withFailedWrite(
   );
   if (!failed) return explanation;
   const pair = [reader, operationDescriber(operations)(failed.index)];
-  return { ...explanation, operations: pair, blame: 0, flaw: 'refused' };
+  return { ...explanation, operations: pair, offendingIndex: 0, flaw: 'refused' };
 }

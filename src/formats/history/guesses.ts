@@ -5,11 +5,11 @@ import type { SuspectInitialValue } from './initial.ts';
 
 /** The inferred initial values that may instead have been read from a later write. */
 export const futureReads = (
-  { beginnings }: BuiltHistory,
+  { initialCandidates }: BuiltHistory,
   init: unknown,
 ): readonly SuspectInitialValue[] =>
-  beginnings
-    .flatMap(({ doubts = [] }) => doubts)
+  initialCandidates
+    .flatMap(({ suspectValues = [] }) => suspectValues)
     .filter(({ isWrittenLater }) => isWrittenLater)
     .filter(({ key, value }) => JSON.stringify(firstUnder(init, key)) === JSON.stringify(value));
 
@@ -20,9 +20,9 @@ export const withoutDoubts = (init: unknown, doubts: readonly SuspectInitialValu
     : { ...(init as object), ...Object.fromEntries(doubts.map(({ key }) => [String(key), null])) };
 
 /** True if operations were identified by number, yet have fields that the assumed operations lack. */
-export const hasGuessedOperations = ({ fits, warnings }: BuiltHistory): boolean =>
-  // Naming the model leaves `fits` empty, and confirms the guess.
-  fits.length > 0 &&
+export const hasGuessedOperations = ({ fittingModels, warnings }: BuiltHistory): boolean =>
+  // Naming the model leaves `fittingModels` empty, and confirms the guess.
+  fittingModels.length > 0 &&
   warnings.some(({ kind }) => kind === 'numbered-operations') &&
   warnings.some(
     ({ kind, parameters }) =>

@@ -9,7 +9,7 @@ export interface InitialCandidates {
   readonly key: string | null;
   /** Candidates, most likely first. Empty if the events do not determine any. */
   readonly values: readonly unknown[];
-  readonly doubts?: readonly SuspectInitialValue[];
+  readonly suspectValues?: readonly SuspectInitialValue[];
 }
 
 /**
@@ -44,35 +44,35 @@ export function initialCandidates(
   const origins = new Origins();
   for (const event of events) {
     const { type, f, key } = event;
-    if (type === 'invoke' && f !== 'read') origins.written(key, madeBy(event));
-    if (type === 'ok' && f !== 'write') origins.read(key, seenBy(event));
+    if (type === 'invoke' && f !== 'read') origins.recordWrite(key, madeBy(event));
+    if (type === 'ok' && f !== 'write') origins.recordRead(key, seenBy(event));
   }
   for (const { type, f, key, asked: value } of operationsOf(events))
     if (f === 'write' || (type !== 'fail' && f !== 'read'))
-      origins.mayHold(key, madeBy({ f, value }));
+      origins.recordPossibleWrite(key, madeBy({ f, value }));
   return [...byKey(events)].map(([key, own]) => {
     const candidates = firstValues(own);
     const answers = own.filter(({ type }) => type === 'ok');
     const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
     // A read of nil or "not found" proves that the key started as nil, unless some operation wrote nil to it.
-    if (!origins.wasGiven(key, null)) {
+    if (!origins.wasWritten(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
       // If the first read returned nil, assume that the register started empty. Skip this if Jepsen's register model
       // was explicitly specified, because there a nil read means "result unknown".
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
-        const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
-        return { key, values: [null], doubts };
+        const suspectValues = unwritten.map((value) => ({ key, value, isRejected: true }));
+        return { key, values: [null], suspectValues };
       }
     }
-    const possible = candidates.filter((value) => !origins.isAnothers(key, value));
+    const possible = candidates.filter((value) => !origins.leakedFromOtherKey(key, value));
     // A value that is also written to this key is less likely to be the initial one, so sort it last.
-    const isGiven = (value: unknown): number => Number(origins.wasGiven(key, value));
+    const isGiven = (value: unknown): number => Number(origins.wasWritten(key, value));
     return {
       key,
       values: possible.sort((a, b) => isGiven(a) - isGiven(b)).slice(0, POSSIBLE),
-      doubts: candidates.flatMap((value) => origins.doubtOf(key, value) ?? []),
+      suspectValues: candidates.flatMap((value) => origins.suspicionOf(key, value) ?? []),
     };
   });
 }
@@ -84,70 +84,78 @@ type KeysByValue = Map<string, Set<string | null>>;
  * supplied in history order.
  */
 class Origins {
-  private readonly given: KeysByValue = new Map();
-  private readonly unwritten: KeysByValue = new Map();
+  private readonly writtenKeysByValue: KeysByValue = new Map();
+  private readonly readBeforeWritten: KeysByValue = new Map();
   /** Values that a read returned before any write of them to any key, such as a shared initial value of 0. */
-  private readonly early = new Set<string>();
-  private readonly effective = new Set<string>();
-  private common: ReadonlySet<string> | undefined;
+  private readonly readBeforeAnyWrite = new Set<string>();
+  private readonly possiblyAppliedWrites = new Set<string>();
+  private sharedInitialValues: ReadonlySet<string> | undefined;
 
   /** Notes a write that may be the source of a value. A time-out is often recorded as a failed write. */
-  mayHold(key: string | null, value: unknown): void {
-    this.effective.add(JSON.stringify([key, value]));
+  recordPossibleWrite(key: string | null, value: unknown): void {
+    this.possiblyAppliedWrites.add(JSON.stringify([key, value]));
   }
 
-  written(key: string | null, value: unknown): void {
+  recordWrite(key: string | null, value: unknown): void {
     const name = JSON.stringify(value);
-    this.given.set(name, (this.given.get(name) ?? new Set()).add(key));
+    this.writtenKeysByValue.set(name, (this.writtenKeysByValue.get(name) ?? new Set()).add(key));
   }
 
-  read(key: string | null, value: unknown): void {
-    if (value === null || this.wasGiven(key, value)) return;
+  recordRead(key: string | null, value: unknown): void {
+    if (value === null || this.wasWritten(key, value)) return;
     const name = JSON.stringify(value);
-    if (!this.given.has(name)) this.early.add(name);
-    this.unwritten.set(name, (this.unwritten.get(name) ?? new Set()).add(key));
+    if (!this.writtenKeysByValue.has(name)) this.readBeforeAnyWrite.add(name);
+    this.readBeforeWritten.set(name, (this.readBeforeWritten.get(name) ?? new Set()).add(key));
   }
 
-  wasGiven(key: string | null, value: unknown): boolean {
-    return this.given.get(JSON.stringify(value))?.has(key) === true;
+  wasWritten(key: string | null, value: unknown): boolean {
+    return this.writtenKeysByValue.get(JSON.stringify(value))?.has(key) === true;
   }
 
   /** True if a read of `key` returned `value` when nothing had yet written that value to that key. */
   isUnwritten(key: string | null, value: unknown): boolean {
-    return this.unwritten.get(JSON.stringify(value))?.has(key) === true;
+    return this.readBeforeWritten.get(JSON.stringify(value))?.has(key) === true;
   }
 
   /**
    * True if `value` seems to have leaked from another key: it was written only to other keys, and no read returned it
    * before the first of those writes.
    */
-  isAnothers(key: string | null, value: unknown): boolean {
+  leakedFromOtherKey(key: string | null, value: unknown): boolean {
     const name = JSON.stringify(value);
-    const isWritten = value !== null && this.given.has(name);
-    return isWritten && !this.wasGiven(key, value) && !this.early.has(name);
+    const isWritten = value !== null && this.writtenKeysByValue.has(name);
+    return isWritten && !this.wasWritten(key, value) && !this.readBeforeAnyWrite.has(name);
   }
 
   /** True if a key that is never given `value` begins with it. Ask only after the last event. */
-  private isCommon(value: unknown): boolean {
-    this.common ??= new Set(
-      [...this.early].filter((name) =>
-        [...this.unwritten.get(name)!].some((key) => !this.given.get(name)?.has(key)),
+  private isSharedInitial(value: unknown): boolean {
+    this.sharedInitialValues ??= new Set(
+      [...this.readBeforeAnyWrite].filter((name) =>
+        [...this.readBeforeWritten.get(name)!].some(
+          (key) => !this.writtenKeysByValue.get(name)?.has(key),
+        ),
       ),
     );
-    return this.common.has(JSON.stringify(value));
+    return this.sharedInitialValues.has(JSON.stringify(value));
   }
 
   /**
    * Returns a doubt if `value`, a candidate initial value of `key`, may have come from a later write, or from another
    * key that was given it before any read returned it.
    */
-  doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
+  suspicionOf(key: string | null, value: unknown): SuspectInitialValue | null {
     if (!this.isUnwritten(key, value)) return null;
     const isWrittenLater =
-      this.effective.has(JSON.stringify([key, value])) && !this.isCommon(value);
-    const isOfOtherKey = !this.early.has(JSON.stringify(value));
+      this.possiblyAppliedWrites.has(JSON.stringify([key, value])) && !this.isSharedInitial(value);
+    const isOfOtherKey = !this.readBeforeAnyWrite.has(JSON.stringify(value));
     if (!isWrittenLater && !isOfOtherKey) return null;
-    return { key, value, isRejected: this.isAnothers(key, value), isWrittenLater, isOfOtherKey };
+    return {
+      key,
+      value,
+      isRejected: this.leakedFromOtherKey(key, value),
+      isWrittenLater,
+      isOfOtherKey,
+    };
   }
 }
 
@@ -245,20 +253,20 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
     if (type !== 'invoke' && type !== 'ok') continue;
     for (const [f, name, of] of value as Steps) {
       const key = String(name);
-      if (f.startsWith('w')) origins.written(key, of);
+      if (f.startsWith('w')) origins.recordWrite(key, of);
       else if (type === 'ok' && of !== null) {
-        origins.read(key, of);
-        if (!origins.wasGiven(key, of) && !table.has(key)) table.set(key, of);
+        origins.recordRead(key, of);
+        if (!origins.wasWritten(key, of) && !table.has(key)) table.set(key, of);
       }
     }
   }
   for (const { type, asked } of operationsOf(events)) {
     for (const [f, key, of] of type === 'fail' ? [] : (asked as Steps))
-      if (f.startsWith('w')) origins.mayHold(String(key), of);
+      if (f.startsWith('w')) origins.recordPossibleWrite(String(key), of);
   }
-  const possible = [...table].filter(([key, of]) => !origins.isAnothers(key, of));
-  const doubts = [...table].flatMap(([key, of]) => origins.doubtOf(key, of) ?? []);
-  return { key: null, values: [Object.fromEntries(possible)], doubts };
+  const possible = [...table].filter(([key, of]) => !origins.leakedFromOtherKey(key, of));
+  const suspectValues = [...table].flatMap(([key, of]) => origins.suspicionOf(key, of) ?? []);
+  return { key: null, values: [Object.fromEntries(possible)], suspectValues };
 }
 
 /**

@@ -28,56 +28,57 @@ export class JsonLines implements Notation {
   private readonly options: ReadOptions;
   private readonly lines = new LineSplitter(RECORD_LIMITS.line);
   private line = 0;
-  private empty = true;
+  private isEmpty = true;
   /** Buffered lines of a pretty-printed, multi-line JSON value; null if the input is not one. */
-  private spread: string[] | null = null;
+  private multilineBuffer: string[] | null = null;
   /** Collects events that are given one per line. */
-  private readonly loose = new HistoryBuilder();
+  private readonly singleEventBuilder = new HistoryBuilder();
   /** True if the lines are items of one JSON array. */
   private isList = false;
-  private readonly operations = new PorcupineHistory(this.loose);
+  private readonly operations = new PorcupineHistory(this.singleEventBuilder);
   /** The first parse error. If the file has one event per line, an event may be missing, so its history is rejected. */
-  private unread: ReadRecord | null = null;
+  private firstError: ReadRecord | null = null;
 
   constructor(options: ReadOptions) {
     this.options = options;
   }
 
   push(text: string): ReadRecord[] {
-    return this.lines.push(text).flatMap((line) => this.take(line));
+    return this.lines.push(text).flatMap((line) => this.parseLine(line));
   }
 
   end(): ReadRecord[] {
-    const last = this.lines.end().flatMap((line) => this.take(line));
-    if (this.spread) last.push(...this.whole(this.spread.join('\n')));
-    if (this.unread === null) {
+    const last = this.lines.end().flatMap((line) => this.parseLine(line));
+    if (this.multilineBuffer) last.push(...this.parseMultiline(this.multilineBuffer.join('\n')));
+    if (this.firstError === null) {
       if (this.operations.length > 0) last.push(this.porcupineRecord(this.operations));
-      else if (this.loose.length > 0) last.push(buildRecord(this.loose, this.options, 'jsonl', 1));
+      else if (this.singleEventBuilder.length > 0)
+        last.push(buildRecord(this.singleEventBuilder, this.options, 'jsonl', 1));
     }
-    if (this.empty) last.push(broken(new RecordError('no-history', 1), this.options.name));
+    if (this.isEmpty) last.push(broken(new RecordError('no-history', 1), this.options.name));
     return last;
   }
 
   private porcupineRecord(history: PorcupineHistory): ReadRecord {
     try {
       const record = buildRecord(history.builder, this.options, 'jsonl', 1, history.finish());
-      const other = history.ifAnswered();
+      const other = history.withUnknownStatusesAsOk();
       if (record.kind !== 'history' || !other) return record;
-      return { ...record, ifAnswered: this.porcupineRecord(other) };
+      return { ...record, withUnknownStatusesAsOk: this.porcupineRecord(other) };
     } catch (error) {
       return broken(error, this.options.name);
     }
   }
 
-  private take(text: string | null): ReadRecord[] {
+  private parseLine(text: string | null): ReadRecord[] {
     const line = ++this.line;
     if (text === null) return this.read(text, line);
-    if (this.spread) this.spread.push(text);
-    if (this.spread || REMARK.test(text)) return [];
-    if (this.empty && /^\s*[[{]+\s*$/.test(text)) {
+    if (this.multilineBuffer) this.multilineBuffer.push(text);
+    if (this.multilineBuffer || REMARK.test(text)) return [];
+    if (this.isEmpty && /^\s*[[{]+\s*$/.test(text)) {
       // This line opens a multi-line JSON document. Start its buffer with blank lines to preserve line numbers.
-      this.spread = [...Array.from({ length: line - 1 }, () => ''), text];
-      this.empty = false;
+      this.multilineBuffer = [...Array.from({ length: line - 1 }, () => ''), text];
+      this.isEmpty = false;
       return [];
     }
     const item = this.itemIn(text);
@@ -86,16 +87,16 @@ export class JsonLines implements Notation {
 
   /** Strips a trailing comma and the enclosing array's brackets from a line. */
   private itemIn(text: string): string {
-    if (this.empty && /^\s*\[/.test(text) && !isJson(text)) this.isList = true;
+    if (this.isEmpty && /^\s*\[/.test(text) && !isJson(text)) this.isList = true;
     if (!this.isList) return text.replace(/,\s*$/, '');
-    const item = text.replace(this.empty ? /^\s*\[/ : /^/, '').replace(/,\s*$/, '');
+    const item = text.replace(this.isEmpty ? /^\s*\[/ : /^/, '').replace(/,\s*$/, '');
     if (isJson(item)) return item;
     const last = item.replace(/\]\s*$/, '');
     return last.trim() === '' || isJson(last) ? last.trim() : item;
   }
 
   /** Parses a multi-line JSON value: a history, or an array of histories or events. */
-  private whole(text: string): ReadRecord[] {
+  private parseMultiline(text: string): ReadRecord[] {
     const root = text.length > MOST_SPREAD ? undefined : parseTree(text);
     const items = root?.type === 'array' ? root.children! : root ? [root] : [];
     const isSound = items.length > 0 && isJson(text);
@@ -109,17 +110,17 @@ export class JsonLines implements Notation {
   }
 
   private read(text: string | null, line: number): ReadRecord[] {
-    this.empty = false;
+    this.isEmpty = false;
     let id = `${this.options.name}:${line}`;
     try {
       const value = parsed(text, line);
       const operations = Array.isArray(value) ? (value as readonly unknown[]) : [value];
       if (operations.length > 0 && operations.every(isPorcupine)) {
-        if (this.unread === null) for (const one of operations) this.operations.add(one, line);
+        if (this.firstError === null) for (const one of operations) this.operations.add(one, line);
         return [];
       }
       if (isEvent(value)) {
-        if (this.unread === null) this.loose.add(rawEvent(value, line), line);
+        if (this.firstError === null) this.singleEventBuilder.add(rawEvent(value, line), line);
         return [];
       }
       const fields = Array.isArray(value) ? { events: value } : fieldsOf(value, line);
@@ -129,7 +130,7 @@ export class JsonLines implements Notation {
       return [this.record(fields, id, line)];
     } catch (error) {
       const record = broken(error, id);
-      this.unread ??= record;
+      this.firstError ??= record;
       return [record];
     }
   }
@@ -152,16 +153,16 @@ export class JsonLines implements Notation {
     // The whole history is on one line, so errors report an event index instead of a line number.
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
-    const isDeclared = model !== undefined;
+    const declaresModel = model !== undefined;
     // A record with no `id` or model may come from Jepsen, where values can be [key, value] pairs. An undefined
     // `independent` tells the builder to detect such pairs itself.
-    const independent = 'id' in fields || isDeclared ? false : undefined;
-    const said = { id, model: asked ?? model, init: begun, independent, isDeclared };
+    const independent = 'id' in fields || declaresModel ? false : undefined;
+    const metadata = { id, model: asked ?? model, init: begun, independent, declaresModel };
     try {
       events.forEach((event, at) => builder.add(rawEvent(event, at), at));
-      const built = builder.build(said, 'jsonl', 0);
+      const built = builder.build(metadata, 'jsonl', 0);
       const warnings = built.warnings.map((one) =>
-        one.line === null ? one : { ...one, line, event: one.line },
+        one.line === null ? one : { ...one, line, eventIndex: one.line },
       );
       return { kind: 'history', id, line, ...built, warnings, lines: null };
     } catch (error) {
@@ -198,13 +199,13 @@ function isEvent(value: unknown): boolean {
 function rawEvent(event: unknown, position: number): RawEvent {
   if (Array.isArray(event)) {
     const [process, type, f, value, key, error = null] = event as unknown[];
-    return { process, type, f, value, key, ...(error !== null && { others: { error } }) };
+    return { process, type, f, value, key, ...(error !== null && { otherFields: { error } }) };
   }
   if (typeof event !== 'object' || event === null) {
     throw new RecordError('not-an-event', position, { text: inputExcerpt(event) });
   }
-  const { process, type, f, value, key, ...others } = event as Fields;
-  return { process, type, f, value, key, others };
+  const { process, type, f, value, key, ...otherFields } = event as Fields;
+  return { process, type, f, value, key, otherFields };
 }
 
 function parsed(text: string | null, line: number): unknown {

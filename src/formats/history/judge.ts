@@ -19,9 +19,9 @@ import type { IsolationModel, PromisedJudgement } from '../../engine/internal.ts
 import type { BuiltHistory } from './builder.ts';
 
 export interface RecordOptions extends JudgeOptions {
-  readonly causal?: boolean;
+  readonly checksCausal?: boolean;
   /** The models to judge transactions by, instead of strict serializability. */
-  readonly promised?: readonly IsolationModel[];
+  readonly requestedModels?: readonly IsolationModel[];
 }
 
 export type AnyJudgement =
@@ -32,13 +32,13 @@ export type AnyJudgement =
 
 /** If the initial state is unknown, picks the one that fits the history best, so as not to report a false violation. */
 export function withBestInitialState(
-  { history, beginnings }: BuiltHistory,
+  { history, initialCandidates }: BuiltHistory,
   options: JudgeOptions,
 ): RecordedHistory {
-  const doubtful = beginnings.filter(({ values }) => values.length > 1);
+  const doubtful = initialCandidates.filter(({ values }) => values.length > 1);
   const [first] = doubtful;
   if (!first) return history;
-  if (beginnings.length === 1 && first.key === null) {
+  if (initialCandidates.length === 1 && first.key === null) {
     return { ...history, init: bestOf(history, first.values, options) };
   }
   const events = byKey(history.events);
@@ -70,7 +70,7 @@ function bestOf(history: RecordedHistory, values: readonly unknown[], options: J
 }
 
 export function judgementOf(history: RecordedHistory, options: RecordOptions): AnyJudgement {
-  if (options.promised) return judgePromised(history, options.promised, options);
+  if (options.requestedModels) return judgePromised(history, options.requestedModels, options);
   if (isEventualModel(history.model)) return judgeConvergence(history);
   if (isTransactional(history.model)) return judgeIsolation(history, options);
   return judgeLinearizable(history, options);

@@ -1,11 +1,11 @@
 export class LineSplitter {
-  private readonly limit: number;
-  private rest = '';
+  private readonly maxLineLength: number;
+  private partialLine = '';
   private tooLong = false;
   private isSplit = false;
 
   constructor(limit: number) {
-    this.limit = limit;
+    this.maxLineLength = limit;
   }
 
   /** Returns the newly completed lines, with null for each line that is too long. */
@@ -21,19 +21,19 @@ export class LineSplitter {
   }
 
   end(): (string | null)[] {
-    return this.rest === '' && !this.tooLong ? [] : [this.complete('')];
+    return this.partialLine === '' && !this.tooLong ? [] : [this.complete('')];
   }
 
   private complete(part: string): string | null {
     this.extend(part);
-    const line = this.tooLong ? null : this.rest;
-    this.rest = '';
+    const line = this.tooLong ? null : this.partialLine;
+    this.partialLine = '';
     this.tooLong = false;
     return line;
   }
 
   private extend(part: string): void {
-    this.tooLong ||= this.rest.length + part.length > this.limit;
-    this.rest = this.tooLong ? '' : this.rest + part;
+    this.tooLong ||= this.partialLine.length + part.length > this.maxLineLength;
+    this.partialLine = this.tooLong ? '' : this.partialLine + part;
   }
 }

@@ -26,31 +26,32 @@ export class LogLines implements Notation {
   private readonly lines = new LineSplitter(RECORD_LIMITS.event);
   private readonly builder = new HistoryBuilder();
   private line = 0;
-  private failed: ReadRecord | null = null;
-  private isDated = false;
-  private isPorcupines = false;
+  private firstError: ReadRecord | null = null;
+  private hasTimestamps = false;
+  private isPorcupineLog = false;
 
   constructor(options: ReadOptions) {
     this.options = options;
   }
 
   push(text: string): ReadRecord[] {
-    if (this.failed === null) this.take(this.lines.push(text));
+    if (this.firstError === null) this.parseLines(this.lines.push(text));
     return [];
   }
 
   end(): ReadRecord[] {
-    if (this.failed === null) this.take(this.lines.end());
+    if (this.firstError === null) this.parseLines(this.lines.end());
     return [
-      this.failed ?? buildRecord(this.builder, this.options, this.isPorcupines ? 'log' : 'edn', 1),
+      this.firstError ??
+        buildRecord(this.builder, this.options, this.isPorcupineLog ? 'log' : 'edn', 1),
     ];
   }
 
-  private take(lines: readonly (string | null)[]): void {
+  private parseLines(lines: readonly (string | null)[]): void {
     try {
       for (const line of lines) this.add(line, ++this.line);
     } catch (error) {
-      this.failed = broken(error, this.options.name);
+      this.firstError = broken(error, this.options.name);
     }
   }
 
@@ -58,10 +59,10 @@ export class LogLines implements Notation {
     if (text === null) throw new RecordError('too-long', line, { limit: RECORD_LIMITS.event });
     if (text.trim() === '') return;
     const found = EVENT.exec(text.trimEnd());
-    this.isDated ||= DATED.test(text);
-    this.isPorcupines ||= PORCUPINES.test(text);
+    this.hasTimestamps ||= DATED.test(text);
+    this.isPorcupineLog ||= PORCUPINES.test(text);
     if (!found) {
-      if (this.isDated && !LIKE_EVENT.test(text)) return;
+      if (this.hasTimestamps && !LIKE_EVENT.test(text)) return;
       throw new RecordError('not-a-log-line', line, { text: inputExcerpt(text.trim()) });
     }
     const [, process, type, f, payload = ''] = found;
@@ -69,7 +70,7 @@ export class LogLines implements Notation {
     const { value, rest } = ednValue(payload, line);
     // Text after the value is a free-form error; keep only its first word or code.
     const word = /[\w-]+/.exec(rest)?.[0] ?? rest;
-    const others = rest === '' ? {} : { error: /^\d+$/.test(word) ? Number(word) : word };
+    const otherFields = rest === '' ? {} : { error: /^\d+$/.test(word) ? Number(word) : word };
     const event = {
       process: Number(process),
       type,
@@ -77,6 +78,6 @@ export class LogLines implements Notation {
       value: rejectSymbols(value, line),
       key: null,
     };
-    this.builder.add({ ...event, others }, line);
+    this.builder.add({ ...event, otherFields }, line);
   }
 }

@@ -19,15 +19,18 @@ export type ValueShape =
 
 interface Carries {
   /** Shape of the invocation's value. Ignored for reads. */
-  readonly asked: ValueShape;
+  readonly invocationShape: ValueShape;
   /** The shape that the `value` of the operation's `ok` (completion) event must have. */
-  readonly answered: ValueShape;
+  readonly completionShape: ValueShape;
 }
 
-const READ: Carries = { asked: 'anything', answered: 'anything' };
-const carries = (asked: ValueShape, answered: ValueShape = 'anything'): Carries => ({
-  asked,
-  answered,
+const READ: Carries = { invocationShape: 'anything', completionShape: 'anything' };
+const carries = (
+  invocationShape: ValueShape,
+  completionShape: ValueShape = 'anything',
+): Carries => ({
+  invocationShape,
+  completionShape,
 });
 const CAS = { read: READ, write: READ, cas: carries('pair') };
 
@@ -120,8 +123,9 @@ export function misfit(
 ): { readonly expected: ValueShape | null } | null {
   const known = OPERATIONS[model];
   if (!Object.hasOwn(known, f)) return { expected: null };
-  const { asked, answered } = known[f]!;
-  const expected = type === 'invoke' ? asked : type === 'ok' ? answered : 'anything';
+  const { invocationShape, completionShape } = known[f]!;
+  const expected =
+    type === 'invoke' ? invocationShape : type === 'ok' ? completionShape : 'anything';
   return FITS[expected](value) ? null : { expected };
 }
 

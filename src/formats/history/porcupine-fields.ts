@@ -101,7 +101,7 @@ export interface Answer {
    * A second interpretation of an unrecognised status text, which might mean a timeout: the status to use if the server
    * did in fact reply.
    */
-  readonly ifAnswered?: Status;
+  readonly alternativeStatus?: Status;
 }
 
 /** For each boolean status field, the status meant by true and by false. */
@@ -153,14 +153,14 @@ function outcomeOf(
   stated: readonly Stated[],
   reads: boolean,
   { line, warnings }: PorcupinePlace,
-): Pick<Answer, 'status' | 'ifAnswered'> {
+): Pick<Answer, 'status' | 'alternativeStatus'> {
   const status = CAUTION.find((each) => stated.some((one) => one.status === each)) ?? 'ok';
   const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isFlag));
   if (status === 'unknown' || unread.length === 0) return { status };
   for (const { text } of unread) warnings.add('unread-status', line, { status: text });
   const mayBeAnswered = status === 'ok' || (reads && status === 'absent');
   const isAmbiguous = mayBeAnswered && !unread.some(({ isError }) => isError);
-  return { status: 'unknown', ...(isAmbiguous && { ifAnswered: status }) };
+  return { status: 'unknown', ...(isAmbiguous && { alternativeStatus: status }) };
 }
 
 /** Parses an operation's result. Some recorders put the status at the top level, in `operationFields`. */

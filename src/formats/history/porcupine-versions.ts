@@ -14,10 +14,10 @@ export interface Exchange {
 
 export interface Translated {
   readonly f: string;
-  readonly asked: unknown;
+  readonly invokedValue: unknown;
   /** `info` means the outcome is unknown. */
   readonly type: 'ok' | 'fail' | 'info';
-  readonly answered: unknown;
+  readonly returnedValue: unknown;
 }
 
 const nameOf = (...parts: readonly unknown[]): string => JSON.stringify(parts);
@@ -52,10 +52,10 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
     const value = request.value ?? '';
     const next = [value, version + 1];
     const pair = [stateAt(key, version), next];
-    const cas = { f: 'cas', asked: pair, answered: pair };
+    const cas = { f: 'cas', invokedValue: pair, returnedValue: pair };
     // A failed `cas` tells the checker that the versions did not match. So a put that failed for any other reason is
     // recorded as a failed `write`.
-    const nothing = { f: 'write', asked: next, answered: next, type: 'fail' } as const;
+    const nothing = { f: 'write', invokedValue: next, returnedValue: next, type: 'fail' } as const;
     switch (answer.status) {
       case 'ok':
         return { ...cas, type: 'ok' };
@@ -63,7 +63,7 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
         return { ...cas, type: 'fail' };
       case 'absent':
         if (version === 0) throw new RecordError('unsuited-status', line);
-        return { f: 'read', asked: null, type: 'ok', answered: null };
+        return { f: 'read', invokedValue: null, type: 'ok', returnedValue: null };
       case 'fail':
         return nothing;
       case 'unknown':
@@ -77,10 +77,10 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
 }
 
 function readOf({ answer: { status, value, version }, line }: Exchange): Translated {
-  const read = { f: 'read', asked: null, answered: null };
+  const read = { f: 'read', invokedValue: null, returnedValue: null };
   if (status === 'mismatch') throw new RecordError('unsuited-status', line);
   if (status === 'unknown' || status === 'fail') return { ...read, type: 'fail' };
   if (status === 'absent' || (!version && (value ?? '') === '')) return { ...read, type: 'ok' };
   if (version === undefined) throw new RecordError('missing', line, { field: 'Output.Version' });
-  return { ...read, type: 'ok', answered: [value ?? '', version] };
+  return { ...read, type: 'ok', returnedValue: [value ?? '', version] };
 }

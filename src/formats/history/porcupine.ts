@@ -53,7 +53,7 @@ export class PorcupineHistory {
   readonly builder: HistoryBuilder;
   private readonly operations: Operation[] = [];
   /** Calls that have not returned, by `Id`. */
-  private readonly open = new Map<string, Operation>();
+  private readonly pendingCalls = new Map<string, Operation>();
   private events = 0n;
 
   constructor(builder: HistoryBuilder) {
@@ -80,8 +80,8 @@ export class PorcupineHistory {
       return;
     }
     operation.answer = answerOf(operation.request, output, fields, place);
-    const { status, ifAnswered } = operation.answer;
-    if (status === 'unknown' && !ifAnswered) return;
+    const { status, alternativeStatus } = operation.answer;
+    if (status === 'unknown' && !alternativeStatus) return;
     operation.to = parseTime('Return', end, line);
     if (compared(operation.to, operation.from) < 0) throw new RecordError('returns-first', line);
   }
@@ -92,13 +92,13 @@ export class PorcupineHistory {
     const returns = KINDS.get(inputExcerpt(kind).toLowerCase());
     if (returns === undefined) throw wrongType(line, 'Kind', 'kind', kind);
     const now: Time = [this.events++, 0];
-    const open = this.open.get(id);
+    const open = this.pendingCalls.get(id);
     if (returns !== (open !== undefined)) throw new RecordError('unpaired', line, { id });
     if (!open) {
-      this.open.set(id, this.begin(fields, value, now, line));
+      this.pendingCalls.set(id, this.begin(fields, value, now, line));
       return;
     }
-    this.open.delete(id);
+    this.pendingCalls.delete(id);
     open.answer = answerOf(open.request, value, {}, { line, warnings: this.builder.warnings });
     open.to = now;
     open.line = line;
@@ -124,23 +124,28 @@ export class PorcupineHistory {
     const translated = isVersioned ? asCompareAndSet(operations) : operations.map(asWritten);
     if (!isVersioned) this.warnOfAssumptions();
     const processes = new Processes();
-    const moments: { at: Time; ends: boolean; line: number; event: RawEvent }[] = [];
+    const moments: { at: Time; isCompletion: boolean; line: number; event: RawEvent }[] = [];
     operations.forEach(({ client, request, from, to, callLine, line }, at) => {
-      const { f, asked, type, answered } = translated[at]!;
+      const { f, invokedValue, type, returnedValue } = translated[at]!;
       // An operation with an unknown outcome (`info`) never ends. If the outcome is known but there is no return time,
       // the operation had no effect, so end it at its call time.
       const end = type === 'info' ? null : (to ?? from);
       const about = {
-        process: processes.take(client, from, end),
+        process: processes.assignProcess(client, from, end),
         f,
         key: request.key ?? undefined,
       };
-      const call = { ...about, type: 'invoke', value: asked };
-      moments.push({ at: from, ends: false, line: callLine, event: call });
+      const call = { ...about, type: 'invoke', value: invokedValue };
+      moments.push({ at: from, isCompletion: false, line: callLine, event: call });
       if (end === null) return;
-      moments.push({ at: end, ends: true, line, event: { ...about, type, value: answered } });
+      moments.push({
+        at: end,
+        isCompletion: true,
+        line,
+        event: { ...about, type, value: returnedValue },
+      });
     });
-    moments.sort((a, b) => compared(a.at, b.at) || Number(a.ends) - Number(b.ends));
+    moments.sort((a, b) => compared(a.at, b.at) || Number(a.isCompletion) - Number(b.isCompletion));
     for (const { event, line } of moments) this.builder.add(event, line);
     return { independent: false, ...(isVersioned && { model: 'cas-strict', init: null }) };
   }
@@ -149,11 +154,11 @@ export class PorcupineHistory {
    * Returns a copy of the history in which unrecognized statuses count as replies, not timeouts. Null if all statuses
    * are recognized.
    */
-  ifAnswered(): PorcupineHistory | null {
-    if (!this.operations.some(({ answer }) => answer.ifAnswered)) return null;
+  withUnknownStatusesAsOk(): PorcupineHistory | null {
+    if (!this.operations.some(({ answer }) => answer.alternativeStatus)) return null;
     const other = new PorcupineHistory(new HistoryBuilder());
     for (const { answer, ...rest } of this.operations) {
-      const { ifAnswered: status = answer.status, value, version } = answer;
+      const { alternativeStatus: status = answer.status, value, version } = answer;
       other.operations.push({ ...rest, answer: { status, value, version } });
     }
     return other;
@@ -177,23 +182,26 @@ function asWritten({ request, answer: { status, value }, line }: Exchange): Tran
   if (status === 'mismatch' || (status === 'absent' && !reads)) {
     throw new RecordError('unsuited-status', line);
   }
-  const asked = reads ? null : request.value;
+  const invokedValue = reads ? null : request.value;
   const type = status === 'unknown' ? 'info' : status === 'fail' ? 'fail' : 'ok';
-  return { f, asked, type, answered: reads && status === 'ok' ? value : asked };
+  return { f, invokedValue, type, returnedValue: reads && status === 'ok' ? value : invokedValue };
 }
 
 /** Splits a client's overlapping operations into processes that each run one operation at a time. */
 class Processes {
   /** Per client: how many processes it has been split into, and when each one's last operation ends. */
-  private readonly clients = new Map<string, { count: number; ends: Map<string, Time> }>();
+  private readonly clients = new Map<
+    string,
+    { count: number; lastEndByProcess: Map<string, Time> }
+  >();
 
-  take(client: string, from: Time, to: Time | null): string {
-    const own = this.clients.get(client) ?? { count: 0, ends: new Map<string, Time>() };
+  assignProcess(client: string, from: Time, to: Time | null): string {
+    const own = this.clients.get(client) ?? { count: 0, lastEndByProcess: new Map<string, Time>() };
     this.clients.set(client, own);
-    const free = [...own.ends].find(([, end]) => compared(end, from) < 0)?.[0];
+    const free = [...own.lastEndByProcess].find(([, end]) => compared(end, from) < 0)?.[0];
     const process = free ?? (own.count++ === 0 ? client : `${client}/${own.count}`);
-    if (to === null) own.ends.delete(process);
-    else own.ends.set(process, to);
+    if (to === null) own.lastEndByProcess.delete(process);
+    else own.lastEndByProcess.set(process, to);
     return process;
   }
 }

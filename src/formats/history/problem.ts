@@ -41,7 +41,7 @@ export interface RecordProblem {
   /** 1-based line in the file. */
   readonly line: number;
   /** The 0-based index of the faulty event, if the whole history is on one line. Otherwise null. */
-  readonly event: number | null;
+  readonly eventIndex: number | null;
   /**
    * Values to insert into the error message. The key `since` refers to an earlier line, or to an earlier event if the
    * whole history is on one line.
@@ -57,10 +57,10 @@ export class RecordError extends Error {
     kind: RecordProblemKind,
     line: number,
     parameters: RecordProblem['parameters'] = {},
-    event: number | null = null,
+    eventIndex: number | null = null,
   ) {
     super(`${kind} in line ${line}`);
-    this.problem = { kind, line, event, parameters };
+    this.problem = { kind, line, eventIndex, parameters };
   }
 }
 

@@ -12,35 +12,35 @@ const BEGINNING = 4096;
 
 export class RecordReader {
   private readonly options: ReadOptions;
-  private notation: Notation | null = null;
-  private beginning = '';
+  private parser: Notation | null = null;
+  private bufferedPrefix = '';
 
   constructor(options: ReadOptions) {
     this.options = options;
   }
 
   push(text: string): ReadRecord[] {
-    if (this.notation) return this.notation.push(text);
-    this.beginning += text;
-    return this.beginning.length < BEGINNING ? [] : this.begin();
+    if (this.parser) return this.parser.push(text);
+    this.bufferedPrefix += text;
+    return this.bufferedPrefix.length < BEGINNING ? [] : this.begin();
   }
 
   end(): ReadRecord[] {
-    const first = this.notation ? [] : this.begin();
-    return [...first, ...(this.notation?.end() ?? [])];
+    const first = this.parser ? [] : this.begin();
+    return [...first, ...(this.parser?.end() ?? [])];
   }
 
   private begin(): ReadRecord[] {
-    const text = this.beginning.replace(/^\uFEFF/, '');
+    const text = this.bufferedPrefix.replace(/^\uFEFF/, '');
     const content = text.replace(REMARKS, '');
     const format = this.options.format ?? formatOf(content);
     if (format !== null) {
       const notation = new NOTATIONS[format](this.options);
-      this.notation = /^\s*(?:```|~~~)/.test(text) ? new Unfenced(notation) : notation;
-      return this.notation.push(text);
+      this.parser = /^\s*(?:```|~~~)/.test(text) ? new Unfenced(notation) : notation;
+      return this.parser.push(text);
     }
     const kind = text.trim() === '' ? 'no-history' : 'unknown-format';
-    this.notation = { push: () => [], end: () => [] };
+    this.parser = { push: () => [], end: () => [] };
     return [broken(new RecordError(kind, 1), this.options.name)];
   }
 }
@@ -49,22 +49,22 @@ export class RecordReader {
 const REMARKS = /^(?:\s*(?:```|~~~|\/\/|#\s)[^\r\n]*[\r\n]+)+/;
 
 class Unfenced implements Notation {
-  private readonly notation: Notation;
-  private rest = '';
+  private readonly parser: Notation;
+  private partialLine = '';
 
   constructor(notation: Notation) {
-    this.notation = notation;
+    this.parser = notation;
   }
 
   push(text: string): ReadRecord[] {
-    const whole = this.rest + text;
+    const whole = this.partialLine + text;
     const last = Math.max(whole.lastIndexOf('\n'), whole.lastIndexOf('\r')) + 1;
-    this.rest = whole.slice(last);
-    return this.notation.push(unfenced(whole.slice(0, last)));
+    this.partialLine = whole.slice(last);
+    return this.parser.push(unfenced(whole.slice(0, last)));
   }
 
   end(): ReadRecord[] {
-    return [...this.notation.push(unfenced(this.rest)), ...this.notation.end()];
+    return [...this.parser.push(unfenced(this.partialLine)), ...this.parser.end()];
   }
 }
 

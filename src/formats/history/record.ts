@@ -16,7 +16,7 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
        * An alternative version of this history, in which unrecognized statuses count as replies rather than timeouts.
        * Set only if the file has such statuses.
        */
-      readonly ifAnswered?: ReadRecord;
+      readonly withUnknownStatusesAsOk?: ReadRecord;
     })
   | { readonly kind: 'transactions'; readonly sessions: readonly (readonly SessionTransaction[])[] }
   | { readonly kind: 'broken'; readonly problem: RecordProblem }
@@ -56,11 +56,11 @@ export function buildRecord(
     model: model ?? metadata.model,
     init: init === undefined ? metadata.init : init,
     independent: metadata.independent,
-    isDeclared: metadata.isDeclared ?? false,
+    declaresModel: metadata.declaresModel ?? false,
   };
   try {
     const built = builder.build(asked, origin, line);
-    return { kind: 'history', id: name, line, ...built, lines: builder.lines };
+    return { kind: 'history', id: name, line, ...built, lines: builder.lineNumbers };
   } catch (error) {
     return broken(error, name);
   }

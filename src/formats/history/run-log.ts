@@ -5,15 +5,15 @@ import type { Flight, Micros, NoteRecord, Observer, Simulation } from '../../eng
 export interface Passage {
   readonly flight: Flight;
   /** Sequence number of the send among all logged events. */
-  readonly sent: number;
+  readonly sendOrder: number;
   /** Sequence number of the delivery, rejection or loss. Infinity while in flight. */
-  readonly ended: number;
+  readonly endOrder: number;
   /** When the message was delivered, rejected or lost; Infinity while it is in flight. */
   readonly endedAt: Micros;
   /** When the message began waiting at its receiver (held by a fault, or host paused); Infinity if never. */
   readonly waitsSince: Micros;
   /** Id of the message that caused this one. Null if there is none or it predates the log. */
-  readonly after: number | null;
+  readonly causedBy: number | null;
 }
 
 export interface LoggedNote extends NoteRecord {
@@ -24,28 +24,28 @@ export interface LoggedNote extends NoteRecord {
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 /** True if the message reached its receiver, even if the receiver was down or overloaded and rejected it. */
-export const reached = ({ flight: { fate, death } }: Passage): boolean =>
-  fate === 'delivered' || death?.why === 'down' || death?.why === 'overload';
+export const reached = ({ flight: { fate: status, death } }: Passage): boolean =>
+  status === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
 /** Logs a run's messages and events. Do not run a clone of a logged simulation: it writes to the same log. */
 export class RunLog implements Observer {
   private readonly passagesById = new Map<number, Mutable<Passage>>();
   /** For each replica state transition (by id), the id of the message that triggered it. */
-  private readonly steps = new Map<string, number>();
+  private readonly triggerOfStep = new Map<string, number>();
   private loggedNotes: LoggedNote[] = [];
-  private order = 0;
+  private nextOrder = 0;
   /** The latest message delivered to a replica. Cleared once the replica has processed it. */
-  private taken: Mutable<Passage> | null = null;
+  private unprocessedDelivery: Mutable<Passage> | null = null;
   /** The time when logging began. Messages delivered or lost before then are not in the log. */
   since: Micros = 0;
 
   /** Clears the log and seeds it with the simulation's in-flight messages. */
   begin(simulation: Simulation): void {
     this.passagesById.clear();
-    this.steps.clear();
+    this.triggerOfStep.clear();
     this.loggedNotes = [];
-    this.order = 0;
-    this.taken = null;
+    this.nextOrder = 0;
+    this.unprocessedDelivery = null;
     this.since = simulation.now;
     for (const flight of simulation.flights(0)) if (flight.fate !== 'died') this.sent(flight);
   }
@@ -55,21 +55,21 @@ export class RunLog implements Observer {
   }
 
   sent(flight: Flight): void {
-    const after = this.steps.get(madeBy(flight)) ?? null;
+    const causedBy = this.triggerOfStep.get(madeBy(flight)) ?? null;
     this.passagesById.set(flight.id, {
       flight,
-      sent: this.order++,
-      ended: Infinity,
+      sendOrder: this.nextOrder++,
+      endOrder: Infinity,
       endedAt: Infinity,
       waitsSince: Infinity,
-      after,
+      causedBy,
     });
   }
 
   delivered(flight: Flight): void {
     const passage = this.end(flight, flight.dueAt);
     // A replica may process the message later than it arrives. Keep it so that `stepped` can log that later time.
-    this.taken = flight.to >= 0 ? passage : null;
+    this.unprocessedDelivery = flight.to >= 0 ? passage : null;
   }
 
   waiting(now: Micros, flight: Flight): void {
@@ -90,12 +90,12 @@ export class RunLog implements Observer {
   }
 
   stepped(now: Micros, slot: number): void {
-    if (this.taken?.flight.to === slot) this.taken.endedAt = now;
-    this.taken = null;
+    if (this.unprocessedDelivery?.flight.to === slot) this.unprocessedDelivery.endedAt = now;
+    this.unprocessedDelivery = null;
   }
 
   noted(time: Micros, slot: number, note: { readonly kind: string }): void {
-    this.loggedNotes.push({ time, slot, note, order: this.order++ });
+    this.loggedNotes.push({ time, slot, note, order: this.nextOrder++ });
   }
 
   get size(): number {
@@ -115,23 +115,23 @@ export class RunLog implements Observer {
     return this.loggedNotes;
   }
 
-  forget(time: Micros): void {
+  discardBefore(time: Micros): void {
     if (time <= this.since) return;
     this.since = time;
     this.loggedNotes = this.loggedNotes.filter((note) => note.time >= time);
     for (const [id, { endedAt, flight }] of this.passagesById) {
       if (endedAt >= time) continue;
       this.passagesById.delete(id);
-      this.steps.delete(followedBy(flight));
+      this.triggerOfStep.delete(followedBy(flight));
     }
   }
 
   private end(flight: Flight, at: Micros): Mutable<Passage> | null {
     const passage = this.passagesById.get(flight.id);
     if (!passage) return null;
-    passage.ended = this.order++;
+    passage.endOrder = this.nextOrder++;
     passage.endedAt = at;
-    if (reached(passage)) this.steps.set(followedBy(flight), flight.id);
+    if (reached(passage)) this.triggerOfStep.set(followedBy(flight), flight.id);
     return passage;
   }
 }

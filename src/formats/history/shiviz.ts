@@ -13,9 +13,8 @@ interface LoggedEvent {
   /** The event's process: a replica's index among all replicas of the run, or `-1 - clientIndex` for a client. */
   readonly line: number;
   readonly text: string;
-  /** Id of the message that the event sends (`sends`) or receives (`takes`). */
-  readonly sends?: number;
-  readonly takes?: number;
+  readonly sentMessageId?: number;
+  readonly receivedMessageId?: number;
 }
 
 /** Formats the whole log. Vector clocks start at zero at the start of the log. */
@@ -27,15 +26,15 @@ export function shivizLog(log: RunLog, { scenario, replicas }: Simulation): stri
       : (names.clients[-1 - line] ?? String(line));
   const clocks = new Map<string, Clock>();
   const carried = new Map<number, Clock>();
-  const lines = eventsOf(log, nameOf).map(({ line, text, sends, takes }) => {
+  const lines = eventsOf(log, nameOf).map(({ line, text, sentMessageId, receivedMessageId }) => {
     const host = nameOf(line);
     const clock = new Map(clocks.get(host));
-    for (const [other, count] of carried.get(takes ?? -1) ?? []) {
+    for (const [other, count] of carried.get(receivedMessageId ?? -1) ?? []) {
       clock.set(other, Math.max(count, clock.get(other) ?? 0));
     }
     clock.set(host, (clock.get(host) ?? 0) + 1);
     clocks.set(host, clock);
-    if (sends !== undefined) carried.set(sends, clock);
+    if (sentMessageId !== undefined) carried.set(sentMessageId, clock);
     return `${host} ${JSON.stringify(Object.fromEntries(clock))}\n${text}\n`;
   });
   return `${SHIVIZ_PARSER}\n\n${lines.join('')}`;
@@ -71,14 +70,14 @@ function eventsOf(log: RunLog, nameOf: (line: number) => string): readonly Logge
     // Omit the send of a message that was already in flight when the log began.
     if (sentAt >= log.since) {
       const text = `${kind} to ${nameOf(to)}${death ? `, died: ${death.why}` : ''}`;
-      events.push({ order: passage.sent, line: from, text, sends: id });
+      events.push({ order: passage.sendOrder, line: from, text, sentMessageId: id });
     }
     if (!reached(passage) || passage.endedAt === Infinity) continue;
     events.push({
-      order: passage.ended,
+      order: passage.endOrder,
       line: to,
       text: `${kind} from ${nameOf(from)}`,
-      takes: id,
+      receivedMessageId: id,
     });
   }
   return events.toSorted((a, b) => a.order - b.order);

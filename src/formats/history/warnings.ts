@@ -25,7 +25,7 @@ export interface RecordWarning {
   readonly kind: RecordWarningKind;
   /** Line of the first occurrence, or null if the warning applies to the whole history. */
   readonly line: number | null;
-  readonly event: number | null;
+  readonly eventIndex: number | null;
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
@@ -33,7 +33,7 @@ export const warning = (
   kind: RecordWarningKind,
   parameters: RecordWarning['parameters'] = {},
   line: number | null = null,
-): RecordWarning => ({ kind, line, event: null, parameters });
+): RecordWarning => ({ kind, line, eventIndex: null, parameters });
 
 /** Maximum warnings per kind, since every line of a file could have a different error text. */
 const MOST = 10;

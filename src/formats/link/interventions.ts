@@ -128,14 +128,14 @@ function packSet(
 }
 
 function packMessage(
-  { deed, message, duration = 0 }: Extract<Intervention, { kind: 'message' }>,
+  { deed: action, message, duration = 0 }: Extract<Intervention, { kind: 'message' }>,
   { clients }: Scenario,
   hostAt: (id: string) => number,
 ): number[] {
   const { class: messageClass, between, relayed, serves, nth = 0 } = message;
   return [
     20,
-    MESSAGE_ACTIONS.indexOf(deed),
+    MESSAGE_ACTIONS.indexOf(action),
     CLASSES.indexOf(messageClass),
     ...(between ? between.map((id) => hostAt(id) + 1) : [0, 0]),
     relayed ? 1 : 0,
@@ -192,14 +192,14 @@ export function unpackInterventions(
     const code = reader.next();
     clock += reader.next();
     const intervention = unpack(code, clock, reader, scenario);
-    if (intervention === null || reader.broken) return null;
+    if (intervention === null || reader.isCorrupt) return null;
     interventions.push(intervention);
   }
   return interventions;
 }
 
 class Reader {
-  broken = false;
+  isCorrupt = false;
   private at = 0;
   private readonly numbers: readonly number[];
 
@@ -213,15 +213,15 @@ class Reader {
 
   next(): number {
     const value = this.numbers[this.at++];
-    if (value === undefined) this.broken = true;
+    if (value === undefined) this.isCorrupt = true;
     return value ?? 0;
   }
 
   /** Reads the next `count` numbers. Checks `count` first, since a corrupt share link could make it huge. */
-  many(count: number): number[] {
+  nextNumbers(count: number): number[] {
     const left = this.numbers.length - this.at;
     if (!Number.isInteger(count) || count < 0 || count > left) {
-      this.broken = true;
+      this.isCorrupt = true;
       return [];
     }
     this.at += count;
@@ -229,14 +229,14 @@ class Reader {
   }
 
   text(): string {
-    return this.many(this.next())
+    return this.nextNumbers(this.next())
       .map((unit) => String.fromCharCode(unit))
       .join('');
   }
 
   idOf(list: readonly { readonly id: string }[]): string {
     const item = list[this.next()];
-    if (item === undefined) this.broken = true;
+    if (item === undefined) this.isCorrupt = true;
     return item?.id ?? '';
   }
 
@@ -245,9 +245,9 @@ class Reader {
   }
 
   idsAt(count: number, list: readonly { readonly id: string }[]): string[] {
-    const positions = this.many(count);
-    if (positions.some((position) => list[position] === undefined)) this.broken = true;
-    return this.broken ? [] : positions.map((position) => list[position]!.id);
+    const positions = this.nextNumbers(count);
+    if (positions.some((position) => list[position] === undefined)) this.isCorrupt = true;
+    return this.isCorrupt ? [] : positions.map((position) => list[position]!.id);
   }
 }
 
@@ -259,7 +259,7 @@ function unpack(code: number, at: number, reader: Reader, scenario: Scenario): I
       return { kind: code === 0 ? 'cut' : 'heal', at, fibres: reader.idsOf(fibres) };
     case 1: {
       const cut = reader.idsOf(fibres);
-      return { kind: 'cut', at, fibres: cut, where: reader.many(cut.length) };
+      return { kind: 'cut', at, fibres: cut, where: reader.nextNumbers(cut.length) };
     }
     case 3:
     case 4:
@@ -315,7 +315,7 @@ function unpack(code: number, at: number, reader: Reader, scenario: Scenario): I
 
     case 23: {
       const client = reader.idOf(clients);
-      const [tells, ...more] = reader.many(reader.next());
+      const [tells, ...more] = reader.nextNumbers(reader.next());
       if (more.length > 0) return null;
       return { kind: 'answer', at, client, ...(tells !== undefined && { tells }) };
     }
@@ -344,9 +344,9 @@ function unpackLeader(
 }
 
 function unpackMessage(at: number, reader: Reader, scenario: Scenario): Intervention | null {
-  const deed = MESSAGE_ACTIONS[reader.next()];
+  const action = MESSAGE_ACTIONS[reader.next()];
   const messageClass = CLASSES[reader.next()];
-  const ends = reader.many(2);
+  const ends = reader.nextNumbers(2);
   const relayed = reader.next() === 1;
   const client = reader.next();
   const operation = reader.next();
@@ -355,7 +355,7 @@ function unpackMessage(at: number, reader: Reader, scenario: Scenario): Interven
   const between = ends.flatMap((place) => scenario.hosts[place - 1]?.id ?? []);
   const whose = scenario.clients[client - 1]?.id;
   const isBetween = ends.some((place) => place !== 0);
-  if (!deed || !messageClass || (isBetween && between.length < 2)) return null;
+  if (!action || !messageClass || (isBetween && between.length < 2)) return null;
   if (client !== 0 && whose === undefined) return null;
   const message: MessageName = {
     class: messageClass,
@@ -364,7 +364,7 @@ function unpackMessage(at: number, reader: Reader, scenario: Scenario): Interven
     ...(whose !== undefined && { serves: { client: whose, operation } }),
     ...(nth > 0 && { nth }),
   };
-  return { kind: 'message', at, deed, message, ...(duration > 0 && { duration }) };
+  return { kind: 'message', at, deed: action, message, ...(duration > 0 && { duration }) };
 }
 
 function unpackInvoke(

@@ -61,13 +61,13 @@ export function focusableKeys(run: Run): readonly NonNullable<Scenario['shown']>
 export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   const scenario = scenarioOf(run);
   if (!scenario.ok) return scenario;
-  const hands = packInterventions(run.interventions.slice(skip), scenario.value);
+  const interventions = packInterventions(run.interventions.slice(skip), scenario.value);
   const value: PackedRun = {
     scenario: scenarioField(run.scenario),
     mode: run.mode === undefined ? 0 : MODES.indexOf(run.mode) + 1,
     settings: run.settings.length > 0 ? run.settings.map(({ path, value }) => [path, value]) : 0,
     seed: run.seed,
-    interventions: hands.length > 0 ? hands : 0,
+    interventions: interventions.length > 0 ? interventions : 0,
     engineRevision: run.engineRevision,
   };
   return { ok: true, value };
@@ -95,9 +95,9 @@ export function readRun(
   if (numbers !== 0 && !areIntegers(numbers)) {
     return linkFailure('wrong-type', 'interventions', { expected: 'Array' });
   }
-  const hands = unpackInterventions(numbers === 0 ? [] : numbers, scenario.value);
-  if (hands === null) return linkFailure('damaged', 'interventions');
-  return checked({ ...bare.value, interventions: [...prefix, ...hands] });
+  const interventions = unpackInterventions(numbers === 0 ? [] : numbers, scenario.value);
+  if (interventions === null) return linkFailure('damaged', 'interventions');
+  return checked({ ...bare.value, interventions: [...prefix, ...interventions] });
 }
 
 const areIntegers = (value: unknown): value is readonly number[] =>

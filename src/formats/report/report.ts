@@ -6,7 +6,7 @@ export interface ReportElement {
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly children: readonly ReportNode[];
   /** If this element shows a count: the ids of the counted operations, which the UI can list. */
-  readonly counts?: readonly number[];
+  readonly countedOperations?: readonly number[];
 }
 
 /** A node of a report: an element, or a string of plain text, which is never parsed as markup. */

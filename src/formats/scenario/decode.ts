@@ -16,7 +16,7 @@ const withWindows = (text: string): string =>
 /** Decodes a file's bytes to text, one chunk at a time. The encoding is detected from the first chunk. */
 export class StreamingDecoder {
   private decoder: InstanceType<typeof TextDecoder> | null = null;
-  private isWindows = false;
+  private isWindows1252 = false;
 
   push(bytes: Uint8Array): string {
     this.decoder ??= this.decoderFor(bytes);
@@ -35,13 +35,13 @@ export class StreamingDecoder {
       new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: true });
       return new TextDecoder('utf-8');
     } catch {
-      this.isWindows = true;
+      this.isWindows1252 = true;
       return new TextDecoder('windows-1252');
     }
   }
 
   private read(text: string): string {
-    return this.isWindows ? withWindows(text) : text;
+    return this.isWindows1252 ? withWindows(text) : text;
   }
 }
 

@@ -11,7 +11,7 @@ export interface ParsedJson {
   /** The 1-based line of the field at this path, or of its nearest existing ancestor. */
   readonly lineOf: (path: string) => number;
   /** Paths of fields repeated in an object with a different value. The last value wins. */
-  readonly twice: readonly string[];
+  readonly duplicatePaths: readonly string[];
 }
 
 export const TOO_LONG: Problem = {
@@ -21,12 +21,12 @@ export const TOO_LONG: Problem = {
 };
 
 export function readJson(written: string): Parsed<ParsedJson> {
-  const { text, deepAt } = plain(unfenced(written));
+  const { text, tooDeepOffset } = plain(unfenced(written));
   const lineAt = (offset: number): number => text.slice(0, offset).split(/\r\n|\r|\n/).length;
   const refused = (problem: Problem): Parsed<ParsedJson> => ({ ok: false, problem });
-  if (deepAt !== null) {
-    const path = getLocation(text, deepAt).path.join('.');
-    const parameters = { limit: LIMITS.depth, of: 'levels', line: lineAt(deepAt) };
+  if (tooDeepOffset !== null) {
+    const path = getLocation(text, tooDeepOffset).path.join('.');
+    const parameters = { limit: LIMITS.depth, of: 'levels', line: lineAt(tooDeepOffset) };
     return refused({ kind: 'too-large', path, parameters });
   }
   const errors: ParseError[] = [];
@@ -42,7 +42,10 @@ export function readJson(written: string): Parsed<ParsedJson> {
   const lineOf = (path: string): number => lineAt(offsetOf(root, path));
   // jsonc-parser's objects have no prototype, which confuses error messages, so clone them into ordinary objects.
   const value = structuredClone(getNodeValue(root)) as unknown;
-  return { ok: true, value: { value, lineOf, twice: [...new Set(duplicateFields(root))] } };
+  return {
+    ok: true,
+    value: { value, lineOf, duplicatePaths: [...new Set(duplicateFields(root))] },
+  };
 }
 
 const blank = (text: string): string => text.replace(/[^\r\n]/g, ' ');
@@ -64,20 +67,20 @@ const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');
 
 /**
- * Replaces `#` comments and non-standard whitespace with blanks, preserving offsets. `deepAt` is the offset at which
+ * Replaces `#` comments and non-standard whitespace with blanks, preserving offsets. `tooDeepOffset` is the offset at which
  * the text nests too deeply for the parser, or null.
  */
-function plain(text: string): { readonly text: string; readonly deepAt: number | null } {
+function plain(text: string): { readonly text: string; readonly tooDeepOffset: number | null } {
   const parts: string[] = [];
   let [done, depth] = [0, 0];
   for (const { 1: opens, 2: closes, 3: ignored, index: at } of text.matchAll(MARK)) {
-    if (opens && ++depth > LIMITS.depth) return { text, deepAt: at };
+    if (opens && ++depth > LIMITS.depth) return { text, tooDeepOffset: at };
     if (closes) depth--;
     if (!ignored) continue;
     parts.push(text.slice(done, at), blank(ignored));
     done = at + ignored.length;
   }
-  return { text: parts.join('') + text.slice(done), deepAt: null };
+  return { text: parts.join('') + text.slice(done), tooDeepOffset: null };
 }
 
 /** Offset of the field at this path, or of its nearest existing ancestor. */
@@ -103,7 +106,7 @@ function offsetOf(root: Node, path: string): number {
 
 function duplicateFields(node: Node, path: readonly string[] = []): string[] {
   const seen = new Map<unknown, Node>();
-  const said = (value: Node): string => JSON.stringify(getNodeValue(value));
+  const serialized = (value: Node): string => JSON.stringify(getNodeValue(value));
   return (node.children ?? []).flatMap((part, index) => {
     if (part.type !== 'property') return duplicateFields(part, [...path, String(index)]);
     const [{ value: name }, value] = part.children as [Node, Node];
@@ -111,6 +114,8 @@ function duplicateFields(node: Node, path: readonly string[] = []): string[] {
     const before = seen.get(name);
     seen.set(name, value);
     const within = duplicateFields(value, here);
-    return before && said(before) !== said(value) ? [here.join('.'), ...within] : within;
+    return before && serialized(before) !== serialized(value)
+      ? [here.join('.'), ...within]
+      : within;
   });
 }

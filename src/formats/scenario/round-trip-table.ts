@@ -13,7 +13,7 @@ import { rowsOf } from './table/rows.ts';
 import { mismatchAmong, searchSites, sitesNamed, sitesOf } from './table/sites.ts';
 import type { TableSite } from './table/sites.ts';
 
-export interface RoundTripTable extends Pick<Entries, 'skipped' | 'notes' | 'isGrid'> {
+export interface RoundTripTable extends Pick<Entries, 'skippedNames' | 'notes' | 'isGrid'> {
   readonly sites: readonly TableSite[];
   readonly names: readonly string[];
 }
@@ -39,7 +39,7 @@ function tableOf(split: ReturnType<typeof jsonRows | typeof rowsOf>): Noted<Roun
     : split.value;
   const read = readPairs(rows) ?? readGrid(rows);
   if (!read.ok) return read;
-  const { entries, skipped, isGrid } = read.value;
+  const { entries, skippedNames, isGrid } = read.value;
   const unclear = entries.find(({ scale }) => scale.direction === 'unclear');
   if (unclear) return failed('which-direction', { line: unclear.at.line });
   const sites = sitesOf(read.value);
@@ -48,7 +48,13 @@ function tableOf(split: ReturnType<typeof jsonRows | typeof rowsOf>): Noted<Roun
   if (names.length < 2) return failed('no-table');
   return {
     ok: true,
-    value: { sites: sites.value, names, skipped, isGrid, notes: [...notes, ...read.value.notes] },
+    value: {
+      sites: sites.value,
+      names,
+      skippedNames,
+      isGrid,
+      notes: [...notes, ...read.value.notes],
+    },
   };
 }
 
@@ -121,7 +127,7 @@ export function roundTripsAmong(
   const matrix = sites.map((from) => sites.map((to) => cell(from, to)));
   if (problem) return { ok: false, problem };
   const notes = [
-    ...table.skipped.map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
+    ...table.skippedNames.map((name) => ({ kind: 'skipped' as const, parameters: { name } })),
     ...table.notes,
     ...sites.flatMap(aliasNotes),
     ...conversions.values(),

@@ -44,7 +44,7 @@ export type ReadRunFile =
       readonly ok: false;
       readonly problem: Problem;
       /** Any other problems that validation found in the scenario, besides `problem`. */
-      readonly others?: readonly Problem[];
+      readonly otherProblems?: readonly Problem[];
       readonly data?: unknown;
     };
 
@@ -77,11 +77,11 @@ export function readRunFile(text: string): ReadRunFile {
 }
 
 function refusal(json: ParsedJson, problems: readonly Problem[]): ReadRunFile {
-  const [problem, ...others] = problems.map((one) => ({
+  const [problem, ...otherProblems] = problems.map((one) => ({
     ...one,
     parameters: { ...one.parameters, line: json.lineOf(one.path) },
   }));
-  return { ok: false, problem: problem!, others, data: json.value };
+  return { ok: false, problem: problem!, otherProblems, data: json.value };
 }
 
 function readSystem(json: ParsedJson): ReadRunFile {

@@ -47,8 +47,14 @@ export interface ScenarioWarning {
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
-export const duplicateFieldWarnings = ({ twice }: ParsedJson): readonly ScenarioWarning[] =>
-  twice.map((path) => ({ kind: 'twice', path, parameters: { name: path.split('.').at(-1)! } }));
+export const duplicateFieldWarnings = ({
+  duplicatePaths,
+}: ParsedJson): readonly ScenarioWarning[] =>
+  duplicatePaths.map((path) => ({
+    kind: 'twice',
+    path,
+    parameters: { name: path.split('.').at(-1)! },
+  }));
 
 /** Warns of implausible values. Expects the scenario as written, before background clients are generated. */
 export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[] {

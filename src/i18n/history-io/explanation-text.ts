@@ -5,8 +5,8 @@ export interface ExplainedOperationLike {
   readonly process: number | string;
   readonly f: string;
   readonly key: string | null;
-  readonly asked: unknown;
-  readonly answered: unknown;
+  readonly invokedValue: unknown;
+  readonly returnedValue: unknown;
   readonly type: 'ok' | 'fail' | 'info';
   /** Indexes of the invoke and completion events (`end` is Infinity if unknown). Null if the history is untimed. */
   readonly at: { readonly call: number; readonly end: number } | null;
@@ -36,8 +36,8 @@ export interface ExplanationLike {
   /** The kind of anomaly, if a read returned something that no ordering of the operations can explain. */
   readonly flaw: keyof RecordMessages['explanation']['flaws'] | null;
   /** Index of the operation with the invalid result. `fine` lists the results that would have been valid. */
-  readonly blame: number;
-  readonly fine: readonly unknown[];
+  readonly offendingIndex: number;
+  readonly validResults: readonly unknown[];
   /** The value that the anomaly `flaw` is about, such as a list element or a total. */
   readonly value?: unknown;
 }
@@ -69,11 +69,14 @@ export function operationSentences(
 }
 
 export function reasonSentences(words: RecordMessages, result: ExplanationLike): string[] {
-  const { fine, blame } = result;
+  const { validResults, offendingIndex } = result;
   const say = words.explanation;
   const why = reason(words, result);
-  if (fine.length === 0) return [why];
-  return [why, say.fine({ a: letter(blame), values: list(fine.map(notation), say.or) })];
+  if (validResults.length === 0) return [why];
+  return [
+    why,
+    say.fine({ a: letter(offendingIndex), values: list(validResults.map(notation), say.or) }),
+  ];
 }
 
 function reason(words: RecordMessages, result: ExplanationLike): string {
@@ -111,8 +114,8 @@ export function operationNotation(
   words: RecordMessages,
   operation: ExplainedOperationLike,
 ): string {
-  const { f, key, asked, answered, type } = operation;
-  const value = type === 'ok' ? (answered ?? asked ?? null) : (asked ?? null);
+  const { f, key, invokedValue, returnedValue, type } = operation;
+  const value = type === 'ok' ? (returnedValue ?? invokedValue ?? null) : (invokedValue ?? null);
   const text =
     f === 'txn' && isSteps(value)
       ? `[${value.map(([step, of, result]) => actText(step, of, result, type === 'ok')).join(', ')}]`

@@ -10,10 +10,10 @@ export interface JudgedHistoryLike {
     readonly verdict: Verdict;
     readonly firstBad: number | null;
   };
-  readonly promised?: readonly string[];
-  readonly why: keyof RecordMessages['judged']['unknown'] | null;
+  readonly requestedModels?: readonly string[];
+  readonly unknownBecause: keyof RecordMessages['judged']['unknown'] | null;
   /** The violation's line number. Available only if the file has one event per line; otherwise null. */
-  readonly badLine: number | null;
+  readonly violationLine: number | null;
 }
 
 export const isEventualModelName = (model: string): boolean => model.startsWith('eventual-');
@@ -27,23 +27,23 @@ function propertyOf(model: string): string {
 }
 
 export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): string {
-  const { judgement, why, badLine } = judged;
+  const { judgement, unknownBecause, violationLine } = judged;
   const say = words.judged;
-  if (why !== null) return say.unknown[why];
-  if (judged.promised && judgement.verdict !== 'unknown')
-    return say.promised[judgement.verdict]({ models: judged.promised.join(', ') });
+  if (unknownBecause !== null) return say.unknown[unknownBecause];
+  if (judged.requestedModels && judgement.verdict !== 'unknown')
+    return say.promised[judgement.verdict]({ models: judged.requestedModels.join(', ') });
   if (judgement.model === 'unchecked') return say.unchecked;
   if (isEventualModelName(judgement.model)) {
     const { firstBad } = judgement;
     return firstBad === null
       ? say.converged
-      : say.diverged({ at: placeText(words, firstBad, badLine) });
+      : say.diverged({ at: placeText(words, firstBad, violationLine) });
   }
   const property = propertyOf(judgement.model);
   if (judgement.verdict === 'ok')
     return judgement.model === 'causal' ? say.causal : say.ok({ property });
   if (judgement.firstBad === null) return say.violatedSomewhere({ property });
-  return say.violated({ property, at: placeText(words, judgement.firstBad, badLine) });
+  return say.violated({ property, at: placeText(words, judgement.firstBad, violationLine) });
 }
 
 export function placeText(words: RecordMessages, event: number, line: number | null): string {

@@ -66,8 +66,8 @@ export const en = {
   },
   report: {
     title: 'Incident report',
-    subtitle: (p: { system: string; setup: string; seed: number; at: string }) =>
-      `${p.system} · ${p.setup} · seed ${p.seed} · the first ${p.at}`,
+    subtitle: (p: { system: string; setupName: string; seed: number; at: string }) =>
+      `${p.system} · ${p.setupName} · seed ${p.seed} · the first ${p.at}`,
     asOf: (p: { at: string }) => `As of ${p.at}.`,
     trails: 'The report trails the live figures. Pause, and it catches up.',
     print: 'Print or save as PDF',

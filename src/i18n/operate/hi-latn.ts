@@ -66,7 +66,7 @@ export const hiLatn: OperateMessages = {
   },
   report: {
     title: 'Incident report',
-    subtitle: (p) => `${p.system} · ${p.setup} · seed ${p.seed} · shuru ke ${p.at}`,
+    subtitle: (p) => `${p.system} · ${p.setupName} · seed ${p.seed} · shuru ke ${p.at}`,
     asOf: (p) => `${p.at} tak ka haal.`,
     trails:
       'Report live numbers se thoda peechhe chalti hai. Pause karne par barabar ho jaati hai.',

@@ -66,7 +66,7 @@ export const hi: OperateMessages = {
   },
   report: {
     title: 'घटना की रिपोर्ट',
-    subtitle: (p) => `${p.system} · ${p.setup} · seed ${p.seed} · शुरू के ${p.at}`,
+    subtitle: (p) => `${p.system} · ${p.setupName} · seed ${p.seed} · शुरू के ${p.at}`,
     asOf: (p) => `${p.at} तक का हाल।`,
     trails: 'रिपोर्ट ताज़ा आँकड़ों से थोड़ा पीछे चलती है। रोकने पर बराबर हो जाती है।',
     print: 'प्रिंट कीजिए या PDF बनाइए',

@@ -73,9 +73,9 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
       if (only !== null && only !== here) continue;
       const judged = judgeRecord(record, {
         progress: (share) => progress.report(share),
-        ...(promised && { promised: [promised] }),
+        ...(promised && { requestedModels: [promised] }),
       });
-      const fits = record.kind === 'history' ? record.fits : [];
+      const fits = record.kind === 'history' ? record.fittingModels : [];
       progress.add({ place: here, finding: findingOf(judged), judged, fits, choices });
       progress.report(0);
       if (only === null) continue;

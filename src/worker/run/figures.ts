@@ -8,7 +8,10 @@ import type { Figures, Metrics } from '../shared/metrics.ts';
 import { soldOf } from '../shared/sold.ts';
 
 /** The engine goes on counting only while it is given the same `part` object. */
-const parts = new WeakMap<Scenario['services'], { name: string; part: OutcomeScope['part'] }>();
+const parts = new WeakMap<
+  Scenario['services'],
+  { name: string; part: OutcomeScope['keySubset'] }
+>();
 
 export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScope {
   const { services, shown } = scenario;
@@ -17,8 +20,8 @@ export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScop
   if (parts.get(services)?.name !== name)
     parts.set(services, { name, part: measuredPart(scenario) });
   return {
-    part: parts.get(services)!.part,
-    named: shown?.window ?? simulation.scenario.shown?.window,
+    keySubset: parts.get(services)!.part,
+    namedWindow: shown?.window ?? simulation.scenario.shown?.window,
   };
 }
 

@@ -21,7 +21,7 @@ export function repairedSidesOf(
   if (!partition || until < window.since || simulation.now > until + STAYS) return {};
   const { service, settings } = focusOf(scenario);
   const cut = partition.cut.map((fibre) => scenario.fibres[fibre]!.id);
-  const lost = lostWritesIn(simulation, window, scopeOf(simulation, scenario).part)
+  const lost = lostWritesIn(simulation, window, scopeOf(simulation, scenario).keySubset)
     .filter((one) => one.service === service)
     .sort((a, b) => Number(b.byHand) - Number(a.byHand) || a.invokedAt - b.invokedAt);
   const sides = groupsIn(simulation, cut, scenario).map((group) => {

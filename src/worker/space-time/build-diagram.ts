@@ -79,8 +79,11 @@ const hopOf = (passage: Passage): CausalHop => ({
   sent: sentSpot(passage),
   taken: reached(passage) ? takenSpot(passage) : null,
 });
-const sentSpot = ({ sent, flight }: Passage): Spot => ({ place: sent, at: flight.sentAt });
-const takenSpot = ({ ended, endedAt }: Passage): Spot => ({ place: ended, at: endedAt });
+const sentSpot = ({ sendOrder, flight }: Passage): Spot => ({
+  place: sendOrder,
+  at: flight.sentAt,
+});
+const takenSpot = ({ endOrder, endedAt }: Passage): Spot => ({ place: endOrder, at: endedAt });
 
 interface Cones {
   readonly litOf: (passage: Passage) => Lit;
@@ -135,9 +138,9 @@ function endsOf(known: Known, chosen: DiagramSelection): Ends | null {
       const passage = known.passage(chosen.id);
       if (!passage) return null;
       const own = new Set([chosen.id]);
-      for (let { after } = passage; after !== null;) {
-        own.add(after);
-        after = known.passage(after)?.after ?? null;
+      for (let { causedBy } = passage; causedBy !== null;) {
+        own.add(causedBy);
+        causedBy = known.passage(causedBy)?.causedBy ?? null;
       }
       const { from, to } = passage.flight;
       return {

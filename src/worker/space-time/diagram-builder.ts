@@ -83,10 +83,10 @@ export class DiagramBuilder {
   private makeRoom(): void {
     const { log, simulation } = this;
     // Trim the log to the diagram's look-back limit (`REACH`) only once it is 25% over, so that trimming is rare.
-    if (simulation.now - log.since > 1.25 * REACH) log.forget(simulation.now - REACH);
+    if (simulation.now - log.since > 1.25 * REACH) log.discardBefore(simulation.now - REACH);
     while (log.size > MAX_LOGGED_MESSAGES) {
       this.crowded = true;
-      log.forget(log.since + Math.ceil((simulation.now - log.since) / 4));
+      log.discardBefore(log.since + Math.ceil((simulation.now - log.since) / 4));
     }
   }
 

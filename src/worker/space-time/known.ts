@@ -99,7 +99,7 @@ function onItsWay(passage: Passage, until: Micros): Passage {
     fate: passage.waitsSince <= until ? 'waiting' : 'flying',
     death: null,
   };
-  return { ...passage, flight: known, ended: Infinity, endedAt: Infinity };
+  return { ...passage, flight: known, endOrder: Infinity, endedAt: Infinity };
 }
 
 function openUntil(record: OperationRecord, until: Micros): OperationRecord {

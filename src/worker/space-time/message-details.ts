@@ -62,7 +62,7 @@ export function diagramMessageDetails(
 ): DiagramMessageDetails {
   const { flight } = passage;
   const chain = chainTo(known, passage);
-  const led = known.passages.filter(({ after }) => after === flight.id);
+  const led = known.passages.filter(({ causedBy }) => causedBy === flight.id);
   // The cast is safe, because payloads come only from protocols and clients.
   const payload = flight.payload as Payload;
   const beginning = beginningOf(
@@ -95,11 +95,11 @@ export function diagramMessageDetails(
 /** Returns the known messages that caused this one, oldest first. */
 function chainTo(known: Known, passage: Passage): Passage[] {
   const chain: Passage[] = [];
-  for (let { after } = passage; after !== null;) {
-    const before = known.passage(after);
+  for (let { causedBy } = passage; causedBy !== null;) {
+    const before = known.passage(causedBy);
     if (!before) break;
     chain.push(before);
-    ({ after } = before);
+    ({ causedBy } = before);
   }
   return chain.toReversed();
 }

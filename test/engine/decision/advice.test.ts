@@ -29,7 +29,8 @@ const ONE_ABROAD = { Mumbai: [1, 4], Hyderabad: [1, 4], Frankfurt: [1, 4] } as c
 const plan = (...given: Parameters<typeof fileOf>) => planOf(fileOf(...given));
 const verdictOf = (grid: MeasuredGrid): string =>
   recommendationText(en, grid).details.flat().join(' ');
-const reasons = (grid: MeasuredGrid) => grid.recommendation.standings.map(({ struck }) => struck);
+const reasons = (grid: MeasuredGrid) =>
+  grid.recommendation.standings.map(({ ruledOutBecause }) => ruledOutBecause);
 
 describe('hours unanswered', () => {
   test('are summed for each city before the worst is taken', () => {
@@ -38,7 +39,7 @@ describe('hours unanswered', () => {
       'apart',
     ]);
     expect(grid.recommendation.chosen).toMatchObject({
-      cityHours: [5, 2, 5],
+      downHoursByCity: [5, 2, 5],
       downHours: { value: 5 },
     });
   });
@@ -112,7 +113,7 @@ test.each([
   'the sample keeps the rate for each key: %d requests a second from each of two cities on %d keys',
   (rate, keys) => {
     const sample = plan({ A: [3, rate], B: [2, rate] }, 20, { keys });
-    expect(sample.rate / sample.keys / ((2 * rate) / keys)).toBeCloseTo(1, 2);
+    expect(sample.requestsPerSecond / sample.keyCount / ((2 * rate) / keys)).toBeCloseTo(1, 2);
   },
 );
 
@@ -166,8 +167,8 @@ describe('a witness', () => {
     const extraSite = extraSiteOf(today, larger.plan, larger.cells[0]!);
     // Each city is spared the other's 2 hours, at 100 requests a second and ₹1 for each.
     expect(extraSite).toMatchObject({
-      cost: 300_000,
-      saving: { value: expect.closeTo(1_440_000) },
+      yearlyCost: 300_000,
+      yearlySaving: { value: expect.closeTo(1_440_000) },
     });
     expect(extraSiteText(en, { ...today, extraSite })!.result).toMatch(
       /saves ₹14,00,000\. It pays.* 2\sh, against 4\sh/,
@@ -219,7 +220,7 @@ describe('a witness', () => {
   test('saves nothing where a majority already outlives any site', () => {
     const today = measured(plan(THREE, 16), ['off']);
     const larger = measured(planExtraSite(today.plan.decision, 'RAFT')!, ['off']);
-    expect(extraSiteOf(today, larger.plan, larger.cells[0]!).saving.value).toBeCloseTo(0);
+    expect(extraSiteOf(today, larger.plan, larger.cells[0]!).yearlySaving.value).toBeCloseTo(0);
   });
 });
 
@@ -336,7 +337,7 @@ describe('data residency', () => {
     const grid = measured(plan(sites, 90, { keepInIndia: true }), ['off']);
     expect(grid.plan.decision.sites.map(({ replicas }) => replicas)).toEqual([2, 1, 0]);
     expect(grid.cells[0]![0]!.sites[2]!.writeMs.p50).toBeCloseTo(90, 0);
-    expect(grid.recommendation.chosen!.cityHours).toEqual([0, null, 2]);
+    expect(grid.recommendation.chosen!.downHoursByCity).toEqual([0, null, 2]);
     expect(() => plan(THREE, 20, { keepInIndia: true })).toThrow('too-few-in-india');
   });
 

@@ -54,7 +54,8 @@ test.each(drawn(PROVE ? 200 : 4, 1))(
     const whole = planOf({ ...file, levels: [level], keys: 400 });
     const { plan, cells, recommendation } = measured(whole, ['off', 'apart', 'lost'], nth + 1);
     const { decision, columns, leaderSite } = plan;
-    const { cityHours, downHours, soleHolders } = recommendation.standings[0]!;
+    const { downHoursByCity, downHours, sitesWithUnreplicatedWrites } =
+      recommendation.standings[0]!;
     const cities = [...decision.sites.keys()].filter((i) => decision.sites[i]!.rate > 0);
     const hours = decision.sites.map(() => 0);
     expect(bestLeaders(decision)).toContain(leaderSite);
@@ -85,15 +86,15 @@ test.each(drawn(PROVE ? 200 : 4, 1))(
             HOURS[column.kind]! / columns.filter(({ kind }) => kind === column.kind).length;
       }
       if (!recovery) continue;
-      const lost = column.sites[0]!;
+      const lost = column.affectedSites[0]!;
       const loses = losesWrites(decision, level, lost, leaderSite);
-      expect(soleHolders.includes(lost), where).toBe(loses);
+      expect(sitesWithUnreplicatedWrites.includes(lost), where).toBe(loses);
       expect([destroyedWrites > 0, recovery.rpoMs > 0], where).toEqual([loses, loses]);
       expect(recovery.rtoMs < Infinity, where).toBe(
         sites.every((_, site) => site === lost || canWrite(site)),
       );
     }
-    for (const city of cities) expect(cityHours[city]).toBeCloseTo(hours[city]!);
+    for (const city of cities) expect(downHoursByCity[city]).toBeCloseTo(hours[city]!);
     expect(downHours.value).toBeCloseTo(Math.max(...hours));
   },
 );
@@ -112,7 +113,7 @@ test.each(drawn(PROVE ? 12 : 1, 2))(
       ]).recommendation;
       return [
         chosen?.level,
-        standings.map((one) => [one.struck, one.downHours.value.toFixed(6), one.writeP99]),
+        standings.map((one) => [one.ruledOutBecause, one.downHours.value.toFixed(6), one.writeP99]),
       ];
     };
     const names = ['Pune', 'दिल्ली', 'eu-west-1', 'Zone A', 'Mumbai'];

@@ -33,7 +33,10 @@ export function measured(whole: GridPlan, kinds: readonly FailureKind[] = [], se
   const plan = {
     ...whole,
     columns: whole.columns.filter(isWanted),
-    rows: whole.rows.map((row) => ({ ...row, failures: row.failures.filter(isWanted) })),
+    rows: whole.rows.map((row) => ({
+      ...row,
+      interventionsByColumn: row.interventionsByColumn.filter(isWanted),
+    })),
   };
   const cells = plan.rows.map((row) =>
     [...measureFailures(gridTask(plan, row, seed))].map((run) => summariseCell([run])),

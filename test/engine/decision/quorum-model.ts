@@ -6,7 +6,7 @@ export interface Topology {
 
 export interface Failure {
   readonly kind: string;
-  readonly sites: readonly number[];
+  readonly affectedSites: readonly number[];
 }
 
 /** Each site's median read and write in ms. Infinity means no answer. */
@@ -15,7 +15,7 @@ export type Latencies = (readonly [read: number, write: number])[];
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-function networkUnder({ sites, roundTripsMs }: Topology, { kind, sites: hit }: Failure) {
+function networkUnder({ sites, roundTripsMs }: Topology, { kind, affectedSites: hit }: Failure) {
   const trip = (a: number, b: number): number => {
     const ends = [a, b].filter((site) => hit.includes(site)).length;
     if (a === b) return kind === 'lost' && ends > 0 ? Infinity : 0;
@@ -31,7 +31,7 @@ function networkUnder({ sites, roundTripsMs }: Topology, { kind, sites: hit }: F
 
 /** The sites with clients from which a leader makes the mean write shortest. */
 export function bestLeaders(topology: Topology): number[] {
-  const { trip, quorum } = networkUnder(topology, { kind: 'none', sites: [] });
+  const { trip, quorum } = networkUnder(topology, { kind: 'none', affectedSites: [] });
   const means = topology.sites.map((site, leader) =>
     site.rate === 0
       ? Infinity
@@ -76,4 +76,4 @@ export const losesWrites = (
   leader: number,
 ): boolean =>
   topology.sites[site]!.rate > 0 &&
-  predict(topology, level, { kind: 'off', sites: [site] }, leader)[0]![site]![1] < Infinity;
+  predict(topology, level, { kind: 'off', affectedSites: [site] }, leader)[0]![site]![1] < Infinity;

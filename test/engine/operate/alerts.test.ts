@@ -21,7 +21,9 @@ const EDITED = {
 };
 
 const spansOf = ({ alerts }: Incident, name: AlertName) =>
-  alerts.filter((alert) => alert.name === name).map(({ raised, cleared }) => [raised, cleared]);
+  alerts
+    .filter((alert) => alert.name === name)
+    .map(({ raisedAt, clearedAt }) => [raisedAt, clearedAt]);
 
 test(
   `in ${SEEDS.length} random runs, the reported alerts match an independent recomputation`,
@@ -39,17 +41,19 @@ test(
           `seed ${seed}`,
         )
         .toMatchObject(alerts);
-      expect.soft(incident.kpis.falseAlarms).toBe(alerts.filter(({ isTrue }) => !isTrue).length);
-      expect.soft(incident.classes, `seed ${seed}`).toMatchObject({ bug: 0, unexplained: 0 });
-      for (const { name, raised, cleared, isTrue } of alerts) {
-        const own = (seen[`${name}, ${protocolAt(raised)}`] ??= {
+      expect
+        .soft(incident.kpis.falseAlarms)
+        .toBe(alerts.filter(({ isTruePositive }) => !isTruePositive).length);
+      expect.soft(incident.countsByClass, `seed ${seed}`).toMatchObject({ bug: 0, unexplained: 0 });
+      for (const { name, raisedAt, clearedAt, isTruePositive } of alerts) {
+        const own = (seen[`${name}, ${protocolAt(raisedAt)}`] ??= {
           raised: 0,
           cleared: 0,
           false: 0,
         });
         own.raised++;
-        if (cleared !== null) own.cleared++;
-        if (!isTrue) own.false++;
+        if (clearedAt !== null) own.cleared++;
+        if (!isTruePositive) own.false++;
       }
     }
     if (process.env['PROVE']) console.table(seen);
@@ -108,7 +112,7 @@ test('suspecting a leader that crashed does not count as a false alarm, even if 
     { kind: 'restart', at: 3 * SECOND + ms(1), host },
   ];
   const { alerts } = incidentOf(new Watch(runOf({ mode: 'cp', interventions })).runUntil(ms(4500)));
-  expect(alerts).toMatchObject([{ name: 'suspicion', isTrue: true }]);
+  expect(alerts).toMatchObject([{ name: 'suspicion', isTruePositive: true }]);
 });
 
 test('the incident report does not list a scheduled failover as a suspected leader failure', () => {

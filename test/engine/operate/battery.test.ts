@@ -49,9 +49,14 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     });
     const isolated = all.filter(({ test: name }) => name === 'isolation');
     expect(isolated).toHaveLength(5);
-    for (const { incident, about } of isolated) {
-      expect(incident.events.map(({ what }) => what.at)).toEqual([5_000_000, 20_000_000]);
-      expect(incident.causes[0]).toMatchObject({ class: 'chosen-consistency', sites: about });
+    for (const { incident, failureTargets } of isolated) {
+      expect(incident.events.map(({ intervention }) => intervention.at)).toEqual([
+        5_000_000, 20_000_000,
+      ]);
+      expect(incident.causes[0]).toMatchObject({
+        class: 'chosen-consistency',
+        sites: failureTargets,
+      });
     }
   });
 
@@ -76,7 +81,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
       const link = decodeLink(linkTo(one)!);
       if (!link.ok) throw new Error(link.problem.kind);
       const { run, playhead: until } = link.value;
-      expect(incidentIn({ run, until })!.broken).toEqual(['money-conserved']);
+      expect(incidentIn({ run, until })!.violatedGuarantees).toEqual(['money-conserved']);
     }
   });
 
@@ -104,7 +109,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     const incident = incidentIn({ run, until: ms(5000) })!;
     expect(incident.kpis.availability).toBeLessThan(0.1);
     const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
-    const { waiting } = incident;
+    const { queuedRequests } = incident;
     expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({
       answer: 'no',
       value: Math.min(
@@ -112,7 +117,9 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
       ),
     });
     const w = wordingIn('en');
-    expect(batteryRunText(w, all[0]!).text).toContain(w.says.battery.waiting({ n: waiting }));
+    expect(batteryRunText(w, all[0]!).text).toContain(
+      w.messages.battery.waiting({ n: queuedRequests }),
+    );
   });
 
   test('the readiness checklist judges capacity by a run at twice the normal load', () => {
@@ -144,14 +151,14 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
         cannotSplit ? ['split-brain'] : [],
       );
       const suspect = all.filter(
-        ({ incident, verdict }) => incident.classes.unexplained > 0 || verdict === 'broken',
+        ({ incident, verdict }) => incident.countsByClass.unexplained > 0 || verdict === 'broken',
       );
       expect(
-        suspect.map(({ test: name, about, incident }) => [
+        suspect.map(({ test: name, failureTargets, incident }) => [
           name,
-          about,
-          incident.broken,
-          incident.classes,
+          failureTargets,
+          incident.violatedGuarantees,
+          incident.countsByClass,
         ]),
       ).toEqual([]);
     },

@@ -12,7 +12,7 @@ import { ms, runOf, simulated } from '../runs.ts';
 
 const RUNS = process.env['PROVE'] ? 200 : 30;
 const search = (run: Partial<Run>, goal: BreakGoal) =>
-  [...searchForBreak({ run: runOf(run), goal, runs: RUNS })].at(-1)!;
+  [...searchForBreak({ run: runOf(run), goal, maxRuns: RUNS })].at(-1)!;
 
 function replayed(found: Finding | null) {
   const link = decodeLink(linkTo(found!)!);
@@ -42,12 +42,12 @@ describe(
     test.each(['mumbai', 'india'])(
       'finds that two concurrent QUORUM payments violate linearizability even without a fault (scenario: %s)',
       (scenario) => {
-        const { found } = search(
+        const { counterexample } = search(
           { scenario, mode: 'tunable', settings: [{ path: 'crowd.size', value: 12 }] },
           'violation',
         );
-        expect(found).toMatchObject({ faults: [], requests: 2 });
-        const simulation = replayed(found);
+        expect(counterexample).toMatchObject({ faults: [], addedRequestCount: 2 });
+        const simulation = replayed(counterexample);
         expect(simulation.history.map(({ op, outcome }) => `${op.f} ${outcome}`)).toEqual([
           'update ok',
           'update ok',
@@ -59,22 +59,34 @@ describe(
     test.each(['mumbai', 'india'])(
       'finds the fewest link cuts that leave a client without service, in scenario %s',
       (scenario) => {
-        const { found } = search({ scenario }, 'outage');
-        const simulation = replayed(found);
-        expect(found!.faults.map(({ kind }) => kind)).toEqual(
+        const { counterexample } = search({ scenario }, 'outage');
+        const simulation = replayed(counterexample);
+        expect(counterexample!.faults.map(({ kind }) => kind)).toEqual(
           Array(fewestLinks(simulation.scenario)).fill('cut'),
         );
         // Replay the run that the search found, up to its failure. It must show a long outage caused only by the link
         // cuts.
-        const { kpis, classes, skipped, wrong, requests, suspicions } = incidentIn({
-          run: found!.run,
-          until: found!.moment,
+        const {
+          kpis,
+          countsByClass,
+          unsentRequests,
+          unansweredOrInconsistent,
+          requests,
+          suspicions,
+        } = incidentIn({
+          run: counterexample!.run,
+          until: counterexample!.showAt,
         })!;
         expect(kpis.longestOutage).toBeGreaterThanOrEqual(OUTAGE);
-        expect({ wrong, skipped }).toEqual({ wrong: requests, skipped: 0 });
-        expect(classes.outage + classes['chosen-consistency']).toBe(wrong);
-        const { from, to } = found!.faults[0]!;
-        for (const fault of found!.faults) expect(fault).toMatchObject({ from, to });
+        expect({ wrong: unansweredOrInconsistent, skipped: unsentRequests }).toEqual({
+          wrong: requests,
+          skipped: 0,
+        });
+        expect(countsByClass.outage + countsByClass['chosen-consistency']).toBe(
+          unansweredOrInconsistent,
+        );
+        const { from, to } = counterexample!.faults[0]!;
+        for (const fault of counterexample!.faults) expect(fault).toMatchObject({ from, to });
         for (const { faultSince } of suspicions) expect(faultSince).toBe(from);
         // The cut links are repaired within 100 ms after the last request finishes.
         const finished = simulation.history.map(({ finishedAt }) => finishedAt);
@@ -87,15 +99,19 @@ describe(
     );
 
     test('finds no violation under CP, and reports how many runs it tried', () => {
-      expect(search({}, 'violation')).toEqual({ tried: RUNS, found: null, isOver: true });
+      expect(search({}, 'violation')).toEqual({
+        runsTried: RUNS,
+        counterexample: null,
+        isOver: true,
+      });
     });
 
     test('reports that nothing was tested if no client makes a request', () => {
       const { crowd: _, clients, ...rest } = simulated(runOf({}), 0).scenario;
       const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
       const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
-      const last = [...searchForBreak({ run, goal: 'violation', runs: 2 })].at(-1)!;
-      const lines = findingLines({ says: en, name: (__, id) => id }, 'violation', last);
+      const last = [...searchForBreak({ run, goal: 'violation', maxRuns: 2 })].at(-1)!;
+      const lines = findingLines({ messages: en, name: (__, id) => id }, 'violation', last);
       expect(lines).toEqual([expect.stringContaining('no requests')]);
     });
 
@@ -104,15 +120,18 @@ describe(
         { path: 'services.main.raft.bug', value: 'majority-of-reachable' },
         { path: 'services.main.raft.checkQuorum', value: false },
       ];
-      const { found } = search({ settings }, 'violation');
-      expect(found!.incident.broken).toContain('linearizable');
-      expect(replayed(found).measures().verdict).toBe('violated');
+      const { counterexample } = search({ settings }, 'violation');
+      expect(counterexample!.incident.violatedGuarantees).toContain('linearizable');
+      expect(replayed(counterexample).measures().verdict).toBe('violated');
     });
 
     test('the search adds no faults or requests if the scenario already loses a write by itself', () => {
-      const { found } = search({ scenario: 'mumbai-island-cut', mode: 'ap' }, 'lost-write');
-      expect(found).toMatchObject({ faults: [], requests: 0 });
-      expect(replayed(found).measures().lostWrites.length).toBeGreaterThan(0);
+      const { counterexample } = search(
+        { scenario: 'mumbai-island-cut', mode: 'ap' },
+        'lost-write',
+      );
+      expect(counterexample).toMatchObject({ faults: [], addedRequestCount: 0 });
+      expect(replayed(counterexample).measures().lostWrites.length).toBeGreaterThan(0);
     });
   },
 );

@@ -150,9 +150,11 @@ describe('the root-cause analysis in the incident report', () => {
   ])(
     'the report attributes every affected request to one category of cause when the only problem is %s',
     (_, run, kind, reason) => {
-      const { classes, wrong, causes } = incidentOf(run);
+      const { countsByClass, unansweredOrInconsistent, causes } = incidentOf(run);
       expect(causes.map((cause) => cause.reason)).toContain(reason);
-      expect(Object.entries(classes).filter(([, count]) => count > 0)).toEqual([[kind, wrong]]);
+      expect(Object.entries(countsByClass).filter(([, count]) => count > 0)).toEqual([
+        [kind, unansweredOrInconsistent],
+      ]);
     },
   );
 
@@ -165,9 +167,12 @@ describe('the root-cause analysis in the incident report', () => {
       const { profile } = BUGS.find((bug) => bug.name === name)!;
       let found = null;
       for (let seed = 1; !found; seed++) found = trySeed(seed, profile, guarantee);
-      const { classes, broken } = incidentOf(found.run, found.run.scenario.duration);
-      expect(classes.bug).toBeGreaterThan(0);
-      expect(broken).toContain(guarantee);
+      const { countsByClass, violatedGuarantees } = incidentOf(
+        found.run,
+        found.run.scenario.duration,
+      );
+      expect(countsByClass.bug).toBeGreaterThan(0);
+      expect(violatedGuarantees).toContain(guarantee);
     },
   );
 
@@ -194,7 +199,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
         ...lostWrites.map(({ version }) => version),
       ]);
       expect(wrong.size).toBeGreaterThan(10);
-      expect(Object.values(incident.classes).reduce((a, b) => a + b)).toBe(wrong.size);
+      expect(Object.values(incident.countsByClass).reduce((a, b) => a + b)).toBe(wrong.size);
       const sorted = (ids: Iterable<number>): number[] => [...ids].sort((a, b) => a - b);
       const ofSites = incident.sites.flatMap((one) => [...one.unanswered, ...one.inconsistent]);
       expect(sorted(ofSites)).toEqual(sorted(wrong));
@@ -214,7 +219,9 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
       }
       expect(events[0]!.noticedAt! - at).toBe(kpis.timeToDetect);
       expect(kpis.falseAlarms).toBe(0);
-      const southern = suspicions.filter(({ until }) => until! > 7 * SECOND).map(({ by }) => by);
+      const southern = suspicions
+        .filter(({ until }) => until! > 7 * SECOND)
+        .map(({ observer }) => observer);
       expect(southern).toEqual(expect.arrayContaining(['nariman-point', 'worli']));
     });
   },
@@ -237,7 +244,7 @@ test('a consistency violation unrelated to a fault does not count as detecting t
 
 test('the incident report of a fault-free run has no alerts, no suspected replicas and no requests that went wrong', () => {
   expect(incidentOf(planted('cp', []))).toMatchObject({
-    wrong: 0,
+    unansweredOrInconsistent: 0,
     alerts: [],
     suspicions: [],
     events: [],

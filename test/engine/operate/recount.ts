@@ -14,9 +14,9 @@ export const RECOUNTED = ['suspicion', 'lag', 'violation', 'refusedWrites', 'err
 
 interface RecountedAlert {
   readonly name: AlertName;
-  readonly raised: number;
-  cleared: number | null;
-  isTrue: boolean;
+  readonly raisedAt: number;
+  clearedAt: number | null;
+  isTruePositive: boolean;
 }
 
 interface Suspicion {
@@ -281,11 +281,13 @@ export function recount(run: Run, until: number, limits: Thresholds) {
   const alerts: RecountedAlert[] = [];
   for (let time = TICK; time <= until; time += TICK) {
     for (const name of RECOUNTED) {
-      let open = alerts.find((one) => one.name === name && one.cleared === null);
+      let open = alerts.find((one) => one.name === name && one.clearedAt === null);
       if (signals[name](time) >= limits[name]) {
-        if (!open) alerts.push((open = { name, raised: time, cleared: null, isTrue: false }));
-        open.isTrue ||= name !== 'suspicion' || suspectedAt(time).some(({ isTrue }) => isTrue);
-      } else if (open && !isHeld[name]?.(time)) open.cleared = time;
+        if (!open)
+          alerts.push((open = { name, raisedAt: time, clearedAt: null, isTruePositive: false }));
+        open.isTruePositive ||=
+          name !== 'suspicion' || suspectedAt(time).some(({ isTrue }) => isTrue);
+      } else if (open && !isHeld[name]?.(time)) open.clearedAt = time;
     }
   }
   return { alerts, protocolAt: (time: number): string => secondOf(time).protocol };

@@ -46,7 +46,7 @@ describe('an outage in which no operation fails', () => {
       expect(valuesOf(FAILOVER_READINGS, simulated(run, until))['longestOutage']).toBeGreaterThan(
         8000,
       );
-      expect(alertsIn(incident, 'errors')[0]!.raised).toBeLessThan(ms(5500));
+      expect(alertsIn(incident, 'errors')[0]!.raisedAt).toBeLessThan(ms(5500));
       expect(alertsIn(incident, 'outage')).toHaveLength(1);
       expect(summary(incident)).toContain('Outage in pune');
     }
@@ -62,7 +62,7 @@ describe('an outage in which no operation fails', () => {
     const run = shop({ ...patient, service: { mode: 'bft' } }, cutBetween(1, 28));
     const first = simulated(run, UNTIL).history[0]!.invokedAt;
     const incident = reportOn(run);
-    expect(incident.wrong).toBe(0);
+    expect(incident.unansweredOrInconsistent).toBe(0);
     expect(incident.events[0]!.noticedAt! / SECOND).toBeCloseTo(first / SECOND + 5, 0);
     expect(summary(incident)).toContain('Outage in');
   });
@@ -80,7 +80,7 @@ describe('an outage in which no operation fails', () => {
 
   test('blames unsent requests on the partition while it lasts, and then on the backoff', () => {
     const { causes } = reportOn(shop({ service: { retry: RETRY } }, cutBetween(4, 14)));
-    const lastOf = (reason: string) => causes.find((one) => one.reason === reason)!.last;
+    const lastOf = (reason: string) => causes.find((one) => one.reason === reason)!.lastAt;
     expect(lastOf('no-quorum')).toBeLessThan(14 * SECOND);
     expect(lastOf('client-busy')).toBeGreaterThan(14 * SECOND);
   });
@@ -96,7 +96,7 @@ describe('requests further apart than the alerts’ window', () => {
     const incident = reportOn(run);
     for (const name of ['errors', 'refusedWrites', 'outage'] as const) {
       expect(alertsIn(incident, name), name).toHaveLength(1);
-      expect(alertsIn(incident, name)[0]!.cleared, name).toBeGreaterThan(34 * SECOND);
+      expect(alertsIn(incident, name)[0]!.clearedAt, name).toBeGreaterThan(34 * SECOND);
     }
   });
 
@@ -139,7 +139,7 @@ describe('a takeover across a partition', () => {
       { service: 'till', hosts: ['pune', 'nashik'], since: takeover.at, until },
     ]);
     expect(recoveryPoint).toBeGreaterThan(12_000);
-    expect(alertsIn(incident, 'splitBrain')).toMatchObject([{ raised: takeover.at }]);
+    expect(alertsIn(incident, 'splitBrain')).toMatchObject([{ raisedAt: takeover.at }]);
     expect(summary(incident)).toMatch(/pune and nashik were primaries at once for 12\./);
   });
 
@@ -253,10 +253,10 @@ test(
         .toMatchObject({ requests, overdue, unanswered: requests - availability.answered });
       expect
         .soft(
-          Object.values(incident.classes).reduce((a, b) => a + b),
+          Object.values(incident.countsByClass).reduce((a, b) => a + b),
           label,
         )
-        .toBe(incident.wrong);
+        .toBe(incident.unansweredOrInconsistent);
       calm.runUntil(UNTIL + 12 * SECOND);
       healthy.scenario.sites.forEach(({ id }, place) => {
         const found = silences(calm.simulation, hit.simulation, place);
@@ -266,7 +266,7 @@ test(
               site === id && since <= from && until >= Math.max(from, since + 5 * SECOND),
           );
           const isAlerted = alertsIn(incident, 'outage').some(
-            ({ raised, cleared }) => raised <= to + ms(100) && (cleared ?? Infinity) >= to,
+            ({ raisedAt, clearedAt }) => raisedAt <= to + ms(100) && (clearedAt ?? Infinity) >= to,
           );
           expect.soft([isReported, isAlerted], `${label}, ${id}, ${from}`).toEqual([true, true]);
         }

@@ -17,7 +17,7 @@ import type { Shop } from './shop.ts';
 
 function tested(options: Shop, name: BatteryCase['test'], seed = 7) {
   const plan = planBattery({ ...shop(options), seed });
-  const first = plan.cases.find((one) => one.test === name && one.about[0] !== '1');
+  const first = plan.cases.find((one) => one.test === name && one.failureTargets[0] !== '1');
   const runs = batteryRunsOf(
     plan,
     plan.cases.map((one) => (one === first ? incidentIn(one) : null)),

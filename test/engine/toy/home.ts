@@ -62,7 +62,7 @@ const protocol: Protocol<Types> = {
       if (record.kind === 'applied') apply(state, record.request, config);
       else
         for (const { key, value } of record.versions)
-          state.registers.cells.set(key, { value, index: ++state.applied });
+          state.registers.cells.set(key, { value, logIndex: ++state.applied });
     }
     return state;
   },
@@ -98,7 +98,11 @@ const protocol: Protocol<Types> = {
   deciders: () => ({ groups: [[HOME]], since: 0 }),
   held: ({ registers }, key) => registers.cells.get(key)?.value ?? NOTHING,
   versions: ({ registers }) =>
-    [...registers.cells].map(([key, { value, index }]) => ({ key, value, stamp: [index, 0] })),
+    [...registers.cells].map(([key, { value, logIndex }]) => ({
+      key,
+      value,
+      stamp: [logIndex, 0],
+    })),
   hintsFor: () => [],
 };
 

@@ -197,10 +197,14 @@ describe('the Metrics panel', () => {
 
   it('shows the checker’s verdict for a session guarantee, including `unknown`', () => {
     fc.assert(
-      fc.property(fc.nat(5), fc.nat(5), fc.nat(5), (violations, undecided, fresh) => {
+      fc.property(fc.nat(5), fc.nat(5), fc.nat(5), (violations, readsUndecided, fresh) => {
         const session = new SessionState();
-        const checked = violations + undecided + fresh;
-        Object.assign(session.duties['monotonic-reads'], { checked, undecided, violations });
+        const readsChecked = violations + readsUndecided + fresh;
+        Object.assign(session.guarantees['monotonic-reads'], {
+          readsChecked,
+          readsUndecided,
+          violations,
+        });
         const status = session.status('monotonic-reads');
         const painted = { broken: 'violated', held: 'ok', vacuous: 'unknown', unknown: 'unknown' };
         expect(painted[sessionStatusOf(status)]).toBe(status.verdict);

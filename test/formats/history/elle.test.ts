@@ -113,6 +113,6 @@ test('a stale read that is part of many dependency cycles is explained by the sh
 });
 
 test('a read of an empty list is displayed as read → []', () => {
-  const operation = { process: 1, f: 'read', key: null, asked: null, at: null } as const;
-  expect(operationNotation(en, { ...operation, answered: [], type: 'ok' })).toBe('read → []');
+  const operation = { process: 1, f: 'read', key: null, invokedValue: null, at: null } as const;
+  expect(operationNotation(en, { ...operation, returnedValue: [], type: 'ok' })).toBe('read → []');
 });

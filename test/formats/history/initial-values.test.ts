@@ -58,7 +58,7 @@ test('a linearizable register history passes without a declared initial value, o
     const text = JSON.stringify({ id: 'a', events: record(init, acts) });
     const verdict = text.includes('"ok"') ? 'ok' : 'unknown';
     const [judged] = read(text).map((one) => judgeRecord(one));
-    const isDoubted = judged?.kind === 'history' && judged.why === 'initial';
+    const isDoubted = judged?.kind === 'history' && judged.unknownBecause === 'initial';
     const isRewritten = acts.some(([, f, a, b]) => f !== 'read' && (f === 'cas' ? b : a) === init);
     expect(isDoubted && !isRewritten).toBe(false);
     expect(isDoubted ? judgedText(text, { init }) : judged).toMatchObject({
@@ -74,11 +74,11 @@ test('the initial value is inferred only from reads that precede every write', (
   expect(judged(write, reads(7))).toMatchObject({
     judgement: { verdict: 'violated', firstBad: 3 },
     // No read precedes the first write, so the initial value is assumed to be null.
-    assumed: { value: null },
+    inferredInitial: { value: null },
   });
   expect(judged(reads(7), write)).toMatchObject({
     judgement: { verdict: 'ok' },
-    assumed: { value: 7 },
+    inferredInitial: { value: 7 },
   });
 });
 

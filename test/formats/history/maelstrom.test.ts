@@ -156,7 +156,7 @@ describe.each([
     expect(converging.judgement.verdict).toBe('violated');
     expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);
     expect(JSON.parse(checkedJson([converging], en))).toMatchObject({ converges: model });
-    expect(judged(edn(...cases[2]![1].flat())).converges).toBeNull();
+    expect(judged(edn(...cases[2]![1].flat())).satisfiedEventualModel).toBeNull();
   });
 });
 
@@ -165,8 +165,8 @@ test.each([
   ['a counter', [add(4), add(5), reads(1, 5), reads(2, 9)]],
   ['a counter with an unacknowledged add', [add(4), add(5, 'info'), reads(1, 9), reads(2, 4)]],
 ])('a history is not reported as converging if its final reads differ: %s', (_, events) => {
-  const { judgement, converges } = judged(edn(...events.flat()));
-  expect([judgement.verdict, converges]).toEqual(['violated', null]);
+  const { judgement, satisfiedEventualModel } = judged(edn(...events.flat()));
+  expect([judgement.verdict, satisfiedEventualModel]).toEqual(['violated', null]);
 });
 
 test.each([

@@ -41,7 +41,7 @@ test.runIf(isThere).each([
       const [record] = read(write(readOne(line)));
       const judged = judgeRecord(record!);
       const found = judged.kind === 'history' ? judged.judgement.firstBad : judged;
-      expect(judged, id).not.toMatchObject({ why: 'initial' });
+      expect(judged, id).not.toMatchObject({ unknownBecause: 'initial' });
       return [id, found, firstBad];
     });
     expect(verdicts.filter(([, found, known]) => found !== known)).toEqual([]);

@@ -117,7 +117,7 @@ describe.each([
       ]);
       expect(judged(write(put('a'), fresh, doubtful))).toMatchObject({
         judgement: { verdict: 'unknown' },
-        why: 'ambiguous',
+        unknownBecause: 'ambiguous',
         warnings: [{ kind: 'unread-status' }],
       });
     },
@@ -132,7 +132,7 @@ describe.each([
     const lost = { Err: 'timeout' };
     expect(judged(write(put('a', lost), get(lost)))).toMatchObject({
       judgement: { verdict: 'unknown' },
-      why: 'unanswered',
+      unknownBecause: 'unanswered',
     });
     expect(verdictAndWarnings(write(put('a'), get(lost)))).toEqual(['ok', 'no-reads']);
   });

@@ -13,20 +13,20 @@ test('each key of an imported history can have a different inferred initial valu
   );
   expect(judged(text)).toMatchObject({
     judgement: { verdict: 'ok' },
-    assumed: { value: { rent: 40, food: 7 } },
+    inferredInitial: { value: { rent: 40, food: 7 } },
   });
 });
 
 describe('a history that reads a value whose only write failed', () => {
   const text = edn('0 invoke write 3', '0 fail write 3', '1 invoke read nil', '1 ok read 3');
   test('is a violation if no initial value is declared, because the checker then assumes that the initial value is null', () => {
-    const { judgement, assumed } = judged(text);
-    expect([judgement.verdict, assumed]).toEqual(['violated', { value: null }]);
+    const { judgement, inferredInitial } = judged(text);
+    expect([judgement.verdict, inferredInitial]).toEqual(['violated', { value: null }]);
   });
   test('is accepted if that value is declared as the initial value', () => {
     expect(judged(text, { init: 3 })).toMatchObject({
       judgement: { verdict: 'ok' },
-      assumed: null,
+      inferredInitial: null,
     });
   });
 });
@@ -134,7 +134,7 @@ test.each([
     );
     expect(judged(text)).toMatchObject({
       judgement: { model: 'bank', verdict: 'ok' },
-      assumed: { value: { a: 30, b: 20 } },
+      inferredInitial: { value: { a: 30, b: 20 } },
     });
   },
 );
@@ -227,7 +227,7 @@ describe('history import edge cases', () => {
 
   test('if the same element is appended to a list twice, the verdict is `unknown`', () => {
     const twice = judged(txn('[:append 1 7]', '[:append 1 7]', '[:r 1 [7]]'));
-    expect([twice.judgement.verdict, twice.why]).toEqual(['unknown', 'undecided']);
+    expect([twice.judgement.verdict, twice.unknownBecause]).toEqual(['unknown', 'undecided']);
   });
 
   test('reports `incompatible-order` if two transactions append to one list and each reads only its own element', () => {

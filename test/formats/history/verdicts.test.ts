@@ -40,7 +40,7 @@ describe('a verdict that rests on a guess', () => {
 
   test('is unknown for a later 0 too, unless a key that is never given 0 begins with it', () => {
     const events = [...done(0, 'read', '["k" nil]', '["k" 0]'), ...done(1, 'write', '["k" 0]')];
-    expect(judged(edn(...events)).why).toBe('initial');
+    expect(judged(edn(...events)).unknownBecause).toBe('initial');
     expect(
       judged(edn(...done(0, 'read', '["j" nil]', '["j" 0]'), ...events)).judgement.verdict,
     ).toBe('ok');
@@ -116,8 +116,8 @@ describe('balances in a list', () => {
 });
 
 describe('a promised model', () => {
-  const under = (text: string, ...promised: IsolationModel[]) =>
-    judgeRecord(read(text)[0]!, { promised });
+  const under = (text: string, ...requestedModels: IsolationModel[]) =>
+    judgeRecord(read(text)[0]!, { requestedModels });
   const STALE = [['[:append :a 1]'], ['[:r :a nil]']];
   const SKEW = ['[:r :x nil] [:append :y 1]', '[:r :y nil] [:append :x 1]'];
 
@@ -135,7 +135,7 @@ describe('a promised model', () => {
     expect(under(text, holding)).toMatchObject({ judgement: { verdict: 'ok' }, explanation: null });
     expect(under(text, holding, violated)).toMatchObject({
       judgement: { verdict: 'violated' },
-      promised: [violated],
+      requestedModels: [violated],
     });
   });
 
@@ -147,7 +147,7 @@ describe('a promised model', () => {
 
   test('is not confirmed by a history that cannot show it', () => {
     expect(under(edn('0 ok txn [[:w :x 1]]'), 'strict-serializable')).toMatchObject({
-      why: 'untimed',
+      unknownBecause: 'untimed',
     });
     expect(recordVerdict(under(edn(...done(0, 'write', '1')), 'serializable'))).toBe('broken');
   });

@@ -211,7 +211,10 @@ export class Cluster {
 
   restart(id: ReplicaId): void {
     const seat = this.seat(id);
-    const config = { ...this.config, ...(this.brings && { brings: this.brings[id], since: 0 }) };
+    const config = {
+      ...this.config,
+      ...(this.brings && { preSwitchVersions: this.brings[id], switchedAt: 0 }),
+    };
     seat.state = this.protocol.boot(id, config, seat.journal);
     this.step(id, { kind: 'started', now: this.clock(id) });
   }

@@ -18,16 +18,16 @@ export interface SetJudged extends InvariantJudgement<SetBreach> {
 interface Element {
   readonly id: string;
   /** `of` is the element's value as JSON. `key` is the key of the set that contains the element. */
-  readonly of: string;
+  readonly valueJson: string;
   readonly key: string | null;
-  /** `known` is the index of the first event that showed this element was in the set; `by` is its operation. */
-  readonly known: number;
-  readonly by: number;
+  /** `firstSeenIndex` is the index of the first event that showed this element was in the set; `firstSeenBy` is its operation. */
+  readonly firstSeenIndex: number;
+  readonly firstSeenBy: number;
 }
 
 interface ReadResult {
   readonly read: RecordedOperation;
-  readonly shown: ReadonlySet<Element>;
+  readonly returnedElements: ReadonlySet<Element>;
 }
 
 const idOf = ({ key }: RecordedOperation, value: unknown): string => JSON.stringify([key, value]);
@@ -37,10 +37,12 @@ export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
   const { elements, duplicates } = elementsOf(answers);
   const reads = new Map<string | null, ReadResult[]>();
   for (const read of answers.filter(({ f }) => f === 'read').toSorted((a, b) => a.call - b.call)) {
-    const shown = new Set(valuesIn(read).map((value) => elements.get(idOf(read, value))!));
+    const returnedElements = new Set(
+      valuesIn(read).map((value) => elements.get(idOf(read, value))!),
+    );
     const same = reads.get(read.key);
-    if (same) same.push({ read, shown });
-    else reads.set(read.key, [{ read, shown }]);
+    if (same) same.push({ read, returnedElements });
+    else reads.set(read.key, [{ read, returnedElements }]);
   }
   // Elements that may have been removed need not appear in reads.
   const removed = new Set(
@@ -52,9 +54,9 @@ export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
   for (const element of required) {
     let missed: RecordedOperation | null = null;
     let last: RecordedOperation | null = null;
-    for (const { read, shown } of reads.get(element.key) ?? []) {
-      const there = shown.has(element);
-      if (!there && read.call <= element.known) continue;
+    for (const { read, returnedElements } of reads.get(element.key) ?? []) {
+      const there = returnedElements.has(element);
+      if (!there && read.call <= element.firstSeenIndex) continue;
       last = read;
       if (!there) missed = read;
     }
@@ -77,7 +79,13 @@ function elementsOf(answers: readonly RecordedOperation[]) {
       const id = idOf(answer, value);
       let element = elements.get(id);
       if (!element) {
-        element = { id, of: JSON.stringify(value), key, known: end, by: index };
+        element = {
+          id,
+          valueJson: JSON.stringify(value),
+          key,
+          firstSeenIndex: end,
+          firstSeenBy: index,
+        };
         elements.set(id, element);
       }
       if (shown.has(id)) duplicates.push(breachOf('duplicate', element, index));
@@ -92,8 +100,19 @@ function valuesIn({ f, asked, answered }: RecordedOperation): readonly unknown[]
   return f === 'add' ? [asked] : [];
 }
 
-function breachOf(kind: SetBreach, { of, by }: Element, at: number): Breach<SetBreach> {
-  return { kind, at, blame: by === at ? [] : [by], of, found: null, expected: null };
+function breachOf(
+  kind: SetBreach,
+  { valueJson, firstSeenBy }: Element,
+  at: number,
+): Breach<SetBreach> {
+  return {
+    kind,
+    at,
+    blame: firstSeenBy === at ? [] : [firstSeenBy],
+    of: valueJson,
+    found: null,
+    expected: null,
+  };
 }
 
 export function judgeUniqueIds(

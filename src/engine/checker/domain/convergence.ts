@@ -49,7 +49,7 @@ type Operations = readonly RecordedOperation[];
 interface Findings {
   readonly unexpected: readonly ConvergenceBreach[];
   /** Returns a violation for each read that lacks an element which was acknowledged or seen before it began. */
-  stale(reads: Operations): readonly ConvergenceBreach[];
+  staleReadBreaches(reads: Operations): readonly ConvergenceBreach[];
 }
 
 export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement {
@@ -74,14 +74,15 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
     const acknowledged = adds.filter(({ type }) => type === 'ok');
     const rest = acknowledged.reduce((last, { end }) => Math.max(last, end), -1);
     for (const divergence of findings.unexpected) found.push(divergence);
-    for (const divergence of findings.stale(final)) {
+    for (const divergence of findings.staleReadBreaches(final)) {
       if (marked.length > 0 || operations[divergence.read]!.call > rest) found.push(divergence);
       else isUnsettled = true;
     }
     const last = marked.length > 0 ? marked : reads;
     const lastOfEach = [...new Map(last.map((read) => [read.process, read])).values()];
     const atRest = lastOfEach.filter(({ call }) => call > rest);
-    for (const { read } of findings.stale(atRest)) behind.add(operations[read]!.process);
+    for (const { read } of findings.staleReadBreaches(atRest))
+      behind.add(operations[read]!.process);
     isDiffering ||= new Set(atRest.map(stateOf)).size > 1;
     unchecked += acknowledged.filter(({ end }) => end > lastCall).length;
     isRead ||= reads.length > 0;
@@ -113,47 +114,49 @@ function stateOf({ answered }: RecordedOperation): string {
 interface Element {
   readonly value: unknown;
   /** Event index at which the element's first add was invoked; -1 for an initial element. */
-  readonly call: number;
+  readonly firstAddIndex: number;
   /**
    * The earliest-completing operation that proves the element is in the set: its acknowledged add, or a read that
    * returned it. Null if there is none, or if the element was there from the start.
    */
-  source: RecordedOperation | null;
+  earliestWitness: RecordedOperation | null;
 }
 
 function ofSet(first: readonly unknown[], adds: Operations, reads: Operations): Findings {
   const elements = new Map<unknown, Element>(
-    first.map((value) => [valueKeyOf(value), { value, call: -1, source: null }]),
+    first.map((value) => [valueKeyOf(value), { value, firstAddIndex: -1, earliestWitness: null }]),
   );
   const shows = (element: Element, by: RecordedOperation): void => {
-    if (element.call >= 0 && by.end < (element.source?.end ?? Infinity)) element.source = by;
+    if (element.firstAddIndex >= 0 && by.end < (element.earliestWitness?.end ?? Infinity))
+      element.earliestWitness = by;
   };
   for (const add of adds) {
-    const { asked: value, call } = add;
+    const { asked: value, call: firstAddIndex } = add;
     if (!elements.has(valueKeyOf(value)))
-      elements.set(valueKeyOf(value), { value, call, source: null });
+      elements.set(valueKeyOf(value), { value, firstAddIndex, earliestWitness: null });
     shows(elements.get(valueKeyOf(value))!, add);
   }
   const unexpected: ConvergenceBreach[] = [];
   for (const read of reads) {
     for (const value of read.answered as readonly unknown[]) {
       const element = elements.get(valueKeyOf(value));
-      if (element && element.call < read.end) shows(element, read);
+      if (element && element.firstAddIndex < read.end) shows(element, read);
       else unexpected.push({ kind: 'unexpected', read: read.index, source: null, value });
     }
   }
-  const stale = (those: Operations): ConvergenceBreach[] =>
+  const staleReadBreaches = (those: Operations): ConvergenceBreach[] =>
     those.flatMap(({ index: read, answered, call: began }) => {
       const shown = new Set((answered as readonly unknown[]).map(valueKeyOf));
-      for (const [name, { value, call, source }] of elements) {
-        const isKnown = call < 0 || (source !== null && source.end < began);
+      for (const [name, { value, firstAddIndex, earliestWitness }] of elements) {
+        const isKnown =
+          firstAddIndex < 0 || (earliestWitness !== null && earliestWitness.end < began);
         if (isKnown && !shown.has(name)) {
-          return [{ kind: 'diverged', read, source: source?.index ?? null, value }];
+          return [{ kind: 'diverged', read, source: earliestWitness?.index ?? null, value }];
         }
       }
       return [];
     });
-  return { unexpected, stale };
+  return { unexpected, staleReadBreaches };
 }
 
 /**
@@ -187,9 +190,9 @@ function ofCounter(first: number, adds: Operations, reads: Operations): Findings
       unexpected.push({ kind: 'unexpected', read, source: null, value: null });
     }
   }
-  const stale = (those: Operations): ConvergenceBreach[] =>
+  const staleReadBreaches = (those: Operations): ConvergenceBreach[] =>
     counterBreaches(first, adds, those).map(({ at: read, expected: value }) => {
       return { kind: 'diverged', read, source: null, value };
     });
-  return { unexpected, stale };
+  return { unexpected, staleReadBreaches };
 }

@@ -12,9 +12,13 @@ import type { Breach, InvariantJudgement } from './invariant.ts';
 export type QueueBreach = 'unexpected' | 'duplicated' | 'lost';
 
 interface Item {
-  /** Enqueues of this item that may have taken effect. `done` is true for acknowledged ones. */
-  readonly put: { readonly at: number; readonly done: boolean; readonly end: number }[];
-  readonly taken: number[];
+  /** Enqueues of this item that may have taken effect. `isAcknowledged` is true for acknowledged ones. */
+  readonly enqueues: {
+    readonly at: number;
+    readonly isAcknowledged: boolean;
+    readonly end: number;
+  }[];
+  readonly dequeues: number[];
 }
 
 export function judgeQueue(
@@ -33,10 +37,10 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
   const itemOf = (value: unknown): Item => {
     const name = JSON.stringify(value);
     let item = items.get(name);
-    if (!item) items.set(name, (item = { put: [], taken: [] }));
+    if (!item) items.set(name, (item = { enqueues: [], dequeues: [] }));
     return item;
   };
-  for (const value of init) itemOf(value).put.push({ at: -1, done: true, end: -1 });
+  for (const value of init) itemOf(value).enqueues.push({ at: -1, isAcknowledged: true, end: -1 });
   // A dequeue with unknown outcome may have removed any one item, and a drain any number.
   const open = operations
     .filter(({ f, type }) => f !== 'enqueue' && type === 'info')
@@ -45,26 +49,27 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
   let emptied = -1;
   for (const { index, f, type, asked, answered, call, end } of operations) {
     if (f === 'enqueue') {
-      if (type !== 'fail') itemOf(asked).put.push({ at: index, done: type === 'ok', end });
+      if (type !== 'fail')
+        itemOf(asked).enqueues.push({ at: index, isAcknowledged: type === 'ok', end });
       continue;
     }
     if (type !== 'ok') continue;
     const returned = f === 'drain' ? (answered as readonly unknown[]) : [answered];
-    for (const value of returned) if (value !== null) itemOf(value).taken.push(index);
+    for (const value of returned) if (value !== null) itemOf(value).dequeues.push(index);
     if ((f === 'drain' || answered === null) && call > emptyAt) [emptyAt, emptied] = [call, index];
   }
   const breaches: Breach<QueueBreach>[] = [];
   let lost = 0;
-  for (const [name, { put, taken }] of items) {
+  for (const [name, { enqueues, dequeues }] of items) {
     const of = name.replace(/^"(.*)"$/, '$1');
-    const rest = { of, found: taken.length, expected: put.length };
-    const [at, ...others] = taken.toReversed();
-    if (put.length === 0) breaches.push({ kind: 'unexpected', at: at!, blame: [], ...rest });
-    else if (taken.length > put.length) {
+    const rest = { of, found: dequeues.length, expected: enqueues.length };
+    const [at, ...others] = dequeues.toReversed();
+    if (enqueues.length === 0) breaches.push({ kind: 'unexpected', at: at!, blame: [], ...rest });
+    else if (dequeues.length > enqueues.length) {
       breaches.push({ kind: 'duplicated', at: at!, blame: others, ...rest });
     } else {
-      const certain = put.filter(({ done, end }) => done && end < emptyAt);
-      if (certain.length <= taken.length || ++lost <= open) continue;
+      const certain = enqueues.filter(({ isAcknowledged, end }) => isAcknowledged && end < emptyAt);
+      if (certain.length <= dequeues.length || ++lost <= open) continue;
       const blame = certain.flatMap((each) => (each.at < 0 ? [] : [each.at])).slice(0, 1);
       breaches.push({ kind: 'lost', at: emptied, blame, ...rest });
     }

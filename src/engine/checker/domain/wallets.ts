@@ -42,7 +42,7 @@ export function judgeBookings(
 
 interface Stock {
   /** Upper bound on the money or stock that was ever available under this key. */
-  there: number;
+  maxAvailable: number;
   sold: number;
   readonly sales: { readonly at: number; readonly amount: number }[];
 }
@@ -60,20 +60,21 @@ export function judgeSales(
   );
   const breaches: Breach<'overselling'>[] = [];
   let checked = 0;
-  for (const { record, at, isAnswer } of momentsOf(records)) {
+  for (const { record, at, isCompletion } of momentsOf(records)) {
     const { op, service, outcome } = record;
     const name = `${service}/${op.key}`;
     if (op.f !== 'update' || op.change.kind === 'act') continue;
     if (outcome === 'failed' || written.has(name)) continue;
     let stock = stocks.get(name);
-    if (!stock) stocks.set(name, (stock = { there: initial(service, op.key), sold: 0, sales: [] }));
+    if (!stock)
+      stocks.set(name, (stock = { maxAvailable: initial(service, op.key), sold: 0, sales: [] }));
     const { kind, amount } = op.change;
     // An add may take effect as soon as it is invoked; a payment is certain only once acknowledged.
-    if (kind === 'add' && !isAnswer) stock.there += Math.max(amount, 0);
-    if (kind !== 'pay' || !isAnswer || outcome !== 'ok') continue;
+    if (kind === 'add' && !isCompletion) stock.maxAvailable += Math.max(amount, 0);
+    if (kind !== 'pay' || !isCompletion || outcome !== 'ok') continue;
     checked++;
     stock.sold += amount;
-    const { there: expected, sold: found, sales } = stock;
+    const { maxAvailable: expected, sold: found, sales } = stock;
     if (found > expected) {
       const blame = fewestSalesExceeding(sales, expected - amount);
       breaches.push({ kind: 'overselling', at, blame, of: op.key, found, expected });
@@ -97,14 +98,14 @@ function fewestSalesExceeding(sales: Stock['sales'], left: number): readonly num
 interface Moment {
   readonly record: OperationRecord;
   readonly at: number;
-  readonly isAnswer: boolean;
+  readonly isCompletion: boolean;
 }
 
 function momentsOf(records: readonly OperationRecord[]): readonly Moment[] {
   const moments: Moment[] = [];
   records.forEach((record, at) => {
-    moments[record.invokedIndex] = { record, at, isAnswer: false };
-    if (record.outcome !== null) moments[record.finishedIndex] = { record, at, isAnswer: true };
+    moments[record.invokedIndex] = { record, at, isCompletion: false };
+    if (record.outcome !== null) moments[record.finishedIndex] = { record, at, isCompletion: true };
   });
   return moments.filter(() => true);
 }

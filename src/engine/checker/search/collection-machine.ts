@@ -10,47 +10,52 @@ const MORE_CHARACTERS = 400;
 const CHARACTERS_A_STEP = 100;
 
 export class CollectionMachine<State> implements Machine {
-  readonly initial = 0;
+  readonly initialState = 0;
   readonly tasks: readonly SearchTask[];
-  private characters = 0;
-  private readonly object: Sequential<State>;
+  private storedCharacters = 0;
+  private readonly specification: Sequential<State>;
   private readonly states: State[];
-  private readonly stateNumbers = new Numbering();
+  private readonly stateIds = new Numbering();
   /** The distinct operations. Those with equal arguments and results share one entry. */
   private readonly operations: RecordedOperation[] = [];
-  private readonly wanted: unknown[] = [];
-  private readonly wantNumbers = new Numbering();
+  private readonly requiredValuesById: unknown[] = [];
+  private readonly requiredValueIds = new Numbering();
   /** Memoized results of `step` and `wants`, by state and action. */
   private readonly transitions: Map<number, number>[] = [new Map()];
   private readonly wantsByState: Map<number, readonly number[]>[] = [new Map()];
 
   constructor(object: Sequential<State>, operations: readonly RecordedOperation[]) {
-    this.object = object;
-    this.states = [object.initial];
-    this.stateNumbers.of(JSON.stringify(object.initial));
+    this.specification = object;
+    this.states = [object.initialState];
+    this.stateIds.idOf(JSON.stringify(object.initialState));
     const actions = new Numbering();
     this.tasks = operations
       .filter((operation) => operation.type !== 'fail' && !this.isUnansweredRead(operation))
       .map((operation) => {
-        const { f, type, asked, answered, call, end } = operation;
-        const action = actions.of(JSON.stringify([f, type, asked, answered]));
-        this.operations[action] ??= operation;
-        return { action, call, end, expires: end === Infinity ? object.expires?.(operation) : end };
+        const { f, type, asked, answered, call: invokeIndex, end: completeIndex } = operation;
+        const actionId = actions.idOf(JSON.stringify([f, type, asked, answered]));
+        this.operations[actionId] ??= operation;
+        return {
+          actionId,
+          invokeIndex,
+          completeIndex,
+          expiryIndex: completeIndex === Infinity ? object.expiryIndex?.(operation) : completeIndex,
+        };
       });
   }
 
-  get effort(): number {
-    return Math.floor(this.characters / CHARACTERS_A_STEP);
+  get memoryCost(): number {
+    return Math.floor(this.storedCharacters / CHARACTERS_A_STEP);
   }
 
   step(state: number, action: number): number {
     const known = this.transitions[state]!.get(action);
     if (known !== undefined) return known;
-    const after = this.object.after(this.states[state]!, this.operations[action]!);
+    const after = this.specification.apply(this.states[state]!, this.operations[action]!);
     const text = JSON.stringify(after);
-    const nextState = after === undefined ? IMPOSSIBLE : this.stateNumbers.of(text);
+    const nextState = after === undefined ? IMPOSSIBLE : this.stateIds.idOf(text);
     if (nextState === this.states.length) {
-      this.characters += text.length + MORE_CHARACTERS;
+      this.storedCharacters += text.length + MORE_CHARACTERS;
       this.states.push(after!);
       this.transitions.push(new Map());
       this.wantsByState.push(new Map());
@@ -59,28 +64,32 @@ export class CollectionMachine<State> implements Machine {
     return nextState;
   }
 
-  looks(action: number): boolean {
-    return this.object.looks(this.operations[action]!);
+  isReadOnly(action: number): boolean {
+    return this.specification.isReadOnly(this.operations[action]!);
   }
 
-  wants(state: number, action: number): readonly number[] {
+  requiredValues(state: number, action: number): readonly number[] {
     const known = this.wantsByState[state]!.get(action);
     if (known) return known;
-    const wants = this.object.wants?.(this.states[state]!, this.operations[action]!) ?? [];
+    const wants =
+      this.specification.requiredValues?.(this.states[state]!, this.operations[action]!) ?? [];
     const numbers = wants.map((want) => {
-      const number = this.wantNumbers.of(JSON.stringify(want));
-      this.wanted[number] = want;
+      const number = this.requiredValueIds.idOf(JSON.stringify(want));
+      this.requiredValuesById[number] = want;
       return number;
     });
     this.wantsByState[state]!.set(action, numbers);
     return numbers;
   }
 
-  gives(action: number, want: number): boolean {
-    return this.object.gives?.(this.operations[action]!, this.wanted[want]) === true;
+  writesValue(action: number, want: number): boolean {
+    return (
+      this.specification.writesValue?.(this.operations[action]!, this.requiredValuesById[want]) ===
+      true
+    );
   }
 
   private isUnansweredRead(operation: RecordedOperation): boolean {
-    return this.object.looks(operation) && operation.type !== 'ok';
+    return this.specification.isReadOnly(operation) && operation.type !== 'ok';
   }
 }

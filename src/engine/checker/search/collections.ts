@@ -6,15 +6,15 @@ import { firstUnder } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 
 export interface Sequential<State> {
-  readonly initial: State;
+  readonly initialState: State;
   /** The state after `operation`, or undefined if its result is impossible. An unknown outcome allows any result. */
-  after(state: State, operation: RecordedOperation): State | undefined;
-  looks(operation: RecordedOperation): boolean;
+  apply(state: State, operation: RecordedOperation): State | undefined;
+  isReadOnly(operation: RecordedOperation): boolean;
   /** A pruning hint for the search: the values that must be written before `operation` is legal in `state`. */
-  wants?(state: State, operation: RecordedOperation): readonly unknown[];
-  gives?(operation: RecordedOperation, want: unknown): boolean;
+  requiredValues?(state: State, operation: RecordedOperation): readonly unknown[];
+  writesValue?(operation: RecordedOperation, want: unknown): boolean;
   /** For an operation of unknown outcome, the event index after which it has no visible effect. Prunes the search. */
-  expires?(operation: RecordedOperation): number;
+  expiryIndex?(operation: RecordedOperation): number;
 }
 
 type Operations = readonly RecordedOperation[];
@@ -44,27 +44,28 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
     return answers[low]?.startsWith(text) === true;
   };
   return {
-    initial: init as string,
-    looks: isGet,
-    after(state, { f, asked, answered }) {
+    initialState: init as string,
+    isReadOnly: isGet,
+    apply(state, { f, asked, answered }) {
       if (f === 'get') return state === answered ? state : undefined;
       if (f === 'append' && state === null) return null;
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return leadsOn(text) ? text : null;
     },
     // Appends only extend the string. So if `state` is not a prefix of the read's result, a `put` must come first.
-    wants: (state, { answered }) =>
+    requiredValues: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
-    gives: ({ f, asked }, answer) => f === 'put' && (answer as string).startsWith(asked as string),
+    writesValue: ({ f, asked }, answer) =>
+      f === 'put' && (answer as string).startsWith(asked as string),
   };
 }
 
 /** A FIFO queue. A dequeue that returned null found the queue empty. */
 export function queue(init: unknown): Sequential<readonly unknown[]> {
   return {
-    initial: init as readonly unknown[],
-    looks: () => false,
-    after(state, { f, type, asked, answered }) {
+    initialState: init as readonly unknown[],
+    isReadOnly: () => false,
+    apply(state, { f, type, asked, answered }) {
       if (f === 'enqueue') return [...state, asked];
       const right = type === 'info' || same(answered, state[0] ?? null);
       return right ? state.slice(1) : undefined;
@@ -92,9 +93,9 @@ export function bag(init: unknown): Sequential<readonly string[]> {
     return 2 * left > state.length ? undefined : state.slice(0, state.length - 2 * left);
   };
   return {
-    initial: (init as readonly unknown[]).map(text).sort(),
-    looks: () => false,
-    after(state, { f, type, asked, answered }) {
+    initialState: (init as readonly unknown[]).map(text).sort(),
+    isReadOnly: () => false,
+    apply(state, { f, type, asked, answered }) {
       if (f === 'enqueue') return [...state, text(asked)].sort();
       const taken = f === 'drain' ? state.map(() => TAKEN) : [TAKEN];
       if (type === 'info') return [...taken, ...state];
@@ -110,29 +111,29 @@ export function sequentialSet(init: unknown): Sequential<readonly string[]> {
   const texts = (members: unknown): string[] =>
     (members as readonly unknown[]).map((member) => JSON.stringify(member)).sort();
   return {
-    initial: texts(init),
-    looks: isRead,
-    after(state, { f, asked, answered }) {
+    initialState: texts(init),
+    isReadOnly: isRead,
+    apply(state, { f, asked, answered }) {
       if (f === 'read') return same(texts(answered), state) ? state : undefined;
       const others = state.filter((member) => member !== JSON.stringify(asked));
       return f === 'add' ? [...others, JSON.stringify(asked)].sort() : others;
     },
-    wants(state, { answered }) {
+    requiredValues(state, { answered }) {
       const [returned, there] = [new Set(texts(answered)), new Set(state)];
       return [
         ...[...returned].filter((member) => !there.has(member)).map((member) => ['add', member]),
         ...state.filter((member) => !returned.has(member)).map((member) => ['remove', member]),
       ];
     },
-    gives: ({ f, asked }, want) => same([f, JSON.stringify(asked)], want),
+    writesValue: ({ f, asked }, want) => same([f, JSON.stringify(asked)], want),
   };
 }
 
 export function sequentialCounter(init: unknown): Sequential<number> {
   return {
-    initial: init as number,
-    looks: isRead,
-    after(state, { f, asked, answered }) {
+    initialState: init as number,
+    isReadOnly: isRead,
+    apply(state, { f, asked, answered }) {
       if (f === 'read') return state === answered ? state : undefined;
       return state + (asked as number);
     },
@@ -148,9 +149,9 @@ export function bank(init: unknown, operations: Operations): Sequential<Table | 
   const known = answers.reduce((first, { end }) => Math.min(first, end), Infinity);
   const mayBeFirst = new Set(answers.filter(({ call }) => call < known));
   return {
-    initial: init as Table | null,
-    looks: (operation) => isRead(operation) && !mayBeFirst.has(operation),
-    after(state, { f, asked, answered }) {
+    initialState: init as Table | null,
+    isReadOnly: (operation) => isRead(operation) && !mayBeFirst.has(operation),
+    apply(state, { f, asked, answered }) {
       if (state === null) return f === 'read' ? sorted(answered as Table) : null;
       if (f === 'read') return same(sorted(answered as Table), sorted(state)) ? state : undefined;
       const { from, to, amount } = asked as { from: string; to: string; amount: number };
@@ -163,7 +164,7 @@ export function bank(init: unknown, operations: Operations): Sequential<Table | 
 }
 
 interface Step {
-  readonly reads: boolean;
+  readonly isReadStep: boolean;
   readonly key: string;
   readonly value: string;
 }
@@ -180,11 +181,12 @@ export function multiRegister(
   const steps = new Map(operations.map((operation) => [operation, stepsOf(operation, isNilSeen)]));
   const name = ({ key, value }: Step): string => JSON.stringify([key, value]);
   const returned = new Set(
-    [...steps.values()].flatMap((each) => each.filter(({ reads }) => reads).map(name)),
+    [...steps.values()].flatMap((each) => each.filter(({ isReadStep }) => isReadStep).map(name)),
   );
   const lastRead = new Map<string, number>();
   for (const [{ end }, each] of steps) {
-    for (const { reads, key } of each) if (reads) lastRead.set(key, Math.max(end, readUntil(key)));
+    for (const { isReadStep, key } of each)
+      if (isReadStep) lastRead.set(key, Math.max(end, readUntil(key)));
   }
   function readUntil(key: string): number {
     return lastRead.get(key) ?? -1;
@@ -192,31 +194,32 @@ export function multiRegister(
   const valueIn = (state: Readonly<Record<string, string | null>>, key: string) =>
     Object.hasOwn(state, key) ? state[key] : JSON.stringify(firstUnder(init, key));
   return {
-    initial: {},
-    looks: (operation) => steps.get(operation)!.every(({ reads }) => reads),
-    after(state, operation) {
+    initialState: {},
+    isReadOnly: (operation) => steps.get(operation)!.every(({ isReadStep }) => isReadStep),
+    apply(state, operation) {
       const after = { ...state };
       for (const step of steps.get(operation)!) {
-        const { reads, key, value } = step;
-        if (!reads) after[key] = returned.has(name(step)) ? value : null;
+        const { isReadStep, key, value } = step;
+        if (!isReadStep) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
       // To keep the state small, drop keys that are never read again. Skip this for a read-only transaction, because
       // the search assumes that it leaves the state unchanged.
-      if (this.looks(operation)) return state;
+      if (this.isReadOnly(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));
     },
-    expires: (operation) => Math.max(-1, ...steps.get(operation)!.map(({ key }) => readUntil(key))),
-    wants(state, operation) {
+    expiryIndex: (operation) =>
+      Math.max(-1, ...steps.get(operation)!.map(({ key }) => readUntil(key))),
+    requiredValues(state, operation) {
       const own = new Set<string>();
-      return steps.get(operation)!.filter(({ reads, key, value }) => {
-        if (!reads) own.add(key);
-        return reads && !own.has(key) && valueIn(state, key) !== value;
+      return steps.get(operation)!.filter(({ isReadStep, key, value }) => {
+        if (!isReadStep) own.add(key);
+        return isReadStep && !own.has(key) && valueIn(state, key) !== value;
       });
     },
-    gives: (operation, want) =>
-      steps.get(operation)!.some((step) => !step.reads && name(step) === name(want as Step)),
+    writesValue: (operation, want) =>
+      steps.get(operation)!.some((step) => !step.isReadStep && name(step) === name(want as Step)),
   };
 }
 
@@ -228,12 +231,14 @@ function stepsOf(
   return ((returned ? answered : asked) as readonly (readonly unknown[])[])
     .map(([f, key, value]) => {
       return {
-        reads: f === 'read' || f === 'r',
+        isReadStep: f === 'read' || f === 'r',
         key: String(key),
         value: JSON.stringify(value ?? null),
       };
     })
-    .filter(({ reads, value }) => !reads || (returned && (isNilSeen || value !== 'null')));
+    .filter(
+      ({ isReadStep, value }) => !isReadStep || (returned && (isNilSeen || value !== 'null')),
+    );
 }
 
 /** Sorts the keys so that equal tables serialise identically. */

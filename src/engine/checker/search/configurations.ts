@@ -14,10 +14,10 @@ export class Configurations {
    * The hash table's entries, packed one after another. Layout of an entry: offset of the next entry in its bucket,
    * hash, `same.length`, then the contents of `same` and `spent` (the arguments of `add`).
    */
-  private store = new Int32Array(1024);
+  private packedEntries = new Int32Array(1024);
   /** Counts comparisons with stored configurations, the main cost when many operations have unknown outcomes. */
-  compared = 0;
-  private used = 1;
+  comparisonCount = 0;
+  private usedLength = 1;
   private count = 0;
 
   /**
@@ -26,52 +26,56 @@ export class Configurations {
    */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);
-    const { store } = this;
-    for (let at = this.buckets[hash & (this.buckets.length - 1)]!; at !== 0; at = store[at]!) {
-      this.compared++;
-      if (store[at + 1] === hash && this.covers(at, same, spent)) return false;
+    const { packedEntries } = this;
+    for (
+      let at = this.buckets[hash & (this.buckets.length - 1)]!;
+      at !== 0;
+      at = packedEntries[at]!
+    ) {
+      this.comparisonCount++;
+      if (packedEntries[at + 1] === hash && this.subsumes(at, same, spent)) return false;
     }
-    if (this.used < MOST) this.insert(hash, same, spent);
+    if (this.usedLength < MOST) this.insert(hash, same, spent);
     return true;
   }
 
-  private covers(at: number, same: readonly number[], spent: readonly number[]): boolean {
-    const { store } = this;
-    if (store[at + 2] !== same.length) return false;
+  private subsumes(at: number, same: readonly number[], spent: readonly number[]): boolean {
+    const { packedEntries } = this;
+    if (packedEntries[at + 2] !== same.length) return false;
     let from = at + HEADER;
-    for (const each of same) if (store[from++] !== each) return false;
-    for (const each of spent) if (store[from++]! > each) return false;
+    for (const each of same) if (packedEntries[from++] !== each) return false;
+    for (const each of spent) if (packedEntries[from++]! > each) return false;
     return true;
   }
 
   private insert(hash: number, same: readonly number[], spent: readonly number[]): void {
     const size = HEADER + same.length + spent.length;
-    if (this.used + size > this.store.length) {
-      const larger = new Int32Array(2 * this.store.length + size);
-      larger.set(this.store);
-      this.store = larger;
+    if (this.usedLength + size > this.packedEntries.length) {
+      const larger = new Int32Array(2 * this.packedEntries.length + size);
+      larger.set(this.packedEntries);
+      this.packedEntries = larger;
     }
     if (++this.count > this.buckets.length) this.rehash();
-    const at = this.used;
+    const at = this.usedLength;
     const bucket = hash & (this.buckets.length - 1);
-    this.store[at] = this.buckets[bucket]!;
-    this.store[at + 1] = hash;
-    this.store[at + 2] = same.length;
-    this.store.set(same, at + HEADER);
-    this.store.set(spent, at + HEADER + same.length);
+    this.packedEntries[at] = this.buckets[bucket]!;
+    this.packedEntries[at + 1] = hash;
+    this.packedEntries[at + 2] = same.length;
+    this.packedEntries.set(same, at + HEADER);
+    this.packedEntries.set(spent, at + HEADER + same.length);
     this.buckets[bucket] = at;
-    this.used += size;
+    this.usedLength += size;
   }
 
   private rehash(): void {
-    const { store } = this;
+    const { packedEntries } = this;
     const old = this.buckets;
     this.buckets = new Int32Array(4 * old.length);
     for (const first of old) {
       for (let at = first; at !== 0;) {
-        const next = store[at]!;
-        const bucket = store[at + 1]! & (this.buckets.length - 1);
-        store[at] = this.buckets[bucket]!;
+        const next = packedEntries[at]!;
+        const bucket = packedEntries[at + 1]! & (this.buckets.length - 1);
+        packedEntries[at] = this.buckets[bucket]!;
         this.buckets[bucket] = at;
         at = next;
       }

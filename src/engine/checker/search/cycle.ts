@@ -10,17 +10,17 @@ type Operations = readonly RecordedOperation[];
 
 /** Operation `by` read the value of `key` written by operation `of` (null: the initial value). */
 interface Observation {
-  readonly by: number;
+  readonly reader: number;
   readonly key: string;
-  readonly of: number | null;
+  readonly writer: number | null;
 }
 
 interface Write {
-  readonly by: number;
+  readonly writer: number;
   readonly key: string;
   readonly value: unknown;
-  readonly call: number;
-  readonly end: number;
+  readonly invokeIndex: number;
+  readonly completeIndex: number;
 }
 
 /** Skip the cycle search above this many operations, because a longer cycle would be unreadable. */
@@ -41,18 +41,23 @@ export function orderingCycleOf(
   const observations = writes && observationsIn(model, init, operations, writes);
   if (!observations) return [];
   const order = new Order(operations);
-  for (const { by, key, of } of observations) {
-    const updates = writes.some((write) => write.by === by && write.key === key);
-    if (of !== null) order.add({ from: of, to: by, why: updates ? 'update' : 'reads-from' });
+  for (const { reader, key, writer } of observations) {
+    const updates = writes.some((write) => write.writer === reader && write.key === key);
+    if (writer !== null)
+      order.add({ from: writer, to: reader, why: updates ? 'update' : 'reads-from' });
   }
   for (let size = -1; size !== order.edges.length;) {
     size = order.edges.length;
-    const cycle = order.cycle(blame);
+    const cycle = order.shortestCycle(blame);
     if (cycle) return cycle;
     for (const observation of observations) {
-      for (const { by, key } of writes) {
-        if (key === observation.key && by !== observation.by && by !== observation.of)
-          inferOverwrite(order, observation, by);
+      for (const { writer, key } of writes) {
+        if (
+          key === observation.key &&
+          writer !== observation.reader &&
+          writer !== observation.writer
+        )
+          inferOverwrite(order, observation, writer);
       }
     }
   }
@@ -78,19 +83,19 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
     // Give up if the matched appends do not add up to the string read: it is unclear which ones the read saw.
     if (unexplained !== 0) return [];
   }
-  return order.cycle(blame) ?? [];
+  return order.shortestCycle(blame) ?? [];
 }
 
 /**
  * Orders the write `other` relative to a read of the same key. It must precede the write that the read saw, or else
  * follow the read. If one of these is ruled out, adds an edge for the alternative.
  */
-function inferOverwrite(order: Order, { by: reader, of }: Observation, other: number): void {
-  if (of === null) order.add({ from: reader, to: other, why: 'overwrite' });
-  else if (order.path(of, other)) {
-    order.add({ from: reader, to: other, why: 'overwrite', replaced: of });
+function inferOverwrite(order: Order, { reader, writer }: Observation, other: number): void {
+  if (writer === null) order.add({ from: reader, to: other, why: 'overwrite' });
+  else if (order.path(writer, other)) {
+    order.add({ from: reader, to: other, why: 'overwrite', replaced: writer });
   } else if (order.path(other, reader)) {
-    order.add({ from: other, to: of, why: 'overwrite', reader });
+    order.add({ from: other, to: writer, why: 'overwrite', reader });
   }
 }
 
@@ -101,9 +106,15 @@ function writesIn(model: RecordedModel, operations: Operations): readonly Write[
     const accesses = accessesOf(model, operation);
     if (!accesses) return null;
     for (const access of accesses) {
-      if (!('made' in access)) continue;
-      const { index: by, call, end } = operation;
-      writes.push({ by, key: access.key, value: access.made, call, end });
+      if (!('writtenValue' in access)) continue;
+      const { index: writer, call: invokeIndex, end: completeIndex } = operation;
+      writes.push({
+        writer,
+        key: access.key,
+        value: access.writtenValue,
+        invokeIndex,
+        completeIndex,
+      });
     }
   }
   return writes;
@@ -121,26 +132,32 @@ function observationsIn(
 ): readonly Observation[] | null {
   const observations: Observation[] = [];
   for (const operation of operations) {
-    const by = operation.index;
+    const reader = operation.index;
     for (const access of accessesOf(model, operation)!) {
-      if (!('saw' in access)) continue;
-      const { key, saw } = access;
+      if (!('readValue' in access)) continue;
+      const { key, readValue } = access;
       const same = writes.filter(
-        (write) => write.by !== by && write.key === key && isSameRecordedValue(write.value, saw),
+        (write) =>
+          write.writer !== reader &&
+          write.key === key &&
+          isSameRecordedValue(write.value, readValue),
       );
       // Find the writes of this value that the read may have seen. Exclude any that was followed by another write of
       // the same value before the read began.
       const again = Math.max(
         -1,
-        ...same.map(({ call, end }) => (end < operation.call ? call : -1)),
+        ...same.map(({ invokeIndex, completeIndex }) =>
+          completeIndex < operation.call ? invokeIndex : -1,
+        ),
       );
-      const writers = same.filter(({ end }) => end >= again);
-      const wasThere = again === -1 && isSameRecordedValue(initialUnder(model, init, key), saw);
+      const writers = same.filter(({ completeIndex }) => completeIndex >= again);
+      const wasThere =
+        again === -1 && isSameRecordedValue(initialUnder(model, init, key), readValue);
       if (writers.length + Number(wasThere) !== 1) return null;
-      observations.push({ by, key, of: writers[0]?.by ?? null });
+      observations.push({ reader, key, writer: writers[0]?.writer ?? null });
     }
   }
-  const seen = new Set(observations.map(({ of }) => of));
+  const seen = new Set(observations.map(({ writer }) => writer));
   const happened = operations.every(({ index, type }) => type === 'ok' || seen.has(index));
   return happened ? observations : null;
 }
@@ -165,7 +182,7 @@ class Order {
   }
 
   /** Finds the shortest cycle through operation `wanted`. If there is none, tries the other operations. */
-  cycle(wanted: number): readonly JudgedEdge[] | null {
+  shortestCycle(wanted: number): readonly JudgedEdge[] | null {
     for (const start of [wanted, ...this.operations.map(({ index }) => index)]) {
       const path = this.path(start, start);
       if (path) return path;

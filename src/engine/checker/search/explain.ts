@@ -33,7 +33,7 @@ export function* explain(
     known.map((_, at) => at),
   );
   const part = yield* smallest(whole);
-  const members = part.members.map((at) => known[at]!);
+  const members = part.operationIndexes.map((at) => known[at]!);
   const blamed = toBlame(members);
   const fine: unknown[] = [];
   for (const answered of candidateResults(model, init, known, blamed)) {

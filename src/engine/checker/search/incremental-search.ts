@@ -1,9 +1,9 @@
 /** A search for a linearization that runs in resumable slices. */
 export interface IncrementalSearch {
   readonly steps: number;
-  /** After a failed search, the event that breaks linearizability is probably between `reached` and `limit`. */
-  readonly reached: number;
-  readonly limit: number;
+  /** After a failed search, the event that breaks linearizability is probably between `furthestEventIndex` and `failureUpperBound`. */
+  readonly furthestEventIndex: number;
+  readonly failureUpperBound: number;
   /** Runs about `steps` more steps. Returns whether the history is linearizable, or null if unfinished. */
   run(steps: number): boolean | null;
 }
@@ -14,8 +14,8 @@ const OPERATIONS_A_STEP = 100;
 /** Wraps a fast check that needs no search as an `IncrementalSearch` that finishes in one call. */
 export class DirectCheck implements IncrementalSearch {
   steps = 0;
-  readonly reached = 0;
-  readonly limit = Infinity;
+  readonly furthestEventIndex = 0;
+  readonly failureUpperBound = Infinity;
   private readonly operations: number;
   private readonly hasOrder: () => boolean;
 

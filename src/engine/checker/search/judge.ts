@@ -29,7 +29,7 @@ const SLICE = 20_000;
 
 interface PendingObject {
   readonly object: JudgedObject;
-  quest: IncrementalSearch | null;
+  search: IncrementalSearch | null;
 }
 
 export class LinearizabilityJudge {
@@ -38,22 +38,22 @@ export class LinearizabilityJudge {
   private readonly history: RecordedHistory;
   private readonly options: JudgeOptions;
   private readonly objects: readonly JudgedObject[];
-  private readonly operations: number;
+  private readonly operationCount: number;
   private readonly end: number;
   private readonly work: Generator<void, void>;
   private steps = 0;
-  private allowed = 0;
+  private stepAllowance = 0;
   private explainedOperations = 0;
   private current: PendingObject | null = null;
   private verdict: Verdict = 'unknown';
-  private firstBad: number | null = null;
+  private firstViolationIndex: number | null = null;
   private witness: Witness | null = null;
 
   constructor(history: RecordedHistory, options: JudgeOptions = {}) {
     this.history = history;
     this.options = options;
     this.objects = objectsOf(history);
-    this.operations = this.objects.reduce((sum, { length }) => sum + length, 0);
+    this.operationCount = this.objects.reduce((sum, { length }) => sum + length, 0);
     this.end = history.events.length - 1;
     this.work = this.judge();
   }
@@ -61,52 +61,61 @@ export class LinearizabilityJudge {
   /** Continues the search for about `steps` more steps. Returns true once `judgement` is final. */
   run(steps: number): boolean {
     const most = this.options.maxSteps ?? MAX_STEPS;
-    this.allowed = Math.min(this.steps + steps, most);
+    this.stepAllowance = Math.min(this.steps + steps, most);
     const isDone = this.work.next().done === true;
     this.share = Math.max(this.share, this.explainedShare());
     return isDone || this.steps >= most;
   }
 
   get judgement(): Judgement {
-    const { history, verdict, operations, firstBad, witness, steps } = this;
-    return { model: history.model, verdict, operations, firstBad, witness, steps };
+    const { history, verdict, operationCount, firstViolationIndex, witness, steps } = this;
+    return {
+      model: history.model,
+      verdict,
+      operations: operationCount,
+      firstBad: firstViolationIndex,
+      witness,
+      steps,
+    };
   }
 
   private explainedShare(): number {
-    if (this.operations === 0) return 1;
+    if (this.operationCount === 0) return 1;
     const { current: pending } = this;
-    const part = pending ? (pending.quest!.reached / this.end) * pending.object.length : 0;
-    return (this.explainedOperations + part) / this.operations;
+    const part = pending
+      ? (pending.search!.furthestEventIndex / this.end) * pending.object.length
+      : 0;
+    return (this.explainedOperations + part) / this.operationCount;
   }
 
   private *judge(): Generator<void, void> {
     let until = this.end;
     let culprit: JudgedObject | null = null;
     let bad: number | null = null;
-    let pendingObjects = this.objects.map((object): PendingObject => ({ object, quest: null }));
+    let pendingObjects = this.objects.map((object): PendingObject => ({ object, search: null }));
     for (let turn = FIRST_TURN; pendingObjects.length > 0; turn *= LONGER) {
       const left: PendingObject[] = [];
       for (const [at, pending] of pendingObjects.entries()) {
         const { object } = pending;
-        pending.quest ??= this.searchUntil(object, until);
+        pending.search ??= this.searchUntil(object, until);
         this.current = pending;
-        const explained = yield* this.runSearch(pending.quest, turn);
+        const explained = yield* this.runSearch(pending.search, turn);
         this.current = null;
         if (explained === true) this.explainedOperations += object.length;
         if (explained === null) left.push(pending);
         if (explained !== false) continue;
         this.verdict = 'violated';
         culprit = object;
-        bad = yield* this.findFirstBad(object, pending.quest, until);
+        bad = yield* this.findFirstBad(object, pending.search, until);
         // Event `bad` reveals a violation. From now on, look only for violations that come before it.
         until = bad - 1;
         left.push(...pendingObjects.slice(at + 1));
-        for (const other of left) other.quest = null;
+        for (const other of left) other.search = null;
         break;
       }
       pendingObjects = left;
     }
-    this.firstBad = bad;
+    this.firstViolationIndex = bad;
     if (culprit === null) this.verdict = 'ok';
     else if (this.options.explained !== false) yield* this.explain(culprit);
   }
@@ -120,7 +129,7 @@ export class LinearizabilityJudge {
     failed: IncrementalSearch,
     until: number,
   ): Generator<void, number> {
-    let [first, last, guess] = [failed.reached, until, failed.limit];
+    let [first, last, guess] = [failed.furthestEventIndex, until, failed.failureUpperBound];
     while (first < last) {
       const at: number = guess >= first && guess < last ? guess : (first + last) >> 1;
       const search = this.searchUntil(object, at);
@@ -129,8 +138,8 @@ export class LinearizabilityJudge {
         guess = last;
       } else {
         last = at;
-        first = Math.max(first, search.reached);
-        guess = search.limit;
+        first = Math.max(first, search.furthestEventIndex);
+        guess = search.failureUpperBound;
       }
     }
     return last;
@@ -139,7 +148,7 @@ export class LinearizabilityJudge {
   private *explain(object: JudgedObject): Generator<void, void> {
     const { model } = this.history;
     const init = initialStateOf(this.history, object);
-    const explaining = explain(model, init, operationsUntil(object, this.firstBad!));
+    const explaining = explain(model, init, operationsUntil(object, this.firstViolationIndex!));
     let query = explaining.next();
     const enough = this.steps + MOST_TO_EXPLAIN;
     while (!query.done) {
@@ -150,12 +159,12 @@ export class LinearizabilityJudge {
     this.witness = query.value;
   }
 
-  /** Runs `search` for up to `turn` steps. Pauses (yields) whenever the step budget, `this.allowed`, is used up. */
+  /** Runs `search` for up to `turn` steps. Pauses (yields) whenever the step budget, `this.stepAllowance`, is used up. */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;
     for (;;) {
       const before = search.steps;
-      const explained = search.run(Math.min(until - before, this.allowed - this.steps));
+      const explained = search.run(Math.min(until - before, this.stepAllowance - this.steps));
       this.steps += search.steps - before;
       if (explained !== null || search.steps >= until) return explained;
       yield;

@@ -7,31 +7,31 @@
 export const IMPOSSIBLE = -1;
 
 export interface Machine {
-  readonly initial: number;
+  readonly initialState: number;
   /** The memory cost of the states created so far, in search steps. It counts against the search budget. */
-  readonly effort: number;
+  readonly memoryCost: number;
   step(state: number, action: number): number;
-  looks(action: number): boolean;
+  isReadOnly(action: number): boolean;
   /** Values that must be written before `action` can apply in `state`. Only for pruning, so may be incomplete. */
-  wants(state: number, action: number): readonly number[];
-  gives(action: number, want: number): boolean;
+  requiredValues(state: number, action: number): readonly number[];
+  writesValue(action: number, want: number): boolean;
 }
 
 export interface SearchTask {
-  readonly action: number;
-  /** Event indices between which the operation took effect. `end` is Infinity if the outcome is unknown. */
-  readonly call: number;
-  readonly end: number;
+  readonly actionId: number;
+  /** Event indices between which the operation took effect. `completeIndex` is Infinity if the outcome is unknown. */
+  readonly invokeIndex: number;
+  readonly completeIndex: number;
   /** For an operation of unknown outcome: the event index after which its effect cannot be observed. */
-  readonly expires?: number | undefined;
+  readonly expiryIndex?: number | undefined;
 }
 
 export class Numbering {
-  private readonly numbers = new Map<string | number, number>();
+  private readonly ids = new Map<string | number, number>();
 
-  of(name: string | number): number {
-    let number = this.numbers.get(name);
-    if (number === undefined) this.numbers.set(name, (number = this.numbers.size));
+  idOf(name: string | number): number {
+    let number = this.ids.get(name);
+    if (number === undefined) this.ids.set(name, (number = this.ids.size));
     return number;
   }
 }

@@ -83,8 +83,10 @@ function fastCheckFor(
     const transaction = transactionOf({ ...operation, key: null });
     if (model === 'rw-register') return transaction;
     // Drop reads that returned nil, which means "no result" in histories for Jepsen's Knossos checker.
-    const steps = transaction.steps.filter(({ f, value }) => f !== 'r' || value !== null);
-    return { ...transaction, steps };
+    const microOperations = transaction.microOperations.filter(
+      ({ f, value }) => f !== 'r' || value !== null,
+    );
+    return { ...transaction, microOperations };
   });
   const units = unitsOf(transactions, init);
   if (units === 'ambiguous') return null;

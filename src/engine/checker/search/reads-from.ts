@@ -5,16 +5,16 @@ import type { RecordedTransaction } from '../steps.ts';
 /** A transaction, or a part of one, that the search orders as one atomic step. */
 export interface SerialUnit {
   /**
-   * The transaction took effect between the event indices `call` and `end`. `end` is the earliest completion of this
+   * The transaction took effect between the event indices `invokeIndex` and `completeIndex`. `completeIndex` is the earliest completion of this
    * transaction or of any that read its writes.
    */
-  call: number;
-  end: number;
+  invokeIndex: number;
+  completeIndex: number;
   /** The previous transaction of the same process, which must be ordered before this one. */
-  after: SerialUnit | null;
+  sessionPredecessor: SerialUnit | null;
   /** The keys read, each with the transaction that wrote the value; `from` is null for the initial value. */
   readonly reads: { readonly key: string; readonly from: SerialUnit | null }[];
-  readonly writes: readonly string[];
+  readonly writtenKeys: readonly string[];
 }
 
 /**
@@ -28,31 +28,34 @@ export function unitsOf(
   const possible = transactions.filter(({ type }) => type !== 'fail');
   const writers = new Map<string, Map<unknown, SerialUnit[]>>();
   const latest = new Map<number | string, SerialUnit>();
-  const units = possible.map(({ process, type, steps, call, end }): SerialUnit => {
-    const left = new Map<string, unknown>();
-    for (const { f, key, value } of steps) if (f === 'w') left.set(key, valueKeyOf(value));
-    const unit = {
-      call,
-      end,
-      after: latest.get(process) ?? null,
-      reads: [],
-      writes: [...left.keys()],
-    };
-    if (type === 'ok') latest.set(process, unit);
-    for (const [key, name] of left) {
-      let values = writers.get(key);
-      if (!values) writers.set(key, (values = new Map<unknown, SerialUnit[]>()));
-      const same = values.get(name);
-      if (same) same.push(unit);
-      else values.set(name, [unit]);
-    }
-    return unit;
-  });
-  for (const [at, { type, steps }] of possible.entries()) {
+  const units = possible.map(
+    ({ process, type, microOperations, invokeIndex, completeIndex }): SerialUnit => {
+      const left = new Map<string, unknown>();
+      for (const { f, key, value } of microOperations)
+        if (f === 'w') left.set(key, valueKeyOf(value));
+      const unit = {
+        invokeIndex,
+        completeIndex,
+        sessionPredecessor: latest.get(process) ?? null,
+        reads: [],
+        writtenKeys: [...left.keys()],
+      };
+      if (type === 'ok') latest.set(process, unit);
+      for (const [key, name] of left) {
+        let values = writers.get(key);
+        if (!values) writers.set(key, (values = new Map<unknown, SerialUnit[]>()));
+        const same = values.get(name);
+        if (same) same.push(unit);
+        else values.set(name, [unit]);
+      }
+      return unit;
+    },
+  );
+  for (const [at, { type, microOperations }] of possible.entries()) {
     if (type !== 'ok') continue;
     const unit = units[at]!;
     const known = new Map<string, unknown>();
-    for (const { f, key, value } of steps) {
+    for (const { f, key, value } of microOperations) {
       const name = valueKeyOf(value);
       if (f === 'r' && known.has(key) && known.get(key) !== name) return 'impossible';
       if (f === 'r' && !known.has(key)) {
@@ -64,13 +67,13 @@ export function unitsOf(
         if (from === undefined) return 'impossible';
         if (sources.length > 1) return 'ambiguous';
         unit.reads.push({ key, from });
-        if (from) from.end = Math.min(from.end, unit.end);
+        if (from) from.completeIndex = Math.min(from.completeIndex, unit.completeIndex);
       }
       known.set(key, name);
     }
   }
   // Drop transactions that were neither acknowledged nor read from; they need not have happened.
-  return units.filter(({ end }) => end !== Infinity);
+  return units.filter(({ completeIndex }) => completeIndex !== Infinity);
 }
 
 /**
@@ -85,20 +88,32 @@ export function readsApartFromWrites(
   const [data, lock] = [(key: string) => `data ${key}`, (key: string) => `lock ${key}`];
   const commits = new Map(
     units.map((unit): [SerialUnit, SerialUnit] => {
-      const { call, end, writes } = unit;
-      return [unit, { call, end, after: null, reads: [], writes: writes.map(data) }];
+      const { invokeIndex, completeIndex, writtenKeys } = unit;
+      return [
+        unit,
+        {
+          invokeIndex,
+          completeIndex,
+          sessionPredecessor: null,
+          reads: [],
+          writtenKeys: writtenKeys.map(data),
+        },
+      ];
     }),
   );
-  return [...commits].flatMap(([{ call, end, after, reads, writes }, commit]) => {
-    const snapshot: SerialUnit = {
-      call,
-      end: isOrdered ? end : call,
-      after: isOrdered && after ? commits.get(after)! : null,
-      reads: reads.map(({ key, from }) => ({ key: data(key), from: from && commits.get(from)! })),
-      writes: writes.map(lock),
-    };
-    commit.reads.push(...writes.map((key) => ({ key: lock(key), from: snapshot })));
-    if (isOrdered) commit.after = snapshot;
-    return [snapshot, commit];
-  });
+  return [...commits].flatMap(
+    ([{ invokeIndex, completeIndex, sessionPredecessor, reads, writtenKeys }, commit]) => {
+      const snapshot: SerialUnit = {
+        invokeIndex,
+        completeIndex: isOrdered ? completeIndex : invokeIndex,
+        sessionPredecessor:
+          isOrdered && sessionPredecessor ? commits.get(sessionPredecessor)! : null,
+        reads: reads.map(({ key, from }) => ({ key: data(key), from: from && commits.get(from)! })),
+        writtenKeys: writtenKeys.map(lock),
+      };
+      commit.reads.push(...writtenKeys.map((key) => ({ key: lock(key), from: snapshot })));
+      if (isOrdered) commit.sessionPredecessor = snapshot;
+      return [snapshot, commit];
+    },
+  );
 }

@@ -4,14 +4,14 @@ import { IMPOSSIBLE, Numbering } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
 /**
- * What an operation reveals about a register: the value it found (`saw`), ruled out (`missed`) or wrote (`made`). An
+ * What an operation reveals about a register: the value it found (`readValue`), ruled out (`excludedValue`) or wrote (`writtenValue`). An
  * absent field reveals nothing, whereas null is an ordinary register value.
  */
 export interface RegisterEffect {
-  readonly saw?: unknown;
+  readonly readValue?: unknown;
   /** The value that a failed compare-and-set expected. The register therefore did not hold this value. */
-  readonly missed?: unknown;
-  readonly made?: unknown;
+  readonly excludedValue?: unknown;
+  readonly writtenValue?: unknown;
 }
 
 export const FREE = 'free';
@@ -24,23 +24,25 @@ export function registerEffectOf(
   const { f, type, asked, answered } = operation;
   if (type === 'fail') {
     // Under the `cas-strict` model, a failed compare-and-set shows that the register did not hold the expected value.
-    return model === 'cas-strict' && f === 'cas' ? { missed: sawAndMade(asked).saw } : null;
+    return model === 'cas-strict' && f === 'cas'
+      ? { excludedValue: sawAndMade(asked).readValue }
+      : null;
   }
   switch (f) {
     case 'read':
       // In Jepsen, a read of null means "no result", not "empty register".
       if (type !== 'ok' || (model === 'cas-jepsen' && answered === null)) return null;
-      return { saw: answered };
+      return { readValue: answered };
     case 'write':
-      return { made: asked };
+      return { writtenValue: asked };
     case 'cas':
       return sawAndMade(asked);
     case 'update':
-      return type === 'ok' ? sawAndMade(answered) : { made: asked };
+      return type === 'ok' ? sawAndMade(answered) : { writtenValue: asked };
     case 'acquire':
-      return { saw: FREE, made: HELD };
+      return { readValue: FREE, writtenValue: HELD };
     case 'release':
-      return { saw: HELD, made: FREE };
+      return { readValue: HELD, writtenValue: FREE };
     default:
       throw new Error(`a ${model} has no operation "${f}"`);
   }
@@ -48,16 +50,16 @@ export function registerEffectOf(
 
 function sawAndMade(value: unknown): RegisterEffect {
   if (!Array.isArray(value)) throw new Error(`${JSON.stringify(value)} is not a pair`);
-  const [saw, made] = value as readonly unknown[];
-  return { saw, made };
+  const [readValue, writtenValue] = value as readonly unknown[];
+  return { readValue, writtenValue };
 }
 
 export interface RegisterClaim {
-  readonly saw: number;
-  readonly missed: number;
-  readonly made: number;
-  readonly call: number;
-  readonly end: number;
+  readonly readValue: number;
+  readonly excludedValue: number;
+  readonly writtenValue: number;
+  readonly invokeIndex: number;
+  readonly completeIndex: number;
 }
 
 /** Marks a field of `RegisterClaim` as unused, e.g. the written value of an operation that only reads. */
@@ -76,17 +78,17 @@ export function registerOf(
   const values = new Numbering();
   // Do not stringify numbers: `JSON.stringify` would slow down this common case and turn infinities into null.
   const numberOf = (value: unknown): number =>
-    values.of(typeof value === 'number' ? value : JSON.stringify(value));
+    values.idOf(typeof value === 'number' ? value : JSON.stringify(value));
   const initial = numberOf(model === 'mutex' ? FREE : init);
   const claims: RegisterClaim[] = [];
   for (const operation of operations) {
     const effect = registerEffectOf(model, operation);
     if (!effect) continue;
-    const { call, end } = operation;
-    const saw = 'saw' in effect ? numberOf(effect.saw) : NOTHING;
-    const missed = 'missed' in effect ? numberOf(effect.missed) : NOTHING;
-    const made = 'made' in effect ? numberOf(effect.made) : NOTHING;
-    claims.push({ saw, missed, made, call, end });
+    const { call: invokeIndex, end: completeIndex } = operation;
+    const readValue = 'readValue' in effect ? numberOf(effect.readValue) : NOTHING;
+    const excludedValue = 'excludedValue' in effect ? numberOf(effect.excludedValue) : NOTHING;
+    const writtenValue = 'writtenValue' in effect ? numberOf(effect.writtenValue) : NOTHING;
+    claims.push({ readValue, excludedValue, writtenValue, invokeIndex, completeIndex });
   }
   return { initial, claims };
 }
@@ -95,47 +97,52 @@ export function registerOf(
 const OTHER = -2;
 
 export class RegisterMachine implements Machine {
-  readonly initial: number;
-  readonly effort = 0;
+  readonly initialState: number;
+  readonly memoryCost = 0;
   readonly tasks: readonly SearchTask[];
-  private readonly actions: Omit<RegisterClaim, 'call' | 'end'>[] = [];
+  private readonly actions: Omit<RegisterClaim, 'invokeIndex' | 'completeIndex'>[] = [];
   /**
    * Each action's precondition, as a value id: `id` means that the register must hold that value, and `~id` that it
    * must not.
    */
-  private readonly wanted: (readonly number[])[] = [];
+  private readonly preconditions: (readonly number[])[] = [];
 
   constructor({ initial, claims }: Register) {
-    this.initial = initial;
-    const observed = new Set(claims.flatMap(({ saw, missed }) => [saw, missed]));
+    this.initialState = initial;
+    const observed = new Set(
+      claims.flatMap(({ readValue, excludedValue }) => [readValue, excludedValue]),
+    );
     const numbers = new Numbering();
-    this.tasks = claims.map(({ saw, missed, made: value, call, end }) => {
-      const made = value === NOTHING || observed.has(value) ? value : OTHER;
-      const action = numbers.of(`${saw} ${missed} ${made}`);
-      if (action === this.actions.length) {
-        this.actions.push({ saw, missed, made });
-        this.wanted.push([saw === NOTHING ? ~missed : saw]);
-      }
-      return { action, call, end };
-    });
+    this.tasks = claims.map(
+      ({ readValue, excludedValue, writtenValue: value, invokeIndex, completeIndex }) => {
+        const writtenValue = value === NOTHING || observed.has(value) ? value : OTHER;
+        const actionId = numbers.idOf(`${readValue} ${excludedValue} ${writtenValue}`);
+        if (actionId === this.actions.length) {
+          this.actions.push({ readValue, excludedValue, writtenValue });
+          this.preconditions.push([readValue === NOTHING ? ~excludedValue : readValue]);
+        }
+        return { actionId, invokeIndex, completeIndex };
+      },
+    );
   }
 
   step(state: number, action: number): number {
-    const { saw, missed, made } = this.actions[action]!;
-    if ((saw !== NOTHING && saw !== state) || missed === state) return IMPOSSIBLE;
-    return made === NOTHING ? state : made;
+    const { readValue, excludedValue, writtenValue } = this.actions[action]!;
+    if ((readValue !== NOTHING && readValue !== state) || excludedValue === state)
+      return IMPOSSIBLE;
+    return writtenValue === NOTHING ? state : writtenValue;
   }
 
-  looks(action: number): boolean {
-    return this.actions[action]!.made === NOTHING;
+  isReadOnly(action: number): boolean {
+    return this.actions[action]!.writtenValue === NOTHING;
   }
 
-  wants(_: number, action: number): readonly number[] {
-    return this.wanted[action]!;
+  requiredValues(_: number, action: number): readonly number[] {
+    return this.preconditions[action]!;
   }
 
-  gives(action: number, want: number): boolean {
-    const { made } = this.actions[action]!;
-    return want >= 0 ? made === want : made !== NOTHING && made !== ~want;
+  writesValue(action: number, want: number): boolean {
+    const { writtenValue } = this.actions[action]!;
+    return want >= 0 ? writtenValue === want : writtenValue !== NOTHING && writtenValue !== ~want;
   }
 }

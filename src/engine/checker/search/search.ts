@@ -24,27 +24,27 @@ const COMPARISONS_A_STEP = 30;
  * interchangeable, so the search linearizes them only in invocation order.
  */
 interface OptionalGroup {
-  readonly action: number;
-  readonly calls: number[];
-  readonly expires: number;
+  readonly actionId: number;
+  readonly invokeIndexes: number[];
+  readonly expiryIndex: number;
 }
 
 /** A backtracking point: the number of operations linearized, the state, and the branches left to try. */
 interface Frame {
-  readonly placed: number;
+  readonly linearizedCount: number;
   readonly state: number;
-  readonly branches: number[];
+  readonly candidates: number[];
 }
 
 export class LinearizationSearch implements IncrementalSearch {
-  reached = -1;
-  limit = -1;
+  furthestEventIndex = -1;
+  failureUpperBound = -1;
   private readonly machine: Machine;
   /** Operations that every linearization must include, in invocation order. */
-  private readonly required: readonly SearchTask[];
-  private readonly optional: readonly OptionalGroup[];
+  private readonly requiredOperations: readonly SearchTask[];
+  private readonly optionalGroups: readonly OptionalGroup[];
   /** For each group of identical unknown-outcome operations, how many have been linearized. */
-  private readonly spent: number[];
+  private readonly usedPerOptionalGroup: number[];
   /**
    * `next` and `previous` link the events in a circular list. `taskAt` holds i for the invocation of operation i, and
    * ~i for its completion.
@@ -52,141 +52,162 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
   private readonly taskAt: Int32Array;
-  private readonly callOf: Int32Array;
-  private readonly endOf: Int32Array;
-  private readonly known = new Configurations();
+  private readonly invokeEntryOf: Int32Array;
+  private readonly completeEntryOf: Int32Array;
+  private readonly visited = new Configurations();
   /**
    * The operations linearized so far, in order. Identical operations of unknown outcome are grouped, and the entry ~i
    * (negative) stands for any member of group i.
    */
-  private readonly placed: number[] = [];
+  private readonly linearized: number[] = [];
   private readonly frames: Frame[] = [];
   private state: number;
   /**
    * The memoization key of the current search position: [task, state, ...open]. `task` is the earliest-completing
    * operation not yet linearized, and `open` lists the unlinearized operations invoked before it completes.
    */
-  private readonly here: number[] = [];
+  private readonly configurationKey: number[] = [];
   /**
    * If the last linearized operation has an unknown outcome, this is the state before it; otherwise `IMPOSSIBLE`. It
    * lets the search prune orders in which that operation makes no difference.
    */
-  private without = IMPOSSIBLE;
-  private arrived = true;
-  private explored = 0;
+  private stateBeforeOptional = IMPOSSIBLE;
+  private isNewConfiguration = true;
+  private exploredCount = 0;
 
   /** `tasks` must be in invocation order. */
   constructor(machine: Machine, tasks: readonly SearchTask[]) {
     this.machine = machine;
-    this.state = machine.initial;
-    this.required = tasks.filter(({ end }) => end !== Infinity);
-    this.optional = optionalGroupsOf(tasks.filter(({ end }) => end === Infinity));
-    this.spent = this.optional.map(() => 0);
-    const size = 2 * this.required.length + 1;
+    this.state = machine.initialState;
+    this.requiredOperations = tasks.filter(({ completeIndex }) => completeIndex !== Infinity);
+    this.optionalGroups = optionalGroupsOf(
+      tasks.filter(({ completeIndex }) => completeIndex === Infinity),
+    );
+    this.usedPerOptionalGroup = this.optionalGroups.map(() => 0);
+    const size = 2 * this.requiredOperations.length + 1;
     this.next = new Int32Array(size);
     this.previous = new Int32Array(size);
     this.taskAt = new Int32Array(size);
-    this.callOf = new Int32Array(this.required.length);
-    this.endOf = new Int32Array(this.required.length);
+    this.invokeEntryOf = new Int32Array(this.requiredOperations.length);
+    this.completeEntryOf = new Int32Array(this.requiredOperations.length);
     this.link();
   }
 
   get steps(): number {
-    const { explored, known, machine } = this;
-    return explored + Math.floor(known.compared / COMPARISONS_A_STEP) + machine.effort;
+    const { exploredCount, visited, machine } = this;
+    return (
+      exploredCount + Math.floor(visited.comparisonCount / COMPARISONS_A_STEP) + machine.memoryCost
+    );
   }
 
   run(steps: number): boolean | null {
     const until = this.steps + steps;
     for (;;) {
-      if (this.arrived) {
+      if (this.isNewConfiguration) {
         if (this.steps >= until) return null;
-        this.explored++;
-        this.settle();
+        this.exploredCount++;
+        this.linearizeReadyReads();
         if (this.next[HEAD] === HEAD) return true;
-        this.arrived = false;
-        const branches = this.known.add(this.here, this.spent) ? this.branches() : [];
-        this.frames.push({ placed: this.placed.length, state: this.state, branches });
+        this.isNewConfiguration = false;
+        const candidates = this.visited.add(this.configurationKey, this.usedPerOptionalGroup)
+          ? this.candidates()
+          : [];
+        this.frames.push({
+          linearizedCount: this.linearized.length,
+          state: this.state,
+          candidates,
+        });
       }
       const frame = this.frames.at(-1);
       if (!frame) return false;
-      while (this.placed.length > frame.placed) this.backtrack();
-      const branch = frame.branches.pop();
+      while (this.linearized.length > frame.linearizedCount) this.backtrack();
+      const branch = frame.candidates.pop();
       if (branch === undefined) {
         this.frames.pop();
         continue;
       }
-      const { action } = branch < 0 ? this.optional[~branch]! : this.required[branch]!;
-      this.state = this.machine.step(frame.state, action);
-      this.without = branch < 0 ? frame.state : IMPOSSIBLE;
-      this.place(branch);
-      this.arrived = true;
+      const { actionId } =
+        branch < 0 ? this.optionalGroups[~branch]! : this.requiredOperations[branch]!;
+      this.state = this.machine.step(frame.state, actionId);
+      this.stateBeforeOptional = branch < 0 ? frame.state : IMPOSSIBLE;
+      this.linearize(branch);
+      this.isNewConfiguration = true;
     }
   }
 
-  /** Linearizes every read that the current state satisfies, then records the search position in `here`. */
-  private settle(): void {
-    const { here, next, taskAt, required, machine, state } = this;
-    here.length = 2;
+  /** Linearizes every read that the current state satisfies, then records the search position in `configurationKey`. */
+  private linearizeReadyReads(): void {
+    const { configurationKey, next, taskAt, requiredOperations, machine, state } = this;
+    configurationKey.length = 2;
     let entry = next[HEAD]!;
     while (entry !== HEAD && taskAt[entry]! >= 0) {
       const task = taskAt[entry]!;
-      const { action } = required[task]!;
-      if (machine.looks(action) && machine.step(state, action) !== IMPOSSIBLE) {
+      const { actionId } = requiredOperations[task]!;
+      if (machine.isReadOnly(actionId) && machine.step(state, actionId) !== IMPOSSIBLE) {
         const before = this.previous[entry]!;
-        this.place(task);
-        this.without = IMPOSSIBLE;
+        this.linearize(task);
+        this.stateBeforeOptional = IMPOSSIBLE;
         entry = next[before]!;
       } else {
-        here.push(task);
+        configurationKey.push(task);
         entry = next[entry]!;
       }
     }
     if (entry === HEAD) return;
-    here[0] = ~taskAt[entry]!;
-    here[1] = state;
-    this.reached = Math.max(this.reached, required[here[0]]!.end);
-    this.limit = Math.max(this.limit, this.reached);
+    configurationKey[0] = ~taskAt[entry]!;
+    configurationKey[1] = state;
+    this.furthestEventIndex = Math.max(
+      this.furthestEventIndex,
+      requiredOperations[configurationKey[0]]!.completeIndex,
+    );
+    this.failureUpperBound = Math.max(this.failureUpperBound, this.furthestEventIndex);
   }
 
   /**
    * Candidates for the next linearized operation, sorted so that the last one is tried first. Operations that completed
    * earlier are preferred, and those with unknown outcome are tried last.
    */
-  private branches(): number[] {
-    const { here, required, machine, state } = this;
+  private candidates(): number[] {
+    const { configurationKey, requiredOperations, machine, state } = this;
     const branches: number[] = [];
-    for (let i = 2; i < here.length; i++) {
-      const task = here[i]!;
-      const { action, end } = required[task]!;
-      if (machine.step(state, action) === IMPOSSIBLE) {
+    for (let i = 2; i < configurationKey.length; i++) {
+      const task = configurationKey[i]!;
+      const { actionId, completeIndex } = requiredOperations[task]!;
+      if (machine.step(state, actionId) === IMPOSSIBLE) {
         if (this.isUnsatisfiable(task)) return [];
         continue;
       }
-      if (this.neededNothing(action)) continue;
-      const twin = branches.findIndex((other) => required[other]!.action === action);
+      if (this.wasOptionalNeedless(actionId)) continue;
+      const twin = branches.findIndex((other) => requiredOperations[other]!.actionId === actionId);
       if (twin === -1) branches.push(task);
-      else if (end < required[branches[twin]!]!.end) branches[twin] = task;
+      else if (completeIndex < requiredOperations[branches[twin]!]!.completeIndex)
+        branches[twin] = task;
     }
-    const upcomingRead = this.nextRead(here[0]!);
+    const upcomingRead = this.nextRead(configurationKey[0]!);
     if (upcomingRead !== null && this.isUnsatisfiable(upcomingRead)) return [];
-    branches.sort((a, b) => required[b]!.end - required[a]!.end);
-    return [...this.optionalBranches(branches, required[here[0]!]!.end), ...branches];
+    branches.sort(
+      (a, b) => requiredOperations[b]!.completeIndex - requiredOperations[a]!.completeIndex,
+    );
+    return [
+      ...this.optionalCandidates(branches, requiredOperations[configurationKey[0]!]!.completeIndex),
+      ...branches,
+    ];
   }
 
   /**
    * Picks the operations of unknown outcome that are worth trying next. Each must be invoked before event `before`,
    * change the state, and differ from every operation already in `branches`.
    */
-  private optionalBranches(branches: readonly number[], before: number): number[] {
-    const { machine, state, required } = this;
+  private optionalCandidates(branches: readonly number[], before: number): number[] {
+    const { machine, state, requiredOperations } = this;
     const candidates: number[] = [];
-    this.optional.forEach(({ action, calls, expires }, i) => {
-      const call = calls[this.spent[i]!];
-      if (call === undefined || call > before || expires < before) return;
-      const after = machine.step(state, action);
-      if (after === IMPOSSIBLE || after === state || this.neededNothing(action)) return;
-      if (!branches.some((task) => required[task]!.action === action)) candidates.push(~i);
+    this.optionalGroups.forEach(({ actionId, invokeIndexes, expiryIndex }, i) => {
+      const call = invokeIndexes[this.usedPerOptionalGroup[i]!];
+      if (call === undefined || call > before || expiryIndex < before) return;
+      const after = machine.step(state, actionId);
+      if (after === IMPOSSIBLE || after === state || this.wasOptionalNeedless(actionId)) return;
+      if (!branches.some((task) => requiredOperations[task]!.actionId === actionId))
+        candidates.push(~i);
     });
     return candidates;
   }
@@ -195,17 +216,20 @@ export class LinearizationSearch implements IncrementalSearch {
    * True if the last linearized operation has an unknown outcome, and `action` leads to the same state with or without
    * that operation.
    */
-  private neededNothing(action: number): boolean {
-    if (this.without === IMPOSSIBLE) return false;
-    return this.machine.step(this.without, action) === this.machine.step(this.state, action);
+  private wasOptionalNeedless(action: number): boolean {
+    if (this.stateBeforeOptional === IMPOSSIBLE) return false;
+    return (
+      this.machine.step(this.stateBeforeOptional, action) === this.machine.step(this.state, action)
+    );
   }
 
   /** The first read-only operation invoked within `AHEAD` events after `task` completes, or null. */
   private nextRead(task: number): number | null {
-    let entry = this.endOf[task]!;
+    let entry = this.completeEntryOf[task]!;
     for (let seen = 0; seen < AHEAD && entry !== HEAD; seen++) {
       const other = this.taskAt[entry]!;
-      if (other >= 0 && this.machine.looks(this.required[other]!.action)) return other;
+      if (other >= 0 && this.machine.isReadOnly(this.requiredOperations[other]!.actionId))
+        return other;
       entry = this.next[entry]!;
     }
     return null;
@@ -217,44 +241,52 @@ export class LinearizationSearch implements IncrementalSearch {
    */
   private isUnsatisfiable(task: number): boolean {
     const { machine, state } = this;
-    const { action, end } = this.required[task]!;
-    if (machine.step(state, action) !== IMPOSSIBLE) return false;
-    if (machine.wants(state, action).every((want) => this.isGiven(want, task))) return false;
-    this.limit = Math.max(this.limit, end);
+    const { actionId, completeIndex } = this.requiredOperations[task]!;
+    if (machine.step(state, actionId) !== IMPOSSIBLE) return false;
+    if (machine.requiredValues(state, actionId).every((want) => this.canBeWritten(want, task)))
+      return false;
+    this.failureUpperBound = Math.max(this.failureUpperBound, completeIndex);
     return true;
   }
 
-  private isGiven(want: number, task: number): boolean {
-    const { machine, required, next, taskAt } = this;
-    const last = this.endOf[task]!;
+  private canBeWritten(want: number, task: number): boolean {
+    const { machine, requiredOperations, next, taskAt } = this;
+    const last = this.completeEntryOf[task]!;
     for (let entry = next[HEAD]!; entry !== last; entry = next[entry]!) {
       const other = taskAt[entry]!;
-      if (other >= 0 && other !== task && machine.gives(required[other]!.action, want)) return true;
+      if (
+        other >= 0 &&
+        other !== task &&
+        machine.writesValue(requiredOperations[other]!.actionId, want)
+      )
+        return true;
     }
-    const { end } = required[task]!;
-    return this.optional.some(
-      ({ action, calls }, i) => calls[this.spent[i]!]! < end && machine.gives(action, want),
+    const { completeIndex } = requiredOperations[task]!;
+    return this.optionalGroups.some(
+      ({ actionId, invokeIndexes }, i) =>
+        invokeIndexes[this.usedPerOptionalGroup[i]!]! < completeIndex &&
+        machine.writesValue(actionId, want),
     );
   }
 
-  private place(task: number): void {
-    this.placed.push(task);
+  private linearize(task: number): void {
+    this.linearized.push(task);
     if (task < 0) {
-      this.spent[~task]!++;
+      this.usedPerOptionalGroup[~task]!++;
       return;
     }
-    this.unlink(this.callOf[task]!);
-    this.unlink(this.endOf[task]!);
+    this.unlink(this.invokeEntryOf[task]!);
+    this.unlink(this.completeEntryOf[task]!);
   }
 
   private backtrack(): void {
-    const task = this.placed.pop()!;
+    const task = this.linearized.pop()!;
     if (task < 0) {
-      this.spent[~task]!--;
+      this.usedPerOptionalGroup[~task]!--;
       return;
     }
-    this.relink(this.endOf[task]!);
-    this.relink(this.callOf[task]!);
+    this.relink(this.completeEntryOf[task]!);
+    this.relink(this.invokeEntryOf[task]!);
   }
 
   private unlink(entry: number): void {
@@ -270,16 +302,18 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   private link(): void {
-    const { required } = this;
-    const ends = required
+    const { requiredOperations } = this;
+    const ends = requiredOperations
       .map((_, task) => task)
-      .sort((a, b) => required[a]!.end - required[b]!.end);
+      .sort((a, b) => requiredOperations[a]!.completeIndex - requiredOperations[b]!.completeIndex);
     let call = 0;
     let end = 0;
     for (let entry = 1; entry < this.next.length; entry++) {
-      const calls = call < required.length && required[call]!.call < required[ends[end]!]!.end;
+      const calls =
+        call < requiredOperations.length &&
+        requiredOperations[call]!.invokeIndex < requiredOperations[ends[end]!]!.completeIndex;
       const task = calls ? call++ : ends[end++]!;
-      (calls ? this.callOf : this.endOf)[task] = entry;
+      (calls ? this.invokeEntryOf : this.completeEntryOf)[task] = entry;
       this.taskAt[entry] = calls ? task : ~task;
       this.previous[entry] = entry - 1;
       this.next[entry - 1] = entry;
@@ -289,10 +323,10 @@ export class LinearizationSearch implements IncrementalSearch {
 
 function optionalGroupsOf(tasks: readonly SearchTask[]): OptionalGroup[] {
   const byAction = new Map<number, OptionalGroup>();
-  for (const { action, call, expires = Infinity } of tasks) {
-    const group = byAction.get(action);
-    if (group) group.calls.push(call);
-    else byAction.set(action, { action, calls: [call], expires });
+  for (const { actionId, invokeIndex, expiryIndex = Infinity } of tasks) {
+    const group = byAction.get(actionId);
+    if (group) group.invokeIndexes.push(invokeIndex);
+    else byAction.set(actionId, { actionId, invokeIndexes: [invokeIndex], expiryIndex });
   }
   return [...byAction.values()];
 }

@@ -15,20 +15,20 @@ export const stepsFor = (transactions: number): number => 100_000 + 20 * transac
 
 /** A sorted list of transactions that can quickly find the first one not yet placed in the serial order. */
 class Waiting {
-  readonly members: number[] = [];
+  readonly transactions: number[] = [];
   private from = 0;
 
-  first(placed: Uint8Array, except: number): number {
-    while (placed[this.members[this.from]!] === 1) this.from++;
-    for (let at = this.from; at < this.members.length; at++) {
-      const member = this.members[at]!;
+  firstUnplaced(placed: Uint8Array, except: number): number {
+    while (placed[this.transactions[this.from]!] === 1) this.from++;
+    for (let at = this.from; at < this.transactions.length; at++) {
+      const member = this.transactions[at]!;
       if (member !== except && placed[member] === 0) return member;
     }
     return NOBODY;
   }
 
   backtrack(member: number): void {
-    while (this.from > 0 && this.members[this.from - 1]! >= member) this.from--;
+    while (this.from > 0 && this.transactions[this.from - 1]! >= member) this.from--;
   }
 }
 
@@ -43,7 +43,7 @@ interface Version {
   readonly writer: number;
   readonly readers: Waiting;
   /** The latest invocation index among the transactions that read this version. */
-  lastRead: number;
+  lastReadInvokeIndex: number;
 }
 
 /** An assumption made by the search: of two transactions that write one register, `first` is earlier. */
@@ -51,62 +51,66 @@ type Choice = readonly [first: number, second: number];
 
 /**
  * A constraint that a transaction must come after at least one of the transactions in `on`. It applies only while the
- * search's assumptions in `because` hold.
+ * search's assumptions in `causingChoices` hold.
  */
 interface Wait {
-  readonly on: readonly number[];
-  readonly because: readonly Choice[];
+  readonly blockers: readonly number[];
+  readonly causingChoices: readonly Choice[];
 }
 
 interface Node {
-  readonly call: number;
-  readonly end: number;
-  readonly after: number;
+  readonly invokeIndex: number;
+  readonly completeIndex: number;
+  readonly sessionPredecessor: number;
   readonly reads: Version[];
   readonly writes: Version[];
   /** Ordering constraints learned from dead ends that the search hit after picking this transaction. */
-  readonly learned: Wait[];
+  readonly learnedConstraints: Wait[];
 }
 
-const always = (on: number): Wait => ({ on: [on], because: [] });
+const always = (on: number): Wait => ({ blockers: [on], causingChoices: [] });
 
 export class SerialOrder implements IncrementalSearch {
-  reached = -1;
-  readonly limit = Infinity;
+  furthestEventIndex = -1;
+  readonly failureUpperBound = Infinity;
   /** The transactions, sorted by completion. */
   private readonly nodes: readonly Node[];
-  private readonly isTimed: boolean;
-  private readonly placed: Uint8Array;
+  private readonly respectsRealTime: boolean;
+  private readonly isPlaced: Uint8Array;
   private readonly order: number[] = [];
-  private next = 0;
-  private looks = 0;
+  private firstUnplaced = 0;
+  private nodesExamined = 0;
 
   /** If `isTimed`, the order must also respect real time. */
   constructor(units: readonly SerialUnit[], isTimed: boolean) {
     this.nodes = nodesOf(units);
-    this.isTimed = isTimed;
-    this.placed = new Uint8Array(units.length);
+    this.respectsRealTime = isTimed;
+    this.isPlaced = new Uint8Array(units.length);
   }
 
   get steps(): number {
-    return Math.ceil(this.looks / LOOKS_A_STEP);
+    return Math.ceil(this.nodesExamined / LOOKS_A_STEP);
   }
 
   /** The order found, as each transaction's invocation index. */
-  get calls(): readonly number[] {
-    return this.order.map((at) => this.nodes[at]!.call);
+  get orderedInvokeIndexes(): readonly number[] {
+    return this.order.map((at) => this.nodes[at]!.invokeIndex);
   }
 
   run(steps: number): boolean | null {
     const until = this.steps + steps;
-    while (this.next < this.nodes.length) {
+    while (this.firstUnplaced < this.nodes.length) {
       if (this.steps >= until) return null;
-      this.reached = Math.max(this.reached, this.nodes[this.next]!.end);
-      let found = this.readyFrom(this.next, true);
+      this.furthestEventIndex = Math.max(
+        this.furthestEventIndex,
+        this.nodes[this.firstUnplaced]!.completeIndex,
+      );
+      let found = this.readyFrom(this.firstUnplaced, true);
       // No transaction can go next in real-time order. If the model allows it, try again ignoring real time.
-      if (typeof found !== 'number' && !this.isTimed) found = this.readyFrom(this.next, false);
-      if (typeof found === 'number') this.place(found);
-      else if (!this.learn(found)) return false;
+      if (typeof found !== 'number' && !this.respectsRealTime)
+        found = this.readyFrom(this.firstUnplaced, false);
+      if (typeof found === 'number') this.appendToOrder(found);
+      else if (!this.learnFromDeadEnd(found)) return false;
     }
     return true;
   }
@@ -123,74 +127,80 @@ export class SerialOrder implements IncrementalSearch {
       const wait = this.waitOf(at, isTimed);
       if (!wait) return at;
       waits.set(at, wait);
-      open.push(...wait.on);
+      open.push(...wait.blockers);
     }
     return waits;
   }
 
   private waitOf(at: number, isTimed: boolean): Wait | null {
-    const { nodes, placed } = this;
-    const { call, after, reads, writes, learned } = nodes[at]!;
-    this.looks += 1 + learned.length;
-    if (after !== NOBODY && placed[after] === 0) return always(after);
-    for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
-    if (isTimed && nodes[this.next]!.end < call) return always(this.next);
-    for (const { register, lastRead } of isTimed ? writes : []) {
+    const { nodes, isPlaced } = this;
+    const { invokeIndex, sessionPredecessor, reads, writes, learnedConstraints } = nodes[at]!;
+    this.nodesExamined += 1 + learnedConstraints.length;
+    if (sessionPredecessor !== NOBODY && isPlaced[sessionPredecessor] === 0)
+      return always(sessionPredecessor);
+    for (const { writer } of reads) if (isPlaced[writer] === 0) return always(writer);
+    if (isTimed && nodes[this.firstUnplaced]!.completeIndex < invokeIndex)
+      return always(this.firstUnplaced);
+    for (const { register, lastReadInvokeIndex } of isTimed ? writes : []) {
       // A write that ended before a read of this transaction's value began must precede this transaction.
-      const writer = register.writers.first(placed, at);
-      if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
+      const writer = register.writers.firstUnplaced(isPlaced, at);
+      if (writer !== NOBODY && nodes[writer]!.completeIndex < lastReadInvokeIndex)
+        return always(writer);
     }
     for (const { register } of writes) {
       const { writer, readers } = register.versions.at(-1)!;
-      const reader = readers.first(placed, at);
+      const reader = readers.firstUnplaced(isPlaced, at);
       if (reader === NOBODY) continue;
-      return writer === NOBODY ? always(reader) : { on: [reader], because: [[writer, at]] };
+      return writer === NOBODY
+        ? always(reader)
+        : { blockers: [reader], causingChoices: [[writer, at]] };
     }
-    const holds = ({ on, because }: Wait): boolean =>
-      on.every((other) => placed[other] === 0) &&
-      because.every(([first, second]) => placed[first] === 1 && placed[second] === 0);
-    return learned.find(holds) ?? null;
+    const holds = ({ blockers, causingChoices }: Wait): boolean =>
+      blockers.every((other) => isPlaced[other] === 0) &&
+      causingChoices.every(([first, second]) => isPlaced[first] === 1 && isPlaced[second] === 0);
+    return learnedConstraints.find(holds) ?? null;
   }
 
   /**
    * Handles a dead end: learns a constraint from the ordering choices that caused it, and backtracks to the latest of
    * those choices. Returns false if no choice caused it.
    */
-  private learn(waits: ReadonlyMap<number, Wait>): boolean {
+  private learnFromDeadEnd(waits: ReadonlyMap<number, Wait>): boolean {
     // Find the deadlock: the last transaction in `waits`, and all that it waits for, directly or indirectly.
     const stuck = new Set([...waits.keys()].slice(-1));
     const choices = new Map<number, Choice>();
     for (const at of stuck) {
-      const { on, because } = waits.get(at)!;
-      for (const other of on) stuck.add(other);
-      for (const choice of because) choices.set(choice[0] * this.nodes.length + choice[1], choice);
-      this.looks += because.length;
+      const { blockers, causingChoices } = waits.get(at)!;
+      for (const other of blockers) stuck.add(other);
+      for (const choice of causingChoices)
+        choices.set(choice[0] * this.nodes.length + choice[1], choice);
+      this.nodesExamined += causingChoices.length;
     }
     if (choices.size === 0) return false;
     const all = [...choices.values()];
     const firsts = new Set(all.map(([first]) => first));
     let latest = this.backtrack();
     while (!firsts.has(latest)) latest = this.backtrack();
-    this.nodes[latest]!.learned.push({
-      on: all.filter(([first]) => first === latest).map(([, second]) => second),
-      because: all.filter(([first]) => first !== latest),
+    this.nodes[latest]!.learnedConstraints.push({
+      blockers: all.filter(([first]) => first === latest).map(([, second]) => second),
+      causingChoices: all.filter(([first]) => first !== latest),
     });
     return true;
   }
 
-  private place(at: number): void {
-    this.looks += LOOKS_A_STEP;
-    this.placed[at] = 1;
+  private appendToOrder(at: number): void {
+    this.nodesExamined += LOOKS_A_STEP;
+    this.isPlaced[at] = 1;
     this.order.push(at);
     for (const version of this.nodes[at]!.writes) version.register.versions.push(version);
-    while (this.placed[this.next] === 1) this.next++;
+    while (this.isPlaced[this.firstUnplaced] === 1) this.firstUnplaced++;
   }
 
   private backtrack(): number {
     const at = this.order.pop()!;
     const { reads, writes } = this.nodes[at]!;
-    this.placed[at] = 0;
-    this.next = Math.min(this.next, at);
+    this.isPlaced[at] = 0;
+    this.firstUnplaced = Math.min(this.firstUnplaced, at);
     for (const { readers } of reads) readers.backtrack(at);
     for (const { register } of writes) {
       register.versions.pop();
@@ -201,12 +211,12 @@ export class SerialOrder implements IncrementalSearch {
 }
 
 function nodesOf(units: readonly SerialUnit[]): readonly Node[] {
-  const sorted = units.toSorted((a, b) => a.end - b.end);
+  const sorted = units.toSorted((a, b) => a.completeIndex - b.completeIndex);
   const places = new Map(sorted.map((unit, at) => [unit, at]));
   const placeOf = (unit: SerialUnit | null): number => (unit ? places.get(unit)! : NOBODY);
   const registers = new Map<string, Register>();
   const version = (register: Register, writer: number): Version => {
-    return { register, writer, readers: new Waiting(), lastRead: -Infinity };
+    return { register, writer, readers: new Waiting(), lastReadInvokeIndex: -Infinity };
   };
   const registerOf = (key: string): Register => {
     let register = registers.get(key);
@@ -216,18 +226,27 @@ function nodesOf(units: readonly SerialUnit[]): readonly Node[] {
     }
     return register;
   };
-  const nodes = sorted.map(({ call, end, after, writes: keys }, at): Node => {
-    const writes = keys.map((key) => version(registerOf(key), at));
-    for (const { register } of writes) register.writers.members.push(at);
-    return { call, end, after: placeOf(after), reads: [], writes, learned: [] };
-  });
-  sorted.forEach(({ call, reads }, at) => {
+  const nodes = sorted.map(
+    ({ invokeIndex, completeIndex, sessionPredecessor, writtenKeys: keys }, at): Node => {
+      const writes = keys.map((key) => version(registerOf(key), at));
+      for (const { register } of writes) register.writers.transactions.push(at);
+      return {
+        invokeIndex,
+        completeIndex,
+        sessionPredecessor: placeOf(sessionPredecessor),
+        reads: [],
+        writes,
+        learnedConstraints: [],
+      };
+    },
+  );
+  sorted.forEach(({ invokeIndex, reads }, at) => {
     for (const { key, from } of reads) {
       const register = registerOf(key);
       const versions = from ? nodes[placeOf(from)]!.writes : register.versions;
       const read = versions.find((each) => each.register === register)!;
-      read.readers.members.push(at);
-      read.lastRead = Math.max(read.lastRead, call);
+      read.readers.transactions.push(at);
+      read.lastReadInvokeIndex = Math.max(read.lastReadInvokeIndex, invokeIndex);
       nodes[at]!.reads.push(read);
     }
   });

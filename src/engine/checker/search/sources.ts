@@ -81,8 +81,8 @@ function accessesOfTransaction(
   const steps = (type === 'ok' ? answered : asked) as readonly (readonly unknown[])[];
   return steps.flatMap(([f, name, value]): KeyAccess[] => {
     const key = String(name);
-    if (f === 'write' || f === 'w') return [{ key, made: value }];
-    return type === 'ok' && (isNilSeen || value !== null) ? [{ key, saw: value }] : [];
+    if (f === 'write' || f === 'w') return [{ key, writtenValue: value }];
+    return type === 'ok' && (isNilSeen || value !== null) ? [{ key, readValue: value }] : [];
   });
 }
 
@@ -98,9 +98,9 @@ export interface ValueWrite {
   readonly at: number;
   readonly key: string;
   readonly value: unknown;
-  readonly call: number;
+  readonly invokeIndex: number;
   /** Infinity if the write is pending or its outcome is unknown. */
-  readonly end: number;
+  readonly completeIndex: number;
 }
 
 export function valueWritesOf(
@@ -108,11 +108,11 @@ export function valueWritesOf(
   accesses: readonly (readonly KeyAccess[])[],
 ): readonly ValueWrite[] {
   return accesses.flatMap((each, at) => {
-    const { call, type, end } = known[at]!;
+    const { call: invokeIndex, type, end } = known[at]!;
     return each
-      .filter((access) => 'made' in access)
-      .map(({ key, made: value }) => {
-        return { at, key, value, call, end: type === 'ok' ? end : Infinity };
+      .filter((access) => 'writtenValue' in access)
+      .map(({ key, writtenValue: value }) => {
+        return { at, key, value, invokeIndex, completeIndex: type === 'ok' ? end : Infinity };
       });
   });
 }
@@ -123,8 +123,9 @@ export function visibleWrites(
   { call, end }: Pick<RecordedOperation, 'call' | 'end'>,
 ): readonly ValueWrite[] {
   let replaced = -Infinity;
-  for (const made of writes) if (made.end < call) replaced = Math.max(replaced, made.call);
-  return writes.filter((made) => made.call < end && made.end >= replaced);
+  for (const made of writes)
+    if (made.completeIndex < call) replaced = Math.max(replaced, made.invokeIndex);
+  return writes.filter((made) => made.invokeIndex < end && made.completeIndex >= replaced);
 }
 
 function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAccess[])[]): Links {
@@ -136,16 +137,16 @@ function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAcce
   }
   return accesses.map((each, reader) =>
     each.flatMap((access) => {
-      const sees = 'saw' in access;
-      if (!sees && !('missed' in access)) return [];
-      const value = sees ? access.saw : access.missed;
+      const sees = 'readValue' in access;
+      if (!sees && !('excludedValue' in access)) return [];
+      const value = sees ? access.readValue : access.excludedValue;
       const fits = (made: ValueWrite): boolean =>
         made.at !== reader && isSameRecordedValue(made.value, value) === sees;
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
       // The read is stale. Take as its source the last write of that value that began before the read ended.
-      const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
+      const old = ofKey.findLast((made) => made.invokeIndex < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),
   );

@@ -17,19 +17,19 @@ interface Span {
 }
 
 interface Element {
-  readonly put: Span;
+  readonly enqueue: Span;
   /** The dequeue that returned this element; null if none is known. */
-  taken: Span | null;
+  dequeue: Span | null;
 }
 
 interface Queue {
   readonly elements: readonly Element[];
   /**
-   * `empty` lists the dequeues that found the queue empty. `open` lists the invocation indices, ascending, of the
+   * `emptyDequeues` lists the dequeues that found the queue empty. `pendingDequeues` lists the invocation indices, ascending, of the
    * dequeues whose outcome is unknown.
    */
-  readonly empty: readonly Span[];
-  readonly open: readonly number[];
+  readonly emptyDequeues: readonly Span[];
+  readonly pendingDequeues: readonly number[];
 }
 
 /**
@@ -41,10 +41,10 @@ export function uniqueQueue(
   known: readonly RecordedOperation[],
 ): IncrementalSearch | null {
   const elements = new Map<string, Element>();
-  const putIn = (value: unknown, put: Span): boolean => {
+  const putIn = (value: unknown, enqueue: Span): boolean => {
     const name = JSON.stringify(value);
     const isNew = !elements.has(name);
-    elements.set(name, { put, taken: null });
+    elements.set(name, { enqueue, dequeue: null });
     return isNew;
   };
   const first = init as readonly unknown[];
@@ -65,27 +65,27 @@ function queueOf(
   elements: ReadonlyMap<string, Element>,
   happened: readonly RecordedOperation[],
 ): Queue | null {
-  for (const element of elements.values()) element.taken = null;
+  for (const element of elements.values()) element.dequeue = null;
   const dequeues = happened.filter(({ f }) => f === 'dequeue');
   const succeeded = dequeues.filter(({ type }) => type === 'ok');
   for (const taken of succeeded) {
     if (taken.answered === null) continue;
     const element = elements.get(JSON.stringify(taken.answered));
-    if (!element || element.taken || element.put.call > taken.end) return null;
-    element.taken = taken;
+    if (!element || element.dequeue || element.enqueue.call > taken.end) return null;
+    element.dequeue = taken;
   }
   return {
     elements: [...elements.values()],
-    empty: succeeded.filter(({ answered }) => answered === null),
-    open: dequeues.filter(({ type }) => type === 'info').map(({ call }) => call),
+    emptyDequeues: succeeded.filter(({ answered }) => answered === null),
+    pendingDequeues: dequeues.filter(({ type }) => type === 'info').map(({ call }) => call),
   };
 }
 
-function hasOrder({ elements, empty, open }: Queue): boolean {
+function hasOrder({ elements, emptyDequeues, pendingDequeues }: Queue): boolean {
   const due = deadlines(elements);
-  if (elements.some(({ taken }, at) => taken && due[at]! < taken.call)) return false;
-  const left = elements.flatMap(({ put, taken }, at) =>
-    taken ? [] : [{ since: put.end, due: due[at]! }],
+  if (elements.some(({ dequeue }, at) => dequeue && due[at]! < dequeue.call)) return false;
+  const left = elements.flatMap(({ enqueue, dequeue }, at) =>
+    dequeue ? [] : [{ since: enqueue.end, due: due[at]! }],
   );
   /**
    * Whether dequeues of unknown outcome can account for the elements that must have left the queue but that no dequeue
@@ -95,14 +95,14 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
     const gone = left
       .map(({ since, due: by }) => (since < emptyAt ? Math.min(by, emptyAt) : by))
       .filter((by) => by < Infinity);
-    return gone.sort((a, b) => a - b).every((by, at) => (open[at] ?? Infinity) < by);
+    return gone.sort((a, b) => a - b).every((by, at) => (pendingDequeues[at] ?? Infinity) < by);
   };
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
-  return empty.every(({ call, end }) =>
+  return emptyDequeues.every(({ call, end }) =>
     // If a dequeue found the queue empty, find a moment during that call when it could have been. Search from the start
     // of the call, and again from the start of each dequeue of unknown outcome within it.
-    [call, ...open.filter((other) => other > call && other < end)].some((at) => {
+    [call, ...pendingDequeues.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
     }),
@@ -112,13 +112,15 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
 /** For each element, the time by which FIFO requires it to be gone: the first dequeue of a later element. */
 function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
-  const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);
-  const later = elements.toSorted((a, b) => b.put.call - a.put.call);
+  const late = [...elements.keys()].sort(
+    (a, b) => elements[b]!.enqueue.end - elements[a]!.enqueue.end,
+  );
+  const later = elements.toSorted((a, b) => b.enqueue.call - a.enqueue.call);
   let next = 0;
   let first = Infinity;
   for (const at of late) {
-    for (; next < later.length && later[next]!.put.call > elements[at]!.put.end; next++) {
-      first = Math.min(first, later[next]!.taken?.end ?? Infinity);
+    for (; next < later.length && later[next]!.enqueue.call > elements[at]!.enqueue.end; next++) {
+      first = Math.min(first, later[next]!.dequeue?.end ?? Infinity);
     }
     due[at] = first;
   }
@@ -128,11 +130,14 @@ function deadlines(elements: readonly Element[]): readonly number[] {
 /** Intervals in which the queue certainly held an element that was later dequeued. */
 function fullTimes(elements: readonly Element[]): readonly Span[] {
   const full: { call: number; end: number }[] = [];
-  const times = elements.flatMap(({ put, taken }) => {
-    if (!taken) return [];
+  const times = elements.flatMap(({ enqueue, dequeue }) => {
+    if (!dequeue) return [];
     // The element is certainly in the queue from the end of its enqueue to the start of its dequeue. The interval is
     // empty if the two calls overlap.
-    const time = { call: Math.min(put.end, taken.end), end: Math.max(put.call, taken.call) };
+    const time = {
+      call: Math.min(enqueue.end, dequeue.end),
+      end: Math.max(enqueue.call, dequeue.call),
+    };
     return time.call < time.end ? [time] : [];
   });
   for (const time of times.sort((a, b) => a.call - b.call)) {

@@ -12,24 +12,24 @@ import { NOTHING } from './registers.ts';
 import type { RegisterClaim, Register } from './registers.ts';
 
 interface Span {
-  f: number;
-  s: number;
+  earliestCompletion: number;
+  latestInvocation: number;
 }
 
 interface Value extends Span {
-  readonly maker: RegisterClaim | null;
+  readonly writer: RegisterClaim | null;
   next: Value | null;
 }
 
 /**
  * True if the register can be checked without a search: no value is written twice, and there is no failed
- * compare-and-set to account for (`missed`).
+ * compare-and-set to account for (`excludedValue`).
  */
 export function hasUniqueValues({ initial, claims }: Register): boolean {
   const made = new Set([initial]);
   return claims.every((claim) => {
-    if (claim.missed !== NOTHING || made.has(claim.made)) return false;
-    if (claim.made !== NOTHING) made.add(claim.made);
+    if (claim.excludedValue !== NOTHING || made.has(claim.writtenValue)) return false;
+    if (claim.writtenValue !== NOTHING) made.add(claim.writtenValue);
     return true;
   });
 }
@@ -43,12 +43,12 @@ function hasOrder(register: Register): boolean {
   const chains: Span[] = [];
   let chained = 0;
   for (const first of values.values()) {
-    if (first.maker && first.maker.saw !== NOTHING) continue;
-    const chain = { f: Infinity, s: -Infinity };
+    if (first.writer && first.writer.readValue !== NOTHING) continue;
+    const chain = { earliestCompletion: Infinity, latestInvocation: -Infinity };
     for (let value: Value | null = first; value; value = value.next) {
       // Stale read: an operation that began after `value` was written saw an older value.
-      if (value.f < chain.s) return false;
-      widen(chain, value.s, value.f);
+      if (value.earliestCompletion < chain.latestInvocation) return false;
+      widen(chain, value.latestInvocation, value.earliestCompletion);
       chained++;
     }
     chains.push(chain);
@@ -64,36 +64,48 @@ function hasOrder(register: Register): boolean {
  */
 function currentValues({ initial, claims }: Register): Map<number, Value> | null {
   const makers = new Map<number, RegisterClaim>();
-  for (const claim of claims) if (claim.made !== NOTHING) makers.set(claim.made, claim);
+  for (const claim of claims)
+    if (claim.writtenValue !== NOTHING) makers.set(claim.writtenValue, claim);
   const values = new Map<number, Value>();
-  values.set(initial, { f: -Infinity, s: -Infinity, maker: null, next: null });
+  values.set(initial, {
+    earliestCompletion: -Infinity,
+    latestInvocation: -Infinity,
+    writer: null,
+    next: null,
+  });
   // Start with the completed operations; a write of unknown outcome is added once its value is observed.
-  const happened = claims.filter(({ end }) => end !== Infinity);
-  for (const { saw, made } of happened) {
-    for (const number of [saw, made]) {
+  const happened = claims.filter(({ completeIndex }) => completeIndex !== Infinity);
+  for (const { readValue, writtenValue } of happened) {
+    for (const number of [readValue, writtenValue]) {
       if (number === NOTHING || values.has(number)) continue;
-      const maker = makers.get(number);
-      if (!maker) return null;
-      values.set(number, { f: maker.end, s: maker.call, maker, next: null });
-      if (maker.end === Infinity) happened.push(maker);
+      const writer = makers.get(number);
+      if (!writer) return null;
+      values.set(number, {
+        earliestCompletion: writer.completeIndex,
+        latestInvocation: writer.invokeIndex,
+        writer,
+        next: null,
+      });
+      if (writer.completeIndex === Infinity) happened.push(writer);
     }
   }
-  for (const { saw, made, call, end } of happened) {
-    if (saw === NOTHING) continue;
-    const seen = values.get(saw)!;
-    widen(seen, call, end);
-    if (made === NOTHING) continue;
+  for (const { readValue, writtenValue, invokeIndex, completeIndex } of happened) {
+    if (readValue === NOTHING) continue;
+    const seen = values.get(readValue)!;
+    widen(seen, invokeIndex, completeIndex);
+    if (writtenValue === NOTHING) continue;
     // If two successful updates replaced the same value, the history is not linearizable.
     if (seen.next) return null;
-    seen.next = values.get(made)!;
+    seen.next = values.get(writtenValue)!;
   }
-  for (const { maker, f } of values.values()) if (maker && f < maker.call) return null;
+  for (const { writer, earliestCompletion } of values.values())
+    if (writer && earliestCompletion < writer.invokeIndex) return null;
   return values;
 }
 
 function widen(span: Span, s: number, f: number): void {
-  span.s = Math.max(span.s, s);
-  span.f = Math.min(span.f, f);
+  span.latestInvocation = Math.max(span.latestInvocation, s);
+  span.earliestCompletion = Math.min(span.earliestCompletion, f);
 }
 
 /**
@@ -101,14 +113,21 @@ function widen(span: Span, s: number, f: number): void {
  * `s` its latest invocation. It occupies all of [f, s] if f < s, and otherwise one instant in [s, f].
  */
 function areOrderable(chains: readonly Span[]): boolean {
-  const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);
-  if (lasting.some(({ f }, i) => i > 0 && f < lasting[i - 1]!.s)) return false;
+  const lasting = chains
+    .filter(({ earliestCompletion, latestInvocation }) => earliestCompletion < latestInvocation)
+    .sort((a, b) => a.earliestCompletion - b.earliestCompletion);
+  if (
+    lasting.some(
+      ({ earliestCompletion }, i) => i > 0 && earliestCompletion < lasting[i - 1]!.latestInvocation,
+    )
+  )
+    return false;
   let next = 0;
   return chains
-    .filter(({ f, s }) => s <= f)
-    .sort((a, b) => a.s - b.s)
-    .every(({ f, s }) => {
-      while (next < lasting.length && lasting[next]!.f < s) next++;
-      return next === 0 || f > lasting[next - 1]!.s;
+    .filter(({ earliestCompletion, latestInvocation }) => latestInvocation <= earliestCompletion)
+    .sort((a, b) => a.latestInvocation - b.latestInvocation)
+    .every(({ earliestCompletion, latestInvocation }) => {
+      while (next < lasting.length && lasting[next]!.earliestCompletion < latestInvocation) next++;
+      return next === 0 || earliestCompletion > lasting[next - 1]!.latestInvocation;
     });
 }

@@ -22,10 +22,10 @@ function isChained(model: RecordedModel, known: Operations): boolean {
 }
 
 export class HistorySubset {
-  readonly members: readonly number[];
+  readonly operationIndexes: readonly number[];
   private readonly model: RecordedModel;
-  private readonly known: Operations;
-  private readonly sources: Links;
+  private readonly allOperations: Operations;
+  private readonly readsFrom: Links;
   private readonly chained: boolean;
 
   constructor(
@@ -37,16 +37,16 @@ export class HistorySubset {
   ) {
     this.chained = chained;
     this.model = model;
-    this.known = known;
-    this.sources = sources;
-    this.members = members;
+    this.allOperations = known;
+    this.readsFrom = sources;
+    this.operationIndexes = members;
   }
 
   get operations(): Operations {
-    const included = new Set(this.members);
-    return this.members.map((at) => {
-      const operation = this.known[at]!;
-      const whole = this.sources[at]!.every((source) => included.has(source));
+    const included = new Set(this.operationIndexes);
+    return this.operationIndexes.map((at) => {
+      const operation = this.allOperations[at]!;
+      const whole = this.readsFrom[at]!.every((source) => included.has(source));
       return whole || !this.isLink(operation) ? operation : asBlindWrite(this.model, operation);
     });
   }
@@ -56,13 +56,13 @@ export class HistorySubset {
     const out = new Set(left);
     for (let before = -1; before !== out.size;) {
       before = out.size;
-      for (const at of this.members) {
-        if (this.isLink(this.known[at]!)) continue;
-        if (this.sources[at]!.some((source) => out.has(source))) out.add(at);
+      for (const at of this.operationIndexes) {
+        if (this.isLink(this.allOperations[at]!)) continue;
+        if (this.readsFrom[at]!.some((source) => out.has(source))) out.add(at);
       }
     }
-    const members = this.members.filter((at) => !out.has(at));
-    return new HistorySubset(this.model, this.known, this.sources, members, this.chained);
+    const members = this.operationIndexes.filter((at) => !out.has(at));
+    return new HistorySubset(this.model, this.allOperations, this.readsFrom, members, this.chained);
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
@@ -73,17 +73,19 @@ export class HistorySubset {
 
 function asBlindWrite(model: RecordedModel, operation: RecordedOperation): RecordedOperation {
   const effect = registerEffectOf(model, operation);
-  return effect && 'made' in effect ? { ...operation, f: 'write', asked: effect.made } : operation;
+  return effect && 'writtenValue' in effect
+    ? { ...operation, f: 'write', asked: effect.writtenValue }
+    : operation;
 }
 
 /** Shrinks a non-linearizable history to a minimal one. Yields each candidate for the caller to check. */
 export function* smallest(whole: HistorySubset): Generator<Operations, HistorySubset, boolean> {
   let part = whole;
-  let piece = Math.ceil(part.members.length / 2);
+  let piece = Math.ceil(part.operationIndexes.length / 2);
   for (;;) {
     let smaller = false;
-    for (let at = 0; at < part.members.length;) {
-      const rest = part.without(part.members.slice(at, at + piece));
+    for (let at = 0; at < part.operationIndexes.length;) {
+      const rest = part.without(part.operationIndexes.slice(at, at + piece));
       if (!(yield rest.operations)) {
         part = rest;
         smaller = true;

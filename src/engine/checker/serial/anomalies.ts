@@ -63,10 +63,10 @@ export interface CycleKind {
 
 export interface CycleSearch extends CycleKind {
   /** The edges to follow when finding the strongly connected components for this kind of cycle. */
-  readonly search: CycleFilter;
+  readonly edgeFilter: CycleFilter;
   readonly shape: CycleShape;
   /** The strongest isolation level that permits this kind of cycle, or null if every level forbids it. */
-  readonly leaves: Isolation | null;
+  readonly strongestPermittingLevel: Isolation | null;
 }
 
 function searchesOf(counted: Counted, orders: number, leaves?: Isolation): CycleSearch[] {
@@ -80,12 +80,12 @@ function searchesOf(counted: Counted, orders: number, leaves?: Isolation): Cycle
     ['G-nonadjacent', missed, all, true, 'read-committed'],
     ['G2-item', missed, all, false, 'snapshot-isolation'],
   ] as const;
-  return rows.map(([name, first, rest, apart, left]) => ({
+  return rows.map(([name, firstEdgeMask, otherEdgesMask, forbidsAdjacentRw, left]) => ({
     name,
     counted,
-    search: { kinds: first | rest, apart },
-    shape: { first, rest, apart },
-    leaves: leaves ?? left,
+    edgeFilter: { edgeKindMask: firstEdgeMask | otherEdgesMask, forbidsAdjacentRw },
+    shape: { firstEdgeMask, otherEdgesMask, forbidsAdjacentRw },
+    strongestPermittingLevel: leaves ?? left,
   }));
 }
 
@@ -132,7 +132,7 @@ export function weaker(a: Isolation | null, b: Isolation | null): Isolation | nu
 export function strongestDespite(anomaly: AnomalyName): Isolation | null {
   if (anomaly === 'lost-update') return 'read-committed';
   const cycle = SEARCHES.find(({ name, counted }) => `${name}${counted}` === anomaly);
-  return cycle ? cycle.leaves : STRONGEST_DESPITE[anomaly as ReadAnomaly];
+  return cycle ? cycle.strongestPermittingLevel : STRONGEST_DESPITE[anomaly as ReadAnomaly];
 }
 
 export const rulesOut = (anomaly: AnomalyName, level: Isolation): boolean =>

@@ -2,13 +2,13 @@ import { KIND } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
 /**
- * The pattern of cycle to search for: `first` and `rest` are bit masks of the edge kinds allowed for the first edge and
- * for the others. `apart` forbids two rw edges in a row.
+ * The pattern of cycle to search for: `first` and `otherEdgesMask` are bit masks of the edge kinds allowed for the first edge and
+ * for the others. `forbidsAdjacentRw` forbids two rw edges in a row.
  */
 export interface CycleShape {
-  readonly first: number;
-  readonly rest: number;
-  readonly apart: boolean;
+  readonly firstEdgeMask: number;
+  readonly otherEdgesMask: number;
+  readonly forbidsAdjacentRw: boolean;
 }
 
 /** The search budget, in edges visited, is `LEAST_WORK` plus `WORK_A_MEMBER` per node of the component. */
@@ -20,25 +20,25 @@ const PATIENCE = 8;
 export class Cycles {
   private readonly graph: BuiltDependencyGraph;
   /**
-   * `componentOf` marks the nodes in the current component, and `walkOf` marks what the current search has visited.
+   * `componentOf` marks the nodes in the current component, and `visitedBySearch` marks what the current search has visited.
    * Each use writes a new id, so neither array needs clearing.
    */
   private readonly componentOf: Int32Array;
-  private readonly walkOf: Int32Array;
+  private readonly visitedBySearch: Int32Array;
   /** Breadth-first search back pointers: each state's predecessor and the kind of edge from it. */
-  private readonly before: Int32Array;
-  private readonly cameBy: Uint8Array;
+  private readonly predecessors: Int32Array;
+  private readonly predecessorEdgeKinds: Uint8Array;
   private readonly ranks = new Map<number, Int32Array>();
   private componentCount = 0;
-  private walks = 0;
-  private work = 0;
+  private searchCount = 0;
+  private edgesVisited = 0;
 
   constructor(graph: BuiltDependencyGraph) {
     this.graph = graph;
-    this.componentOf = new Int32Array(graph.nodes);
-    this.walkOf = new Int32Array(2 * graph.nodes);
-    this.before = new Int32Array(2 * graph.nodes);
-    this.cameBy = new Uint8Array(2 * graph.nodes);
+    this.componentOf = new Int32Array(graph.nodeCount);
+    this.visitedBySearch = new Int32Array(2 * graph.nodeCount);
+    this.predecessors = new Int32Array(2 * graph.nodeCount);
+    this.predecessorEdgeKinds = new Uint8Array(2 * graph.nodeCount);
   }
 
   /** The shortest cycle of the requested shape within `component`. A large component is only partly searched. */
@@ -51,13 +51,14 @@ export class Cycles {
     for (const node of component) this.componentOf[node] = this.componentCount;
     const enough = LEAST_WORK + WORK_A_MEMBER * component.length;
     let shortest: readonly DependencyEdge[] | null = null;
-    this.work = 0;
+    this.edgesVisited = 0;
     for (const start of component) {
-      if (start >= this.graph.transactions) break;
+      if (start >= this.graph.transactionCount) break;
       const found = this.cycleThrough(start, shape, shortest?.length ?? Infinity);
-      const cycle = found && simple(found).map((link) => this.plainest(link));
+      const cycle = found && simple(found).map((link) => this.withPreferredKind(link));
       if (cycle && isWanted(cycle)) shortest = cycle;
-      if (shortest?.length === 2 || this.work > (shortest ? enough : PATIENCE * enough)) break;
+      if (shortest?.length === 2 || this.edgesVisited > (shortest ? enough : PATIENCE * enough))
+        break;
     }
     return shortest;
   }
@@ -68,34 +69,37 @@ export class Cycles {
     shape: CycleShape,
     below: number,
   ): readonly DependencyEdge[] | null {
-    const { graph, componentOf, walkOf, before, cameBy } = this;
-    const walk = ++this.walks;
+    const { graph, componentOf, visitedBySearch, predecessors, predecessorEdgeKinds } = this;
+    const walk = ++this.searchCount;
     // Only nodes that precede `start` in topological order can lead back to it, so the search skips the others.
-    const rank = this.rankBy(shape.rest);
+    const rank = this.rankBy(shape.otherEdgesMask);
     let level = [2 * start];
     for (let length = 1; length < below && level.length > 0; length++) {
-      const search = { kinds: length === 1 ? shape.first : shape.rest, apart: shape.apart };
+      const search = {
+        edgeKindMask: length === 1 ? shape.firstEdgeMask : shape.otherEdgesMask,
+        forbidsAdjacentRw: shape.forbidsAdjacentRw,
+      };
       const next: number[] = [];
       for (const from of level) {
         const open = [from];
         for (let state = open.pop(); state !== undefined; state = open.pop()) {
-          const last = graph.first[(state >> 1) + 1]!;
-          for (let edge = graph.first[state >> 1]!; edge < last; edge++) {
-            this.work++;
+          const last = graph.edgeOffsets[(state >> 1) + 1]!;
+          for (let edge = graph.edgeOffsets[state >> 1]!; edge < last; edge++) {
+            this.edgesVisited++;
             const to = graph.nextState(state, edge, search);
             const node = to >> 1;
-            if (to < 0 || componentOf[node] !== this.componentCount || walkOf[to] === walk)
+            if (to < 0 || componentOf[node] !== this.componentCount || visitedBySearch[to] === walk)
               continue;
-            const kind = state === from ? graph.kinds[edge]! : cameBy[state]!;
+            const kind = state === from ? graph.edgeKinds[edge]! : predecessorEdgeKinds[state]!;
             if (node === start) {
               if (to & 1) continue;
               return [...this.linksTo(from, start), { from: from >> 1, to: start, kind }];
             }
             if (rank[node]! < rank[start]!) continue;
-            walkOf[to] = walk;
-            before[to] = from;
-            cameBy[to] = kind;
-            (node < graph.transactions ? next : open).push(to);
+            visitedBySearch[to] = walk;
+            predecessors[to] = from;
+            predecessorEdgeKinds[to] = kind;
+            (node < graph.transactionCount ? next : open).push(to);
           }
         }
       }
@@ -104,32 +108,40 @@ export class Cycles {
     return null;
   }
 
-  private rankBy(kinds: number): Int32Array {
-    let rank = this.ranks.get(kinds);
-    if (!rank) this.ranks.set(kinds, (rank = this.graph.components({ kinds, apart: false }).rank));
+  private rankBy(edgeKindMask: number): Int32Array {
+    let rank = this.ranks.get(edgeKindMask);
+    if (!rank)
+      this.ranks.set(
+        edgeKindMask,
+        (rank = this.graph.components({ edgeKindMask, forbidsAdjacentRw: false }).rank),
+      );
     return rank;
   }
 
   private linksTo(end: number, start: number): readonly DependencyEdge[] {
     const links: DependencyEdge[] = [];
-    for (let state = end; state >> 1 !== start; state = this.before[state]!) {
-      links.push({ from: this.before[state]! >> 1, to: state >> 1, kind: this.cameBy[state]! });
+    for (let state = end; state >> 1 !== start; state = this.predecessors[state]!) {
+      links.push({
+        from: this.predecessors[state]! >> 1,
+        to: state >> 1,
+        kind: this.predecessorEdgeKinds[state]!,
+      });
     }
     return links.reverse();
   }
 
   /** If two transactions have several dependencies, picks the label as Elle does: ww, else wr, else rw. */
-  private plainest(link: DependencyEdge): DependencyEdge {
-    const { first, ends, kinds, transactions } = this.graph;
+  private withPreferredKind(link: DependencyEdge): DependencyEdge {
+    const { edgeOffsets, edgeTargets, edgeKinds, transactionCount } = this.graph;
     for (const kind of [KIND.ww, KIND.wr, KIND.rw]) {
       if (kind === link.kind) break;
       const open = [link.from];
       for (const node of open) {
-        for (let edge = first[node]!; edge < first[node + 1]!; edge++) {
-          this.work++;
-          if (node === link.from && kinds[edge] !== kind) continue;
-          if (ends[edge] === link.to) return { ...link, kind };
-          if (ends[edge]! >= transactions) open.push(ends[edge]!);
+        for (let edge = edgeOffsets[node]!; edge < edgeOffsets[node + 1]!; edge++) {
+          this.edgesVisited++;
+          if (node === link.from && edgeKinds[edge] !== kind) continue;
+          if (edgeTargets[edge] === link.to) return { ...link, kind };
+          if (edgeTargets[edge]! >= transactionCount) open.push(edgeTargets[edge]!);
         }
       }
     }

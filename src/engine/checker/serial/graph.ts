@@ -39,37 +39,37 @@ export interface DependencyEdge {
 
 class IntList {
   length = 0;
-  private held = new Int32Array(1024);
+  private buffer = new Int32Array(1024);
 
   push(number: number): void {
-    if (this.length === this.held.length) {
+    if (this.length === this.buffer.length) {
       const more = new Int32Array(2 * this.length);
-      more.set(this.held);
-      this.held = more;
+      more.set(this.buffer);
+      this.buffer = more;
     }
-    this.held[this.length++] = number;
+    this.buffer[this.length++] = number;
   }
 
-  done(): Int32Array {
-    return this.held.subarray(0, this.length);
+  toArray(): Int32Array {
+    return this.buffer.subarray(0, this.length);
   }
 }
 
 export class DependencyGraph {
   /** The number of transactions. They are nodes 0 to `transactions - 1`; all other nodes are auxiliary. */
-  readonly transactions: number;
-  private nodes: number;
+  readonly transactionCount: number;
+  private nodeCount: number;
   private readonly from = new IntList();
   private readonly to = new IntList();
   private readonly kind = new IntList();
 
   constructor(transactions: number) {
-    this.transactions = transactions;
-    this.nodes = transactions;
+    this.transactionCount = transactions;
+    this.nodeCount = transactions;
   }
 
-  between(): number {
-    return this.nodes++;
+  addAuxiliaryNode(): number {
+    return this.nodeCount++;
   }
 
   add(from: number, to: number, kind: number): void {
@@ -79,13 +79,13 @@ export class DependencyGraph {
     this.kind.push(kind);
   }
 
-  built(): BuiltDependencyGraph {
+  build(): BuiltDependencyGraph {
     return new BuiltDependencyGraph(
-      this.transactions,
-      this.nodes,
-      this.from.done(),
-      this.to.done(),
-      this.kind.done(),
+      this.transactionCount,
+      this.nodeCount,
+      this.from.toArray(),
+      this.to.toArray(),
+      this.kind.toArray(),
     );
   }
 }
@@ -93,41 +93,41 @@ export class DependencyGraph {
 /** Adds edges from one transaction to a range of others, never to itself. A segment tree keeps this to O(log n) edges. */
 export class RangeEdges {
   private readonly graph: DependencyGraph;
-  private readonly places: ReadonlyMap<number, number>;
+  private readonly targetPositions: ReadonlyMap<number, number>;
   private readonly targets: readonly number[];
   /** The segment tree's nodes, keyed by range of `targets`. Each has a path to every target in its range. */
-  private readonly nodes = new Map<string, number>();
+  private readonly segmentNodes = new Map<string, number>();
 
   constructor(graph: DependencyGraph, targets: readonly number[]) {
     this.graph = graph;
     this.targets = targets;
-    this.places = new Map(targets.map((one, place) => [one, place]));
+    this.targetPositions = new Map(targets.map((one, place) => [one, place]));
   }
 
-  follow(one: number, kind: number, from = 0): void {
-    const own = this.places.get(one) ?? -1;
-    if (own < from) return this.lead(one, kind, from, this.targets.length);
-    this.lead(one, kind, from, own);
-    this.lead(one, kind, own + 1, this.targets.length);
+  addEdgesToSuffix(one: number, kind: number, from = 0): void {
+    const own = this.targetPositions.get(one) ?? -1;
+    if (own < from) return this.addEdgesToRange(one, kind, from, this.targets.length);
+    this.addEdgesToRange(one, kind, from, own);
+    this.addEdgesToRange(one, kind, own + 1, this.targets.length);
   }
 
-  private lead(one: number, kind: number, from: number, to: number): void {
+  private addEdgesToRange(one: number, kind: number, from: number, to: number): void {
     for (let at = from; at < to;) {
       let length = 1;
       while (at % (2 * length) === 0 && at + 2 * length <= to) length *= 2;
-      this.graph.add(one, this.node(at, length), kind);
+      this.graph.add(one, this.segmentNode(at, length), kind);
       at += length;
     }
   }
 
-  private node(at: number, length: number): number {
+  private segmentNode(at: number, length: number): number {
     if (length === 1) return this.targets[at]!;
     const name = `${at} ${length}`;
-    let node = this.nodes.get(name);
+    let node = this.segmentNodes.get(name);
     if (node === undefined) {
-      this.nodes.set(name, (node = this.graph.between()));
+      this.segmentNodes.set(name, (node = this.graph.addAuxiliaryNode()));
       for (const half of [at, at + length / 2]) {
-        this.graph.add(node, this.node(half, length / 2), KIND.onward);
+        this.graph.add(node, this.segmentNode(half, length / 2), KIND.onward);
       }
     }
     return node;
@@ -135,21 +135,21 @@ export class RangeEdges {
 }
 
 /**
- * Selects which cycles to find. `apart` excludes those with two adjacent `rw` edges, which snapshot isolation allows
+ * Selects which cycles to find. `forbidsAdjacentRw` excludes those with two adjacent `rw` edges, which snapshot isolation allows
  * (Cerone & Gotsman 2016, theorem 4.1).
  */
 export interface CycleFilter {
-  readonly kinds: number;
-  readonly apart: boolean;
+  readonly edgeKindMask: number;
+  readonly forbidsAdjacentRw: boolean;
 }
 
 export class BuiltDependencyGraph {
-  readonly transactions: number;
-  readonly nodes: number;
-  /** Offset of each node's first edge in `ends` and `kinds` (compressed sparse rows). */
-  readonly first: Int32Array;
-  readonly ends: Int32Array;
-  readonly kinds: Uint8Array;
+  readonly transactionCount: number;
+  readonly nodeCount: number;
+  /** Offset of each node's first edge in `edgeTargets` and `kinds` (compressed sparse rows). */
+  readonly edgeOffsets: Int32Array;
+  readonly edgeTargets: Int32Array;
+  readonly edgeKinds: Uint8Array;
 
   constructor(
     transactions: number,
@@ -158,18 +158,18 @@ export class BuiltDependencyGraph {
     to: Int32Array,
     kind: Int32Array,
   ) {
-    this.transactions = transactions;
-    this.nodes = nodes;
-    this.first = new Int32Array(nodes + 1);
-    for (const node of from) this.first[node + 1]!++;
-    for (let node = 0; node < nodes; node++) this.first[node + 1]! += this.first[node]!;
-    const next = this.first.slice();
-    this.ends = new Int32Array(from.length);
-    this.kinds = new Uint8Array(from.length);
+    this.transactionCount = transactions;
+    this.nodeCount = nodes;
+    this.edgeOffsets = new Int32Array(nodes + 1);
+    for (const node of from) this.edgeOffsets[node + 1]!++;
+    for (let node = 0; node < nodes; node++) this.edgeOffsets[node + 1]! += this.edgeOffsets[node]!;
+    const next = this.edgeOffsets.slice();
+    this.edgeTargets = new Int32Array(from.length);
+    this.edgeKinds = new Uint8Array(from.length);
     for (let i = 0; i < from.length; i++) {
       const place = next[from[i]!]!++;
-      this.ends[place] = to[i]!;
-      this.kinds[place] = kind[i]!;
+      this.edgeTargets[place] = to[i]!;
+      this.edgeKinds[place] = kind[i]!;
     }
   }
 
@@ -177,12 +177,12 @@ export class BuiltDependencyGraph {
    * Returns the search state after following `edge`, or -1 if the filter forbids that edge. A state is 2 * node, plus 1
    * if the path reached the node by an anti-dependency (`rw`) edge.
    */
-  nextState(state: number, edge: number, { kinds, apart }: CycleFilter): number {
-    const kind = this.kinds[edge]!;
+  nextState(state: number, edge: number, { edgeKindMask, forbidsAdjacentRw }: CycleFilter): number {
+    const kind = this.edgeKinds[edge]!;
     const isOnward = kind === KIND.onward;
-    if (!isOnward && (kind & kinds) === 0) return -1;
-    const after = 2 * this.ends[edge]!;
-    if (!apart) return after;
+    if (!isOnward && (kind & edgeKindMask) === 0) return -1;
+    const after = 2 * this.edgeTargets[edge]!;
+    if (!forbidsAdjacentRw) return after;
     if (isOnward) return after + (state & 1);
     if (!isAntiDependency(kind)) return after;
     return state & 1 ? -1 : after + 1;
@@ -192,9 +192,12 @@ export class BuiltDependencyGraph {
    * Tarjan's strongly connected components (1972). `knots` lists the components that contain a cycle. `rank` gives each
    * node's position in reverse topological order.
    */
-  components(search: CycleFilter): { readonly knots: number[][]; readonly rank: Int32Array } {
-    const rank = new Int32Array(this.nodes);
-    const size = 2 * this.nodes;
+  components(search: CycleFilter): {
+    readonly cyclicComponents: number[][];
+    readonly rank: Int32Array;
+  } {
+    const rank = new Int32Array(this.nodeCount);
+    const size = 2 * this.nodeCount;
     const index = new Int32Array(size);
     const low = new Int32Array(size);
     const onStack = new Uint8Array(size);
@@ -203,20 +206,20 @@ export class BuiltDependencyGraph {
     let count = 0;
     const enter = (state: number): void => {
       index[state] = low[state] = ++count;
-      next[state] = this.first[state >> 1]!;
+      next[state] = this.edgeOffsets[state >> 1]!;
       onStack[state] = 1;
       stack.push(state);
       path.push(state);
     };
     // Start from the latest transaction, so that the topological order follows time. That helps later cycle searches to
     // prune.
-    for (let at = 0, found = 0; at < this.nodes; at++) {
-      const root = 2 * (at < this.transactions ? this.transactions - 1 - at : at);
+    for (let at = 0, found = 0; at < this.nodeCount; at++) {
+      const root = 2 * (at < this.transactionCount ? this.transactionCount - 1 - at : at);
       if (index[root] !== 0) continue;
       enter(root);
       while (path.length > 0) {
         const state = path.at(-1)!;
-        if (next[state]! < this.first[(state >> 1) + 1]!) {
+        if (next[state]! < this.edgeOffsets[(state >> 1) + 1]!) {
           const to = this.nextState(state, next[state]!++, search);
           if (to < 0) continue;
           if (index[to] === 0) enter(to);
@@ -237,6 +240,6 @@ export class BuiltDependencyGraph {
         knots.push([...new Set(knot.map((each) => each >> 1))].sort((a, b) => a - b));
       }
     }
-    return { knots: knots.sort((a, b) => a[0]! - b[0]!), rank };
+    return { cyclicComponents: knots.sort((a, b) => a[0]! - b[0]!), rank };
   }
 }

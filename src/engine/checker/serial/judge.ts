@@ -31,11 +31,11 @@ export interface Isolated {
 
 /** What the checker derives from a history of lists or registers: anomalies and transaction dependencies. */
 export interface Records {
-  readonly found: readonly FoundAnomaly[];
-  readonly happened: Uint8Array;
+  readonly anomalies: readonly FoundAnomaly[];
+  readonly isCommitted: Uint8Array;
   /** Versions that were written more than once, so a read of one cannot be traced to a single writer. */
-  readonly twice?: ReadonlySet<string>;
-  depend(graph: DependencyGraph, isTimed: boolean): void;
+  readonly duplicateWrites?: ReadonlySet<string>;
+  addDependencies(graph: DependencyGraph, isTimed: boolean): void;
 }
 
 export function dependenciesOf(
@@ -44,19 +44,19 @@ export function dependenciesOf(
   isTimed: boolean,
 ) {
   const graph = new DependencyGraph(transactions.length);
-  records.depend(graph, isTimed);
-  addOrders(graph, transactions, records.happened, isTimed);
-  return graph.built();
+  records.addDependencies(graph, isTimed);
+  addOrders(graph, transactions, records.isCommitted, isTimed);
+  return graph.build();
 }
 
 const hasCycle = (dependencies: BuiltDependencyGraph): boolean =>
-  dependencies.components(SEARCHES.at(-1)!.search).knots.length > 0;
+  dependencies.components(SEARCHES.at(-1)!.edgeFilter).cyclicComponents.length > 0;
 
 /** True if the history has any isolation anomaly. Cheaper than `isolationOf`, which classifies them. */
 export const hasAnomaly = (
   transactions: readonly RecordedTransaction[],
   records: Records,
-): boolean => records.found.length > 0 || hasCycle(dependenciesOf(transactions, records, true));
+): boolean => records.anomalies.length > 0 || hasCycle(dependenciesOf(transactions, records, true));
 
 /**
  * Finds and classifies isolation anomalies. If `isTimed` is false, it checks each process's own order but not real-time
@@ -70,15 +70,20 @@ export function isolationOf(
   const dependencies = dependenciesOf(transactions, records, isTimed);
   let holds: Isolation | null = isTimed ? 'strict-serializable' : 'strong-session-serializable';
   const isCyclic = hasCycle(dependencies);
-  if (!isCyclic && records.found.length === 0) return { anomalies: [], holds };
+  if (!isCyclic && records.anomalies.length === 0) return { anomalies: [], holds };
   const named = new Map<AnomalyName, Anomaly>();
   const note = (found: Anomaly): void => {
     const known = named.get(found.name);
     const example = known && known.edges.length <= found.edges.length ? known : found;
     named.set(found.name, { ...example, count: (known?.count ?? 0) + 1 });
   };
-  for (const { flaw: name, by } of records.found) {
-    note({ name, count: 1, operations: by.map((place) => transactions[place]!.at), edges: [] });
+  for (const { flaw: name, involvedTransactions } of records.anomalies) {
+    note({
+      name,
+      count: 1,
+      operations: involvedTransactions.map((place) => transactions[place]!.at),
+      edges: [],
+    });
     holds = weaker(holds, STRONGEST_DESPITE[name]);
   }
   const { cycles, leaves } = isCyclic ? cyclesOf(dependencies) : { cycles: [], leaves: holds };
@@ -86,7 +91,7 @@ export function isolationOf(
     const { name, counted } = cycleKindOf(cycle);
     return anomalyOf(transactions, cycle, `${name}${counted}`);
   });
-  const lost = lostUpdates(transactions, records.twice).map((pair) =>
+  const lost = lostUpdates(transactions, records.duplicateWrites).map((pair) =>
     anomalyOf(transactions, pair, 'lost-update'),
   );
   // Order by severity: G0 and G1c cycles, then lost updates, then the remaining cycles.
@@ -114,16 +119,20 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
   const reported = new Map<number, CycleKind[]>();
   let leaves: Isolation | null = 'strict-serializable';
   for (const wanted of SEARCHES) {
-    const { search, shape } = wanted;
-    for (const component of dependencies.components(search).knots) {
-      leaves = weaker(leaves, wanted.leaves);
+    const { edgeFilter, shape } = wanted;
+    for (const component of dependencies.components(edgeFilter).cyclicComponents) {
+      leaves = weaker(leaves, wanted.strongestPermittingLevel);
       const known = component.flatMap((member) => reported.get(member) ?? []);
       if (known.some((kind) => implies(kind, wanted))) continue;
       let cycle = finder.shortest(component, shape, (found) => implies(cycleKindOf(found), wanted));
       // The step limit may stop the search before it finds the wanted kind of cycle. Accept any cycle then, so that
       // this component is still reported.
-      if (!cycle && known.length === 0 && shape.rest === search.kinds) {
-        cycle = finder.shortest(component, { ...shape, first: search.kinds }, () => true);
+      if (!cycle && known.length === 0 && shape.otherEdgesMask === edgeFilter.edgeKindMask) {
+        cycle = finder.shortest(
+          component,
+          { ...shape, firstEdgeMask: edgeFilter.edgeKindMask },
+          () => true,
+        );
       }
       if (!cycle) continue;
       cycles.push(cycle);
@@ -167,10 +176,10 @@ function addOrders(
   isTimed: boolean,
 ): void {
   const moments: { readonly at: number; readonly by: number; readonly ends: boolean }[] = [];
-  transactions.forEach(({ call, end }, by) => {
+  transactions.forEach(({ invokeIndex, completeIndex }, by) => {
     if (!happened[by]) return;
-    moments.push({ at: call, by, ends: false });
-    if (end !== Infinity) moments.push({ at: end, by, ends: true });
+    moments.push({ at: invokeIndex, by, ends: false });
+    if (completeIndex !== Infinity) moments.push({ at: completeIndex, by, ends: true });
   });
   moments.sort((a, b) => a.at - b.at);
   const over = new Map<number | string, number>();
@@ -186,7 +195,7 @@ function addOrders(
         if (before !== undefined) graph.add(before, by, KIND.onward);
         continue;
       }
-      const node = graph.between();
+      const node = graph.addAuxiliaryNode();
       graph.add(by, node, kind);
       if (before !== undefined) graph.add(before, node, KIND.onward);
       over.set(whose, node);
@@ -214,7 +223,7 @@ function anomalyOf(
   }));
   const operations = cycle
     .map(({ from }) => transactions[from]!)
-    .toSorted((a, b) => a.end - b.end)
+    .toSorted((a, b) => a.completeIndex - b.completeIndex)
     .map((each) => each.at);
   return { name, count: 1, operations, edges };
 }

@@ -2,7 +2,7 @@
  * Analyses read-write register transactions (Elle §6, VLDB 2020). Reads do not reveal earlier values, so the
  * version order is partial: the initial value comes first, a read followed by a write in one transaction orders
  * two versions, and so do real time and process order. Every cycle found is real, but an acyclic graph implies a
- * valid order only if the version order is total (`isWhole`).
+ * valid order only if the version order is total (`hasTotalOrder`).
  */
 import { firstUnder } from '../../history/recorded.ts';
 import type { FoundAnomaly } from './list-append.ts';
@@ -14,10 +14,10 @@ import type { RecordedTransaction } from '../steps.ts';
 const NOBODY = -1;
 
 interface Version {
-  readonly by: number;
-  isLast: boolean;
+  readonly writer: number;
+  isFinalWrite: boolean;
   /** True if the same value was written again, which makes its writer ambiguous. */
-  isTwice: boolean;
+  isWrittenTwice: boolean;
   /** Transactions whose first access to the register read this version. */
   readonly readers: number[];
   /** The transactions in `readers` that also wrote the register. */
@@ -33,19 +33,19 @@ interface Register {
 }
 
 export class RwRegisters {
-  readonly found: FoundAnomaly[] = [];
-  readonly happened: Uint8Array;
-  isWhole = true;
+  readonly anomalies: FoundAnomaly[] = [];
+  readonly isCommitted: Uint8Array;
+  hasTotalOrder = true;
   /** The [key, value] pairs that were written more than once, each as a JSON string. */
-  readonly twice = new Set<string>();
+  readonly duplicateWrites = new Set<string>();
   private readonly transactions: readonly RecordedTransaction[];
-  private readonly init: unknown;
+  private readonly initialState: unknown;
   private readonly registers = new Map<string, Register>();
 
   constructor(transactions: readonly RecordedTransaction[], init: unknown) {
     this.transactions = transactions;
-    this.init = init;
-    this.happened = Uint8Array.from(transactions, ({ type }) => (type === 'ok' ? 1 : 0));
+    this.initialState = init;
+    this.isCommitted = Uint8Array.from(transactions, ({ type }) => (type === 'ok' ? 1 : 0));
     transactions.forEach((_, by) => this.noteWrites(by));
     transactions.forEach(({ type }, by) => type === 'ok' && this.noteReads(by));
     for (const register of this.registers.values()) this.order(register);
@@ -54,7 +54,7 @@ export class RwRegisters {
   private registerOf(key: string): Register {
     let register = this.registers.get(key);
     if (!register) {
-      const first = firstUnder(this.init, key) ?? null;
+      const first = firstUnder(this.initialState, key) ?? null;
       const versions = new Map([[valueKeyOf(first), versionBy(NOBODY)]]);
       this.registers.set(key, (register = { versions, unwritten: new Map(), writers: [] }));
     }
@@ -63,15 +63,15 @@ export class RwRegisters {
 
   private noteWrites(by: number): void {
     const last = new Map<string, Version>();
-    for (const { f, key, value } of this.transactions[by]!.steps) {
+    for (const { f, key, value } of this.transactions[by]!.microOperations) {
       if (f !== 'w') continue;
       const { versions } = this.registerOf(key);
       const before = last.get(key);
-      if (before) before.isLast = false;
+      if (before) before.isFinalWrite = false;
       const same = versions.get(valueKeyOf(value));
       if (same) {
-        same.isTwice = true;
-        this.twice.add(JSON.stringify([key, value]));
+        same.isWrittenTwice = true;
+        this.duplicateWrites.add(JSON.stringify([key, value]));
       } else versions.set(valueKeyOf(value), versionBy(by));
       last.set(key, versions.get(valueKeyOf(value))!);
     }
@@ -80,9 +80,9 @@ export class RwRegisters {
   private noteReads(by: number): void {
     const known = new Map<string, unknown>();
     const wrote = new Set(
-      this.transactions[by]!.steps.filter(({ f }) => f === 'w').map(({ key }) => key),
+      this.transactions[by]!.microOperations.filter(({ f }) => f === 'w').map(({ key }) => key),
     );
-    for (const { f, key, value } of this.transactions[by]!.steps) {
+    for (const { f, key, value } of this.transactions[by]!.microOperations) {
       const name = valueKeyOf(value);
       const before = known.has(key) ? known.get(key) : undefined;
       if (f === 'r' && before === undefined) {
@@ -90,7 +90,7 @@ export class RwRegisters {
         version?.readers.push(by);
         if (wrote.has(key)) version?.updaters.push(by);
       } else if (f === 'r' && before !== name) {
-        this.found.push({ flaw: 'internal', by: [by] });
+        this.anomalies.push({ flaw: 'internal', involvedTransactions: [by] });
         this.versionRead(by, key, name);
       }
       known.set(key, name);
@@ -102,20 +102,23 @@ export class RwRegisters {
     const { versions, unwritten } = this.registerOf(key);
     const version = versions.get(name);
     if (!version) {
-      this.found.push({ flaw: 'thin-air', by: [by] });
+      this.anomalies.push({ flaw: 'thin-air', involvedTransactions: [by] });
       if (!unwritten.has(name)) unwritten.set(name, versionBy(NOBODY));
       return unwritten.get(name)!;
     }
-    if (version.isTwice) {
-      this.isWhole = false;
+    if (version.isWrittenTwice) {
+      this.hasTotalOrder = false;
       return null;
     }
-    const writer = this.transactions[version.by];
-    if (version.by === by) this.found.push({ flaw: 'future-read', by: [by] });
-    else if (writer?.type === 'fail') this.found.push({ flaw: 'G1a', by: [version.by, by] });
+    const writer = this.transactions[version.writer];
+    if (version.writer === by)
+      this.anomalies.push({ flaw: 'future-read', involvedTransactions: [by] });
+    else if (writer?.type === 'fail')
+      this.anomalies.push({ flaw: 'G1a', involvedTransactions: [version.writer, by] });
     else {
-      if (!version.isLast) this.found.push({ flaw: 'G1b', by: [version.by, by] });
-      if (writer) this.happened[version.by] = 1;
+      if (!version.isFinalWrite)
+        this.anomalies.push({ flaw: 'G1b', involvedTransactions: [version.writer, by] });
+      if (writer) this.isCommitted[version.writer] = 1;
       return version;
     }
     return null;
@@ -123,21 +126,22 @@ export class RwRegisters {
 
   private order(register: Register): void {
     const writers = new Set<number>();
-    for (const { by } of register.versions.values()) {
-      if (by !== NOBODY && this.happened[by]) writers.add(by);
+    for (const { writer } of register.versions.values()) {
+      if (writer !== NOBODY && this.isCommitted[writer]) writers.add(writer);
     }
     register.writers = [...writers].toSorted(
-      (a, b) => this.transactions[a]!.call - this.transactions[b]!.call,
+      (a, b) => this.transactions[a]!.invokeIndex - this.transactions[b]!.invokeIndex,
     );
     // The version order is total only if there is no blind write, apart from the register's very first write.
     const [first, ...others] = [...register.versions.values()];
     const updates = others.flatMap(({ updaters }) => updaters).length + first!.updaters.length;
     const blind = writers.size - updates;
-    const isTwice = [first!, ...others].some((each) => each.isTwice);
-    if (isTwice || blind > 1 || (blind === 1 && first!.updaters.length > 0)) this.isWhole = false;
+    const isWrittenTwice = [first!, ...others].some((each) => each.isWrittenTwice);
+    if (isWrittenTwice || blind > 1 || (blind === 1 && first!.updaters.length > 0))
+      this.hasTotalOrder = false;
   }
 
-  depend(graph: DependencyGraph, isTimed: boolean): void {
+  addDependencies(graph: DependencyGraph, isTimed: boolean): void {
     for (const { versions, unwritten, writers } of this.registers.values()) {
       const row = new RangeEdges(graph, writers);
       const byProcess = new Map<number | string, number[]>();
@@ -146,27 +150,27 @@ export class RwRegisters {
         if (byProcess.get(process)?.push(writer) === undefined) byProcess.set(process, [writer]);
       }
       for (const version of [...versions.values(), ...unwritten.values()]) {
-        const { by, isLast, readers, updaters } = version;
-        if (!isLast || readers.length === 0) continue;
-        if (by === NOBODY) {
-          for (const reader of readers) row.follow(reader, KIND.rw);
+        const { writer, isFinalWrite, readers, updaters } = version;
+        if (!isFinalWrite || readers.length === 0) continue;
+        if (writer === NOBODY) {
+          for (const reader of readers) row.addEdgesToSuffix(reader, KIND.rw);
           continue;
         }
         const next = new RangeEdges(graph, updaters);
-        next.follow(by, KIND.ww);
+        next.addEdgesToSuffix(writer, KIND.ww);
         const known = readers.reduce(
-          (first, reader) => Math.min(first, this.transactions[reader]!.end),
-          this.transactions[by]!.end,
+          (first, reader) => Math.min(first, this.transactions[reader]!.completeIndex),
+          this.transactions[writer]!.completeIndex,
         );
         const later = isTimed
-          ? this.firstAfter(writers, Math.max(known, this.transactions[by]!.call + 1))
+          ? this.firstAfter(writers, Math.max(known, this.transactions[writer]!.invokeIndex + 1))
           : writers.length;
         const own = new RangeEdges(graph, this.overwritersOf(version, byProcess));
         for (const reader of readers) {
-          graph.add(by, reader, KIND.wr);
-          next.follow(reader, KIND.rw);
-          own.follow(reader, KIND.rwInSession);
-          row.follow(reader, KIND.rwInTime, later);
+          graph.add(writer, reader, KIND.wr);
+          next.addEdgesToSuffix(reader, KIND.rw);
+          own.addEdgesToSuffix(reader, KIND.rwInSession);
+          row.addEdgesToSuffix(reader, KIND.rwInTime, later);
         }
       }
     }
@@ -177,15 +181,15 @@ export class RwRegisters {
    * next write to the register.
    */
   private overwritersOf(
-    { by, readers }: Version,
+    { writer, readers }: Version,
     byProcess: ReadonlyMap<number | string, readonly number[]>,
   ): readonly number[] {
     const overwriters = new Set<number>();
-    for (const observer of [by, ...readers]) {
-      const { process, end } = this.transactions[observer]!;
+    for (const observer of [writer, ...readers]) {
+      const { process, completeIndex } = this.transactions[observer]!;
       const own = byProcess.get(process) ?? [];
-      const next = own[this.firstAfter(own, end)];
-      if (next !== undefined && next !== by) overwriters.add(next);
+      const next = own[this.firstAfter(own, completeIndex)];
+      if (next !== undefined && next !== writer) overwriters.add(next);
     }
     return [...overwriters];
   }
@@ -194,17 +198,17 @@ export class RwRegisters {
     let [low, high] = [0, writers.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.transactions[writers[middle]!]!.call < moment) low = middle + 1;
+      if (this.transactions[writers[middle]!]!.invokeIndex < moment) low = middle + 1;
       else high = middle;
     }
     return low;
   }
 }
 
-const versionBy = (by: number): Version => ({
-  by,
-  isLast: true,
-  isTwice: false,
+const versionBy = (writer: number): Version => ({
+  writer,
+  isFinalWrite: true,
+  isWrittenTwice: false,
   readers: [],
   updaters: [],
 });

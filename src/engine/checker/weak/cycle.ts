@@ -23,38 +23,38 @@ export interface EdgeCycle {
 const TRIES = 64;
 
 export class Graph {
-  private readonly size: number;
+  private readonly nodeCount: number;
   private readonly edges: readonly OrderEdge[];
-  /** `list` holds indexes into `edges`, grouped by node. `first` is where each node's group starts. */
-  private readonly first: Int32Array;
-  private readonly list: Int32Array;
+  /** `edgesByNode` holds indexes into `edges`, grouped by node. `first` is where each node's group starts. */
+  private readonly edgeOffsets: Int32Array;
+  private readonly edgesByNode: Int32Array;
 
   constructor(size: number, edges: readonly OrderEdge[]) {
-    this.size = size;
+    this.nodeCount = size;
     this.edges = edges;
-    this.first = new Int32Array(size + 1);
-    this.list = new Int32Array(edges.length);
-    for (const { from } of edges) this.first[from + 1]!++;
-    for (let i = 0; i < size; i++) this.first[i + 1]! += this.first[i]!;
-    const next = this.first.slice();
-    edges.forEach(({ from }, i) => (this.list[next[from]!++] = i));
+    this.edgeOffsets = new Int32Array(size + 1);
+    this.edgesByNode = new Int32Array(edges.length);
+    for (const { from } of edges) this.edgeOffsets[from + 1]!++;
+    for (let i = 0; i < size; i++) this.edgeOffsets[i + 1]! += this.edgeOffsets[i]!;
+    const next = this.edgeOffsets.slice();
+    edges.forEach(({ from }, i) => (this.edgesByNode[next[from]!++] = i));
   }
 
-  each(from: number, visit: (to: number, edge: OrderEdge) => void): void {
-    for (let i = this.first[from]!; i < this.first[from + 1]!; i++) {
-      const edge = this.edges[this.list[i]!]!;
+  forEachEdgeFrom(from: number, visit: (to: number, edge: OrderEdge) => void): void {
+    for (let i = this.edgeOffsets[from]!; i < this.edgeOffsets[from + 1]!; i++) {
+      const edge = this.edges[this.edgesByNode[i]!]!;
       visit(edge.to, edge);
     }
   }
 
   /** Topological order. Nodes on a cycle, or reachable from one, are omitted. */
-  sorted(): number[] {
-    const waiting = new Int32Array(this.size);
+  topologicalOrder(): number[] {
+    const waiting = new Int32Array(this.nodeCount);
     for (const { to } of this.edges) waiting[to]!++;
     const done: number[] = [];
-    for (let i = 0; i < this.size; i++) if (waiting[i] === 0) done.push(i);
+    for (let i = 0; i < this.nodeCount; i++) if (waiting[i] === 0) done.push(i);
     for (let i = 0; i < done.length; i++) {
-      this.each(done[i]!, (to) => {
+      this.forEachEdgeFrom(done[i]!, (to) => {
         if (--waiting[to]! === 0) done.push(to);
       });
     }
@@ -72,7 +72,7 @@ export function contradictionIn(size: number, edges: readonly OrderEdge[]): Edge
 function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[] | null {
   const clear = new Uint8Array(size);
   const clearSorted = (some: readonly OrderEdge[]): void => {
-    for (const each of new Graph(size, some).sorted()) clear[each] = 1;
+    for (const each of new Graph(size, some).topologicalOrder()) clear[each] = 1;
   };
   const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
@@ -100,7 +100,7 @@ function nodeOnCycle(graph: Graph, start: number): number {
   let at = start;
   while (!passed.has(at)) {
     passed.add(at);
-    graph.each(at, (to) => (at = to));
+    graph.forEachEdgeFrom(at, (to) => (at = to));
   }
   return at;
 }
@@ -117,7 +117,7 @@ export function path(
   for (let length = 1; length < below && front.length > 0 && !reached.has(end); length++) {
     const further: number[] = [];
     for (const at of front) {
-      graph.each(at, (to, edge) => {
+      graph.forEachEdgeFrom(at, (to, edge) => {
         if (reached.has(to)) return;
         reached.set(to, edge);
         further.push(to);

@@ -10,9 +10,9 @@ import type { Held, WeakModelTransaction } from './transactions.ts';
 export const NOBODY = -1;
 
 export interface ExternalRead {
-  readonly by: number;
+  readonly reader: number;
   readonly key: string;
-  readonly from: number;
+  readonly writer: number;
 }
 
 /** A read that no ordering of the transactions could explain. */
@@ -24,7 +24,7 @@ export interface InvalidRead {
    * - `future`: the reader writes the value itself, later.
    */
   readonly kind: 'thin-air' | 'intermediate' | 'own' | 'future';
-  readonly by: number;
+  readonly reader: number;
   readonly key: string;
   readonly value: Held;
   readonly writer: number | null;
@@ -32,58 +32,58 @@ export interface InvalidRead {
 
 /** The transactions of one session (`chain`) that write a given key, in order. */
 export interface Writes {
-  readonly chain: number;
-  readonly by: number[];
+  readonly session: number;
+  readonly writers: number[];
 }
 
 interface Written {
-  readonly by: number;
+  readonly writer: number;
   /** True unless a later write in the same transaction overwrote this one. */
-  final: boolean;
-  twice: boolean;
+  isFinalWrite: boolean;
+  isWrittenTwice: boolean;
 }
 
 export class SessionDependencies implements SessionChains {
-  readonly size: number;
+  readonly transactionCount: number;
   /**
    * Each session's transactions, in order. A transaction whose outcome is unknown gets a list of its own, because it
    * may take effect after later transactions of its session.
    */
-  readonly chains: number[][] = [];
+  readonly sessions: number[][] = [];
   /**
-   * Indexed by transaction: which of `chains` it is in (-1 if it had no effect), its position in that chain, and its
+   * Indexed by transaction: which of `sessions` it is in (-1 if it had no effect), its position in that chain, and its
    * predecessor.
    */
-  readonly chain: Int32Array;
-  readonly place: Int32Array;
-  readonly before: Int32Array;
+  readonly sessionOf: Int32Array;
+  readonly positionInSession: Int32Array;
+  readonly sessionPredecessor: Int32Array;
   /** For each transaction of unknown outcome, a transaction that read its write and so proves it committed. */
-  readonly shownBy: Int32Array;
+  readonly observedBy: Int32Array;
   readonly reads: (readonly ExternalRead[])[] = [];
-  readonly keys: ReadonlySet<string>[] = [];
+  readonly writtenKeys: ReadonlySet<string>[] = [];
   readonly writes = new Map<string, Writes[]>();
   readonly edges: readonly OrderEdge[];
-  readonly flaws: InvalidRead[] = [];
-  undecided = 0;
+  readonly invalidReads: InvalidRead[] = [];
+  ambiguousReadCount = 0;
   private readonly transactions: readonly WeakModelTransaction[];
-  private readonly written = new Map<string, Map<Held, Written>>();
+  private readonly writesByKeyAndValue = new Map<string, Map<Held, Written>>();
 
   constructor(transactions: readonly WeakModelTransaction[]) {
     this.transactions = transactions;
-    this.size = transactions.length;
-    this.chain = new Int32Array(this.size).fill(-1);
-    this.place = new Int32Array(this.size);
-    this.before = new Int32Array(this.size).fill(NOBODY);
-    this.shownBy = new Int32Array(this.size).fill(NOBODY);
+    this.transactionCount = transactions.length;
+    this.sessionOf = new Int32Array(this.transactionCount).fill(-1);
+    this.positionInSession = new Int32Array(this.transactionCount);
+    this.sessionPredecessor = new Int32Array(this.transactionCount).fill(NOBODY);
+    this.observedBy = new Int32Array(this.transactionCount).fill(NOBODY);
     transactions.forEach((_, by) => this.noteWrites(by));
     const sessions = new Map<number, number>();
     const happened: number[] = [];
     transactions.forEach(({ session, certain }, by) => {
       this.reads.push([]);
       const last = sessions.get(session) ?? NOBODY;
-      this.before[by] = last;
+      this.sessionPredecessor[by] = last;
       if (!certain) return;
-      this.put(by, last === NOBODY ? this.open() : this.chain[last]!);
+      this.appendToSession(by, last === NOBODY ? this.openSession() : this.sessionOf[last]!);
       sessions.set(session, by);
       happened.push(by);
     });
@@ -91,24 +91,24 @@ export class SessionDependencies implements SessionChains {
     // loop visits it too.
     for (const by of happened) {
       this.reads[by] = this.readsOf(by);
-      for (const { from } of this.reads[by]) {
-        if (from === NOBODY || this.chain[from] !== -1) continue;
-        this.put(from, this.open());
-        this.shownBy[from] = by;
-        happened.push(from);
+      for (const { writer } of this.reads[by]) {
+        if (writer === NOBODY || this.sessionOf[writer] !== -1) continue;
+        this.appendToSession(writer, this.openSession());
+        this.observedBy[writer] = by;
+        happened.push(writer);
       }
     }
     this.indexWrites();
-    this.edges = this.visible();
+    this.edges = this.visibilityEdges();
   }
 
   /** Returns the last of `writers` among their session's first `count` transactions, or `NOBODY` if there is none. */
-  lastWriter({ by: writers }: Writes, count: number): number {
+  lastWriter({ writers }: Writes, count: number): number {
     let low = 0;
     let high = writers.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.place[writers[middle]!]! < count) low = middle + 1;
+      if (this.positionInSession[writers[middle]!]! < count) low = middle + 1;
       else high = middle;
     }
     return low === 0 ? NOBODY : writers[low - 1]!;
@@ -118,16 +118,16 @@ export class SessionDependencies implements SessionChains {
    * Returns the transactions that transaction `by` read from. If the outcome of `by` is unknown, also includes a
    * transaction that read from `by`, as proof that it committed.
    */
-  around(by: number): readonly number[] {
-    const writers = this.reads[by]!.map(({ from }) => from);
-    return [...writers, this.shownBy[by]!].filter((each) => each !== NOBODY);
+  supportingTransactions(by: number): readonly number[] {
+    const writers = this.reads[by]!.map(({ writer }) => writer);
+    return [...writers, this.observedBy[by]!].filter((each) => each !== NOBODY);
   }
 
   /** All real-time edges. Quadratic, so only for small histories. */
-  inTime(): OrderEdge[] {
+  realTimeEdges(): OrderEdge[] {
     const there = this.transactions
       .map(({ call = 0, end = Infinity }, at) => ({ call, end, at }))
-      .filter(({ at }) => this.chain[at] !== -1);
+      .filter(({ at }) => this.sessionOf[at] !== -1);
     return there.flatMap(({ end, at: from }) =>
       there
         .filter(({ call }) => end < call)
@@ -135,75 +135,75 @@ export class SessionDependencies implements SessionChains {
     );
   }
 
-  private visible(): OrderEdge[] {
+  private visibilityEdges(): OrderEdge[] {
     const edges: OrderEdge[] = [];
     this.reads.forEach((reads, to) => {
-      if (this.chain[to] === -1) return;
-      for (const { from } of reads)
-        if (from !== NOBODY) edges.push({ from, to, why: 'reads-from' });
-      const last = this.before[to]!;
+      if (this.sessionOf[to] === -1) return;
+      for (const { writer } of reads)
+        if (writer !== NOBODY) edges.push({ from: writer, to, why: 'reads-from' });
+      const last = this.sessionPredecessor[to]!;
       if (last !== NOBODY) edges.push({ from: last, to, why: 'session' });
     });
     return edges;
   }
 
-  private open(): number {
-    return this.chains.push([]) - 1;
+  private openSession(): number {
+    return this.sessions.push([]) - 1;
   }
 
-  private put(by: number, chain: number): void {
-    this.chain[by] = chain;
-    this.place[by] = this.chains[chain]!.push(by) - 1;
+  private appendToSession(by: number, chain: number): void {
+    this.sessionOf[by] = chain;
+    this.positionInSession[by] = this.sessions[chain]!.push(by) - 1;
   }
 
-  private noteWrites(by: number): void {
+  private noteWrites(writer: number): void {
     const last = new Map<string, Written>();
-    for (const { f, key, value } of this.transactions[by]!.accesses) {
+    for (const { f, key, value } of this.transactions[writer]!.accesses) {
       if (f === 'read') continue;
-      let values = this.written.get(key);
-      if (!values) this.written.set(key, (values = new Map()));
+      let values = this.writesByKeyAndValue.get(key);
+      if (!values) this.writesByKeyAndValue.set(key, (values = new Map()));
       const known = values.get(value);
       const earlier = last.get(key);
-      if (earlier) earlier.final = false;
-      const write = { by, final: true, twice: known !== undefined };
+      if (earlier) earlier.isFinalWrite = false;
+      const write = { writer, isFinalWrite: true, isWrittenTwice: known !== undefined };
       values.set(value, write);
       last.set(key, write);
     }
-    this.keys.push(new Set(last.keys()));
+    this.writtenKeys.push(new Set(last.keys()));
   }
 
-  private readsOf(by: number): ExternalRead[] {
+  private readsOf(reader: number): ExternalRead[] {
     const own = new Map<string, Held>();
     const reads: ExternalRead[] = [];
-    for (const { f, key, value } of this.transactions[by]!.accesses) {
+    for (const { f, key, value } of this.transactions[reader]!.accesses) {
       if (f === 'write') {
         own.set(key, value);
         continue;
       }
-      const write = this.written.get(key)?.get(value);
+      const write = this.writesByKeyAndValue.get(key)?.get(value);
       const flaw = (kind: InvalidRead['kind']): void => {
-        this.flaws.push({ kind, by, key, value, writer: write?.by ?? null });
+        this.invalidReads.push({ kind, reader, key, value, writer: write?.writer ?? null });
       };
       if (own.has(key)) {
         if (own.get(key) !== value) flaw('own');
-      } else if (write?.twice || (write && value === null)) this.undecided++;
-      else if (value === null) reads.push({ by, key, from: NOBODY });
+      } else if (write?.isWrittenTwice || (write && value === null)) this.ambiguousReadCount++;
+      else if (value === null) reads.push({ reader, key, writer: NOBODY });
       else if (!write) flaw('thin-air');
-      else if (write.by === by) flaw('future');
-      else if (!write.final) flaw('intermediate');
-      else reads.push({ by, key, from: write.by });
+      else if (write.writer === reader) flaw('future');
+      else if (!write.isFinalWrite) flaw('intermediate');
+      else reads.push({ reader, key, writer: write.writer });
     }
     return reads;
   }
 
   private indexWrites(): void {
-    this.chains.forEach((members, chain) => {
+    this.sessions.forEach((members, session) => {
       for (const by of members) {
-        for (const key of this.keys[by]!) {
+        for (const key of this.writtenKeys[by]!) {
           let all = this.writes.get(key);
           if (!all) this.writes.set(key, (all = []));
-          if (all.at(-1)?.chain !== chain) all.push({ chain, by: [] });
-          all.at(-1)!.by.push(by);
+          if (all.at(-1)?.session !== session) all.push({ session, writers: [] });
+          all.at(-1)!.writers.push(by);
         }
       }
     });

@@ -14,48 +14,48 @@ import type { SessionDependencies } from './dependencies.ts';
 
 /** A backtracking point: how many operations had been ordered so far, and the writes that could go next. */
 interface ChoicePoint {
-  readonly placed: number;
+  readonly orderedCount: number;
   readonly choices: readonly number[];
-  next: number;
+  nextChoice: number;
 }
 
 export class Interleaving {
   steps = 0;
   private readonly dependencies: SessionDependencies;
-  private readonly after: Graph;
-  private readonly waitsFor: Int32Array;
+  private readonly successors: Graph;
+  private readonly unplacedPredecessors: Int32Array;
   private readonly at: Int32Array;
-  private readonly placed: number[] = [];
+  private readonly order: number[] = [];
   /**
    * For each write, how many of its readers are still to be ordered. A write is named "<writer> <key>", where writer -1
    * stands for the initial value.
    */
-  private readonly readers = new Map<string, number>();
+  private readonly unplacedReaders = new Map<string, number>();
   /** For each key, its writers among the transactions ordered so far. The last one wrote the key's current value. */
-  private readonly current = new Map<string, number[]>();
-  private readonly failed = new Set<string>();
+  private readonly placedWritersByKey = new Map<string, number[]>();
+  private readonly deadEnds = new Set<string>();
 
   /** `edges` are the known ordering constraints, including reads-from. They must be acyclic. */
   constructor(dependencies: SessionDependencies, edges: readonly OrderEdge[]) {
     this.dependencies = dependencies;
-    this.after = new Graph(dependencies.size, edges);
-    this.waitsFor = new Int32Array(dependencies.size);
-    for (const { to } of edges) this.waitsFor[to]!++;
-    this.at = new Int32Array(dependencies.chains.length);
-    for (const { from, key } of dependencies.reads.flat()) this.count(from, key, 1);
+    this.successors = new Graph(dependencies.transactionCount, edges);
+    this.unplacedPredecessors = new Int32Array(dependencies.transactionCount);
+    for (const { to } of edges) this.unplacedPredecessors[to]!++;
+    this.at = new Int32Array(dependencies.sessions.length);
+    for (const { writer, key } of dependencies.reads.flat()) this.adjustReaderCount(writer, key, 1);
   }
 
   /** Returns whether a sequentially consistent order exists, or null if `budget` steps were not enough to decide. */
   search(budget: number): boolean | null {
-    const { chains } = this.dependencies;
-    const total = chains.reduce((sum, { length }) => sum + length, 0);
+    const { sessions } = this.dependencies;
+    const total = sessions.reduce((sum, { length }) => sum + length, 0);
     const turns: ChoicePoint[] = [];
     for (;;) {
       const choices = this.advance();
-      if (this.placed.length === total) return true;
+      if (this.order.length === total) return true;
       if (this.steps > budget) return null;
-      const known = this.failed.size > 0 && this.failed.has(this.at.join());
-      if (!known) turns.push({ placed: this.placed.length, choices, next: 0 });
+      const known = this.deadEnds.size > 0 && this.deadEnds.has(this.at.join());
+      if (!known) turns.push({ orderedCount: this.order.length, choices, nextChoice: 0 });
       if (!this.tryNextChoice(turns)) return false;
     }
   }
@@ -63,13 +63,13 @@ export class Interleaving {
   /** Backtracks to the latest untried write and appends it to the order. Returns false if none is left. */
   private tryNextChoice(turns: ChoicePoint[]): boolean {
     for (let turn = turns.at(-1); turn; turn = turns.at(-1)) {
-      while (this.placed.length > turn.placed) this.backtrack();
-      const choice = turn.choices[turn.next++];
+      while (this.order.length > turn.orderedCount) this.backtrack();
+      const choice = turn.choices[turn.nextChoice++];
       if (choice !== undefined) {
-        this.place(choice);
+        this.appendToOrder(choice);
         return true;
       }
-      this.failed.add(this.at.join());
+      this.deadEnds.add(this.at.join());
       turns.pop();
     }
     return false;
@@ -80,66 +80,66 @@ export class Interleaving {
    * order.
    */
   private advance(): number[] {
-    const { chains, keys } = this.dependencies;
+    const { sessions, writtenKeys } = this.dependencies;
     for (;;) {
-      const before = this.placed.length;
+      const before = this.order.length;
       const writes: number[] = [];
-      chains.forEach((members, chain) => {
+      sessions.forEach((members, chain) => {
         for (;;) {
           const next = members[this.at[chain]!];
-          if (next === undefined || !this.fits(next)) return;
-          if (keys[next]!.size > 0) {
+          if (next === undefined || !this.canComeNext(next)) return;
+          if (writtenKeys[next]!.size > 0) {
             writes.push(next);
             return;
           }
-          this.place(next);
+          this.appendToOrder(next);
         }
       });
       // Repeat until nothing changes: ordering a read may unblock a write in a session already visited.
-      if (this.placed.length === before) return writes.sort((a, b) => a - b);
+      if (this.order.length === before) return writes.sort((a, b) => a - b);
     }
   }
 
-  private fits(next: number): boolean {
-    if (this.waitsFor[next]! > 0) return false;
-    const { reads, keys } = this.dependencies;
+  private canComeNext(next: number): boolean {
+    if (this.unplacedPredecessors[next]! > 0) return false;
+    const { reads, writtenKeys } = this.dependencies;
     const own = reads[next]!;
-    for (const key of keys[next]!) {
+    for (const key of writtenKeys[next]!) {
       const mine = own.filter((read) => read.key === key).length;
-      if ((this.readers.get(`${this.writer(key)} ${key}`) ?? 0) > mine) return false;
+      if ((this.unplacedReaders.get(`${this.writer(key)} ${key}`) ?? 0) > mine) return false;
     }
     return true;
   }
 
   private writer(key: string): number {
-    return this.current.get(key)?.at(-1) ?? NOBODY;
+    return this.placedWritersByKey.get(key)?.at(-1) ?? NOBODY;
   }
 
-  private place(next: number): void {
-    const { reads, keys, chain } = this.dependencies;
+  private appendToOrder(next: number): void {
+    const { reads, writtenKeys, sessionOf } = this.dependencies;
     this.steps++;
-    this.placed.push(next);
-    this.at[chain[next]!]!++;
-    this.after.each(next, (to) => this.waitsFor[to]!--);
-    for (const { from, key } of reads[next]!) this.count(from, key, -1);
-    for (const key of keys[next]!) {
-      const writers = this.current.get(key);
+    this.order.push(next);
+    this.at[sessionOf[next]!]!++;
+    this.successors.forEachEdgeFrom(next, (to) => this.unplacedPredecessors[to]!--);
+    for (const { writer, key } of reads[next]!) this.adjustReaderCount(writer, key, -1);
+    for (const key of writtenKeys[next]!) {
+      const writers = this.placedWritersByKey.get(key);
       if (writers) writers.push(next);
-      else this.current.set(key, [next]);
+      else this.placedWritersByKey.set(key, [next]);
     }
   }
 
   private backtrack(): void {
-    const { reads, keys, chain } = this.dependencies;
-    const last = this.placed.pop()!;
-    this.at[chain[last]!]!--;
-    this.after.each(last, (to) => this.waitsFor[to]!++);
-    for (const { from, key } of reads[last]!) this.count(from, key, 1);
-    for (const key of keys[last]!) this.current.get(key)!.pop();
+    const { reads, writtenKeys, sessionOf } = this.dependencies;
+    const last = this.order.pop()!;
+    this.at[sessionOf[last]!]!--;
+    this.successors.forEachEdgeFrom(last, (to) => this.unplacedPredecessors[to]!++);
+    for (const { writer, key } of reads[last]!) this.adjustReaderCount(writer, key, 1);
+    for (const key of writtenKeys[last]!) this.placedWritersByKey.get(key)!.pop();
   }
 
-  private count(from: number, key: string, by: number): void {
+  private adjustReaderCount(from: number, key: string, by: number): void {
     const name = `${from} ${key}`;
-    this.readers.set(name, (this.readers.get(name) ?? 0) + by);
+    this.unplacedReaders.set(name, (this.unplacedReaders.get(name) ?? 0) + by);
   }
 }

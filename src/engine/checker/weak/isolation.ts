@@ -29,7 +29,7 @@ export type WeakIsolationLevel =
 type Force = (seen: number, read: ExternalRead) => void;
 
 export function causality(dependencies: SessionDependencies): PartialOrder {
-  return new PartialOrder(dependencies.size, dependencies, dependencies.edges);
+  return new PartialOrder(dependencies.transactionCount, dependencies, dependencies.edges);
 }
 
 /** Returns a cycle that rules out every commit order at `level`, or null if the level holds. */
@@ -38,14 +38,14 @@ export function contradictionAt(
   dependencies: SessionDependencies,
   order = causality(dependencies),
 ): EdgeCycle | null {
-  const { size, reads, edges } = dependencies;
+  const { transactionCount, reads, edges } = dependencies;
   if (order.contradiction) return order.contradiction;
   const forced: OrderEdge[] = [];
-  const force: Force = (seen, { from, by }) => {
-    if (seen === from) return;
+  const force: Force = (seen, { writer, reader }) => {
+    if (seen === writer) return;
     const isNew =
-      level === 'weak-causal' ? order.precedes(from, seen) : !order.precedes(seen, from);
-    if (from === NOBODY || isNew) forced.push(overwritten(seen, from, by, edges.length));
+      level === 'weak-causal' ? order.precedes(writer, seen) : !order.precedes(seen, writer);
+    if (writer === NOBODY || isNew) forced.push(overwritten(seen, writer, reader, edges.length));
   };
   for (const mine of reads) {
     if (mine.length === 0) continue;
@@ -54,7 +54,7 @@ export function contradictionAt(
     else causal(dependencies, order, mine, force);
   }
   if (forced.length === 0) return null;
-  return contradictionIn(size, [...edges, ...forced]);
+  return contradictionIn(transactionCount, [...edges, ...forced]);
 }
 
 /**
@@ -76,14 +76,15 @@ export function overwritten(
  * miss that writer's other writes.
  */
 function committed(
-  { keys }: SessionDependencies,
+  { writtenKeys }: SessionDependencies,
   reads: readonly ExternalRead[],
   force: Force,
 ): void {
   const later = new Map<string, ExternalRead>();
   for (const read of reads.toReversed()) {
-    if (read.from !== NOBODY) {
-      for (const key of shared(keys[read.from]!, later)) force(read.from, later.get(key)!);
+    if (read.writer !== NOBODY) {
+      for (const key of shared(writtenKeys[read.writer]!, later))
+        force(read.writer, later.get(key)!);
     }
     later.set(read.key, read);
   }
@@ -94,21 +95,21 @@ function atomic(
   reads: readonly ExternalRead[],
   force: Force,
 ): void {
-  const { before, chain, place, keys, writes } = dependencies;
-  const last = before[reads[0]!.by]!;
+  const { sessionPredecessor, sessionOf, positionInSession, writtenKeys, writes } = dependencies;
+  const last = sessionPredecessor[reads[0]!.reader]!;
   const byKey = new Map<string, ExternalRead[]>();
   for (const read of reads) {
     const same = byKey.get(read.key);
     if (same) same.push(read);
     else byKey.set(read.key, [read]);
     if (last === NOBODY) continue;
-    const own = writes.get(read.key)?.find((each) => each.chain === chain[last]);
-    const writer = own ? dependencies.lastWriter(own, place[last]! + 1) : NOBODY;
+    const own = writes.get(read.key)?.find((each) => each.session === sessionOf[last]);
+    const writer = own ? dependencies.lastWriter(own, positionInSession[last]! + 1) : NOBODY;
     if (writer !== NOBODY) force(writer, read);
   }
-  for (const seen of new Set(reads.map(({ from }) => from))) {
+  for (const seen of new Set(reads.map(({ writer }) => writer))) {
     if (seen === NOBODY) continue;
-    for (const key of shared(keys[seen]!, byKey)) {
+    for (const key of shared(writtenKeys[seen]!, byKey)) {
       for (const read of byKey.get(key)!) force(seen, read);
     }
   }
@@ -126,7 +127,7 @@ function causal(
 ): void {
   for (const read of reads) {
     for (const each of dependencies.writes.get(read.key) ?? []) {
-      const writer = dependencies.lastWriter(each, order.known(read.by, each.chain));
+      const writer = dependencies.lastWriter(each, order.clockEntry(read.reader, each.session));
       if (writer !== NOBODY) force(writer, read);
     }
   }

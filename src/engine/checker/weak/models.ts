@@ -41,27 +41,30 @@ interface Part {
 }
 
 export class WeakModels {
-  private readonly undecided: number;
+  private readonly ambiguousReadCount: number;
   private readonly transactions: readonly WeakModelTransaction[];
   private readonly parts: readonly Part[];
-  private readonly budget: number;
+  private readonly stepBudget: number;
 
   constructor(transactions: readonly WeakModelTransaction[], budget = SEARCH_BUDGET) {
     this.transactions = transactions;
-    this.budget = budget;
+    this.stepBudget = budget;
     this.parts = independentPartsOf(transactions).map((positions) => {
       const own = positions.map((position) => transactions[position]!);
       const dependencies = new SessionDependencies(own);
-      const isTooLarge = own.length * dependencies.chains.length > MAX_CLOCK_ENTRIES;
+      const isTooLarge = own.length * dependencies.sessions.length > MAX_CLOCK_ENTRIES;
       const order = isTooLarge ? null : causality(dependencies);
       return { positions, transactions: own, dependencies, order };
     });
-    this.undecided = this.parts.reduce((sum, part) => sum + part.dependencies.undecided, 0);
+    this.ambiguousReadCount = this.parts.reduce(
+      (sum, part) => sum + part.dependencies.ambiguousReadCount,
+      0,
+    );
   }
 
   proofOfFlaw(): ModelProof | null {
     for (const { positions, dependencies } of this.parts) {
-      const [flaw] = dependencies.flaws;
+      const [flaw] = dependencies.invalidReads;
       if (flaw) return reindexProof(proofOfFlaw(flaw), positions);
     }
     return null;
@@ -84,7 +87,9 @@ export class WeakModels {
         const proof = reindexProof(proofOf(left, found, contradictionInTime), places);
         return reindexProof(proof, positions);
       }
-      const more = new Set(places.flatMap((place) => [place, ...dependencies.around(place)]));
+      const more = new Set(
+        places.flatMap((place) => [place, ...dependencies.supportingTransactions(place)]),
+      );
       if (more.size === members.size) return this.proofOfFlaw();
       members = more;
     }
@@ -96,9 +101,9 @@ export class WeakModels {
    */
   proofOfOld(read: number, returned: number, expected: number): ModelProof | null {
     const { positions, transactions, dependencies } = this.partOf(read);
-    const { edges, size } = dependencies;
+    const { edges, transactionCount } = dependencies;
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
-    const graph = new Graph(size, edges);
+    const graph = new Graph(transactionCount, edges);
     const between = from === NOBODY ? [] : path(graph, from!, seen!);
     // Proving the read stale needs a dependency path `returned` → `expected` → `read`. Without one, look for another
     // anomaly, such as a value that was never written.
@@ -127,11 +132,11 @@ export class WeakModels {
     const those = subHistory(this.transactions, few);
     const among = judge(new SessionDependencies(those));
     if (among) return violated(reindexProof(proofOf(those, among, judge), few));
-    let why: ModelVerdict['why'] = this.undecided > 0 ? 'undecided' : null;
+    let why: ModelVerdict['why'] = this.ambiguousReadCount > 0 ? 'undecided' : null;
     for (const { positions, transactions, dependencies, order } of this.parts) {
-      const [flaw] = dependencies.flaws;
+      const [flaw] = dependencies.invalidReads;
       if (flaw) return violated(reindexProof(proofOfFlaw(flaw), positions));
-      const found = order && contradictionOf(model, dependencies, order, this.budget);
+      const found = order && contradictionOf(model, dependencies, order, this.stepBudget);
       if (!order || found === 'budget') why = 'budget';
       else if (found) return violated(reindexProof(proofOf(transactions, found, judge), positions));
     }
@@ -145,8 +150,8 @@ export class WeakModels {
 
 /** Looks for a cycle in the dependencies once real-time order is added. Meant for a few operations only. */
 function contradictionInTime(dependencies: SessionDependencies): EdgeCycle | null {
-  const edges = [...dependencies.edges, ...dependencies.inTime()];
-  const order = new PartialOrder(dependencies.size, dependencies, edges);
+  const edges = [...dependencies.edges, ...dependencies.realTimeEdges()];
+  const order = new PartialOrder(dependencies.transactionCount, dependencies, edges);
   const found = saturateEdges(dependencies, order, edges);
   return 'contradiction' in found ? found.contradiction : null;
 }
@@ -180,9 +185,9 @@ function noInterleaving(
   order: PartialOrder,
   budget: number,
 ): EdgeCycle | 'budget' | null {
-  const { size, edges } = dependencies;
+  const { transactionCount, edges } = dependencies;
   // Try a short search for a valid order first. It usually succeeds, which avoids the slower `saturateEdges`.
-  const quickBudget = Math.min(budget, size + QUICK_BUDGET);
+  const quickBudget = Math.min(budget, transactionCount + QUICK_BUDGET);
   if (new Interleaving(dependencies, edges).search(quickBudget) === true) return null;
   const found = saturateEdges(dependencies, order);
   if ('contradiction' in found) return found.contradiction;

@@ -4,46 +4,51 @@ import type { EdgeCycle, OrderEdge } from './cycle.ts';
 
 export class PartialOrder {
   readonly contradiction: EdgeCycle | null;
-  private readonly width: number;
-  private readonly clocks: Int32Array;
-  private readonly chain: Int32Array;
-  private readonly place: Int32Array;
+  private readonly sessionCount: number;
+  private readonly vectorClocks: Int32Array;
+  private readonly sessionOf: Int32Array;
+  private readonly positionInSession: Int32Array;
 
   /** `edges` must include an edge from each node to the next node in its chain. */
-  constructor(size: number, { chains, chain, place }: SessionChains, edges: readonly OrderEdge[]) {
+  constructor(
+    size: number,
+    { sessions, sessionOf, positionInSession }: SessionChains,
+    edges: readonly OrderEdge[],
+  ) {
     const graph = new Graph(size, edges);
-    const order = graph.sorted();
-    this.chain = chain;
-    this.place = place;
-    this.width = chains.length;
+    const order = graph.topologicalOrder();
+    this.sessionOf = sessionOf;
+    this.positionInSession = positionInSession;
+    this.sessionCount = sessions.length;
     this.contradiction = order.length < size ? contradictionIn(size, edges) : null;
-    this.clocks = new Int32Array(this.contradiction ? 0 : size * this.width);
+    this.vectorClocks = new Int32Array(this.contradiction ? 0 : size * this.sessionCount);
     if (this.contradiction) return;
-    for (const from of order) graph.each(from, (to) => this.join(to, from));
+    for (const from of order) graph.forEachEdgeFrom(from, (to) => this.mergeClock(to, from));
   }
 
-  known(by: number, chain: number): number {
-    return this.clocks[by * this.width + chain]!;
+  clockEntry(by: number, chain: number): number {
+    return this.vectorClocks[by * this.sessionCount + chain]!;
   }
 
   /** The vector clock of transaction `by`. It is a view of internal storage; do not modify it. */
   clockOf(by: number): Int32Array {
-    return this.clocks.subarray(by * this.width, (by + 1) * this.width);
+    return this.vectorClocks.subarray(by * this.sessionCount, (by + 1) * this.sessionCount);
   }
 
   precedes(a: number, b: number): boolean {
-    return a !== b && this.known(b, this.chain[a]!) > this.place[a]!;
+    return a !== b && this.clockEntry(b, this.sessionOf[a]!) > this.positionInSession[a]!;
   }
 
-  private join(by: number, earlier: number): void {
-    const { clocks, width } = this;
-    const to = by * width;
-    const from = earlier * width;
-    for (let i = 0; i < width; i++) {
-      if (clocks[from + i]! > clocks[to + i]!) clocks[to + i] = clocks[from + i]!;
+  private mergeClock(by: number, earlier: number): void {
+    const { vectorClocks, sessionCount } = this;
+    const to = by * sessionCount;
+    const from = earlier * sessionCount;
+    for (let i = 0; i < sessionCount; i++) {
+      if (vectorClocks[from + i]! > vectorClocks[to + i]!)
+        vectorClocks[to + i] = vectorClocks[from + i]!;
     }
-    const own = to + this.chain[earlier]!;
-    clocks[own] = Math.max(clocks[own]!, this.place[earlier]! + 1);
+    const own = to + this.sessionOf[earlier]!;
+    vectorClocks[own] = Math.max(vectorClocks[own]!, this.positionInSession[earlier]! + 1);
   }
 }
 
@@ -52,7 +57,7 @@ export class PartialOrder {
  * that chain.
  */
 export interface SessionChains {
-  readonly chains: readonly (readonly number[])[];
-  readonly chain: Int32Array;
-  readonly place: Int32Array;
+  readonly sessions: readonly (readonly number[])[];
+  readonly sessionOf: Int32Array;
+  readonly positionInSession: Int32Array;
 }

@@ -28,9 +28,10 @@ export interface ModelProof {
 /** Stop shrinking a proof once this many transactions have been rechecked, summed over all attempts. */
 const SHRINK_BUDGET = 1_000_000;
 
-export function proofOfFlaw({ kind, by, writer }: InvalidRead): ModelProof {
-  const operations = writer === null || writer === by ? [by] : [by, writer].toSorted(ascending);
-  return { kind, operations, blame: by, cycle: [], support: [] };
+export function proofOfFlaw({ kind, reader, writer }: InvalidRead): ModelProof {
+  const operations =
+    writer === null || writer === reader ? [reader] : [reader, writer].toSorted(ascending);
+  return { kind, operations, blame: reader, cycle: [], support: [] };
 }
 
 export function proofOf(
@@ -136,13 +137,13 @@ function unfolded(
   all: readonly WeakModelTransaction[],
   { edges, cycle }: EdgeCycle,
 ): { readonly cycle: readonly OrderEdge[]; readonly support: readonly OrderEdge[] } {
-  const { shownBy } = new SessionDependencies(all);
+  const { observedBy } = new SessionDependencies(all);
   const graphs = new Map<number, Graph>();
   const needed = new Set(cycle);
   const shown = new Set<number>();
   for (const { from, to, reader = to, rests } of needed) {
     for (const each of [from, to, reader]) {
-      const by = shownBy[each] ?? NOBODY;
+      const by = observedBy[each] ?? NOBODY;
       if (by === NOBODY || shown.has(each)) continue;
       shown.add(each);
       needed.add({ from: each, to: by, why: 'reads-from' });

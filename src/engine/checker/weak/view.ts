@@ -13,61 +13,64 @@ interface Added {
 
 export class SessionView {
   readonly edges: OrderEdge[] = [];
-  broken = false;
-  private readonly shared: PartialOrder;
+  hasCycle = false;
+  private readonly causalOrder: PartialOrder;
   private readonly chains: SessionChains;
-  private readonly added: Added[] = [];
+  private readonly addedEdges: Added[] = [];
 
   constructor(shared: PartialOrder, chains: SessionChains) {
-    this.shared = shared;
+    this.causalOrder = shared;
     this.chains = chains;
   }
 
   add(edge: OrderEdge): void {
     const clock = this.clockOf(edge.from);
-    const chain = this.chains.chain[edge.from]!;
-    clock[chain] = Math.max(clock[chain]!, this.chains.place[edge.from]! + 1);
+    const chain = this.chains.sessionOf[edge.from]!;
+    clock[chain] = Math.max(clock[chain]!, this.chains.positionInSession[edge.from]! + 1);
     const first = { edge, clock };
     this.edges.push(edge);
-    this.added.push(first);
+    this.addedEdges.push(first);
     this.propagate(first);
   }
 
   /** Records that this session's reads fit no order: `edge` would put a transaction before the initial state. */
-  refuse(edge: OrderEdge): void {
+  recordContradiction(edge: OrderEdge): void {
     this.edges.push(edge);
-    this.broken = true;
+    this.hasCycle = true;
   }
 
   clockOf(by: number): Int32Array {
-    const clock = this.shared.clockOf(by).slice();
-    for (const each of this.added) if (this.reaches(each, by)) join(clock, each.clock);
+    const clock = this.causalOrder.clockOf(by).slice();
+    for (const each of this.addedEdges) if (this.reaches(each, by)) join(clock, each.clock);
     return clock;
   }
 
   precedes(a: number, b: number): boolean {
-    const { chain, place } = this.chains;
+    const { sessionOf, positionInSession } = this.chains;
     return (
-      this.shared.precedes(a, b) ||
-      this.added.some((each) => each.clock[chain[a]!]! > place[a]! && this.reaches(each, b))
+      this.causalOrder.precedes(a, b) ||
+      this.addedEdges.some(
+        (each) => each.clock[sessionOf[a]!]! > positionInSession[a]! && this.reaches(each, b),
+      )
     );
   }
 
-  /** Propagates the vector clock of `newEdge` to the added edges reachable from it. Sets `broken` on a cycle. */
+  /** Propagates the vector clock of `newEdge` to the added edges reachable from it. Sets `hasCycle` on a cycle. */
   private propagate(newEdge: Added): void {
     const waiting = [newEdge];
     for (const next of waiting) {
       const { to } = next.edge;
-      if (next.clock[this.chains.chain[to]!]! > this.chains.place[to]!) this.broken = true;
-      if (this.broken) return;
-      for (const each of this.added) {
+      if (next.clock[this.chains.sessionOf[to]!]! > this.chains.positionInSession[to]!)
+        this.hasCycle = true;
+      if (this.hasCycle) return;
+      for (const each of this.addedEdges) {
         if (this.reaches(next, each.edge.from) && join(each.clock, next.clock)) waiting.push(each);
       }
     }
   }
 
   private reaches({ edge }: Added, by: number): boolean {
-    return edge.to === by || this.shared.precedes(edge.to, by);
+    return edge.to === by || this.causalOrder.precedes(edge.to, by);
   }
 }
 

@@ -32,7 +32,7 @@ export function contradictionOfViews(
 ): EdgeCycle | null {
   if (memory === 'causal' && happened.contradiction) return happened.contradiction;
   let pipeline: Shared | null = null;
-  for (const chain of dependencies.chains) {
+  for (const chain of dependencies.sessions) {
     const reads = readsUntil(dependencies, chain.at(-1)!);
     if (!happened.contradiction) {
       const shared = { order: happened, edges: dependencies.edges };
@@ -45,8 +45,8 @@ export function contradictionOfViews(
     }
     pipeline ??= pipelined(dependencies);
     if (pipeline.order.contradiction) return pipeline.order.contradiction;
-    const own = reads.flatMap(({ from, by: to }): OrderEdge[] =>
-      from === NOBODY ? [] : [{ from, to, why: 'reads-from' }],
+    const own = reads.flatMap(({ writer, reader: to }): OrderEdge[] =>
+      writer === NOBODY ? [] : [{ from: writer, to, why: 'reads-from' }],
     );
     const found = contradictionOfView(dependencies, pipeline, reads, own);
     if (found) return found;
@@ -64,18 +64,21 @@ interface Shared {
  * write that it read.
  */
 function pipelined(dependencies: SessionDependencies): Shared {
-  const { size, keys, reads } = dependencies;
+  const { transactionCount, writtenKeys, reads } = dependencies;
   const edges = dependencies.edges.filter(
     ({ from, to, why }) =>
       why !== 'reads-from' ||
-      reads[to]!.some((read) => read.from === from && keys[to]!.has(read.key)),
+      reads[to]!.some((read) => read.writer === from && writtenKeys[to]!.has(read.key)),
   );
-  return { order: new PartialOrder(size, dependencies, edges), edges };
+  return { order: new PartialOrder(transactionCount, dependencies, edges), edges };
 }
 
-function readsUntil({ before, reads }: SessionDependencies, last: number): readonly ExternalRead[] {
+function readsUntil(
+  { sessionPredecessor, reads }: SessionDependencies,
+  last: number,
+): readonly ExternalRead[] {
   const found: ExternalRead[] = [];
-  for (let by = last; by !== NOBODY; by = before[by]!) found.push(...reads[by]!);
+  for (let by = last; by !== NOBODY; by = sessionPredecessor[by]!) found.push(...reads[by]!);
   return found.toReversed();
 }
 
@@ -88,20 +91,22 @@ function contradictionOfView(
 ): EdgeCycle | null {
   const view = new SessionView(order, dependencies);
   for (const edge of own) view.add(edge);
-  for (let known = -1; known < view.edges.length && !view.broken;) {
+  for (let known = -1; known < view.edges.length && !view.hasCycle;) {
     known = view.edges.length;
-    for (const { by, key, from } of reads) {
-      const clock = view.clockOf(by);
+    for (const { reader, key, writer } of reads) {
+      const clock = view.clockOf(reader);
       for (const each of dependencies.writes.get(key) ?? []) {
-        const seen = dependencies.lastWriter(each, clock[each.chain]!);
-        if (seen === NOBODY || seen === from || view.broken) continue;
-        const edge = overwritten(seen, from, by, edges.length + view.edges.length);
-        if (from === NOBODY) view.refuse(edge);
-        else if (!view.precedes(seen, from)) view.add(edge);
+        const seen = dependencies.lastWriter(each, clock[each.session]!);
+        if (seen === NOBODY || seen === writer || view.hasCycle) continue;
+        const edge = overwritten(seen, writer, reader, edges.length + view.edges.length);
+        if (writer === NOBODY) view.recordContradiction(edge);
+        else if (!view.precedes(seen, writer)) view.add(edge);
       }
     }
   }
-  return view.broken ? contradictionIn(dependencies.size, [...edges, ...view.edges]) : null;
+  return view.hasCycle
+    ? contradictionIn(dependencies.transactionCount, [...edges, ...view.edges])
+    : null;
 }
 
 /** Adds the ordering edges that the reads force. Repeats until no new edge follows or a contradiction appears. */
@@ -110,7 +115,7 @@ export function saturateEdges(
   happened: PartialOrder,
   given = dependencies.edges,
 ): Saturated {
-  const { size, writes } = dependencies;
+  const { transactionCount, writes } = dependencies;
   const reads = dependencies.reads.flat();
   let edges = given;
   let order = happened;
@@ -119,25 +124,25 @@ export function saturateEdges(
     if (contradiction) return { contradiction };
     const forced: OrderEdge[] = [];
     for (const read of reads) {
-      const { by, key, from } = read;
+      const { reader, key, writer } = read;
       const all = writes.get(key) ?? [];
       const seen = all
-        .map((each) => dependencies.lastWriter(each, order.known(by, each.chain)))
-        .filter((each) => each !== NOBODY && each !== from);
+        .map((each) => dependencies.lastWriter(each, order.clockEntry(reader, each.session)))
+        .filter((each) => each !== NOBODY && each !== writer);
       for (const each of foremost(seen, (a, b) => order.precedes(b, a))) {
-        if (from !== NOBODY && order.precedes(each, from)) continue;
-        forced.push(overwritten(each, from, by, edges.length));
+        if (writer !== NOBODY && order.precedes(each, writer)) continue;
+        forced.push(overwritten(each, writer, reader, edges.length));
       }
       const next = all
-        .map((each) => nextWriter(each, from, order))
-        .filter((each) => each !== undefined && each !== by) as number[];
+        .map((each) => nextWriter(each, writer, order))
+        .filter((each) => each !== undefined && each !== reader) as number[];
       for (const each of foremost(next, (a, b) => order.precedes(a, b))) {
-        if (!order.precedes(by, each)) forced.push(unseen(read, each, edges.length));
+        if (!order.precedes(reader, each)) forced.push(unseen(read, each, edges.length));
       }
     }
     if (forced.length === 0) return { edges };
     edges = [...edges, ...forced];
-    order = new PartialOrder(size, dependencies, edges);
+    order = new PartialOrder(transactionCount, dependencies, edges);
   }
 }
 
@@ -151,11 +156,7 @@ function foremost(
 }
 
 /** Returns the first transaction in `writers` (all from one session) that follows `writer` in `order`. */
-function nextWriter(
-  { by: writers }: Writes,
-  writer: number,
-  order: PartialOrder,
-): number | undefined {
+function nextWriter({ writers }: Writes, writer: number, order: PartialOrder): number | undefined {
   if (writer === NOBODY) return writers[0];
   let low = 0;
   let high = writers.length;
@@ -168,7 +169,7 @@ function nextWriter(
 }
 
 /** The anti-dependency edge: a read must precede `next`, the write that overwrote the value read. */
-function unseen({ by, from }: ExternalRead, next: number, edges: number): OrderEdge {
-  const rests = from === NOBODY ? {} : { rests: { from, to: next, edges } };
-  return { from: by, to: next, why: 'overwrite', replaced: from, ...rests };
+function unseen({ reader, writer }: ExternalRead, next: number, edges: number): OrderEdge {
+  const rests = writer === NOBODY ? {} : { rests: { from: writer, to: next, edges } };
+  return { from: reader, to: next, why: 'overwrite', replaced: writer, ...rests };
 }

@@ -77,16 +77,16 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   const act = ACTS[request.name];
   if (!act || postingOf(account, id)) return act ? seen : null;
   const amount = act.sign * Number(request.fields['amount']);
-  const fate = amount < 0 && account.balance + amount < 0 ? 'refused' : act.fate;
-  return contentOf(post(account, { id, amount, fate }));
+  const status = amount < 0 && account.balance + amount < 0 ? 'refused' : act.fate;
+  return contentOf(post(account, { id, amount, fate: status }));
 }
 
 function resultOf(content: Content, id: OperationId, request: Change): ChangeResult {
   const settles = actionFieldsOf(request, 'settle') ?? actionFieldsOf(request, 'undo');
-  const fate = postingOf(accountOf(content), settles ? Number(settles['of']) : id)?.fate;
+  const status = postingOf(accountOf(content), settles ? Number(settles['of']) : id)?.fate;
   if (actionFieldsOf(request, 'undo')) return 'ok';
-  if (fate === 'busy') return 'overload';
-  return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
+  if (status === 'busy') return 'overload';
+  return status === 'done' || (status === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
 /** Applies a change without deduplication: a retry takes effect again, unless it would overdraw the account. */

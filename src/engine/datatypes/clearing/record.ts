@@ -45,7 +45,8 @@ function settled({ balance: before, postings: all }: Clearing, batch: Micros): C
 
 const batches = (every: Micros): NonNullable<Kind['batches']> => ({
   every,
-  first: (content) => clearingOf(content).postings.find(({ fate }) => fate === 'queued')?.id,
+  first: (content) =>
+    clearingOf(content).postings.find(({ fate: status }) => status === 'queued')?.id,
 });
 
 export const clearing: Kind = {
@@ -65,9 +66,9 @@ export const clearing: Kind = {
   },
   told: (content, id, request) => {
     if (actionFieldsOf(request, 'batch')) return 'ok';
-    const fate = clearingOf(content).postings.find((posting) => posting.id === id)?.fate;
-    if (fate === 'refused') return 'insufficient';
-    return fate === 'done' ? 'ok' : null;
+    const status = clearingOf(content).postings.find((posting) => posting.id === id)?.fate;
+    if (status === 'refused') return 'insufficient';
+    return status === 'done' ? 'ok' : null;
   },
   batches: batches(CLEARING_INTERVAL),
   under: ({ every }) => (every === undefined ? {} : { batches: batches(every) }),

@@ -36,15 +36,16 @@ interface Shared extends CounterState {
 
 const sharedOf = (content: Content): Shared => counterStateOf(content);
 
-const isWhole = ({ of, copies }: SwitchSnapshots): boolean => of.length === copies;
+const isWhole = ({ of, copies: replicaCount }: SwitchSnapshots): boolean =>
+  of.length === replicaCount;
 
 /** The stock that a replica may sell without coordination. */
-function partOf(state: Shared, replica: ReplicaId, copies: number): number {
+function partOf(state: Shared, replica: ReplicaId, replicaCount: number): number {
   const { from, versions, gifts } = state;
   if (versions && !isWhole(versions)) return 0;
   const then = versions ?? EMPTY;
   const left = from + total(then);
-  const part = Math.floor(left / copies) + (replica < left % copies ? 1 : 0);
+  const part = Math.floor(left / replicaCount) + (replica < left % replicaCount ? 1 : 0);
   const gain = gainOf(gifts, versions?.since ?? 0, replica);
   return part + gain + netOf(state, replica) - netOf(then, replica);
 }
@@ -76,14 +77,17 @@ function joined(
   return { ...a, ...join(a, b), of };
 }
 
-function withSnapshot(state: Shared, { to, replica, since, copies }: ModeSwitchContext): Shared {
+function withSnapshot(
+  state: Shared,
+  { to, replica, since, copies: replicaCount }: ModeSwitchContext,
+): Shared {
   const { up, down } = state;
-  return { ...state, [to]: { since, copies, of: [replica], up, down } };
+  return { ...state, [to]: { since, copies: replicaCount, of: [replica], up, down } };
 }
 
-const mayTake = (content: Content, { replica, copies }: ChangeContext): number => {
+const mayTake = (content: Content, { replica, copies: replicaCount }: ChangeContext): number => {
   const state = sharedOf(content);
-  return copies === undefined ? commonIn(state) : partOf(state, replica, copies);
+  return replicaCount === undefined ? commonIn(state) : partOf(state, replica, replicaCount);
 };
 
 export const shares: Kind = {
@@ -112,12 +116,15 @@ export const shares: Kind = {
  * Rebalances a bounded counter: this replica gives some of its spending rights to each reachable replica that has
  * fewer.
  */
-function levelled(content: Content, { replica, copies, heard }: ReachablePeers): Content | null {
+function levelled(
+  content: Content,
+  { replica, copies: replicaCount, heard }: ReachablePeers,
+): Content | null {
   const state = sharedOf(content);
-  const own = partOf(state, replica, copies);
+  const own = partOf(state, replica, replicaCount);
   const amounts = heard
     .map((other) => {
-      const difference = own - Math.max(0, partOf(state, other, copies));
+      const difference = own - Math.max(0, partOf(state, other, replicaCount));
       return [other, Math.floor(difference / (heard.length + 1))] as const;
     })
     .filter(([, amount]) => amount > 0);

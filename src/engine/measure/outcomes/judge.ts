@@ -39,12 +39,14 @@ export class RequestJudge {
   readonly violations = new Map<OperationId, FoundViolation>();
   readonly losses = new Map<OperationId, LostWrite>();
   /** For a version, the first violation that missed it for a reason other than replication lag. */
-  readonly withheld = new Map<VersionId, FoundViolation>();
-  private readonly slots: ReadonlyMap<string, readonly { host: number; site: number }[]>;
+  readonly firstViolationByVersion = new Map<VersionId, FoundViolation>();
+  private readonly replicaLocations: ReadonlyMap<string, readonly { host: number; site: number }[]>;
 
   constructor(source: JudgeSource) {
     const { services, slots } = source.measurer.world;
-    this.slots = new Map(services.map((one) => [one.name, one.slots.map((slot) => slots[slot]!)]));
+    this.replicaLocations = new Map(
+      services.map((one) => [one.name, one.slots.map((slot) => slots[slot]!)]),
+    );
     this.source = source;
     this.advance(source);
   }
@@ -58,8 +60,8 @@ export class RequestJudge {
       const violation = foundViolations.at(at)!;
       const { kind, missed } = violation.cause;
       this.violations.set(violation.blame, violation);
-      if (missed !== undefined && kind !== 'lag' && !this.withheld.has(missed))
-        this.withheld.set(missed, violation);
+      if (missed !== undefined && kind !== 'lag' && !this.firstViolationByVersion.has(missed))
+        this.firstViolationByVersion.set(missed, violation);
     }
     for (const lost of source.lostWrites.slice(this.losses.size))
       this.losses.set(lost.version, lost);
@@ -71,7 +73,7 @@ export class RequestJudge {
   }
 
   replicaOf({ service, replica }: AnyRequest): { readonly host: number; readonly site: number } {
-    return this.slots.get(service)![replica]!;
+    return this.replicaLocations.get(service)![replica]!;
   }
 
   /** The outcome at the moment the request settled. Only the loss of a write can change it later. */
@@ -103,18 +105,18 @@ export class RequestJudge {
     const hadEnded = (one: OperationRecord): boolean =>
       one.outcome === 'ok' && one.finishedAt < lost.at;
     while (winner && winner.op.f !== 'write')
-      winner = hadEnded(winner) ? this.basisOf(winner) : undefined;
+      winner = hadEnded(winner) ? this.writeReadBy(winner) : undefined;
     if (!winner || this.violations.has(write.id)) return false;
     return winner.outcome !== 'ok' || winner.finishedIndex > write.invokedIndex;
   }
 
   /** The earlier write whose version `record` read. */
-  basisOf({ seen, invokedIndex }: OperationRecord): OperationRecord | undefined {
+  writeReadBy({ seen, invokedIndex }: OperationRecord): OperationRecord | undefined {
     const basis = seen && this.source.history.operation(seen.id);
     return basis && basis.invokedIndex < invokedIndex ? basis : undefined;
   }
 
-  isDown(request: AnyRequest, outcome: RequestOutcome): boolean {
+  wasReplicaDown(request: AnyRequest, outcome: RequestOutcome): boolean {
     if (isAnswer(outcome)) return false;
     const from = isSent(request) ? request.invokedAt : request.dueAt;
     return this.source.wasDown(this.replicaOf(request).host, from, settledAt(request));
@@ -135,7 +137,7 @@ export class RequestJudge {
   }
 
   /** The write whose value an anomalous request should have seen. */
-  missedBy(record: OperationRecord): OperationRecord | undefined {
+  writeMissedBy(record: OperationRecord): OperationRecord | undefined {
     const { measurer, history } = this.source;
     if (measurer.staleness(record.id)) return measurer.newestMissed(record);
     const version = this.violations
@@ -148,9 +150,9 @@ export class RequestJudge {
     const { client, op } = request;
     const record = isSent(request) ? request : null;
     const outcome = isWaiting ? 'waiting' : this.outcome(request);
-    const missed = record && this.missedBy(record);
-    const lost = record && this.losses.get(record.id);
-    const replacedBy = lost && this.source.history.operation(lost.replacedBy);
+    const missedWrite = record && this.writeMissedBy(record);
+    const lostWrite = record && this.losses.get(record.id);
+    const replacedBy = lostWrite && this.source.history.operation(lostWrite.replacedBy);
     const violation = record && this.violations.get(record.id);
     return {
       outcome,
@@ -158,9 +160,9 @@ export class RequestJudge {
       op,
       record,
       dueAt: this.dueAt(request),
-      isDown: outcome !== 'waiting' && this.isDown(request, outcome),
-      ...(missed && { missed }),
-      ...(lost && { lost }),
+      wasReplicaDown: outcome !== 'waiting' && this.wasReplicaDown(request, outcome),
+      ...(missedWrite && { missedWrite }),
+      ...(lostWrite && { lostWrite }),
       ...(replacedBy && { replacedBy }),
       ...(violation && { violation }),
       ...(violation?.kind === 'backwards' && {

@@ -39,7 +39,7 @@ function divergedBefore(
     if (newer.invokedAt < repairedAt) return true;
     if (!newer.seen || newer.finishedAt >= knownAt) return false;
     const isFirst = newer.seen.id === INITIAL;
-    newer = judge.basisOf(newer);
+    newer = judge.writeReadBy(newer);
     if (!newer && !isFirst) return false;
   }
   return false;
@@ -63,7 +63,7 @@ export function isLaterAnswer(
   const { measurer, history } = judge.source;
   const stale = measurer.staleness(id);
   if (stale && invokedAt - stale.t < window.until) return true;
-  const missed = judge.missedBy(record);
+  const missed = judge.writeMissedBy(record);
   const blamesFault = (violation?: FoundViolation): boolean =>
     violation !== undefined &&
     violation.at <= finishedIndex &&
@@ -71,7 +71,7 @@ export function isLaterAnswer(
   if (blamesFault(judge.violations.get(id))) return true;
   if (!missed) return false;
   return (
-    blamesFault(judge.withheld.get(missed.id)) ||
+    blamesFault(judge.firstViolationByVersion.get(missed.id)) ||
     divergedBefore(judge, window.until, finishedAt, [missed, seen && history.operation(seen.id)])
   );
 }
@@ -85,7 +85,7 @@ export function isLaterLoss(
   if (!isAfterRepair(window, judge.dueAt(write)) || judge.outcome(write) !== 'lostWrite')
     return false;
   const { cause, at, replacedBy } = judge.losses.get(write.id)!;
-  const withheld = judge.withheld.get(write.id);
+  const withheld = judge.firstViolationByVersion.get(write.id);
   if (explains(window, cause)) return true;
   if (withheld && withheld.time <= at && explains(window, withheld.cause.kind)) return true;
   const winner = judge.source.history.operation(replacedBy);

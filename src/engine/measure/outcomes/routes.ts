@@ -4,8 +4,8 @@ import type { Availability } from '../measures.ts';
 export type SideOf = (place: number, site: number) => number;
 
 interface RouteCount {
-  readonly place: number;
-  readonly site: number;
+  readonly clientSite: number;
+  readonly replicaSite: number;
   answered: number;
   closed: number;
   down: number;
@@ -15,10 +15,14 @@ interface RouteCount {
 export class RouteCounts {
   private readonly counts = new Map<number, RouteCount>();
 
-  add(place: number, site: number, isAnswered: boolean, isDown: boolean): void {
-    const route = (place << 15) | site;
+  add(clientSite: number, replicaSite: number, isAnswered: boolean, isDown: boolean): void {
+    const route = (clientSite << 15) | replicaSite;
     let count = this.counts.get(route);
-    if (!count) this.counts.set(route, (count = { place, site, answered: 0, closed: 0, down: 0 }));
+    if (!count)
+      this.counts.set(
+        route,
+        (count = { clientSite, replicaSite, answered: 0, closed: 0, down: 0 }),
+      );
     if (isDown) count.down++;
     else count.closed++;
     if (isAnswered) count.answered++;
@@ -26,8 +30,8 @@ export class RouteCounts {
 
   sum(has?: (place: number, site: number) => boolean): Availability & { readonly down: number } {
     const sum = { answered: 0, closed: 0, down: 0 };
-    for (const { place, site, answered, closed, down } of this.counts.values()) {
-      if (has && !has(place, site)) continue;
+    for (const { clientSite, replicaSite, answered, closed, down } of this.counts.values()) {
+      if (has && !has(clientSite, replicaSite)) continue;
       sum.answered += answered;
       sum.closed += closed;
       sum.down += down;
@@ -38,9 +42,9 @@ export class RouteCounts {
   /** Omits sides without requests. */
   bySide(sideOf: SideOf | undefined): Record<number, Availability> {
     const sides: Record<number, { answered: number; closed: number }> = {};
-    for (const { place, site, answered, closed } of this.counts.values()) {
+    for (const { clientSite, replicaSite, answered, closed } of this.counts.values()) {
       if (!sideOf || closed === 0) continue;
-      const side = (sides[sideOf(place, site)] ??= { answered: 0, closed: 0 });
+      const side = (sides[sideOf(clientSite, replicaSite)] ??= { answered: 0, closed: 0 });
       side.answered += answered;
       side.closed += closed;
     }

@@ -35,17 +35,23 @@ export class SecondsTally {
     this.cursor.advance(judge.source, (request) => {
       if (has(request)) this.count(judge, request, startOf(request));
     });
-    const open = new Set(this.cursor.open.filter(has).map(startOf));
+    const open = new Set(this.cursor.pendingOperations.filter(has).map(startOf));
     const hasOtherSides = sideOf !== this.sideOf;
     this.sideOf = sideOf;
     return Array.from(this.seconds, ([at, second]) => {
       const { routes, latencies, summary } = second;
-      const isOpen = open.has(at);
-      if (summary?.isOpen === isOpen && !hasOtherSides) return summary;
+      const hasPendingRequests = open.has(at);
+      if (summary?.hasPendingRequests === hasPendingRequests && !hasOtherSides) return summary;
       const p50 = summary
         ? summary.p50
         : nearestRankQuantile(new Float64Array(latencies).sort(), 0.5);
-      return (second.summary = { at, isOpen, ...routes.sum(), p50, sides: routes.bySide(sideOf) });
+      return (second.summary = {
+        at,
+        hasPendingRequests,
+        ...routes.sum(),
+        p50,
+        sides: routes.bySide(sideOf),
+      });
     }).sort((a, b) => a.at - b.at);
   }
 
@@ -55,7 +61,12 @@ export class SecondsTally {
     if (!second)
       this.seconds.set(at, (second = { routes: new RouteCounts(), latencies: [], summary: null }));
     const { site } = judge.replicaOf(request);
-    second.routes.add(request.place, site, isAnswer(outcome), judge.isDown(request, outcome));
+    second.routes.add(
+      request.place,
+      site,
+      isAnswer(outcome),
+      judge.wasReplicaDown(request, outcome),
+    );
     if (isAnswer(outcome)) second.latencies.push(settledAt(request) - judge.dueAt(request));
     second.summary = null;
   }

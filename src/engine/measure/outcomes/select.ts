@@ -25,8 +25,8 @@ function isCounted(
     return isLaterAnswer(judge, window, request) || isLaterLoss(judge, window, request);
   }
   if (figure === 'overwritten') return isSent(request) && judge.isOverwritten(request);
-  if (figure === 'down') return judge.isDown(request, outcome);
-  if (figure === 'availability') return !judge.isDown(request, outcome);
+  if (figure === 'down') return judge.wasReplicaDown(request, outcome);
+  if (figure === 'availability') return !judge.wasReplicaDown(request, outcome);
   if (figure === 'firstTry') return isAnswer(outcome) && !judge.isRetried(request);
   return figure === 'latency' ? isAnswer(outcome) : isOfOutcome;
 }
@@ -36,10 +36,10 @@ export class RequestSelection {
   private readonly judge: RequestJudge;
   private readonly window: OutcomeWindow;
   private readonly figure: Figure;
-  private readonly has: (request: AnyRequest) => boolean;
+  private readonly includesRequest: (request: AnyRequest) => boolean;
   private readonly cursor = new RequestCursor();
   private readonly settled: AnyRequest[] = [];
-  private lossesRead: number;
+  private lostWritesProcessed: number;
 
   constructor(
     judge: RequestJudge,
@@ -50,8 +50,8 @@ export class RequestSelection {
     this.judge = judge;
     this.window = window;
     this.figure = figure;
-    this.has = has;
-    this.lossesRead = judge.source.lostWrites.length;
+    this.includesRequest = has;
+    this.lostWritesProcessed = judge.source.lostWrites.length;
   }
 
   /** In the order in which they were due. Valid until the next call. */
@@ -63,15 +63,15 @@ export class RequestSelection {
       if (this.includes(request)) added.push(request);
     });
     if (isOfWaiting(figure)) {
-      return [...cursor.open, ...queued]
-        .filter((request) => this.has(request) && isDueIn(window, judge.dueAt(request)))
+      return [...cursor.pendingOperations, ...queued]
+        .filter((request) => this.includesRequest(request) && isDueIn(window, judge.dueAt(request)))
         .filter((request) => figure === 'waiting' || judge.isOverdue(request))
         .sort(this.compare);
     }
     this.insert(added);
     // The loss of a write moves it from one figure to another.
-    while (this.lossesRead < lostWrites.length) {
-      const write = history.operation(lostWrites[this.lossesRead++]!.version)!;
+    while (this.lostWritesProcessed < lostWrites.length) {
+      const write = history.operation(lostWrites[this.lostWritesProcessed++]!.version)!;
       const at = this.positionOf(write);
       const isListed = at < settled.length && this.compare(settled[at]!, write) === 0;
       if (isListed === this.includes(write)) continue;
@@ -82,7 +82,9 @@ export class RequestSelection {
   }
 
   private includes(request: AnyRequest): boolean {
-    return this.has(request) && isCounted(this.judge, this.window, this.figure, request);
+    return (
+      this.includesRequest(request) && isCounted(this.judge, this.window, this.figure, request)
+    );
   }
 
   private readonly compare = (a: AnyRequest, b: AnyRequest): number =>

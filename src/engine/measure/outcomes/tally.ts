@@ -15,22 +15,22 @@ import type { OutcomeVerdict, OutcomeWindow, Outcomes } from './types.ts';
 export class WindowTally {
   readonly routes = new RouteCounts();
   private readonly judge: RequestJudge;
-  private readonly has: (request: AnyRequest) => boolean;
+  private readonly includesRequest: (request: AnyRequest) => boolean;
   private readonly cursor: RequestCursor;
   private readonly counts = { ...NO_COUNTS };
   private readonly latencies = new ExactQuantiles();
   /** By the second of their answer, the latencies that are not yet in `latencies`. */
   private readonly newLatencies = new Map<number, Micros[]>();
-  private readonly medians = new Map<number, Micros>();
+  private readonly medianBySecond = new Map<number, Micros>();
   /** By second of the run, the anomalies that became known in it. */
-  private readonly found: number[] = [];
-  private foundAfter = 0;
-  private lossesRead = 0;
+  private readonly anomaliesBySecond: number[] = [];
+  private anomaliesAfterRepair = 0;
+  private lostWritesProcessed = 0;
   private retried = 0;
   private answeredAtOnce = 0;
   /** True once an answer has shown that the window is not linearizable. */
-  private isRejected = false;
-  private example: { readonly record: OperationRecord; readonly rank: number } | null = null;
+  private isNonLinearizable = false;
+  private exampleAnomaly: { readonly record: OperationRecord; readonly rank: number } | null = null;
 
   constructor(judge: RequestJudge, has: (request: AnyRequest) => boolean, since: Micros = 0) {
     const { history } = judge.source;
@@ -38,16 +38,16 @@ export class WindowTally {
     while (from > 0 && history.at(from - 1)!.invokedAt >= since) from--;
     this.cursor = new RequestCursor(from);
     this.judge = judge;
-    this.has = has;
+    this.includesRequest = has;
   }
 
   /** `window` must be that of the previous call, except that it may have ended since. */
   read(window: OutcomeWindow, anomaliesOfRun = 0): Omit<Outcomes, 'sides'> {
-    const { judge, counts, routes, latencies, example } = this.advance(window);
+    const { judge, counts, routes, latencies, exampleAnomaly } = this.advance(window);
     const { now, measurer, queued } = judge.source;
     const { answered, closed, down } = routes.sum();
-    const waiting = [...this.cursor.open, ...queued].filter(
-      (request) => this.has(request) && isDueIn(window, judge.dueAt(request)),
+    const waiting = [...this.cursor.pendingOperations, ...queued].filter(
+      (request) => this.includesRequest(request) && isDueIn(window, judge.dueAt(request)),
     );
     let known = 0;
     return {
@@ -70,38 +70,38 @@ export class WindowTally {
       },
       anomalySeries: Array.from(
         { length: Math.floor(now / SECOND) + 1 },
-        (_, second) => (known += this.found[second] ?? 0),
+        (_, second) => (known += this.anomaliesBySecond[second] ?? 0),
       ),
-      foundAfterRepair: this.foundAfter,
-      latencySeries: Array.from(this.medians, ([second, p50]) => ({ second, p50 })),
-      example: example && judge.describe(example.record),
+      foundAfterRepair: this.anomaliesAfterRepair,
+      latencySeries: Array.from(this.medianBySecond, ([second, p50]) => ({ second, p50 })),
+      example: exampleAnomaly && judge.describe(exampleAnomaly.record),
     };
   }
 
   private advance(window: OutcomeWindow): this {
     const { source } = this.judge;
     this.cursor.advance(source, (request) => this.countSettled(window, request));
-    while (this.lossesRead < source.lostWrites.length)
-      this.countLost(window, source.lostWrites[this.lossesRead++]!);
+    while (this.lostWritesProcessed < source.lostWrites.length)
+      this.countLost(window, source.lostWrites[this.lostWritesProcessed++]!);
     for (const [second, added] of [...this.newLatencies].sort(([a], [b]) => a - b)) {
       for (const latency of added) this.latencies.add(latency);
-      if (window.kind === 'fault') this.medians.set(second, this.latencies.quantile(0.5)!);
+      if (window.kind === 'fault') this.medianBySecond.set(second, this.latencies.quantile(0.5)!);
     }
     this.newLatencies.clear();
     return this;
   }
 
   private countSettled(window: OutcomeWindow, request: AnyRequest): void {
-    if (!this.has(request)) return;
+    if (!this.includesRequest(request)) return;
     const { judge, counts } = this;
     const outcome = judge.firstOutcome(request);
     const dueAt = judge.dueAt(request);
     const isDue = isDueIn(window, dueAt);
     if (isAnomaly(outcome) && isSent(request)) {
       // A named window takes in no later anomalies, yet one of them may have shown its lost write.
-      if (window.kind === 'named' && dueAt >= window.since) this.isRejected = true;
+      if (window.kind === 'named' && dueAt >= window.since) this.isNonLinearizable = true;
       if (!isDue && !isLaterAnswer(judge, window, request)) return;
-      this.isRejected = true;
+      this.isNonLinearizable = true;
       this.countAnomaly(window, request.finishedAt, isDue);
       this.offerExample(request, false);
     } else if (!isDue) return;
@@ -112,7 +112,7 @@ export class WindowTally {
       request.place,
       judge.replicaOf(request).site,
       isAnswered,
-      judge.isDown(request, outcome),
+      judge.wasReplicaDown(request, outcome),
     );
     if (judge.isRetried(request)) this.retried++;
     else if (isAnswered) this.answeredAtOnce++;
@@ -125,7 +125,7 @@ export class WindowTally {
   private countLost(window: OutcomeWindow, { version, at }: LostWrite): void {
     const { judge, counts } = this;
     const write = judge.source.history.operation(version)!;
-    if (!this.has(write)) return;
+    if (!this.includesRequest(write)) return;
     const isDue = isDueIn(window, judge.dueAt(write));
     if (isDue && judge.isOverwritten(write)) counts.overwritten++;
     if (judge.outcome(write) !== 'lostWrite') return;
@@ -139,9 +139,9 @@ export class WindowTally {
 
   private countAnomaly({ kind, until }: OutcomeWindow, foundAt: Micros, isDue: boolean): void {
     const second = Math.floor(foundAt / SECOND);
-    this.found[second] = (this.found[second] ?? 0) + 1;
+    this.anomaliesBySecond[second] = (this.anomaliesBySecond[second] ?? 0) + 1;
     this.counts.anomalies++;
-    if (kind === 'fault' && foundAt > (until ?? Infinity)) this.foundAfter++;
+    if (kind === 'fault' && foundAt > (until ?? Infinity)) this.anomaliesAfterRepair++;
     if (!isDue) this.counts.later++;
   }
 
@@ -152,19 +152,20 @@ export class WindowTally {
       true,
       isLost,
       cause !== undefined && (cause.kind !== 'lag' || cause.waited !== undefined),
-      this.judge.source.history.hasManualOperations && this.judge.missedBy(record)?.byHand === true,
+      this.judge.source.history.hasManualOperations &&
+        this.judge.writeMissedBy(record)?.byHand === true,
       record.byHand,
       record.byHand && record.op.f !== 'read',
     ].lastIndexOf(true);
-    const { example } = this;
-    const newer = record.finishedIndex - (example?.record.finishedIndex ?? 0);
-    if (!example || (rank - example.rank || (record.byHand ? newer : -newer)) > 0)
-      this.example = { record, rank };
+    const { exampleAnomaly } = this;
+    const newer = record.finishedIndex - (exampleAnomaly?.record.finishedIndex ?? 0);
+    if (!exampleAnomaly || (rank - exampleAnomaly.rank || (record.byHand ? newer : -newer)) > 0)
+      this.exampleAnomaly = { record, rank };
   }
 
   private verdict(anomaliesOfRun: number): OutcomeVerdict {
     const { anomalies, correct, unchecked } = this.counts;
-    if (anomalies > 0) return this.isRejected ? 'notLinearizable' : 'lostWrite';
+    if (anomalies > 0) return this.isNonLinearizable ? 'notLinearizable' : 'lostWrite';
     if (correct === 0) return unchecked > 0 ? 'unchecked' : 'noAnswers';
     return anomaliesOfRun > 0 ? 'noAnomaly' : 'linearizable';
   }

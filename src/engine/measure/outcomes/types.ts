@@ -58,11 +58,11 @@ export interface JudgedRequest {
   readonly op: Operation;
   /** Null if the request was not sent, or is still queued. */
   readonly record: OperationRecord | null;
-  readonly isDown: boolean;
+  readonly wasReplicaDown: boolean;
   /** The write whose value the request should have seen. */
-  readonly missed?: OperationRecord;
+  readonly missedWrite?: OperationRecord;
   /** Set for a lost write and for an overwritten one. `replacedBy` is the write that took its place. */
-  readonly lost?: LostWrite;
+  readonly lostWrite?: LostWrite;
   readonly replacedBy?: OperationRecord;
   readonly violation?: FoundViolation;
   /** For a read that went backwards: the operations of its proof, among them the read that saw the newer value. */
@@ -115,8 +115,7 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
 /** The settled requests that were due in one second, or in its part before or after a fault or repair. */
 export interface OutcomeSecond extends Availability {
   readonly at: Micros;
-  /** True while a request of this second still awaits its answer. */
-  readonly isOpen: boolean;
+  readonly hasPendingRequests: boolean;
   readonly down: number;
   readonly p50: Micros | null;
   /** By the `id` of the window's sides, also before and after their partition. */

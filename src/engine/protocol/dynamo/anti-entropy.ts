@@ -34,8 +34,8 @@ export function onAntiEntropyTimer(step: DynamoStep): void {
   const { state, out } = step;
   const peers = state.peers.filter((peer) => isAlive(state, peer));
   if (peers.length > 0) {
-    const peer = peers[state.rounds % peers.length]!;
-    state.rounds += 1;
+    const peer = peers[state.antiEntropyRounds % peers.length]!;
+    state.antiEntropyRounds += 1;
     out.note({ kind: 'anti-entropy-round', peer });
     out.send(peer, { kind: 'merkle', depth: 0, nodes: rootOf(treeWith(step, peer)) });
   }

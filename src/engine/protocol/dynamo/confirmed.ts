@@ -14,14 +14,14 @@ export function confirm(
 ): void {
   const { key } = version;
   if (!merges(version) || !config.kindOf(key).needsOthers) return;
-  const known = state.confirmed.get(key) ?? config.members.map(() => null);
+  const known = state.knownPeerVersions.get(key) ?? config.members.map(() => null);
   const before = known[peer];
   const all = before && merges(before) ? joinVersions(before, version, config) : version;
-  state.confirmed.set(key, known.with(peer, all));
+  state.knownPeerVersions.set(key, known.with(peer, all));
 }
 
 /** The content that the other owners of `key` are known to hold, one entry per owner; null where unknown. */
 export const peerContentsOf = ({ state }: DynamoStep, key: Key): readonly (Content | null)[] =>
   walkOf(state.ring, key)
     .owners.filter((owner) => owner !== state.self)
-    .map((owner) => state.confirmed.get(key)?.[owner]?.value ?? null);
+    .map((owner) => state.knownPeerVersions.get(key)?.[owner]?.value ?? null);

@@ -25,9 +25,9 @@ export function startRead(step: DynamoStep, request: Request): void {
   const { state, config, out } = step;
   const { key } = request.op;
   const placement = placementOf(step, key);
-  const { live } = placement;
+  const { liveReplicas } = placement;
   const required = placement.required.read;
-  const short = shortage(required, live, regionOf(config));
+  const short = shortage(required, liveReplicas, regionOf(config));
   if (short !== null) {
     out.note({ kind: 'unavailable', operation: request.id, key, phase: 'read', ...short });
     out.respond(request.id, {
@@ -38,51 +38,72 @@ export function startRead(step: DynamoStep, request: Request): void {
     });
     return;
   }
-  const asked = sentTo(placement, config, 'read', request.id);
-  out.note({ kind: 'coordinated', operation: request.id, key, phase: 'read', asked });
-  for (const replica of asked) {
+  const askedReplicas = sentTo(placement, config, 'read', request.id);
+  out.note({
+    kind: 'coordinated',
+    operation: request.id,
+    key,
+    phase: 'read',
+    asked: askedReplicas,
+  });
+  for (const replica of askedReplicas) {
     if (replica !== state.self) {
       out.send(replica, { kind: 'read-request', operation: request.id, key });
     }
   }
-  if (asked.some((replica) => replica !== state.self)) {
+  if (askedReplicas.some((replica) => replica !== state.self)) {
     out.setTimer(timerOf(request.id), config.readTimeout, config.readTimeout);
   }
-  const self = asked.includes(state.self)
-    ? [{ from: state.self, version: readable(state, config, key), age: ageHere(step) }]
+  const self = askedReplicas.includes(state.self)
+    ? [{ from: state.self, version: readable(state, config, key), stalenessBound: ageHere(step) }]
     : [];
   onAnswers(step, {
     kind: 'reading',
     request,
-    askedAt: step.now,
-    since: step.steady,
-    asked,
+    startedAtWallClock: step.now,
+    startedAt: step.monotonicNow,
+    askedReplicas,
     required,
     answers: self,
-    answered: false,
+    hasReplied: false,
   });
   const isWaiting = state.coordinations.get(request.id)?.kind === 'reading';
-  if (isWaiting && asked.length < live.length) armSpeculation(step, request.id);
+  if (isWaiting && askedReplicas.length < liveReplicas.length) armSpeculation(step, request.id);
 }
 
 export function onReadReply(
   step: DynamoStep,
   from: ReplicaId,
-  { operation, version, age = Infinity }: Extract<DynamoMessage, { kind: 'read-reply' }>,
+  {
+    operation,
+    version,
+    age: stalenessBound = Infinity,
+  }: Extract<DynamoMessage, { kind: 'read-reply' }>,
 ): void {
   const reading = step.state.coordinations.get(operation);
   if (reading?.kind !== 'reading') return;
   if (reading.answers.some((answer) => answer.from === from)) return;
-  const answers = appended(reading.answers, { from, version, age });
-  const { kind, request, askedAt, since, asked, required, answered } = reading;
-  onAnswers(step, { kind, request, askedAt, since, asked, required, answers, answered });
+  const answers = appended(reading.answers, { from, version, stalenessBound });
+  const { kind, request, startedAtWallClock, startedAt, askedReplicas, required, hasReplied } =
+    reading;
+  onAnswers(step, {
+    kind,
+    request,
+    startedAtWallClock,
+    startedAt,
+    askedReplicas,
+    required,
+    answers,
+    hasReplied,
+  });
 }
 
 function onAnswers(step: DynamoStep, reading: Reading): void {
   const { state, config } = step;
-  const { request, askedAt, since, asked, answers, answered, required } = reading;
-  const complete = answers.length === asked.length;
-  if (answered) {
+  const { request, startedAtWallClock, startedAt, askedReplicas, answers, hasReplied, required } =
+    reading;
+  const complete = answers.length === askedReplicas.length;
+  if (hasReplied) {
     keepReading(step, reading, complete);
     repairStale(step, reading, 0);
     return;
@@ -95,7 +116,10 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
   const versions = answers.map(({ version }) => version);
   const newest = config.bug === 'first-answer-wins' ? versions[0]! : newestOf(versions, config);
   // The result is as fresh as the freshest responder, so use the smallest staleness bound.
-  const age = answers.reduce((least, answer) => Math.min(least, answer.age), Infinity);
+  const stalenessBound = answers.reduce(
+    (least, answer) => Math.min(least, answer.stalenessBound),
+    Infinity,
+  );
   const isAwaited = config.readRepair === 'blocking' && config.bug !== 'repair-not-awaited';
   if (isAwaited) {
     const waitingFor = repairStale(step, reading, request.id);
@@ -105,11 +129,11 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
       state.coordinations.set(request.id, {
         kind,
         request,
-        askedAt,
-        since,
+        startedAtWallClock,
+        startedAt,
         required,
         newest,
-        age,
+        stalenessBound,
         readFrom,
         upToDate,
       });
@@ -118,8 +142,8 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
     }
   }
   const over = complete || request.op.f !== 'read';
-  keepReading(step, over ? reading : { ...reading, answered: true }, over);
-  conclude(step, { request, askedAt, since, newest, age, readFrom });
+  keepReading(step, over ? reading : { ...reading, hasReplied: true }, over);
+  conclude(step, { request, startedAtWallClock, startedAt, newest, stalenessBound, readFrom });
   if (!isAwaited) repairStale(step, reading, 0);
 }
 
@@ -141,9 +165,9 @@ function repairStale(
 ): readonly ReplicaId[] {
   const { state, config } = step;
   if (config.readRepair === 'off' || answers.length === 1) return NO_REPLICAS;
-  const { right, stale } = findStaleReplicas(answers, config);
+  const { newest, stale } = findStaleReplicas(answers, config);
   const owners = stale.filter((replica) => isOwner(state, request.op.key, replica));
-  return repair(step, right, owners, waits);
+  return repair(step, newest, owners, waits);
 }
 
 /** Blocking read repair: replies once enough replicas for the read level have the newest version. */
@@ -163,22 +187,22 @@ export function onReadRepairAck(step: DynamoStep, from: ReplicaId, operation: Op
 
 type Concluding = Pick<
   Extract<Coordination, { kind: 'repairing' }>,
-  'request' | 'askedAt' | 'since' | 'newest' | 'age' | 'readFrom'
+  'request' | 'startedAtWallClock' | 'startedAt' | 'newest' | 'stalenessBound' | 'readFrom'
 >;
 
 /** Continues an operation after its read phase, or fails it if the data exceeds the staleness limit. */
 function conclude(
   step: DynamoStep,
-  { request, askedAt, since, newest, age: atFirst, readFrom }: Concluding,
+  { request, startedAtWallClock, startedAt, newest, stalenessBound: atFirst, readFrom }: Concluding,
 ): void {
   const { id, op } = request;
-  readIsAnswered(step, id, since);
-  const age = atFirst + step.steady - since;
+  readIsAnswered(step, id, startedAt);
+  const age = atFirst + step.monotonicNow - startedAt;
   if (age > step.config.darkAfter) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
   // Injected bug: timestamp the update with the request's time, which may precede the version that it read.
-  const late = step.config.bug === 'stamp-of-send-time' ? askedAt : null;
+  const late = step.config.bug === 'stamp-of-send-time' ? startedAtWallClock : null;
   const seen = newest.value;
   switch (op.f) {
     case 'read': {
@@ -217,6 +241,6 @@ function decline(
   readFrom: readonly ReplicaId[],
 ): void {
   const reply: Reply = { outcome: 'declined', why: 'insufficient', seen, answeredBy: readFrom };
-  state.declined.set(client, { id, reply });
+  state.lastDeclined.set(client, { id, reply });
   out.respond(id, reply);
 }

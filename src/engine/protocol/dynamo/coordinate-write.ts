@@ -26,8 +26,12 @@ export function startWrite(
   const { key, value } = version;
   const operation = value.id;
   const placement = placementOf(step, key);
-  const { targets, unplaced, live: asked } = placedForWrite(step, placement, operation);
-  const hinted = config.bug === 'hints-count-towards-quorum' ? unplaced : [];
+  const {
+    targets,
+    ownersWithoutFallback,
+    liveReplicas: asked,
+  } = placedForWrite(step, placement, operation);
+  const hinted = config.bug === 'hints-count-towards-quorum' ? ownersWithoutFallback : [];
   const required = placement.required.write;
   const countable = hinted.length === 0 ? asked : [...asked, ...hinted];
   const short = shortage(required, countable, regionOf(config));
@@ -41,7 +45,7 @@ export function startWrite(
     });
     return;
   }
-  state.remembered.add(version);
+  state.recentWrites.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   trackUndelivered(step, version);
   // Store locally before sending: staleness bounds and CRDTs assume that a replica has all its own writes.
@@ -57,18 +61,23 @@ export function startWrite(
   if (own !== undefined) take(step, own.owner, version);
   const acked = own === undefined ? hinted : [state.self].concat(hinted);
   onAcks(step, { version, readFrom, targets, required }, acked, false);
-  if (config.hintedHandoff) for (const owner of unplaced) hintFor(step, owner, version);
+  if (config.hintedHandoff)
+    for (const owner of ownersWithoutFallback) hintFor(step, owner, version);
 }
 
 function placedForWrite(
   { config }: DynamoStep,
   placement: Placement,
   operation: OperationId,
-): Pick<Placement, 'targets' | 'unplaced' | 'live'> {
+): Pick<Placement, 'targets' | 'ownersWithoutFallback' | 'liveReplicas'> {
   if (config.writeFanout === 'all') return placement;
   const enough = sentTo(placement, config, 'write', operation);
   const targets = placement.targets.filter(({ replica }) => enough.includes(replica));
-  return { targets, unplaced: [], live: targets.map(({ replica }) => replica) };
+  return {
+    targets,
+    ownersWithoutFallback: [],
+    liveReplicas: targets.map(({ replica }) => replica),
+  };
 }
 
 function take(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
@@ -93,7 +102,7 @@ export function onCopyAck(step: DynamoStep, from: ReplicaId, operation: Operatio
   if (writing?.kind !== 'writing' || writing.acked.includes(from)) return;
   markDelivered(step, from, writing.write.version);
   confirm(step, from, writing.write.version);
-  onAcks(step, writing.write, appended(writing.acked, from), writing.answered);
+  onAcks(step, writing.write, appended(writing.acked, from), writing.hasReplied);
 }
 
 function onAcks(
@@ -105,8 +114,8 @@ function onAcks(
   const { state, out } = step;
   const { version, targets } = write;
   const { key, value } = version;
-  const answered = wasAnswered || isEnough(step, write, acked);
-  if (answered && !wasAnswered) {
+  const hasReplied = wasAnswered || isEnough(step, write, acked);
+  if (hasReplied && !wasAnswered) {
     out.note({ kind: 'acknowledged', operation: value.id, key, by: acked });
     out.respond(value.id, acknowledgement(write, acked));
   }
@@ -115,7 +124,7 @@ function onAcks(
     out.cancelTimer(timerOf(value.id));
     return;
   }
-  state.coordinations.set(value.id, { kind: 'writing', write, acked, answered });
+  state.coordinations.set(value.id, { kind: 'writing', write, acked, hasReplied });
 }
 
 function isEnough(
@@ -142,11 +151,11 @@ function acknowledgement({ version, readFrom }: Write, acked: readonly ReplicaId
 /** Stores hints for replicas that did not acknowledge, and replies `unknown` if the client still waits. */
 export function onWriteTimeout(step: DynamoStep, writing: Writing): void {
   const { state, config, out } = step;
-  const { write, acked, answered } = writing;
+  const { write, acked, hasReplied } = writing;
   const { version, targets } = write;
   const { key, value } = version;
   state.coordinations.delete(value.id);
-  if (!answered) {
+  if (!hasReplied) {
     out.note({ kind: 'timed-out', operation: value.id, key, phase: 'write', answered: acked });
     const outcome = config.bug === 'time-out-called-refusal' ? 'failed' : 'unknown';
     out.respond(value.id, { outcome, why: 'timed-out', answeredBy: acked });

@@ -29,8 +29,8 @@ function isServed(step: DynamoStep, { id, client }: Request): boolean {
   const coordination = state.coordinations.get(id);
   // The first attempt is still in progress, and its reply will serve the retry too.
   if (coordination !== undefined && !isAnswered(coordination)) return true;
-  const made = state.remembered.of(id);
-  const declined = state.declined.get(client);
+  const made = state.recentWrites.versionOf(id);
+  const declined = state.lastDeclined.get(client);
   if (made !== undefined) startWrite(step, made, []);
   else if (declined?.id === id) out.respond(id, declined.reply);
   else return false;
@@ -38,7 +38,7 @@ function isServed(step: DynamoStep, { id, client }: Request): boolean {
 }
 
 const isAnswered = (coordination: Coordination): boolean =>
-  coordination.kind !== 'repairing' && coordination.answered;
+  coordination.kind !== 'repairing' && coordination.hasReplied;
 
 export function onOperationTimeout(step: DynamoStep, operation: OperationId): void {
   const { state, out } = step;

@@ -13,58 +13,58 @@ const PER_CLIENT = 16;
  * lookups.
  */
 export class RecentWrites {
-  /** For each client, its row in `heads` and `versions`. Rows are numbered in order of first appearance. */
-  private rows = new Map<ClientId, number>();
+  /** For each client, its row in `rowHeaders` and `versions`. Rows are numbered in order of first appearance. */
+  private rowOfClient = new Map<ClientId, number>();
   /** Two numbers per client: its highest write id at `2 * row`, and its write count at `2 * row + 1`. */
-  private heads: number[] = [];
+  private rowHeaders: number[] = [];
   /** One ring buffer per client, all in one flat array. Each holds the client's last `PER_CLIENT` writes in id order. */
   private versions: (DynamoVersion | undefined)[] = [];
 
   add(version: DynamoVersion): void {
     const { id } = version.value;
-    const { heads } = this;
-    const row = this.rows.get(clientOf(id)) ?? this.begin(clientOf(id));
-    if (id < heads[2 * row]!) return this.insert(row, version);
-    if (id === heads[2 * row]) return;
-    heads[2 * row] = id;
-    this.versions[placeOf(row, heads[2 * row + 1]!++)] = version;
+    const { rowHeaders } = this;
+    const row = this.rowOfClient.get(clientOf(id)) ?? this.addClient(clientOf(id));
+    if (id < rowHeaders[2 * row]!) return this.insert(row, version);
+    if (id === rowHeaders[2 * row]) return;
+    rowHeaders[2 * row] = id;
+    this.versions[placeOf(row, rowHeaders[2 * row + 1]!++)] = version;
   }
 
   /** The version created by an earlier attempt of operation `id`, if this replica saw it. */
-  of(id: OperationId): DynamoVersion | undefined {
-    const row = this.rows.get(clientOf(id));
-    if (row === undefined || id > this.heads[2 * row]!) return undefined;
-    return this.listed(row).find(({ value }) => value.id === id);
+  versionOf(id: OperationId): DynamoVersion | undefined {
+    const row = this.rowOfClient.get(clientOf(id));
+    if (row === undefined || id > this.rowHeaders[2 * row]!) return undefined;
+    return this.versionsInRow(row).find(({ value }) => value.id === id);
   }
 
   clone(): RecentWrites {
     const copy = new RecentWrites();
-    copy.rows = new Map(this.rows);
-    copy.heads = this.heads.slice();
+    copy.rowOfClient = new Map(this.rowOfClient);
+    copy.rowHeaders = this.rowHeaders.slice();
     copy.versions = this.versions.slice();
     return copy;
   }
 
-  private begin(client: ClientId): number {
-    const row = this.rows.size;
-    this.rows.set(client, row);
-    this.heads.push(-Infinity, 0);
+  private addClient(client: ClientId): number {
+    const row = this.rowOfClient.size;
+    this.rowOfClient.set(client, row);
+    this.rowHeaders.push(-Infinity, 0);
     for (let i = 0; i < PER_CLIENT; i++) this.versions.push(undefined);
     return row;
   }
 
   private insert(row: number, version: DynamoVersion): void {
     const { id } = version.value;
-    const known = this.listed(row);
+    const known = this.versionsInRow(row);
     const place = known.findIndex(({ value }) => value.id >= id);
     if (known[place]!.value.id === id) return;
     const all = known.toSpliced(place, 0, version).slice(-PER_CLIENT);
     all.forEach((each, i) => (this.versions[placeOf(row, i)] = each));
-    this.heads[2 * row + 1] = all.length;
+    this.rowHeaders[2 * row + 1] = all.length;
   }
 
-  private listed(row: number): DynamoVersion[] {
-    const count = this.heads[2 * row + 1]!;
+  private versionsInRow(row: number): DynamoVersion[] {
+    const count = this.rowHeaders[2 * row + 1]!;
     const listed: DynamoVersion[] = [];
     for (let i = Math.max(0, count - PER_CLIENT); i < count; i++)
       listed.push(this.versions[placeOf(row, i)]!);

@@ -62,24 +62,24 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
       store: new Map(),
       contexts: new Map(),
       hints: noHints(),
-      debts: [],
-      confirmed: new Map(),
-      upTo: config.members.map(() => NEVER),
-      remembered: new RecentWrites(),
-      declined: new Map(),
+      undelivered: [],
+      knownPeerVersions: new Map(),
+      receivedUpTo: config.members.map(() => NEVER),
+      recentWrites: new RecentWrites(),
+      lastDeclined: new Map(),
       coordinations: new Map(),
       paxos: emptyPaxos(),
       passedOnBy: new Map(),
       lastStamp: 0,
       heardAt: [],
       suspected: new Set(),
-      ways: config.members.map(() => NOT_HEARD),
-      nearness: ownRegionFirst(self, config),
+      peerRoutes: config.members.map(() => NOT_HEARD),
+      peersByDistance: ownRegionFirst(self, config),
       placements: new Map(),
-      placedUnder: config,
+      placementConfig: config,
       readTimes: noReadTimes(config),
-      rounds: 0,
-      changed: NO_KEYS,
+      antiEntropyRounds: 0,
+      changedKeys: NO_KEYS,
     };
     for (const key of Object.keys(config.initial)) {
       if (isOwner(state, key, self)) state.store.set(key, initialVersion(config, key));
@@ -89,19 +89,19 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   },
 
   step(state, input, config, kernel) {
-    state.changed = NO_KEYS;
-    const steady = input.steady ?? input.now;
+    state.changedKeys = NO_KEYS;
+    const monotonicNow = input.steady ?? input.now;
     if (input.kind === 'deliver' && input.message.kind === 'heartbeat') {
-      measureRoundTrip(state, config, steady, input.from, input.message);
+      measureRoundTrip(state, config, monotonicNow, input.from, input.message);
       if (input.message.upTo !== undefined) recordUpTo(state, input.from, input.message.upTo);
       // Fast path: heartbeats from live peers are half of all inputs and need no reply.
       if (isAlive(state, input.from)) {
-        state.heardAt[input.from] = steady;
+        state.heardAt[input.from] = monotonicNow;
         return;
       }
     }
     const out = withForwardedReplies(state, kernel);
-    const step: DynamoStep = { state, config, now: input.now, steady, out };
+    const step: DynamoStep = { state, config, now: input.now, monotonicNow, out };
     switch (input.kind) {
       case 'started':
         startDetecting(step);
@@ -145,18 +145,18 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
       ...state,
       store: new Map(state.store),
       contexts: new Map(state.contexts),
-      confirmed: new Map(state.confirmed),
+      knownPeerVersions: new Map(state.knownPeerVersions),
       hints: cloneHints(state.hints),
-      remembered: state.remembered.clone(),
-      declined: new Map(state.declined),
+      recentWrites: state.recentWrites.clone(),
+      lastDeclined: new Map(state.lastDeclined),
       coordinations: new Map(state.coordinations),
       paxos: clonePaxos(state.paxos),
       passedOnBy: new Map(state.passedOnBy),
       heardAt: state.heardAt.slice(),
       suspected: new Set(state.suspected),
-      ways: state.ways.slice(),
-      upTo: state.upTo.slice(),
-      readTimes: { ...state.readTimes, recent: state.readTimes.recent.slice() },
+      peerRoutes: state.peerRoutes.slice(),
+      receivedUpTo: state.receivedUpTo.slice(),
+      readTimes: { ...state.readTimes, recentLatencies: state.readTimes.recentLatencies.slice() },
     };
   },
 
@@ -184,7 +184,7 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
     };
   },
   held: (state, key) => state.store.get(key)?.value ?? ABSENT,
-  changed: (state) => state.changed,
+  changed: (state) => state.changedKeys,
   versions: (state) => [...state.store.values()],
   versionOf: (state, key) => state.store.get(key),
   hintsFor: (state) => state.hints.list,

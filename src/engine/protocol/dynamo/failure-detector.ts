@@ -11,13 +11,13 @@ export function isAlive(state: DynamoState, replica: ReplicaId): boolean {
 }
 
 /** After a start, assumes that every peer is alive until `suspectAfter` has passed. */
-export function startDetecting({ state, steady }: DynamoStep): void {
-  for (const peer of state.peers) state.heardAt[peer] = steady;
+export function startDetecting({ state, monotonicNow }: DynamoStep): void {
+  for (const peer of state.peers) state.heardAt[peer] = monotonicNow;
 }
 
 /** Marks a message's sender as alive. Returns true if it was suspected until now. */
-export function markAlive({ state, steady, out }: DynamoStep, from: ReplicaId): boolean {
-  state.heardAt[from] = steady;
+export function markAlive({ state, monotonicNow, out }: DynamoStep, from: ReplicaId): boolean {
+  state.heardAt[from] = monotonicNow;
   if (!state.suspected.delete(from)) return false;
   state.placements = new Map();
   out.note({ kind: 'alive-again', replica: from });
@@ -25,9 +25,9 @@ export function markAlive({ state, steady, out }: DynamoStep, from: ReplicaId): 
 }
 
 export function onHeartbeatTimer(step: DynamoStep): void {
-  const { state, config, steady, out } = step;
+  const { state, config, monotonicNow, out } = step;
   for (const peer of state.peers) {
-    const silent = steady - state.heardAt[peer]!;
+    const silent = monotonicNow - state.heardAt[peer]!;
     if (silent > config.suspectAfter && isAlive(state, peer)) {
       state.suspected.add(peer);
       state.placements = new Map();

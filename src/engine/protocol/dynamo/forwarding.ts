@@ -13,7 +13,7 @@ import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
  */
 export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;
-  const { live: everywhere } = placementOf(step, request.op.key);
+  const { liveReplicas: everywhere } = placementOf(step, request.op.key);
   // Under LOCAL_SERIAL, forward only within this region, since Paxos runs in the coordinator's region.
   const region = regionOf(step.config);
   const live =

@@ -51,8 +51,8 @@ export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly n
  * Simplification: the measured downtime resets when this replica restarts.
  */
 export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
-  const { state, config, steady, out } = step;
-  const isGone = !isAlive(state, owner) && steady - state.heardAt[owner]! > config.hintWindow;
+  const { state, config, monotonicNow, out } = step;
+  const isGone = !isAlive(state, owner) && monotonicNow - state.heardAt[owner]! > config.hintWindow;
   if (!isGone) return storeHint(step, owner, version);
   out.note({ kind: 'no-hint', owner, key: version.key, version: version.value.id });
 }

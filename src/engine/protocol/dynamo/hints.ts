@@ -7,11 +7,11 @@ import type { ClientId, ReplicaId, VersionId } from '../../model.ts';
 import { merges } from './crdt-versions.ts';
 import type { Hint, HintStore, DynamoVersion } from './types.ts';
 
-export const noHints = (): HintStore => ({ list: [], latest: [] });
+export const noHints = (): HintStore => ({ list: [], highestHintedIds: [] });
 
-export const cloneHints = ({ list, latest }: HintStore): HintStore => ({
+export const cloneHints = ({ list, highestHintedIds }: HintStore): HintStore => ({
   list: list.slice(),
-  latest: latest.map((byClient) => new Map(byClient)),
+  highestHintedIds: highestHintedIds.map((byClient) => new Map(byClient)),
 });
 
 /**
@@ -42,11 +42,12 @@ export function putHint(hints: HintStore, hint: Hint): void {
   hints.list.push(hint);
   const { id } = version.value;
   const client = clientOf(id);
-  if (id > latestOf(hints, owner, client)) (hints.latest[owner] ??= new Map()).set(client, id);
+  if (id > latestOf(hints, owner, client))
+    (hints.highestHintedIds[owner] ??= new Map()).set(client, id);
 }
 
-const latestOf = ({ latest }: HintStore, owner: ReplicaId, client: ClientId): VersionId =>
-  latest[owner]?.get(client) ?? -Infinity;
+const latestOf = ({ highestHintedIds }: HintStore, owner: ReplicaId, client: ClientId): VersionId =>
+  highestHintedIds[owner]?.get(client) ?? -Infinity;
 
 export function dropHints(
   hints: HintStore,
@@ -55,11 +56,11 @@ export function dropHints(
 ): readonly Hint[] {
   const named = new Set(names);
   const dropped: Hint[] = [];
-  const kept: Hint[] = [];
+  const remaining: Hint[] = [];
   for (const hint of hints.list) {
     const isNamed = hint.owner === owner && named.has(hintIdOf(hint.version));
-    (isNamed ? dropped : kept).push(hint);
+    (isNamed ? dropped : remaining).push(hint);
   }
-  hints.list = kept;
+  hints.list = remaining;
   return dropped;
 }

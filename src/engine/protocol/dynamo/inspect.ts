@@ -104,12 +104,12 @@ function inspectPaxos(paxos: PaxosState): Pick<DynamoInspection, 'acceptors' | '
     }));
   const proposers = [...paxos.proposers.values()]
     .slice(0, ROWS_SHOWN)
-    .map(({ request, ballot, round, answered, quorum }) => ({
+    .map(({ request, ballot, round, acceptedBy, quorum }) => ({
       operation: request.id,
       ballot,
       round: round.name,
-      have: answered.length,
-      need: quorum[0]!.need,
+      have: acceptedBy.length,
+      need: quorum[0]!.requiredCount,
     }));
   return { acceptors, proposers };
 }

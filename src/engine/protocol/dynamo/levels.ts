@@ -10,8 +10,8 @@ export type ConsistencyLevel = LevelName | number;
 /** A quorum within one region (null means any region): `need` replicas must respond, out of a total `of`. */
 interface RegionQuorum {
   readonly region: string | null;
-  readonly need: number;
-  readonly of: number;
+  readonly requiredCount: number;
+  readonly replicaCount: number;
 }
 export type Requirement = readonly RegionQuorum[];
 
@@ -25,10 +25,12 @@ export function requirement(
   regionOf: RegionOf,
   local: string,
 ): Requirement {
-  const anywhere = (need: number): Requirement => [{ region: null, need, of: owners.length }];
+  const anywhere = (requiredCount: number): Requirement => [
+    { region: null, requiredCount, replicaCount: owners.length },
+  ];
   const inRegion = (region: string, need: (of: number) => number): RegionQuorum => {
-    const of = owners.filter((owner) => regionOf(owner) === region).length;
-    return { region, need: need(of), of };
+    const replicaCount = owners.filter((owner) => regionOf(owner) === region).length;
+    return { region, requiredCount: need(replicaCount), replicaCount };
   };
   switch (level) {
     case 'ONE':
@@ -60,12 +62,12 @@ export function shortage(
   replicas: readonly ReplicaId[],
   regionOf: RegionOf,
 ): { readonly have: number; readonly of: number; readonly need: number } | null {
-  for (const { region, need, of } of required) {
+  for (const { region, requiredCount, replicaCount } of required) {
     const have =
       region === null
         ? replicas.length
         : replicas.filter((replica) => regionOf(replica) === region).length;
-    if (have < need) return { have, of, need };
+    if (have < requiredCount) return { have, of: replicaCount, need: requiredCount };
   }
   return null;
 }
@@ -76,7 +78,9 @@ export function justEnough(
   replicas: readonly ReplicaId[],
   regionOf: RegionOf,
 ): readonly ReplicaId[] {
-  return required.flatMap(({ region, need }) =>
-    replicas.filter((replica) => region === null || regionOf(replica) === region).slice(0, need),
+  return required.flatMap(({ region, requiredCount }) =>
+    replicas
+      .filter((replica) => region === null || regionOf(replica) === region)
+      .slice(0, requiredCount),
   );
 }

@@ -20,7 +20,11 @@ export function ringUnder(config: DynamoConfig): Ring {
   if (known) return known;
   const { members, outside, n, perRegion, regions } = config;
   const storing = members.filter((member) => !outside.includes(member));
-  const ring = ringOf(storing, n, perRegion === null ? null : { copies: perRegion, regions });
+  const ring = ringOf(
+    storing,
+    n,
+    perRegion === null ? null : { replicasPerRegion: perRegion, regions },
+  );
   rings.set(config, ring);
   return ring;
 }
@@ -33,7 +37,10 @@ export function regionOf(config: DynamoConfig): RegionOf {
  * Ranks the other replicas by nearness: those in this replica's region first, then the rest. This ranking is used until
  * round-trip times have been measured.
  */
-export function ownRegionFirst(self: ReplicaId, config: DynamoConfig): DynamoState['nearness'] {
+export function ownRegionFirst(
+  self: ReplicaId,
+  config: DynamoConfig,
+): DynamoState['peersByDistance'] {
   const region = regionOf(config);
   const isNear = (replica: ReplicaId): boolean => region(replica) === region(self);
   const others = config.members.filter((member) => member !== self);
@@ -41,26 +48,26 @@ export function ownRegionFirst(self: ReplicaId, config: DynamoConfig): DynamoSta
 }
 
 export function placeReplicas(
-  { owners, standIns }: PreferenceList,
+  { owners, fallbacks }: PreferenceList,
   config: DynamoConfig,
   isUp: (replica: ReplicaId) => boolean,
 ): Placed {
   const targets: Target[] = owners.filter(isUp).map((owner) => ({ replica: owner, owner }));
-  const unplaced: ReplicaId[] = [];
-  const healthyStandIns = config.quorum === 'sloppy' ? standIns.filter(isUp) : [];
+  const ownersWithoutFallback: ReplicaId[] = [];
+  const healthyStandIns = config.quorum === 'sloppy' ? fallbacks.filter(isUp) : [];
   for (const owner of owners.filter((replica) => !isUp(replica))) {
     const replica = takeFallback(owner, healthyStandIns, regionOf(config));
-    if (replica === undefined) unplaced.push(owner);
+    if (replica === undefined) ownersWithoutFallback.push(owner);
     else targets.push({ replica, owner });
   }
-  return { targets, unplaced };
+  return { targets, ownersWithoutFallback };
 }
 
 /** The replicas that an operation on `key` goes to, given which are believed alive. Cached. */
 export function placementOf({ state, config }: DynamoStep, key: Key): Placement {
   // A mode switch may keep the replica's state but change its read and write levels, so clear the placement cache.
-  if (state.placedUnder !== config) {
-    state.placedUnder = config;
+  if (state.placementConfig !== config) {
+    state.placementConfig = config;
     state.placements = new Map();
   }
   const known = state.placements.get(key);
@@ -72,18 +79,23 @@ export function placementOf({ state, config }: DynamoStep, key: Key): Placement 
 
 function placementNow(state: DynamoState, config: DynamoConfig, key: Key): Placement {
   const walk = walkOf(state.ring, key);
-  const { targets, unplaced } = placeReplicas(walk, config, (replica) => isAlive(state, replica));
+  const { targets, ownersWithoutFallback } = placeReplicas(walk, config, (replica) =>
+    isAlive(state, replica),
+  );
   const nearest = nearestFirst(state, targets);
-  const live = nearest.map(({ replica }) => replica);
+  const liveReplicas = nearest.map(({ replica }) => replica);
   const region = regionOf(config);
   const read = requiredBy(state, config, walk, config.read);
   const write = requiredBy(state, config, walk, config.write);
   return {
     targets: nearest,
-    unplaced,
-    live,
+    ownersWithoutFallback,
+    liveReplicas,
     required: { read, write },
-    enough: { read: justEnough(read, live, region), write: justEnough(write, live, region) },
+    nearestQuorums: {
+      read: justEnough(read, liveReplicas, region),
+      write: justEnough(write, liveReplicas, region),
+    },
   };
 }
 
@@ -110,16 +122,16 @@ function requiredBy(
 }
 
 export function sentTo(
-  { live, required, enough }: Placement,
+  { liveReplicas, required, nearestQuorums }: Placement,
   config: DynamoConfig,
   phase: 'read' | 'write',
   operation: OperationId,
 ): readonly ReplicaId[] {
   const fanout = phase === 'read' ? config.readFanout : config.writeFanout;
-  if (fanout === 'all') return live;
-  if (fanout === 'quorum') return enough[phase];
+  if (fanout === 'all') return liveReplicas;
+  if (fanout === 'quorum') return nearestQuorums[phase];
   const by = [config.salt, operation, phase === 'read' ? 0 : 1];
-  return justEnough(required[phase], shuffled(live, by), regionOf(config));
+  return justEnough(required[phase], shuffled(liveReplicas, by), regionOf(config));
 }
 
 /** Shuffles deterministically by hashing `by`, since protocol code has no random number source. */

@@ -25,17 +25,18 @@ export function quorumAbilitiesOf(
   return { read: can(config.read), write: can(config.write) };
 }
 
-const total = (required: Requirement): number => required.reduce((sum, { need }) => sum + need, 0);
+const total = (required: Requirement): number =>
+  required.reduce((sum, { requiredCount }) => sum + requiredCount, 0);
 const isAnywhere = (required: Requirement): boolean =>
   required.some(({ region }) => region === null);
 
-export function fewestShared(write: Requirement, read: Requirement, copies: number): number {
+export function fewestShared(write: Requirement, read: Requirement, replicaCount: number): number {
   // If either quorum may use replicas in any region, the guaranteed overlap is just R + W - N.
   if (isAnywhere(write) || isAnywhere(read))
-    return Math.max(0, total(write) + total(read) - copies);
-  return write.reduce((sum, { region, need, of }) => {
-    const there = read.find((share) => share.region === region)?.need ?? 0;
-    return sum + Math.max(0, need + there - of);
+    return Math.max(0, total(write) + total(read) - replicaCount);
+  return write.reduce((sum, { region, requiredCount, replicaCount: of }) => {
+    const there = read.find((share) => share.region === region)?.requiredCount ?? 0;
+    return sum + Math.max(0, requiredCount + there - of);
   }, 0);
 }
 

@@ -6,15 +6,15 @@ import type { DynamoConfig, ReadAnswer, DynamoStep, DynamoVersion } from './type
 export function findStaleReplicas(
   answers: readonly ReadAnswer[],
   config: DynamoConfig,
-): { readonly right: DynamoVersion; readonly stale: readonly ReplicaId[] } {
+): { readonly newest: DynamoVersion; readonly stale: readonly ReplicaId[] } {
   const beats = (a: DynamoVersion, b: DynamoVersion): boolean =>
     config.bug === 'repair-writes-older' ? supersedes(b, a, config) : supersedes(a, b, config);
   const versions = answers.map(({ version }) => version);
-  const right = versions.some(merges)
+  const newest = versions.some(merges)
     ? newestOf(versions, config)
     : versions.reduce((best, version) => (beats(version, best) ? version : best));
-  const stale = answers.filter(({ version }) => beats(right, version)).map(({ from }) => from);
-  return { right, stale };
+  const stale = answers.filter(({ version }) => beats(newest, version)).map(({ from }) => from);
+  return { newest, stale };
 }
 
 /**

@@ -92,10 +92,10 @@ export const dynamo = {
       quorumAbilitiesOf(config, walk, member, (replica) => joined.includes(replica)),
     );
   },
-  age: (setup, state, steady) => {
+  age: (setup, state, monotonicNow) => {
     const config = resolveDynamoConfig(setup);
     if (!tracksStaleness(config)) return undefined;
-    const age = ageHere({ state: state as DynamoState, steady });
+    const age = ageHere({ state: state as DynamoState, monotonicNow });
     if (age > config.darkAfter) return null;
     return config.age && age < Infinity ? age : undefined;
   },

@@ -15,26 +15,26 @@ interface Point {
 }
 
 export interface PerRegion {
-  readonly copies: number;
+  readonly replicasPerRegion: number;
   readonly regions: readonly string[];
 }
 
 export interface Ring {
   /** The virtual nodes, in ring order. */
-  readonly points: readonly Point[];
+  readonly virtualNodes: readonly Point[];
   /** Replication factor. Ignored if `perRegion` is set. */
-  readonly n: number;
+  readonly replicationFactor: number;
   readonly perRegion: PerRegion | null;
   /** Cache of preference lists by key. They depend only on the ring, so clones share the cache. */
-  readonly walks: Map<Key, PreferenceList>;
+  readonly preferenceListCache: Map<Key, PreferenceList>;
 }
 
 export function ringOf(
   members: readonly ReplicaId[],
-  n: number,
+  replicationFactor: number,
   perRegion: PerRegion | null = null,
 ): Ring {
-  const points = members
+  const virtualNodes = members
     .flatMap((replica) =>
       Array.from({ length: POINTS_PER_REPLICA }, (_, index) => ({
         at: hashText32(`${replica}:${index}`),
@@ -42,44 +42,47 @@ export function ringOf(
       })),
     )
     .sort((a, b) => a.at - b.at);
-  return { points, n, perRegion, walks: new Map() };
+  return { virtualNodes, replicationFactor, perRegion, preferenceListCache: new Map() };
 }
 
 /** A key's preference list: its owners, then its fallback replicas, both in ring order. */
 export interface PreferenceList {
   readonly owners: readonly ReplicaId[];
-  readonly standIns: readonly ReplicaId[];
+  readonly fallbacks: readonly ReplicaId[];
   /** For each replica id, true if that replica is one of the key's owners. */
   readonly isOwner: readonly boolean[];
 }
 
 export function preferenceOrder(ring: Ring, key: Key): readonly ReplicaId[] {
   const from = hashText32(key);
-  const ahead = ring.points.filter(({ at }) => at >= from);
-  return [...new Set([...ahead, ...ring.points].map(({ replica }) => replica))];
+  const ahead = ring.virtualNodes.filter(({ at }) => at >= from);
+  return [...new Set([...ahead, ...ring.virtualNodes].map(({ replica }) => replica))];
 }
 
 export function walkOf(ring: Ring, key: Key): PreferenceList {
-  return ring.walks.get(key) ?? firstWalk(ring, key);
+  return ring.preferenceListCache.get(key) ?? firstWalk(ring, key);
 }
 
 function firstWalk(ring: Ring, key: Key): PreferenceList {
   const order = preferenceOrder(ring, key);
   const owners = ownersOf(ring, order);
   const isOwner = Array.from({ length: Math.max(...order) + 1 }, (_, id) => owners.includes(id));
-  const walk = { owners, standIns: order.filter((replica) => !isOwner[replica]), isOwner };
-  ring.walks.set(key, walk);
+  const walk = { owners, fallbacks: order.filter((replica) => !isOwner[replica]), isOwner };
+  ring.preferenceListCache.set(key, walk);
   return walk;
 }
 
-function ownersOf({ n, perRegion }: Ring, order: readonly ReplicaId[]): readonly ReplicaId[] {
-  if (perRegion === null) return order.slice(0, n);
-  const { copies, regions } = perRegion;
+function ownersOf(
+  { replicationFactor, perRegion }: Ring,
+  order: readonly ReplicaId[],
+): readonly ReplicaId[] {
+  if (perRegion === null) return order.slice(0, replicationFactor);
+  const { replicasPerRegion: replicaCount, regions } = perRegion;
   const taken = new Map<string, number>();
   return order.filter((replica) => {
     const region = regions[replica] ?? '';
     const count = (taken.get(region) ?? 0) + 1;
     taken.set(region, count);
-    return count <= copies;
+    return count <= replicaCount;
   });
 }

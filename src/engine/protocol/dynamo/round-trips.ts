@@ -9,12 +9,22 @@ import type { DynamoConfig, DynamoState, Heartbeat, DynamoStep, PeerRoute } from
 
 /** Sentinel round-trip time, longer than any real one. */
 const FAR: Micros = 1e15;
-export const NOT_HEARD: PeerRoute = { sentAt: null, heardAt: 0, roundTrip: FAR, spread: FAR };
+export const NOT_HEARD: PeerRoute = {
+  heartbeatSentAt: null,
+  heardAt: 0,
+  roundTrip: FAR,
+  roundTripDeviation: FAR,
+};
 
 export function heartbeatFor(step: DynamoStep, peer: ReplicaId): Heartbeat {
-  const { state, config, steady } = step;
-  const { sentAt, heardAt } = state.ways[peer]!;
-  const beat = { kind: 'heartbeat', sentAt: steady, echo: sentAt, held: steady - heardAt } as const;
+  const { state, config, monotonicNow } = step;
+  const { heartbeatSentAt, heardAt } = state.peerRoutes[peer]!;
+  const beat = {
+    kind: 'heartbeat',
+    sentAt: monotonicNow,
+    echo: heartbeatSentAt,
+    held: monotonicNow - heardAt,
+  } as const;
   const upTo = tracksStaleness(config) ? upToFor(step, peer) : null;
   return upTo === null ? beat : { ...beat, upTo };
 }
@@ -25,26 +35,28 @@ export function measureRoundTrip(
   { suspectAfter }: DynamoConfig,
   steady: Micros,
   from: ReplicaId,
-  { sentAt, echo, held }: Heartbeat,
+  { sentAt: heartbeatSentAt, echo, held }: Heartbeat,
 ): void {
-  let { roundTrip, spread } = state.ways[from]!;
+  let { roundTrip, roundTripDeviation } = state.peerRoutes[from]!;
   if (echo !== null && held > suspectAfter) {
     // The peer has not heard from us within the failure timeout, so treat it as the farthest peer.
     roundTrip = FAR;
-    spread = 0;
+    roundTripDeviation = 0;
   } else if (echo !== null) {
     // Clock drift can make a short round trip come out slightly negative.
     const measured = Math.max(0, steady - echo - held);
     const isFirst = roundTrip === FAR;
-    spread = isFirst ? measured / 2 : (3 * spread + Math.abs(roundTrip - measured)) / 4;
+    roundTripDeviation = isFirst
+      ? measured / 2
+      : (3 * roundTripDeviation + Math.abs(roundTrip - measured)) / 4;
     roundTrip = isFirst ? measured : (7 * roundTrip + measured) / 8;
   }
-  state.ways[from] = { sentAt, heardAt: steady, roundTrip, spread };
+  state.peerRoutes[from] = { heartbeatSentAt, heardAt: steady, roundTrip, roundTripDeviation };
 }
 
 /** A replica's proximity rank: lower is nearer, and equally near replicas share a rank. */
-export function rankOf({ self, nearness }: DynamoState, replica: ReplicaId): number {
-  return replica === self ? -1 : nearness.findIndex((group) => group.includes(replica));
+export function rankOf({ self, peersByDistance }: DynamoState, replica: ReplicaId): number {
+  return replica === self ? -1 : peersByDistance.findIndex((group) => group.includes(replica));
 }
 
 /**
@@ -53,27 +65,29 @@ export function rankOf({ self, nearness }: DynamoState, replica: ReplicaId): num
  */
 export function keepInOrder(state: DynamoState): void {
   if (isInOrder(state)) return;
-  state.nearness = grouped(state);
+  state.peersByDistance = grouped(state);
   state.placements = new Map();
 }
 
-const atLeast = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip - spread;
-const atMost = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip + spread;
+const atLeast = ({ roundTrip, roundTripDeviation }: PeerRoute): Micros =>
+  roundTrip - roundTripDeviation;
+const atMost = ({ roundTrip, roundTripDeviation }: PeerRoute): Micros =>
+  roundTrip + roundTripDeviation;
 
-/** True if the peer groups in `nearness` are still sorted by measured round-trip time, allowing for jitter. */
-function isInOrder({ ways, nearness }: DynamoState): boolean {
+/** True if the peer groups in `peersByDistance` are still sorted by measured round-trip time, allowing for jitter. */
+function isInOrder({ peerRoutes, peersByDistance }: DynamoState): boolean {
   let nearest = Infinity;
-  for (let i = nearness.length - 1; i >= 0; i -= 1) {
-    const group = nearness[i]!;
-    for (const peer of group) nearest = Math.min(nearest, atMost(ways[peer]!));
-    for (const peer of group) if (atLeast(ways[peer]!) > nearest) return false;
+  for (let i = peersByDistance.length - 1; i >= 0; i -= 1) {
+    const group = peersByDistance[i]!;
+    for (const peer of group) nearest = Math.min(nearest, atMost(peerRoutes[peer]!));
+    for (const peer of group) if (atLeast(peerRoutes[peer]!) > nearest) return false;
   }
   return true;
 }
 
-function grouped({ peers, ways }: DynamoState): DynamoState['nearness'] {
-  const roundTrips = new Set(peers.map((peer) => ways[peer]!.roundTrip));
+function grouped({ peers, peerRoutes }: DynamoState): DynamoState['peersByDistance'] {
+  const roundTrips = new Set(peers.map((peer) => peerRoutes[peer]!.roundTrip));
   return [...roundTrips]
     .toSorted((a, b) => a - b)
-    .map((roundTrip) => peers.filter((peer) => ways[peer]!.roundTrip === roundTrip));
+    .map((roundTrip) => peers.filter((peer) => peerRoutes[peer]!.roundTrip === roundTrip));
 }

@@ -139,15 +139,16 @@ export function checkDynamo(setup: ProtocolSetup, path: string): ValidationFailu
     const fewest = Math.min(...hostsPerRegion(regions).values());
     if (perRegion > fewest) return tooMany(`${path}.dynamo.perRegion`, perRegion, fewest);
   }
-  const copies =
+  const replicaCount =
     perRegion === undefined ? (n ?? regions.length) : perRegion * hostsPerRegion(regions).size;
-  if (copies > regions.length) return tooMany(`${path}.dynamo.n`, copies, regions.length);
+  if (replicaCount > regions.length)
+    return tooMany(`${path}.dynamo.n`, replicaCount, regions.length);
   const aged = checkAges(setup, path);
   if (aged) return aged;
   for (const field of ['read', 'write'] as const) {
     const level = setup[field];
-    if (typeof level === 'number' && level > copies) {
-      return tooMany(`${path}.${field}`, level, copies);
+    if (typeof level === 'number' && level > replicaCount) {
+      return tooMany(`${path}.${field}`, level, replicaCount);
     }
   }
   return checkPaxos(setup, path);

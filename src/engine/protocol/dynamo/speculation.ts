@@ -14,20 +14,20 @@ const RECENT = 1000;
 
 /** Initial read statistics. The speculation delay starts at half the read timeout, as in Cassandra. */
 export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
-  recent: [],
+  recentLatencies: [],
   count: 0,
-  patience: readTimeout / 2,
-  reckonedAt: 0,
+  speculativeRetryDelay: readTimeout / 2,
+  computedAt: 0,
 });
 
 /** Cancels an answered read's speculative retry. If the retry delay is a percentile, also records the read's latency. */
 export function readIsAnswered(step: DynamoStep, operation: OperationId, since: Micros): void {
-  const { state, config, steady, out } = step;
+  const { state, config, monotonicNow, out } = step;
   if (config.speculativeRetry === 0) return;
   out.cancelTimer(`operation/${operation}/more`);
   if (typeof config.speculativeRetry === 'number') return;
   const { readTimes } = state;
-  readTimes.recent[readTimes.count % RECENT] = steady - since;
+  readTimes.recentLatencies[readTimes.count % RECENT] = monotonicNow - since;
   readTimes.count += 1;
 }
 
@@ -40,22 +40,22 @@ export function armSpeculation(step: DynamoStep, operation: OperationId): void {
  * How long, in µs, a read waits before asking an extra replica (speculative retry); 0 means never. A percentile-based
  * delay is recomputed once per read timeout, as in Cassandra.
  */
-function speculationDelay({ state, config, steady }: DynamoStep): Micros {
+function speculationDelay({ state, config, monotonicNow }: DynamoStep): Micros {
   const { speculativeRetry, readTimeout } = config;
   if (typeof speculativeRetry === 'number') return speculativeRetry;
   const { readTimes } = state;
-  if (readTimes.recent.length > 0 && steady - readTimes.reckonedAt >= readTimeout) {
-    const sorted = readTimes.recent.toSorted((a, b) => a - b);
+  if (readTimes.recentLatencies.length > 0 && monotonicNow - readTimes.computedAt >= readTimeout) {
+    const sorted = readTimes.recentLatencies.toSorted((a, b) => a - b);
     const share = Number.parseFloat(speculativeRetry) / 100;
-    readTimes.patience = sorted[Math.ceil(share * sorted.length) - 1]!;
-    readTimes.reckonedAt = steady;
+    readTimes.speculativeRetryDelay = sorted[Math.ceil(share * sorted.length) - 1]!;
+    readTimes.computedAt = monotonicNow;
   }
-  return readTimes.patience;
+  return readTimes.speculativeRetryDelay;
 }
 
 export function onSpeculationTimer(step: DynamoStep, operation: OperationId): void {
   const waiting = step.state.coordinations.get(operation);
-  if (waiting?.kind === 'reading' && !waiting.answered) askOneMore(step, waiting);
+  if (waiting?.kind === 'reading' && !waiting.hasReplied) askOneMore(step, waiting);
   if (waiting?.kind === 'repairing') repairOthers(step, waiting);
 }
 
@@ -66,16 +66,22 @@ function askOneMore(step: DynamoStep, reading: Extract<Coordination, { kind: 're
   const region = regionOf(config);
   const readFrom = reading.answers.map(({ from }) => from);
   const unmet = reading.required.filter((share) => shortage([share], readFrom, region) !== null);
-  const next = placementOf(step, op.key).live.find(
+  const next = placementOf(step, op.key).liveReplicas.find(
     (replica) =>
-      !reading.asked.includes(replica) &&
+      !reading.askedReplicas.includes(replica) &&
       unmet.some((share) => share.region === null || share.region === region(replica)),
   );
   if (next === undefined) return;
-  const asked = [...reading.asked, next];
-  out.note({ kind: 'coordinated', operation: id, key: op.key, phase: 'read', asked });
+  const askedReplicas = [...reading.askedReplicas, next];
+  out.note({
+    kind: 'coordinated',
+    operation: id,
+    key: op.key,
+    phase: 'read',
+    asked: askedReplicas,
+  });
   out.send(next, { kind: 'read-request', operation: id, key: op.key });
-  state.coordinations.set(id, { ...reading, asked });
+  state.coordinations.set(id, { ...reading, askedReplicas });
 }
 
 /** Extends a slow blocking read repair to the key's other replicas, whose acknowledgements also count. */
@@ -85,7 +91,7 @@ function repairOthers(
 ): void {
   const { state } = step;
   const { key } = request.op;
-  const others = placementOf(step, key).live.filter(
+  const others = placementOf(step, key).liveReplicas.filter(
     (replica) =>
       replica !== state.self && !readFrom.includes(replica) && isOwner(state, key, replica),
   );

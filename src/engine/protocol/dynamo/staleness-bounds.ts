@@ -19,13 +19,13 @@ export const tracksStaleness = ({ age, darkAfter }: DynamoConfig): boolean =>
   age || darkAfter < Infinity;
 
 export function trackUndelivered(
-  { state, config, steady }: DynamoStep,
+  { state, config, monotonicNow }: DynamoStep,
   version: DynamoVersion,
-  since = steady,
+  createdAt = monotonicNow,
 ): void {
   if (!tracksStaleness(config)) return;
-  const debts = state.peers.map((owner): UndeliveredVersion => ({ owner, version, since }));
-  state.debts = [...state.debts, ...debts];
+  const debts = state.peers.map((owner): UndeliveredVersion => ({ owner, version, createdAt }));
+  state.undelivered = [...state.undelivered, ...debts];
 }
 
 /** Records that `owner` has this version or a descendant of it. */
@@ -34,8 +34,8 @@ export function markDelivered(
   owner: ReplicaId,
   version: DynamoVersion,
 ): void {
-  if (state.debts.length === 0) return;
-  state.debts = state.debts.filter(
+  if (state.undelivered.length === 0) return;
+  state.undelivered = state.undelivered.filter(
     (debt) =>
       debt.owner !== owner ||
       debt.version.key !== version.key ||
@@ -44,24 +44,29 @@ export function markDelivered(
 }
 
 export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void {
-  if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
+  if (state.undelivered.length > 0)
+    state.undelivered = state.undelivered.filter((debt) => debt.owner !== owner);
 }
 
 /**
  * Returns a time T, on `peer`'s clock, such that `peer` has all writes that this replica made before T. Null if
  * unknown.
  */
-export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
-  const { sentAt, heardAt } = state.ways[peer]!;
-  if (sentAt === null) return null;
+export function upToFor(
+  { state, monotonicNow, config }: DynamoStep,
+  peer: ReplicaId,
+): Micros | null {
+  const { heartbeatSentAt, heardAt } = state.peerRoutes[peer]!;
+  if (heartbeatSentAt === null) return null;
   const isForgotten = config.bug === 'debts-not-counted';
-  const since = state.debts.reduce(
-    (least, debt) => (debt.owner === peer && !isForgotten ? Math.min(least, debt.since) : least),
-    steady,
+  const since = state.undelivered.reduce(
+    (least, debt) =>
+      debt.owner === peer && !isForgotten ? Math.min(least, debt.createdAt) : least,
+    monotonicNow,
   );
   // Convert `since` to the peer's clock. The conversion ignores network delay, so the result may be too early but never
   // too late.
-  return since === NEVER ? null : sentAt + since - heardAt;
+  return since === NEVER ? null : heartbeatSentAt + since - heardAt;
 }
 
 /**
@@ -69,12 +74,15 @@ export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId):
  * one already recorded.
  */
 export function recordUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
-  state.upTo[from] = Math.max(state.upTo[from]!, upTo);
+  state.receivedUpTo[from] = Math.max(state.receivedUpTo[from]!, upTo);
 }
 
 /** Upper bound on the staleness of this replica's data; Infinity if unknown. */
-export function ageHere({ state, steady }: Pick<DynamoStep, 'state' | 'steady'>): Micros {
-  let least = steady;
-  for (const peer of state.peers) least = Math.min(least, state.upTo[peer]!);
-  return steady - least;
+export function ageHere({
+  state,
+  monotonicNow,
+}: Pick<DynamoStep, 'state' | 'monotonicNow'>): Micros {
+  let least = monotonicNow;
+  for (const peer of state.peers) least = Math.min(least, state.receivedUpTo[peer]!);
+  return monotonicNow - least;
 }

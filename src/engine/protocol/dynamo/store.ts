@@ -68,20 +68,20 @@ export function apply(step: DynamoStep, version: DynamoVersion, blindly = false)
     return storeJoined(step, joinVersions(current, version, config));
   if (compareVersions(current, version) === 0) return;
   const wins = blindly || supersedes(version, current, config);
-  const kept = wins ? version : current;
+  const winner = wins ? version : current;
   const dropped = wins ? current : version;
   const knew = recordSeen(state, version);
   if (wins) {
     const taken = withTombstoneBug(version, config);
     state.store.set(key, taken);
-    state.changed = appended(state.changed, key);
+    state.changedKeys = appended(state.changedKeys, key);
     out.persist(appliedRecord(taken), config.commitLog === 'batch');
   }
   // A retry through another coordinator gives the same write a second timestamp. That is not a conflict.
   const sameId = current.value.id === version.value.id;
   // Report a concurrent version that last-write-wins discards, but only the first time it is seen.
-  if (!knew && !sameId && !dominates(kept.vector, dropped.vector)) {
-    out.note({ kind: 'superseded', key, kept: kept.value.id, dropped: dropped.value.id });
+  if (!knew && !sameId && !dominates(winner.vector, dropped.vector)) {
+    out.note({ kind: 'superseded', key, kept: winner.value.id, dropped: dropped.value.id });
   }
 }
 
@@ -94,7 +94,7 @@ function storeJoined({ state, out }: DynamoStep, version: DynamoVersion): void {
   if (state.store.get(key) === version) return;
   recordSeen(state, version);
   state.store.set(key, version);
-  state.changed = appended(state.changed, key);
+  state.changedKeys = appended(state.changedKeys, key);
   out.persist(appliedRecord(version));
 }
 
@@ -114,8 +114,8 @@ export function storeHint(step: DynamoStep, absent: ReplicaId, version: DynamoVe
   const { id } = version.value;
   const known = hintLike(state.hints, owner, version);
   if (known !== undefined && !supersedes(version, known.version, config)) return;
-  const kept = known ? newestOf([known.version, version], config) : version;
-  const hint: Hint = { owner, version: kept, storedAt: now };
+  const winner = known ? newestOf([known.version, version], config) : version;
+  const hint: Hint = { owner, version: winner, storedAt: now };
   addHint(state, hint);
   out.persist({ kind: 'hint-stored', hint }, config.commitLog === 'batch');
   out.note({ kind: 'hint-stored', owner, key: version.key, version: id });
@@ -153,7 +153,7 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
       state.paxos.acceptors.set(record.key, record.acceptor);
       return;
     case 'paxos-ballot':
-      state.paxos.highest.set(record.key, record.ballot);
+      state.paxos.highestBallots.set(record.key, record.ballot);
       return;
     default:
       record satisfies never;
@@ -168,6 +168,6 @@ function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   if (all !== context) state.contexts.set(key, all);
   // Keep `lastStamp` at or above every timestamp that this replica has issued, so that none is reused after a crash.
   state.lastStamp = Math.max(state.lastStamp, vector[state.self] ?? 0);
-  state.remembered.add(version);
+  state.recentWrites.add(version);
   return all === context;
 }

@@ -139,7 +139,7 @@ export interface HintStore {
    * The highest write id stored as a hint so far, per target replica and client. A hint with a higher id cannot be a
    * duplicate, so adding it needs no search.
    */
-  readonly latest: Map<ClientId, VersionId>[];
+  readonly highestHintedIds: Map<ClientId, VersionId>[];
 }
 
 /** A version that the peer `owner` is not yet known to have. */
@@ -147,7 +147,7 @@ export interface UndeliveredVersion {
   readonly owner: ReplicaId;
   readonly version: DynamoVersion;
   /** When the version was created, by this replica's monotonic clock. */
-  readonly since: Micros;
+  readonly createdAt: Micros;
 }
 
 /** A heartbeat message. Each time is in the monotonic clock of the replica that measured it. */
@@ -226,7 +226,7 @@ export interface ReadAnswer {
   readonly from: ReplicaId;
   readonly version: DynamoVersion;
   /** An upper bound on how stale the replica was when the read began; Infinity if unknown. */
-  readonly age: Micros;
+  readonly stalenessBound: Micros;
 }
 
 interface Declined {
@@ -244,17 +244,20 @@ export interface Placed {
   /** The live replicas that receive the write: owners of the key, or fallbacks for unreachable owners. */
   readonly targets: readonly Target[];
   /** The key's unreachable owners that have no fallback replica. The coordinator itself stores hints for them. */
-  readonly unplaced: readonly ReplicaId[];
+  readonly ownersWithoutFallback: readonly ReplicaId[];
 }
 
 /** A key's replicas and quorums. Valid until the set of replicas believed to be alive changes. */
 export interface Placement extends Placed {
   /** The live replicas that serve the key, nearest first. */
-  readonly live: readonly ReplicaId[];
+  readonly liveReplicas: readonly ReplicaId[];
   /** The read and write quorums that the configured consistency levels require for this key. */
   readonly required: { readonly read: Requirement; readonly write: Requirement };
   /** The nearest live replicas that make up a minimal read quorum and a minimal write quorum. */
-  readonly enough: { readonly read: readonly ReplicaId[]; readonly write: readonly ReplicaId[] };
+  readonly nearestQuorums: {
+    readonly read: readonly ReplicaId[];
+    readonly write: readonly ReplicaId[];
+  };
 }
 
 /** The unchanging data of a write that is waiting for acknowledgements. */
@@ -271,23 +274,23 @@ export type Coordination =
   | {
       readonly kind: 'reading';
       readonly request: Request;
-      /** When the read started: `askedAt` on this replica's wall clock, and `since` on its monotonic clock. */
-      readonly askedAt: Micros;
-      readonly since: Micros;
-      readonly asked: readonly ReplicaId[];
+      /** When the read started: `startedAtWallClock` on this replica's wall clock, and `since` on its monotonic clock. */
+      readonly startedAtWallClock: Micros;
+      readonly startedAt: Micros;
+      readonly askedReplicas: readonly ReplicaId[];
       readonly required: Requirement;
       readonly answers: readonly ReadAnswer[];
       /** True once the client has its reply. Late responses are still collected for read repair. */
-      readonly answered: boolean;
+      readonly hasReplied: boolean;
     }
   | {
       readonly kind: 'repairing';
       readonly request: Request;
-      readonly askedAt: Micros;
-      readonly since: Micros;
+      readonly startedAtWallClock: Micros;
+      readonly startedAt: Micros;
       readonly required: Requirement;
       readonly newest: DynamoVersion;
-      readonly age: Micros;
+      readonly stalenessBound: Micros;
       readonly readFrom: readonly ReplicaId[];
       /** The replicas known to hold the newest version, and so needing no read repair. */
       readonly upToDate: readonly ReplicaId[];
@@ -297,7 +300,7 @@ export type Coordination =
       readonly write: Write;
       readonly acked: readonly ReplicaId[];
       /** True once the client has its reply. Later acks still count: they decide which replicas need a hint. */
-      readonly answered: boolean;
+      readonly hasReplied: boolean;
     };
 
 /** Round-trip measurements for one peer, from heartbeats. Immutable. */
@@ -306,21 +309,21 @@ export interface PeerRoute {
    * `sentAt` is when the peer sent its last heartbeat, by its own clock, or null if none has arrived. `heardAt` is the
    * arrival time by the local clock.
    */
-  readonly sentAt: Micros | null;
+  readonly heartbeatSentAt: Micros | null;
   readonly heardAt: Micros;
-  /** Smoothed round-trip time. `spread` is its mean deviation. */
+  /** Smoothed round-trip time. `roundTripDeviation` is its mean deviation. */
   readonly roundTrip: Micros;
-  readonly spread: Micros;
+  readonly roundTripDeviation: Micros;
 }
 
 /** This coordinator's read latencies in µs. Recorded only if speculative retry uses a percentile. */
 export interface ReadTimes {
   /** Ring buffer of the latest read latencies. */
-  readonly recent: Micros[];
+  readonly recentLatencies: Micros[];
   count: number;
-  /** `patience` is how long a read waits before also asking another replica. It was last computed at `reckonedAt`. */
-  patience: Micros;
-  reckonedAt: Micros;
+  /** `speculativeRetryDelay` is how long a read waits before also asking another replica. It was last computed at `computedAt`. */
+  speculativeRetryDelay: Micros;
+  computedAt: Micros;
 }
 
 export interface DynamoState {
@@ -333,18 +336,18 @@ export interface DynamoState {
   /** Hints for other replicas, stored apart from `store` (Dynamo §4.6). */
   readonly hints: HintStore;
   /** Versions that a peer may still lack. Tracked only under bounded staleness. Never mutated in place. */
-  debts: readonly UndeliveredVersion[];
+  undelivered: readonly UndeliveredVersion[];
   /** For each key, the version that each replica is known to hold. Tracked only for data types that need it. */
-  readonly confirmed: Map<Key, readonly (DynamoVersion | null)[]>;
+  readonly knownPeerVersions: Map<Key, readonly (DynamoVersion | null)[]>;
   /** For each peer, the time up to which all its writes have arrived here, on the local monotonic clock. */
-  readonly upTo: Micros[];
+  readonly receivedUpTo: Micros[];
   /**
    * The latest writes that this replica has seen from each client, kept so that a retried write gets its original
    * timestamp.
    */
-  readonly remembered: RecentWrites;
+  readonly recentWrites: RecentWrites;
   /** For each client, the last update that this replica declined, so that a retry gets the same reply. */
-  readonly declined: Map<ClientId, Declined>;
+  readonly lastDeclined: Map<ClientId, Declined>;
   readonly coordinations: Map<OperationId, Coordination>;
   readonly paxos: PaxosState;
   /** For each forwarded request coordinated here, the replica that forwarded it. */
@@ -353,17 +356,17 @@ export interface DynamoState {
   readonly heardAt: Micros[];
   readonly suspected: Set<ReplicaId>;
   /** Round-trip measurements, indexed by replica id. */
-  readonly ways: PeerRoute[];
+  readonly peerRoutes: PeerRoute[];
   /** All peers in groups of equal distance, nearest first. */
-  nearness: readonly (readonly ReplicaId[])[];
+  peersByDistance: readonly (readonly ReplicaId[])[];
   /** Cache of each key's target replicas. Cleared when a peer's suspected status or distance rank changes. */
   placements: Map<Key, Placement>;
-  placedUnder: DynamoConfig;
+  placementConfig: DynamoConfig;
   readonly readTimes: ReadTimes;
   /** Number of anti-entropy rounds so far, which selects the next peer. */
-  rounds: number;
+  antiEntropyRounds: number;
   /** The keys whose stored version changed while handling the latest input. */
-  changed: readonly Key[];
+  changedKeys: readonly Key[];
 }
 
 export interface DynamoTypes {
@@ -381,6 +384,6 @@ export interface DynamoStep {
   /** The replica's wall clock, for timestamps. */
   readonly now: Micros;
   /** The replica's monotonic clock, for durations. */
-  readonly steady: Micros;
+  readonly monotonicNow: Micros;
   readonly out: Out<DynamoTypes>;
 }

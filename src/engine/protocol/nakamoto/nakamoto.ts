@@ -32,9 +32,9 @@ import type { NakamotoMessage, NakamotoNote, NakamotoTimer } from './messages.ts
 export interface NakamotoConfig {
   readonly replicas: readonly ReplicaId[];
   readonly wallets: Wallets;
-  /** Mean time between blocks across the whole network. `ownInterval` is the mean for this replica alone. */
+  /** Mean time between blocks across the whole network. `ownBlockInterval` is the mean for this replica alone. */
   readonly blockInterval: Micros;
-  readonly ownInterval: Micros;
+  readonly ownBlockInterval: Micros;
   readonly confirmations: number;
   readonly heartbeat: Micros;
   readonly relay?: boolean;
@@ -48,12 +48,12 @@ export interface NakamotoState {
   /** The longest chain, indexed by block height. Its entries are never mutated. */
   readonly chain: Applied[];
   /** The requests included in `chain`, each with its block's height and its result. */
-  readonly included: Map<OperationId, { readonly height: number; readonly reply: Reply }>;
+  readonly includedRequests: Map<OperationId, { readonly height: number; readonly reply: Reply }>;
   /** Requests not yet included in a block of this replica's chain. */
   readonly mempool: Map<OperationId, Request>;
   /** The requests whose clients wait for this replica's answer. */
-  readonly asked: Set<OperationId>;
-  mined: number;
+  readonly awaitingReply: Set<OperationId>;
+  blocksMined: number;
 }
 
 interface Types {
@@ -84,7 +84,7 @@ function broadcast({ self, config }: NakamotoState, message: NakamotoMessage, ou
  * changes.
  */
 const work = ({ config }: NakamotoState, out: Out<Types>): void =>
-  out.setTimer('mine', 1, LIMITS.duration, config.ownInterval);
+  out.setTimer('mine', 1, LIMITS.duration, config.ownBlockInterval);
 
 /** Bitcoin paper, step 2: "Each node collects new transactions into a block." Double spends are left out. */
 function mine(state: NakamotoState, out: Out<Types>): void {
@@ -95,7 +95,7 @@ function mine(state: NakamotoState, out: Out<Types>): void {
   const requests = [...state.mempool.values()].filter(
     (request) => wallets.apply(trial, request, height, 0).outcome === 'ok',
   );
-  const id = (state.mined + 1) * LIMITS.hosts + state.self;
+  const id = (state.blocksMined + 1) * LIMITS.hosts + state.self;
   const block = { id, parent: tip.block.id, height, by: state.self, requests };
   out.note({ kind: 'block-mined', height, requests: requests.length });
   receive(state, [block], out);
@@ -106,7 +106,7 @@ function mine(state: NakamotoState, out: Out<Types>): void {
 function store(state: NakamotoState, blocks: readonly LedgerBlock[]): void {
   for (const block of blocks) {
     state.blocks.set(block.id, block);
-    if (block.by === state.self) state.mined++;
+    if (block.by === state.self) state.blocksMined++;
   }
 }
 
@@ -116,14 +116,14 @@ function store(state: NakamotoState, blocks: readonly LedgerBlock[]): void {
  * blocks.
  */
 function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
-  const { chain, blocks, included, mempool, config } = state;
+  const { chain, blocks, includedRequests, mempool, config } = state;
   if (tip.height < chain.length) return 0;
   const branch: LedgerBlock[] = [];
   for (let block = tip; !isOnChain(state, block); block = blocks.get(block.parent)!)
     branch.push(block);
   const discarded = chain.splice(branch.at(-1)!.height);
   for (const request of discarded.flatMap(({ block }) => block.requests)) {
-    included.delete(request.id);
+    includedRequests.delete(request.id);
     mempool.set(request.id, request);
   }
   for (const block of branch.toReversed()) {
@@ -132,7 +132,7 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
     const wallets = requests.length === 0 ? before : config.wallets.clone(before);
     for (const request of requests) {
       const reply = config.wallets.apply(wallets, request, height, 0);
-      included.set(request.id, { height, reply });
+      includedRequests.set(request.id, { height, reply });
       mempool.delete(request.id);
     }
     chain.push({ block, wallets });
@@ -169,14 +169,14 @@ function dropConflicts(state: NakamotoState): Map<OperationId, Reply> {
 }
 
 function answer(state: NakamotoState, id: OperationId, reply: Reply, out: Out<Types>): void {
-  if (state.asked.delete(id)) out.respond(id, { ...reply, answeredBy: [state.self] });
+  if (state.awaitingReply.delete(id)) out.respond(id, { ...reply, answeredBy: [state.self] });
 }
 
 /** Answers the requests whose block has enough confirmations, and drops payments that would spend money twice. */
 function settle(state: NakamotoState, out: Out<Types>): void {
   const confirmed = confirmedIn(state).block.height;
-  for (const id of state.asked) {
-    const found = state.included.get(id);
+  for (const id of state.awaitingReply) {
+    const found = state.includedRequests.get(id);
     if (!found || found.height > confirmed) continue;
     out.note({ kind: 'block-confirmed', height: found.height, id });
     answer(state, id, found.reply, out);
@@ -216,9 +216,9 @@ function announce(state: NakamotoState, out: Out<Types>): void {
 
 /** Takes over a peer's pending payments. Double spends stay out, or peers would hand them back and forth for ever. */
 function acceptRelayed(state: NakamotoState, requests: readonly Request[]): void {
-  const { included, mempool } = state;
+  const { includedRequests, mempool } = state;
   for (const request of requests) {
-    const isKnown = mempool.has(request.id) || included.has(request.id);
+    const isKnown = mempool.has(request.id) || includedRequests.has(request.id);
     if (!isKnown && !refusalOf(state, request)) addToMempool(mempool, request);
   }
 }
@@ -227,7 +227,7 @@ function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage
   switch (message.kind) {
     case 'transaction': {
       const { request } = message;
-      if (!state.included.has(request.id)) addToMempool(state.mempool, request);
+      if (!state.includedRequests.has(request.id)) addToMempool(state.mempool, request);
       return;
     }
     case 'blocks':
@@ -249,8 +249,8 @@ function deliver(state: NakamotoState, from: ReplicaId, message: NakamotoMessage
 
 function invoke(state: NakamotoState, request: Request, out: Out<Types>): void {
   const { id, op } = request;
-  const isKnown = state.included.has(id) || state.mempool.has(id);
-  state.asked.add(id);
+  const isKnown = state.includedRequests.has(id) || state.mempool.has(id);
+  state.awaitingReply.add(id);
   if (isKnown) return settle(state, out);
   const { block, wallets } = confirmedIn(state);
   const reply =
@@ -312,10 +312,10 @@ export const nakamotoProtocol: Protocol<Types> = {
       config,
       blocks: new Map([[GENESIS.id, GENESIS]]),
       chain: [{ block: GENESIS, wallets: config.wallets.initial() }],
-      included: new Map(),
+      includedRequests: new Map(),
       mempool: new Map(),
-      asked: new Set(),
-      mined: 0,
+      awaitingReply: new Set(),
+      blocksMined: 0,
     };
     for (const { blocks } of journal) {
       store(state, blocks);
@@ -331,9 +331,9 @@ export const nakamotoProtocol: Protocol<Types> = {
     ...state,
     blocks: new Map(state.blocks),
     chain: state.chain.slice(),
-    included: new Map(state.included),
+    includedRequests: new Map(state.includedRequests),
     mempool: new Map(state.mempool),
-    asked: new Set(state.asked),
+    awaitingReply: new Set(state.awaitingReply),
   }),
   bytes: (message) =>
     message.kind === 'blocks'

@@ -51,7 +51,7 @@ function configsOf(setup: ProtocolSetup): NakamotoConfig[] {
   return powers.map((power) => ({
     ...common,
     ...timing,
-    ownInterval: (timing.blockInterval * total) / power,
+    ownBlockInterval: (timing.blockInterval * total) / power,
   }));
 }
 
@@ -88,12 +88,12 @@ export const nakamoto = {
   modes: NAKAMOTO_MODES,
   settings: schema,
   check: (setup, service) => {
-    const stranger = Object.keys(settingsIn(setup).hashPower).find(
+    const unknownHost = Object.keys(settingsIn(setup).hashPower).find(
       (host) => !setup.hosts.includes(host),
     );
-    return stranger === undefined
+    return unknownHost === undefined
       ? checkWalletsOnly(setup, service)
-      : unknown('service-host', stranger, `${service}.nakamoto.hashPower.${stranger}`);
+      : unknown('service-host', unknownHost, `${service}.nakamoto.hashPower.${unknownHost}`);
   },
   originals: [],
   corrected: { 'transaction-relay': ({ hosts }) => hosts.length > 1 },

@@ -8,8 +8,8 @@ import type { PolicyRule, PolicySettings } from './settings.ts';
 const SILENT_AFTER: Micros = 300_000;
 
 export interface Rule {
-  readonly load: number | undefined;
-  readonly late: number | undefined;
+  readonly minRequestsPerSecond: number | undefined;
+  readonly minLateShare: number | undefined;
   /** Matches if at least `count` of the replicas in `among` have been silent for `after`. */
   readonly silent:
     | { readonly count: number; readonly among: readonly ReplicaId[]; readonly after: Micros }
@@ -18,16 +18,16 @@ export interface Rule {
 }
 
 export interface PolicyConfig {
-  readonly every: Micros;
+  readonly evaluationInterval: Micros;
   /** Length of the window over which load and late replies are averaged, in evaluation intervals (`every`). */
-  readonly intervals: number;
-  readonly hold: Micros;
+  readonly windowIntervals: number;
+  readonly minTimeBetweenChanges: Micros;
   readonly lateAfter: Micros;
   readonly peers: readonly ReplicaId[];
   readonly rules: readonly Rule[];
   /** Interval between health checks. Infinity if no policy rule tests for unresponsive peers (`silent`). */
   readonly healthCheckEvery: Micros;
-  readonly watchesLate: boolean;
+  readonly tracksLateReplies: boolean;
 }
 
 export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
@@ -49,16 +49,26 @@ export function policyConfig(
   hosts: readonly string[],
   self: ReplicaId,
 ): PolicyConfig {
-  const { every = SECOND, window = 2 * SECOND, hold = 0, lateAfter = 250_000 } = policy;
+  const {
+    every: evaluationInterval = SECOND,
+    window = 2 * SECOND,
+    hold: minTimeBetweenChanges = 0,
+    lateAfter = 250_000,
+  } = policy;
   const peers = [...hosts.keys()].filter((replica) => replica !== self);
   const resolve = (rule: PolicyRule): Rule => {
     const { when = {}, members, off: _off, hosts: _hosts, ...actions } = rule;
-    const { load, late, silent, silentAfter: after = SILENT_AFTER } = when;
+    const {
+      load: minRequestsPerSecond,
+      late: minLateShare,
+      silent,
+      silentAfter: after = SILENT_AFTER,
+    } = when;
     const among = Array.isArray(silent) ? replicasOn(hosts, silent) : peers;
     const count = Array.isArray(silent) ? among.length : silent;
     return {
-      load,
-      late,
+      minRequestsPerSecond,
+      minLateShare,
       silent: count === undefined ? undefined : { count, among, after },
       actions: { ...actions, ...(members && { members: replicasOn(hosts, members) }) },
     };
@@ -67,13 +77,13 @@ export function policyConfig(
     .filter((rule) => rule.hosts?.includes(hosts[self]!) ?? true)
     .map(resolve);
   return {
-    every,
-    intervals: Math.ceil(window / every),
-    hold,
+    evaluationInterval,
+    windowIntervals: Math.ceil(window / evaluationInterval),
+    minTimeBetweenChanges,
     lateAfter,
     peers,
     rules,
     healthCheckEvery: healthCheckInterval(policy),
-    watchesLate: rules.some(({ late }) => late !== undefined),
+    tracksLateReplies: rules.some(({ minLateShare }) => minLateShare !== undefined),
   };
 }

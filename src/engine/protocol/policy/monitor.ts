@@ -11,32 +11,37 @@ import type { Signals } from './notes.ts';
 interface Interval {
   readonly since: Micros;
   requests: number;
-  timely: number;
-  late: number;
+  timelyReplies: number;
+  lateReplies: number;
 }
 
 /** A replica's statistics on its own load and on its peers. Times come from its monotonic clock. */
 export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: Interval[];
-  /** By peer: `heardAt` is when it was last heard from, and `awaited` holds the send times of unanswered requests. */
+  /** By peer: `heardAt` is when it was last heard from, and `pendingRequestTimes` holds the send times of unanswered requests. */
   readonly heardAt: Micros[];
-  readonly awaited: Map<OperationId, Micros>[];
+  readonly pendingRequestTimes: Map<OperationId, Micros>[];
 }
 
-const intervalFrom = (since: Micros): Interval => ({ since, requests: 0, timely: 0, late: 0 });
+const intervalFrom = (since: Micros): Interval => ({
+  since,
+  requests: 0,
+  timelyReplies: 0,
+  lateReplies: 0,
+});
 
 /** Creates a replica's monitor at startup. Every peer counts as just heard from. */
 export const startMonitor = (replicas: number, now: Micros): Monitor => ({
   intervals: [intervalFrom(now)],
   heardAt: Array.from({ length: replicas }, () => now),
-  awaited: Array.from({ length: replicas }, () => new Map()),
+  pendingRequestTimes: Array.from({ length: replicas }, () => new Map()),
 });
 
-export const cloneMonitor = ({ intervals, heardAt, awaited }: Monitor): Monitor => ({
+export const cloneMonitor = ({ intervals, heardAt, pendingRequestTimes }: Monitor): Monitor => ({
   intervals: intervals.map((interval) => ({ ...interval })),
   heardAt: heardAt.slice(),
-  awaited: awaited.map((requests) => new Map(requests)),
+  pendingRequestTimes: pendingRequestTimes.map((requests) => new Map(requests)),
 });
 
 export function countClientRequest({ intervals }: Monitor): void {
@@ -44,40 +49,40 @@ export function countClientRequest({ intervals }: Monitor): void {
 }
 
 export function countRequest(monitor: Monitor, to: ReplicaId, id: OperationId, now: Micros): void {
-  if (!monitor.awaited[to]!.has(id)) monitor.awaited[to]!.set(id, now);
+  if (!monitor.pendingRequestTimes[to]!.has(id)) monitor.pendingRequestTimes[to]!.set(id, now);
 }
 
 export function countReply(
-  { awaited, intervals }: Monitor,
+  { pendingRequestTimes, intervals }: Monitor,
   { lateAfter }: PolicyConfig,
   from: ReplicaId,
   id: OperationId,
   now: Micros,
 ): void {
-  const sentAt = awaited[from]!.get(id);
+  const sentAt = pendingRequestTimes[from]!.get(id);
   if (sentAt === undefined) return;
-  awaited[from]!.delete(id);
-  intervals.at(-1)![now - sentAt > lateAfter ? 'late' : 'timely']++;
+  pendingRequestTimes[from]!.delete(id);
+  intervals.at(-1)![now - sentAt > lateAfter ? 'lateReplies' : 'timelyReplies']++;
 }
 
 /** Ends the monitoring interval. Returns recent averages of requests per second and of the fraction of late replies. */
 function closeInterval(
-  { awaited, intervals }: Monitor,
+  { pendingRequestTimes, intervals }: Monitor,
   config: PolicyConfig,
   now: Micros,
 ): { readonly load: number; readonly late: number } {
-  for (const requests of awaited) {
+  for (const requests of pendingRequestTimes) {
     for (const [id, sentAt] of requests) {
       if (now - sentAt <= config.lateAfter) break;
       requests.delete(id);
-      intervals.at(-1)!.late++;
+      intervals.at(-1)!.lateReplies++;
     }
   }
   const total = (of: keyof Interval): number => intervals.reduce((sum, one) => sum + one[of], 0);
   const load = (total('requests') * SECOND) / Math.max(1, now - intervals[0]!.since);
-  const late = total('late') / Math.max(1, total('late') + total('timely'));
+  const late = total('lateReplies') / Math.max(1, total('lateReplies') + total('timelyReplies'));
   intervals.push(intervalFrom(now));
-  if (intervals.length > config.intervals) intervals.shift();
+  if (intervals.length > config.windowIntervals) intervals.shift();
   return { load, late };
 }
 
@@ -95,13 +100,15 @@ export function chooseRule(
     silentFor(after).filter((peer) => among.includes(peer)).length >= count;
   const rule = rules.find(
     (one) =>
-      load >= (one.load ?? 0) && late >= (one.late ?? 0) && (!one.silent || isSilent(one.silent)),
+      load >= (one.minRequestsPerSecond ?? 0) &&
+      late >= (one.minLateShare ?? 0) &&
+      (!one.silent || isSilent(one.silent)),
   );
   const after =
     rule?.silent?.after ?? Math.min(...rules.map(({ silent }) => silent?.after ?? Infinity));
   const seen = {
-    ...(rules.some((one) => one.load !== undefined) && { load }),
-    ...(config.watchesLate && { late }),
+    ...(rules.some((one) => one.minRequestsPerSecond !== undefined) && { load }),
+    ...(config.tracksLateReplies && { late }),
     ...(after < Infinity && { silent: silentFor(after) }),
   };
   return { rule, seen };

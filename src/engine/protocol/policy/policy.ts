@@ -59,10 +59,11 @@ function sendHealthChecks({ contacted }: PolicyState, config: PolicyConfig, out:
 
 /** Evaluates the policy rules. Returns true if the active rule changed. */
 function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: Effects): boolean {
-  out.setTimer('policy', config.every, config.every);
+  out.setTimer('policy', config.evaluationInterval, config.evaluationInterval);
   const chosen = chooseRule(policy.monitor, config, now);
   const rule = chosen.rule?.actions ?? null;
-  if (rule?.id === policy.rule?.id || now - policy.changedAt < config.hold) return false;
+  if (rule?.id === policy.rule?.id || now - policy.changedAt < config.minTimeBetweenChanges)
+    return false;
   policy.rule = rule;
   policy.changedAt = now;
   const note: PolicyNote = { kind: 'policy-changed', rule, seen: chosen.seen };
@@ -112,12 +113,12 @@ export function createPolicyWrapper(
   };
 
   const monitored = (policy: PolicyState, now: Micros, out: Effects): Effects => {
-    const { watchesLate, healthCheckEvery } = configs[policy.self]!;
-    if (!watchesLate && healthCheckEvery === Infinity) return out;
+    const { tracksLateReplies, healthCheckEvery } = configs[policy.self]!;
+    if (!tracksLateReplies && healthCheckEvery === Infinity) return out;
     const effects = delegateOut(out);
     effects.send = (to, message) => {
       policy.contacted.add(to);
-      const id = watchesLate && isRequest(message) ? inner.serves(message) : 0;
+      const id = tracksLateReplies && isRequest(message) ? inner.serves(message) : 0;
       if (id !== 0) countRequest(policy.monitor, to, id, now);
       out.send(to, message);
     };
@@ -131,15 +132,15 @@ export function createPolicyWrapper(
     let passed = input;
     if (input.kind === 'started') {
       policy.monitor = startMonitor(hosts.length, steady);
-      const { every, healthCheckEvery } = config;
-      out.setTimer('policy', every, every);
+      const { evaluationInterval, healthCheckEvery } = config;
+      out.setTimer('policy', evaluationInterval, evaluationInterval);
       if (healthCheckEvery < Infinity)
         out.setTimer('health-check', healthCheckEvery, healthCheckEvery);
     } else if (input.kind === 'deliver') {
       const { from, message } = input;
       policy.monitor.heardAt[from] = steady;
       if (isHealthCheck(message)) return;
-      if (config.watchesLate && !isRequest(message))
+      if (config.tracksLateReplies && !isRequest(message))
         countReply(policy.monitor, config, from, inner.serves(message), steady);
     } else if (input.kind === 'invoke') {
       countClientRequest(policy.monitor);

@@ -21,7 +21,7 @@ export interface AdmissionState {
 interface Guards {
   readonly breaker: BreakerSettings | undefined;
   /** Rate limits in requests per second, keyed by the downstream service that the requests need. */
-  readonly limits: Readonly<Record<string, number>> | undefined;
+  readonly rateLimits: Readonly<Record<string, number>> | undefined;
   /** True if an admitted operation may still get a reply or time out. */
   readonly isUnderWay: (operation: OperationId) => boolean;
 }
@@ -46,18 +46,20 @@ function setBreakers(
 export function admitOrRefuse(
   admission: AdmissionState,
   entrant: AdmissionRequest,
-  { breaker, limits, isUnderWay }: Guards,
+  { breaker, rateLimits, isUnderWay }: Guards,
   now: Micros,
   out: Out<RaftTypes>,
 ): 'breaker-open' | 'overload' | null {
-  const { needs } = entrant;
+  const { requiredServices } = entrant;
   const breakers = breaker
     ? admitThroughBreakers(admission.breakers, entrant, breaker, now, isUnderWay)
     : admission.breakers;
   if (!breakers) return 'breaker-open';
-  const buckets = limits ? takeTokens(admission.buckets, needs, limits, now) : admission.buckets;
+  const buckets = rateLimits
+    ? takeTokens(admission.buckets, requiredServices, rateLimits, now)
+    : admission.buckets;
   if (!buckets) return 'overload';
-  setBreakers(admission, breakers, needs, out);
+  setBreakers(admission, breakers, requiredServices, out);
   admission.buckets = buckets;
   return null;
 }

@@ -95,7 +95,7 @@ function storeEntries(
   for (const entry of added) appendEntry(log, entry);
   // `added` can be empty only with the injected bug `truncate-always`.
   if (added.length > 0) out.persist({ kind: 'entries', from: start, entries: added });
-  extension?.stored(state, start);
+  extension?.onLogChanged(state, start);
 }
 
 function reply(

@@ -14,18 +14,19 @@ export interface BreakerSettings {
 }
 
 interface Breaker {
-  readonly silences: number;
+  readonly consecutiveTimeouts: number;
   /** When the next trial request is admitted; null if the breaker is closed. */
-  readonly triesAt: Micros | null;
+  readonly nextTrialAt: Micros | null;
   /** The id of the trial request that the half-open breaker admitted. Cleared if the trial times out. */
-  readonly trial?: OperationId;
+  readonly trialRequest?: OperationId;
 }
 /** Circuit breakers by service. A service has no entry if its last call got a reply. */
 export type Breakers = ReadonlyMap<string, Breaker>;
 
 export const NO_BREAKERS: Breakers = new Map();
 
-const isOpen = ({ triesAt }: Breaker, now: Micros): boolean => triesAt !== null && now < triesAt;
+const isOpen = ({ nextTrialAt }: Breaker, now: Micros): boolean =>
+  nextTrialAt !== null && now < nextTrialAt;
 
 export function breakerStateOf(
   breakers: Breakers,
@@ -42,13 +43,13 @@ export function breakerStateOf(
  */
 export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
   const breaker = breakers.get(service);
-  if (!breaker || breaker.triesAt === null) return 'closed';
-  return breaker.trial !== undefined ? 'half-open' : 'open';
+  if (!breaker || breaker.nextTrialAt === null) return 'closed';
+  return breaker.trialRequest !== undefined ? 'half-open' : 'open';
 }
 
 export interface AdmissionRequest {
   readonly id: OperationId;
-  readonly needs: readonly string[];
+  readonly requiredServices: readonly string[];
 }
 
 /**
@@ -57,23 +58,24 @@ export interface AdmissionRequest {
  */
 export function admitThroughBreakers(
   breakers: Breakers,
-  { id, needs }: AdmissionRequest,
+  { id, requiredServices }: AdmissionRequest,
   { pause }: BreakerSettings,
   now: Micros,
   isUnderWay: (trial: OperationId) => boolean,
 ): Breakers | null {
-  const known = needs.flatMap((service) => {
+  const known = requiredServices.flatMap((service) => {
     const breaker = breakers.get(service);
-    return breaker && breaker.triesAt !== null ? [[service, breaker] as const] : [];
+    return breaker && breaker.nextTrialAt !== null ? [[service, breaker] as const] : [];
   });
   const bars = (breaker: Breaker): boolean =>
-    isOpen(breaker, now) || (breaker.trial !== undefined && isUnderWay(breaker.trial));
+    isOpen(breaker, now) ||
+    (breaker.trialRequest !== undefined && isUnderWay(breaker.trialRequest));
   if (known.some(([, breaker]) => bars(breaker))) return null;
   if (known.length === 0) return breakers;
   // The breakers are half-open, so let this request through as a trial. Block others for another `pause`, or until the
   // trial gets a reply.
   const tried = known.map(
-    ([service, one]) => [service, { ...one, triesAt: now + pause, trial: id }] as const,
+    ([service, one]) => [service, { ...one, nextTrialAt: now + pause, trialRequest: id }] as const,
   );
   return new Map([...breakers, ...tried]);
 }
@@ -91,12 +93,12 @@ export function recordBreakerTimeout(
   { after, pause }: BreakerSettings,
   now: Micros,
 ): Breakers {
-  const { silences = 0, triesAt = null, trial } = breakers.get(service) ?? {};
-  const opens = silences + 1 >= after;
+  const { consecutiveTimeouts = 0, nextTrialAt = null, trialRequest } = breakers.get(service) ?? {};
+  const opens = consecutiveTimeouts + 1 >= after;
   const next = {
-    silences: silences + 1,
-    triesAt: opens ? Math.max(triesAt ?? 0, now + pause) : null,
-    ...(trial !== undefined && trial !== operation && { trial }),
+    consecutiveTimeouts: consecutiveTimeouts + 1,
+    nextTrialAt: opens ? Math.max(nextTrialAt ?? 0, now + pause) : null,
+    ...(trialRequest !== undefined && trialRequest !== operation && { trialRequest }),
   };
   return new Map([...breakers, [service, next]]);
 }

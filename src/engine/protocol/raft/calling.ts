@@ -29,10 +29,10 @@ import type { PendingReply } from './pending-replies.ts';
 
 interface CallingState extends RaftState, AdmissionState {
   // Clients waiting for an outcome. Leader only; cleared on stepping down.
-  readonly waiting: Map<OperationId, PendingReply>;
-  readonly errands: OutboundCalls;
+  readonly pendingReplies: Map<OperationId, PendingReply>;
+  readonly outboundCalls: OutboundCalls;
   /** The term in which this replica, as leader, last looked for pending service calls; 0 if it is not leader. */
-  calledIn: number;
+  lastScannedTerm: number;
 }
 
 /** True for a leader that has committed an entry in its term, and so knows all earlier commits. */
@@ -43,18 +43,18 @@ const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
  * True if the operation is in progress and sure to end: this leader is committing it, or it is waiting on a service
  * call that has a timeout.
  */
-function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
+function isUnderWay({ role, outboundCalls }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
-  return [...errands.values()].some(
+  return [...outboundCalls.values()].some(
     ({ call }) => call.patience !== undefined && parentOperation(call.id) === operation,
   );
 }
 
 function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
-  if (state.calledIn === 0) return;
-  state.calledIn = 0;
-  state.waiting.clear();
-  state.errands.clear();
+  if (state.lastScannedTerm === 0) return;
+  state.lastScannedTerm = 0;
+  state.pendingReplies.clear();
+  state.outboundCalls.clear();
   state.breakers = NO_BREAKERS;
   out.cancelTimer('call');
 }
@@ -62,10 +62,10 @@ function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
 /** The pending calls to `service` and the state of its circuit breaker. Null unless this replica leads. */
 export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
-  if (!state.calledIn) return null;
-  const calls = [...state.errands.values()]
+  if (!state.lastScannedTerm) return null;
+  const calls = [...state.outboundCalls.values()]
     .filter(({ call }) => call.service === service)
-    .map(({ call, nextAt }) => ({ call: call.id, nextAt }));
+    .map(({ call, nextAttemptAt }) => ({ call: call.id, nextAt: nextAttemptAt }));
   return { calls, breaker: breakerStateOf(state.breakers, service, now) };
 }
 
@@ -78,28 +78,28 @@ function afterStep(
   forgets: boolean,
 ): void {
   const machine = state.machine as IdempotentState;
-  const { changed } = machine;
-  if (changed.length > 0) machine.changed = [];
+  const { changedKeys } = machine;
+  if (changedKeys.length > 0) machine.changedKeys = [];
   if (!leads(state)) return clearLeaderState(state, out);
-  const isNew = state.calledIn !== state.term && !forgets;
-  state.calledIn = state.term;
-  const keys = isNew ? raft.versions(state).map(({ key }) => key) : changed;
+  const isNew = state.lastScannedTerm !== state.term && !forgets;
+  state.lastScannedTerm = state.term;
+  const keys = isNew ? raft.versions(state).map(({ key }) => key) : changedKeys;
   for (const key of keys) {
     const held = raft.held(state, key);
-    replyToFinished(state.waiting, state.self, key, held, kindOf, out);
-    syncCalls(state.errands, key, kindOf(key).calls?.(held, key) ?? [], state.term, now, out);
+    replyToFinished(state.pendingReplies, state.self, key, held, kindOf, out);
+    syncCalls(state.outboundCalls, key, kindOf(key).calls?.(held, key) ?? [], state.term, now, out);
   }
-  if (keys.length > 0) armCallTimer(state.errands, now, out);
+  if (keys.length > 0) armCallTimer(state.outboundCalls, now, out);
 }
 
 /**
- * Wraps `raft` so that it can call other services. `limits` holds a rate limit for each called service, in client
+ * Wraps `raft` so that it can call other services. `rateLimits` holds a rate limit for each called service, in client
  * requests per second.
  */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,
-  limits?: Readonly<Record<string, number>>,
+  rateLimits?: Readonly<Record<string, number>>,
 ): Protocol<RaftTypes> {
   /** Admission control: returns true if it refuses the request. A refused request has no effect. */
   const refuses = (
@@ -109,7 +109,7 @@ export function createCallingRaft(
     out: Out<RaftTypes>,
   ): boolean => {
     const asked =
-      (breaker ?? limits) && state.role.kind === 'leader' && clientRequestIn(input, state.self);
+      (breaker ?? rateLimits) && state.role.kind === 'leader' && clientRequestIn(input, state.self);
     if (!asked) return false;
     const { request, origin } = asked;
     const { op, id } = request;
@@ -117,12 +117,12 @@ export function createCallingRaft(
       op.f === 'update' && kindOf(op.key).needs?.(raft.held(state, op.key), op.key, op.change, id);
     const guards = {
       breaker,
-      limits,
+      rateLimits,
       isUnderWay: (operation: OperationId) => isUnderWay(state, operation),
     };
     const why = admitOrRefuse(
       state,
-      { id, needs: needs || [] },
+      { id, requiredServices: needs || [] },
       guards,
       input.steady ?? input.now,
       out,
@@ -138,22 +138,22 @@ export function createCallingRaft(
     ...raft,
     boot: (self, config, journal): CallingState => ({
       ...raft.boot(self, config, journal),
-      waiting: new Map(),
-      errands: new Map(),
+      pendingReplies: new Map(),
+      outboundCalls: new Map(),
       breakers: NO_BREAKERS,
       buckets: FULL,
-      calledIn: 0,
+      lastScannedTerm: 0,
     }),
     clone: (state): CallingState => ({
       ...(raft.clone(state) as CallingState),
-      waiting: new Map((state as CallingState).waiting),
-      errands: new Map((state as CallingState).errands),
+      pendingReplies: new Map((state as CallingState).pendingReplies),
+      outboundCalls: new Map((state as CallingState).outboundCalls),
     }),
     step(raftState, input, config, out) {
       const state = raftState as CallingState;
-      const { errands } = state;
+      const { outboundCalls } = state;
       const { now: shown, steady = shown } = input;
-      const effects = withholdingPending(state.waiting, state.self, out);
+      const effects = withholdingPending(state.pendingReplies, state.self, out);
       const propose = (request: Request): void =>
         raft.step(state, { kind: 'invoke', now: shown, steady, request }, config, effects);
       const onCallResult = (outbound: OutboundCall, answer: Returned, why?: Why): void => {
@@ -164,16 +164,16 @@ export function createCallingRaft(
       };
       if (input.kind === 'returned') {
         const { outcome, why } = input.reply;
-        const outbound = errands.get(input.id);
+        const outbound = outboundCalls.get(input.id);
         if (outbound && (outcome === 'ok' || outcome === 'declined')) {
           onCallResult(outbound, outcome === 'ok' ? 'yes' : 'no', why);
         } else if (outbound) {
-          retryCallSoon(errands, outbound, steady);
-          armCallTimer(errands, steady, out);
+          retryCallSoon(outboundCalls, outbound, steady);
+          armCallTimer(outboundCalls, steady, out);
         }
       } else if (input.kind === 'timeout' && input.timer === 'call') {
-        const unanswered = retryDueCalls(errands, steady, out);
-        armCallTimer(errands, steady, out);
+        const unanswered = retryDueCalls(outboundCalls, steady, out);
+        armCallTimer(outboundCalls, steady, out);
         for (const outbound of unanswered) onCallResult(outbound, 'silent');
       } else if (!refuses(state, input, config, out)) raft.step(state, input, config, effects);
       afterStep(raft, kindOf, state, steady, out, config.bug === 'successor-asks-nobody');

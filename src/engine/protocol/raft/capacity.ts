@@ -9,7 +9,7 @@ import type { RaftState, RaftTypes } from './state.ts';
 import { clientRequestIn } from './pending-replies.ts';
 
 interface LimitedState extends RaftState {
-  fullAt: Micros;
+  bucketFullAt: Micros;
 }
 
 function withRequest(input: Input<RaftTypes>, request: Request): Input<RaftTypes> {
@@ -28,16 +28,16 @@ export function createLimitedRaft(
     const { op } = request;
     const change = kindOf(op.key).decline?.(op.change);
     if (!change) return input;
-    const fullAt = takeToken(state.fullAt, capacity, input.steady ?? input.now);
+    const fullAt = takeToken(state.bucketFullAt, capacity, input.steady ?? input.now);
     if (fullAt === null) return withRequest(input, { ...request, op: { ...op, change } });
-    state.fullAt = fullAt;
+    state.bucketFullAt = fullAt;
     return input;
   };
   return {
     ...raft,
     boot: (self, config, journal): LimitedState => ({
       ...raft.boot(self, config, journal),
-      fullAt: 0,
+      bucketFullAt: 0,
     }),
     step: (state, input, config, out) =>
       raft.step(state, admitted(state as LimitedState, input), config, out),

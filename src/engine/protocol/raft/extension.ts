@@ -38,10 +38,10 @@ function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext
 }
 
 export const raftExtension: Extension = {
-  out: withEpoch,
-  begin: compact,
-  handles,
-  end: (state, context) => {
+  wrapEffects: withEpoch,
+  beforeStep: compact,
+  interceptInput: handles,
+  afterStep: (state, context) => {
     answerOwnReads(state, context);
     if (state.role.kind !== 'leader') return;
     confirmAsSoleVoter(state, context);
@@ -51,7 +51,7 @@ export const raftExtension: Extension = {
     if (!isDraining(state)) changeMembers(state, context);
     ship(state, context);
   },
-  stored: onStored,
+  onLogChanged: onStored,
   deliver: (state, context, from, message) => {
     if (message.kind === 'install-snapshot') onInstallSnapshot(state, context, from, message);
     else if (message.kind === 'read-index') onReadIndex(state, message.id, message.index);

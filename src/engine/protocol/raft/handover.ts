@@ -40,7 +40,7 @@ export function exportVersions(
     if (before && outcome === 'ok') replaced.set(key, before);
   }
   const written = machine.versions(applied).filter(({ stamp: [index] }) => index > 0);
-  const brings = isJoining(state) && !hasJoined(state) ? state.brings : [];
+  const preSwitchVersions = isJoining(state) && !hasJoined(state) ? state.preSwitchVersions : [];
   const taken = isJoining(state) ? (applied as Merging).merged : null;
   const versions = written.map((version): HeldVersion => {
     const [index] = version.stamp;
@@ -57,13 +57,13 @@ export function exportVersions(
     if (!join) return left;
     return joinedWith(
       left,
-      brings.find((own) => own.key === key),
+      preSwitchVersions.find((own) => own.key === key),
       taken?.get(key),
       join,
     );
   });
   const known = new Set(versions.map(({ key }) => key));
-  const unmerged = brings.filter(({ key }) => !known.has(key));
+  const unmerged = preSwitchVersions.filter(({ key }) => !known.has(key));
   return [...versions, ...unmerged.map(aged)];
 }
 

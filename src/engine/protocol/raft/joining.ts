@@ -18,19 +18,19 @@ import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
 import { carries, serves } from './wire.ts';
 
 /**
- * Configuration of a replica that switches to Raft from another mode. `brings` holds its data from before the switch,
+ * Configuration of a replica that switches to Raft from another mode. `preSwitchVersions` holds its data from before the switch,
  * kept here so that it survives crashes.
  */
 export interface JoiningConfig extends RaftConfig {
-  readonly brings: readonly HeldVersion[];
-  readonly since: Micros;
+  readonly preSwitchVersions: readonly HeldVersion[];
+  readonly switchedAt: Micros;
 }
 
 export interface JoiningState extends RaftState {
-  readonly brings: readonly HeldVersion[];
-  readonly since: Micros;
+  readonly preSwitchVersions: readonly HeldVersion[];
+  readonly switchedAt: Micros;
   /** When this replica last sent the leader the data that it held before the switch to Raft. */
-  told: { readonly term: number; readonly at: Micros };
+  lastSubmission: { readonly term: number; readonly at: Micros };
   /** When this replica became leader; null if it is not the leader. */
   leadsSince: Micros | null;
 }
@@ -51,18 +51,18 @@ const requestOf = (client: number, merge: MergeRequest['merge']): MergeRequest =
   merge,
 });
 
-export const isJoining = (state: object): state is JoiningState => 'brings' in state;
+export const isJoining = (state: object): state is JoiningState => 'preSwitchVersions' in state;
 
 /** True once the data that this replica held before the switch to Raft has been committed and applied. */
 export const hasJoined = ({ sessions, self }: RaftState): boolean => sessions.has(joinerOf(self));
 
 function submitVersions(state: JoiningState, context: RaftContext): void {
-  const { leader, term, told, self } = state;
+  const { leader, term, lastSubmission: recordedOutcome, self } = state;
   if (leader === null || hasJoined(state)) return;
   const { now, config, out } = context;
-  if (told.term === term && now - told.at < config.electionTimeoutMax) return;
-  state.told = { term, at: now };
-  const request = requestOf(joinerOf(self), { from: self, versions: state.brings });
+  if (recordedOutcome.term === term && now - recordedOutcome.at < config.electionTimeoutMax) return;
+  state.lastSubmission = { term, at: now };
+  const request = requestOf(joinerOf(self), { from: self, versions: state.preSwitchVersions });
   if (leader === self) onForward(state, context, self, request);
   else out.send(leader, { kind: 'forward', request });
 }
@@ -72,7 +72,7 @@ function submitVersions(state: JoiningState, context: RaftContext): void {
  * than an election timeout, a majority's data is enough.
  */
 function open(state: JoiningState, context: RaftContext): void {
-  const { open: isOpen, brought } = state.machine as Merging;
+  const { isOpen, submittedBy } = state.machine as Merging;
   if (isOpen) return;
   const { now, config } = context;
   if (state.role.kind !== 'leader') {
@@ -80,8 +80,8 @@ function open(state: JoiningState, context: RaftContext): void {
     return;
   }
   state.leadsSince ??= now;
-  const { have, need } = gathered(state, (id) => brought.includes(id));
-  const all = state.members.every((id) => brought.includes(id));
+  const { have, need } = gathered(state, (id) => submittedBy.includes(id));
+  const all = state.members.every((id) => submittedBy.includes(id));
   if (have < need || (!all && now - state.leadsSince < config.electionTimeoutMin)) return;
   onForward(state, context, state.self, requestOf(OPENER, 'open'));
 }
@@ -104,8 +104,8 @@ export function createJoiningRaft<S extends object>(
 ): Protocol<RaftTypes> {
   const raft = createRaft(createMerging(machine, voters, kindOf), {
     ...extension,
-    end(state, context) {
-      extension.end(state, context);
+    afterStep(state, context) {
+      extension.afterStep(state, context);
       submitVersions(state as JoiningState, context);
       open(state as JoiningState, context);
     },
@@ -115,9 +115,9 @@ export function createJoiningRaft<S extends object>(
     ...raft,
     boot: (self, config, journal): JoiningState => ({
       ...raft.boot(self, config, journal),
-      brings: (config as JoiningConfig).brings,
-      since: (config as JoiningConfig).since,
-      told: { term: 0, at: 0 },
+      preSwitchVersions: (config as JoiningConfig).preSwitchVersions,
+      switchedAt: (config as JoiningConfig).switchedAt,
+      lastSubmission: { term: 0, at: 0 },
       leadsSince: null,
     }),
     serves: (message) => Math.max(0, serves(message)),
@@ -125,15 +125,19 @@ export function createJoiningRaft<S extends object>(
     held(state, key) {
       const own = hasJoined(state)
         ? undefined
-        : (state as JoiningState).brings.find((version) => version.key === key);
+        : (state as JoiningState).preSwitchVersions.find((version) => version.key === key);
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
-    versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
+    versions: (state) =>
+      hasJoined(state) ? raft.versions(state) : (state as JoiningState).preSwitchVersions,
     // Data from before the switch to Raft may not be committed yet. Report it as hinted-handoff data until it is, so
     // that the metrics count it as pending.
     hintsFor: (state) =>
       hasJoined(state)
         ? []
-        : (state as JoiningState).brings.map((version) => ({ owner: state.self, version })),
+        : (state as JoiningState).preSwitchVersions.map((version) => ({
+            owner: state.self,
+            version,
+          })),
   };
 }

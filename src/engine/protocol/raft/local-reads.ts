@@ -22,25 +22,29 @@ interface FollowerClock {
    * A clock reading from the follower, and when the leader received it. It waits here until a majority acknowledges a
    * later heartbeat, which proves that the leader had not been deposed.
    */
-  readonly waiting: { readonly time: Micros; readonly receivedAt: Micros } | null;
-  readonly confirmed: Micros;
+  readonly unconfirmedReading: { readonly time: Micros; readonly receivedAt: Micros } | null;
+  readonly confirmedReading: Micros;
   readonly mark: FreshnessMark | null;
 }
 
 interface AgedState extends RaftState {
   /** This replica has applied every write that was acknowledged before this time on its monotonic clock. */
-  freshAt: Micros;
+  upToDateAsOf: Micros;
   clocks: Readonly<Record<ReplicaId, FollowerClock>>;
 }
 
-const UNHEARD: FollowerClock = { waiting: null, confirmed: -Infinity, mark: null };
+const UNHEARD: FollowerClock = {
+  unconfirmedReading: null,
+  confirmedReading: -Infinity,
+  mark: null,
+};
 
 export const statesAge = ({ age, maxAge }: ReadSettings): boolean =>
   age === true || maxAge !== undefined;
 
 /** Upper bound on the staleness of the replica's data; Infinity if none is known yet. */
 export const ageOf = (state: object, now: Micros): Micros =>
-  leadsAlone(state as AgedState) ? 0 : Math.max(0, now - (state as AgedState).freshAt);
+  leadsAlone(state as AgedState) ? 0 : Math.max(0, now - (state as AgedState).upToDateAsOf);
 
 const positionOf = ({ epoch, lastApplied }: RaftState): LogPosition => [epoch, lastApplied];
 
@@ -54,14 +58,16 @@ const leadsAlone = (state: RaftState): boolean =>
 
 function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
   const lead = leading(state);
-  let { waiting, confirmed, mark } = state.clocks[to] ?? UNHEARD;
+  let { unconfirmedReading, confirmedReading, mark } = state.clocks[to] ?? UNHEARD;
   if (!lead) return null;
-  if (waiting && waiting.receivedAt < lead.confirmed) [confirmed, waiting] = [waiting.time, null];
+  if (unconfirmedReading && unconfirmedReading.receivedAt < lead.confirmed)
+    [confirmedReading, unconfirmedReading] = [unconfirmedReading.time, null];
   // Update `mark`, which tells the follower that the log up to `index` was current at `time`. Skip the update if the
   // follower gets entries in batches and its current batch ends before the commit index.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
-  if (isReachable && confirmed > -Infinity) mark = { time: confirmed, index: state.commitIndex };
-  state.clocks = { ...state.clocks, [to]: { waiting, confirmed, mark } };
+  if (isReachable && confirmedReading > -Infinity)
+    mark = { time: confirmedReading, index: state.commitIndex };
+  state.clocks = { ...state.clocks, [to]: { unconfirmedReading, confirmedReading, mark } };
   return mark;
 }
 
@@ -69,11 +75,11 @@ function heard(state: AgedState, from: ReplicaId, message: RaftMessage, now: Mic
   if ((message.epoch ?? 0) !== state.epoch) return;
   if (message.kind === 'append-entries' && message.mark) {
     const { time, index } = message.mark;
-    if (index <= state.lastApplied) state.freshAt = Math.max(state.freshAt, time);
+    if (index <= state.lastApplied) state.upToDateAsOf = Math.max(state.upToDateAsOf, time);
   } else if (message.kind === 'append-entries-reply' && message.time !== undefined) {
     const known = state.clocks[from] ?? UNHEARD;
-    const waiting = known.waiting ?? { time: message.time, receivedAt: now };
-    state.clocks = { ...state.clocks, [from]: { ...known, waiting } };
+    const unconfirmedReading = known.unconfirmedReading ?? { time: message.time, receivedAt: now };
+    state.clocks = { ...state.clocks, [from]: { ...known, unconfirmedReading } };
   }
 }
 
@@ -122,14 +128,14 @@ export function createLocalReadsRaft(
     ...raft,
     boot: (self, config, journal): AgedState => ({
       ...raft.boot(self, config, journal),
-      freshAt: -Infinity,
+      upToDateAsOf: -Infinity,
       clocks: {},
     }),
     step(raftState, input, config, out) {
       const state = raftState as AgedState;
       const { epoch } = state;
       const now = input.steady ?? input.now;
-      if (leadsAlone(state)) state.freshAt = now;
+      if (leadsAlone(state)) state.upToDateAsOf = now;
       if (input.kind === 'invoke' && input.request.op.f === 'read' && !input.request.linearizable) {
         const { request } = input;
         if (isRecent(state, request, now))
@@ -143,9 +149,9 @@ export function createLocalReadsRaft(
         input = { ...input, request: { ...request, linearizable: true } };
       }
       raft.step(state, input, config, effects(state, now, 0, out));
-      if (state.epoch !== epoch) Object.assign(state, { freshAt: -Infinity, clocks: {} });
+      if (state.epoch !== epoch) Object.assign(state, { upToDateAsOf: -Infinity, clocks: {} });
       if (input.kind === 'deliver') heard(state, input.from, input.message, now);
-      state.freshAt = Math.max(state.freshAt, leading(state)?.confirmed ?? -Infinity);
+      state.upToDateAsOf = Math.max(state.upToDateAsOf, leading(state)?.confirmed ?? -Infinity);
     },
   };
 }

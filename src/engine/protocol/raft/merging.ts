@@ -33,8 +33,8 @@ export interface MergeRequest extends Request {
 export interface Merging {
   readonly inner: object;
   /** The replicas that have submitted the data they held before the switch to Raft. */
-  brought: readonly ReplicaId[];
-  open: boolean;
+  submittedBy: readonly ReplicaId[];
+  isOpen: boolean;
   /** Each key's newest version on any replica before the switch to Raft; for a CRDT, the merge of all its versions. */
   readonly merged: Map<Key, HeldVersion>;
 }
@@ -96,27 +96,32 @@ export function createMerging<S extends object>(
    * Builds the refusal for a request that arrives after a switch to Raft but before the voters' old data is merged. It
    * reports how many voters have sent their data.
    */
-  const refusal = ({ brought }: Merging): Reply => {
-    const have = voters.filter((id) => brought.includes(id)).length;
+  const refusal = ({ submittedBy }: Merging): Reply => {
+    const have = voters.filter((id) => submittedBy.includes(id)).length;
     const gathered = { have, of: voters.length, need };
     return { outcome: 'failed', why: 'no-leader', answeredBy: [], gathered };
   };
 
   return {
-    initial: () => ({ inner: machine.initial(), brought: [], open: false, merged: new Map() }),
+    initial: () => ({
+      inner: machine.initial(),
+      submittedBy: [],
+      isOpen: false,
+      merged: new Map(),
+    }),
     apply(state, request, index, term) {
       if (!isMerge(request)) {
-        return state.open ? machine.apply(innerOf(state), request, index, term) : refusal(state);
+        return state.isOpen ? machine.apply(innerOf(state), request, index, term) : refusal(state);
       }
       const { merge } = request;
-      if (merge === 'open') state.open = true;
+      if (merge === 'open') state.isOpen = true;
       else {
         for (const version of merge.versions) take(state, version, request, index, term);
-        state.brought = [...state.brought, merge.from];
+        state.submittedBy = [...state.submittedBy, merge.from];
       }
       return { outcome: 'ok', answeredBy: [] };
     },
-    read: (state, op) => (state.open ? machine.read(innerOf(state), op) : refusal(state)),
+    read: (state, op) => (state.isOpen ? machine.read(innerOf(state), op) : refusal(state)),
     clone: (state) => ({
       ...state,
       inner: machine.clone(innerOf(state)),

@@ -6,16 +6,16 @@ import type { RaftTypes } from './state.ts';
 export interface OutboundCall {
   readonly call: Call;
   /** The key that stores the pending request for which this call is made. */
-  readonly by: Key;
-  readonly since: Micros;
+  readonly requestKey: Key;
+  readonly startedAt: Micros;
   readonly attempts: number;
   /** The leader's term when the call was started. */
-  readonly era: number;
+  readonly term: number;
   /** An index into `call.pauses`, the list of delays between retries. It selects the next delay. */
-  readonly pauses: number;
-  readonly nextAt: Micros;
+  readonly backoffIndex: number;
+  readonly nextAttemptAt: Micros;
   /** True once this call has timed out and the leader has proposed a log entry that records the timeout. */
-  readonly silent: boolean;
+  readonly isTimeoutRecorded: boolean;
 }
 export type OutboundCalls = Map<OperationId, OutboundCall>;
 
@@ -26,11 +26,13 @@ const ANSWERS: readonly Returned[] = ['yes', 'no', 'silent'];
 const pauseOf = ({ pauses }: Call, place: number): Micros =>
   pauses[Math.min(place, pauses.length - 1)]!;
 
-const hasTimedOut = ({ call, since, silent }: OutboundCall, now: Micros): boolean =>
-  !silent && call.patience !== undefined && since + call.patience <= now;
+const hasTimedOut = ({ call, startedAt, isTimeoutRecorded }: OutboundCall, now: Micros): boolean =>
+  !isTimeoutRecorded && call.patience !== undefined && startedAt + call.patience <= now;
 
-const dueAt = ({ call, since, nextAt, silent }: OutboundCall): Micros =>
-  call.patience === undefined || silent ? nextAt : Math.min(nextAt, since + call.patience);
+const dueAt = ({ call, startedAt, nextAttemptAt, isTimeoutRecorded }: OutboundCall): Micros =>
+  call.patience === undefined || isTimeoutRecorded
+    ? nextAttemptAt
+    : Math.min(nextAttemptAt, startedAt + call.patience);
 
 export const callNoteFields = ({ id, service, change }: Call) => ({
   id: parentOperation(id),
@@ -45,40 +47,61 @@ function sendCall(
   now: Micros,
   out: Out<RaftTypes>,
 ): void {
-  const { call, attempts, pauses, era } = outbound;
+  const { call, attempts, backoffIndex, term } = outbound;
   const { id, service, key, change } = call;
-  out.call(service, { id, client: clientOf(id), op: { f: 'update', key, change } }, attempts, era);
+  out.call(service, { id, client: clientOf(id), op: { f: 'update', key, change } }, attempts, term);
   out.note({ kind: 'called', ...callNoteFields(call), again: attempts > (call.elsewhere ? 1 : 0) });
-  const nextAt = now + pauseOf(call, pauses);
-  outboundCalls.set(id, { ...outbound, attempts: attempts + 1, pauses: pauses + 1, nextAt });
+  const nextAttemptAt = now + pauseOf(call, backoffIndex);
+  outboundCalls.set(id, {
+    ...outbound,
+    attempts: attempts + 1,
+    backoffIndex: backoffIndex + 1,
+    nextAttemptAt,
+  });
 }
 
 export function syncCalls(
   outboundCalls: OutboundCalls,
-  by: Key,
+  requestKey: Key,
   calls: readonly Call[],
-  era: number,
+  term: number,
   now: Micros,
   out: Out<RaftTypes>,
 ): void {
   const before = new Map<OperationId, OutboundCall>();
   for (const outbound of outboundCalls.values())
-    if (outbound.by === by) before.set(outbound.call.id, outbound);
+    if (outbound.requestKey === requestKey) before.set(outbound.call.id, outbound);
   for (const id of before.keys()) outboundCalls.delete(id);
   for (const call of calls) {
     const known = before.get(call.id);
     if (!known || (call.delay && known.call.stage !== call.stage)) {
-      const since = now + (call.delay ?? 0);
+      const startedAt = now + (call.delay ?? 0);
       const attempts = known?.attempts ?? (call.elsewhere ? 1 : 0);
-      const first = { call, by, era, since, attempts, pauses: 0, nextAt: since, silent: false };
+      const first = {
+        call,
+        requestKey,
+        term,
+        startedAt,
+        attempts,
+        backoffIndex: 0,
+        nextAttemptAt: startedAt,
+        isTimeoutRecorded: false,
+      };
       if (call.delay) outboundCalls.set(call.id, first);
       else sendCall(outboundCalls, first, now, out);
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
       // The payment moved to a new stage that waits for the same call, so restart the call's backoff and timeout.
-      const nextAt = now + pauseOf(call, 0);
-      outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
+      const nextAttemptAt = now + pauseOf(call, 0);
+      outboundCalls.set(call.id, {
+        ...known,
+        call,
+        backoffIndex: 1,
+        startedAt: now,
+        nextAttemptAt,
+        isTimeoutRecorded: false,
+      });
     }
   }
 }
@@ -90,9 +113,10 @@ export function retryDueCalls(
   out: Out<RaftTypes>,
 ): readonly OutboundCall[] {
   for (const outbound of outboundCalls.values())
-    if (outbound.nextAt <= now) sendCall(outboundCalls, outbound, now, out);
+    if (outbound.nextAttemptAt <= now) sendCall(outboundCalls, outbound, now, out);
   const silent = [...outboundCalls.values()].filter((outbound) => hasTimedOut(outbound, now));
-  for (const outbound of silent) outboundCalls.set(outbound.call.id, { ...outbound, silent: true });
+  for (const outbound of silent)
+    outboundCalls.set(outbound.call.id, { ...outbound, isTimeoutRecorded: true });
   return silent;
 }
 
@@ -101,12 +125,12 @@ export function retryCallSoon(
   outbound: OutboundCall,
   now: Micros,
 ): void {
-  const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
+  const nextAttemptAt = Math.min(outbound.nextAttemptAt, now + RETRY_AFTER_REFUSAL);
   // A refused call should not lengthen the backoff, so undo the increase made by `sendCall`.
   outboundCalls.set(outbound.call.id, {
     ...outbound,
-    nextAt,
-    pauses: Math.max(0, outbound.pauses - 1),
+    nextAttemptAt,
+    backoffIndex: Math.max(0, outbound.backoffIndex - 1),
   });
 }
 
@@ -118,15 +142,15 @@ export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out
   else out.cancelTimer('call');
 }
 
-/** Builds the log command that records the result of a call to another service. `by` is the key to update. */
+/** Builds the log command that records the result of a call to another service. `requestKey` is the key to update. */
 export function callResultCommand(
-  { call, by }: OutboundCall,
+  { call, requestKey }: OutboundCall,
   answer: Returned,
   why?: Why,
 ): Request {
   const client = clientOf(call.id) + CALLERS * (1 + ANSWERS.indexOf(answer));
   const fields = { of: call.id, answer, ...(why === 'overload' && { why }) };
   const change = { kind: 'act', name: 'returned', fields } as const;
-  const op = { f: 'update', key: by, change } as const;
+  const op = { f: 'update', key: requestKey, change } as const;
   return { id: operationId(client, ordinalOf(call.id)), client, op };
 }

@@ -17,9 +17,9 @@ import type { RaftState, RaftTypes } from './state.ts';
 
 interface Open {
   readonly request: Request;
-  readonly until: Micros;
+  readonly deadline: Micros;
   /** Set while a refused request waits to be retried. Holds the refusal, plus the term and leader when it was refused. */
-  readonly queued?: {
+  readonly lastRefusal?: {
     readonly reply: Reply;
     readonly term: number;
     readonly leader: ReplicaId | null;
@@ -27,58 +27,63 @@ interface Open {
 }
 
 interface QueueingState extends RaftState {
-  readonly open: Map<OperationId, Open>;
+  readonly pendingRequests: Map<OperationId, Open>;
 }
 
-function armTimer({ open }: QueueingState, now: Micros, out: Out<RaftTypes>): void {
+function armTimer({ pendingRequests }: QueueingState, now: Micros, out: Out<RaftTypes>): void {
   let next = Infinity;
-  for (const { until, queued } of open.values()) if (queued) next = Math.min(next, until);
+  for (const { deadline, lastRefusal } of pendingRequests.values())
+    if (lastRefusal) next = Math.min(next, deadline);
   const wait = Math.max(1, next - now);
   if (next < Infinity) out.setTimer('request', wait, wait);
 }
 
 /** Wraps `out` so that a request that Raft would refuse for lack of a leader is queued until its deadline instead. */
 function queueing(state: QueueingState, now: Micros, out: Out<RaftTypes>): Out<RaftTypes> {
-  const hasTime = (id: OperationId): boolean => now < (state.open.get(id)?.until ?? now);
+  const hasTime = (id: OperationId): boolean =>
+    now < (state.pendingRequests.get(id)?.deadline ?? now);
   return {
     ...delegateOut(out),
     note: (note) => {
       if (note.kind !== 'refused' || !hasTime(note.id)) out.note(note);
     },
     respond: (id, reply) => {
-      const { term, leader, open } = state;
+      const { term, leader, pendingRequests } = state;
       const lacksLeader =
         reply.why === 'stepped-down' || (reply.why === 'no-leader' && leader === null);
       if (!lacksLeader || !hasTime(id)) {
-        open.delete(id);
+        pendingRequests.delete(id);
         return out.respond(id, reply);
       }
-      open.set(id, { ...open.get(id)!, queued: { reply, term, leader } });
+      pendingRequests.set(id, {
+        ...pendingRequests.get(id)!,
+        lastRefusal: { reply, term, leader },
+      });
       armTimer(state, now, out);
     },
   };
 }
 
 function expire(state: QueueingState, now: Micros, out: Out<RaftTypes>): void {
-  for (const [id, { until, queued }] of state.open) {
-    if (!queued || now < until) continue;
-    state.open.delete(id);
-    if (queued.reply.why === 'no-leader') out.note({ kind: 'refused', id, why: 'no-leader' });
-    out.respond(id, queued.reply);
+  for (const [id, { deadline, lastRefusal }] of state.pendingRequests) {
+    if (!lastRefusal || now < deadline) continue;
+    state.pendingRequests.delete(id);
+    if (lastRefusal.reply.why === 'no-leader') out.note({ kind: 'refused', id, why: 'no-leader' });
+    out.respond(id, lastRefusal.reply);
   }
   armTimer(state, now, out);
 }
 
 /** Dequeues the requests that can be retried: they definitely failed, and the leader or term has since changed. */
-function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] {
+function dequeue({ pendingRequests, term, leader }: QueueingState, now: Micros): Request[] {
   const requests: Request[] = [];
   if (leader === null) return requests;
-  for (const [id, { request, until, queued }] of open) {
+  for (const [id, { request, deadline, lastRefusal }] of pendingRequests) {
     // Forget a request that is past its deadline, unless it is in the retry queue.
-    if (!queued && until <= now) open.delete(id);
-    if (queued?.reply.outcome !== 'failed' || until <= now) continue;
-    if (queued.term === term && queued.leader === leader) continue;
-    open.set(id, { request, until });
+    if (!lastRefusal && deadline <= now) pendingRequests.delete(id);
+    if (lastRefusal?.reply.outcome !== 'failed' || deadline <= now) continue;
+    if (lastRefusal.term === term && lastRefusal.leader === leader) continue;
+    pendingRequests.set(id, { request, deadline });
     requests.push(request);
   }
   return requests;
@@ -93,11 +98,11 @@ export function createQueueingRaft(
     ...raft,
     boot: (self, config, journal): QueueingState => ({
       ...raft.boot(self, config, journal),
-      open: new Map(),
+      pendingRequests: new Map(),
     }),
     clone: (state): QueueingState => ({
       ...raft.clone(state),
-      open: new Map((state as QueueingState).open),
+      pendingRequests: new Map((state as QueueingState).pendingRequests),
     }),
     step(raftState, input, config, out) {
       const state = raftState as QueueingState;
@@ -107,10 +112,10 @@ export function createQueueingRaft(
         const { request } = input;
         const wait = Math.min(config.requestTimeout, deadlineOf(request.client));
         // A retry keeps the first attempt's deadline.
-        const until = state.open.get(request.id)?.until ?? steady + wait;
-        state.open.set(request.id, { request, until });
+        const deadline = state.pendingRequests.get(request.id)?.deadline ?? steady + wait;
+        state.pendingRequests.set(request.id, { request, deadline });
       }
-      const effects = state.open.size > 0 ? queueing(state, steady, out) : out;
+      const effects = state.pendingRequests.size > 0 ? queueing(state, steady, out) : out;
       raft.step(state, input, config, effects);
       for (const request of dequeue(state, steady))
         raft.step(state, { kind: 'invoke', now, steady, request }, config, effects);

@@ -164,7 +164,7 @@ function boot(
     forwarded: new Map(),
     asking: { round: 0, at: 0, answers: new Set() },
   };
-  extension?.stored(state, 1);
+  extension?.onLogChanged(state, 1);
   return state;
 }
 
@@ -198,11 +198,11 @@ export function createRaft<S extends object>(
         extension,
         machine,
         now,
-        out: extension?.out(state, input, out) ?? out,
+        out: extension?.wrapEffects(state, input, out) ?? out,
       };
-      extension?.begin(state, context);
-      if (!extension?.handles(state, input, context)) onInput(state, input, context);
-      extension?.end(state, context);
+      extension?.beforeStep(state, context);
+      if (!extension?.interceptInput(state, input, context)) onInput(state, input, context);
+      extension?.afterStep(state, context);
     },
     clone: (state) => cloneState(state, machine),
     bytes,

@@ -49,7 +49,7 @@ function build(setup: ProtocolSetup): BuiltProtocol {
   const kindOf = withInjectedBug(setup);
   const kinds = Object.keys(initial).map(kindOf);
   const built = plain.build(setup);
-  if (!kinds.some(({ told }) => told)) return built;
+  if (!kinds.some(({ told: recordedOutcome }) => recordedOutcome)) return built;
   const machine = createIdempotentMachine(registersFor({ ...setup, kindOf }, 0), kindOf);
   const { capacity, limits } = setup.settings as RaftScenarioSettings;
   const remembering = createRaft(machine, raftExtension);
@@ -112,7 +112,7 @@ export const raft = {
     return ELECTIONS * electionTimeoutMax + heartbeat + Math.max(0, ...shipEvery);
   },
   leave: ({ state }, setup) => {
-    const since = isJoining(state!) ? state.since : 0;
+    const since = isJoining(state!) ? state.switchedAt : 0;
     const registers = registersFor(setup, since);
     const machine = isJoining(state!)
       ? createMerging(registers, resolveRaftConfig(setup).voters, setup.kindOf)
@@ -131,10 +131,10 @@ export const raft = {
     return {
       again: null,
       from: (_, versions) => {
-        const brings = versions.filter(
+        const preSwitchVersions = versions.filter(
           ({ key, value }) => value.id !== INITIAL || setup.kindOf(key).move,
         );
-        const joining: JoiningConfig = { ...config, brings, since: at };
+        const joining: JoiningConfig = { ...config, preSwitchVersions, switchedAt: at };
         return { protocol, config: joining, syncInterval: 0, journal: [] };
       },
     };

@@ -209,7 +209,7 @@ export function knownReply(
   if (
     !session ||
     session.id < request.id ||
-    machine.remembers?.(request) ||
+    machine.deduplicates?.(request) ||
     config.bug === 'no-dedupe'
   )
     return null;
@@ -227,7 +227,7 @@ export function applyCommitted(state: RaftState, context: RaftContext): void {
     let reply = knownReply(state, context, request);
     if (reply === null) {
       reply = context.machine.apply(state.machine, request, index, entry.term);
-      if (!context.machine.remembers?.(request))
+      if (!context.machine.deduplicates?.(request))
         state.sessions.set(request.client, { id: request.id, reply });
     }
     if (state.role.kind !== 'leader') continue;

@@ -140,8 +140,8 @@ export function checkRaft(
     (elapsed && checkLatency(elapsed, `${path}.elapsed`)) ??
     (members && checkIds(members, new Set(hosts), 'service-host', `${path}.members`));
   if (problem) return problem;
-  const stranger = Object.keys(shipEvery).find((host) => !hosts.includes(host));
-  if (stranger) return unknown('service-host', stranger, `${path}.shipEvery.${stranger}`);
+  const unknownHost = Object.keys(shipEvery).find((host) => !hosts.includes(host));
+  if (unknownHost) return unknown('service-host', unknownHost, `${path}.shipEvery.${unknownHost}`);
   for (const [host, { term, log = [] }] of Object.entries(start)) {
     if (!hosts.includes(host)) return unknown('service-host', host, `${path}.start.${host}`);
     const falls = log.findIndex((each, i) => i > 0 && each < log[i - 1]!);

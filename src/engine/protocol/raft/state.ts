@@ -159,16 +159,16 @@ export interface RaftTypes {
 /** Hooks for rarely needed Raft features (extension.ts), which are lazy-loaded. */
 export interface Extension {
   /** Lets the extension wrap the effect sink (`out`) that Raft uses while handling `input`. */
-  out(state: RaftState, input: Input<RaftTypes>, out: Out<RaftTypes>): Out<RaftTypes>;
+  wrapEffects(state: RaftState, input: Input<RaftTypes>, out: Out<RaftTypes>): Out<RaftTypes>;
   /** Returns true if the extension has handled the input, so core Raft must skip it. */
-  handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean;
+  interceptInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean;
   readonly branches: Branches<RaftTypes>;
-  begin(state: RaftState, context: RaftContext): void;
-  end(state: RaftState, context: RaftContext): void;
+  beforeStep(state: RaftState, context: RaftContext): void;
+  afterStep(state: RaftState, context: RaftContext): void;
   /** Handles the message kinds that only the extension sends. */
   deliver(state: RaftState, context: RaftContext, from: ReplicaId, message: RaftMessage): void;
   /** Called after the log changes at or after index `from`, since the cluster configuration may have changed. */
-  stored(state: RaftState, from: number): void;
+  onLogChanged(state: RaftState, from: number): void;
   /** Called when a follower needs entries that the leader has compacted. */
   sendSnapshot(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void;
 }

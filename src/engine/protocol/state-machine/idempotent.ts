@@ -6,7 +6,7 @@ import type { StateMachine } from './types.ts';
 export interface IdempotentState {
   readonly inner: object;
   /** Recently written keys. raft/calling.ts reads and clears this list. */
-  changed: readonly Key[];
+  changedKeys: readonly Key[];
 }
 
 /** A placeholder reply for a change whose outcome is not known yet. */
@@ -34,19 +34,19 @@ export function createIdempotentMachine<S extends object>(
   kindOf: KindOf,
 ): StateMachine<IdempotentState> {
   const innerOf = ({ inner }: IdempotentState): S => inner as S;
-  const holding = (inner: S): IdempotentState => ({ inner, changed: [] });
+  const holding = (inner: S): IdempotentState => ({ inner, changedKeys: [] });
   return {
     initial: () => holding(registers.initial()),
-    remembers: (request) =>
-      kindOf(request.op.key).told !== undefined || registers.remembers?.(request) === true,
+    deduplicates: (request) =>
+      kindOf(request.op.key).told !== undefined || registers.deduplicates?.(request) === true,
     apply(state, request: Request, index, term) {
       const reply = registers.apply(innerOf(state), request, index, term);
       const { id, op } = request;
       if (op.f !== 'update' || reply.outcome !== 'ok' || !kindOf(op.key).told) return reply;
       const { key, change } = op;
       const { calls, batches } = kindOf(key);
-      if ((calls || batches) && !state.changed.includes(key))
-        state.changed = [...state.changed, key];
+      if ((calls || batches) && !state.changedKeys.includes(key))
+        state.changedKeys = [...state.changedKeys, key];
       return (
         recordedReply(kindOf, reply, { id, key, change }) ?? { ...reply, pending: { key, change } }
       );

@@ -18,7 +18,7 @@ import type { StateMachine } from './types.ts';
 interface Cell {
   readonly value: Value;
   /** Log index of the write; 0 for the initial value. */
-  readonly index: number;
+  readonly logIndex: number;
 }
 
 export interface RegisterMachineState {
@@ -64,12 +64,13 @@ const TERMS = 2 ** 16;
  * Returns the base of the CRDT author ids for a Raft log that began at time `since`. Each leader adds its term to get
  * its own id. The ids never clash with replica ids or with another log's ids.
  */
-export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
+export const writerOf = (replicaCount: number, since: Micros): ReplicaId =>
+  replicaCount + since * TERMS;
 
 function applyOperation(
   state: RegisterMachineState,
   request: Request,
-  index: number,
+  logIndex: number,
   context: ApplyContext,
 ): Reply {
   const { id, op } = request;
@@ -83,7 +84,7 @@ function applyOperation(
   }
   if (left === 'mismatch') return { outcome: 'failed', why: left, seen, answeredBy: NO_REPLICAS };
   const { data } = left;
-  state.cells.set(op.key, { value: isBare(left) ? { id, data } : { id, ...left }, index });
+  state.cells.set(op.key, { value: isBare(left) ? { id, data } : { id, ...left }, logIndex });
   // Replies to blind writes omit `seen`: they say nothing about the value replaced.
   if (data === null) return { outcome: 'ok', answeredBy: NO_REPLICAS };
   if (op.f === 'write') return { outcome: 'ok', data, answeredBy: NO_REPLICAS };
@@ -139,7 +140,7 @@ export function createRegisters(
     cells: new Map(
       Object.entries(initial).map(([key, data]) => [
         key,
-        { value: { id: INITIAL, ...kindOf(key).initial(data) }, index: 0 },
+        { value: { id: INITIAL, ...kindOf(key).initial(data) }, logIndex: 0 },
       ]),
     ),
   });
@@ -147,7 +148,7 @@ export function createRegisters(
     initial: first,
     // Calls from other services are deduplicated by the data type. Raft's client sessions cannot do so, because such
     // calls arrive out of order.
-    remembers: ({ op }) =>
+    deduplicates: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),
     read: answer,
@@ -161,5 +162,5 @@ export function createRegisters(
 
 function versionOf({ cells }: RegisterMachineState, key: Key): HeldVersion | undefined {
   const cell = cells.get(key);
-  return cell && { key, value: cell.value, stamp: [cell.index, 0] };
+  return cell && { key, value: cell.value, stamp: [cell.logIndex, 0] };
 }

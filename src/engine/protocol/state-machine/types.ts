@@ -4,7 +4,7 @@ import type { HeldVersion, Key, Operation, Reply, Request } from '../../model.ts
 export interface StateMachine<S extends object = object> {
   initial(): S;
   /** True if the state machine deduplicates this request itself, so no client session is needed. */
-  remembers?(request: Request): boolean;
+  deduplicates?(request: Request): boolean;
   /** Applies the command logged at `index` in `term`. Raft fills in the reply's `answeredBy`. */
   apply(state: S, request: Request, index: number, term: number): Reply;
   read(state: S, op: Operation): Reply;

@@ -36,8 +36,8 @@ type Rule = (state: TendermintState, out: TendermintOut) => boolean;
 /** Persists a message before sending it, so that a restarted replica never signs a conflicting one. */
 function broadcast(state: TendermintState, message: Signed, out: TendermintOut): void {
   const { round, step, locked, valid, log, config } = state;
-  state.pending = [...state.pending, message];
-  const consensus = { round, step, locked, valid, log: [...log, ...state.pending] };
+  state.messagesToSelf = [...state.messagesToSelf, message];
+  const consensus = { round, step, locked, valid, log: [...log, ...state.messagesToSelf] };
   out.persist({ kind: 'signed', consensus });
   if (isByzantine(state)) sendConflicting(state, message, out);
   else for (const replica of config.replicas) out.send(replica, message);
@@ -58,7 +58,7 @@ function vote(
 
 export function schedule(state: TendermintState, timer: TendermintTimer, out: TendermintOut): true {
   const wait = state.config.timeout + state.round * state.config.timeoutDelta;
-  state.scheduled = [...state.scheduled, timer];
+  state.scheduledTimeouts = [...state.scheduledTimeouts, timer];
   out.setTimer(timer, wait, wait);
   return true;
 }
@@ -68,8 +68,8 @@ export function schedule(state: TendermintState, timer: TendermintTimer, out: Te
  * 58, 62, 66).
  */
 function cancelTimeouts(state: TendermintState, out: TendermintOut): void {
-  for (const timer of state.scheduled) out.cancelTimer(timer);
-  state.scheduled = [];
+  for (const timer of state.scheduledTimeouts) out.cancelTimer(timer);
+  state.scheduledTimeouts = [];
 }
 
 /** `StartRound` of the Tendermint paper (Algorithm 1, lines 11-21). */
@@ -117,7 +117,7 @@ const uponProposal: Rule = (state, out) => {
 /** Schedules the prevote timeout after 2f + 1 prevotes for any values (Algorithm 1, lines 34-35). */
 const uponAnyPrevotes: Rule = (state, out) =>
   state.step === 'prevote' &&
-  !state.scheduled.includes('prevote') &&
+  !state.scheduledTimeouts.includes('prevote') &&
   sendersIn(state, state.round, 'prevote') >= quorumOf(state) &&
   schedule(state, 'prevote', out);
 
@@ -163,7 +163,7 @@ const uponPrevotesForNil: Rule = (state, out) =>
 
 /** Schedules the precommit timeout after 2f + 1 precommits for any values (Algorithm 1, lines 47-48). */
 const uponAnyPrecommits: Rule = (state, out) =>
-  !state.scheduled.includes('precommit') &&
+  !state.scheduledTimeouts.includes('precommit') &&
   sendersIn(state, state.round, 'precommit') >= quorumOf(state) &&
   schedule(state, 'precommit', out);
 
@@ -176,7 +176,12 @@ export function applyDecision(state: TendermintState, decision: DecidedBlock): v
     state.mempool.delete(request.id);
   }
   state.decisions.push(decision);
-  Object.assign(state, NEW_HEIGHT, { block, log: state.early, early: [], pending: [] });
+  Object.assign(state, NEW_HEIGHT, {
+    block,
+    log: state.nextHeightMessages,
+    nextHeightMessages: [],
+    messagesToSelf: [],
+  });
 }
 
 /** Decides a proposed block that has 2f + 1 precommits in any one round (Algorithm 1, lines 49-54). */
@@ -193,7 +198,7 @@ const uponPrecommitsForBlock: Rule = (state, out) => {
   cancelTimeouts(state, out);
   applyDecision(state, decision);
   for (const { id } of block.requests)
-    if (state.asked.delete(id)) out.respond(id, state.replies.get(id)!);
+    if (state.awaitingReply.delete(id)) out.respond(id, state.replies.get(id)!);
   return true;
 };
 
@@ -260,8 +265,9 @@ export function logMessage(state: TendermintState, message: Signed): void {
   const { kind, by, height, round } = message;
   const ahead = height - heightOf(state);
   if (ahead !== 0 && (ahead !== 1 || round !== 0)) return;
-  if (by === state.self) state.pending = state.pending.filter((own) => own !== message);
-  const list = ahead === 0 ? 'log' : 'early';
+  if (by === state.self)
+    state.messagesToSelf = state.messagesToSelf.filter((own) => own !== message);
+  const list = ahead === 0 ? 'log' : 'nextHeightMessages';
   if (state[list].some((known) => isSameMessage(known, message))) return;
   if (kind === 'proposal' && !(by === proposerOf(state, height, round) && isSealed(message.block)))
     return;

@@ -64,18 +64,18 @@ export interface TendermintState extends Consensus, Applied {
   readonly replies: Map<OperationId, Reply>;
   readonly mempool: Map<OperationId, Request>;
   /** The requests whose clients wait for this replica's answer. */
-  readonly asked: Set<OperationId>;
+  readonly awaitingReply: Set<OperationId>;
   /** Messages that this replica sent to itself and has not received yet. They await a disk sync or are queued. */
-  pending: readonly Signed[];
+  messagesToSelf: readonly Signed[];
   /** Messages that arrived early from faster replicas: those for the first round of the next height. */
-  early: readonly Signed[];
+  nextHeightMessages: readonly Signed[];
   /** The timeouts already scheduled in this round. The paper schedules each only once per round. */
-  scheduled: readonly TendermintTimer[];
+  scheduledTimeouts: readonly TendermintTimer[];
   /**
    * The replicas heard from in the current and in the previous heartbeat interval. Used only by the injected bug
    * `votes-of-reachable`, which computes the quorum from them.
    */
-  heard: readonly [now: readonly ReplicaId[], before: readonly ReplicaId[]];
+  recentlyHeardFrom: readonly [now: readonly ReplicaId[], before: readonly ReplicaId[]];
 }
 
 export interface TendermintTypes {
@@ -101,9 +101,14 @@ export const toleratedOf = (n: number): number => Math.floor((n - 1) / 3);
 /** Quorum size: over two thirds (2f + 1 of 3f + 1), so any two quorums share a correct replica. */
 export const quorumAmong = (n: number): number => Math.floor((2 * n) / 3) + 1;
 
-export function quorumOf({ config: { replicas, bug }, heard, self }: TendermintState): number {
+export function quorumOf({
+  config: { replicas, bug },
+  recentlyHeardFrom,
+  self,
+}: TendermintState): number {
   if (bug === 'plain-majority') return Math.floor(replicas.length / 2) + 1;
-  if (bug === 'votes-of-reachable') return quorumAmong(new Set([self, ...heard.flat()]).size);
+  if (bug === 'votes-of-reachable')
+    return quorumAmong(new Set([self, ...recentlyHeardFrom.flat()]).size);
   return quorumAmong(replicas.length);
 }
 

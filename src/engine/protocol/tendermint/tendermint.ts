@@ -46,17 +46,17 @@ function invoke(state: TendermintState, request: Request, out: TendermintOut): v
   const reply = state.replies.get(request.id);
   if (reply) return out.respond(request.id, reply);
   if (!addToMempool(state.mempool, request)) return out.respond(request.id, MEMPOOL_FULL);
-  state.asked.add(request.id);
+  state.awaitingReply.add(request.id);
   sendToOthers(state, { kind: 'transaction', request }, out);
 }
 
 function gossip(state: TendermintState, out: TendermintOut): void {
   const log = isByzantine(state) ? [] : state.log;
-  const requests = [...state.asked].map((id) => state.mempool.get(id)!);
+  const requests = [...state.awaitingReply].map((id) => state.mempool.get(id)!);
   sendToOthers(state, { kind: 'gossip', height: heightOf(state), log, requests }, out);
   // A replica also sends its votes and proposals to itself. Resend any not yet received: a full queue may drop them.
-  for (const message of state.pending) out.send(state.self, message);
-  state.heard = [[], state.heard[0]];
+  for (const message of state.messagesToSelf) out.send(state.self, message);
+  state.recentlyHeardFrom = [[], state.recentlyHeardFrom[0]];
 }
 
 const signedIn = (message: TendermintMessage): readonly Signed[] =>
@@ -68,8 +68,8 @@ function deliver(
   message: TendermintMessage,
   out: TendermintOut,
 ): void {
-  const [now, before] = state.heard;
-  if (!now.includes(from)) state.heard = [[...now, from], before];
+  const [now, before] = state.recentlyHeardFrom;
+  if (!now.includes(from)) state.recentlyHeardFrom = [[...now, from], before];
   if (message.kind === 'transaction') return addIfUndecided(state, message.request);
   if (message.kind === 'commit') return catchUp(state, message.log, out);
   for (const signed of signedIn(message)) logMessage(state, signed);
@@ -122,11 +122,11 @@ export const tendermintProtocol: Protocol<TendermintTypes> = {
       wallets: config.wallets.initial(),
       replies: new Map(),
       mempool: new Map(),
-      asked: new Set(),
-      pending: [],
-      early: [],
-      scheduled: [],
-      heard: [config.replicas, []],
+      awaitingReply: new Set(),
+      messagesToSelf: [],
+      nextHeightMessages: [],
+      scheduledTimeouts: [],
+      recentlyHeardFrom: [config.replicas, []],
     };
     for (const record of journal) {
       if (record.kind === 'decided') applyDecision(state, record.decision);
@@ -141,7 +141,7 @@ export const tendermintProtocol: Protocol<TendermintTypes> = {
     wallets: state.config.wallets.clone(state.wallets),
     replies: new Map(state.replies),
     mempool: new Map(state.mempool),
-    asked: new Set(state.asked),
+    awaitingReply: new Set(state.awaitingReply),
   }),
   bytes: (message) =>
     HEADER_BYTES * Math.max(1, signedIn(message).length) +

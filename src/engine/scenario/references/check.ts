@@ -111,7 +111,7 @@ function checkPaths(scenario: Scenario, names: ScenarioIds): ValidationFailure |
 function checkInvariants({ invariants = [], strategies = {} }: Scenario): ValidationFailure | null {
   const guarantors = new Set<string>([...SERVICE_MODES, ...Object.keys(strategies)]);
   for (const [index, { promisedIn }] of invariants.entries()) {
-    const unknownAt = promisedIn.findIndex((rule) => !guarantors.has(rule));
+    const unknownAt = promisedIn.findIndex((guarantor) => !guarantors.has(guarantor));
     if (unknownAt < 0) continue;
     return unknown('mode', promisedIn[unknownAt]!, `invariants.${index}.promisedIn.${unknownAt}`);
   }

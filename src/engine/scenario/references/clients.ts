@@ -146,8 +146,9 @@ function checkCrowdSize(
   { initial }: ServiceSettings,
   clients: readonly ClientSettings[],
 ): ValidationFailure | null {
-  const room = LIMITS.clients - clients.length;
-  if (crowd.size > room) return refused('too-large', 'crowd.size', { limit: room, of: 'here' });
+  const maxCrowdSize = LIMITS.clients - clients.length;
+  if (crowd.size > maxCrowdSize)
+    return refused('too-large', 'crowd.size', { limit: maxCrowdSize, of: 'here' });
   const wallets = crowdWallets(crowd);
   const others = Object.keys(initial).filter((key) => !wallets.includes(key)).length;
   if (others + wallets.length > LIMITS.keys) {

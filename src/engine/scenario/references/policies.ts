@@ -51,9 +51,9 @@ function checkRule(rule: PolicyRule, hosts: readonly string[], path: string) {
   const { silent, silentAfter } = rule.when ?? {};
   const lists = { hosts: rule.hosts, members: rule.members, 'when.silent': silent };
   for (const [field, ids] of Object.entries(lists)) {
-    const strange =
+    const unknownId =
       Array.isArray(ids) && checkIds(ids, new Set(hosts), 'service-host', `${path}.${field}`);
-    if (strange) return strange;
+    if (unknownId) return unknownId;
   }
   if (typeof silent === 'number' && silent >= hosts.length) {
     const parameters = { expected: `<=${hosts.length - 1}`, received: silent };

@@ -30,8 +30,8 @@ const RECORDS: readonly ProtocolRecord[] = Object.values(PROTOCOLS);
 export function checkServices(scenario: Scenario, known: ScenarioIds): ValidationFailure | null {
   for (const service of resolveServices(scenario)) {
     const path = `services.${service.id}`;
-    const strange = checkIds(service.hosts, known.hosts, 'host', `${path}.hosts`);
-    if (strange) return strange;
+    const unknownId = checkIds(service.hosts, known.hosts, 'host', `${path}.hosts`);
+    if (unknownId) return unknownId;
     const names = Object.keys(service.initial);
     const group = Object.keys(service.settings.keys ?? {}).find(
       (prefix) => !names.some((key) => key.startsWith(prefix)),
@@ -55,8 +55,12 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
       const problem = check(protocolSetup(service, scenario, { protocol: name, kindOf }), path);
       if (problem) return problem;
     }
-    const unfit = checkPolicy(service.settings, protocolSetup(service, scenario, { kindOf }), path);
-    if (unfit) return unfit;
+    const failure = checkPolicy(
+      service.settings,
+      protocolSetup(service, scenario, { kindOf }),
+      path,
+    );
+    if (failure) return failure;
   }
   return null;
 }

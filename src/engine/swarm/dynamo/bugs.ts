@@ -6,16 +6,16 @@ import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 import type { Profile } from '../profile.ts';
 
-const dynamo = (name: DynamoBug, promise: string, aim: BugProfileOverrides = {}): Bug => ({
+const dynamo = (name: DynamoBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
   name,
   protocol: 'dynamo',
-  promise,
+  promise: property,
   profile: {
     ...DEFAULT_PROFILE,
     switches: 0,
     modes: ['tunable'],
-    ...aim,
-    dynamo: { ...aim.dynamo, bug: name },
+    ...overrides,
+    dynamo: { ...overrides.dynamo, bug: name },
   },
 });
 

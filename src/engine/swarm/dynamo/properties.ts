@@ -165,7 +165,9 @@ const quorumsMeet = (conditions: SwarmConditions): boolean =>
 
 const canBeMet = (conditions: SwarmConditions): boolean => {
   const { writes, reads } = quorumsOf(conditions);
-  return [...writes, ...reads].flat().every(({ need, of }) => need <= of);
+  return [...writes, ...reads]
+    .flat()
+    .every(({ requiredCount, replicaCount }) => requiredCount <= replicaCount);
 };
 
 /**

@@ -5,16 +5,16 @@ import { CALM, SLOW_DISK } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 
-const raft = (name: RaftBug, promise: string, aim: BugProfileOverrides = {}): Bug => ({
+const raft = (name: RaftBug, property: string, overrides: BugProfileOverrides = {}): Bug => ({
   name,
   protocol: 'raft',
-  promise,
+  promise: property,
   profile: {
     ...DEFAULT_PROFILE,
     switches: 0,
     modes: ['cp'],
-    ...aim,
-    raft: { ...aim.raft, bug: name },
+    ...overrides,
+    raft: { ...overrides.raft, bug: name },
   },
 });
 

@@ -23,12 +23,12 @@ interface ReplicaSnapshot {
   /** The replica's log when it was last observed, for finding the entries that have changed since. */
   log: Log;
   /** The term in which the replica was leader when last observed; 0 if it was not leader. */
-  leading: number;
+  leaderTerm: number;
   commitIndex: number;
   lastApplied: number;
 }
 
-const UNSEEN: ReplicaSnapshot = { log: createLog(), leading: 0, commitIndex: 0, lastApplied: 0 };
+const UNSEEN: ReplicaSnapshot = { log: createLog(), leaderTerm: 0, commitIndex: 0, lastApplied: 0 };
 
 function same(a: RaftEntry | undefined, b: RaftEntry | undefined): boolean {
   if (a === b) return true;
@@ -46,45 +46,45 @@ export class RaftInvariants {
   readonly broken: RaftInvariantViolation[] = [];
   /** Number of observations made, so that tests can rule out a vacuous pass. */
   steps = 0;
-  private readonly leaders = new Map<number, ReplicaId>();
+  private readonly leaderByTerm = new Map<number, ReplicaId>();
   /** The first entry seen at each (index, term), with the term of its predecessor. */
-  private readonly placed = new Map<number, { entry: RaftEntry; before: number }>();
+  private readonly firstSeenEntries = new Map<number, { entry: RaftEntry; previousTerm: number }>();
   /** By log index: the entry, and the term of the leader that committed it. */
   private readonly committed: { entry: RaftEntry; inTerm: number }[] = [];
   /** By log index: the first entry that any replica applied there. */
   readonly applied: RaftEntry[] = [];
-  private readonly seen = new Map<ReplicaId, ReplicaSnapshot>();
+  private readonly lastSnapshots = new Map<ReplicaId, ReplicaSnapshot>();
   /** Current leaders. Their logs must contain every entry committed in an earlier term. */
-  private readonly inOffice = new Map<ReplicaId, RaftState>();
+  private readonly currentLeaders = new Map<ReplicaId, RaftState>();
 
   clone(): RaftInvariants {
     const copy = new RaftInvariants();
     copy.broken.push(...this.broken);
     copy.steps = this.steps;
-    for (const [term, id] of this.leaders) copy.leaders.set(term, id);
-    for (const [key, place] of this.placed) copy.placed.set(key, place);
+    for (const [term, id] of this.leaderByTerm) copy.leaderByTerm.set(term, id);
+    for (const [key, place] of this.firstSeenEntries) copy.firstSeenEntries.set(key, place);
     copy.committed.push(...this.committed);
     copy.applied.push(...this.applied);
-    for (const [id, seen] of this.seen) copy.seen.set(id, { ...seen });
+    for (const [id, seen] of this.lastSnapshots) copy.lastSnapshots.set(id, { ...seen });
     return copy;
   }
 
   observe(replica: ReplicaId, state: RaftState): void {
     this.steps++;
-    const before = this.seen.get(replica) ?? UNSEEN;
-    const leading = state.role.kind === 'leader' ? state.term : 0;
-    this.checkLog(replica, state, before, leading);
-    if (leading > 0) {
-      this.inOffice.set(replica, state);
-      if (before.leading !== leading) this.checkElected(replica, state);
+    const before = this.lastSnapshots.get(replica) ?? UNSEEN;
+    const leaderTerm = state.role.kind === 'leader' ? state.term : 0;
+    this.checkLog(replica, state, before, leaderTerm);
+    if (leaderTerm > 0) {
+      this.currentLeaders.set(replica, state);
+      if (before.leaderTerm !== leaderTerm) this.checkElected(replica, state);
     } else {
-      this.inOffice.delete(replica);
+      this.currentLeaders.delete(replica);
     }
     this.checkCommitted(state, before);
     this.checkApplied(replica, state, before);
-    this.seen.set(replica, {
-      log: this.touched(state, before.log) ? cloneLog(state.log) : before.log,
-      leading,
+    this.lastSnapshots.set(replica, {
+      log: this.hasLogChanged(state, before.log) ? cloneLog(state.log) : before.log,
+      leaderTerm,
       commitIndex: state.commitIndex,
       lastApplied: state.lastApplied,
     });
@@ -92,13 +92,19 @@ export class RaftInvariants {
 
   /** Call when a replica loses its volatile state and will reapply its log from the start. */
   forget(replica: ReplicaId): void {
-    this.seen.delete(replica);
-    this.inOffice.delete(replica);
+    this.lastSnapshots.delete(replica);
+    this.currentLeaders.delete(replica);
   }
 
   /** Call on a mode switch, because Raft starts again from empty logs and the first term. */
   beginAnew(): void {
-    for (const known of [this.leaders, this.placed, this.seen, this.inOffice]) known.clear();
+    for (const known of [
+      this.leaderByTerm,
+      this.firstSeenEntries,
+      this.lastSnapshots,
+      this.currentLeaders,
+    ])
+      known.clear();
     this.committed.length = 0;
     this.applied.length = 0;
   }
@@ -112,13 +118,13 @@ export class RaftInvariants {
     this.broken.push({ invariant, replica, index, term });
   }
 
-  private touched(state: RaftState, log: Log): boolean {
+  private hasLogChanged(state: RaftState, log: Log): boolean {
     const last = lastIndex(state.log);
     return log.length !== state.log.length || entryAt(log, last) !== entryAt(state.log, last);
   }
 
   /** The first index at which `log` differs from `before`. Compacted entries are committed, so they are skipped. */
-  private firstTouched({ log }: RaftState, before: Log): number {
+  private firstChangedIndex({ log }: RaftState, before: Log): number {
     const first = Math.max(log.first, before.first);
     let index = Math.max(first, Math.min(before.length, log.length));
     while (index > first && entryAt(before, index - 1) !== entryAt(log, index - 1)) index--;
@@ -131,9 +137,9 @@ export class RaftInvariants {
     before: ReplicaSnapshot,
     leading: number,
   ): void {
-    if (!this.touched(state, before.log)) return;
-    const first = this.firstTouched(state, before.log);
-    if (leading > 0 && before.leading === leading && first < before.log.length) {
+    if (!this.hasLogChanged(state, before.log)) return;
+    const first = this.firstChangedIndex(state, before.log);
+    if (leading > 0 && before.leaderTerm === leading && first < before.log.length) {
       this.report('Leader Append-Only', replica, first, leading);
     }
     // Checks Log Matching by induction: entries with the same index and term must be equal, and the entries just before
@@ -143,17 +149,18 @@ export class RaftInvariants {
       // After a snapshot, the log's first entry has no predecessor to compare.
       if (index > 0 && index === state.log.first) continue;
       const previous = termAt(state.log, index - 1);
-      const place = this.placed.get(keyOf(index, entry.term));
-      if (!place) this.placed.set(keyOf(index, entry.term), { entry, before: previous });
-      else if (!same(place.entry, entry) || place.before !== previous) {
+      const place = this.firstSeenEntries.get(keyOf(index, entry.term));
+      if (!place)
+        this.firstSeenEntries.set(keyOf(index, entry.term), { entry, previousTerm: previous });
+      else if (!same(place.entry, entry) || place.previousTerm !== previous) {
         this.report('Log Matching', replica, index, entry.term);
       }
     }
   }
 
   private checkElected(replica: ReplicaId, state: RaftState): void {
-    const other = this.leaders.get(state.term);
-    if (other === undefined) this.leaders.set(state.term, replica);
+    const other = this.leaderByTerm.get(state.term);
+    if (other === undefined) this.leaderByTerm.set(state.term, replica);
     else if (other !== replica) this.report('Election Safety', replica, 0, state.term);
     this.committed.forEach(({ entry, inTerm }, index) => {
       if (inTerm < state.term && !holds(state.log, index, entry)) {
@@ -167,7 +174,7 @@ export class RaftInvariants {
       const entry = entryAt(state.log, index);
       if (!entry) continue;
       this.committed[index] ??= { entry, inTerm: state.term };
-      for (const [leader, { term, log }] of this.inOffice) {
+      for (const [leader, { term, log }] of this.currentLeaders) {
         if (term > state.term && !holds(log, index, entry)) {
           this.report('Leader Completeness', leader, index, term);
         }

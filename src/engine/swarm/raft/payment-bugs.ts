@@ -20,14 +20,14 @@ export const PAYMENT_PROFILE = {
 const payments = (
   name: LedgerBug,
   kind: 'payments' | 'account',
-  promise: string,
-  aim: BugProfileOverrides = {},
+  property: string,
+  overrides: BugProfileOverrides = {},
 ): Bug => ({
   name,
   kind,
   protocol: 'raft',
-  promise,
-  profile: { ...PAYMENT_PROFILE, ...aim, raft: { ...aim.raft, bug: name } },
+  promise: property,
+  profile: { ...PAYMENT_PROFILE, ...overrides, raft: { ...overrides.raft, bug: name } },
 });
 
 export const PAYMENT_BUG_CASES: readonly Bug[] = [

@@ -3,15 +3,15 @@ import { CALM } from '../bug.ts';
 import type { Bug, BugProfileOverrides } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
 
-const tendermint = (name: TendermintBug, aim: BugProfileOverrides): Bug => ({
+const tendermint = (name: TendermintBug, overrides: BugProfileOverrides): Bug => ({
   name,
   protocol: 'tendermint',
   promise: 'one-block-a-height',
   profile: {
     ...DEFAULT_PROFILE,
     modes: ['bft'],
-    ...aim,
-    tendermint: { ...aim.tendermint, bug: name },
+    ...overrides,
+    tendermint: { ...overrides.tendermint, bug: name },
   },
 });
 

@@ -8,7 +8,7 @@ export function drawTendermint(dice: Dice, hosts: readonly string[]): Tendermint
   const left = [...hosts];
   const byzantine = Array.from(
     { length: dice.chance(80) ? f : dice.between(0, f) },
-    () => left.splice(dice.below(left.length), 1)[0]!,
+    () => left.splice(dice.integerBelow(left.length), 1)[0]!,
   );
   // 20 ms is deliberately shorter than many rounds, so that replicas often time out and end up in different rounds.
   const timeout = dice.oneOf([20_000, 100_000, 300_000]);

@@ -51,13 +51,13 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const recall = ({ rows }: GridPlan): Seeds[][] =>
-    rows.map(({ run, failures }) => {
+    rows.map(({ run, interventionsByColumn }) => {
       const key = JSON.stringify(run);
       const row = remembered.get(key) ?? new Map<string, Seeds>();
       remembered.delete(key);
       remembered.set(key, row);
       if (remembered.size > ROWS_REMEMBERED) remembered.delete(remembered.keys().next().value!);
-      return failures.map((failure) => {
+      return interventionsByColumn.map((failure) => {
         const name = JSON.stringify(failure);
         return row.get(name) ?? row.set(name, []).get(name)!;
       });
@@ -90,13 +90,13 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
   const measure = (plan: GridPlan): void => {
     figures = recall(plan);
     const work = Array.from({ length: seeds }, (_, i) =>
-      plan.rows.flatMap(({ run, failures }, row) => {
-        const missing = failures.flatMap((__, column) =>
+      plan.rows.flatMap(({ run, interventionsByColumn }, row) => {
+        const missing = interventionsByColumn.flatMap((__, column) =>
           figures[row]![column]![i] ? [] : [column],
         );
         const task = gridTask(
           plan,
-          { run, failures: missing.map((column) => failures[column]!) },
+          { run, interventionsByColumn: missing.map((column) => interventionsByColumn[column]!) },
           i + 1,
         );
         return missing.length > 0

@@ -20,9 +20,10 @@ export function lanesOf(requests: readonly ListedRequest[]): Lane[] {
     requests.filter(({ record }) => record?.byHand).map(({ client }) => client),
   );
   const lanes = new Map<string, Lane & { clients: number[]; bars: number[] }>();
-  for (const [index, { client, place, side }] of requests.entries()) {
-    const key = [side, place, isCrowded && !byHand.has(client) ? '' : client].join();
-    if (!lanes.has(key)) lanes.set(key, { key, place, side, clients: [], bars: [] });
+  for (const [index, { client, siteIndex, sideId }] of requests.entries()) {
+    const key = [sideId, siteIndex, isCrowded && !byHand.has(client) ? '' : client].join();
+    if (!lanes.has(key))
+      lanes.set(key, { key, place: siteIndex, side: sideId, clients: [], bars: [] });
     const { clients, bars } = lanes.get(key)!;
     if (!clients.includes(client)) clients.push(client);
     bars.push(index);

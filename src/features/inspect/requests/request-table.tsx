@@ -87,7 +87,7 @@ export function RequestTable({
                 <RequestCells
                   proofText={proofText}
                   request={one}
-                  colour={colours[one.side ?? -1]}
+                  colour={colours[one.sideId ?? -1]}
                 />
               </tr>
             )

@@ -11,15 +11,15 @@ import { inspectStoreOf } from '../state.ts';
 /** The checker starts afresh after a violation, so not every anomaly has its own. One about the same write is next best. */
 function violationOf(
   { violations }: RunSummary,
-  { violation, lost, missed, record }: JudgedRequest,
+  { violation, lostWrite, missedWrite, record }: JudgedRequest,
 ): FoundViolation | undefined {
-  const write = lost?.version ?? missed?.id;
+  const write = lostWrite?.version ?? missedWrite?.id;
   if (violation || write === undefined) return violation;
   return (
     violations.find(({ cause }) => cause.missed === write) ??
     violations.find(({ operations }) => operations.includes(write)) ??
     violations.find(
-      ({ operations }) => !lost && record?.seen && operations.includes(record.seen.id),
+      ({ operations }) => !lostWrite && record?.seen && operations.includes(record.seen.id),
     )
   );
 }
@@ -34,13 +34,13 @@ export function useExplained() {
     slice,
     useApp((state) => state.showWholeRun),
   );
-  const hasHappened = ({ lost, record }: JudgedRequest) =>
-    (lost?.at ?? record?.finishedAt ?? 0) <= slice.time;
+  const hasHappened = ({ lostWrite, record }: JudgedRequest) =>
+    (lostWrite?.at ?? record?.finishedAt ?? 0) <= slice.time;
   const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
   const violation = request ? violationOf(slice, request) : leadingViolation(slice, outcomes);
   const lost = request
-    ? request.lost
-    : (outcomes.example?.lost ??
+    ? request.lostWrite
+    : (outcomes.example?.lostWrite ??
       (outcomes.lostWrite > 0
         ? slice.lostWrites.find(({ version }) => violation?.operations.includes(version))
         : undefined));

@@ -24,21 +24,29 @@ function levelData(
   standing: Standing,
   row: readonly CellSummary[],
 ) {
-  const { level, struck, downHours, cityHours, writeP99, capacity, soleHolders } = standing;
+  const {
+    level,
+    ruledOutBecause,
+    downHours,
+    downHoursByCity,
+    writeP99,
+    maxRequestsPerSecond,
+    sitesWithUnreplicatedWrites,
+  } = standing;
   return {
     level,
-    struck,
+    struck: ruledOutBecause,
     unansweredHours: downHours.value,
     unansweredHoursRange: rangeOf(downHours),
-    cityHours: cityHours.map((hours, i) => ({ site: decision.sites[i]!.id, hours })),
+    cityHours: downHoursByCity.map((hours, i) => ({ site: decision.sites[i]!.id, hours })),
     writeP99Ms: finite(writeP99),
-    ceiling: { requests: capacity, writes: capacity / 2 },
+    ceiling: { requests: maxRequestsPerSecond, writes: maxRequestsPerSecond / 2 },
     siteLoss: row.flatMap(({ recovery, destroyedWrites }, i) => {
       if (!recovery) return [];
-      const site = columns[i]!.sites[0]!;
+      const site = columns[i]!.affectedSites[0]!;
       return {
         site: decision.sites[site]!.id,
-        durable: !soleHolders.includes(site),
+        durable: !sitesWithUnreplicatedWrites.includes(site),
         destroyedWrites,
         rpoMs: recovery.rpoMs,
         rtoMs: finite(recovery.rtoMs),
@@ -47,13 +55,13 @@ function levelData(
   };
 }
 
-const extraSiteData = ({ plan, row, standing, cost, saving }: ExtraSite) => ({
+const extraSiteData = ({ plan, row, standing, yearlyCost, yearlySaving }: ExtraSite) => ({
   site: plan.decision.sites.at(-1),
   roundTripsMs: plan.decision.roundTripsMs.at(-1),
   runs: row[0]!.runs,
-  cost,
-  saving: saving.value,
-  savingRange: rangeOf(saving),
+  cost: yearlyCost,
+  saving: yearlySaving.value,
+  savingRange: rangeOf(yearlySaving),
   ...levelData(plan, standing, row),
 });
 
@@ -62,7 +70,7 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
   const years = yearCostsOf(
     plan,
     cells,
-    (recommendation.chosen ?? recommendation.nearest[0]!).level,
+    (recommendation.chosen ?? recommendation.leastUnsafe[0]!).level,
   );
   const { decision, rows, columns, leaderSite } = plan;
   return {
@@ -78,7 +86,7 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly WordedNot
     })),
     leader: decision.sites[leaderSite]!.id,
     recommended: recommendation.chosen?.level ?? null,
-    nearest: recommendation.nearest.map(({ level }) => level),
+    nearest: recommendation.leastUnsafe.map(({ level }) => level),
     levels: recommendation.standings.map((one, row) => levelData(plan, one, cells[row]!)),
     rupees: years.map((year) => ({
       ...year,

@@ -14,13 +14,13 @@ export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportE
   const { level, safe, available, quick } = text.steps;
   const { standings, chosen } = outcome.recommendation;
   const rows = stepRows(text, outcome).map(([name, ...steps], i) => {
-    const { struck } = standings[i]!;
+    const { ruledOutBecause } = standings[i]!;
     const isChosen = standings[i] === chosen;
-    const tag = struck ? 's' : isChosen ? 'b' : 'span';
+    const tag = ruledOutBecause ? 's' : isChosen ? 'b' : 'span';
     const cells = steps.map((step, n) =>
       el(
-        isChosen ? 'td.good' : struck && n === 0 ? 'td.bad' : 'td',
-        n > 0 && struck ? el('s', step) : step,
+        isChosen ? 'td.good' : ruledOutBecause && n === 0 ? 'td.bad' : 'td',
+        n > 0 && ruledOutBecause ? el('s', step) : step,
       ),
     );
     return [el(tag, name), ...cells];
@@ -31,8 +31,8 @@ export function stepsTable(text: DecideMessages, outcome: MeasuredGrid): ReportE
 /** Tabulates each consistency level's yearly cost, and compares it with the recommended level's. */
 export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }: MeasuredGrid) {
   const { rupees } = text;
-  const { chosen, nearest, standings } = recommendation;
-  const years = yearCostsOf(plan, cells, (chosen ?? nearest[0]!).level);
+  const { chosen, leastUnsafe, standings } = recommendation;
+  const years = yearCostsOf(plan, cells, (chosen ?? leastUnsafe[0]!).level);
   const parts = ['refused', 'lost', 'late'] as const;
   const comparisons = years.flatMap(({ level, ranking, breakEven }, i) => {
     const name = decisionLevelName(text, level);
@@ -48,7 +48,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
           more: breakEven.more === (ranking === 'dearer'),
           hours: text.hours({ hours: [...new Set(breakEven.range.map(rough))].join('–') }),
         }),
-      standings[i]!.struck
+      standings[i]!.ruledOutBecause
         ? rupees.struck({ level: name })
         : ranking === 'cheaper' && rupees.notAStep,
     ]
@@ -84,10 +84,17 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
 }
 
 /** Says how the runs' traffic relates to the user's. */
-export function trafficText(text: DecideMessages, { rate, keys, keyRateRatio }: GridPlan): string {
-  const sample = text.report.traffic({ rate: count(rate), keys, keyRate: rough(rate / keys) });
+export function trafficText(
+  text: DecideMessages,
+  { requestsPerSecond, keyCount, keyRateRatio }: GridPlan,
+): string {
+  const sample = text.report.traffic({
+    rate: count(requestsPerSecond),
+    keys: keyCount,
+    keyRate: rough(requestsPerSecond / keyCount),
+  });
   if (keyRateRatio === 1) return sample;
-  return `${sample} ${text.report.otherKeyRate({ keyRate: rough((keyRateRatio * rate) / keys), more: keyRateRatio > 1 })}`;
+  return `${sample} ${text.report.otherKeyRate({ keyRate: rough((keyRateRatio * requestsPerSecond) / keyCount), more: keyRateRatio > 1 })}`;
 }
 
 /** For each consistency level, the load test results measured so far. */
@@ -99,29 +106,29 @@ export function loadLines(
   points: LoadPoints,
   isDone = true,
 ) {
-  const { load: says } = text;
+  const { load: messages } = text;
   const rows = levels.map((level, i) => {
     const { top, isReached } = ceilingOf(points[i] ?? []);
     if (!top)
       return [
         decisionLevelName(text, level),
-        isReached ? says.none : isDone ? says.unmeasured : '…',
+        isReached ? messages.none : isDone ? messages.unmeasured : '…',
         '–',
         '–',
       ];
     const rate = count(top.offered);
     return [
       decisionLevelName(text, level),
-      isReached ? rate : isDone ? says.atLeast({ rate }) : `${rate}…`,
+      isReached ? rate : isDone ? messages.atLeast({ rate }) : `${rate}…`,
       latencyText(text, top.p99),
       `${siteName(text, sites[top.site]!.id)} ${top.replica} (${flooredPercent(Math.round(top.busy * 100) / 100)})`,
     ];
   });
-  return { head: [text.steps.level, says.ceiling, says.p99, says.busiest], rows };
+  return { head: [text.steps.level, messages.ceiling, messages.p99, messages.busiest], rows };
 }
 
-export const priceSource = ({ rupees: says }: DecideMessages, name: string, isUsual: boolean) =>
-  name === 'latePenalty' && isUsual ? says.rbi : says.assumed;
+export const priceSource = ({ rupees: messages }: DecideMessages, name: string, isUsual: boolean) =>
+  name === 'latePenalty' && isUsual ? messages.rbi : messages.assumed;
 
 export const priceLines = (text: DecideMessages, { prices }: DecisionInput) =>
   (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => ({

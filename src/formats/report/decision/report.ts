@@ -26,7 +26,7 @@ export interface ReportExtras {
   readonly date: Date;
   readonly warnings: readonly WordedNote[];
   /** The inputs of the consistency level comparison, encoded for a URL query parameter. */
-  readonly encoded: string;
+  readonly encodedDecision: string;
   readonly load: LoadPoints | null;
 }
 
@@ -65,7 +65,7 @@ export function decisionReport(
 ): Report {
   const { plan, runs } = outcome;
   const { decision } = plan;
-  const { report: says, answers } = text;
+  const { report: messages, answers } = text;
   const names = decision.sites.map(({ id }) => siteName(text, id));
   const { headline, why, details } = recommendationText(text, outcome);
   const year = rupeeLines(text, outcome);
@@ -103,7 +103,7 @@ export function decisionReport(
           [names[i], [replicas, rate, ...decision.roundTripsMs[i]!].map(String)].flat(),
         ),
       ),
-      el('p.note', [says.roundTrips, ...notes(false)].join(' ')),
+      el('p.note', [messages.roundTrips, ...notes(false)].join(' ')),
     ),
     section(
       text.rupees.title,
@@ -119,23 +119,26 @@ export function decisionReport(
       ),
     el(
       'div.columns',
-      section(says.assumptions, bullets([says.run, trafficText(text, plan), says.failures])),
-      section(says.leftOut, bullets(says.limits)),
+      section(
+        messages.assumptions,
+        bullets([messages.run, trafficText(text, plan), messages.failures]),
+      ),
+      section(messages.leftOut, bullets(messages.limits)),
     ),
     section(
-      says.repeat,
+      messages.repeat,
       el(
         'code',
-        `cap-local decide decide=${extras.encoded} --runs ${runs}${load ? ' --load' : ''} --html`,
+        `cap-local decide decide=${extras.encodedDecision} --runs ${runs}${load ? ' --load' : ''} --html`,
       ),
     ),
   ];
   return {
     language: extras.language,
-    title: says.title,
+    title: messages.title,
     subtitle: subtitleOf(text, decision),
     // Let the browser place page breaks, because the table's length varies with the number of data centres.
     pages: [[el('div.dense', first, second)]],
-    footer: says.footer,
+    footer: messages.footer,
   };
 }

@@ -10,19 +10,19 @@ import type { MeasuredGrid, WordedNote } from './text.ts';
 export function siteLossText(
   text: DecideMessages,
   plan: GridPlan,
-  { soleHolders }: Standing,
+  { sitesWithUnreplicatedWrites }: Standing,
   row: readonly CellSummary[],
 ): string {
   const losses = row.flatMap(({ recovery }, i) =>
-    recovery ? { ...recovery, site: plan.columns[i]!.sites[0]! } : [],
+    recovery ? { ...recovery, site: plan.columns[i]!.affectedSites[0]! } : [],
   );
   const names = (sites: readonly number[]) => siteNames(text, plan, sites);
   const fatal = losses.filter(({ rtoMs }) => rtoMs === Infinity).map(({ site }) => site);
   const longest = (figure: 'rpoMs' | 'rtoMs') => Math.max(...losses.map((one) => one[figure]));
   const data =
-    soleHolders.length > 0
+    sitesWithUnreplicatedWrites.length > 0
       ? text.siteLoss.loses({
-          names: names(soleHolders),
+          names: names(sitesWithUnreplicatedWrites),
           rpo: recoveryTime(text, longest('rpoMs')),
         })
       : text.siteLoss.keeps;
@@ -43,25 +43,30 @@ export const witnessPreventsLoss = ({
   recommendation: { chosen },
   extraSite,
 }: MeasuredGrid): boolean =>
-  Boolean(chosen?.soleHolders.length) && extraSite?.standing.soleHolders.length === 0;
+  Boolean(chosen?.sitesWithUnreplicatedWrites.length) &&
+  extraSite?.standing.sitesWithUnreplicatedWrites.length === 0;
 
 /** A warning for each level that is recommended, or ruled out, with writes that one data centre alone confirms. */
 export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): WordedNote[] =>
   recommendation.standings
     .filter(
       (one) =>
-        one.struck === 'site-loss' || (one === recommendation.chosen && one.soleHolders.length > 0),
+        one.ruledOutBecause === 'site-loss' ||
+        (one === recommendation.chosen && one.sitesWithUnreplicatedWrites.length > 0),
     )
-    .map(({ level, soleHolders }) => ({
+    .map(({ level, sitesWithUnreplicatedWrites }) => ({
       kind: 'site-loss',
-      parameters: { level, names: soleHolders.map((i) => plan.decision.sites[i]!.id).join(', ') },
+      parameters: {
+        level,
+        names: sitesWithUnreplicatedWrites.map((i) => plan.decision.sites[i]!.id).join(', '),
+      },
     }));
 
 export function extraSiteText(text: DecideMessages, outcome: MeasuredGrid) {
   const { plan: today, extraSite, recommendation } = outcome;
   const { chosen } = recommendation;
   if (!extraSite || !chosen) return null;
-  const { plan, row, standing, cost, saving } = extraSite;
+  const { plan, row, standing, yearlyCost, yearlySaving } = extraSite;
   const { sites, roundTripsMs, data } = plan.decision;
   const witness = sites.at(-1)!;
   const trips = roundTripsMs.at(-1)!.slice(0, -1);
@@ -69,22 +74,33 @@ export function extraSiteText(text: DecideMessages, outcome: MeasuredGrid) {
     latencyText(text, ms),
   );
   const { extra } = text;
-  const range = text.range({ from: roughRupees(saving.low), to: roughRupees(saving.high) });
-  const site = { replicas: witness.replicas, cost: rupees(cost) };
-  const loss = { low: Math.abs(saving.high), value: -saving.value, high: -saving.low };
+  const range = text.range({
+    from: roughRupees(yearlySaving.low),
+    to: roughRupees(yearlySaving.high),
+  });
+  const site = { replicas: witness.replicas, cost: rupees(yearlyCost) };
+  const loss = {
+    low: Math.abs(yearlySaving.high),
+    value: -yearlySaving.value,
+    high: -yearlySaving.low,
+  };
   const level = decisionLevelName(text, chosen.level);
   const payback =
-    saving.low > cost ? extra.pays : saving.high < cost ? extra.doesNotPay : extra.unclear;
+    yearlySaving.low > yearlyCost
+      ? extra.pays
+      : yearlySaving.high < yearlyCost
+        ? extra.doesNotPay
+        : extra.unclear;
   const [result = '', note = ''] = [
     [
-      saving.high <= 0 && Math.round(saving.value) < 0
+      yearlySaving.high <= 0 && Math.round(yearlySaving.value) < 0
         ? extra.addsLoss({ ...site, loss: rupeeEstimate(text, loss) })
         : extra.money({
             ...site,
             saving:
-              saving.low < 0 && saving.high > 0
+              yearlySaving.low < 0 && yearlySaving.high > 0
                 ? extra.noSaving({ range })
-                : rupeeEstimate(text, saving),
+                : rupeeEstimate(text, yearlySaving),
           }),
       chosen.level.startsWith('LOCAL_') ? extra.unused({ level }) : payback,
       witnessPreventsLoss(outcome) && extra.unpriced,

@@ -69,7 +69,7 @@ export function columnName(
   { sites }: DecisionInput,
   column: GridColumn,
 ): string {
-  const [a = '', b = ''] = column.sites.map((site) => siteName(text, sites[site]!.id));
+  const [a = '', b = ''] = column.affectedSites.map((site) => siteName(text, sites[site]!.id));
   return text.failures[column.kind]({ a, b });
 }
 

@@ -37,10 +37,10 @@ function shortfallText(text: DecideMessages, outcome: MeasuredGrid, standing: St
     return text.steps['over-capacity']({
       // Rounding must not lift the ceiling above the rate that exceeds it.
       ceiling:
-        twoFigures(standing.capacity) < totalRateOf(plan.decision)
-          ? rough(standing.capacity)
-          : count(Math.floor(standing.capacity)),
-      writes: rough(standing.capacity / 2),
+        twoFigures(standing.maxRequestsPerSecond) < totalRateOf(plan.decision)
+          ? rough(standing.maxRequestsPerSecond)
+          : count(Math.floor(standing.maxRequestsPerSecond)),
+      writes: rough(standing.maxRequestsPerSecond / 2),
       rate: count(totalRateOf(plan.decision)),
     });
   const { sites, worstSite } = rowOf(outcome, standing)[0]!;
@@ -53,20 +53,27 @@ function shortfallText(text: DecideMessages, outcome: MeasuredGrid, standing: St
 
 /** The result of step 1. */
 function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: Standing): string {
-  const { struck, runs, lostWrites, doubledWrites, soleHolders } = standing;
+  const { ruledOutBecause, runs, lostWrites, doubledWrites, sitesWithUnreplicatedWrites } =
+    standing;
   const found = {
     n: runs,
     lost: count(lostWrites),
     doubled: count(doubledWrites),
-    names: siteNames(text, outcome.plan, soleHolders),
+    names: siteNames(text, outcome.plan, sitesWithUnreplicatedWrites),
   };
-  if (!struck)
-    return soleHolders.length > 0 ? text.steps.unlessLost(found) : text.steps.guaranteed(found);
+  if (!ruledOutBecause)
+    return sitesWithUnreplicatedWrites.length > 0
+      ? text.steps.unlessLost(found)
+      : text.steps.guaranteed(found);
   // A level that answers too little to have conflicts earns no credit for having none.
-  if (struck === 'not-guaranteed' && standing.shortfall === 'too-slow')
+  if (ruledOutBecause === 'not-guaranteed' && standing.shortfall === 'too-slow')
     return `${shortfallText(text, outcome, standing)}; ${text.steps.norGuaranteed}`;
-  if (struck === 'breaks' || struck === 'not-guaranteed' || struck === 'site-loss')
-    return text.steps[struck](found);
+  if (
+    ruledOutBecause === 'breaks' ||
+    ruledOutBecause === 'not-guaranteed' ||
+    ruledOutBecause === 'site-loss'
+  )
+    return text.steps[ruledOutBecause](found);
   return shortfallText(text, outcome, standing);
 }
 
@@ -90,11 +97,11 @@ export interface VerdictText {
 }
 
 function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
-  const { nearest, standings } = outcome.recommendation;
-  const reasons = new Set(standings.map(({ struck }) => struck));
+  const { leastUnsafe, standings } = outcome.recommendation;
+  const reasons = new Set(standings.map(({ ruledOutBecause }) => ruledOutBecause));
   const wasContended = standings.some((one) => {
-    const { misses, contendedMisses } = rowOf(outcome, one)[0]!;
-    return one.struck === 'too-slow' && contendedMisses > misses / 2;
+    const { unanswered, contendedUnanswered } = rowOf(outcome, one)[0]!;
+    return one.ruledOutBecause === 'too-slow' && contendedUnanswered > unanswered / 2;
   });
   const remedies = sentences(
     reasons.has('over-capacity') && text.verdict.tryMachines,
@@ -102,12 +109,12 @@ function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
     reasons.has('too-slow') && text.verdict.tryDeadline,
     !outcome.plan.decision.levels.includes('RAFT') && text.verdict.tryRaft,
   );
-  const levels = nearest.map(({ level }) => decisionLevelName(text, level));
+  const levels = leastUnsafe.map(({ level }) => decisionLevelName(text, level));
   return {
     headline: text.verdict.none,
     why: text.verdict.nearest({ levels: levels.join(', ') }),
     details: [
-      ...nearest.map((one, i) => [levels[i]!, fitText(text, outcome, one)] as const),
+      ...leastUnsafe.map((one, i) => [levels[i]!, fitText(text, outcome, one)] as const),
       [text.verdict.changesLabel, remedies],
     ],
   };
@@ -116,7 +123,7 @@ function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
 export function recommendationText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
   const { plan, recommendation } = outcome;
   const { verdict } = text;
-  const { chosen, standings, tied, rival, forgone } = recommendation;
+  const { chosen, standings, tied, closestRival, mostAvailableUnsafe } = recommendation;
   const { data, hours } = plan.decision;
   if (!chosen) return noFitText(text, outcome);
   const row = rowOf(outcome, chosen);
@@ -126,45 +133,46 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
     p99: writeP99Text(text, plan, writeP99),
   });
   const changes = sentences(
-    rival &&
+    closestRival &&
       verdict.rival({
-        level: decisionLevelName(text, rival.level),
-        failure: text.troubles[rival.kind],
-        more: rival.more,
-        hours: roughHours(text, rival.hours),
-        assumed: hoursText(text, hours[rival.kind]),
+        level: decisionLevelName(text, closestRival.level),
+        failure: text.troubles[closestRival.kind],
+        more: closestRival.more,
+        hours: roughHours(text, closestRival.hours),
+        assumed: hoursText(text, hours[closestRival.kind]),
       }),
     data === 'merges' &&
       chosen.level !== 'RAFT' &&
       chosen.level !== 'SERIAL' &&
       verdict.ifNotMerged,
     data !== 'merges' &&
-      forgone &&
-      forgone.level !== 'LOCAL_SERIAL' &&
-      verdict.ifMerged(figures(forgone)),
+      mostAvailableUnsafe &&
+      mostAvailableUnsafe.level !== 'LOCAL_SERIAL' &&
+      verdict.ifMerged(figures(mostAvailableUnsafe)),
   );
-  const utilisation = totalRateOf(plan.decision) / chosen.capacity;
+  const utilisation = totalRateOf(plan.decision) / chosen.maxRequestsPerSecond;
   const costs = sentences(
     verdict.costs(figures(chosen)),
-    forgone && verdict.forgone(figures(forgone)),
+    mostAvailableUnsafe && verdict.forgone(figures(mostAvailableUnsafe)),
     row[0]!.availability < 0.99 &&
       verdict.missesAlways({ share: flooredPercent(row[0]!.availability) }),
     staleText(text, outcome, row),
     utilisation > NEAR_CEILING && verdict.nearCeiling({ percent: rough(100 * utilisation) }),
   );
-  const isOnly = standings.filter(({ struck }) => !struck).length === 1;
+  const isOnly = standings.filter(({ ruledOutBecause }) => !ruledOutBecause).length === 1;
   const levels = tied.map(({ level }) => decisionLevelName(text, level)).join(', ');
   const isQuickest = tied.every((one) => figures(one).p99 !== figures(chosen).p99);
   const tie = (isQuickest ? verdict.quickest : verdict.asQuick)({ levels });
   const durable = standings.filter(
-    ({ struck, soleHolders }) => !struck && soleHolders.length === 0,
+    ({ ruledOutBecause, sitesWithUnreplicatedWrites }) =>
+      !ruledOutBecause && sitesWithUnreplicatedWrites.length === 0,
   );
   const siteLoss = sentences(
     siteLossText(text, plan, chosen, row),
     witnessPreventsLoss(outcome) &&
       !outcome.extraSite?.standing.shortfall &&
       text.siteLoss.witnessKeeps,
-    chosen.soleHolders.length > 0 &&
+    chosen.sitesWithUnreplicatedWrites.length > 0 &&
       durable.length > 0 &&
       text.siteLoss.others({
         levels: durable.map(({ level }) => decisionLevelName(text, level)).join(', '),
@@ -185,7 +193,7 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
 export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][] =>
   outcome.recommendation.standings.map((one) => [
     decisionLevelName(text, one.level),
-    `${one.struck ? '✕' : one.soleHolders.length > 0 ? '!' : '✓'} ${fitText(text, outcome, one)}`,
+    `${one.ruledOutBecause ? '✕' : one.sitesWithUnreplicatedWrites.length > 0 ? '!' : '✓'} ${fitText(text, outcome, one)}`,
     hoursEstimate(text, one.downHours),
     writeP99Text(text, outcome.plan, one.writeP99),
   ]);
@@ -196,25 +204,28 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
   const { standings, chosen } = outcome.recommendation;
   const { hours, machine } = plan.decision;
   const assumed = TROUBLES.map((kind) => `${text.troubles[kind]}: ${hoursText(text, hours[kind])}`);
-  const calm = standings.flatMap(({ level, struck }, row) => {
+  const calm = standings.flatMap(({ level, ruledOutBecause }, row) => {
     const { sites, worstSite } = cells[row]![0]!;
-    const { requests, misses } = sites[worstSite]!;
-    if (struck || misses === 0) return [];
+    const { requests, unanswered } = sites[worstSite]!;
+    if (ruledOutBecause || unanswered === 0) return [];
     return text.steps.calm({
       level: decisionLevelName(text, level),
       name: siteNames(text, plan, [worstSite]),
-      missed: count(misses),
+      missed: count(unanswered),
       of: count(requests),
-      hours: hoursText(text, (misses / requests) * columnHoursOf(plan)[0]!),
+      hours: hoursText(text, (unanswered / requests) * columnHoursOf(plan)[0]!),
     });
   });
-  const cities = (chosen?.cityHours ?? []).flatMap((own, i) =>
+  const cities = (chosen?.downHoursByCity ?? []).flatMap((own, i) =>
     own === null ? [] : `${siteNames(text, plan, [i])} ${hoursText(text, own)}`,
   );
   // A level that does not finish its requests has no meaningful count of messages for one.
   const ceilings = standings
     .filter((_, row) => cells[row]![0]!.availability >= SERVED)
-    .map(({ level, capacity }) => `${decisionLevelName(text, level)} ${rough(capacity)}`);
+    .map(
+      ({ level, maxRequestsPerSecond }) =>
+        `${decisionLevelName(text, level)} ${rough(maxRequestsPerSecond)}`,
+    );
   return sentences(
     text.steps.hours({ hours: assumed.join('; ') }),
     chosen &&

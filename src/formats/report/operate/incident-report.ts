@@ -28,44 +28,45 @@ const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0');
 
 /** What happened, most important first. The first sentence is the headline. */
 function findingsOf(w: Wording, incident: Incident): string[] {
-  const { report } = w.says;
-  const { requests, wrong, overdue, late, stalls, kpis, recoveryPoint } = incident;
+  const { report } = w.messages;
+  const { requests, unansweredOrInconsistent, overdue, lateAnswers, stalls, kpis, recoveryPoint } =
+    incident;
   if (!hasImpact(incident))
     return [requests > 0 ? report.fine({ n: requests }) : report.noRequests];
   const stalled = [...new Set(stalls.map(({ site }) => site))];
   const longest = Math.max(0, ...stalls.map(({ since, until }) => until - since));
   const lines = [
-    wrong > 0 && report.wrong({ n: wrong, of: requests }),
+    unansweredOrInconsistent > 0 && report.wrong({ n: unansweredOrInconsistent, of: requests }),
     longest > 0 && report.outage({ where: namesOf(w, 'place', stalled), time: duration(longest) }),
     ...splitBrainLines(w, incident),
     incident.splitBrains.length > 0 &&
       recoveryPoint > 0 &&
       report.recoveryPoint({ time: duration(recoveryPoint) }),
     overdue > 0 && report.overdue({ n: overdue }),
-    late > 0 && report.late({ n: late }),
+    lateAnswers > 0 && report.late({ n: lateAnswers }),
   ].filter((line) => line !== false);
   return lines.length > 0 ? lines : [report.slow({ time: duration(kpis.longestOutage!) })];
 }
 
 /** A line for each window, with the counts that the dashboard shows for it. */
 function windowLines(
-  { says }: Wording,
-  { outcomes: { wholeRun, latestFault, named }, at }: Incident,
+  { messages }: Wording,
+  { outcomes: { wholeRun, latestFault, namedWindow }, at }: Incident,
 ) {
-  return [wholeRun, named ?? latestFault].map((one) => {
+  return [wholeRun, namedWindow ?? latestFault].map((one) => {
     if (!one || one.requests + one.overdue === 0) return null;
     const parts = [
-      outcomeSum(says, one),
-      says.outcomes.answered(one.availability),
-      ...availabilityNotes(says, one),
+      outcomeSum(messages, one),
+      messages.outcomes.answered(one.availability),
+      ...availabilityNotes(messages, one),
     ];
-    return el('p', el('b', windowName(says, one.window, at, true)), ` · ${parts.join(' · ')}`);
+    return el('p', el('b', windowName(messages, one.window, at, true)), ` · ${parts.join(' · ')}`);
   });
 }
 
 export function summaryOf(w: Wording, incident: Incident): ReportElement {
-  const { report, classes } = w.says;
-  const { classes: sizes, causes } = incident;
+  const { report, classes } = w.messages;
+  const { countsByClass: sizes, causes } = incident;
   const [largest] = INCIDENT_CLASSES.toSorted((a, b) => sizes[b] - sizes[a]);
   const { name, means } = classes[largest!];
   const [headline, ...findings] = findingsOf(w, incident);
@@ -84,12 +85,12 @@ const counted = (
   text = count(operations.length),
 ): ReportElement => ({
   ...el('span', text),
-  counts: operations,
+  countedOperations: operations,
 });
 
 export function causesOf(w: Wording, incident: Incident): ReportElement {
-  const { report, classes, reasons } = w.says;
-  const { causes, classes: sizes, inconsistent } = incident;
+  const { report, classes, reasons } = w.messages;
+  const { causes, countsByClass: sizes, inconsistent } = incident;
   const { anomalies } = incident.outcomes.wholeRun;
   // Only a count of operations can open them, and a request that was never sent is none.
   const sumOf = (some: readonly Cause[]) => {
@@ -99,15 +100,15 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
   };
   const rows = INCIDENT_CLASSES.filter((kind) => sizes[kind] > 0).map((kind) => {
     const own = causes.filter((cause) => cause.class === kind);
-    const evidence = own.map(({ reason, operations, notSent, first, last, sites }) => {
-      const span = report.span({ from: moment(first), to: moment(last) });
+    const evidence = own.map(({ reason, operations, notSent, firstAt, lastAt, sites }) => {
+      const span = report.span({ from: moment(firstAt), to: moment(lastAt) });
       const where = el('small', ` ${namesOf(w, 'place', sites)}; ${span}`);
       return el(
         'div',
         `${reasons[reason]} `,
         operations.length > 0 && counted(operations, `(${count(operations.length)})`),
         notSent > 0 &&
-          `${operations.length > 0 ? ' + ' : ''}(${w.says.outcomes.count.notSent({ n: notSent })})`,
+          `${operations.length > 0 ? ' + ' : ''}(${w.messages.outcomes.count.notSent({ n: notSent })})`,
         where,
       );
     });
@@ -126,15 +127,18 @@ export function impactOf(w: Wording, { sites }: Incident): ReportElement {
     el(
       ids.length + n > 0 ? 'td.bad' : 'td',
       counted(ids),
-      n > 0 && el('small', ` + ${w.says.outcomes.count.notSent({ n })}`),
+      n > 0 && el('small', ` + ${w.messages.outcomes.count.notSent({ n })}`),
     );
   const rows = sites.map(({ site, requests, unanswered, notSent, inconsistent, longestOutage }) => [
-    [w.name('place', site), el('small', ` ${unbroken(w.says.report.requests({ n: requests }))}`)],
+    [
+      w.name('place', site),
+      el('small', ` ${unbroken(w.messages.report.requests({ n: requests }))}`),
+    ],
     cell(unanswered, notSent),
     cell(inconsistent),
     longestOutage > 0 ? duration(longestOutage) : '—',
   ]);
-  return section(w.says.report.who, table(w.says.report.whoHeads, rows));
+  return section(w.messages.report.who, table(w.messages.report.whoHeads, rows));
 }
 
 /** The most rows in an incident's timeline. Alerts are dropped first, as a lossy network raises dozens. */
@@ -142,19 +146,24 @@ const ROWS_MAX = 30;
 const urgencyOf = ({ name }: Alert): number => Number(name === 'outage' || name === 'splitBrain');
 
 export function timelineOf(w: Wording, { events, alerts, causes }: Incident): ReportElement {
-  const { report, reasons, alerts: alertNames } = w.says;
+  const { report, reasons, alerts: alertNames } = w.messages;
   // Group simultaneous interventions of the same kind into one row.
   const groups = new Map<string, { at: number; label: string; to: string[]; note: string }>();
-  for (const { what, noticedAt } of events) {
-    const [label, to] = eventOf(w, what);
+  for (const { intervention, noticedAt } of events) {
+    const [label, to] = eventOf(w, intervention);
     const noticed = noticedAt
-      ? report.noticed({ after: duration(noticedAt - what.at) })
+      ? report.noticed({ after: duration(noticedAt - intervention.at) })
       : report.unnoticed;
-    const group = groups.get(`${what.at} ${label}`) ?? { at: what.at, label, to: [], note: '' };
-    groups.set(`${what.at} ${label}`, {
+    const group = groups.get(`${intervention.at} ${label}`) ?? {
+      at: intervention.at,
+      label,
+      to: [],
+      note: '',
+    };
+    groups.set(`${intervention.at} ${label}`, {
       ...group,
       to: [...group.to, ...to],
-      note: beginsFault(what) ? noticed : '',
+      note: beginsFault(intervention) ? noticed : '',
     });
   }
   const row = (at: number, text: ReportElement | string, note: string) => ({ at, text, note });
@@ -162,16 +171,16 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
     ...[...groups.values()].map(({ at, label, to, note }) =>
       row(at, el('b', to.length > 0 ? `${label}: ${someOf(w, to)}` : label), note),
     ),
-    ...causes.map(({ first, reason, client }) =>
-      row(first, reasons[reason], report.firstOf({ who: w.name('person', client) })),
+    ...causes.map(({ firstAt, reason, client }) =>
+      row(firstAt, reasons[reason], report.firstOf({ who: w.name('person', client) })),
     ),
     ...alerts
       .toSorted((a, b) => urgencyOf(b) - urgencyOf(a))
-      .map(({ name, raised, cleared, isTrue }) => {
+      .map(({ name, raisedAt, clearedAt, isTruePositive }) => {
         const end =
-          cleared === null ? report.stillRaised : report.clearedAt({ at: moment(cleared) });
-        const note = isTrue ? end : `${report.falseAlarm}; ${end}`;
-        return row(raised, report.alert({ name: alertNames[name] }), note);
+          clearedAt === null ? report.stillRaised : report.clearedAt({ at: moment(clearedAt) });
+        const note = isTruePositive ? end : `${report.falseAlarm}; ${end}`;
+        return row(raisedAt, report.alert({ name: alertNames[name] }), note);
       }),
   ];
   const rows = all
@@ -181,23 +190,28 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
   return section(
     report.timeline,
     table(report.timelineHeads, rows),
-    all.length > ROWS_MAX && el('p.note', w.says.more({ n: all.length - ROWS_MAX })),
+    all.length > ROWS_MAX && el('p.note', w.messages.more({ n: all.length - ROWS_MAX })),
   );
 }
 
 /** A table cell with a KPI's value, plus a symbol and a word saying whether it meets its target. */
-export function kpiCell({ says }: Wording, name: KpiName, incident: Incident, targets: Targets) {
+export function kpiCell(
+  { messages }: Wording,
+  name: KpiName,
+  incident: Incident,
+  targets: Targets,
+) {
   const value = incident.kpis[name];
-  if (value === null) return el('td', el('small', says.kpis.none));
+  if (value === null) return el('td', el('small', messages.kpis.none));
   const { down, overdue } = name === 'availability' ? incident.outcomes.wholeRun : NO_COUNTS;
   const isMet = meetsTarget(name, value, targets);
-  const verdict = isMet ? `✓ ${says.kpis.met}` : `✕ ${says.kpis.missed}`;
+  const verdict = isMet ? `✓ ${messages.kpis.met}` : `✕ ${messages.kpis.missed}`;
   const notes = [
-    down > 0 && says.kpis.withDown({ n: down }),
+    down > 0 && messages.kpis.withDown({ n: down }),
     name === 'availability' &&
       incident.stalled > 0 &&
-      says.kpis.withStalled({ n: incident.stalled }),
-    overdue > 0 && says.outcomes.count.overdue({ n: overdue }),
+      messages.kpis.withStalled({ n: incident.stalled }),
+    overdue > 0 && messages.outcomes.count.overdue({ n: overdue }),
   ].filter(Boolean);
   return el(
     isMet ? 'td.good' : 'td.bad',
@@ -216,7 +230,7 @@ export interface IncidentFacts {
   readonly language: string;
   readonly system: string;
   /** The name of the run's mode or settings preset. */
-  readonly setup: string;
+  readonly setupName: string;
   readonly seed: number;
   readonly incident: Incident;
   readonly targets: Targets;
@@ -230,7 +244,7 @@ export interface IncidentFacts {
 }
 
 export function incidentReport(w: Wording, facts: IncidentFacts): Report {
-  const { report, kpis, advice: says } = w.says;
+  const { report, kpis, advice: messages } = w.messages;
   const { incident, targets, advice } = facts;
   const kpiRows = KPI_NAMES.map((name) => [
     kpis.names[name],
@@ -247,12 +261,12 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
     pages: [
       [
         summaryOf(w, incident),
-        incident.wrong > 0 && causesOf(w, incident),
+        incident.unansweredOrInconsistent > 0 && causesOf(w, incident),
         advice &&
           section(
-            says.title,
+            messages.title,
             advice.reruns > 0 &&
-              el('p.note', `${says.lead} ${says.asOf({ at: moment(advice.before.at) })}`),
+              el('p.note', `${messages.lead} ${messages.asOf({ at: moment(advice.before.at) })}`),
             advised?.length ? bullets(advised) : el('p', noAdviceText(w, advice.reruns)),
           ),
         el(
@@ -260,7 +274,7 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
           hasImpact(incident) && impactOf(w, incident),
           section(kpis.title, table(kpis.heads, kpiRows)),
         ),
-        incident.events.length + incident.alerts.length + incident.wrong > 0 &&
+        incident.events.length + incident.alerts.length + incident.unansweredOrInconsistent > 0 &&
           timelineOf(w, incident),
         facts.link !== null &&
           facts.link.length <= LINK_MAX &&

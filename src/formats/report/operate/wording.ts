@@ -17,7 +17,7 @@ import { nameOrId } from '../../../i18n/names.ts';
 import type { OperateMessages } from '../../../i18n/operate/en.ts';
 
 export interface Wording {
-  readonly says: OperateMessages;
+  readonly messages: OperateMessages;
   /** Returns the display name for an id. The kind `place` covers sites, hosts and regions. */
   readonly name: (kind: 'place' | 'link' | 'person' | 'mode' | 'strategy', id: string) => string;
 }
@@ -30,9 +30,9 @@ export const kpiText = (name: KpiName, value: number): string => FORMATS[KPIS[na
 
 const LISTED = 4;
 
-export function someOf({ says }: Wording, items: readonly string[]): string {
-  if (items.length <= LISTED + 1) return list(items, says.and);
-  return `${items.slice(0, LISTED).join(', ')} ${says.more({ n: items.length - LISTED })}`;
+export function someOf({ messages }: Wording, items: readonly string[]): string {
+  if (items.length <= LISTED + 1) return list(items, messages.and);
+  return `${items.slice(0, LISTED).join(', ')} ${messages.more({ n: items.length - LISTED })}`;
 }
 
 export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: readonly string[]) =>
@@ -42,13 +42,13 @@ export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: r
   );
 
 /** Describes an intervention: its label, and the names of what it affected. */
-export function eventOf({ says, name }: Wording, one: Intervention): [string, string[]] {
+export function eventOf({ messages, name }: Wording, one: Intervention): [string, string[]] {
   const set = one.kind === 'set' ? parseSetPath(one.path) : null;
   if (set) {
-    const label = says.events[repairsFault(one) ? 'normal' : set.what];
+    const label = messages.events[repairsFault(one) ? 'normal' : set.what];
     return [label, set.id ? [name(set.what === 'disk' ? 'place' : 'link', set.id)] : []];
   }
-  const label = nameOrId(says.events, one.kind);
+  const label = nameOrId(messages.events, one.kind);
   if ('fibres' in one) return [label, one.fibres.map((id) => name('link', id))];
   if ('pairs' in one)
     return [label, one.pairs.map((pair) => pair.map((id) => name('place', id)).join(' → '))];
@@ -58,21 +58,29 @@ export function eventOf({ says, name }: Wording, one: Intervention): [string, st
   return [label, 'mode' in one ? [name('mode', one.mode)] : []];
 }
 
-export function suspicionText(w: Wording, { by: host, of }: HostSuspicion): string {
-  const { monitor } = w.says;
+export function suspicionText(
+  w: Wording,
+  { observer: host, suspectedHosts }: HostSuspicion,
+): string {
+  const { monitor } = w.messages;
   const by = w.name('place', host);
-  return of.length === 0
+  return suspectedHosts.length === 0
     ? monitor.noMajority({ by })
-    : monitor.suspects({ by, of: namesOf(w, 'place', of) });
+    : monitor.suspects({ by, of: namesOf(w, 'place', suspectedHosts) });
 }
 
 /**
  * Describes an incident's violations in up to two sentences. The first lists the guarantees that the system broke. The
  * second lists violated invariants that it never promised to keep.
  */
-export function guaranteeLines(w: Wording, { broken, breached }: Incident): string[] {
-  const { report, guarantees, and } = w.says;
-  const others = breached.map(({ name }) => name).filter((name) => !broken.includes(name));
+export function guaranteeLines(
+  w: Wording,
+  { violatedGuarantees, violatedInvariants }: Incident,
+): string[] {
+  const { report, guarantees, and } = w.messages;
+  const others = violatedInvariants
+    .map(({ name }) => name)
+    .filter((name) => !violatedGuarantees.includes(name));
   const named = (ids: readonly string[]) => ({
     names: list(
       ids.map((id) => nameOrId(guarantees, id)),
@@ -80,7 +88,7 @@ export function guaranteeLines(w: Wording, { broken, breached }: Incident): stri
     ),
   });
   return [
-    ...(broken.length > 0 ? [report.broken(named(broken))] : []),
+    ...(violatedGuarantees.length > 0 ? [report.broken(named(violatedGuarantees))] : []),
     ...(others.length > 0 ? [report.notPromised(named(others))] : []),
   ];
 }
@@ -90,7 +98,7 @@ export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): stri
   const periods = splitBrains.map((one) => ({ ...one, length: (one.until ?? at) - one.since }));
   const [longest, ...others] = periods.sort((a, b) => b.length - a.length);
   if (!longest) return [];
-  const { report } = w.says;
+  const { report } = w.messages;
   const { hosts, since, length } = longest;
   const total = periods.reduce((sum, one) => sum + one.length, 0);
   return [
@@ -104,22 +112,28 @@ export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): stri
 }
 
 /** True if a request failed or was late, a site stalled, or a service had several primaries. */
-export const hasImpact = ({ wrong, late, overdue, kpis, splitBrains }: Incident): boolean =>
-  wrong + late + overdue + kpis.longestOutage! + splitBrains.length > 0;
+export const hasImpact = ({
+  unansweredOrInconsistent,
+  lateAnswers,
+  overdue,
+  kpis,
+  splitBrains,
+}: Incident): boolean =>
+  unansweredOrInconsistent + lateAnswers + overdue + kpis.longestOutage! + splitBrains.length > 0;
 
-export const noAdviceText = ({ says: { advice } }: Wording, reruns: number): string =>
+export const noAdviceText = ({ messages: { advice } }: Wording, reruns: number): string =>
   reruns > 0 ? advice.none({ n: reruns }) : advice.noAlternative;
 
-export function adviceText({ says, name }: Wording, before: Incident, advice: Advice) {
+export function adviceText({ messages, name }: Wording, before: Incident, advice: Advice) {
   const { kind, id, helps } = advice;
   const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
   const change = (harm: typeof helps) =>
-    says.advice[harm]({ from: before[harm], to: advice[harm] });
-  const joint = advice[other] > before[other] ? `, ${says.advice.but} ` : ', ';
+    messages.advice[harm]({ from: before[harm], to: advice[harm] });
+  const joint = advice[other] > before[other] ? `, ${messages.advice.but} ` : ', ';
   return {
     title:
       kind === 'no-bug' || kind === 'no-takeover'
-        ? says.advice.without[kind]
+        ? messages.advice.without[kind]
         : kind === 'level'
           ? id
           : name(kind, id),
@@ -127,13 +141,13 @@ export function adviceText({ says, name }: Wording, before: Incident, advice: Ad
   };
 }
 
-const waitingIn = ({ says }: Wording, { waiting: n }: Incident): string[] =>
-  n > 0 ? [says.battery.waiting({ n })] : [];
+const waitingIn = ({ messages }: Wording, { queuedRequests: n }: Incident): string[] =>
+  n > 0 ? [messages.battery.waiting({ n })] : [];
 
 export function batteryRunText(w: Wording, one: BatteryRun) {
-  const { test, about, incident, verdict } = one;
-  const { battery, report } = w.says;
-  const places = about.map((id) => w.name('place', id));
+  const { test, failureTargets, incident, verdict } = one;
+  const { battery, report } = w.messages;
+  const places = failureTargets.map((id) => w.name('place', id));
   const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
   const { requests: n, stalled, longestLiveOutage, outcomes } = incident;
   const [share, { down }] = [liveShareOf(incident), outcomes.wholeRun];
@@ -146,11 +160,11 @@ export function batteryRunText(w: Wording, one: BatteryRun) {
           battery.served({ share: percent(share), outage: duration(longestLiveOutage) }),
         share !== null && down > 0 && battery.withoutDown({ n: down }),
       ]
-    : [n > 0 && incident.breached.length === 0 && report.fine({ n })];
+    : [n > 0 && incident.violatedInvariants.length === 0 && report.fine({ n })];
   const untested = verdict === 'untested' && whyUntested(one, incident);
   // Whether the text names the violation. A broken guarantee is always named. An invariant that was never guaranteed is
   // named only if there are no inconsistent replies to report instead.
-  const isNamed = incident.broken.length > 0 || incident.inconsistent === 0;
+  const isNamed = incident.violatedGuarantees.length > 0 || incident.inconsistent === 0;
   return {
     title: (joint ? places.join(joint) : someOf(w, places)) || battery.everywhere,
     text: [
@@ -165,17 +179,17 @@ export function batteryRunText(w: Wording, one: BatteryRun) {
   };
 }
 
-export const availabilityLegend = ({ says }: Wording, targets: Targets): string =>
-  says.battery.availabilityLegend({
+export const availabilityLegend = ({ messages }: Wording, targets: Targets): string =>
+  messages.battery.availabilityLegend({
     share: percent(targets.availability),
     outage: duration(targets.longestOutage),
   });
 
 /** Names a run by its failure and what that hit. */
 function runName(w: Wording, one: BatteryRun): string {
-  const { tests, otherRuns } = w.says.battery;
+  const { tests, otherRuns } = w.messages.battery;
   const name = { ...tests, ...otherRuns }[one.test];
-  return one.about.length > 0 && one.test !== 'load'
+  return one.failureTargets.length > 0 && one.test !== 'load'
     ? `${name}, ${batteryRunText(w, one).title}`
     : name;
 }
@@ -198,29 +212,32 @@ export function answerText(
   plan: BatteryPlan,
   all: readonly BatteryRun[],
 ): string {
-  const { checklist: says, battery } = w.says;
-  if (!run && name === 'capacity') return plan.hasQueues ? says.noLoad : says.noQueues;
+  const { checklist: messages, battery } = w.messages;
+  if (!run && name === 'capacity') return plan.hasQueues ? messages.noLoad : messages.noQueues;
   if (!run && name === 'recovery') return battery.whyUntested['no-writes'];
-  if (!run) return name === 'consensus' ? says.noLeader : battery.untested;
+  if (!run) return name === 'consensus' ? messages.noLeader : battery.untested;
   if (run.verdict === 'broken' && isAboutSafety(name)) return guaranteeLines(w, run.incident)[0]!;
   const isOfSeveralTests = name === 'quorum' || name === 'detection' || name === 'conflicts';
-  const source = isOfSeveralTests && value !== 0 ? [says.worstRun({ name: runName(w, run) })] : [];
+  const source =
+    isOfSeveralTests && value !== 0 ? [messages.worstRun({ name: runName(w, run) })] : [];
   if (value === null)
-    return [name === 'detection' ? says.neverNoticed : says.neverConverged, ...source].join(' ');
+    return [name === 'detection' ? messages.neverNoticed : messages.neverConverged, ...source].join(
+      ' ',
+    );
   const worst = name === 'choice' && worstSiteOf(run.incident)?.site;
   const site = worst ? `${w.name('place', worst)}, ` : '';
   const loads = all
     .filter(({ test }) => test === 'load' && name === 'capacity')
-    .map(({ about, incident }) =>
-      says.load({
-        times: about[0]!,
+    .map(({ failureTargets, incident }) =>
+      messages.load({
+        times: failureTargets[0]!,
         share: percent(incident.kpis.availability ?? 0),
         p99: incident.p99 === null ? '—' : duration(incident.p99),
       }),
     );
-  const target = says.target({ limit: CHECKED[name](limit) });
+  const target = messages.target({ limit: CHECKED[name](limit) });
   const waiting = name === 'choice' || name === 'capacity' ? waitingIn(w, run.incident) : [];
-  const measured = `${says.measured[name]}: ${site}${CHECKED[name](value)} (${target})`;
+  const measured = `${messages.measured[name]}: ${site}${CHECKED[name](value)} (${target})`;
   return [[measured, ...source].join(' · '), ...loads, ...waiting].join('; ');
 }
 
@@ -229,22 +246,22 @@ export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAns
 
 /** The result so far of a search for harmful faults: a headline, the faults found, and their effect. */
 export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgress) {
-  const { tried, found, isOver, isUntested } = progress;
-  const { break: says, events, report } = w.says;
-  if (!found && isUntested) return [w.says.battery.untested];
-  if (!found) return [(isOver ? says.none : says.searching)({ n: tried })];
-  const { faults, incident } = found;
-  const { firstViolation, causes, sites, kpis, broken } = incident;
+  const { runsTried, counterexample, isOver, isUntested } = progress;
+  const { break: messages, events, report } = w.messages;
+  if (!counterexample && isUntested) return [w.messages.battery.untested];
+  if (!counterexample) return [(isOver ? messages.none : messages.searching)({ n: runsTried })];
+  const { faults, incident } = counterexample;
+  const { firstViolation, causes, sites, kpis, violatedGuarantees } = incident;
   const loser = causes.find(({ reason }) => reason === 'lost-write');
   const silenced = sites.filter(({ longestOutage }) => longestOutage === kpis.longestOutage);
   const effects = {
     violation: firstViolation
-      ? (firstViolation.isRace ? says.race : says.disagree)({
+      ? (firstViolation.isRace ? messages.race : messages.disagree)({
           who: namesOf(w, 'person', firstViolation.clients),
         })
       : guaranteeLines(w, incident).at(-1),
-    'lost-write': loser && says.lost({ who: w.name('person', loser.client) }),
-    outage: says.silenced({
+    'lost-write': loser && messages.lost({ who: w.name('person', loser.client) }),
+    outage: messages.silenced({
       time: duration(kpis.longestOutage!),
       where: namesOf(
         w,
@@ -253,16 +270,18 @@ export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgres
       ),
     }),
   };
-  const promise =
-    broken.length > 0 ? guaranteeLines(w, incident)[0] : goal !== 'outage' && says.allowed;
+  const guarantee =
+    violatedGuarantees.length > 0
+      ? guaranteeLines(w, incident)[0]
+      : goal !== 'outage' && messages.allowed;
   const lines = [
-    faults.length === 0 ? says.noFault : says.faults({ n: faults.length, runs: tried }),
+    faults.length === 0 ? messages.noFault : messages.faults({ n: faults.length, runs: runsTried }),
     ...faults.map(({ kind, target, from, to }) => {
-      const what = `${kind === 'block' ? says.deaf : events[kind]}: ${w.name(kind === 'cut' ? 'link' : 'place', target)}`;
+      const what = `${kind === 'block' ? messages.deaf : events[kind]}: ${w.name(kind === 'cut' ? 'link' : 'place', target)}`;
       return `${what}, ${report.span({ from: moment(from), to: moment(to) })}`;
     }),
     effects[goal],
-    promise,
+    guarantee,
   ];
   return [...new Set(lines.filter((line) => typeof line === 'string'))];
 }

@@ -26,11 +26,11 @@ export interface Entry {
 export interface Entries {
   readonly entries: readonly Entry[];
   /** The names on each axis. In a list of pairs, the first and the second of each pair. */
-  readonly rows: readonly string[];
-  readonly columns: readonly string[];
+  readonly rowNames: readonly string[];
+  readonly columnNames: readonly string[];
   readonly isGrid: boolean;
   /** The names of rows or columns that were left out, such as `Average`. */
-  readonly skipped: readonly string[];
+  readonly skippedNames: readonly string[];
   readonly notes: readonly DecisionNote[];
 }
 

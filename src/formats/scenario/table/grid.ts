@@ -18,11 +18,11 @@ import type { Entries, Entry, Row } from './entries.ts';
 import { agree, tagsOf } from './places.ts';
 
 interface Block {
-  readonly head: readonly string[];
+  readonly header: readonly string[];
   readonly captions: readonly string[];
   readonly rows: Row[];
   /** True if the header names none of the rows. */
-  readonly isGuessed: boolean;
+  readonly isHeaderGuessed: boolean;
 }
 
 const ROW_NUMBER = /^(?:#|id|index|row|(?:s[lr]?\.? ?)?no\.?)$/i;
@@ -54,7 +54,10 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     const hasTime = cells.some(isTime);
     // After a preamble, the header of a small triangle may name a row in its first column only.
     const mayBeHeader =
-      block?.isGuessed && cells[0] === '' && others.length > 0 && !columns.has(foldedName(first!));
+      block?.isHeaderGuessed &&
+      cells[0] === '' &&
+      others.length > 0 &&
+      !columns.has(foldedName(first!));
     const headings = mayBeHeader ? [first!, ...others] : others;
     const namesRows = !hasTime && headings.slice(0, MAX_PLACES).map(nameOf).some(isLabel);
     if (block && (hasTime || (first && columns.has(foldedName(first)) && !namesRows))) {
@@ -72,23 +75,23 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     if (hasTime || !(namesRows || isOnTop || isOfOneRow)) continue;
     // If the header row is shorter than the rows below it, it was probably pasted without its empty top-left cell.
     const isShort = below.some((one) => one.cells.length > cells.length);
-    const head = (isShort && isLabel(cells[0]!) ? ['', ...cells] : cells).map(nameOf);
-    columns = new Set(head.slice(1).map(foldedName));
-    blocks.push({ head, captions, rows: [], isGuessed: !namesRows && !isOfOneRow });
+    const header = (isShort && isLabel(cells[0]!) ? ['', ...cells] : cells).map(nameOf);
+    columns = new Set(header.slice(1).map(foldedName));
+    blocks.push({ header, captions, rows: [], isHeaderGuessed: !namesRows && !isOfOneRow });
     captions = [];
   }
   const footnotes = captions.flatMap(aboutTimes);
   const [top, next, ...others] = blocks;
   if (
-    !top?.isGuessed ||
+    !top?.isHeaderGuessed ||
     !next?.rows.length ||
-    top.head.slice(1).some((name) => tagsOf(name).isKnown)
+    top.header.slice(1).some((name) => tagsOf(name).isKnown)
   )
     return { blocks, footnotes, preamble: [] };
   // A real header follows, so the first was part of a preamble, whose title still applies.
   const titled = {
     ...next,
-    captions: [...top.captions.slice(0, -1), top.head[0]!, ...next.captions],
+    captions: [...top.captions.slice(0, -1), top.header[0]!, ...next.captions],
   };
   const preamble = top.rows.flatMap(({ cells }) => cells.find(isName) ?? []);
   return { blocks: [titled, ...others], footnotes, preamble };
@@ -188,14 +191,14 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
   let scale: Scale = scaleOf(footnotes);
   const { unit = 'ms' } = scale;
   for (const block of blocks) {
-    const { head, captions } = block;
+    const { header, captions } = block;
     scale = {
       ...scale,
       unit,
       ...scaleOf(block === blocks.at(-1) ? [...footnotes, ...captions] : captions),
     };
     const isPlain = block.rows.every(({ cells }) =>
-      cells.every((cell, at) => !head[at] || !isTime(cell) || isPlainTime(cell)),
+      cells.every((cell, at) => !header[at] || !isTime(cell) || isPlainTime(cell)),
     );
     for (const row of block.rows) {
       const { cells } = row;
@@ -204,9 +207,9 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
       const from = cells[at]!;
       if (!isSite(from)) continue;
       ofRows.add(from);
-      const isNameLast = !head.slice(at + 1).some(Boolean);
+      const isNameLast = !header.slice(at + 1).some(Boolean);
       for (const [column, text] of cells.entries()) {
-        const to = head[column] ?? '';
+        const to = header[column] ?? '';
         // Skip the row's name, empty cells, and extra cells to the left of the name, such as a row number.
         const isExtra = column < at && (!isNameLast || ROW_NUMBER.test(to)) && !isPlace(to);
         if (column === at || text === '' || isExtra) continue;
@@ -222,7 +225,7 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
     }
   }
   if (timed.size === 0) return failed('no-table');
-  const headings = new Set(blocks.flatMap(({ head }) => head).filter(Boolean));
+  const headings = new Set(blocks.flatMap(({ header }) => header).filter(Boolean));
   for (const name of remarksAmong(entries, headings)) {
     timed.delete(name);
     ofRows.delete(name);
@@ -230,16 +233,23 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
   }
   // A column without times is one of remarks, unless it has the name of a row or of a known place.
   const used = new Set(entries.flatMap(({ to, text }) => (isName(text) ? [to] : [])));
-  const columns = [...headings].filter(
+  const columnNames = [...headings].filter(
     (name) =>
       timed.has(name) ||
       (folded.has(foldedName(name)) && !isSummary(name)) ||
       (used.has(name) && tagsOf(name).isKnown),
   );
-  const taken = new Set(columns);
+  const taken = new Set(columnNames);
   for (const name of used) if (!taken.has(name)) skipped.add(name);
   return {
     ok: true,
-    value: { entries, rows: [...ofRows], columns, isGrid: true, skipped: [...skipped], notes: [] },
+    value: {
+      entries,
+      rowNames: [...ofRows],
+      columnNames,
+      isGrid: true,
+      skippedNames: [...skipped],
+      notes: [],
+    },
   };
 }

@@ -105,10 +105,10 @@ const captionsOf = (value: unknown): string[] =>
 export function jsonRows(text: string): Noted<{ rows: Row[]; notes: DecisionNote[] }> {
   const json = readJson(text);
   if (!json.ok) return json;
-  const { value, lineOf, twice } = json.value;
+  const { value, lineOf, duplicatePaths } = json.value;
   const tables = [...tablesIn(value, [])];
   if (tables.length === 0) return failed('no-table');
-  const [name] = twice;
+  const [name] = duplicatePaths;
   if (name !== undefined) return failed('field-twice', { line: lineOf(name), name });
   const paths = tables.map(({ path }) => path);
   const table = tables[tables.length === 1 ? 0 : typicalOf(paths)];

@@ -112,14 +112,14 @@ export function readPairs(rows: readonly Row[]): Noted<Entries> | null {
     times.length === 1 ? times[0] : times[typicalOf(times.map((at) => head[at] ?? ''))];
   if (column === undefined)
     return failed('which-column', { line: (rows[header] ?? rows[start]!).line });
-  const [captions, skipped]: [string[], string[]] = [[], []];
+  const [captions, skippedNames]: [string[], string[]] = [[], []];
   const found: (Omit<Entry, 'scale'> & { readonly at: Row })[] = [];
   for (const [i, at] of rows.entries()) {
     if (i === header) continue;
     const { cells } = at;
     const ends = i > header ? endsIn(at, columns) : null;
     const summary = hasTime(at) && columns.map((end) => cells[end] ?? '').find(isSummary);
-    if (summary) skipped.push(summary);
+    if (summary) skippedNames.push(summary);
     else if (ends?.some(isSite)) {
       const [from = '', to = ''] = ends;
       const beyond = header >= 0 && cells.find((cell, k) => k > column && !head[k] && isTime(cell));
@@ -153,10 +153,10 @@ export function readPairs(rows: readonly Row[]): Noted<Entries> | null {
     ok: true,
     value: {
       entries,
-      rows: namesAt('from'),
-      columns: namesAt('to'),
+      rowNames: namesAt('from'),
+      columnNames: namesAt('to'),
       isGrid: false,
-      skipped,
+      skippedNames,
       notes,
     },
   };

@@ -36,11 +36,11 @@ const hasDiagonal = (sites: readonly TableSite[]): boolean =>
 
 const areRowAndColumn = (a: TableSite, b: TableSite): boolean => a.column < 0 && b.row < 0;
 
-export function sitesOf({ rows, columns, entries, isGrid }: Entries): Noted<TableSite[]> {
+export function sitesOf({ rowNames, columnNames, entries, isGrid }: Entries): Noted<TableSite[]> {
   const byName = new Map<string, TableSite>();
   for (const [axis, names] of [
-    ['row', rows],
-    ['column', columns],
+    ['row', rowNames],
+    ['column', columnNames],
   ] as const) {
     for (const [at, name] of names.entries()) {
       const blank = { name, aliases: [], row: -1, column: -1, entries: new Map() };

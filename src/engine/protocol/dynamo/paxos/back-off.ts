@@ -11,10 +11,13 @@ const ROUNDS = 4;
 /** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */
 function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micros {
   const measured = acceptors
-    .map((acceptor) => (acceptor === state.self ? 0 : state.ways[acceptor]!.roundTrip))
+    .map((acceptor) => (acceptor === state.self ? 0 : state.peerRoutes[acceptor]!.roundTrip))
     .filter((roundTrip) => roundTrip !== NOT_HEARD.roundTrip)
     .toSorted((a, b) => a - b);
-  return Math.max(SHORTEST_ROUND, Math.round(measured.slice(0, quorum[0]!.need).at(-1) ?? 0));
+  return Math.max(
+    SHORTEST_ROUND,
+    Math.round(measured.slice(0, quorum[0]!.requiredCount).at(-1) ?? 0),
+  );
 }
 
 /**
@@ -27,6 +30,6 @@ export function backOffRange(step: DynamoStep, proposer: Proposer): readonly [Mi
   if (contentionBackoff !== undefined) return [1, contentionBackoff];
   const round = roundTime(step, proposer);
   const longest = Math.max(ROUNDS * round, Math.floor(step.config.writeTimeout / 4));
-  const doubling = 1 << Math.min(proposer.losses, 16);
+  const doubling = 1 << Math.min(proposer.ballotsLost, 16);
   return [round, Math.min(ROUNDS * round * doubling, longest)];
 }

@@ -14,10 +14,10 @@ export function trackDelivery(
   if (!config.hintedHandoff) return;
   const others = owners.filter((owner) => owner !== state.self);
   for (const owner of others) if (!isAlive(state, owner)) hintFor(step, owner, version);
-  const waiting = others.filter((owner) => isAlive(state, owner));
-  if (waiting.length === 0) return;
+  const awaitedReplicas = others.filter((owner) => isAlive(state, owner));
+  if (awaitedReplicas.length === 0) return;
   const { id } = version.value;
-  state.paxos.deliveries.set(id, { version, waiting });
+  state.paxos.pendingCommits.set(id, { version, awaitedReplicas });
   out.setTimer(`paxos/commit/${id}`, config.writeTimeout, config.writeTimeout);
 }
 
@@ -26,22 +26,22 @@ export function markCommitDelivered(
   to: ReplicaId,
   id: VersionId,
 ): void {
-  const { deliveries } = state.paxos;
-  const delivery = deliveries.get(id);
+  const { pendingCommits } = state.paxos;
+  const delivery = pendingCommits.get(id);
   if (delivery === undefined) return;
-  const waiting = delivery.waiting.filter((owner) => owner !== to);
-  if (waiting.length > 0) {
-    deliveries.set(id, { ...delivery, waiting });
+  const awaitedReplicas = delivery.awaitedReplicas.filter((owner) => owner !== to);
+  if (awaitedReplicas.length > 0) {
+    pendingCommits.set(id, { ...delivery, awaitedReplicas });
   } else {
-    deliveries.delete(id);
+    pendingCommits.delete(id);
     out.cancelTimer(`paxos/commit/${id}`);
   }
 }
 
 export function onDeliveryTimeout(step: DynamoStep, id: VersionId): void {
-  const { deliveries } = step.state.paxos;
-  const delivery = deliveries.get(id);
+  const { pendingCommits } = step.state.paxos;
+  const delivery = pendingCommits.get(id);
   if (delivery === undefined) return;
-  deliveries.delete(id);
-  for (const owner of delivery.waiting) hintFor(step, owner, delivery.version);
+  pendingCommits.delete(id);
+  for (const owner of delivery.awaitedReplicas) hintFor(step, owner, delivery.version);
 }

@@ -12,16 +12,16 @@ import type { PaxosMessage, PaxosState, PaxosTimer } from './types.ts';
 
 export const emptyPaxos = (): PaxosState => ({
   acceptors: new Map(),
-  highest: new Map(),
+  highestBallots: new Map(),
   proposers: new Map(),
-  deliveries: new Map(),
+  pendingCommits: new Map(),
 });
 
 export const clonePaxos = (paxos: PaxosState): PaxosState => ({
   acceptors: new Map(paxos.acceptors),
-  highest: new Map(paxos.highest),
+  highestBallots: new Map(paxos.highestBallots),
   proposers: new Map(paxos.proposers),
-  deliveries: new Map(paxos.deliveries),
+  pendingCommits: new Map(paxos.pendingCommits),
 });
 
 export function onPaxosMessage(step: DynamoStep, from: ReplicaId, message: PaxosMessage): void {

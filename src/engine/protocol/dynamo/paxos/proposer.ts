@@ -69,10 +69,10 @@ export function startOperation(step: DynamoStep, request: Request): void {
     acceptors,
     quorum,
     ballot: NO_BALLOT,
-    losses: 0,
-    startedAt: step.steady,
+    ballotsLost: 0,
+    startedAt: step.monotonicNow,
     round,
-    answered: [],
+    acceptedBy: [],
   });
 }
 
@@ -84,7 +84,7 @@ function ask(
   request: AcceptorRequest,
 ): void {
   const { state, out } = step;
-  state.paxos.proposers.set(request.operation, { ...proposer, round, answered: [] });
+  state.paxos.proposers.set(request.operation, { ...proposer, round, acceptedBy: [] });
   const asked = liveOf(step, proposer.acceptors);
   for (const acceptor of asked) if (acceptor !== state.self) out.send(acceptor, request);
   if (asked.includes(state.self)) onAnswer(step, state.self, acceptorReply(step, request));
@@ -94,16 +94,16 @@ function ask(
 function prepare(step: DynamoStep, before: Proposer): void {
   const { state, config, now, out } = step;
   const { key } = before.request.op;
-  if (step.steady - before.startedAt >= (config.contentionTimeout ?? Infinity))
+  if (step.monotonicNow - before.startedAt >= (config.contentionTimeout ?? Infinity))
     return giveUp(step, before.request.id);
   const known = higherOf(
-    state.paxos.highest.get(key) ?? NO_BALLOT,
+    state.paxos.highestBallots.get(key) ?? NO_BALLOT,
     acceptorOf(state, key).promised,
   );
   // Injected bug: without the proposer's id, two proposers can pick the same ballot.
   const ballot = ballotAbove(known, now, config.bug === 'ballot-used-twice' ? -1 : state.self);
   // Persist the ballot before using it, so that it is never reused after a crash, even if the clock goes back.
-  state.paxos.highest.set(key, ballot);
+  state.paxos.highestBallots.set(key, ballot);
   out.persist({ kind: 'paxos-ballot', key, ballot });
   const proposer = { ...before, ballot };
   const header = headerOf(proposer);
@@ -118,7 +118,7 @@ function onPromised(
   promises: readonly MessageOf<'paxos-promise'>[],
 ): void {
   const header = headerOf(proposer);
-  step.out.note({ kind: 'paxos-promised', ...header, by: proposer.answered });
+  step.out.note({ kind: 'paxos-promised', ...header, by: proposer.acceptedBy });
   const heeded =
     step.config.bug === 'accepted-value-ignored'
       ? promises.filter(({ accepted, committed }) => committed || !accepted?.version)
@@ -182,10 +182,16 @@ function propose(
   proposal: Proposal,
   reply: ClientResult['reply'] | null,
 ): void {
-  const possible = liveOf(step, proposer.acceptors);
+  const possibleAcceptors = liveOf(step, proposer.acceptors);
   // The client's own request is proposed only after a read round.
-  const isRepair = proposer.round.name === 'prepare';
-  const round = { name: 'propose', proposal, reply, possible, isRepair } as const;
+  const finishesEarlierBallot = proposer.round.name === 'prepare';
+  const round = {
+    name: 'propose',
+    proposal,
+    reply,
+    possibleAcceptors,
+    finishesEarlierBallot,
+  } as const;
   ask(step, proposer, round, { kind: 'paxos-propose', ...headerOf(proposer), proposal });
 }
 
@@ -198,7 +204,7 @@ function onChosen(
   if (!writes(proposal))
     return respond(step, proposer, reply ?? decidedReply(proposal.results, proposer.request.id)!);
   const version = proposal.version.value.id;
-  step.out.note({ kind: 'paxos-chosen', ...headerOf(proposer), version, by: proposer.answered });
+  step.out.note({ kind: 'paxos-chosen', ...headerOf(proposer), version, by: proposer.acceptedBy });
   commit(step, proposer, proposal);
 }
 
@@ -228,8 +234,8 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
   const { operation, key } = headerOf(proposer);
   state.paxos.proposers.delete(operation);
   out.cancelTimer(`paxos/deadline/${operation}`);
-  out.note({ kind: 'acknowledged', operation, key, by: proposer.answered });
-  out.respond(operation, { ...reply, answeredBy: proposer.answered });
+  out.note({ kind: 'acknowledged', operation, key, by: proposer.acceptedBy });
+  out.respond(operation, { ...reply, answeredBy: proposer.acceptedBy });
 }
 
 /**
@@ -243,34 +249,39 @@ function onReject(
   { key, operation, promised }: MessageOf<'paxos-reject'>,
 ): void {
   const { state, out } = step;
-  const { highest, proposers } = state.paxos;
-  const { round, losses } = proposer;
-  highest.set(key, higherOf(highest.get(key)!, promised));
+  const { highestBallots, proposers } = state.paxos;
+  const { round, ballotsLost } = proposer;
+  highestBallots.set(key, higherOf(highestBallots.get(key)!, promised));
   if (round.name === 'propose') {
-    const possible = round.possible.filter((acceptor) => acceptor !== from);
-    proposers.set(operation, { ...proposer, round: { ...round, possible } });
-    if (isQuorum(step, proposer, possible)) return;
-    if (possible.length > 0 && !mayRetry(step, round))
+    const possibleAcceptors = round.possibleAcceptors.filter((acceptor) => acceptor !== from);
+    proposers.set(operation, { ...proposer, round: { ...round, possibleAcceptors } });
+    if (isQuorum(step, proposer, possibleAcceptors)) return;
+    if (possibleAcceptors.length > 0 && !mayRetry(step, round))
       return endIfPartlyAccepted(step, proposers.get(operation)!);
   } else if (round.name !== 'prepare') return;
   out.note({ kind: 'paxos-lost', ...headerOf(proposer), round: round.name, higher: promised });
   const waiting = { name: 'back-off' } as const;
-  proposers.set(operation, { ...proposer, losses: losses + 1, round: waiting, answered: [] });
+  proposers.set(operation, {
+    ...proposer,
+    ballotsLost: ballotsLost + 1,
+    round: waiting,
+    acceptedBy: [],
+  });
   out.setTimer(`paxos/back-off/${operation}`, ...backOffRange(step, proposer));
 }
 
 const mayRetry = (
   { config }: DynamoStep,
-  { isRepair }: Extract<PaxosRound, { name: 'propose' }>,
-): boolean => isRepair || config.partialAccept !== 'unknown';
+  { finishesEarlierBallot }: Extract<PaxosRound, { name: 'propose' }>,
+): boolean => finishesEarlierBallot || config.partialAccept !== 'unknown';
 
 /** Gives up once all acceptors have answered a proposal, if some accepted it but too few. */
 function endIfPartlyAccepted(step: DynamoStep, proposer: Proposer): void {
-  const { round, answered } = proposer;
+  const { round, acceptedBy } = proposer;
   if (round.name !== 'propose' || mayRetry(step, round)) return;
-  if (!round.possible.every((acceptor) => answered.includes(acceptor))) return;
+  if (!round.possibleAcceptors.every((acceptor) => acceptedBy.includes(acceptor))) return;
   const header = headerOf(proposer);
-  const higher = step.state.paxos.highest.get(header.key)!;
+  const higher = step.state.paxos.highestBallots.get(header.key)!;
   if (isHigher(higher, header.ballot))
     step.out.note({ kind: 'paxos-lost', ...header, round: 'propose', higher, isPartial: true });
   giveUp(step, header.operation);
@@ -291,13 +302,13 @@ export function onAnswer(step: DynamoStep, from: ReplicaId, answer: PaxosMessage
   const { proposers } = step.state.paxos;
   const before = proposers.get(answer.operation);
   if (before === undefined || compareBallots(before.ballot, answer.ballot) !== 0) return;
-  if (!before.acceptors.includes(from) || before.answered.includes(from)) return;
+  if (!before.acceptors.includes(from) || before.acceptedBy.includes(from)) return;
   if (answer.kind === 'paxos-reject') return onReject(step, before, from, answer);
   const round = withAnswer(before.round, answer);
   if (round === null) return;
-  const proposer = { ...before, round, answered: appended(before.answered, from) };
+  const proposer = { ...before, round, acceptedBy: appended(before.acceptedBy, from) };
   proposers.set(answer.operation, proposer);
-  if (!isQuorum(step, proposer, proposer.answered)) return endIfPartlyAccepted(step, proposer);
+  if (!isQuorum(step, proposer, proposer.acceptedBy)) return endIfPartlyAccepted(step, proposer);
   if (round.name === 'prepare') onPromised(step, proposer, round.promises);
   else if (round.name === 'read') onRead(step, proposer, round);
   else if (round.name === 'propose') onChosen(step, proposer, round);
@@ -313,11 +324,17 @@ export function onBackOffEnd(step: DynamoStep, operation: OperationId): void {
 export function giveUp({ state, out }: DynamoStep, operation: OperationId): void {
   const proposer = state.paxos.proposers.get(operation);
   if (proposer === undefined) return;
-  const { request, answered } = proposer;
+  const { request, acceptedBy } = proposer;
   const { f, key } = request.op;
   state.paxos.proposers.delete(operation);
   out.cancelTimer(`paxos/back-off/${operation}`);
   out.cancelTimer(`paxos/deadline/${operation}`);
-  out.note({ kind: 'timed-out', operation, key, phase: f === 'read' ? 'read' : 'write', answered });
-  out.respond(operation, { outcome: 'unknown', why: 'timed-out', answeredBy: answered });
+  out.note({
+    kind: 'timed-out',
+    operation,
+    key,
+    phase: f === 'read' ? 'read' : 'write',
+    answered: acceptedBy,
+  });
+  out.respond(operation, { outcome: 'unknown', why: 'timed-out', answeredBy: acceptedBy });
 }

@@ -99,9 +99,8 @@ export type PaxosRound =
       /** For a read, the reply to send once this proposal is chosen. A write's reply is stored in the proposal itself. */
       readonly reply: ClientResult['reply'] | null;
       /** The acceptors that were sent the proposal and have not rejected it. */
-      readonly possible: readonly ReplicaId[];
-      /** True if this finishes a proposal of an earlier ballot, instead of proposing the client's request. */
-      readonly isRepair: boolean;
+      readonly possibleAcceptors: readonly ReplicaId[];
+      readonly finishesEarlierBallot: boolean;
     }
   | { readonly name: 'commit'; readonly proposal: WritingProposal }
   | { readonly name: 'back-off' };
@@ -113,18 +112,18 @@ export interface Proposer {
   readonly acceptors: readonly ReplicaId[];
   readonly quorum: Requirement;
   readonly ballot: Ballot;
-  readonly losses: number;
+  readonly ballotsLost: number;
   /** When the request arrived, on the monotonic clock. */
   readonly startedAt: Micros;
   readonly round: PaxosRound;
   /** The acceptors that have answered yes in this round. */
-  readonly answered: readonly ReplicaId[];
+  readonly acceptedBy: readonly ReplicaId[];
 }
 
 /** A committed version, and the replicas that have yet to acknowledge it. */
 interface Delivery {
   readonly version: DynamoVersion;
-  readonly waiting: readonly ReplicaId[];
+  readonly awaitedReplicas: readonly ReplicaId[];
 }
 
 export interface PaxosState {
@@ -133,7 +132,7 @@ export interface PaxosState {
    * Per key, the highest ballot that this replica has proposed or seen in a rejection. Only ballots that it proposed
    * are persisted.
    */
-  readonly highest: Map<Key, Ballot>;
+  readonly highestBallots: Map<Key, Ballot>;
   readonly proposers: Map<OperationId, Proposer>;
-  readonly deliveries: Map<VersionId, Delivery>;
+  readonly pendingCommits: Map<VersionId, Delivery>;
 }
