@@ -39,5 +39,6 @@ export function usePlacement(
   // Compared by value, so that a render in every frame measures nothing.
   const anchorKey = anchor && 'current' in anchor ? anchor : JSON.stringify(anchor);
   const optionsKey = JSON.stringify(options);
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies
   useLayoutEffect(() => follow(), [anchorKey, optionsKey]);
 }
