@@ -37,7 +37,7 @@ async function applyLanguage(language: Language): Promise<void> {
     root.render(<AppShell shell={{ app, words, language, screen }} map={<LiveMap />} />),
   );
   page.classList.remove('returning');
-  app.actions.reread();
+  app.actions.onTextChanged();
 }
 
 function applyTheme(state: State): void {
@@ -90,10 +90,10 @@ for (const touch of ['pointerdown', 'keydown']) {
  * Preloads the rest of the app without waiting for a click or key press. Preloading starts once a run has loaded, but
  * not while the guided intro is playing by itself.
  */
-const stopWatching = app.store.subscribe(({ openingStep, asked, slice, embedded }) => {
+const stopWatching = app.store.subscribe(({ openingStep, asked, summary, embedded }) => {
   const isPlaying = openingStep !== null && (asked === null || asked === 'next');
   // Do not preload when embedded in another site, where the visitor may never use the app.
-  if (embedded || slice.traceHash === '' || isPlaying) return;
+  if (embedded || summary.traceHash === '' || isPlaying) return;
   stopWatching();
   void fetchTheRest();
 });

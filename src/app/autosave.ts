@@ -27,34 +27,34 @@ export class Autosave {
   /** Storage for runs and drafts saved as text. */
   readonly storage: Storage;
   readonly work: WorkLibrary;
-  private readonly ports: Pick<AppPorts, 'storage' | 'tab' | 'address' | 'workshop'>;
+  private readonly ports: Pick<AppPorts, 'storage' | 'tabStorage' | 'address' | 'lazyFeatures'>;
   /** The state that this tab last saved. */
-  private last: Saved;
+  private lastSaved: Saved;
   private savedAsText: Run | null | undefined = undefined;
   /** The URL fragments of runs that the user navigated away from, which Back and Forward can return to. */
-  private readonly visited: Set<string | null>;
+  private readonly visitedFragments: Set<string | null>;
 
   constructor(ports: Autosave['ports']) {
     this.ports = ports;
-    this.storage = ownFirst(ports.tab, ports.storage);
+    this.storage = ownFirst(ports.tabStorage, ports.storage);
     this.work = createWorkLibrary(ports.storage);
-    for (const place of [ports.storage, ports.tab]) importReleasedDrafts(this.work, place);
+    for (const place of [ports.storage, ports.tabStorage]) importReleasedDrafts(this.work, place);
     const shared = readSaved(ports.storage);
-    const { fragment, playhead } = readSaved(ports.tab);
+    const { fragment, playhead } = readSaved(ports.tabStorage);
     this.saved = fragment === null ? shared : { ...shared, fragment, playhead };
-    this.last = this.saved;
+    this.lastSaved = this.saved;
     this.isNew = this.saved === NOTHING_SAVED;
-    this.visited = new Set([this.saved.fragment]);
+    this.visitedFragments = new Set([this.saved.fragment]);
   }
 
-  turn(): void {
-    this.ports.address.turn?.();
-    this.visited.add(this.last.fragment);
+  pushHistoryEntry(): void {
+    this.ports.address.pushEntry?.();
+    this.visitedFragments.add(this.lastSaved.fragment);
   }
 
   isUnvisited(fragment: string): boolean {
-    this.visited.add(this.last.fragment);
-    return !this.visited.has(fragment);
+    this.visitedFragments.add(this.lastSaved.fragment);
+    return !this.visitedFragments.has(fragment);
   }
 
   /** The run and playhead of the last visit, or null. */
@@ -71,28 +71,28 @@ export class Autosave {
     openingSeen: boolean,
     fragmentOf: ((features: LazyFeatures) => string) | null,
   ): void {
-    const features = fragmentOf && this.ports.workshop.now();
+    const features = fragmentOf && this.ports.lazyFeatures.getIfLoaded();
     if (fragmentOf && !features) {
       // The share link encoder has not loaded yet. Start loading it, and keep the previously saved run for now.
-      this.ports.workshop.load().catch(() => undefined);
-      const { fragment, playhead } = this.last;
+      this.ports.lazyFeatures.load().catch(() => undefined);
+      const { fragment, playhead } = this.lastSaved;
       this.write({ ...savedFrom(state, openingSeen, fragment), playhead });
       return;
     }
     const fragment = features && fragmentOf ? fragmentOf(features) : null;
-    const before = this.last;
+    const before = this.lastSaved;
     this.write(savedFrom(state, openingSeen, fragment));
-    const moved = !isRunUnchanged(before, this.last);
+    const moved = !isRunUnchanged(before, this.lastSaved);
     this.saveRunText(features && fragment === '' ? features : null, state.run, moved);
     // Update the URL too; a stale one would make a reload open a different run.
     if (fragment !== null) this.ports.address.write(fragment);
   }
 
   private write(now: Saved): void {
-    const { storage, tab } = this.ports;
-    writeSaved(storage, mergeSaved(readSaved(storage), this.last, now));
-    writeSaved(tab, now);
-    this.last = now;
+    const { storage, tabStorage } = this.ports;
+    writeSaved(storage, mergeSaved(readSaved(storage), this.lastSaved, now));
+    writeSaved(tabStorage, now);
+    this.lastSaved = now;
   }
 
   /**
@@ -102,13 +102,13 @@ export class Autosave {
   private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
     const run = features && shown;
     if (run === null && this.savedAsText === null) return;
-    const { storage, tab } = this.ports;
-    const isOurs = readRunText(storage) === readRunText(tab);
+    const { storage, tabStorage } = this.ports;
+    const isOurs = readRunText(storage) === readRunText(tabStorage);
     if (run === this.savedAsText && (isOurs || !moved)) return;
     this.savedAsText = run;
     const text = features && run ? features.runFileText(run) : '';
     // Write to the per-tab and the shared storage separately, since one may be full while the other is not.
-    writeRunText(tab, text);
+    writeRunText(tabStorage, text);
     if (run || isOurs) writeRunText(storage, text);
   }
 }

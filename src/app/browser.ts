@@ -32,14 +32,14 @@ const everyFrame: AppPorts['everyFrame'] = (tick) => {
 /** Creates the app without starting it. */
 export function createBrowserApp(): App {
   const motionQuery = window.matchMedia('(prefers-reduced-motion: reduce)');
-  const workshop = lazyModule(() => import('./lazy-features.ts'));
+  const lazyFeatures = lazyModule(() => import('./lazy-features.ts'));
   syncHistoryEntry();
   const { search } = window.location;
   const embedded = new URLSearchParams(search).has('embed');
   const app: App = createApp({
     openChannel: openWorker,
     storage: browserStorage('localStorage'),
-    tab: browserStorage('sessionStorage'),
+    tabStorage: browserStorage('sessionStorage'),
     everyFrame,
     address: addressPort(() => app, embedded),
     reducedMotion: motionQuery.matches,
@@ -47,7 +47,7 @@ export function createBrowserApp(): App {
     reloaded: performance
       .getEntriesByType('navigation')
       .some((entry) => 'type' in entry && entry.type === 'reload'),
-    workshop,
+    lazyFeatures,
     device: navigator,
     embedded,
     panel: pageIn(search),
@@ -55,9 +55,9 @@ export function createBrowserApp(): App {
   });
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {
-    if (workshop.now()) then();
+    if (lazyFeatures.getIfLoaded()) then();
     // Continue even if lazy loading fails. The failure is reported when the share link is opened.
-    else void workshop.load().then(then, then);
+    else void lazyFeatures.load().then(then, then);
   });
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'hidden') app.save();

@@ -50,12 +50,12 @@ class Application implements App {
   private openingSeen: boolean;
   /** The OS's reduced-motion preference. The guided intro may temporarily override it in the store. */
   private reducedMotion: boolean;
-  private drawing = false;
+  private isDrawingCut = false;
   /** True once a run has been chosen, from saved state, a share link or a user action. */
-  private begun = false;
+  private hasRun = false;
   private sinceSaveMs = 0;
   /** True if the run or play state has changed since the last save. */
-  private unsaved = false;
+  private hasUnsavedChanges = false;
   private readonly linkRestore: LinkRestore;
   private readonly features: FeatureLoader;
   private stopFrames: (() => void) | null = null;
@@ -74,14 +74,14 @@ class Application implements App {
     this.store = createStore<State>(() => firstState(autosave, ports));
     followPage(this.store);
     const reports = {
-      onRefusal: (refusal: InterventionRefusal): void => this.interventions.refused(refusal),
-      onIntervened: (): void => this.interventions.applied(),
+      onRefusal: (refusal: InterventionRefusal): void => this.interventions.onRefused(refusal),
+      onIntervened: (): void => this.interventions.onApplied(),
       onLoad: (): void => {
-        this.begun = true;
-        this.interventions.forget();
+        this.hasRun = true;
+        this.interventions.reset();
       },
-      onRetreat: (): void => {
-        this.linkRestore.forget();
+      onFallback: (): void => {
+        this.linkRestore.reset();
         this.player.stop();
         this.director.leave();
       },
@@ -89,19 +89,20 @@ class Application implements App {
     this.session = new RunSession(this.store, ports.openChannel, reports, freshCheckpoint());
     // Restore the playback speed only on a reload; a new visit starts with automatic speed.
     if (ports.reloaded === true && saved.speed) this.session.setSpeed(saved.speed);
-    this.features = new FeatureLoader(ports.workshop, () =>
-      this.session.say({ key: 'notFetched', parameters: {} }),
+    this.features = new FeatureLoader(ports.lazyFeatures, () =>
+      this.session.showNotice({ key: 'notFetched', parameters: {} }),
     );
-    this.linkRestore = new LinkRestore(this.store, this.session, this.features.now);
+    this.linkRestore = new LinkRestore(this.store, this.session, this.features.getIfLoaded);
     this.player = new Player(this, this.session, () => this.replays.mustQueue);
     this.director = new Director(this.store, this.session);
     this.replays = new Replays({
       store: this.store,
       session: this.session,
       director: this.director,
-      beside: () => this.comparisons,
-      withWorkshop: (then) => this.features.with(then),
-      prefetch: () => this.features.now()?.createPrefetcher(this.store, this.session, ports),
+      comparisons: () => this.comparisons,
+      withFeatures: (then) => this.features.whenLoaded(then),
+      prefetch: () =>
+        this.features.getIfLoaded()?.createPrefetcher(this.store, this.session, ports),
       save: this.save,
     });
     this.interventions = new InterventionController({
@@ -109,19 +110,19 @@ class Application implements App {
       session: this.session,
       director: this.director,
       replays: this.replays,
-      beside: () => this.comparisons,
+      comparisons: () => this.comparisons,
     });
     this.idle = new IdlePause(this.store);
     this.actions = withLockGuard(
       this.idle.watch(this.makeActions()),
       () => this.state.lock !== 'none' || this.state.stopAt !== null,
-      () => this.session.say({ key: 'locked', parameters: {} }),
+      () => this.session.showNotice({ key: 'locked', parameters: {} }),
     );
     this.store.subscribe((now, before) => {
       if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
-        this.session.attend(now);
+        this.session.setSubscriptions(now);
       // A reload restores the state from the URL, so request an immediate save when a field kept in the URL changes.
-      if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.unsaved = true;
+      if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.hasUnsavedChanges = true;
       const showWholeRun = wantsWholeRun(now, before);
       if (showWholeRun !== now.showWholeRun) this.patch({ showWholeRun });
     });
@@ -137,8 +138,8 @@ class Application implements App {
     if (fragment === '' && nothingSaved) this.begin(null, '');
     else {
       // Show a loading state until the code that decodes saved and shared runs has downloaded.
-      this.patch({ replaying: 'blank' });
-      this.features.with(
+      this.patch({ seekStatus: 'blank' });
+      this.features.whenLoaded(
         (features) => this.begin(features, fragment),
         () => this.begin(null, ''),
       );
@@ -148,9 +149,9 @@ class Application implements App {
 
   private begin(features: LazyFeatures | null, fragment: string): void {
     // On a slow connection, the user may already have begun a run while the lazy-loaded features were downloading.
-    if (this.begun) return;
+    if (this.hasRun) return;
     const { panel = null, playground, embedded, languages = [] } = this.ports;
-    if (features && fragment !== '' && this.openSent(features, fragment)) {
+    if (features && fragment !== '' && this.openSharedLink(features, fragment)) {
       if (embedded || this.autosave.isNew)
         this.linkRestore.applyLanguage(embedded ? [] : languages);
       this.openingSeen = true;
@@ -182,23 +183,23 @@ class Application implements App {
 
   private readonly tick = (elapsedMs: number): void => {
     // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
-    if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
+    if (this.replays.prefetch?.yieldsToPaint() || elapsedMs > GAP_MS) return;
     const limits = {
       ...(this.director.playing ? this.director : this.player).limits(),
       ...this.comparisons?.limits(),
     };
-    const hold = limits.hold || this.drawing || this.state.page !== null;
-    this.session.tick(elapsedMs, { ...limits, hold });
+    const isSuspended = limits.isSuspended || this.isDrawingCut || this.state.page !== null;
+    this.session.tick(elapsedMs, { ...limits, isSuspended });
     this.comparisons?.tick(elapsedMs);
-    if (!this.drawing) this.director.tick(elapsedMs);
-    if (!this.drawing) this.player.tick(elapsedMs);
+    if (!this.isDrawingCut) this.director.tick(elapsedMs);
+    if (!this.isDrawingCut) this.player.tick(elapsedMs);
     this.linkRestore.check();
     this.replays.tick(elapsedMs);
     if (this.state.page === null) this.idle.tick(elapsedMs);
     if (this.state.openingStep === 'end') this.openingSeen = true;
     this.sinceSaveMs += elapsedMs;
     // When paused, delay saving until the run's trace hash is known, because the URL includes it.
-    const isDue = this.unsaved && (this.state.playing || this.session.settled);
+    const isDue = this.hasUnsavedChanges && (this.state.playing || this.session.isUpToDate);
     if (isDue || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
   };
 
@@ -210,7 +211,7 @@ class Application implements App {
     this.store.setState(state);
   }
 
-  private choose(state: Partial<State>): void {
+  private setPreferences(state: Partial<State>): void {
     this.patch(state);
     this.save();
   }
@@ -218,17 +219,26 @@ class Application implements App {
   readonly save = (): void => {
     this.sinceSaveMs = 0;
     // If paused, save again once the worker catches up, because only then is the URL's trace hash known.
-    this.unsaved = !this.state.playing && !this.session.settled;
-    const fragmentOf = (features: LazyFeatures): string => this.offer(features, {}).fragment;
+    this.hasUnsavedChanges = !this.state.playing && !this.session.isUpToDate;
+    const fragmentOf = (features: LazyFeatures): string =>
+      this.createShareLink(features, {}).fragment;
     this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
   };
 
-  private offer(features: LazyFeatures | null, choice: ShareLinkOptions): ShareLinkResult {
-    const { playhead, hash } = this.session;
-    return features?.offerOf(this.state, playhead, hash, choice) ?? { fragment: '', leftOut: 0 };
+  private createShareLink(
+    features: LazyFeatures | null,
+    choice: ShareLinkOptions,
+  ): ShareLinkResult {
+    const { playhead, traceHash } = this.session;
+    return (
+      features?.offerOf(this.state, playhead, traceHash, choice) ?? {
+        fragment: '',
+        omittedBranchCount: 0,
+      }
+    );
   }
 
-  private openSent(features: LazyFeatures, fragment: string): boolean {
+  private openSharedLink(features: LazyFeatures, fragment: string): boolean {
     const isNews = this.autosave.isUnvisited(fragment);
     const isOpen = this.open(features.openFragment(fragment));
     if (isOpen && isNews) this.linkRestore.markShared();
@@ -246,46 +256,52 @@ class Application implements App {
   }
 
   /** Opens a run from a file and starts playing it. */
-  private run(opened: OpenResult): void {
+  private openAndPlay(opened: OpenResult): void {
     if (this.open(opened)) this.patch({ playing: true });
-    if (opened.ok && opened.doubt) this.patch({ notice: opened.doubt });
+    if (opened.ok && opened.warning) this.patch({ notice: opened.warning });
   }
 
   private openLinkValue(link: LinkContent): void {
-    const keep = !this.director.playing;
+    const savesBranch = !this.director.playing;
     this.player.stop();
     this.director.leave();
     this.restoreMotion();
-    this.replays.forget();
+    this.replays.reset();
     const { title, lock, lesson } = link;
-    this.patch({ playing: false, panel: null, title, lock, lesson, sent: null });
+    this.patch({ playing: false, panel: null, title, lock, lesson, sharedRun: null });
     // Use the current engine revision, even if another revision created the share link.
     const run = { ...link.run, engineRevision: ENGINE_REVISION };
     this.linkRestore.expect(link, run);
-    this.replays.show('run', { run, parked: [] }, link.playhead, { keep, blank: true });
-    this.actions.compare(link.compare.map((run) => ({ run, parked: [] })));
+    this.replays.replaceRun('run', { run, savedTunableSettings: [] }, link.playhead, {
+      savesBranch,
+      hidesMetrics: true,
+    });
+    this.actions.compare(link.compare.map((run) => ({ run, savedTunableSettings: [] })));
     if (link.branches.length > 0)
-      this.features.with(({ withLinkBranches }) =>
-        this.session.keepBranches(withLinkBranches(this.state.branches, link.branches)),
+      this.features.whenLoaded(({ withLinkBranches }) =>
+        this.session.setBranches(withLinkBranches(this.state.branches, link.branches)),
       );
   }
 
   private freePlay(scenario = OPENING_SCENARIO, carried: Partial<Run> = {}): void {
-    const keep = !this.director.playing;
+    const savesBranch = !this.director.playing;
     this.openingSeen = true;
     this.player.stop();
     this.director.leave();
     this.restoreMotion();
-    this.replays.forget();
-    this.linkRestore.forget();
-    this.patch({ playing: true, panel: null, inspected: null, sent: null });
-    const { run, at, blank } = freshStart(scenario, this.ports.tab);
-    this.replays.show('run', { run: { ...run, ...carried }, parked: [] }, at, { keep, blank });
+    this.replays.reset();
+    this.linkRestore.reset();
+    this.patch({ playing: true, panel: null, inspectedHost: null, sharedRun: null });
+    const { run, at, blank: hidesMetrics } = freshStart(scenario, this.ports.tabStorage);
+    this.replays.replaceRun('run', { run: { ...run, ...carried }, savedTunableSettings: [] }, at, {
+      savesBranch,
+      hidesMetrics,
+    });
     this.save();
   }
 
   private readonly openScenario = (scenario: string, carried?: Partial<Run>): void => {
-    this.autosave.turn();
+    this.autosave.pushHistoryEntry();
     this.patch({ notice: null });
     this.freePlay(scenario, carried);
   };
@@ -298,7 +314,7 @@ class Application implements App {
   private startOpening(reducedMotion: boolean): void {
     this.player.stop();
     this.patch({ reducedMotion });
-    this.replays.forget();
+    this.replays.reset();
     this.director.start(OPENING_SEED);
   }
 
@@ -313,11 +329,11 @@ class Application implements App {
 
   private compare({ ComparisonRuns, isRunnable }: LazyFeatures, wanted: readonly Switched[]): void {
     this.comparisons ??= new ComparisonRuns({
-      page: this,
+      mainApp: this,
       openChannel: this.ports.openChannel,
       playhead: () => this.session.playhead,
-      adopt: (interventions, playhead) => this.session.adopt(interventions, playhead),
-      runs: isRunnable,
+      adoptInterventions: (interventions, playhead) => this.session.adopt(interventions, playhead),
+      isRunnable,
     });
     this.comparisons.show(wanted);
   }
@@ -326,33 +342,36 @@ class Application implements App {
     return {
       ...this.interventions.actions,
       ...preferenceActions({
-        choose: (choice) => this.choose(choice),
-        reread: () => this.director.event({ kind: 'reread' }),
-        wishMotion: (reducedMotion) => {
+        setPreferences: (choice) => this.setPreferences(choice),
+        onTextChanged: () => this.director.event({ kind: 'reread' }),
+        setReducedMotion: (reducedMotion) => {
           this.reducedMotion = reducedMotion;
           this.patch({ reducedMotion });
         },
       }),
       setMode: (mode) => this.replays.setMode(mode),
-      lookAt: (shown) => this.session.lookAt(shown),
-      tune: (changes, mode) => this.replays.tune(changes, mode),
-      compare: (systems) => this.features.with((features) => this.compare(features, systems)),
-      giveUp: () => {
-        this.linkRestore.forget();
-        this.replays.forget();
-        this.replays.giveUp(() => this.freePlay());
+      setFocus: (shown) => this.session.setFocus(shown),
+      changeSettings: (changes, mode) => this.replays.changeSettings(changes, mode),
+      compare: (systems) => this.features.whenLoaded((features) => this.compare(features, systems)),
+      cancelLoad: () => {
+        this.linkRestore.reset();
+        this.replays.reset();
+        this.replays.cancelLoad(() => this.freePlay());
       },
-      startAgain: () => this.replays.startAgain(),
-      openStage: (scenario) =>
+      restart: () => this.replays.restart(),
+      openScenario: (scenario) =>
         typeof scenario === 'string'
           ? this.openScenario(scenario)
           : this.openScenario(scenario.name, { scenario, settings: [] }),
       // Wait for the lazy-loaded URL encoder, which is needed to save the current run in the browser history.
-      openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
-      afterActions: (then) => this.replays.later(then),
-      beginEntry: () => this.autosave.turn(),
-      refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
-      setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
+      openPlayground: (map) =>
+        this.features.whenLoaded(playgroundOpener(this, this.openScenario, map)),
+      afterActions: (then) => this.replays.enqueue(then),
+      pushHistoryEntry: () => this.autosave.pushHistoryEntry(),
+      setScenarioField: (path, value) =>
+        this.replays.changeSettings([{ path, value }], undefined, false),
+      setTraffic: (level) =>
+        chooseTraffic(level, this.state.run, this.replays, this.ports.tabStorage),
       play: (playing) => {
         // If the guided intro has rewound to show a violation, Play first returns to the time before the rewind.
         const resumesOpening = playing && this.director.playing;
@@ -361,50 +380,57 @@ class Application implements App {
       step: (direction) => {
         if (!this.director.playing) stepBy(this.store, this.session, direction);
       },
-      look: (time) => this.session.look(time),
+      seekAndPause: (time) => this.session.seekAndPause(time),
       requestTimeline: lazyTimeline(this.store, this.session, this.replays),
-      leaveMoment: () => leaveMoment(this.store, this.session),
-      inspect: (inspected) => this.patch({ panel: 'inspector', inspected }),
+      leaveViolationMoment: () => leaveMoment(this.store, this.session),
+      inspect: (inspectedHost) => this.patch({ panel: 'inspector', inspectedHost }),
       setSpeed: (factor) => this.session.setSpeed(factor),
-      holdFor: (drawing) => void (this.drawing = drawing),
+      suspendPlayback: (drawing) => void (this.isDrawingCut = drawing),
       proceed: () => this.proceed(),
       skipOpening: () => this.freePlay(),
       startOpening: () => this.startOpening(this.reducedMotion),
       // Restarts the guided intro in reduced-motion mode, where it advances one step at a time.
       learnOpening: () => this.startOpening(true),
-      anotherSeed: () => this.replays.anotherSeed(),
+      reseed: () => this.replays.reseed(),
       openPanel: (panel, operations) => {
-        const show = (): void => this.patch({ panel, listed: operations ?? [], figure: null });
+        const show = (): void =>
+          this.patch({ panel, listedOperationIds: operations ?? [], requestFilter: null });
         // Dismiss a notice about an intervention, since it would cover the panel. The toolbar still offers Undo.
         if (panel !== null && this.state.notice?.intervention) this.patch({ notice: null });
-        if (panel === 'share') this.features.with(show);
+        if (panel === 'share') this.features.whenLoaded(show);
         else show();
       },
-      openRequests: (figure) => this.patch({ panel: 'operations', figure, notice: null }),
+      openRequests: (requestFilter) =>
+        this.patch({ panel: 'operations', requestFilter, notice: null }),
       setShowWholeRun: (showWholeRun) => this.patch({ showWholeRun }),
-      cannotOpen: () => this.patch({ panel: null, notice: { key: 'notFetched', parameters: {} } }),
+      reportPanelLoadFailure: () =>
+        this.patch({ panel: null, notice: { key: 'notFetched', parameters: {} } }),
       openLink: (fragment, story, panel) =>
-        this.features.with((features) => {
+        this.features.whenLoaded((features) => {
           const opened = features.openFragment(fragment);
-          if (story === undefined || !opened.ok) this.openSent(features, fragment);
+          if (story === undefined || !opened.ok) this.openSharedLink(features, fragment);
           else {
             this.openLinkValue({ ...opened.link, playing: true });
             this.patch({ notice: { key: 'told', parameters: { story } }, panel: panel ?? null });
           }
         }),
-      showRun: (run, at) => this.replays.show('run', { run, parked: [] }, at, { keep: false }),
+      showRun: (run, at) =>
+        this.replays.replaceRun('run', { run, savedTunableSettings: [] }, at, {
+          savesBranch: false,
+        }),
       openRun: (run, at) => {
         if (this.state.page !== null) this.patch({ panel: null });
-        this.replays.show('run', { run, parked: [] }, at);
+        this.replays.replaceRun('run', { run, savedTunableSettings: [] }, at);
       },
-      openFile: (text) => this.features.with(({ openText }) => this.run(openText(text))),
+      openFile: (text) =>
+        this.features.whenLoaded(({ openText }) => this.openAndPlay(openText(text))),
       openTextFile: async (file) => {
         const features = await this.features.fetch();
-        if (features) this.run(await features.openAndSave(file, this.work));
+        if (features) this.openAndPlay(await features.openAndSave(file, this.work));
       },
-      link: (choice) => this.offer(this.features.now(), choice),
-      playSent: (play) => this.linkRestore.playSent(play),
-      unlock: () => this.choose({ lock: 'none', notice: null }),
+      link: (choice) => this.createShareLink(this.features.getIfLoaded(), choice),
+      dismissSharedBanner: (play) => this.linkRestore.dismissSharedBanner(play),
+      unlock: () => this.setPreferences({ lock: 'none', notice: null }),
       dismissNotice: () => this.patch({ notice: null }),
     };
   }

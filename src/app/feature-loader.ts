@@ -3,27 +3,27 @@ import type { LazyModule } from './lazy-module.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 
 export class FeatureLoader {
-  private readonly late: LazyModule<LazyFeatures>;
-  private readonly failed: () => void;
+  private readonly lazyModule: LazyModule<LazyFeatures>;
+  private readonly onError: () => void;
 
   constructor(late: LazyModule<LazyFeatures>, failed: () => void) {
-    this.late = late;
-    this.failed = failed;
+    this.lazyModule = late;
+    this.onError = failed;
   }
 
-  readonly now = (): LazyFeatures | null => this.late.now();
+  readonly getIfLoaded = (): LazyFeatures | null => this.lazyModule.getIfLoaded();
 
-  with(then: (features: LazyFeatures) => void, otherwise?: () => void): void {
-    const here = this.now();
+  whenLoaded(then: (features: LazyFeatures) => void, otherwise?: () => void): void {
+    const here = this.getIfLoaded();
     if (here) then(here);
     else void this.fetch().then((loaded) => (loaded ? then(loaded) : otherwise?.()));
   }
 
   async fetch(): Promise<LazyFeatures | null> {
     try {
-      return await this.late.load();
+      return await this.lazyModule.load();
     } catch {
-      this.failed();
+      this.onError();
       return null;
     }
   }

@@ -1,7 +1,7 @@
 import type { State } from './state/state.ts';
 
 /** When the user's latest anomaly was due, if a window that has ended leaves it out. */
-function hiddenAnomalyAt({ slice: { outcomes, wholeRun } }: State): number | null {
+function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | null {
   const [{ until }, own] = [outcomes.window, wholeRun.example];
   if (until === null || !own?.record?.byHand || own.dueAt < until) return null;
   return own.dueAt === outcomes.example?.dueAt ? null : own.dueAt;
@@ -12,9 +12,9 @@ function hiddenAnomalyAt({ slice: { outcomes, wholeRun } }: State): number | nul
  * experiment: a new fault shows its window, and an own anomaly after the repair shows the whole run.
  */
 export function wantsWholeRun(now: State, before: State): boolean {
-  if (now.slice === before.slice) return now.showWholeRun;
+  if (now.summary === before.summary) return now.showWholeRun;
   const hidden = hiddenAnomalyAt(now);
   if (hidden !== null && hidden !== hiddenAnomalyAt(before)) return true;
-  const [window, was] = [now.slice.outcomes.window, before.slice.outcomes.window];
+  const [window, was] = [now.summary.outcomes.window, before.summary.outcomes.window];
   return now.showWholeRun && window.kind === was.kind && window.since === was.since;
 }

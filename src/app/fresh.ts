@@ -21,7 +21,7 @@ export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
  * Returns a new run of a built-in scenario, and its start time (`at`). `blank` is true if the prerendered map must be
  * hidden while the run loads, because it shows a different scenario.
  */
-export function freshStart(scenario: string, tab: AppPorts['tab']) {
+export function freshStart(scenario: string, tab: AppPorts['tabStorage']) {
   const blank = scenario !== OPENING_SCENARIO;
   return { run: playgroundRun(scenario, tab), at: blank ? LED_BY : CURTAIN, blank };
 }

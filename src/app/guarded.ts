@@ -9,14 +9,14 @@ export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
   'pay',
   'payTogether',
   'change',
-  'check',
+  'read',
   'setMode',
-  'tune',
+  'changeSettings',
   'openRun',
   'undo',
   'redo',
-  'anotherSeed',
-  'refit',
+  'reseed',
+  'setScenarioField',
   'setTraffic',
 ]);
 

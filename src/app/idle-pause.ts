@@ -9,12 +9,12 @@ export const IDLE_PAUSE_MS = 180_000;
 const AUTOMATIC: ReadonlySet<string> = new Set<keyof Actions>([
   'requestTimeline',
   'dismissNotice',
-  'reread',
+  'onTextChanged',
   'link',
 ]);
 
 /** Actions that resume playback after an idle pause, because their effect shows only as time passes. */
-const RESUMING: ReadonlySet<string> = new Set([...CHANGING, 'compare', 'startAgain', 'setSpeed']);
+const RESUMING: ReadonlySet<string> = new Set([...CHANGING, 'compare', 'restart', 'setSpeed']);
 
 export class IdlePause {
   private readonly store: StoreApi<State>;
@@ -41,10 +41,10 @@ export class IdlePause {
   }
 
   tick(elapsedMs: number): void {
-    const { playing, openingStep, lesson, led } = this.store.getState();
+    const { playing, openingStep, lesson, isPresenterPaced } = this.store.getState();
     if (this.paused && playing) this.resume();
     // Do not pause an idle page during the guided intro, in a lesson or in presenter view.
-    const unattended = playing && openingStep === null && lesson === null && !led;
+    const unattended = playing && openingStep === null && lesson === null && !isPresenterPaced;
     this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
     if (this.idleMs < IDLE_PAUSE_MS) return;
     this.paused = true;

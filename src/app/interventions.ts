@@ -19,7 +19,7 @@ interface Parts {
   readonly director: Director;
   readonly replays: Replays;
   /** The compared runs, or null if none were ever opened. */
-  readonly beside: () => ComparisonRuns | null;
+  readonly comparisons: () => ComparisonRuns | null;
 }
 
 type Request = Pick<UntimedIntervention & { kind: 'invoke' }, 'client' | 'act'>;
@@ -27,33 +27,35 @@ type Request = Pick<UntimedIntervention & { kind: 'invoke' }, 'client' | 'act'>;
 const perMille = (where: number): number => Math.min(1000, Math.max(0, Math.round(where)));
 
 export class InterventionController {
-  private readonly parts: Parts;
+  private readonly ports: Parts;
   /** The last intervention sent to the worker and not yet answered. */
   private pending: SubmittedIntervention | null = null;
 
   constructor(parts: Parts) {
-    this.parts = parts;
+    this.ports = parts;
   }
 
   private get state(): State {
-    return this.parts.store.getState();
+    return this.ports.store.getState();
   }
 
   private patch(state: Partial<State>): void {
-    this.parts.store.setState(state);
+    this.ports.store.setState(state);
   }
 
-  forget(): void {
+  reset(): void {
     this.pending = null;
   }
 
-  refused(refusal: InterventionRefusal): void {
+  onRefused(refusal: InterventionRefusal): void {
     const { pending } = this;
     const nothing = refusal.kind === 'changes-nothing';
     if (
       nothing &&
       pending &&
-      this.parts.beside()?.tries(pending.intervention, () => this.reportRefusal(refusal)) === true
+      this.ports
+        .comparisons()
+        ?.tryIntervention(pending.intervention, () => this.reportRefusal(refusal)) === true
     )
       return;
     this.reportRefusal(refusal);
@@ -63,33 +65,34 @@ export class InterventionController {
     const { pending } = this;
     this.pending = null;
     if (refusal.kind === 'changes-nothing' && pending?.intervention === null)
-      this.parts.session.say({ key: 'nothingBroken', parameters: this.storm() });
+      this.ports.session.showNotice({ key: 'nothingBroken', parameters: this.stormParameters() });
     else if (refusal.kind === 'changes-nothing')
-      this.parts.session.say(nothingNotice(pending?.intervention ?? null));
-    else this.parts.session.say({ key: refusal.kind, parameters: {} });
+      this.ports.session.showNotice(nothingNotice(pending?.intervention ?? null));
+    else this.ports.session.showNotice({ key: refusal.kind, parameters: {} });
   }
 
-  applied(): void {
+  onApplied(): void {
     const { pending } = this;
     this.pending = null;
-    const { changes } = this.state;
-    if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
+    const { undoHistory } = this.state;
+    if (pending && undoHistory.undone.length > 0)
+      this.patch({ undoHistory: { ...undoHistory, undone: [] } });
     if (!pending) return;
     // If the user rewound and then repaired a fault, resume playback so that the replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
-    const storm = this.storm();
-    this.parts.replays.soon(({ interventionNotice }) => {
-      const notice = interventionNotice(pending, run.interventions, scenario, storm);
-      if (notice) this.parts.session.say(notice);
+    const stormParameters = this.stormParameters();
+    this.ports.replays.whenFeaturesLoad(({ interventionNotice }) => {
+      const notice = interventionNotice(pending, run.interventions, scenario, stormParameters);
+      if (notice) this.ports.session.showNotice(notice);
     });
   }
 
   readonly pay = (client: string, amount: number): void => {
-    const { director } = this.parts;
-    const { kept, isBehindFlows } = focusOf(this.state.scenario);
-    const kind = isBehindFlows ? 'pay' : CHANGES[kept];
+    const { director } = this.ports;
+    const { valueKind, isBehindFlows } = focusOf(this.state.scenario);
+    const kind = isBehindFlows ? 'pay' : CHANGES[valueKind];
     if (!director.playing) {
       if (kind) this.change(client, { kind, amount });
     } else if (client === 'asha') director.event({ kind: 'pay' });
@@ -118,23 +121,23 @@ export class InterventionController {
   readonly intervene = (intervention: UntimedIntervention): void => this.submit([intervention]);
 
   private submit(interventions: readonly UntimedIntervention[]): void {
-    if (this.parts.director.playing) return;
+    if (this.ports.director.playing) return;
 
     if (!this.mayActNow(() => this.submit(interventions))) return;
     // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
-    this.patch({ notice: null, sent: null });
-    if (this.parts.session.intervene(interventions))
+    this.patch({ notice: null, sharedRun: null });
+    if (this.ports.session.intervene(interventions))
       this.pending = this.pendingOf(interventions[0]!);
   }
 
   /** Sends all the requests at one instant or, if one of their clients is busy, none. */
   private invoke(...requests: readonly Request[]): void {
-    if (this.parts.director.playing || requests.length === 0) return;
+    if (this.ports.director.playing || requests.length === 0) return;
     for (const { client } of requests) {
-      const phone = this.state.slice.phones.find((candidate) => candidate.client === client);
-      const systems = this.parts.beside()?.waits(client) ?? '';
+      const phone = this.state.summary.phones.find((candidate) => candidate.client === client);
+      const systems = this.ports.comparisons()?.runsAwaitingReply(client) ?? '';
       if (systems !== '' || (phone && isWaiting(phone))) {
-        this.parts.session.say({ key: 'busy', parameters: { client, systems } });
+        this.ports.session.showNotice({ key: 'busy', parameters: { client, systems } });
         return;
       }
     }
@@ -144,81 +147,87 @@ export class InterventionController {
   }
 
   private keyOf(client: string): string | undefined {
-    return this.state.slice.phones.find((phone) => phone.client === client)?.key;
+    return this.state.summary.phones.find((phone) => phone.client === client)?.key;
   }
 
   readonly cut = (fibres: readonly string[], where?: readonly number[]): void => {
     if (fibres.length === 0) return;
     // A run can hold only integers, so round the cut's position to thousandths of the link's length.
     const at = where?.length === fibres.length ? { where: where.map(perMille) } : {};
-    if (this.parts.director.playing) {
+    if (this.ports.director.playing) {
       this.patch({ notice: null });
-      this.parts.director.event({ kind: 'cut', fibres, ...at });
+      this.ports.director.event({ kind: 'cut', fibres, ...at });
       return;
     }
     this.intervene({ kind: 'cut', fibres: [...fibres], ...at });
   };
 
   readonly heal = (fibres: readonly string[]): void => {
-    if (this.parts.director.playing) this.parts.director.event({ kind: 'repair' });
+    if (this.ports.director.playing) this.ports.director.event({ kind: 'repair' });
     else if (fibres.length > 0) this.intervene({ kind: 'heal', fibres: [...fibres] });
   };
 
   /** Repairs all faults as a single undo step. */
   readonly repairAll = (): void => {
-    if (this.parts.director.playing) {
-      this.parts.director.event({ kind: 'repair' });
+    if (this.ports.director.playing) {
+      this.ports.director.event({ kind: 'repair' });
       return;
     }
     if (!this.mayActNow(this.repairAll)) return;
     this.patch({ notice: null });
-    if (this.parts.session.repairAll()) this.pending = this.pendingOf(null);
+    if (this.ports.session.repairAll()) this.pending = this.pendingOf(null);
   };
 
   /** True if the user may act now: the run is not over and the worker is free. If it is busy, queues `retry`. */
   private mayActNow(retry: () => void): boolean {
-    const { session, replays } = this.parts;
-    if (session.over) session.sayFinished();
-    else if (replays.mustQueue) replays.later(retry);
+    const { session, replays } = this.ports;
+    if (session.isAtTimeLimit) session.showFinishedNotice();
+    else if (replays.mustQueue) replays.enqueue(retry);
     else return true;
     return false;
   }
 
   private pendingOf(intervention: UntimedIntervention | null): SubmittedIntervention {
-    const { slice, playhead, frontier } = this.state;
-    return { intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
+    const { summary, playhead, playedUntil } = this.state;
+    return {
+      intervention,
+      cuts: Object.keys(summary.cutPositions),
+      inPast: playhead < playedUntil,
+    };
   }
 
   /**
    * Returns `storm: 1` if links have temporary extra delay and loss (a storm), otherwise `storm: 0`. Notices use this
    * to tell the user that "Repair all" does not end a storm.
    */
-  private storm(): { readonly storm: number } {
-    return { storm: stormy(this.state.slice) ? 1 : 0 };
+  private stormParameters(): { readonly storm: number } {
+    return { storm: stormy(this.state.summary) ? 1 : 0 };
   }
 
   readonly undo = (): void => {
-    // Ignore Undo while the guided intro's closing screen is showing, except in presenter view (`led`).
-    if (this.state.openingStep === 'end' && !this.state.led) return;
-    const { director, session, replays } = this.parts;
+    // Ignore Undo while the guided intro's closing screen is showing, except in presenter view (`isPresenterPaced`).
+    if (this.state.openingStep === 'end' && !this.state.isPresenterPaced) return;
+    const { director, session, replays } = this.ports;
     if (director.playing) director.event({ kind: 'undo' });
     // If the worker is busy, queue the undo. But if it is loading a new run, undo at once, which cancels the load.
-    else if (replays.mustQueue && !session.leaving) replays.later(() => this.undo());
+    else if (replays.mustQueue && !session.outgoingRun) replays.enqueue(() => this.undo());
     else if (this.state.canUndo) replays.undo(() => this.undoIntervention());
   };
 
   private undoIntervention(): void {
     const last = lastUndoGroup(this.state.run.interventions);
     if (last.length === 0) return;
-    this.parts.session.undo();
-    this.parts.replays.soon(({ undoneNotice }) => this.parts.session.say(undoneNotice(last)));
+    this.ports.session.undo();
+    this.ports.replays.whenFeaturesLoad(({ undoneNotice }) =>
+      this.ports.session.showNotice(undoneNotice(last)),
+    );
   }
 
   readonly redo = (): void => {
-    const { director, session, replays } = this.parts;
+    const { director, session, replays } = this.ports;
     if (replays.mustQueue && !director.playing) {
       // Defer the redo, because the preceding undo may still be in flight.
-      replays.later(() => this.redo());
+      replays.enqueue(() => this.redo());
       return;
     }
     const { canRedo, notice } = this.state;
@@ -235,7 +244,7 @@ export class InterventionController {
     pay: this.pay,
     payTogether: this.payTogether,
     change: this.change,
-    check: this.check,
+    read: this.check,
     undo: this.undo,
     redo: this.redo,
   };

@@ -1,6 +1,6 @@
 /** A module that is loaded on demand, and then cached. */
 export interface LazyModule<T> {
-  readonly now: () => T | null;
+  readonly getIfLoaded: () => T | null;
   /** Loads the module. A failed load is retried on the next call. */
   readonly load: () => Promise<T>;
 }
@@ -8,7 +8,7 @@ export interface LazyModule<T> {
 export function lazyModule<T>(fetch: () => Promise<T>): LazyModule<T> {
   let loaded: T | null = null;
   return {
-    now: () => loaded,
+    getIfLoaded: () => loaded,
     load: async () => {
       loaded ??= await fetch();
       return loaded;

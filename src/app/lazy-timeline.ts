@@ -11,9 +11,9 @@ export function lazyTimeline(
   replays: Replays,
 ): Actions['requestTimeline'] {
   let timeMachine: TimeMachine | undefined;
-  return (trip) =>
-    replays.soon((features) => {
+  return (request) =>
+    replays.whenFeaturesLoad((features) => {
       timeMachine ??= new features.TimeMachine({ store, session, replays });
-      timeMachine.go(trip);
+      timeMachine.handleRequest(request);
     });
 }

@@ -32,9 +32,9 @@ export class LinkRestore {
   expect(link: LinkContent, run: Run): void {
     this.pending = { link, run };
     this.isReload = false;
-    this.skipped.expect();
+    this.skipped.enable();
     this.interventions.reset();
-    this.session.lookAt(link.shown);
+    this.session.setFocus(link.shown);
   }
 
   /** Marks the run being loaded as the user's previous session, so that a "restored" notice is shown. */
@@ -44,7 +44,7 @@ export class LinkRestore {
 
   /** Marks the run as shared by someone else, which shows a banner until the user presses play or dismisses it. */
   markShared(): void {
-    this.store.setState({ sent: this.pending?.run ?? null });
+    this.store.setState({ sharedRun: this.pending?.run ?? null });
   }
 
   /** Sets the UI language from the browser's preferred `languages`, falling back to the share link's language. */
@@ -53,15 +53,15 @@ export class LinkRestore {
     if (language) this.store.setState({ language });
   }
 
-  playSent(play: boolean): void {
+  dismissSharedBanner(play: boolean): void {
     const { store, session } = this;
     if (play) session.seek(this.features()?.playbackStart(store.getState()) ?? CURTAIN);
-    store.setState({ sent: null, ...(play && { playing: true }) });
+    store.setState({ sharedRun: null, ...(play && { playing: true }) });
   }
 
-  forget(): void {
+  reset(): void {
     this.pending = null;
-    this.skipped.forget();
+    this.skipped.reset();
   }
 
   /**
@@ -73,15 +73,15 @@ export class LinkRestore {
     // Wait until the worker is idle: while it is loading, the run summary still describes the previous run.
     if (!session.busy) this.skipped.check();
     if (!session.busy) this.interventions.check();
-    if (!pending || !session.settled) return;
+    if (!pending || !session.isUpToDate) return;
     const { link, run } = pending;
     this.pending = null;
     const state = store.getState();
     // Compare the replay with the sender's result only if the run and playhead still match the share link.
     const sent = state.run === run && session.playhead === link.playhead;
     const notice = sent && this.features()?.replayNotice(link, state);
-    if (notice) session.say(notice);
-    else if (sent && this.isReload) session.say({ key: 'restored', parameters: {} });
+    if (notice) session.showNotice(notice);
+    else if (sent && this.isReload) session.showNotice({ key: 'restored', parameters: {} });
     // These notices may have replaced a warning, which is then shown again after them.
     if (notice || this.isReload) this.interventions.reset();
     if (link.playing) store.setState({ playing: true });

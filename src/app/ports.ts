@@ -11,7 +11,7 @@ export interface AppPorts {
   /** Storage shared by all tabs. */
   readonly storage: ListableStorage;
   /** Per-tab storage that survives a reload. */
-  readonly tab: Storage;
+  readonly tabStorage: Storage;
   /** Calls `tick` on every animation frame with the elapsed ms. Returns a function that stops it. */
   readonly everyFrame: (tick: (elapsedMs: number) => void) => () => void;
   /** Reads the URL fragment (without '#') and replaces it without adding a history entry. */
@@ -19,7 +19,7 @@ export interface AppPorts {
     readonly read: () => string;
     readonly write: (fragment: string) => void;
     /** Starts a new entry in the browser's history, so that the Back button returns to the current run. */
-    readonly turn?: () => void;
+    readonly pushEntry?: () => void;
   };
   readonly reducedMotion: boolean;
   readonly languages?: readonly string[];
@@ -33,5 +33,5 @@ export interface AppPorts {
   readonly playground?: Playground | null;
   /** The device's cores and battery state. If absent, the app does not prefetch the run in other consistency modes. */
   readonly device?: Device;
-  readonly workshop: LazyModule<LazyFeatures>;
+  readonly lazyFeatures: LazyModule<LazyFeatures>;
 }

@@ -1,24 +1,24 @@
 import type { PreferenceActions, Preferences } from './state/state.ts';
 
 interface ChoicePorts {
-  readonly choose: (choice: Partial<Preferences>) => void;
-  readonly reread: () => void;
-  readonly wishMotion: (reduced: boolean) => void;
+  readonly setPreferences: (choice: Partial<Preferences>) => void;
+  readonly onTextChanged: () => void;
+  readonly setReducedMotion: (reduced: boolean) => void;
 }
 
 export const preferenceActions = ({
-  choose,
-  reread,
-  wishMotion,
+  setPreferences,
+  onTextChanged,
+  setReducedMotion,
 }: ChoicePorts): PreferenceActions => ({
   setLanguage: (language) => {
-    choose({ language });
-    reread();
+    setPreferences({ language });
+    onTextChanged();
   },
-  reread,
-  setTheme: (theme) => choose({ theme }),
-  setSound: (sound) => choose({ sound }),
-  setSingleKeys: (singleKeys) => choose({ singleKeys }),
-  setShowOtherMode: (showOtherMode) => choose({ showOtherMode }),
-  setReducedMotion: wishMotion,
+  onTextChanged,
+  setTheme: (theme) => setPreferences({ theme }),
+  setSound: (sound) => setPreferences({ sound }),
+  setSingleKeys: (singleKeys) => setPreferences({ singleKeys }),
+  setShowOtherMode: (showOtherMode) => setPreferences({ showOtherMode }),
+  setReducedMotion,
 });

@@ -18,8 +18,8 @@ export interface ReplayPorts {
   readonly session: RunSession;
   readonly director: Director;
   /** The compared runs, or null if none were ever opened. */
-  readonly beside: () => ComparisonRuns | null;
-  readonly withWorkshop: (then: (features: LazyFeatures) => void) => void;
+  readonly comparisons: () => ComparisonRuns | null;
+  readonly withFeatures: (then: (features: LazyFeatures) => void) => void;
   /** Simulates the run in other modes in the background. Undefined until its code has loaded. */
   readonly prefetch: () => ModePrefetcher | undefined;
   readonly save: () => void;
@@ -31,9 +31,9 @@ const MOST_CHANGES = 200;
 export class Replays {
   private readonly ports: ReplayPorts;
   /** A FIFO queue of changes to the run, such as a new mode, that must wait until the worker is free. */
-  private waiting: (() => void)[] = [];
+  private queuedChanges: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
-  private runs = 0;
+  private runGeneration = 0;
   private isDequeuing = false;
   prefetch: ModePrefetcher | undefined;
 
@@ -47,30 +47,30 @@ export class Replays {
 
   /** True while the main run or a compared run has work in flight. Further changes must wait. */
   get busy(): boolean {
-    return this.ports.session.busy || this.ports.beside()?.trying === true;
+    return this.ports.session.busy || this.ports.comparisons()?.isIntervening === true;
   }
 
   /** True if a new change must wait, because work is in flight or earlier changes are still queued. */
   get mustQueue(): boolean {
-    return this.busy || (this.waiting.length > 0 && !this.isDequeuing);
+    return this.busy || (this.queuedChanges.length > 0 && !this.isDequeuing);
   }
 
-  later(change: () => void): void {
-    this.waiting.push(change);
+  enqueue(change: () => void): void {
+    this.queuedChanges.push(change);
   }
 
   /** Runs `then` once the lazy features load, unless the run was replaced meanwhile or the guided intro is playing. */
-  soon(then: (features: LazyFeatures) => void): void {
-    const { runs } = this;
-    this.ports.withWorkshop((features) => {
-      if (runs === this.runs && !this.ports.director.playing) then(features);
+  whenFeaturesLoad(then: (features: LazyFeatures) => void): void {
+    const { runGeneration } = this;
+    this.ports.withFeatures((features) => {
+      if (runGeneration === this.runGeneration && !this.ports.director.playing) then(features);
     });
   }
 
   tick(elapsedMs: number): void {
     if (!this.busy) {
       this.isDequeuing = true;
-      this.waiting.shift()?.();
+      this.queuedChanges.shift()?.();
       this.isDequeuing = false;
     }
     this.prefetch ??= this.ports.prefetch();
@@ -81,9 +81,9 @@ export class Replays {
     this.prefetch?.close();
   }
 
-  forget(): void {
-    this.waiting = [];
-    this.runs += 1;
+  reset(): void {
+    this.queuedChanges = [];
+    this.runGeneration += 1;
   }
 
   setMode(mode: Mode): void {
@@ -92,73 +92,82 @@ export class Replays {
       if (mode === OPENING_SECOND_MODE) director.event({ kind: 'rule' });
       return;
     }
-    this.soon(({ switched }) => {
-      const { run, parked, scenario } = this.state;
-      if (session.intervening) this.later(() => this.setMode(mode));
+    this.whenFeaturesLoad(({ switched }) => {
+      const { run, savedTunableSettings, scenario } = this.state;
+      if (session.intervening) this.enqueue(() => this.setMode(mode));
       else if (mode !== currentMode(this.state))
-        this.replay('rule', switched(run, mode, parked, scenario.shown), mode);
+        this.replay('rule', switched(run, mode, savedTunableSettings, scenario.shown), mode);
     });
   }
 
   /** Replays the same interventions with another mode or other settings, up to the same playhead. */
   private replay(kind: RunChange['kind'], next: Switched, mode?: Mode, rewind = true): void {
     const { store, session } = this.ports;
-    const { reducedMotion, scenario, slice } = this.state;
+    const { reducedMotion, scenario, summary } = this.state;
     // With background traffic, skip the rewind animation: the charts already show the effect of the change.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
     const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_MS;
-    const { playhead, frontier } = this.version();
+    const { playhead, playedUntil } = this.version();
     store.setState({ notice: null });
-    this.show(kind, next, playhead, { rewindMs, frontier });
+    this.replaceRun(kind, next, playhead, { rewindMs, playedUntil });
     // Update the mode toggle immediately, without waiting for the worker.
-    if (mode && session.leaving)
-      store.setState({ mode, ...(slice.switched && { slice: { ...slice, switched: null } }) });
+    if (mode && session.outgoingRun)
+      store.setState({
+        mode,
+        ...(summary.switchedMode && { summary: { ...summary, switchedMode: null } }),
+      });
     // Autosave only while the new run is still loading. Once it has loaded, saving would delay its first paint.
     if (this.busy) this.ports.save();
   }
 
-  /** Replaces the current run. Unless `options.keep` is false, undo returns to the previous one. */
-  show(
+  /** Replaces the current run. Unless `options.savesBranch` is false, undo returns to the previous one. */
+  replaceRun(
     kind: RunChange['kind'],
-    { run, parked }: Switched,
+    { run, savedTunableSettings }: Switched,
     playhead: Micros,
     options: Partial<LoadOptions> = {},
   ): void {
     const { store, session } = this.ports;
-    const keep = options.keep !== false && session.checkpoint !== null;
-    const after = { run, parked, playhead, frontier: options.frontier ?? playhead, undone: [] };
-    const done = keep
+    const savesBranch = options.savesBranch !== false && session.checkpoint !== null;
+    const after = {
+      run,
+      savedTunableSettings,
+      playhead,
+      playedUntil: options.playedUntil ?? playhead,
+      undone: [],
+    };
+    const done = savesBranch
       ? [
-          ...this.state.changes.done.slice(1 - MOST_CHANGES),
+          ...this.state.undoHistory.done.slice(1 - MOST_CHANGES),
           { kind, before: this.version(), after },
         ]
       : [];
-    store.setState({ parked, changes: { done, undone: [] } });
-    session.load(run, playhead, { ...options, keep });
+    store.setState({ savedTunableSettings, undoHistory: { done, undone: [] } });
+    session.load(run, playhead, { ...options, savesBranch });
   }
 
   private version(): RunVersion {
     const { playhead, checkpoint } = this.ports.session;
-    const { run, parked } = this.state;
-    const frontier = Math.max(playhead, checkpoint?.frontier ?? 0);
-    return { run, parked, playhead, frontier, undone: checkpoint?.undone ?? [] };
+    const { run, savedTunableSettings } = this.state;
+    const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
+    return { run, savedTunableSettings, playhead, playedUntil, undone: checkpoint?.undone ?? [] };
   }
 
   /**
    * Replays the run with changed settings, once any pending intervention has been applied. A replay in progress is
    * interrupted, so that rapid changes stay responsive.
    */
-  tune(changes: readonly Setting[], mode?: Mode, rewind = true): void {
+  changeSettings(changes: readonly Setting[], mode?: Mode, rewind = true): void {
     const { director, session } = this.ports;
     if (director.playing) return;
-    this.soon(({ tuned, isRunnable }) => {
+    this.whenFeaturesLoad(({ tuned, isRunnable }) => {
       if (session.intervening) {
-        this.later(() => this.tune(changes, mode, rewind));
+        this.enqueue(() => this.changeSettings(changes, mode, rewind));
         return;
       }
       const next = tuned(this.state, changes, mode, this.state.scenario.shown);
       if (isRunnable(next.run)) this.replay('numbers', next, mode, rewind);
-      else session.say({ key: 'cannotTune', parameters: {} });
+      else session.showNotice({ key: 'cannotTune', parameters: {} });
     });
   }
 
@@ -167,59 +176,68 @@ export class Replays {
    * the user has intervened since.
    */
   undo(otherwise: () => void): void {
-    if (this.state.changes.done.length === 0) otherwise();
+    if (this.state.undoHistory.done.length === 0) otherwise();
     else
-      this.soon(({ stepBack, changeUndone }) => {
-        const step = stepBack(this.state.changes, this.version());
+      this.whenFeaturesLoad(({ stepBack, changeUndone }) => {
+        const step = stepBack(this.state.undoHistory, this.version());
         if (!step) otherwise();
         else {
-          this.go(step);
-          this.ports.session.say(changeUndone(step.change));
+          this.applyUndoStep(step);
+          this.ports.session.showNotice(changeUndone(step.change));
         }
       });
   }
 
   redo(otherwise: () => void): void {
-    if (this.state.changes.undone.length === 0) otherwise();
+    if (this.state.undoHistory.undone.length === 0) otherwise();
     else
-      this.soon(({ stepForth }) => {
-        const step = stepForth(this.state.changes, this.version());
-        if (step) this.go(step);
+      this.whenFeaturesLoad(({ stepForth }) => {
+        const step = stepForth(this.state.undoHistory, this.version());
+        if (step) this.applyUndoStep(step);
         else otherwise();
       });
   }
 
-  private go({ to, changes, change }: UndoStep): void {
+  private applyUndoStep({ to, changes: undoHistory, change }: UndoStep): void {
     const { store, session, save } = this.ports;
     // When switching runs, clear what a share link or lesson set for the old run, such as its title.
     const own = change.kind === 'run' ? UNSHARED_RUN_STATE : {};
-    store.setState({ parked: to.parked, changes, notice: null, ...own });
-    session.load(to.run, to.playhead, { keep: true, frontier: to.frontier, undone: to.undone });
+    store.setState({
+      savedTunableSettings: to.savedTunableSettings,
+      undoHistory,
+      notice: null,
+      ...own,
+    });
+    session.load(to.run, to.playhead, {
+      savesBranch: true,
+      playedUntil: to.playedUntil,
+      undone: to.undone,
+    });
     save();
   }
 
   /** Cancels a pending load and returns to the previous run. If there is no previous run, calls `fresh` instead. */
-  giveUp(fresh: () => void): void {
+  cancelLoad(fresh: () => void): void {
     const { store, session } = this.ports;
-    const { leaving } = session;
-    const { run } = leaving ?? {};
-    if (!leaving) session.stay();
+    const { outgoingRun } = session;
+    const { run } = outgoingRun ?? {};
+    if (!outgoingRun) session.cancelSeek();
     else if (run)
-      this.soon(({ stepBackTo }) => {
-        const step = stepBackTo(run, this.state.changes, this.version());
-        if (step) this.go(step);
+      this.whenFeaturesLoad(({ stepBackTo }) => {
+        const step = stepBackTo(run, this.state.undoHistory, this.version());
+        if (step) this.applyUndoStep(step);
       });
     else {
       const after = this.version();
       fresh();
       const undone = [{ kind: 'run' as const, before: this.version(), after }];
-      store.setState({ changes: { done: [], undone }, canRedo: true });
+      store.setState({ undoHistory: { done: [], undone }, canRedo: true });
     }
-    if (leaving) session.say({ key: 'stopped', parameters: {}, action: 'redo' });
+    if (outgoingRun) session.showNotice({ key: 'stopped', parameters: {}, action: 'redo' });
   }
 
-  startAgain(): void {
-    const { run, parked, openingStep, lock } = this.state;
+  restart(): void {
+    const { run, savedTunableSettings, openingStep, lock } = this.state;
     const { store, session } = this.ports;
     store.setState({ notice: null });
     if (lock !== 'none') {
@@ -229,16 +247,24 @@ export class Replays {
       return;
     }
     if (openingStep !== null) this.ports.director.start(run.seed);
-    else this.show('start', { run: { ...run, interventions: [] }, parked }, CURTAIN);
+    else
+      this.replaceRun(
+        'start',
+        { run: { ...run, interventions: [] }, savedTunableSettings },
+        CURTAIN,
+      );
   }
 
-  anotherSeed(): void {
+  reseed(): void {
     const { director, session } = this.ports;
-    const { run, parked, playhead, frontier } = this.version();
+    const { run, savedTunableSettings, playhead, playedUntil } = this.version();
     // Use the next seed rather than a random one, so that it is easy to say and to retype.
     const seed = (run.seed % 0x7fffffff) + 1;
     if (director.playing) director.start(seed);
-    else this.show('seed', { run: { ...run, seed }, parked }, playhead, { frontier });
-    session.say({ key: 'newSeed', parameters: { seed } });
+    else
+      this.replaceRun('seed', { run: { ...run, seed }, savedTunableSettings }, playhead, {
+        playedUntil,
+      });
+    session.showNotice({ key: 'newSeed', parameters: { seed } });
   }
 }

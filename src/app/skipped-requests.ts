@@ -8,30 +8,30 @@ export class SkippedRequests {
    * How many skipped requests the user has been told about. Null disables these notices; they are enabled only for a
    * run opened from a file or share link.
    */
-  private reported: number | null = null;
+  private reportedCount: number | null = null;
 
   constructor(store: StoreApi<State>) {
     this.store = store;
   }
 
-  expect(): void {
-    this.reported = 0;
+  enable(): void {
+    this.reportedCount = 0;
   }
 
-  forget(): void {
-    this.reported = null;
+  reset(): void {
+    this.reportedCount = null;
   }
 
   check(): void {
-    if (this.reported === null) return;
-    const { slice, notice, lesson } = this.store.getState();
-    const { skipped } = slice;
-    const count = skipped?.count ?? 0;
-    // Seeking back or switching runs can reduce the skipped count, so lower `reported` to match.
-    this.reported = Math.min(this.reported, count);
-    if (!skipped || count === this.reported || lesson) return;
+    if (this.reportedCount === null) return;
+    const { summary, notice, lesson } = this.store.getState();
+    const { skippedRequests } = summary;
+    const count = skippedRequests?.count ?? 0;
+    // Seeking back or switching runs can reduce the skipped count, so lower `reportedCount` to match.
+    this.reportedCount = Math.min(this.reportedCount, count);
+    if (!skippedRequests || count === this.reportedCount || lesson) return;
     if (notice && notice.key !== 'skipped') return;
-    this.reported = count;
-    this.store.setState({ notice: { key: 'skipped', parameters: skipped } });
+    this.reportedCount = count;
+    this.store.setState({ notice: { key: 'skipped', parameters: skippedRequests } });
   }
 }

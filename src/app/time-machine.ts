@@ -12,9 +12,9 @@ import { WantedReadings } from './run/wanted-readings.ts';
 import type { State, TimelineResults, TimelineRequest } from './state/state.ts';
 
 const NOTHING: TimelineResults = {
-  marks: null,
-  stepped: null,
-  beside: null,
+  eventCounts: null,
+  lastStep: null,
+  comparedBranchId: null,
   comparison: null,
   readings: null,
 };
@@ -39,89 +39,89 @@ interface Parts {
 }
 
 export class TimeMachine {
-  private readonly parts: Parts;
+  private readonly ports: Parts;
   /** Queue of requests to step to the next or previous event. The first is in flight. */
-  private steps: (TimelineRequest & { kind: 'step' })[] = [];
+  private stepQueue: (TimelineRequest & { kind: 'step' })[] = [];
   /** Id of the latest request to step to another event. Replies to earlier requests are ignored. */
-  private asked = 0;
+  private stepRequestId = 0;
   /**
-   * `marking` is the latest request for the timeline's event counts. `marked` is the time up to which events have been
+   * `countsRequest` is the latest request for the timeline's event counts. `countedUntil` is the time up to which events have been
    * counted, or Infinity while a reply is pending.
    */
-  private marking: (TimelineRequest & { kind: 'marks' }) | null = null;
-  private marked: Micros = -1;
-  private readonly wanted = new WantedReadings();
+  private countsRequest: (TimelineRequest & { kind: 'marks' }) | null = null;
+  private countedUntil: Micros = -1;
+  private readonly subscriptions = new WantedReadings();
   /** The intervention that the user last moved to another time, and the run that resulted. */
-  private shifted: { readonly act: Intervention; readonly run: Run } | null = null;
+  private lastMoved: { readonly intervention: Intervention; readonly run: Run } | null = null;
   /** The playback position at which the run was last compared with another branch, or -1 if it has not been. */
   private comparedAt: Micros = -1;
 
   constructor(parts: Parts) {
-    this.parts = parts;
-    parts.session.onFound = (found) => this.onFound(found);
+    this.ports = parts;
+    parts.session.onQueryResult = (found) => this.onQueryResult(found);
     parts.store.subscribe((now, before) => {
-      if (now.run !== before.run) this.forget(isSameExceptInterventions(now.run, before.run));
-      this.mark(now);
-      this.count(now);
+      if (now.run !== before.run) this.reset(isSameExceptInterventions(now.run, before.run));
+      this.refreshCounts(now);
+      this.requestReadings(now);
       const moved = now.playhead !== before.playhead;
       // Seeking or resuming playback cancels pending requests to step to another event.
       const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);
       if (leaves) this.cancelSteps();
-      if (moved && now.timelineResults?.stepped?.at === null) this.patch({ stepped: null });
-      if (now.timelineResults?.beside == null) return;
+      if (moved && now.timelineResults?.lastStep?.at === null) this.patch({ lastStep: null });
+      if (now.timelineResults?.comparedBranchId == null) return;
       // Keep comparing branches while the timeline or Share panel is open. Switching to any other panel ends it.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
-      else this.go({ kind: 'compare', branch: null });
+      else this.handleRequest({ kind: 'compare', branch: null });
     });
   }
 
-  go(trip: TimelineRequest): void {
-    const { session, replays } = this.parts;
+  handleRequest(request: TimelineRequest): void {
+    const { session, replays } = this.ports;
     // Wait for the pending intervention, since this request depends on its result.
-    if (session.intervening && WAITS_FOR_INTERVENTION.has(trip.kind)) {
-      replays.later(() => this.go(trip));
+    if (session.intervening && WAITS_FOR_INTERVENTION.has(request.kind)) {
+      replays.enqueue(() => this.handleRequest(request));
       return;
     }
-    switch (trip.kind) {
+    switch (request.kind) {
       case 'marks':
       case 'no-marks':
-        this.marking = trip.kind === 'marks' ? trip : null;
-        this.marked = -1;
-        this.mark(this.state);
+        this.countsRequest = request.kind === 'marks' ? request : null;
+        this.countedUntil = -1;
+        this.refreshCounts(this.state);
         return;
       case 'readings':
-        this.wanted.change(trip);
-        this.count(this.state);
+        this.subscriptions.change(request);
+        this.requestReadings(this.state);
         return;
       case 'step':
-        this.steps.push(trip);
-        if (this.steps.length === 1) this.step(trip);
+        this.stepQueue.push(request);
+        if (this.stepQueue.length === 1) this.step(request);
         return;
       case 'open':
-        this.open(trip.branch);
+        this.openBranch(request.branch);
         return;
       case 'name':
-        this.name(trip.branch, trip.name.trim());
+        this.renameBranch(request.branch, request.name.trim());
         return;
       case 'compare':
         this.comparedAt = -1;
-        this.patch({ beside: trip.branch, comparison: null });
+        this.patch({ comparedBranchId: request.branch, comparison: null });
         return;
       case 'shift':
       case 'again':
-        if (this.state.lock !== 'none') session.say({ key: 'locked', parameters: {} });
-        else if (trip.kind === 'shift') this.shift(trip.act, trip.by);
-        else this.again(trip.act);
+        if (this.state.lock !== 'none') session.showNotice({ key: 'locked', parameters: {} });
+        else if (request.kind === 'shift') this.moveIntervention(request.intervention, request.by);
+        else this.reapplyIntervention(request.intervention);
     }
   }
 
   private get state(): State {
-    return this.parts.store.getState();
+    return this.ports.store.getState();
   }
 
   private patch(results: Partial<TimelineResults>): void {
-    this.parts.store.setState({
+    this.ports.store.setState({
       timelineResults: { ...(this.state.timelineResults ?? NOTHING), ...results },
     });
   }
@@ -134,21 +134,22 @@ export class TimeMachine {
    * Discards the previous run's timeline results. If only the interventions changed (`isSameSystem`), keeps the old
    * metric values until they are remeasured.
    */
-  private forget(isSameSystem: boolean): void {
+  private reset(isSameSystem: boolean): void {
     this.cancelSteps();
     this.comparedAt = -1;
-    this.marked = -1;
-    this.wanted.forget();
+    this.countedUntil = -1;
+    this.subscriptions.invalidate();
     const { timelineResults } = this.state;
     const readings = isSameSystem ? (timelineResults?.readings ?? null) : null;
-    if (timelineResults) this.patch({ marks: null, stepped: null, comparison: null, readings });
+    if (timelineResults)
+      this.patch({ eventCounts: null, lastStep: null, comparison: null, readings });
   }
 
-  private onFound(found: RunQueryResult): void {
+  private onQueryResult(found: RunQueryResult): void {
     switch (found.kind) {
       case 'marks':
-        this.marked = found.known;
-        this.patch({ marks: found });
+        this.countedUntil = found.completeUntil;
+        this.patch({ eventCounts: found });
         return;
       case 'step':
         this.onStepResult(found);
@@ -157,97 +158,107 @@ export class TimeMachine {
         this.patch({ readings: found.values, cases: found.cases, requests: found.requests });
         return;
       case 'differ':
-        if (found.branch === this.state.timelineResults?.beside) this.patch({ comparison: found });
+        if (found.branch === this.state.timelineResults?.comparedBranchId)
+          this.patch({ comparison: found });
         return;
       case 'failed':
-        this.steps = [];
-        if (found.of === 'differ') this.patch({ beside: null });
-        this.parts.session.say({ key: 'notFetched', parameters: {} });
+        this.stepQueue = [];
+        if (found.queryKind === 'differ') this.patch({ comparedBranchId: null });
+        this.ports.session.showNotice({ key: 'notFetched', parameters: {} });
     }
   }
 
   /** Refreshes the timeline's activity counts: about once a second while playing, immediately when paused. */
-  private mark({ frontier, playing, speed }: State): void {
-    const pause = playing && this.marked >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
+  private refreshCounts({ playedUntil, playing, speed }: State): void {
+    const pause = playing && this.countedUntil >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
     // Do not refresh the timeline's counts while a new run is loading, as that would delay its first frame.
-    if (!this.marking || frontier <= this.marked + pause || this.parts.session.leaving) return;
-    this.marked = Infinity;
-    this.parts.session.client.study(this.marking);
+    if (
+      !this.countsRequest ||
+      playedUntil <= this.countedUntil + pause ||
+      this.ports.session.outgoingRun
+    )
+      return;
+    this.countedUntil = Infinity;
+    this.ports.session.client.query(this.countsRequest);
   }
 
-  private count(state: State): void {
+  private requestReadings(state: State): void {
     // Clear the metrics during a seek, or they would appear to belong to the new time.
-    if (state.replaying !== null) {
-      this.wanted.forget();
+    if (state.seekStatus !== null) {
+      this.subscriptions.invalidate();
       if (this.state.timelineResults?.readings) this.patch({ readings: null });
       return;
     }
-    const study = this.wanted.due(state);
-    if (study) this.parts.session.client.study(study);
+    const query = this.subscriptions.dueQuery(state);
+    if (query) this.ports.session.client.query(query);
   }
 
   private step({ by, direction }: TimelineRequest & { kind: 'step' }): void {
-    const from = this.parts.session.playhead;
-    const question = ++this.asked;
-    this.parts.session.client.study({ kind: 'step', question, by, direction, from });
+    const from = this.ports.session.playhead;
+    const requestId = ++this.stepRequestId;
+    this.ports.session.client.query({ kind: 'step', requestId, by, direction, from });
   }
 
   private cancelSteps(): void {
-    if (this.steps.length === 0) return;
-    this.steps = [];
-    this.asked++;
-    this.parts.session.client.study({ kind: 'no-step' });
+    if (this.stepQueue.length === 0) return;
+    this.stepQueue = [];
+    this.stepRequestId++;
+    this.ports.session.client.query({ kind: 'no-step' });
   }
 
-  private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
+  private onStepResult({ requestId, ...lastStep }: Stepped & { readonly requestId: number }): void {
     // A new intervention must apply at the displayed time, so cancel any steps that would move the playhead.
-    if (this.parts.session.intervening) this.cancelSteps();
-    if (question !== this.asked) return;
-    const waiting = this.steps.slice(1);
-    this.steps = [];
-    const leads = stepped.at ?? stepped.end;
-    if (leads !== null) this.parts.session.look(leads);
-    this.patch({ stepped });
-    this.steps = waiting;
+    if (this.ports.session.intervening) this.cancelSteps();
+    if (requestId !== this.stepRequestId) return;
+    const waiting = this.stepQueue.slice(1);
+    this.stepQueue = [];
+    const leads = lastStep.at ?? lastStep.fallbackTime;
+    if (leads !== null) this.ports.session.seekAndPause(leads);
+    this.patch({ lastStep });
+    this.stepQueue = waiting;
     const [next] = waiting;
     if (next) this.step(next);
   }
 
-  private open(id: number): void {
+  private openBranch(id: number): void {
     const branch = this.branch(id);
-    const { session, replays, store } = this.parts;
+    const { session, replays, store } = this.ports;
     if (!branch) return;
-    this.shifted = null;
+    this.lastMoved = null;
     const { run, shownUntil } = branch;
     const playhead = Math.min(session.playhead, shownUntil);
     store.setState({ playing: false, notice: null });
-    replays.show('run', { run, parked: [] }, playhead, { frontier: shownUntil });
-    this.patch({ beside: null });
+    replays.replaceRun('run', { run, savedTunableSettings: [] }, playhead, {
+      playedUntil: shownUntil,
+    });
+    this.patch({ comparedBranchId: null });
   }
 
-  private name(id: number | null, given: string): void {
-    const { session, store } = this.parts;
-    const { run, frontier, branches } = store.getState();
-    const branchNode = branchTree(run, frontier, branches).find((one) =>
-      id === null ? one.onScreen : one.branches.includes(id),
+  private renameBranch(id: number | null, given: string): void {
+    const { session, store } = this.ports;
+    const { run, playedUntil, branches } = store.getState();
+    const branchNode = branchTree(run, playedUntil, branches).find((one) =>
+      id === null ? one.onScreen : one.branchIds.includes(id),
     );
     if (!branchNode || !session.checkpoint) return;
     // Only a saved branch can have a name, so save an unsaved run as a branch first.
-    const isNew = branchNode.branches.length === 0;
+    const isNew = branchNode.branchIds.length === 0;
     const saved = isNew ? saveBranch(session.checkpoint, session.playhead) : branches;
-    const named = isNew ? [saved.at(-1)!.id] : branchNode.branches;
+    const named = isNew ? [saved.at(-1)!.id] : branchNode.branchIds;
     const name = given === '' ? null : given;
-    session.keepBranches(saved.map((one) => (named.includes(one.id) ? { ...one, name } : one)));
+    session.setBranches(
+      saved.map((branch) => (named.includes(branch.id) ? { ...branch, name } : branch)),
+    );
   }
 
   /** Compares the run with the selected branch at the playhead, throttled while playing. */
   private compare({ timelineResults, playhead, playing, speed }: State): void {
-    const branch = timelineResults && this.branch(timelineResults.beside ?? 0);
+    const branch = timelineResults && this.branch(timelineResults.comparedBranchId ?? 0);
     const moved = Math.abs(playhead - this.comparedAt);
     const pause = playing ? WHILE_PLAYING * Math.min(1, speed.factor) : 0;
     if (!branch || moved === 0 || moved < pause) return;
     this.comparedAt = playhead;
-    this.parts.session.client.study({
+    this.ports.session.client.query({
       kind: 'differ',
       branch: branch.id,
       run: branch.run,
@@ -256,43 +267,47 @@ export class TimeMachine {
   }
 
   /** Moves an intervention later by `by` (earlier if negative) in a new branch. Moving it again reuses that branch. */
-  private shift(intervention: Intervention, by: Micros): void {
-    const { run, parked } = this.state;
+  private moveIntervention(intervention: Intervention, by: Micros): void {
+    const { run, savedTunableSettings } = this.state;
     // The intervention may no longer be in this run, e.g. if the user has since intervened at an earlier time.
     if (!run.interventions.some((other) => isSameRunPart(other, intervention))) return;
-    const { replays, session, store } = this.parts;
+    const { replays, session, store } = this.ports;
     const moved = { ...intervention, at: Math.max(1, intervention.at + by) };
     const again =
-      this.shifted &&
-      isSameRunPart(this.shifted.act, intervention) &&
-      divergenceTime(this.shifted.run, run) === Infinity;
+      this.lastMoved &&
+      isSameRunPart(this.lastMoved.intervention, intervention) &&
+      divergenceTime(this.lastMoved.run, run) === Infinity;
     // Show the changed run at the furthest time played so far, so that the moved intervention's effect is visible.
-    const playhead = this.state.frontier;
+    const playhead = this.state.playedUntil;
     const interventions = run.interventions
       .map((other) => (isSameRunPart(other, intervention) ? moved : other))
       .toSorted((a, b) => a.at - b.at);
     const next = { ...run, interventions };
-    replays.show('run', { run: next, parked }, playhead);
-    this.shifted = { act: moved, run: next };
+    replays.replaceRun('run', { run: next, savedTunableSettings }, playhead);
+    this.lastMoved = { intervention: moved, run: next };
     if (again) {
-      session.keepBranches(
+      session.setBranches(
         this.state.branches.filter(
-          (one) => one.name !== null || divergenceTime(one.run, run) < Infinity,
+          (branch) => branch.name !== null || divergenceTime(branch.run, run) < Infinity,
         ),
       );
-      const { done, undone } = this.state.changes;
+      const { done, undone } = this.state.undoHistory;
       const [before, last] = done.slice(-2);
       const joined = { ...last!, before: before!.before };
-      store.setState({ changes: { done: [...done.slice(0, -2), joined], undone } });
+      store.setState({ undoHistory: { done: [...done.slice(0, -2), joined], undone } });
     }
-    this.go({ kind: 'compare', branch: this.state.branches.at(-1)?.id ?? null });
+    this.handleRequest({ kind: 'compare', branch: this.state.branches.at(-1)?.id ?? null });
   }
 
   /** Adds an intervention, then seeks to its time or to the furthest time played, whichever is later. */
-  private again(intervention: Intervention): void {
-    const { run, parked, frontier } = this.state;
+  private reapplyIntervention(intervention: Intervention): void {
+    const { run, savedTunableSettings, playedUntil } = this.state;
     const interventions = [...run.interventions, intervention].toSorted((a, b) => a.at - b.at);
-    const playhead = Math.max(frontier, intervention.at);
-    this.parts.replays.show('run', { run: { ...run, interventions }, parked }, playhead);
+    const playhead = Math.max(playedUntil, intervention.at);
+    this.ports.replays.replaceRun(
+      'run',
+      { run: { ...run, interventions }, savedTunableSettings },
+      playhead,
+    );
   }
 }

@@ -16,5 +16,5 @@ export function playgroundRun(scenario: string, tab: Storage): Run {
 
 export function chooseTraffic(level: TrafficLevel, run: Run, replays: Replays, tab: Storage): void {
   if (isPlayground(run)) writeTraffic(tab, level);
-  replays.tune(trafficChanges(run, level), undefined, false);
+  replays.changeSettings(trafficChanges(run, level), undefined, false);
 }

@@ -57,7 +57,7 @@ export function withPolicy(html: string, isSingleFile: boolean): string {
   return html.replace(charset, (meta) => `${meta}\n    ${policy}`);
 }
 
-export function contentPolicy({ alone: isSingleFile }: { readonly alone: boolean }): Plugin {
+export function contentPolicy({ isSingleFile }: { readonly isSingleFile: boolean }): Plugin {
   return {
     name: 'content-policy',
     apply: 'build',

@@ -34,7 +34,10 @@ const STYLES = [
 
 interface NoticeModule {
   readonly OLD_BROWSER: Readonly<
-    Record<string, { title: string; needs: (p: { browsers: string }) => string; anyway: string }>
+    Record<
+      string,
+      { title: string; needs: (p: { browsers: string }) => string; continueAnyway: string }
+    >
   >;
 }
 
@@ -49,9 +52,9 @@ export function oldBrowser(): Plugin {
           logLevel: 'error',
         });
         const notices = Object.entries(module.OLD_BROWSER).map(
-          ([language, { title, needs, anyway }]) =>
+          ([language, { title, needs, continueAnyway }]) =>
             `<div lang="${language}"><h2>${title}</h2><p>${needs({ browsers: OLDEST })}</p>` +
-            `<button type="button">${anyway}</button></div>`,
+            `<button type="button">${continueAnyway}</button></div>`,
         );
         const notice = `<div id="old-browser" role="alert" hidden>${notices.join('')}</div>`;
         return html

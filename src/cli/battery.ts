@@ -78,7 +78,7 @@ export async function battery(
   const { battery: messages, checklist } = w.messages;
   const [[plan]] = (await runTasks('planBattery', [chosen.run])) as [[BatteryPlan]];
   const incidents = await runTasks('incident', plan.cases, (n) =>
-    messages.progress({ n, of: plan.cases.length }),
+    messages.progress({ n, total: plan.cases.length }),
   );
   const all = batteryRunsOf(plan, incidents.flat());
   const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];

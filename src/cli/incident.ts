@@ -23,7 +23,7 @@ export const wordingIn = (language: Language): Wording => ({
   messages: { en, 'hi-Latn': hiLatn, hi }[language],
   name: (kind, id) => {
     const mode = kind === 'mode' && MODES.find((each) => each === id);
-    return mode ? modeLabelsIn(language)[mode].term : id;
+    return mode ? modeLabelsIn(language)[mode].technicalName : id;
   },
 });
 
@@ -117,7 +117,7 @@ export async function incidentOutput(
   const reruns = await runTasks(
     'incident',
     others.map((other) => ({ run: other.run, until })),
-    (n) => w.messages.battery.progress({ n, of: others.length }),
+    (n) => w.messages.battery.progress({ n, total: others.length }),
   );
   const list = adviceOf(incident, others, reruns.flat());
   const targets = TARGETS[options.targets];

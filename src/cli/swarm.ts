@@ -104,7 +104,7 @@ interface Listed {
   readonly text: string;
 }
 
-const bugs = ({ mistakes }: CliWords) =>
+const bugs = ({ bugs: mistakes }: CliWords) =>
   BUGS.map(({ name, protocol, promise: property }) => ({
     name,
     protocol,
@@ -112,7 +112,7 @@ const bugs = ({ mistakes }: CliWords) =>
     text: mistakes.list[name].text,
   }));
 
-const properties = ({ mistakes: messages }: CliWords) =>
+const properties = ({ bugs: messages }: CliWords) =>
   SWARM_PROPERTIES.map(({ name, protocol, kind }) => ({
     name,
     protocol,
@@ -128,7 +128,7 @@ function listed(items: readonly Listed[], json: boolean): string {
     .join('');
 }
 
-function formatResult(result: SwarmResult, { swarm: messages, mistakes }: CliWords): string {
+function formatResult(result: SwarmResult, { swarm: messages, bugs: mistakes }: CliWords): string {
   const { runs, safetyViolations, livenessFailures, wallMs, firstFailure } = result;
   const lines = [
     messages.result({

@@ -5,7 +5,7 @@ interface OldBrowserMessages {
   readonly title: string;
   /** `browsers` lists the oldest supported versions. */
   readonly needs: (p: { browsers: string }) => string;
-  readonly anyway: string;
+  readonly continueAnyway: string;
 }
 
 export const OLD_BROWSER: Readonly<Record<Language, OldBrowserMessages>> = {
@@ -13,18 +13,18 @@ export const OLD_BROWSER: Readonly<Record<Language, OldBrowserMessages>> = {
     title: 'This browser is too old for CAP Local',
     needs: (p) =>
       `It needs at least one of: ${p.browsers}. Update this browser, or open the page on another device.`,
-    anyway: 'Try anyway',
+    continueAnyway: 'Try anyway',
   },
   'hi-Latn': {
     title: 'Yeh browser CAP Local ke liye bahut purana hai',
     needs: (p) =>
       `Kam se kam inmein se ek chahiye: ${p.browsers}. Browser update kijiye, ya page kisi aur device par kholiye.`,
-    anyway: 'Phir bhi kholiye',
+    continueAnyway: 'Phir bhi kholiye',
   },
   hi: {
     title: 'यह ब्राउज़र CAP Local के लिए बहुत पुराना है',
     needs: (p) =>
       `कम से कम इनमें से एक चाहिए: ${p.browsers}। ब्राउज़र अपडेट कीजिए, या पेज किसी और डिवाइस पर खोलिए।`,
-    anyway: 'फिर भी खोलिए',
+    continueAnyway: 'फिर भी खोलिए',
   },
 };

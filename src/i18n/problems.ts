@@ -133,7 +133,7 @@ export function fileWarningText(
 ): string {
   const place = (name: string): string => nameOf.place(String(parameters[name]));
   const time = (name: string): string => exactTime(Number(parameters[name]));
-  const said = {
+  const textParameters = {
     a: place('a'),
     fibre: nameOf.fibre(String(parameters['fibre'])),
     name: String(parameters['name']),
@@ -144,7 +144,7 @@ export function fileWarningText(
     least: shortTime(Number(parameters['least'])),
     perhaps: 'perhaps' in parameters ? time('perhaps') : '',
   };
-  return of(doubts, kind)?.(said) ?? other({ field: kind });
+  return of(doubts, kind)?.(textParameters) ?? other({ field: kind });
 }
 
 export function interventionWarningText(

@@ -17,15 +17,19 @@ const bare = (words: Messages): Messages => ({
 });
 
 /** Maps a kind of value that has a unit, such as minutes, to its unitless equivalent. `rupees` is returned unchanged. */
-const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
-  CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
+const withoutUnit = (valueKind: StoredValueKind): StoredValueKind =>
+  CHANGES[valueKind] === null || valueKind === 'rupees'
+    ? valueKind
+    : CHANGES[valueKind] === 'set'
+      ? 'board'
+      : 'count';
 
 export function useFocusedShell(shell: ShellContext): ShellContext {
   const { app, words: from, language, system } = shell;
   const [unit, darkens, view, holdsTime] = useStore(
     app.store,
     useShallow(({ scenario }) => {
-      const { kept, settings, service, key } = focusOf(scenario);
+      const { valueKind, settings, service, key } = focusOf(scenario);
       // The stored values are timestamps if a client of this service writes timestamps. Also check the settings presets
       // (`strategies`), since a side-by-side run may use one that turns this on.
       const isTime =
@@ -33,35 +37,48 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
         Object.values(scenario.strategies ?? {})
           .flat()
           .some(({ path }) => path.endsWith('.writesTime'));
-      return [kept, settings.dynamo?.darkAfter !== undefined, `${service}.${key}`, isTime] as const;
+      return [
+        valueKind,
+        settings.dynamo?.darkAfter !== undefined,
+        `${service}.${key}`,
+        isTime,
+      ] as const;
     }),
   );
   const [value, write, read, noun] = ['value', 'write', 'read', 'noun'].map(
     (part) => system?.text[`${part}.${view}`],
   );
-  const kept = system?.record.text && value !== undefined ? withoutUnit(unit) : unit;
-  const clock = holdsTime && kept === 'board' ? system?.record.clock : undefined;
+  const storedKind = system?.record.text && value !== undefined ? withoutUnit(unit) : unit;
+  const clock = holdsTime && storedKind === 'board' ? system?.record.clock : undefined;
   const tracked = holdsTime && system?.record.track ? system.record : undefined;
-  const subject = useMemo(() => ({ from, kept, darkens }), [from, kept, darkens]);
+  const subject = useMemo(
+    () => ({ from, valueKind: storedKind, darkens }),
+    [from, storedKind, darkens],
+  );
   // `words` is null if the messages failed to load.
   const [loaded, setLoaded] = useState<{ subject: object; words: Messages | null }>();
   useEffect(() => {
-    if (kept === 'rupees') return undefined;
+    if (storedKind === 'rupees') return undefined;
     let wanted = true;
     // If the case study's values are timestamps in milliseconds, show them as times of day.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../i18n/datatypes/page/index.ts')
       .then(({ wordsAbout }) =>
-        wordsAbout(from, language, kept, darkens, { value, write, read, noun, format }),
+        wordsAbout(from, language, storedKind, darkens, { value, write, read, noun, format }),
       )
       .catch(() => null)
       .then((words) => wanted && setLoaded({ subject, words }));
     return () => {
       wanted = false;
     };
-  }, [subject, from, language, kept, darkens, value, write, read, noun, clock, tracked]);
-  if (kept === 'rupees') return shell;
+  }, [subject, from, language, storedKind, darkens, value, write, read, noun, clock, tracked]);
+  if (storedKind === 'rupees') return shell;
   const here = loaded?.subject === subject;
-  return { ...shell, kept, words: (here && loaded.words) || bare(from), wordless: !here };
+  return {
+    ...shell,
+    valueKind: storedKind,
+    words: (here && loaded.words) || bare(from),
+    isTextLoading: !here,
+  };
 }

@@ -23,11 +23,11 @@ type KeyHandler = (context: KeyContext) => unknown;
 
 export interface KeyCommand {
   /** Message key of the command's description in the Keys panel. */
-  readonly says: keyof PanelMessages['keys']['list'];
+  readonly descriptionKey: keyof PanelMessages['keys']['list'];
   /** The key's label in the shortcut list: literal text, or a message id for a translated name. */
-  readonly shown: string;
+  readonly keyLabel: string;
   /** Handlers by lower-case `KeyboardEvent.key`, prefixed with `shift+` where that matters. */
-  readonly keys?: Readonly<Record<string, KeyHandler>>;
+  readonly handlers?: Readonly<Record<string, KeyHandler>>;
   readonly repeats?: true;
 }
 
@@ -42,10 +42,10 @@ const PAN = 0.2;
 const changesView =
   (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>
   ({ screen, target }) => {
-    const { view, drawing } = screen.getState();
-    if (drawing || (isPages && (isWholeMap(view) || target?.closest('input, summary'))))
+    const { mapView, isDrawingCut } = screen.getState();
+    if (isDrawingCut || (isPages && (isWholeMap(mapView) || target?.closest('input, summary'))))
       return false;
-    screen.setState({ view: change(view) });
+    screen.setState({ mapView: change(mapView) });
     return true;
   };
 const closer = changesView((view) => zoomedView(view, MIDDLE, ZOOM), false);
@@ -64,9 +64,9 @@ const pays =
   (index: number): KeyHandler =>
   ({ app, screen }) => {
     const { store, actions } = app;
-    const { asked, slice } = store.getState();
+    const { asked, summary } = store.getState();
     const shown = screen.getState();
-    const phone = shownPhones(shown, slice.phones)[index];
+    const phone = shownPhones(shown, summary.phones)[index];
     if (asked === 'pay' && index === 0) actions.proceed();
     else if (phone) press(app, shown, phone.client, index);
   };
@@ -84,35 +84,47 @@ function nextMode({ app: { store, actions } }: KeyContext): void {
 
 /** The keyboard shortcuts, in display order. An entry without `keys` is only displayed; its key is handled elsewhere. */
 export const KEY_COMMANDS: readonly KeyCommand[] = [
-  { says: 'enter', shown: 'enter' },
+  { descriptionKey: 'enter', keyLabel: 'enter' },
   {
-    says: 'cuts',
-    shown: '1 2 3',
-    keys: Object.fromEntries('123456789'.split('').map((key, index) => [key, cuts(index)])),
-  },
-  { says: 'zero', shown: '0', keys: { '0': ({ app }) => app.actions.repairAll() } },
-  { says: 'm', shown: 'M', keys: { m: nextMode } },
-  { says: 'pay', shown: 'Q / W', keys: { q: pays(0), w: pays(1) } },
-  { says: 'undo', shown: 'U', keys: { u: ({ app }) => app.actions.undo() } },
-  { says: 'redo', shown: 'Shift + U', keys: { 'shift+u': ({ app }) => app.actions.redo() } },
-  {
-    says: 'space',
-    shown: 'space',
-    keys: { ' ': ({ app }) => app.actions.play(!app.store.getState().playing) },
+    descriptionKey: 'cuts',
+    keyLabel: '1 2 3',
+    handlers: Object.fromEntries('123456789'.split('').map((key, index) => [key, cuts(index)])),
   },
   {
-    says: 'step',
-    shown: ', .',
-    keys: { ',': ({ app }) => app.actions.step(-1), '.': ({ app }) => app.actions.step(1) },
+    descriptionKey: 'zero',
+    keyLabel: '0',
+    handlers: { '0': ({ app }) => app.actions.repairAll() },
+  },
+  { descriptionKey: 'm', keyLabel: 'M', handlers: { m: nextMode } },
+  { descriptionKey: 'pay', keyLabel: 'Q / W', handlers: { q: pays(0), w: pays(1) } },
+  { descriptionKey: 'undo', keyLabel: 'U', handlers: { u: ({ app }) => app.actions.undo() } },
+  {
+    descriptionKey: 'redo',
+    keyLabel: 'Shift + U',
+    handlers: { 'shift+u': ({ app }) => app.actions.redo() },
+  },
+  {
+    descriptionKey: 'space',
+    keyLabel: 'space',
+    handlers: { ' ': ({ app }) => app.actions.play(!app.store.getState().playing) },
+  },
+  {
+    descriptionKey: 'step',
+    keyLabel: ', .',
+    handlers: { ',': ({ app }) => app.actions.step(-1), '.': ({ app }) => app.actions.step(1) },
     repeats: true,
   },
-  { says: 'leap', shown: '[ ]', keys: { '[': steps(-1), ']': steps(1) } },
-  { says: 'a', shown: 'A', keys: { a: ({ app }) => app.actions.setSpeed('auto') } },
+  { descriptionKey: 'leap', keyLabel: '[ ]', handlers: { '[': steps(-1), ']': steps(1) } },
   {
-    says: 'zoom',
-    shown: '+ / −',
+    descriptionKey: 'a',
+    keyLabel: 'A',
+    handlers: { a: ({ app }) => app.actions.setSpeed('auto') },
+  },
+  {
+    descriptionKey: 'zoom',
+    keyLabel: '+ / −',
     // '=' is the '+' key without Shift.
-    keys: {
+    handlers: {
       '+': closer,
       '=': closer,
       '-': changesView((view) => zoomedView(view, MIDDLE, 1 / ZOOM), false),
@@ -120,9 +132,9 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     repeats: true,
   },
   {
-    says: 'pan',
-    shown: '← ↑ ↓ →',
-    keys: {
+    descriptionKey: 'pan',
+    keyLabel: '← ↑ ↓ →',
+    handlers: {
       arrowleft: changesView((view) => panned(view, PAN, 0)),
       arrowright: changesView((view) => panned(view, -PAN, 0)),
       arrowup: changesView((view) => panned(view, 0, PAN)),
@@ -130,8 +142,13 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     },
     repeats: true,
   },
-  { says: 'whole', shown: 'home', keys: { home: changesView(() => WHOLE) }, repeats: true },
-  { says: 'escape', shown: 'escape' },
+  {
+    descriptionKey: 'whole',
+    keyLabel: 'home',
+    handlers: { home: changesView(() => WHOLE) },
+    repeats: true,
+  },
+  { descriptionKey: 'escape', keyLabel: 'escape' },
 ];
 
 const toggles =
@@ -142,10 +159,10 @@ const toggles =
     actions.openPanel(open === panel ? behind : panel);
   };
 
-const HANDLERS: ReadonlyMap<string, { readonly act: KeyHandler; readonly repeats: boolean }> =
+const HANDLERS: ReadonlyMap<string, { readonly handler: KeyHandler; readonly repeats: boolean }> =
   new Map(
-    KEY_COMMANDS.flatMap(({ keys = {}, repeats = false }) =>
-      Object.entries(keys).map(([key, act]) => [key, { act, repeats }] as const),
+    KEY_COMMANDS.flatMap(({ handlers = {}, repeats = false }) =>
+      Object.entries(handlers).map(([key, handler]) => [key, { handler, repeats }] as const),
     ),
   );
 
@@ -165,7 +182,7 @@ export function runShortcut(
 ): boolean {
   const name = key.toLowerCase();
   const known = (shiftKey && HANDLERS.get(`shift+${name}`)) || HANDLERS.get(name);
-  const handler = known?.act ?? featureHandler(name);
+  const handler = known?.handler ?? featureHandler(name);
   if (!handler || (repeat && !known?.repeats)) return false;
-  return (context.screen.getState().keys[name] ?? handler)(context) !== false;
+  return (context.screen.getState().keyHandlers[name] ?? handler)(context) !== false;
 }

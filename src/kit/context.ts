@@ -15,7 +15,7 @@ export interface ShellContext {
   /** In a side-by-side comparison, this run's position from the left: 2, 3, ... Undefined for the first run. */
   readonly runIndex?: number;
   /** The main run's `App`. Set in a side-by-side comparison, when `app` belongs to one of the other runs. */
-  readonly page?: App;
+  readonly mainApp?: App;
   /** The case study that the run belongs to, with its text in the current language. */
   readonly system?:
     | {
@@ -29,14 +29,14 @@ export interface ShellContext {
     | undefined;
   readonly words: Messages;
   /** What the stored values represent, such as seats or minutes; `words` is phrased to match. Unset for money. */
-  readonly kept?: ValueKind;
+  readonly valueKind?: ValueKind;
   /** True while the wording for a non-money value (such as seats) is loading. No text should be shown yet. */
-  readonly wordless?: boolean;
+  readonly isTextLoading?: boolean;
   /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;
   readonly screen: StoreApi<Screen>;
   /** True when prerendering the static HTML, whose controls must remember clicks made before the script loads. */
-  readonly still?: boolean;
+  readonly isPrerendering?: boolean;
 }
 
 export const Shell = createContext<ShellContext | null>(null);

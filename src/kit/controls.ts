@@ -23,12 +23,12 @@ export const systemMessage = (
   key: string,
 ): string | undefined => (system && Object.hasOwn(system.text, key) ? system.text[key] : undefined);
 
-export function labelOf(shell: Naming, { slider }: Control, { id, mode }: ControlOption) {
-  const key = slider === null ? `choice.${id}` : `slider.${slider}.${id}`;
+export function labelOf(shell: Naming, { sliderId }: Control, { id, mode }: ControlOption) {
+  const key = sliderId === null ? `choice.${id}` : `slider.${sliderId}.${id}`;
   const usual = mode && shell.words.rules[mode];
   return {
-    name: systemMessage(shell, key) ?? usual?.term ?? id,
-    gloss: systemMessage(shell, `${key}.gloss`) ?? usual?.name,
+    name: systemMessage(shell, key) ?? usual?.technicalName ?? id,
+    gloss: systemMessage(shell, `${key}.gloss`) ?? usual?.plainName,
   };
 }
 
@@ -40,7 +40,7 @@ export function choose({ store, actions }: App, control: Control, option: Contro
     ({ path, value }) => value === null && state.run.settings.every((own) => own.path !== path),
   );
   if (mode && isModeOnly) actions.setMode(mode);
-  else actions.tune(changes, mode);
+  else actions.changeSettings(changes, mode);
 }
 
 export function useOptionInForce(control: Control): ControlOption | undefined {

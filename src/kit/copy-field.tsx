@@ -27,20 +27,21 @@ const isCancelled = (error: unknown): boolean =>
 export function CopyField(props: {
   readonly label: string;
   readonly text: string;
-  readonly copy: string;
-  readonly says: { readonly copied: string; readonly copyFailed: string };
+  readonly copyLabel: string;
+  readonly statusText: { readonly copied: string; readonly copyFailed: string };
   /** Adds a Share button for a link, if the device supports the Web Share API. */
-  readonly send?: { readonly name: string; readonly title: string; readonly failed: string };
-  readonly more?: ReactNode;
+  readonly webShare?: { readonly name: string; readonly title: string; readonly failed: string };
+  readonly extraButtons?: ReactNode;
 }) {
-  const { text, says, send } = props;
+  const { text, statusText, webShare } = props;
   const field = useRef<HTMLInputElement>(null);
   const [status, setStatus] = useState({ of: '', how: '' });
   const report = (how: string) => setStatus({ of: text, how });
   const copy = async () => {
-    if (field.current) report((await copiedFrom(field.current)) ? says.copied : says.copyFailed);
+    if (field.current)
+      report((await copiedFrom(field.current)) ? statusText.copied : statusText.copyFailed);
   };
-  const share = async ({ title, failed }: NonNullable<typeof send>) => {
+  const share = async ({ title, failed }: NonNullable<typeof webShare>) => {
     try {
       await navigator.share({ title, url: text });
     } catch (error) {
@@ -62,11 +63,11 @@ export function CopyField(props: {
         />
       </label>
       <div className="panel-buttons">
-        <Button onClick={() => void copy()}>{props.copy}</Button>
-        {send && 'share' in navigator && (
-          <QuietButton onClick={() => void share(send)}>{send.name}</QuietButton>
+        <Button onClick={() => void copy()}>{props.copyLabel}</Button>
+        {webShare && 'share' in navigator && (
+          <QuietButton onClick={() => void share(webShare)}>{webShare.name}</QuietButton>
         )}
-        {props.more}
+        {props.extraButtons}
       </div>
       {/* Hide the status once the text changes, since the new text has not been copied. */}
       <output>{status.of === text && status.how}</output>

@@ -26,29 +26,32 @@ export function FactTable({
 
 interface RowTableProps {
   readonly caption: string;
-  readonly heads: readonly string[];
+  readonly headers: readonly string[];
   readonly rows: readonly { readonly id: string | number; readonly cells: readonly ReactNode[] }[];
 }
 
-/** A table preceded by its caption as a heading, and by the optional explanation `means`. */
-export function TitledTable({ means, ...table }: RowTableProps & { readonly means?: string }) {
+/** A table preceded by its caption as a heading, and by the optional explanation `description`. */
+export function TitledTable({
+  description,
+  ...table
+}: RowTableProps & { readonly description?: string }) {
   return (
     <>
       <h3>{table.caption}</h3>
-      {means && <p className="second">{means}</p>}
+      {description && <p className="second">{description}</p>}
       <RowTable {...table} />
     </>
   );
 }
 
-export function RowTable({ caption, heads, rows }: RowTableProps) {
+export function RowTable({ caption, headers, rows }: RowTableProps) {
   return (
     <div className="table-place">
       <table>
         <caption className="sr-only">{caption}</caption>
         <thead>
           <tr>
-            {heads.map((head) => (
+            {headers.map((head) => (
               <th key={head} scope="col">
                 {head}
               </th>

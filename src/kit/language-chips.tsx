@@ -8,7 +8,7 @@ import { DrawnText } from './icons/drawn.tsx';
 export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) {
   const words = useMessages();
   const actions = useActions();
-  const { language, still } = useShell();
+  const { language, isPrerendering } = useShell();
   const group = useId();
   const choose = (id: Language) => {
     actions.setLanguage(id);
@@ -18,7 +18,7 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
     <fieldset className="chips">
       <legend className="sr-only">{words.language.label}</legend>
       {LANGUAGE_CHOICES.map(({ id, name }) =>
-        still === true ? (
+        isPrerendering === true ? (
           <EarlyPress
             key={id}
             className="chip"

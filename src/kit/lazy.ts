@@ -39,7 +39,7 @@ export function useLazy<Part>(
   onMissing?: (attempt: number) => void,
   attempt = 0,
 ): Part | null {
-  const { language, kept: valueKind = 'rupees' } = useShell();
+  const { language, valueKind = 'rupees' } = useShell();
   const [part, setPart] = useState(() => load && known(load, language, valueKind));
   useEffect(() => {
     if (!load) return undefined;
@@ -64,5 +64,5 @@ export function useLazy<Part>(
 /** Like `useLazy`, but closes the open panel and shows a notice if the download fails. */
 export function usePanelChunk<Part>(load: Load<Part>): Part | null {
   const { app } = useShell();
-  return useLazy(load, app.actions.cannotOpen);
+  return useLazy(load, app.actions.reportPanelLoadFailure);
 }

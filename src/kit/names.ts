@@ -10,7 +10,7 @@ export function useNames(shell: ShellContext): ShellContext {
   const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();
   useEffect(() => {
-    if (wanted) import('./system-names.ts').then(setNames, app.actions.cannotOpen);
+    if (wanted) import('./system-names.ts').then(setNames, app.actions.reportPanelLoadFailure);
   }, [app, wanted]);
   const named = useMemo(
     () => system && names?.withNames(words, system.text, system.record.scenario),

@@ -56,8 +56,8 @@ function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonl
 
 export function amountsFor({ store }: Pick<App, 'store'>, screen: Screen): readonly number[] {
   const { scenario } = store.getState();
-  const { kept: valueKind, addsUp } = focusOf(scenario);
-  const usual = addsUp && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
+  const { valueKind, isSumOfWrites } = focusOf(scenario);
+  const usual = isSumOfWrites && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
   return amountsOfView(screen, scenario) ?? withLargeAmounts(usual, scenario);
 }
 
@@ -85,7 +85,7 @@ export const transferFor = (all: readonly unknown[], chosen: number | undefined)
   chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
 export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string): boolean =>
-  CHANGES[focusOf(store.getState().scenario).kept] === null ||
+  CHANGES[focusOf(store.getState().scenario).valueKind] === null ||
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
@@ -99,12 +99,12 @@ export function offeredAmount(
   index: number,
 ): number {
   const { comparedRuns, scenario } = store.getState();
-  const { kept: valueKind, addsUp, isFlow } = focusOf(scenario);
+  const { valueKind, isSumOfWrites, isFlow } = focusOf(scenario);
   const all = amountsFor({ store }, screen);
   // Use the amount that the user chose only if it is still offered: the unit may have changed since.
-  const chosen = all.find((each) => each === screen.amounts[client]);
+  const chosen = all.find((each) => each === screen.amountByClient[client]);
   const wanted = chosen ?? all[(FIRST[index] ?? 1) % all.length]!;
-  const isBalance = valueKind === 'rupees' && !addsUp && !isFlow;
+  const isBalance = valueKind === 'rupees' && !isSumOfWrites && !isFlow;
   if (comparedRuns.length === 0 || chosen !== undefined || !isBalance) return wanted;
   const owner = scenario.clients.find(({ id }) => id === client);
   const slots = Object.entries(scenario.services).flatMap(([id, { hosts }]) =>
@@ -123,17 +123,17 @@ export function press(
   index: number,
 ): void {
   const { scenario } = app.store.getState();
-  if (isReadOnlyClient(app, client)) app.actions.check(client);
+  if (isReadOnlyClient(app, client)) app.actions.read(client);
   else if (focusOf(scenario).isTransfer) {
     const all = transfersOf(scenario, screen, client);
-    const fields = all[transferFor(all, screen.transfers?.[client])];
+    const fields = all[transferFor(all, screen.transferIndexByClient?.[client])];
     if (fields) app.actions.change(client, { kind: 'act', name: 'pay-to', fields });
   } else app.actions.pay(client, offeredAmount(app, screen, client, index));
 }
 
 /** Presses the pay buttons of the two phones on screen at the same instant. */
 export function pressBoth(app: AppView & Pick<App, 'actions'>, screen: Screen): void {
-  const phones = shownPhones(screen, app.store.getState().slice.phones);
+  const phones = shownPhones(screen, app.store.getState().summary.phones);
   app.actions.payTogether(
     phones.map(({ client }, index) => ({
       client,

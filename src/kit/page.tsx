@@ -18,7 +18,7 @@ export function Page(props: {
   const { openPanel } = useActions();
   const page = useApp((state) => state.page);
   const isEmbedded = useApp((state) => state.embedded);
-  const isPresenting = useScreen((state) => state.room);
+  const isPresenting = useScreen((state) => state.isPresenterView);
   const main = useRef<HTMLElement>(null);
   // With the focus here, a screen reader announces the page and the keyboard scrolls it.
   useEffect(() => {

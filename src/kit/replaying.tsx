@@ -7,8 +7,8 @@ export function Replaying() {
   const actions = useActions();
   const [replaying, reached, to] = useApp(
     useShallow((state) => [
-      state.openingStep === null && state.reached > 0 ? state.replaying : null,
-      state.reached,
+      state.openingStep === null && state.simulatedUntil > 0 ? state.seekStatus : null,
+      state.simulatedUntil,
       state.playhead,
     ]),
   );
@@ -20,7 +20,7 @@ export function Replaying() {
         <b>{progressText}</b> <small>{replaying !== 'blank' && words.free.stillBefore}</small>
       </p>
       {replaying !== 'bound' && (
-        <button type="button" className="replay-stop" onClick={actions.giveUp}>
+        <button type="button" className="replay-stop" onClick={actions.cancelLoad}>
           {words.buttons.giveUp}
         </button>
       )}

@@ -13,12 +13,12 @@ const usualReadings = ({ service }: Focus) =>
     moneyCreated: { measure: 'moneyCreated', unit: 'rupees' },
   }) as const satisfies Readings;
 
-const USUAL_ROWS: Readonly<Record<NonNullable<Focus['audit']>, ScoreboardRow>> = {
+const USUAL_ROWS: Readonly<Record<NonNullable<Focus['invariant']>, ScoreboardRow>> = {
   reconciliation: { reading: 'reconciliation' },
   moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
 };
 
-export function useScoreboard(says: ControlMessages['cases'] | undefined): {
+export function useScoreboard(text: ControlMessages['cases'] | undefined): {
   readonly rows: readonly ScoreboardRow[];
   readonly readings: Readings;
   readonly labelOf: (reading: string) => string;
@@ -31,11 +31,11 @@ export function useScoreboard(says: ControlMessages['cases'] | undefined): {
     const labelOf = (name: string): string => systemMessage(shell, `reading.${name}`) ?? name;
     return { rows, readings: record.readings, labelOf };
   }
-  const looked = focusOf(scenario);
-  const { audit } = looked;
+  const focus = focusOf(scenario);
+  const { invariant } = focus;
   return {
-    rows: audit ? [USUAL_ROWS[audit]] : [],
-    readings: usualReadings(looked),
-    labelOf: (name) => (audit && says?.[audit]) ?? name,
+    rows: invariant ? [USUAL_ROWS[invariant]] : [],
+    readings: usualReadings(focus),
+    labelOf: (name) => (invariant && text?.[invariant]) ?? name,
   };
 }

@@ -13,28 +13,30 @@ export interface FaultSelection {
 
 export interface Screen {
   /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
-  readonly amounts: Readonly<Record<string, number>>;
+  readonly amountByClient: Readonly<Record<string, number>>;
   /** The views that the user can pick from in a case study. Each shows one key of one service. */
   readonly views?: readonly View[] | undefined;
   /** Prices edited by the user, keyed by case study name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** Client id -> index of the predefined money transfer that the client's pay button makes. */
-  readonly transfers?: Readonly<Record<string, number>>;
+  readonly transferIndexByClient?: Readonly<Record<string, number>>;
   readonly section: 'none' | 'promises';
-  readonly view: MapViewTransform;
+  readonly mapView: MapViewTransform;
   /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
-  readonly cards: readonly [first: string, second: string];
-  /** The client whose payment the user is watching. Ignored once there is a payment with an id above `since`. */
-  readonly followed?: { readonly client: string; readonly since: number | undefined };
-  /** True in presenter view, which enlarges everything. */
-  readonly room: boolean;
+  readonly shownClients: readonly [first: string, second: string];
+  /** The client whose payment the user is watching. Ignored once there is a payment with an id above `latestPaymentId`. */
+  readonly followedPayment?: {
+    readonly client: string;
+    readonly latestPaymentId: number | undefined;
+  };
+  readonly isPresenterView: boolean;
   /** Text that replaces the normal caption, such as a demo's narration or the presenter's current event, or null. */
   readonly captionOverride: string | null;
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
-  readonly drawing: boolean;
-  readonly aim: FaultSelection;
+  readonly isDrawingCut: boolean;
+  readonly faultSelection: FaultSelection;
   /** The host whose value label on the map is highlighted during a scripted demo. */
-  readonly look: string | null;
+  readonly highlightedHost: string | null;
   /** A button shown beside the caption; `name` is its accessible name. */
   readonly captionButton: {
     readonly label: string;
@@ -49,20 +51,22 @@ export interface Screen {
    */
   readonly betSettled: boolean;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
-  readonly storm: number | null;
+  readonly pendingStormDuration: number | null;
   readonly subject: string | null;
-  readonly term: Term | null;
-  /** Name of the metric whose operations the `cases` panel lists. Null selects the panel's default view. */
-  readonly cases: string | null;
+  readonly glossaryTerm: Term | null;
+  /** Name of the metric whose operations the `casesMetric` panel lists. Null selects the panel's default view. */
+  readonly casesMetric: string | null;
   /** The open case study's keyboard handlers, by key. They override the app's single-key shortcuts. */
-  readonly keys: Readonly<Record<string, () => void>>;
+  readonly keyHandlers: Readonly<Record<string, () => void>>;
 }
 
 export function shownPhones<T extends { readonly client: string }>(
-  { cards }: Screen,
+  { shownClients }: Screen,
   phones: readonly T[],
 ): readonly T[] {
-  const [first, second] = cards.map((client) => phones.find((phone) => phone.client === client));
+  const [first, second] = shownClients.map((client) =>
+    phones.find((phone) => phone.client === client),
+  );
   const one = first ?? phones.find((phone) => phone !== second);
   const other = second ?? phones.find((phone) => phone !== one);
   return [one, other].filter((phone) => phone !== undefined);
@@ -70,21 +74,21 @@ export function shownPhones<T extends { readonly client: string }>(
 
 export function createScreen(): StoreApi<Screen> {
   return createStore<Screen>(() => ({
-    amounts: {},
-    room: false,
+    amountByClient: {},
+    isPresenterView: false,
     captionOverride: null,
     section: 'none',
-    view: WHOLE,
-    cards: ['', ''],
-    drawing: false,
-    aim: { part: 'copy', host: null, fibre: null },
-    look: null,
+    mapView: WHOLE,
+    shownClients: ['', ''],
+    isDrawingCut: false,
+    faultSelection: { part: 'copy', host: null, fibre: null },
+    highlightedHost: null,
     captionButton: null,
     betSettled: false,
-    storm: null,
+    pendingStormDuration: null,
     subject: null,
-    term: null,
-    cases: null,
-    keys: {},
+    glossaryTerm: null,
+    casesMetric: null,
+    keyHandlers: {},
   }));
 }

@@ -2,10 +2,10 @@ import type { App } from '../app/state/app.ts';
 import type { ShellContext } from './context.ts';
 
 export function toggleSideBySide(app: App, system?: ShellContext['system']): void {
-  const { compare, cannotOpen } = app.actions;
+  const { compare, reportPanelLoadFailure } = app.actions;
   if (app.store.getState().comparedRuns.length > 0) compare([]);
   else
     import('./compare-modes.ts')
       .then(({ compareModes }) => compareModes(app, system?.record))
-      .catch(cannotOpen);
+      .catch(reportPanelLoadFailure);
 }

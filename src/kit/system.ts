@@ -24,8 +24,8 @@ export function useWanted(requests: readonly string[]): void {
   useEffect(() => {
     const readings = JSON.parse(json) as string[];
     if (readings.length === 0) return undefined;
-    requestTimeline({ kind: 'readings', readings, wanted: true });
-    return () => requestTimeline({ kind: 'readings', readings, wanted: false });
+    requestTimeline({ kind: 'readings', readings, isSubscribed: true });
+    return () => requestTimeline({ kind: 'readings', readings, isSubscribed: false });
   }, [requestTimeline, json]);
 }
 

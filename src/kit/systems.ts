@@ -4,7 +4,7 @@ import { useApp, useShell } from './context.ts';
 
 export function useSystems(): readonly App[] {
   const shell = useShell();
-  const app = shell.page ?? shell.app;
+  const app = shell.mainApp ?? shell.app;
   const comparedRuns = useApp((state) => state.comparedRuns);
   // `comparedRuns` is a dependency because it signals that `app.comparedApps()` has changed.
   return useMemo(

@@ -56,7 +56,7 @@ function Text({ text }: { readonly text: string }) {
   }, [text, scenario]);
 }
 
-function TermLink({ term, text }: { readonly term: Term; readonly text: string }) {
+function TermLink({ term: glossaryTerm, text }: { readonly term: Term; readonly text: string }) {
   const { screen } = useShell();
   useEffect(() => {
     relinkSoon();
@@ -66,14 +66,14 @@ function TermLink({ term, text }: { readonly term: Term; readonly text: string }
     // These lint rules are off because `relink` sets `href` later, which gives the link its role and key handling.
     // oxlint-disable-next-line jsx-a11y/anchor-is-valid, jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
     <a
-      data-term={term}
+      data-term={glossaryTerm}
       // Keep the focus where it is on a click, so that Enter still advances a lesson.
       onMouseDown={(event) => event.currentTarget.href && event.preventDefault()}
       onClick={(event) => {
         if (!event.currentTarget.href) return;
         if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
         event.preventDefault();
-        screen.setState({ term });
+        screen.setState({ glossaryTerm });
       }}
     >
       {text}

@@ -27,9 +27,9 @@ export function useMeasured<Size>(
   return size;
 }
 
-/** An element's width and font size (`letter`), in pixels. */
+/** An element's width and font size (`fontSizePx`), in pixels. */
 export function widthAndFontSize(element: HTMLElement) {
   const width = Math.floor(element.clientWidth);
-  const letter = Number.parseFloat(getComputedStyle(element).fontSize);
-  return width < 1 || !Number.isFinite(letter) ? null : { width, letter };
+  const fontSizePx = Number.parseFloat(getComputedStyle(element).fontSize);
+  return width < 1 || !Number.isFinite(fontSizePx) ? null : { width, fontSizePx };
 }

@@ -8,7 +8,7 @@ import { useReadings } from './system.ts';
  */
 export function usePending(): { readonly now: number; readonly ever: number } {
   const service = useApp(
-    useShallow(({ slice }) => [...new Set(slice.flows?.links.map(({ caller }) => caller))]),
+    useShallow(({ summary }) => [...new Set(summary.flows?.links.map(({ caller }) => caller))]),
   );
   const values = useReadings(['now', 'ever'], {
     now: { measure: 'pending', service, unit: 'count' },

@@ -23,7 +23,7 @@ export function useWithSystem(shell: ShellContext): ShellContext {
   const [scenario, setScenario] = useState(now);
   if (!isSameRunPart(now, scenario)) setScenario(now);
   const [loaded, setLoaded] = useState<{
-    of: Run['scenario'];
+    scenario: Run['scenario'];
     system: ShellContext['system'];
     notice: Notice | null;
   }>();
@@ -32,19 +32,22 @@ export function useWithSystem(shell: ShellContext): ShellContext {
     let wanted = true;
     void import('./load-system.ts')
       .then(({ loadSystem }) => loadSystem(scenario, language))
-      .then((result) => wanted && setLoaded({ of: scenario, ...result }), app.actions.cannotOpen);
+      .then(
+        (result) => wanted && setLoaded({ scenario, ...result }),
+        app.actions.reportPanelLoadFailure,
+      );
     return () => {
       wanted = false;
     };
   }, [app, scenario, language]);
-  const current = loaded && isSameRunPart(loaded.of, now) ? loaded : undefined;
+  const current = loaded && isSameRunPart(loaded.scenario, now) ? loaded : undefined;
   const found = current?.system;
   // If parts of the case study are unusable, tell the user once per scenario, after any other notice has closed.
   const reported = useRef<Run['scenario']>(undefined);
   const isWaiting = useStore(app.store, ({ notice }) => !!current?.notice && notice !== null);
   useEffect(() => {
-    if (!current?.notice || isWaiting || reported.current === current.of) return;
-    reported.current = current.of;
+    if (!current?.notice || isWaiting || reported.current === current.scenario) return;
+    reported.current = current.scenario;
     app.store.setState({ notice: current.notice });
   }, [app, current, isWaiting]);
   useEffect(() => screen.setState({ views: found?.record.views }), [screen, found]);

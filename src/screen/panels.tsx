@@ -61,8 +61,8 @@ function usePanelStack(panel: PanelId | null): PanelStack {
 export function PanelHost() {
   const panel = useApp((state) => (isPage(state.panel) ? null : state.panel));
   const stack = usePanelStack(panel);
-  // Restore the focus once the panel is closed and the map is no longer showing a past violation (`moment`).
-  useFocusBack(useApp((state) => state.panel === state.page && state.moment === null));
+  // Restore the focus once the panel is closed and the map is no longer showing a past violation (`violationMoment`).
+  useFocusBack(useApp((state) => state.panel === state.page && state.violationMoment === null));
   if (panel === null) return null;
   return (
     <PanelStackContext value={stack}>

@@ -13,7 +13,7 @@ export function AppAlerts() {
     ({ unsaved, conflict }) => unsaved.length > 0 || conflict !== null,
   );
   const { reload } = useStore(newerBuild);
-  const isPresenting = useScreen(({ room }) => room);
+  const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
   const work = useLazy(hasWorkAlert ? loadWorkAlerts : null);
   const kit = useLazy(reload && loadBanner);
   // A reload would lose unsaved work, or interrupt a talk.

@@ -63,13 +63,13 @@ const loadTerm = async (language: ShellContext['language']) =>
 /** Lazy-loads the glossary dialog when a term is clicked. */
 function TermPlace() {
   const { app, screen } = useShell();
-  const term = useScreen((state) => state.term);
+  const glossaryTerm = useScreen((state) => state.glossaryTerm);
   const fail = useCallback(() => {
-    screen.setState({ term: null });
+    screen.setState({ glossaryTerm: null });
     app.store.setState({ notice: { key: 'notFetched', parameters: {} } });
   }, [app, screen]);
-  const loaded = useLazy(term && loadTerm, fail);
-  return term && loaded && <loaded.TermDialog says={loaded.says} term={term} />;
+  const loaded = useLazy(glossaryTerm && loadTerm, fail);
+  return glossaryTerm && loaded && <loaded.TermDialog text={loaded.text} term={glossaryTerm} />;
 }
 
 const loadBugBanner: Load<ComponentType> = async () =>
@@ -80,7 +80,10 @@ function BugBannerSlot() {
   const wanted = useApp(
     ({ scenario, comparedRuns }) => comparedRuns.length > 0 || enabledBugs(scenario).length > 0,
   );
-  const BugBannerComponent = useLazy(wanted ? loadBugBanner : null, useActions().cannotOpen);
+  const BugBannerComponent = useLazy(
+    wanted ? loadBugBanner : null,
+    useActions().reportPanelLoadFailure,
+  );
   return BugBannerComponent && createElement(BugBannerComponent);
 }
 
@@ -94,7 +97,7 @@ function SharedLinkSlot() {
     ({ title, lock, embedded, run }) =>
       title !== null || lock !== 'none' || embedded || isAsShipped(run),
   );
-  const wanted = useApp(({ sent }) => Boolean(sent)) || hasLine;
+  const wanted = useApp(({ sharedRun }) => Boolean(sharedRun)) || hasLine;
   const [failed, setFailed] = useState(false);
   const SharedLinkComponent = useLazy(
     wanted ? loadSharedLink : null,
@@ -145,7 +148,7 @@ const loadScoreboard: Load<ComponentType> = async () =>
 function ScoreboardPlace() {
   const { system } = useShell();
   const wanted = useApp(
-    ({ lesson, scenario }) => lesson === null && Boolean(system ?? focusOf(scenario).audit),
+    ({ lesson, scenario }) => lesson === null && Boolean(system ?? focusOf(scenario).invariant),
   );
   const Scoreboard = useLazy(wanted ? loadScoreboard : null);
   return wanted && Scoreboard && createElement(Scoreboard);
@@ -155,13 +158,13 @@ const loadLesson = () => import('../features/learn/lesson/lesson.tsx');
 
 /** Lazy-loads the open lesson's components. `awaited` is true while they load. */
 function useLesson() {
-  const { cannotOpen } = useActions();
+  const { reportPanelLoadFailure } = useActions();
   const learning = useApp((state) => state.lesson !== null);
   const [failed, setFailed] = useState(false);
   const fail = useCallback(() => {
     setFailed(true);
-    cannotOpen();
-  }, [cannotOpen]);
+    reportPanelLoadFailure();
+  }, [reportPanelLoadFailure]);
   const loaded = useLazy(learning ? loadLesson : null, fail);
   return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
 }
@@ -189,15 +192,18 @@ function revealedParts({ openingStep, facts }: State): {
 
 function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: boolean }) {
   const words = useMessages();
-  const { still, wordless, system } = useShell();
+  const { isPrerendering, isTextLoading, system } = useShell();
   const beat = useApp((state) => state.openingStep);
   const rewinding = useApp((state) => state.rewinding);
   // While a non-modal panel covers the side column, nothing in that column may take focus.
   const covered = useApp(({ panel }) => isModeless(panel));
   const revealed = useApp(useShallow(revealedParts));
-  const replaying = useApp((state) => state.replaying);
+  const seekStatus = useApp((state) => state.seekStatus);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
-  const beside = useLazy(comparing ? loadComparisonView : null, useActions().cannotOpen);
+  const beside = useLazy(
+    comparing ? loadComparisonView : null,
+    useActions().reportPanelLoadFailure,
+  );
   const { lesson, awaited } = useLesson();
   const isLive = beat === null;
   const place = (
@@ -223,14 +229,14 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       data-playground={isLive && !system && !lesson ? '' : undefined}
       data-awaited={awaited ? '' : undefined}
       data-rewinding={rewinding ? '' : undefined}
-      data-blank={replaying === 'blank' || wordless === true ? '' : undefined}
-      data-before={replaying !== null && replaying !== 'blank' ? '' : undefined}
+      data-blank={seekStatus === 'blank' || isTextLoading === true ? '' : undefined}
+      data-before={seekStatus !== null && seekStatus !== 'blank' ? '' : undefined}
     >
       {comparing && beside ? (
-        <beside.ComparisonView says={beside.says} />
+        <beside.ComparisonView text={beside.text} />
       ) : (
         <>
-          {still !== true && place}
+          {isPrerendering !== true && place}
           <section className="side" aria-label={words.app.column} inert={covered}>
             <Top />
             {lesson ? <lesson.Column /> : <Caption />}
@@ -250,7 +256,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       {!hidden && <Toast />}
       {lesson ? <lesson.LessonBar /> : <Bar />}
       {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}
-      {still === true && place}
+      {isPrerendering === true && place}
     </main>
   );
 }

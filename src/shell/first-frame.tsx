@@ -43,7 +43,7 @@ function stillShell(): ShellContext {
     stop: () => undefined,
     save: () => undefined,
   };
-  return { app, words: en, language: 'en', screen: createScreen(), still: true };
+  return { app, words: en, language: 'en', screen: createScreen(), isPrerendering: true };
 }
 
 export { outlines } from '../kit/icons/devanagari.ts';

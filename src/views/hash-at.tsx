@@ -5,7 +5,9 @@ import { usePanelWords } from './panel-words.tsx';
 
 export function HashAt() {
   const { about } = usePanelWords();
-  const [at, hash] = useApp(useShallow(({ slice }) => [slice.time, slice.traceHash] as const));
+  const [at, hash] = useApp(
+    useShallow(({ summary }) => [summary.time, summary.traceHash] as const),
+  );
   if (hash === '') return null;
   return (
     <>

@@ -6,13 +6,18 @@ export const isBlockNote = (event: Happening): event is BlockNote =>
   event.kind.startsWith('block-');
 
 export function blockSentence(
-  { inside }: TextContext,
+  { inspectorText }: TextContext,
   parts: SentenceParts,
   note: BlockNote,
 ): string {
   const facts = { height: 0, round: 0, requests: 0, discarded: 0, votes: 0, ...note };
-  const what = 'id' in note ? parts.what(note.id) : '';
-  return inside.blocks.log[note.kind]({ ...facts, what, place: parts.place, ...parts.chorus });
+  const what = 'id' in note ? parts.operationName(note.id) : '';
+  return inspectorText.blocks.log[note.kind]({
+    ...facts,
+    what,
+    place: parts.placeName,
+    ...parts.loggingReplicas,
+  });
 }
 
 /** Formats a block's id as four hex digits, or as "nil" for a vote for no block. */

@@ -3,14 +3,14 @@ import { nameOrId, placeName } from '../i18n/names.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
 export function callSentence(
-  { inside, words }: TextContext,
+  { inspectorText, words }: TextContext,
   parts: SentenceParts,
   note: CallNote,
 ): string {
-  const { calls } = inside.feed.says;
-  const both = { place: parts.place, other: placeName(words, note.callee) };
+  const { calls } = inspectorText.feed.says;
+  const both = { place: parts.placeName, other: placeName(words, note.callee) };
   if (note.kind === 'breaker') return calls.breaker[note.state](both);
-  const about = { ...both, what: parts.what(note.id) };
+  const about = { ...both, what: parts.operationName(note.id) };
   if (note.kind === 'call-returned') return calls[note.answer](about);
   const act = Object.hasOwn(calls.acts, note.act)
     ? nameOrId(calls.acts, note.act)

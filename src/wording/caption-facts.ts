@@ -13,7 +13,7 @@ import { sideName } from './sides.ts';
 
 export type CaptionedRun = Pick<
   State,
-  'slice' | 'mode' | 'scenario' | 'run' | 'playhead' | 'lock'
+  'summary' | 'mode' | 'scenario' | 'run' | 'playhead' | 'lock'
 > &
   Partial<Pick<State, 'showWholeRun'>>;
 
@@ -29,25 +29,30 @@ export function hasPlainWallets(scenario: Scenario): boolean {
 /** Returns the side of the partition whose live hosts form a majority, if any. */
 export function decidingSide(state: CaptionedRun): Group | undefined {
   const out = outOfAction(state);
-  return state.slice.groups.find(({ deciders, hosts }) =>
-    hasVoterMajority(deciders, without(hosts, out)),
+  return state.summary.groups.find(({ voterSets, hosts }) =>
+    hasVoterMajority(voterSets, without(hosts, out)),
   );
 }
 
 /** A sentence naming the client-only sites that are cut off, or null if there are none. */
 export function strandedText(
   words: Messages,
-  { scenario, slice }: Pick<CaptionedRun, 'scenario' | 'slice'>,
+  { scenario, summary }: Pick<CaptionedRun, 'scenario' | 'summary'>,
 ): string | null {
-  const sites = strandedSites(scenario, Object.keys(slice.cuts));
+  const sites = strandedSites(scenario, Object.keys(summary.cutPositions));
   if (sites.length === 0) return null;
   const names = sites.map((site) => placeName(words, site));
   return words.free.stranded({ names: list(names, words.and), many: names.length > 1 });
 }
 
-export function outOfAction({ scenario, run, playhead, slice }: CaptionedRun): ReadonlySet<string> {
+export function outOfAction({
+  scenario,
+  run,
+  playhead,
+  summary,
+}: CaptionedRun): ReadonlySet<string> {
   const out = new Set<string>();
-  for (const [host, { paused }] of Object.entries(slice.faults.hosts)) if (paused) out.add(host);
+  for (const [host, { paused }] of Object.entries(summary.faults.hosts)) if (paused) out.add(host);
   const interventions = [...scenario.timeline, ...run.interventions].toSorted(
     (a, b) => a.at - b.at,
   );
@@ -67,14 +72,14 @@ export const without = (hosts: readonly string[], out: ReadonlySet<string>): rea
  * Otherwise names every side except the majority (or largest) side.
  */
 export function cutOffName(words: Messages, state: CaptionedRun): string {
-  const { slice, scenario } = state;
+  const { summary, scenario } = state;
   const named = scenario.cuts.find(
     (cut) =>
-      cut.groups.length === slice.groups.length &&
-      cut.groups.every((side) => slice.groups.some((group) => sameHosts(group, side.hosts))),
+      cut.groups.length === summary.groups.length &&
+      cut.groups.every((side) => summary.groups.some((group) => sameHosts(group, side.hosts))),
   );
   if (named) return cutName(words, named.id);
-  const bySize = slice.groups.toSorted((a, b) => a.copies - b.copies);
+  const bySize = summary.groups.toSorted((a, b) => a.replicaCount - b.replicaCount);
   const decides = isVoted(currentMode(state)) ? decidingSide(state) : undefined;
   const off = bySize.filter((group) => group !== (decides ?? bySize.at(-1)));
   return off.length > 0

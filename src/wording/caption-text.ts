@@ -16,16 +16,16 @@ export interface CaptionText {
   /** Smaller text on the same line as `main`. */
   readonly aside: string | null;
   /** Smaller text, shown on a line of its own. */
-  readonly small: string | null;
+  readonly secondLine: string | null;
 }
 
 type CaptionState = CaptionedRun &
-  Pick<State, 'openingStep' | 'asked' | 'facts' | 'rewinding' | 'replaying'>;
+  Pick<State, 'openingStep' | 'asked' | 'facts' | 'rewinding' | 'seekStatus'>;
 
-export const plainCaption = (main: string, small: string | null = null): CaptionText => ({
+export const plainCaption = (main: string, secondLine: string | null = null): CaptionText => ({
   main,
   aside: null,
-  small,
+  secondLine,
 });
 
 export function captionText(words: Messages, state: CaptionState): CaptionText {
@@ -59,8 +59,8 @@ export function captionText(words: Messages, state: CaptionState): CaptionText {
   }
 }
 
-function agreeText(words: Messages, { facts, slice, scenario }: CaptionState): string {
-  const open = slice.operations[0];
+function agreeText(words: Messages, { facts, summary, scenario }: CaptionState): string {
+  const open = summary.operations[0];
   const first = facts?.first ?? (open ? inFlightPayment(scenario, open) : null);
   const check = facts?.check ?? null;
   if (!first) return words.opening.hello;
@@ -83,22 +83,27 @@ function inFlightPayment(scenario: Scenario, open: OperationRecord) {
   return { client, amount: amountAsked(open), outcome: open.outcome };
 }
 
-function partedText(words: Messages, { slice, facts }: CaptionState): CaptionText {
-  if (slice.groups.length < 2) return plainCaption(words.opening.severed);
-  const of = slice.groups[0]?.of ?? 0;
-  const biggest = slice.groups.toSorted((a, b) => b.copies - a.copies)[0];
-  if (!biggest || biggest.copies * 2 <= of) return plainCaption(words.opening.partedNobody({ of }));
+function partedText(words: Messages, { summary, facts }: CaptionState): CaptionText {
+  if (summary.groups.length < 2) return plainCaption(words.opening.severed);
+  const total = summary.groups[0]?.totalReplicas ?? 0;
+  const biggest = summary.groups.toSorted((a, b) => b.replicaCount - a.replicaCount)[0];
+  if (!biggest || biggest.replicaCount * 2 <= total)
+    return plainCaption(words.opening.partedNobody({ total }));
   const lost =
     facts?.leader != null && !biggest.hosts.includes(facts.leader)
       ? words.opening.partedLeaderLost
       : null;
   return plainCaption(
-    words.opening.parted({ decide: biggest.copies, cannot: of - biggest.copies, of }),
+    words.opening.parted({
+      decide: biggest.replicaCount,
+      cannot: total - biggest.replicaCount,
+      total,
+    }),
     lost,
   );
 }
 
-function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionText {
+function refusedText(words: Messages, { facts, summary }: CaptionState): CaptionText {
   const asha = facts?.asha ?? null;
   if (!asha || asha.outcome === null) {
     const place = placeName(words, asha?.host ?? 'nariman-point');
@@ -106,18 +111,22 @@ function refusedText(words: Messages, { facts, slice }: CaptionState): CaptionTe
   }
   const ravi = facts?.ravi;
   const side =
-    ravi?.outcome === 'ok' && slice.groups.find(({ hosts }) => hosts.includes(ravi.host));
+    ravi?.outcome === 'ok' && summary.groups.find(({ hosts }) => hosts.includes(ravi.host));
   // This intro step describes a refused payment, until the second client (`ravi`) pays successfully. Then it describes
   // that payment.
   if (ravi && side) {
     const name = personName(words, ravi.client);
-    const where = { side: inGroupName(words, side.name), copies: side.copies, of: side.of };
+    const where = {
+      side: inGroupName(words, side.name),
+      replicaCount: side.replicaCount,
+      total: side.totalReplicas,
+    };
     return plainCaption(words.opening.decided({ name, amount: ravi.amount, ...where }));
   }
   return {
     main: refusal(words, asha),
     aside: words.opening.engineersCp,
-    small: null,
+    secondLine: null,
   };
 }
 
@@ -129,8 +138,8 @@ function refusal(words: Messages, asha: OperationFact): string {
 }
 
 /** The guided intro's caption for the replay under AP. Once a violation is found, it explains the cause. */
-function verdictText({ opening }: Messages, { slice }: CaptionState): CaptionText {
-  if (slice.verdict !== 'violated') return plainCaption(opening.replay);
+function verdictText({ opening }: Messages, { summary }: CaptionState): CaptionText {
+  if (summary.verdict !== 'violated') return plainCaption(opening.replay);
   return { ...plainCaption(opening.bothToldYes), aside: opening.engineersAp };
 }
 
@@ -147,7 +156,7 @@ function settledText(words: Messages, facts: OpeningFacts | null): string {
 
 function freeText(words: Messages, state: CaptionState): CaptionText {
   if (state.rewinding) return plainCaption(words.free.replaying);
-  if (state.replaying !== null) return plainCaption(words.free.replayingMoment);
+  if (state.seekStatus !== null) return plainCaption(words.free.replayingMoment);
   const [headline, line] = runCaption(words, state);
   return hasPlainWallets(state.scenario) ? plainCaption(headline, line) : plainCaption(line);
 }
@@ -156,17 +165,17 @@ function freeText(words: Messages, state: CaptionState): CaptionText {
 export function levelsInForce(
   scenario: Scenario,
   mode: Mode,
-): { writes: QuorumNeed; reads: QuorumNeed; standIns: boolean } {
-  const { write, read, standIns } = levelsOf(scenario, mode);
-  return { writes: write, reads: read, standIns };
+): { writes: QuorumNeed; reads: QuorumNeed; isSloppyQuorum: boolean } {
+  const { write, read, standIns: isSloppyQuorum } = levelsOf(scenario, mode);
+  return { writes: write, reads: read, isSloppyQuorum };
 }
 
 export function modeWithLevelsText(
-  { rule, rules }: Messages,
+  { rule: modeText, rules }: Messages,
   scenario: Scenario,
   mode: Mode,
 ): string {
   return isTuned(mode)
-    ? `${rules[mode].term}: ${rule.levels(levelsInForce(scenario, mode))}`
-    : rules[mode].term;
+    ? `${rules[mode].technicalName}: ${modeText.levels(levelsInForce(scenario, mode))}`
+    : rules[mode].technicalName;
 }

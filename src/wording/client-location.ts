@@ -22,10 +22,10 @@ interface Whereabouts {
 
 export function whereIs(
   words: Messages,
-  { scenario, slice }: Pick<State, 'scenario' | 'slice'>,
+  { scenario, summary }: Pick<State, 'scenario' | 'summary'>,
   client: string,
 ): Whereabouts {
-  const movedTo = slice.faults.moved[client] ?? null;
+  const movedTo = summary.faults.moved[client] ?? null;
   const who = scenario.clients.find(({ id }) => id === client);
   const site = scenario.hosts.find(({ id }) => id === movedTo)?.site;
   if (site !== undefined) return { movedTo, place: placeName(words, site) };

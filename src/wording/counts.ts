@@ -18,13 +18,16 @@ export interface AnsweredRow {
 }
 
 type RowFor = (asked: Pick<OperationRecord, 'place' | 'service' | 'replica'>) => string | undefined;
-type MeterState = Pick<State, 'scenario' | 'slice'>;
+type MeterState = Pick<State, 'scenario' | 'summary'>;
 
 /** Returns the finished operations that were invoked since links were cut, or all finished ones if none is cut. */
-export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
-  const since = slice.cutSince ?? 0;
-  const from = since > 0 ? slice.operations.findLastIndex((one) => one.invokedAt < since) + 1 : 0;
-  return slice.operations.slice(from).filter(({ outcome }) => outcome !== null);
+export function sinceCut({ summary }: MeterState): readonly OperationRecord[] {
+  const since = summary.cutSince ?? 0;
+  const from =
+    since > 0
+      ? summary.operations.findLastIndex((operation) => operation.invokedAt < since) + 1
+      : 0;
+  return summary.operations.slice(from).filter(({ outcome }) => outcome !== null);
 }
 
 /**
@@ -32,9 +35,9 @@ export function sinceCut({ slice }: MeterState): readonly OperationRecord[] {
  * except in a multi-city scenario where hosts share a city.
  */
 export function answeredRows(words: Messages, state: MeterState): readonly AnsweredRow[] {
-  const { scenario, slice } = state;
-  const { groups } = slice;
-  const asked = requestsSinceCut(slice);
+  const { scenario, summary } = state;
+  const { groups } = summary;
+  const asked = requestsSinceCut(summary);
   const rowOf = (id: string, name: string, rowFor: RowFor): AnsweredRow => {
     const own = asked.filter((some) => rowFor(some) === id);
     let operations: readonly OperationRecord[] | undefined;
@@ -44,7 +47,7 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
       answered: own.reduce((sum, { answered }) => sum + answered, 0),
       closed: own.reduce((sum, { closed }) => sum + closed, 0),
       get operations() {
-        return (operations ??= sinceCut(state).filter((one) => rowFor(one) === id));
+        return (operations ??= sinceCut(state).filter((operation) => rowFor(operation) === id));
       },
     };
   };
@@ -58,7 +61,7 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
   const byPlace = scenario.sites.map(({ id }) => cityOf(id));
   const from: RowFor = ({ place }) => byPlace[place];
   const places = scenario.clients.map(({ id, site }) => {
-    const { [id]: movedTo } = slice.faults.moved;
+    const { [id]: movedTo } = summary.faults.moved;
     return cityOf(scenario.hosts.find((host) => host.id === movedTo)?.site ?? site);
   });
   const cities = [...new Set([...places, ...asked.flatMap((some) => from(some) ?? [])])];
@@ -73,19 +76,19 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
 }
 
 /** Ids of the operations that the checker flagged, plus all other payments in the same double spend. */
-export function violatingOperationIds({ slice }: Pick<MeterState, 'slice'>): readonly number[] {
-  const { operations, violations } = slice;
+export function violatingOperationIds({ summary }: Pick<MeterState, 'summary'>): readonly number[] {
+  const { operations, violations } = summary;
   const rivals = rivalsAmong(operations, violations).map(({ id }) => id);
   const others = violations.filter(({ kind }) => kind !== 'fork').map(({ blame }) => blame);
   return others.length === 0 ? rivals : [...new Set([...rivals, ...others])];
 }
 
-export function operationMarkKind(one: OperationRecord): MarkKind {
-  switch (one.outcome) {
+export function operationMarkKind(operation: OperationRecord): MarkKind {
+  switch (operation.outcome) {
     case null:
       return 'sent';
     case 'ok':
-      return one.op.f === 'read' ? 'checked' : 'paid';
+      return operation.op.f === 'read' ? 'checked' : 'paid';
     case 'declined':
       return 'declined';
     case 'failed':

@@ -3,67 +3,80 @@ import type { PaxosNote } from '../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
 export function dynamoSentence(
-  { inside }: TextContext,
+  { inspectorText }: TextContext,
   line: LogEvent,
   parts: SentenceParts,
   happening: Exclude<DynamoNote, PaxosNote>,
 ): string {
-  const { says: text } = inside.feed;
-  const { place } = parts;
+  const { says: text } = inspectorText.feed;
+  const { placeName } = parts;
   switch (happening.kind) {
     case 'coordinated': {
-      const what = parts.what(happening.operation);
-      const others = parts.others(happening.asked);
+      const what = parts.operationName(happening.operation);
+      const others = parts.otherReplicaNames(happening.asked);
       const { read, readAlone, write, writeAlone } = text.coordinated;
       if (happening.phase === 'read') {
-        return others === '' ? readAlone({ place, what }) : read({ place, what, others });
+        return others === ''
+          ? readAlone({ place: placeName, what })
+          : read({ place: placeName, what, others });
       }
-      return others === '' ? writeAlone({ place, what }) : write({ place, what, others });
+      return others === ''
+        ? writeAlone({ place: placeName, what })
+        : write({ place: placeName, what, others });
     }
     case 'acknowledged': {
-      const what = parts.what(happening.operation);
-      const others = parts.others(happening.by);
+      const what = parts.operationName(happening.operation);
+      const others = parts.otherReplicaNames(happening.by);
       const { alone } = text.acknowledged;
       return others === ''
-        ? alone({ place, what })
-        : text.acknowledged.others({ place, what, others });
+        ? alone({ place: placeName, what })
+        : text.acknowledged.others({ place: placeName, what, others });
     }
     case 'unavailable': {
       const { have, need } = happening;
-      return text.unavailable({ place, what: parts.what(happening.operation), have, need });
+      return text.unavailable({
+        place: placeName,
+        what: parts.operationName(happening.operation),
+        have,
+        need,
+      });
     }
     case 'timed-out': {
       const answered = happening.answered.length;
-      return text['timed-out']({ place, what: parts.what(happening.operation), answered });
+      return text['timed-out']({
+        place: placeName,
+        what: parts.operationName(happening.operation),
+        answered,
+      });
     }
     case 'hint-stored':
     case 'no-hint':
     case 'read-repaired': {
       const what = parts.version(happening.version);
-      return text[happening.kind]({ place, what, others: parts.replicas(line.all) });
+      return text[happening.kind]({ place: placeName, what, others: parts.replicaNames(line.all) });
     }
     case 'hint-handed-off':
       return text['hint-handed-off']({
-        place,
-        other: parts.replica(happening.owner),
+        place: placeName,
+        other: parts.replicaName(happening.owner),
         notes: happening.versions.length,
       });
     case 'superseded':
       return text.superseded({
-        ...parts.chorus,
+        ...parts.loggingReplicas,
         kept: parts.version(happening.kept),
         dropped: parts.version(happening.dropped),
       });
     case 'anti-entropy-round':
-      return text['anti-entropy-round'](parts.chorus);
+      return text['anti-entropy-round'](parts.loggingReplicas);
     case 'anti-entropy-found-difference':
       return text['anti-entropy-found-difference']({
-        place,
-        other: parts.replica(happening.peer),
+        place: placeName,
+        other: parts.replicaName(happening.peer),
         records: happening.keys.length,
       });
     case 'suspected':
     case 'alive-again':
-      return text[happening.kind]({ place, others: parts.replicas(line.all) });
+      return text[happening.kind]({ place: placeName, others: parts.replicaNames(line.all) });
   }
 }

@@ -28,13 +28,15 @@ export function rivalsAmong(
    * every wallet's initial version has the same id.
    */
   const blamed = new Map<number | undefined, OperationRecord[]>();
-  for (const one of payments.filter(({ id }) => blames.has(id))) {
-    const same = blamed.get(one.seen?.id);
-    if (same) same.push(one);
-    else blamed.set(one.seen?.id, [one]);
+  for (const operation of payments.filter(({ id }) => blames.has(id))) {
+    const same = blamed.get(operation.seen?.id);
+    if (same) same.push(operation);
+    else blamed.set(operation.seen?.id, [operation]);
   }
   return payments.filter(({ service, op, seen }) =>
-    blamed.get(seen?.id)?.some((one) => one.service === service && one.op.key === op.key),
+    blamed
+      .get(seen?.id)
+      ?.some((operation) => operation.service === service && operation.op.key === op.key),
   );
 }
 
@@ -48,7 +50,11 @@ export function evidenceContext(
   scenario: Scenario,
   operations: readonly OperationRecord[],
 ): EvidenceContext {
-  return { words, scenario, operations: new Map(operations.map((one) => [one.id, one])) };
+  return {
+    words,
+    scenario,
+    operations: new Map(operations.map((operation) => [operation.id, operation])),
+  };
 }
 
 export function clientName(
@@ -119,7 +125,10 @@ function earlierReader(
   return edges
     .filter(({ from, why }) => why === 'reads-from' && from === versions[1])
     .flatMap(({ to }) => operations.get(to) ?? [])
-    .find((one) => one.seen?.id === versions[1] && one.finishedIndex < blame.invokedIndex);
+    .find(
+      (operation) =>
+        operation.seen?.id === versions[1] && operation.finishedIndex < blame.invokedIndex,
+    );
 }
 
 function forkText(
@@ -131,20 +140,24 @@ function forkText(
   const payments = rivalsAmong(evidence.operations.values(), [violation]);
   const [first, second] = payments;
   const n = payments.length;
-  const had = blame.seen?.data ?? 0;
+  const available = blame.seen?.data ?? 0;
   if (!first || !second) {
     return { headline: verdict.order({ b: clientName(evidence, blame) }), detail: verdict.noOrder };
   }
-  const paid = payments.reduce((sum, one) => sum + amountAsked(one), 0);
+  const sold = payments.reduce((sum, operation) => sum + amountAsked(operation), 0);
   const [a, b] = [clientName(evidence, first), clientName(evidence, second)];
-  if (paid > had) {
+  if (sold > available) {
     return {
-      headline: verdict.paidFrom({ paid, had }),
-      detail: verdict.paidFromWhy({ had, n }),
+      headline: verdict.paidFrom({ sold, available }),
+      detail: verdict.paidFromWhy({ had: available, n }),
     };
   }
-  const two = a === b ? verdict.doubleSame({ a, had }) : verdict.double({ a, b, had });
-  return { headline: n > 2 ? verdict.several({ n, had }) : two, detail: verdict.noOrder };
+  const two =
+    a === b ? verdict.doubleSame({ a, had: available }) : verdict.double({ a, b, had: available });
+  return {
+    headline: n > 2 ? verdict.several({ n, had: available }) : two,
+    detail: verdict.noOrder,
+  };
 }
 
 export function operationsWithReplies(
@@ -159,18 +172,20 @@ export function sequentialOrder(
 ): readonly OperationRecord[] | null {
   const answers = operationsWithReplies(operations);
   const key = answers[0]?.op.key;
-  if (answers.some((one) => one.op.key !== key || one.seen === undefined)) return null;
-  const paid = (one: OperationRecord): boolean => one.op.f !== 'read' && one.outcome === 'ok';
+  if (answers.some((operation) => operation.op.key !== key || operation.seen === undefined))
+    return null;
+  const paid = (operation: OperationRecord): boolean =>
+    operation.op.f !== 'read' && operation.outcome === 'ok';
   const first = answers.find(
-    (one) => !answers.some((other) => paid(other) && other.id === one.seen?.id),
+    (operation) => !answers.some((other) => paid(other) && other.id === operation.seen?.id),
   );
   const order: OperationRecord[] = [];
   let version = first?.seen?.id;
   while (version !== undefined) {
-    const here = answers.filter((one) => one.seen?.id === version);
+    const here = answers.filter((operation) => operation.seen?.id === version);
     const next = here.filter(paid);
     if (next.length > 1) return null;
-    order.push(...here.filter((one) => !paid(one)), ...next);
+    order.push(...here.filter((operation) => !paid(operation)), ...next);
     version = next[0]?.id;
   }
   return order.length === answers.length ? order : null;

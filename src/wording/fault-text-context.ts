@@ -7,25 +7,25 @@ import { placesOf } from './places.ts';
 
 export interface FaultTextContext {
   readonly words: Messages;
-  readonly says: FaultMessages;
+  readonly text: FaultMessages;
   readonly scenario: Scenario;
-  readonly nameOf: (host: string) => string;
+  readonly hostName: (host: string) => string;
   /** Returns a link's name with its article, e.g. "the harbour cable". */
-  readonly cableOf: (fibre: string) => string;
+  readonly cableName: (fibre: string) => string;
 }
 
 export function faultTextContext(
   words: Messages,
-  says: FaultMessages,
+  text: FaultMessages,
   scenario: Scenario,
 ): FaultTextContext {
   const places = placesOf(words, scenario);
   return {
     words,
-    says,
+    text,
     scenario,
-    nameOf: (host) => places.nameOf(host),
-    cableOf: (fibre) => words.theFibre({ fibre: fibreName(words, fibre) }),
+    hostName: (host) => places.nameOf(host),
+    cableName: (fibre) => words.theFibre({ fibre: fibreName(words, fibre) }),
   };
 }
 
@@ -34,14 +34,14 @@ export function faultTextContext(
  * its default host from another site is drawn at its own home.
  */
 export function standsAt(
-  { words, scenario, nameOf }: FaultTextContext,
+  { words, scenario, hostName }: FaultTextContext,
   client: string,
   host: string,
 ): { readonly place: string; readonly home: boolean } {
   const who = scenario.clients.find(({ id }) => id === client);
   const site = scenario.hosts.find(({ id }) => id === host)?.site;
   const home = who?.host === host && who.site !== site;
-  return { home, place: home ? homeOf(words, who) : nameOf(host) };
+  return { home, place: home ? homeOf(words, who) : hostName(host) };
 }
 
 export const capital = (text: string): string => text.charAt(0).toLocaleUpperCase() + text.slice(1);

@@ -41,8 +41,8 @@ export const sumAvailability = (counts: readonly Availability[]): Availability =
 });
 
 /** Returns a partition side's colour on the dark dashboard, in the same hue as on the map. */
-export const sideColour = ({ pattern }: Pick<ShownSide, 'pattern'>): string =>
-  `var(--led-side-${pattern})`;
+export const sideColour = ({ sideColour }: Pick<ShownSide, 'sideColour'>): string =>
+  `var(--led-side-${sideColour})`;
 
 /** Returns the title of the chart of lagging replicas, using a broader wording if the service has several data types. */
 export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
@@ -52,4 +52,4 @@ export function behindLabel({ consistency }: DashboardMessages, scenario: Scenar
 }
 
 export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boolean =>
-  wentBelowZero && focusOf(scenario).kept === 'rupees';
+  wentBelowZero && focusOf(scenario).valueKind === 'rupees';

@@ -14,14 +14,14 @@ import { fillInSettings } from './setting-text.ts';
 
 export interface FlowWords {
   readonly words: Messages;
-  readonly says: FlowMessages;
+  readonly text: FlowMessages;
   /** The case study's own texts; empty if the scenario is not a case study. */
-  readonly text: SystemText;
+  readonly systemText: SystemText;
   readonly scenario: Scenario;
 }
 
-const lookUp = ({ text, scenario }: FlowWords, key: string): string | undefined =>
-  Object.hasOwn(text, key) ? fillInSettings(text[key], scenario) : undefined;
+const lookUp = ({ systemText, scenario }: FlowWords, key: string): string | undefined =>
+  Object.hasOwn(systemText, key) ? fillInSettings(systemText[key], scenario) : undefined;
 
 /** A display name for the key's owner: the interactive clients that use it, or else the key's own name. */
 export function ownerOf(
@@ -37,17 +37,17 @@ const payerOf = ({ words, scenario }: FlowWords, { operation }: Trail): string =
   personName(words, scenario.clients[operation.client]?.id ?? '');
 
 /** Returns the case study's text for `key`, with `$payer`, `$payee`, `$source`, `$target` and `$amount` filled in. */
-function sentence(speech: FlowWords, key: string, trail: Trail): string | undefined {
+function sentence(flowContext: FlowWords, key: string, trail: Trail): string | undefined {
   const { operation, to = operation.op.key, amount } = trail;
-  const serviceOf = (address: Key) => placeName(speech.words, address.split(':')[0]!);
+  const serviceOf = (address: Key) => placeName(flowContext.words, address.split(':')[0]!);
   const values: Readonly<Record<string, string>> = {
-    payer: payerOf(speech, trail),
-    payee: ownerOf(speech, to),
+    payer: payerOf(flowContext, trail),
+    payee: ownerOf(flowContext, to),
     source: serviceOf(operation.op.key),
     target: serviceOf(to),
     amount: rupees(amount),
   };
-  return lookUp(speech, key)?.replaceAll(
+  return lookUp(flowContext, key)?.replaceAll(
     /\$(payer|payee|source|target|amount)\b/g,
     (_, name: string) => values[name]!,
   );
@@ -57,48 +57,52 @@ function sentence(speech: FlowWords, key: string, trail: Trail): string | undefi
 const waitUntil = (at: Micros, now: Micros): Micros =>
   Math.max(1, Math.ceil((at - now) / 1_000_000)) * 1_000_000;
 
-export const paymentText = (speech: FlowWords, { to, amount }: Trail): string =>
-  to === undefined ? rupees(amount) : speech.says.phone.to(ownerOf(speech, to), amount);
+export const paymentText = (flowContext: FlowWords, { to, amount }: Trail): string =>
+  to === undefined ? rupees(amount) : flowContext.text.phone.to(ownerOf(flowContext, to), amount);
 
-export const trailName = (speech: FlowWords, trail: Trail): string =>
-  `${payerOf(speech, trail)}: ${paymentText(speech, trail)}`;
+export const trailName = (flowContext: FlowWords, trail: Trail): string =>
+  `${payerOf(flowContext, trail)}: ${paymentText(flowContext, trail)}`;
 
 /** Returns a payment's status as its client sees it, based only on the replies that the client received. */
-export function ticketOf(speech: FlowWords, trail: Trail): Omit<Ticket, 'more'> {
-  const { phone } = speech.says;
-  const { outcome: usual } = speech.words;
+export function ticketOf(flowContext: FlowWords, trail: Trail): Omit<Ticket, 'refusedBy'> {
+  const { phone } = flowContext.text;
+  const { outcome: usual } = flowContext.words;
   const { operation, table, heard, lateReply } = trail;
   const { outcome, why } = operation;
   const stage = heard?.stage ?? null;
-  const learned = stage === null ? undefined : sentence(speech, `stage.${stage}.phone`, trail);
-  if (outcome === null) return { mark: 'sent', head: phone.paying, tail: '' };
+  const learned = stage === null ? undefined : sentence(flowContext, `stage.${stage}.phone`, trail);
+  if (outcome === null) return { mark: 'sent', headline: phone.paying, detail: '' };
   if (outcome === 'unknown' && lateReply === null) {
     const known = learned ?? (heard && stage === null ? phone.unheardOf : phone.unknown);
-    return { mark: 'pending', head: usual.pending, tail: `${phone.notAgain} ${known}` };
+    return { mark: 'pending', headline: usual.pending, detail: `${phone.notAgain} ${known}` };
   }
-  const own = stage === null ? undefined : sentence(speech, `stage.${stage}.reply`, trail);
+  const own = stage === null ? undefined : sentence(flowContext, `stage.${stage}.reply`, trail);
   const took = lateReply === null ? null : heard!.at - operation.invokedAt;
   const reply = lateReply ?? why ?? outcome;
   if (own !== undefined) {
     const mark = reply === 'ok' ? 'paid' : outcome === 'failed' ? 'failed' : 'declined';
-    return { mark, head: own, tail: learned ?? '' };
+    return { mark, headline: own, detail: learned ?? '' };
   }
   if (reply === 'ok') {
     if (stage !== null && table.stages[stage]?.atRisk)
-      return { mark: 'paid', head: phone.accepted, tail: learned ?? phone.atRisk };
-    return { mark: 'paid', head: took === null ? usual.paid : phone.paidAfter(took), tail: '' };
+      return { mark: 'paid', headline: phone.accepted, detail: learned ?? phone.atRisk };
+    return {
+      mark: 'paid',
+      headline: took === null ? usual.paid : phone.paidAfter(took),
+      detail: '',
+    };
   }
   const isFailed = outcome === 'failed';
   const refusal = isFailed
-    ? ({ mark: 'failed', head: usual.failed } as const)
-    : ({ mark: 'declined', head: phone.notPaid } as const);
+    ? ({ mark: 'failed', headline: usual.failed } as const)
+    : ({ mark: 'declined', headline: phone.notPaid } as const);
   const reason = REASONS.find((one) => one === reply);
-  if (reason) return { ...refusal, tail: phone[reason] };
-  if (isFailed || stage === table.onCancel) return { ...refusal, tail: phone.notTaken };
+  if (reason) return { ...refusal, detail: phone[reason] };
+  if (isFailed || stage === table.onCancel) return { ...refusal, detail: phone.notTaken };
   const isBack = took !== null && stage !== null && !table.stages[stage]?.call;
   return isBack
-    ? { ...refusal, head: phone.reversedAfter(took), tail: phone.isBack }
-    : { ...refusal, tail: phone.comesBack };
+    ? { ...refusal, headline: phone.reversedAfter(took), detail: phone.isBack }
+    : { ...refusal, detail: phone.comesBack };
 }
 
 const REASONS = [
@@ -111,21 +115,27 @@ const REASONS = [
 
 /** Says when a pending payment's status will next be polled, and how many earlier payments are still pending. */
 export function checksText(
-  { says }: FlowWords,
+  { text }: FlowWords,
   { nextCheckAt, earlier }: Trail,
   now: Micros,
 ): string {
-  const next = nextCheckAt === null ? '' : says.phone.next(waitUntil(nextCheckAt, now));
-  return earlier > 0 ? `${next} ${says.phone.earlier(earlier)}` : next;
+  const next = nextCheckAt === null ? '' : text.phone.next(waitUntil(nextCheckAt, now));
+  return earlier > 0 ? `${next} ${text.phone.earlier(earlier)}` : next;
 }
 
 export function callName(
-  speech: FlowWords,
-  { name, act, of, amount, isMoney }: Pick<TrailCall, 'name' | 'act' | 'of' | 'amount' | 'isMoney'>,
+  flowContext: FlowWords,
+  {
+    name,
+    act: intervention,
+    of,
+    amount,
+    isMoney,
+  }: Pick<TrailCall, 'name' | 'act' | 'of' | 'amount' | 'isMoney'>,
 ): string {
-  const verb = lookUp(speech, `call.${name}`) ?? speech.says.trail.acts[act];
-  const isPrepare = act === 'hold-to-take' || act === 'hold-to-give';
-  if (isPrepare) return speech.says.trail.acts[act];
+  const verb = lookUp(flowContext, `call.${name}`) ?? flowContext.text.trail.acts[intervention];
+  const isPrepare = intervention === 'hold-to-take' || intervention === 'hold-to-give';
+  if (isPrepare) return flowContext.text.trail.acts[intervention];
   return of === undefined && isMoney ? `${verb} ${rupees(amount)}` : verb;
 }
 
@@ -133,25 +143,25 @@ export function callName(
  * Returns whether a call took effect. An undo or commit (`settle`) needs special handling, because its `effect` field
  * describes the earlier call that it undoes or commits.
  */
-export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
+export function effectOf({ act: intervention, effect }: TrailCall): TrailCall['effect'] {
   if (effect === 'unknown') return effect;
-  if (act === 'undo') return effect === 'undone' || effect === 'refused' ? 'done' : 'none';
-  return act === 'settle' && effect === 'held' ? 'none' : effect;
+  if (intervention === 'undo') return effect === 'undone' || effect === 'refused' ? 'done' : 'none';
+  return intervention === 'settle' && effect === 'held' ? 'none' : effect;
 }
 
-export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
+export function callState({ text }: FlowWords, call: TrailCall, now: Micros) {
   const { answer, attempts, retryAt, askedAt, repeats, of } = call;
   const effect = effectOf(call);
   const isLost = call.isAbandoned && effect === 'none';
   if (isLost || (repeats && of === undefined)) {
-    const state = isLost ? says.trail.lost : says.trail.repeated(1 + repeats!);
+    const state = isLost ? text.trail.lost : text.trail.repeated(1 + repeats!);
     return { mark: 'failed' as MarkKind, state, details: [] };
   }
   const isOverdue = !answer && now - askedAt >= 1_000_000 && effect !== 'queued';
   const parts = [
-    isOverdue && effect !== 'none' && says.trail.replyLost,
-    attempts > 1 && effect !== 'queued' && says.trail.attempts(attempts),
-    isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
+    isOverdue && effect !== 'none' && text.trail.replyLost,
+    attempts > 1 && effect !== 'queued' && text.trail.attempts(attempts),
+    isOverdue && retryAt !== null && text.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
   // The icon for a call whose reply is overdue: a tick if it took effect and will not be retried, otherwise pending.
@@ -159,40 +169,41 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
   const mark: MarkKind = answer || effect === 'undone' ? answered : isOverdue ? silent : 'sent';
   return {
     mark,
-    state: says.trail.effects[effect],
+    state: text.trail.effects[effect],
     details: parts.filter((part) => part !== false),
   };
 }
 
 /** The map label for a message of the user's multi-step payment, or undefined if it should get the default label. */
 export function flightLabel(
-  speech: FlowWords,
+  flowContext: FlowWords,
   flight: FlightFrame,
   { flows }: RunSummary,
 ): string | undefined {
   if (flight.messageClass !== 'request' || !flows) return undefined;
   const trail = Object.values(flows.trails).find(({ operation }) => operation.id === flight.serves);
-  const service = Object.entries(speech.scenario.services).flatMap(([id, { hosts }]) =>
+  const service = Object.entries(flowContext.scenario.services).flatMap(([id, { hosts }]) =>
     hosts.map(() => id),
   )[flight.to];
   const call = trail?.calls.findLast((one) => one.service === service);
-  if (call) return callName(speech, call);
+  if (call) return callName(flowContext, call);
   // The worker has not yet sent the name of this service-to-service call, so show a placeholder.
   if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
-  return trail && trail.operation.outcome !== null ? speech.says.map.status : undefined;
+  return trail && trail.operation.outcome !== null ? flowContext.text.map.status : undefined;
 }
 
-const isWhole = (slice: RunSummary): boolean =>
-  !anyBroken(slice) && Object.values(slice.serviceSigns ?? {}).every(({ value }) => value !== null);
+const isWhole = (summary: RunSummary): boolean =>
+  !anyBroken(summary) &&
+  Object.values(summary.serviceSigns ?? {}).every(({ value }) => value !== null);
 
 /** The caption for a multi-step payment's current stage. Null once it has finished and its client knows the outcome. */
-function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): string | null {
-  const { caption } = speech.says;
+function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail): string | null {
+  const { caption } = flowContext.text;
   const { stage, table, calls, operation, lateReply } = trail;
   const { outcome } = operation;
   if (stage === null) {
-    const service = placeName(speech.words, operation.service);
-    return outcome === null ? caption.sent(payerOf(speech, trail), service) : null;
+    const service = placeName(flowContext.words, operation.service);
+    return outcome === null ? caption.sent(payerOf(flowContext, trail), service) : null;
   }
   const open = table.stages[stage]?.call;
   if (!open) {
@@ -202,24 +213,30 @@ function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): strin
   const isUnheard = calls.some(
     (one) => !one.answer && one.attempts > 1 && one.retryAt !== null && one.effect !== 'queued',
   );
-  if (isUnheard && isWhole(slice)) return caption.repaired;
+  if (isUnheard && isWhole(summary)) return caption.repaired;
   const names = calls
     .filter(({ name }) => open.includes(name))
-    .map((call) => `${callName(speech, call)} → ${placeName(speech.words, call.service)}`);
-  return sentence(speech, `stage.${stage}`, trail) ?? caption.stage(stage, names.join(', ') || '…');
+    .map(
+      (call) => `${callName(flowContext, call)} → ${placeName(flowContext.words, call.service)}`,
+    );
+  return (
+    sentence(flowContext, `stage.${stage}`, trail) ?? caption.stage(stage, names.join(', ') || '…')
+  );
 }
 
 /**
  * Returns a caption if a network fault splits the displayed service, or separates it from a service that it calls.
  * Otherwise returns null.
  */
-function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): string | null {
+function reachCaption({ words, text, scenario }: FlowWords, summary: RunSummary): string | null {
   const { service, settings } = focusOf(scenario);
-  const { caption } = says;
-  const { groups, faults, flows } = slice;
+  const { caption } = text;
+  const { groups, faults, flows } = summary;
   const side = groups.find(({ hosts }) => settings.hosts.every((host) => hosts.includes(host)));
   if (!side) {
-    const decides = groups.some(({ copies, of }) => copies * 2 > of);
+    const decides = groups.some(
+      ({ replicaCount, totalReplicas }) => replicaCount * 2 > totalReplicas,
+    );
     return caption[decides ? 'parted' : 'noMajority'](placeName(words, service));
   }
   const callees = (flows?.links ?? []).map(({ callee }) => ({
@@ -240,22 +257,22 @@ function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): 
 
 /** The caption for a run with multi-step transactions (`Flow`). Null means use the normal caption. */
 export function flowCaption(
-  speech: FlowWords,
-  slice: RunSummary,
+  flowContext: FlowWords,
+  summary: RunSummary,
   trail: Trail | undefined,
 ): string | null {
-  const { caption } = speech.says;
-  const { service, settings, key, isFlow } = focusOf(speech.scenario);
-  const isParted = slice.groups.length > 1;
-  if (!slice.flows) {
+  const { caption } = flowContext.text;
+  const { service, settings, key, isFlow } = focusOf(flowContext.scenario);
+  const isParted = summary.groups.length > 1;
+  if (!summary.flows) {
     const isEscrow = Object.entries(settings.keys ?? {}).some(
       ([prefix, { limit }]) => key.startsWith(prefix) && limit === 'share',
     );
-    return isEscrow && isParted && !slice.switched ? caption.escrow : null;
+    return isEscrow && isParted && !summary.switchedMode ? caption.escrow : null;
   }
-  const staged = trail && stageCaption(speech, slice, trail);
+  const staged = trail && stageCaption(flowContext, summary, trail);
   if (staged) return staged;
-  if (isWhole(slice)) return lookUp(speech, `service.${service}.idle`) ?? caption.idle;
-  const own = isParted ? lookUp(speech, `service.${service}.partition`) : undefined;
-  return own ?? (isFlow ? reachCaption(speech, slice) : null);
+  if (isWhole(summary)) return lookUp(flowContext, `service.${service}.idle`) ?? caption.idle;
+  const own = isParted ? lookUp(flowContext, `service.${service}.partition`) : undefined;
+  return own ?? (isFlow ? reachCaption(flowContext, summary) : null);
 }

@@ -36,8 +36,8 @@ export function interventionStatusText(
   status: InterventionStatus,
   intervention: UntimedIntervention | Intervention,
 ): string | null {
-  const { nameOf, cableOf, scenario } = context;
-  const messages = context.says[status];
+  const { hostName, cableName, scenario } = context;
+  const messages = context.text[status];
   switch (intervention.kind) {
     case 'crash':
     case 'restart':
@@ -45,9 +45,9 @@ export function interventionStatusText(
     case 'resume':
     case 'takeover':
     case 'transfer':
-      return messages[intervention.kind]({ place: nameOf(intervention.host) });
+      return messages[intervention.kind]({ place: hostName(intervention.host) });
     case 'skew':
-      return messages.skew({ place: nameOf(intervention.host), offset: intervention.offset });
+      return messages.skew({ place: hostName(intervention.host), offset: intervention.offset });
     case 'set':
       return setText(context, status, intervention);
     case 'block':
@@ -56,35 +56,37 @@ export function interventionStatusText(
     case 'release': {
       const hosts = scenario.hosts.map(({ id }) => id);
       return messages[intervention.kind]({
-        ways: describeHostPairs(intervention.pairs, hosts, nameOf),
+        ways: describeHostPairs(intervention.pairs, hosts, hostName),
       });
     }
     case 'storm': {
       if (typeof messages.storm === 'string') return messages.storm;
       return messages.storm({
-        cables: intervention.fibres.map(cableOf),
-        lasts: intervention.duration,
+        cables: intervention.fibres.map(cableName),
+        duration: intervention.duration,
       });
     }
     case 'move': {
       const who = personName(context.words, intervention.client);
       const { place, home } = standsAt(context, intervention.client, intervention.host);
       return home && status === 'done'
-        ? context.says.done.home({ who, place })
+        ? context.text.done.home({ who, place })
         : messages.move({ who, place });
     }
     case 'answer':
       return messages.answer({ who: personName(context.words, intervention.client) });
     case 'members':
       if (typeof messages.members === 'string') return messages.members;
-      return messages.members({ places: list(intervention.hosts.map(nameOf), context.words.and) });
+      return messages.members({
+        places: list(intervention.hosts.map(hostName), context.words.and),
+      });
     case 'switch':
       if (typeof messages.switch === 'string') return messages.switch;
-      return messages.switch({ rule: context.words.rules[intervention.mode].term });
+      return messages.switch({ mode: context.words.rules[intervention.mode].technicalName });
     case 'cut':
     case 'heal':
       return status === 'nothing'
-        ? context.says.nothing[intervention.kind]({ cables: intervention.fibres.map(cableOf) })
+        ? context.text.nothing[intervention.kind]({ cables: intervention.fibres.map(cableName) })
         : null;
     case 'message':
       return messageInterventionText(context, status, intervention);
@@ -94,7 +96,7 @@ export function interventionStatusText(
 }
 
 function setText(
-  { says: messages, nameOf, cableOf }: FaultTextContext,
+  { text: messages, hostName, cableName }: FaultTextContext,
   status: InterventionStatus,
   { path, value }: { readonly path: string; readonly value: number },
 ): string | null {
@@ -103,12 +105,12 @@ function setText(
   const { what, id } = target;
   switch (what) {
     case 'disk':
-      return messages[status].disk({ place: nameOf(id), by: value });
+      return messages[status].disk({ place: hostName(id), by: value });
     case 'rate':
       return messages[status].rate({ rate: value });
     case 'loss':
-      return messages[status].loss({ cable: cableOf(id), share: value });
+      return messages[status].loss({ cable: cableName(id), share: value });
     case 'extra':
-      return messages[status].extra({ cable: cableOf(id), by: value });
+      return messages[status].extra({ cable: cableName(id), by: value });
   }
 }

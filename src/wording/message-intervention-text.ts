@@ -5,12 +5,12 @@ import type { FaultTextContext } from './fault-text-context.ts';
 
 /** Names a network message for display, by its kind and the client or hosts involved. */
 export function messageText(context: FaultTextContext, message: MessageName): string {
-  const { says: messages, words, nameOf } = context;
+  const { text: messages, words, hostName } = context;
   const { class: messageClass, between, relayed, serves } = message;
   const who = personName(words, serves?.client ?? '');
   const isAnswer = messageClass === 'answer';
   if (!between) return messages.message.own[isAnswer ? 'answer' : 'request']({ who });
-  const ends = { from: nameOf(between[0]), to: nameOf(between[1]) };
+  const ends = { from: hostName(between[0]), to: hostName(between[1]) };
   if (relayed) return messages.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, who });
   const what = messages.message.between[messageClass](ends);
   return serves ? messages.message.serving({ what, who }) : what;
@@ -27,7 +27,7 @@ export function messageInterventionText(
   { deed: action, message, duration }: MessageIntervention,
 ): string {
   const what = messageText(context, message);
-  const { done, nothing, undone } = context.says;
+  const { done, nothing, undone } = context.text;
   if (status === 'nothing') return nothing.message({ what });
   const messages = status === 'done' ? done : undone;
   switch (action) {
@@ -38,7 +38,7 @@ export function messageInterventionText(
       return messages.releaseOne({ what });
     case 'hold':
       return status === 'done' && duration !== undefined
-        ? done.holdFor({ what, lasts: duration })
+        ? done.holdFor({ what, duration })
         : messages.holdOne({ what });
   }
 }

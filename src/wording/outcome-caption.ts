@@ -11,14 +11,14 @@ import type { Headlined, CaptionedRun } from './caption-facts.ts';
 import { anomalyText } from './outcomes.ts';
 import { amountAsked } from './phone-text.ts';
 
-const shownOutcomes = ({ slice, showWholeRun = false }: CaptionedRun) =>
-  outcomesIn(slice, showWholeRun);
+const shownOutcomes = ({ summary, showWholeRun = false }: CaptionedRun) =>
+  outcomesIn(summary, showWholeRun);
 
 /** What went wrong with the user's own requests in the window, if anything did. */
 export function ownAnomalyText(words: Messages, state: CaptionedRun): string | null {
   const { example, window } = shownOutcomes(state);
   if (!example?.record?.byHand || !hasPlainWallets(state.scenario)) return null;
-  const { overspent } = state.slice;
+  const { overspent } = state.summary;
   const isInWindow =
     overspent && overspent.since >= window.since && overspent.since <= example.dueAt;
   if (isInWindow) return `${words.verdict.paidFrom(overspent)} ${words.caption.allConfirmed}`;
@@ -42,14 +42,14 @@ function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null 
   const serial = serialLevelIn(mainService(state.scenario), mode);
   if (serial === 'LOCAL_SERIAL') return 'localSerial';
   const { write, read, standIns } = levelsOf(state.scenario, mode);
-  const overlap = !standIns && write.where === 'anywhere' && write.need + read.need > write.of;
+  const overlap = !standIns && write.where === 'anywhere' && write.need + read.need > write.total;
   if (!overlap) return 'lag';
   return serial ? null : 'race';
 }
 
 /** The cause of the window's anomalies that no fault explains, since the network or the mode last changed. */
 export function causeWithoutFault(state: CaptionedRun): ReturnType<typeof weaknessOf> {
-  const { violations, periods, epoch } = state.slice;
+  const { violations, periods, epoch } = state.summary;
   const { anomalies, window } = shownOutcomes(state);
   const weakness = anomalies > 0 ? weaknessOf(state) : null;
   if (weakness === null) return null;
@@ -75,7 +75,7 @@ export function effectText({ caption }: Messages, state: CaptionedRun): string {
 
 function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
   const { headline, caption, free } = words;
-  const { convergedAt, agree, outcomes } = state.slice;
+  const { convergedAt, agree, outcomes } = state.summary;
   const { window, lostWrite, anomalies, availability, down, example } = shownOutcomes(state);
   const wasApart = outcomes.window.faults.some((kind) =>
     /partition|crash|pause|block|hold/.test(kind),
@@ -103,10 +103,10 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
   return [headline.noneWrong, costs.filter(Boolean).join(' ')];
 }
 
-function restingLine({ free }: Messages, { lock, slice, scenario }: CaptionedRun): string {
+function restingLine({ free }: Messages, { lock, summary, scenario }: CaptionedRun): string {
   // A read-only run must not invite the viewer to act.
   if (lock !== 'none') return free.joined;
-  const isBusy = slice.phones.length === 0 || scenario.clients.some(({ workload }) => workload);
+  const isBusy = summary.phones.length === 0 || scenario.clients.some(({ workload }) => workload);
   const prompt = isBusy ? free.cutOne : free.act;
   return hasPlainWallets(scenario) ? prompt : `${free.joined} ${prompt}`;
 }
@@ -114,7 +114,7 @@ function restingLine({ free }: Messages, { lock, slice, scenario }: CaptionedRun
 /** The caption while every replica works and hears every other. */
 export function healthyCaption(words: Messages, state: CaptionedRun): Headlined {
   const { headline, caption, free } = words;
-  const { slice, scenario } = state;
+  const { summary, scenario } = state;
   const { key, settings } = focusOf(scenario);
   const { heartbeat, electionTimeoutMin: min } = raftTiming(settings.raft);
   if (isVoted(currentMode(state)) && heartbeat >= min)
@@ -122,7 +122,7 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
 
   const { example, staleRead, lostWrite } = shownOutcomes(state);
   const own = ownAnomalyText(words, state);
-  const { kind, until } = slice.outcomes.window;
+  const { kind, until } = summary.outcomes.window;
   const isRepaired = kind === 'fault' && until !== null && hasPlainWallets(scenario);
   // A write can be lost before any answer shows a violation.
   const cause =
@@ -136,13 +136,13 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
   if (cause === 'lag' && own === null && staleRead > 0) return [headline.lag, free.lag];
   if (cause !== null) return [headline.anomalies, own ?? free[cause]];
   // An anomaly from before a mode switch says nothing about the current mode.
-  const isCurrent = example && (!slice.epoch.switched || example.dueAt >= slice.epoch.since);
+  const isCurrent = example && (!summary.epoch.switched || example.dueAt >= summary.epoch.since);
   if (isCurrent && hasPlainWallets(scenario))
     return [headline.anomalies, own ?? anomalyText(words, scenario, example)];
 
   const wallets = Object.keys(settings.initial).length;
   const line = restingLine(words, state);
-  const [n, clients] = [slice.keepers.length, scenario.crowd?.size ?? 0];
+  const [n, clients] = [summary.replicaHosts.length, scenario.crowd?.size ?? 0];
   // Naming the other customers explains why the balance falls although neither phone has paid.
   if (wallets === 1)
     return [clients > 1 ? headline.sharedWallet({ clients, n }) : headline.oneWallet({ n }), line];

@@ -9,7 +9,7 @@ import type { Places } from './places.ts';
 
 export interface TextContext {
   readonly words: Messages;
-  readonly inside: InsideMessages;
+  readonly inspectorText: InsideMessages;
   readonly scenario: Scenario;
   readonly places: Places;
 }
@@ -20,7 +20,7 @@ export function nameOfClient({ words, scenario }: TextContext, record: Operation
 
 /** Names an operation, e.g. "Asha's payment of Rs 400". */
 export function operationName(context: TextContext, record: OperationRecord): string {
-  const { whose } = context.inside.feed;
+  const { whose } = context.inspectorText.feed;
   const name = nameOfClient(context, record);
   const amount = amountAsked(record);
   if (record.op.f === 'read') return whose.check({ name });
@@ -32,79 +32,82 @@ export function operationName(context: TextContext, record: OperationRecord): st
 
 export class SentenceParts {
   private readonly context: TextContext;
-  private readonly line: LogEvent;
+  private readonly event: LogEvent;
 
   constructor(context: TextContext, line: LogEvent) {
     this.context = context;
-    this.line = line;
+    this.event = line;
   }
 
   /** Index (slot) of the replica that logged the event, or of the first one if several did. */
   private get slot(): number {
-    const { slot, all } = this.line;
+    const { slot, all } = this.event;
     return slot < 0 ? (all[0] ?? 0) : slot;
   }
 
-  get place(): string {
+  get placeName(): string {
     const { places } = this.context;
     return places.nameOf(places.hostAt(this.slot));
   }
 
   /** Names of all replicas that logged the event, and whether there are several. */
-  get chorus(): { readonly places: string; readonly many: boolean } {
+  get loggingReplicas(): { readonly places: string; readonly many: boolean } {
     const { places } = this.context;
-    const { all } = this.line;
+    const { all } = this.event;
     const names = all.map((slot) => places.nameOf(places.hostAt(slot)));
     return { places: this.list(names), many: all.length > 1 };
   }
 
-  replica(id: number): string {
+  replicaName(id: number): string {
     const { places } = this.context;
     return places.nameOf(places.hostOf(this.slot, id));
   }
 
-  replicas(ids: readonly number[]): string {
-    return this.list(ids.map((id) => this.replica(id)));
+  replicaNames(ids: readonly number[]): string {
+    return this.list(ids.map((id) => this.replicaName(id)));
   }
 
   /** Names the replicas in `ids` except the one that logged the event; '' if none remain. */
-  others(ids: readonly number[]): string {
+  otherReplicaNames(ids: readonly number[]): string {
     const { places } = this.context;
     const own = places.hostAt(this.slot);
-    return this.replicas(ids.filter((id) => places.hostOf(this.slot, id) !== own));
+    return this.replicaNames(ids.filter((id) => places.hostOf(this.slot, id) !== own));
   }
 
   list(names: readonly string[]): string {
     return list(names, this.context.words.and);
   }
 
-  get cables(): string {
+  get cableNames(): string {
     const { words, scenario } = this.context;
     return this.list(
-      this.line.all.map((fibre) =>
+      this.event.all.map((fibre) =>
         words.theFibre({ fibre: fibreName(words, scenario.fibres[fibre]?.id ?? '') }),
       ),
     );
   }
 
   record(id: OperationId): OperationRecord | undefined {
-    return this.line.operations.find((operation) => operation.id === parentOperation(id));
+    return this.event.operations.find((operation) => operation.id === parentOperation(id));
   }
 
   /**
    * Names operation `id` for the event log. If the log line covers several events, an operation that the user did not
    * issue gets a generic name.
    */
-  what(id: OperationId, none: string = this.context.inside.feed.whose.unnamed): string {
+  operationName(
+    id: OperationId,
+    none: string = this.context.inspectorText.feed.whose.unnamed,
+  ): string {
     const record = this.record(id);
     if (!record) return none;
-    const many = !record.byHand && this.line.count > 1;
-    return many ? this.context.inside.feed.whose.crowd : operationName(this.context, record);
+    const many = !record.byHand && this.event.count > 1;
+    return many ? this.context.inspectorText.feed.whose.crowd : operationName(this.context, record);
   }
 
   version(id: OperationId): string {
-    const { whose } = this.context.inside.feed;
-    return this.what(id, id === 0 ? whose.initial : whose.unnamed);
+    const { whose } = this.context.inspectorText.feed;
+    return this.operationName(id, id === 0 ? whose.initial : whose.unnamed);
   }
 }
 

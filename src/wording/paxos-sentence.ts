@@ -17,18 +17,18 @@ export const isPaxosNote = (event: Happening): event is PaxosNote =>
   event.kind.startsWith('paxos-');
 
 export function paxosSentence(
-  { inside }: TextContext,
+  { inspectorText }: TextContext,
   parts: SentenceParts,
   note: PaxosNote,
 ): string {
-  const { log } = inside.paxos;
+  const { log } = inspectorText.paxos;
   const ballot = ballotNumber(note.ballot);
-  const attempt = { place: parts.place, what: parts.what(note.operation), ballot };
+  const attempt = { place: parts.placeName, what: parts.operationName(note.operation), ballot };
   switch (note.kind) {
     case 'paxos-prepared':
       return (note.again ? log.preparedAgain : log.prepared)(attempt);
     case 'paxos-promised':
-      return log.promised({ ...attempt, majority: parts.replicas(note.by) });
+      return log.promised({ ...attempt, majority: parts.replicaNames(note.by) });
     case 'paxos-finishing':
       return log.finishing({ ...attempt, version: parts.version(note.version) });
     case 'paxos-recognised':
@@ -39,10 +39,10 @@ export function paxosSentence(
     }
     case 'paxos-chosen': {
       const version = parts.version(note.version);
-      return log.chosen({ ...attempt, majority: parts.replicas(note.by), version });
+      return log.chosen({ ...attempt, majority: parts.replicaNames(note.by), version });
     }
     case 'paxos-lost': {
-      const higher = ballotText(note.higher, (replica) => parts.replica(replica));
+      const higher = ballotText(note.higher, (replica) => parts.replicaName(replica));
       return log[note.isPartial ? 'partlyAccepted' : 'lost']({ ...attempt, higher });
     }
   }

@@ -7,10 +7,10 @@ import type { MarkKind } from '../kit/icons/icons.tsx';
 
 export interface Ticket {
   readonly mark: MarkKind;
-  readonly head: string;
-  readonly tail: string;
+  readonly headline: string;
+  readonly detail: string;
   /** Text that names the replica that refused the request, in a full and a short form. Null if no replica refused it. */
-  readonly more: { readonly full: string; readonly short: string } | null;
+  readonly refusedBy: { readonly full: string; readonly short: string } | null;
 }
 
 /** Returns the amount of a change in rupees; 0 for a custom operation without an amount. */
@@ -64,7 +64,7 @@ function itemText({ outcome: text }: Messages, { op }: OperationRecord): string 
   return text[op.change.name === 'remove' ? 'removed' : 'added']({ item });
 }
 
-const refusal = (words: Messages, host: string): Ticket['more'] => ({
+const refusal = (words: Messages, host: string): Ticket['refusedBy'] => ({
   full: words.outcome.refusedBy({ place: placeName(words, host) }),
   short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
 });
@@ -84,14 +84,14 @@ export function ticketText(
   const balance = balanceInReply(operation);
   const ticket = (
     mark: MarkKind,
-    head: string,
-    tail: string,
-    more: Ticket['more'] = null,
+    headline: string,
+    detail: string,
+    refusedBy: Ticket['refusedBy'] = null,
   ): Ticket => ({
     mark,
-    head,
-    tail,
-    more,
+    headline,
+    detail,
+    refusedBy,
   });
   switch (operation.outcome) {
     case null:

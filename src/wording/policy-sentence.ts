@@ -9,25 +9,25 @@ export function ruleLevels({ read, write }: Pick<RuleInForce, 'read' | 'write'>)
 
 /** Describes a policy change: the signals that a replica observed, and the action that its policy took. */
 export function policySentence(
-  { inside }: TextContext,
+  { inspectorText }: TextContext,
   parts: SentenceParts,
   { rule, seen: { load, late, silent } }: HappeningOfKind<'policy-changed'>,
 ): string {
-  const { policy: text } = inside.feed.says;
+  const { policy: text } = inspectorText.feed.says;
   const listed = (all: readonly (string | false | undefined)[]): string =>
     parts.list(all.filter((part) => typeof part === 'string'));
   const seen = listed([
     load !== undefined && text.load({ n: Math.floor(load) }),
     late !== undefined && text.late({ percent: Math.floor(late * 100) }),
     silent &&
-      (silent.length > 0 ? text.silent({ others: parts.replicas(silent) }) : text.noneSilent),
+      (silent.length > 0 ? text.silent({ others: parts.replicaNames(silent) }) : text.noneSilent),
   ]);
   const level = ruleLevels(rule ?? {});
   const action = listed([
     level !== '' && text.level({ level }),
     rule?.refuse && text.refuses,
     rule?.takeover && text.takesOver,
-    rule?.members && text.members({ others: parts.replicas(rule.members) }),
+    rule?.members && text.members({ others: parts.replicaNames(rule.members) }),
   ]);
-  return text.changed({ place: parts.place, seen, action: action || text.returns });
+  return text.changed({ place: parts.placeName, seen, action: action || text.returns });
 }

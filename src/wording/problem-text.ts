@@ -19,7 +19,7 @@ import { wordsAt } from './words-at.ts';
 
 export interface ProblemTextContext {
   readonly words: Messages;
-  readonly says: EditorMessages;
+  readonly text: EditorMessages;
   readonly problems: ProblemMessages;
 }
 
@@ -47,7 +47,7 @@ const namesIn =
 
 /** Names the scenario item that `path` belongs to, such as a cable or a host. Returns '' if there is none. */
 function thingAt(
-  { words, says: editorText }: Pick<ProblemTextContext, 'words' | 'says'>,
+  { words, text: editorText }: Pick<ProblemTextContext, 'words' | 'text'>,
   path: string,
   nameOf: NameOf,
 ) {
@@ -64,7 +64,7 @@ export const thingName = (
   editorText: EditorMessages,
   draft: Scenario,
   path: string,
-): string => thingAt({ words, says: editorText }, path, namesIn(draft));
+): string => thingAt({ words, text: editorText }, path, namesIn(draft));
 
 /** If `path` points to an operation's argument, returns the translation key of its label. Otherwise null. */
 function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
@@ -79,7 +79,7 @@ function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
  * label. Falls back to the item alone, then to the path.
  */
 function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): string {
-  const { says: editorText } = context;
+  const { text: editorText } = context;
   if (Object.hasOwn(editorText.sections, path)) {
     return `“${editorText.sections[path as keyof EditorMessages['sections']]}”`;
   }
@@ -116,7 +116,7 @@ function describeProblem(
   nameOf: NameOf,
 ): string {
   const { with: other, what } = parameters;
-  const { whats } = context.says;
+  const { whats } = context.text;
   const named = {
     kind,
     field: path === '' ? '' : fieldName(context, path, nameOf),
@@ -136,7 +136,7 @@ export const draftProblemText = (
   problem: Problem,
 ): string =>
   describeProblem(
-    { ...context, says: wordsAt(context.says, draft, problem.path) },
+    { ...context, text: wordsAt(context.text, draft, problem.path) },
     problem,
     namesIn(draft),
   );
@@ -184,7 +184,7 @@ function interventionText(context: ProblemTextContext, { parameters }: Notice): 
 }
 
 export function openedText(context: ProblemTextContext, notice: Notice): string {
-  const { problems, says: editorText } = context;
+  const { problems, text: editorText } = context;
   if (notice.key === 'otherRevision') return revisionText(problems.revisions, notice.parameters);
   if (notice.key === 'intervention') return interventionText(context, notice);
   if (notice.key === 'skipped') {

@@ -43,8 +43,8 @@ const namesOf = (words: Messages, hosts: readonly string[]): string =>
     words.and,
   );
 
-function splitBrainCaption(words: Messages, { slice }: CaptionedRun): Headlined | null {
-  const primaries = Object.entries(slice.replication ?? {}).flatMap(([host, now]) =>
+function splitBrainCaption(words: Messages, { summary }: CaptionedRun): Headlined | null {
+  const primaries = Object.entries(summary.replication ?? {}).flatMap(([host, now]) =>
     now.role === 'primary' && now.primaries > 1 ? [host] : [],
   );
   if (primaries.length === 0) return null;
@@ -53,7 +53,7 @@ function splitBrainCaption(words: Messages, { slice }: CaptionedRun): Headlined 
 
 /** Only the playground slows an election down enough to read about it. */
 function electionCaption(words: Messages, state: CaptionedRun): Headlined | null {
-  const { election } = state.slice;
+  const { election } = state.summary;
   if (!election || !isPlayground(state.run)) return null;
   const { headline, caption } = words;
   if (election.phase !== 'waiting') {
@@ -67,17 +67,17 @@ function electionCaption(words: Messages, state: CaptionedRun): Headlined | null
   const line = caption.waiting({ min, max });
   if (election.host !== null && outOfAction(state).has(election.host))
     return [headline.leaderDown, line];
-  return [state.slice.leader === null ? headline.noLeader : headline.leaderCutOff, line];
+  return [state.summary.leader === null ? headline.noLeader : headline.leaderCutOff, line];
 }
 
 function loadCaption(
   { headline, caption }: Messages,
-  { slice, scenario }: CaptionedRun,
+  { summary, scenario }: CaptionedRun,
 ): Headlined | null {
   if (!hasPlainWallets(scenario)) return null;
-  if (slice.congestion?.refused.some(({ isRecent }) => isRecent))
+  if (summary.congestion?.queueRejections.some(({ isRecent }) => isRecent))
     return [headline.overloaded, caption.overloaded];
-  if (!slice.isContended) return null;
+  if (!summary.isContended) return null;
   return [
     headline.contended,
     isSerial(mainService(scenario).read) ? caption.contendedReads : caption.contendedWrites,
@@ -87,14 +87,14 @@ function loadCaption(
 /** What each working replica must refuse for want of a quorum. */
 const refusalsOf = (state: CaptionedRun) =>
   without(mainService(state.scenario).hosts, outOfAction(state)).map(
-    (host) => state.slice.refusing?.[host],
+    (host) => state.summary.refusing?.[host],
   );
 
 function partitionCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { free, headline } = words;
-  const { slice, scenario } = state;
+  const { summary, scenario } = state;
   const out = outOfAction(state);
-  const parts = slice.groups.filter(({ hosts }) => without(hosts, out).length > 0).length;
+  const parts = summary.groups.filter(({ hosts }) => without(hosts, out).length > 0).length;
   if (parts < 2) return null;
   const cut = cutOffName(words, state);
   if (enabledBugs(scenario).length > 0) return [headline.partition, free.mistaken({ cut })];
@@ -103,7 +103,7 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
     return [headline.partition, free.localReads({ cut })];
   const decides = decidingSide(state);
   if (!decides) return [headline.nobody, free.cpNobody];
-  const others = slice.groups.filter((group) => group !== decides).map(({ name }) => name);
+  const others = summary.groups.filter((group) => group !== decides).map(({ name }) => name);
   const minority = upperFirst(sideName(words, scenario, others, 'sentence'));
   if (others.length === 1 && minority === cut) return [headline.majority, free.cpCutOff({ cut })];
   return [headline.majority, free.cpOneSide({ cut, without: minority })];
@@ -117,16 +117,16 @@ function quorumCaption(
   parts: number,
 ): Headlined {
   const { free, headline, caption } = words;
-  const { groups, sideValues = 1 } = state.slice;
+  const { groups, distinctValueCount = 1 } = state.summary;
   const { dynamo, mode } = mainService(state.scenario);
   const refusals = refusalsOf(state);
-  if (groups.every(({ statement }) => statement === 'answers-alone') && !refusals.some(Boolean)) {
+  if (groups.every(({ ability }) => ability === 'answers-alone') && !refusals.some(Boolean)) {
     const { crowd } = state.scenario;
     // Without the setting `traffic`, as in older links, the anomalies are in wallets that no board shows.
-    if (sideValues < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
+    if (distinctValueCount < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
       return [headline.partition, caption.otherWallets];
     return [
-      sideValues > 1 ? headline.balances({ n: sideValues }) : headline.partition,
+      distinctValueCount > 1 ? headline.balances({ n: distinctValueCount }) : headline.partition,
       parts > 2 ? free.apParts({ parts }) : free.apAll({ cut }),
     ];
   }
@@ -146,22 +146,22 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const down = hosts.filter((host) => out.has(host));
   if (down.length === 0) return null;
   const votes = isVoted(currentMode(state));
-  const { have: works, of } = votesOf(
-    state.slice.groups.at(-1)?.deciders ?? [hosts],
+  const { have: works, total } = votesOf(
+    state.summary.groups.at(-1)?.voterSets ?? [hosts],
     without(hosts, out),
   );
   const line = free.outOfAction({
     names: namesOf(words, down),
     many: down.length > 1,
     works,
-    of,
-    voting: votes && of < hosts.length,
-    tooFew: votes && works * 2 <= of,
+    total,
+    voting: votes && total < hosts.length,
+    tooFew: votes && works * 2 <= total,
   });
   const refusals = refusalsOf(state);
   if (refusals.every((refused) => refused === 'all')) return [headline.tooFew, line];
   if (refusals.every(Boolean)) return [headline.onlyReads, line];
-  const { blocked, held } = state.slice.faults;
+  const { blocked, held } = state.summary.faults;
   // With an injected bug, refusals cannot be predicted and none are reported.
   const goesOn =
     !refusals.some(Boolean) &&
@@ -182,7 +182,7 @@ const MOST_NAMES = 3;
 /** Faults of the network that leave the replicas on one side. */
 function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const { free, headline, caption } = words;
-  const { cuts, faults } = state.slice;
+  const { cutPositions, faults } = state.summary;
   const stranded = strandedText(words, state);
   if (stranded !== null) return [headline.stranded, stranded];
   const pairs = [...faults.blocked, ...faults.held];
@@ -201,7 +201,7 @@ function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
       return [headline.oneWay, `${line} ${caption.suspected}`];
     return [isOneWay ? headline.oneWay : headline.unheard, withEffect(words, state, line)];
   }
-  const cables = Object.keys(cuts).length;
+  const cables = Object.keys(cutPositions).length;
   if (cables > 0) return [headline.rerouted, withEffect(words, state, free.rerouted({ cables }))];
   const isRough = Object.values(faults.fibres).some(
     ({ loss, extra, stormUntil }) => loss > 0 || extra > 0 || stormUntil !== null,
@@ -211,7 +211,7 @@ function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
 
 /** Faults of a host that goes on working. The window stays open until they are repaired. */
 function hostCaption(words: Messages, state: CaptionedRun): Headlined | null {
-  const { until, faults } = state.slice.outcomes.window;
+  const { until, faults } = state.summary.outcomes.window;
   const [skew, disk] = [faults.includes('skew'), faults.includes('disk')];
   if (until !== null || !(skew || disk) || !hasPlainWallets(state.scenario)) return null;
   const fault = skew && disk ? 'skewOrDisk' : skew ? 'skew' : 'disk';

@@ -14,9 +14,9 @@ import { touchedSentence } from './touched.ts';
 
 /** Describes a log event, including where it happened. The time and repeat count are shown separately. */
 export function sentenceOf(context: TextContext, line: LogEvent): string {
-  const { says: text } = context.inside.feed;
+  const { says: text } = context.inspectorText.feed;
   const parts = new SentenceParts(context, line);
-  const { place } = parts;
+  const { placeName } = parts;
   const { happening } = line;
   if (isPaxosNote(happening)) return paxosSentence(context, parts, happening);
   if (isBlockNote(happening)) return blockSentence(context, parts, happening);
@@ -70,17 +70,17 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
       return policySentence(context, parts, happening);
     case 'cut':
     case 'healed':
-      return text[happening.kind]({ cables: parts.cables });
+      return text[happening.kind]({ cables: parts.cableNames });
     case 'switched':
-      return text.switched({ rule: context.words.rules[happening.mode as Mode].term });
+      return text.switched({ mode: context.words.rules[happening.mode as Mode].technicalName });
     case 'died':
       return deathSentence(context, parts, happening);
     case 'touched':
       return touchedSentence(context, parts, happening);
     case 'restarted':
-      return text.restarted({ place });
+      return text.restarted({ place: placeName });
     case 'crashed':
-      return text.crashed({ place, lost: happening.lost });
+      return text.crashed({ place: placeName, lost: happening.lost });
     case 'invoked':
       return invokedSentence(context, line, parts, happening.id);
     case 'answered':
@@ -96,7 +96,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
       return text['write-lost']({
         name: record ? nameOfClient(context, record) : '',
         amount: record ? amountAsked(record) : (happening.write.data ?? 0),
-        cause: context.inside.feed.lostCause[cause],
+        cause: context.inspectorText.feed.lostCause[cause],
       });
     }
     case 'reunited':
@@ -105,18 +105,20 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
 }
 
 function deathSentence(
-  { inside, places }: TextContext,
+  { inspectorText, places }: TextContext,
   parts: SentenceParts,
   death: HappeningOfKind<'died'>,
 ): string {
-  const { died, messages, background } = inside.feed.says;
+  const { died, messages, background } = inspectorText.feed.says;
   const { messageClass, serves, to } = death;
   const message =
-    serves === 0 ? background[messageClass] : messages[messageClass]({ what: parts.what(serves) });
+    serves === 0
+      ? background[messageClass]
+      : messages[messageClass]({ what: parts.operationName(serves) });
   const other = places.nameOf(places.hostAt(to));
   switch (death.why) {
     case 'cut':
-      return died.cut({ message, cables: parts.cables });
+      return died.cut({ message, cables: parts.cableNames });
     case 'loss':
     case 'resent':
     case 'block':
@@ -134,19 +136,21 @@ function invokedSentence(
   parts: SentenceParts,
   id: OperationId,
 ): string {
-  const { invoked } = context.inside.feed.says;
+  const { invoked } = context.inspectorText.feed.says;
   const record = parts.record(id);
-  const { place } = parts;
-  if (!record) return context.inside.feed.whose.unnamed;
+  const { placeName } = parts;
+  if (!record) return context.inspectorText.feed.whose.unnamed;
   const name = nameOfClient(context, record);
   const amount = amountAsked(record);
   const crowd = !record.byHand && line.count > 1;
   if (record.op.f === 'read') {
-    return crowd ? invoked.crowdChecks({ place }) : invoked.check({ place, name });
+    return crowd
+      ? invoked.crowdChecks({ place: placeName })
+      : invoked.check({ place: placeName, name });
   }
-  if (crowd) return invoked.crowdPays({ place });
-  if (record.op.f !== 'update') return invoked.write({ place, name, amount });
-  return invoked[changeVerb(record.op.change)]({ place, name, amount });
+  if (crowd) return invoked.crowdPays({ place: placeName });
+  if (record.op.f !== 'update') return invoked.write({ place: placeName, name, amount });
+  return invoked[changeVerb(record.op.change)]({ place: placeName, name, amount });
 }
 
 function answeredSentence(
@@ -155,17 +159,17 @@ function answeredSentence(
   parts: SentenceParts,
   id: OperationId,
 ): string {
-  const { answered } = context.inside.feed.says;
+  const { answered } = context.inspectorText.feed.says;
   const record = parts.record(id);
-  const { place } = parts;
-  if (!record) return context.inside.feed.whose.unnamed;
+  const { placeName } = parts;
+  if (!record) return context.inspectorText.feed.whose.unnamed;
   const crowd = !record.byHand && line.count > 1;
   const name = nameOfClient(context, record);
   if (record.outcome === 'unknown') {
-    return crowd ? answered.crowdNothing({ place }) : answered.nothing({ name });
+    return crowd ? answered.crowdNothing({ place: placeName }) : answered.nothing({ name });
   }
   const host = context.scenario.clients[record.client]?.host ?? '';
-  const { head, tail } = ticketText(context.words, record, host);
-  if (crowd) return answered.crowd({ place, told: head });
-  return answered.told({ name, told: tail === '' ? head : `${head}, ${tail}` });
+  const { headline, detail } = ticketText(context.words, record, host);
+  if (crowd) return answered.crowd({ place: placeName, told: headline });
+  return answered.told({ name, told: detail === '' ? headline : `${headline}, ${detail}` });
 }

@@ -12,18 +12,18 @@ import type { Load } from '../kit/lazy.ts';
 import type { TimelineTextContext } from './time-phrases.ts';
 
 export interface Catalogues {
-  readonly says: TimeMessages;
-  readonly inside: InsideMessages;
-  readonly hands: FaultMessages;
+  readonly text: TimeMessages;
+  readonly inspectorText: InsideMessages;
+  readonly faultText: FaultMessages;
 }
 
 export const loadCatalogues: Load<Catalogues> = async (language) => {
-  const [timeline, inside, faults] = await Promise.all([
+  const [timeline, inspectorText, faults] = await Promise.all([
     loadTime(language),
     loadInside(language),
     loadFaultMessages(language),
   ]);
-  return { says: timeline, inside, hands: faults };
+  return { text: timeline, inspectorText, faultText: faults };
 };
 
 export const TimeWords = createContext<TimelineTextContext | null>(null);
@@ -35,18 +35,18 @@ export function useTimelineText(): TimelineTextContext {
 }
 
 export function useCreateTimelineText({
-  says: timeline,
-  inside,
-  hands: faults,
+  text: timeline,
+  inspectorText,
+  faultText: faults,
 }: Catalogues): TimelineTextContext {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   return useMemo(
     () => ({
-      says: timeline,
-      feed: { words, inside, scenario, places: placesOf(words, scenario) },
-      hand: faultTextContext(words, faults, scenario),
+      text: timeline,
+      eventLogContext: { words, inspectorText, scenario, places: placesOf(words, scenario) },
+      faultContext: faultTextContext(words, faults, scenario),
     }),
-    [timeline, inside, faults, words, scenario],
+    [timeline, inspectorText, faults, words, scenario],
   );
 }

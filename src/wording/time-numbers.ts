@@ -4,14 +4,17 @@ import { capital } from './fault-text-context.ts';
 import type { TimelineTextContext } from './time-phrases.ts';
 
 /** Describes a run's quorums, e.g. "Write 5 of 9, read 5 of 9". Null if unknown. */
-export function levelsName({ feed: { words } }: TimelineTextContext, run: Run): string | null {
+export function levelsName(
+  { eventLogContext: { words } }: TimelineTextContext,
+  run: Run,
+): string | null {
   const levels = tunableValues(run)?.levels;
   return levels ? capital(words.rule.levels({ writes: levels.write, reads: levels.read })) : null;
 }
 
 /** Names `run` by how it differs from the run on screen: in its quorum levels, its client count or both. */
 export function numbersName(context: TimelineTextContext, onScreen: Run, run: Run): string {
-  const { called } = context.says;
+  const { called } = context.text;
   const levels = levelsName(context, run);
   const n = tunableValues(run)?.customers ?? 0;
   const names = [

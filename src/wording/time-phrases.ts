@@ -15,9 +15,9 @@ import { sentenceOf } from './sentence.ts';
 import { levelsName, numbersName } from './time-numbers.ts';
 
 export interface TimelineTextContext {
-  readonly says: TimeMessages;
-  readonly feed: TextContext;
-  readonly hand: FaultTextContext;
+  readonly text: TimeMessages;
+  readonly eventLogContext: TextContext;
+  readonly faultContext: FaultTextContext;
 }
 
 function cutNamed({ words, scenario }: FaultTextContext, cut: readonly string[]): string | null {
@@ -29,7 +29,7 @@ function cutNamed({ words, scenario }: FaultTextContext, cut: readonly string[])
 
 /** Describes an intervention as a noun phrase, e.g. "the repair of …". */
 export function interventionPhrase(
-  { hand: faultContext }: Pick<TimelineTextContext, 'hand'>,
+  { faultContext }: Pick<TimelineTextContext, 'faultContext'>,
   intervention: Intervention,
 ): string {
   const { words } = faultContext;
@@ -59,11 +59,11 @@ export function interventionPhrases(
   const left = interventions.length - named.length;
   return [
     ...named.map((intervention) => interventionPhrase(context, intervention)),
-    ...(left > 0 ? [context.says.called.more({ n: left })] : []),
+    ...(left > 0 ? [context.text.called.more({ n: left })] : []),
   ];
 }
 
-type NameableBranch = Pick<BranchNode, 'name' | 'run' | 'until'>;
+type NameableBranch = Pick<BranchNode, 'name' | 'run' | 'playedUntil'>;
 
 /** Returns the name that the user gave a branch, or else describes how it differs from `onScreen`. */
 export function branchDisplayName(
@@ -72,21 +72,21 @@ export function branchDisplayName(
   branch: NameableBranch,
 ): string {
   if (branch.name !== null) return branch.name;
-  const { called } = context.says;
-  const { words } = context.feed;
+  const { called } = context.text;
+  const { words } = context.eventLogContext;
   const { run } = branch;
-  const { system } = runDifference(onScreen, run);
+  const { setupDifference } = runDifference(onScreen, run);
   const difference = interventionDifference(context, onScreen, branch);
   // To tell similar branches apart, append how this branch's interventions differ from the current run's.
   const also = (name: string): string => (difference === null ? name : `${name} · ${difference}`);
-  switch (system) {
+  switch (setupDifference) {
     case 'scenario':
       return called.system;
     case 'mode': {
       const mode = modeOfRun(run) ?? 'cp';
       // Name a branch in tunable mode by its quorum levels, since several branches may use that mode.
       const levels = isTuned(mode) ? levelsName(context, run) : null;
-      return also(levels ?? called.rule({ rule: words.rules[mode].term }));
+      return also(levels ?? called.rule({ mode: words.rules[mode].technicalName }));
     }
     case 'settings':
       return also(numbersName(context, onScreen, run));
@@ -108,11 +108,11 @@ export function branchDisplayNames(
 ): readonly string[] {
   const names = branches.map((branch) =>
     branch.onScreen
-      ? (branch.name ?? context.says.onScreen)
+      ? (branch.name ?? context.text.onScreen)
       : branchDisplayName(context, onScreen, branch),
   );
   const timed = names.map((name, i) =>
-    isAlone(name, i, names) ? name : `${name} · ${exactMoment(branches[i]!.leaves?.at ?? 0)}`,
+    isAlone(name, i, names) ? name : `${name} · ${exactMoment(branches[i]!.forkPoint?.at ?? 0)}`,
   );
   return timed.map((name, i) =>
     isAlone(name, i, timed) ? name : `${name} · ${branches[i]!.number}`,
@@ -126,37 +126,40 @@ export function branchDisplayNames(
 function interventionDifference(
   context: TimelineTextContext,
   onScreen: Run,
-  { run, until }: NameableBranch,
+  { run, playedUntil }: NameableBranch,
 ): string | null {
-  const { called } = context.says;
-  const { here, there, moved } = runDifference(onScreen, run);
+  const { called } = context.text;
+  const { onlyInCurrent, onlyInOther, moved } = runDifference(onScreen, run);
   for (const asked of [false, true]) {
     const counts = (intervention: Intervention): boolean =>
       (intervention.kind === 'invoke') === asked;
-    const more = there.filter(counts);
+    const more = onlyInOther.filter(counts);
     if (more.length > 0) return called.with({ acts: interventionPhrases(context, more) });
-    // Interventions that the run on screen has and the branch lacks. Ignore any after the branch's end (`until`).
-    const less = here.filter((intervention) => intervention.at <= until && counts(intervention));
+    // Interventions that the run on screen has and the branch lacks. Ignore any after the branch's end (`playedUntil`).
+    const less = onlyInCurrent.filter(
+      (intervention) => intervention.at <= playedUntil && counts(intervention),
+    );
     if (less.length > 0) return called.without({ acts: interventionPhrases(context, less) });
     const [far] = moved
-      .filter(({ act: intervention }) => counts(intervention))
+      .filter(({ intervention }) => counts(intervention))
       .toSorted((a, b) => Math.abs(b.by) - Math.abs(a.by));
-    if (far) return called.moved({ act: interventionPhrase(context, far.act), by: far.by });
+    if (far)
+      return called.moved({ act: interventionPhrase(context, far.intervention), by: far.by });
   }
   return null;
 }
 
 /** Describes a log event. If the event cuts or heals a predefined partition, uses that partition's name. */
-function lineText({ feed, hand: faultContext }: TimelineTextContext, line: LogEvent): string {
+function lineText({ eventLogContext, faultContext }: TimelineTextContext, line: LogEvent): string {
   const { kind } = line.happening;
   if (kind === 'cut' || kind === 'healed') {
     const cables = cutNamed(
       faultContext,
-      line.all.map((fibre) => feed.scenario.fibres[fibre]?.id ?? ''),
+      line.all.map((fibre) => eventLogContext.scenario.fibres[fibre]?.id ?? ''),
     );
-    if (cables !== null) return feed.inside.feed.says[kind]({ cables });
+    if (cables !== null) return eventLogContext.inspectorText.feed.says[kind]({ cables });
   }
-  return sentenceOf(feed, line);
+  return sentenceOf(eventLogContext, line);
 }
 
 /** Describes the log events at time `at`, or the interventions at that time if nothing was logged. */

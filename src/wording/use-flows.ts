@@ -9,19 +9,19 @@ import { useLazy } from '../kit/lazy.ts';
 import type { Screen } from '../kit/screen.ts';
 
 export async function loadFlows(language: Language) {
-  const [{ flightLabel, flowCaption }, says] = await Promise.all([
+  const [{ flightLabel, flowCaption }, text] = await Promise.all([
     import('./flow-text.ts'),
     loadFlowWords(language),
   ]);
-  return { format: { flightLabel, flowCaption }, says };
+  return { format: { flightLabel, flowCaption }, text };
 }
 
-function isWanted({ scenario, slice }: State): boolean {
-  const { isFlow, addsUp } = focusOf(scenario);
+function isWanted({ scenario, summary }: State): boolean {
+  const { isFlow, isSumOfWrites } = focusOf(scenario);
   const hasQueues =
-    slice.congestion !== undefined ||
+    summary.congestion !== undefined ||
     Object.values(scenario.services).some(({ serviceMicros }) => serviceMicros);
-  return isFlow || addsUp || hasQueues || Object.keys(scenario.services).length > 1;
+  return isFlow || isSumOfWrites || hasQueues || Object.keys(scenario.services).length > 1;
 }
 
 const NO_TEXT = {};
@@ -32,10 +32,10 @@ export function useFlowWords() {
   const scenario = useApp((state) => state.scenario);
   const wanted = useApp(isWanted);
   const loaded = useLazy(wanted ? loadFlows : null);
-  const text = system?.text ?? NO_TEXT;
+  const systemText = system?.text ?? NO_TEXT;
   return useMemo(
-    () => (wanted && loaded ? { ...loaded, words, text, scenario } : null),
-    [wanted, loaded, words, text, scenario],
+    () => (wanted && loaded ? { ...loaded, words, systemText, scenario } : null),
+    [wanted, loaded, words, systemText, scenario],
   );
 }
 
@@ -51,18 +51,21 @@ export function latestOf({ flows }: RunSummary): { client: string; id: number } 
  * The client whose transaction is traced: the one that started the latest transaction, unless the user has picked
  * another client since then.
  */
-export function followedIn(slice: RunSummary, chosen: Screen['followed']): string | undefined {
-  const latest = latestOf(slice);
+export function followedIn(
+  summary: RunSummary,
+  chosen: Screen['followedPayment'],
+): string | undefined {
+  const latest = latestOf(summary);
   const isChosen =
     chosen &&
-    chosen.since === latest?.id &&
-    slice.phones.some((one) => one.client === chosen.client);
+    chosen.latestPaymentId === latest?.id &&
+    summary.phones.some((one) => one.client === chosen.client);
   return isChosen ? chosen.client : latest?.client;
 }
 
 export function useTrail(): Trail | undefined {
-  const chosen = useScreen((screen) => screen.followed);
-  return useApp(({ slice }) => slice.flows?.trails[followedIn(slice, chosen) ?? '']);
+  const chosen = useScreen((screen) => screen.followedPayment);
+  return useApp(({ summary }) => summary.flows?.trails[followedIn(summary, chosen) ?? '']);
 }
 
 /** The playhead rounded down to 250 ms, so that a countdown does not re-render on every frame. */

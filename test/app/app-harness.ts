@@ -55,7 +55,7 @@ export interface AppHarnessOptions {
   /** Device capabilities. If omitted, the app does not simulate other consistency modes in the background. */
   readonly device?: AppPorts['device'];
   /** Replaces the lazy-loaded features, to simulate slow loading. */
-  readonly workshop?: AppPorts['workshop'];
+  readonly workshop?: AppPorts['lazyFeatures'];
   /** Delay in frames for messages from every worker but the first. 0 means the same frame. */
   readonly besideFrames?: number;
   /** Milliseconds that the fake wall clock advances each time it is read. */
@@ -111,8 +111,8 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
         if (behind === 0) mail.push(deliver);
         else late.push({ frame: frames + behind, deliver });
       },
-      later: (work) => mail.push(() => (closed || silent ? undefined : work())),
-      studies: (then) => then(QueryRunner),
+      defer: (work) => mail.push(() => (closed || silent ? undefined : work())),
+      loadQueryRunner: (then) => then(QueryRunner),
     };
     const { loadFullEngine } = options;
     const hearServer = loadFullEngine
@@ -134,7 +134,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   const ports: AppPorts = {
     openChannel,
     storage: storageIn(saved),
-    tab: storageIn(tab),
+    tabStorage: storageIn(tab),
     everyFrame: (callback) => {
       tick = callback;
       return () => {
@@ -151,7 +151,10 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     ...(options.languages && { languages: options.languages }),
     ...(options.device && { device: options.device }),
     embedded: options.embedded ?? false,
-    workshop: options.workshop ?? { now: () => workshop, load: () => Promise.resolve(workshop) },
+    lazyFeatures: options.workshop ?? {
+      getIfLoaded: () => workshop,
+      load: () => Promise.resolve(workshop),
+    },
   };
 
   const app = createApp(ports);
@@ -213,8 +216,8 @@ export function freshPlay(): AppHarness {
 }
 
 /** True once the displayed state has caught up with the playhead. */
-export const isShown = ({ replaying, rewinding, slice, playhead }: State): boolean =>
-  replaying === null && !rewinding && slice.time === playhead;
+export const isShown = ({ seekStatus, rewinding, summary, playhead }: State): boolean =>
+  seekStatus === null && !rewinding && summary.time === playhead;
 
 export function fragmentOf(link: Parameters<typeof encodeLink>[0]): string {
   const encoded = encodeLink(link);

@@ -9,14 +9,14 @@ function afterCrisis(): AppHarness {
   const harness = freePlay();
   const { actions } = harness.app;
   actions.cut(ISLAND);
-  harness.until((state) => state.slice.groups.length === 2);
-  harness.until((state) => state.playhead - (state.slice.cutSince ?? 0) > 900_000);
+  harness.until((state) => state.summary.groups.length === 2);
+  harness.until((state) => state.playhead - (state.summary.cutSince ?? 0) > 900_000);
   actions.pay('asha', 400);
-  harness.until((state) => state.slice.phones[0]?.last?.outcome === 'failed');
+  harness.until((state) => state.summary.phones[0]?.lastOperation?.outcome === 'failed');
   actions.pay('ravi', 300);
-  harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
+  harness.until((state) => state.summary.phones[1]?.lastOperation?.outcome === 'ok');
   actions.play(false);
-  harness.until((state) => state.slice.time === state.playhead);
+  harness.until((state) => state.summary.time === state.playhead);
   return harness;
 }
 
@@ -41,15 +41,15 @@ describe('user actions outside the guided intro', () => {
   test('changing the consistency mode replays the same cuts and payments up to the same simulated time', () => {
     const harness = afterCrisis();
     const before = harness.state();
-    expect(before.slice.verdict).toBe('ok');
+    expect(before.summary.verdict).toBe('ok');
     harness.app.actions.setMode('ap');
-    harness.until((state) => state.mode === 'ap' && state.slice.verdict === 'violated');
+    harness.until((state) => state.mode === 'ap' && state.summary.verdict === 'violated');
     expect(harness.state().playhead).toBe(before.playhead);
     expect(harness.state().run).toEqual({ ...before.run, mode: 'ap' });
     harness.app.actions.setMode('cp');
-    harness.until((state) => state.mode === 'cp' && state.slice.verdict === 'ok');
-    harness.until((state) => state.slice.time === state.playhead);
-    expect(harness.state().slice.prefixHash).toBe(before.slice.prefixHash);
+    harness.until((state) => state.mode === 'cp' && state.summary.verdict === 'ok');
+    harness.until((state) => state.summary.time === state.playhead);
+    expect(harness.state().summary.prefixHash).toBe(before.summary.prefixHash);
     expect(harness.state().branches.length).toBe(2);
   });
 
@@ -58,26 +58,26 @@ describe('user actions outside the guided intro', () => {
     harness.app.actions.play(false);
     const hash = () => linkOf(harness).prefixHash;
     harness.frames(20);
-    expect(hash()).toBe(harness.state().slice.prefixHash);
+    expect(hash()).toBe(harness.state().summary.prefixHash);
     harness.app.actions.setMode('ap');
     expect(harness.state().run.mode).toBe('ap');
     expect(hash()).toBeNull();
-    harness.until((state) => state.mode === 'ap' && state.slice.verdict === 'violated');
+    harness.until((state) => state.mode === 'ap' && state.summary.verdict === 'violated');
     harness.frames(20);
-    expect(hash()).toBe(harness.state().slice.prefixHash);
+    expect(hash()).toBe(harness.state().summary.prefixHash);
   });
 
   test('interventions can be undone and redone, and “Repair all” heals a cut', () => {
     const harness = afterCrisis();
     const { actions } = harness.app;
     actions.undo();
-    harness.until((state) => state.slice.operations.length === 1);
+    harness.until((state) => state.summary.operations.length === 1);
     expect(harness.state()).toMatchObject({ canUndo: true, canRedo: true });
     actions.redo();
-    harness.until((state) => state.slice.operations.length === 2);
+    harness.until((state) => state.summary.operations.length === 2);
     actions.repairAll();
     actions.play(true);
-    harness.until((state) => state.slice.groups.length === 1);
+    harness.until((state) => state.summary.groups.length === 1);
     expect(harness.state().run.interventions.at(-1)?.kind).toBe('heal');
   });
 
@@ -85,13 +85,13 @@ describe('user actions outside the guided intro', () => {
     const harness = freePlay();
     harness.app.actions.play(false);
     harness.app.actions.pay('ravi', 300);
-    harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok', 10_000);
+    harness.until((state) => state.summary.phones[1]?.lastOperation?.outcome === 'ok', 10_000);
   });
 
   test('undoing an intervention shows a notice that names it', () => {
     const harness = freePlay();
     harness.app.actions.pay('ravi', 300);
-    harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
+    harness.until((state) => state.summary.phones[1]?.lastOperation?.outcome === 'ok');
     harness.app.actions.undo();
     expect(harness.state().notice).toMatchObject({
       key: 'undone',
@@ -111,10 +111,10 @@ describe('user actions outside the guided intro', () => {
   test('a second payment by a client is refused while its first is still in flight', () => {
     const harness = freePlay();
     harness.app.actions.pay('asha', 50);
-    harness.until((state) => state.slice.phones[0]?.last?.outcome === null);
+    harness.until((state) => state.summary.phones[0]?.lastOperation?.outcome === null);
     harness.app.actions.pay('asha', 50);
     expect(harness.state().notice?.key).toBe('busy');
-    harness.until((state) => state.slice.phones[0]?.last?.outcome === 'ok');
+    harness.until((state) => state.summary.phones[0]?.lastOperation?.outcome === 'ok');
     expect(harness.state().run.interventions.length).toBe(1);
   });
 
@@ -131,11 +131,11 @@ describe('user actions outside the guided intro', () => {
 
   test('simulated time pauses while the user drags across the map to cut links', () => {
     const harness = freePlay();
-    harness.app.actions.holdFor(true);
+    harness.app.actions.suspendPlayback(true);
     harness.frame();
     const { playhead } = harness.state();
     harness.frames(60);
-    harness.app.actions.holdFor(false);
+    harness.app.actions.suspendPlayback(false);
     expect(harness.app.frame()?.time).toBeLessThanOrEqual(playhead + 16_000 * 25);
     const stood = harness.app.frame()?.time ?? 0;
     harness.frames(60);
@@ -147,7 +147,7 @@ describe('playback speed and stepping', () => {
   test('at the Auto speed setting, playback slows to about 1/25 speed while a user’s request is in flight', () => {
     const harness = freePlay();
     harness.app.actions.pay('asha', 50);
-    harness.until((state) => state.speed.because === 'hand', 1000);
+    harness.until((state) => state.speed.reason === 'hand', 1000);
     const start = harness.app.frame()?.time ?? 0;
     harness.frames(60);
     const shown = (harness.app.frame()?.time ?? 0) - start;
@@ -163,11 +163,11 @@ describe('playback speed and stepping', () => {
     expect(harness.state().playhead).toBeGreaterThan(8_000_000);
     harness.app.actions.setSpeed('auto');
     harness.frames(60);
-    expect(harness.state().speed).toMatchObject({ auto: true, because: 'calm', factor: 1 });
+    expect(harness.state().speed).toMatchObject({ auto: true, reason: 'calm', factor: 1 });
     harness.app.actions.play(false);
-    harness.until((state) => state.slice.time === state.playhead);
-    const { run, playhead, slice } = harness.state();
-    expect(slice.prefixHash).toBe(simulated(run, playhead).prefixHash());
+    harness.until((state) => state.summary.time === state.playhead);
+    const { run, playhead, summary } = harness.state();
+    expect(summary.prefixHash).toBe(simulated(run, playhead).prefixHash());
   });
 
   test('playback does not jump ahead after the tab was hidden', () => {
@@ -180,13 +180,13 @@ describe('playback speed and stepping', () => {
 
   test('stepping back and forward returns to the same simulated time and trace hash', () => {
     const harness = afterCrisis();
-    const { playhead, slice } = harness.state();
+    const { playhead, summary } = harness.state();
     for (const direction of [-1, -1, 1, 1] as const) {
       harness.app.actions.step(direction);
       harness.until((state) => harness.app.frame()?.time === state.playhead);
     }
     expect(harness.state().playhead).toBe(playhead);
-    expect(harness.app.frame()?.prefixHash).toBe(slice.prefixHash);
+    expect(harness.app.frame()?.prefixHash).toBe(summary.prefixHash);
     expect(harness.state().branches).toEqual([]);
   });
 });
@@ -196,10 +196,10 @@ describe('opening a run from a share link, a file or the autosave', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });
-    receiver.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
+    receiver.until((state) => state.summary.time > 0 && state.summary.time === state.playhead);
     expect(receiver.state()).toMatchObject({ openingStep: null, playing: false });
     expect(receiver.state().run).toEqual(sender.state().run);
-    expect(receiver.state().slice.traceHash).toBe(sender.state().slice.traceHash);
+    expect(receiver.state().summary.traceHash).toBe(sender.state().summary.traceHash);
   });
 
   test('no intermediate frame is shown while seeking to the playback time stored in a share link', () => {
@@ -208,22 +208,22 @@ describe('opening a run from a share link, a file or the autosave', () => {
     const { playhead } = sender.state();
     // Slows the worker so that the seek takes several frames.
     const receiver = openAppHarness({ fragment, lookMs: 6 });
-    expect(receiver.state().replaying).toBe('blank');
+    expect(receiver.state().seekStatus).toBe('blank');
     const seen = new Set<number>();
     receiver.app.onFrame((frame) => seen.add(frame.time));
     const balances: unknown[] = [];
-    receiver.app.store.subscribe(({ slice, replaying }) => {
-      if (replaying === null) balances.push(slice.phones.map(({ balance }) => balance));
+    receiver.app.store.subscribe(({ summary, seekStatus }) => {
+      if (seekStatus === null) balances.push(summary.phones.map(({ balance }) => balance));
     });
     let frames = 0;
-    receiver.until(({ replaying }) => {
+    receiver.until(({ seekStatus }) => {
       frames++;
-      return replaying === null;
+      return seekStatus === null;
     });
     expect(frames).toBeGreaterThan(3);
     expect([...seen]).toEqual([playhead]);
-    expect(balances[0]).toEqual(sender.state().slice.phones.map(({ balance }) => balance));
-    expect(receiver.state().slice.time).toBe(playhead);
+    expect(balances[0]).toEqual(sender.state().summary.phones.map(({ balance }) => balance));
+    expect(receiver.state().summary.time).toBe(playhead);
   });
 
   test('when a share link is pasted, the current run stays on screen until the shared run has been replayed', () => {
@@ -231,19 +231,19 @@ describe('opening a run from a share link, a file or the autosave', () => {
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ lookMs: 7, frameMs: 200 });
     receiver.app.actions.skipOpening();
-    receiver.until((state) => state.slice.time > 1_100_000 && !state.replaying);
-    const { slice } = receiver.state();
+    receiver.until((state) => state.summary.time > 1_100_000 && !state.seekStatus);
+    const { summary } = receiver.state();
     receiver.app.actions.openLink(fragment);
     const slices = new Set<unknown>();
-    receiver.app.store.subscribe((state) => slices.add(state.slice));
+    receiver.app.store.subscribe((state) => slices.add(state.summary));
     let sawSlowReplay = false;
     receiver.until((state) => {
-      sawSlowReplay ||= state.replaying === 'slow';
-      return state.slice.time === sender.state().playhead;
+      sawSlowReplay ||= state.seekStatus === 'slow';
+      return state.summary.time === sender.state().playhead;
     });
     expect(sawSlowReplay).toBe(true);
-    expect([...slices].filter((one) => one !== slice)).toHaveLength(1);
-    expect(receiver.state().replaying).toBeNull();
+    expect([...slices].filter((one) => one !== summary)).toHaveLength(1);
+    expect(receiver.state().seekStatus).toBeNull();
   });
 
   test('the app warns if a share link replays with a different trace hash or was made by another engine revision', () => {
@@ -251,7 +251,7 @@ describe('opening a run from a share link, a file or the autosave', () => {
     const link = linkOf(sender);
     const noticeFor = (changed: typeof link): unknown => {
       const receiver = openAppHarness({ fragment: fragmentOf(changed) });
-      receiver.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
+      receiver.until((state) => state.summary.time > 0 && state.summary.time === state.playhead);
       receiver.frame();
       return receiver.state().notice?.key ?? null;
     };
@@ -294,10 +294,10 @@ describe('opening a run from a share link, a file or the autosave', () => {
     before.app.actions.setLanguage('hi');
     before.app.stop();
     const after = openAppHarness({ saved: before.saved });
-    after.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
+    after.until((state) => state.summary.time > 0 && state.summary.time === state.playhead);
     expect(after.state()).toMatchObject({ language: 'hi', openingStep: null });
     expect(after.state().run).toEqual(before.state().run);
-    expect(after.state().slice.traceHash).toBe(before.state().slice.traceHash);
+    expect(after.state().summary.traceHash).toBe(before.state().summary.traceHash);
     expect(before.address.fragment).toBe(before.app.actions.link({}).fragment);
   });
 });
@@ -305,8 +305,8 @@ describe('opening a run from a share link, a file or the autosave', () => {
 test('the point at which a link is cut, given in thousandths of the link’s length, is rounded to an integer', () => {
   const harness = freePlay();
   harness.app.actions.cut(['harbour'], [333.4]);
-  harness.until((state) => 'harbour' in state.slice.cuts);
-  expect(harness.state().slice.cuts).toEqual({ harbour: 333 });
+  harness.until((state) => 'harbour' in state.summary.cutPositions);
+  expect(harness.state().summary.cutPositions).toEqual({ harbour: 333 });
 });
 
 describe('recovery from a failed simulation worker', () => {
@@ -330,7 +330,7 @@ describe('recovery from a failed simulation worker', () => {
     harness.breakLine();
     expect(harness.workersOpened()).toBe(2);
     for (let i = 0; i < 3; i++) harness.breakLine();
-    expect(harness.state().trouble?.key).toBe('crashed');
+    expect(harness.state().fatalError?.key).toBe('crashed');
   });
 });
 
@@ -340,7 +340,7 @@ test('when a run reaches its time limit, the app refuses interventions and offer
   const link = linkOf(harness);
   const run = { ...link.run, interventions: [] };
   actions.openLink(fragmentOf({ ...link, run, playhead: LIMITS.played, prefixHash: null }));
-  harness.until(({ playhead, replaying }) => playhead >= LIMITS.played && replaying === null);
+  harness.until(({ playhead, seekStatus }) => playhead >= LIMITS.played && seekStatus === null);
   for (const act of [
     () => actions.cut(['harbour']),
     () => actions.pay('asha', 100),

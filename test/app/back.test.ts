@@ -27,18 +27,18 @@ function change(next: Partial<typeof page>): void {
 }
 const OPENING = 'opening';
 
-vi.mock('../../src/app/lazy-module.ts', () => ({ lazyModule: () => ({ now: () => ({}) }) }));
+vi.mock('../../src/app/lazy-module.ts', () => ({ lazyModule: () => ({ getIfLoaded: () => ({}) }) }));
 vi.mock('../../src/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
     // Starts a new entry in the browser's history, as the real app does when the user opens another case study.
-    turn: () => address.turn?.(),
+    turn: () => address.pushEntry?.(),
     store: {
       getState: () => ({ ...stateNow(), openingStep: null }),
       subscribe: (listener: (typeof listeners)[0]) => listeners.push(listener),
     },
     actions: {
       openLink: (fragment: string) => change({ shown: fragment, panel: null }),
-      playSent: () => undefined,
+      dismissSharedBanner: () => undefined,
       openPanel: (panel: string | null) => change({ panel }),
     },
     save: () => {
@@ -101,12 +101,12 @@ async function load() {
   change({ panel: null });
   const app = createBrowserApp();
   const shell = { app } as ShellContext;
-  let before: readonly PanelId[] = [];
+  let previous: readonly PanelId[] = [];
   const wrapper = ({ children }: { readonly children: ReactNode }) =>
     createElement(
       Shell,
       { value: shell },
-      createElement(PanelStackContext, { value: { before, left: null } }, children),
+      createElement(PanelStackContext, { value: { previous, justClosed: null } }, children),
     );
   return {
     turn: () => (app as unknown as { readonly turn: () => void }).turn(),
@@ -118,7 +118,7 @@ async function load() {
     open: (panel: PanelId = 'settings', led: readonly PanelId[] = []) => {
       change({ panel });
       if (isPage(panel)) return () => change({ panel: null });
-      before = led;
+      previous = led;
       const { unmount } = renderHook(useBack, { wrapper });
       return () => {
         change({ panel: null });

@@ -9,7 +9,7 @@ function cutOff(options: AppHarnessOptions = {}): AppHarness {
   const harness = freePlay(options);
   const { actions } = harness.app;
   actions.cut(ISLAND);
-  harness.until((state) => state.slice.groups.length === 2);
+  harness.until((state) => state.summary.groups.length === 2);
   actions.play(false);
   harness.until(isShown);
   return harness;
@@ -31,10 +31,13 @@ describe('undo and redo of interventions and of changes to mode, settings or see
     const steps: [string, () => void][] = [
       ['rule', () => actions.setMode('ap')],
       ['heal', () => actions.heal(ISLAND)],
-      ['numbers', () => actions.tune([{ path: 'services.main.write', value: 4 }], 'tunable')],
-      ['seed', () => actions.anotherSeed()],
+      [
+        'numbers',
+        () => actions.changeSettings([{ path: 'services.main.write', value: 4 }], 'tunable'),
+      ],
+      ['seed', () => actions.reseed()],
       ['cut', () => actions.cut(ISLAND)],
-      ['start', () => actions.startAgain()],
+      ['start', () => actions.restart()],
     ];
     const states = [undoableState(harness.state())];
     for (const [, act] of steps) {
@@ -117,25 +120,25 @@ describe('a replay that takes many frames to reach the playhead', () => {
     const { actions } = harness.app;
     const before = harness.state();
     actions.setMode('ap');
-    harness.until((state) => state.replaying === 'slow' && state.reached > 0);
-    const { reached, slice, run } = harness.state();
+    harness.until((state) => state.seekStatus === 'slow' && state.simulatedUntil > 0);
+    const { simulatedUntil, summary, run } = harness.state();
     expect(run.mode).toBe('ap');
-    expect(slice).toBe(before.slice);
-    harness.until((state) => state.reached > reached);
-    expect(harness.state().reached).toBeLessThan(before.playhead);
+    expect(summary).toBe(before.summary);
+    harness.until((state) => state.simulatedUntil > simulatedUntil);
+    expect(harness.state().simulatedUntil).toBeLessThan(before.playhead);
 
-    actions.giveUp();
+    actions.cancelLoad();
     // Cancelling returns to the previous run, which is still in memory and so needs no replay.
     harness.until((state) => state.mode === 'cp' && isShown(state), 1000);
     const after = harness.state();
     expect(after.run).toBe(before.run);
     expect(after).toMatchObject({ mode: 'cp', playhead: before.playhead, canRedo: true });
-    expect(after.slice.traceHash).toBe(before.slice.traceHash);
+    expect(after.summary.traceHash).toBe(before.summary.traceHash);
     expect(after.notice).toMatchObject({ key: 'stopped', action: 'redo' });
     actions.heal(ISLAND);
-    harness.until((state) => state.slice.groups.length === 1);
-    expect(simulated(harness.state().run, harness.state().slice.time).traceHash()).toBe(
-      harness.state().slice.traceHash,
+    harness.until((state) => state.summary.groups.length === 1);
+    expect(simulated(harness.state().run, harness.state().summary.time).traceHash()).toBe(
+      harness.state().summary.traceHash,
     );
   });
 
@@ -147,23 +150,23 @@ describe('a replay that takes many frames to reach the playhead', () => {
     sender.app.stop();
     const { run, playhead } = sender.state();
     const harness = openAppHarness({ saved: sender.saved, ...slow });
-    harness.until((state) => state.replaying === 'blank' && state.reached > 0);
-    harness.app.actions.giveUp();
+    harness.until((state) => state.seekStatus === 'blank' && state.simulatedUntil > 0);
+    harness.app.actions.cancelLoad();
     harness.until((state) => isShown(state) && state.playhead > 0, 5000);
     expect(harness.state().run.interventions).toEqual([]);
     expect(harness.state().notice).toMatchObject({ key: 'stopped', action: 'redo' });
     harness.app.actions.redo();
     harness.until((state) => state.run.interventions.length > 0 && isShown(state), 600_000);
     expect(harness.state().run.interventions).toEqual(run.interventions);
-    expect(harness.state().slice.time).toBeGreaterThanOrEqual(playhead);
+    expect(harness.state().summary.time).toBeGreaterThanOrEqual(playhead);
   });
 
   test('the worker stays responsive during the replay that follows undoing an old intervention', () => {
     const harness = playedLong();
     const { actions } = harness.app;
     actions.undo();
-    harness.until((state) => state.replaying === 'bound');
-    harness.until((state) => isShown(state) && state.slice.groups.length === 1, 600_000);
+    harness.until((state) => state.seekStatus === 'bound');
+    harness.until((state) => isShown(state) && state.summary.groups.length === 1, 600_000);
     expect(harness.state().run.interventions).toEqual([]);
     // Only one worker was opened: replacing an unresponsive worker would have opened a second.
     expect(harness.workersOpened()).toBe(1);

@@ -30,8 +30,14 @@ function stateOf(run: Run, view?: View) {
   const resolved = resolveScenario(run);
   if (!resolved.ok) throw new Error(JSON.stringify(resolved.problem));
   const scenario = withFocus(resolved.value, view);
-  const slice = { switched: null } as Chosen['slice'];
-  return { run, parked: [], scenario, mode: focusOf(scenario).settings.mode, slice };
+  const summary = { switchedMode: null } as Chosen['summary'];
+  return {
+    run,
+    savedTunableSettings: [],
+    scenario,
+    mode: focusOf(scenario).settings.mode,
+    summary,
+  };
 }
 
 const controlsOf = (record: SystemRecord, run: Run, view?: View): Control[] => [
@@ -118,7 +124,9 @@ for (const [tag, cases] of byTier(
 it('after a settings preset is selected, moving one slider leaves the other sliders at the preset’s values', () => {
   const record = recordOf('upi');
   const run = runOf(record, { strategy: 'storm-breaker' });
-  const breaker = slidersOf(record, record.scenario).find(({ slider }) => slider === 'breaker')!;
+  const breaker = slidersOf(record, record.scenario).find(
+    ({ sliderId }) => sliderId === 'breaker',
+  )!;
   for (const before of [run, { ...run, scenario: stateOf(run).scenario, settings: [] }])
     expect(chosen(record, choosing(before, breaker, 'off')).slice(1, 4)).toEqual([
       'storm',

@@ -22,8 +22,8 @@ const alive = (): readonly boolean[] => browser.born.map((worker) => worker.aliv
 
 test('a bug search reports a failure if its worker is killed, but not if it is stopped or finishes', async () => {
   const hunt = createBugSearch(openAppHarness().app);
-  const telling = { coming: () => '', now: () => '' };
-  const failed = () => hunt.store.getState().failed;
+  const telling = { beforeViolation: () => '', atViolation: () => '' };
+  const failure = () => hunt.store.getState().failure;
   const begin = async (): Promise<void> => {
     hunt.begin('no-dedupe', telling);
     await browser.settle();
@@ -32,23 +32,23 @@ test('a bug search reports a failure if its worker is killed, but not if it is s
   await begin();
   hunt.stop();
   await browser.settle();
-  expect(failed()).toBeNull();
+  expect(failure()).toBeNull();
 
   await begin();
   browser.born.at(-1)?.say({ kind: 'finished' });
   await browser.settle();
-  expect(failed()).toBe('none');
+  expect(failure()).toBe('none');
 
   await begin();
   browser.born.at(-1)?.kill();
   await browser.settle();
-  expect(failed()).toBe('broke');
+  expect(failure()).toBe('broke');
   expect(alive()).toEqual([false, false, false]);
 });
 
 test('an experiment reports a failure when its worker is killed, but not when the worker is closed normally', async () => {
   const { store, measure } = createLaboratory();
-  const now = () => ({ now: store.getState().now, broke: store.getState().broke });
+  const now = () => ({ now: store.getState().runningId, broke: store.getState().hasFailed });
   measure('levels');
   await browser.settle();
   measure({ copies: 3, read: 1, write: 1, disks: 'disk' });

@@ -33,7 +33,7 @@ function playUntil(harness: AppHarness, moment: number): void {
 const of = (run: Run, mode: Mode): Run => ({ ...run, mode });
 
 /** Wraps each run in the form that `compare` takes. */
-const beside = (...runs: readonly Run[]) => runs.map((run) => ({ run, parked: [] }));
+const beside = (...runs: readonly Run[]) => runs.map((run) => ({ run, savedTunableSettings: [] }));
 
 function compared(modes: readonly Mode[] = ['ap', 'tunable'], options: AppHarnessOptions = {}) {
   const harness = openAppHarness(options);
@@ -90,8 +90,9 @@ function payWhileCutOff(harness: AppHarness): void {
   actions.setSpeed(1 / 25);
   actions.pay('asha', 100);
   const waits = () =>
-    harness.app.comparedApps()[0]?.store.getState().slice.phones[0]?.last?.outcome === null;
-  harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok' && waits());
+    harness.app.comparedApps()[0]?.store.getState().summary.phones[0]?.lastOperation?.outcome ===
+    null;
+  harness.until(({ summary }) => summary.phones[0]?.lastOperation?.outcome === 'ok' && waits());
 }
 
 describe('comparing runs side by side', () => {
@@ -113,7 +114,7 @@ describe('comparing runs side by side', () => {
     expectSameInterventions(harness, ['cut', 'invoke', 'invoke', 'pause', 'heal', 'resume']);
     expectMatchesStandalone(harness);
     const verdicts = [harness.app, ...harness.app.comparedApps()].map(
-      ({ store }) => store.getState().slice.verdict,
+      ({ store }) => store.getState().summary.verdict,
     );
     expect(verdicts).toEqual(['ok', 'violated', 'ok']);
   });
@@ -155,11 +156,11 @@ describe('comparing runs side by side', () => {
     rest(harness);
     expectSameInterventions(harness, ['cut']);
     expectMatchesStandalone(harness);
-    actions.anotherSeed();
+    actions.reseed();
     rest(harness);
     expect(shown(harness).map(({ run }) => run.seed)).toEqual([8, 8, 8]);
     expectMatchesStandalone(harness);
-    actions.startAgain();
+    actions.restart();
     rest(harness);
     expectSameInterventions(harness, []);
     expectMatchesStandalone(harness);
@@ -168,8 +169,8 @@ describe('comparing runs side by side', () => {
   test('all compared runs share the background traffic level, but each keeps its own mode and quorum settings', () => {
     const harness = compared(['ap']);
     const [comparedRun] = harness.app.comparedApps();
-    harness.app.actions.refit('crowd.size', 12);
-    comparedRun?.actions.tune([{ path: 'services.main.write', value: 2 }], 'tunable');
+    harness.app.actions.setScenarioField('crowd.size', 12);
+    comparedRun?.actions.changeSettings([{ path: 'services.main.write', value: 2 }], 'tunable');
     rest(harness);
     playUntil(harness, 4 * SECOND);
     rest(harness);
@@ -187,7 +188,7 @@ describe('comparing runs side by side', () => {
 
 test('in a comparison, the “As shipped” setting (the real systems’ defaults) applies only to the run for which it was set', () => {
   const harness = compared(['cp']);
-  harness.app.actions.tune([{ path: 'asShipped', value: true }]);
+  harness.app.actions.changeSettings([{ path: 'asShipped', value: true }]);
   rest(harness);
   playUntil(harness, 4 * SECOND);
   rest(harness);
@@ -225,17 +226,17 @@ describe('an intervention that one run of a side-by-side comparison would refuse
     actions.intervene({ kind: 'pause', host: 'vashi' });
     playUntil(harness, 5 * SECOND);
     rest(harness);
-    const { run, frontier } = harness.state();
+    const { run, playedUntil } = harness.state();
     // Add a second run that lacks the cut. The main run already has the cut, so repeating it affects only the second
     // run.
     actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
-    actions.look(3 * SECOND);
+    actions.seekAndPause(3 * SECOND);
     rest(harness);
     actions.cut(ISLAND);
     rest(harness);
     expectInterventions(harness, [['cut', 'cut'], ['cut']]);
     expect(harness.state().branches).toEqual([
-      { id: 1, name: null, run, leftAt: 3 * SECOND, shownUntil: frontier },
+      { id: 1, name: null, run, leftAt: 3 * SECOND, shownUntil: playedUntil },
     ]);
     expectMatchesStandalone(harness);
     actions.undo();
@@ -322,7 +323,7 @@ describe('the playhead in a side-by-side comparison of runs', () => {
   test('seeking back moves all compared runs to the same time', () => {
     const harness = compared();
     playUntil(harness, 4 * SECOND);
-    harness.app.actions.look(2_345_678);
+    harness.app.actions.seekAndPause(2_345_678);
     rest(harness);
     expect(shown(harness).map(({ time }) => time)).toEqual([2_345_678, 2_345_678, 2_345_678]);
     expectMatchesStandalone(harness);
@@ -353,7 +354,7 @@ test('when a compared run throws an error, the failure is reported and playback 
   const [comparedRun] = harness.app.comparedApps();
   comparedRun?.actions.setMode('tunable');
   harness.frames(5);
-  expect(comparedRun?.store.getState().trouble?.key).toBe('runFailed');
+  expect(comparedRun?.store.getState().fatalError?.key).toBe('runFailed');
   playUntil(harness, 4 * SECOND);
   comparedRun?.actions.setMode('ap');
   rest(harness);
@@ -367,7 +368,7 @@ test('when a compared run throws an error while a request is in flight, later in
   payWhileCutOff(harness);
   comparedRun?.actions.setMode('tunable');
   rest(harness);
-  expect(comparedRun?.store.getState().trouble?.key).toBe('runFailed');
+  expect(comparedRun?.store.getState().fatalError?.key).toBe('runFailed');
   actions.pay('asha', 100);
   rest(harness);
   expect(interventionsOf(harness)[0]?.map(({ kind }) => kind)).toEqual(['cut', 'invoke', 'invoke']);
@@ -381,7 +382,9 @@ test('the autosaved URL restores the runs of a side-by-side comparison at the sa
   const harness = compared();
   harness.app.actions.cut(ISLAND);
   playUntil(harness, 3 * SECOND);
-  harness.app.comparedApps()[1]?.actions.tune([{ path: 'services.main.write', value: 2 }]);
+  harness.app
+    .comparedApps()[1]
+    ?.actions.changeSettings([{ path: 'services.main.write', value: 2 }]);
   rest(harness);
   harness.app.save();
   const { fragment } = harness.address;

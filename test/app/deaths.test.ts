@@ -14,7 +14,7 @@ const HOST = 'bkc';
 function rest(harness: AppHarness): void {
   harness.app.actions.play(false);
   for (let quiet = 0; quiet < 10; quiet++) {
-    harness.until((state) => state.replaying === null && harness.app.frame() !== null);
+    harness.until((state) => state.seekStatus === null && harness.app.frame() !== null);
     harness.frames(20);
   }
 }
@@ -41,7 +41,7 @@ test('the run’s state survives workers dying or hanging at random times', () =
     const { app, state } = harness;
     app.actions.intervene({ kind: 'crash', host: 'worli' });
     rest(harness);
-    app.actions.look(ms(1050));
+    app.actions.seekAndPause(ms(1050));
     rest(harness);
     app.actions.intervene({ kind: 'skew', host: HOST, offset: ms(40) });
     rest(harness);
@@ -65,11 +65,11 @@ test('the run’s state survives workers dying or hanging at random times', () =
       expect(state().playhead).toBeGreaterThanOrEqual(before);
     }
     rest(harness);
-    const { run, playhead, slice, trouble } = state();
-    expect(trouble).toBeNull();
+    const { run, playhead, summary, fatalError } = state();
+    expect(fatalError).toBeNull();
     expect(state().branches).toEqual(branches);
     expect(run.interventions.map(({ kind }) => kind)).toEqual(done);
-    expect(slice.traceHash).toBe(simulated(run, playhead).traceHash());
+    expect(summary.traceHash).toBe(simulated(run, playhead).traceHash());
   });
   fc.assert(property, { numRuns: RUNS, seed: 6 });
 });
@@ -77,19 +77,19 @@ test('the run’s state survives workers dying or hanging at random times', () =
 test('while a long run is replayed after a worker crash, the app shows progress and keeps its playback position', () => {
   // Slow the worker (each clock read takes 1 ms), so that the replay takes many frames.
   const harness = freePlay({ lookMs: 1, mailsPerFrame: 4 });
-  harness.app.actions.look(ms(30_000));
-  harness.until((state) => state.slice.time === ms(30_000));
+  harness.app.actions.seekAndPause(ms(30_000));
+  harness.until((state) => state.summary.time === ms(30_000));
   const shown = harness.app.frame();
   const before = harness.state();
   harness.breakLine();
   expect(harness.state().notice?.key).toBe('workerReplaced');
-  harness.until((state) => state.replaying === 'slow' && state.reached > 0);
-  const { reached, playhead, slice } = harness.state();
-  expect({ playhead, shown: slice.time }).toEqual({ playhead: ms(30_000), shown: ms(30_000) });
-  harness.until((state) => state.reached > reached);
-  harness.until((state) => state.replaying === null);
+  harness.until((state) => state.seekStatus === 'slow' && state.simulatedUntil > 0);
+  const { simulatedUntil, playhead, summary } = harness.state();
+  expect({ playhead, shown: summary.time }).toEqual({ playhead: ms(30_000), shown: ms(30_000) });
+  harness.until((state) => state.simulatedUntil > simulatedUntil);
+  harness.until((state) => state.seekStatus === null);
   expect(harness.state()).toMatchObject({ run: before.run, playhead, branches: before.branches });
-  expect(harness.state().slice.traceHash).toBe(before.slice.traceHash);
+  expect(harness.state().summary.traceHash).toBe(before.summary.traceHash);
   expect(harness.app.frame()).not.toBe(shown);
   expect(harness.app.frame()?.prefixHash).toBe(shown?.prefixHash);
 });
@@ -128,14 +128,14 @@ describe('a simulation worker that dies', () => {
     harness.app.actions.skipOpening();
     begin(harness);
     let deaths = 0;
-    for (let i = 0; i < 10_000 && harness.state().trouble === null; i++) {
+    for (let i = 0; i < 10_000 && harness.state().fatalError === null; i++) {
       harness.frame();
       if (!dead) continue;
       dead = false;
       deaths++;
       harness.breakLine();
     }
-    expect(harness.state().trouble?.key).toBe('crashed');
+    expect(harness.state().fatalError?.key).toBe('crashed');
     expect(deaths).toBe(4);
   };
 
@@ -145,7 +145,7 @@ describe('a simulation worker that dies', () => {
 
   test('is no longer restarted if it keeps dying, even if each attempt first survives a long replay', () => {
     const slow = { lookMs: 1, mailsPerFrame: 1 };
-    expectGivenUp(slow, ({ app }) => app.actions.look(ms(11_900)));
+    expectGivenUp(slow, ({ app }) => app.actions.seekAndPause(ms(11_900)));
   });
 
   test('is always replaced if it made progress before dying', () => {
@@ -154,7 +154,7 @@ describe('a simulation worker that dies', () => {
       harness.frames(30);
       harness.breakLine();
     }
-    expect(harness.state().trouble).toBeNull();
+    expect(harness.state().fatalError).toBeNull();
     expect(harness.workersOpened()).toBe(21);
   });
 
@@ -167,7 +167,7 @@ describe('a simulation worker that dies', () => {
       harness.frames(60);
       harness.breakLine();
     }
-    expect(harness.state().trouble).toBeNull();
+    expect(harness.state().fatalError).toBeNull();
     expect(harness.workersOpened()).toBe(6);
   });
 });

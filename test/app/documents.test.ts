@@ -21,7 +21,7 @@ function freePlay(saved?: Map<string, string>): AppHarness {
 }
 
 function atRest(harness: AppHarness): void {
-  harness.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
+  harness.until((state) => state.summary.time > 0 && state.summary.time === state.playhead);
   harness.frame();
 }
 
@@ -31,7 +31,7 @@ describe('a run too large for a share link', () => {
     before.app.actions.openFile(JSON.stringify(LARGE));
     before.until((state) => state.scenario.name === 'large');
     before.app.actions.cut(ISLAND);
-    before.until((state) => state.slice.groups.length === 2);
+    before.until((state) => state.summary.groups.length === 2);
     before.app.actions.play(true);
     const since = before.state().playhead;
     before.until((state) => state.playhead > since + ms(300));
@@ -46,7 +46,7 @@ describe('a run too large for a share link', () => {
     atRest(after);
     expect(after.state().run).toEqual(before.state().run);
     expect(after.state().playhead).toBe(before.state().playhead);
-    expect(after.state().slice.traceHash).toBe(before.state().slice.traceHash);
+    expect(after.state().summary.traceHash).toBe(before.state().summary.traceHash);
   });
 
   test('the run is written to storage only once, and is removed when a smaller run replaces it', () => {
@@ -74,7 +74,7 @@ describe('a run too large for a share link', () => {
     harness.app.actions.openFile(JSON.stringify(LARGE));
     harness.until((state) => state.scenario.name === 'large');
     harness.app.actions.cut(ISLAND);
-    harness.until((state) => state.slice.groups.length === 2);
+    harness.until((state) => state.summary.groups.length === 2);
     expect(harness.app.actions.link({}).fragment).toBe('');
     expect(harness.state().notice).toBeNull();
     const { run } = harness.state();
@@ -209,7 +209,7 @@ describe('opening a share link made with another revision of the simulation engi
     const link = { playhead: ms(3500), prefixHash: simulated(clean, ms(3500)).prefixHash() };
     harness.app.actions.openLink(fragmentOf({ run: { ...clean, engineRevision: 5 }, ...link }));
     atRest(harness);
-    expect(harness.state().slice.prefixHash).toBe(link.prefixHash);
+    expect(harness.state().summary.prefixHash).toBe(link.prefixHash);
     expect(harness.state().notice).toBeNull();
   });
 

@@ -42,7 +42,7 @@ function engineThatBreaks(end: number): typeof createSimulation {
 function cutOff(create: typeof createSimulation): AppHarness {
   const harness = freePlay({ createSimulation: create });
   harness.app.actions.cut(ISLAND);
-  harness.until((state) => state.slice.groups.length === 2);
+  harness.until((state) => state.summary.groups.length === 2);
   return harness;
 }
 
@@ -61,9 +61,9 @@ describe('a run whose simulation throws', () => {
       harness.app.actions.openFile(JSON.stringify(broken));
       harness.app.actions.play(true);
       settled(harness);
-      expect(harness.state()).toMatchObject({ trouble: null, notice: { key: 'runFailed' } });
+      expect(harness.state()).toMatchObject({ fatalError: null, notice: { key: 'runFailed' } });
       expect(harness.state().run).toEqual(run);
-      expect(harness.state().slice.groups.length).toBe(2);
+      expect(harness.state().summary.groups.length).toBe(2);
       expect(harness.workersOpened()).toBe(1);
       const { playhead } = harness.state();
       harness.app.actions.play(true);
@@ -76,7 +76,7 @@ describe('a run whose simulation throws', () => {
     const { run } = harness.state();
     harness.app.actions.pay('ravi', 13);
     settled(harness);
-    expect(harness.state()).toMatchObject({ trouble: null, notice: { key: 'runFailed' } });
+    expect(harness.state()).toMatchObject({ fatalError: null, notice: { key: 'runFailed' } });
     expect(harness.state().run).toEqual(run);
   });
 
@@ -87,7 +87,7 @@ describe('a run whose simulation throws', () => {
     const fragment = sender.app.actions.link({}).fragment;
     const harness = openAppHarness({ fragment, createSimulation: engineThatBreaks(ms(2000)) });
     settled(harness);
-    expect(harness.state()).toMatchObject({ trouble: null, notice: { key: 'runFailedFresh' } });
+    expect(harness.state()).toMatchObject({ fatalError: null, notice: { key: 'runFailedFresh' } });
     expect(harness.state().run.seed).not.toBe(BROKEN_SEED);
   });
 
@@ -98,7 +98,7 @@ describe('a run whose simulation throws', () => {
       },
     });
     settled(harness);
-    expect(harness.state().trouble?.key).toBe('crashed');
+    expect(harness.state().fatalError?.key).toBe('crashed');
     expect(harness.workersOpened()).toBe(1);
   });
 });
@@ -120,14 +120,14 @@ describe('a run that needs the lazy-loaded part of the simulation engine', () =>
     const { run } = harness.state();
     harness.app.actions.openFile(JSON.stringify(strange));
     await fetched(harness);
-    expect(harness.state()).toMatchObject({ trouble: null, notice: { key: 'notFetched' } });
+    expect(harness.state()).toMatchObject({ fatalError: null, notice: { key: 'notFetched' } });
     expect(harness.state().run).toEqual(run);
     expect(harness.workersOpened()).toBe(1);
 
     fetch = () => Promise.resolve(createSimulation);
     harness.app.actions.openFile(JSON.stringify(strange));
     await fetched(harness);
-    expect(harness.state()).toMatchObject({ trouble: null, run: strange });
+    expect(harness.state()).toMatchObject({ fatalError: null, run: strange });
     expect(harness.state().notice?.key).not.toBe('notFetched');
   });
 });

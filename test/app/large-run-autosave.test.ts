@@ -25,10 +25,10 @@ const interventions = Array.from({ length: 100 }, (_, index) => ({
 }));
 const RUNS = [7, 8].map((seed) => ({ ...blankRun('mumbai', seed), interventions }));
 
-function openTab(storage: Storage, tab: Storage) {
-  const late = { now: () => workshop, load: () => Promise.resolve(workshop) };
+function openTab(storage: Storage, tabStorage: Storage) {
+  const late = { getIfLoaded: () => workshop, load: () => Promise.resolve(workshop) };
   const address = { read: () => '', write: () => undefined };
-  const keeper = new Autosave({ storage, tab, address, workshop: late });
+  const keeper = new Autosave({ storage, tabStorage, address, lazyFeatures: late });
   const state = initialState(NOTHING_SAVED, false);
   return {
     /** Saves the run with this seed. An empty URL `fragment` means that the run is too large for a share link. */

@@ -8,7 +8,7 @@ test('in presenter view, stepping back stops at the run’s start, and stepping 
   const step = (direction: 1 | -1) => {
     app.actions.requestTimeline({ kind: 'step', by: 'narrated', direction });
     settle();
-    return state().timelineResults?.stepped?.at;
+    return state().timelineResults?.lastStep?.at;
   };
   const numbers = () => app.frame()!.replicas.map(({ value }) => value);
   app.actions.skipOpening();
@@ -16,16 +16,16 @@ test('in presenter view, stepping back stops at the run’s start, and stepping 
   app.actions.cut(['airoli']);
   settle();
   app.actions.pay('ravi', 300);
-  harness.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
+  harness.until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
   app.actions.play(false);
   settle();
   // The replicas still differ at the last event (the client's reply), and converge one step later.
-  expect(step(-1)).toBe(state().slice.phones[1]!.last!.finishedAt);
+  expect(step(-1)).toBe(state().summary.phones[1]!.lastOperation!.finishedAt);
   expect(new Set(numbers()).size).toBe(2);
   expect(step(1)).toBe(null);
   expect(numbers()).toEqual([300, 300, 300, 300, 300]);
   while (step(-1) !== null) expect(state().playhead).toBeGreaterThan(0);
-  expect(state()).toMatchObject({ playhead: 0, slice: { cuts: {} } });
+  expect(state()).toMatchObject({ playhead: 0, summary: { cutPositions: {} } });
   expect(step(1)).toBe(state().run.interventions[0]!.at);
-  expect(Object.keys(state().slice.cuts)).toEqual(['airoli']);
+  expect(Object.keys(state().summary.cutPositions)).toEqual(['airoli']);
 });

@@ -40,9 +40,9 @@ function metricsAlone(run: Run, time: number, shown?: Scenario['shown']): Metric
   return measureMetrics(simulation, withFocus(simulation.scenario, shown));
 }
 
-function expectOwnRun({ otherMode, run, parked, scenario }: State): void {
+function expectOwnRun({ otherMode, run, savedTunableSettings, scenario }: State): void {
   if (!otherMode) return;
-  const other = switched(run, otherMode.mode, parked, scenario.shown).run;
+  const other = switched(run, otherMode.mode, savedTunableSettings, scenario.shown).run;
   expect(otherMode.metrics).toEqual(metricsAlone(other, otherMode.metrics.time, scenario.shown));
 }
 
@@ -76,10 +76,10 @@ describe('the chart line that shows the same run under another consistency mode'
         run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
       });
       expectToFollow(harness, other);
-      const [own, drawn] = [metricsOf(harness.state().slice), harness.state().otherMode!.metrics];
+      const [own, drawn] = [metricsOf(harness.state().summary), harness.state().otherMode!.metrics];
       expect(drawn).not.toEqual(own);
       harness.app.actions.setMode(other);
-      expect(metricsOf(harness.state().slice)).toEqual(drawn);
+      expect(metricsOf(harness.state().summary)).toEqual(drawn);
       // After a mode switch, the comparison line must immediately show the previous mode.
       if (mode !== 'tunable') expect(harness.state().otherMode).toEqual({ mode, metrics: own });
     },
@@ -116,15 +116,15 @@ describe('the chart line that shows the same run under another consistency mode'
   });
 
   test.each<[string, (harness: AppHarness) => void, Mode]>([
-    ['a seek back', ({ app }) => app.actions.look(ms(2000)), 'ap'],
-    ['a seek ahead', ({ app }) => app.actions.look(ms(9000)), 'ap'],
+    ['a seek back', ({ app }) => app.actions.seekAndPause(ms(2000)), 'ap'],
+    ['a seek ahead', ({ app }) => app.actions.seekAndPause(ms(9000)), 'ap'],
     ['“Repair all”', ({ app }) => app.actions.repairAll(), 'ap'],
     ['undo', ({ app }) => app.actions.undo(), 'ap'],
-    ['a seed change', ({ app }) => app.actions.anotherSeed(), 'ap'],
-    ['a traffic reduction', ({ app }) => app.actions.refit('crowd.size', 4), 'ap'],
+    ['a seed change', ({ app }) => app.actions.reseed(), 'ap'],
+    ['a traffic reduction', ({ app }) => app.actions.setScenarioField('crowd.size', 4), 'ap'],
     ['a switch to Tunable mode', ({ app }) => app.actions.setMode('tunable'), 'cp'],
-    ['a read quorum change', ({ app }) => app.actions.tune([R], 'tunable'), 'cp'],
-    ['a restart of the run', ({ app }) => app.actions.startAgain(), 'ap'],
+    ['a read quorum change', ({ app }) => app.actions.changeSettings([R], 'tunable'), 'cp'],
+    ['a restart of the run', ({ app }) => app.actions.restart(), 'ap'],
   ])(
     'after %s, the line is recomputed and never shows data from an outdated run',
     (_, change, mode) => {
@@ -142,7 +142,7 @@ describe('the chart line that shows the same run under another consistency mode'
     for (const change of [
       actions.repairAll,
       () => actions.setMode('tunable'),
-      () => actions.tune([R]),
+      () => actions.changeSettings([R]),
     ]) {
       change();
       for (let i = 0; i < 30; i++) {
@@ -157,7 +157,7 @@ describe('the chart line that shows the same run under another consistency mode'
     const harness = open({ run: { ...RUN, interventions } });
     expect(currentMode(harness.state())).toBe('ap');
     expectToFollow(harness, 'cp');
-    harness.app.actions.look(ms(2000));
+    harness.app.actions.seekAndPause(ms(2000));
     expectToFollow(harness, 'ap');
   });
 
@@ -166,7 +166,7 @@ describe('the chart line that shows the same run under another consistency mode'
     const all = focusOptions(harness.state().scenario);
     expect(all.length).toBeGreaterThan(1);
     for (const { service, key, settings } of all) {
-      harness.app.actions.lookAt({ service, key });
+      harness.app.actions.setFocus({ service, key });
       expectToFollow(harness, settings.mode === 'cp' ? 'ap' : 'cp');
     }
   });
@@ -175,7 +175,7 @@ describe('the chart line that shows the same run under another consistency mode'
     const harness = open();
     harness.frames(40);
     harness.breakLine();
-    harness.app.actions.look(ms(4000));
+    harness.app.actions.seekAndPause(ms(4000));
     expectToFollow(harness, 'ap');
     expect(harness.state().notice?.key).not.toBe('workerReplaced');
   });
@@ -206,12 +206,12 @@ describe('the chart line that shows the same run under another consistency mode'
   test.each<[string, (harness: AppHarness) => void]>([
     [
       'comparing runs side by side',
-      ({ app }) => app.actions.compare([{ run: { ...RUN, mode: 'ap' }, parked: [] }]),
+      ({ app }) => app.actions.compare([{ run: { ...RUN, mode: 'ap' }, savedTunableSettings: [] }]),
     ],
     ['in a lesson', ({ app }) => app.store.setState({ lesson: { of: 'sunny', step: 0, talk: 0 } })],
     ['in the guided intro', ({ app }) => app.actions.startOpening()],
-    ['in the UPI case study', ({ app }) => app.actions.openStage('upi')],
-    ['in the Paytm case study', ({ app }) => app.actions.openStage('paytm')],
+    ['in the UPI case study', ({ app }) => app.actions.openScenario('upi')],
+    ['in the Paytm case study', ({ app }) => app.actions.openScenario('paytm')],
   ])('the line is hidden while the user is %s', (_, enter) => {
     const harness = open();
     harness.frames(40);
@@ -255,16 +255,16 @@ describe('replacing the displayed run with another one', () => {
   function expectToFill(harness: AppHarness): void {
     const seen: Metrics[] = [];
     const screenMs = harness.until((state) => {
-      const metrics = state.replayed?.metrics;
+      const metrics = state.replayProgress?.metrics;
       if (metrics && metrics !== seen.at(-1)) seen.push(metrics);
-      return seen.length > 0 && state.replayed === null;
+      return seen.length > 0 && state.replayProgress === null;
     });
     const times = seen.map(({ time }) => time);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
     expect(seen.length).toBeGreaterThanOrEqual(Math.max(3, Math.floor(screenMs / 200)));
-    const { run, slice } = harness.state();
+    const { run, summary } = harness.state();
     expect(seen[1]).toEqual(metricsAlone(run, times[1]!));
-    expect(metricsOf(slice)).toEqual(metricsAlone(run, FAR));
+    expect(metricsOf(summary)).toEqual(metricsAlone(run, FAR));
   }
 
   test('the charts update at least five times a second while the new run is replayed from the start', () => {
@@ -273,7 +273,7 @@ describe('replacing the displayed run with another one', () => {
     harness.app.actions.setMode('tunable');
     expect(harness.state()).toMatchObject({ mode: 'tunable', rewinding: false });
     expectToFill(harness);
-    harness.app.actions.tune([R]);
+    harness.app.actions.changeSettings([R]);
     expect(harness.state().rewinding).toBe(false);
     expectToFill(harness);
   });
@@ -281,9 +281,9 @@ describe('replacing the displayed run with another one', () => {
   test('a replay in progress is abandoned at once when the user chooses another mode', () => {
     const harness = open({ playhead: FAR }, SLOW);
     harness.app.actions.setMode('ap');
-    harness.until(({ replayed }) => replayed !== null);
+    harness.until(({ replayProgress }) => replayProgress !== null);
     harness.app.actions.setMode('tunable');
-    expect(harness.state()).toMatchObject({ mode: 'tunable', replayed: null });
+    expect(harness.state()).toMatchObject({ mode: 'tunable', replayProgress: null });
     expectToFill(harness);
   });
 
@@ -296,14 +296,14 @@ describe('replacing the displayed run with another one', () => {
   test.each<[string, (harness: AppHarness) => void]>([
     ['a prefetched mode', ({ app }) => app.actions.setMode('ap')],
     ['Tunable mode', ({ app }) => app.actions.setMode('tunable')],
-    ['another read quorum', ({ app }) => app.actions.tune([R], 'tunable')],
-    ['another seed', ({ app }) => app.actions.anotherSeed()],
-    ['another traffic level', ({ app }) => app.actions.refit('crowd.size', 4)],
+    ['another read quorum', ({ app }) => app.actions.changeSettings([R], 'tunable')],
+    ['another seed', ({ app }) => app.actions.reseed()],
+    ['another traffic level', ({ app }) => app.actions.setScenarioField('crowd.size', 4)],
   ])(
     'the timeline keeps its length when the user seeks back and then reconfigures the run: %s',
     (_, change) => {
       const harness = open();
-      harness.app.actions.look(ms(2000));
+      harness.app.actions.seekAndPause(ms(2000));
       harness.frames(40);
       for (const step of [
         () => change(harness),
@@ -314,20 +314,20 @@ describe('replacing the displayed run with another one', () => {
         step();
         harness.frames(40);
         expect(harness.state().run).not.toEqual(run);
-        expect(harness.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
+        expect(harness.state()).toMatchObject({ playhead: ms(2000), playedUntil: AT });
       }
     },
   );
 
   test('undoing a restart of the run restores the playhead and the timeline’s length', () => {
     const harness = open();
-    harness.app.actions.look(ms(2000));
+    harness.app.actions.seekAndPause(ms(2000));
     harness.frames(40);
-    harness.app.actions.startAgain();
+    harness.app.actions.restart();
     harness.frames(40);
-    expect(harness.state().frontier).toBeLessThan(ms(2000));
+    expect(harness.state().playedUntil).toBeLessThan(ms(2000));
     harness.app.actions.undo();
     harness.frames(40);
-    expect(harness.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
+    expect(harness.state()).toMatchObject({ playhead: ms(2000), playedUntil: AT });
   });
 });

@@ -42,9 +42,9 @@ function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
   const rest = (frames = 100): void => harness.frames(frames);
   /** Selects a mode and returns the wall time until it is displayed. */
   const choose = (mode: Mode): number => {
-    const before = harness.state().slice.traceHash;
+    const before = harness.state().summary.traceHash;
     harness.app.actions.setMode(mode);
-    return harness.until((state) => isShown(state) && state.slice.traceHash !== before);
+    return harness.until((state) => isShown(state) && state.summary.traceHash !== before);
   };
   harness.until((state) => isShown(state) && state.playhead === playhead);
   return { ...harness, begun, rest, choose };
@@ -56,16 +56,16 @@ const ownState = (state: State): State => ({ ...state, otherMode: null });
 /** Waits for the prefetching to finish, seeks back to 3 s, cuts the network there, then seeks forward to `AT`. */
 function cutInThePast({ app, rest, until }: ReturnType<typeof openAtRest>): void {
   rest();
-  app.actions.look(ms(3000));
+  app.actions.seekAndPause(ms(3000));
   until(isShown);
   app.actions.cut(ISLAND);
   until((now) => isShown(now) && now.run.interventions.length === 1);
-  app.actions.look(AT);
+  app.actions.seekAndPause(AT);
   until(isShown);
 }
 
-function expectExact({ run, playhead, slice }: State): void {
-  expect(slice).toEqual(takeSlice(simulated(run, playhead), run));
+function expectExact({ run, playhead, summary }: State): void {
+  expect(summary).toEqual(takeSlice(simulated(run, playhead), run));
 }
 
 describe('a mode whose run was simulated in advance (prefetched)', () => {
@@ -89,7 +89,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     const { fragment } = address;
     posted.length = 0;
     app.actions.setMode('ap');
-    const { scenario, slice, run } = state();
+    const { scenario, summary, run } = state();
     rest(2);
     expect(address.fragment).toBe(fragment);
     expect(posted).toEqual(['rest']);
@@ -98,7 +98,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     expect(decodeLink(address.fragment)).toMatchObject({ value: { run, playhead: AT } });
     rest();
     expect(state().scenario).toBe(scenario);
-    expect(state().slice).toBe(slice);
+    expect(state().summary).toBe(summary);
   });
 
   test('switching to the prefetched mode takes at most 64 ms, even right after another switch', () => {
@@ -117,9 +117,9 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
 
   test.each<[string, (harness: ReturnType<typeof openAtRest>) => void]>([
     ['creates a partition', ({ app }) => app.actions.cut(ISLAND)],
-    ['seeks back', ({ app }) => app.actions.look(ms(2000))],
+    ['seeks back', ({ app }) => app.actions.seekAndPause(ms(2000))],
     ['undoes the switch', ({ app }) => app.actions.undo()],
-    ['changes the seed', ({ app }) => app.actions.anotherSeed()],
+    ['changes the seed', ({ app }) => app.actions.reseed()],
   ])(
     'if the user %s right after switching to the mode, the result is the same as without prefetching',
     (_, act) => {
@@ -138,7 +138,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   test('does not appear instantly when selected if the playhead has moved since the prefetch', () => {
     const { app, state, until, rest, choose } = openAtRest({ besideFrames: 5 });
     rest();
-    app.actions.look(ms(2000));
+    app.actions.seekAndPause(ms(2000));
     until((now) => isShown(now) && now.playhead === ms(2000));
     expect(choose('ap')).toBeGreaterThan(0);
     expectExact(state());
@@ -163,13 +163,17 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     rest();
     app.actions.setMode('ap');
     rest();
-    expect(state().feed?.lines).toEqual(simulated({ ...RUN, mode: 'ap' }, AT).chronicle);
+    expect(state().eventLog?.lines).toEqual(simulated({ ...RUN, mode: 'ap' }, AT).chronicle);
   });
 
   test('switching to the prefetched mode clears the previous mode’s metrics at once', () => {
     const fragment = fragmentOf({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
     const { app, state, rest, choose } = openAtRest({ fragment });
-    app.actions.requestTimeline({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
+    app.actions.requestTimeline({
+      kind: 'readings',
+      readings: ['{"measure":"ok"}'],
+      isSubscribed: true,
+    });
     rest();
     expect(state().timelineResults?.readings).toBeTruthy();
     expect(choose('cp')).toBe(0);
@@ -183,7 +187,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     rest();
     choose('ap');
     for (const time of [ms(1500), AT]) {
-      app.actions.look(time);
+      app.actions.seekAndPause(time);
       until((now) => isShown(now) && now.playhead === time);
       expectExact(state());
     }
@@ -204,7 +208,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       app.actions.setMode('ap');
       if (when === 'right after') app.actions.openPanel('inspector');
       rest();
-      expect(state().inside).toEqual(takeInspection(simulated({ ...RUN, mode: 'ap' }, AT)));
+      expect(state().inspection).toEqual(takeInspection(simulated({ ...RUN, mode: 'ap' }, AT)));
     },
   );
 
@@ -214,12 +218,12 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       const sight = { service: 'main', key: 'family-1' };
       const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
         const { app, state, rest } = openAtRest({ device });
-        if (when === 'before') app.actions.lookAt(sight);
+        if (when === 'before') app.actions.setFocus(sight);
         rest();
         app.actions.setMode('ap');
-        if (when === 'right after') app.actions.lookAt(sight);
+        if (when === 'right after') app.actions.setFocus(sight);
         rest();
-        return state().slice;
+        return state().summary;
       });
       expect(prefetched).toEqual(waited);
     },
@@ -276,7 +280,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       rest(frames);
       choose('ap');
       expectExact(state());
-      expect(state().slice.traceHash).not.toBe(simulated({ ...RUN, mode: 'ap' }, AT).traceHash());
+      expect(state().summary.traceHash).not.toBe(simulated({ ...RUN, mode: 'ap' }, AT).traceHash());
       expect(begun).toEqual(MODES);
     },
   );
@@ -284,7 +288,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   test('after the random seed changes, each mode is prefetched again without opening a new worker', () => {
     const { app, state, rest, choose, begun, workersOpened } = openAtRest();
     rest();
-    app.actions.anotherSeed();
+    app.actions.reseed();
     rest(150);
     expect(workersOpened()).toBe(3);
     choose('ap');
@@ -296,12 +300,12 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
   test('if the mode is chosen before its run is ready, the old run stays on screen and progress is reported', () => {
     const { app, state, until, begun, address } = openAtRest({ mailsPerFrame: 2 });
     until(() => begun.length === 2, 2000);
-    const { slice } = state();
+    const { summary } = state();
     app.actions.setMode('ap');
     expect(decodeLink(address.fragment)).toMatchObject({ value: { run: { mode: 'ap' } } });
-    until(({ replaying, reached }) => replaying === 'slow' && reached > 0);
-    expect(state().slice).toBe(slice);
-    app.actions.giveUp();
+    until(({ seekStatus, simulatedUntil }) => seekStatus === 'slow' && simulatedUntil > 0);
+    expect(state().summary).toBe(summary);
+    app.actions.cancelLoad();
     until(isShown);
     expect(state().run).toEqual(RUN);
     expectExact(state());
@@ -339,7 +343,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     });
     rest();
     expect([tries, workersLeft()]).toEqual([1, 2]);
-    expect(state()).toMatchObject({ otherMode: null, trouble: null, notice: null });
+    expect(state()).toMatchObject({ otherMode: null, fatalError: null, notice: null });
   });
 });
 
@@ -377,7 +381,9 @@ describe('conditions that limit the prefetching of other modes', () => {
   ])(
     'with %i cores, %i requests a second and %i recorded operations, the limit on prefetched runs is %i',
     (cores, rate, operations, runs) => {
-      expect(new PowerBudget({ hardwareConcurrency: cores }).affords(operations, rate)).toBe(runs);
+      expect(new PowerBudget({ hardwareConcurrency: cores }).affordableRuns(operations, rate)).toBe(
+        runs,
+      );
     },
   );
 });

@@ -110,15 +110,15 @@ for (const mode of ['cp', 'ap'] as const) {
     });
     expect(measures.samples.list.length).toBeGreaterThan(0);
 
-    const slice = takeSlice(simulation, run);
+    const summary = takeSlice(simulation, run);
     const hosts = scenario.services['main']!.hosts;
     const after = history.filter((one) => one.outcome !== null && one.invokedAt >= CUT_AT);
-    expect(sinceCut({ scenario, slice })).toEqual(after);
+    expect(sinceCut({ scenario, summary })).toEqual(after);
     const sides = [SOUTH, hosts.filter((host) => !SOUTH.includes(host))].map((side) => {
       const own = after.filter(({ replica }) => side.includes(hosts[replica]!));
       return [own.filter(yes).length, own.length];
     });
-    const rows = answeredRows(en, { scenario, slice });
+    const rows = answeredRows(en, { scenario, summary });
     expect(rows.map(({ answered, closed }) => [answered, closed])).toEqual(sides);
     const [[south, of], [north]] = sides as [[number, number], [number, number]];
     expect(north).toBeGreaterThan(100);

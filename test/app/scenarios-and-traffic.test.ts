@@ -6,8 +6,8 @@ import { freshPlay } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
 const india = (harness: AppHarness): void => {
-  harness.app.actions.openStage('india');
-  harness.until(({ scenario, slice }) => scenario.name === 'india' && slice.leader !== null);
+  harness.app.actions.openScenario('india');
+  harness.until(({ scenario, summary }) => scenario.name === 'india' && summary.leader !== null);
 };
 
 describe('opening another scenario', () => {
@@ -16,13 +16,13 @@ describe('opening another scenario', () => {
     india(harness);
     const { state, app, until } = harness;
     expect(state()).toMatchObject({ playing: true, panel: null, openingStep: null });
-    expect(state().slice.phones.map(({ client }) => client)).toEqual([
+    expect(state().summary.phones.map(({ client }) => client)).toEqual([
       'meera',
       'kabir',
       'divya',
       'lata',
     ]);
-    app.actions.openStage('mumbai');
+    app.actions.openScenario('mumbai');
     until(({ scenario }) => scenario.name === 'mumbai');
     expect(state().run).toMatchObject({ scenario: 'mumbai', settings: [], interventions: [] });
   });
@@ -32,18 +32,18 @@ describe('opening another scenario', () => {
     india(harness);
     const { state, app, until } = harness;
     app.actions.cut(['mumbai-delhi']);
-    until(({ slice }) => slice.cuts['mumbai-delhi'] !== undefined);
+    until(({ summary }) => summary.cutPositions['mumbai-delhi'] !== undefined);
     expect(state().notice).toMatchObject({
       key: 'reroutedOneMore',
       // The detour takes two links of 25 and 22.5 ms instead of one of 20.
       parameters: { via: 'bengaluru', extra: 27_500, joins: 'delhi' },
     });
-    expect(state().slice.groups).toHaveLength(1);
+    expect(state().summary.groups).toHaveLength(1);
     // Waits for routes to converge; until then messages are still sent into the cut link.
-    const cutAt = state().slice.cutSince ?? 0;
+    const cutAt = state().summary.cutSince ?? 0;
     until(({ playhead }) => playhead > cutAt + 500_000);
     app.actions.pay('kabir', 100);
-    until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
+    until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
   });
 });
 
@@ -51,35 +51,35 @@ describe('adding background traffic', () => {
   it('replays the user’s existing interventions with the added traffic', () => {
     const { app, state, until } = freshPlay();
     app.actions.pay('asha', 400);
-    until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok');
-    const paid = state().slice.operations.find(({ byHand }) => byHand)!;
-    app.actions.refit('crowd.size', 12);
+    until(({ summary }) => summary.phones[0]?.lastOperation?.outcome === 'ok');
+    const paid = state().summary.operations.find(({ byHand }) => byHand)!;
+    app.actions.setScenarioField('crowd.size', 12);
     until(({ scenario }) => scenario.crowd?.size === 12);
-    until(({ slice }) => slice.operations.some(({ byHand }) => byHand));
+    until(({ summary }) => summary.operations.some(({ byHand }) => byHand));
     expect(state().run.interventions).toHaveLength(1);
-    expect(state().slice.operations.find(({ byHand }) => byHand)).toMatchObject({
+    expect(state().summary.operations.find(({ byHand }) => byHand)).toMatchObject({
       client: paid.client,
       invokedAt: paid.invokedAt,
     });
-    until(({ slice }) => slice.operations.length > 30);
+    until(({ summary }) => summary.operations.length > 30);
     // Background clients never use the interactive clients' wallet.
-    const { slice, scenario } = state();
+    const { summary: slice, scenario } = state();
     const key = scenario.clients[0]?.key;
     expect(slice.operations.filter(({ op }) => op.key === key).every(({ byHand }) => byHand)).toBe(
       true,
     );
     const opened = decodeLink(app.actions.link({}).fragment);
     expect(opened.ok && opened.value.run.settings).toEqual([{ path: 'crowd.size', value: 12 }]);
-    app.actions.refit('crowd.size', 0);
+    app.actions.setScenarioField('crowd.size', 0);
     until((now) => now.scenario.clients.length === 2);
   });
 
   it('replica queues stay bounded when the traffic overloads the service', () => {
     const { app, state, until } = freshPlay();
-    app.actions.refit('crowd.size', 200);
-    app.actions.refit('services.main.serviceMicros', 1000);
-    until(({ slice }) => slice.operations.some(({ why }) => why === 'overload'));
-    const { slice } = state();
+    app.actions.setScenarioField('crowd.size', 200);
+    app.actions.setScenarioField('services.main.serviceMicros', 1000);
+    until(({ summary }) => summary.operations.some(({ why }) => why === 'overload'));
+    const { summary: slice } = state();
     const answered = slice.operations.filter(
       ({ outcome }) => outcome === 'ok' || outcome === 'declined',
     );
@@ -87,6 +87,6 @@ describe('adding background traffic', () => {
     const rows = answeredRows(en, state());
     expect(rows.reduce((sum, row) => sum + row.closed, 0)).toBe(closed);
     expect(rows.reduce((sum, row) => sum + row.answered, 0)).toBe(answered.length);
-    expect(Math.max(...slice.meters.queues)).toBeLessThanOrEqual(33);
+    expect(Math.max(...slice.meters.queueLengths)).toBeLessThanOrEqual(33);
   });
 });

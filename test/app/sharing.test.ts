@@ -9,11 +9,11 @@ function cutOff(): AppHarness {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
-  harness.until((state) => state.slice.time > 0);
+  harness.until((state) => state.summary.time > 0);
   actions.setSpeed(10);
   harness.until((state) => state.playhead > 5 * SECOND);
   actions.cut(ISLAND);
-  harness.until((state) => state.slice.cutSince !== null && state.playhead > 8 * SECOND);
+  harness.until((state) => state.summary.cutSince !== null && state.playhead > 8 * SECOND);
   actions.play(false);
   harness.frames(30);
   return harness;
@@ -31,8 +31,8 @@ const paid = runOf({ mode: 'ap', interventions: [pay(1_200_001, 'asha', 100)] })
 describe('a share link', () => {
   test('includes a trace hash only if the link opens the run at the sender’s current playback position', () => {
     const harness = cutOff();
-    const { playhead, slice } = harness.state();
-    expect(linkOf(harness)).toMatchObject({ playhead, prefixHash: slice.prefixHash });
+    const { playhead, summary } = harness.state();
+    expect(linkOf(harness)).toMatchObject({ playhead, prefixHash: summary.prefixHash });
     expect(linkOf(harness, { start: 'earlier' })).toMatchObject({
       playhead: playhead - 3 * SECOND,
       prefixHash: null,
@@ -42,8 +42,8 @@ describe('a share link', () => {
 
   test('encodes only the options that the sender chose', () => {
     const harness = cutOff();
-    const { run, playhead, slice } = harness.state();
-    const here = { ...LINK_DEFAULTS, run, playhead, prefixHash: slice.prefixHash };
+    const { run, playhead, summary } = harness.state();
+    const here = { ...LINK_DEFAULTS, run, playhead, prefixHash: summary.prefixHash };
     expect(linkOf(harness)).toEqual(here);
     expect(
       linkOf(harness, { title: '  Two sides ', playing: true, lock: 'play', language: true }),
@@ -95,29 +95,29 @@ describe('opening a share link', () => {
     harness.app.save();
     const own = harness.address.fragment;
     harness.app.actions.openLink(fragmentOf(link));
-    expect(harness.state().sent).toMatchObject({ seed: paid.seed });
+    expect(harness.state().sharedRun).toMatchObject({ seed: paid.seed });
     harness.app.actions.openLink(own);
-    expect(harness.state().sent).toBeNull();
+    expect(harness.state().sharedRun).toBeNull();
   });
 
   test('offers to play the shared run from its start, and does not repeat the offer after a reload', () => {
     const harness = opened(link);
-    harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
+    harness.until((state) => state.seekStatus === null && state.summary.time === 2 * SECOND);
     harness.frames(30);
-    expect(harness.state()).toMatchObject({ playing: false, sent: { seed: paid.seed } });
-    harness.app.actions.playSent(true);
-    expect(harness.state()).toMatchObject({ playing: true, sent: null });
+    expect(harness.state()).toMatchObject({ playing: false, sharedRun: { seed: paid.seed } });
+    harness.app.actions.dismissSharedBanner(true);
+    expect(harness.state()).toMatchObject({ playing: true, sharedRun: null });
     // Playback starts 0.5 s before the first intervention.
     expect(harness.state().playhead).toBeLessThan(1_200_001);
-    harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok');
+    harness.until(({ summary }) => summary.phones[0]?.lastOperation?.outcome === 'ok');
     harness.app.stop();
     const { fragment } = harness.address;
-    expect(openAppHarness({ saved: harness.saved, fragment }).state().sent).toBeFalsy();
+    expect(openAppHarness({ saved: harness.saved, fragment }).state().sharedRun).toBeFalsy();
   });
 
   test('shows the link’s title and pauses at the time stored in the link', () => {
     const harness = opened({ run: paid, playhead: 2 * SECOND, title: 'Look at Worli' });
-    harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
+    harness.until((state) => state.seekStatus === null && state.summary.time === 2 * SECOND);
     harness.frames(30);
     expect(harness.state()).toMatchObject({
       title: 'Look at Worli',
@@ -129,13 +129,13 @@ describe('opening a share link', () => {
 
   test('a share link set to autoplay starts playing from the shared playback position', () => {
     const sender = opened({ run: paid, playhead: 2 * SECOND });
-    sender.until((state) => state.slice.time === 2 * SECOND);
+    sender.until((state) => state.summary.time === 2 * SECOND);
     sender.frames(30);
     const link = linkOf(sender, { playing: true });
     expect(link.prefixHash).not.toBeNull();
     const harness = opened(link);
     harness.until((state) => state.playing);
-    expect(harness.state().slice.time).toBe(2 * SECOND);
+    expect(harness.state().summary.time).toBe(2 * SECOND);
     harness.until((state) => state.playhead > 2 * SECOND);
     harness.app.actions.play(false);
     harness.frames(30);
@@ -148,18 +148,18 @@ describe('opening a share link', () => {
     sender.until((state) => state.mode === 'ap' && state.branches.length === 1);
     const [left] = sender.state().branches;
     sender.app.actions.requestTimeline({ kind: 'name', branch: left!.id, name: 'If it refused' });
-    sender.until((state) => !state.rewinding && state.slice.time === state.playhead);
+    sender.until((state) => !state.rewinding && state.summary.time === state.playhead);
     sender.frames(30);
-    const { fragment, leftOut } = sender.app.actions.link({});
-    expect(leftOut).toBe(0);
+    const { fragment, omittedBranchCount } = sender.app.actions.link({});
+    expect(omittedBranchCount).toBe(0);
 
     const harness = openAppHarness({ fragment });
-    harness.until((state) => state.replaying === null && state.branches.length === 1);
+    harness.until((state) => state.seekStatus === null && state.branches.length === 1);
     harness.frames(30);
     expect(harness.state().branches).toEqual([{ ...left, id: 1, name: 'If it refused' }]);
     expect(harness.app.actions.link({}).fragment).toBe(fragment);
     harness.app.actions.requestTimeline({ kind: 'open', branch: 1 });
-    harness.until((state) => state.mode === 'cp' && state.replaying === null);
+    harness.until((state) => state.mode === 'cp' && state.seekStatus === null);
     expect(harness.state().run).toEqual(left!.run);
   });
 
@@ -170,11 +170,11 @@ describe('opening a share link', () => {
     sender.until((state) => state.mode === 'ap' && state.branches.length === 1);
     const [left] = sender.state().branches;
     actions.requestTimeline({ kind: 'open', branch: left!.id });
-    sender.until((state) => state.mode === 'cp' && state.replaying === null);
+    sender.until((state) => state.mode === 'cp' && state.seekStatus === null);
     const { run } = sender.state();
     actions.compare([
-      { run: { ...run, mode: 'ap' }, parked: [] },
-      { run: { ...run, mode: 'tunable' }, parked: [] },
+      { run: { ...run, mode: 'ap' }, savedTunableSettings: [] },
+      { run: { ...run, mode: 'tunable' }, savedTunableSettings: [] },
     ]);
     sender.until((state) => state.comparedRuns.length === 2);
     sender.frames(30);
@@ -182,15 +182,15 @@ describe('opening a share link', () => {
     const { playhead, comparedRuns } = sender.state();
 
     const harness = openAppHarness({ fragment });
-    harness.until((state) => state.replaying === null && state.comparedRuns.length === 2);
+    harness.until((state) => state.seekStatus === null && state.comparedRuns.length === 2);
     harness.frames(30);
     expect(harness.state()).toMatchObject({ run, playhead, comparedRuns });
-    expect(harness.state().slice.prefixHash).toBe(sender.state().slice.prefixHash);
+    expect(harness.state().summary.prefixHash).toBe(sender.state().summary.prefixHash);
     expect(harness.state().notice).toBeNull();
     for (const [i, comparedRun] of harness.app.comparedApps().entries()) {
       const other = sender.app.comparedApps()[i]!;
-      expect(comparedRun.store.getState().slice.prefixHash).toBe(
-        other.store.getState().slice.prefixHash,
+      expect(comparedRun.store.getState().summary.prefixHash).toBe(
+        other.store.getState().summary.prefixHash,
       );
     }
     expect(harness.app.actions.link({}).fragment).toBe(fragment);
@@ -199,20 +199,21 @@ describe('opening a share link', () => {
   test('a locked (read-only) link allows playback but refuses every change until it is unlocked', () => {
     const harness = opened({ run: paid, playhead: 2 * SECOND, lock: 'play' });
     const { actions } = harness.app;
-    harness.until((state) => state.replaying === null && state.slice.time === 2 * SECOND);
+    harness.until((state) => state.seekStatus === null && state.summary.time === 2 * SECOND);
     const { run } = harness.state();
     const attempts: readonly (() => void)[] = [
       () => actions.cut(ISLAND),
       () => actions.pay('asha', 100),
-      () => actions.check('ravi'),
+      () => actions.read('ravi'),
       () => actions.intervene({ kind: 'crash', host: 'bkc' }),
       () => actions.heal(ISLAND),
       actions.repairAll,
       () => actions.setMode('cp'),
-      () => actions.tune([{ path: 'services.main.read', value: 'ONE' }]),
-      () => actions.refit('crowd.size', 12),
-      actions.anotherSeed,
-      () => actions.requestTimeline({ kind: 'shift', act: run.interventions[0]!, by: 1000 }),
+      () => actions.changeSettings([{ path: 'services.main.read', value: 'ONE' }]),
+      () => actions.setScenarioField('crowd.size', 12),
+      actions.reseed,
+      () =>
+        actions.requestTimeline({ kind: 'shift', intervention: run.interventions[0]!, by: 1000 }),
       actions.undo,
       actions.redo,
     ];
@@ -225,8 +226,8 @@ describe('opening a share link', () => {
     }
     actions.play(true);
     harness.until((state) => state.playhead > 3 * SECOND);
-    actions.startAgain();
-    harness.until((state) => state.playhead < 2 * SECOND && state.replaying === null);
+    actions.restart();
+    harness.until((state) => state.playhead < 2 * SECOND && state.seekStatus === null);
     expect(harness.state().run).toBe(run);
 
     actions.unlock();
@@ -242,7 +243,7 @@ describe('opening a share link', () => {
       compare: [{ ...paid, mode: 'cp' }],
     });
     const { actions } = harness.app;
-    harness.until((state) => state.slice.time === 2 * SECOND && state.comparedRuns.length === 1);
+    harness.until((state) => state.summary.time === 2 * SECOND && state.comparedRuns.length === 1);
     harness.frames(30);
     const [comparedRun] = harness.app.comparedApps();
     comparedRun!.actions.setMode('tunable');
@@ -251,13 +252,13 @@ describe('opening a share link', () => {
     const { comparedRuns } = harness.state();
     for (const { actions: own } of [harness.app, comparedRun!]) {
       actions.dismissNotice();
-      own.tune([{ path: 'services.main.read', value: 'ONE' }], 'tunable');
+      own.changeSettings([{ path: 'services.main.read', value: 'ONE' }], 'tunable');
       harness.frames(30);
       expect(harness.state()).toMatchObject({ notice: { key: 'locked' }, run: { mode: 'ap' } });
       expect(harness.state().comparedRuns).toBe(comparedRuns);
     }
     actions.unlock();
-    comparedRun!.actions.tune([{ path: 'services.main.read', value: 'ONE' }], 'tunable');
+    comparedRun!.actions.changeSettings([{ path: 'services.main.read', value: 'ONE' }], 'tunable');
     harness.frames(30);
     expect(harness.state().comparedRuns[0]?.settings).toHaveLength(1);
   });
@@ -266,7 +267,7 @@ describe('opening a share link', () => {
     const sender = cutOff();
     const { fragment } = sender.app.actions.link({});
     const ways: readonly ((actions: AppHarness['app']['actions']) => void)[] = [
-      (actions) => actions.look(3 * SECOND),
+      (actions) => actions.seekAndPause(3 * SECOND),
       (actions) => actions.setMode('ap'),
     ];
     for (const change of ways) {
@@ -274,9 +275,11 @@ describe('opening a share link', () => {
       const harness = openAppHarness({ fragment, lookMs: 2 });
       harness.frame();
       harness.frame();
-      expect(harness.state().replaying).not.toBeNull();
+      expect(harness.state().seekStatus).not.toBeNull();
       change(harness.app.actions);
-      harness.until(({ replaying, slice, playhead }) => !replaying && slice.time === playhead);
+      harness.until(
+        ({ seekStatus, summary, playhead }) => !seekStatus && summary.time === playhead,
+      );
       harness.frames(30);
       expect(harness.state().notice).toBeNull();
     }
@@ -284,12 +287,12 @@ describe('opening a share link', () => {
 
   test('the shared run’s title and read-only lock survive a reload, until another scenario is opened', () => {
     const before = opened({ run: paid, playhead: 2 * SECOND, title: 'Look', lock: 'play' });
-    before.until((state) => state.slice.time === 2 * SECOND);
+    before.until((state) => state.summary.time === 2 * SECOND);
     before.app.stop();
     const harness = openAppHarness({ fragment: before.address.fragment, saved: before.saved });
-    harness.until((state) => state.slice.time === 2 * SECOND);
+    harness.until((state) => state.summary.time === 2 * SECOND);
     expect(harness.state()).toMatchObject({ title: 'Look', lock: 'play' });
-    harness.app.actions.openStage('mumbai');
+    harness.app.actions.openScenario('mumbai');
     expect(harness.state()).toMatchObject({ title: null, lock: 'none' });
   });
 });
@@ -300,17 +303,17 @@ test('a share link restores the service and key that its sender was viewing', ()
   const sender = opened({ run, playhead: SECOND });
   sender.frames(30);
   expect(linkOf(sender).shown).toBeNull();
-  sender.app.actions.lookAt(seats);
+  sender.app.actions.setFocus(seats);
   sender.frames(30);
   const link = linkOf(sender);
   expect(link.shown).toEqual(seats);
   const reader = opened(link);
-  reader.until(({ slice }) => slice.time === SECOND);
+  reader.until(({ summary }) => summary.time === SECOND);
   reader.frames(30);
   expect(reader.state().scenario.shown).toEqual(seats);
-  expect(reader.state().slice.phones.map(({ client }) => client)).toContain('imran');
+  expect(reader.state().summary.phones.map(({ client }) => client)).toContain('imran');
   reader.app.actions.openLink(fragmentOf({ run, playhead: 2 * SECOND }));
-  reader.until(({ slice }) => slice.time === 2 * SECOND);
+  reader.until(({ summary }) => summary.time === 2 * SECOND);
   reader.frames(30);
-  expect(reader.state().slice.phones.map(({ client }) => client)).toContain('sunita');
+  expect(reader.state().summary.phones.map(({ client }) => client)).toContain('sunita');
 });

@@ -14,7 +14,7 @@ function delayedFeatures() {
     };
   });
   return {
-    late: { now: () => here, load: () => coming },
+    late: { getIfLoaded: () => here, load: () => coming },
     come: async () => {
       bring();
       // The extra `then` waits until the app's own callbacks on the loading promise (`coming`) have run.
@@ -42,7 +42,7 @@ test('a mode chosen before its code has loaded is applied later, without losing 
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');
   harness.app.actions.cut(ISLAND);
-  harness.until((state) => state.slice.groups.length === 2);
+  harness.until((state) => state.summary.groups.length === 2);
   await slow.come();
   harness.until((state) => state.mode === 'ap');
   expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
@@ -63,12 +63,12 @@ test('a saved run that loads late does not replace what the user started meanwhi
   const saved = new Map([['cap-local', SAVED_STATE]]);
   const harness = openAppHarness({ saved, workshop: slow.late });
   harness.frames(5);
-  expect(harness.state().replaying).toBe('blank');
+  expect(harness.state().seekStatus).toBe('blank');
   harness.app.actions.startOpening();
   harness.frames(20);
   await slow.come();
   harness.frames(20);
-  expect(harness.state()).toMatchObject({ openingStep: 'hello', replaying: null });
+  expect(harness.state()).toMatchObject({ openingStep: 'hello', seekStatus: null });
 });
 
 test('an intervention before any run has loaded is ignored safely', () => {
@@ -76,7 +76,7 @@ test('an intervention before any run has loaded is ignored safely', () => {
   const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
   harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
   harness.frames(1_100);
-  expect(harness.state().trouble).toBeNull();
+  expect(harness.state().fatalError).toBeNull();
   expect(harness.workersOpened()).toBeLessThanOrEqual(1);
 });
 
@@ -109,10 +109,10 @@ test('undo and redo wait until the worker has confirmed earlier actions', () => 
 test('changing the seed discards an intervention that has not been applied yet, and leaves no undo step for it', () => {
   const harness = freePlay();
   harness.app.actions.cut(ISLAND);
-  harness.until((state) => state.slice.groups.length === 2);
+  harness.until((state) => state.summary.groups.length === 2);
   harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
-  harness.app.actions.anotherSeed();
-  harness.until((state) => state.replaying === null && state.canUndo);
+  harness.app.actions.reseed();
+  harness.until((state) => state.seekStatus === null && state.canUndo);
   harness.frames(60);
   expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
   for (const kind of ['seed', 'cut']) {
@@ -126,6 +126,6 @@ test('restarting the run clears the notice about the last intervention', () => {
   const harness = freePlay();
   harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
   harness.until((state) => state.notice?.key === 'handDone');
-  harness.app.actions.startAgain();
+  harness.app.actions.restart();
   expect(harness.state().notice).toBeNull();
 });

@@ -13,9 +13,11 @@ function openTab(saved: Map<string, string>): AppHarness {
 }
 
 function rest(harness: AppHarness): void {
-  harness.until(({ replaying }) => replaying === null);
+  harness.until(({ seekStatus }) => seekStatus === null);
   harness.app.actions.play(false);
-  harness.until(({ slice, playhead, replaying }) => replaying === null && slice.time === playhead);
+  harness.until(
+    ({ summary, playhead, seekStatus }) => seekStatus === null && summary.time === playhead,
+  );
   harness.frames(20);
 }
 
@@ -35,7 +37,7 @@ describe('two browser tabs with the app open', () => {
     for (const harness of [first, second]) rest(harness);
     first.app.actions.cut(['harbour']);
     rest(first);
-    second.app.actions.look(ms(1050));
+    second.app.actions.seekAndPause(ms(1050));
     rest(second);
     for (const harness of [first, second]) {
       const { run, playhead } = harness.state();
@@ -80,7 +82,7 @@ describe('two browser tabs with the app open', () => {
     const [one, other] = [editorOf(first.app), editorOf(second.app)];
     one.edit(null, (draft) => ({ ...draft, name: 'one' }));
     other.edit(null, (draft) => ({ ...draft, name: 'other' }));
-    one.run();
+    one.markAsRun();
     expect(editorOf(openAppHarness({ saved }).app).store.getState().draft.name).toBe('other');
     expect(editorOf(reloaded(second).app).store.getState().draft.name).toBe('other');
   });
@@ -105,5 +107,5 @@ test('if a run does not fit in storage, the next visit does not restore an older
   const next = openAppHarness({ saved });
   rest(next);
   expect(next.state().scenario.name).toBe(mumbai.name);
-  expect(next.state().trouble).toBeNull();
+  expect(next.state().fatalError).toBeNull();
 });

@@ -7,7 +7,8 @@ import { runWith } from '../features/opening/opening-run.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
-const branchesOf = ({ run, frontier, branches }: State) => branchTree(run, frontier, branches);
+const branchesOf = ({ run, playedUntil, branches }: State) =>
+  branchTree(run, playedUntil, branches);
 const settle = (harness: AppHarness): void => harness.frames(40);
 
 function partitionedRun(): AppHarness {
@@ -17,11 +18,11 @@ function partitionedRun(): AppHarness {
   actions.setMode('ap');
   harness.until((state) => state.mode === 'ap' && state.playhead > 1_500_000);
   actions.cut(ISLAND);
-  harness.until((state) => state.slice.groups.length === 2);
+  harness.until((state) => state.summary.groups.length === 2);
   actions.pay('asha', 400);
-  harness.until((state) => state.slice.phones[0]?.last?.outcome === 'ok');
+  harness.until((state) => state.summary.phones[0]?.lastOperation?.outcome === 'ok');
   actions.pay('ravi', 300);
-  harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
+  harness.until((state) => state.summary.phones[1]?.lastOperation?.outcome === 'ok');
   const answeredAt = harness.state().playhead;
   harness.until((state) => state.playhead > answeredAt + 1_500_000);
   actions.play(false);
@@ -32,19 +33,19 @@ function partitionedRun(): AppHarness {
 test('stepping back along the timeline jumps to the previous violation or fault', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
-  const { slice, run } = harness.state();
+  const { summary, run } = harness.state();
   actions.requestTimeline({ kind: 'step', by: 'contradiction', direction: -1 });
   settle(harness);
-  expect(harness.state().playhead).toBe(slice.violations[0]!.time);
+  expect(harness.state().playhead).toBe(summary.violations[0]!.time);
   expect(
-    harness.state().timelineResults?.stepped?.lines.map(({ happening }) => happening.kind),
+    harness.state().timelineResults?.lastStep?.lines.map(({ happening }) => happening.kind),
   ).toContain('contradiction');
   actions.requestTimeline({ kind: 'step', by: 'fault', direction: -1 });
   settle(harness);
   expect(harness.state().playhead).toBe(run.interventions[0]!.at);
   actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
   settle(harness);
-  expect(harness.state().timelineResults?.stepped).toMatchObject({ by: 'fault', at: null });
+  expect(harness.state().timelineResults?.lastStep).toMatchObject({ by: 'fault', at: null });
   expect(harness.state().playhead).toBe(run.interventions[0]!.at);
   expect(harness.state().run).toEqual(run);
 });
@@ -53,33 +54,33 @@ test('after seeking back into a partition, “Repair all” resumes playback and
   const harness = partitionedRun();
   const { actions } = harness.app;
   const [cut, , last] = harness.state().run.interventions;
-  actions.look(cut!.at - 1000);
+  actions.seekAndPause(cut!.at - 1000);
   settle(harness);
   actions.repairAll();
   settle(harness);
   expect(harness.state()).toMatchObject({ playing: false, notice: { key: 'nothingBroken' } });
-  actions.look(last!.at + 200_000);
+  actions.seekAndPause(last!.at + 200_000);
   settle(harness);
-  expect(harness.state().slice.agree).toBe(false);
+  expect(harness.state().summary.agree).toBe(false);
   actions.repairAll();
-  harness.until(({ slice }) => slice.groups.length === 1 && slice.agree);
+  harness.until(({ summary }) => summary.groups.length === 1 && summary.agree);
 });
 
 test('the timeline marks every violation up to the playback position, and no others', () => {
   const harness = openAppHarness();
   const { actions } = harness.app;
   actions.skipOpening();
-  actions.tune([{ path: 'crowd.size', value: 60 }], 'ap');
+  actions.changeSettings([{ path: 'crowd.size', value: 60 }], 'ap');
   harness.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_500_000);
   actions.cut(ISLAND);
-  const edges = [0, 60_000_000];
-  actions.requestTimeline({ kind: 'marks', edges });
-  harness.until(({ slice }) => slice.violations.length > 5);
+  const columnEdges = [0, 60_000_000];
+  actions.requestTimeline({ kind: 'marks', columnEdges });
+  harness.until(({ summary }) => summary.violations.length > 5);
   actions.play(false);
   settle(harness);
-  const { slice, timelineResults } = harness.state();
-  expect(timelineResults?.marks).toMatchObject({ edges, counts: { fault: [1] } });
-  expect(timelineResults?.marks?.counts.contradiction).toEqual([slice.violations.length]);
+  const { summary: slice, timelineResults } = harness.state();
+  expect(timelineResults?.eventCounts).toMatchObject({ columnEdges, counts: { fault: [1] } });
+  expect(timelineResults?.eventCounts?.counts.contradiction).toEqual([slice.violations.length]);
 });
 
 test('an intervention in the past creates a timeline branch, and the original branch can be named and reopened', () => {
@@ -89,32 +90,32 @@ test('an intervention in the past creates a timeline branch, and the original br
   // The state holds one saved branch, which has no interventions. `branchesOf` omits it and lists only the current run.
   expect(first.branches.length).toBe(1);
   expect(branchesOf(first).length).toBe(1);
-  actions.look(first.run.interventions[1]!.at - 1000);
+  actions.seekAndPause(first.run.interventions[1]!.at - 1000);
   settle(harness);
   actions.cut(['airoli']);
   settle(harness);
   const forked = harness.state();
   expect(forked.run.interventions.length).toBe(2);
   const [here, there] = branchesOf(forked);
-  expect(here).toMatchObject({ onScreen: true, branches: [], number: 2 });
+  expect(here).toMatchObject({ onScreen: true, branchIds: [], number: 2 });
   expect(there).toMatchObject({
     number: 1,
     run: first.run,
-    until: first.frontier,
-    leaves: { row: 0, at: Math.min(forked.playhead, first.run.interventions[1]!.at) - 1 },
+    playedUntil: first.playedUntil,
+    forkPoint: { row: 0, at: Math.min(forked.playhead, first.run.interventions[1]!.at) - 1 },
   });
-  actions.requestTimeline({ kind: 'name', branch: there!.branches[0]!, name: ' Both paid ' });
+  actions.requestTimeline({ kind: 'name', branch: there!.branchIds[0]!, name: ' Both paid ' });
   settle(harness);
-  actions.requestTimeline({ kind: 'open', branch: there!.branches[0]! });
+  actions.requestTimeline({ kind: 'open', branch: there!.branchIds[0]! });
   settle(harness);
   const opened = harness.state();
   expect(opened.run).toEqual(first.run);
   expect(opened.playhead).toBe(forked.playhead);
-  expect(opened.frontier).toBe(first.frontier);
+  expect(opened.playedUntil).toBe(first.playedUntil);
   expect(branchesOf(opened).map(({ name }) => name)).toContain('Both paid');
   expect(branchesOf(opened)[0]).toMatchObject({ onScreen: true, name: 'Both paid', number: 1 });
   expect(branchesOf(opened).length).toBe(2);
-  expect(opened.slice.prefixHash).toBe(simulated(opened.run, opened.playhead).prefixHash());
+  expect(opened.summary.prefixHash).toBe(simulated(opened.run, opened.playhead).prefixHash());
 });
 
 test('a timeline branch keeps its name and number when another branch forks from it', () => {
@@ -132,7 +133,7 @@ test('a timeline branch keeps its name and number when another branch forks from
   // Extend the named branch, then fork from an earlier time in it. The name must stay with the original.
   actions.intervene({ kind: 'crash', host: 'bkc' });
   settle(harness);
-  actions.look(5_000_000);
+  actions.seekAndPause(5_000_000);
   settle(harness);
   actions.intervene({ kind: 'crash', host: 'worli' });
   settle(harness);
@@ -145,7 +146,7 @@ test('a timeline branch keeps its name and number when another branch forks from
   actions.requestTimeline({ kind: 'name', branch: harness.state().branches[0]!.id, name: '' });
   settle(harness);
   expect(summarize()[1]).toEqual([1, null, 3]);
-  actions.look(3_000_000);
+  actions.seekAndPause(3_000_000);
   settle(harness);
   actions.intervene({ kind: 'crash', host: 'vashi' });
   settle(harness);
@@ -161,7 +162,7 @@ test('undoing an intervention made after “Start again” does not bring back t
   const kinds = () => harness.state().run.interventions.map(({ kind }) => kind);
   actions.intervene({ kind: 'pause', host: 'bkc' });
   settle(harness);
-  actions.startAgain();
+  actions.restart();
   settle(harness);
   actions.play(false);
   actions.intervene({ kind: 'crash', host: 'bkc' });
@@ -210,27 +211,27 @@ test('comparing two timeline branches lists the payments whose outcomes differ, 
   harness.until((state) => state.mode === 'cp');
   settle(harness);
   const ap = branchesOf(harness.state()).find(({ run }) => run.mode === 'ap')!;
-  actions.requestTimeline({ kind: 'compare', branch: ap.branches[0]! });
+  actions.requestTimeline({ kind: 'compare', branch: ap.branchIds[0]! });
   harness.until((state) => state.timelineResults?.comparison != null);
   const { comparison } = harness.state().timelineResults!;
   expect(comparison?.time).toBe(harness.state().playhead);
-  expect(comparison?.operations.map(({ fates }) => fates)).toEqual([['unknown', 'ok']]);
-  expect(comparison?.here.contradictions).toBe(0);
-  expect(comparison?.there.contradictions).toBe(1);
-  // `apart` is true if that branch's replicas have not yet converged.
-  expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
-  actions.look(harness.state().run.interventions[1]!.at - 1);
+  expect(comparison?.operations.map(({ outcomes }) => outcomes)).toEqual([['unknown', 'ok']]);
+  expect(comparison?.current.violationCount).toBe(0);
+  expect(comparison?.other.violationCount).toBe(1);
+  // `isDiverged` is true if that branch's replicas have not yet converged.
+  expect([comparison?.current.isDiverged, comparison?.other.isDiverged]).toEqual([false, true]);
+  actions.seekAndPause(harness.state().run.interventions[1]!.at - 1);
   harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);
   expect(harness.state().timelineResults?.comparison?.operations).toEqual([]);
-  actions.requestTimeline({ kind: 'open', branch: ap.branches[0]! });
+  actions.requestTimeline({ kind: 'open', branch: ap.branchIds[0]! });
   settle(harness);
-  actions.look(harness.state().frontier);
+  actions.seekAndPause(harness.state().playedUntil);
   settle(harness);
   actions.repairAll();
   settle(harness);
   const [, left] = branchesOf(harness.state());
-  actions.requestTimeline({ kind: 'compare', branch: left!.branches[0]! });
-  const apartHere = () => harness.state().timelineResults?.comparison?.here.apart;
+  actions.requestTimeline({ kind: 'compare', branch: left!.branchIds[0]! });
+  const apartHere = () => harness.state().timelineResults?.comparison?.current.isDiverged;
   harness.until(() => apartHere() === true);
   actions.play(true);
   harness.until(() => apartHere() === false);
@@ -239,24 +240,24 @@ test('comparing two timeline branches lists the payments whose outcomes differ, 
 test('moving an intervention to an earlier time creates a new branch of the run', () => {
   const harness = partitionedRun();
   const { run, playhead } = harness.state();
-  const act = run.interventions[0]!;
-  harness.app.actions.requestTimeline({ kind: 'shift', act, by: -200_000 });
+  const intervention = run.interventions[0]!;
+  harness.app.actions.requestTimeline({ kind: 'shift', intervention, by: -200_000 });
   settle(harness);
   const shifted = harness.state();
   expect(shifted.run.interventions).toEqual([
-    { ...act, at: act.at - 200_000 },
+    { ...intervention, at: intervention.at - 200_000 },
     ...run.interventions.slice(1),
   ]);
   expect(shifted.playhead).toBe(playhead);
   for (const moved of [1, 2]) {
     const [on] = harness.state().run.interventions;
-    harness.app.actions.requestTimeline({ kind: 'shift', act: on!, by: -200_000 });
+    harness.app.actions.requestTimeline({ kind: 'shift', intervention: on!, by: -200_000 });
     settle(harness);
-    expect(harness.state().run.interventions[0]!.at).toBe(act.at - 200_000 * (moved + 1));
+    expect(harness.state().run.interventions[0]!.at).toBe(intervention.at - 200_000 * (moved + 1));
     expect(branchesOf(harness.state()).length).toBe(2);
   }
-  expect(branchesOf(harness.state())[1]!.branches).toContain(
-    harness.state().timelineResults?.beside,
+  expect(branchesOf(harness.state())[1]!.branchIds).toContain(
+    harness.state().timelineResults?.comparedBranchId,
   );
   expect(branchesOf(harness.state())[1]!.run).toEqual(run);
   harness.app.actions.undo();
@@ -267,19 +268,19 @@ test('moving an intervention to an earlier time creates a new branch of the run'
 test('after rewinding and starting a new timeline branch, the user can reapply an intervention from the old branch', () => {
   const harness = partitionedRun();
   const { actions } = harness.app;
-  const { run, frontier } = harness.state();
+  const { run, playedUntil } = harness.state();
   const [cut, asha, ravi] = run.interventions;
-  actions.look(asha!.at - 1000);
+  actions.seekAndPause(asha!.at - 1000);
   settle(harness);
   actions.cut(['airoli']);
   settle(harness);
   expect(harness.state().run.interventions).toHaveLength(2);
-  actions.requestTimeline({ kind: 'again', act: ravi! });
+  actions.requestTimeline({ kind: 'again', intervention: ravi! });
   settle(harness);
   const { interventions } = harness.state().run;
   expect(interventions).toEqual([cut, expect.objectContaining({ fibres: ['airoli'] }), ravi]);
   expect(harness.state().playhead).toBe(ravi!.at);
-  expect(harness.state().playhead).toBeLessThan(frontier);
+  expect(harness.state().playhead).toBeLessThan(playedUntil);
 });
 
 test('when branches are compared, two heals that list the same links in different orders count as the same action', () => {
@@ -288,10 +289,10 @@ test('when branches are compared, two heals that list the same links in differen
   const here = { ...run, interventions: [heal(4_000_000, [...ISLAND])] };
   const there = { ...run, interventions: [heal(4_500_000, ISLAND.toReversed())] };
   expect(runDifference(here, there)).toEqual({
-    system: null,
-    here: [],
-    there: [],
-    moved: [{ act: here.interventions[0], by: 500_000 }],
+    setupDifference: null,
+    onlyInCurrent: [],
+    onlyInOther: [],
+    moved: [{ intervention: here.interventions[0], by: 500_000 }],
   });
 });
 
@@ -313,7 +314,7 @@ function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
 
 test('injecting a fault midway through a shared run keeps the original as a timeline branch', () => {
   const sender = runWithTwoFaults();
-  sender.app.actions.look(3_000_000);
+  sender.app.actions.seekAndPause(3_000_000);
   settle(sender);
   const sent = sender.state().run;
   const harness = openAppHarness({ fragment: sender.app.actions.link({}).fragment });
@@ -325,7 +326,7 @@ test('injecting a fault midway through a shared run keeps the original as a time
   expect(here?.run.interventions).toMatchObject([{ kind: 'cut' }, { kind: 'pause', host: 'bkc' }]);
   expect(there?.run.interventions).toEqual(sent.interventions);
   expect(more).toEqual([]);
-  harness.app.actions.requestTimeline({ kind: 'open', branch: there!.branches[0]! });
+  harness.app.actions.requestTimeline({ kind: 'open', branch: there!.branchIds[0]! });
   settle(harness);
   expect(harness.state().run).toEqual(sent);
 });
@@ -333,11 +334,11 @@ test('injecting a fault midway through a shared run keeps the original as a time
 test('naming a timeline branch before the worker has applied a new intervention does not lose any branch', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
-  actions.look(3_000_000);
+  actions.seekAndPause(3_000_000);
   settle(harness);
   actions.intervene({ kind: 'pause', host: 'bkc' });
   settle(harness);
-  actions.look(2_500_000);
+  actions.seekAndPause(2_500_000);
   settle(harness);
   actions.intervene({ kind: 'pause', host: 'worli' });
   actions.requestTimeline({ kind: 'name', branch: 1, name: 'First' });
@@ -348,7 +349,7 @@ test('naming a timeline branch before the worker has applied a new intervention 
   ];
   expect(harness.state().branches).toMatchObject(named);
   // Fork again so that the worker resends its branch list, which must include the name.
-  actions.look(2_200_000);
+  actions.seekAndPause(2_200_000);
   settle(harness);
   actions.intervene({ kind: 'crash', host: 'worli' });
   settle(harness);
@@ -358,12 +359,15 @@ test('naming a timeline branch before the worker has applied a new intervention 
 test('if the user reschedules an intervention while a new one is still being applied, both changes take effect', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
-  const act = harness.state().run.interventions[0]!;
+  const intervention = harness.state().run.interventions[0]!;
   actions.intervene({ kind: 'crash', host: 'bkc' });
-  actions.requestTimeline({ kind: 'shift', act, by: -100_000 });
+  actions.requestTimeline({ kind: 'shift', intervention, by: -100_000 });
   settle(harness);
   expect(kindsOf(harness.state())).toEqual(['cut', 'pause', 'crash']);
-  expect(harness.state().run.interventions[0]).toEqual({ ...act, at: act.at - 100_000 });
+  expect(harness.state().run.interventions[0]).toEqual({
+    ...intervention,
+    at: intervention.at - 100_000,
+  });
 });
 
 test('a request to step back to the previous fault waits until a pending intervention has been applied', () => {
@@ -395,15 +399,15 @@ test('choosing the default mode explicitly does not count as a difference betwee
   const main = { ...mumbai.services['main']!, mode: 'ap' as const };
   const own = { ...runWith('cp', []), scenario: { ...mumbai, services: { main } } };
   const { mode: _, ...unsaid } = own;
-  expect(runDifference(unsaid, { ...own, mode: 'ap' }).system).toBe(null);
-  expect(runDifference(unsaid, own).system).toBe('mode');
+  expect(runDifference(unsaid, { ...own, mode: 'ap' }).setupDifference).toBe(null);
+  expect(runDifference(unsaid, own).setupDifference).toBe('mode');
   expect(modeOfRun(unsaid)).toBe('ap');
 });
 
 test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   [
     'a seek to another time',
-    ({ app }) => app.actions.look(1_000_000),
+    ({ app }) => app.actions.seekAndPause(1_000_000),
     ({ playhead }) => expect(playhead).toBe(1_000_000),
   ],
   [
@@ -423,16 +427,18 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
     const { actions } = harness.app;
     actions.skipOpening();
     harness.frame();
-    actions.openStage('mumbai-island-cut');
+    actions.openScenario('mumbai-island-cut');
     actions.play(false);
-    harness.until(({ scenario, replaying }) => scenario.timeline.length > 0 && replaying === null);
+    harness.until(
+      ({ scenario, seekStatus }) => scenario.timeline.length > 0 && seekStatus === null,
+    );
     harness.frames(1500);
     actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
     harness.frames(3);
-    expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
+    expect(harness.state().timelineResults?.lastStep ?? null).toBe(null);
     interrupt(harness);
     harness.frames(1500);
     expectInterrupted(harness.state());
-    expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
+    expect(harness.state().timelineResults?.lastStep ?? null).toBe(null);
   },
 );

@@ -19,7 +19,7 @@ function playground(
 ): AppHarness {
   const harness = openAppHarness(options);
   harness.app.actions.skipOpening();
-  if (scenarioName !== 'mumbai') harness.app.actions.openStage(scenarioName);
+  if (scenarioName !== 'mumbai') harness.app.actions.openScenario(scenarioName);
   harness.until(({ scenario, playhead }) => scenario.name === scenarioName && playhead > 2_200_000);
   return harness;
 }
@@ -39,7 +39,7 @@ describe('the default background traffic of a newly opened scenario', () => {
     const { app, state, until } = openAppHarness({ traffic: true });
     until(({ openingStep }) => openingStep === 'agree');
     expect(state().run.settings).toEqual([]);
-    app.actions.openStage('mumbai-island-cut');
+    app.actions.openScenario('mumbai-island-cut');
     until(({ scenario }) => scenario.name === 'mumbai-island-cut');
     expect(state().run.settings).toEqual([]);
   });
@@ -54,7 +54,7 @@ describe('the default background traffic of a newly opened scenario', () => {
     expect(state().notice?.parameters).toEqual({ kind: 'traffic' });
     app.actions.setTraffic('heavy');
     until(({ scenario }) => scenario.crowd?.size === 200);
-    app.actions.startAgain();
+    app.actions.restart();
     watch(harness, 300);
     expect(state().playhead).toBeLessThan(2_000_000);
     expect(state().scenario.crowd?.size).toBe(200);
@@ -63,7 +63,7 @@ describe('the default background traffic of a newly opened scenario', () => {
   it('when the user turns traffic off, it stays off in other scenarios, but only in the same tab', () => {
     const { app, state, until, saved } = playground();
     app.actions.setTraffic('off');
-    app.actions.openStage('india');
+    app.actions.openScenario('india');
     until(({ scenario }) => scenario.name === 'india');
     expect(state().run.settings).toEqual([]);
     expect(playground('india', { traffic: true, saved }).state().run.settings).toEqual(LIGHT);
@@ -81,7 +81,7 @@ describe('a run created without background client traffic', () => {
       const opened = openFragment(fragment);
       if (!opened.ok) throw new Error('the link does not open');
       const { state, until } = openAppHarness({ traffic: true, fragment });
-      until(({ slice }) => slice.traceHash !== '');
+      until(({ summary }) => summary.traceHash !== '');
       expect(state().run.settings).toEqual(opened.link.run.settings);
       expect(state().scenario.crowd?.size ?? 0).toBe(0);
     },
@@ -93,7 +93,7 @@ describe('a run created without background client traffic', () => {
     const { state, until } = openAppHarness({ traffic: true, saved: before.saved });
     until(({ notice }) => notice?.key === 'restored');
     expect(state().run.settings).toEqual([]);
-    expect(state().slice.operations).toEqual([]);
+    expect(state().summary.operations).toEqual([]);
   });
 });
 
@@ -103,7 +103,7 @@ describe('the background clients’ wallets', () => {
   );
   const runAt = (scenarioName: string, level: 'light' | 'heavy'): Run => {
     const run = blankRun(scenarioName, 7, 'ap');
-    return tuned({ run, parked: [] }, trafficChanges(run, level)).run;
+    return tuned({ run, savedTunableSettings: [] }, trafficChanges(run, level)).run;
   };
 
   it.each(levels)(
@@ -138,8 +138,8 @@ describe('playback speed with background traffic', () => {
       const factors = new Set<number>();
       app.store.subscribe(({ speed }) => factors.add(speed.factor));
       watch(harness, 5000);
-      const { slice, scenario, run } = state();
-      const closed = slice.operations.filter(
+      const { summary, scenario, run } = state();
+      const closed = summary.operations.filter(
         ({ invokedAt, outcome }) => invokedAt >= run.interventions[0]!.at && outcome,
       );
       for (const { hosts } of cut.groups) {
@@ -160,11 +160,11 @@ describe('playback speed with background traffic', () => {
     'slows down for each stage of an election on %s, and no longer',
     (scenarioName) => {
       const { app, state, frame } = playground(scenarioName);
-      app.actions.intervene({ kind: 'crash', host: state().slice.leader! });
+      app.actions.intervene({ kind: 'crash', host: state().summary.leader! });
       const frames = new Map<string | undefined, number>();
       for (let shown = 0; shown < 400 && (frames.get('elected') ?? 0) < 20; shown++) {
         frame(50);
-        const phase = state().slice.election?.phase.replace('rivals', 'vote');
+        const phase = state().summary.election?.phase.replace('rivals', 'vote');
         frames.set(phase, (frames.get(phase) ?? 0) + 1);
       }
       for (const phase of ['waiting', 'pre-vote', 'vote', 'elected'])
@@ -176,7 +176,7 @@ describe('playback speed with background traffic', () => {
   it('still slows down for a payment made by the user', () => {
     const { app, state, until } = playground();
     app.actions.pay('asha', 100);
-    until(({ speed }) => speed.because === 'hand', 2000);
+    until(({ speed }) => speed.reason === 'hand', 2000);
     expect(state().speed.factor).toBeLessThan(0.1);
   });
 });
@@ -193,10 +193,10 @@ describe.each(['mumbai', 'india'])(
       app.actions.setSpeed(1);
       app.actions.setMode(mode);
       until((now) => now.mode === mode && now.playhead > 2_800_000);
-      const phones = state().slice.phones.slice(0, 2);
+      const phones = state().summary.phones.slice(0, 2);
       app.actions.payTogether(phones.map(({ client }) => ({ client, amount: 5000 })));
       watch(harness, 1500);
-      const { operations, outcomes } = state().slice;
+      const { operations, outcomes } = state().summary;
       const own = operations.filter(({ byHand }) => byHand).map(({ outcome }) => outcome!);
       expect(own.toSorted()).toEqual(told);
       expect(outcomes.lostWrite).toBe(lost);
@@ -242,7 +242,7 @@ describe('a page that the user leaves idle', () => {
   it('pauses with a notice three minutes after the last action', () => {
     const harness = idle();
     watch(harness, IDLE_PAUSE_MS / 2, STEP_MS);
-    harness.app.actions.check('asha');
+    harness.app.actions.read('asha');
     watch(harness, IDLE_PAUSE_MS - STEP_MS, STEP_MS);
     expect(harness.state().playing).toBe(true);
     watch(harness, STEP_MS, STEP_MS);
@@ -257,7 +257,7 @@ describe('a page that the user leaves idle', () => {
     frame();
     expect(state()).toMatchObject({ playing: true, notice: null });
     watch(harness, IDLE_PAUSE_MS, STEP_MS);
-    app.actions.look(2_000_000);
+    app.actions.seekAndPause(2_000_000);
     watch(harness, 500);
     expect(state().playing).toBe(false);
     app.actions.cut(['harbour']);
@@ -281,7 +281,7 @@ describe('a page that the user leaves idle', () => {
 
   it('keeps playing in presenter view', () => {
     const harness = idle();
-    harness.app.store.setState({ led: true });
+    harness.app.store.setState({ isPresenterPaced: true });
     watch(harness, IDLE_PAUSE_MS + 2000, STEP_MS);
     expect(harness.state().playing).toBe(true);
   });

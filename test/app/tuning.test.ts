@@ -8,10 +8,10 @@ describe('a change of quorum settings', () => {
   it('does not lose a payment that is still on its way to the simulation worker', () => {
     const { app, until, state } = freshPlay();
     app.actions.pay('asha', 400);
-    app.actions.tune([{ path: WRITE, value: 4 }], 'tunable');
-    app.actions.tune([{ path: WRITE, value: 5 }], 'tunable');
+    app.actions.changeSettings([{ path: WRITE, value: 4 }], 'tunable');
+    app.actions.changeSettings([{ path: WRITE, value: 5 }], 'tunable');
     until(({ run, mode }) => run.settings.length > 0 && mode === 'tunable');
-    until(({ slice }) => slice.operations[0]?.outcome === 'ok');
+    until(({ summary }) => summary.operations[0]?.outcome === 'ok');
     expect(state().run.settings).toEqual([{ path: WRITE, value: 5 }]);
     expect(state().run.interventions).toHaveLength(1);
   });
@@ -22,7 +22,7 @@ describe('a change of quorum settings', () => {
     // The store's playback position updates only a few times a second, so wait for it.
     frames(20);
     const before = state();
-    app.actions.tune([{ path: WRITE, value: 1 }], 'tunable');
+    app.actions.changeSettings([{ path: WRITE, value: 1 }], 'tunable');
     expect(state().playhead).toBe(before.playhead);
     expect(state().branches.at(-1)?.run).toEqual(before.run);
   });
@@ -36,7 +36,7 @@ describe('a change of quorum settings', () => {
     }));
     for (const changes of [[{ path: WRITE, value: 6 }], [{ path: 'x.y', value: 1 }], tooMany]) {
       app.actions.dismissNotice();
-      app.actions.tune(changes, 'tunable');
+      app.actions.changeSettings(changes, 'tunable');
       expect(state().notice?.key).toBe('cannotTune');
       expect(state().run).toBe(run);
     }
@@ -45,7 +45,7 @@ describe('a change of quorum settings', () => {
   it('the change is ignored during the guided intro', () => {
     const { app, state } = openAppHarness();
     onTestFinished(() => app.stop());
-    app.actions.tune([{ path: WRITE, value: 1 }], 'tunable');
+    app.actions.changeSettings([{ path: WRITE, value: 1 }], 'tunable');
     expect(state().run.settings).toEqual([]);
   });
 });

@@ -40,9 +40,9 @@ function seekTargets(): readonly Micros[] {
 }
 
 function hosted(): RunHost {
-  const checkpoint = { run: RUN, playhead: END, frontier: END, branches: [], undone: [] };
+  const checkpoint = { run: RUN, playhead: END, playedUntil: END, branches: [], undone: [] };
   const host = new RunHost(checkpoint, { createSimulation, wallMs: () => performance.now() });
-  while (host.ahead.now < END) host.work(8);
+  while (host.ahead.now < END) host.simulateAhead(8);
   return host;
 }
 
@@ -66,7 +66,7 @@ export function seekTimes(): BenchRow {
   const at = seekTargets();
   const blocks = new Map<Micros, Float64Array>();
   const times = at
-    .map((time) => timed(() => blocks.set(time, host.frame(time, Infinity).block)))
+    .map((time) => timed(() => blocks.set(time, host.frame(time, Infinity).packedFrame)))
     .toSorted((a, b) => a - b);
   const overhead = recorded! / bare! - 1;
   const details = {

@@ -24,8 +24,8 @@ async function beside(visit: Visit): Promise<Visit> {
   return visit;
 }
 
-const system = (page: Page, n: number, of: number): Locator =>
-  page.getByRole('region', { name: says.system({ n, of }) });
+const system = (page: Page, n: number, total: number): Locator =>
+  page.getByRole('region', { name: says.system({ n, total }) });
 
 const pay = (visit: Visit, person: on.Person, amount: number): Locator =>
   on.button(visit, visit.words.phone.payLabel({ name: personName(visit.words, person), amount }));

@@ -134,8 +134,8 @@ test('clicking a number on the dashboard lists exactly the operations that it co
       .toSorted((a, b) => a.hosts.length - b.hosts.length)
       .map(({ hosts }) => ({
         places: hosts.map((host) => placeName(words, host)),
-        copies: hosts.length,
-        of: 5,
+        replicaCount: hosts.length,
+        total: 5,
       }));
     const aloud = words.live.cutOff({ cut: words.cuts['island-city'], groups });
     await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
@@ -167,13 +167,13 @@ test('switching the consistency mode replays the same faults and payments', asyn
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 150 }));
   await expect(on.balance(visit, 'ravi', 250)).toBeVisible();
-  await expect(finding(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 550 }));
+  await expect(finding(visit)).toContainText(words.verdict.paidFrom({ sold: 700, available: 550 }));
   await named(visit, '1/1', words.groups.south).click();
   await expectRows(visit, [[asha, pays({ amount: 400 }), words.outcome.paid]]);
   await test.step('See why shows the evidence for the violation', async () => {
     await on.button(visit, words.verdict.seeWhy).click();
     const why = on.panel(visit);
-    await expect(why).toContainText(words.verdict.paidFrom({ paid: 700, had: 550 }));
+    await expect(why).toContainText(words.verdict.paidFrom({ sold: 700, available: 550 }));
     const missed = { who: asha, amount: 400, reader: ravi, place: 'Andheri' };
     const fibres = ISLAND.map((id) => fibreName(words, id));
     // Accept either cause: depending on timing, the payment's replication message is dropped at the cut or never sent.
@@ -268,7 +268,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   await on.button(visit, words.bar.undo).click();
   await chosen('ap');
   await expect(page.locator('.toast')).toContainText(
-    words.undone.rule({ rule: words.rules.tunable.term }),
+    words.undone.rule({ mode: words.rules.tunable.technicalName }),
   );
   await on.button(visit, words.bar.undo).click();
   await chosen('cp');

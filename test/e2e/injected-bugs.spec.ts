@@ -67,8 +67,8 @@ test('the Laboratory panel runs its experiments as simulations in the browser an
   await page.goto('./?lab');
   await expect(dialog(page)).toHaveAccessibleName(lab.title);
   await dialog(page).getByText(lab.experiments['levels']!.title).click();
-  await expect(dialog(page)).toContainText(lab.runs({ n: 20, of: 20 }));
-  await expect(dialog(page)).toContainText(lab.fit({ n: 8, of: 8, open: 0 }));
+  await expect(dialog(page)).toContainText(lab.runs({ n: 20, total: 20 }));
+  await expect(dialog(page)).toContainText(lab.fit({ n: 8, total: 8, open: 0 }));
   await expect(page.getByRole('row', { name: /^EACH_QUORUM/ })).toContainText(lab.refused);
   await expectAccessible(page);
 

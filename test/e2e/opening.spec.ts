@@ -39,7 +39,7 @@ const byTouch = (visit: Visit): OpeningActions => {
     // The bar ignores the second tap of a double tap, and this one comes right after Next.
     rule: () =>
       expect(async () => {
-        await tap(words.rules.ap.name);
+        await tap(words.rules.ap.plainName);
         await expect(on.caption(visit)).not.toContainText(words.opening.rule, { timeout: 3000 });
       }).toPass(),
     repair: () => tap(words.buttons.repairCables),

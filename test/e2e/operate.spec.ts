@@ -21,7 +21,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
 }) => {
   const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };
   const run = runOf('cp', { interventions: [cut], settings: [{ path: 'crowd.size', value: 10 }] });
-  const { unansweredOrInconsistent: n, requests: of } = incidentIn({ run, until: 7_000_000 })!;
+  const { unansweredOrInconsistent: n, requests: total } = incidentIn({ run, until: 7_000_000 })!;
   await openRun(page, run, 7_000_000);
   await injectAxe(page);
   await inspect(page, 'Incident');
@@ -38,7 +38,7 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
   expect(await axeViolations(page)).toEqual([]);
 
   await press(page, 'Report');
-  await expect(panel).toContainText(says.report.wrong({ n, of }));
+  await expect(panel).toContainText(says.report.wrong({ n, total }));
   await press(page, says.advice.find);
   const advice = `AP: ${says.advice.unanswered({ from: n, to: 0 })}`;
   await expect(panel).toContainText(advice, SLOW);

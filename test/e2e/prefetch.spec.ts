@@ -32,7 +32,7 @@ test('switching the consistency mode and back reuses the web workers that have a
   const root = page.locator('html');
   await expect(root).toHaveAttribute('data-hosted', 'cp ap');
   for (const mode of ['ap', 'cp'] as const) {
-    await page.getByRole('radio', { name: en.rules[mode].name }).click();
+    await page.getByRole('radio', { name: en.rules[mode].plainName }).click();
     await expectHash(page, replayed(crowded(mode), AT).traceHash());
     await expect(root).toHaveAttribute('data-hosted', 'cp ap');
   }

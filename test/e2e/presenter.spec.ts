@@ -107,7 +107,9 @@ test('the 20-minute presentation can be run from start to end with a presentatio
   const intro = page.getByRole('dialog', { name: hall.intro });
   const end = page.getByRole('main', { name: card.title });
   const isAt = (n: number) =>
-    expect(page.locator('.lesson-where')).toContainText(`· ${text.where({ n, of: stops.length })}`);
+    expect(page.locator('.lesson-where')).toContainText(
+      `· ${text.where({ n, total: stops.length })}`,
+    );
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/?teach');
   await page.getByLabel(hall.minutes({ n: 20 })).check();

@@ -63,7 +63,9 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
     await page.keyboard.press('Escape');
     await expect(panel(page)).toHaveCount(0);
     await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 100 }));
-    await expect(finding(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }));
+    await expect(finding(visit)).toContainText(
+      words.verdict.paidFrom({ sold: 700, available: 500 }),
+    );
   });
 });
 

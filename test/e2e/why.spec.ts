@@ -115,7 +115,7 @@ test('pressing Next after jumping to a violation’s cause resumes the guided in
 }) => {
   const visit = await on.visit(page);
   await fastForwardTo(page, 'verdict');
-  const verdictText = visit.words.verdict.paidFrom({ paid: 700, had: 500 });
+  const verdictText = visit.words.verdict.paidFrom({ sold: 700, available: 500 });
   await whyButton(visit).click();
   await on.panel(visit).getByRole('button', { name: proofEn.show }).click();
   await expectLit(page, ISLAND_CITY.length);

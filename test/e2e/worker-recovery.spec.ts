@@ -30,8 +30,8 @@ async function trackWorkers(page: Page): Promise<void> {
         born.push(this);
         this.addEventListener('message', ({ data }) => {
           if (data.type !== 'frame') return;
-          if (data.settled) this.shownMs = performance.now();
-          this.lead = data.outlook.until - this.loadedAt;
+          if (data.isUpToDate) this.shownMs = performance.now();
+          this.lead = data.lookahead.until - this.loadedAt;
         });
       }
       override postMessage(message, transfer): void {

@@ -227,14 +227,14 @@ describe('a switch to AP during a partition, when custom quorums are too large f
     const simulation = after('tunable');
     expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
     const [south] = groupsIn(simulation, ISLAND);
-    expect(south).toMatchObject({ name: 'south', statement: 'answers-alone' });
+    expect(south).toMatchObject({ name: 'south', ability: 'answers-alone' });
   });
 
   test('leaves the minority side unavailable if the run began in CP mode, because the quorums are kept', () => {
     const simulation = after('cp');
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'failed']);
     const [south] = groupsIn(simulation, ISLAND);
-    expect(south).toMatchObject({ name: 'south', statement: 'cannot-decide' });
+    expect(south).toMatchObject({ name: 'south', ability: 'cannot-decide' });
   });
 });
 

@@ -31,9 +31,9 @@ test.each([
 test('giving sites and clients names with Unicode or spaces keeps a scenario shareable and its trace hash unchanged', () => {
   const mumbai = builtIn('mumbai')!;
   const named = [
-    [{ what: 'site', id: 'bkc' }, 'Head Office'],
-    [{ what: 'site', id: 'worli' }, 'वर्ली नाका'],
-    [{ what: 'client', id: 'asha' }, 'Asha Rao'],
+    [{ kind: 'site', id: 'bkc' }, 'Head Office'],
+    [{ kind: 'site', id: 'worli' }, 'वर्ली नाका'],
+    [{ kind: 'client', id: 'asha' }, 'Asha Rao'],
   ] as const;
   const scenario = named.reduce((draft, [thing, to]) => withName(draft, thing, to), mumbai);
   expect(problemsOf(scenario)).toEqual([]);

@@ -18,7 +18,7 @@ const ANY = {
   unknown: 1,
   broken: 1,
   n: 2,
-  of: 5,
+  total: 5,
   at: 4_200_000,
   reads: 3,
   concurrent: 2,

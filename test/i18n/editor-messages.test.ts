@@ -93,7 +93,7 @@ describe.each(all)(
 
     it('validation errors use field labels and units instead of raw paths', () => {
       const texts = PROBLEMS.map((problem) =>
-        draftProblemText({ words, says, problems }, RICH, problem),
+        draftProblemText({ words, text: says, problems }, RICH, problem),
       );
       for (const [i, sentence] of texts.entries()) {
         const { path, kind } = PROBLEMS[i]!;
@@ -116,7 +116,9 @@ describe.each(all)(
         [{ ...runOfDraft(RICH), scenario }, `scenario.${path}`],
       ] as const) {
         const opened = openText(JSON.stringify(file));
-        const rendered = opened.ok ? '' : refusalText({ words, says, problems }, opened.notice);
+        const rendered = opened.ok
+          ? ''
+          : refusalText({ words, text: says, problems }, opened.notice);
         expect(rendered).toContain(says.things.fibres({ name: fibreName(words, fibre.id) }));
         expect(rendered).toContain(says.fields.min);
         expect(rendered).toContain('0.001\u00a0ms');

@@ -24,7 +24,7 @@ const contexts = await Promise.all(
     const scenario = mumbai;
     return [
       id,
-      { words, inside: await loadInside(id), scenario, places: placesOf(words, scenario) },
+      { words, inspectorText: await loadInside(id), scenario, places: placesOf(words, scenario) },
     ];
   }),
 );
@@ -177,7 +177,7 @@ function linesOf(
 describe('the comparison of the simulator’s default settings with those of the real systems that it models', () => {
   it.each(contexts)(
     'two defaults that differ are never displayed as the same text (language %s)',
-    (_, { inside }) => {
+    (_, { inspectorText }) => {
       for (const mode of ['cp', 'ap', 'tunable'] as const) {
         // Serial writes bring in the defaults of Paxos as well.
         const settings = mode === 'cp' ? [] : [{ path: 'services.main.write', value: 'SERIAL' }];
@@ -185,7 +185,11 @@ describe('the comparison of the simulator’s default settings with those of the
         const [plain] = compareDefaults(runOf({ mode }));
         const [ours, shipped] = (['ours', 'shipped'] as const).map((whose) => {
           const [all, usual] = [beside!, plain!].map((one) =>
-            PROTOCOL_UI[one[whose].model.protocol]!.values(inside, one[whose], whose),
+            PROTOCOL_UI[one[whose].model.protocol]!.describeDefaults(
+              inspectorText,
+              one[whose],
+              whose,
+            ),
           );
           // A scenario that sets a level keeps its own number of replicas.
           return { ...all, copies: usual!.copies };
@@ -207,7 +211,7 @@ describe('the inspector’s message catalogues in each language', () => {
     }
     return [[path, node]];
   }
-  const all = contexts.map(([id, { inside }]) => [id, leaves(inside)] as const);
+  const all = contexts.map(([id, { inspectorText }]) => [id, leaves(inspectorText)] as const);
   const shape = (of: readonly (readonly [string, unknown])[]): string[] =>
     of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
 

@@ -56,7 +56,7 @@ const ANY = {
   from: 'Worli',
   to: 'BKC',
   n: 2,
-  of: 3,
+  total: 3,
   have: 2,
   need: 3,
 };

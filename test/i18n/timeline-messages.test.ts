@@ -18,13 +18,13 @@ const MICROS = 4_200_000;
 /** Sample values for the message parameters. Names are given as digits, which are valid in every language's text. */
 const ANY = {
   at: MICROS,
-  of: MICROS,
+  total: MICROS,
   by: -200_000,
   acts: ['1', '2'],
   missing: ['1'],
   act: '1',
   name: '1',
-  rule: '1',
+  mode: '1',
   who: '1',
   seed: 8,
   n: 2,

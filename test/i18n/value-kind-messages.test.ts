@@ -33,7 +33,7 @@ const ACTOR = {
   at: null,
   toString: () => 'Asha',
 };
-const SHARE = { need: 2, of: 3, where: 'anywhere' };
+const SHARE = { need: 2, total: 3, where: 'anywhere' };
 const LISTS = [
   'places',
   'because',
@@ -49,9 +49,9 @@ const BY_NAME: Readonly<Record<string, unknown>> = {
   ...Object.fromEntries(LISTS.map((name) => [name, ['Worli', 'BKC']])),
   ...Object.fromEntries(['a', 'b', 'c', 'who', 'name', 'reader'].map((name) => [name, ACTOR])),
   f: 'write',
-  lamp: 'crashed',
+  statusLight: 'crashed',
   wallets: false,
-  groups: [{ places: ['Worli'], copies: 2, of: 5 }],
+  groups: [{ places: ['Worli'], replicaCount: 2, total: 5 }],
   reads: SHARE,
   writes: SHARE,
 };
@@ -115,6 +115,6 @@ test.each([
   'a lost update on a like counter is described in likes, not rupees (language %s)',
   async (id, text) => {
     const { verdict } = await wordsAbout(await loadWords(id), id, 'likes');
-    expect(verdict.paidFrom({ paid: 2, had: 1 })).toBe(text);
+    expect(verdict.paidFrom({ sold: 2, available: 1 })).toBe(text);
   },
 );

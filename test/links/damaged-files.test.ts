@@ -124,7 +124,7 @@ const related = (a: string, b: string): boolean =>
 test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error for each rejected file names the bad field`, () => {
   const harness = openAppHarness();
   harness.app.actions.skipOpening();
-  harness.until(({ slice }) => slice.time > 0);
+  harness.until(({ summary }) => summary.time > 0);
   harness.app.actions.play(false);
   harness.frame();
   const before = harness.state();
@@ -144,17 +144,17 @@ test(`among ${FILES.toLocaleString('en')} corrupted scenario files, the error fo
         expect(related(String(field), at), `${kind} ${field}, damaged at ${at}`).toBe(true);
       }
       harness.app.actions.openFile(text);
-      const { notice, run, scenario, trouble, slice } = harness.state();
+      const { notice, run, scenario, fatalError, summary } = harness.state();
       expect(notice).toEqual(opened.notice);
-      const sentence = refusalText({ words: en, says, problems }, opened.notice);
+      const sentence = refusalText({ words: en, text: says, problems }, opened.notice);
       if (kind === 'not-json') expect(Object.keys(problems.flaws)).toContain(why);
       else expect(sentence).toContain(String(field || problems.whole));
       expect(sentence.length).toBeLessThan(SENTENCE_MAX);
-      expect({ run, scenario, trouble, slice }).toEqual({
+      expect({ run, scenario, trouble: fatalError, slice: summary }).toEqual({
         run: before.run,
         scenario: before.scenario,
         trouble: null,
-        slice: before.slice,
+        slice: before.summary,
       });
       expect(Object.hasOwn(Object.prototype, 'x')).toBe(false);
     }),

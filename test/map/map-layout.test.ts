@@ -78,10 +78,10 @@ describe.each(VIEWPORTS)(
         expect(inside(sign.rect)).toBe(true);
         for (const other of layout.signs) {
           if (other === sign) continue;
-          expect(overlaps(grown(sign.rect, layout.gap), other.rect)).toBe(false);
+          expect(overlaps(grown(sign.rect, layout.minLabelGap), other.rect)).toBe(false);
         }
         for (const node of Object.values(layout.nodes)) {
-          expect(overlaps(sign.rect, squareAround(node, 0.5 * layout.unit))).toBe(false);
+          expect(overlaps(sign.rect, squareAround(node, 0.5 * layout.unitPx))).toBe(false);
         }
         const near = layout.cables.filter(({ points }) =>
           points.some((p) => holds(grown(sign.rect, 0.5 * layout.cableWidth), p)),
@@ -111,7 +111,7 @@ describe.each(VIEWPORTS)(
     });
 
     test('client markers are in the viewport and overlap neither replica labels nor each other', () => {
-      const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
+      const pins = layout.clients.map(({ pin }) => squareAround(pin, 0.82 * layout.unitPx));
       expect(pins).toHaveLength(2);
       for (const pin of pins) {
         expect(inside(pin)).toBe(true);
@@ -157,11 +157,11 @@ describe.each(VIEWPORTS)(
         const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
         const chips = parts.map((hosts, i) => ({
           group: String(i),
-          pattern: 1 as const,
+          sideColour: 1 as const,
           name: 'South',
-          copies: `${hosts.length} of 5 copies`,
-          short: '2/5',
-          room: { full: 'answers alone', brief: 'answers' },
+          replicaCountText: `${hosts.length} of 5 copies`,
+          shortCountText: '2/5',
+          widestStatement: { full: 'answers alone', brief: 'answers' },
           statement: { full: 'cannot decide', brief: 'refuses' },
           hosts,
         }));
@@ -180,16 +180,16 @@ describe.each(VIEWPORTS)(
         // The quorum counter ("2 of 5") must stay near its host, or it would seem to belong to a different host.
         const host = layout.nodes['nariman-point'];
         const reach = host && plates.counter ? distanceToRect(host, plates.counter) : 0;
-        expect(reach).toBeLessThan(6.01 * layout.unit);
+        expect(reach).toBeLessThan(6.01 * layout.unitPx);
         if (width > 360) expect(plates.counter).not.toBeNull();
         for (const rect of placed) {
           expect(inside(rect)).toBe(true);
           expect(overlaps(rect, corner)).toBe(false);
           expect(
-            placed.filter((other) => overlaps(grown(rect, layout.gap - 0.5), other)),
+            placed.filter((other) => overlaps(grown(rect, layout.minLabelGap - 0.5), other)),
           ).toHaveLength(1);
           expect(
-            layout.signs.some((sign) => overlaps(grown(rect, layout.gap - 0.5), sign.rect)),
+            layout.signs.some((sign) => overlaps(grown(rect, layout.minLabelGap - 0.5), sign.rect)),
           ).toBe(false);
           expect(layout.cables.some(({ points }) => points.some((p) => holds(rect, p)))).toBe(
             false,
@@ -215,7 +215,7 @@ describe.each(VIEWPORTS)(
       ['the island city and Navi Mumbai', [...ISLAND, ...NAVI]],
     ])('with %s cut off, each site lies in its own side’s hull and in no other', (_, fibres) => {
       const parts = connectedComponents(Object.keys(names), layout.cables, new Set(fibres));
-      const groups = parts.map((hosts, i) => ({ hosts, pattern: ([1, 2, 3] as const)[i] ?? 3 }));
+      const groups = parts.map((hosts, i) => ({ hosts, sideColour: ([1, 2, 3] as const)[i] ?? 3 }));
       expect(misplacedNodes(layout, groups)).toEqual([]);
     });
   },
@@ -229,7 +229,7 @@ test('no area of the map is shaded when there is no partition', () => {
     value: '₹600',
   }));
   const layout = layOut(MUMBAI, { width: 704, height: 660 }, texts);
-  const all = [{ hosts: Object.keys(MUMBAI.hosts), pattern: 2 as const }];
+  const all = [{ hosts: Object.keys(MUMBAI.hosts), sideColour: 2 as const }];
   expect(hullsOf(layout, all)).toEqual([]);
 });
 
@@ -267,11 +267,11 @@ test.each([
     const layout = layOut(MUMBAI, { width: 360, height }, texts);
     const side = (group: string, hosts: string[], full: string, brief: string, now: boolean) => ({
       group,
-      pattern: 1 as const,
+      sideColour: 1 as const,
       name: group,
-      copies: `${hosts.length} of 5 copies`,
-      short: `${hosts.length}/5`,
-      room: { full, brief },
+      replicaCountText: `${hosts.length} of 5 copies`,
+      shortCountText: `${hosts.length}/5`,
+      widestStatement: { full, brief },
       statement: now ? { full, brief } : null,
       hosts,
     });
@@ -299,7 +299,7 @@ test.each([
             .map((point) => distanceToRect(point, rect)),
         );
       // A label must be nearer to its own side of the partition than to the other, within a small tolerance.
-      const onItsSide = reach(true) <= reach(false) + (alone ? 0.5 * layout.unit : 0);
+      const onItsSide = reach(true) <= reach(false) + (alone ? 0.5 * layout.unitPx : 0);
       expect([chip.group, onItsSide]).toEqual([chip.group, true]);
     }
   },
@@ -324,11 +324,11 @@ test.each(
       ['North', 'bkc', 'andheri', 'vashi'],
     ].map(([name = '', ...hosts]) => ({
       group: name,
-      pattern: 1 as const,
+      sideColour: 1 as const,
       name,
-      copies: `${hosts.length} of 5 copies`,
-      short: `${hosts.length}/5`,
-      room: { full: 'cannot decide', brief: 'refuses' },
+      replicaCountText: `${hosts.length} of 5 copies`,
+      shortCountText: `${hosts.length}/5`,
+      widestStatement: { full: 'cannot decide', brief: 'refuses' },
       statement: { full: 'cannot decide', brief: 'refuses' },
       hosts,
     }));
@@ -357,11 +357,11 @@ describe.each([1, 1.1, 1.2, 1.28])(
           };
           return {
             group: name,
-            pattern: 1 as const,
+            sideColour: 1 as const,
             name: groupName(en, name),
-            copies: ofCopies({ copies: hosts.length, of: 5 }),
-            short: `${hosts.length}/5`,
-            room: statementText,
+            replicaCountText: ofCopies({ replicaCount: hosts.length, total: 5 }),
+            shortCountText: `${hosts.length}/5`,
+            widestStatement: statementText,
             statement: statementText,
             hosts,
           };

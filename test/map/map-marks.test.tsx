@@ -45,19 +45,19 @@ function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State
     ...more,
   };
   const simulation = simulated(run, until);
-  const slice = takeSlice(simulation, run);
+  const summary = takeSlice(simulation, run);
   const state: State = {
     ...initial,
     openingStep: null,
     run,
     scenario: simulation.scenario,
-    slice,
+    summary,
     ...shown,
   };
   const frame = takePicture(simulation);
   const app = {
     store: createStore(() => state),
-    actions: { cannotOpen: () => undefined },
+    actions: { reportPanelLoadFailure: () => undefined },
     frame: () => frame,
     onFrame: () => () => undefined,
   } as unknown as App;
@@ -67,7 +67,7 @@ function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State
 const modelOf = ({ state, frame }: ReturnType<typeof appAt>, more = {}) =>
   mapModel(en, { ...state, ...more }, frame.replicas, false);
 const lamps = (at: ReturnType<typeof appAt>, more = {}) =>
-  modelOf(at, more).signs.map(({ lamp }) => lamp);
+  modelOf(at, more).signs.map(({ statusLight }) => statusLight);
 const ALL_RUNNING = Array.from({ length: 5 }, () => 'running');
 
 async function show({ app }: ReturnType<typeof appAt>, language: State['language'] = 'en') {
@@ -84,8 +84,8 @@ describe('on the map, a replica', () => {
   test('on the minority side of a partition is marked as refusing requests under CP, but not under AP', () => {
     const cp = appAt('cp', { interventions: [CUT] });
     expect(lamps(cp)).toEqual(['refusing', 'refusing', 'running', 'running', 'running']);
-    expect(modelOf(cp).signs[1]?.label).toBe('Worli: Refuses, ₹600');
-    expect(modelOf(cp).chips.map(({ copies }) => copies)).toEqual([
+    expect(modelOf(cp).signs[1]?.ariaLabel).toBe('Worli: Refuses, ₹600');
+    expect(modelOf(cp).sideLabels.map(({ replicaCountText }) => replicaCountText)).toEqual([
       '2 of 5 replicas',
       '3 of 5 replicas',
     ]);
@@ -120,12 +120,16 @@ describe('on the map, a replica', () => {
     ]);
   });
 
-  test.each([{ openingStep: 'ask' }, { openingStep: 'refused', facts: null }, { betting: true }])(
+  test.each([
+    { openingStep: 'ask' },
+    { openingStep: 'refused', facts: null },
+    { awaitsPrediction: true },
+  ])(
     'is not marked as refusing requests while the user is being asked to predict the outcome (app state: %j)',
     (bet) => {
       const at = appAt('cp', { interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
-      expect(modelOf(at, bet).chips.map(({ statement }) => statement)).toEqual([null, null]);
+      expect(modelOf(at, bet).sideLabels.map(({ statement }) => statement)).toEqual([null, null]);
     },
   );
 });
@@ -157,7 +161,7 @@ test('the map labels the leader with its current term', async () => {
 });
 
 test('after the leader crashes, the map marks the replica that asks for votes', () => {
-  const { leader } = appAt('cp', {}, 2e6).state.slice;
+  const { leader } = appAt('cp', {}, 2e6).state.summary;
   const { simulation, state } = appAt(
     'cp',
     { interventions: [{ kind: 'crash', at: 2e6, host: leader! }] },
@@ -166,9 +170,9 @@ test('after the leader crashes, the map marks the replica that asks for votes', 
   const badges = new Set<string>();
   while (simulation.now < 3e6) {
     simulation.runUntil(simulation.now + 10_000);
-    const slice = takeSlice(simulation, state.run);
-    const { signs } = mapModel(en, { ...state, slice }, takePicture(simulation).replicas, false);
-    for (const { leads } of signs) if (leads) badges.add(leads);
+    const summary = takeSlice(simulation, state.run);
+    const { signs } = mapModel(en, { ...state, summary }, takePicture(simulation).replicas, false);
+    for (const { leaderBadgeText } of signs) if (leaderBadgeText) badges.add(leaderBadgeText);
   }
   expect([...badges]).toEqual(['candidate', expect.stringMatching(/^leader, term/)]);
 });
@@ -208,7 +212,7 @@ test('the map removes a host’s queue when the host crashes', async () => {
   const { state, frame } = appAt('ap', { settings, interventions }, 2.1e6);
   act(() => {
     for (const [listener] of onFrame.mock.calls) listener(frame);
-    at.app.store.setState({ slice: state.slice });
+    at.app.store.setState({ summary: state.summary });
   });
   expect(screen.queryByRole('img', { name: /^Queue at Worli/ })).toBeNull();
 });
@@ -284,11 +288,11 @@ describe('under light traffic', () => {
   test.each(['crash', 'pause'] as const)(
     'a side does not claim to answer after a %s of all its replicas',
     (kind) => {
-      const [south] = modelOf(appAt('ap', { interventions: [CUT] })).chips;
+      const [south] = modelOf(appAt('ap', { interventions: [CUT] })).sideLabels;
       const stops = south!.hosts.map((host) => ({ kind, at: 3e6, host }));
-      const { chips } = modelOf(appAt('ap', { interventions: [CUT, ...stops] }));
+      const { sideLabels } = modelOf(appAt('ap', { interventions: [CUT, ...stops] }));
       expect(south!.statement).not.toBeNull();
-      expect(chips.map(({ statement }) => statement !== null)).toEqual([false, true]);
+      expect(sideLabels.map(({ statement }) => statement !== null)).toEqual([false, true]);
     },
   );
 
@@ -296,7 +300,8 @@ describe('under light traffic', () => {
     const [cp, ap] = (['cp', 'ap'] as const).map((mode) =>
       appAt(mode, { settings, interventions: [CUT] }, 8e6),
     );
-    const said = (at: typeof cp) => modelOf(at!).chips.map(({ statement }) => statement?.detail);
+    const said = (at: typeof cp) =>
+      modelOf(at!).sideLabels.map(({ statement }) => statement?.detail);
     const before = appAt('ap', { settings }, CUT.at).frame.replicas[0]!.value!;
     const sum = (at: typeof cp, replica: number) =>
       `${rupees(before)} − ${rupees(before - at!.frame.replicas[replica]!.value!)} paid here`;
@@ -313,7 +318,7 @@ describe('under light traffic', () => {
       ['bkc', 'andheri', 'vashi'].map((to): [string, string] => [from, to]),
     );
     const at = appAt(mode, { settings, interventions: [{ kind: 'block', at: 2e6, pairs }] }, 8e6);
-    expect(modelOf(at).signs.map(({ refusal }) => refusal)).toEqual([
+    expect(modelOf(at).signs.map(({ refusalText }) => refusalText)).toEqual([
       word,
       word,
       undefined,
@@ -323,17 +328,17 @@ describe('under light traffic', () => {
   });
 
   test('a run that opens paused shows messages away from their senders, standing still', () => {
-    const speed = { auto: false, factor: 1, because: 'chosen' } as const;
+    const speed = { auto: false, factor: 1, reason: 'chosen' } as const;
     const { app } = appAt('ap', { settings, interventions: [CUT] }, 5e6, { speed, playing: false });
     const source = createFrameSource(app, en);
     const { dots } = source()!;
-    expect(new Set(dots.map(({ died }) => died))).toEqual(new Set([true, false]));
-    expect(dots.filter(({ at }) => at.where % 1000 === 0)).toEqual([]);
+    expect(new Set(dots.map(({ isDropped }) => isDropped))).toEqual(new Set([true, false]));
+    expect(dots.filter(({ at }) => at.positionPerMille % 1000 === 0)).toEqual([]);
     expect(source()!.dots).toEqual(dots);
   });
 
   test('no sampled message sets out from a site whose replica is down', () => {
-    const speed = { auto: false, factor: 1, because: 'chosen' } as const;
+    const speed = { auto: false, factor: 1, reason: 'chosen' } as const;
     const interventions: Intervention[] = [{ kind: 'crash', at: 2e6, host: 'bkc' }];
     const { app, simulation, state } = appAt('ap', { settings, interventions }, 3e6, {
       speed,
@@ -343,9 +348,9 @@ describe('under light traffic', () => {
     const origins = new Set<string>();
     while (simulation.now < 4e6) {
       simulation.runUntil(simulation.now + 10_000);
-      for (const { at, heading } of source()!.dots)
+      for (const { at, direction } of source()!.dots)
         for (const { id, a, b } of state.scenario.fibres)
-          if ('fibre' in at && at.fibre === id) origins.add(heading === 1 ? a : b);
+          if ('fibre' in at && at.fibre === id) origins.add(direction === 1 ? a : b);
     }
     expect(origins).toEqual(new Set(['andheri', 'nariman-point', 'vashi', 'worli']));
   });
@@ -353,17 +358,17 @@ describe('under light traffic', () => {
   test('after a repair the replicas converge, and the losing side’s label counts the dashboard’s lost writes', () => {
     const run = { settings, interventions: [CUT, HEAL] };
     const at = appAt('ap', run, 14e6);
-    const { signs, chips } = modelOf(at);
+    const { signs, sideLabels } = modelOf(at);
     expect(signs.filter(({ side, value }) => side ?? value !== signs[0]!.value)).toEqual([]);
-    expect(chips.map(({ statement }) => statement!.full).toSorted()).toEqual([
-      `${at.state.slice.outcomes.lostWrite} payments lost`,
+    expect(sideLabels.map(({ statement }) => statement!.full).toSorted()).toEqual([
+      `${at.state.summary.outcomes.lostWrite} payments lost`,
       'nothing lost',
     ]);
-    expect(modelOf(appAt('cp', run, 14e6)).chips).toEqual([]);
+    expect(modelOf(appAt('cp', run, 14e6)).sideLabels).toEqual([]);
   });
 
   test('at full speed, real messages stay on the map for a second, and none passes a cut', () => {
-    const speed = { auto: false, factor: 1, because: 'chosen' } as const;
+    const speed = { auto: false, factor: 1, reason: 'chosen' } as const;
     const { app, simulation, state } = appAt('ap', { settings, interventions: [CUT] }, 3e6, {
       speed,
       playing: true,
@@ -377,10 +382,14 @@ describe('under light traffic', () => {
     });
     const dots = frames.flat();
     expect(dots.filter(({ id }) => !real.has(id))).toEqual([]);
-    expect(dots.filter(({ id, died }) => id === dots[0]!.id && !died).length).toBeGreaterThan(50);
-    const beyondCut = dots.flatMap(({ at, heading, died }) => {
-      const cut = 'fibre' in at ? state.slice.cuts[at.fibre] : undefined;
-      return cut === undefined ? [] : `${Math.sign(heading * (at.where - cut))} ${died}`;
+    expect(
+      dots.filter(({ id, isDropped }) => id === dots[0]!.id && !isDropped).length,
+    ).toBeGreaterThan(50);
+    const beyondCut = dots.flatMap(({ at, direction, isDropped }) => {
+      const cut = 'fibre' in at ? state.summary.cutPositions[at.fibre] : undefined;
+      return cut === undefined
+        ? []
+        : `${Math.sign(direction * (at.positionPerMille - cut))} ${isDropped}`;
     });
     expect(new Set(beyondCut)).toEqual(new Set(['-1 false', '0 true']));
   });
@@ -405,7 +414,7 @@ test('the map names a place without a replica once its client’s phone is on sc
   const shell = await show(appAt('cp', { scenario: 'india' }, 0));
   await find.button(/^Mumbai: /);
   expect(screen.queryByText('Indore')).toBeNull();
-  act(() => shell.screen.setState({ cards: ['meera', 'lata'] }));
+  act(() => shell.screen.setState({ shownClients: ['meera', 'lata'] }));
   expect(screen.getByText('Indore')).toBeInTheDocument();
 });
 
@@ -418,13 +427,13 @@ test('racks and idle clients appear when a city is opened or the map is zoomed',
   expect(drawn()).toEqual([9, 4]);
   fireEvent.pointerDown(document.body);
   expect(drawn()).toEqual([0, 2]);
-  act(() => shell.screen.setState({ view: { k: 1.5, x: -0.2, y: -0.2 } }));
+  act(() => shell.screen.setState({ mapView: { zoom: 1.5, x: -0.2, y: -0.2 } }));
   expect(drawn()).toEqual([9, 4]);
 });
 
 test('messages on the map are labelled with their type, such as RequestVote, in slow motion but not at full speed', () => {
   const names = (mode: Mode, factor: number) => {
-    const speed = { auto: false, factor, because: 'chosen' } as const;
+    const speed = { auto: false, factor, reason: 'chosen' } as const;
     const { app, simulation } = appAt(mode, { settings: [crowd(12)] }, 0, { speed, playing: true });
     const source = createFrameSource({ ...app, frame: () => takePicture(simulation) }, en);
     const seen = new Set<string | undefined>();

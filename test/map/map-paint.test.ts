@@ -18,9 +18,9 @@ const signs = Object.keys(MUMBAI.hosts).map((host) => ({
 const layout = layOut(MUMBAI, { width: 704, height: 660 }, signs);
 const routes = routesOf(layout);
 const palette: Palette = {
-  page: 'page',
+  background: 'page',
   ink: 'ink',
-  act: 'act',
+  accent: 'act',
   casing: 'casing',
   outline: 'edge',
   glow: 'glow',
@@ -29,10 +29,10 @@ const palette: Palette = {
 const dot = (more: Partial<DotModel>): DotModel => ({
   id: 1,
   shape: 'copy',
-  weight: 'related',
-  at: { fibre: 'harbour', where: 400 },
-  heading: 1,
-  died: false,
+  prominence: 'related',
+  at: { fibre: 'harbour', positionPerMille: 400 },
+  direction: 1,
+  isDropped: false,
   label: null,
   ...more,
 });
@@ -59,10 +59,10 @@ const named = (calls: readonly Call[], name: string): Call[] =>
 
 test('messages are drawn without labels on the small side-by-side maps of presenter view', () => {
   const part = layOut(MUMBAI, { width: 427, height: 325 }, signs, undefined, 'part');
-  const dots = [dot({ weight: 'hero', label: 'pay ₹300' })];
+  const dots = [dot({ prominence: 'hero', label: 'pay ₹300' })];
   const labelled = [layout, part].map((each) => {
     const { ctx, calls } = recorder();
-    paintMessages(ctx, each, routesOf(each), { dots, deaths: [] }, palette, false);
+    paintMessages(ctx, each, routesOf(each), { dots, dropMarks: [] }, palette, false);
     return named(calls, 'fillText').length;
   });
   expect(labelled).toEqual([1, 0]);
@@ -70,28 +70,35 @@ test('messages are drawn without labels on the small side-by-side maps of presen
 });
 
 test('a message is positioned along its route and rotated to its heading', () => {
-  const there = messagePosition(routes, dot({ at: { fibre: 'harbour', where: 0 } }));
+  const there = messagePosition(routes, dot({ at: { fibre: 'harbour', positionPerMille: 0 } }));
   const nariman = layout.nodes['nariman-point'];
   expect(there).toMatchObject({ x: nariman?.x, y: nariman?.y });
   const forth = messagePosition(routes, dot({}));
-  const back = messagePosition(routes, dot({ heading: -1 }));
+  const back = messagePosition(routes, dot({ direction: -1 }));
   expect(Math.cos((forth?.angle ?? 0) - (back?.angle ?? 0))).toBeCloseTo(-1, 9);
-  const home = messagePosition(routes, dot({ at: { client: 'asha', where: 0 } }));
-  expect(home).toMatchObject(layout.people.find(({ client }) => client === 'asha')?.pin ?? {});
-  const arrived = messagePosition(routes, dot({ at: { client: 'asha', where: 1000 } }));
+  const home = messagePosition(routes, dot({ at: { client: 'asha', positionPerMille: 0 } }));
+  expect(home).toMatchObject(layout.clients.find(({ client }) => client === 'asha')?.pin ?? {});
+  const arrived = messagePosition(routes, dot({ at: { client: 'asha', positionPerMille: 1000 } }));
   expect(arrived).toMatchObject({ x: nariman?.x, y: nariman?.y });
-  expect(messagePosition(routes, dot({ at: { fibre: 'nowhere', where: 1 } }))).toBeNull();
+  expect(
+    messagePosition(routes, dot({ at: { fibre: 'nowhere', positionPerMille: 1 } })),
+  ).toBeNull();
 });
 
 test('more important messages are painted later, and so on top, and labels are painted last', () => {
   const { ctx, calls } = recorder();
   const dots = [
-    dot({ id: 1, weight: 'hero', label: 'make it 500', at: { fibre: 'airoli', where: 500 } }),
-    dot({ id: 2, weight: 'background', at: { fibre: 'coast-road', where: 500 } }),
-    dot({ id: 3, weight: 'related', at: { fibre: 'harbour', where: 500 } }),
+    dot({
+      id: 1,
+      prominence: 'hero',
+      label: 'make it 500',
+      at: { fibre: 'airoli', positionPerMille: 500 },
+    }),
+    dot({ id: 2, prominence: 'background', at: { fibre: 'coast-road', positionPerMille: 500 } }),
+    dot({ id: 3, prominence: 'related', at: { fibre: 'harbour', positionPerMille: 500 } }),
   ];
 
-  paintMessages(ctx, layout, routes, { dots, deaths: [] }, palette, false);
+  paintMessages(ctx, layout, routes, { dots, dropMarks: [] }, palette, false);
 
   const rects = calls.filter(([name]) => name === 'fillRect' || name === 'rect');
   const centres = rects.map(([, x, y, width, height]) => ({
@@ -99,7 +106,7 @@ test('more important messages are painted later, and so on top, and labels are p
     y: Number(y) + Number(height) / 2,
   }));
   ['coast-road', 'harbour', 'airoli'].forEach((fibre, i) => {
-    const at = messagePosition(routes, dot({ at: { fibre, where: 500 } }));
+    const at = messagePosition(routes, dot({ at: { fibre, positionPerMille: 500 } }));
     expect(centres[i]?.x).toBeCloseTo(at?.x ?? 0, 6);
     expect(centres[i]?.y).toBeCloseTo(at?.y ?? 0, 6);
   });
@@ -114,13 +121,13 @@ test('more important messages are painted later, and so on top, and labels are p
 
 test('a dropped message is painted only as a cross', () => {
   const { ctx, calls } = recorder();
-  const dead = dot({ died: true });
+  const dead = dot({ isDropped: true });
 
   paintMessages(
     ctx,
     layout,
     routes,
-    { dots: [dead], deaths: [{ dot: dead, opacity: 0.5 }] },
+    { dots: [dead], dropMarks: [{ dot: dead, opacity: 0.5 }] },
     palette,
     false,
   );
@@ -134,7 +141,7 @@ test('a dropped message is painted only as a cross', () => {
 test('with reduced motion, each message is drawn with an arrow along its link', () => {
   const lines = (still: boolean): number => {
     const { ctx, calls } = recorder();
-    paintMessages(ctx, layout, routes, { dots: [dot({})], deaths: [] }, palette, still);
+    paintMessages(ctx, layout, routes, { dots: [dot({})], dropMarks: [] }, palette, still);
     return named(calls, 'lineTo').length;
   };
   expect(lines(false)).toBe(0);
@@ -144,14 +151,19 @@ test('with reduced motion, each message is drawn with an arrow along its link', 
 test('the SVG context draws messages at their map positions, with labels as escaped text', () => {
   const svg = new SvgContext();
   const dots = [
-    dot({ id: 1, weight: 'hero', label: 'a < "b" & c', at: { fibre: 'airoli', where: 500 } }),
-    dot({ id: 2, weight: 'background', at: { fibre: 'coast-road', where: 500 } }),
-    dot({ id: 3, shape: 'answer', at: { fibre: 'harbour', where: 500 } }),
+    dot({
+      id: 1,
+      prominence: 'hero',
+      label: 'a < "b" & c',
+      at: { fibre: 'airoli', positionPerMille: 500 },
+    }),
+    dot({ id: 2, prominence: 'background', at: { fibre: 'coast-road', positionPerMille: 500 } }),
+    dot({ id: 3, shape: 'answer', at: { fibre: 'harbour', positionPerMille: 500 } }),
   ];
-  paintMessages(svg, layout, routes, { dots, deaths: [] }, palette, false);
+  paintMessages(svg, layout, routes, { dots, dropMarks: [] }, palette, false);
 
   const near = (x: number, y: number, fibre: string): void => {
-    const at = messagePosition(routes, dot({ at: { fibre, where: 500 } }));
+    const at = messagePosition(routes, dot({ at: { fibre, positionPerMille: 500 } }));
     expect(Math.hypot(x - (at?.x ?? 0), y - (at?.y ?? 0))).toBeLessThan(0.02);
   };
   const [, x, y, width, height] = /<rect x="(.+?)" y="(.+?)" width="(.+?)" height="(.+?)"/
@@ -170,7 +182,7 @@ test('the SVG context draws messages at their map positions, with labels as esca
 
 test('the cross that marks a dropped message fades out after 1.5 s and does not reappear', () => {
   const drops: DroppedMessageMarks = new Map();
-  const dead = dot({ id: 7, died: true });
+  const dead = dot({ id: 7, isDropped: true });
   const opacity = (now: number, dots: DotModel[]): number | undefined =>
     crossesAt(drops, dots, now)[0]?.opacity;
 
@@ -188,10 +200,13 @@ test('the cross that marks a dropped message fades out after 1.5 s and does not 
 
 test('each link shows a cross only for its most recently dropped message', () => {
   const drops: DroppedMessageMarks = new Map();
-  crossesAt(drops, [dot({ id: 1, died: true, shape: 'vote' })], 0);
+  crossesAt(drops, [dot({ id: 1, isDropped: true, shape: 'vote' })], 0);
   const crosses = crossesAt(
     drops,
-    [dot({ id: 1, died: true, shape: 'vote' }), dot({ id: 2, died: true, shape: 'copy' })],
+    [
+      dot({ id: 1, isDropped: true, shape: 'vote' }),
+      dot({ id: 2, isDropped: true, shape: 'copy' }),
+    ],
     500,
   );
   expect(crosses.map(({ dot: { id } }) => id)).toEqual([2]);

@@ -32,8 +32,8 @@ const modelWith = (states: Readonly<Record<string, CableModel['state']>> = {}): 
       ...sign,
       name,
       shortName: name,
-      leader: sign.host === 'bkc',
-      label: `${name} has 600 rupees`,
+      isLeader: sign.host === 'bkc',
+      ariaLabel: `${name} has 600 rupees`,
     };
   }),
   cables: MODEL.cables.map((cable) => ({ ...cable, state: states[cable.fibre] ?? 'normal' })),
@@ -91,9 +91,9 @@ test('dragging across three network links on the map previews the partition and 
 
 test('a tooltip previews the sides of the partition while the user drags across network links', () => {
   show({
-    bubble: ({ groups }) =>
+    cutTooltip: ({ groups }) =>
       groups.length > 1
-        ? groups.map(({ hosts, pattern }) => ({ text: `${hosts.length} copies`, pattern }))
+        ? groups.map(({ hosts, sideColour }) => ({ text: `${hosts.length} copies`, sideColour }))
         : null,
   });
 
@@ -184,21 +184,21 @@ test('a tap near a network link selects it, and a tap on empty map does not', ()
 
 test('a network link on the map can be cut by keyboard: Enter shows its Cut button, and Enter again presses the button', async () => {
   const user = userEvent.setup();
-  const act = vi.fn();
+  const run = vi.fn();
   await opened.load();
-  show({ cableAction: (fibre) => ({ label: `Cut ${fibre}`, act }) });
+  show({ cableAction: (fibre) => ({ label: `Cut ${fibre}`, run }) });
 
   get.button('Cable airoli').focus();
   await user.keyboard('{Enter}');
   expect(get.button('Cut airoli')).toHaveFocus();
   await user.keyboard('{Enter}');
-  expect(act).toHaveBeenCalledTimes(1);
+  expect(run).toHaveBeenCalledTimes(1);
   expect(screen.queryByRole('button', { name: 'Cut airoli' })).not.toBeInTheDocument();
 
   get.button('Cable harbour').focus();
   await user.keyboard('{Enter}{Escape}');
   expect(screen.queryByRole('button', { name: 'Cut harbour' })).not.toBeInTheDocument();
-  expect(act).toHaveBeenCalledTimes(1);
+  expect(run).toHaveBeenCalledTimes(1);
 });
 
 test('focusing a replica dims exactly the replicas that it cannot reach', () => {
@@ -222,29 +222,29 @@ test('the map renders each partition side’s name, replica count and status, an
   show({
     model: {
       ...modelWith(CUT),
-      chips: [
+      sideLabels: [
         {
           group: 'south',
-          pattern: 1,
+          sideColour: 1,
           name: 'South',
-          copies: '2 of 5 copies',
-          short: '2/5',
-          room: { full: 'answers alone', brief: 'answers' },
+          replicaCountText: '2 of 5 copies',
+          shortCountText: '2/5',
+          widestStatement: { full: 'answers alone', brief: 'answers' },
           statement: { full: 'cannot decide', brief: 'refuses' },
           hosts: ['nariman-point', 'worli'],
         },
         {
           group: 'north',
-          pattern: 2,
+          sideColour: 2,
           name: 'North',
-          copies: '3 of 5 copies',
-          short: '2/5',
-          room: { full: 'answers alone', brief: 'answers' },
+          replicaCountText: '3 of 5 copies',
+          shortCountText: '2/5',
+          widestStatement: { full: 'answers alone', brief: 'answers' },
           statement: null,
           hosts: ['bkc', 'andheri', 'vashi'],
         },
       ],
-      counter: { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' },
+      quorumCounter: { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' },
     },
   });
 

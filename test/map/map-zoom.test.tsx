@@ -17,7 +17,7 @@ import { click, get } from '../shell/user.ts';
 import { drag, line, pointer, stage } from './map-pointer.ts';
 
 const SIZE = { width: 704, height: 660 };
-const MODEL = { ...WITH_PEOPLE, people: [] };
+const MODEL = { ...WITH_PEOPLE, clients: [] };
 const WHOLE_LAYOUT = layOut(MUMBAI, SIZE, MODEL.signs);
 const WEST = ['western-line', 'airoli'];
 
@@ -38,7 +38,7 @@ function ControlledMap({
       initialSize={SIZE}
       view={view}
       onView={setView}
-      wholeMap="Whole map"
+      resetZoomLabel="Whole map"
       {...props}
     />
   );
@@ -86,12 +86,12 @@ test('the mouse wheel zooms the map around the pointer and never scrolls the pag
   const at = node('bkc');
 
   expect(await wheel(at, { deltaY: -500 })).toBe(false);
-  expect(currentView.k).toBeGreaterThan(1.3);
+  expect(currentView.zoom).toBeGreaterThan(1.3);
   expect(distance(node('bkc'), at)).toBeLessThan(1e-6);
   expect(whole()).toBeInTheDocument();
 
   for (let i = 0; i < 12; i += 1) await wheel(at, { deltaY: -500 });
-  expect(currentView.k).toBe(CLOSEST);
+  expect(currentView.zoom).toBe(CLOSEST);
   expect(distance(node('bkc'), at)).toBeLessThan(1e-6);
 
   for (let i = 0; i < 12; i += 1) expect(await wheel(at, { deltaY: 500 })).toBe(false);
@@ -102,8 +102,8 @@ test('the mouse wheel zooms the map around the pointer and never scrolls the pag
 test('a trackpad pinch zooms the map, and horizontal scrolling pans it', async () => {
   render(<ControlledMap />);
   await wheel(node('bkc'), { deltaY: -10, ctrlKey: true });
-  const { k } = currentView;
-  expect(k).toBeGreaterThan(1.05);
+  const { zoom } = currentView;
+  expect(zoom).toBeGreaterThan(1.05);
 
   await wheel(node('bkc'), { deltaY: -600 });
   const before = node('bkc');
@@ -172,9 +172,9 @@ test('a second finger cancels a drag that would cut network links, and starts pi
   pointer('Move', { x: tip.x - 50, y: tip.y }, finger(1));
   pointer('Move', { x: other.x + 50, y: tip.y }, finger(2));
   await frame();
-  expect(currentView.k).toBeCloseTo(2, 6);
+  expect(currentView.zoom).toBeCloseTo(2, 6);
   const middle = lerpPoint(tip, other, 0.5);
-  expect((middle.x / SIZE.width - currentView.x) / currentView.k).toBeCloseTo(
+  expect((middle.x / SIZE.width - currentView.x) / currentView.zoom).toBeCloseTo(
     middle.x / SIZE.width,
     6,
   );
@@ -248,7 +248,7 @@ test('the “Whole map” button resets the zoom', () => {
 });
 
 test('a map without a zoom handler does not zoom on the mouse wheel, but still keeps the page from scrolling', async () => {
-  render(<MapStage model={MODEL} label="Map" initialSize={SIZE} wholeMap="Whole map" />);
+  render(<MapStage model={MODEL} label="Map" initialSize={SIZE} resetZoomLabel="Whole map" />);
   expect(await wheel({ x: 300, y: 300 }, { deltaY: -500 })).toBe(false);
   expect(whole()).toBeNull();
 });

@@ -69,7 +69,7 @@ describe('the map geometry of a scenario', () => {
       ['north', 'hub', 'nashik'],
     ]);
     expect(layout.signs.map(({ host }) => host)).toEqual(['pune', 'nashik']);
-    expect(layout.people.map((person) => person.client)).toEqual(['meera']);
+    expect(layout.clients.map((person) => person.client)).toEqual(['meera']);
     for (const { x, y } of Object.values(layout.nodes)) {
       expect(x).toBeGreaterThan(0);
       expect(x).toBeLessThan(SIZE.width);
@@ -96,7 +96,7 @@ describe('the map geometry of a scenario', () => {
     }));
     for (const size of [SIZE, { width: 390, height: 437 }]) {
       const sidesOn = (drawn: typeof atlas) =>
-        layOut(drawn, size, texts).signs.map(({ stem: [node, foot] }) => [
+        layOut(drawn, size, texts).signs.map(({ connectorLine: [node, foot] }) => [
           Math.round(foot.x - node.x),
           Math.round(foot.y - node.y),
         ]);
@@ -116,17 +116,17 @@ describe('the map geometry of a scenario', () => {
     for (const places of left.flatMap((some) => [some, ...added.map((one) => [...some, one])])) {
       const ids = places.map(([id]) => id);
       const fibres = ids.slice(1).map((id) => [`to-${id}`, ids[0]!, id] as const);
-      const atlas = { ...atlasOf(scenarioWith(places, fibres, ids)), rings: [], lakes: [] };
+      const atlas = { ...atlasOf(scenarioWith(places, fibres, ids)), landRings: [], lakes: [] };
       for (const [width, height] of [
         [704, 659],
         [390, 437],
         [360, 260],
       ] as const) {
         const texts = ids.map((host) => ({ host, name: host, shortName: host, value: '₹600' }));
-        const { signs, nodes, unit } = layOut(atlas, { width, height }, texts);
+        const { signs, nodes, unitPx } = layOut(atlas, { width, height }, texts);
         const hidden = signs.flatMap(({ host, rect }) => [
           ...Object.keys(nodes).filter((id) =>
-            overlaps(rect, squareAround(nodes[id]!, 0.4 * unit)),
+            overlaps(rect, squareAround(nodes[id]!, 0.4 * unitPx)),
           ),
           ...signs.filter((sign) => sign.host !== host && overlaps(rect, sign.rect)),
         ]);
@@ -144,7 +144,7 @@ describe('the map geometry of a scenario', () => {
     };
     expect(isAroundMumbai(own)).toBe(true);
     const atlas = atlasOf(own);
-    expect(atlas.far).toEqual({ pune: 115 });
+    expect(atlas.offMapDistancesKm).toEqual({ pune: 115 });
     const layout = layoutOf(own);
     const home = layoutOf(mumbai);
     const wide = ({ nodes }: typeof layout): number =>
@@ -160,12 +160,12 @@ describe('the map geometry of a scenario', () => {
     }
     const [sign] = mapModel(
       en,
-      { ...initialState(NOTHING_SAVED, false), scenario: own, slice: initialSummary(own) },
+      { ...initialState(NOTHING_SAVED, false), scenario: own, summary: initialSummary(own) },
       [],
       false,
       atlas,
     ).signs.slice(-1);
-    expect(sign?.label).toContain('115\u00a0km');
+    expect(sign?.ariaLabel).toContain('115\u00a0km');
     expect(isAroundMumbai(india)).toBe(false);
   });
 });

@@ -91,7 +91,7 @@ describe('the text that explains a linearizability violation', () => {
     expect(explanationOf('half-done-write')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
       cause: 'Replication lag, not a partition: the message about Meera’s ₹100 had not yet reached the replica in BKC, which answered BKC’s till without it.',
-      fine: 'It would have been fine, had BKC’s till been told ₹500.',
+      validResultsText: 'It would have been fine, had BKC’s till been told ₹500.',
     });
   });
 
@@ -100,7 +100,7 @@ describe('the text that explains a linearizability violation', () => {
       headline: 'Vashi’s till saw ₹500, later Nariman Point’s till saw the older ₹600.',
       cause:
         'The message about Meera’s ₹100 was lost in the cut harbour cable, so the replica in Nariman Point answered Nariman Point’s till without it.',
-      fine: 'It would have been fine, had Nariman Point’s till been told ₹500.',
+      validResultsText: 'It would have been fine, had Nariman Point’s till been told ₹500.',
     });
   });
 });

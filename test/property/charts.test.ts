@@ -24,17 +24,17 @@ function crowd(mode: Mode, interventions: Intervention[] = []): Run {
 test('a chart covers all elapsed time with at most 60 columns, each a power of two seconds wide', () => {
   forAll(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
     const columns = columnsOf(now);
-    const { step, begun, drawn } = columns;
-    expect(Math.log2(step / SECOND) % 1).toBe(0);
-    expect(begun).toBeLessThanOrEqual(60);
-    expect(drawn).toBeGreaterThanOrEqual(begun);
-    expect(begun * step).toBeGreaterThanOrEqual(now);
-    expect((begun - 1) * step).toBeLessThanOrEqual(now);
+    const { columnDuration, elapsedCount, drawnCount } = columns;
+    expect(Math.log2(columnDuration / SECOND) % 1).toBe(0);
+    expect(elapsedCount).toBeLessThanOrEqual(60);
+    expect(drawnCount).toBeGreaterThanOrEqual(elapsedCount);
+    expect(elapsedCount * columnDuration).toBeGreaterThanOrEqual(now);
+    expect((elapsedCount - 1) * columnDuration).toBeLessThanOrEqual(now);
     const at = Math.min(other, now);
     const column = columnAt(columns, at);
-    expect(column).toBeLessThan(begun);
-    expect(at).toBeGreaterThanOrEqual(column * step);
-    expect(at).toBeLessThanOrEqual((column + 1) * step);
+    expect(column).toBeLessThan(elapsedCount);
+    expect(at).toBeGreaterThanOrEqual(column * columnDuration);
+    expect(at).toBeLessThanOrEqual((column + 1) * columnDuration);
   });
 });
 
@@ -77,9 +77,9 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 
       const { sent, died } = messagesOf(columns, meters.samples);
       // Each chart column is a rate in messages/s. Summed over time, the rates must equal the simulation's totals.
-      const whole = Math.floor(now / columns.step);
-      const until = simulated(crowd(mode), whole * columns.step);
-      const seconds = columns.step / SECOND;
+      const whole = Math.floor(now / columns.columnDuration);
+      const until = simulated(crowd(mode), whole * columns.columnDuration);
+      const seconds = columns.columnDuration / SECOND;
       const total = (rates: readonly (number | null)[]): number =>
         Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
       const { messages } = until;
@@ -122,17 +122,17 @@ test('a chart shows a kind of fault as ongoing exactly while a fault of that kin
     const interventions = acts.toSorted((a, b) => a.at - b.at);
     const run: Run = { ...crowd('ap', interventions), scenario: 'mumbai' };
     const simulation = simulated(run, now);
-    const { cuts, faults } = takeSlice(simulation, run);
+    const { cutPositions, faults } = takeSlice(simulation, run);
     const bands = bandsOf(simulation.scenario, run, now);
     const broken = {
-      cut: Object.keys(cuts).length > 0,
+      cut: Object.keys(cutPositions).length > 0,
       down: simulation.replicas.some(({ up }) => !up),
       paused: Object.values(faults.hosts).some(({ paused }) => paused),
       skew: Object.values(faults.hosts).some(({ clockOffset }) => clockOffset !== 0),
       slow: Object.values(faults.fibres).some(({ loss, extra }) => loss > 0 || extra > 0),
     };
     for (const [kind, is] of Object.entries(broken)) {
-      expect([kind, bands.some((band) => band.kind === kind && band.open)]).toEqual([kind, is]);
+      expect([kind, bands.some((band) => band.kind === kind && band.isActive)]).toEqual([kind, is]);
     }
     for (const { from, to } of bands) expect(from).toBeLessThanOrEqual(to);
   });
@@ -156,9 +156,9 @@ test('in a chart, a crash ends the shading for a pause, and a clock reset ends t
   ];
   const run: Run = { ...crowd('ap', interventions), scenario };
   expect(bandsOf(scenario, run, 9 * SECOND)).toEqual([
-    { kind: 'down', from: 2 * SECOND, to: 4 * SECOND, open: false },
-    { kind: 'paused', from: 1 * SECOND, to: 2 * SECOND, open: false },
-    { kind: 'skew', from: 5 * SECOND, to: 6 * SECOND, open: false },
+    { kind: 'down', from: 2 * SECOND, to: 4 * SECOND, isActive: false },
+    { kind: 'paused', from: 1 * SECOND, to: 2 * SECOND, isActive: false },
+    { kind: 'skew', from: 5 * SECOND, to: 6 * SECOND, isActive: false },
   ]);
 });
 
@@ -184,7 +184,7 @@ test('a chart’s ticks and bars stay within the plot, and labels do not overlap
       );
       expect(plot.right).toBeLessThanOrEqual(width);
       expect(plot.xOfColumn(0)).toBeGreaterThanOrEqual(plot.left);
-      expect(plot.xOfColumn(columns.drawn - 1)).toBeLessThanOrEqual(plot.right);
+      expect(plot.xOfColumn(columns.drawnCount - 1)).toBeLessThanOrEqual(plot.right);
       for (const x of plot.x.ticks.map(plot.x.scale)) {
         expect(x).toBeGreaterThanOrEqual(plot.left);
         expect(x).toBeLessThanOrEqual(plot.right + 0.001);

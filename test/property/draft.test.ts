@@ -322,7 +322,7 @@ test('the places selectable in the scenario editor are real places, with unique 
 });
 
 test('renaming a site also renames the hosts, links and region named after it', () => {
-  const site = { what: 'site', id: 'delhi' } as const;
+  const site = { kind: 'site', id: 'delhi' } as const;
   // Rename once per keystroke, as the editor does while the user types.
   const draft = ['p', 'pu', 'pun', 'pune'].reduce(
     ({ now, id }, to) => ({ now: withName(now, { ...site, id }, to), id: to }),

@@ -37,7 +37,7 @@ const RECORD = recordIn(openText(FILE))!;
 const DRAFT = draftFromRun(RUN)!;
 
 test('a case study is unchanged after it is saved and reopened as a run file, an editor draft or a share link', () => {
-  expect(openText(FILE)).not.toHaveProperty('doubt');
+  expect(openText(FILE)).not.toHaveProperty('warning');
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
   expect(recordIn(openText(runFileText(RUN, 1)))).toEqual(RECORD);
   expect(recordIn(openText(draftText(DRAFT)))).toEqual(RECORD);
@@ -75,10 +75,10 @@ test('if a case study has no text in the requested language, its text in another
 });
 
 test.each([
-  { what: 'site', id: 'delhi' },
-  { what: 'client', id: 'kabir' },
-  { what: 'service', id: 'boards' },
-  { what: 'wallet', id: 'runs', service: 'boards' },
+  { kind: 'site', id: 'delhi' },
+  { kind: 'client', id: 'kabir' },
+  { kind: 'service', id: 'boards' },
+  { kind: 'wallet', id: 'runs', service: 'boards' },
 ] as const)('a case study’s scripted demos are updated when a $what is renamed', (thing) => {
   const draft = withName(DRAFT, thing, 'other');
   expect(reducedIn(draft)).toEqual([]);
@@ -126,7 +126,7 @@ test.each([
     const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
     const line = file.split('\n').indexOf(`${entry},`) + 1;
     expect(openText(file)).toMatchObject({
-      doubt: { parameters: { kind, name, line, others: 0 } },
+      warning: { parameters: { kind, name, line, others: 0 } },
     });
   },
 );
@@ -137,7 +137,7 @@ for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(8)))
     async (record) => {
       const text = { en: await loadText(record.scenario.name, 'en') };
       const opened = openText(systemText({ ...record, text }));
-      expect(opened.ok && opened.doubt?.parameters['name']).toBeUndefined();
+      expect(opened.ok && opened.warning?.parameters['name']).toBeUndefined();
     },
   );
 

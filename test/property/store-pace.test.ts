@@ -25,10 +25,10 @@ function play(
   for (let shown = 0; shown < screenMs; shown += 16) {
     const input: PaceInput = {
       playhead,
-      outlook: QUIET,
+      lookahead: QUIET,
       changedAt: null,
-      handFactor: 1 / 25,
-      busy: false,
+      userRequestSpeed: 1 / 25,
+      hasBackgroundTraffic: false,
       ...at(playhead),
     };
     pace = nextPace(pace, input, 16);
@@ -43,25 +43,25 @@ test('slow-motion playback of the Mumbai scenario runs at 1/25 speed', () => {
 
 test('while a user’s operation is in flight, playback drops to 1/25 speed at once, without easing in', () => {
   const { playhead, pace } = play(STANDING, 1000, () => ({
-    outlook: { ...QUIET, userOperationOpen: true, userMessageInFlight: true },
+    lookahead: { ...QUIET, userOperationOpen: true, userMessageInFlight: true },
   }));
   expect(playhead).toBeGreaterThan(38_000);
   expect(playhead).toBeLessThan(42_000);
-  expect(pace.speed.because).toBe('hand');
+  expect(pace.speed.reason).toBe('hand');
 });
 
 test('with background traffic, a user’s request triggers slow motion, unless the scenario’s requests take seconds', () => {
-  const waiting = { outlook: { ...QUIET, userOperationOpen: true }, busy: true };
+  const waiting = { lookahead: { ...QUIET, userOperationOpen: true }, hasBackgroundTraffic: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
-  expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);
+  expect(play(STANDING, 1000, () => ({ ...waiting, hasSlowRequests: true })).pace.factor).toBe(1);
 });
 
 test('the first simulated second after a network change plays at quarter speed', () => {
   const { playhead, pace } = play(STANDING, 3900, () => ({ changedAt: 0 }));
-  expect(pace.speed).toMatchObject({ factor: 1 / 4, because: 'aftermath' });
+  expect(pace.speed).toMatchObject({ factor: 1 / 4, reason: 'aftermath' });
   expect(playhead).toBeLessThan(1_000_000);
   const later = play(STANDING, 5000, () => ({ changedAt: 0 }));
-  expect(later.pace.speed).toMatchObject({ factor: 1, because: 'calm' });
+  expect(later.pace.speed).toMatchObject({ factor: 1, reason: 'calm' });
 });
 
 test('playback returns from slow motion to normal speed gradually, over 300 ms', () => {
@@ -78,7 +78,7 @@ test('playback takes at most about 2.5 s of real time to reach the next schedule
     (moment, userOperationOpen, changedAt) => {
       const { playhead } = play(STANDING, 2500 + 300 + 160, (now) => ({
         changedAt,
-        outlook: { ...QUIET, userOperationOpen, nextMoment: now < moment ? moment : null },
+        lookahead: { ...QUIET, userOperationOpen, nextMoment: now < moment ? moment : null },
       }));
       expect(playhead).toBeGreaterThanOrEqual(moment);
     },
@@ -88,7 +88,7 @@ test('playback takes at most about 2.5 s of real time to reach the next schedule
 test('playback slows down as it approaches the next event of a request that the user made', () => {
   const moment = 1_200_000;
   const { pace, playhead } = play(STANDING, 1600, (now) => ({
-    outlook: { ...QUIET, nextMoment: moment, nextUserMoment: now < moment ? moment : null },
+    lookahead: { ...QUIET, nextMoment: moment, nextUserMoment: now < moment ? moment : null },
   }));
   expect(playhead).toBeLessThan(moment + 20_000);
   expect(pace.factor).toBeLessThan(1 / 4);
@@ -96,13 +96,13 @@ test('playback slows down as it approaches the next event of a request that the 
 
 test('a playback speed that the user chose is never adjusted automatically', () => {
   const chosen: Pace = {
-    speed: { auto: false, factor: 10, because: 'chosen' },
+    speed: { auto: false, factor: 10, reason: 'chosen' },
     factor: 10,
-    wait: null,
+    fastForward: null,
   };
   const { pace } = play(chosen, 500, () => ({
     changedAt: 0,
-    outlook: { ...QUIET, userOperationOpen: true },
+    lookahead: { ...QUIET, userOperationOpen: true },
   }));
   expect(pace).toEqual(chosen);
 });
@@ -121,11 +121,13 @@ test('`lastChange` returns the time of the most recent link cut or heal, and ign
 
 test('playback fast-forwards through idle periods only when there is no background traffic', () => {
   const far = { ...QUIET, nextMoment: 20_000_000 };
-  expect(play(STANDING, 1000, () => ({ outlook: far })).pace.factor).toBeGreaterThan(4);
-  expect(play(STANDING, 1000, () => ({ outlook: far, busy: true })).pace.factor).toBe(1);
+  expect(play(STANDING, 1000, () => ({ lookahead: far })).pace.factor).toBeGreaterThan(4);
+  expect(
+    play(STANDING, 1000, () => ({ lookahead: far, hasBackgroundTraffic: true })).pace.factor,
+  ).toBe(1);
 });
 
 test('while a client waits on a slow request and nothing is about to happen, playback runs at double speed', () => {
-  const outlook = { ...QUIET, userOperationOpen: true };
-  expect(play(STANDING, 1000, () => ({ outlook, patient: true })).pace.factor).toBe(2);
+  const lookahead = { ...QUIET, userOperationOpen: true };
+  expect(play(STANDING, 1000, () => ({ lookahead, hasSlowRequests: true })).pace.factor).toBe(2);
 });

@@ -59,20 +59,22 @@ const VIEWPORTS = MAPS.flatMap((map) =>
 describe.each(VIEWPORTS)(
   'the layout of the $map map at $width x $height, with replicas showing the value $value',
   (viewport) => {
-    const { atlas, hosts, lamps, width, height, room, value } = viewport;
+    const { atlas, hosts, lamps: replicaCount, width, height, room, value } = viewport;
     const overlays = overlaysOn(width, height);
     const texts = hosts.map((host) => ({
       host,
       name: placeName(en, host),
       shortName: shortPlaceName(en, host),
       value,
-      lamps,
-      tag: en.map.leaderIn({ term: 10 }),
+      replicaCount,
+      leaderBadgeText: en.map.leaderIn({ term: 10 }),
     }));
     const layout = layOut(atlas, { width, height }, texts, undefined, room, overlays);
     const whole = { x: 0, y: 0, width, height };
-    const nodes = Object.values(layout.nodes).map((node) => squareAround(node, 0.5 * layout.unit));
-    const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
+    const nodes = Object.values(layout.nodes).map((node) =>
+      squareAround(node, 0.5 * layout.unitPx),
+    );
+    const pins = layout.clients.map(({ pin }) => squareAround(pin, 0.82 * layout.unitPx));
     const signs = layout.signs.map(({ rect }) => rect);
 
     test('the network spans more than half of the viewport’s shorter side', () => {
@@ -81,8 +83,8 @@ describe.each(VIEWPORTS)(
     });
 
     test('replica labels, leader badges and map controls do not cover any node, client or other label', () => {
-      for (const { host, rect, flag } of layout.signs) {
-        for (const part of [rect, flag]) {
+      for (const { host, rect, leaderBadge } of layout.signs) {
+        for (const part of [rect, leaderBadge]) {
           const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
             (other) => other !== rect && overlaps(other, part),
           );
@@ -96,10 +98,10 @@ describe.each(VIEWPORTS)(
     });
 
     test('every replica has room for a leader badge with text, or on a phone for a flag within its label', () => {
-      const bare = layout.signs.filter(({ flag, rect }) =>
-        overlaps(rect, flag)
-          ? layout.kind !== 'phone' || flag.width !== flag.height
-          : flag.width <= flag.height,
+      const bare = layout.signs.filter(({ leaderBadge, rect }) =>
+        overlaps(rect, leaderBadge)
+          ? layout.kind !== 'phone' || leaderBadge.width !== leaderBadge.height
+          : leaderBadge.width <= leaderBadge.height,
       );
       expect(bare.map(({ host }) => host)).toEqual([]);
     });
@@ -128,20 +130,22 @@ describe.each(VIEWPORTS)(
         (units) => {
           const { x, y } = layout.nodes['delhi']!;
           const loop = Array.from({ length: 33 }, (_, i) => ({
-            x: x + units * layout.unit * Math.cos((i * Math.PI) / 16),
-            y: y + units * layout.unit * Math.sin((i * Math.PI) / 16),
+            x: x + units * layout.unitPx * Math.cos((i * Math.PI) / 16),
+            y: y + units * layout.unitPx * Math.sin((i * Math.PI) / 16),
           }));
           for (const pointer of ['mouse', 'finger'] as const) {
             const marks = strokeCuts(loop, layout.cables, Object.values(layout.nodes), pointer);
-            const cut = sparingRacks(marks, layout.cables, layout.racks).map(({ fibre }) => fibre);
+            const cut = sparingRacks(marks, layout.cables, layout.offsetNodeIds).map(
+              ({ fibre }) => fibre,
+            );
             expect(cut.toSorted()).toEqual(INDIA_CUTS[0]!.fibres.toSorted());
           }
         },
       );
 
       test('dragging across the link between a city and one of its racks cuts it, provided the drag crosses no other link', () => {
-        const marks = [{ fibre: 'delhi-1-link', where: 500 }];
-        expect(sparingRacks(marks, layout.cables, layout.racks)).toEqual(marks);
+        const marks = [{ fibre: 'delhi-1-link', positionPerMille: 500 }];
+        expect(sparingRacks(marks, layout.cables, layout.offsetNodeIds)).toEqual(marks);
       });
     }
   },
@@ -154,7 +158,7 @@ test('six replica labels fit on a map only 214 px high without overlapping', () 
     name: host,
     shortName: 'Mumbai bank',
     value: '₹5,000',
-    lamps: host.startsWith('bank') ? 3 : 1,
+    replicaCount: host.startsWith('bank') ? 3 : 1,
   }));
   const plate = { x: 264, y: 164, width: 90, height: 44 };
   const { signs } = layOut(
@@ -174,14 +178,14 @@ test('six replica labels fit on a map only 214 px high without overlapping', () 
 });
 
 describe('message labels on the map', () => {
-  const dot = (id: number, name: string, weight: DotModel['weight']): DotModel => ({
+  const dot = (id: number, name: string, prominence: DotModel['prominence']): DotModel => ({
     id,
     name,
-    weight,
+    prominence,
     shape: 'copy',
-    at: { fibre: 'harbour', where: 500 },
-    heading: 1,
-    died: false,
+    at: { fibre: 'harbour', positionPerMille: 500 },
+    direction: 1,
+    isDropped: false,
     label: null,
   });
   const ids = (dots: readonly DotModel[]) => dots.map(({ id }) => id);

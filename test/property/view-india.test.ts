@@ -51,7 +51,7 @@ describe.each(VIEWPORTS)(
         name: names[i]!,
         shortName: names[i]!,
         value: '₹600',
-        lamps: 3,
+        replicaCount: 3,
       })),
     );
 
@@ -81,19 +81,19 @@ describe.each(VIEWPORTS)(
         const at = layout.nodes[host]!;
         expect(at.x > 0 && at.x < width && at.y > 0 && at.y < height).toBe(true);
       }
-      expect(layout.people.map(({ client }) => client)).toEqual([
+      expect(layout.clients.map(({ client }) => client)).toEqual([
         'meera',
         'kabir',
         'divya',
         'lata',
       ]);
-      for (const { pin, client } of layout.people) {
+      for (const { pin, client } of layout.clients) {
         expect(pin.x > 0 && pin.x < width && pin.y > 0 && pin.y < height).toBe(true);
         const places = Object.values(layout.nodes);
-        expect([client, Math.min(...places.map((at) => distance(at, pin))) > layout.unit]).toEqual([
+        expect([
           client,
-          true,
-        ]);
+          Math.min(...places.map((at) => distance(at, pin))) > layout.unitPx,
+        ]).toEqual([client, true]);
       }
     });
 
@@ -140,7 +140,9 @@ describe.each(VIEWPORTS)(
     });
 
     test('there is room for the name of Indore, which has a client but no replica', () => {
-      expect(withPlaceNames(layout, [{ node: 'indore', name: 'Indore' }]).names).toHaveLength(1);
+      expect(withPlaceNames(layout, [{ node: 'indore', name: 'Indore' }]).placeLabels).toHaveLength(
+        1,
+      );
     });
   },
 );

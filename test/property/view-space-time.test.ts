@@ -25,7 +25,7 @@ describe('the space-time diagram’s time axis', () => {
     expect(scale.x(61_300_000)).toBe(500);
     expect(scale.x(61_100_000)).toBe(300);
     expect(scale.x(1_100_000) - scale.x(1_000_000)).toBe(100);
-    expect(scale.folds).toEqual([{ x1: 250, x2: 300, lasts: 60_000_000 }]);
+    expect(scale.collapsedGaps).toEqual([{ x1: 250, x2: 300, duration: 60_000_000 }]);
   });
 
   test('later times are never drawn further left, and converting a position back to a time is accurate to one pixel', () => {
@@ -47,13 +47,13 @@ describe('the space-time diagram’s time axis', () => {
   test('the labels of long idle periods stay within the axis and do not overlap', () => {
     const fold = fc.record({ at: fc.integer({ min: 60, max: 540 }), lasts: fc.nat(9_000_000) });
     forAll(fc.array(fold), fc.integer({ min: 10, max: 150 }), (found, wide) => {
-      const folds = found
+      const collapsedGaps = found
         .toSorted((a, b) => a.at - b.at)
-        .map(({ at, lasts }) => ({ x1: at - 15, x2: at + 15, lasts }));
-      const labels = silencesOf({ folds, left: 100, right: 500 }, () => wide, 5);
-      expect(labels.length > 0).toBe(folds.some(({ lasts }) => lasts >= 1_000_000));
-      labels.forEach(({ x, lasts }, i) => {
-        expect(lasts).toBeGreaterThanOrEqual(1_000_000);
+        .map(({ at, lasts: duration }) => ({ x1: at - 15, x2: at + 15, duration }));
+      const labels = silencesOf({ collapsedGaps, left: 100, right: 500 }, () => wide, 5);
+      expect(labels.length > 0).toBe(collapsedGaps.some(({ duration }) => duration >= 1_000_000));
+      labels.forEach(({ x, duration }, i) => {
+        expect(duration).toBeGreaterThanOrEqual(1_000_000);
         expect(x).toBeGreaterThanOrEqual(i === 0 ? 100 : labels[i - 1]!.x + wide + 5);
         expect(x + wide).toBeLessThanOrEqual(500);
       });
@@ -76,7 +76,7 @@ describe('a message line in the space-time diagram', () => {
     dueAt: 200_000,
     endedAt: 200_000,
     fate: 'delivered',
-    refused: false,
+    isDroppedAtReceiver: false,
   };
   const slant = (change: Partial<MessagePath>, until = SPAN, cutY: number | null = null) =>
     slantOf({ ...path, ...change }, scale, [50, 150, cutY], until);
@@ -100,7 +100,7 @@ describe('a message line in the space-time diagram', () => {
     const died = { fate: 'died', endedAt: 110_000 } as const;
     expect(slant(died, SPAN, 90)).toMatchObject({ y2: 90, end: 'dies' });
     expect(slant(died)).toMatchObject({ y2: 70, end: 'dies' });
-    const refused = slant({ ...died, endedAt: 200_000, refused: true });
+    const refused = slant({ ...died, endedAt: 200_000, isDroppedAtReceiver: true });
     expect(refused.y2).toBeGreaterThan(130);
     expect(refused.y2).toBeLessThan(150);
   });
@@ -116,11 +116,11 @@ describe('a message line in the space-time diagram', () => {
 test('the rows of the space-time diagram stay in order, and spread out when more height is available', () => {
   const kinds = ['person', 'copy', 'copy', 'copy', 'person'] as const;
   const [low, high] = [layoutDiagramRows(kinds, 15, 0, 0), layoutDiagramRows(kinds, 15, 600, 1)];
-  for (const { rows, axis, height } of [low, high]) {
+  for (const { rows, axisY, height } of [low, high]) {
     const heights = rows.map(({ y }) => y);
     expect(heights.toSorted((a, b) => a - b)).toEqual(heights);
-    expect(axis).toBeGreaterThan(heights.at(-1)!);
-    expect(height).toBeGreaterThan(axis);
+    expect(axisY).toBeGreaterThan(heights.at(-1)!);
+    expect(height).toBeGreaterThan(axisY);
   }
   expect(high.height).toBeGreaterThan(low.height);
   expect(high.height).toBeLessThanOrEqual(600 + 1);

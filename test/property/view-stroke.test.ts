@@ -72,7 +72,12 @@ describe.each(SIZES)(
           const marks = strokeCuts(line, layout.cables, nodesOf(layout), pointer);
           expect(marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
           expect(
-            marks.every(({ where }) => Number.isInteger(where) && where > 0 && where < 1000),
+            marks.every(
+              ({ positionPerMille }) =>
+                Number.isInteger(positionPerMille) &&
+                positionPerMille > 0 &&
+                positionPerMille < 1000,
+            ),
           ).toBe(true);
         }
         const parts = connectedComponents(HOSTS, layout.cables, new Set(fibres));
@@ -104,8 +109,10 @@ test('positions along a network link’s curve on the map are evenly spaced by a
     // Adjacent positions are a thousandth of the link's length apart, within 10 % sampling error.
     expect(distance(here, next)).toBeGreaterThan(0.0009 * cable.length);
     expect(distance(here, next)).toBeLessThan(0.0011 * cable.length);
-    expect(nearestPlace(cable, here).where).toBeCloseTo(where, 3);
-    expect(nearestPlace(cable, next).where).toBeGreaterThan(nearestPlace(cable, here).where);
+    expect(nearestPlace(cable, here).positionPerMille).toBeCloseTo(where, 3);
+    expect(nearestPlace(cable, next).positionPerMille).toBeGreaterThan(
+      nearestPlace(cable, here).positionPerMille,
+    );
   });
   forAll(anyCable, fc.nat(1000), fc.nat(1000), ([, cable], one, other) => {
     const part = portion(cable, Math.min(one, other), Math.max(one, other));
@@ -131,7 +138,7 @@ test('a drag across the map cuts a network link only if it crosses the link an o
       const line = Array.from({ length: times + 1 }, (_, i) => side(i % 2 === 0 ? 1 : -1));
       const marks = strokeCuts(line, [cable], nodesOf(layout), 'mouse');
       expect(marks.map(({ fibre }) => fibre)).toEqual(times % 2 === 1 ? [cable.fibre] : []);
-      if (marks[0]) expect(Math.abs(marks[0].where - where)).toBeLessThanOrEqual(2);
+      if (marks[0]) expect(Math.abs(marks[0].positionPerMille - where)).toBeLessThanOrEqual(2);
     },
   );
 });
@@ -229,7 +236,7 @@ test('on the map, the largest side of a partition is shaded plain, and the other
   const layout = layoutFor([704, 660]);
   const patterns = (fibres: string[]): number[] =>
     defaultGroups(connectedComponents(HOSTS, layout.cables, new Set(fibres)), (host) => host).map(
-      ({ pattern }) => pattern,
+      ({ sideColour }) => sideColour,
     );
   expect(patterns(NAMED['island city'].fibres)).toEqual([1, 2]);
   expect(patterns(NAMED['navi mumbai'].fibres)).toEqual([2, 3]);

@@ -64,9 +64,9 @@ const layoutAt = (index: number): MapLayout => {
 };
 
 /** Maps a viewport point to the unzoomed map. Both are fractions of the viewport size. */
-const unzoomed = ({ k, x, y }: MapViewTransform, at: Point): Point => ({
-  x: (at.x - x) / k,
-  y: (at.y - y) / k,
+const unzoomed = ({ zoom, x, y }: MapViewTransform, at: Point): Point => ({
+  x: (at.x - x) / zoom,
+  y: (at.y - y) / zoom,
 });
 
 describe('the map’s zoom and pan transform', () => {
@@ -76,13 +76,13 @@ describe('the map’s zoom and pan transform', () => {
       let view = WHOLE;
       for (const [from, to, by] of acts) {
         view = moved(view, from, to, by);
-        expect(view.k).toBeGreaterThanOrEqual(1);
-        expect(view.k).toBeLessThanOrEqual(CLOSEST);
+        expect(view.zoom).toBeGreaterThanOrEqual(1);
+        expect(view.zoom).toBeLessThanOrEqual(CLOSEST);
         for (const offset of [view.x, view.y]) {
           expect(offset).toBeLessThanOrEqual(0);
-          expect(offset).toBeGreaterThanOrEqual(1 - view.k);
+          expect(offset).toBeGreaterThanOrEqual(1 - view.zoom);
         }
-        if (view.k === 1) expect(view).toBe(WHOLE);
+        if (view.zoom === 1) expect(view).toBe(WHOLE);
       }
     });
   });
@@ -100,7 +100,8 @@ describe('the map’s zoom and pan transform', () => {
       const next = moved(view, from, to, by);
       const place = unzoomed(view, from);
       const inFrame =
-        !isWholeMap(next) && [next.x, next.y].every((offset) => offset < 0 && offset > 1 - next.k);
+        !isWholeMap(next) &&
+        [next.x, next.y].every((offset) => offset < 0 && offset > 1 - next.zoom);
       if (inFrame) expect(distance(unzoomed(next, to), place)).toBeLessThan(1e-9);
     });
   });
@@ -109,7 +110,7 @@ describe('the map’s zoom and pan transform', () => {
     expect(zoomedView(WHOLE, { x: 0.3, y: 0.9 }, 0.5)).toBe(WHOLE);
     expect(panned(WHOLE, 0.4, -0.4)).toBe(WHOLE);
     const closest = zoomedView(WHOLE, { x: 0.2, y: 0.7 }, 100);
-    expect(closest.k).toBe(CLOSEST);
+    expect(closest.zoom).toBe(CLOSEST);
     expect(zoomedView(closest, { x: 0.5, y: 0.5 }, 2)).toBe(closest);
     expect(zoomedView(closest, { x: 0.5, y: 0.5 }, 0.01)).toBe(WHOLE);
   });
@@ -137,15 +138,15 @@ describe('the map layout after zooming', () => {
         expect(after.valueSize).toBe(before.valueSize);
         expect(after.rect.x - is.x).toBeCloseTo(before.rect.x - was.x, 6);
         expect(after.rect.y - is.y).toBeCloseTo(before.rect.y - was.y, 6);
-        expect(after.flag.x - is.x).toBeCloseTo(before.flag.x - was.x, 6);
-        expect(after.stem[0]).toEqual(is);
+        expect(after.leaderBadge.x - is.x).toBeCloseTo(before.leaderBadge.x - was.x, 6);
+        expect(after.connectorLine[0]).toEqual(is);
       }
-      whole.people.forEach(({ foot, pin }, i) => {
-        const is = closer.people[i];
+      whole.clients.forEach(({ anchor, pin }, i) => {
+        const is = closer.clients[i];
         if (!is) throw new Error('a client is missing after zooming');
-        expect(is.foot).toEqual(seenAt(view, whole, foot));
-        expect(is.pin.x - is.foot.x).toBeCloseTo(pin.x - foot.x, 6);
-        expect(is.pin.y - is.foot.y).toBeCloseTo(pin.y - foot.y, 6);
+        expect(is.anchor).toEqual(seenAt(view, whole, anchor));
+        expect(is.pin.x - is.anchor.x).toBeCloseTo(pin.x - anchor.x, 6);
+        expect(is.pin.y - is.anchor.y).toBeCloseTo(pin.y - anchor.y, 6);
       });
       whole.cables.forEach((cable, i) => {
         const is = closer.cables[i];
@@ -155,7 +156,7 @@ describe('the map layout after zooming', () => {
           expect(distance(pointOnCable(is, where), at)).toBeLessThan(1e-6);
         }
       });
-      expect([closer.unit, closer.cableWidth]).toEqual([whole.unit, whole.cableWidth]);
+      expect([closer.unitPx, closer.cableWidth]).toEqual([whole.unitPx, whole.cableWidth]);
     });
   });
 
@@ -240,7 +241,7 @@ describe('the map’s shading of each side of a partition', () => {
       const cut = new Set(fibres);
       const groups = connectedComponents(HOSTS, LAYOUTS[0]?.cables ?? [], cut).map((hosts, i) => ({
         hosts,
-        pattern: ([1, 2, 3] as const)[i] ?? 3,
+        sideColour: ([1, 2, 3] as const)[i] ?? 3,
       }));
       for (const whole of LAYOUTS) {
         for (const k of [1.3, 2.5, CLOSEST]) {
@@ -260,11 +261,11 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
   const plated = LAYOUTS.map((whole) => {
     const chips = connectedComponents(HOSTS, whole.cables, cut).map((hosts, i) => ({
       group: String(i),
-      pattern: 1 as const,
+      sideColour: 1 as const,
       name: 'South',
-      copies: `${hosts.length} of 5 copies`,
-      short: '2/5',
-      room: { full: 'answers alone', brief: 'answers' },
+      replicaCountText: `${hosts.length} of 5 copies`,
+      shortCountText: '2/5',
+      widestStatement: { full: 'answers alone', brief: 'answers' },
       statement: { full: 'cannot decide', brief: 'refuses' },
       hosts,
     }));
@@ -273,8 +274,8 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
     return {
       whole,
       plates: {
-        chips: sides,
-        counter: placeCounter(
+        sideLabels: sides,
+        quorumCounter: placeCounter(
           whole,
           counter,
           sides.map(({ rect }) => rect),
@@ -294,8 +295,8 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
       const { whole, plates } = platesAt(index);
       const closer = zoomedLayout(whole, view);
       const carried = carriedPlates(plates, 'nariman-point', whole, closer);
-      carried.chips.forEach(({ rect, chip }, i) => {
-        const was = plates.chips[i]?.rect;
+      carried.sideLabels.forEach(({ rect, chip }, i) => {
+        const was = plates.sideLabels[i]?.rect;
         expect([rect.width, rect.height]).toEqual([was?.width, was?.height]);
         const own = [whole, closer].map(({ nodes, cables }) => [
           ...chip.hosts.flatMap((host) => nodes[host] ?? []),
@@ -323,7 +324,7 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
       const carried = carriedPlates(plates, 'nariman-point', whole, layout);
       const settled = settledPlates(layout, carried, 'nariman-point', [button]);
       const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
-      const rects = settled.chips.map(({ rect }) => rect);
+      const rects = settled.sideLabels.map(({ rect }) => rect);
       for (const rect of rects) {
         expect(contains(frame, rect)).toBe(true);
         for (const other of [...obstaclesOf(layout), button]) {
@@ -334,7 +335,7 @@ describe('the labels of a partition’s sides on the zoomable map', () => {
           expect(points.some((p) => holds(rect, p))).toBe(false);
         }
       }
-      for (const { chip } of settled.chips) {
+      for (const { chip } of settled.sideLabels) {
         const seen = layout.cables
           .filter(({ a, b }) => chip.hosts.includes(a) && chip.hosts.includes(b))
           .flatMap(({ points }) => points)

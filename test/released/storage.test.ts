@@ -32,7 +32,7 @@ test('released preferences and the last run come back, with the traffic and the 
     interventions: [{ kind: 'cut' }, { kind: 'invoke', client: 'ravi' }],
   });
   expect(decodeLink(stored('cap-local').fragment)).toMatchObject({
-    value: { prefixHash: state.slice.prefixHash },
+    value: { prefixHash: state.summary.prefixHash },
   });
 });
 

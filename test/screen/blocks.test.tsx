@@ -50,11 +50,10 @@ it('after a partition heals, the blockchain view shows the losing fork as discar
   const [before, after] = [lanesAt(70, [], payments), lanesAt(73, [], payments)];
   expect(after.lanes.map(({ isDiscarded }) => isDiscarded)).toEqual([true, false]);
   expect(after.lanes[0]!.blocks).toEqual(before.lanes[0]!.blocks);
-  expect(after.lanes.map(({ blocks }) => blocks.flatMap(({ phones }) => phones))).toEqual([
-    ['kabir'],
-    ['divya'],
-  ]);
-  expect(after.slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null)).toEqual([true, false]);
+  expect(after.lanes.map(({ blocks }) => blocks.flatMap(({ userClients }) => userClients))).toEqual(
+    [['kabir'], ['divya']],
+  );
+  expect(after.slice.phones.map(({ staleFor }) => staleFor !== null)).toEqual([true, false]);
   expect(lanesAt(140).lanes.flatMap(({ blocks }) => blocks)).not.toContainEqual(
     after.lanes[0]!.blocks[0],
   );
@@ -95,10 +94,10 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   const { actions } = house;
   const playTo = (seconds: number): void => {
     act(() => actions.play(true));
-    house.until(({ slice }) => slice.time >= seconds * SECOND);
+    house.until(({ summary }) => summary.time >= seconds * SECOND);
     act(() => actions.play(false));
   };
-  actions.openStage('ledgers');
+  actions.openScenario('ledgers');
   house.untilScenario('ledgers');
   actions.setSpeed(20);
   playTo(40);
@@ -108,14 +107,14 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   expect(screen.getByText('6+ confirmations')).toBeInTheDocument();
   await screen.findByText('Same run under Raft', { selector: 'p' });
   act(() => actions.inspect('delhi-2'));
-  house.until(({ inside }) => inside !== null);
+  house.until(({ inspection }) => inspection !== null);
   await screen.findByRole('table', { name: 'Newest blocks' });
 
-  act(() => actions.tune([VOTES]));
+  act(() => actions.changeSettings([VOTES]));
   house.until(
-    ({ slice, inside }) =>
-      slice.blockTree?.replicas[0]?.tally !== undefined &&
-      inside?.replicas[0]?.inside?.protocol === 'tendermint',
+    ({ summary, inspection }) =>
+      summary.blockTree?.replicas[0]?.tally !== undefined &&
+      inspection?.replicas[0]?.inspection?.protocol === 'tendermint',
   );
   await screen.findByRole('img', {
     name: 'Blocks. Delhi: 3 of 5 votes. Mumbai, Bengaluru: 4 of 5 votes',
@@ -128,11 +127,11 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   const votes = await screen.findByRole('table', { name: 'Votes of this round' });
   expect(votes.textContent.match(/nil/g)).toHaveLength(3);
 
-  act(() => actions.tune([{ ...VOTES, value: 'bank' }]));
+  act(() => actions.changeSettings([{ ...VOTES, value: 'bank' }]));
   house.until(({ mode, otherMode }) => mode === 'cp' && (otherMode?.mode ?? 'cp') !== 'cp');
   await screen.findByText('Same run under Longest chain', { selector: 'p' });
 
-  act(() => actions.tune([{ ...VOTES, value: 'chain' }]));
+  act(() => actions.changeSettings([{ ...VOTES, value: 'chain' }]));
   playTo(73);
   await screen.findByRole('img', {
     name: /^Blocks\. \d+ blocks discarded: 50 payments undone\. All replicas: height \d+$/,
@@ -143,11 +142,13 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   const house = await renderApp({ free: true, map: <LiveMap /> });
   const { actions } = house.theatre.app;
   const isAt = (seconds: number): void =>
-    house.until(({ slice, replaying }) => slice.time >= seconds * SECOND && replaying === null);
+    house.until(
+      ({ summary, seekStatus }) => summary.time >= seconds * SECOND && seekStatus === null,
+    );
   const board = () => screen.getByRole('region', { name: 'Live metrics' });
   const kabir = () => document.querySelector('.phone-row[data-client=kabir]');
-  actions.openStage('ledgers');
-  house.until(({ scenario, replaying }) => scenario.name === 'ledgers' && replaying === null);
+  actions.openScenario('ledgers');
+  house.until(({ scenario, seekStatus }) => scenario.name === 'ledgers' && seekStatus === null);
   house.settle();
   expect(board()).not.toHaveTextContent('Switch traffic on');
   expect(kabir()).toHaveTextContent('Pay ₹400');
@@ -170,8 +171,8 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   expect(kabir()).toHaveTextContent('Undone');
   expect(board()).toHaveTextContent(/[1-9]\d* lost writes/);
 
-  act(() => actions.tune([VOTES]));
-  house.until(({ slice, replaying }) => slice.violations.length === 0 && replaying === null);
+  act(() => actions.changeSettings([VOTES]));
+  house.until(({ summary, seekStatus }) => summary.violations.length === 0 && seekStatus === null);
   house.settle();
   expect(kabir()).not.toHaveTextContent('Undone');
   expect(board()).not.toHaveTextContent(/[1-9]\d* (anomal|lost write)/);

@@ -14,14 +14,14 @@ test('“Both pay at once” pays from the phones whose cards are on screen', ()
     ...initial,
     run,
     scenario: simulation.scenario,
-    slice: takeSlice(simulation, run),
+    summary: takeSlice(simulation, run),
   };
-  const cards = state.slice.phones
+  const shownClients = state.summary.phones
     .map(({ client }) => client)
     .toReversed()
     .slice(0, 2);
   const payTogether = vi.fn();
   const app = { store: { getState: () => state }, actions: { payTogether } };
-  pressBoth(app, { ...createScreen().getState(), cards });
-  expect(payTogether.mock.lastCall).toMatchObject([cards.map((client) => ({ client }))]);
+  pressBoth(app, { ...createScreen().getState(), shownClients });
+  expect(payTogether.mock.lastCall).toMatchObject([shownClients.map((client) => ({ client }))]);
 });

@@ -66,7 +66,7 @@ it('in the wallet case study, clicking the overdrawn amount opens a list of the 
   expect(get.group('Related readings')).toHaveTextContent(
     'Rupees approved ₹350Rupees that accounts covered ₹300',
   );
-  const [first] = house.state().slice.operations;
+  const [first] = house.state().summary.operations;
   await user.click(screen.getAllByTitle('Go to this moment')[0]!);
   await house.eventually(() => expect(house.state().playhead).toBe(first!.invokedAt));
 });

@@ -38,10 +38,10 @@ const cut = (fibres: readonly string[]): Intervention => ({
 
 function waitForPlayhead(house: RenderedApp): void {
   house.until(
-    ({ replaying, rewinding, slice, playhead, otherMode }) =>
-      replaying === null &&
+    ({ seekStatus, rewinding, summary, playhead, otherMode }) =>
+      seekStatus === null &&
       !rewinding &&
-      slice.time === playhead &&
+      summary.time === playhead &&
       otherMode?.metrics.time === playhead,
   );
   house.settle();
@@ -230,7 +230,9 @@ test('when a later fault stops the answers, the chart’s end says so beside a h
 test('when Raft serves reads locally, the dashboard says “Local reads may be stale”', async () => {
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
-  expect(new Alternatives({ run, parked: [], shown: null, switchedTo: null }).at(0)).toBeNull();
+  expect(
+    new Alternatives({ run, savedTunableSettings: [], focus: null, switchedTo: null }).atRank(0),
+  ).toBeNull();
   act(() => house.theatre.app.actions.showRun(run, ms(2000)));
   house.until(({ scenario }) => scenario.name === 'whatsapp');
   expect(await screen.findByText('Only Mumbai’s posts', {}, { timeout: 20_000 })).toBeVisible();
@@ -241,8 +243,8 @@ test('while a newly opened run is still being simulated, the dashboard already s
   const house = await renderFreePlay({ lookMs: 2, mailsPerFrame: 4 });
   const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
   act(() => house.actions.showRun(run, ms(30_000)));
-  house.until(({ replayed }) => (replayed?.metrics.time ?? 0) > ms(3000));
-  const { scenario, replayed } = house.state();
+  house.until(({ replayProgress }) => (replayProgress?.metrics.time ?? 0) > ms(3000));
+  const { scenario, replayProgress: replayed } = house.state();
   expect([scenario.name, replayed?.scenario.name]).toEqual(['mumbai', 'india']);
   expect(document.querySelector('.live-lanes')).toHaveTextContent(/Bengaluru.*Delhi/);
 });
@@ -255,7 +257,7 @@ test('after a switch to CP, the caption stops explaining earlier AP violations',
   act(() =>
     house.actions.showRun(runOf({ mode: 'ap', settings: TRAFFIC, interventions }), ms(8000)),
   );
-  house.until(({ slice }) => slice.switched === 'cp' && slice.violations.length > 0);
+  house.until(({ summary }) => summary.switchedMode === 'cp' && summary.violations.length > 0);
   expect(document.querySelector('.caption')).toHaveTextContent(/Drag across cables to partition/);
 });
 
@@ -319,7 +321,7 @@ test('after the repair, “See why” begins with the user’s own lost payment'
     settings: [{ path: 'traffic', value: 'light' }],
     interventions,
   });
-  expect(house.state().slice.outcomes.example).toMatchObject({
+  expect(house.state().summary.outcomes.example).toMatchObject({
     outcome: 'lostWrite',
     record: { byHand: true },
   });
@@ -331,7 +333,7 @@ test('after the repair, “See why” begins with the user’s own lost payment'
 test('“See why” explains the violation that the user caused, even if background traffic caused an earlier one', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
-  expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
+  expect(house.state().summary.violations[0]!.time).toBeLessThan(ms(4000));
   click('See why');
   const why = await findInspect();
   expect(why.querySelector('.panel-lead')).toHaveTextContent('₹700 was paid from ₹600.');
@@ -369,7 +371,7 @@ test('in CP mode, unticking “Same run under AP” hides the dashboard’s comp
   click('The charts as a table');
   const panel = await findInspect();
   const third = (): string[] => [...get.row(/^3\ss/, panel).children].map(plain);
-  const { series, outcomes } = house.state().slice;
+  const { series, outcomes } = house.state().summary;
   const [south, north] = outcomes.sides.map(
     ({ id }) => series.find(({ at }) => at === ms(3000))!.sides[id],
   );
@@ -405,10 +407,10 @@ test('the dashboard does not compare a run with another mode if the run switches
   const otherModeUnder = (value: string) =>
     new Alternatives({
       run: runOf({ scenario: 'monsoon-2023', settings: [{ path: 'strategy', value }] }),
-      parked: [],
-      shown: null,
+      savedTunableSettings: [],
+      focus: null,
       switchedTo: null,
-    }).at(0)?.mode;
+    }).atRank(0)?.mode;
   expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
 });
 
@@ -425,9 +427,9 @@ test('the lagging-replicas chart counts only the replicas of the service being v
 test('one press on “Both pay at once” makes overlapping quorums lose an update', async () => {
   const house = await renderFreePlay();
   fireEvent.click(get.radio(/^Tunable/));
-  house.settleAfter(({ mode, replaying }) => mode === 'tunable' && replaying === null);
+  house.settleAfter(({ mode, seekStatus }) => mode === 'tunable' && seekStatus === null);
   click('Both pay at once');
-  house.settleAfter(({ slice }) => slice.outcomes.lostWrite > 0);
+  house.settleAfter(({ summary }) => summary.outcomes.lostWrite > 0);
   expect(get.button('1 lost write')).toBeVisible();
   expect(row('Consistency').querySelector('.live-main')).toHaveAttribute('data-grade', 'bad');
 });
@@ -442,14 +444,14 @@ test('where traffic shares the wallet, a phone shows a balance only once it has 
 test('overdue requests and the first try stand beside availability, which is then not green', async () => {
   const house = await pausedAt(3000, { mode: 'ap' });
   expect(get.button(/^100\s%/)).toHaveAttribute('data-grade', 'good');
-  const { slice } = house.state();
+  const { summary } = house.state();
   const outcomes = {
-    ...slice.outcomes,
+    ...summary.outcomes,
     waiting: 9,
     overdue: 7,
     firstTry: { answered: 20, closed: 40 },
   };
-  act(() => house.theatre.app.store.setState({ slice: { ...slice, outcomes } }));
+  act(() => house.theatre.app.store.setState({ summary: { ...summary, outcomes } }));
   expect(figures('Availability').slice(1)).toEqual([
     '7 waiting past the deadline',
     '50 % at the first try',

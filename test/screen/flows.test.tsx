@@ -39,13 +39,13 @@ const calls = (): string[] =>
 const caption = (): string =>
   document.querySelector('p.caption')?.textContent.replaceAll('\u00a0', ' ') ?? '';
 const tag = (name: string | RegExp) => screen.findByRole('img', { name });
-const trailOf = ({ slice }: ReturnType<RenderedApp['state']>, client = 'meera') =>
-  slice.flows?.trails[client];
+const trailOf = ({ summary }: ReturnType<RenderedApp['state']>, client = 'meera') =>
+  summary.flows?.trails[client];
 
 it('a payment made during a partition shows as Pending and ends as paid', async () => {
   const house = await openUpi();
   press('1');
-  house.until(({ slice }) => slice.groups.length > 1);
+  house.until(({ summary }) => summary.groups.length > 1);
   expect(caption()).toBe('Network partition: Bengaluru bank is cut off. The others go on.');
   await tag('Bengaluru bank: cut off');
   expect(screen.getAllByRole('img', { name: /: cut off$/ })).toHaveLength(1);
@@ -65,7 +65,7 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   get.button(/^Switch, Chennai.*1, unfinished/);
   house.until((state) => trailOf(state)!.calls[1]!.attempts === 3);
   press('0');
-  house.until(({ slice }) => slice.groups.length === 1);
+  house.until(({ summary }) => summary.groups.length === 1);
   expect(caption()).toBe('All is repaired. The next retry will get through.');
   house.until((state) => trailOf(state)?.stage === 'paid');
   expect(calls()[1]).toBe('credit ₹300 Bengaluru bank done · 4 attempts');
@@ -78,11 +78,11 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
 it('the payment view shows that money was created if the payer is refunded although the payee was credited', async () => {
   const user = userEvent.setup();
   const house = await openUpi();
-  house.actions.tune([{ path: 'strategy', value: 'hasty' }]);
+  house.actions.changeSettings([{ path: 'strategy', value: 'hasty' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
-  house.until(({ replaying }) => replaying === null);
+  house.until(({ seekStatus }) => seekStatus === null);
   press('2');
-  house.until(({ slice }) => slice.faults.blocked.length > 0);
+  house.until(({ summary }) => summary.faults.blocked.length > 0);
   expect(caption()).toBe('One-way partition: Bengaluru bank gets calls, but its replies are lost.');
   await user.click(get.button('Meera: Pay Divya ₹300'));
   house.until((state) => trailOf(state)?.operation.outcome === 'declined');
@@ -119,16 +119,16 @@ it('a client’s Pay button sends the chosen amount to the chosen payee', async 
 it('an open circuit breaker is marked on the map and reported to the payer', async () => {
   const house = await openUpi();
   const path = 'services.switch.raft.breaker';
-  house.actions.tune([
+  house.actions.changeSettings([
     { path: `${path}.after`, value: 1 },
     { path: `${path}.pause`, value: 30 * SECOND },
   ]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(2));
   const becomes = (state: string) =>
-    house.until(({ slice }) => slice.flows?.links.at(-1)?.breaker === state);
+    house.until(({ summary }) => summary.flows?.links.at(-1)?.breaker === state);
   becomes('closed');
   press('1');
-  house.until(({ slice }) => slice.groups.length > 1);
+  house.until(({ summary }) => summary.groups.length > 1);
   press('q');
   becomes('open');
   await tag('Bengaluru bank: circuit breaker open');
@@ -186,7 +186,7 @@ it('the payment view can show a multi-step transaction whose stages and services
     strategies: {},
   } as Scenario);
   house.actions.cut(mumbai.fibres.map(({ id }) => id));
-  house.until(({ slice }) => slice.groups.length > 1);
+  house.until(({ summary }) => summary.groups.length > 1);
   house.actions.pay('asha', 200);
   house.until((state) => (trailOf(state, 'asha')?.calls[0]?.attempts ?? 0) > 1);
   await waitFor(() => {
@@ -204,27 +204,27 @@ it('the payment view can show a multi-step transaction whose stages and services
 it('for a CRDT wallet, the UI shows how much each city’s payments have changed the balance', async () => {
   const house = await open('paytm');
   press('1');
-  house.until(({ slice }) => slice.groups.length > 1);
+  house.until(({ summary }) => summary.groups.length > 1);
   house.actions.pay('divya', 200);
   house.actions.pay('kabir', 150);
-  house.until(({ slice }) => Object.keys(slice.lacking ?? {}).length === 5);
-  expect(house.state().slice).toMatchObject({
+  house.until(({ summary }) => Object.keys(summary.missingAmountByHost ?? {}).length === 5);
+  expect(house.state().summary).toMatchObject({
     contributions: { bengaluru: -200, delhi: -150 },
-    lacking: { mumbai: 200, delhi: 200, bengaluru: 150, chennai: 150, hyderabad: 150 },
+    missingAmountByHost: { mumbai: 200, delhi: 200, bengaluru: 150, chennai: 150, hyderabad: 150 },
   });
   await tag('Delhi: −₹150 here');
   await screen.findByText(/^₹300 − ₹(200 − ₹150|150 − ₹200) = -₹50$/);
   press('0');
-  house.until(({ slice }) => slice.belowZero?.['mumbai']?.includes('wallet') === true);
+  house.until(({ summary }) => summary.belowZero?.['mumbai']?.includes('wallet') === true);
   await tag(/^Mumbai: .*below zero$/);
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
 it('the saga view shows a lost refund in the same column as the charge that it should have undone', async () => {
   const house = await open('microservices');
-  house.actions.tune([{ path: 'strategy', value: 'refund-once' }]);
+  house.actions.changeSettings([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
-  house.until(({ replaying }) => replaying === null);
+  house.until(({ seekStatus }) => seekStatus === null);
   await waitFor(() => expect(calls()[3]).toBe('reward Points not yet'));
   house.actions.pay('kabir', 200);
   house.until((state) => trailOf(state, 'kabir')?.stage === 'cooking');

@@ -7,8 +7,8 @@ import { change, find, get } from '../shell/user.ts';
 
 async function openSystem(name: string): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
-  act(() => house.actions.openStage(name));
-  house.until(({ slice, scenario }) => scenario.name === name && slice.traceHash !== '');
+  act(() => house.actions.openScenario(name));
+  house.until(({ summary, scenario }) => scenario.name === name && summary.traceHash !== '');
   return house;
 }
 
@@ -17,10 +17,14 @@ test('the trains case study’s buttons say “Look up” and “Announce” ins
   const announce = await find.button(/^Announcer: Announce 11/);
   expect(get.button('Kabir: Look up')).toBeVisible();
   expect(screen.queryByRole('button', { name: /^Kabir: Announce/ })).toBeNull();
-  house.until(({ slice }) => slice.leader !== null && slice.time > 1_000_000);
+  house.until(({ summary }) => summary.leader !== null && summary.time > 1_000_000);
   fireEvent.click(announce);
-  house.until(({ slice }) => slice.phones.some(({ last }) => last?.outcome === 'ok'));
-  const said = house.state().slice.phones.find(({ last }) => last?.outcome === 'ok');
+  house.until(({ summary }) =>
+    summary.phones.some(({ lastOperation }) => lastOperation?.outcome === 'ok'),
+  );
+  const said = house
+    .state()
+    .summary.phones.find(({ lastOperation }) => lastOperation?.outcome === 'ok');
   expect(said).toMatchObject({ client: 'announcer', key: 'expected', balance: 11 });
   expect(document.body.textContent).not.toMatch(/₹|balance/);
 });
@@ -30,7 +34,7 @@ test('in a scenario with several services, selecting one shows its clients witho
   const seats = await screen.findByRole<HTMLOptionElement>('option', { name: 'Seats' });
   const { run } = house.state();
   change(seats.closest('select')!, seats.value);
-  house.until(({ slice }) => slice.phones.some(({ client }) => client === 'priya'));
+  house.until(({ summary }) => summary.phones.some(({ client }) => client === 'priya'));
   await waitFor(() => expect(screen.getAllByText('90 seats').length).toBeGreaterThan(0));
   expect(house.state().run).toBe(run);
   act(() => house.actions.setMode('cp'));
@@ -41,27 +45,32 @@ test('in a scenario with several services, selecting one shows its clients witho
 
 test('the mode selector and quorum settings apply to the service being viewed', async () => {
   const house = await openSystem('merging');
-  act(() => house.actions.lookAt({ service: 'shared', key: 'list' }));
-  house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
+  act(() => house.actions.setFocus({ service: 'shared', key: 'list' }));
+  house.until(({ summary }) => summary.phones.some(({ client }) => client === 'meera'));
   expect(await screen.findByText('Mode for list and page')).toBeInTheDocument();
   const modes = (): unknown[] =>
     ['likes', 'shared'].map((id) => house.state().scenario.services[id]?.mode);
   act(() => house.actions.setMode('cp'));
   await house.eventually(() => expect(modes()).toEqual(['ap', 'cp']));
-  const { run, parked, scenario } = house.state();
-  expect(tunableOf(run, parked, scenario.shown)).toMatchObject({ service: 'shared', mode: 'cp' });
-  act(() => house.actions.tune([{ path: 'services.shared.read', value: 'ALL' }], 'tunable'));
+  const { run, savedTunableSettings, scenario } = house.state();
+  expect(tunableOf(run, savedTunableSettings, scenario.shown)).toMatchObject({
+    service: 'shared',
+    mode: 'cp',
+  });
+  act(() =>
+    house.actions.changeSettings([{ path: 'services.shared.read', value: 'ALL' }], 'tunable'),
+  );
   await house.eventually(() => expect(modes()).toEqual(['ap', 'tunable']));
 });
 
 test('CRDT data is judged by convergence instead of linearizability', async () => {
   const house = await openSystem('merging');
   await find.button('Sunita: Like');
-  house.until(({ slice }) => slice.operations.length > 20);
+  house.until(({ summary }) => summary.operations.length > 20);
   expect(screen.getByLabelText('Consistency')).toHaveTextContent(/Converged|\d replicas? behind/);
   expect(screen.getByLabelText('Consistency')).not.toHaveTextContent(/linearizable|violation/i);
-  act(() => house.actions.lookAt({ service: 'shared', key: 'list' }));
-  house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
+  act(() => house.actions.setFocus({ service: 'shared', key: 'list' }));
+  house.until(({ summary }) => summary.phones.some(({ client }) => client === 'meera'));
   expect(await find.button('Meera: Look up')).toBeVisible();
   expect(screen.queryByRole('button', { name: /^Meera: Like/ })).toBeNull();
 });

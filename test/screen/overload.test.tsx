@@ -17,7 +17,7 @@ async function open(system: string, seconds: number) {
   const house = await renderStage(system);
   const { actions } = house;
   actions.play(false);
-  actions.look(seconds * SECOND);
+  actions.seekAndPause(seconds * SECOND);
   return { house, eventually: house.eventually };
 }
 
@@ -67,7 +67,7 @@ it('the train booking case study lets the user pick three of its four overload s
     const { app } = house.theatre;
     house.settle();
     house.until(() =>
-      [app, ...app.comparedApps()].every(({ store }) => !store.getState().replaying),
+      [app, ...app.comparedApps()].every(({ store }) => !store.getState().seekStatus),
     );
     return eventually(() =>
       shown.forEach((name) => expect(board(name), name).toMatch(SCORES[name]!)),

@@ -14,12 +14,12 @@ describe('the app outside the guided intro', () => {
   it('single-key shortcuts can partition the network and make payments', async () => {
     const house = await renderFreePlay();
     press('1');
-    house.until(({ slice }) => slice.groups.length === 2);
+    house.until(({ summary }) => summary.groups.length === 2);
     expect(
       screen.getByText(/South Mumbai cut off\. Nariman Point and Worli, 2 of 5/),
     ).toBeVisible();
     // Waits until the minority side detects the partition and so refuses requests at once.
-    house.until(({ slice }) => slice.time > (slice.cutSince ?? 0) + 1_500_000);
+    house.until(({ summary }) => summary.time > (summary.cutSince ?? 0) + 1_500_000);
     press('q');
     house.untilAnswered(1);
     press('w');
@@ -40,7 +40,7 @@ describe('the app outside the guided intro', () => {
     const board = get.region('Live metrics');
     expect(board).toHaveTextContent('Switch traffic on');
     press('1');
-    house.until(({ slice }) => slice.time > (slice.cutSince ?? Infinity) + 1_500_000);
+    house.until(({ summary }) => summary.time > (summary.cutSince ?? Infinity) + 1_500_000);
     press('q');
     house.untilAnswered(1);
     house.settle();
@@ -53,29 +53,29 @@ describe('the app outside the guided intro', () => {
     expect(get.region('Live metrics')).toHaveTextContent('Switch traffic on');
     act(() => house.actions.play(false));
     act(() => house.actions.setTraffic('light'));
-    act(() => house.actions.look(0));
-    house.until(({ scenario, slice }) => scenario.crowd?.size === 15 && slice.time === 0);
+    act(() => house.actions.seekAndPause(0));
+    house.until(({ scenario, summary }) => scenario.crowd?.size === 15 && summary.time === 0);
     expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
     // This scenario has no background clients, but its own clients send requests.
-    act(() => house.actions.openStage('mumbai-island-cut'));
+    act(() => house.actions.openScenario('mumbai-island-cut'));
     house.untilScenario('mumbai-island-cut');
     act(() => house.actions.play(false));
-    act(() => house.actions.look(0));
-    house.until(({ slice }) => slice.time === 0);
+    act(() => house.actions.seekAndPause(0));
+    house.until(({ summary }) => summary.time === 0);
     expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
   });
 
   it('switching to AP replays the user’s partition and payments, and explains the resulting double spend', async () => {
     const house = await renderFreePlay();
     press('1');
-    house.until(({ slice }) => slice.groups.length === 2);
+    house.until(({ summary }) => summary.groups.length === 2);
     press('q');
     house.untilAnswered(1);
     press('w');
     house.untilAnswered(2);
     house.settle();
     fireEvent.click(get.radio(/^AP/));
-    house.settleAfter(({ slice, rewinding }) => !rewinding && slice.violations.length > 0);
+    house.settleAfter(({ summary, rewinding }) => !rewinding && summary.violations.length > 0);
     expect(get.region('Live metrics')).toHaveTextContent('₹700 was paid from ₹600.');
     expect(get.radio(/^AP/)).toBeChecked();
     click('1 anomaly');
@@ -104,7 +104,9 @@ describe('the app outside the guided intro', () => {
     const board = get.region('Live metrics');
     const textBefore = board.textContent;
     fireEvent.click(get.radio(/^AP/));
-    house.until(({ reached, replaying }) => replaying === 'slow' && reached > 2_000_000);
+    house.until(
+      ({ simulatedUntil, seekStatus }) => seekStatus === 'slow' && simulatedUntil > 2_000_000,
+    );
     expect(board).toHaveTextContent(/Replaying: \d+ s of \d+ s/);
     expect(screen.getByRole('progressbar')).toHaveAttribute('value');
     press('?');
@@ -138,7 +140,9 @@ describe('the app outside the guided intro', () => {
     const asha = get.region(/Asha/);
     const ravi = get.region(/Ravi/);
     expect(asha).toHaveTextContent('just now');
-    house.settleAfter(({ slice }) => slice.time > (slice.phones[0]?.toldAt ?? 0) + 2_100_000);
+    house.settleAfter(
+      ({ summary }) => summary.time > (summary.phones[0]?.repliedAt ?? 0) + 2_100_000,
+    );
     expect(asha).toHaveTextContent(/\d+ s ago/);
     // Client Ravi has sent no request, so his displayed balance is still the old one.
     expect(within(ravi).getByTitle(/^stale for \d+\ss/)).toHaveTextContent('₹600at start');
@@ -151,7 +155,7 @@ describe('the app outside the guided intro', () => {
     click('Close');
     press('1');
     house.settle();
-    expect(house.state().slice.cuts).toEqual({});
+    expect(house.state().summary.cutPositions).toEqual({});
     expect(house.state().singleKeys).toBe(false);
   });
 
@@ -160,7 +164,7 @@ describe('the app outside the guided intro', () => {
     await house.openPanel('work');
     press('1', await screen.findByLabelText('Paste a link somebody shared'));
     house.settle();
-    expect(house.state().slice.cuts).toEqual({});
+    expect(house.state().summary.cutPositions).toEqual({});
   });
 
   it('reports an invalid share link and keeps the current run', async () => {
@@ -194,7 +198,7 @@ describe('the app outside the guided intro', () => {
   it('offers a share link that includes the language only if that option is ticked', async () => {
     const house = await renderFreePlay();
     press('1');
-    house.until(({ slice }) => slice.groups.length === 2);
+    house.until(({ summary }) => summary.groups.length === 2);
     click('Share');
     const link = screen.getByRole<HTMLInputElement>('textbox', { name: 'Link' });
     const without = link.value;
@@ -207,7 +211,7 @@ describe('the app outside the guided intro', () => {
   it('“About this run” lists the links that the user cut and offers a rerun with another seed', async () => {
     const house = await renderFreePlay();
     press('1');
-    house.until(({ slice }) => slice.groups.length === 2);
+    house.until(({ summary }) => summary.groups.length === 2);
     const { seed } = house.state().run;
     openAbout(house);
     const about = get.dialog('About this run');
@@ -332,9 +336,17 @@ describe('the guided intro’s closing screen', () => {
     click('Show it to a room');
     fireEvent.click(await find.button('Start on the projector'));
     const leave = await find.button('Stop presenting');
-    expect(house.state()).toMatchObject({ openingStep: 'hello', led: true, sound: true });
+    expect(house.state()).toMatchObject({
+      openingStep: 'hello',
+      isPresenterPaced: true,
+      sound: true,
+    });
     fireEvent.click(leave);
-    expect(house.state()).toMatchObject({ openingStep: 'hello', led: false, sound: false });
+    expect(house.state()).toMatchObject({
+      openingStep: 'hello',
+      isPresenterPaced: false,
+      sound: false,
+    });
   });
 
   it('“Learn it step by step” replays the guided intro, one step per press of Enter', async () => {

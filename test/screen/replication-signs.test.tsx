@@ -26,7 +26,7 @@ const cut = (...fibres: string[]): Intervention => ({ kind: 'cut', at: 2_500_000
 function pageAfter(...interventions: Intervention[]) {
   const run = runOf({ scenario: edge, interventions });
   const simulation = simulated(run, NOW);
-  const slice = takeSlice(simulation, run);
+  const summary = takeSlice(simulation, run);
   const first = initialState(NOTHING_SAVED, false);
   const state = {
     ...first,
@@ -34,7 +34,7 @@ function pageAfter(...interventions: Intervention[]) {
     scenario: edge,
     run,
     mode: 'cp',
-    slice,
+    summary,
     playhead: NOW,
   };
   const frames = simulation.replicas.map(({ slot, up }) => ({
@@ -101,10 +101,12 @@ test('with a single Raft voter, each side of a partition is labelled as having o
   const run = runOf({ scenario: secondSite, interventions: [cut(...MUMBAI_CABLES)] });
   const simulation = createSimulation(run);
   simulation.runUntil(3_000_000);
-  const slice = takeSlice(simulation, run);
-  const state = { ...initialState(NOTHING_SAVED, false), scenario: secondSite, slice };
-  const { chips } = mapModel(en, state, [], false);
-  expect(chips.map(({ hosts, copies }) => [hosts.includes('mumbai'), copies])).toEqual(
+  const summary = takeSlice(simulation, run);
+  const state = { ...initialState(NOTHING_SAVED, false), scenario: secondSite, summary };
+  const { sideLabels } = mapModel(en, state, [], false);
+  expect(
+    sideLabels.map(({ hosts, replicaCountText }) => [hosts.includes('mumbai'), replicaCountText]),
+  ).toEqual(
     expect.arrayContaining([
       [true, 'has a primary'],
       [false, 'has no primary'],
@@ -122,7 +124,7 @@ test('when a service with follower reads is partitioned, the caption says that l
 });
 
 test('a partition side with many sites is named by its first site and a count of the rest', () => {
-  const { groups } = pageAfter(cut('goa-mumbai')).state.slice;
+  const { groups } = pageAfter(cut('goa-mumbai')).state.summary;
   expect(groups.map(({ name }) => sideName(en, edge, [name]))).toEqual([
     expect.stringMatching(/^goa$/i),
     expect.stringMatching(/^ahmedabad \+6$/i),

@@ -20,14 +20,14 @@ function watched(mode: Mode) {
   const run = runOf({ mode, settings, interventions: [pay(ms(1200), 'asha', 10)] });
   let wallMs = 0;
   const host = new RunHost(
-    { run, playhead: 0, frontier: 0, branches: [], undone: [] },
+    { run, playhead: 0, playedUntil: 0, branches: [], undone: [] },
     { createSimulation, wallMs: () => wallMs },
   );
   const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
   const at = (time: number): RunSummary => {
     wallMs += 1000;
-    const { slice } = host.frame(time, Infinity);
-    return receiver.unpack(structuredClone(sender.pack(slice!, host.checkpoint.run)));
+    const { summary } = host.frame(time, Infinity);
+    return receiver.unpack(structuredClone(sender.pack(summary!, host.checkpoint.run)));
   };
   return { host, at };
 }
@@ -38,15 +38,15 @@ test.each(['cp', 'ap', 'tunable'] as const)(
     const { host, at } = watched(mode);
     const { scenario } = host;
     const look = (...times: number[]): void => {
-      for (const slice of times.map((time) => at(ms(time)))) {
-        const { operations } = slice;
+      for (const summary of times.map((time) => at(ms(time)))) {
+        const { operations } = summary;
         expect(outcomesOf(operations)).toEqual({
           closed: operations.filter(({ outcome }) => outcome !== null).length,
           answered: operationsWithReplies(operations).length,
           unknown: operations.filter(({ outcome }) => outcome === 'unknown').length,
         });
         expect(userOperations(operations)).toEqual(operations.filter(({ byHand }) => byHand));
-        for (const row of answeredRows(en, { scenario, slice })) {
+        for (const row of answeredRows(en, { scenario, summary })) {
           const { operations: own } = row;
           expect([row.closed, row.answered]).toEqual([
             own.length,

@@ -38,7 +38,7 @@ async function paused(run: Parameters<typeof runOf>[0]): Promise<RenderedApp> {
     house.actions.showRun(runOf(run), UNTIL);
     house.actions.play(false);
   });
-  house.until(({ slice, replaying }) => replaying === null && slice.time === UNTIL);
+  house.until(({ summary, seekStatus }) => seekStatus === null && summary.time === UNTIL);
   house.settle();
   return house;
 }
@@ -124,7 +124,7 @@ test('a number opens its requests, each with what was wrong and what was expecte
   const house = await paused({ mode: 'ap', interventions: [CUT!, ...acts, HEAL!] });
   click(/^\d anomalies/);
   const rows = await listedRequests(house);
-  expect(rows).toHaveLength(house.state().slice.outcomes.anomalies);
+  expect(rows).toHaveLength(house.state().summary.outcomes.anomalies);
   expect(rows[1]).toMatch(/Ravicheck₹600Stale read Missed Asha’s write in Nariman Pt$/);
   expect(rows[0]).toMatch(/Ashapay ₹400.*Lost write Ravi’s write replaced it$/);
   const details = screen.getByRole('region', { name: 'Selected request' });
@@ -141,11 +141,11 @@ test('a lesson’s own window counts the payment made just before the cut, and e
     1,
   );
   skip();
-  house.until(({ slice }) => slice.wholeRun.timedOut > 0);
-  expect(house.state().slice.outcomes).toMatchObject({ window: { kind: 'named' }, timedOut: 1 });
+  house.until(({ summary }) => summary.wholeRun.timedOut > 0);
+  expect(house.state().summary.outcomes).toMatchObject({ window: { kind: 'named' }, timedOut: 1 });
   act(() => player.leave());
   await settle();
-  expect(house.state().slice.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
+  expect(house.state().summary.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
 });
 
 test.each([3000, 3400, 3990])(

@@ -44,16 +44,16 @@ test('when a value on the map changes from “1 min” to “12 min”, only the
       name: host,
       shortName: host,
       value,
-      lamp: 'running' as const,
-      leader: false,
+      statusLight: 'running' as const,
+      isLeader: false,
       stale: false,
-      label: host,
+      ariaLabel: host,
       dimmed: false,
     })),
     cables: [],
-    people: [],
-    chips: [],
-    counter: null,
+    clients: [],
+    sideLabels: [],
+    quorumCounter: null,
   });
   const size = { width: 704, height: 660 };
   const { container, rerender } = render(

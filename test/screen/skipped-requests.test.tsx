@@ -8,7 +8,7 @@ import { renderFreePlay } from '../shell/render-app.tsx';
 async function played(timeline: Intervention[]) {
   const house = await renderFreePlay();
   house.actions.openFile(JSON.stringify(triangle({}, { timeline })));
-  house.until(({ scenario, slice }) => scenario.name === 'triangle' && slice.time > ms(1500));
+  house.until(({ scenario, summary }) => scenario.name === 'triangle' && summary.time > ms(1500));
   return house;
 }
 
@@ -17,7 +17,7 @@ test('requests that a busy client never sent are reported together in one notice
   const said = /^2 requests were skipped\. The first: east, at 1\.001.s\. A client waits/i;
   expect(await screen.findByText(said)).toBeVisible();
   fireEvent.click(screen.getByText(said).parentElement!.querySelector('button')!);
-  house.until(({ slice }) => slice.time > ms(2500));
+  house.until(({ summary }) => summary.time > ms(2500));
   expect(house.theatre.state().notice).toBeNull();
 });
 
@@ -25,22 +25,22 @@ test('clears the skipped-requests notice when another file is opened', async () 
   const house = await played([pays(1000, 'east', 5), reads(1001, 'east')]);
   expect(house.theatre.state().notice?.key).toBe('skipped');
   house.actions.openFile(JSON.stringify(triangle({}, { name: 'next' })));
-  house.until(({ scenario, slice }) => scenario.name === 'next' && slice.time > ms(1500));
+  house.until(({ scenario, summary }) => scenario.name === 'next' && summary.time > ms(1500));
   expect(house.theatre.state().notice).toBeNull();
 });
 
 test('shows no skipped-requests notice if all requests were sent', async () => {
   const house = await played([pays(1000, 'east', 5), reads(1200, 'east'), reads(1200, 'west')]);
-  expect(house.theatre.state().slice.operations).toHaveLength(3);
+  expect(house.theatre.state().summary.operations).toHaveLength(3);
   expect(house.theatre.state().notice).toBeNull();
 });
 
 test('a timeline entry that does nothing is reported with its cause, once', async () => {
   const house = await played([{ kind: 'members', at: ms(1000), service: 'main', hosts: ['east'] }]);
-  const { slice, notice: shown } = house.theatre.state();
-  expect([slice.interventionWarnings?.count, shown?.key]).toEqual([1, 'intervention']);
+  const { summary, notice: shown } = house.theatre.state();
+  expect([summary.interventionWarnings?.count, shown?.key]).toEqual([1, 'intervention']);
   const notice = await screen.findByText(/^“members” at 1.s has no effect: only Raft/);
   fireEvent.click(notice.parentElement!.querySelector('button')!);
-  house.until(({ slice }) => slice.time > ms(2500));
+  house.until(({ summary: slice }) => slice.time > ms(2500));
   expect(house.theatre.state().notice).toBeNull();
 });

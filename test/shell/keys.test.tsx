@@ -12,11 +12,11 @@ describe('keyboard shortcuts', () => {
     const house = await renderFreePlay();
     const user = userEvent.setup();
     await user.click(button('Ravi: pay ₹300'));
-    house.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
+    house.until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
     await user.keyboard(' ');
     house.settle();
     expect(house.state().playing).toBe(false);
-    expect(house.state().slice.operations).toHaveLength(1);
+    expect(house.state().summary.operations).toHaveLength(1);
   });
 
   it('Space does not reopen a panel that was just closed with the mouse', async () => {
@@ -61,10 +61,10 @@ it('Space activates a control focused by keyboard instead of toggling playback',
   const house = await renderFreePlay();
   const user = userEvent.setup();
   await user.click(button('Ravi: check the balance'));
-  house.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
+  house.until(({ summary }) => summary.phones[1]?.lastOperation?.outcome === 'ok');
   await user.keyboard('{Tab}');
   expect(document.activeElement).toBe(button('Ravi: pay ₹300'));
   await user.keyboard(' ');
-  house.until(({ slice }) => slice.operations.length === 2);
+  house.until(({ summary }) => summary.operations.length === 2);
   expect(house.state().playing).toBe(true);
 });

@@ -51,7 +51,7 @@ export async function renderStage(
   options: Options = {},
 ): Promise<RenderedApp> {
   const house = await renderApp({ free: true, ...options });
-  house.actions.openStage(stage);
+  house.actions.openScenario(stage);
   house.untilScenario(typeof stage === 'string' ? stage : stage.name);
   return house;
 }
@@ -62,7 +62,7 @@ export async function renderPlayed(run: Run, time: Micros): Promise<RenderedApp>
   house.actions.openFile(JSON.stringify(run));
   house.until((state) => state.run.interventions.length === run.interventions.length);
   house.actions.setSpeed(1);
-  house.playUntil(({ slice }) => slice.time > time);
+  house.playUntil(({ summary }) => summary.time > time);
   return house;
 }
 
@@ -81,7 +81,7 @@ export async function renderApp(options: Options = {}) {
   ];
   onTestFinished(() => {
     // Leaves presenter view so that it does not leak into the next test.
-    shown.setState({ room: false });
+    shown.setState({ isPresenterView: false });
     for (const undo of detach) undo();
     theatre.app.stop();
   });
@@ -110,10 +110,11 @@ export async function renderApp(options: Options = {}) {
       settle();
     },
     untilScenario: (name: string): void =>
-      until(({ scenario, replaying }) => scenario.name === name && replaying === null),
+      until(({ scenario, seekStatus }) => scenario.name === name && seekStatus === null),
     untilAnswered: (count: number): void =>
       until(
-        ({ slice }) => slice.operations.filter(({ outcome }) => outcome !== null).length >= count,
+        ({ summary }) =>
+          summary.operations.filter(({ outcome }) => outcome !== null).length >= count,
       ),
     playUntil: (done: Done): void => {
       actions.play(true);

@@ -14,7 +14,7 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
   house.actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: DOUBLE_SPEND })));
   house.until(({ mode }) => mode === 'ap');
   house.actions.play(true);
-  house.settleAfter(({ slice }) => slice.violations.length === 1);
+  house.settleAfter(({ summary }) => summary.violations.length === 1);
   click(/^See why/);
   await findInspect();
   const left = house.state().playhead;
@@ -27,10 +27,10 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
 describe('jumping back to the moment that caused a violation', () => {
   it('pauses playback and names the write that the stale replica had missed', async () => {
     const { state, left } = await shown();
-    const { cause } = state().moment!.violation;
+    const { cause } = state().violationMoment!.violation;
     expect(state()).toMatchObject({ playhead: cause.at, playing: false, panel: null });
     expect(cause.at).toBeLessThan(left);
-    expect(state().slice.violations).toEqual([]);
+    expect(state().summary.violations).toEqual([]);
     expect(
       screen.getByText(
         /^Andheri had not heard of Asha’s ₹400\. The answer \S+ gets next will be a violation\.$/,
@@ -42,19 +42,23 @@ describe('jumping back to the moment that caused a violation', () => {
     const { state, settle, left } = await shown();
     const { run } = state();
     click(/^Back to/);
-    expect(state()).toMatchObject({ moment: null, cameFrom: null, playing: true });
+    expect(state()).toMatchObject({
+      violationMoment: null,
+      playheadBeforeRewind: null,
+      playing: true,
+    });
     settle();
     expect(state().playhead).toBeGreaterThanOrEqual(left);
-    expect(state().slice.violations).toHaveLength(1);
+    expect(state().summary.violations).toHaveLength(1);
     expect(state().run).toBe(run);
   });
 
   it('the “Back to” button disappears once playback reaches the time that the user jumped from', async () => {
     const { state, until, left } = await shown();
     click('Play');
-    until(({ playhead }) => playhead > state().moment!.at);
+    until(({ playhead }) => playhead > state().violationMoment!.at);
     expect(get.button(/^Back to/)).toBeInTheDocument();
-    until(({ moment }) => moment === null);
+    until(({ violationMoment }) => violationMoment === null);
     expect(state().playhead).toBeGreaterThanOrEqual(left);
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
@@ -63,7 +67,7 @@ describe('jumping back to the moment that caused a violation', () => {
     const { state, until } = await shown();
     const phone = get.region(/^Asha/);
     click(/check the balance/, phone);
-    until(({ moment }) => moment === null);
-    expect(state().cameFrom).toBeNull();
+    until(({ violationMoment }) => violationMoment === null);
+    expect(state().playheadBeforeRewind).toBeNull();
   });
 });

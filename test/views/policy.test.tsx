@@ -9,14 +9,14 @@ import { ms } from '../shell/runs.ts';
 it('the map shows each city’s consistency level as set by the adaptive policy, and why it changed', async () => {
   const page = await renderStage('adaptive', { map: <LiveMap /> });
   const { actions } = page;
-  actions.tune([{ path: 'strategy', value: 'by-silence' }]);
-  page.until(({ run, replaying }) => run.settings.length > 0 && replaying === null);
+  actions.changeSettings([{ path: 'strategy', value: 'by-silence' }]);
+  page.until(({ run, seekStatus }) => run.settings.length > 0 && seekStatus === null);
   actions.intervene({ kind: 'block', pairs: FROM_DELHI });
   page.until(({ run }) => run.interventions.length > 0);
   actions.play(false);
   const later = page.state().run.interventions[0]!.at + ms(1500);
-  actions.look(later);
-  page.settleAfter(({ slice }) => slice.time === later);
+  actions.seekAndPause(later);
+  page.settleAfter(({ summary }) => summary.time === later);
 
   await screen.findByRole('img', { name: 'Mumbai: 3 replicas silent: LOCAL_QUORUM' });
   await screen.findByRole('img', { name: 'Delhi: QUORUM' });
@@ -32,5 +32,5 @@ it('the map shows each city’s consistency level as set by the adaptive policy,
     /sees no message from Delhi 1, Delhi 2 and Delhi 3, and switches to LOCAL_QUORUM/,
   );
   await userEvent.click(within(latest!).getByRole('button'));
-  page.until(({ playhead }) => playhead === page.state().slice.policyChanges!.at(-1)!.time);
+  page.until(({ playhead }) => playhead === page.state().summary.policyChanges!.at(-1)!.time);
 });

@@ -53,7 +53,7 @@ function expectNoOverlap(picture: ProofDiagramModel): void {
       expect(bar.y).toBeLessThan(strip.y + strip.height);
       above = bar.y;
     }
-    const tags = arrows.map(({ tag }) => tag);
+    const tags = arrows.map(({ labelPosition }) => labelPosition);
     for (const [i, { x, y }] of tags.entries()) {
       expect(x > right || x < left).toBe(true);
       expect(x).toBeGreaterThan(0);
@@ -87,9 +87,9 @@ describe('the diagram that proves a linearizability violation in a simulated run
       const { violations } = simulation.measures();
       expect(violations.length).toBeGreaterThan(2);
       for (const violation of violations) {
-        const { picture, operations, must } = proofOf(EN, simulation, violation);
-        expect(must).not.toBeNull();
-        expect(picture.bars).toHaveLength(operations.length);
+        const { diagram, operations, orderSentences } = proofOf(EN, simulation, violation);
+        expect(orderSentences).not.toBeNull();
+        expect(diagram.bars).toHaveLength(operations.length);
         // The proof must start with the offending read and include the write that it missed.
         const { reader, missed } = violation.cause;
         const ids = operations.map(({ id }) => id);
@@ -97,11 +97,11 @@ describe('the diagram that proves a linearizability violation in a simulated run
         expect(ids).toContain(missed);
         // The ordering arrow must point from the conflicting operation (`clash`) to the operation that got the wrong
         // reply (`misled`).
-        const [one] = picture.arrows.filter(({ half }) => half === 'after');
-        expect(picture.bars[one!.to]!.part).toBe('misled');
-        expect(picture.bars[one!.from]!.part).toBe('clash');
+        const [one] = diagram.arrows.filter(({ relation }) => relation === 'after');
+        expect(diagram.bars[one!.to]!.role).toBe('misled');
+        expect(diagram.bars[one!.from]!.role).toBe('clash');
         for (const context of [EN, HI, HI_LATN]) {
-          expectNoOverlap(proofOf(context, simulation, violation).picture);
+          expectNoOverlap(proofOf(context, simulation, violation).diagram);
         }
       }
     },
@@ -113,11 +113,11 @@ describe('the diagram that proves a linearizability violation in a simulated run
     stage.complete(look, { seen: { id: 999, data: 7 }, answeredBy: [1] });
     const [violation] = stage.measures().violations;
     const all = evidenceContext(EN.words, mumbai, stage.history.records);
-    const { picture, must } = runProof(EN.says, all, violation!, []);
-    expect(must).toBeNull();
-    expect(picture.bars).toMatchObject([{ part: 'misled', text: 'reads: ₹7' }]);
-    expect(picture.arrows).toEqual([]);
-    expectNoOverlap(picture);
+    const { diagram, orderSentences } = runProof(EN.says, all, violation!, []);
+    expect(orderSentences).toBeNull();
+    expect(diagram.bars).toMatchObject([{ role: 'misled', text: 'reads: ₹7' }]);
+    expect(diagram.arrows).toEqual([]);
+    expectNoOverlap(diagram);
   });
 });
 
@@ -178,27 +178,27 @@ describe('the diagram that proves a linearizability violation in an imported his
   it('labels operations with the same letters as the explanation text', () => {
     const picture = recordPicture(EN.says, recordsEn, explanation, judgement.firstBad);
     expect(picture.rows).toEqual(['Process 0', 'Process 1']);
-    expect(picture.bars.map(({ text, part }) => [text, part])).toEqual([
+    expect(picture.bars.map(({ text, role }) => [text, role])).toEqual([
       ['B: write 1', 'clash'],
       ['A: read → 0', 'misled'],
     ]);
-    expect(picture.since?.text).toBe('certain since event 3');
+    expect(picture.marker?.text).toBe('certain since event 3');
     expectNoOverlap(picture);
     expectNoOverlap(recordPicture(HI.says, recordsHi, explanation, judgement.firstBad));
   });
 });
 
 it('the diagram that proves a violation has an equivalent text list for screen readers', () => {
-  const bar = { note: '', part: 'other' } as const;
+  const bar = { note: '', role: 'other' } as const;
   const picture = buildProofDiagram(
     [
-      { who: 'Ravi', bar: { ...bar, text: 'checks: ₹600', call: 4, end: 5, part: 'misled' } },
-      { who: 'Asha', bar: { ...bar, text: 'pays ₹100', call: 1, end: 2 } },
+      { who: 'Ravi', bar: { ...bar, text: 'checks: ₹600', start: 4, end: 5, role: 'misled' } },
+      { who: 'Asha', bar: { ...bar, text: 'pays ₹100', start: 1, end: 2 } },
     ],
-    [{ from: 1, to: 0, half: 'after' }],
-    { since: { at: 5, text: 'certain from here' }, band: { from: 0, to: Infinity, text: 'cut' } },
+    [{ from: 1, to: 0, relation: 'after' }],
+    { marker: { at: 5, text: 'certain from here' }, band: { from: 0, to: Infinity, text: 'cut' } },
   );
-  render(<ProofPicture picture={picture} label="Who did what" />);
+  render(<ProofPicture diagram={picture} label="Who did what" />);
   const figure = screen.getByRole('figure', { name: 'Who did what' });
   const told = within(figure).getAllByRole('listitem');
   expect(textsOf(told)).toEqual([

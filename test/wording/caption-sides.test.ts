@@ -56,11 +56,19 @@ function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly
   });
   const simulation = simulated(run, 1000);
   const { mode } = scenario.services['main']!;
-  const slice = takeSlice(simulation, run);
+  const summary = takeSlice(simulation, run);
   const first = initialState(NOTHING_SAVED, false);
-  const state: State = { ...first, openingStep: null, scenario, run, mode, slice, playhead: 1000 };
-  const { main, small } = captionText(en, state);
-  return { state, says: small ?? main };
+  const state: State = {
+    ...first,
+    openingStep: null,
+    scenario,
+    run,
+    mode,
+    summary,
+    playhead: 1000,
+  };
+  const { main, secondLine } = captionText(en, state);
+  return { state, says: secondLine ?? main };
 }
 
 const CITIES: readonly Place[] = [
@@ -95,7 +103,7 @@ describe('how the map’s caption names the sides of a partition', () => {
     const regions = ['west', 'north', 'east', 'south', 'south'];
     const scenario = ring(CITIES.map(([id, lon, lat], i) => [id, lon, lat, regions[i]!]));
     const names = (fibres: string[]) =>
-      pageOf(scenario, fibres).state.slice.groups.map(({ name }) => name);
+      pageOf(scenario, fibres).state.summary.groups.map(({ name }) => name);
     expect(names(['kolkata-chennai', 'bengaluru-mumbai'])).toEqual([
       'south',
       'mumbai+delhi+kolkata',
@@ -111,9 +119,14 @@ test.each([en, hiLatn, hi])(
   'in the guided intro, the label on each side of a partition is wide enough for every status text (language %#)',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
-    for (const { room } of mapModel(words, { ...state, openingStep: 'parted' }, [], false).chips) {
+    for (const { widestStatement } of mapModel(
+      words,
+      { ...state, openingStep: 'parted' },
+      [],
+      false,
+    ).sideLabels) {
       for (const says of Object.values(words.map.statements)) {
-        expect(textWidth(says, 10)).toBeLessThanOrEqual(textWidth(room.full, 10));
+        expect(textWidth(says, 10)).toBeLessThanOrEqual(textWidth(widestStatement.full, 10));
       }
     }
   },
@@ -121,7 +134,7 @@ test.each([en, hiLatn, hi])(
 
 test('on the map, a host that has no replica is labelled “no replica” and is left out of its city’s summary', () => {
   const { state } = pageOf(india, []);
-  const keepers = ['mumbai-2', 'mumbai-3', 'delhi-1', 'delhi-2'];
+  const replicaHosts = ['mumbai-2', 'mumbai-3', 'delhi-1', 'delhi-2'];
   const replicas = india.services['main']!.hosts.map((_, i) => ({
     up: true,
     paused: false,
@@ -130,9 +143,9 @@ test('on the map, a host that has no replica is labelled “no replica” and is
     value: i === 1 ? 600 : i === 3 ? 500 : i === 4 ? 600 : null,
     stale: i !== 3,
   }));
-  const known = { ...state, slice: { ...state.slice, keepers } };
+  const known = { ...state, summary: { ...state.summary, replicaHosts } };
   const { signs } = mapModel(en, known, replicas, false);
-  expect(signs.slice(0, 3).map(({ label }) => label)).toEqual([
+  expect(signs.slice(0, 3).map(({ ariaLabel }) => ariaLabel)).toEqual([
     'Mumbai 1: no replica',
     'Mumbai 2: ₹600, stale',
     // The host Mumbai 3 has a replica, but the wallet stored on it was deleted, so its label shows a dash.
@@ -174,10 +187,10 @@ test('on the map, a host that no service uses is labelled as having no replica',
 });
 
 test('the map is redrawn when only a replica’s role or lag has changed', () => {
-  const { slice } = pageOf(mumbai, []).state;
+  const { summary } = pageOf(mumbai, []).state;
   const stable = stableMapSummary();
-  stable({ ...slice, replication: { bkc: { role: 'primary', primaries: 2 } } });
-  const after = { ...slice, replication: { bkc: { role: 'primary', primaries: 1 } } } as const;
+  stable({ ...summary, replication: { bkc: { role: 'primary', primaries: 2 } } });
+  const after = { ...summary, replication: { bkc: { role: 'primary', primaries: 1 } } } as const;
   expect(stable(after)).toBe(after);
 });
 
@@ -186,7 +199,7 @@ test('the map’s caption reports an isolated site that has no replica, even if 
   expect(says).toBe('Indore is cut off. Whoever is there reaches no replica.');
   expect(liveText(en, state)).toBe(says);
   for (const words of [hi, hiLatn]) {
-    expect(captionText(words, state).small).toContain(words.places.indore);
+    expect(captionText(words, state).secondLine).toContain(words.places.indore);
   }
   expect(pageOf(india, ['mumbai-delhi']).says).toContain('the long way round');
 });
@@ -206,8 +219,10 @@ describe('whether a side of a partition has a majority depends only on its votin
       /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru are cut off\. That side must refuse/,
     );
     expect(liveText(en, state)).toMatch(/^Mumbai, Kolkata, Chennai and Bengaluru cut off\./);
-    const { chips } = mapModel(en, state, [], false);
-    expect(chips.map(({ copies, statement }) => [copies, statement?.full])).toEqual([
+    const { sideLabels } = mapModel(en, state, [], false);
+    expect(
+      sideLabels.map(({ replicaCountText, statement }) => [replicaCountText, statement?.full]),
+    ).toEqual([
       ['2 of 3 votes', 'has a quorum'],
       ['1 of 3 votes', 'must refuse'],
     ]);
@@ -265,9 +280,9 @@ describe('shading the map by partition side', () => {
     }));
     const layout = layOut(atlas, SIZE, texts);
     expect(layout.cables).toHaveLength(scenario.fibres.length);
-    const { chips } = joinedChips(model, layout);
-    expect(chips).toHaveLength(2);
-    expect(misplacedNodes(layout, chips)).toEqual([]);
+    const { sideLabels } = joinedChips(model, layout);
+    expect(sideLabels).toHaveLength(2);
+    expect(misplacedNodes(layout, sideLabels)).toEqual([]);
     // The first two hosts share a site, so cutting links must not separate them.
     const [first, second] = scenario.hosts;
     expect(unreachable(layout, first!.id, new Set(fibres)).has(second!.id)).toBe(false);

@@ -9,20 +9,21 @@ import { change, click, find, get } from '../shell/user.ts';
 
 async function lookAt(key: 'list' | 'page', language: Language = 'en'): Promise<RenderedApp> {
   const house = await renderApp({ free: true, language });
-  act(() => house.actions.openStage('merging'));
-  house.until(({ slice, scenario }) => scenario.name === 'merging' && slice.traceHash !== '');
-  act(() => house.actions.lookAt({ service: 'shared', key }));
-  house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
+  act(() => house.actions.openScenario('merging'));
+  house.until(({ summary, scenario }) => scenario.name === 'merging' && summary.traceHash !== '');
+  act(() => house.actions.setFocus({ service: 'shared', key }));
+  house.until(({ summary }) => summary.phones.some(({ client }) => client === 'meera'));
   return house;
 }
 
 const sheetOf = (name: string) => screen.findByRole('region', { name: `What ${name} saw last` });
 const answered = (house: RenderedApp, client: string): void =>
   house.until(
-    ({ slice }) => slice.phones.find((one) => one.client === client)?.last?.outcome === 'ok',
+    ({ summary }) =>
+      summary.phones.find((one) => one.client === client)?.lastOperation?.outcome === 'ok',
   );
 const signs = ({ state }: RenderedApp) =>
-  state().slice.signs?.flatMap((sign) => (sign ? [sign.items.join('\n')] : []));
+  state().summary.displayValues?.flatMap((sign) => (sign ? [sign.items.join('\n')] : []));
 
 function send(sheet: HTMLElement, label: string, text: string): void {
   const field = within(sheet).getByLabelText(label);
@@ -33,7 +34,7 @@ function send(sheet: HTMLElement, label: string, text: string): void {
 test('a list item removed during a partition is removed on all replicas after the partition heals', async () => {
   const house = await lookAt('list');
   const steady = stableMapSummary();
-  const empty = steady(house.state().slice);
+  const empty = steady(house.state().summary);
   const [meera, kabir] = [await sheetOf('Meera'), await sheetOf('Kabir')];
   send(meera, 'What to add', '  ');
   expect(house.state().run.interventions).toEqual([]);
@@ -44,11 +45,14 @@ test('a list item removed during a partition is removed on all replicas after th
   expect(within(meera).getByRole('button', off)).toBeVisible();
   // Client Kabir has not read the list yet, so he has no item to remove.
   expect(within(kabir).queryByRole('button', off)).toBeNull();
-  house.until(({ slice }) => slice.signs?.every((sign) => !sign || sign.items.length > 0) === true);
-  expect(steady(house.state().slice)).not.toBe(empty);
+  house.until(
+    ({ summary }) =>
+      summary.displayValues?.every((sign) => !sign || sign.items.length > 0) === true,
+  );
+  expect(steady(house.state().summary)).not.toBe(empty);
   const drawn = mapModel(house.words, house.state(), [], false).signs;
   expect(drawn.map(({ value }) => value)).toContain('marigolds, 2 kg');
-  expect(drawn[0]!.label).toContain('marigolds, 2 kg');
+  expect(drawn[0]!.ariaLabel).toContain('marigolds, 2 kg');
   fireEvent.click(await find.button('Kabir: Look up'));
   answered(house, 'kabir');
   const fibres = house.state().scenario.cuts[0]!.fibres;
@@ -77,14 +81,16 @@ test('in a shared document, successive insertions by one client appear in the or
   }
   await waitFor(() => expect(meera).toHaveTextContent('दीये and sweets'));
   send(meera, 'What to write next', 'x'.repeat(2000));
-  house.until(({ slice }) => slice.phones.some(({ last }) => last?.why === 'size-limit'));
+  house.until(({ summary }) =>
+    summary.phones.some(({ lastOperation }) => lastOperation?.why === 'size-limit'),
+  );
   await waitFor(() => expect(meera).toHaveTextContent('Failed · size limit reached'));
 });
 
 test('removing an item from conflicting versions of a list merges them into one list without that item', async () => {
   const house = await lookAt('list');
   const { actions } = house;
-  act(() => actions.tune([{ path: 'strategy', value: 'decided-by-hand' }]));
+  act(() => actions.changeSettings([{ path: 'strategy', value: 'decided-by-hand' }]));
   house.settle();
   const fibres = house.state().scenario.cuts[0]!.fibres;
   act(() => actions.cut(fibres));
@@ -96,11 +102,14 @@ test('removing an item from conflicting versions of a list merges them into one 
     answered(house, client);
   }
   act(() => actions.heal(fibres));
-  house.until(({ slice }) => slice.signs?.every((sign) => sign?.as !== 'list') === true);
-  act(() => actions.check('meera'));
+  house.until(
+    ({ summary }) => summary.displayValues?.every((sign) => sign?.as !== 'list') === true,
+  );
+  act(() => actions.read('meera'));
   const waitUntilShownAs = (as: string): void =>
     house.until(
-      ({ slice }) => slice.phones.find(({ client }) => client === 'meera')?.shown?.as === as,
+      ({ summary }) =>
+        summary.phones.find(({ client }) => client === 'meera')?.displayValue?.as === as,
     );
   waitUntilShownAs('versions');
   const meera = await sheetOf('Meera');

@@ -34,15 +34,15 @@ function play(mode: Mode, acts: Intervention[], fields: Record<string, string | 
   return (at: number, showWholeRun = false) => {
     simulation.runUntil(ms(at));
     const { scenario, now: playhead } = simulation;
-    const slice = takeSlice(simulation, run);
-    const state = { scenario, run, mode, slice, playhead, lock: 'none', showWholeRun } as const;
+    const summary = takeSlice(simulation, run);
+    const state = { scenario, run, mode, summary, playhead, lock: 'none', showWholeRun } as const;
     for (const words of [en, hiLatn, hi]) {
       const [headline, line] = runCaption(words, state);
       expect(headline.length, headline).toBeLessThanOrEqual(40);
       expect(line.length, line).toBeLessThanOrEqual(140);
     }
     const [headline, line] = runCaption(en, state);
-    return { headline, line, slice, outcomes: slice.outcomes };
+    return { headline, line, slice: summary, outcomes: summary.outcomes };
   };
 }
 
@@ -181,12 +181,12 @@ function captionsOf(settings: Setting[], ...times: number[]) {
   const state = { ...initialState(NOTHING_SAVED, false), scenario: simulation.scenario, run };
   return times.map(ms).map((playhead) => {
     simulation.runUntil(playhead);
-    return captionText(en, { ...state, mode: 'ap', playhead, slice: takeSlice(simulation, run) });
+    return captionText(en, { ...state, mode: 'ap', playhead, summary: takeSlice(simulation, run) });
   });
 }
 
 test('traffic on other wallets is named as the reason why the boards agree', () => {
-  expect(captionsOf([{ path: 'crowd.size', value: 12 }], 8000)[0]!.small).toBe(
+  expect(captionsOf([{ path: 'crowd.size', value: 12 }], 8000)[0]!.secondLine).toBe(
     en.caption.otherWallets,
   );
 });
@@ -196,13 +196,13 @@ test('data that is not money gets one sentence, which does not speak of money', 
     path: `services.main.keys.wallet.${field}`,
     value,
   }));
-  for (const { main, small } of captionsOf(
+  for (const { main, secondLine } of captionsOf(
     [{ path: 'traffic', value: 'light' }, ...seats],
     4000,
     10_000,
     16_000,
   )) {
-    expect(small).toBeNull();
+    expect(secondLine).toBeNull();
     expect(main).not.toMatch(/₹|wallet|balance|pa(y|id)/i);
   }
 });

@@ -49,12 +49,12 @@ describe('the sides of a partition, as labelled in the UI', () => {
 
 it('in the India scenario, the availability table keeps its per-city rows during a partition', async () => {
   const house = await renderApp({ free: true });
-  house.actions.openStage('india');
+  house.actions.openScenario('india');
   house.until(({ scenario }) => scenario.name === 'india');
   const names = (): string[] => answeredRows(en, house.state()).map(({ name }) => name);
   const before = names();
   expect(before.length).toBeGreaterThan(1);
   house.actions.cut(india.cuts[0]!.fibres);
-  house.until(({ slice }) => slice.groups.length > 1);
+  house.until(({ summary }) => summary.groups.length > 1);
   expect(names()).toEqual(before);
 });

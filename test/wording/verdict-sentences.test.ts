@@ -38,14 +38,14 @@ describe('the text that explains the double spend in the guided intro', () => {
     expect(more).toEqual([]);
     expect(said).toMatchObject({
       headline: '₹700 was paid from ₹500.',
-      must: {
+      orderSentences: {
         after:
           'Ravi’s payment must come after Asha’s payment of ₹400, because Asha’s was over before Ravi’s began;',
         before: 'yet before it, because Ravi’s still started from the ₹500 that Asha’s replaced.',
       },
       cause:
         'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹400 to Andheri, so the replica in Andheri answered Ravi without it.',
-      fine: 'It would have been fine, had Ravi been told no.',
+      validResultsText: 'It would have been fine, had Ravi been told no.',
     });
     const { operations, scenario } = { operations: opening.history, scenario: opening.scenario };
     const [violation] = opening.measures().violations;
@@ -56,7 +56,7 @@ describe('the text that explains the double spend in the guided intro', () => {
 
   test('is translated into Hinglish and Hindi', () => {
     expect(violationProofs(opening, HI_LATN)[0]).toMatchObject({
-      must: {
+      orderSentences: {
         after:
           'Ravi ke payment ko Asha ke ₹400 ke payment ke baad aana hoga, kyunki Ravi ka payment shuru hone se pehle Asha ka ₹400 ka payment poora ho chuka tha;',
         before:
@@ -66,7 +66,7 @@ describe('the text that explains the double spend in the guided intro', () => {
         'Mahim causeway, Dadar-Sion rail aur harbour cables kati thi, yaani network partition tha: Nariman Point se Andheri ko Asha ke ₹400 ke payment ki khabar nahi mili, isliye Andheri ke replica ne Ravi ko uske bina jawab diya.',
     });
     expect(violationProofs(opening, HI)[0]).toMatchObject({
-      must: {
+      orderSentences: {
         after:
           'रवि के पेमेंट को आशा के ₹400 के पेमेंट के बाद आना होगा, क्योंकि रवि का पेमेंट शुरू होने से पहले आशा का ₹400 का पेमेंट पूरा हो चुका था;',
         before:
@@ -212,7 +212,9 @@ test('when a run has a double spend and then a write lost to clock skew, each vi
   const said = violationProofs(
     simulated(runOf({ mode: 'ap', settings: ahead, interventions }), ms(8000)),
   );
-  expect(said.map(({ headline, cause, fine }) => [headline, cause, fine])).toEqual([
+  expect(
+    said.map(({ headline, cause, validResultsText }) => [headline, cause, validResultsText]),
+  ).toEqual([
     [
       'Ravi and Asha both paid from the same ₹600; both were told yes.',
       'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Andheri could not replicate Ravi’s ₹100 to Nariman Point, so the replica in Nariman Point answered Asha without it.',
@@ -239,9 +241,9 @@ test('the explanation of a violation in background traffic names the links, repl
     'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Andheri could not replicate Customer 8’s ₹35 to Worli, so the replica in Worli answered Customer 4 without it.',
   );
   // The checker resets after each violation. Later violations must still get a full explanation.
-  for (const { headline, must } of said) {
+  for (const { headline, orderSentences } of said) {
     expect(headline).not.toContain('No order');
-    expect(must).not.toBeNull();
+    expect(orderSentences).not.toBeNull();
   }
 });
 

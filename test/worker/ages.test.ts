@@ -27,7 +27,10 @@ test('a client keeps its displayed value’s timestamp when a later read is refu
   const [before, during, dark] = phonesUnder('say-how-old');
   expect(before!.asOf! / SECOND).toBeCloseTo(15, 0);
   expect(during!.asOf! / SECOND).toBeCloseTo(20, 0);
-  expect(dark).toMatchObject({ asOf: during!.asOf, last: { outcome: 'failed', why: 'too-old' } });
+  expect(dark).toMatchObject({
+    asOf: during!.asOf,
+    lastOperation: { outcome: 'failed', why: 'too-old' },
+  });
 });
 
 test('without bounded staleness, a client’s displayed value has no as-of time', () => {

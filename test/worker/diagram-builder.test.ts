@@ -16,18 +16,18 @@ const PORTS = { createSimulation, wallMs: () => 0 };
 const FILTER: DiagramFilter = {
   until: 0,
   span: 400_000,
-  people: [0, 1],
+  clientIndices: [0, 1],
   kinds: ['request', 'copy', 'answer', 'vote', 'repair'],
-  line: null,
-  operation: 0,
-  folded: true,
-  chosen: null,
+  onlyEndpoint: null,
+  onlyOperation: 0,
+  hidesRepeats: true,
+  selection: null,
 };
 
 function buildDiagram(builder: DiagramBuilder, filter: Partial<DiagramFilter>): Diagram {
   const asked = { ...FILTER, ...filter };
-  while (builder.approach(asked, 1) < asked.until);
-  return builder.look(asked);
+  while (builder.simulateTowards(asked, 1) < asked.until);
+  return builder.build(asked);
 }
 
 /** Normalises a diagram for comparison by removing in-flight messages' arrival times, which rerouting can change. */
@@ -67,13 +67,13 @@ describe('the space-time diagram builder', () => {
       OPENING_INTERVENTIONS,
     ]) {
       const forked = { ...run, interventions };
-      builder.follow(forked);
+      builder.switchToRun(forked);
       expect(buildDiagram(builder, { until: 2_700_000 })).toEqual(
         fresh(forked, { until: 2_700_000 }),
       );
     }
     const other = runWith('cp');
-    builder.follow(other);
+    builder.switchToRun(other);
     expect(buildDiagram(builder, { until: 2_700_000 })).toEqual(fresh(other, { until: 2_700_000 }));
   });
 
@@ -81,18 +81,18 @@ describe('the space-time diagram builder', () => {
     const run = runOf({ settings: [{ path: 'crowd.size', value: 200 }] });
     const builder = new DiagramBuilder(run, PORTS);
     const all = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'] as const;
-    for (const folded of [true, false]) {
+    for (const hidesRepeats of [true, false]) {
       const { messages, leftOut, stretches } = buildDiagram(builder, {
         until: UNTIL,
         span: 500_000,
         kinds: all,
-        folded,
+        hidesRepeats,
       });
       expect(messages.length).toBeLessThanOrEqual(MOST_DRAWN);
       expect(leftOut.people).toBeGreaterThan(100);
-      if (folded) expect(leftOut.folded).toBeGreaterThan(1000);
+      if (hidesRepeats) expect(leftOut.folded).toBeGreaterThan(1000);
       else expect(leftOut.many).toBeGreaterThan(1000);
-      if (!folded) continue;
+      if (!hidesRepeats) continue;
       const simulation = createSimulation(run);
       const met = new Set<number>();
       simulation.runUntil(stretches[0]!.from - 1);
@@ -118,7 +118,9 @@ describe('the space-time diagram builder', () => {
       ],
     });
     const filter = { until: 12_500_000, span: 1_000_000 };
-    const [short, long] = [true, false].map((folded) => fresh(run, { ...filter, folded }));
+    const [short, long] = [true, false].map((hidesRepeats) =>
+      fresh(run, { ...filter, hidesRepeats }),
+    );
     const payments = (diagram: Diagram): number => diagram.operations.length;
     expect([payments(short!), payments(long!)]).toEqual([2, 1]);
     expect(short!.leftOut.folded).toBeGreaterThan(300);

@@ -19,17 +19,17 @@ type Open<T> = { -readonly [Field in keyof T]: T[Field] };
 function exchangeOf(steps: readonly (readonly [number, number, number])[]): Exchange {
   const events: Event[] = [];
   const hops: Open<CausalHop>[] = [];
-  steps.forEach(([what, a, b], place) => {
-    const spot = { place, at: place * 10 };
-    const flying = hops.filter(({ taken }) => taken === null);
+  steps.forEach(([what, a, b], eventIndex) => {
+    const spot = { eventIndex, at: eventIndex * 10 };
+    const flying = hops.filter(({ delivered }) => delivered === null);
     const arrives = flying[b % Math.max(1, flying.length)];
     if (what === 0 && arrives) {
-      arrives.taken = spot;
-      events.push({ line: arrives.to, place });
+      arrives.delivered = spot;
+      events.push({ line: arrives.to, place: eventIndex });
       return;
     }
-    events.push({ line: a, place });
-    if (what === 1) hops.push({ from: a, to: b, sent: spot, taken: null });
+    events.push({ line: a, place: eventIndex });
+    if (what === 1) hops.push({ from: a, to: b, sent: spot, delivered: null });
   });
   return { events, hops };
 }
@@ -41,7 +41,8 @@ function closureOf({ events, hops }: Exchange): (a: number, b: number) => boolea
       .filter((other) => other.line === line && other.place > place)
       .map((other) => other.place),
   );
-  for (const { sent, taken } of hops) if (taken) next[sent.place]!.push(taken.place);
+  for (const { sent, delivered } of hops)
+    if (delivered) next[sent.eventIndex]!.push(delivered.eventIndex);
   const after = events.map((_, place) => {
     const seen = new Set<number>();
     const todo = [place];
@@ -67,7 +68,7 @@ test('an event’s causal past and future match the definition of happens-before
       const { events, hops } = exchange;
       const comesBefore = closureOf(exchange);
       const chosen = events[at % events.length]!;
-      const spot = { place: chosen.place, at: 0 };
+      const spot = { eventIndex: chosen.place, at: 0 };
       const past = pastOf(hops, chosen.line, spot);
       const future = futureOf(hops, chosen.line, spot);
       for (const { line, place } of events) {
@@ -76,17 +77,17 @@ test('an event’s causal past and future match the definition of happens-before
           comesBefore(place, chosen.place),
           comesBefore(chosen.place, place),
         ];
-        expect(place <= (past.get(line)?.place ?? -1)).toBe(before);
-        expect(place >= (future.get(line)?.place ?? Infinity)).toBe(after);
+        expect(place <= (past.get(line)?.eventIndex ?? -1)).toBe(before);
+        expect(place >= (future.get(line)?.eventIndex ?? Infinity)).toBe(after);
         if (before || after) led++;
         else apart++;
       }
       for (const hop of hops) {
-        const { sent, taken } = hop;
-        const arrivedBefore = taken !== null && comesBefore(taken.place, chosen.place);
-        expect(inPast(past, hop)).toBe(arrivedBefore || taken?.place === chosen.place);
-        const sentAfter = comesBefore(chosen.place, sent.place);
-        expect(inFuture(future, hop)).toBe(sentAfter || sent.place === chosen.place);
+        const { sent, delivered } = hop;
+        const arrivedBefore = delivered !== null && comesBefore(delivered.eventIndex, chosen.place);
+        expect(inPast(past, hop)).toBe(arrivedBefore || delivered?.eventIndex === chosen.place);
+        const sentAfter = comesBefore(chosen.place, sent.eventIndex);
+        expect(inFuture(future, hop)).toBe(sentAfter || sent.eventIndex === chosen.place);
       }
     }),
     { numRuns: 2000 },

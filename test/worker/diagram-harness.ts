@@ -26,7 +26,7 @@ export function openDiagramHarness(): DiagramHarness {
           if (!gone) hear(sent);
         });
       },
-      later: (work) => queueMicrotask(work),
+      defer: (work) => queueMicrotask(work),
     });
     return {
       ask: (question) => serve(structuredClone(question)),

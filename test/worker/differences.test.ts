@@ -35,9 +35,9 @@ function bruteForce(here: HistoryPrefix, there: HistoryPrefix): string[] {
 
 const linesOf = (operations: ReturnType<typeof differingOperations>): string[] =>
   operations
-    .map(({ here: a, there: b, fates }) => {
+    .map(({ current: a, other: b, outcomes }) => {
       const { client, invokedAt } = (a ?? b)!;
-      return `${client} ${invokedAt} ${fates.join(' ')}`;
+      return `${client} ${invokedAt} ${outcomes.join(' ')}`;
     })
     .toSorted();
 
@@ -113,13 +113,13 @@ test('the operations whose outcomes differ between two runs match those found by
 test('forking a run without changing it reproduces the original run, for 50 random fork times', () => {
   const run = runWith('ap');
   const host = new RunHost(checkpointAt(run, 4_500_000), { createSimulation, wallMs: () => 0 });
-  host.approach(4_500_000, Infinity);
+  host.simulateTowards(4_500_000, Infinity);
   const moments = fc.sample(fc.tuple(fc.integer({ min: 1, max: 4_000_000 }), fc.nat(500_000)), {
     numRuns: 50,
     seed: 5,
   });
   for (const [forkedAt, later] of moments) {
-    const fork = host.at(forkedAt);
+    const fork = host.simulationAt(forkedAt);
     host.advance(fork, forkedAt + later);
     const straight = simulated(run, forkedAt + later);
     expect(fork.prefixHash()).toBe(straight.prefixHash());

@@ -29,8 +29,8 @@ test.each(FAULTS)(
     const calm = hashAt(host, 4 * SECOND);
     host.frame(SECOND, Infinity);
     expect(host.intervene(SECOND, fault).refusal).toBeNull();
-    const { slice } = host.frame(SECOND + 200_000, Infinity);
-    expect(slice!.faults).not.toEqual(NONE);
+    const { summary } = host.frame(SECOND + 200_000, Infinity);
+    expect(summary!.faults).not.toEqual(NONE);
     const again = fault.kind === 'storm' ? { ...fault, duration: SECOND } : fault;
     expect(host.intervene(SECOND + 200_000, again).refusal).toEqual({ kind: 'changes-nothing' });
     const after = hashAt(host, 4 * SECOND);
@@ -51,17 +51,17 @@ test('with faults of all kinds active at once, the run summary and the animation
     host.frame(at, Infinity);
     expect(host.intervene(at, fault).refusal, fault.kind).toBeNull();
   }
-  const { block, slice } = host.frame(2 * SECOND, Infinity);
-  expect(decodeFrame(block).replicas.map(({ up, paused }) => [up, paused])).toEqual([
+  const { packedFrame, summary } = host.frame(2 * SECOND, Infinity);
+  expect(decodeFrame(packedFrame).replicas.map(({ up, paused }) => [up, paused])).toEqual([
     [true, false],
     [true, false],
     [true, false],
     [true, true],
     [true, false],
   ]);
-  const { waiting } = slice!.faults.hosts['andheri']!;
+  const { waiting } = summary!.faults.hosts['andheri']!;
   expect(waiting).toBeGreaterThan(10);
-  expect(slice!.faults).toEqual({
+  expect(summary!.faults).toEqual({
     blocked: [['bkc', 'worli']],
     held: [['vashi', 'bkc']],
     fibres: {

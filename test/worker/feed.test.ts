@@ -19,7 +19,7 @@ import {
  */
 function watched(run: Run, wallMs = clockOf(250)): RunHost {
   const host = hostOf(run, wallMs);
-  host.watch(true);
+  host.subscribeEventLog(true);
   return host;
 }
 
@@ -28,9 +28,9 @@ function straight(run: Run, until: number): readonly LogEvent[] {
 }
 
 function feedAt(host: RunHost, time: number): readonly LogEvent[] {
-  const { feed } = host.frame(time, Infinity);
-  if (!feed) throw new Error('no feed came along');
-  return feed;
+  const { eventLog } = host.frame(time, Infinity);
+  if (!eventLog) throw new Error('no feed came along');
+  return eventLog;
 }
 
 const TIMES = [900_000, 1_100_000, 1_900_000, 2_200_000, 2_450_000, 3_050_000, 3_900_000];
@@ -95,18 +95,18 @@ describe('the worker’s updates for the event log and inspector panels', () => 
   test('are sent only while the panel is open and the data has changed', () => {
     const host = hostOf(runWith('cp'), clockOf(250));
     const closed = host.frame(2_000_000, Infinity);
-    expect([closed.feed, closed.inside, closed.settled]).toEqual([null, null, true]);
-    host.watch(true);
-    host.inspect(true);
+    expect([closed.eventLog, closed.inspection, closed.isUpToDate]).toEqual([null, null, true]);
+    host.subscribeEventLog(true);
+    host.subscribeInspector(true);
     const open = host.frame(2_000_000, Infinity);
-    expect(open.feed).not.toBeNull();
-    expect(open.inside?.replicas.length).toBe(5);
+    expect(open.eventLog).not.toBeNull();
+    expect(open.inspection?.replicas.length).toBe(5);
     const again = host.frame(2_000_000, Infinity);
-    expect([again.feed, again.inside, again.settled]).toEqual([null, null, true]);
-    host.watch(false);
-    host.inspect(false);
+    expect([again.eventLog, again.inspection, again.isUpToDate]).toEqual([null, null, true]);
+    host.subscribeEventLog(false);
+    host.subscribeInspector(false);
     const after = host.frame(2_500_000, Infinity);
-    expect([after.feed, after.inside]).toEqual([null, null]);
+    expect([after.eventLog, after.inspection]).toEqual([null, null]);
   });
 
   test('are sent at most five times a second, and catch up with the run once playback stops', () => {
@@ -115,22 +115,24 @@ describe('the worker’s updates for the event log and inspector panels', () => 
     const sent: number[] = [];
     for (let time = 1_000_000; time < 3_000_000; time += 16_000) {
       wall += 16;
-      if (host.frame(time, Infinity).feed) sent.push(wall);
+      if (host.frame(time, Infinity).eventLog) sent.push(wall);
     }
     sent.slice(1).forEach((at, i) => expect(at - (sent[i] ?? 0)).toBeGreaterThanOrEqual(200));
     expect(sent.length).toBeGreaterThan(5);
     wall += 200;
     const still = host.frame(3_000_000, Infinity);
-    expect(still.feed).toEqual(straight(runWith('cp'), 3_000_000));
-    expect(still.settled).toBe(true);
+    expect(still.eventLog).toEqual(straight(runWith('cp'), 3_000_000));
+    expect(still.isUpToDate).toBe(true);
   });
 });
 
 test('opening the event log and inspector does not change the run', () => {
   const [open, alone] = [watched(runWith('ap')), hostOf(runWith('ap'), clockOf(250))];
-  open.inspect(true);
+  open.subscribeInspector(true);
   for (const time of TIMES) open.frame(time, Infinity);
-  expect(open.frame(3_900_000, Infinity).block[1]).toBe(alone.frame(3_900_000, Infinity).block[1]);
+  expect(open.frame(3_900_000, Infinity).packedFrame[1]).toBe(
+    alone.frame(3_900_000, Infinity).packedFrame[1],
+  );
   expect(open.checkpoint.run).toEqual(alone.checkpoint.run);
 });
 
@@ -140,11 +142,11 @@ test('the main thread reconstructs the event log from deltas after any sequence 
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 4_000_000 }), { maxLength: 6 }), (looks) => {
       for (const time of looks) {
-        const { feed } = host.frame(time, Infinity);
-        if (!feed) continue;
-        const { lines, from } = receiver.unpack(structuredClone(sender.pack(feed)));
-        expect(lines).toEqual(feed);
-        expect(from).toBe(feed[0]?.serial ?? 0);
+        const { eventLog } = host.frame(time, Infinity);
+        if (!eventLog) continue;
+        const { lines, firstSerial } = receiver.unpack(structuredClone(sender.pack(eventLog)));
+        expect(lines).toEqual(eventLog);
+        expect(firstSerial).toBe(eventLog[0]?.serial ?? 0);
       }
     }),
     { numRuns: 15 },
@@ -167,14 +169,14 @@ describe('the data that the worker sends to the replica inspector', () => {
       { kind: 'crash', at: 2_700_000, host: 'worli' },
     ];
     const host = hostOf(runWith('cp', interventions), clockOf(250));
-    host.inspect(true);
-    const { inside } = host.frame(2_900_000, Infinity);
+    host.subscribeInspector(true);
+    const { inspection } = host.frame(2_900_000, Infinity);
     const truth = simulated(runWith('cp', interventions), 2_900_000);
-    inside?.replicas.forEach((replica, slot) => {
+    inspection?.replicas.forEach((replica, slot) => {
       const facts = truth.facts(slot);
       expect(replica.up).toBe(facts !== undefined);
-      if (!facts) return expect(replica.inside).toBeNull();
-      expect(replica.inside).toMatchObject({
+      if (!facts) return expect(replica.inspection).toBeNull();
+      expect(replica.inspection).toMatchObject({
         protocol: 'raft',
         term: facts.term,
         commitIndex: facts.commitIndex,
@@ -182,16 +184,16 @@ describe('the data that the worker sends to the replica inspector', () => {
         lastIndex: facts.lastLogIndex,
       });
     });
-    expect(inside?.replicas[1]?.synced).toBeGreaterThan(0);
+    expect(inspection?.replicas[1]?.syncedRecords).toBeGreaterThan(0);
   });
 
   test('shows Dynamo hints, suspected peers and differing Merkle roots until the partition heals', () => {
     const host = hostOf(runWith('ap'), clockOf(250));
-    host.inspect(true);
+    host.subscribeInspector(true);
     const rootsAt = (time: number) => {
-      const { inside } = host.frame(time, Infinity);
+      const { inspection } = host.frame(time, Infinity);
       const [south, north] = [0, 3].map((replica) => {
-        const shown = inside?.replicas[replica]?.inside;
+        const shown = inspection?.replicas[replica]?.inspection;
         if (shown?.protocol !== 'dynamo') throw new Error('no dynamo');
         return shown as DynamoInspection;
       }) as [DynamoInspection, DynamoInspection];

@@ -33,8 +33,10 @@ test('each predefined partition produces exactly its two named sides', () => {
 });
 
 test('without a partition, all replicas form one group, which gets no availability label', () => {
-  expect(groupsOf(mumbai, [], 'cp')).toMatchObject([{ copies: 5, of: 5, statement: 'none' }]);
-  expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ statement: 'none' }]);
+  expect(groupsOf(mumbai, [], 'cp')).toMatchObject([
+    { replicaCount: 5, totalReplicas: 5, ability: 'none' },
+  ]);
+  expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ ability: 'none' }]);
 });
 
 test('the replica count on each side of a partition includes only the hosts that store the displayed key', () => {
@@ -47,8 +49,8 @@ test('the replica count on each side of a partition includes only the hosts that
   const { groups } = takeSlice(simulation, runOf({}));
   const { copies } = quorumAnalysisOf(simulation.scenario, 'main', 'wallet');
   expect(copies).toHaveLength(3);
-  for (const { hosts, copies: here, of } of groups) {
-    expect(of).toBe(3);
+  for (const { hosts, replicaCount: here, totalReplicas } of groups) {
+    expect(totalReplicas).toBe(3);
     expect(here).toBe(copies.filter(({ host }) => hosts.includes(host)).length);
   }
 });
@@ -57,16 +59,19 @@ test('coordinator-only hosts do not count as replicas', () => {
   const main: ServiceSettings = { ...mumbai.services['main']!, dynamo: { coordinator: 'outside' } };
   const scenario: Scenario = { ...mumbai, services: { main } };
   const asked = new Set(mumbai.clients.map(({ host }) => host)).size;
-  const of = main.hosts.length - asked;
+  const total = main.hosts.length - asked;
   expect(asked).toBeGreaterThan(1);
-  expect(levelsOf(scenario, 'tunable').write).toMatchObject({ need: Math.floor(of / 2) + 1, of });
+  expect(levelsOf(scenario, 'tunable').write).toMatchObject({
+    need: Math.floor(total / 2) + 1,
+    total,
+  });
   const { kept, copies } = quorumAnalysisOf(scenario, 'main', 'wallet');
-  expect([kept.count, kept.most, copies.length]).toEqual([of, of, of]);
+  expect([kept.count, kept.most, copies.length]).toEqual([total, total, total]);
 });
 
 test('the consistency mode determines which sides of a partition can serve requests', () => {
   const statements = (mode: 'cp' | 'ap' | 'tunable'): unknown =>
-    sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.pattern, g.statement]);
+    sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.sideColour, g.ability]);
   expect(statements('cp')).toEqual([
     ['south', 1, 'cannot-decide'],
     ['north', 2, 'can-decide'],
@@ -86,7 +91,7 @@ test('in `tunable` mode, what each side of a partition can serve depends on the 
   const weak = { ...mumbai, services: { main } };
   const all = { ...mumbai, services: { main: { ...main, write: 'ALL' as const } } };
   const statements = (scenario: typeof mumbai): string[] =>
-    sidesIn(scenario, cut('island-city'), 'tunable').map(({ statement }) => statement);
+    sidesIn(scenario, cut('island-city'), 'tunable').map(({ ability }) => ability);
   expect(statements(weak)).toEqual(['answers-alone', 'answers-alone']);
   expect(statements(all)).toEqual(['only-checks', 'only-checks']);
 });
@@ -95,7 +100,7 @@ test('under AP, the map’s label for each side of a partition depends on whethe
   const statements = (changes: Partial<ServiceSettings>): string[] => {
     const main = { ...mumbai.services['main']!, ...changes };
     const scenario = { ...mumbai, services: { main } };
-    return sidesIn(scenario, cut('island-city'), 'ap').map(({ statement }) => statement);
+    return sidesIn(scenario, cut('island-city'), 'ap').map(({ ability }) => ability);
   };
   expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
@@ -117,11 +122,11 @@ test('under Raft, only the current voters count towards a partition side’s maj
   };
   const scenario: Scenario = { ...mumbai, services: { main } };
   const summarize = (groups: readonly Group[]): unknown =>
-    groups.map(({ name, statement, copies, deciders, hosts }) => [
+    groups.map(({ name, ability, replicaCount, voterSets, hosts }) => [
       name,
-      statement,
-      copies,
-      votesOf(deciders, hosts),
+      ability,
+      replicaCount,
+      votesOf(voterSets, hosts),
     ]);
   const island = cut('island-city');
   expect(summarize(groupsOf(scenario, island, 'cp'))).toEqual([
@@ -145,9 +150,9 @@ test('under Raft, only the current voters count towards a partition side’s maj
 
 test('splitting five replicas into groups of 2, 2 and 1 leaves no side with a majority', () => {
   const groups = groupsOf(mumbai, [...cut('island-city'), ...cut('navi-mumbai')], 'cp');
-  expect(groups.map(({ copies }) => copies)).toEqual([1, 2, 2]);
-  expect(new Set(groups.map(({ pattern }) => pattern)).size).toBe(3);
-  expect(groups.every(({ statement }) => statement === 'cannot-decide')).toBe(true);
+  expect(groups.map(({ replicaCount }) => replicaCount)).toEqual([1, 2, 2]);
+  expect(new Set(groups.map(({ sideColour }) => sideColour)).size).toBe(3);
+  expect(groups.every(({ ability }) => ability === 'cannot-decide')).toBe(true);
   expect(groups.map(({ name }) => name)).toContain('south');
 });
 
@@ -199,34 +204,34 @@ test.each([
   'with Delhi cut off at consistency level %s, Delhi’s side has the status `%s` and the other side has `%s`',
   (level, delhi, others) => {
     const scenario = under({ read: level, write: level });
-    expect(sidesIn(scenario, delhiOff).map(({ statement }) => statement)).toEqual([delhi, others]);
+    expect(sidesIn(scenario, delhiOff).map(({ ability }) => ability)).toEqual([delhi, others]);
   },
 );
 
 test('an isolated rack has no local quorum, but the rest of its city does', () => {
   const scenario = under({ read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM' });
   const groups = sidesIn(scenario, ['mumbai-3-link']);
-  expect(groups.map(({ name, statement }) => [name, statement])).toEqual([
+  expect(groups.map(({ name, ability }) => [name, ability])).toEqual([
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
   // Cut off two of Mumbai's three racks. The larger side then has a local quorum in every city except Mumbai, so no
   // single availability status applies to it.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
-  expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
+  expect(two.at(-1)).toMatchObject({ replicaCount: 7, ability: 'none' });
 });
 
 test('a consistency level determines how many replicas must answer, and in which regions', () => {
   const asks = (read: ConsistencyLevelName, write: ConsistencyLevelName) =>
     levelsOf(under({ read, write }), 'tunable');
   expect(asks('QUORUM', 'ALL')).toEqual({
-    read: { need: 5, of: 9, where: 'anywhere' },
-    write: { need: 9, of: 9, where: 'anywhere' },
+    read: { need: 5, total: 9, where: 'anywhere' },
+    write: { need: 9, total: 9, where: 'anywhere' },
     standIns: false,
   });
   expect(asks('LOCAL_QUORUM', 'EACH_QUORUM')).toEqual({
-    read: { need: 2, of: 3, where: 'own-region' },
-    write: { need: 2, of: 3, where: 'every-region' },
+    read: { need: 2, total: 3, where: 'own-region' },
+    write: { need: 2, total: 3, where: 'every-region' },
     standIns: false,
   });
   const three = under({ quorum: 'sloppy', dynamo: { perRegion: 1 } });
@@ -235,7 +240,7 @@ test('a consistency level determines how many replicas must answer, and in which
   const main = { ...mumbai.services['main']!, read: 'LOCAL_QUORUM' as const };
   expect(levelsOf({ ...mumbai, services: { main } }, 'tunable').read).toEqual({
     need: 3,
-    of: 5,
+    total: 5,
     where: 'anywhere',
   });
 });
@@ -285,15 +290,15 @@ test('for every consistency level, the predicted availability of a partition sid
             ({ client, outcome }) => clients[client]!.host === host && outcome === 'ok',
           );
         const { groups } = takeSlice(simulation, run);
-        for (const { hosts, statement } of groups) {
+        for (const { hosts, ability } of groups) {
           const here = hosts.map(paid);
-          if (statement === 'can-decide' || statement === 'answers-alone') {
+          if (ability === 'can-decide' || ability === 'answers-alone') {
             expect(here).not.toContain(false);
-          } else if (statement !== 'none') expect(here).not.toContain(true);
+          } else if (ability !== 'none') expect(here).not.toContain(true);
         }
         // If one side has a write quorum (`can-decide`), no other side may accept writes.
-        const deciding = groups.filter(({ statement }) => statement === 'can-decide');
-        const alone = groups.filter(({ statement }) => statement === 'answers-alone');
+        const deciding = groups.filter(({ ability }) => ability === 'can-decide');
+        const alone = groups.filter(({ ability }) => ability === 'answers-alone');
         expect(deciding.length).toBeLessThan(2);
         if (deciding.length === 1) expect(alone).toEqual([]);
       },
@@ -309,7 +314,7 @@ test('partition sides get no availability label if the running protocol has an i
     return { ...mumbai, services: { main } };
   };
   const claims = (mode: 'cp' | 'ap') =>
-    sidesIn(scenarioFor(mode), cut('island-city'), mode).map(({ statement }) => statement);
+    sidesIn(scenarioFor(mode), cut('island-city'), mode).map(({ ability }) => ability);
   expect(claims('cp')).toEqual(['none', 'none']);
   expect(claims('ap')).toEqual(['answers-alone', 'answers-alone']);
 });

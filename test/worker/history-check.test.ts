@@ -22,8 +22,8 @@ async function until(
   await vi.waitUntil(() => done(judge.store.getState()), { timeout: 60_000 });
   return judge.store.getState();
 }
-const atRest = ({ progress, again }: HistoryCheckState): boolean =>
-  progress === null && again === null;
+const atRest = ({ progress, reportProgress }: HistoryCheckState): boolean =>
+  progress === null && reportProgress === null;
 
 describe('checking a history file', () => {
   test('gives a verdict for each history and reports the line number of a malformed one', async () => {
@@ -33,7 +33,7 @@ describe('checking a history file', () => {
     const { histories, counts, failure } = await until(judge, atRest);
     expect(counts).toEqual({ ok: 1, violated: 1, broken: 1, unknown: 0 });
     expect(failure).toBeNull();
-    expect(histories.map(({ place, finding }) => [place, finding])).toEqual([
+    expect(histories.map(({ indexInFile, finding }) => [indexInFile, finding])).toEqual([
       [0, 'ok'],
       [1, 'violated'],
       [2, 'broken'],
@@ -49,16 +49,19 @@ describe('checking a history file', () => {
     judge.check(fileOf(nil, 'jepsen.edn'));
     const first = await until(judge, atRest);
     expect(first.counts.ok).toBe(1);
-    expect(first.histories[0]?.fits).toContain('register');
-    judge.choose(0);
-    judge.judgeAs('register');
+    expect(first.histories[0]?.compatibleModels).toContain('register');
+    judge.selectHistory(0);
+    judge.checkAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
     // The model inferred for a Jepsen file allows a read of nil after a write. The `register` model does not.
     const { counts, histories } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 0, violated: 1 });
-    expect(histories[0]).toMatchObject({ finding: 'violated', fits: first.histories[0]?.fits });
+    expect(histories[0]).toMatchObject({
+      finding: 'violated',
+      compatibleModels: first.histories[0]?.compatibleModels,
+    });
     judge.check(fileOf(line('told', 1)));
-    expect((await until(judge, atRest)).histories[0]?.fits).toEqual([]);
+    expect((await until(judge, atRest)).histories[0]?.compatibleModels).toEqual([]);
   });
 
   test('counts every verdict in a large file, but keeps details only for the first histories with each verdict', async () => {
@@ -68,8 +71,8 @@ describe('checking a history file', () => {
     const { histories, counts } = await until(judge, atRest);
     expect(counts).toMatchObject({ ok: 9_999, violated: 1 });
     expect(histories.length).toBeLessThan(2_000);
-    expect(histories.slice(0, -1).every(({ place }, i) => place === i)).toBe(true);
-    expect(histories.at(-1)).toMatchObject({ place: 9_999, finding: 'violated' });
+    expect(histories.slice(0, -1).every(({ indexInFile }, i) => indexInFile === i)).toBe(true);
+    expect(histories.at(-1)).toMatchObject({ indexInFile: 9_999, finding: 'violated' });
     // Results are batched into at most ten messages a second.
     expect(harness.heard.length).toBeLessThan(1_000);
   });
@@ -93,15 +96,19 @@ describe('checking a history file', () => {
       '{"id":"bank","model":"bank","init":{"a":5,"b":5},"events":[[0,"invoke","read",null],[0,"ok","read",{"a":5,"b":4}]]}';
     judge.check(fileOf(`${line('stale', 0)}${bank}`));
     await until(judge, atRest);
-    judge.choose(0);
-    const stale = (await until(judge, atRest)).promises;
-    expect(stale?.ladder?.rungs.linearizable).toMatchObject({ verdict: 'violated' });
-    expect(stale?.ladder?.rungs['monotonic-reads'].verdict).toBe('ok');
-    judge.choose(1);
-    const { ladder, rules } = (await until(judge, atRest)).promises!;
-    expect(ladder).toBeNull();
-    expect(rules).toMatchObject([
-      { rule: 'bank', verdict: 'violated', first: { kind: 'total', found: 9, expected: 10 } },
+    judge.selectHistory(0);
+    const stale = (await until(judge, atRest)).report;
+    expect(stale?.modelReport?.rungs.linearizable).toMatchObject({ verdict: 'violated' });
+    expect(stale?.modelReport?.rungs['monotonic-reads'].verdict).toBe('ok');
+    judge.selectHistory(1);
+    const { modelReport, invariants } = (await until(judge, atRest)).report!;
+    expect(modelReport).toBeNull();
+    expect(invariants).toMatchObject([
+      {
+        invariant: 'bank',
+        verdict: 'violated',
+        firstViolation: { kind: 'total', found: 9, expected: 10 },
+      },
     ]);
   });
 
@@ -158,16 +165,18 @@ describe('exporting the current run as a history file', () => {
     async (format) => {
       const { app, until: played, state } = openAppHarness();
       app.actions.openFile(JSON.stringify(run));
-      played(({ playhead, slice }) => playhead > ms(4000) && slice.violations.length > 0);
-      app.actions.look(ms(3800));
-      played(({ slice, playhead }) => playhead === ms(3800) && slice.time === playhead);
+      played(({ playhead, summary }) => playhead > ms(4000) && summary.violations.length > 0);
+      app.actions.seekAndPause(ms(3800));
+      played(({ summary, playhead }) => playhead === ms(3800) && summary.time === playhead);
       const file = await runFile(app, format, openCheckHarness().open);
       expect(file.name).toBe(`mumbai-seed-7.${format}`);
       const text = await file.text();
       expect(text).toBe(runText(simulated(run, ms(3800)), format));
       const [record] = read(text);
-      expect(judgeRecord(record!)).toMatchObject({ judgement: { verdict: state().slice.verdict } });
-      expect(state().slice.verdict).toBe('violated');
+      expect(judgeRecord(record!)).toMatchObject({
+        judgement: { verdict: state().summary.verdict },
+      });
+      expect(state().summary.verdict).toBe('violated');
       app.stop();
     },
   );
@@ -178,7 +187,7 @@ describe('exporting the current run as a history file', () => {
     const asked: ToJudge[] = [];
     await sendOperations((question) => asked.push(question), [], before);
     const sizes = (): number[] =>
-      asked.map((each) => (each.kind === 'operations' ? each.news.changed.length : -1));
+      asked.map((each) => (each.kind === 'operations' ? each.delta.changed.length : -1));
     expect(before.length).toBeGreaterThan(2000);
     expect(Math.max(...sizes())).toBeLessThanOrEqual(1000);
     expect(sizes().reduce((sum, n) => sum + n, 0)).toBe(before.length);

@@ -14,7 +14,8 @@ test('the consistency report is recomputed only after new operations', async () 
   const pay = (answered: number): void => {
     app.actions.pay('asha', 100);
     until(
-      ({ slice }) => slice.operations.filter(({ outcome }) => outcome === 'ok').length === answered,
+      ({ summary }) =>
+        summary.operations.filter(({ outcome }) => outcome === 'ok').length === answered,
     );
   };
   pay(1);
@@ -33,7 +34,7 @@ test('the consistency report is recomputed only after new operations', async () 
   const stop = watchConsistency(app, (climbed) => heard.push(climbed), open);
   await vi.advanceTimersByTimeAsync(10_000);
   expect(heard).toHaveLength(1);
-  expect(heard[0]?.promises.ladder?.rungs.linearizable).toMatchObject({
+  expect(heard[0]?.report.modelReport?.rungs.linearizable).toMatchObject({
     verdict: 'ok',
     checked: 1,
   });
@@ -45,9 +46,9 @@ test('the consistency report is recomputed only after new operations', async () 
   asked.length = 0;
   pay(2);
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(heard.at(-1)?.operations).toBe(state().slice.operations);
-  expect(heard.at(-1)?.promises.ladder?.rungs.linearizable.checked).toBe(2);
-  const changes = asked.flatMap((one) => (one.kind === 'operations' ? one.news.changed : []));
+  expect(heard.at(-1)?.operations).toBe(state().summary.operations);
+  expect(heard.at(-1)?.report.modelReport?.rungs.linearizable.checked).toBe(2);
+  const changes = asked.flatMap((one) => (one.kind === 'operations' ? one.delta.changed : []));
   expect(new Set(changes.map(([at]) => at))).toEqual(new Set([1]));
 
   const last = heard.at(-1);

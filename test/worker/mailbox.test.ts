@@ -24,14 +24,14 @@ const frame = (runId: number): ToWorker & { type: 'frame' } => ({
   type: 'frame',
   runId,
   time: 0,
-  sought: false,
-  spare: null,
+  isSeek: false,
+  spareBuffer: null,
 });
 
 const intervene = (time: number, ...interventions: UntimedIntervention[]): ToWorker => ({
   type: 'intervene',
   runId: 1,
-  question: 1,
+  requestId: 1,
   time,
   interventions,
 });
@@ -66,8 +66,8 @@ function opened() {
     loadFullEngine: line.loadFullEngine,
     wallMs: () => 0,
     post: (message) => posted.push(message),
-    later: () => undefined,
-    studies: () => undefined,
+    defer: () => undefined,
+    loadQueryRunner: () => undefined,
   });
   const said = (): string[] =>
     posted.splice(0).map((message) => {
@@ -122,7 +122,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
   describe('a Raft-only run that switches mode', () => {
     const at = 1_500_001;
     const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
-    const question = { runId: 1, question: 1, time: at };
+    const question = { runId: 1, requestId: 1, time: at };
     const withRedo = { ...checkpointAt(plain), undone: [[act]] };
 
     test('the full engine is loaded when an `adopt` message adds a mode switch to the run’s interventions', async () => {
@@ -218,8 +218,8 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
         loadFullEngine: line.loadFullEngine,
         wallMs: () => 0,
         post: hear,
-        later: NOTHING,
-        studies: NOTHING,
+        defer: NOTHING,
+        loadQueryRunner: NOTHING,
       });
       return { post, close: NOTHING };
     }, heard);
@@ -231,17 +231,17 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
     page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));
     page.load(checkpointAt(plain));
-    page.watch(14_000);
-    expect([lines(), page.asking]).toEqual([1, true]);
+    page.tick(14_000);
+    expect([lines(), page.isAwaitingFrame]).toEqual([1, true]);
     await settle('comes');
-    expect(page.asking).toBe(false);
+    expect(page.isAwaitingFrame).toBe(false);
   });
 
   test('replaces the worker if its download is still unfinished when the startup timeout expires', () => {
     const { page, lines } = client();
     page.load(checkpointAt(strange));
-    page.watch(14_000);
-    page.watch(2000);
+    page.tick(14_000);
+    page.tick(2000);
     expect(lines()).toBe(2);
   });
 
@@ -250,6 +250,6 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
     page.load(checkpointAt(strange));
     await settle('fails');
     expect(failures).toEqual(['notFetched']);
-    expect(page.asking).toBe(false);
+    expect(page.isAwaitingFrame).toBe(false);
   });
 });

@@ -59,11 +59,11 @@ test('the displayed simulation and the look-ahead simulation share one copy of t
   const host = hostOf(runOf({ mode: 'cp', settings: crowd(200) }), () => now);
   const END = ms(16_000);
   for (let time = 0; time < END; time += ms(200)) {
-    host.approach(time + ms(400), Infinity);
+    host.simulateTowards(time + ms(400), Infinity);
     host.frame(time, Infinity);
   }
   now += 1000;
-  expect(host.frame(END, Infinity).slice?.operations[2000]).toBe(host.ahead.operations.at(2000));
+  expect(host.frame(END, Infinity).summary?.operations[2000]).toBe(host.ahead.operations.at(2000));
 });
 
 test('the longer the history, the fewer simulation snapshots (keyframes) are kept for seeking', () => {
@@ -73,7 +73,7 @@ test('the longer the history, the fewer simulation snapshots (keyframes) are kep
       return copy as unknown as Simulation;
     };
     const keyframes = new Keyframes(at(0));
-    for (let now = 1; now < 100; now++) keyframes.offer(at(now), 0, () => 0);
+    for (let now = 1; now < 100; now++) keyframes.saveIfDue(at(now), 0, () => 0);
     return keyframes.times.length;
   };
   expect([0, 90_000, 200_000, 300_000, 900_000].map(keptAt)).toEqual([48, 48, 26, 6, 6]);
@@ -91,10 +91,10 @@ test('the time allowed for the worker to reply grows with the size of the histor
     type: 'reached',
     runId: 1,
     time: 0,
-    cost: { ms: 0, operations: 100_000, until: 0 },
+    cost: { replayMs: 0, operations: 100_000, until: 0 },
   });
-  client.watch(10_000);
+  client.tick(10_000);
   expect(hearers).toHaveLength(1);
-  client.watch(10_000);
+  client.tick(10_000);
   expect(hearers).toHaveLength(2);
 });

@@ -44,9 +44,9 @@ test('when two clients write on opposite sides of a partition, each sees a stale
     act(4, 'kabir', 'page', 'write', { text: 'lamps. ' }),
     { kind: 'heal', at: 5 * SECOND, fibres: APART },
   ]);
-  expect(wrote.phone('meera').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
+  expect(wrote.phone('meera').staleFor).toBeCloseTo(5 * SECOND, -5);
   // Kabir's value is stale too: it lacks Meera's write, which was acknowledged before he got his reply.
-  expect(wrote.phone('kabir').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
+  expect(wrote.phone('kabir').staleFor).toBeCloseTo(5 * SECOND, -5);
 });
 
 test('a CRDT replica is shown as stale when it lacks an update that another replica has', () => {
@@ -70,8 +70,10 @@ test('the UI shows the outcome of a client’s last request only if that request
     act: { kind: 'change', key: 'platform', change: { kind: 'set', amount: 2 } },
   };
   const platform = at(trains, 3.5, 'platform', [said]).phone('announcer');
-  expect(platform).toMatchObject({ balance: 2, last: { outcome: 'ok' } });
-  expect(at(trains, 3.5, 'expected', [said]).phone('announcer')).toMatchObject({ last: null });
+  expect(platform).toMatchObject({ balance: 2, lastOperation: { outcome: 'ok' } });
+  expect(at(trains, 3.5, 'expected', [said]).phone('announcer')).toMatchObject({
+    lastOperation: null,
+  });
   const open = at(trains, 3.001, 'expected', [said]).phone('announcer');
-  expect(open).toMatchObject({ last: null, waits: true });
+  expect(open).toMatchObject({ lastOperation: null, awaitsOtherKey: true });
 });

@@ -11,9 +11,9 @@ test('in the UPI payments case study, only the replicas of the payment coordinat
   const act = { kind: 'change', key: ADDRESS, change } as const;
   const interventions = [{ kind: 'invoke', at: SECOND, client: 'meera', act } as const];
   const host = hostOf(runOf({ scenario: upi, seed: 1, interventions }));
-  host.work(50);
-  const { slice } = host.frame(2 * SECOND, Infinity);
-  const signs = slice?.signs ?? [];
+  host.simulateAhead(50);
+  const { summary } = host.frame(2 * SECOND, Infinity);
+  const signs = summary?.displayValues ?? [];
   expect(signs.slice(0, 3).map((shown) => shown?.items.length)).toEqual([1, 1, 1]);
   expect(signs.slice(3).every((shown) => shown === null)).toBe(true);
 });

@@ -49,8 +49,8 @@ interface Search {
 function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
-  const host = new RunHost({ ...checkpointAt(run, from), frontier: from + back }, ports);
-  while (host.work(8)) if (wall > 1e6) throw new Error('never ahead');
+  const host = new RunHost({ ...checkpointAt(run, from), playedUntil: from + back }, ports);
+  while (host.simulateAhead(8)) if (wall > 1e6) throw new Error('never ahead');
   const answers: RunQueryResult[] = [];
   const scholar = new QueryRunner(host, ports, (answer) => answers.push(answer));
   let [simulated, longest, total] = [0, 0, 0];
@@ -59,7 +59,7 @@ function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Searc
     if (total + simulated > 300_000_000) throw new Error('never ends');
     advanceSimulation(simulation, run.interventions, target);
   });
-  scholar.begin({ kind: 'step', question: 1, by, direction: 1, from });
+  scholar.begin({ kind: 'step', requestId: 1, by, direction: 1, from });
   for (let more = true; more;) {
     simulated = 0;
     more = scholar.work(8);
@@ -78,12 +78,12 @@ test('the search for the next event finds a distant event without blocking the w
   expect(lines.map(({ happening }) => happening.kind)).toContain('crashed');
   expect(found).toEqual({
     kind: 'step',
-    question: 1,
+    requestId: 1,
     by: 'fault',
     direction: 1,
     at,
     lines,
-    end: null,
+    fallbackTime: null,
   });
   expect(longest).toBeLessThanOrEqual(10 * STRIDE);
 });
@@ -91,7 +91,7 @@ test('the search for the next event finds a distant event without blocking the w
 test('a search for the next event that finds nothing simulates no stretch of time twice', () => {
   const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
   const { found, total } = searched(run, 1_000_000);
-  expect(found).toMatchObject({ kind: 'step', at: null, end: null });
+  expect(found).toMatchObject({ kind: 'step', at: null, fallbackTime: null });
   expect(total).toBeLessThanOrEqual(60_000_000);
 });
 
@@ -103,11 +103,11 @@ test('the search for the next event stops at its time limit, even if an event fo
   const heard = () => takePicture(straight).replicas.filter(({ value }) => value === 300).length;
   straight.runUntil(61_000_000);
   while (heard() < 2) straight.runUntil(straight.now + 100);
-  const end = straight.now;
-  // Precondition: an event occurs just after the time limit `end`. A search that overran the limit would find it.
+  const fallbackTime = straight.now;
+  // Precondition: an event occurs just after the time limit `fallbackTime`. A search that overran the limit would find it.
   const back = 500;
-  straight.runUntil(end - back + STRIDE);
+  straight.runUntil(fallbackTime - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);
-  const { found } = searched(run, end - 60_000_000 - back, 'narrated', back);
-  expect(found).toMatchObject({ kind: 'step', at: null, end });
+  const { found } = searched(run, fallbackTime - 60_000_000 - back, 'narrated', back);
+  expect(found).toMatchObject({ kind: 'step', at: null, fallbackTime });
 });

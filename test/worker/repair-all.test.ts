@@ -23,7 +23,7 @@ const BROKEN: readonly UntimedIntervention[] = [
 function freePlay(): AppHarness {
   const harness = openAppHarness();
   harness.app.actions.skipOpening();
-  harness.until(({ openingStep, replaying }) => openingStep === null && replaying === null);
+  harness.until(({ openingStep, seekStatus }) => openingStep === null && seekStatus === null);
   harness.app.actions.play(false);
   return harness;
 }
@@ -55,10 +55,10 @@ test('“Repair all” fixes all faults as a single undoable step', () => {
       settle(harness, 2 * faults.length);
       expect(pendingRepairs(harness)).toEqual([]);
       expect(harness.state().notice).toMatchObject({ key: 'mended', action: 'undo' });
-      const { run, playhead, slice } = harness.state();
+      const { run, playhead, summary } = harness.state();
       expect(new Set(run.interventions.slice(faults.length).map(({ at }) => at)).size).toBe(1);
       const again = simulated(run, playhead);
-      expect(again.traceHash()).toBe(slice.traceHash);
+      expect(again.traceHash()).toBe(summary.traceHash);
 
       actions.undo();
       settle(harness, faults.length);

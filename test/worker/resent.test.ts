@@ -31,14 +31,14 @@ test('a lost message is marked where it was lost and reappears only when retrans
   const isSame = (one: { from: number; to: number; serves: number }): boolean =>
     one.from === from && one.to === to && one.serves === paid!.id;
   expect(takePicture(simulation).flights.filter(isSame)).toMatchObject([
-    { id: lost.id, died: true, fibre, where: lost.death!.where },
+    { id: lost.id, isDropped: true, fibre, positionPerMille: lost.death!.where },
   ]);
   const again = simulation.flights(0).find(isSame)!;
   expect(again.sentAt).toBeGreaterThan(ms(2100));
   // A heartbeat can trigger the retransmission early, so advance in small steps until it is sent.
   while (again.sentAt >= simulation.now) simulation.runUntil(simulation.now + ms(1));
   const leaves = again.sentAt;
-  const flying = takePicture(simulation).flights.filter((one) => isSame(one) && !one.died);
+  const flying = takePicture(simulation).flights.filter((one) => isSame(one) && !one.isDropped);
   expect(flying).toMatchObject([{ id: again.id, fibre }]);
 
   const events = simulation.chronicle.filter(
@@ -49,7 +49,7 @@ test('a lost message is marked where it was lost and reappears only when retrans
   simulation.runUntil(ms(3000));
   const fates = (until: number): unknown[] =>
     logViewAt(log, simulation, until)
-      .passages.filter(({ flight }) => isSame(flight) && flight.kind === 'copy')
+      .messages.filter(({ flight }) => isSame(flight) && flight.kind === 'copy')
       .map(({ flight }) => [flight.sentAt, flight.fate]);
   const first = lost.sentAt;
   expect(fates(first + 1)).toEqual([[first, 'flying']]);

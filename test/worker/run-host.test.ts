@@ -29,7 +29,7 @@ describe('stepping a run frame by frame', () => {
       test(`gives the same trace hash as an uninterrupted run: ${mode} mode at ${hertz} Hz`, () => {
         const host = hostOf(runWith(mode), clockOf(NERVOUS_MS));
         for (let time = 0; time < 4_000_000; time += 1e6 / hertz) {
-          host.work(8);
+          host.simulateAhead(8);
           host.frame(time, 8);
         }
         expect(hashAt(host, 4_000_000)).toBe(simulated(runWith(mode), 4_000_000).prefixHash());
@@ -53,7 +53,7 @@ describe('stepping a run frame by frame', () => {
         (looks) => {
           const host = hostOf(runWith('ap'), clockOf(NERVOUS_MS));
           for (const [time, budget] of looks) {
-            host.work(budget);
+            host.simulateAhead(budget);
             host.frame(time, budget);
           }
           const last = looks.at(-1)?.[0] ?? 0;
@@ -101,16 +101,16 @@ describe('stepping a run frame by frame', () => {
 
 test('the worker simulates at most 5 s ahead of the playback position', () => {
   const host = hostOf(runWith('cp'));
-  expect(host.work(Infinity)).toBe(false);
-  expect(host.frame(0, 0).outlook.until).toBe(5_000_000);
+  expect(host.simulateAhead(Infinity)).toBe(false);
+  expect(host.frame(0, 0).lookahead.until).toBe(5_000_000);
   host.frame(1_000_000, 0);
-  host.work(Infinity);
-  expect(host.frame(1_000_000, 0).outlook.until).toBe(6_000_000);
+  host.simulateAhead(Infinity);
+  expect(host.frame(1_000_000, 0).lookahead.until).toBe(6_000_000);
 });
 
 test('if the time budget runs out before the requested time is reached, the worker returns an earlier frame', () => {
   const host = hostOf(runWith('cp'), clockOf(NERVOUS_MS));
-  const { time } = decodeFrame(host.frame(60_000_000, 8).block);
+  const { time } = decodeFrame(host.frame(60_000_000, 8).packedFrame);
   expect(time).toBeGreaterThan(0);
   expect(time).toBeLessThan(60_000_000);
 });
@@ -118,10 +118,10 @@ test('if the time budget runs out before the requested time is reached, the work
 test('seeking back to an earlier time reproduces a bit-identical animation frame', () => {
   const host = hostOf(runWith('ap'));
   const times = [10_000, 1_020_000, 1_600_000, 2_015_000, 2_430_000, 3_050_000, 3_900_000];
-  const first = times.map((time) => Array.from(host.frame(time, Infinity).block));
+  const first = times.map((time) => Array.from(host.frame(time, Infinity).packedFrame));
   for (const index of [6, 0, 3, 5, 1, 4, 2]) {
     const time = times[index] ?? 0;
-    const again = Array.from(host.frame(time, Infinity, new Float64Array(2000)).block);
+    const again = Array.from(host.frame(time, Infinity, new Float64Array(2000)).packedFrame);
     expect(again.slice(0, first[index]?.length ?? 0)).toEqual(first[index]);
   }
 });
@@ -130,7 +130,7 @@ test('resuming from any simulation snapshot (keyframe) reproduces the same trace
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = hostOf(run, clockOf(NERVOUS_MS));
   for (let time = 0; time <= 20_000_000; time += 2_500_000) {
-    while (host.work(50)) continue;
+    while (host.simulateAhead(50)) continue;
     host.frame(time, Infinity);
   }
   const times = host.keyframeTimes;
@@ -148,7 +148,7 @@ test('resuming from any simulation snapshot (keyframe) reproduces the same trace
 describe('applying a user’s intervention, such as a cut, to a run in the worker', () => {
   test('an intervention creates no timeline branch if the user has not rewound', () => {
     const host = hostOf(runWith('cp', []));
-    host.work(Infinity);
+    host.simulateAhead(Infinity);
     host.frame(1_200_000, Infinity);
     const { checkpoint, refusal } = host.intervene(1_200_000, { kind: 'cut', fibres: ISLAND });
     expect(refusal).toBeNull();
@@ -245,7 +245,7 @@ describe('undoing interventions in the worker', () => {
     for (const _ of [1, 2]) {
       const { checkpoint } = host.undo(1_300_000);
       expect(checkpoint.run).toEqual(runWith('ap'));
-      expect([checkpoint.playhead, checkpoint.frontier]).toEqual([1_300_000, 3_600_000]);
+      expect([checkpoint.playhead, checkpoint.playedUntil]).toEqual([1_300_000, 3_600_000]);
       expect(hashAt(host, 3_600_000)).toBe(simulated(runWith('ap'), 3_600_000).prefixHash());
       expect(host.redo(1_300_000).checkpoint.run).toEqual(forked);
       expect(hashAt(host, 2_000_000)).toBe(simulated(forked, 2_000_000).prefixHash());
@@ -312,7 +312,7 @@ describe('the run summaries that the worker sends to the main thread', () => {
     const sent: number[] = [];
     for (let time = 1_000_000; time < 3_500_000; time += 16_000) {
       wall += 16;
-      if (host.frame(time, Infinity).slice) sent.push(wall);
+      if (host.frame(time, Infinity).summary) sent.push(wall);
     }
     for (const [index, at] of sent.entries()) {
       const before = sent[index - 1];
@@ -328,12 +328,12 @@ describe('the run summaries that the worker sends to the main thread', () => {
     wall += 100;
     host.frame(2_900_000, Infinity);
     wall += 200;
-    const { slice, settled } = host.frame(2_900_000, Infinity);
-    expect(settled).toBe(true);
-    expect(slice?.time).toBe(2_900_000);
-    expect(slice?.groups.map(({ name }) => name)).toEqual(['south', 'north']);
-    expect(slice?.cutSince).toBe(1_500_000);
-    expect(slice?.cuts).toEqual(Object.fromEntries(ISLAND.map((fibre) => [fibre, 500])));
+    const { summary, isUpToDate } = host.frame(2_900_000, Infinity);
+    expect(isUpToDate).toBe(true);
+    expect(summary?.time).toBe(2_900_000);
+    expect(summary?.groups.map(({ name }) => name)).toEqual(['south', 'north']);
+    expect(summary?.cutSince).toBe(1_500_000);
+    expect(summary?.cutPositions).toEqual(Object.fromEntries(ISLAND.map((fibre) => [fibre, 500])));
   });
 });
 
@@ -343,19 +343,19 @@ test('when paused, the run summary always matches the exact playback position, w
     const host = hostOf(runWith('cp', []), () => wall);
     let time = 5_000_000;
     let summaryTime = 0;
-    let settled = false;
+    let isUpToDate = false;
     const show = (): void => {
       wall += gap;
       const answer = host.frame(time, Infinity);
-      summaryTime = answer.slice?.time ?? summaryTime;
-      ({ settled } = answer);
+      summaryTime = answer.summary?.time ?? summaryTime;
+      ({ isUpToDate } = answer);
     };
     for (let i = 0; i < 12; i++) {
       time += 7_000;
       show();
     }
     for (let i = 0; i < 80; i++) show();
-    expect(settled).toBe(true);
+    expect(isUpToDate).toBe(true);
     expect(summaryTime).toBe(time);
   }
 });
@@ -365,11 +365,11 @@ test('the balance that a client displays changes only when the client receives a
   const host = hostOf(runWith('ap'), () => wall);
   const phonesAt = (time: number): unknown => {
     wall += 1000;
-    const { slice } = host.frame(time, Infinity);
-    return slice?.phones.map(({ client, balance, outOfDateBy }) => [
+    const { summary } = host.frame(time, Infinity);
+    return summary?.phones.map(({ client, balance, staleFor }) => [
       client,
       balance,
-      outOfDateBy !== null,
+      staleFor !== null,
     ]);
   };
   expect(phonesAt(900_000)).toEqual([
@@ -395,13 +395,13 @@ test('replacing a run’s interventions in the worker gives the same trace hash 
       const run = { ...runWith('ap'), interventions: after };
       const host = hostOf({ ...run, interventions: before }, clockOf(NERVOUS_MS));
       host.frame(from, Infinity);
-      expect(host.plays(run)).toBe(true);
-      expect(host.plays({ ...run, seed: run.seed + 1 })).toBe(false);
-      const checkpoint = { ...checkpointAt(run), playhead: to, frontier: to };
-      host.take(checkpoint);
+      expect(host.canReuseFor(run)).toBe(true);
+      expect(host.canReuseFor({ ...run, seed: run.seed + 1 })).toBe(false);
+      const checkpoint = { ...checkpointAt(run), playhead: to, playedUntil: to };
+      host.switchToCheckpoint(checkpoint);
       expect(host.checkpoint).toEqual(checkpoint);
       expect(hashAt(host, to)).toBe(simulated(run, to).prefixHash());
-      host.work(Infinity);
+      host.simulateAhead(Infinity);
       expect(hashAt(host, to + 500_000)).toBe(simulated(run, to + 500_000).prefixHash());
     }),
     { numRuns: 25 },

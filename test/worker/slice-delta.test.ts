@@ -192,7 +192,7 @@ test('operation records with every kind of reply are unchanged after being packe
     return [at, { ...record(at, 5), byHand: at === 1, outcome, reply, why, seen, data }];
   });
   const packed = structuredClone(new Packer().pack(items));
-  expect(packed.singles).toHaveLength(3);
+  expect(packed.unsharedParts).toHaveLength(3);
   expect(new Unpacker().unpack(packed)).toStrictEqual(items);
 });
 

@@ -19,7 +19,7 @@ function behind(mode: Mode, seconds: number) {
   const simulation = simulated(run, seconds * SECOND);
   const { replicas } = takePicture(simulation);
   const { phones } = takeSlice(simulation, run);
-  const ages = phones.map(({ client, outOfDateBy: by }) => [
+  const ages = phones.map(({ client, staleFor: by }) => [
     client,
     by === null ? null : Math.round(by / SECOND),
   ]);

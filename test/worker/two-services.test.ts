@@ -51,22 +51,22 @@ describe('when the page displays the second of two services', () => {
     const host = hostOf(run, () => wallMs);
     const inspected = () => {
       wallMs += 1000;
-      const { replicas = [] } = host.frame(0, Infinity).inside ?? {};
-      return replicas.map((one) => [one.host, one.inside?.protocol]);
+      const { replicas = [] } = host.frame(0, Infinity).inspection ?? {};
+      return replicas.map((one) => [one.host, one.inspection?.protocol]);
     };
-    host.inspect(true);
+    host.subscribeInspector(true);
     expect(inspected()).toEqual(main.hosts.map((id) => [id, 'raft']));
-    host.lookAt(shown);
+    host.setFocus(shown);
     expect(inspected()).toEqual(hosts.map((id) => [id, 'dynamo']));
   });
 
   test('quorum sizes are based on the hosts of the second service, not the first', () => {
     const { write } = levelsOf({ ...withSavings({ hosts }), shown }, 'tunable');
-    expect(write.of).toBe(3);
+    expect(write.total).toBe(3);
   });
 
   test('coordinator-only hosts are left out of the replica count', () => {
     const outside = withSavings({ dynamo: { coordinator: 'outside' } });
-    expect(levelsOf({ ...outside, shown }, 'tunable').write.of).toBe(main.hosts.length - 1);
+    expect(levelsOf({ ...outside, shown }, 'tunable').write.total).toBe(main.hosts.length - 1);
   });
 });

@@ -14,7 +14,7 @@ export interface Alternative {
 /** The state needed to build the equivalent of the current run in another consistency mode. */
 export interface AlternativesOrigin extends Switched {
   /** The service and key that the user chose to display, or null for the scenario's default. */
-  readonly shown: Scenario['shown'] | null;
+  readonly focus: Scenario['shown'] | null;
   /** The mode in force after a mid-run switch, or null if there was none. */
   readonly switchedTo: Mode | null;
 }
@@ -23,7 +23,7 @@ export interface AlternativesOrigin extends Switched {
 const CHAIN_MODES: readonly Mode[] = ['cp', 'longest-chain'];
 
 /** The displayed service, or null if `run` is invalid or cannot be replayed in another mode. */
-function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
+function serviceOf(run: Run, shown: AlternativesOrigin['focus']): Focus | null {
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
   const focus = focusOf(withFocus(resolved.value, shown));
@@ -39,11 +39,11 @@ export class Alternatives {
   private origin: AlternativesOrigin;
   /** The modes to compare this run with; the dashboard charts the first one. Empty if the run cannot be compared. */
   private readonly modes: readonly Mode[];
-  private readonly known = new Map<number, Alternative | null>();
+  private readonly cacheByRank = new Map<number, Alternative | null>();
 
   constructor(origin: AlternativesOrigin) {
     this.origin = origin;
-    const service = serviceOf(origin.run, origin.shown);
+    const service = serviceOf(origin.run, origin.focus);
     const now = origin.switchedTo ?? service?.settings.mode;
     // True if the Raft leader replicates its log only at intervals. Such a run is not compared with other modes,
     // because they replicate immediately and the comparison would be unfair.
@@ -56,29 +56,33 @@ export class Alternatives {
   }
 
   /** Returns the `Alternatives` for `origin`. Reuses this instance if only the run's interventions changed. */
-  of(origin: AlternativesOrigin): Alternatives {
-    const { run, parked, shown, switchedTo } = this.origin;
-    if (origin.parked !== parked || origin.shown !== shown || origin.switchedTo !== switchedTo)
+  forOrigin(origin: AlternativesOrigin): Alternatives {
+    const { run, savedTunableSettings, focus, switchedTo } = this.origin;
+    if (
+      origin.savedTunableSettings !== savedTunableSettings ||
+      origin.focus !== focus ||
+      origin.switchedTo !== switchedTo
+    )
       return new Alternatives(origin);
     if (origin.run === run) return this;
     if (!isSameExceptInterventions(origin.run, run)) return new Alternatives(origin);
     this.origin = origin;
     const { interventions } = unswitched(origin.run);
-    for (const [rank, one] of this.known)
-      this.known.set(rank, one && { mode: one.mode, run: { ...one.run, interventions } });
+    for (const [rank, one] of this.cacheByRank)
+      this.cacheByRank.set(rank, one && { mode: one.mode, run: { ...one.run, interventions } });
     return this;
   }
 
   /** Returns the current run converted to the mode `modes[rank]`, or null if the result is invalid. */
-  at(rank: number): Alternative | null {
-    if (!this.known.has(rank)) this.known.set(rank, this.under(this.modes[rank]));
-    return this.known.get(rank) ?? null;
+  atRank(rank: number): Alternative | null {
+    if (!this.cacheByRank.has(rank)) this.cacheByRank.set(rank, this.forMode(this.modes[rank]));
+    return this.cacheByRank.get(rank) ?? null;
   }
 
-  private under(mode: Mode | undefined): Alternative | null {
+  private forMode(mode: Mode | undefined): Alternative | null {
     if (!mode) return null;
-    const { parked, shown } = this.origin;
-    const { run } = switched(this.origin.run, mode, parked, shown ?? undefined);
-    return serviceOf(run, shown)?.settings.mode === mode ? { mode, run } : null;
+    const { savedTunableSettings, focus } = this.origin;
+    const { run } = switched(this.origin.run, mode, savedTunableSettings, focus ?? undefined);
+    return serviceOf(run, focus)?.settings.mode === mode ? { mode, run } : null;
   }
 }

@@ -23,9 +23,12 @@ export function atRest(
   run: Run,
   fallback: Scenario,
   playhead: Micros,
-): Pick<State, 'scenario' | 'mode' | 'slice'> {
+): Pick<State, 'scenario' | 'mode' | 'summary'> {
   const resolved = resolveScenario(run);
   const scenario = resolved.ok ? resolved.value : fallback;
-  const slice = { ...initialSummary(scenario), switched: switchedModeAt(run, scenario, playhead) };
-  return { scenario, mode: mainService(scenario).mode, slice };
+  const summary = {
+    ...initialSummary(scenario),
+    switchedMode: switchedModeAt(run, scenario, playhead),
+  };
+  return { scenario, mode: mainService(scenario).mode, summary };
 }

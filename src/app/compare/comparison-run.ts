@@ -23,20 +23,20 @@ const OWN = [
   'run',
   'scenario',
   'mode',
-  'slice',
-  'parked',
-  'replaying',
-  'reached',
-  'replayed',
+  'summary',
+  'savedTunableSettings',
+  'seekStatus',
+  'simulatedUntil',
+  'replayProgress',
   'branches',
   'panel',
-  'listed',
-  'figure',
-  'feed',
-  'inside',
-  'inspected',
-  'moment',
-  'trouble',
+  'listedOperationIds',
+  'requestFilter',
+  'eventLog',
+  'inspection',
+  'inspectedHost',
+  'violationMoment',
+  'fatalError',
 ] as const satisfies readonly (keyof State)[];
 
 type Own = Pick<State, (typeof OWN)[number]>;
@@ -55,7 +55,7 @@ function ownOf(state: State): Own {
 }
 
 export interface ComparisonRunPorts {
-  readonly page: App;
+  readonly mainApp: App;
   readonly openChannel: OpenChannel;
   readonly playhead: () => Micros;
   readonly actionsOf: (compared: ComparisonRun) => Actions;
@@ -71,68 +71,78 @@ export class ComparisonRun implements App {
   readonly save: () => void;
   private readonly ports: ComparisonRunPorts;
   private readonly view: RunView;
-  readonly wanted = new WantedReadings();
+  readonly subscriptions = new WantedReadings();
   private measured = NOTHING_MEASURED;
   /** Time of the last frame shown for the current run; -1 if none yet. */
   private shownAt: Micros = -1;
   private seekMs = 0;
   /** True if the run crashed. It then does nothing until it is replaced. */
   failed = false;
-  private answer: ((checkpoint: RunCheckpoint | null) => void) | null = null;
+  private onInterventionResult: ((checkpoint: RunCheckpoint | null) => void) | null = null;
 
-  constructor(ports: ComparisonRunPorts, { run, parked }: Switched) {
-    const { page } = ports;
+  constructor(ports: ComparisonRunPorts, { run, savedTunableSettings }: Switched) {
+    const { mainApp } = ports;
     this.ports = ports;
-    this.player = page.player;
-    this.storage = page.storage;
-    this.work = page.work;
-    this.save = page.save;
-    const closed = { panel: null, feed: null, inside: null, moment: null, branches: [] };
-    const here = page.store.getState();
+    this.player = mainApp.player;
+    this.storage = mainApp.storage;
+    this.work = mainApp.work;
+    this.save = mainApp.save;
+    const closed = {
+      panel: null,
+      eventLog: null,
+      inspection: null,
+      violationMoment: null,
+      branches: [],
+    };
+    const here = mainApp.store.getState();
     this.store = createStore<State>(() => ({
       ...here,
       ...closed,
       ...this.initialState(run),
-      parked,
+      savedTunableSettings,
     }));
     this.actions = ports.actionsOf(this);
     this.view = new RunView(ports.openChannel, {
-      onLoaded: (scenario) => this.view.hear({ scenario, mode: mainService(scenario).mode }),
+      onLoaded: (scenario) =>
+        this.view.queueUpdates({ scenario, mode: mainService(scenario).mode }),
       onFrame: (frame, ended) => {
         this.shownAt = frame.time;
         this.seekMs = 0;
         this.view.frames.latest = frame;
         // A new run has finished loading: publish the state updates buffered meanwhile, together with its first frame.
-        if (ended) this.publish(ended.held);
+        if (ended) this.publish(ended.deferredState);
         this.view.frames.notify(frame);
         this.measure();
       },
       // A side-by-side run is only ever queried for metrics, so ignore other kinds of result.
-      onFound: (found) => {
+      onQueryResult: (found) => {
         if (found.kind !== 'readings') return;
         this.measured = { readings: found.values, cases: found.cases, requests: found.requests };
         this.publish();
       },
-      onIntervened: (result) => this.hearIntervened(result),
-      onReplaced: () => this.onWorkerReplaced(),
+      onIntervened: (result) => this.handleIntervened(result),
+      onWorkerReplaced: () => this.onWorkerReplaced(),
       onRunFailed: (detail) => this.fail('runFailed', detail),
-      onTrouble: (key, detail) => this.fail(key, detail),
+      onFatalError: (key, detail) => this.fail(key, detail),
     });
-    this.view.client.lookAt(here.scenario.shown ?? null);
-    this.view.lead(null, true);
+    this.view.client.setFocus(here.scenario.shown ?? null);
+    this.view.startSeek(null, true);
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
     this.store.subscribe(({ panel }, before) => {
       if (panel === before.panel) return;
       // The event log and inspector get their data with each frame. Tell the worker which of them is open, and request
       // the current frame again.
-      this.view.client.attend({ feed: panel === 'feed', inside: panel === 'inspector' });
+      this.view.client.setSubscriptions({
+        eventLog: panel === 'feed',
+        inspector: panel === 'inspector',
+      });
       this.view.settledAt = -1;
-      this.store.setState({ feed: null, inside: null });
+      this.store.setState({ eventLog: null, inspection: null });
     });
   }
 
-  get outlook(): Outlook | null {
-    return this.view.outlook;
+  get lookahead(): Outlook | null {
+    return this.view.lookahead;
   }
 
   get run(): Run {
@@ -140,47 +150,47 @@ export class ComparisonRun implements App {
   }
 
   readonly frame: App['frame'] = () => this.view.frames.latest;
-  readonly onFrame: App['onFrame'] = (listener) => this.view.frames.on(listener);
+  readonly onFrame: App['onFrame'] = (listener) => this.view.frames.subscribe(listener);
   readonly comparedApps: App['comparedApps'] = () => [];
 
   /** True if the run has not reached the playhead or has pending interventions. */
-  get behind(): boolean {
+  get isBehind(): boolean {
     return !this.failed && (this.shownAt !== this.ports.playhead() || this.view.client.intervening);
   }
 
-  get asked(): boolean {
-    return this.answer !== null;
+  get isIntervening(): boolean {
+    return this.onInterventionResult !== null;
   }
 
   /** Replaces the run at the same playhead. If only interventions differ, replays from the first difference. */
-  show({ run, parked }: Switched): void {
-    this.answer = null;
+  show({ run, savedTunableSettings }: Switched): void {
+    this.onInterventionResult = null;
     const { checkpoint } = this.view.client;
     const playhead = this.ports.playhead();
     this.invalidate();
     if (checkpoint && !this.failed && isSameExceptInterventions(checkpoint.run, run)) {
       this.view.client.adopt(playhead, run.interventions);
-      this.store.setState({ run, parked, trouble: null });
+      this.store.setState({ run, savedTunableSettings, fatalError: null });
     } else {
       this.measured = NOTHING_MEASURED;
-      this.view.lead(null, true);
+      this.view.startSeek(null, true);
       this.failed = false;
       this.view.client.load(checkpointOf(run, this.ports.playhead()));
-      this.store.setState({ ...this.initialState(run), parked });
+      this.store.setState({ ...this.initialState(run), savedTunableSettings });
     }
   }
 
   private initialState(run: Run): Partial<State> {
     const { ports } = this;
-    const { scenario } = ports.page.store.getState();
+    const { scenario } = ports.mainApp.store.getState();
     const known = atRest(run, scenario, ports.playhead());
     return {
       ...known,
       run,
-      replaying: 'blank',
-      reached: 0,
-      replayed: null,
-      trouble: null,
+      seekStatus: 'blank',
+      simulatedUntil: 0,
+      replayProgress: null,
+      fatalError: null,
       timelineResults: null,
     };
   }
@@ -191,35 +201,39 @@ export class ComparisonRun implements App {
     onResult: (checkpoint: RunCheckpoint | null) => void,
   ): void {
     const playhead = this.ports.playhead();
-    this.answer = onResult;
+    this.onInterventionResult = onResult;
     if (intervention) this.view.client.intervene(playhead, [intervention]);
     else this.view.client.revise('repair-all', playhead);
   }
 
   private onWorkerReplaced(): void {
     this.shownAt = -1;
-    this.answer = null;
+    this.onInterventionResult = null;
     // A restarted worker resumes from the last checkpoint, so reload the run if it has changed since then.
     const { checkpoint } = this.view.client;
     if (checkpoint && !isSameRun(checkpoint.run, this.run))
       this.view.client.load(checkpointOf(this.run, this.ports.playhead()));
-    this.ports.page.store.setState({ notice: { key: 'workerReplaced', parameters: {} } });
+    this.ports.mainApp.store.setState({ notice: { key: 'workerReplaced', parameters: {} } });
   }
 
   /** Call once per animation frame to follow the playhead. */
   tick(elapsedMs: number): void {
     if (this.failed) return;
     const playhead = this.ports.playhead();
-    this.view.client.watch(elapsedMs);
+    this.view.client.tick(elapsedMs);
     this.seekMs += elapsedMs;
-    if (this.view.settledAt !== playhead || this.behind) this.view.client.ask(playhead, true);
+    if (this.view.settledAt !== playhead || this.isBehind)
+      this.view.client.requestFrame(playhead, true);
     else this.seekMs = 0;
-    if (!this.behind) this.measure();
+    if (!this.isBehind) this.measure();
   }
 
   private measure(): void {
-    const study = this.wanted.due({ ...this.ports.page.store.getState(), playhead: this.shownAt });
-    if (study) this.view.client.study(study);
+    const query = this.subscriptions.dueQuery({
+      ...this.ports.mainApp.store.getState(),
+      playhead: this.shownAt,
+    });
+    if (query) this.view.client.query(query);
   }
 
   /**
@@ -228,21 +242,21 @@ export class ComparisonRun implements App {
    */
   publish(held: Partial<State> = {}): void {
     const { seekMs, store, view } = this;
-    const page = this.ports.page.store.getState();
+    const page = this.ports.mainApp.store.getState();
     const before = ownOf(store.getState());
     // True unless the user has rewound and playback has yet to catch up.
-    const back = page.cameFrom === null || page.playhead >= page.cameFrom;
+    const back = page.playheadBeforeRewind === null || page.playhead >= page.playheadBeforeRewind;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
-    const blank = view.seek !== null && before.replaying === 'blank';
+    const blank = view.seek !== null && before.seekStatus === 'blank';
     store.setState({
       ...page,
       ...before,
       ...held,
-      ...view.takeNews(),
+      ...view.takeUpdates(),
       timelineResults: page.timelineResults && { ...page.timelineResults, ...this.measured },
-      moment: back ? null : before.moment,
-      reached: view.reached,
-      replaying: blank ? 'blank' : replaying,
+      violationMoment: back ? null : before.violationMoment,
+      simulatedUntil: view.simulatedUntil,
+      seekStatus: blank ? 'blank' : replaying,
     });
   }
 
@@ -250,11 +264,11 @@ export class ComparisonRun implements App {
 
   private invalidate(): void {
     this.shownAt = -1;
-    this.wanted.forget();
-    this.view.forget();
+    this.subscriptions.invalidate();
+    this.view.reset();
   }
 
-  private hearIntervened({ refusal, checkpoint }: InterventionResult): void {
+  private handleIntervened({ refusal, checkpoint }: InterventionResult): void {
     if (!refusal) {
       this.invalidate();
       this.store.setState({ run: checkpoint.run });
@@ -263,14 +277,14 @@ export class ComparisonRun implements App {
   }
 
   private resolveAnswer(checkpoint: RunCheckpoint | null): void {
-    const { answer } = this;
-    this.answer = null;
-    answer?.(checkpoint);
+    const { onInterventionResult } = this;
+    this.onInterventionResult = null;
+    onInterventionResult?.(checkpoint);
   }
 
   private fail(key: string, detail: string): void {
     this.failed = true;
-    this.store.setState({ trouble: { key, parameters: { detail } }, replaying: null });
+    this.store.setState({ fatalError: { key, parameters: { detail } }, seekStatus: null });
     this.resolveAnswer(null);
   }
 }

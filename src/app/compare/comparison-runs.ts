@@ -14,12 +14,12 @@ import { isWaiting } from '../run/focus.ts';
 import { switched, tuned } from '../run/tuning.ts';
 
 export interface ComparisonRunsPorts {
-  readonly page: App;
+  readonly mainApp: App;
   readonly openChannel: OpenChannel;
   readonly playhead: () => Micros;
   /** Applies interventions made in a compared run to the main run. */
-  readonly adopt: (interventions: Run['interventions'], playhead: Micros) => void;
-  readonly runs: (run: Run) => boolean;
+  readonly adoptInterventions: (interventions: Run['interventions'], playhead: Micros) => void;
+  readonly isRunnable: (run: Run) => boolean;
 }
 
 const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
@@ -40,8 +40,8 @@ export class ComparisonRuns {
 
   constructor(ports: ComparisonRunsPorts) {
     this.ports = ports;
-    ports.page.store.subscribe((now, before) => {
-      if (this.compared.length > 0) this.onPageChange(now, before);
+    ports.mainApp.store.subscribe((now, before) => {
+      if (this.compared.length > 0) this.onMainStateChange(now, before);
     });
   }
 
@@ -51,13 +51,16 @@ export class ComparisonRuns {
 
   /** Sets the compared runs. Ignores runs whose scenario differs from the main run's. */
   show(systems: readonly Switched[]): void {
-    const { page } = this.ports;
-    const here = page.store.getState();
+    const { mainApp } = this.ports;
+    const here = mainApp.store.getState();
     const { engineRevision } = here.run;
     const wanted = (here.openingStep === null ? systems : [])
       .filter(({ run }) => hasSameScenario(run, here.run))
       .slice(0, COMPARED_MAX)
-      .map(({ run, parked }) => ({ run: { ...run, engineRevision }, parked }));
+      .map(({ run, savedTunableSettings }) => ({
+        run: { ...run, engineRevision },
+        savedTunableSettings,
+      }));
     const before = this.compared;
     for (const compared of before.slice(wanted.length)) compared.stop();
     this.compared = wanted.map((system, i) => {
@@ -70,10 +73,10 @@ export class ComparisonRuns {
 
   limits(): Partial<Limits> {
     return {
-      behind: this.compared.some((compared) => compared.behind),
-      ahead: (own) =>
+      isComparedRunBehind: this.compared.some((compared) => compared.isBehind),
+      mergeLookahead: (own) =>
         this.compared.reduce(
-          (all, { outlook }) => (outlook ? combineOutlooks(all, outlook) : all),
+          (all, { lookahead }) => (lookahead ? combineOutlooks(all, lookahead) : all),
           own,
         ),
     };
@@ -85,28 +88,28 @@ export class ComparisonRuns {
   }
 
   /** Lists the side-by-side runs in which this client awaits a reply, by 1-based position, e.g. "1 3". */
-  waits(client: string): string {
+  runsAwaitingReply(client: string): string {
     if (this.compared.length === 0) return '';
     const isOpen = ({ store }: App): boolean =>
-      store.getState().slice.phones.some((phone) => phone.client === client && isWaiting(phone));
+      store.getState().summary.phones.some((phone) => phone.client === client && isWaiting(phone));
     const systems = [
-      this.ports.page,
+      this.ports.mainApp,
       ...this.compared.map((compared) => (compared.failed ? null : compared)),
     ];
     return systems.flatMap((app, index) => (app && isOpen(app) ? [index + 1] : [])).join(' ');
   }
 
-  get trying(): boolean {
-    return this.compared.some((compared) => compared.asked);
+  get isIntervening(): boolean {
+    return this.compared.some((compared) => compared.isIntervening);
   }
 
   /**
    * Tries on the side-by-side runs an intervention that had no effect on the main run. If it affects any run, all runs
    * get it; if not, calls `otherwise`. Returns false for a client request, or if no runs are being compared.
    */
-  tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
+  tryIntervention(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;
-    this.ask(0, intervention, otherwise);
+    this.interveneInRun(0, intervention, otherwise);
     return true;
   }
 
@@ -115,22 +118,22 @@ export class ComparisonRuns {
     this.compared = [];
   }
 
-  private ask(
+  private interveneInRun(
     index: number,
     intervention: UntimedIntervention | null,
     otherwise: () => void,
   ): void {
     const compared = this.compared[index];
     if (!compared) return otherwise();
-    const askNext = (): void => this.ask(index + 1, intervention, otherwise);
+    const askNext = (): void => this.interveneInRun(index + 1, intervention, otherwise);
     if (compared.failed) return askNext();
     const before = compared.run.interventions;
     compared.intervene(intervention, (checkpoint) => {
       if (!checkpoint) return askNext();
-      const { run } = this.ports.page.store.getState();
+      const { run } = this.ports.mainApp.store.getState();
       const { playhead } = checkpoint;
       this.publishRuns();
-      this.ports.adopt(
+      this.ports.adoptInterventions(
         syncInterventions(run.interventions, before, checkpoint.run.interventions),
         playhead,
       );
@@ -138,18 +141,20 @@ export class ComparisonRuns {
   }
 
   private open(beginning: Switched): ComparisonRun {
-    const { page, openChannel, playhead } = this.ports;
+    const { mainApp, openChannel, playhead } = this.ports;
     return new ComparisonRun(
-      { page, openChannel, playhead, actionsOf: (compared) => this.actionsOf(compared) },
+      { mainApp, openChannel, playhead, actionsOf: (compared) => this.actionsOf(compared) },
       beginning,
     );
   }
 
   private publishRuns(): void {
-    this.ports.page.store.setState({ comparedRuns: this.compared.map((compared) => compared.run) });
+    this.ports.mainApp.store.setState({
+      comparedRuns: this.compared.map((compared) => compared.run),
+    });
   }
 
-  private onPageChange(now: State, before: State): void {
+  private onMainStateChange(now: State, before: State): void {
     if (now.openingStep !== null || !hasSameScenario(now.run, before.run)) {
       this.show([]);
       return;
@@ -166,10 +171,10 @@ export class ComparisonRuns {
   private follow(before: Run, now: Run): void {
     let changed = false;
     for (const compared of this.compared) {
-      const { run, parked } = compared.store.getState();
+      const { run, savedTunableSettings } = compared.store.getState();
       const next = syncComparedRun(run, before, now);
       if (isSameRun(next, run)) continue;
-      compared.show({ run: next, parked });
+      compared.show({ run: next, savedTunableSettings });
       changed = true;
     }
     if (changed) this.publishRuns();
@@ -177,60 +182,62 @@ export class ComparisonRuns {
 
   /** Builds a compared run's actions. Mode, setting and panel changes affect that run; all else goes to the main run. */
   private actionsOf(compared: ComparisonRun): Actions {
-    const { actions } = this.ports.page;
+    const { actions } = this.ports.mainApp;
     const change = (next: Switched): void => {
-      if (!this.ports.runs(next.run)) {
-        this.ports.page.store.setState({ notice: { key: 'cannotTune', parameters: {} } });
+      if (!this.ports.isRunnable(next.run)) {
+        this.ports.mainApp.store.setState({ notice: { key: 'cannotTune', parameters: {} } });
         return;
       }
       compared.show(next);
       this.publishRuns();
     };
-    const open = (panel: State['panel'], listed: readonly number[] = []): void => {
-      actions.openPanel(isOfOneRun(panel) ? null : panel, listed);
+    const open = (panel: State['panel'], listedOperationIds: readonly number[] = []): void => {
+      actions.openPanel(isOfOneRun(panel) ? null : panel, listedOperationIds);
       const own = isOfOneRun(panel) ? panel : null;
-      compared.store.setState({ panel: own, listed, figure: null });
+      compared.store.setState({ panel: own, listedOperationIds, requestFilter: null });
     };
     return {
       ...actions,
       // Allowed even from a read-only share link, whose recipient may still choose which modes to compare.
       setMode: (mode) => {
-        const { run, parked, scenario } = compared.store.getState();
-        change(switched(run, mode, parked, scenario.shown));
+        const { run, savedTunableSettings, scenario } = compared.store.getState();
+        change(switched(run, mode, savedTunableSettings, scenario.shown));
       },
-      tune: (changes, mode) => {
-        const { lock } = this.ports.page.store.getState();
+      changeSettings: (changes, mode) => {
+        const { lock } = this.ports.mainApp.store.getState();
         if (lock === 'none') {
           const state = compared.store.getState();
           change(tuned(state, changes, mode, state.scenario.shown));
-        } else this.ports.page.store.setState({ notice: { key: 'locked', parameters: {} } });
+        } else this.ports.mainApp.store.setState({ notice: { key: 'locked', parameters: {} } });
       },
       openPanel: open,
-      openRequests: (figure) => {
+      openRequests: (requestFilter) => {
         actions.openPanel(null);
-        compared.store.setState({ panel: 'operations', figure });
+        compared.store.setState({ panel: 'operations', requestFilter });
       },
-      requestTimeline: (trip) =>
-        trip.kind === 'readings' ? compared.wanted.change(trip) : actions.requestTimeline(trip),
-      cannotOpen: () => {
+      requestTimeline: (request) =>
+        request.kind === 'readings'
+          ? compared.subscriptions.change(request)
+          : actions.requestTimeline(request),
+      reportPanelLoadFailure: () => {
         compared.store.setState({ panel: null });
-        actions.cannotOpen();
+        actions.reportPanelLoadFailure();
       },
-      inspect: (inspected) => {
-        compared.store.setState({ inspected });
+      inspect: (inspectedHost) => {
+        compared.store.setState({ inspectedHost });
         open('inspector');
       },
       /** Abandons a slow seek by removing this run from the comparison. */
-      giveUp: () => {
+      cancelLoad: () => {
         const others = this.compared.filter((one) => one !== compared);
         actions.compare(others.map(({ store }) => store.getState()));
       },
-      leaveMoment: () => {
-        const { moment } = compared.store.getState();
-        const { cameFrom } = this.ports.page.store.getState();
-        compared.store.setState({ moment: null });
-        if (cameFrom !== null) actions.look(cameFrom);
-        if (moment?.resume === true) actions.play(true);
+      leaveViolationMoment: () => {
+        const { violationMoment } = compared.store.getState();
+        const { playheadBeforeRewind } = this.ports.mainApp.store.getState();
+        compared.store.setState({ violationMoment: null });
+        if (playheadBeforeRewind !== null) actions.seekAndPause(playheadBeforeRewind);
+        if (violationMoment?.resumesPlayback === true) actions.play(true);
       },
     };
   }

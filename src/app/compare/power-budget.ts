@@ -44,27 +44,27 @@ export class PowerBudget {
     void this.askBattery();
   }
 
-  frame(elapsedMs: number): void {
+  recordFrame(elapsedMs: number): void {
     this.frameMs += (elapsedMs - this.frameMs) * WEIGHT;
   }
 
   /** How many background runs the device can afford. `rate` is in operations per simulated second. */
-  affords(operations: number, rate: number): number {
-    if (this.saving) return 0;
+  affordableRuns(operations: number, rate: number): number {
+    if (this.isSavingPower) return 0;
     const traffic = rate > HEAVY_RATE ? 'heavy' : 'light';
     const cores = this.device.hardwareConcurrency;
     return NEEDS.filter((needs) => cores >= needs[traffic] && operations <= needs.operations)
       .length;
   }
 
-  private get saving(): boolean {
+  private get isSavingPower(): boolean {
     const { battery, device } = this;
     const isLow = battery !== null && !battery.charging && battery.level <= LOW_BATTERY;
     return isLow || device.connection?.saveData === true;
   }
 
   /** True while the frame rate is low, which shows that the device is overloaded. */
-  get strained(): boolean {
+  get isOverloaded(): boolean {
     return this.frameMs > SLOW_FRAME_MS;
   }
 

@@ -26,8 +26,8 @@ const PAINT_FRAMES = 2;
 const RETRY_MS = 10_000;
 
 /** True if one run is on screen, with no guided intro and no fatal error. Only then are other modes prefetched. */
-const isOneRun = ({ openingStep, comparedRuns, trouble }: State): boolean =>
-  openingStep === null && comparedRuns.length === 0 && trouble === null;
+const isOneRun = ({ openingStep, comparedRuns, fatalError }: State): boolean =>
+  openingStep === null && comparedRuns.length === 0 && fatalError === null;
 
 /**
  * True if the dashboard also charts the run in another mode, for comparison. False during a lesson, where the chart
@@ -41,7 +41,9 @@ const isDrawn = (state: State): boolean =>
  * the app is embedded in another page, true only after the user has changed the run.
  */
 const mayChoose = (state: State): boolean =>
-  state.lock === 'none' && (!state.embedded || state.changes.done.length > 0) && isOneRun(state);
+  state.lock === 'none' &&
+  (!state.embedded || state.undoHistory.done.length > 0) &&
+  isOneRun(state);
 
 export class ModePrefetcher {
   private readonly store: StoreApi<State>;
@@ -65,23 +67,23 @@ export class ModePrefetcher {
     this.session = session;
     this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
-    session.prefetched = (checkpoint) => this.swap(checkpoint);
+    session.switchToPrefetched = (checkpoint) => this.switchToPrefetched(checkpoint);
     // Publish the prefetched metrics together with each store update, to avoid a second chart render.
     store.subscribe(() => this.publish());
   }
 
   /** True if this frame should stay idle so that the browser can paint a new run. Call exactly once per frame. */
-  paints(): boolean {
+  yieldsToPaint(): boolean {
     return this.paintFrames-- > 0;
   }
 
   tick(elapsedMs: number): void {
-    const { playhead, leaving, checkpoint } = this.session;
-    this.budget.frame(elapsedMs);
+    const { playhead, outgoingRun, checkpoint } = this.session;
+    this.budget.recordFrame(elapsedMs);
     this.failed = this.failed.filter((one) => (one.retryMs -= elapsedMs) > 0);
-    for (const { client } of this.runs) client.watch(elapsedMs);
+    for (const { client } of this.runs) client.tick(elapsedMs);
     // Pause prefetching while the main run is loading.
-    if (checkpoint && !leaving) this.work(elapsedMs);
+    if (checkpoint && !outgoingRun) this.advanceRuns(elapsedMs);
     if (playhead === this.playhead) this.publish();
     this.playhead = playhead;
   }
@@ -92,49 +94,52 @@ export class ModePrefetcher {
   }
 
   private alternativesOf(run: Run): Alternatives {
-    const { parked, slice } = this.store.getState();
-    const { client, leaving } = this.session;
+    const { savedTunableSettings, summary } = this.store.getState();
+    const { client, outgoingRun } = this.session;
     // Ignore the summary's mid-run mode switch while a new run is loading: the summary still describes the old run.
-    const switchedTo = leaving ? null : slice.switched;
-    const origin = { run, parked, shown: client.focus, switchedTo };
-    return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
+    const switchedTo = outgoingRun ? null : summary.switchedMode;
+    const origin = { run, savedTunableSettings, focus: client.focus, switchedTo };
+    return (this.alternatives = this.alternatives?.forOrigin(origin) ?? new Alternatives(origin));
   }
 
   /** Simulates the other modes up to the playhead in background workers, as many as the device's power budget allows. */
-  private work(elapsedMs: number): void {
+  private advanceRuns(elapsedMs: number): void {
     const { session, budget } = this;
     const state = this.store.getState();
-    const { cost, focus: looked } = session.client;
+    const { cost, focus } = session.client;
     const rate = (cost.operations * SECOND) / Math.max(SECOND, cost.until);
     const stride = Math.ceil((PART_OPERATIONS * SECOND) / Math.max(1, rate));
     const drawn = isDrawn(state) ? 1 : 0;
-    const ranks = Math.min(budget.affords(cost.operations, rate), mayChoose(state) ? 2 : drawn);
+    const ranks = Math.min(
+      budget.affordableRuns(cost.operations, rate),
+      mayChoose(state) ? 2 : drawn,
+    );
     const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
       const isNeeded = rank < drawn;
-      const mayStart = isNeeded || (cost.ms >= WORTH_MS && !budget.strained);
+      const mayStart = isNeeded || (cost.replayMs >= WORTH_MS && !budget.isOverloaded);
       if (!mayStart && this.runs.length <= rank) return [];
-      const run = this.alternativesOf(state.run).at(rank)?.run;
+      const run = this.alternativesOf(state.run).atRank(rank)?.run;
       return run && !this.hasFailed(run) ? [{ run, isNeeded, mayStart }] : [];
     });
     // Reuse workers that are no longer needed, since their code is already compiled.
-    const spare = this.runs.filter((one) => !wanted.some(({ run }) => one.hosts(run)));
+    const spare = this.runs.filter((one) => !wanted.some(({ run }) => one.hasLoaded(run)));
     const before = this.runs;
     this.runs = [];
     for (const { run, isNeeded, mayStart } of wanted) {
       const one =
-        before.find((each) => each.hosts(run)) ??
+        before.find((each) => each.hasLoaded(run)) ??
         (mayStart ? (spare.shift() ?? new PrefetchedRun(this.openChannel)) : null);
       if (!one) continue;
-      if (one.hasFailed || (one.trouble === 'died' && !isNeeded)) {
-        const retryMs = one.trouble === 'notFetched' ? RETRY_MS : Infinity;
-        if (one.hosts(run)) this.failed = [...this.failed.slice(-1), { run, retryMs }];
+      if (one.hasFailed || (one.failure === 'died' && !isNeeded)) {
+        const retryMs = one.failure === 'notFetched' ? RETRY_MS : Infinity;
+        if (one.hasLoaded(run)) this.failed = [...this.failed.slice(-1), { run, retryMs }];
         one.client.close();
         continue;
       }
-      one.trouble = null;
+      one.failure = null;
       this.runs.push(one);
-      one.follow(run, looked);
-      if (isNeeded || !budget.strained) one.catchUp(session.playhead, stride, elapsedMs);
+      one.follow(run, focus);
+      if (isNeeded || !budget.isOverloaded) one.catchUp(session.playhead, stride, elapsedMs);
     }
     for (const { client } of spare) client.close();
   }
@@ -146,10 +151,10 @@ export class ModePrefetcher {
   private otherMode(state: State): State['otherMode'] {
     const { checkpoint, client } = this.session;
     const other =
-      checkpoint && this.runs[0] && isDrawn(state) && this.alternativesOf(checkpoint.run).at(0);
+      checkpoint && this.runs[0] && isDrawn(state) && this.alternativesOf(checkpoint.run).atRank(0);
     if (!other) return null;
-    const [slice] = this.runs.flatMap((one) => one.sliceOf(other.run, client.focus) ?? []);
-    return slice ? { mode: other.mode, metrics: metricsOf(slice) } : null;
+    const [summary] = this.runs.flatMap((one) => one.summaryOf(other.run, client.focus) ?? []);
+    return summary ? { mode: other.mode, metrics: metricsOf(summary) } : null;
   }
 
   private publish(): void {
@@ -159,31 +164,32 @@ export class ModePrefetcher {
   }
 
   /** Picks the background worker that should load `checkpoint` for display. Undefined if none is suitable. */
-  private hostOf(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
+  private workerFor(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
-    const host = healthy.find((one) => one.hosts(checkpoint.run));
+    const host = healthy.find((one) => one.hasLoaded(checkpoint.run));
     const last = healthy.at(-1);
     if (host || !last || this.session.view.previousCheckpoint) return host;
     // No worker has prefetched the new run. If the previous run (`left`) is still needed for comparison, leave it in
     // its worker and load the new run in another one.
-    const next = this.alternativesOf(checkpoint.run).at(0);
+    const next = this.alternativesOf(checkpoint.run).atRank(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
     return last;
   }
 
   /** Switches the display to a background worker that has already simulated this run. Returns false if no worker has. */
-  private swap(checkpoint: RunCheckpoint): boolean {
+  private switchToPrefetched(checkpoint: RunCheckpoint): boolean {
     const { view } = this.session;
     const shown = view.client;
-    const host = shown.checkpoint && this.hostOf(checkpoint, shown.checkpoint.run);
+    const host = shown.checkpoint && this.workerFor(checkpoint, shown.checkpoint.run);
     if (!host) return false;
     const { client } = host;
-    const { watching, focus } = shown;
+    const { subscriptions, focus } = shown;
     // Show the prefetched frame at once only if it is for the displayed key. The event log and inspector must also be
     // closed, since the frame lacks their data.
-    const isComplete = !watching.feed && !watching.inside && focus === client.focus;
-    const snapshot = isComplete ? host.pictureOf(checkpoint.run, checkpoint.playhead) : null;
+    const isComplete =
+      !subscriptions.eventLog && !subscriptions.inspector && focus === client.focus;
+    const snapshot = isComplete ? host.snapshotOf(checkpoint.run, checkpoint.playhead) : null;
     host.adopt(shown, view.latest);
     view.switchTo(client, checkpoint, snapshot);
     if (snapshot) this.paintFrames = PAINT_FRAMES;

@@ -21,40 +21,40 @@ type Shown = Scenario['shown'] | null;
 export class PrefetchedRun {
   client: EngineClient;
   /** `died` if the worker died and was restarted, the failure if the run failed, and otherwise null. */
-  trouble: 'died' | RunFailure | null = null;
+  failure: 'died' | RunFailure | null = null;
   /** The run being prefetched. Null at first, and again just after the worker is replaced. */
   private target: Run | null = null;
   private latest: SliceOfRun | null = null;
-  private picture: Partial<PrefetchedSnapshot> = {};
+  private snapshot: Partial<PrefetchedSnapshot> = {};
   /** The simulated time of the worker's latest frame. `settled` is true once its run summary has arrived too. */
   private reached = { time: 0, settled: false };
   private playhead: Micros = 0;
   /** True if the worker was last asked to simulate all the way to the playhead, not just part of the way. */
-  private isNear = false;
+  private targetsPlayhead = false;
   private sinceCaughtUpMs = Infinity;
 
   private readonly listener: EngineListener = {
     ...IGNORE_ALL,
     onLoaded: (scenario) => {
-      this.picture = { scenario };
+      this.snapshot = { scenario };
     },
-    onSlice: (slice) => {
+    onSummary: (summary) => {
       if (!this.target) return;
-      this.picture = { ...this.picture, slice };
-      this.latest = { run: this.target, shown: this.client.focus, slice };
-      countAhead(slice);
+      this.snapshot = { ...this.snapshot, summary };
+      this.latest = { run: this.target, focus: this.client.focus, summary };
+      countAhead(summary);
     },
-    onFrame: (frame, outlook, settled) => {
+    onFrame: (frame, lookahead, settled) => {
       this.reached = { time: frame.time, settled: settled && this.target !== null };
-      this.picture = { ...this.picture, frame, outlook };
-      if (this.isNear) this.sinceCaughtUpMs = 0;
+      this.snapshot = { ...this.snapshot, frame, lookahead };
+      if (this.targetsPlayhead) this.sinceCaughtUpMs = 0;
     },
-    onReplaced: () => {
+    onWorkerReplaced: () => {
       this.reached = { time: 0, settled: false };
-      this.trouble = 'died';
+      this.failure = 'died';
     },
-    onRunFailed: (_, why) => (this.trouble = why),
-    onTrouble: () => (this.trouble = 'broke'),
+    onRunFailed: (_, why) => (this.failure = why),
+    onFatalError: () => (this.failure = 'broke'),
   };
 
   constructor(openChannel: OpenChannel) {
@@ -62,11 +62,11 @@ export class PrefetchedRun {
   }
 
   get hasFailed(): boolean {
-    return this.trouble !== null && this.trouble !== 'died';
+    return this.failure !== null && this.failure !== 'died';
   }
 
   /** True if the worker has this run loaded, ignoring differences in interventions. */
-  hosts(run: Run): boolean {
+  hasLoaded(run: Run): boolean {
     const { checkpoint } = this.client;
     return checkpoint !== null && isSameExceptInterventions(checkpoint.run, run);
   }
@@ -75,7 +75,7 @@ export class PrefetchedRun {
   follow(run: Run, shown: Shown): void {
     const { client } = this;
     if (run === this.target && shown === client.focus) return;
-    const isHosted = this.hosts(run);
+    const isHosted = this.hasLoaded(run);
     const checkpoint = checkpointOf(run, 0);
     this.target = run;
     this.reached = { time: isHosted ? this.reached.time : 0, settled: false };
@@ -94,27 +94,27 @@ export class PrefetchedRun {
     if (reached.settled && reached.time === playhead) return;
     if (isMoving && playhead > reached.time && this.sinceCaughtUpMs < FOLLOW_MS) return;
     const time = Math.min(playhead, reached.time + stride);
-    if (this.client.ask(time, true)) this.isNear = time === playhead;
+    if (this.client.requestFrame(time, true)) this.targetsPlayhead = time === playhead;
   }
 
   /** Returns the latest prefetched summary if it is also valid for `run`, i.e. the two runs have not yet diverged. */
-  sliceOf(run: Run, shown: Shown): RunSummary | null {
+  summaryOf(run: Run, shown: Shown): RunSummary | null {
     const { latest } = this;
-    if (!latest || latest.shown !== shown) return null;
-    if (latest.run === run) return latest.slice;
+    if (!latest || latest.focus !== shown) return null;
+    if (latest.run === run) return latest.summary;
     const isSameSoFar =
       isSameExceptInterventions(latest.run, run) &&
-      latest.slice.time <= sameUntil(latest.run.interventions, run.interventions);
-    return isSameSoFar ? latest.slice : null;
+      latest.summary.time <= sameUntil(latest.run.interventions, run.interventions);
+    return isSameSoFar ? latest.summary : null;
   }
 
   /** Returns the prefetched snapshot of `run` at `time`, or null if it is missing or incomplete. */
-  pictureOf(run: Run, time: Micros): PrefetchedSnapshot | null {
-    const { scenario, slice, frame, outlook } = this.picture;
+  snapshotOf(run: Run, time: Micros): PrefetchedSnapshot | null {
+    const { scenario, summary, frame, lookahead } = this.snapshot;
     const { reached, target } = this;
     const isHere = reached.settled && reached.time === time && target && isSameRun(target, run);
-    return isHere && scenario && slice && frame && outlook
-      ? { scenario, slice, frame, outlook }
+    return isHere && scenario && summary && frame && lookahead
+      ? { scenario, summary, frame, lookahead }
       : null;
   }
 
@@ -122,10 +122,10 @@ export class PrefetchedRun {
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
     client.listener = this.listener;
-    this.trouble = client.hasFailed ? 'broke' : null;
+    this.failure = client.hasFailed ? 'broke' : null;
     this.target = null;
     this.latest = latest;
-    this.picture = {};
-    this.reached = { time: latest?.slice.time ?? 0, settled: false };
+    this.snapshot = {};
+    this.reached = { time: latest?.summary.time ?? 0, settled: false };
   }
 }

@@ -36,10 +36,12 @@ function syncSettings(own: Settings, before: Settings, now: Settings): Settings 
 }
 
 const without = (
-  acts: readonly Intervention[],
+  interventions: readonly Intervention[],
   gone: readonly Intervention[],
 ): readonly Intervention[] =>
-  acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
+  interventions.filter(
+    (intervention) => !gone.some((candidate) => isSameRunPart(intervention, candidate)),
+  );
 
 /**
  * Returns a side-by-side run's interventions (`own`), updated with the main run's change from `before` to `now`. Adding

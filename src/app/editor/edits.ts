@@ -39,16 +39,16 @@ export function renameEntity(
 ): Scenario {
   const list = LISTS[what];
   const items = draft[list].map((item) => (item.id === from ? { ...item, id: to } : item));
-  const kept = keepPrefixTargets(draft, list, from, to);
-  const next = withRenamedInSystem({ ...kept, [list]: items }, what, from, to);
+  const updated = keepPrefixTargets(draft, list, from, to);
+  const next = withRenamedInSystem({ ...updated, [list]: items }, what, from, to);
   return referring(next, what, (id) => (id === from ? to : id));
 }
 
 export function removeEntity(draft: Scenario, what: EntityKind, gone: string): Scenario {
   const list = LISTS[what];
   const items = draft[list].filter(({ id }) => id !== gone);
-  const kept = keepPrefixTargets(draft, list, gone, null);
-  const next = referring({ ...kept, [list]: items }, what, (id) => (id === gone ? null : id));
+  const updated = keepPrefixTargets(draft, list, gone, null);
+  const next = referring({ ...updated, [list]: items }, what, (id) => (id === gone ? null : id));
   return what === 'host' ? fitStrategiesToHosts(draft, next) : next;
 }
 
@@ -133,7 +133,10 @@ function onFibres<T extends { fibres: string[]; where?: number[] }>(item: T, ren
 function referringToHosts(draft: Scenario, rename: Rename): Scenario {
   const all = (ids: readonly string[]): string[] => ids.flatMap((id) => rename(id) ?? []);
   const services = Object.fromEntries(
-    Object.entries(draft.services).map(([id, one]) => [id, renameHostsInService(one, rename)]),
+    Object.entries(draft.services).map(([id, settings]) => [
+      id,
+      renameHostsInService(settings, rename),
+    ]),
   );
   // A client whose host was removed moves to another host of its service.
   const clients = draft.clients.flatMap((client): ClientSettings[] => {

@@ -181,8 +181,8 @@ function serviceOfKeyAt(
   if (!['key', 'keys'].includes(fieldOf(steps))) return undefined;
   if (list !== 'clients' && list !== 'shown') return undefined;
   const who = list === 'shown' ? list : `${list}.${id}`;
-  const said = all.findLast((each) => each.path === `${who}.service`);
-  if (said) return said.value;
+  const setting = all.findLast((each) => each.path === `${who}.service`);
+  if (setting) return setting.value;
   if (list === 'shown') return shown?.service;
   return (clients.find((each) => matchesId(id ?? '', each.id)) ?? clients[Number(id)])?.service;
 }

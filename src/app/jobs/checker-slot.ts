@@ -3,29 +3,29 @@ import type { CheckerChannel, OpenJudge } from '../../worker/check/client.ts';
 import type { FromJudge } from '../../worker/check/messages.ts';
 
 export class CheckerSlot {
-  private readonly open: OpenJudge;
-  private line: CheckerChannel | null = null;
+  private readonly openChannel: OpenJudge;
+  private channel: CheckerChannel | null = null;
   /** Generation counter, used to ignore messages from a terminated worker. */
-  private turn = 0;
+  private generation = 0;
 
   constructor(open: OpenJudge) {
-    this.open = open;
+    this.openChannel = open;
   }
 
   /** Starts a new worker and returns its request function. Calls `died` asynchronously if it crashes or cannot start. */
-  take(onMessage: (message: FromJudge) => void, died: () => void): CheckerChannel['ask'] {
-    this.leave();
-    const { turn } = this;
+  startWorker(onMessage: (message: FromJudge) => void, died: () => void): CheckerChannel['ask'] {
+    this.stopWorker();
+    const { generation } = this;
     const fail = (): void => {
-      if (turn !== this.turn) return;
-      this.leave();
+      if (generation !== this.generation) return;
+      this.stopWorker();
       died();
     };
     try {
-      const line = this.open((message) => {
-        if (turn === this.turn) onMessage(message);
+      const line = this.openChannel((message) => {
+        if (generation === this.generation) onMessage(message);
       }, fail);
-      this.line = line;
+      this.channel = line;
       return (question) => line.ask(question);
     } catch {
       // The browser could not start a worker.
@@ -34,9 +34,9 @@ export class CheckerSlot {
     }
   }
 
-  leave(): void {
-    this.turn++;
-    this.line?.close();
-    this.line = null;
+  stopWorker(): void {
+    this.generation++;
+    this.channel?.close();
+    this.channel = null;
   }
 }

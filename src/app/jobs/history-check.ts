@@ -27,8 +27,8 @@ export type {
 
 /** How far the check has got with reading the file and with explaining a result, each from 0 to 1. */
 interface HistoryCheckProgress {
-  readonly read: number;
-  readonly explained: number;
+  readonly fractionRead: number;
+  readonly fractionExplained: number;
 }
 
 export interface HistoryCheckState {
@@ -41,22 +41,22 @@ export interface HistoryCheckState {
   readonly histories: readonly JudgedHistory[];
   readonly counts: Readonly<Record<HistoryFinding, number>>;
   /** Position of the history whose details are shown, or null to show the list. */
-  readonly chosen: number | null;
+  readonly selectedIndex: number | null;
   /** Index of the history that the user last viewed before going back to the list. */
-  readonly left: number | null;
+  readonly lastViewedIndex: number | null;
   /** Progress in building the selected history's detailed report; null if none is being built. */
-  readonly again: HistoryCheckProgress | null;
+  readonly reportProgress: HistoryCheckProgress | null;
   /** The properties that the selected history satisfies and violates; null until known. */
-  readonly promises: HistoryReport | null;
+  readonly report: HistoryReport | null;
 }
 
 export interface HistoryCheck {
   readonly store: StoreApi<HistoryCheckState>;
   readonly check: (file: File) => void;
   readonly stop: () => void;
-  readonly putAway: () => void;
-  readonly choose: (place: number | null) => void;
-  readonly judgeAs: (model: RecordedModel) => void;
+  readonly closeFile: () => void;
+  readonly selectHistory: (place: number | null) => void;
+  readonly checkAs: (model: RecordedModel) => void;
   /** Checks the selected history again, with these choices added to the earlier ones. */
   readonly recheck: (choices: CheckChoices) => void;
 }
@@ -68,12 +68,12 @@ const NOTHING: HistoryCheckState = {
   failure: null,
   histories: [],
   counts: { violated: 0, broken: 0, unknown: 0, ok: 0 },
-  chosen: null,
-  left: null,
-  again: null,
-  promises: null,
+  selectedIndex: null,
+  lastViewedIndex: null,
+  reportProgress: null,
+  report: null,
 };
-const BEGUN: HistoryCheckProgress = { read: 0, explained: 0 };
+const BEGUN: HistoryCheckProgress = { fractionRead: 0, fractionExplained: 0 };
 
 /**
  * Sends one request about a history file to a worker. `onEnd` receives the failure, or null on success. If the worker
@@ -86,13 +86,13 @@ function askAbout(
   onEnd: (failure: CheckFailure | null) => void,
   again: (() => void) | null,
 ): void {
-  const ask = slot.take(
+  const ask = slot.startWorker(
     (message) => {
       if (message.kind !== 'done' && message.kind !== 'failed') {
         onNews(message);
         return;
       }
-      slot.leave();
+      slot.stopWorker();
       onEnd(message.kind === 'failed' ? message.why : null);
     },
     again ?? (() => onEnd('broke')),
@@ -106,17 +106,17 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   const one = new CheckerSlot(open);
 
   const check = (file: File, again = false): void => {
-    one.leave();
+    one.stopWorker();
     store.setState({ ...NOTHING, file, progress: BEGUN });
-    const question = { kind: 'file', file, name: file.name, choices: {}, only: null } as const;
+    const question = { kind: 'file', file, name: file.name, choices: {}, onlyIndex: null } as const;
     askAbout(
       all,
       question,
       (message) => {
         if (message.kind !== 'judged') return;
-        const { histories, counts, read, explained } = message;
+        const { histories, counts, fractionRead, fractionExplained } = message;
         store.setState((now) => ({
-          progress: { read, explained },
+          progress: { fractionRead, fractionExplained },
           histories: histories.length > 0 ? [...now.histories, ...histories] : now.histories,
           counts,
         }));
@@ -124,7 +124,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
       (failure) => {
         store.setState({ progress: null, failure });
         const [only, ...others] = store.getState().histories;
-        if (only && others.length === 0) choose(only.place);
+        if (only && others.length === 0) selectHistory(only.indexInFile);
       },
       again ? null : () => check(file, true),
     );
@@ -134,53 +134,61 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
   const checkInDetail = (place: number, choices: CheckChoices, again = false): void => {
     const { file } = store.getState();
     if (!file) return;
-    store.setState({ chosen: place, again: BEGUN, promises: null });
-    const question = { kind: 'file', file, name: file.name, choices, only: place } as const;
+    store.setState({ selectedIndex: place, reportProgress: BEGUN, report: null });
+    const question = { kind: 'file', file, name: file.name, choices, onlyIndex: place } as const;
     askAbout(
       one,
       question,
       (message) => {
-        if (message.kind === 'promises') store.setState({ promises: message.promises });
+        if (message.kind === 'promises') store.setState({ report: message.report });
         if (message.kind !== 'judged') return;
-        const { histories, read, explained } = message;
+        const { histories, fractionRead, fractionExplained } = message;
         const [judged] = histories;
         store.setState((now) => ({
-          again: { read, explained },
+          reportProgress: { fractionRead, fractionExplained },
           ...(judged ? replaced(now, judged) : {}),
         }));
       },
-      (failure) => store.setState({ again: null, failure }),
+      (failure) => store.setState({ reportProgress: null, failure }),
       again ? null : () => checkInDetail(place, choices, true),
     );
   };
 
-  const choose = (chosen: number | null): void => {
-    one.leave();
-    store.setState((now) => ({ chosen, left: now.chosen, again: null, promises: null }));
-    const history = store.getState().histories.find(({ place }) => place === chosen);
-    if (history && history.finding !== 'broken') checkInDetail(history.place, history.choices);
+  const selectHistory = (selectedIndex: number | null): void => {
+    one.stopWorker();
+    store.setState((now) => ({
+      selectedIndex,
+      lastViewedIndex: now.selectedIndex,
+      reportProgress: null,
+      report: null,
+    }));
+    const history = store
+      .getState()
+      .histories.find(({ indexInFile }) => indexInFile === selectedIndex);
+    if (history && history.finding !== 'broken')
+      checkInDetail(history.indexInFile, history.choices);
   };
 
   const recheck = (choices: CheckChoices): void => {
-    const { chosen, histories } = store.getState();
-    const history = histories.find(({ place }) => place === chosen);
-    if (history) checkInDetail(history.place, { ...history.choices, ...choices });
+    const { selectedIndex, histories } = store.getState();
+    const history = histories.find(({ indexInFile }) => indexInFile === selectedIndex);
+    if (history) checkInDetail(history.indexInFile, { ...history.choices, ...choices });
   };
 
   return {
     store,
     check: (file) => check(file),
     stop: () => {
-      all.leave();
+      all.stopWorker();
       store.setState({ progress: null, stopped: true });
     },
-    putAway: () => {
-      all.leave();
-      one.leave();
+    closeFile: () => {
+      all.stopWorker();
+      one.stopWorker();
       store.setState(NOTHING);
     },
-    choose,
-    judgeAs: (model) => recheck({ model, promised: undefined }),
+    selectHistory,
+    checkAs: (model) => recheck({ model, claimedIsolation: undefined }),
     recheck,
   };
 }
@@ -190,9 +198,9 @@ function replaced(
   { histories, counts }: HistoryCheckState,
   again: JudgedHistory,
 ): Partial<HistoryCheckState> {
-  const before = histories.find(({ place }) => place === again.place);
+  const before = histories.find(({ indexInFile }) => indexInFile === again.indexInFile);
   if (!before) return {};
-  const now = { ...again, fits: before.fits };
+  const now = { ...again, compatibleModels: before.compatibleModels };
   const others = { ...counts, [before.finding]: counts[before.finding] - 1 };
   return {
     histories: histories.map((each) => (each === before ? now : each)),

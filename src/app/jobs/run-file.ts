@@ -25,7 +25,7 @@ export async function sendOperations(
   const { length, changed } = listDelta(before, now);
   for (let at = 0; at === 0 || at < changed.length; at += AT_ONCE) {
     if (at > 0) await nextTask();
-    ask({ kind: 'operations', news: { length, changed: changed.slice(at, at + AT_ONCE) } });
+    ask({ kind: 'operations', delta: { length, changed: changed.slice(at, at + AT_ONCE) } });
   }
 }
 
@@ -35,19 +35,19 @@ export async function runFile(
   format: WrittenFormat,
   open: OpenJudge = openJudge,
 ): Promise<File> {
-  const { scenario, run, slice } = app.store.getState();
+  const { scenario, run, summary } = app.store.getState();
   const slot = new CheckerSlot(open);
   const written = await new Promise<Blob>((resolve, reject) => {
-    const ask = slot.take(
+    const ask = slot.startWorker(
       (message) => {
         if (message.kind === 'written') resolve(message.text);
       },
       () => reject(new Error('no judge')),
     );
-    void sendOperations(ask, [], slice.operations).then(() =>
+    void sendOperations(ask, [], summary.operations).then(() =>
       ask({ kind: 'write', scenario, run, format }),
     );
   });
-  slot.leave();
+  slot.stopWorker();
   return new File([written], `${scenario.name}-seed-${run.seed}.${format}`);
 }

@@ -76,8 +76,8 @@ export class Player {
 
   /** Starts a lesson with a new history entry, so the browser's Back returns to the previous screen. */
   start({ lesson, step }: Stop, talk = 0): void {
-    if (this.app.store.getState().lesson === null) this.app.actions.openStage(OPENING_SCENARIO);
-    else this.app.actions.beginEntry();
+    if (this.app.store.getState().lesson === null) this.app.actions.openScenario(OPENING_SCENARIO);
+    else this.app.actions.pushHistoryEntry();
     this.app.actions.openPanel(null);
     this.loadLesson(lesson, talk);
     this.go(step);
@@ -93,8 +93,8 @@ export class Player {
   /** Leaves the lesson but keeps its run on screen. If it was a draft being previewed, reopens the editor. */
   leave(): void {
     const { madeOf, app } = this;
-    app.actions.beginEntry();
-    app.store.setState({ lesson: null, stopAt: null, notice: null, cameFrom: null });
+    app.actions.pushHistoryEntry();
+    app.store.setState({ lesson: null, stopAt: null, notice: null, playheadBeforeRewind: null });
     if (!madeOf) return;
     app.actions.showRun(madeOf.run, madeOf.playhead);
     app.actions.openPanel('maker');
@@ -124,7 +124,7 @@ export class Player {
     const { phase, lesson, unplayable } = this.now;
     if (!lesson || unplayable) this.leave();
     else if (phase === 'waiting') this.play();
-    else if (phase === 'playing') this.app.actions.look(this.scene.until);
+    else if (phase === 'playing') this.app.actions.seekAndPause(this.scene.until);
     else this.move(1);
   }
 
@@ -188,7 +188,7 @@ export class Player {
       const { lesson, solution, step: here } = this.now;
       const isAfter =
         direction > 0 && stop.lesson === lesson && (solution !== null || stop.step > here + 1);
-      this.app.actions.beginEntry();
+      this.app.actions.pushHistoryEntry();
       this.loadLesson(stop.lesson, this.now.talk);
       this.go(stop.step, isAfter && isRemark(step) && !step.holds);
     } else if (direction < 0 && this.now.talk > 0) this.app.actions.openPanel('intro');
@@ -233,15 +233,15 @@ export class Player {
     this.place = lessonPlaceOf(lesson!, index, talk);
     this.store.setState({ ...UNTRIED, step: index, visit: visit + 1 });
     const { run, playhead } = store.getState();
-    const fresh = { notice: null, sent: null, moment: null, playing: false };
+    const fresh = { notice: null, sharedRun: null, violationMoment: null, playing: false };
     store.setState({ ...fresh, lesson: this.place, stopAt: keep ? playhead : scene.from });
     const isThere = isSameRun(run, scene.run) && playhead === scene.from;
     if (!keep && !isThere) actions.showRun(scene.run, scene.from);
     if (scene.shown) {
       const { window, ...focus } = scene.shown;
-      if (!keep || step.exercise || window) actions.lookAt(scene.shown);
+      if (!keep || step.exercise || window) actions.setFocus(scene.shown);
       // The key stays on screen after the lesson, but its window must not.
-      if (window) this.cleanups.push(() => actions.lookAt(focus));
+      if (window) this.cleanups.push(() => actions.setFocus(focus));
     }
     this.isActing = false;
     if (keep) this.finish(false);
@@ -269,7 +269,7 @@ export class Player {
     app.store.setState({
       ...(isFree && { stopAt: null }),
       playing: isFree && mayPlay && needsTime(step),
-      cameFrom: null,
+      playheadBeforeRewind: null,
     });
     if (isFree) {
       const failed = (): void => this.refuse({ kind: 'failed' });
@@ -282,7 +282,7 @@ export class Player {
       next?.lesson === this.now.lesson &&
       follows(next.lesson.steps[next.step]!)
     ) {
-      app.actions.beginEntry();
+      app.actions.pushHistoryEntry();
       this.go(next.step);
     }
   }
@@ -327,7 +327,7 @@ export class Player {
     if (!place) return;
     const read = lessonAt(place);
     if (!read.ok) {
-      this.app.store.setState({ sent: null });
+      this.app.store.setState({ sharedRun: null });
       this.refuse({ kind: 'unfit', problem: read.problem });
       return;
     }
@@ -352,7 +352,7 @@ export class Player {
     // If the lesson step's run was replaced, restart the step. If the playhead passed the step's end, seek back to it.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
       this.again();
-    else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);
+    else if (playhead > stopAt && playhead !== before.playhead) actions.seekAndPause(stopAt);
     else if (
       this.now.phase === 'playing' &&
       playhead === stopAt &&

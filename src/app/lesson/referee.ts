@@ -11,7 +11,7 @@ interface Match {
   readonly open: OpenTaskWorker;
   readonly exercise: Exercise;
   readonly scene: Scene;
-  readonly tell: (news: Pick<Attempt, 'live' | 'solution'>) => void;
+  readonly tell: (update: Pick<Attempt, 'live' | 'solution'>) => void;
   readonly failed: () => void;
 }
 

@@ -29,7 +29,7 @@ export type OpenResult =
       readonly ok: true;
       readonly link: LinkContent;
       /** A warning to show with the opened file: it has implausible values, or it was converted from an older format. */
-      readonly doubt?: Notice;
+      readonly warning?: Notice;
     }
   | OpenFailure;
 
@@ -121,7 +121,10 @@ function asLink(file: RunFile): OpenResult {
     const parameters = { ...problem.parameters, ...(line !== null && { line }) };
     return refusal('file', { ...problem, parameters }, json.value);
   }
-  const last = run.interventions.reduce((end, act) => Math.max(end, act.at), CURTAIN);
+  const last = run.interventions.reduce(
+    (end, intervention) => Math.max(end, intervention.at),
+    CURTAIN,
+  );
   const link = {
     ...LINK_DEFAULTS,
     run,
@@ -131,7 +134,7 @@ function asLink(file: RunFile): OpenResult {
   if (migrated) {
     const since = differencesSince(run.engineRevision, scenario.value, run.interventions);
     const parameters = { migrated: 1, differences: since.join(' ') };
-    return { ok: true, link, doubt: { key: 'otherRevision', parameters } };
+    return { ok: true, link, warning: { key: 'otherRevision', parameters } };
   }
   const written = writtenScenario(run);
   const [first, ...others] = [
@@ -145,7 +148,7 @@ function asLink(file: RunFile): OpenResult {
   ];
   if (!first) return { ok: true, link };
   const parameters = { ...first.parameters, kind: first.kind, others: others.length };
-  return { ok: true, link, doubt: { key: 'file', parameters } };
+  return { ok: true, link, warning: { key: 'file', parameters } };
 }
 
 /** Links of this revision are replayed by the tests, so a run that no listed change affects is known to be the same. */
@@ -154,20 +157,20 @@ const VERIFIED_SINCE = 5;
 /** Returns a notice if a share link's run may differ from this replay. Otherwise returns null. */
 export function replayNotice(link: LinkContent, state: State): Notice | null {
   const { engineRevision } = link.run;
-  const differs = link.prefixHash !== null && link.prefixHash !== state.slice.prefixHash;
+  const differs = link.prefixHash !== null && link.prefixHash !== state.summary.prefixHash;
   if (engineRevision === ENGINE_REVISION)
     return differs ? { key: 'hashDiffers', parameters: {} } : null;
   const differences = replayedDifferences(link.run, state.scenario, link.playhead);
   const isVerified = engineRevision >= VERIFIED_SINCE && engineRevision < ENGINE_REVISION;
   if (isVerified && !differs && differences.length === 0) return null;
   // Time of the first violation in this replay (`now`) and in the link sender's run (`was`), if any.
-  const now = state.slice.violations[0]?.time;
+  const now = state.summary.violations[0]?.time;
   const was = link.firstContradiction;
   return {
     key: 'otherRevision',
     parameters: {
       newer: engineRevision > ENGINE_REVISION ? 1 : 0,
-      same: link.prefixHash === state.slice.prefixHash ? 1 : 0,
+      same: link.prefixHash === state.summary.prefixHash ? 1 : 0,
       differences: differences.join(' '),
       ...(link.playhead < state.scenario.duration && { unfinished: 1 }),
       ...(link.migrated && { migrated: 1 }),

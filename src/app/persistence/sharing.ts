@@ -54,9 +54,9 @@ export function offerOf(
   hash: number | null,
   choice: ShareLinkOptions,
 ): ShareLinkResult {
-  const { run, slice } = state;
+  const { run, summary } = state;
   const playhead = startOf(state, shown, choice.start ?? 'here');
-  const found = slice.violations[0]?.time ?? null;
+  const found = summary.violations[0]?.time ?? null;
   const title = choice.title ?? state.title;
   const link = {
     run,
@@ -72,14 +72,14 @@ export function offerOf(
     shown: chosenFocus(state),
     lesson: state.lesson,
   };
-  const { frontier } = state;
-  const branches = choice.branches === false ? [] : otherBranches(run, frontier, state.branches);
+  const { playedUntil } = state;
+  const branches = choice.branches === false ? [] : otherBranches(run, playedUntil, state.branches);
   let count = Math.min(branches.length, BRANCHES_MAX);
   for (;;) {
     const newest = branches.slice(branches.length - count);
     const encoded = encodeLink({ ...link, branches: newest });
-    if (encoded.ok) return { fragment: encoded.value, leftOut: branches.length - count };
-    if (count === 0) return { fragment: '', leftOut: 0 };
+    if (encoded.ok) return { fragment: encoded.value, omittedBranchCount: branches.length - count };
+    if (count === 0) return { fragment: '', omittedBranchCount: 0 };
     count = Math.floor(count / 2);
   }
 }
@@ -90,10 +90,10 @@ export function withLinkBranches(
   brought: LinkContent['branches'],
 ): readonly Branch[] {
   const next = (branches.at(-1)?.id ?? 0) + 1;
-  const anew = brought.map((one, i) => ({
+  const loadsNewRun = brought.map((one, i) => ({
     ...one,
     id: next + i,
     run: { ...one.run, engineRevision: ENGINE_REVISION },
   }));
-  return [...branches, ...anew];
+  return [...branches, ...loadsNewRun];
 }

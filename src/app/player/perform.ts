@@ -8,12 +8,13 @@ export function performAsUser(
   action: Action,
 ): void {
   if (action.kind === 'mode') actions.setMode(action.mode);
-  else if (action.kind === 'strategy') actions.tune([{ path: 'strategy', value: action.name }]);
-  else if (action.kind === 'settings') actions.tune(action.settings);
+  else if (action.kind === 'strategy')
+    actions.changeSettings([{ path: 'strategy', value: action.name }]);
+  else if (action.kind === 'settings') actions.changeSettings(action.settings);
   else if (action.kind === 'repair') actions.repairAll();
   else if (action.kind === 'speed') actions.setSpeed(action.factor);
   else if (action.kind === 'compare') {
     const run = otherRun({ strategy: action.strategy }, store.getState());
-    actions.compare([{ run, parked: [] }]);
+    actions.compare([{ run, savedTunableSettings: [] }]);
   } else actions.intervene(action);
 }

@@ -131,8 +131,8 @@ export class Player {
 
   limits(): Limits {
     const { guided, reducedMotion, panel } = this.state;
-    const hold = isInputPrompted(this.state) && (reducedMotion || panel !== null);
-    return { gate: guided?.stopAt ?? Infinity, hold };
+    const isSuspended = isInputPrompted(this.state) && (reducedMotion || panel !== null);
+    return { stopAt: guided?.stopAt ?? Infinity, isSuspended };
   }
 
   /** Call once per animation frame. */
@@ -140,9 +140,9 @@ export class Player {
     const { guided, playing, panel } = this.state;
     if (!guided || this.isBusy()) return;
     if (isInputPrompted(this.state) && (!playing || panel !== null || !this.takesInput())) return;
-    const { settled, frame } = this.session;
+    const { isUpToDate, frame } = this.session;
     const { read = () => guided.readings } = guided.script;
-    const readings = settled && frame ? read(this.state, frame, guided.readings) : null;
+    const readings = isUpToDate && frame ? read(this.state, frame, guided.readings) : null;
     const isNew = readings && JSON.stringify(readings) !== JSON.stringify(guided.readings);
     this.update({ caption: this.dueCaption(guided.caption), ...(isNew && { readings }) });
 
@@ -180,7 +180,11 @@ export class Player {
   private load(start: StepStart | null): void {
     const { store, actions } = this.app;
     this.isLoading = true;
-    store.setState({ playing: isInputPrompted(this.state), moment: null, cameFrom: null });
+    store.setState({
+      playing: isInputPrompted(this.state),
+      violationMoment: null,
+      playheadBeforeRewind: null,
+    });
     if (start?.run) {
       const isThere = isSameRun(this.state.run, start.run) && this.session.playhead === start.at;
       if (!isThere) actions.showRun(start.run, start.at);
@@ -210,15 +214,15 @@ export class Player {
   }
 
   private perform(action: StepAction): void {
-    const { run, slice, reducedMotion } = this.state;
+    const { run, summary, reducedMotion } = this.state;
     if (action.kind === 'replay') {
       const { at } = this.checkpoints.findLast(({ guided }) => guided.step.id === action.fromStep)!;
       const rewindMs = reducedMotion ? 0 : REWIND_MS;
-      this.session.load({ ...run, mode: action.mode }, at, { keep: true, rewindMs });
+      this.session.load({ ...run, mode: action.mode }, at, { savesBranch: true, rewindMs });
     } else if (!isInputPrompted(this.state)) performAsUser(this.app, action);
     // The user's way to the run leads back to the prompt, so go to the session.
     else if (action.kind === 'repair')
-      this.session.intervene([{ kind: 'heal', fibres: Object.keys(slice.cuts) }]);
+      this.session.intervene([{ kind: 'heal', fibres: Object.keys(summary.cutPositions) }]);
     else if (action.kind === 'cut' || action.kind === 'invoke') this.session.intervene([action]);
     else throw new Error(`a script with prompted input cannot perform "${action.kind}"`);
   }
@@ -230,9 +234,9 @@ export class Player {
     if (!isPrompted && stopAt === step.start?.at) return;
     // Seeking now would make queued actions take effect at the later time.
     if (this.isBusy() || this.isAtStop(guided)) this.hasPendingPress = true;
-    else if (isHopByHop(this.state)) this.session.hop(stopAt!);
+    else if (isHopByHop(this.state)) this.session.jumpToNextEvent(stopAt!);
     else if (!isPrompted) {
-      this.app.store.setState({ playing: true, cameFrom: null });
+      this.app.store.setState({ playing: true, playheadBeforeRewind: null });
       this.session.seek(stopAt!);
     }
   }
@@ -250,7 +254,7 @@ export class Player {
     if (step.pauseMs === Infinity && script.input !== 'prompted') {
       // A press that was meant to skip the wait must not skip the result too.
       this.hasPendingPress = false;
-      this.app.store.setState({ playing: false, cameFrom: null });
+      this.app.store.setState({ playing: false, playheadBeforeRewind: null });
     }
     this.runHook(step.onDone, keptRun);
     if (visit === this.visits) this.moveOnIfRead();
@@ -263,7 +267,7 @@ export class Player {
   }
 
   private waitsForPress({ script, index, step: { pauseMs = 0 } }: Guided): boolean {
-    if (pauseMs === Infinity || (pauseMs > 0 && this.state.led)) return true;
+    if (pauseMs === Infinity || (pauseMs > 0 && this.state.isPresenterPaced)) return true;
     const following = script.steps[index + 1];
     const actsUnasked = following?.actions !== undefined && !following.prompt;
     return isHopByHop(this.state) && (pauseMs > 0 || actsUnasked);
@@ -274,8 +278,8 @@ export class Player {
     const index = guided.index + direction;
     const step = script.steps[index];
     if (!step) return script.onEnd?.(direction);
-    if (this.state.led && guided.step.pauseMs) this.saveCheckpoint(guided);
-    if (step.lessonPlace) this.app.actions.beginEntry();
+    if (this.state.isPresenterPaced && guided.step.pauseMs) this.saveCheckpoint(guided);
+    if (step.lessonPlace) this.app.actions.pushHistoryEntry();
     const keptRun = direction > 0 && step.keepsRun?.() === true;
     this.enter({ ...guided, index, step, chosenOption: this.answerFor(step) }, keptRun);
   }
@@ -289,7 +293,7 @@ export class Player {
     if (!checkpoint) return;
     const { guided, run, at } = checkpoint;
     this.leaveStep();
-    this.session.load(run, at, { keep: true });
+    this.session.load(run, at, { savesBranch: true });
     const phase = guided.phase === 'done' ? 'playing' : guided.phase;
     this.publish({
       ...guided,

@@ -27,7 +27,7 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
       const page = embedded ? null : pageIn(location.search);
       replaceEntryUrl(urlOf(page, fragment));
     },
-    turn: () => {
+    pushEntry: () => {
       app().save();
       const opening = app().store.getState().openingStep !== null;
       // Add a history entry only if Back could restore the current run from it. That holds for the guided intro, and
@@ -57,7 +57,7 @@ export function followHistory(app: App, ready: (then: () => void) => void): void
   const reopen = (fragment: string, isFollowed: boolean): void => {
     actions.openLink(fragment);
     // Show the shared-run banner only if the user opened a share link, not after Back or Forward.
-    if (!isFollowed) actions.playSent(false);
+    if (!isFollowed) actions.dismissSharedBanner(false);
   };
   // Read the new URL on `popstate`. It fires at once, even for a clicked link, before autosave can overwrite the URL.
   window.addEventListener('popstate', () => {

@@ -14,7 +14,7 @@ import type { SettingChange } from '../state/state.ts';
 export interface ServiceDefaults {
   readonly model: ServiceModel;
   /** The quorum parameters N, R and W. Null for Raft, which has no consistency levels. */
-  readonly copies: { readonly n: number; readonly read: number; readonly write: number } | null;
+  readonly quorums: { readonly n: number; readonly read: number; readonly write: number } | null;
 }
 
 export interface DefaultsComparison {
@@ -23,7 +23,7 @@ export interface DefaultsComparison {
   readonly shipped: ServiceDefaults;
   readonly originals: readonly Original[];
   /** Options that the scenario sets explicitly, so that neither our default nor the real system's applies. */
-  readonly kept: readonly UpstreamDefaultId[];
+  readonly setByScenario: readonly UpstreamDefaultId[];
 }
 
 export const shippedChange = (on: boolean): SettingChange => ({
@@ -37,10 +37,10 @@ function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
   if (!resolved.ok) return [];
   const scenario = resolved.value;
   return scenarioModelCard(scenario).services.map((model) => {
-    if (modePreset(model.mode).numbers === 'none') return { model, copies: null };
+    if (modePreset(model.mode).numbers === 'none') return { model, quorums: null };
     const [key = ''] = Object.keys(scenario.services[model.id]?.initial ?? {});
-    const { copies, read, write } = quorumAnalysisOf(scenario, model.id, key);
-    return { model, copies: { n: copies.length, read: read.need, write: write.need } };
+    const { copies: replicas, read, write } = quorumAnalysisOf(scenario, model.id, key);
+    return { model, quorums: { n: replicas.length, read: read.need, write: write.need } };
   });
 }
 
@@ -56,6 +56,12 @@ export function compareDefaults(run: Run): readonly DefaultsComparison[] {
     if (!theirs) return [];
     const overridden = own.flatMap(({ service, original }) => (service === id ? [original] : []));
     const originals = UPSTREAM_DEFAULTS.filter(({ modes }) => modes.includes(mode));
-    return { service: id, ours, shipped: theirs, originals, kept: [...new Set(overridden)] };
+    return {
+      service: id,
+      ours,
+      shipped: theirs,
+      originals,
+      setByScenario: [...new Set(overridden)],
+    };
   });
 }

@@ -8,14 +8,13 @@ export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
   readonly number: number;
   /** Ids of the saved branches that this node stands for, newest first. Empty for a run not yet saved. */
-  readonly branches: readonly number[];
+  readonly branchIds: readonly number[];
   readonly name: string | null;
   readonly run: Run;
-  /** The furthest time played. */
-  readonly until: Micros;
+  readonly playedUntil: Micros;
   readonly onScreen: boolean;
   /** Where this branch forks: its parent's row in the list, and the time. Null for the root. */
-  readonly leaves: { readonly row: number; readonly at: Micros } | null;
+  readonly forkPoint: { readonly row: number; readonly at: Micros } | null;
 }
 
 const SYSTEM = ['scenario', 'mode', 'settings', 'seed'] as const;
@@ -34,7 +33,7 @@ export function divergenceTime(a: Run, b: Run): Micros {
   return sameUntil(a.interventions, b.interventions);
 }
 
-type Line = Omit<BranchNode, 'leaves' | 'number'>;
+type Line = Omit<BranchNode, 'forkPoint' | 'number'>;
 
 /**
  * True for a branch that is not worth listing: it has no name and no interventions, and the user left it by changing
@@ -47,11 +46,11 @@ const isTrial = ({ name, run }: Branch, next: Run): boolean =>
 
 /** Orders branches by when they were first saved, oldest first. Unsaved branches come last. */
 const byAge = (a: Line, b: Line): number =>
-  (a.branches.at(-1) ?? Infinity) - (b.branches.at(-1) ?? Infinity);
+  (a.branchIds.at(-1) ?? Infinity) - (b.branchIds.at(-1) ?? Infinity);
 
 /** Deduplicates the branches. The one on screen comes first; the rest follow from newest to oldest. */
-function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): readonly Line[] {
-  const lines: Line[] = [{ branches: [], name: null, run, until: frontier, onScreen: true }];
+function distinct(run: Run, playedUntil: Micros, branches: readonly Branch[]): readonly Line[] {
+  const lines: Line[] = [{ branchIds: [], name: null, run, playedUntil, onScreen: true }];
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;
@@ -60,18 +59,26 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
     const line =
       lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
       lines
-        .filter((one) => shownUntil <= Math.min(divergenceTime(one.run, branch.run), one.until))
+        .filter(
+          (one) => shownUntil <= Math.min(divergenceTime(one.run, branch.run), one.playedUntil),
+        )
         .toSorted(byAge)[0];
     if (!line) {
-      lines.push({ branches: [id], name, run: branch.run, until: shownUntil, onScreen: false });
+      lines.push({
+        branchIds: [id],
+        name,
+        run: branch.run,
+        playedUntil: shownUntil,
+        onScreen: false,
+      });
       continue;
     }
     lines[lines.indexOf(line)] = {
       ...line,
-      branches: [...line.branches, id],
+      branchIds: [...line.branchIds, id],
       // Duplicate branches share one entry, which takes the name of the newest branch that has one.
       name: line.name ?? name,
-      until: Math.max(line.until, shownUntil),
+      playedUntil: Math.max(line.playedUntil, shownUntil),
     };
   }
   return lines;
@@ -83,21 +90,21 @@ function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): read
  */
 export function branchTree(
   run: Run,
-  frontier: Micros,
+  playedUntil: Micros,
   branches: readonly Branch[],
 ): readonly BranchNode[] {
-  const lines = distinct(run, frontier, branches);
+  const lines = distinct(run, playedUntil, branches);
   const aged = lines.toSorted(byAge);
   const numbered = lines.map((line) => ({ ...line, number: aged.indexOf(line) + 1 }));
   const [first, ...others] = numbered;
-  const placed: BranchNode[] = [{ ...first!, leaves: null }];
+  const placed: BranchNode[] = [{ ...first!, forkPoint: null }];
   const waiting = others.toSorted(
     (a, b) => divergenceTime(run, b.run) - divergenceTime(run, a.run),
   );
   for (const line of waiting) {
-    const partings = placed.map((other) => divergenceTime(other.run, line.run));
-    const at = Math.max(...partings);
-    placed.push({ ...line, leaves: { row: partings.indexOf(at), at } });
+    const partitions = placed.map((other) => divergenceTime(other.run, line.run));
+    const at = Math.max(...partitions);
+    placed.push({ ...line, forkPoint: { row: partitions.indexOf(at), at } });
   }
   return placed;
 }
@@ -105,12 +112,12 @@ export function branchTree(
 /** The distinct timeline branches other than the one being shown, oldest first, for inclusion in a share link. */
 export function otherBranches(
   run: Run,
-  frontier: Micros,
+  playedUntil: Micros,
   branches: readonly Branch[],
 ): readonly Branch[] {
-  const listed = distinct(run, frontier, branches).filter(({ onScreen }) => !onScreen);
+  const listed = distinct(run, playedUntil, branches).filter(({ onScreen }) => !onScreen);
   return branches.flatMap((branch) => {
-    const line = listed.find((one) => one.branches[0] === branch.id);
+    const line = listed.find((one) => one.branchIds[0] === branch.id);
     return line ? [{ ...branch, name: line.name }] : [];
   });
 }
@@ -118,10 +125,10 @@ export function otherBranches(
 /** The differences between two runs: interventions that are in only one of them, or in both at different times. */
 export interface RunDifference {
   /** The first part of the setup in which the two runs differ, or null if their setups are the same. */
-  readonly system: 'scenario' | 'mode' | 'settings' | 'seed' | null;
-  readonly here: readonly Intervention[];
-  readonly there: readonly Intervention[];
-  readonly moved: readonly { readonly act: Intervention; readonly by: Micros }[];
+  readonly setupDifference: 'scenario' | 'mode' | 'settings' | 'seed' | null;
+  readonly onlyInCurrent: readonly Intervention[];
+  readonly onlyInOther: readonly Intervention[];
+  readonly moved: readonly { readonly intervention: Intervention; readonly by: Micros }[];
 }
 
 /** A key for comparing interventions. It ignores their time, the order of their links and where each link is cut. */
@@ -131,7 +138,7 @@ const untimedKey = (intervention: Intervention): string =>
     : JSON.stringify({ ...intervention, at: 0 });
 
 export function runDifference(here: Run, there: Run): RunDifference {
-  const system = SYSTEM.find((part) => !isSamePart(part, here, there)) ?? null;
+  const setupDifference = SYSTEM.find((part) => !isSamePart(part, here, there)) ?? null;
   const only = (a: Run, b: Run): Intervention[] =>
     a.interventions.filter(
       (intervention) => !b.interventions.some((other) => isSameRunPart(intervention, other)),
@@ -142,8 +149,8 @@ export function runDifference(here: Run, there: Run): RunDifference {
     const at = left.findIndex((other) => untimedKey(other) === untimedKey(intervention));
     if (at < 0) return true;
     const [other] = left.splice(at, 1);
-    moved.push({ act: intervention, by: other!.at - intervention.at });
+    moved.push({ intervention, by: other!.at - intervention.at });
     return false;
   });
-  return { system, here: alone, there: left, moved };
+  return { setupDifference, onlyInCurrent: alone, onlyInOther: left, moved };
 }

@@ -21,9 +21,9 @@ export interface InjectedBugGroup {
   readonly modes: readonly Mode[];
   readonly names: readonly InjectedBugName[];
   /** The enabled bug. Null if there is none, or if this group's protocol is not the one running. */
-  readonly on: InjectedBugName | null;
+  readonly enabledBug: InjectedBugName | null;
   /** The mode to switch to so that this group's bugs take effect. Null if `protocol` is already running. */
-  readonly rule: Mode | null;
+  readonly requiredMode: Mode | null;
 }
 
 const hasDatatype = ({ keys = {} }: Pick<ServiceSettings, 'keys'>, kind: Bug['kind']): boolean =>
@@ -35,8 +35,8 @@ const hasDatatype = ({ keys = {} }: Pick<ServiceSettings, 'keys'>, kind: Bug['ki
  */
 function affectedServices(scenario: Scenario, { kind }: Pick<Bug, 'kind'>): readonly string[] {
   if (kind === undefined) return [mainServiceOf(scenario).id];
-  return Object.entries(scenario.services).flatMap(([id, one]) =>
-    hasDatatype(one, kind) ? [id] : [],
+  return Object.entries(scenario.services).flatMap(([id, settings]) =>
+    hasDatatype(settings, kind) ? [id] : [],
   );
 }
 
@@ -96,14 +96,17 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
     const bugs = ofProtocol(protocol, resolved.value);
     const group = { protocol, modes: modesOf(protocol), names: bugs.map(({ name }) => name) };
     if (protocol === inUse) {
-      const said = Object.values(services).map((one) => protocolSettingsOf(one, protocol).bug);
-      const on = (said.find((bug) => bug !== undefined) ?? null) as InjectedBugName | null;
-      return [{ ...group, on, rule: null }];
+      const bugNames = Object.values(services).map(
+        (candidate) => protocolSettingsOf(candidate, protocol).bug,
+      );
+      const enabledBug = (bugNames.find((bug) => bug !== undefined) ??
+        null) as InjectedBugName | null;
+      return [{ ...group, enabledBug, requiredMode: null }];
     }
     // These bugs are in a protocol that the run is not using, so offer to switch to a mode in which they take effect.
     const mode = bugs[0]?.profile.modes[0] ?? null;
     return settings.switchable === true && mode && MODES.includes(mode)
-      ? [{ ...group, on: null, rule: mode }]
+      ? [{ ...group, enabledBug: null, requiredMode: mode }]
       : [];
   });
 }

@@ -19,7 +19,7 @@ export interface ControlOption {
 /** A multiple-choice control in a case study: a slider, or a row of buttons that select a mode or preset. */
 export interface Control {
   /** The slider's id, or null if this control is the row of mode or preset buttons. */
-  readonly slider: string | null;
+  readonly sliderId: string | null;
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
   /** The scenario whose values apply to any setting that the chosen option leaves unset. */
@@ -30,7 +30,7 @@ export interface Control {
 /** A case study as the app shows it. `original` is the built-in scenario that it derives from, if any. */
 export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
 
-export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
+export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'summary'>;
 
 const modePath = (scenario: Scenario): string => `services.${focusOf(scenario).service}.mode`;
 
@@ -62,7 +62,7 @@ function choicesOf(
       ? { id, mode, settings: [{ path: modePath(scenario), value: mode }] }
       : { id, settings: [] };
   });
-  return { slider: null, options, base, original: record?.original };
+  return { sliderId: null, options, base, original: record?.original };
 }
 
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
@@ -87,8 +87,8 @@ export const optionForMode = (control: Control, scenario: Scenario, mode: Mode) 
 export function slidersOf(record: ShownRecord, scenario: Scenario): Control[] {
   const { scenario: base, original } = record;
   const sliders = viewIn(record, scenario)?.sliders ?? record.sliders ?? [];
-  return sliders.map(({ id: slider, ordered = false, steps }) => ({
-    slider,
+  return sliders.map(({ id: sliderId, ordered = false, steps }) => ({
+    sliderId,
     ordered,
     original,
     base,
@@ -111,7 +111,9 @@ const pathsOf = ({ options }: Control): string[] => [
  */
 const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
-    settings.some((one) => one.path === path && isSameRunPart(one.value, valueAt(base, path))),
+    settings.some(
+      (setting) => setting.path === path && isSameRunPart(setting.value, valueAt(base, path)),
+    ),
   );
 
 /** The default value of the scenario field at `path`, used when the selected option does not set it. */
@@ -131,7 +133,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
     // Look in the run's settings first, because `scenario` omits any timeline event that a setting has disabled.
-    const setting = set.findLast((one) => one.path === path);
+    const setting = set.findLast((candidate) => candidate.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
   const holds = (option: ControlOption, path: string): boolean =>
@@ -169,8 +171,10 @@ export function changesTo(
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );
-  const own = option.settings.filter((one) => !implied?.some((other) => isSameRunPart(one, other)));
-  const isSet = (path: string): boolean => option.settings.some((one) => one.path === path);
+  const own = option.settings.filter(
+    (setting) => !implied?.some((other) => isSameRunPart(setting, other)),
+  );
+  const isSet = (path: string): boolean => option.settings.some((setting) => setting.path === path);
   const resets = paths.map((path): SettingChange => {
     const usual = usualValue(control, path);
     const isRestored = !isSet(path) && !isSameRunPart(usual, valueAt(control.base, path));

@@ -3,7 +3,7 @@ import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 
 export class FallbackRuns {
   /** Up to two checkpoints: one taken before this run was loaded, and one before the last intervention. */
-  private tapes: readonly RunCheckpoint[] = [];
+  private checkpoints: readonly RunCheckpoint[] = [];
   private fresh: RunCheckpoint | null;
 
   constructor(fresh: RunCheckpoint) {
@@ -11,18 +11,18 @@ export class FallbackRuns {
   }
 
   /** Remembers the current run (`before`) to fall back to if its replacement crashes. Call it before loading a run. */
-  load(before: RunCheckpoint | null): void {
-    this.tapes = before ? [before] : [];
+  saveBeforeLoad(before: RunCheckpoint | null): void {
+    this.checkpoints = before ? [before] : [];
   }
 
   /** Call before an intervention. Saves the run as a fallback, in case the intervention crashes the simulation. */
-  act(before: RunCheckpoint): void {
-    this.tapes = [...this.tapes.slice(0, 1), before];
+  saveBeforeIntervention(before: RunCheckpoint): void {
+    this.checkpoints = [...this.checkpoints.slice(0, 1), before];
   }
 
   next(): { readonly checkpoint: RunCheckpoint; readonly isFresh: boolean } | null {
-    const checkpoint = this.tapes.at(-1);
-    this.tapes = this.tapes.slice(0, -1);
+    const checkpoint = this.checkpoints.at(-1);
+    this.checkpoints = this.checkpoints.slice(0, -1);
     if (checkpoint) return { checkpoint, isFresh: false };
     const { fresh } = this;
     this.fresh = null;

@@ -8,9 +8,12 @@ export const stormy = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
   Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);
 
 /** True if any link or host may have a fault to repair. */
-export const anyBroken = ({ cuts, faults }: Pick<RunSummary, 'cuts' | 'faults'>): boolean =>
+export const anyBroken = ({
+  cutPositions,
+  faults,
+}: Pick<RunSummary, 'cutPositions' | 'faults'>): boolean =>
   faults.blocked.length + faults.held.length > 0 ||
-  [cuts, faults.hosts, faults.fibres].some((broken) => Object.keys(broken).length > 0);
+  [cutPositions, faults.hosts, faults.fibres].some((broken) => Object.keys(broken).length > 0);
 
 const DISTURBS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold']);
 
@@ -21,8 +24,8 @@ const DISTURBS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold'])
 export const wasCut = ({
   run,
   scenario,
-  slice,
-}: Pick<State, 'run' | 'scenario' | 'slice'>): boolean =>
+  summary,
+}: Pick<State, 'run' | 'scenario' | 'summary'>): boolean =>
   [...scenario.timeline, ...run.interventions].some(
-    ({ kind, at }) => at <= slice.time && DISTURBS.has(kind),
+    ({ kind, at }) => at <= summary.time && DISTURBS.has(kind),
   );

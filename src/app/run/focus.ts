@@ -10,6 +10,7 @@ export {
 import type { Phone } from '../../worker/shared/slice-types.ts';
 
 /** True if the client is waiting for a reply, whether for the displayed key or another. */
-export const isWaiting = ({ last, waits }: Phone): boolean => last?.outcome === null || !!waits;
+export const isWaiting = ({ lastOperation, awaitsOtherKey }: Phone): boolean =>
+  lastOperation?.outcome === null || !!awaitsOtherKey;
 
 export type { StoredValueKind, Focus } from '../../worker/shared/focus.ts';

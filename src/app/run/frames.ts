@@ -6,7 +6,7 @@ export class Frames {
   latest: Frame | null = null;
   private readonly listeners = new Set<Listener>();
 
-  on(listener: Listener): () => void {
+  subscribe(listener: Listener): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }

@@ -4,12 +4,12 @@ import type { FlightFrame, Frame } from '../../worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 
 /** Message priorities, highest first: the user's own operations (`hero`), related messages, background traffic. */
-const ORDER: readonly FlightFrame['weight'][] = ['hero', 'related', 'background'];
+const ORDER: readonly FlightFrame['prominence'][] = ['hero', 'related', 'background'];
 
 export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly FlightFrame[] =>
   flights
-    .filter(({ died }) => !died)
-    .toSorted((a, b) => ORDER.indexOf(a.weight) - ORDER.indexOf(b.weight));
+    .filter(({ isDropped }) => !isDropped)
+    .toSorted((a, b) => ORDER.indexOf(a.prominence) - ORDER.indexOf(b.prominence));
 
 export const messageOf = (scenario: Scenario, flight: FlightFrame): MessageName =>
   kindOfMessage(scenario, flight);

@@ -24,7 +24,7 @@ export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
 /** The guided intro's run, with no faults, at the time when a leader has been elected. */
 export function freshCheckpoint(): RunCheckpoint {
   const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
-  return { run, playhead: CURTAIN, frontier: CURTAIN, branches: [], undone: [] };
+  return { run, playhead: CURTAIN, playedUntil: CURTAIN, branches: [], undone: [] };
 }
 
 const NOTHING_CHECKED = {
@@ -71,7 +71,7 @@ function restingMeters({ sites, hosts }: Scenario): Meters {
     hints: [],
     marks: new Uint8Array(),
     samples: { every: 1, list: [] },
-    queues: hosts.map(() => 0),
+    queueLengths: hosts.map(() => 0),
   };
 }
 
@@ -88,7 +88,7 @@ export function initialSummary(scenario: Scenario): RunSummary {
     agree: true,
     convergedAt: null,
     stuckSince: null,
-    formal: { total: NONE, sticky: NONE, majority: NONE },
+    formalAvailability: { total: NONE, sticky: NONE, majority: NONE },
     freshness: { fresh: 0, reads: 0 },
     epoch: { since: 0, switched: false, verdict: 'ok', violations: 0 },
     periods: [{ since: 0, until: null, sides: [], byPlace: [] }],
@@ -96,25 +96,29 @@ export function initialSummary(scenario: Scenario): RunSummary {
     wholeRun: NO_OUTCOMES,
     series: [],
     breaksInvariant: false,
-    sold: null,
-    cuts: {},
+    stockSales: null,
+    cutPositions: {},
     cutSince: null,
-    switched: null,
+    switchedMode: null,
     faults: { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} },
-    signs: null,
-    keepers: mainService(scenario).hosts,
+    displayValues: null,
+    replicaHosts: mainService(scenario).hosts,
     groups: groupsOf(scenario, [], mainService(scenario).mode),
     phones: scenario.clients.flatMap((client) => {
       const key = phoneKeyOf(scenario, focus, client);
       if (key === null) return [];
       const balance = scenario.services[client.service]?.initial[key] ?? null;
-      const phone = { client: client.id, name: client.id, key, balance, shown: null };
-      const status = { toldAt: balance === null ? null : 0, last: null, outOfDateBy: null };
+      const phone = { client: client.id, name: client.id, key, balance, displayValue: null };
+      const status = {
+        repliedAt: balance === null ? null : 0,
+        lastOperation: null,
+        staleFor: null,
+      };
       return [{ ...phone, ...status, session: UNCHECKED }];
     }),
     leader: null,
     meters: restingMeters(scenario),
-    gathering: null,
+    quorumProgress: null,
   };
 }
 
@@ -127,7 +131,7 @@ export const UNSHARED_RUN_STATE = {
 } as const;
 
 export function initialState(
-  saved: Omit<Preferences, 'reducedMotion' | 'led'>,
+  saved: Omit<Preferences, 'reducedMotion' | 'isPresenterPaced'>,
   reducedMotion: boolean,
 ): State {
   // Start with the guided intro's scenario, the only built-in one that is not lazy-loaded.
@@ -136,12 +140,12 @@ export function initialState(
     language: saved.language,
     theme: saved.theme,
     reducedMotion,
-    led: false,
+    isPresenterPaced: false,
     sound: saved.sound,
     singleKeys: saved.singleKeys,
     showOtherMode: saved.showOtherMode,
     otherMode: null,
-    replayed: null,
+    replayProgress: null,
     run: blankRun(OPENING_SCENARIO, OPENING_SEED),
     scenario,
     mode: mainService(scenario).mode,
@@ -153,31 +157,31 @@ export function initialState(
     playing: true,
     playhead: 0,
     speed: STANDING.speed,
-    slice: initialSummary(scenario),
+    summary: initialSummary(scenario),
     rewinding: false,
-    replaying: null,
-    reached: 0,
+    seekStatus: null,
+    simulatedUntil: 0,
     canUndo: false,
     canRedo: false,
-    parked: [],
-    changes: { done: [], undone: [] },
+    savedTunableSettings: [],
+    undoHistory: { done: [], undone: [] },
     branches: [],
     comparedRuns: [],
-    frontier: 0,
+    playedUntil: 0,
     timelineResults: null,
     ...UNSHARED_RUN_STATE,
     embedded: false,
     notice: null,
     panel: null,
     page: null,
-    feed: null,
-    inside: null,
-    cameFrom: null,
-    moment: null,
-    inspected: null,
-    listed: [],
-    figure: null,
+    eventLog: null,
+    inspection: null,
+    playheadBeforeRewind: null,
+    violationMoment: null,
+    inspectedHost: null,
+    listedOperationIds: [],
+    requestFilter: null,
     showWholeRun: false,
-    trouble: null,
+    fatalError: null,
   };
 }

@@ -22,8 +22,8 @@ export function mainServiceOf(scenario: Scenario): {
 export const OPENING_SECOND_MODE: Mode = 'ap';
 
 /** The mode in effect at the playhead: the last one switched to mid-run, else the starting mode. */
-export const currentMode = ({ mode, slice }: Pick<State, 'mode' | 'slice'>): Mode =>
-  slice.switched ?? mode;
+export const currentMode = ({ mode, summary }: Pick<State, 'mode' | 'summary'>): Mode =>
+  summary.switchedMode ?? mode;
 
 /** The run without mid-run mode switches, which would override a newly chosen mode. */
 export const unswitched = (run: Run): Run => ({

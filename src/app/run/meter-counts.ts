@@ -7,7 +7,7 @@ import { RunningCount } from './running-count.ts';
 /** Counts of the completed requests that clients at one site sent to one replica. */
 export interface RequestCounts extends Pick<OperationRecord, 'place' | 'service' | 'replica'> {
   /** History index of the first request included in these counts. */
-  first: number;
+  firstIndex: number;
   /** The client that sent the operations, or null if several did. */
   client: ClientId | null;
   answered: number;
@@ -22,18 +22,26 @@ class RequestCounter {
     this.since = since;
   }
 
-  closed(one: OperationRecord, position: number): void {
-    if (one.invokedAt < this.since) return;
-    const { place, service, replica, client } = one;
+  onCompleted(operation: OperationRecord, position: number): void {
+    if (operation.invokedAt < this.since) return;
+    const { place, service, replica, client } = operation;
     const here = (this.byPlace[place] ??= []);
     let counts = here.find((each) => each.replica === replica && each.service === service);
     if (!counts)
       here.push(
-        (counts = { place, service, replica, first: position, client, answered: 0, closed: 0 }),
+        (counts = {
+          place,
+          service,
+          replica,
+          firstIndex: position,
+          client,
+          answered: 0,
+          closed: 0,
+        }),
       );
-    counts.first = Math.min(counts.first, position);
+    counts.firstIndex = Math.min(counts.firstIndex, position);
     if (counts.client !== client) counts.client = null;
-    if (isServed(one)) counts.answered++;
+    if (isServed(operation)) counts.answered++;
     counts.closed++;
   }
 }
@@ -50,17 +58,17 @@ export function requestsSinceCut({
   cutSince,
 }: Pick<RunSummary, 'operations' | 'cutSince'>): readonly Readonly<RequestCounts>[] {
   const since = cutSince ?? 0;
-  const { byPlace } = (since === 0 ? always : lately).of(
+  const { byPlace } = (since === 0 ? always : lately).counterFor(
     operations,
     () => new RequestCounter(since),
     (counter) => counter.since === since,
   );
   return byPlace
     .flatMap((here) => here?.map((counts) => ({ ...counts })) ?? [])
-    .toSorted((a, b) => a.first - b.first);
+    .toSorted((a, b) => a.firstIndex - b.firstIndex);
 }
 
 /** Counts a prefetched run's operations in advance, so that showing the run later is fast. */
-export function countAhead(slice: RunSummary): void {
-  outcomesOf(slice.operations);
+export function countAhead(summary: RunSummary): void {
+  outcomesOf(summary.operations);
 }

@@ -9,25 +9,34 @@ import type { State } from '../state/state.ts';
  * shown.
  */
 export function leaveMoment(store: StoreApi<State>, session: RunSession): boolean {
-  const { moment, cameFrom } = store.getState();
-  if (!moment) return false;
-  store.setState({ moment: null, cameFrom: null, playing: moment.resume });
-  if (cameFrom !== null) session.seek(cameFrom);
+  const { violationMoment, playheadBeforeRewind } = store.getState();
+  if (!violationMoment) return false;
+  store.setState({
+    violationMoment: null,
+    playheadBeforeRewind: null,
+    playing: violationMoment.resumesPlayback,
+  });
+  if (playheadBeforeRewind !== null) session.seek(playheadBeforeRewind);
   return true;
 }
 
-const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
+const NO_WAY_BACK = { violationMoment: null, playheadBeforeRewind: null } as const;
 
-/** Whenever the run changes, forgets the time from which the user jumped into the past (`cameFrom`). */
+/** Whenever the run changes, forgets the time from which the user jumped into the past (`playheadBeforeRewind`). */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
-    if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
+    if (now.run !== before.run && now.playheadBeforeRewind !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/** Returns a state update that clears the saved return time (`cameFrom`) once playback has caught up with it. */
-export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
-  moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
+/** Returns a state update that clears the saved return time (`playheadBeforeRewind`) once playback has caught up with it. */
+export const backAt = (
+  { violationMoment, playheadBeforeRewind }: State,
+  playhead: Micros,
+): Partial<State> =>
+  violationMoment !== null && playheadBeforeRewind !== null && playhead >= playheadBeforeRewind
+    ? NO_WAY_BACK
+    : {};
 
 /** Pauses playback and steps it forward or back. A step is a fifth of a typical network hop's latency. */
 export function stepBy(store: StoreApi<State>, session: RunSession, direction: 1 | -1): void {

@@ -24,12 +24,12 @@ export interface Pace {
   /** Current speed in simulated seconds per real second. */
   readonly factor: number;
   /** Set while an idle period is fast-forwarded: when the period ends, and the playback speed until then. */
-  readonly wait: { readonly until: Micros; readonly factor: number } | null;
+  readonly fastForward: { readonly until: Micros; readonly factor: number } | null;
 }
 
 export interface PaceInput extends Tempo {
   readonly playhead: Micros;
-  readonly outlook: Outlook | null;
+  readonly lookahead: Outlook | null;
   /** Time of the last cut, repair or mode change at or before the playhead. */
   readonly changedAt: Micros | null;
   /** The speed for an election in progress, if playback should follow it. */
@@ -38,17 +38,17 @@ export interface PaceInput extends Tempo {
 
 export interface Tempo {
   /** Playback speed during the user's own requests. It is chosen so that a typical network hop takes 0.5 s on screen. */
-  readonly handFactor: number;
+  readonly userRequestSpeed: number;
   /** True if the clients send requests automatically, so that the run has no idle periods. */
-  readonly busy: boolean;
+  readonly hasBackgroundTraffic: boolean;
   /** True if requests take seconds (waiting for other services or for blocks), which is too long for slow motion. */
-  readonly patient?: boolean;
+  readonly hasSlowRequests?: boolean;
 }
 
 export const STANDING: Pace = {
-  speed: { auto: true, factor: 1, because: 'calm' },
+  speed: { auto: true, factor: 1, reason: 'calm' },
   factor: 1,
-  wait: null,
+  fastForward: null,
 };
 
 /** The median latency. For a mixture of distributions, the median of the component with the greatest weight. */
@@ -84,9 +84,9 @@ export function slowMotionFactor(scenario: Scenario): number {
 }
 
 export const tempoOf = (scenario: Scenario): Tempo => ({
-  handFactor: slowMotionFactor(scenario),
-  busy: scenario.clients.some(({ workload }) => workload !== undefined),
-  patient:
+  userRequestSpeed: slowMotionFactor(scenario),
+  hasBackgroundTraffic: scenario.clients.some(({ workload }) => workload !== undefined),
+  hasSlowRequests:
     focusOf(scenario).isFlow ||
     focusOf(scenario).hasFrontServices ||
     agreesOnBlocks(focusOf(scenario).settings.mode),
@@ -116,32 +116,50 @@ export function lastChange(
 }
 
 /** The target playback speed, before smoothing and fast-forwarding are applied. */
-function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
-  const { outlook, changedAt, playhead } = input;
-  if (input.patient && !input.busy && outlook?.userOperationOpen && !outlook.userMessageInFlight) {
-    return { factor: PATIENT_FACTOR, because: 'wait' };
+function wanted(input: PaceInput): Pick<Speed, 'factor' | 'reason'> {
+  const { lookahead, changedAt, playhead } = input;
+  if (
+    input.hasSlowRequests &&
+    !input.hasBackgroundTraffic &&
+    lookahead?.userOperationOpen &&
+    !lookahead.userMessageInFlight
+  ) {
+    return { factor: PATIENT_FACTOR, reason: 'wait' };
   }
-  if (outlook && (outlook.userMessageInFlight || (outlook.userOperationOpen && !input.patient))) {
-    return { factor: input.handFactor, because: 'hand' };
+  if (
+    lookahead &&
+    (lookahead.userMessageInFlight || (lookahead.userOperationOpen && !input.hasSlowRequests))
+  ) {
+    return { factor: input.userRequestSpeed, reason: 'hand' };
   }
-  if (input.electionFactor) return { factor: input.electionFactor, because: 'election' };
+  if (input.electionFactor) return { factor: input.electionFactor, reason: 'election' };
   if (changedAt !== null && playhead - changedAt < AFTERMATH) {
-    return { factor: AFTERMATH_FACTOR, because: 'aftermath' };
+    return { factor: AFTERMATH_FACTOR, reason: 'aftermath' };
   }
-  return { factor: 1, because: 'calm' };
+  return { factor: 1, reason: 'calm' };
 }
 
 /**
  * Chooses a speed for fast-forwarding through a long idle period, and keeps it until the period ends. Recomputing it
  * from the remaining time would keep slowing playback, so the period would never end.
  */
-function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
-  const { outlook, playhead } = input;
-  if (!outlook || outlook.userMessageInFlight || input.busy || input.electionFactor) return null;
-  if (pace.wait && pace.wait.until > playhead && outlook.nextMoment === pace.wait.until) {
-    return pace.wait;
+function shorten(pace: Pace, input: PaceInput, factor: number): Pace['fastForward'] {
+  const { lookahead, playhead } = input;
+  if (
+    !lookahead ||
+    lookahead.userMessageInFlight ||
+    input.hasBackgroundTraffic ||
+    input.electionFactor
+  )
+    return null;
+  if (
+    pace.fastForward &&
+    pace.fastForward.until > playhead &&
+    lookahead.nextMoment === pace.fastForward.until
+  ) {
+    return pace.fastForward;
   }
-  const until = outlook.nextMoment;
+  const until = lookahead.nextMoment;
   if (until === null) return null;
   const needed = (until - playhead) / 1e6 / LONGEST_WAIT_SECONDS;
   return needed > factor ? { until, factor: needed } : null;
@@ -151,14 +169,14 @@ function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
 export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace {
   if (!pace.speed.auto) return { ...pace, factor: pace.speed.factor };
   const base = wanted(input);
-  const wait = shorten(pace, input, base.factor);
-  const target = wait ? wait.factor : base.factor;
-  const because = wait ? 'wait' : base.because;
-  const nextHand = input.outlook?.nextUserMoment ?? null;
+  const fastForward = shorten(pace, input, base.factor);
+  const target = fastForward ? fastForward.factor : base.factor;
+  const reason = fastForward ? 'wait' : base.reason;
+  const nextHand = input.lookahead?.nextUserMoment ?? null;
   // Speed up gradually, but slow down at once. Also slow down ahead of the next event in a user's request.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;
-  const factor = Math.max(Math.min(ramped, brake), Math.min(target, input.handFactor));
-  return { speed: { auto: true, factor: target, because }, factor, wait };
+  const factor = Math.max(Math.min(ramped, brake), Math.min(target, input.userRequestSpeed));
+  return { speed: { auto: true, factor: target, reason }, factor, fastForward };
 }

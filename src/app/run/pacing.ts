@@ -39,7 +39,7 @@ interface Here {
   readonly playhead: Micros;
   readonly scenario: Scenario;
   readonly interventions: readonly Intervention[];
-  readonly outlook: Outlook;
+  readonly lookahead: Outlook;
   readonly inLesson: boolean;
   /** True if the caption narrates elections. */
   readonly inPlayground: boolean;
@@ -47,73 +47,76 @@ interface Here {
 
 export class Pacing {
   private pace: Pace = STANDING;
-  private tempo: (Tempo & { readonly of: Scenario }) | null = null;
-  private owedMs = 0;
-  private ruleChangedAt: Micros | null = null;
+  private tempo: (Tempo & { readonly scenario: Scenario }) | null = null;
+  private unplayedMs = 0;
+  private modeChangedAt: Micros | null = null;
   /** The real time spent on elections since the intervention at `change`, up to `playhead`. */
-  private slowed = { change: null as Micros | null, playhead: 0, ms: 0 };
+  private electionSlowdown = { change: null as Micros | null, playhead: 0, ms: 0 };
 
   get speed(): Speed {
     return this.pace.speed;
   }
 
-  set(factor: number | 'auto'): void {
+  setSpeed(factor: number | 'auto'): void {
     this.pace =
       factor === 'auto'
         ? { ...STANDING, factor: this.pace.factor }
-        : { speed: { auto: false, factor, because: 'chosen' }, factor, wait: null };
+        : { speed: { auto: false, factor, reason: 'chosen' }, factor, fastForward: null };
   }
 
   /** Call when the run is replaced. If the mode or settings changed, playback slows down briefly after `playhead`. */
   load(before: Run | null, run: Run, playhead: Micros): void {
-    this.ruleChangedAt =
+    this.modeChangedAt =
       before && modeAndSettingsKey(before) !== modeAndSettingsKey(run) ? playhead : null;
   }
 
-  stopWaiting(): void {
-    this.pace = { ...this.pace, wait: null };
+  stopFastForward(): void {
+    this.pace = { ...this.pace, fastForward: null };
   }
 
-  owe(elapsedMs: number): void {
-    this.owedMs = Math.min(OWED_MS, this.owedMs + elapsedMs);
+  addElapsed(elapsedMs: number): void {
+    this.unplayedMs = Math.min(OWED_MS, this.unplayedMs + elapsedMs);
   }
 
-  settle(): void {
-    this.owedMs = 0;
+  discardElapsed(): void {
+    this.unplayedMs = 0;
   }
 
   private followElection(
-    { playhead, scenario, outlook, inPlayground }: Here,
+    { playhead, scenario, lookahead, inPlayground }: Here,
     change: Micros | null,
   ) {
-    if (!inPlayground || !outlook.election) return {};
-    const { slowed } = this;
-    const spent = slowed.change === change && slowed.playhead <= playhead ? slowed.ms : 0;
-    this.slowed = { change, playhead, ms: spent + this.owedMs };
+    if (!inPlayground || !lookahead.election) return {};
+    const { electionSlowdown } = this;
+    const spent =
+      electionSlowdown.change === change && electionSlowdown.playhead <= playhead
+        ? electionSlowdown.ms
+        : 0;
+    this.electionSlowdown = { change, playhead, ms: spent + this.unplayedMs };
     return spent < ELECTIONS_MS
-      ? { electionFactor: electionSpeed(scenario, outlook.election) }
+      ? { electionFactor: electionSpeed(scenario, lookahead.election) }
       : {};
   }
 
   advance(here: Here): Micros {
-    const { playhead, scenario, interventions, outlook, inLesson } = here;
+    const { playhead, scenario, interventions, lookahead, inLesson } = here;
     const change = lastChange([...scenario.timeline, ...interventions], playhead);
-    const { ruleChangedAt } = this;
-    const latest = ruleChangedAt === null ? change : Math.max(change ?? 0, ruleChangedAt);
+    const { modeChangedAt } = this;
+    const latest = modeChangedAt === null ? change : Math.max(change ?? 0, modeChangedAt);
     // Cached, because this runs every frame and the scenario rarely changes.
-    if (this.tempo?.of !== scenario) this.tempo = { of: scenario, ...tempoOf(scenario) };
+    if (this.tempo?.scenario !== scenario) this.tempo = { scenario, ...tempoOf(scenario) };
     // Skip the usual slow motion after a cut, repair or mode change if there is background traffic: too few requests
     // would finish to show the effect. Lessons always keep the slow motion.
-    const hasTraffic = this.tempo.busy && scenario.crowd !== undefined;
+    const hasTraffic = this.tempo.hasBackgroundTraffic && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     const input = {
       playhead,
-      outlook,
+      lookahead,
       changedAt,
       ...this.tempo,
       ...this.followElection(here, change),
     };
-    this.pace = nextPace(this.pace, input, this.owedMs);
-    return this.owedMs * 1000 * this.pace.factor;
+    this.pace = nextPace(this.pace, input, this.unplayedMs);
+    return this.unplayedMs * 1000 * this.pace.factor;
   }
 }

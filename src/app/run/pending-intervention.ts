@@ -7,7 +7,7 @@ import type { Micros } from '../../engine/index.ts';
 interface PendingAction {
   readonly at: Micros;
   readonly resend: () => void;
-  readonly again: boolean;
+  readonly isRetry: boolean;
 }
 
 export class InterventionRetry {
@@ -15,20 +15,20 @@ export class InterventionRetry {
   private lost: PendingAction | null = null;
 
   remember(at: Micros, resend: () => void): void {
-    this.inFlight = { at, resend, again: false };
+    this.inFlight = { at, resend, isRetry: false };
   }
 
-  answered(): void {
+  onReply(): void {
     this.inFlight = null;
   }
 
-  forget(): void {
+  reset(): void {
     this.inFlight = this.lost = null;
   }
 
   /** Call when the worker dies. Marks the in-flight intervention for a retry, unless it already was a retry. */
-  lose(): void {
-    if (this.inFlight?.again === false) this.lost = this.inFlight;
+  onWorkerDied(): void {
+    if (this.inFlight?.isRetry === false) this.lost = this.inFlight;
     this.inFlight = null;
   }
 
@@ -40,7 +40,7 @@ export class InterventionRetry {
     const { lost } = this;
     this.lost = null;
     if (lost?.at !== now) return;
-    this.inFlight = { ...lost, again: true };
+    this.inFlight = { ...lost, isRetry: true };
     lost.resend();
   }
 }

@@ -9,32 +9,34 @@ export class PendingSeek {
   /** The time to seek to. If null, the seek ends at the first frame that arrives. */
   readonly to: Micros | null;
   /** True if the seek loads a different run. It then waits for that run's summary as well as a frame. */
-  readonly anew: boolean;
-  held: Partial<State> = {};
+  readonly loadsNewRun: boolean;
+  deferredState: Partial<State> = {};
   replayed: Metrics | null = null;
-  private ms = 0;
+  private elapsedMs = 0;
 
-  constructor(to: Micros | null, anew: boolean) {
+  constructor(to: Micros | null, loadsNewRun: boolean) {
     this.to = to;
-    this.anew = anew;
+    this.loadsNewRun = loadsNewRun;
   }
 
   /** True if a frame at this time completes the seek. Intermediate frames are not shown. */
   endsWith(time: Micros, settled: boolean): boolean {
-    return (this.to === null || time === this.to) && (!this.anew || settled);
+    return (this.to === null || time === this.to) && (!this.loadsNewRun || settled);
   }
 
   /** The metrics to show during a seek. They cover the part of the run replayed so far. */
-  replayOver(shown: State['scenario']): State['replayed'] {
-    return this.replayed && { scenario: this.held.scenario ?? shown, metrics: this.replayed };
+  replayProgress(shown: State['scenario']): State['replayProgress'] {
+    return (
+      this.replayed && { scenario: this.deferredState.scenario ?? shown, metrics: this.replayed }
+    );
   }
 
-  hold(parts: Partial<State>): void {
-    this.held = { ...this.held, ...parts };
+  deferState(parts: Partial<State>): void {
+    this.deferredState = { ...this.deferredState, ...parts };
   }
 
   tick(elapsedMs: number): boolean {
-    this.ms += elapsedMs;
-    return this.ms >= SLOW_SEEK_MS;
+    this.elapsedMs += elapsedMs;
+    return this.elapsedMs >= SLOW_SEEK_MS;
   }
 }

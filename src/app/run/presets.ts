@@ -28,8 +28,8 @@ const PRESETS: readonly QuorumPreset[] = [
  * The quorum presets that a service can use. Every preset needs five replicas per key, and the `payments` preset also
  * needs the SERIAL level.
  */
-export function presetsFor({ agreement: { kept }, levels }: Tunable): QuorumPreset[] {
-  if (kept.where !== 'anywhere' || kept.most < REPLICAS) return [];
+export function presetsFor({ quorumAnalysis: { kept: factor }, levels }: Tunable): QuorumPreset[] {
+  if (factor.where !== 'anywhere' || factor.most < REPLICAS) return [];
   return PRESETS.filter(({ write }) => typeof write === 'number' || levels.includes(write));
 }
 
@@ -42,12 +42,12 @@ export const presetChanges = (tunable: Tunable, preset: QuorumPreset): SettingCh
 ];
 
 export const isPresetInForce = (
-  { mode, rule, values, agreement, patience }: Tunable,
+  { mode, editedMode, values, quorumAnalysis, clientTimeouts }: Tunable,
   { read, write, deadline }: QuorumPreset,
 ): boolean =>
-  mode === rule &&
-  agreement.kept.count === REPLICAS &&
+  mode === editedMode &&
+  quorumAnalysis.kept.count === REPLICAS &&
   values.read === read &&
   values.write === write &&
   values.quorum === 'strict' &&
-  (patience.clients.length === 0 || patience.deadline === deadline);
+  (clientTimeouts.clients.length === 0 || clientTimeouts.deadline === deadline);

@@ -14,29 +14,29 @@ export interface ReplyCounts {
 
 class Recount {
   readonly outcomes = { closed: 0, answered: 0, unknown: 0 };
-  /** The positions in the history of the operations that the user sent. */
-  readonly hands: number[] = [];
+  readonly userOperationIndices: number[] = [];
 
-  began({ byHand }: OperationRecord, position: number): void {
-    if (byHand) this.hands.push(position);
+  onInvoked({ byHand }: OperationRecord, position: number): void {
+    if (byHand) this.userOperationIndices.push(position);
   }
 
-  closed(one: OperationRecord): void {
+  onCompleted(operation: OperationRecord): void {
     this.outcomes.closed++;
-    if (isServed(one)) this.outcomes.answered++;
-    if (one.outcome === 'unknown') this.outcomes.unknown++;
+    if (isServed(operation)) this.outcomes.answered++;
+    if (operation.outcome === 'unknown') this.outcomes.unknown++;
   }
 }
 
 const recounts = new RunningCount<Recount>();
-const recountOf = (operations: Operations): Recount => recounts.of(operations, () => new Recount());
+const recountOf = (operations: Operations): Recount =>
+  recounts.counterFor(operations, () => new Recount());
 
 export const outcomesOf = (operations: Operations): ReplyCounts => ({
   ...recountOf(operations).outcomes,
 });
 
 export const userOperations = (operations: Operations): Operations =>
-  recountOf(operations).hands.map((position) => operations[position]!);
+  recountOf(operations).userOperationIndices.map((position) => operations[position]!);
 
 /** The violations that were found in the window, or all if it has none. */
 function violationsIn(
@@ -51,11 +51,11 @@ function violationsIn(
 
 /** The violation whose proof explains the window's example: its own, else one that involves it, else the first. */
 export function leadingViolation(
-  slice: RunSummary,
-  outcomes = slice.outcomes,
+  summary: RunSummary,
+  outcomes = summary.outcomes,
 ): FoundViolation | undefined {
   const { violation, record } = outcomes.example ?? {};
-  const own = violationsIn(slice, outcomes);
+  const own = violationsIn(summary, outcomes);
   return (
     violation ?? own.find(({ operations }) => record && operations.includes(record.id)) ?? own[0]
   );

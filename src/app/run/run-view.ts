@@ -11,25 +11,30 @@ import { PendingSeek } from './pending-seek.ts';
 
 export interface ViewPorts extends Pick<
   EngineListener,
-  'onLoaded' | 'onIntervened' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
+  | 'onLoaded'
+  | 'onIntervened'
+  | 'onQueryResult'
+  | 'onWorkerReplaced'
+  | 'onRunFailed'
+  | 'onFatalError'
 > {
   /** Called with each frame to show. If the frame completes a seek, `ended` is that seek. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
   readonly onProgress?: () => void;
 }
 
-/** A run's summary (`slice`), together with the run and the displayed service and key (`shown`). */
+/** A run's summary (`summary`), together with the run and the displayed service and key (`shown`). */
 export interface SliceOfRun {
   readonly run: Run;
-  readonly shown: Scenario['shown'] | null;
-  readonly slice: RunSummary;
+  readonly focus: Scenario['shown'] | null;
+  readonly summary: RunSummary;
 }
 
 export interface PrefetchedSnapshot {
   readonly scenario: Scenario;
-  readonly slice: RunSummary;
+  readonly summary: RunSummary;
   readonly frame: Frame;
-  readonly outlook: Outlook;
+  readonly lookahead: Outlook;
 }
 
 export class RunView {
@@ -37,53 +42,53 @@ export class RunView {
   client: EngineClient;
   private readonly listener: EngineListener;
   /** The previous run's checkpoint, kept after `switchTo` until the new run replaces it on screen. */
-  private outgoing: RunCheckpoint | null = null;
+  private outgoingCheckpoint: RunCheckpoint | null = null;
   readonly frames = new Frames();
   /** The worker's preview of upcoming events, or null while unknown. */
-  outlook: Outlook | null = null;
+  lookahead: Outlook | null = null;
   /** The time of the last frame for which the run summary and all open panels were up to date; -1 if none. */
   settledAt: Micros = -1;
   /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
-  outdated = false;
+  isFrameOutdated = false;
   seek: PendingSeek | null = null;
   /** The simulated time that the pending seek has reached so far. */
-  reached: Micros = 0;
+  simulatedUntil: Micros = 0;
   /** The latest summary of the run's state received from the worker, even if it is not on screen yet. */
   latest: SliceOfRun | null = null;
-  private news: Partial<State> | null = null;
+  private pendingUpdates: Partial<State> | null = null;
   private readonly ports: ViewPorts;
 
   constructor(openChannel: OpenChannel, ports: ViewPorts) {
     this.ports = ports;
     this.listener = {
       ...ports,
-      onFrame: (frame, outlook, settled) => this.hearFrame(frame, outlook, settled),
-      onSlice: (slice) => {
-        const { checkpoint, focus, frameOvertaken } = this.client;
+      onFrame: (frame, lookahead, settled) => this.handleFrame(frame, lookahead, settled),
+      onSummary: (summary) => {
+        const { checkpoint, focus, isPendingFrameStale } = this.client;
         this.latest =
-          checkpoint && !frameOvertaken ? { run: checkpoint.run, shown: focus, slice } : null;
-        this.hear({ slice });
+          checkpoint && !isPendingFrameStale ? { run: checkpoint.run, focus, summary } : null;
+        this.queueUpdates({ summary });
       },
-      onFeed: (feed) => this.hear({ feed }),
-      onInside: (inside) => this.hear({ inside }),
-      onReached: (time, metrics) => {
-        this.reached = time;
+      onEventLog: (eventLog) => this.queueUpdates({ eventLog }),
+      onInspection: (inspection) => this.queueUpdates({ inspection }),
+      onSeekProgress: (time, metrics) => {
+        this.simulatedUntil = time;
         // Report metrics during a seek only if the run is new or edited. Otherwise the charts already on screen are
         // still valid.
-        if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
+        if (!metrics || !this.seek || !(this.seek.loadsNewRun || this.isFrameOutdated)) return;
         this.seek.replayed = metrics;
         ports.onProgress?.();
       },
-      onReplaced: () => {
-        this.forget();
-        ports.onReplaced();
+      onWorkerReplaced: () => {
+        this.reset();
+        ports.onWorkerReplaced();
       },
     };
     this.client = new EngineClient(openChannel, this.listener);
   }
 
   get previousCheckpoint(): RunCheckpoint | null {
-    return this.client.previousCheckpoint ?? this.outgoing;
+    return this.client.previousCheckpoint ?? this.outgoingCheckpoint;
   }
 
   /**
@@ -96,67 +101,67 @@ export class RunView {
     snapshot: PrefetchedSnapshot | null,
   ): void {
     const previous = this.client;
-    this.outgoing = snapshot ? null : (this.previousCheckpoint ?? previous.checkpoint);
+    this.outgoingCheckpoint = snapshot ? null : (this.previousCheckpoint ?? previous.checkpoint);
     this.client = client;
     client.listener = this.listener;
-    client.watching = previous.watching;
+    client.subscriptions = previous.subscriptions;
     client.focus = previous.focus;
     client.show(checkpoint, snapshot !== null);
-    previous.attend({ feed: false, inside: false });
-    previous.rest();
+    previous.setSubscriptions({ eventLog: false, inspector: false });
+    previous.stopLookahead();
     if (!snapshot) return;
     this.listener.onLoaded(snapshot.scenario);
-    this.listener.onSlice(snapshot.slice);
-    this.listener.onFrame(snapshot.frame, snapshot.outlook, true);
+    this.listener.onSummary(snapshot.summary);
+    this.listener.onFrame(snapshot.frame, snapshot.lookahead, true);
   }
 
-  get hasNews(): boolean {
-    return this.news !== null;
+  get hasUpdates(): boolean {
+    return this.pendingUpdates !== null;
   }
 
   /** Returns and clears the pending state updates from the worker, except those held back by a seek. */
-  takeNews(): Partial<State> {
-    const { news } = this;
-    this.news = null;
-    return news ?? {};
+  takeUpdates(): Partial<State> {
+    const { pendingUpdates } = this;
+    this.pendingUpdates = null;
+    return pendingUpdates ?? {};
   }
 
-  hear(news: Partial<State>): void {
-    if (this.seek) this.seek.hold(news);
-    else this.news = { ...this.news, ...news };
+  queueUpdates(update: Partial<State>): void {
+    if (this.seek) this.seek.deferState(update);
+    else this.pendingUpdates = { ...this.pendingUpdates, ...update };
   }
 
-  /** Starts a seek to `to`. Null means the time of the worker's first frame. `anew` is true for a new run. */
-  lead(to: Micros | null, anew: boolean): void {
-    this.seek = new PendingSeek(to, anew);
-    this.reached = 0;
+  /** Starts a seek to `to`. Null means the time of the worker's first frame. `loadsNewRun` is true for a new run. */
+  startSeek(to: Micros | null, loadsNewRun: boolean): void {
+    this.seek = new PendingSeek(to, loadsNewRun);
+    this.simulatedUntil = 0;
     // Discard the previous run's state updates that have not reached the store.
-    if (anew) this.news = null;
+    if (loadsNewRun) this.pendingUpdates = null;
   }
 
   /**
    * Starts a seek within the same run, replacing any seek in progress. Keeps any scenario update that the old seek was
    * holding back, because the worker will not send it again.
    */
-  leadWithin(to: Micros): void {
-    const { anew = false, held } = this.seek ?? {};
-    this.lead(to, anew);
-    if (held?.scenario) this.seek?.hold({ scenario: held.scenario });
+  startSeekInRun(to: Micros): void {
+    const { loadsNewRun = false, deferredState } = this.seek ?? {};
+    this.startSeek(to, loadsNewRun);
+    if (deferredState?.scenario) this.seek?.deferState({ scenario: deferredState.scenario });
   }
 
-  forget(): void {
+  reset(): void {
     this.settledAt = -1;
-    this.outlook = null;
+    this.lookahead = null;
   }
 
-  private hearFrame(frame: Frame, outlook: Outlook, settled: boolean): void {
-    this.outdated = false;
-    if (this.client.isShown) this.outgoing = null;
+  private handleFrame(frame: Frame, lookahead: Outlook, settled: boolean): void {
+    this.isFrameOutdated = false;
+    if (this.client.isShown) this.outgoingCheckpoint = null;
     if (settled) this.settledAt = frame.time;
     const { seek } = this;
     if (seek?.endsWith(frame.time, settled) === false) return;
     this.seek = null;
-    this.outlook = outlook;
+    this.lookahead = lookahead;
     this.ports.onFrame(frame, seek);
   }
 }

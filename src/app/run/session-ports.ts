@@ -4,22 +4,22 @@ import type { Outlook, RunCheckpoint } from '../../worker/shared/messages.ts';
 /** Conditions that can slow or stop playback even when the user has not paused it. */
 export interface Limits {
   /** Simulated time that playback must not pass. */
-  readonly gate: Micros;
-  readonly hold: boolean;
+  readonly stopAt: Micros;
+  readonly isSuspended: boolean;
   /** True if a compared run has not reached the playhead, so playback must wait. */
-  readonly behind?: boolean;
+  readonly isComparedRunBehind?: boolean;
   /** Merges this run's upcoming events (`own`) with those of the runs shown beside it. */
-  readonly ahead?: (own: Outlook) => Outlook;
+  readonly mergeLookahead?: (own: Outlook) => Outlook;
 }
 
 export interface LoadOptions {
   /** If true, the current run is saved as a branch. */
-  readonly keep: boolean;
+  readonly savesBranch: boolean;
   readonly rewindMs?: number;
   /** Hide the metrics while this run loads. Applies only if no run is on screen yet. */
-  readonly blank?: boolean;
+  readonly hidesMetrics?: boolean;
   /** The furthest simulated time already played in the run. Defaults to the playhead. */
-  readonly frontier?: Micros;
+  readonly playedUntil?: Micros;
   readonly undone?: RunCheckpoint['undone'];
 }
 
@@ -29,5 +29,5 @@ export interface Reports {
   /** Called when another run starts loading. Interventions still pending on the old run get no reply. */
   readonly onLoad: () => void;
   /** Called when the requested run failed and a fallback replaces it. */
-  readonly onRetreat: () => void;
+  readonly onFallback: () => void;
 }

@@ -34,19 +34,19 @@ const COMMIT_MS = 215;
 export class RunSession {
   private readonly store: StoreApi<State>;
   readonly view: RunView;
-  private readonly reports: Reports;
+  private readonly callbacks: Reports;
   private readonly fallbacks: FallbackRuns;
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** While a jump to the next event (`hop`) waits for the worker, the time that it must not pass. Otherwise null. */
-  private hopGate: Micros | null = null;
+  /** While a jump to the next event (`jumpToNextEvent`) waits for the worker, the time that it must not pass. Otherwise null. */
+  private jumpLimit: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
   /** Receives the results of worker queries. Set by time-machine.ts once that is loaded. */
-  onFound: ((found: RunQueryResult) => void) | null = null;
+  onQueryResult: ((found: RunQueryResult) => void) | null = null;
   /** Switches to a worker that has already prefetched this run. Returns false if there is none. */
-  prefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
+  switchToPrefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
 
   /** `fresh` is the run to show as a last resort, if the current run and every other fallback crash. */
   constructor(
@@ -56,18 +56,19 @@ export class RunSession {
     fresh: RunCheckpoint,
   ) {
     this.store = store;
-    this.reports = reports;
+    this.callbacks = reports;
     this.fallbacks = new FallbackRuns(fresh);
     forgetWithRun(store);
     const ports: ViewPorts = {
-      onLoaded: (scenario) => this.hearLoaded(scenario),
-      onFrame: (frame, ended) => this.hearFrame(frame, ended),
+      onLoaded: (scenario) => this.handleLoaded(scenario),
+      onFrame: (frame, ended) => this.handleFrame(frame, ended),
       onProgress: () => this.commit({}),
-      onIntervened: (result) => this.hearIntervened(result),
+      onIntervened: (result) => this.handleIntervened(result),
       onRunFailed: (detail, why) => this.fallBack(detail, why),
-      onFound: (found) => this.onFound?.(found),
-      onReplaced: () => this.onWorkerReplaced(),
-      onTrouble: (key, detail) => store.setState({ trouble: { key, parameters: { detail } } }),
+      onQueryResult: (found) => this.onQueryResult?.(found),
+      onWorkerReplaced: () => this.onWorkerReplaced(),
+      onFatalError: (key, detail) =>
+        store.setState({ fatalError: { key, parameters: { detail } } }),
     };
     this.view = new RunView(openChannel, ports);
   }
@@ -80,7 +81,7 @@ export class RunSession {
     return this.view.frames.latest;
   }
   readonly onFrame = (listener: (frame: Frame) => void): (() => void) =>
-    this.view.frames.on(listener);
+    this.view.frames.subscribe(listener);
 
   get playhead(): Micros {
     return Math.floor(this.time);
@@ -91,16 +92,16 @@ export class RunSession {
   }
 
   /** True if the run summary in the store is up to date with the playhead. */
-  get settled(): boolean {
+  get isUpToDate(): boolean {
     return (
       !this.busy && this.view.settledAt === this.playhead && this.frame?.time === this.playhead
     );
   }
 
   /** The run's trace hash up to the playhead, or null until a current frame provides it. */
-  get hash(): number | null {
+  get traceHash(): number | null {
     const { frame } = this;
-    const isKnown = !this.busy && !this.view.outdated && frame?.time === this.playhead;
+    const isKnown = !this.busy && !this.view.isFrameOutdated && frame?.time === this.playhead;
     return isKnown ? frame.prefixHash : null;
   }
 
@@ -111,31 +112,34 @@ export class RunSession {
 
   load(run: Run, playhead: Micros, options: LoadOptions): void {
     const before = this.view.previousCheckpoint ?? this.checkpoint;
-    const left = options.keep && before && saveBranch(before, before.playhead);
+    const left = options.savesBranch && before && saveBranch(before, before.playhead);
     const branches = left || (before?.branches ?? []);
     this.pacing.load(before?.run ?? null, run, playhead);
-    this.fallbacks.load(before);
-    const { frontier = playhead, undone = [] } = options;
-    const checkpoint = { run, playhead, frontier, branches, undone };
+    this.fallbacks.saveBeforeLoad(before);
+    const { playedUntil = playhead, undone = [] } = options;
+    const checkpoint = { run, playhead, playedUntil, branches, undone };
     this.showCheckpoint(checkpoint, options);
   }
 
   private showCheckpoint(
     checkpoint: RunCheckpoint,
-    { rewindMs = 0, blank = false }: Partial<LoadOptions> = {},
+    { rewindMs = 0, hidesMetrics = false }: Partial<LoadOptions> = {},
   ): void {
     const { playhead } = checkpoint;
     this.time = playhead;
-    this.view.lead(playhead, true);
-    this.view.forget();
-    this.hopGate = null;
-    this.retry.forget();
-    this.pacing.stopWaiting();
-    this.reports.onLoad();
-    const prefetched = this.prefetched?.(checkpoint);
+    this.view.startSeek(playhead, true);
+    this.view.reset();
+    this.jumpLimit = null;
+    this.retry.reset();
+    this.pacing.stopFastForward();
+    this.callbacks.onLoad();
+    const prefetched = this.switchToPrefetched?.(checkpoint);
     if (!prefetched) this.client.load(checkpoint);
     this.rewindMs = prefetched ? 0 : rewindMs;
-    this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
+    this.commit({
+      rewinding: this.rewindMs > 0,
+      seekStatus: hidesMetrics && !this.frame ? 'blank' : null,
+    });
   }
 
   /** After a run fails, falls back to the latest checkpoint, then to a new run, and finally reports a crash. */
@@ -143,20 +147,20 @@ export class RunSession {
     const next = this.fallbacks.next();
     if (!next) {
       this.client.close();
-      this.store.setState({ trouble: { key: 'crashed', parameters: { detail } } });
+      this.store.setState({ fatalError: { key: 'crashed', parameters: { detail } } });
       return;
     }
-    this.reports.onRetreat();
+    this.callbacks.onFallback();
     this.store.setState({ playing: false });
     this.showCheckpoint(next.checkpoint);
     const broke = next.isFresh ? 'runFailedFresh' : 'runFailed';
-    this.say({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
+    this.showNotice({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
   }
 
   private onWorkerReplaced(): void {
-    this.view.leadWithin(this.playhead);
-    this.retry.lose();
-    this.say({ key: 'workerReplaced', parameters: {} });
+    this.view.startSeekInRun(this.playhead);
+    this.retry.onWorkerDied();
+    this.showNotice({ key: 'workerReplaced', parameters: {} });
   }
 
   /**
@@ -190,7 +194,7 @@ export class RunSession {
    */
   private submit(send: () => void): boolean {
     if (!this.checkpoint || this.client.intervening) return false;
-    this.fallbacks.act(this.checkpoint);
+    this.fallbacks.saveBeforeIntervention(this.checkpoint);
     this.retry.remember(this.playhead, send);
     send();
     return true;
@@ -203,19 +207,19 @@ export class RunSession {
   /** Moves the playhead. The frame arrives asynchronously. */
   seek(time: Micros): void {
     this.time = Math.min(Math.max(0, Math.floor(time)), RUN_END);
-    this.view.leadWithin(this.playhead);
+    this.view.startSeekInRun(this.playhead);
     this.commit({});
   }
 
   /**
    * Jumps to the next notable event, but not past the time `gate`. Used instead of animation when reduced motion is on.
    */
-  hop(gate: Micros): void {
+  jumpToNextEvent(gate: Micros): void {
     if (this.busy) return;
-    const next = this.view.outlook?.nextMoment ?? null;
-    if (!this.view.outlook || (next === null && this.view.outlook.until < gate)) {
+    const next = this.view.lookahead?.nextMoment ?? null;
+    if (!this.view.lookahead || (next === null && this.view.lookahead.until < gate)) {
       // The worker has not simulated that far yet. Request a frame, and retry the jump when it arrives.
-      this.hopGate = gate;
+      this.jumpLimit = gate;
       this.view.settledAt = -1;
       return;
     }
@@ -223,55 +227,57 @@ export class RunSession {
   }
 
   /** While a new run loads, holds the run being replaced (`run: null` on the first load). Otherwise null. */
-  get leaving(): { readonly run: Run | null } | null {
-    return this.view.seek?.anew === true
+  get outgoingRun(): { readonly run: Run | null } | null {
+    return this.view.seek?.loadsNewRun === true
       ? { run: this.view.previousCheckpoint?.run ?? null }
       : null;
   }
 
-  keepBranches(branches: readonly Branch[]): void {
-    this.client.keepBranches(branches);
+  setBranches(branches: readonly Branch[]): void {
+    this.client.setBranches(branches);
     this.commit({});
   }
 
   /** Cancels a pending seek within the current run. */
-  stay(): void {
-    if (!this.frame || !this.view.seek || this.view.seek.anew || this.view.outdated) return;
+  cancelSeek(): void {
+    if (!this.frame || !this.view.seek || this.view.seek.loadsNewRun || this.view.isFrameOutdated)
+      return;
     this.time = this.frame.time;
     this.view.seek = null;
-    this.commit({ replaying: null });
+    this.commit({ seekStatus: null });
   }
 
-  /** Seeks to `time` and pauses. When seeking back, saves the point to return to in `cameFrom`. */
-  look(time: Micros): void {
-    const from = Math.max(this.playhead, this.store.getState().cameFrom ?? 0);
-    this.store.setState({ playing: false, cameFrom: time < from ? from : null });
+  /** Seeks to `time` and pauses. When seeking back, saves the point to return to in `playheadBeforeRewind`. */
+  seekAndPause(time: Micros): void {
+    const from = Math.max(this.playhead, this.store.getState().playheadBeforeRewind ?? 0);
+    this.store.setState({ playing: false, playheadBeforeRewind: time < from ? from : null });
     this.seek(time);
   }
 
   /** Tells the worker which extra data to send. Call when the open panel or step-by-step playback changes. */
-  attend(state: State): void {
+  setSubscriptions(state: State): void {
     const watching = watchedBy(state);
-    this.client.attend(watching);
-    if (this.view.hasNews) this.commit({});
+    this.client.setSubscriptions(watching);
+    if (this.view.hasUpdates) this.commit({});
     // Request the current frame again, so that it includes the data for the newly opened panel.
-    if (watching.feed || watching.inside) this.view.settledAt = -1;
+    if (watching.eventLog || watching.inspector) this.view.settledAt = -1;
     const closed = closedBy(watching);
-    this.view.seek?.hold(closed);
-    const { feed, inside } = this.store.getState();
-    if ((feed && !watching.feed) || (inside && !watching.inside)) this.store.setState(closed);
+    this.view.seek?.deferState(closed);
+    const { eventLog, inspection } = this.store.getState();
+    if ((eventLog && !watching.eventLog) || (inspection && !watching.inspector))
+      this.store.setState(closed);
   }
 
   /** Selects which service and key the UI displays, without changing the run. */
-  lookAt(shown: Scenario['shown'] | null): void {
+  setFocus(shown: Scenario['shown'] | null): void {
     const scenario = withFocus(this.store.getState().scenario, shown);
-    this.client.lookAt(shown);
+    this.client.setFocus(shown);
     this.store.setState({ scenario, mode: mainService(scenario).mode });
     this.view.settledAt = -1;
   }
 
   setSpeed(factor: number | 'auto'): void {
-    this.pacing.set(factor);
+    this.pacing.setSpeed(factor);
     this.commit({});
   }
 
@@ -279,22 +285,23 @@ export class RunSession {
   tick(elapsedMs: number, limits: Limits): void {
     // No run is loaded, so no reply is expected from the worker. Skip its timeout check.
     if (!this.checkpoint) return;
-    this.client.watch(elapsedMs);
+    this.client.tick(elapsedMs);
     this.rewind(elapsedMs);
     this.reportSlowSeek(elapsedMs);
     if (this.client.intervening || this.rewindMs > 0) return;
-    this.pacing.owe(elapsedMs);
+    this.pacing.addElapsed(elapsedMs);
     this.sinceCommitMs += elapsedMs;
-    if (this.client.asking) return;
-    if (limits.behind !== true) {
+    if (this.client.isAwaitingFrame) return;
+    if (limits.isComparedRunBehind !== true) {
       this.advance(limits);
-      this.pacing.settle();
+      this.pacing.discardElapsed();
     }
-    if (!this.settled) this.client.ask(this.playhead, this.view.seek !== null);
-    if (this.sinceCommitMs >= COMMIT_MS || (this.view.hasNews && this.settled)) this.commit({});
+    if (!this.isUpToDate) this.client.requestFrame(this.playhead, this.view.seek !== null);
+    if (this.sinceCommitMs >= COMMIT_MS || (this.view.hasUpdates && this.isUpToDate))
+      this.commit({});
   }
 
-  say(notice: Notice): void {
+  showNotice(notice: Notice): void {
     this.store.setState({ notice });
   }
 
@@ -310,71 +317,72 @@ export class RunSession {
 
   private reportSlowSeek(elapsedMs: number): void {
     if (this.rewindMs > 0 || !this.view.seek?.tick(elapsedMs)) return;
-    if (this.store.getState().replaying !== null) return;
-    this.store.setState({ replaying: this.view.outdated ? 'bound' : 'slow' });
+    if (this.store.getState().seekStatus !== null) return;
+    this.store.setState({ seekStatus: this.view.isFrameOutdated ? 'bound' : 'slow' });
   }
 
-  private advance({ gate: asked, hold, ahead }: Limits): void {
+  private advance({ stopAt: asked, isSuspended, mergeLookahead }: Limits): void {
     const { playing, scenario, stopAt, lesson } = this.store.getState();
     const gate = stopAt ?? asked;
-    // Playback speed depends on the upcoming events (`outlook`), so wait until the worker has sent them.
-    if (!playing || hold || this.view.seek || !this.view.outlook || this.time >= gate) return;
+    // Playback speed depends on the upcoming events (`lookahead`), so wait until the worker has sent them.
+    if (!playing || isSuspended || this.view.seek || !this.view.lookahead || this.time >= gate)
+      return;
     const moved = this.pacing.advance({
       playhead: this.playhead,
       scenario,
       interventions: this.checkpoint?.run.interventions ?? [],
-      outlook: ahead?.(this.view.outlook) ?? this.view.outlook,
+      lookahead: mergeLookahead?.(this.view.lookahead) ?? this.view.lookahead,
       inLesson: lesson !== null,
       inPlayground: playgroundOf(this.store.getState()) !== null,
     });
     this.time = Math.min(gate, RUN_END, this.time + moved);
     if (this.time < RUN_END) return;
     this.store.setState({ playing: false });
-    this.sayFinished();
+    this.showFinishedNotice();
   }
 
   /** True at the maximum run length, where no further intervention can be scheduled. */
-  get over(): boolean {
+  get isAtTimeLimit(): boolean {
     return this.playhead >= RUN_END;
   }
 
-  sayFinished(): void {
-    this.say({ key: 'finished', parameters: {}, action: 'start-again' });
+  showFinishedNotice(): void {
+    this.showNotice({ key: 'finished', parameters: {}, action: 'start-again' });
   }
 
-  private hearLoaded(scenario: Scenario): void {
-    this.store.setState({ mode: mainService(scenario).mode, trouble: null });
+  private handleLoaded(scenario: Scenario): void {
+    this.store.setState({ mode: mainService(scenario).mode, fatalError: null });
     // During a seek the screen still shows the previous run, so store the new scenario only when the seek ends.
-    if (this.frame && this.view.seek) this.view.seek.hold({ scenario });
+    if (this.frame && this.view.seek) this.view.seek.deferState({ scenario });
     else this.store.setState({ scenario });
   }
 
-  private hearFrame(frame: Frame, ended: PendingSeek | null): void {
+  private handleFrame(frame: Frame, ended: PendingSeek | null): void {
     // The worker has not yet simulated up to the playhead, so move the playhead back to this frame's time.
     if (!ended && frame.time < this.playhead) this.time = frame.time;
     this.view.frames.show(frame);
     if (ended) {
       // The seek has finished: commit all the state buffered during it at once.
-      this.commit({ ...ended.held, replaying: null });
+      this.commit({ ...ended.deferredState, seekStatus: null });
       this.retry.retryAt(this.playhead);
     }
-    const gate = this.hopGate;
-    this.hopGate = null;
-    if (gate !== null) this.hop(gate);
+    const gate = this.jumpLimit;
+    this.jumpLimit = null;
+    if (gate !== null) this.jumpToNextEvent(gate);
   }
 
-  private hearIntervened(result: InterventionResult): void {
-    this.retry.answered();
+  private handleIntervened(result: InterventionResult): void {
+    this.retry.onReply();
     if (result.refusal) {
-      this.reports.onRefusal(result.refusal);
+      this.callbacks.onRefusal(result.refusal);
       return;
     }
     this.time = result.checkpoint.playhead;
-    this.view.lead(this.playhead, false);
-    this.view.forget();
-    this.view.outdated = true;
+    this.view.startSeek(this.playhead, false);
+    this.view.reset();
+    this.view.isFrameOutdated = true;
     this.commit({});
-    this.reports.onIntervened();
+    this.callbacks.onIntervened();
   }
 
   private commit(more: Partial<State>): void {
@@ -382,13 +390,13 @@ export class RunSession {
     const { checkpoint, view } = this;
     const state = this.store.getState();
     this.store.setState({
-      ...view.takeNews(),
+      ...view.takeUpdates(),
       ...more,
       ...backAt(state, this.playhead),
       playhead: this.playhead,
       speed: this.pacing.speed,
-      reached: view.seek ? view.reached : 0,
-      replayed: view.seek?.replayOver(state.scenario) ?? null,
+      simulatedUntil: view.seek ? view.simulatedUntil : 0,
+      replayProgress: view.seek?.replayProgress(state.scenario) ?? null,
       ...(checkpoint && checkpointState(checkpoint, state)),
     });
   }

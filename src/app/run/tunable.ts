@@ -45,16 +45,15 @@ export interface Tunable {
    * Editing a setting switches the run to `rule`.
    */
   readonly mode: Mode;
-  readonly rule: Mode;
+  readonly editedMode: Mode;
   readonly values: ModeValues;
   /** The displayed mode's default settings, before any overrides. */
-  readonly own: ModeValues;
+  readonly modeDefaults: ModeValues;
   readonly origin: Readonly<Record<ModeField, SettingOrigin>>;
-  /** True if the user set the replica count. */
-  readonly copiesByHand: boolean;
+  readonly isReplicaCountSetByUser: boolean;
   readonly levels: readonly ConsistencyLevelName[];
-  readonly agreement: QuorumAnalysis;
-  readonly patience: ClientTimeouts;
+  readonly quorumAnalysis: QuorumAnalysis;
+  readonly clientTimeouts: ClientTimeouts;
 }
 
 /** The deadline and retry count of the user-controlled clients. Each is null if the clients differ on it. */
@@ -62,7 +61,7 @@ interface ClientTimeouts {
   readonly clients: readonly string[];
   readonly deadline: Micros | null;
   readonly retries: number | null;
-  readonly byHand: boolean;
+  readonly isSetByUser: boolean;
 }
 
 /**
@@ -71,11 +70,11 @@ interface ClientTimeouts {
  */
 export function tunableOf(
   run: Run,
-  parked: Run['settings'],
+  savedTunableSettings: Run['settings'],
   focus?: Scenario['shown'],
 ): Tunable | null {
   const now = resolveScenario(run);
-  const shown = switched(run, 'tunable', parked, focus).run;
+  const shown = switched(run, 'tunable', savedTunableSettings, focus).run;
   const under = resolveScenario(shown);
   const asWritten = resolveScenario({ ...shown, settings: [] });
   if (!now.ok || !under.ok || !asWritten.ok) return null;
@@ -83,33 +82,36 @@ export function tunableOf(
   const { mode } = mainServiceOf(withFocus(now.value, focus)).settings;
   const { hosts, initial } = settings;
   const values = valuesOf(under.value, id);
-  const own = valuesOf(withService(under.value, id, { mode: settings.mode, hosts, initial }), id);
+  const modeDefaults = valuesOf(
+    withService(under.value, id, { mode: settings.mode, hosts, initial }),
+    id,
+  );
   const written = valuesOf(asWritten.value, id);
   const byHand = new Set(shown.settings.map(({ path }) => path));
   const originOf = (field: ModeField): SettingOrigin => {
     if (byHand.has(modeFieldPath(id, field))) return 'hand';
-    if (written[field] !== own[field]) return 'service';
-    return values[field] === own[field] ? 'rule' : 'shipped';
+    if (written[field] !== modeDefaults[field]) return 'service';
+    return values[field] === modeDefaults[field] ? 'rule' : 'shipped';
   };
   const key = phoneKey(under.value, id);
-  const agreement = quorumAnalysisOf(under.value, id, key);
+  const quorumAnalysis = quorumAnalysisOf(under.value, id, key);
   return {
     service: id,
     key,
     mode,
-    rule: settings.mode,
+    editedMode: settings.mode,
     values,
-    own,
+    modeDefaults,
     origin: Object.fromEntries(MODE_FIELDS.map((field) => [field, originOf(field)])) as Record<
       ModeField,
       SettingOrigin
     >,
-    copiesByHand: byHand.has(modeFieldPath(id, replicaCountField(agreement))),
-    levels: levelsFor(agreement, [values.read, values.write]).filter(
+    isReplicaCountSetByUser: byHand.has(modeFieldPath(id, replicaCountField(quorumAnalysis))),
+    levels: levelsFor(quorumAnalysis, [values.read, values.write]).filter(
       (level) => !isSerial(level) || allowsSerial(settings),
     ),
-    agreement,
-    patience: clientTimeoutsOf(under.value, id, byHand),
+    quorumAnalysis,
+    clientTimeouts: clientTimeoutsOf(under.value, id, byHand),
   };
 }
 
@@ -141,8 +143,8 @@ function phoneKey(scenario: Scenario, service: string): string {
   return phone?.key ?? Object.keys(scenario.services[service]?.initial ?? {})[0] ?? '';
 }
 
-const replicaCountField = ({ kept }: QuorumAnalysis): ReplicaCountField =>
-  kept.where === 'anywhere' ? 'dynamo.n' : 'dynamo.perRegion';
+const replicaCountField = ({ kept: factor }: QuorumAnalysis): ReplicaCountField =>
+  factor.where === 'anywhere' ? 'dynamo.n' : 'dynamo.perRegion';
 
 const WHEREVER: readonly ConsistencyLevelName[] = [
   'ONE',
@@ -162,14 +164,14 @@ const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2
 
 /** The consistency levels to offer: those that these replicas and regions allow, plus any already selected. */
 function levelsFor(
-  { copies }: QuorumAnalysis,
+  { copies: replicas }: QuorumAnalysis,
   inForce: readonly (ConsistencyLevelName | number)[],
 ): ConsistencyLevelName[] {
-  const regions = new Set(copies.map(({ region }) => region)).size;
+  const regions = new Set(replicas.map(({ region }) => region)).size;
   return [...WHEREVER, ...BY_REGION].filter((level) => {
     if (inForce.includes(level)) return true;
     if (BY_REGION.includes(level)) return regions > 1;
-    return copies.length >= (NUMBERS[level] ?? 1);
+    return replicas.length >= (NUMBERS[level] ?? 1);
   });
 }
 
@@ -187,17 +189,17 @@ function clientTimeoutsOf(
     clients: phones.map(({ id }) => id),
     deadline: same(phones.map(({ deadline }) => deadline)),
     retries: same(phones.map(({ retries }) => retries ?? 0)),
-    byHand: phones.some(
+    isSetByUser: phones.some(
       ({ id }) => byHand.has(`clients.${id}.deadline`) || byHand.has(`clients.${id}.retries`),
     ),
   };
 }
 
 /** The setting changes that restore the defaults of the mode, the replica count and the clients' timeouts. */
-export function resetOf({ service, patience }: Tunable): SettingChange[] {
+export function resetOf({ service, clientTimeouts }: Tunable): SettingChange[] {
   return [
     ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(service, field)),
-    ...patience.clients.flatMap((id) => [`clients.${id}.deadline`, `clients.${id}.retries`]),
+    ...clientTimeouts.clients.flatMap((id) => [`clients.${id}.deadline`, `clients.${id}.retries`]),
   ].map((path) => ({ path, value: null }));
 }
 
@@ -232,25 +234,25 @@ export function levelChanges(
 
 /** Sets the replica count, lowering any read or write level that would exceed it. */
 export function replicaCountChanges(
-  { service, values, agreement }: Tunable,
+  { service, values, quorumAnalysis }: Tunable,
   count: number,
 ): SettingChange[] {
-  const { kept, copies } = agreement;
-  const all = (copies.length / kept.count) * count;
+  const { kept: factor, copies: replicas } = quorumAnalysis;
+  const all = (replicas.length / factor.count) * count;
   const tooMany = (['read', 'write'] as const).filter((field) => {
     const asked = values[field];
     return (typeof asked === 'number' ? asked : (NUMBERS[asked] ?? 0)) > all;
   });
   return [
-    { path: modeFieldPath(service, replicaCountField(agreement)), value: count },
+    { path: modeFieldPath(service, replicaCountField(quorumAnalysis)), value: count },
     ...tooMany.map((field) => ({ path: modeFieldPath(service, field), value: all })),
   ];
 }
 
 export function clientTimeoutChanges(
-  { patience }: Tunable,
+  { clientTimeouts }: Tunable,
   field: 'deadline' | 'retries',
   value: number,
 ): SettingChange[] {
-  return patience.clients.map((id) => ({ path: `clients.${id}.${field}`, value }));
+  return clientTimeouts.clients.map((id) => ({ path: `clients.${id}.${field}`, value }));
 }

@@ -30,10 +30,13 @@ export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 export const modeFieldPath = (service: string, field: ModeField | ReplicaCountField): string =>
   `services.${service}.${field}`;
 
-function split(settings: Settings, service: string): { rule: Settings; rest: Settings } {
+function split(
+  settings: Settings,
+  service: string,
+): { modeSettings: Settings; rest: Settings } {
   const paths = new Set(MODE_FIELDS.map((field) => modeFieldPath(service, field)));
   return {
-    rule: settings.filter(({ path }) => paths.has(path)),
+    modeSettings: settings.filter(({ path }) => paths.has(path)),
     rest: settings.filter(({ path }) => !paths.has(path)),
   };
 }
@@ -102,41 +105,54 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * Returns the run switched to `mode`. On leaving Tunable mode, moves the user's quorum settings to `parked`, so that
+ * Returns the run switched to `mode`. On leaving Tunable mode, moves the user's quorum settings to `savedTunableSettings`, so that
  * they do not override the new mode's own quorums.
  */
 export function switched(
   before: Run,
   mode: Mode,
-  parked: Settings,
+  savedTunableSettings: Settings,
   shown?: Scenario['shown'],
 ): Switched {
   const run = unswitched(before);
   if (last?.before !== before) last = { before, resolved: resolveScenario(run) };
   const { resolved } = last;
-  if (!resolved.ok) return { run: { ...run, mode }, parked };
+  if (!resolved.ok) return { run: { ...run, mode }, savedTunableSettings };
   const { id, settings } = mainServiceOf(withFocus(resolved.value, shown));
-  const { rule, rest } = split(run.settings, id);
+  const { modeSettings, rest } = split(run.settings, id);
   // If there are several services, each has its own mode, so switch only the displayed one.
   if (Object.keys(resolved.value.services).length > 1) {
     const path = `services.${id}.mode`;
-    return { run: { ...run, settings: changed(run.settings, [{ path, value: mode }]) }, parked };
+    return {
+      run: { ...run, settings: changed(run.settings, [{ path, value: mode }]) },
+      savedTunableSettings,
+    };
   }
   if (isTuned(settings.mode) && !isTuned(mode) && settings.switchable === true) {
-    return { run: { ...run, mode, settings: rest }, parked: rule };
+    return { run: { ...run, mode, settings: rest }, savedTunableSettings: modeSettings };
   }
-  if (!isTuned(mode) || rule.length > 0) return { run: { ...run, mode }, parked };
-  return { run: { ...run, mode, settings: [...rest, ...parked] }, parked: [] };
+  if (!isTuned(mode) || modeSettings.length > 0)
+    return { run: { ...run, mode }, savedTunableSettings };
+  return {
+    run: { ...run, mode, settings: [...rest, ...savedTunableSettings] },
+    savedTunableSettings: [],
+  };
 }
 
 export function tuned(
-  { run, parked }: Switched,
+  { run, savedTunableSettings }: Switched,
   changes: readonly SettingChange[],
   mode?: Mode,
   shown?: Scenario['shown'],
 ): Switched {
-  const under = mode === undefined ? { run, parked } : switched(run, mode, parked, shown);
+  const under =
+    mode === undefined
+      ? { run, savedTunableSettings }
+      : switched(run, mode, savedTunableSettings, shown);
   const settings = changed(under.run.settings, changes);
   const scenario = unguarded(withoutBugs(under.run.scenario, changes), changes);
-  return { run: { ...under.run, scenario, settings }, parked: under.parked };
+  return {
+    run: { ...under.run, scenario, settings },
+    savedTunableSettings: under.savedTunableSettings,
+  };
 }

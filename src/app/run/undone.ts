@@ -19,36 +19,39 @@ const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([
 ]);
 
 export function undoneNotice(interventions: readonly Intervention[]): Notice {
-  const [act] = interventions;
+  const [intervention] = interventions;
   // Several interventions were undone together. Call them a repair (`mend`) only if every one was a repair.
-  if (interventions.length !== 1 || !act) {
-    const kind = interventions.every((one) => REPAIR_KINDS.has(one.kind)) ? 'mend' : 'together';
+  if (interventions.length !== 1 || !intervention) {
+    const kind = interventions.every((candidate) => REPAIR_KINDS.has(candidate.kind))
+      ? 'mend'
+      : 'together';
     return { key: 'undone', parameters: { kind }, action: 'redo' };
   }
-  if (needsFaultNotice(act)) {
-    return { key: 'undone', parameters: { kind: 'other' }, action: 'redo', intervention: act };
+  if (needsFaultNotice(intervention)) {
+    return { key: 'undone', parameters: { kind: 'other' }, action: 'redo', intervention };
   }
-  return { key: 'undone', parameters: about(act), action: 'redo' };
+  return { key: 'undone', parameters: about(intervention), action: 'redo' };
 }
 
 export function changeUndone({ kind, before, after }: RunChange): Notice {
   const { mode, settings } = after.run;
-  const rule = settings.findLast(({ path }) => path.endsWith('.mode'))?.value ?? mode;
+  const modeSetting = settings.findLast(({ path }) => path.endsWith('.mode'))?.value ?? mode;
   const bugChange = kind === 'numbers' ? bugChangeBetween(before.run, after.run) : null;
   const isTraffic = kind === 'numbers' && crowdSize(before.run) !== crowdSize(after.run);
   const parameters = {
     kind: bugChange ?? (isTraffic ? 'traffic' : kind),
-    ...(kind === 'rule' && rule && { rule: String(rule) }),
+    ...(kind === 'rule' && modeSetting && { rule: String(modeSetting) }),
   };
   return { key: 'undone', parameters, action: 'redo' };
 }
 
 function about(
-  act: Extract<Intervention, { kind: VisibleInterventionKind }>,
+  intervention: Extract<Intervention, { kind: VisibleInterventionKind }>,
 ): Record<string, string | number> {
-  if (act.kind !== 'invoke') return { kind: act.kind, fibres: act.fibres.join(' ') };
-  if (act.act.kind === 'check') return { kind: 'check', client: act.client };
-  const { change } = act.act;
+  if (intervention.kind !== 'invoke')
+    return { kind: intervention.kind, fibres: intervention.fibres.join(' ') };
+  if (intervention.act.kind === 'check') return { kind: 'check', client: intervention.client };
+  const { change } = intervention.act;
   const kind = change.kind === 'pay' ? 'pay' : 'add';
-  return { kind, client: act.client, amount: amountOf(change) };
+  return { kind, client: intervention.client, amount: amountOf(change) };
 }

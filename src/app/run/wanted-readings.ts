@@ -8,33 +8,33 @@ const WHILE_PLAYING: Micros = 500_000;
 
 export class WantedReadings {
   /** The metrics that the UI subscribes to. A metric is listed once per subscriber, as a reference count. */
-  private readonly wanted: string[] = [];
+  private readonly subscribed: string[] = [];
   private askedAt: Micros | null = null;
 
-  change({ readings, wanted }: TimelineRequest & { kind: 'readings' }): void {
+  change({ readings, isSubscribed }: TimelineRequest & { kind: 'readings' }): void {
     for (const reading of readings) {
-      const at = this.wanted.indexOf(reading);
-      if (wanted) this.wanted.push(reading);
-      else if (at >= 0) this.wanted.splice(at, 1);
+      const at = this.subscribed.indexOf(reading);
+      if (isSubscribed) this.subscribed.push(reading);
+      else if (at >= 0) this.subscribed.splice(at, 1);
     }
-    this.forget();
+    this.invalidate();
   }
 
   /** Call when the run changes, to force a new request. */
-  forget(): void {
+  invalidate(): void {
     this.askedAt = null;
   }
 
   /** Returns the metrics query to send now, or null. Queries are throttled during playback only. */
-  due({
+  dueQuery({
     playhead,
     playing,
     speed,
   }: Pick<State, 'playhead' | 'playing' | 'speed'>): RunQuery | null {
     const pause = playing ? WHILE_PLAYING * speed.factor : 0;
     const moved = Math.abs(playhead - (this.askedAt ?? Infinity));
-    if (this.wanted.length === 0 || moved === 0 || moved < pause) return null;
+    if (this.subscribed.length === 0 || moved === 0 || moved < pause) return null;
     this.askedAt = playhead;
-    return { kind: 'readings', time: playhead, readings: [...new Set(this.wanted)] };
+    return { kind: 'readings', time: playhead, readings: [...new Set(this.subscribed)] };
   }
 }

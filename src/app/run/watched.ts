@@ -5,16 +5,19 @@ export const isHopByHop = ({ openingStep, reducedMotion }: State): boolean =>
   openingStep !== null && reducedMotion;
 
 interface Watched {
-  readonly feed: boolean;
-  readonly inside: boolean;
+  readonly eventLog: boolean;
+  readonly inspector: boolean;
 }
 
 export const watchedBy = (state: State): Watched => ({
-  feed: state.panel === 'feed' || isHopByHop(state),
-  inside: state.panel === 'inspector',
+  eventLog: state.panel === 'feed' || isHopByHop(state),
+  inspector: state.panel === 'inspector',
 });
 
-export const closedBy = ({ feed, inside }: Watched): Partial<Pick<State, 'feed' | 'inside'>> => ({
-  ...(feed ? {} : { feed: null }),
-  ...(inside ? {} : { inside: null }),
+export const closedBy = ({
+  eventLog,
+  inspector,
+}: Watched): Partial<Pick<State, 'eventLog' | 'inspection'>> => ({
+  ...(eventLog ? {} : { eventLog: null }),
+  ...(inspector ? {} : { inspection: null }),
 });

@@ -7,10 +7,10 @@ import type { Intervention, Micros, Run } from '../../engine/index.ts';
 export interface RunVersion {
   readonly run: Run;
   /** The settings that the user chose in Tunable mode, saved while another mode is active. */
-  readonly parked: Run['settings'];
+  readonly savedTunableSettings: Run['settings'];
   readonly playhead: Micros;
   /** The furthest simulated time that playback has reached. */
-  readonly frontier: Micros;
+  readonly playedUntil: Micros;
   /** Redo stack of interventions, newest last. */
   readonly undone: readonly (readonly Intervention[])[];
 }
@@ -46,7 +46,7 @@ const sameInterventions = (a: Run, b: Run): boolean =>
  */
 function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';
-  return staying ? { ...to, playhead: now.playhead, frontier: now.frontier } : to;
+  return staying ? { ...to, playhead: now.playhead, playedUntil: now.playedUntil } : to;
 }
 
 /** Undoes the last change. Returns null if there is no change, or if a later intervention must be undone first. */

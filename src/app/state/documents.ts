@@ -27,7 +27,7 @@ export interface ShareLinkResult {
   /** The fragment without '#'; '' if the run is too large for a link. */
   readonly fragment: string;
   /** Number of the run's branches omitted to keep the share link within its size limit. */
-  readonly leftOut: number;
+  readonly omittedBranchCount: number;
 }
 
 export interface DocumentState {
@@ -35,7 +35,7 @@ export interface DocumentState {
   readonly title: string | null;
   readonly lock: Lock;
   /** The run opened from a shared link, while its banner is showing. */
-  readonly sent?: Run | null;
+  readonly sharedRun?: Run | null;
   readonly lesson: LessonPlace | null;
   /** The time at which the current lesson step stops playback. While it is set, the user cannot intervene. */
   readonly stopAt: Micros | null;
@@ -57,6 +57,6 @@ export interface DocumentActions {
   readonly openTextFile: (file: TextFile) => Promise<void>;
   readonly link: (choice: ShareLinkOptions) => ShareLinkResult;
   /** Dismisses the shared-link banner, and plays the run from its start if `play` is true. */
-  readonly playSent: (play: boolean) => void;
+  readonly dismissSharedBanner: (play: boolean) => void;
   readonly unlock: () => void;
 }

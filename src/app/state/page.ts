@@ -23,7 +23,7 @@ export interface ViolationMoment {
   /** The two operations of the violation: an earlier payment, and the later operation that failed to see it. */
   readonly operations: readonly OperationRecord[];
   /** True if playback should resume once the map stops showing the violation. */
-  readonly resume: boolean;
+  readonly resumesPlayback: boolean;
 }
 
 export interface PageState {
@@ -31,22 +31,21 @@ export interface PageState {
   readonly panel: PanelId | null;
   /** The page shown in place of the run, which waits meanwhile. It follows from `panel`. */
   readonly page: PanelId | null;
-  /** Data for the event log (`feed`) and the inspector (`inside`). Each is null while its panel is closed. */
-  readonly feed: Feed | null;
-  readonly inside: ServiceInspection | null;
+  /** Data for the event log (`eventLog`) and the inspector (`inspection`). Each is null while its panel is closed. */
+  readonly eventLog: Feed | null;
+  readonly inspection: ServiceInspection | null;
   /** The past moment that the map is showing to explain a violation. Null if none is being shown. */
-  readonly moment: ViolationMoment | null;
-  /** The host shown in the inspector. */
-  readonly inspected: string | null;
+  readonly violationMoment: ViolationMoment | null;
+  readonly inspectedHost: string | null;
   /** Ids of the operations to list in the open panel, such as those counted by the metric that the user tapped. */
-  readonly listed: readonly number[];
-  /** The figure whose requests the open panel lists, in place of `listed`. */
-  readonly figure: RequestFilter | null;
+  readonly listedOperationIds: readonly number[];
+  /** The figure whose requests the open panel lists, in place of `listedOperationIds`. */
+  readonly requestFilter: RequestFilter | null;
   /** True if the figures cover the whole run, not the latest fault. */
   readonly showWholeRun: boolean;
   readonly notice: Notice | null;
   /** A fatal error, such as the engine failing to start. */
-  readonly trouble: Notice | null;
+  readonly fatalError: Notice | null;
 }
 
 export interface PageActions {
@@ -55,7 +54,7 @@ export interface PageActions {
   readonly openRequests: (figure: RequestFilter) => void;
   readonly setShowWholeRun: (on: boolean) => void;
   /** Call when a panel's code fails to download. Closes the panel and shows a notice. */
-  readonly cannotOpen: () => void;
+  readonly reportPanelLoadFailure: () => void;
   readonly inspect: (host: string) => void;
   readonly dismissNotice: () => void;
 }

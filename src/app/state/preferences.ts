@@ -11,13 +11,13 @@ export interface Preferences {
   /** If true, the dashboard's charts also show the same run under another consistency mode. */
   readonly showOtherMode: boolean;
   /** True in presenter view, where the guided intro advances only on the presenter's key press. */
-  readonly led: boolean;
+  readonly isPresenterPaced: boolean;
 }
 
 export interface PreferenceActions {
   readonly setLanguage: (language: Language) => void;
   /** Call when the UI text changes, e.g. to another language. The guided intro may then start over. */
-  readonly reread: () => void;
+  readonly onTextChanged: () => void;
   readonly setTheme: (theme: Theme) => void;
   readonly setSound: (on: boolean) => void;
   readonly setSingleKeys: (on: boolean) => void;

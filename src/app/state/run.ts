@@ -16,23 +16,23 @@ export type TrafficLevel = 'off' | 'light' | 'heavy';
 export interface Switched {
   readonly run: Run;
   /** Tunable mode's settings, put aside while another mode is active. */
-  readonly parked: Run['settings'];
+  readonly savedTunableSettings: Run['settings'];
 }
 
 export interface RunState {
   readonly run: Run;
   readonly scenario: Scenario;
   readonly mode: Mode;
-  readonly slice: RunSummary;
+  readonly summary: RunSummary;
   /** Metrics of this run replayed under another consistency mode; null if that is not simulated. */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
   /**
    * Progress of a replay up to the playhead: the run's scenario and its metrics so far. Null if no replay is under way.
    */
-  readonly replayed: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
+  readonly replayProgress: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
   /** Tunable mode's settings, put aside while another mode is active. */
-  readonly parked: Run['settings'];
-  readonly changes: RunChanges;
+  readonly savedTunableSettings: Run['settings'];
+  readonly undoHistory: RunChanges;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   /** The runs compared side by side with the current one, in display order. */
@@ -51,19 +51,19 @@ export interface RunActions {
   readonly payTogether: (payments: readonly { client: string; amount: number }[]) => void;
   /** Makes `client` send a non-numeric write, such as adding a list item or a line of text. */
   readonly change: (client: string, change: Asked) => void;
-  readonly check: (client: string) => void;
+  readonly read: (client: string) => void;
   /** Selects which service and key the UI displays. */
-  readonly lookAt: (shown: NonNullable<Scenario['shown']>) => void;
+  readonly setFocus: (shown: NonNullable<Scenario['shown']>) => void;
   /** Replays the same interventions in another mode, up to the same playhead. */
   readonly setMode: (mode: Mode) => void;
   /** Replays the same interventions with changed settings, in `mode` if given, up to the same playhead. */
-  readonly tune: (changes: readonly SettingChange[], mode?: Mode) => void;
+  readonly changeSettings: (changes: readonly SettingChange[], mode?: Mode) => void;
   /** Shows these runs side by side, sharing the playhead and interventions. `[]` ends the comparison. */
   readonly compare: (systems: readonly Switched[]) => void;
   readonly undo: () => void;
   readonly redo: () => void;
-  readonly startAgain: () => void;
-  readonly openStage: (scenario: Run['scenario']) => void;
+  readonly restart: () => void;
+  readonly openScenario: (scenario: Run['scenario']) => void;
   /**
    * Opens the playground, where the user experiments freely, on `map` (default: the current map). Switching maps keeps
    * the consistency mode and the traffic level.
@@ -72,10 +72,10 @@ export interface RunActions {
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
   /** Adds a browser history entry, so that Back returns to the current screen. */
-  readonly beginEntry: () => void;
+  readonly pushHistoryEntry: () => void;
   /** Sets the scenario's field at `path` to `value`, and replays the run from the start to the playhead. */
-  readonly refit: (path: string, value: number) => void;
+  readonly setScenarioField: (path: string, value: number) => void;
   /** Replays the same interventions at this traffic level, up to the same playhead. */
   readonly setTraffic: (level: TrafficLevel) => void;
-  readonly anotherSeed: () => void;
+  readonly reseed: () => void;
 }

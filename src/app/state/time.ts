@@ -4,11 +4,15 @@ import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/s
 import type { Branch } from '../../worker/shared/slice-types.ts';
 
 export type TimelineRequest =
-  /** Subscribes to the timeline's event counts. `edges` holds the time boundaries of the buckets. */
-  | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
+  /** Subscribes to the timeline's event counts. `columnEdges` holds the time boundaries of the buckets. */
+  | { readonly kind: 'marks'; readonly columnEdges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
-  /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `wanted` is false. */
-  | { readonly kind: 'readings'; readonly readings: readonly string[]; readonly wanted: boolean }
+  /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `isSubscribed` is false. */
+  | {
+      readonly kind: 'readings';
+      readonly readings: readonly string[];
+      readonly isSubscribed: boolean;
+    }
   /** Moves the playhead to the next or previous event of the kind `by`. */
   | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
   /** Switches to a saved branch of the run. The playhead stays where it is if the branch was played that far. */
@@ -17,16 +21,16 @@ export type TimelineRequest =
   | { readonly kind: 'name'; readonly branch: number | null; readonly name: string }
   | { readonly kind: 'compare'; readonly branch: number | null }
   /** Moves one intervention later by `by`, or earlier if negative. */
-  | { readonly kind: 'shift'; readonly act: Intervention; readonly by: Micros }
-  /** Copies the intervention `act` from a saved alternative run into the current run, keeping its time. */
-  | { readonly kind: 'again'; readonly act: Intervention };
+  | { readonly kind: 'shift'; readonly intervention: Intervention; readonly by: Micros }
+  /** Copies the intervention `intervention` from a saved alternative run into the current run, keeping its time. */
+  | { readonly kind: 'again'; readonly intervention: Intervention };
 
 export interface TimelineResults {
-  readonly marks: TimelineCounts | null;
+  readonly eventCounts: TimelineCounts | null;
   /** The result of the last jump to a next or previous event. Cleared when the playhead moves again. */
-  readonly stepped: Stepped | null;
+  readonly lastStep: Stepped | null;
   /** Id of the saved alternative run that the current run is being compared with, or null. */
-  readonly beside: number | null;
+  readonly comparedBranchId: number | null;
   readonly comparison: Comparison | null;
   /** Values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
@@ -44,7 +48,7 @@ export interface Speed {
   /** Simulated seconds per real second. While the speed is changing gradually, this is the target. */
   readonly factor: number;
   /** Why this speed was chosen. Selects the label of the speed button. */
-  readonly because: 'hand' | 'election' | 'aftermath' | 'wait' | 'calm' | 'chosen';
+  readonly reason: 'hand' | 'election' | 'aftermath' | 'wait' | 'calm' | 'chosen';
 }
 
 export interface TimeState {
@@ -57,29 +61,29 @@ export interface TimeState {
    * Non-null while a seek is in progress. 'blank': no run is on screen yet. 'slow': the seek is taking a long time.
    * 'bound': the seek is slow and cannot be cancelled, because it follows an undo.
    */
-  readonly replaying: 'blank' | 'slow' | 'bound' | null;
+  readonly seekStatus: 'blank' | 'slow' | 'bound' | null;
   /** How far the pending seek has been simulated. */
-  readonly reached: Micros;
+  readonly simulatedUntil: Micros;
   /** The furthest simulated time played so far. An intervention at an earlier time starts a new branch. */
-  readonly frontier: Micros;
+  readonly playedUntil: Micros;
   readonly branches: readonly Branch[];
   /** Results of timeline queries (stepping, event counts, branch comparison). Null before any query. */
   readonly timelineResults: TimelineResults | null;
   /** Where the playhead was before the user moved it back, or null if they have not. */
-  readonly cameFrom: Micros | null;
+  readonly playheadBeforeRewind: Micros | null;
 }
 
 export interface TimeActions {
   readonly play: (playing: boolean) => void;
   readonly step: (direction: 1 | -1) => void;
   /** Seeks to a time and pauses there. Never changes the run. */
-  readonly look: (time: Micros) => void;
-  readonly requestTimeline: (trip: TimelineRequest) => void;
+  readonly seekAndPause: (time: Micros) => void;
+  readonly requestTimeline: (request: TimelineRequest) => void;
   /** Moves the playhead back to where it was before the user clicked "See why" on a violation. */
-  readonly leaveMoment: () => void;
+  readonly leaveViolationMoment: () => void;
   /** Cancels the pending seek or load and continues with what is on screen. */
-  readonly giveUp: () => void;
+  readonly cancelLoad: () => void;
   readonly setSpeed: (factor: number | 'auto') => void;
   /** Suspends playback while `drawing` is true, as when the user is dragging across links to cut them. */
-  readonly holdFor: (drawing: boolean) => void;
+  readonly suspendPlayback: (drawing: boolean) => void;
 }

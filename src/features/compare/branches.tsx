@@ -12,13 +12,13 @@ export function runDifferences(runs: readonly Run[]): ComparedDifferences {
     new Set(runs.map((run) => JSON.stringify(part(run)))).size > 1;
   return {
     systems: differ(({ mode, settings }) => [mode, settings]),
-    hands: differ(({ interventions }) => interventions),
+    interventions: differ(({ interventions }) => interventions),
     seeds: differ(({ seed }) => seed),
   };
 }
 
 interface BranchNameProps {
-  readonly says: CompareMessages;
+  readonly text: CompareMessages;
   readonly run: Run;
   readonly onScreen: Run;
   readonly branches: State['branches'];
@@ -26,10 +26,10 @@ interface BranchNameProps {
 
 /** A branch's user-given name, or else a description of how its interventions differ from the main run's. */
 export function BranchName(props: BranchNameProps) {
-  const { says: text, run, onScreen, branches } = props;
+  const { text, run, onScreen, branches } = props;
   const catalogues = useLazy(loadCatalogues);
   const given = branches.findLast(
-    (one) => one.name !== null && divergenceTime(one.run, run) === Infinity,
+    (branch) => branch.name !== null && divergenceTime(branch.run, run) === Infinity,
   )?.name;
   if (given) return given;
   if (run === onScreen) return text.ownHands;
@@ -46,6 +46,6 @@ function NameByInterventions(
   return branchDisplayName(context, onScreen, {
     name: null,
     run: { ...onScreen, interventions },
-    until: Infinity,
+    playedUntil: Infinity,
   });
 }

@@ -23,27 +23,27 @@ import { ComparedModeName, modeDetail } from './mode-name.tsx';
 import { settingsTabFor } from '../../screen/mode/mode.tsx';
 
 interface ColumnProps {
-  readonly says: CompareMessages;
+  readonly text: CompareMessages;
   readonly index: number;
-  readonly of: number;
+  readonly total: number;
   /** The name of this run's branch, if the compared runs differ in their interventions. Otherwise null. */
-  readonly future: ReactNode;
+  readonly branchName: ReactNode;
 }
 
 export function ComparisonColumn(place: ColumnProps) {
-  const { says: text, index, of } = place;
-  const blank = useApp(({ replaying }) => replaying === 'blank');
+  const { text, index, total } = place;
+  const blank = useApp(({ seekStatus }) => seekStatus === 'blank');
   const shown = useMoment();
-  const broke = useApp(({ trouble }) => index > 0 && trouble !== null);
+  const broke = useApp(({ fatalError }) => index > 0 && fatalError !== null);
   return (
     <section
       className="lane"
-      aria-label={text.system({ n: index + 1, of })}
+      aria-label={text.system({ n: index + 1, total })}
       data-blank={blank ? '' : undefined}
     >
       <Head {...place} />
       <div className="map">
-        <LiveMap of={text.system({ n: index + 1, of })} />
+        <LiveMap of={text.system({ n: index + 1, total })} />
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
@@ -54,13 +54,13 @@ export function ComparisonColumn(place: ColumnProps) {
       </div>
       <Phones />
       <div className="lane-result only-wide">
-        <ComparisonResult says={text} />
+        <ComparisonResult text={text} />
       </div>
     </section>
   );
 }
 
-function Head({ says: text, index, of, future: branchName }: ColumnProps) {
+function Head({ text, index, total, branchName }: ColumnProps) {
   const words = useMessages();
   const actions = useActions();
   const mode = useApp(currentMode);
@@ -79,7 +79,7 @@ function Head({ says: text, index, of, future: branchName }: ColumnProps) {
           {branchName !== null && <small>{branchName}</small>}
         </span>
         <ToolIcon kind="down" />
-        <ComparisonModeSelect says={text} n={n} />
+        <ComparisonModeSelect text={text} runNumber={n} />
       </div>
 
       <button
@@ -90,12 +90,12 @@ function Head({ says: text, index, of, future: branchName }: ColumnProps) {
       >
         {text.numbers}
       </button>
-      {index > 0 && of > 2 && (
+      {index > 0 && total > 2 && (
         <button
           type="button"
           className="tool"
-          aria-label={text.remove({ n, rule: name, numbers })}
-          onClick={actions.giveUp}
+          aria-label={text.remove({ n, mode: name, numbers })}
+          onClick={actions.cancelLoad}
         >
           <ToolIcon kind="close" />
         </button>
@@ -106,7 +106,7 @@ function Head({ says: text, index, of, future: branchName }: ColumnProps) {
 }
 
 function Phones() {
-  const phones = useApp((state) => state.slice.phones);
+  const phones = useApp((state) => state.summary.phones);
   const screen = useScreen((state) => state);
   const order = new Map(phones.map(({ client }, i) => [client, i]));
   return (
@@ -122,7 +122,7 @@ function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: 
   const words = useMessages();
   const run = useRunName().name;
   const ticket = useTicket(phone);
-  const { client, balance, shown } = useDisplayedPhone(phone);
+  const { client, balance, displayValue } = useDisplayedPhone(phone);
   const name = personName(words, client);
   const isFlow = useApp(hasFlows);
   const flow = useLazy(isFlow ? loadFlowPhone : null);
@@ -135,13 +135,13 @@ function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: 
       {isFlow ? (
         flow && <flow.FlowResult client={client} />
       ) : (
-        <b>{balance === null ? '—' : displayValueText(words, shown, balance)}</b>
+        <b>{balance === null ? '—' : displayValueText(words, displayValue, balance)}</b>
       )}
       {!isFlow && ticket && (
         <output>
           <span className="sr-only">{`${run}, ${name}: `}</span>
           <OutcomeMark kind={ticket.mark} />
-          {ticket.head}
+          {ticket.headline}
         </output>
       )}
     </li>

@@ -20,12 +20,12 @@ import './comparison-view-narrow.css';
 import './comparison-view-landscape.css';
 import './comparison-view-presenter.css';
 
-export function ComparisonView({ says: text }: { readonly says: CompareMessages }) {
+export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   useComparisonBack();
   useChoiceKey(useComparedChoices());
   const outer = useShell();
   const { app } = outer;
-  const shell = { ...outer, page: app };
+  const shell = { ...outer, mainApp: app };
   const track = useRef<HTMLDivElement>(null);
   const [visibleIndex, setVisibleIndex] = useState(0);
   const [run, comparedRuns, branches] = useApp(
@@ -34,15 +34,15 @@ export function ComparisonView({ says: text }: { readonly says: CompareMessages 
   const runs = [run, ...comparedRuns];
   const differ = runDifferences(runs);
   const apps: readonly App[] = [app, ...app.comparedApps()];
-  const go = (index: number) => {
+  const onSelect = (index: number) => {
     const column = track.current?.children[index];
     column?.scrollIntoView({ inline: 'start', block: 'nearest' });
   };
   return (
     <CommonScales>
       <section className="lanes" aria-labelledby="lanes-title" data-lanes={apps.length}>
-        <ComparisonHeader says={text} differ={differ}>
-          <SystemTabs {...{ says: text, apps, inSight: visibleIndex, go }} />
+        <ComparisonHeader text={text} differences={differ}>
+          <SystemTabs {...{ text, apps, visibleIndex, onSelect }} />
         </ComparisonHeader>
         <div
           className="lanes-track"
@@ -54,12 +54,12 @@ export function ComparisonView({ says: text }: { readonly says: CompareMessages 
           {apps.map((each, i) => (
             <Shell key={i} value={{ ...shell, app: each }}>
               <ComparisonColumn
-                says={text}
+                text={text}
                 index={i}
-                of={apps.length}
-                future={
-                  differ.hands && runs[i] ? (
-                    <BranchName {...{ says: text, branches }} run={runs[i]} onScreen={run} />
+                total={apps.length}
+                branchName={
+                  differ.interventions && runs[i] ? (
+                    <BranchName {...{ text, branches }} run={runs[i]} onScreen={run} />
                   ) : null
                 }
               />
@@ -70,12 +70,12 @@ export function ComparisonView({ says: text }: { readonly says: CompareMessages 
           {apps.map((each, i) => (
             <Shell key={i} value={{ ...shell, app: each }}>
               <li>
-                <ComparisonResult says={text} named />
+                <ComparisonResult text={text} showsRunName />
               </li>
             </Shell>
           ))}
         </ul>
-        <SharedPhoneControls says={text} />
+        <SharedPhoneControls text={text} />
         {apps.slice(1).map((each, i) => (
           <Shell key={i} value={{ ...shell, app: each, runIndex: i + 2 }}>
             <PanelHost />

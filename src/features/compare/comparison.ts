@@ -11,14 +11,14 @@ import { outcomeGrade, gradedVerdict } from '../../wording/outcomes.ts';
 
 export type ComparedSystem = Pick<
   State,
-  'scenario' | 'slice' | 'showWholeRun' | 'replaying' | 'trouble'
+  'scenario' | 'summary' | 'showWholeRun' | 'seekStatus' | 'fatalError'
 >;
 
-const shownBy = ({ slice, showWholeRun }: ComparedSystem): ShownOutcomes =>
-  outcomesIn(slice, showWholeRun);
+const shownBy = ({ summary, showWholeRun }: ComparedSystem): ShownOutcomes =>
+  outcomesIn(summary, showWholeRun);
 
-const hasRun = ({ replaying, trouble }: ComparedSystem): boolean =>
-  replaying !== 'blank' && trouble === null;
+const hasRun = ({ seekStatus, fatalError }: ComparedSystem): boolean =>
+  seekStatus !== 'blank' && fatalError === null;
 
 const largest = (
   systems: readonly ComparedSystem[],
@@ -35,19 +35,19 @@ export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
 /** The best runs by each criterion, as indices into the list of compared runs. */
 export interface Winners {
   /** Number of sides in the latest partition. 0 if there was no partition, or until every side has had a request. */
-  readonly sides: number;
-  readonly available: readonly number[];
+  readonly sideCount: number;
+  readonly availableRuns: readonly number[];
   /** Among the runs that count as available (about 95% of requests answered, or more), the lowest availability. */
   readonly worstAvailable: Availability | null;
   /** The availability of each run. If there was a partition, it is measured on the run's worst side. */
-  readonly lowest: readonly Availability[];
+  readonly worstSideAvailability: readonly Availability[];
   /**
    * Indices of the register runs that are linearizable, and of the CRDT runs that have converged. Each is null if there
    * is no run of its kind.
    */
   readonly linearizable: readonly number[] | null;
   readonly converged: readonly number[] | null;
-  readonly fastest: readonly number[];
+  readonly fastestRuns: readonly number[];
   readonly bestP50: Micros | null;
 }
 
@@ -70,14 +70,14 @@ export function winnersOf(words: Messages, systems: readonly ComparedSystem[]): 
   const isSound = (system: ComparedSystem) =>
     hasRun(system) && enabledBugs(system.scenario).length === 0;
   if (systems.length === 0 || !systems.every(isSound)) return null;
-  const metrics = systems.map(({ slice }) => metricsOf(slice));
+  const metrics = systems.map(({ summary }) => metricsOf(summary));
   const counted = systems.map(shownBy);
   const figures = counted.map(judged);
   if (figures.some((each) => each.length === 0)) return null;
-  const available = positions(counted, (outcomes) =>
+  const availableRuns = positions(counted, (outcomes) =>
     judged(outcomes).every((figure) => outcomeGrade(outcomes, figure) === 'good'),
   );
-  const lowest = figures.map((each) => worstOf(each)!);
+  const worstSideAvailability = figures.map((each) => worstOf(each)!);
   const medians = counted.map(({ latency }) => latency.p50);
   const measured = medians.filter((p50) => p50 !== null);
   const bestP50 = measured.length === 0 ? null : Math.min(...measured);
@@ -92,14 +92,17 @@ export function winnersOf(words: Messages, systems: readonly ComparedSystem[]): 
   return {
     // The number of partition sides. Stays 0 until every side has had a request, so that the UI does not say "available
     // on both sides" too early.
-    sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
-    available,
-    worstAvailable: worstOf(available.map((index) => lowest[index]!)) ?? null,
-    lowest,
+    sideCount: figures.every((each) => each.length === sides.length) ? sides.length : 0,
+    availableRuns,
+    worstAvailable: worstOf(availableRuns.map((index) => worstSideAvailability[index]!)) ?? null,
+    worstSideAvailability,
     linearizable: consistentAmong('isRegister'),
     converged: consistentAmong('merges'),
     // Runs tie for fastest if their latencies are equal after formatting.
-    fastest: positions(medians, (p50) => p50 !== null && shortTime(p50) === shortTime(bestP50!)),
+    fastestRuns: positions(
+      medians,
+      (p50) => p50 !== null && shortTime(p50) === shortTime(bestP50!),
+    ),
     bestP50,
   };
 }

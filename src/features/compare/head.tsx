@@ -19,11 +19,11 @@ const loadTryBar = () => import('../systems/story/try-bar.tsx');
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
 
 export function ComparisonHeader(props: {
-  readonly says: CompareMessages;
-  readonly differ: ComparedDifferences;
+  readonly text: CompareMessages;
+  readonly differences: ComparedDifferences;
   readonly children: ReactNode;
 }) {
-  const { says: text, differ, children } = props;
+  const { text, differences, children } = props;
   const actions = useActions();
   const shell = useShell();
   const { app } = shell;
@@ -38,8 +38,8 @@ export function ComparisonHeader(props: {
   const tryBar = useLazy(isTry ? loadTryBar : null);
   // Captions describe the first compared run only, so they are prefixed with its name.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
-  // Name a winner only if the runs differ in configuration but have the same interventions (`hands`) and seed.
-  const comparable = differ.systems && !differ.hands && !differ.seeds;
+  // Name a winner only if the runs differ in configuration but have the same interventions (`interventions`) and seed.
+  const comparable = differences.systems && !differences.interventions && !differences.seeds;
   const headline = useEverySystem((apps) =>
     comparable ? headlineOf(shell, text, statesOf(apps)) : null,
   );
@@ -61,7 +61,7 @@ export function ComparisonHeader(props: {
         data-try={isTry ? (usesPhones ? 'phones' : 'maps') : undefined}
         aria-live={isTry ? 'polite' : undefined}
       >
-        {caption ?? headline ?? text.means(differ)}
+        {caption ?? headline ?? text.means(differences)}
       </p>
       {children}
       {isTry && tryBar && <tryBar.TryBar />}

@@ -34,14 +34,16 @@ export function headlineOf(
     return figure ? `${label}: ${who} (${figure})` : `${label}: ${who}`;
   };
   const { worstAvailable: worst, bestP50 } = winners;
-  const each = winners.lowest.map((one, index) => `${names[index]} ${availabilityText(one)}`);
+  const each = winners.worstSideAvailability.map(
+    (one, index) => `${names[index]} ${availabilityText(one)}`,
+  );
   return [
-    winners.available.length > 0
-      ? part(headline.available(winners), winners.available, worst && availabilityText(worst))
+    winners.availableRuns.length > 0
+      ? part(headline.available(winners), winners.availableRuns, worst && availabilityText(worst))
       : `${headline.answered(winners)}: ${each.join(', ')}`,
     ...(['linearizable', 'converged'] as const).flatMap((kind) =>
       winners[kind] ? [part(shell.words.outcomes.verdict[kind], winners[kind])] : [],
     ),
-    ...(bestP50 === null ? [] : [part(headline.fastest, winners.fastest, shortTime(bestP50))]),
+    ...(bestP50 === null ? [] : [part(headline.fastest, winners.fastestRuns, shortTime(bestP50))]),
   ].join('\u00a0· ');
 }

@@ -2,12 +2,12 @@ import { loadCompareMessages } from '../../i18n/compare/load.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import type { Load } from '../../kit/lazy.ts';
 
-type Kit = { readonly says: CompareMessages } & typeof import('./comparison-view.tsx');
+type Kit = { readonly text: CompareMessages } & typeof import('./comparison-view.tsx');
 
 export const loadComparisonView: Load<Kit> = async (language) => {
   const [text, parts] = await Promise.all([
     loadCompareMessages(language),
     import('./comparison-view.tsx'),
   ]);
-  return { says: text, ...parts };
+  return { text, ...parts };
 };

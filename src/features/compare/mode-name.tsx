@@ -7,10 +7,10 @@ import { useRunName } from '../../kit/controls.ts';
 
 /** Returns the text shown beside a mode's name: its protocol ("Raft"), quorum sizes or consistency levels. */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
-  if (isVoted(mode)) return words.rules[mode].system;
+  if (isVoted(mode)) return words.rules[mode].protocolName;
   const { read, write } = levelsOf(scenario, mode);
   return read.where === 'anywhere' && write.where === 'anywhere'
-    ? `N\u00a0${write.of}, R\u00a0${read.need}, W\u00a0${write.need}`
+    ? `N\u00a0${write.total}, R\u00a0${read.need}, W\u00a0${write.need}`
     : words.rule.levels({ writes: write, reads: read });
 }
 

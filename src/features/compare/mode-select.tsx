@@ -3,11 +3,11 @@ import { useComparedChoices } from '../../kit/controls.ts';
 import { OptionSelect } from '../../kit/option-select.tsx';
 
 export function ComparisonModeSelect({
-  says: text,
-  n,
+  text,
+  runNumber,
 }: {
-  readonly says: CompareMessages;
-  readonly n: number;
+  readonly text: CompareMessages;
+  readonly runNumber: number;
 }) {
-  return <OptionSelect control={useComparedChoices()} label={text.rule({ n })} />;
+  return <OptionSelect control={useComparedChoices()} label={text.rule({ n: runNumber })} />;
 }

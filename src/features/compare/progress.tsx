@@ -4,7 +4,7 @@ import { useActions, useApp, useMessages } from '../../kit/context.ts';
 export function ComparisonProgress({ name }: { readonly name?: string | undefined }) {
   const words = useMessages();
   const actions = useActions();
-  const [reached, to] = useApp(useShallow((state) => [state.reached, state.playhead]));
+  const [reached, to] = useApp(useShallow((state) => [state.simulatedUntil, state.playhead]));
   const progressText = words.free.replayed({ reached: Math.min(reached, to), to });
   return (
     <div className="lane-end lane-working">
@@ -13,7 +13,7 @@ export function ComparisonProgress({ name }: { readonly name?: string | undefine
         {progressText}
         <progress aria-label={progressText} max={to} value={reached} />
       </span>
-      <button type="button" className="replay-stop" onClick={actions.giveUp}>
+      <button type="button" className="replay-stop" onClick={actions.cancelLoad}>
         {words.buttons.giveUp}
       </button>
     </div>

@@ -6,17 +6,17 @@ import { ComparisonRows } from './rows.tsx';
 import { ComparisonProgress } from './progress.tsx';
 
 interface ComparisonResultProps {
-  readonly says: CompareMessages;
+  readonly text: CompareMessages;
   /** True if the result is shown apart from its run's map, and so must include the run's name. */
-  readonly named?: boolean;
+  readonly showsRunName?: boolean;
 }
 
-export function ComparisonResult({ says: text, named = false }: ComparisonResultProps) {
+export function ComparisonResult({ text, showsRunName = false }: ComparisonResultProps) {
   const { name } = useRunName();
-  const isLoading = useApp(({ replaying }) => replaying === 'blank');
-  if (isLoading) return <ComparisonProgress name={named ? name : undefined} />;
+  const isLoading = useApp(({ seekStatus }) => seekStatus === 'blank');
+  if (isLoading) return <ComparisonProgress name={showsRunName ? name : undefined} />;
   return (
-    <ComparisonRows says={text} name={named && <h2>{name}</h2>}>
+    <ComparisonRows text={text} name={showsRunName && <h2>{name}</h2>}>
       <Scoreboard of={name} />
     </ComparisonRows>
   );

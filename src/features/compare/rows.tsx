@@ -22,21 +22,21 @@ import { useSeeWhy } from '../../screen/dashboard/use-see-why.ts';
 import './rows.css';
 
 interface Part {
-  readonly says: CompareMessages;
+  readonly text: CompareMessages;
   readonly metrics: Metrics;
   readonly outcomes: ShownOutcomes;
 }
 
 export function ComparisonRows(props: {
-  readonly says: CompareMessages;
+  readonly text: CompareMessages;
   readonly name?: ReactNode;
   readonly children?: ReactNode;
 }) {
-  const { says: messages, name } = props;
+  const { text: messages, name } = props;
   const scales = use(Scales);
-  const metrics = useApp(({ slice }) => metricsOf(slice));
-  const outcomes = useApp(({ slice, showWholeRun }) => outcomesIn(slice, showWholeRun));
-  const part = { says: messages, metrics, outcomes };
+  const metrics = useApp(({ summary }) => metricsOf(summary));
+  const outcomes = useApp(({ summary, showWholeRun }) => outcomesIn(summary, showWholeRun));
+  const part = { text: messages, metrics, outcomes };
   return (
     <div className="lane-rows">
       {name}
@@ -98,7 +98,7 @@ function Bar(props: {
   );
 }
 
-function AvailabilityRows({ says: messages, metrics, outcomes }: Part) {
+function AvailabilityRows({ text: messages, metrics, outcomes }: Part) {
   const words = useMessages();
   const { availability } = messages.rows;
   const scenario = useApp((state) => state.scenario);
@@ -138,11 +138,11 @@ function AvailabilityRows({ says: messages, metrics, outcomes }: Part) {
   );
 }
 
-const countsAnomalies = ({ scenario, slice }: ComparedSystem): boolean =>
-  focusOf(scenario).isRegister || slice.wholeRun.anomalies > 0;
+const countsAnomalies = ({ scenario, summary }: ComparedSystem): boolean =>
+  focusOf(scenario).isRegister || summary.wholeRun.anomalies > 0;
 
 function ConsistencyRows({
-  says: messages,
+  text: messages,
   metrics,
   outcomes,
   scale,
@@ -189,7 +189,7 @@ function ConsistencyRows({
   );
 }
 
-function LatencyRows({ says: messages, outcomes, scale }: Part & { readonly scale: number }) {
+function LatencyRows({ text: messages, outcomes, scale }: Part & { readonly scale: number }) {
   const { latency } = messages.rows;
   const isStretched = useApp(({ scenario }) => hasStretchedDelays(scenario));
   return (

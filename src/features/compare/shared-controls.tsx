@@ -6,9 +6,9 @@ import { hasFlows } from '../../screen/trail/trail-place.tsx';
 import { personInitial, personName } from '../../i18n/names.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 
-export function SharedPhoneControls({ says: text }: { readonly says: CompareMessages }) {
+export function SharedPhoneControls({ text }: { readonly text: CompareMessages }) {
   const { words } = useShell();
-  const phones = useApp((state) => state.slice.phones);
+  const phones = useApp((state) => state.summary.phones);
   const screen = useScreen((state) => state);
   const isFlow = useApp(hasFlows);
   if (phones.length === 0) return null;

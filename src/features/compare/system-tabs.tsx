@@ -7,9 +7,9 @@ import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName } from './mode-name.tsx';
 
 interface TabProps {
-  readonly says: CompareMessages;
-  readonly inSight: number;
-  readonly go: (index: number) => void;
+  readonly text: CompareMessages;
+  readonly visibleIndex: number;
+  readonly onSelect: (index: number) => void;
 }
 
 export function SystemTabs({ apps, ...tabProps }: TabProps & { readonly apps: readonly App[] }) {
@@ -17,28 +17,28 @@ export function SystemTabs({ apps, ...tabProps }: TabProps & { readonly apps: re
   return (
     <div className="lanes-turns only-phone">
       {apps.map((each, index) => (
-        <Shell key={index} value={{ ...shell, app: each, page: shell.app }}>
-          <SystemTab {...tabProps} index={index} of={apps.length} />
+        <Shell key={index} value={{ ...shell, app: each, mainApp: shell.app }}>
+          <SystemTab {...tabProps} index={index} total={apps.length} />
         </Shell>
       ))}
     </div>
   );
 }
 
-function SystemTab(props: TabProps & { readonly index: number; readonly of: number }) {
-  const { says: text, inSight: visibleIndex, go, index, of } = props;
+function SystemTab(props: TabProps & { readonly index: number; readonly total: number }) {
+  const { text, visibleIndex, onSelect, index, total } = props;
   const n = index + 1;
   const isVisible = index === visibleIndex;
   return (
     <div className="lane-turn" data-current={isVisible ? '' : undefined}>
-      <button type="button" aria-current={isVisible} onClick={() => go(index)}>
+      <button type="button" aria-current={isVisible} onClick={() => onSelect(index)}>
         <ComparedModeName />
-        <span className="sr-only">{`, ${text.system({ n, of })}`}</span>
+        <span className="sr-only">{`, ${text.system({ n, total })}`}</span>
       </button>
       {isVisible && (
         <span className="lane-choice">
           <ToolIcon kind="down" />
-          <ComparisonModeSelect says={text} n={n} />
+          <ComparisonModeSelect text={text} runNumber={n} />
         </span>
       )}
       {isVisible && <SettingsButton iconOnly />}

@@ -26,17 +26,17 @@ const toggled = <T,>(all: readonly T[], chosen: readonly T[], one: T): T[] =>
   all.filter((each) => chosen.includes(each) !== (each === one));
 
 export function Answers(
-  props: Props & Pick<Draft, 'table' | 'ticked'> & { readonly keys: number | undefined },
+  props: Props & Pick<Draft, 'table' | 'selectedSites'> & { readonly keyCount: number | undefined },
 ) {
   const { text, file } = props;
-  const { answers: says } = text;
+  const { answers: strings } = text;
   return (
     <>
       <TableImport {...props} />
       <Sites text={text} file={file} />
       <RoundTrips text={text} file={file} />
       <fieldset className="decide-kinds">
-        <legend>{says.data}</legend>
+        <legend>{strings.data}</legend>
         {DECISION_DATA.map((data) => (
           <Radio
             key={data}
@@ -44,26 +44,26 @@ export function Answers(
             checked={file.data === data}
             onChange={() => draft.edit({ data })}
           >
-            {says.kinds[data]}
+            {strings.kinds[data]}
           </Radio>
         ))}
       </fieldset>
       <DecisionField
         text={text}
-        label={says.deadline}
+        label={strings.deadline}
         hint=""
         value={file.deadline / 1000}
         range={[MOST.deadlineMin / 1000, MOST.deadline / 1000]}
         onChange={(ms) => draft.edit({ deadline: Math.round(ms * 1000) })}
       />
       <Residency text={text} file={file} />
-      <More text={text} file={file} keys={props.keys} />
+      <More text={text} file={file} keyCount={props.keyCount} />
     </>
   );
 }
 
 function Sites({ text, file: { sites } }: Props) {
-  const { answers: says } = text;
+  const { answers: strings } = text;
   const [added, setAdded] = useState('');
   const change = (i: number, part: Partial<DecisionSite>): void =>
     draft.edit({ sites: sites.with(i, { ...sites[i]!, ...part }) });
@@ -72,10 +72,10 @@ function Sites({ text, file: { sites } }: Props) {
       <table className="decide-form">
         <thead>
           <tr>
-            <th scope="col">{says.site}</th>
-            <th scope="col">{says.replicas}</th>
+            <th scope="col">{strings.site}</th>
+            <th scope="col">{strings.replicas}</th>
             <th scope="col" colSpan={2}>
-              {says.rate}
+              {strings.rate}
             </th>
           </tr>
         </thead>
@@ -88,7 +88,7 @@ function Sites({ text, file: { sites } }: Props) {
                 <td>
                   <DecisionField
                     text={text}
-                    label={`${name}: ${says.replicas}`}
+                    label={`${name}: ${strings.replicas}`}
                     value={replicas}
                     range={[1, MOST.replicas]}
                     isWhole
@@ -98,7 +98,7 @@ function Sites({ text, file: { sites } }: Props) {
                 <td>
                   <DecisionField
                     text={text}
-                    label={`${name}: ${says.rate}`}
+                    label={`${name}: ${strings.rate}`}
                     value={rate}
                     range={[0, MOST.rate]}
                     onChange={(value) => change(i, { rate: value })}
@@ -108,7 +108,7 @@ function Sites({ text, file: { sites } }: Props) {
                   <button
                     type="button"
                     className="decide-remove"
-                    aria-label={says.remove({ name })}
+                    aria-label={strings.remove({ name })}
                     onClick={() => draft.removeSite(i)}
                   >
                     <ToolIcon kind="close" />
@@ -130,8 +130,8 @@ function Sites({ text, file: { sites } }: Props) {
           }}
         >
           <input
-            aria-label={says.addSite}
-            placeholder={says.addSite}
+            aria-label={strings.addSite}
+            placeholder={strings.addSite}
             list="decide-cities"
             maxLength={60}
             value={added}
@@ -143,7 +143,7 @@ function Sites({ text, file: { sites } }: Props) {
             ))}
           </datalist>
           <button type="submit" className="button quiet">
-            {says.add}
+            {strings.add}
           </button>
         </form>
       )}
@@ -152,7 +152,7 @@ function Sites({ text, file: { sites } }: Props) {
 }
 
 function RoundTrips({ text, file }: Props) {
-  const { answers: says } = text;
+  const { answers: strings } = text;
   const { sites, roundTripsMs } = file;
   const names = sites.map(({ id }) => siteName(text, id));
   const field = (i: number, j: number) => {
@@ -163,7 +163,9 @@ function RoundTrips({ text, file }: Props) {
       <DecisionField
         text={text}
         label={
-          i === j ? says.within({ name: names[i]! }) : says.between({ a: names[i]!, b: names[j]! })
+          i === j
+            ? strings.within({ name: names[i]! })
+            : strings.between({ a: names[i]!, b: names[j]! })
         }
         value={shownRoundTrip(file, i, j)}
         range={[0, MOST.roundTripMs]}
@@ -179,7 +181,7 @@ function RoundTrips({ text, file }: Props) {
       <table className="decide-form">
         <thead>
           <tr>
-            <th scope="col">{says.roundTrips}</th>
+            <th scope="col">{strings.roundTrips}</th>
             {names.map((name, j) => (
               <th key={j} scope="col" className="decide-name">
                 {name}
@@ -202,13 +204,13 @@ function RoundTrips({ text, file }: Props) {
   );
 }
 
-function More({ text, file, keys }: Props & { readonly keys: number | undefined }) {
-  const { answers: says } = text;
+function More({ text, file, keyCount }: Props & { readonly keyCount: number | undefined }) {
+  const { answers: strings } = text;
   return (
     <details>
-      <summary>{says.more}</summary>
+      <summary>{strings.more}</summary>
       <fieldset className="decide-kinds">
-        <legend>{says.levels}</legend>
+        <legend>{strings.levels}</legend>
         {DECISION_LEVELS.map((level) => (
           <Checkbox
             key={level}
@@ -221,20 +223,20 @@ function More({ text, file, keys }: Props & { readonly keys: number | undefined 
       </fieldset>
       {file.sites.length > MOST.sitesWithPairs && (
         <Checkbox checked={file.allPairs} onChange={() => draft.edit({ allPairs: !file.allPairs })}>
-          {says.allPairs}
+          {strings.allPairs}
         </Checkbox>
       )}
       <DecisionField
         text={text}
-        label={says.keys}
+        label={strings.keys}
         hint={text.rupees.assumed}
-        value={file.keys ?? keys ?? null}
+        value={file.keys ?? keyCount ?? null}
         range={[1, MOST.keys]}
         isWhole
         onChange={(value) => draft.edit({ keys: value })}
       />
       <fieldset>
-        <legend>{says.hours}</legend>
+        <legend>{strings.hours}</legend>
         {TROUBLES.map((kind) => (
           <DecisionField
             key={kind}

@@ -41,14 +41,14 @@ import './decide.css';
 
 export function DecidePanel() {
   const text = usePanelChunk(loadDecide);
-  const says = usePanelChunk(loadGrid);
+  const strings = usePanelChunk(loadGrid);
   const problems = usePanelChunk(loadProblems);
   return (
     text &&
-    says &&
+    strings &&
     problems && (
       <Panel title={text.title}>
-        <Decide text={text} says={says} problems={problems} />
+        <Decide text={text} gridText={strings} problems={problems} />
       </Panel>
     )
   );
@@ -56,17 +56,20 @@ export function DecidePanel() {
 
 function Decide(props: {
   readonly text: DecideMessages;
-  readonly says: GridMessages;
+  readonly gridText: GridMessages;
   readonly problems: ProblemMessages;
 }) {
-  const { text, says, problems } = props;
+  const { text, gridText, problems } = props;
   const { app } = useShell();
   useState(() => openAddressed(app));
   const isWide = !useBreakpoint('narrow');
-  const { file: typed, table: pasted, ticked, problem: unread } = useStore(draft.store);
+  const { file: typed, table: pasted, selectedSites, problem: unread } = useStore(draft.store);
   const { file, resolved, problem, plan, outcome } = useDecisionGrid(typed, unread);
   const { cells, done, status } = useStore(gridRuns.store);
-  const imported = useMemo(() => (pasted ? tableNotes(pasted, ticked) : []), [pasted, ticked]);
+  const imported = useMemo(
+    () => (pasted ? tableNotes(pasted, selectedSites) : []),
+    [pasted, selectedSites],
+  );
   const warnings: WordedNote[] = [...imported, ...(resolved.ok ? resolved.value.warnings : [])];
   const notices = (
     <>
@@ -89,8 +92,8 @@ function Decide(props: {
       text={text}
       file={typed}
       table={pasted}
-      ticked={ticked}
-      keys={plan ? realKeysOf(plan) : undefined}
+      selectedSites={selectedSites}
+      keyCount={plan ? realKeysOf(plan) : undefined}
     />
   );
   return (
@@ -113,21 +116,21 @@ function Decide(props: {
           <>
             <VerdictCard text={text} outcome={outcome} never={text.never[plan.decision.data]} />
             <GridProgress
-              says={says}
+              text={gridText}
               done={done}
-              of={DECISION_RUNS * plan.rows.length * plan.columns.length}
+              total={DECISION_RUNS * plan.rows.length * plan.columns.length}
               running={status === 'running'}
               onStop={gridRuns.stop}
               onStart={() => gridRuns.measure(plan)}
             />
-            {status === 'failed' && <p role="alert">{says.broke}</p>}
-            <DecisionGrid {...{ text, says, plan, cells, isWide }} isSiteLoss={false} />
+            {status === 'failed' && <p role="alert">{gridText.broke}</p>}
+            <DecisionGrid {...{ text, gridText, plan, cells, isWide }} isSiteLoss={false} />
             <h3>{text.siteLoss.title}</h3>
-            <DecisionGrid {...{ text, says, plan, cells, isWide }} isSiteLoss />
+            <DecisionGrid {...{ text, gridText, plan, cells, isWide }} isSiteLoss />
             {outcome && <Steps text={text} outcome={outcome} />}
             {outcome && <ExtraSiteSection text={text} outcome={outcome} />}
             <Fold title={text.load.title}>
-              <LoadSection text={text} says={says} decision={plan.decision} />
+              <LoadSection text={text} gridText={gridText} decision={plan.decision} />
             </Fold>
             <Fold title={text.rupees.title}>
               <Rupees text={text} outcome={outcome} prices={typed.prices} />
@@ -229,7 +232,7 @@ function TakeAlong({
   file,
   warnings,
 }: Part & { readonly file: DecisionFile; readonly warnings: readonly WordedNote[] }) {
-  const { take: says } = text;
+  const { take: strings } = text;
   const save = (label: string, name: string, content: (() => string) | null) => (
     <QuietButton disabled={!content} onClick={() => saveFile(name, new Blob([content!()]))}>
       {label}
@@ -237,10 +240,10 @@ function TakeAlong({
   );
   return (
     <div className="panel-buttons">
-      {save(says.file, 'decision.json', () => decisionText(file))}
-      {save(says.csv, 'decision-results.csv', outcome && (() => decisionCsv(outcome)))}
+      {save(strings.file, 'decision.json', () => decisionText(file))}
+      {save(strings.csv, 'decision-results.csv', outcome && (() => decisionCsv(outcome)))}
       {save(
-        says.json,
+        strings.json,
         'decision-results.json',
         outcome && (() => `${JSON.stringify(decisionData(outcome, warnings))}\n`),
       )}

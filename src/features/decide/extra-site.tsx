@@ -21,13 +21,13 @@ export function useExtraSite(grid: MeasuredGrid | null): MeasuredGrid | null {
     if (wanted && !isStopped) extraSiteRuns.measure(wanted);
     return extraSiteRuns.stop;
   }, [wanted, isStopped]);
-  const { plan, cells, runs } = useStore(extraSiteRuns.store);
+  const { plan, cells, runsPerCell } = useStore(extraSiteRuns.store);
   return useMemo(
     () =>
-      grid && plan && plan === wanted && runs === EXTRA_SITE_RUNS
+      grid && plan && plan === wanted && runsPerCell === EXTRA_SITE_RUNS
         ? { ...grid, extraSite: extraSiteOf(grid, plan, (cells as GridCells)[0]!) }
         : grid,
-    [grid, plan, wanted, cells, runs],
+    [grid, plan, wanted, cells, runsPerCell],
   );
 }
 

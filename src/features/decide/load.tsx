@@ -41,10 +41,10 @@ function logAxis(values: readonly number[], range: readonly [number, number]) {
 
 export function LoadSection(props: {
   readonly text: DecideMessages;
-  readonly says: GridMessages;
+  readonly gridText: GridMessages;
   readonly decision: DecisionInput;
 }) {
-  const { text, says, decision } = props;
+  const { text, gridText, decision } = props;
   const { machine } = useStore(draft.store, ({ file }) => file);
   const { key, points: measured, status } = useStore(loadRuns.store);
   const wanted = loadKeyOf(decision);
@@ -75,10 +75,10 @@ export function LoadSection(props: {
           <QuietButton
             onClick={status === 'running' ? loadRuns.stop : () => loadRuns.measure(decision)}
           >
-            {status === 'running' ? says.stop : says.resume}
+            {status === 'running' ? gridText.stop : gridText.resume}
           </QuietButton>
           {status === 'running' && <progress aria-label={text.load.title} />}
-          {status === 'failed' && <p role="alert">{says.broke}</p>}
+          {status === 'failed' && <p role="alert">{gridText.broke}</p>}
         </div>
       )}
       <p className="decide-key">

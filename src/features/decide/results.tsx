@@ -32,13 +32,13 @@ const COLUMNS_MAX = 9;
 
 export function DecisionGrid(props: {
   readonly text: DecideMessages;
-  readonly says: GridMessages;
+  readonly gridText: GridMessages;
   readonly plan: GridPlan;
   readonly cells: GridState['cells'];
   readonly isWide: boolean;
   readonly isSiteLoss: boolean;
 }) {
-  const { text, says, plan, cells, isWide, isSiteLoss } = props;
+  const { text, gridText, plan, cells, isWide, isSiteLoss } = props;
   const shown = columnsIn(plan, isSiteLoss);
   const [opened, setOpened] = useState<{ level: string; failure: string } | null>(null);
   const levels = plan.rows.map(({ level }) => decisionLevelName(text, level));
@@ -72,7 +72,7 @@ export function DecisionGrid(props: {
     >
       <p className="decide-worst">{isSiteLoss ? text.siteLoss.key : text.grid.worstCity}</p>
       <Grid
-        says={says}
+        text={gridText}
         caption={text.grid.lead}
         rows={rows}
         columns={columns}
@@ -127,7 +127,7 @@ function OpenedCell(props: {
   readonly column: number;
 }) {
   const { text, plan, cell } = props;
-  const { cell: says } = text;
+  const { cell: strings } = text;
   const actions = useActions();
   const place = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -152,16 +152,16 @@ function OpenedCell(props: {
     ...[site.staleReads, site.lostWrites, site.doubledWrites].map(count),
   ]);
   const head = [
-    says.city,
-    says.availability,
-    says.read,
-    says.write,
-    says.outage,
-    says.stale,
-    says.lost,
-    says.doubled,
+    strings.city,
+    strings.availability,
+    strings.read,
+    strings.write,
+    strings.outage,
+    strings.stale,
+    strings.lost,
+    strings.doubled,
   ];
-  const summary = says.summary({
+  const summary = strings.summary({
     n: cell.runs,
     range: [...new Set(cell.availabilityRange.map(flooredPercent))].join('–'),
     messages: count(cell.messagesPerRequest),
@@ -176,11 +176,11 @@ function OpenedCell(props: {
     <section ref={place} className="decide-cell" tabIndex={-1} aria-label={props.title}>
       <div className="decide-heading">
         <h3>{props.title}</h3>
-        <Button onClick={see}>{says.see}</Button>
+        <Button onClick={see}>{strings.see}</Button>
       </div>
       <Scrolling label={props.title}>{rendered(table(head, rows))}</Scrolling>
       <p className="second">
-        {summary} {cell.lostWrites === 0 && says.noneLost({ n: cell.runs })}
+        {summary} {cell.lostWrites === 0 && strings.noneLost({ n: cell.runs })}
       </p>
     </section>
   );

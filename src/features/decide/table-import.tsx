@@ -6,11 +6,11 @@ import type { Draft } from './state/decision-draft.ts';
 import { Checkbox } from '../../kit/inputs.tsx';
 import { draft } from './jobs.ts';
 
-interface Props extends Pick<Draft, 'table' | 'ticked'> {
+interface Props extends Pick<Draft, 'table' | 'selectedSites'> {
   readonly text: DecideMessages;
 }
 
-export function TableImport({ text, table, ticked }: Props) {
+export function TableImport({ text, table, selectedSites }: Props) {
   const { answers } = text;
   return (
     <div className="decide-paste">
@@ -42,7 +42,12 @@ export function TableImport({ text, table, ticked }: Props) {
         />
       </label>
       {table && table.names.length > TAKEN_WHOLE && (
-        <SitePicker key={table.names.join()} text={text} table={table} ticked={ticked} />
+        <SitePicker
+          key={table.names.join()}
+          text={text}
+          table={table}
+          selectedSites={selectedSites}
+        />
       )}
     </div>
   );
@@ -51,12 +56,12 @@ export function TableImport({ text, table, ticked }: Props) {
 function SitePicker({
   text: { answers },
   table,
-  ticked,
+  selectedSites,
 }: Props & { readonly table: NonNullable<Draft['table']> }) {
   const [query, setQuery] = useState('');
   const found = useMemo(() => searchSites(table.sites, query), [table, query]);
   const toggle = (name: string): void =>
-    draft.tick(table.names.filter((each) => ticked.includes(each) !== (each === name)));
+    draft.tick(table.names.filter((each) => selectedSites.includes(each) !== (each === name)));
   return (
     <fieldset>
       <legend>{answers.tick({ n: table.names.length })}</legend>
@@ -68,11 +73,11 @@ function SitePicker({
         onChange={({ target }) => setQuery(target.value)}
       />
       <small aria-live="polite">
-        {answers.matches({ n: found.length, ticked: ticked.length })}
+        {answers.matches({ n: found.length, ticked: selectedSites.length })}
       </small>
       <div className="decide-ticks">
         {found.map((name) => (
-          <Checkbox key={name} checked={ticked.includes(name)} onChange={() => toggle(name)}>
+          <Checkbox key={name} checked={selectedSites.includes(name)} onChange={() => toggle(name)}>
             {name}
           </Checkbox>
         ))}

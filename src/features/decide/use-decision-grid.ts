@@ -50,13 +50,13 @@ export function useDecisionGrid(typed: DecisionFile, unread: Draft['problem']) {
     if (wanted) gridRuns.measure(wanted);
     return gridRuns.stop;
   }, [wanted]);
-  const { plan: measured, cells, runs } = useStore(gridRuns.store);
+  const { plan: measured, cells, runsPerCell } = useStore(gridRuns.store);
   const plan = problem ? null : measured;
   const outcome = useMemo((): MeasuredGrid | null => {
     const all = cells as GridCells;
-    return plan && runs > 0
-      ? { plan, cells: all, runs, recommendation: recommend(plan, all) }
+    return plan && runsPerCell > 0
+      ? { plan, cells: all, runs: runsPerCell, recommendation: recommend(plan, all) }
       : null;
-  }, [plan, cells, runs]);
+  }, [plan, cells, runsPerCell]);
   return { file, resolved, problem, plan, outcome: useExtraSite(outcome) };
 }

@@ -10,13 +10,13 @@ import type { ProblemTextContext } from '../../wording/problem-text.ts';
 export interface EditorContextValue {
   readonly editor: Editor;
   readonly draft: Scenario;
-  readonly says: EditorMessages;
-  readonly tongue: ProblemTextContext;
+  readonly text: EditorMessages;
+  readonly textContext: ProblemTextContext;
   readonly problems: readonly Problem[];
   /** Warnings: the draft can run, but probably not as intended. */
-  readonly doubts: readonly ScenarioWarning[];
+  readonly warnings: readonly ScenarioWarning[];
   /** Shows why a file could not be opened, until the draft changes. Null clears the message. */
-  readonly refuse: (reason: string | null) => void;
+  readonly setOpenError: (reason: string | null) => void;
 }
 
 export const EditorContext = createContext<EditorContextValue | null>(null);
@@ -32,7 +32,7 @@ export function useEditor(): EditorContextValue {
  * than rupees.
  */
 export function useMessagesAt(path: string): EditorMessages {
-  const { says: text, draft } = useEditor();
+  const { text, draft } = useEditor();
   return wordsAt(text, draft, path);
 }
 

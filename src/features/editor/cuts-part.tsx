@@ -15,7 +15,7 @@ const KEYS = 9;
 
 export function NamedCuts() {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const append = useAppend();
   const next = newCut(draft);
   return (
@@ -29,7 +29,7 @@ export function NamedCuts() {
             path={`cuts.${i}`}
             title={cutName(words, cut.id)}
             detail={i < KEYS ? text.byKey({ key: String(i + 1), cables }) : cables}
-            without={(now) => removeEntity(now, 'cut', cut.id)}
+            removeFrom={(now) => removeEntity(now, 'cut', cut.id)}
           >
             <Cut index={i} cut={cut} />
           </Item>
@@ -47,15 +47,15 @@ export function NamedCuts() {
 /** Form field for choosing the links that a named partition or an intervention affects. */
 export function CablesField(props: {
   readonly path: string;
-  readonly of: Pick<NamedCut, 'fibres' | 'where'>;
+  readonly cut: Pick<NamedCut, 'fibres' | 'where'>;
 }) {
-  const { path, of } = props;
-  const { draft, says: text } = useEditor();
+  const { path, cut } = props;
+  const { draft, text } = useEditor();
   const set = useSet();
   const choose = (fibres: readonly string[]) => {
     // `where` holds each link's cut position, in thousandths of its length. A newly chosen link is cut in the middle.
-    const where = of.where && fibres.map((id) => of.where?.[of.fibres.indexOf(id)] ?? 500);
-    set(path, { ...of, fibres, ...(where && { where }) });
+    const where = cut.where && fibres.map((id) => cut.where?.[cut.fibres.indexOf(id)] ?? 500);
+    set(path, { ...cut, fibres, ...(where && { where }) });
   };
   const options = useOptions(fibreName)(draft.fibres);
   return (
@@ -63,19 +63,19 @@ export function CablesField(props: {
       path={`${path}.fibres`}
       label={text.fields.fibres}
       options={options}
-      chosen={of.fibres}
+      chosen={cut.fibres}
       onChoose={choose}
     />
   );
 }
 
 function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut }) {
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const sides = cutSides(draft, cut);
   return (
     <>
-      <NameField thing={{ what: 'cut', id: cut.id }} />
-      <CablesField path={`cuts.${index}`} of={cut} />
+      <NameField entity={{ kind: 'cut', id: cut.id }} />
+      <CablesField path={`cuts.${index}`} cut={cut} />
       {sides.length < 2 ? (
         <p className="second">{text.partsNobody}</p>
       ) : (

@@ -33,34 +33,36 @@ const MOST_LISTED = 8;
 export function EditorPanel() {
   const strings = usePanelChunk(loadEditor);
   const problems = usePanelChunk(loadProblems);
-  return strings && problems && <LoadedEditor says={strings} told={problems} />;
+  return strings && problems && <LoadedEditor text={strings} problemText={problems} />;
 }
 
 function LoadedEditor({
-  says: strings,
-  told: messages,
+  text: strings,
+  problemText: messages,
 }: {
-  readonly says: EditorMessages;
-  readonly told: ProblemMessages;
+  readonly text: EditorMessages;
+  readonly problemText: ProblemMessages;
 }) {
   const { app, words } = useShell();
   const [editor] = useState(() => editorOf(app));
-  const [draft, strays] = useStore(
+  const [draft, invalidNames] = useStore(
     editor.store,
-    useShallow((editing) => [editing.draft, editing.strays] as const),
+    useShallow((editing) => [editing.draft, editing.invalidNames] as const),
   );
-  const problems = useMemo(() => editorProblems({ draft, strays }), [draft, strays]);
+  const problems = useMemo(() => editorProblems({ draft, invalidNames }), [draft, invalidNames]);
   useUndoKeys(editor);
-  const [refusal, setRefusal] = useState<{ reason: string | null; of: typeof draft } | null>(null);
+  const [refusal, setRefusal] = useState<{ reason: string | null; draft: typeof draft } | null>(
+    null,
+  );
   const contextValue: EditorContextValue = useMemo(
     () => ({
       editor,
       draft,
-      says: strings,
+      text: strings,
       problems,
-      doubts: draftWarnings(draft, problems),
-      refuse: (reason) => setRefusal({ reason, of: draft }),
-      tongue: { words, says: strings, problems: messages },
+      warnings: draftWarnings(draft, problems),
+      setOpenError: (reason) => setRefusal({ reason, draft }),
+      textContext: { words, text: strings, problems: messages },
     }),
     [editor, draft, strings, problems, words, messages],
   );
@@ -86,7 +88,7 @@ function LoadedEditor({
             <Documents />
           </div>
         </div>
-        <Footer refusal={refusal?.of === draft ? refusal.reason : null} />
+        <Footer refusal={refusal?.draft === draft ? refusal.reason : null} />
         <FocusRequestedField />
       </Panel>
     </EditorContext>
@@ -109,7 +111,7 @@ function useUndoKeys(editor: Editor): void {
 }
 
 function GeneralSection() {
-  const { says: strings } = useEditor();
+  const { text: strings } = useEditor();
   const { fields } = strings;
   return (
     <Section name="whole" paths={['name', 'duration', 'detectionDelay']}>
@@ -127,20 +129,20 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
   const {
     editor,
     draft,
-    says: strings,
-    tongue: context,
+    text: strings,
+    textContext: context,
     problems: wrong,
-    doubts: warnings,
+    warnings,
   } = useEditor();
   const messages = [
     ...wrong.map((problem) => [problem, draftProblemText(context, draft, problem)] as const),
     ...warnings.map((warning) => [warning, scenarioWarningText(context, warning)] as const),
   ];
-  const canUndo = useEditing(({ past }) => past.length > 0);
-  const canRedo = useEditing(({ future }) => future.length > 0);
-  const took = useEditing((editing) => editing.took);
-  const along = Object.entries(took).map(([what, n]) =>
-    strings.counts[what as keyof typeof took]({ n }),
+  const canUndo = useEditing(({ undoStack }) => undoStack.length > 0);
+  const canRedo = useEditing(({ redoStack }) => redoStack.length > 0);
+  const removedDependents = useEditing((editing) => editing.removedDependents);
+  const along = Object.entries(removedDependents).map(([what, n]) =>
+    strings.counts[what as keyof typeof removedDependents]({ n }),
   );
   return (
     <div className="edit-foot">
@@ -159,7 +161,7 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
             <li key={`${path} ${kind}`}>
               <LinkButton
                 data-odd={wrong.length > 0 ? undefined : ''}
-                onClick={() => editor.goTo(path)}
+                onClick={() => editor.revealField(path)}
               >
                 {text}
               </LinkButton>
@@ -171,7 +173,7 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
         <Button
           disabled={wrong.length > 0}
           onClick={() => {
-            editor.run();
+            editor.markAsRun();
             actions.openFile(draftText(draft));
           }}
         >
@@ -191,17 +193,17 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
 /** Focuses the requested field, or its nearest rendered ancestor, once its section is expanded. */
 function FocusRequestedField() {
   const { editor } = useEditor();
-  const wanted = useEditing((editing) => editing.wanted);
+  const pathToFocus = useEditing((editing) => editing.pathToFocus);
   useEffect(() => {
-    if (wanted === null) return;
-    const steps = wanted.split('.');
+    if (pathToFocus === null) return;
+    const steps = pathToFocus.split('.');
     const within = steps.map((_, n) => steps.slice(0, steps.length - n).join('.'));
-    const field = [...within, sectionOf(wanted)]
+    const field = [...within, sectionOf(pathToFocus)]
       .map((path) => document.getElementById(fieldId(path)))
       .find((each) => each !== null);
     field?.focus();
     field?.scrollIntoView({ block: 'center' });
-    editor.arrived();
-  }, [wanted, editor]);
+    editor.clearPathToFocus();
+  }, [pathToFocus, editor]);
   return null;
 }

@@ -34,7 +34,7 @@ export function useSet(): (path: string, value: unknown, typing?: boolean) => vo
 }
 
 function useProblem(path: string, within: boolean) {
-  const { draft, tongue: context, problems, doubts: warnings } = useEditor();
+  const { draft, textContext: context, problems, warnings } = useEditor();
   const isHere = (each: { readonly path: string }): boolean =>
     each.path === path || (within && each.path.startsWith(`${path}.`));
   const problem = problems.find(isHere);
@@ -94,7 +94,7 @@ export function InputField({ path, label, ...input }: FieldProps & ComponentProp
         type="text"
         spellCheck={false}
         autoComplete="off"
-        onBlur={editor.leave}
+        onBlur={editor.endUndoStep}
         {...input}
         {...aria}
       />
@@ -125,7 +125,7 @@ export function EditorNumberField({
         // The draft's validation reports NaN, with its other problems.
         onEmpty={() => set(path, optional ? undefined : Number.NaN, true)}
         onInvalid={() => set(path, Number.NaN, true)}
-        onBlur={editor.leave}
+        onBlur={editor.endUndoStep}
         {...aria}
       />
     </FieldFrame>
@@ -149,18 +149,20 @@ export function EditorTextField({ path, label, optional }: FieldProps) {
 
 /** Input for an id that other items refer to. On blur or Enter it renames the item and all references. */
 export function NameField({
-  thing,
+  entity,
   label,
 }: {
-  readonly thing: DraftEntity;
+  readonly entity: DraftEntity;
   readonly label?: string;
 }) {
-  const { editor, draft, says: messages } = useEditor();
-  const path = namePath(draft, thing);
-  const stray = useEditing(({ strays }) => strays.find((each) => isSameEntity(each.thing, thing)));
+  const { editor, draft, text: messages } = useEditor();
+  const path = namePath(draft, entity);
+  const stray = useEditing(({ invalidNames }) =>
+    invalidNames.find((each) => isSameEntity(each.entity, entity)),
+  );
   const [typed, setTyped] = useState<string | null>(null);
   const commit = () => {
-    if (typed !== null) editor.rename(thing, typed);
+    if (typed !== null) editor.rename(entity, typed);
     setTyped(null);
   };
   // The browser's Back removes the input without a blur event.
@@ -170,7 +172,7 @@ export function NameField({
     <InputField
       path={path}
       label={label ?? messages.name}
-      value={typed ?? stray?.text ?? thing.id}
+      value={typed ?? stray?.text ?? entity.id}
       onChange={({ target }) => setTyped(target.value)}
       onBlur={commit}
       onKeyDown={(event) => {
@@ -200,7 +202,7 @@ export function ChoiceField(props: {
   readonly label: string;
   readonly options: readonly Option[];
   /** Parses an option's value. It is not called for '', which removes the field. */
-  readonly read?: (value: string) => unknown;
+  readonly parse?: (value: string) => unknown;
   readonly onChoose?: (value: string) => void;
   readonly value?: string;
   readonly wide?: boolean;
@@ -214,7 +216,7 @@ export function ChoiceField(props: {
   const options: readonly Option[] = known ? props.options : [[value, value], ...props.options];
   const choose = (chosen: string) => {
     if (props.onChoose) props.onChoose(chosen);
-    else set(props.path, chosen === '' ? undefined : (props.read?.(chosen) ?? chosen));
+    else set(props.path, chosen === '' ? undefined : (props.parse?.(chosen) ?? chosen));
   };
   return (
     <FieldFrame path={props.path} label={props.label} note={note} wide={props.wide === true}>

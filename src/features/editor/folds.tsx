@@ -18,16 +18,16 @@ function useErrorCount(paths: readonly string[]): number {
 }
 
 function ErrorCount({ n }: { readonly n: number }) {
-  const { says: text } = useEditor();
+  const { text } = useEditor();
   return n > 0 && <em className="edit-count-wrong">{text.wrongHere({ n })}</em>;
 }
 
 /** Props for a `<details>` element whose open state is stored in the editor under `path`. */
 function useFold(path: string) {
   const { editor } = useEditor();
-  const open = useEditing(({ unfolded }) => unfolded.has(path));
+  const open = useEditing(({ expandedPaths }) => expandedPaths.has(path));
   const onToggle = ({ target, currentTarget }: SyntheticEvent<HTMLDetailsElement>) => {
-    if (target === currentTarget) editor.unfold(path, currentTarget.open);
+    if (target === currentTarget) editor.setExpanded(path, currentTarget.open);
   };
   return { open, onToggle };
 }
@@ -39,7 +39,7 @@ export function Section(props: {
   readonly paths?: readonly string[];
   readonly children: ReactNode;
 }) {
-  const { says: text } = useEditor();
+  const { text } = useEditor();
   const fold = useFold(props.name);
   const wrong = useErrorCount(props.paths ?? [props.name]);
   return (
@@ -65,19 +65,19 @@ export function Item(props: {
   readonly detail: string;
   readonly title?: string;
   /** Returns the draft without this item. If absent, the item cannot be removed. */
-  readonly without?: (draft: Scenario) => Scenario;
+  readonly removeFrom?: (draft: Scenario) => Scenario;
   readonly children?: ReactNode;
 }) {
   const words = useMessages();
-  const { editor, draft, says: text } = useEditor();
+  const { editor, draft, text } = useEditor();
   const fold = useFold(props.path);
   const wrong = useErrorCount([props.path]);
   const thing = thingName(words, text, draft, `${props.path}.`);
   const remove = (event: MouseEvent<HTMLElement>) => {
     // The button is removed with its item, so move the focus to the section's heading.
     const section = event.currentTarget.closest('.edit-section')?.querySelector('summary');
-    const { without } = props;
-    if (without) editor.remove(props.path, without);
+    const { removeFrom } = props;
+    if (removeFrom) editor.remove(props.path, removeFrom);
     section?.focus();
   };
   return (
@@ -88,7 +88,7 @@ export function Item(props: {
       {fold.open && (
         <fieldset className="edit-item-inside" aria-label={thing}>
           {props.children}
-          {props.without && (
+          {props.removeFrom && (
             <QuietButton className="edit-remove" onClick={remove}>
               {text.remove({ what: thing })}
             </QuietButton>

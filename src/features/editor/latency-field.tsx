@@ -21,7 +21,7 @@ const NUMBERS = {
 const NONE: LatencySpec = { kind: 'constant', micros: 16_000 };
 
 export function LatencyField({ path, label }: { readonly path: string; readonly label: string }) {
-  const { says: text } = useEditor();
+  const { text } = useEditor();
   const set = useSet();
   const latency = (useValue(path) as LatencySpec | undefined) ?? NONE;
   const within = path.includes('.parts.');
@@ -57,7 +57,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
 type Mixed = Extract<LatencySpec, { kind: 'mixture' }>['parts'];
 
 function Parts({ path, parts }: { readonly path: string; readonly parts: Mixed }) {
-  const { says: text } = useEditor();
+  const { text } = useEditor();
   const set = useSet();
   const all = parts.reduce((sum, { weight }) => sum + weight, 0);
   return (
@@ -98,7 +98,7 @@ function LatencySummary({
   readonly path: string;
   readonly latency: LatencySpec;
 }) {
-  const { says: text, problems } = useEditor();
+  const { text, problems } = useEditor();
   const sound = !problems.some((problem) => problem.path.startsWith(`${path}.`));
   const typical = useMemo(() => (sound ? typicalOf(latency) : null), [sound, latency]);
   if (!typical || latency.kind === 'constant') return null;
@@ -110,8 +110,8 @@ export function OptionalLatency(props: {
   readonly path: string;
   readonly label: string;
   /** The label of the checkbox that turns this latency on. */
-  readonly asks: string;
-  readonly usual: LatencySpec;
+  readonly checkboxLabel: string;
+  readonly defaultLatency: LatencySpec;
 }) {
   const set = useSet();
   const on = useValue(props.path) !== undefined;
@@ -120,9 +120,9 @@ export function OptionalLatency(props: {
       <Checkbox
         className="edit-choice"
         checked={on}
-        onChange={() => set(props.path, on ? undefined : props.usual)}
+        onChange={() => set(props.path, on ? undefined : props.defaultLatency)}
       >
-        {props.asks}
+        {props.checkboxLabel}
       </Checkbox>
       {on && <LatencyField path={props.path} label={props.label} />}
     </>

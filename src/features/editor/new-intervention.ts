@@ -109,8 +109,9 @@ export function defaultIntervention(
     case 'switch': {
       // Find a service that can switch mode mid-run, i.e. one whose data and policy do not depend on Raft.
       const service = Object.entries(draft.services).find(
-        ([, one]) =>
-          !needsLog(one) && !one.policy?.rules.some((rule) => rule.takeover ?? rule.members),
+        ([, settings]) =>
+          !needsLog(settings) &&
+          !settings.policy?.rules.some((rule) => rule.takeover ?? rule.members),
       );
       if (!service) return null;
       const [id, { mode }] = service;
@@ -148,8 +149,8 @@ function defaultClientIntervention(
   // Default to a write, or to a read if the key is read-only or has custom operations.
   const change =
     datatypeActions(service, key).length === 0 && CHANGES[valueKindOfKey(service, key)];
-  const act = change
+  const intervention = change
     ? { kind: 'change' as const, key, change: { kind: change, amount: 100 } }
     : { kind: 'check' as const, key };
-  return { kind, at, client: phone.id, act };
+  return { kind, at, client: phone.id, act: intervention };
 }

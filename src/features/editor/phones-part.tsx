@@ -20,7 +20,7 @@ import { useAppend } from './topology-sections.tsx';
 
 export function ClientsSection() {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const append = useAppend();
   const [service] = Object.entries(draft.services);
   const host = service?.[1].hosts[0];
@@ -51,7 +51,7 @@ export function ClientsSection() {
             place: placeName(words, client.site),
             host: placeName(words, client.host),
           })}
-          without={(now) => removeEntity(now, 'client', client.id)}
+          removeFrom={(now) => removeEntity(now, 'client', client.id)}
         >
           <Client index={i} client={client} />
         </Item>
@@ -72,7 +72,7 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
   const keys = Object.keys(service?.initial ?? {});
   return (
     <>
-      <NameField thing={{ what: 'client', id: client.id }} />
+      <NameField entity={{ kind: 'client', id: client.id }} />
       <ChoiceField path={`${path}.site`} label={text.fields.site} options={places(draft.sites)} />
       {services.length > 1 && (
         <ChoiceField

@@ -19,7 +19,7 @@ import {
 import { AddButton, Item, Section } from './folds.tsx';
 
 export function Services() {
-  const { editor, draft, says: text } = useEditor();
+  const { editor, draft, text } = useEditor();
   const all = Object.entries(draft.services);
   const add = () => {
     const id = freshId(
@@ -40,7 +40,7 @@ export function Services() {
           path={`services.${id}`}
           detail={`${rules[settings.mode]?.choice ?? settings.mode}, ${text.holds({ n: settings.hosts.length })}`}
           {...(all.length > 1 && {
-            without: (now) => withoutService(now, id),
+            removeFrom: (now) => withoutService(now, id),
           })}
         >
           <Service id={id} settings={settings} />
@@ -53,12 +53,12 @@ export function Services() {
 
 function Service({ id, settings }: { readonly id: string; readonly settings: ServiceSettings }) {
   const words = useMessages();
-  const { editor, draft, says: text } = useEditor();
+  const { editor, draft, text } = useEditor();
   const places = useOptions();
   const path = `services.${id}`;
   return (
     <>
-      <NameField thing={{ what: 'service', id }} />
+      <NameField entity={{ kind: 'service', id }} />
       <ChoiceField
         wide
         path={`${path}.mode`}
@@ -102,12 +102,12 @@ function QuorumFields({
     ...settings.hosts.map((_, i): Option => [String(i + 1), text.levels.exactly({ n: i + 1 })]),
   ];
   const read = (value: string) => (/^\d+$/.test(value) ? Number(value) : value);
-  const copies = settings.dynamo?.perRegion === undefined ? 'n' : 'perRegion';
+  const replicaField = settings.dynamo?.perRegion === undefined ? 'n' : 'perRegion';
   return (
     <>
       <EditorNumberField
-        path={`${path}.dynamo.${copies}`}
-        label={text.fields[copies]}
+        path={`${path}.dynamo.${replicaField}`}
+        label={text.fields[replicaField]}
         unit="none"
         optional
       />
@@ -117,7 +117,7 @@ function QuorumFields({
           path={`${path}.${each}`}
           label={text.fields[each]}
           options={levels}
-          read={read}
+          parse={read}
         />
       ))}
       <ChoiceField
@@ -162,7 +162,7 @@ function Wallet({ id, name }: { readonly id: string; readonly name: string }) {
   const text = useMessagesAt(path);
   return (
     <div className="edit-row">
-      <NameField thing={{ what: 'wallet', id: name, service: id }} label={text.fields.key} />
+      <NameField entity={{ kind: 'wallet', id: name, service: id }} label={text.fields.key} />
       <EditorNumberField path={path} label={text.fields.initial} unit="none" />
       <LinkButton onClick={() => editor.edit(null, (now) => withoutWallet(now, id, name))}>
         {text.remove({ what: text.things.wallet({ name }) })}

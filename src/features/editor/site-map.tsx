@@ -37,14 +37,14 @@ const SLOP = 4;
 interface Grip {
   readonly from: { readonly x: number; readonly y: number };
   /** Offset from the pointer to the site's centre, so that the site does not jump to the pointer. */
-  readonly off: { readonly x: number; readonly y: number };
+  readonly pointerOffset: { readonly x: number; readonly y: number };
   dragged: boolean;
 }
 
 const AS_GROUP = { role: 'group' } as const;
 
 type Rings = readonly (readonly LonLat[])[];
-const COAST: Rings = MUMBAI.rings.map(({ points }) => points);
+const COAST: Rings = MUMBAI.landRings.map(({ points }) => points);
 
 /** The land outline: Mumbai's coast or, for a scenario across India, the lazy-loaded country outline. */
 function useLand(draft: Scenario): Rings {
@@ -96,7 +96,7 @@ function legible(
 
 export function SiteMap() {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const [frame, showAll] = useFrame(draft);
   const rings = useLand(draft);
   const land = useMemo(() => landPath(frame, rings), [frame, rings]);
@@ -142,9 +142,9 @@ export function SiteMap() {
                 index={i}
                 frame={frame}
                 at={at}
-                named={named.has(site.id)}
-                stage={svg}
-                tell={announce}
+                showsLabel={named.has(site.id)}
+                svgRef={svg}
+                announcePosition={announce}
               />
             )
           );
@@ -163,12 +163,12 @@ function SiteHandle(props: {
   readonly frame: GeoBounds;
   readonly at: { readonly x: number; readonly y: number };
   /** If false, the label would overlap another and is shown only on hover or focus. */
-  readonly named: boolean;
-  readonly stage: React.RefObject<SVGSVGElement | null>;
-  readonly tell: (id: string, lon: number, lat: number) => void;
+  readonly showsLabel: boolean;
+  readonly svgRef: React.RefObject<SVGSVGElement | null>;
+  readonly announcePosition: (id: string, lon: number, lat: number) => void;
 }) {
   const words = useMessages();
-  const { editor, draft, says: text } = useEditor();
+  const { editor, draft, text } = useEditor();
   const { index, frame, at } = props;
   const site = draft.sites[index];
   const grip = useRef<Grip | null>(null);
@@ -181,10 +181,10 @@ function SiteHandle(props: {
     editor.edit(`sites.${index}`, (now) =>
       withValue(withValue(now, ['sites', index, 'lon'], lon), ['sites', index, 'lat'], lat),
     );
-    props.tell(site.id, lon, lat);
+    props.announcePosition(site.id, lon, lat);
   };
   const pointer = ({ clientX, clientY }: PointerEvent): { x: number; y: number } => {
-    const box = props.stage.current?.getBoundingClientRect();
+    const box = props.svgRef.current?.getBoundingClientRect();
     const scale = box ? MAP.width / box.width : 1;
     return { x: (clientX - (box?.left ?? 0)) * scale, y: (clientY - (box?.top ?? 0)) * scale };
   };
@@ -192,8 +192,8 @@ function SiteHandle(props: {
     if (!event.isPrimary || event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     const { x, y } = pointer(event);
-    grip.current = { from: { x, y }, off: { x: at.x - x, y: at.y - y }, dragged: false };
-    editor.leave();
+    grip.current = { from: { x, y }, pointerOffset: { x: at.x - x, y: at.y - y }, dragged: false };
+    editor.endUndoStep();
   };
   const drag = (event: PointerEvent<SVGGElement>) => {
     const held = grip.current;
@@ -202,9 +202,9 @@ function SiteHandle(props: {
     if (!held.dragged && Math.hypot(x - held.from.x, y - held.from.y) < SLOP) return;
     held.dragged = true;
     const keep = (value: number, most: number) => Math.min(most - 4, Math.max(4, value));
-    moveTo(keep(x + held.off.x, MAP.width), keep(y + held.off.y, MAP.height));
+    moveTo(keep(x + held.pointerOffset.x, MAP.width), keep(y + held.pointerOffset.y, MAP.height));
   };
-  const open = () => editor.goTo(`sites.${index}.lon`);
+  const open = () => editor.revealField(`sites.${index}.lon`);
   return (
     <g
       className="edit-site"
@@ -213,12 +213,12 @@ function SiteHandle(props: {
       transform={`translate(${at.x} ${at.y})`}
       onPointerDown={take}
       onPointerMove={drag}
-      onLostPointerCapture={editor.leave}
+      onLostPointerCapture={editor.endUndoStep}
       onClick={() => {
         if (grip.current?.dragged !== true) open();
         grip.current = null;
       }}
-      onBlur={editor.leave}
+      onBlur={editor.endUndoStep}
       onKeyDown={(event) => {
         const arrow = ARROWS[event.key];
         if (event.key === 'Enter' || event.key === ' ') {
@@ -235,7 +235,7 @@ function SiteHandle(props: {
       <circle className="edit-site-mark" r={hosts > 0 ? 6 : 3.5} />
       <text
         className="edit-site-name"
-        data-quiet={props.named ? undefined : ''}
+        data-quiet={props.showsLabel ? undefined : ''}
         x={at.x > MAP.width * 0.7 ? -10 : 10}
         y={4}
         textAnchor={at.x > MAP.width * 0.7 ? 'end' : 'start'}

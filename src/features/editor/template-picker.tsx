@@ -13,7 +13,7 @@ import { useEditor } from './context.ts';
 export function DraftTemplatePicker() {
   const { app } = useShell();
   const texts = useLazy(loadTexts);
-  const { editor, says: text } = useEditor();
+  const { editor, text } = useEditor();
   const [chosen, setChosen] = useState('running');
   const templates = [
     ...(['running', 'small', 'cities'] as const).map((id): Option => [id, text.begin[id]]),

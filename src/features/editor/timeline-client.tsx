@@ -31,14 +31,14 @@ export function requestKindOf({ act }: Of<'invoke'>): 'check' | 'pay' | 'add' | 
 
 export function ClientInterventionFields({
   path,
-  act,
+  intervention,
 }: {
   readonly path: string;
-  readonly act: Of<'move' | 'invoke' | 'answer'>;
+  readonly intervention: Of<'move' | 'invoke' | 'answer'>;
 }) {
   const [people, places] = [useOptions(personName), useOptions()];
-  const { editor, draft, says: text } = useEditor();
-  const client = draft.clients.find(({ id }) => id === act.client);
+  const { editor, draft, text } = useEditor();
+  const client = draft.clients.find(({ id }) => id === intervention.client);
   const service = client && draft.services[client.service];
   const choose = (id: string) =>
     editor.edit(null, (now) => {
@@ -54,17 +54,17 @@ export function ClientInterventionFields({
         options={people(draft.clients)}
         onChoose={choose}
       />
-      {act.kind === 'move' && (
+      {intervention.kind === 'move' && (
         <ChoiceField
           path={`${path}.host`}
           label={text.fields.host}
           options={places(service?.hosts ?? [])}
         />
       )}
-      {act.kind === 'invoke' && service && (
-        <RequestFields path={`${path}.act`} act={act} service={service} />
+      {intervention.kind === 'invoke' && service && (
+        <RequestFields path={`${path}.act`} intervention={intervention} service={service} />
       )}
-      {act.kind === 'answer' && (
+      {intervention.kind === 'answer' && (
         <EditorNumberField optional path={`${path}.tells`} label={text.fields.tells} unit="none" />
       )}
     </>
@@ -73,20 +73,23 @@ export function ClientInterventionFields({
 
 function RequestFields(props: {
   readonly path: string;
-  readonly act: Of<'invoke'>;
+  readonly intervention: Of<'invoke'>;
   readonly service: ServiceSettings;
 }) {
-  const { path, act, service } = props;
+  const { path, intervention, service } = props;
   const text = useMessagesAt(path);
   const set = useSet();
-  const { key } = act.act;
-  const change = act.act.kind === 'change' ? act.act.change : null;
+  const { key } = intervention.act;
+  const change = intervention.act.kind === 'change' ? intervention.act.change : null;
   const amounts = change !== null && change.kind !== 'act';
   const keys = plainOptions(Object.keys(service.initial));
   const forms = datatypeActions(service, key);
   const own = change?.kind === 'act' ? change.name : null;
   const requestKinds = [
-    ...new Set([...supportedRequests(service, key), ...(own === null ? [requestKindOf(act)] : [])]),
+    ...new Set([
+      ...supportedRequests(service, key),
+      ...(own === null ? [requestKindOf(intervention)] : []),
+    ]),
   ];
   const choose = (requestKind: string) => {
     const form = forms.find(({ name }) => customOptionValue(name) === requestKind);
@@ -104,7 +107,7 @@ function RequestFields(props: {
       <ChoiceField
         path={`${path}.kind`}
         label={text.fields.change}
-        value={own === null ? requestKindOf(act) : customOptionValue(own)}
+        value={own === null ? requestKindOf(intervention) : customOptionValue(own)}
         options={[
           ...requestKinds.map((value): Option => [value, text.asks[value]]),
           ...forms.map(({ name }): Option => [customOptionValue(name), ownName(text, name)]),
@@ -115,7 +118,7 @@ function RequestFields(props: {
         path={`${path}.key`}
         label={text.fields.key}
         options={keys}
-        onChoose={(next) => set(path, retargetRequest(service, act.act, next))}
+        onChoose={(next) => set(path, retargetRequest(service, intervention.act, next))}
       />
       {amounts && (
         <EditorNumberField path={`${path}.change.amount`} label={text.fields.amount} unit="none" />

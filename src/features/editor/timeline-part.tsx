@@ -34,7 +34,7 @@ type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
 
 export function Timeline() {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const append = useAppend();
   const last = Math.max(0, ...draft.timeline.map(({ at }) => (Number.isFinite(at) ? at : 0)));
   const next = suggestIntervention(draft, last + 2 * SECOND);
@@ -50,9 +50,9 @@ export function Timeline() {
             act: text.acts[act.kind],
           })}
           detail={detailOf(words, wordsAt(text, draft, `timeline.${i}`), act)}
-          without={(now) => withValue(now, ['timeline', i], undefined)}
+          removeFrom={(now) => withValue(now, ['timeline', i], undefined)}
         >
-          <InterventionFields index={i} act={act} />
+          <InterventionFields index={i} intervention={act} />
         </Item>
       ))}
       <AddButton
@@ -64,36 +64,38 @@ export function Timeline() {
   );
 }
 
-function detailOf(words: Messages, text: EditorMessages, act: Intervention): string {
-  if ('fibres' in act) return act.fibres.map((id) => fibreName(words, id)).join(', ');
-  if ('pairs' in act) {
+function detailOf(words: Messages, text: EditorMessages, intervention: Intervention): string {
+  if ('fibres' in intervention)
+    return intervention.fibres.map((id) => fibreName(words, id)).join(', ');
+  if ('pairs' in intervention) {
     const between = ([a, b]: readonly [string, string]) =>
       `${placeName(words, a)} → ${placeName(words, b)}`;
-    return act.pairs.map(between).join(', ');
+    return intervention.pairs.map(between).join(', ');
   }
-  if (act.kind === 'set') return act.path;
-  if (act.kind === 'members') return act.hosts.map((id) => placeName(words, id)).join(', ');
-  if (act.kind === 'switch') return words.rules[act.mode].choice;
-  const who = 'client' in act ? [personName(words, act.client)] : [];
-  const where = 'host' in act ? [placeName(words, act.host)] : [];
-  const what = act.kind === 'invoke' ? [text.asks[requestKindOf(act)]] : [];
+  if (intervention.kind === 'set') return intervention.path;
+  if (intervention.kind === 'members')
+    return intervention.hosts.map((id) => placeName(words, id)).join(', ');
+  if (intervention.kind === 'switch') return words.rules[intervention.mode].choice;
+  const who = 'client' in intervention ? [personName(words, intervention.client)] : [];
+  const where = 'host' in intervention ? [placeName(words, intervention.host)] : [];
+  const what = intervention.kind === 'invoke' ? [text.asks[requestKindOf(intervention)]] : [];
   return [...who, ...where, ...what].join(', ');
 }
 
 function InterventionFields({
   index,
-  act,
+  intervention,
 }: {
   readonly index: number;
-  readonly act: Intervention;
+  readonly intervention: Intervention;
 }) {
-  const { editor, draft, says: text } = useEditor();
+  const { editor, draft, text } = useEditor();
   const path = `timeline.${index}`;
   const kinds = EDITOR_INTERVENTION_KINDS.filter(
-    (kind) => kind === act.kind || defaultIntervention(draft, kind, act.at),
+    (kind) => kind === intervention.kind || defaultIntervention(draft, kind, intervention.at),
   );
   const choose = (kind: string) => {
-    const next = defaultIntervention(draft, kind as EditorInterventionKind, act.at);
+    const next = defaultIntervention(draft, kind as EditorInterventionKind, intervention.at);
     if (!next) return;
     // Keep the event's id when its kind changes, because settings and presets may refer to the event by id.
     const { id, by, off } = draft.timeline[index]!;
@@ -109,21 +111,27 @@ function InterventionFields({
         options={kinds.map((value) => [value, text.acts[value]])}
         onChoose={choose}
       />
-      <KindFields path={path} act={act} />
+      <KindFields path={path} intervention={intervention} />
     </>
   );
 }
 
-function KindFields({ path, act }: { readonly path: string; readonly act: Intervention }) {
-  const { says: text } = useEditor();
-  switch (act.kind) {
+function KindFields({
+  path,
+  intervention,
+}: {
+  readonly path: string;
+  readonly intervention: Intervention;
+}) {
+  const { text } = useEditor();
+  switch (intervention.kind) {
     case 'cut':
     case 'heal':
-      return <CablesField path={path} of={act} />;
+      return <CablesField path={path} cut={intervention} />;
     case 'storm':
       return (
         <>
-          <CablesField path={path} of={act} />
+          <CablesField path={path} cut={intervention} />
           <EditorNumberField path={`${path}.duration`} label={text.fields.stormFor} unit="s" />
         </>
       );
@@ -143,20 +151,20 @@ function KindFields({ path, act }: { readonly path: string; readonly act: Interv
     case 'unblock':
     case 'hold':
     case 'release':
-      return <Pairs path={path} pairs={act.pairs} />;
+      return <Pairs path={path} pairs={intervention.pairs} />;
     case 'set':
-      return <Setting path={path} act={act} />;
+      return <Setting path={path} intervention={intervention} />;
     case 'members':
-      return <Members path={path} act={act} />;
+      return <Members path={path} intervention={intervention} />;
     case 'transfer':
     case 'takeover':
-      return <NewLeader path={path} act={act} />;
+      return <NewLeader path={path} intervention={intervention} />;
     case 'switch':
       return <Switch path={path} />;
     case 'move':
     case 'invoke':
     case 'answer':
-      return <ClientInterventionFields path={path} act={act} />;
+      return <ClientInterventionFields path={path} intervention={intervention} />;
     case 'message':
       return (
         <ChoiceField
@@ -171,13 +179,13 @@ function KindFields({ path, act }: { readonly path: string; readonly act: Interv
 const MESSAGE_ACTIONS = ['drop', 'double', 'hold', 'release'] as const;
 
 function Machine({ path }: { readonly path: string }) {
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const hosts = useOptions()(draft.hosts);
   return <ChoiceField path={`${path}.host`} label={text.fields.host} options={hosts} />;
 }
 
 function ServiceField(props: { readonly path: string; readonly onChoose?: (id: string) => void }) {
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const options = plainOptions(Object.keys(draft.services));
   return (
     <ChoiceField
@@ -197,7 +205,7 @@ function Pairs({
   readonly pairs: readonly (readonly [string, string])[];
 }) {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const set = useSet();
   const hosts = useOptions()(draft.hosts);
   const free = freePair(
@@ -253,21 +261,28 @@ const DEFAULT_VALUES: Readonly<Record<SetWhat, number>> = {
   rate: 25,
 };
 
-function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'> }) {
+function Setting({
+  path,
+  intervention,
+}: {
+  readonly path: string;
+  readonly intervention: Of<'set'>;
+}) {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const set = useSet();
   const of = (what: SetWhat, ids: readonly { readonly id: string }[]): Option[] =>
     ids.map(({ id }) => [
       setPath({ what, id }),
       text.sets[what]({ name: (what === 'disk' ? placeName : fibreName)(words, id) }),
     ]);
-  const target = parseSetPath(act.path);
+  const target = parseSetPath(intervention.path);
   const choose = (chosen: string) => {
     const next = parseSetPath(chosen);
     // Reset the value when the kind of setting changes, since a loss rate is not a delay.
-    const value = next && next.what !== target?.what ? DEFAULT_VALUES[next.what] : act.value;
-    set(path, { ...act, path: chosen, value });
+    const value =
+      next && next.what !== target?.what ? DEFAULT_VALUES[next.what] : intervention.value;
+    set(path, { ...intervention, path: chosen, value });
   };
   return (
     <>
@@ -292,12 +307,18 @@ function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'>
   );
 }
 
-function Members({ path, act }: { readonly path: string; readonly act: Of<'members'> }) {
-  const { draft, says: text } = useEditor();
+function Members({
+  path,
+  intervention,
+}: {
+  readonly path: string;
+  readonly intervention: Of<'members'>;
+}) {
+  const { draft, text } = useEditor();
   const set = useSet();
-  const hosts = useOptions()(draft.services[act.service]?.hosts ?? []);
+  const hosts = useOptions()(draft.services[intervention.service]?.hosts ?? []);
   const choose = (service: string) =>
-    set(path, { ...act, service, hosts: [...(draft.services[service]?.hosts ?? [])] });
+    set(path, { ...intervention, service, hosts: [...(draft.services[service]?.hosts ?? [])] });
   return (
     <>
       <ServiceField path={path} onChoose={choose} />
@@ -305,7 +326,7 @@ function Members({ path, act }: { readonly path: string; readonly act: Of<'membe
         path={`${path}.hosts`}
         label={text.fields.deciders}
         options={hosts}
-        chosen={act.hosts}
+        chosen={intervention.hosts}
         onChoose={(chosen) => set(`${path}.hosts`, [...chosen])}
       />
     </>
@@ -314,16 +335,16 @@ function Members({ path, act }: { readonly path: string; readonly act: Of<'membe
 
 function NewLeader({
   path,
-  act,
+  intervention,
 }: {
   readonly path: string;
-  readonly act: Of<'transfer' | 'takeover'>;
+  readonly intervention: Of<'transfer' | 'takeover'>;
 }) {
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const set = useSet();
-  const { hosts: voters = [], ...rest } = act;
+  const { hosts: voters = [], ...rest } = intervention;
   const hostsOf = (service: string) => draft.services[service]?.hosts ?? [];
-  const options = useOptions()(hostsOf(act.service));
+  const options = useOptions()(hostsOf(intervention.service));
   return (
     <>
       <ServiceField
@@ -338,7 +359,7 @@ function NewLeader({
         chosen={voters}
         onChoose={(hosts) => set(path, hosts.length > 0 ? { ...rest, hosts: [...hosts] } : rest)}
       />
-      {act.kind === 'takeover' && (
+      {intervention.kind === 'takeover' && (
         <EditorNumberField
           optional
           path={`${path}.delay`}
@@ -352,7 +373,7 @@ function NewLeader({
 
 function Switch({ path }: { readonly path: string }) {
   const words = useMessages();
-  const { says: text } = useEditor();
+  const { text } = useEditor();
   return (
     <>
       <ServiceField path={path} />

@@ -40,7 +40,7 @@ const OWN = '';
 
 export function Sites() {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const append = useAppend();
   const places = useOptions();
   const [chosen, setChosen] = useState(OWN);
@@ -63,9 +63,9 @@ export function Sites() {
           path={`sites.${i}`}
           title={placeName(words, id)}
           detail={`${lat ?? '?'}, ${lon ?? '?'}`}
-          without={(now) => removeEntity(now, 'site', id)}
+          removeFrom={(now) => removeEntity(now, 'site', id)}
         >
-          <NameField thing={{ what: 'site', id }} />
+          <NameField entity={{ kind: 'site', id }} />
           <EditorNumberField path={`sites.${i}.lon`} label={text.fields.lon} unit="none" />
           <EditorNumberField path={`sites.${i}.lat`} label={text.fields.lat} unit="none" />
           <EditorTextField path={`sites.${i}.region`} label={text.fields.region} optional />
@@ -118,7 +118,7 @@ function unjoined({ sites, fibres }: Scenario): readonly [string, string] | null
 
 export function Fibres() {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const append = useAppend();
   const places = useOptions()(draft.sites);
   const ends = unjoined(draft);
@@ -138,9 +138,9 @@ export function Fibres() {
             path={path}
             title={fibreName(words, fibre.id)}
             detail={`${between}, ${latencyText(text, fibre.latency)}`}
-            without={(now) => removeEntity(now, 'fibre', fibre.id)}
+            removeFrom={(now) => removeEntity(now, 'fibre', fibre.id)}
           >
-            <NameField thing={{ what: 'fibre', id: fibre.id }} />
+            <NameField entity={{ kind: 'fibre', id: fibre.id }} />
             <div className="edit-row">
               <ChoiceField path={`${path}.a`} label={text.fields.a} options={places} />
               <ChoiceField path={`${path}.b`} label={text.fields.b} options={places} />
@@ -160,9 +160,9 @@ export function Fibres() {
             />
             <OptionalLatency
               path={`${path}.reverse`}
-              asks={text.reverse}
+              checkboxLabel={text.reverse}
               label={text.fields.reverse}
-              usual={fibre.latency}
+              defaultLatency={fibre.latency}
             />
             {fibre.classes && <p className="second">{text.kept}</p>}
           </Item>
@@ -176,7 +176,7 @@ export function Fibres() {
 
 export function Hosts() {
   const words = useMessages();
-  const { draft, says: text } = useEditor();
+  const { draft, text } = useEditor();
   const append = useAppend();
   const places = useOptions()(draft.sites);
   const free = draft.sites.findLast(({ id }) => !draft.hosts.some(({ site }) => site === id));
@@ -205,9 +205,9 @@ export function Hosts() {
           path={`hosts.${i}`}
           title={placeName(words, host.id)}
           detail={text.atPlace({ place: placeName(words, host.site) })}
-          without={(now) => removeEntity(now, 'host', host.id)}
+          removeFrom={(now) => removeEntity(now, 'host', host.id)}
         >
-          <NameField thing={{ what: 'host', id: host.id }} />
+          <NameField entity={{ kind: 'host', id: host.id }} />
           <ChoiceField path={`hosts.${i}.site`} label={text.fields.site} options={places} />
           <EditorNumberField
             path={`hosts.${i}.serviceMicros`}
@@ -230,9 +230,9 @@ export function Hosts() {
           <p className="second">{text.clockMeans}</p>
           <OptionalLatency
             path={`hosts.${i}.disk`}
-            asks={text.disk}
+            checkboxLabel={text.disk}
             label={text.fields.disk}
-            usual={{ kind: 'uniform', min: 1000, max: 5000 }}
+            defaultLatency={{ kind: 'uniform', min: 1000, max: 5000 }}
           />
         </Item>
       ))}

@@ -12,22 +12,31 @@ import { ToggleButton } from '../../kit/buttons.tsx';
 
 interface ActiveFault {
   readonly key: string;
-  readonly what: string;
+  readonly description: string;
   /** Label of the button that ends the fault. Empty for timed message loss, which cannot be ended early. */
-  readonly how: string;
-  readonly end: UntimedIntervention | null;
+  readonly endLabel: string;
+  readonly endIntervention: UntimedIntervention | null;
 }
 
 function ofHosts({
-  tongue: { says: text, nameOf, scenario },
+  textContext: { text, hostName, scenario },
   hosts,
 }: FaultPanelContext): ActiveFault[] {
   return hosts.flatMap(({ host, up, paused, waiting, clockOffset, diskExtra }) => {
-    const place = nameOf(host);
+    const place = hostName(host);
     const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
     const found: ActiveFault[] = [];
-    const add = (what: string, how: string, end: UntimedIntervention): void => {
-      found.push({ key: `${end.kind} ${host} ${found.length}`, what, how, end });
+    const add = (
+      description: string,
+      endLabel: string,
+      endIntervention: UntimedIntervention,
+    ): void => {
+      found.push({
+        key: `${endIntervention.kind} ${host} ${found.length}`,
+        description,
+        endLabel,
+        endIntervention,
+      });
     };
     const { now } = text;
     if (!up) add(now.crashed({ place }), text.copy.restart, { kind: 'restart', host });
@@ -44,18 +53,23 @@ function ofHosts({
 }
 
 function ofCables({
-  tongue: { says: text, words, scenario },
-  slice,
+  textContext: { text, words, scenario },
+  summary,
 }: FaultPanelContext): ActiveFault[] {
   return scenario.fibres.flatMap(({ id, loss: usual = 0 }) => {
     const cable = capital(fibreName(words, id));
     const { now } = text;
-    const fault = slice.faults.fibres[id];
+    const fault = summary.faults.fibres[id];
     const found: ActiveFault[] = [];
-    const add = (kind: string, what: string, how: string, end: ActiveFault['end']): void => {
-      found.push({ key: `${kind} ${id}`, what, how, end });
+    const add = (
+      kind: string,
+      description: string,
+      endLabel: string,
+      endIntervention: ActiveFault['endIntervention'],
+    ): void => {
+      found.push({ key: `${kind} ${id}`, description, endLabel, endIntervention });
     };
-    if (slice.cuts[id] !== undefined) {
+    if (summary.cutPositions[id] !== undefined) {
       add('cut', now.cut({ cable }), text.cable.repair, { kind: 'heal', fibres: [id] });
     }
     if (fault && fault.loss !== usual) {
@@ -67,7 +81,7 @@ function ofCables({
       add('extra', what, now.asUsual, setIntervention('extra', id, 0));
     }
     if (fault && fault.stormUntil !== null) {
-      const what = now.storm({ cable, left: Math.max(0, fault.stormUntil - slice.time) });
+      const what = now.storm({ cable, left: Math.max(0, fault.stormUntil - summary.time) });
       add('storm', what, '', null);
     }
     return found;
@@ -75,8 +89,8 @@ function ofCables({
 }
 
 function ofPairs({
-  tongue: { says: text, nameOf },
-  slice,
+  textContext: { text, hostName },
+  summary,
   hosts,
 }: FaultPanelContext): ActiveFault[] {
   const ids = hosts.map(({ host }) => host);
@@ -85,65 +99,73 @@ function ofPairs({
     pairs: readonly DirectedHostPair[],
   ): ActiveFault[] =>
     groupHostPairs(pairs, ids).map((bundle) => {
-      const ways = describeHostPairs(bundle, ids, nameOf);
+      const ways = describeHostPairs(bundle, ids, hostName);
       return {
         key: `${kind} ${bundle.join(' ')}`,
-        what: kind === 'unblock' ? text.now.blocked({ ways }) : text.now.held({ ways }),
-        how: kind === 'unblock' ? text.now.open : text.pair.release,
-        end: { kind, pairs: bundle.map(([a, b]) => [a, b]) },
+        description: kind === 'unblock' ? text.now.blocked({ ways }) : text.now.held({ ways }),
+        endLabel: kind === 'unblock' ? text.now.open : text.pair.release,
+        endIntervention: { kind, pairs: bundle.map(([a, b]) => [a, b]) },
       };
     });
-  return [...entries('unblock', slice.faults.blocked), ...entries('release', slice.faults.held)];
+  return [
+    ...entries('unblock', summary.faults.blocked),
+    ...entries('release', summary.faults.held),
+  ];
 }
 
 function ofPhones({
-  tongue: { says: text, words, scenario, nameOf },
-  slice,
+  textContext: { text, words, scenario, hostName },
+  summary,
 }: FaultPanelContext): ActiveFault[] {
-  return Object.entries(slice.faults.moved).flatMap(([client, host]) => {
+  return Object.entries(summary.faults.moved).flatMap(([client, host]) => {
     const home = scenario.clients.find(({ id }) => id === client)?.host;
     if (home === undefined) return [];
-    const what = text.now.moved({ who: personName(words, client), place: nameOf(host) });
+    const description = text.now.moved({ who: personName(words, client), place: hostName(host) });
     return [
       {
         key: `move ${client}`,
-        what,
-        how: text.now.back,
-        end: { kind: 'move', client, host: home },
+        description,
+        endLabel: text.now.back,
+        endIntervention: { kind: 'move', client, host: home },
       },
     ];
   });
 }
 
-function ofMessages({ tongue: context, slice }: FaultPanelContext): ActiveFault[] {
-  const { message: text } = context.says;
-  return Object.entries(slice.faults.messages?.held ?? {}).map(([id, message]) => ({
+function ofMessages({ textContext: context, summary }: FaultPanelContext): ActiveFault[] {
+  const { message: text } = context.text;
+  return Object.entries(summary.faults.messages?.held ?? {}).map(([id, message]) => ({
     key: `message ${id}`,
-    what: text.held({ what: messageText(context, message) }),
-    how: text.release,
-    end: { kind: 'message', deed: 'release', message },
+    description: text.held({ what: messageText(context, message) }),
+    endLabel: text.release,
+    endIntervention: { kind: 'message', deed: 'release', message },
   }));
 }
 
-export function ActiveFaults({ breaking }: { readonly breaking: FaultPanelContext }) {
-  const { says: text } = breaking.tongue;
+export function ActiveFaults({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+  const { text } = faultPanel.textContext;
   const actions = useActions();
   const broken = [ofHosts, ofCables, ofPairs, ofPhones, ofMessages].flatMap((find) =>
-    find(breaking),
+    find(faultPanel),
   );
   const endFault = (intervention: UntimedIntervention) =>
-    intervention.kind === 'heal' ? actions.heal(intervention.fibres) : breaking.act(intervention);
+    intervention.kind === 'heal'
+      ? actions.heal(intervention.fibres)
+      : faultPanel.intervene(intervention);
   return (
     <section className="broken-now" aria-label={text.now.title}>
       <h3>{text.now.title}</h3>
       {broken.length === 0 && <p>{text.now.nothing}</p>}
       <ul className="plain-list">
-        {broken.map(({ key, what, how, end }) => (
+        {broken.map(({ key, description, endLabel, endIntervention }) => (
           <li key={key}>
-            <span>{what}</span>
-            {end && (
-              <ToggleButton aria-label={text.now.end({ what, how })} onClick={() => endFault(end)}>
-                {how}
+            <span>{description}</span>
+            {endIntervention && (
+              <ToggleButton
+                aria-label={text.now.end({ what: description, how: endLabel })}
+                onClick={() => endFault(endIntervention)}
+              >
+                {endLabel}
               </ToggleButton>
             )}
           </li>

@@ -29,9 +29,9 @@ function stepped(key: string, [row, column]: GridPosition, size: number): GridPo
   return next.every((at) => at >= 0 && at <= size) ? next : null;
 }
 
-const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): string => {
+const shortName = ({ words, scenario, hostName }: FaultTextContext, id: string): string => {
   const site = scenario.hosts.find((host) => host.id === id)?.site ?? id;
-  return nameOf(site) === nameOf(id) ? shortPlaceName(words, site) : nameOf(id);
+  return hostName(site) === hostName(id) ? shortPlaceName(words, site) : hostName(id);
 };
 
 /**
@@ -49,15 +49,15 @@ function togglePairs(
 }
 
 export function ConnectivityGrid(props: {
-  readonly breaking: FaultPanelContext;
-  readonly press: PairFaultKind;
+  readonly faultPanel: FaultPanelContext;
+  readonly faultKind: PairFaultKind;
 }) {
-  const { tongue: context, hosts, slice, act: intervene } = props.breaking;
-  const { says: text } = context;
+  const { textContext: context, hosts, summary, intervene } = props.faultPanel;
+  const { text } = context;
   const grid = useRef<HTMLTableElement>(null);
   const [at, setAt] = useState<GridPosition>([1, 2]);
   const ids = hosts.map(({ host }) => host);
-  const on = props.press === 'block' ? slice.faults.blocked : slice.faults.held;
+  const on = props.faultKind === 'block' ? summary.faults.blocked : summary.faults.held;
   const onKeyDown = (event: KeyboardEvent) => {
     const next = stepped(event.key, at, ids.length);
     if (!next) return;
@@ -71,7 +71,7 @@ export function ConnectivityGrid(props: {
     'aria-pressed': pairs.every(([a, b]) => on.some(isPair(a, b))),
     onFocus: () => setAt([row, column]),
     onKeyDown,
-    onClick: () => intervene(togglePairs(pairs, on, props.press)),
+    onClick: () => intervene(togglePairs(pairs, on, props.faultKind)),
   });
   return (
     <div className="table-place">
@@ -106,7 +106,7 @@ export function ConnectivityGrid(props: {
               {ids.map((to, c) => (
                 <Cell
                   key={to}
-                  breaking={props.breaking}
+                  faultPanel={props.faultPanel}
                   pair={[from, to]}
                   button={buttonProps(r + 1, c + 1, [[from, to]])}
                 />
@@ -120,25 +120,25 @@ export function ConnectivityGrid(props: {
 }
 
 function Cell({
-  breaking: { tongue: context, slice, hosts },
+  faultPanel: { textContext: context, summary, hosts },
   pair: [from, to],
   button,
 }: {
-  readonly breaking: FaultPanelContext;
+  readonly faultPanel: FaultPanelContext;
   readonly pair: DirectedHostPair;
   readonly button: ComponentProps<'button'>;
 }) {
-  const { says: text, nameOf } = context;
+  const { text, hostName } = context;
   if (from === to) return <td aria-hidden="true" className="hearing-self" />;
-  const shown = linkStateBetween(slice, hosts, from, to);
+  const shown = linkStateBetween(summary, hosts, from, to);
   return (
     <td>
       <button
         {...button}
         data-shown={shown}
-        aria-label={text.pair.cell({ from: nameOf(from), to: nameOf(to), shown })}
+        aria-label={text.pair.cell({ from: hostName(from), to: hostName(to), shown })}
       >
-        <LinkStateIcon shown={shown} />
+        <LinkStateIcon state={shown} />
       </button>
     </td>
   );

@@ -17,31 +17,37 @@ const LOSSES = [0, 0.01, 0.05, 0.2, 0.5] as const;
 const DELAYS = [0, 20 * MILLI, 100 * MILLI, 500 * MILLI] as const;
 const WHOLE = 100;
 
-export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
-  const { tongue: context, slice, act: intervene } = breaking;
-  const { says: text, words, scenario } = context;
+export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+  const { textContext: context, summary, intervene } = faultPanel;
+  const { text, words, scenario } = context;
   const { screen } = useShell();
   const actions = useActions();
-  const aim = useScreen((state) => state.aim);
-  const fibre = scenario.fibres.find(({ id }) => id === aim.fibre) ?? scenario.fibres[0];
+  const faultSelection = useScreen((state) => state.faultSelection);
+  const fibre = scenario.fibres.find(({ id }) => id === faultSelection.fibre) ?? scenario.fibres[0];
   if (!fibre) return null;
   const usual = fibre.loss ?? 0;
-  const { loss, extra } = slice.faults.fibres[fibre.id] ?? { loss: usual, extra: 0 };
-  const isCut = slice.cuts[fibre.id] !== undefined;
+  const { loss, extra } = summary.faults.fibres[fibre.id] ?? { loss: usual, extra: 0 };
+  const isCut = summary.cutPositions[fibre.id] !== undefined;
   return (
     <>
       <RadioTiles
         legend={text.cable.which}
         options={scenario.fibres.map(({ id }) => [id, capital(fibreName(words, id))])}
         chosen={fibre.id}
-        onChoose={(chosen) => screen.setState({ aim: { ...aim, fibre: chosen } })}
+        onChoose={(chosen) =>
+          screen.setState({ faultSelection: { ...faultSelection, fibre: chosen } })
+        }
       />
       <div className="break-row">
-        <FaultButton label={text.cable.cut} idle={isCut} onDo={() => actions.cut([fibre.id])} />
+        <FaultButton
+          label={text.cable.cut}
+          isDisabled={isCut}
+          onPress={() => actions.cut([fibre.id])}
+        />
         <FaultButton
           label={text.cable.repair}
-          idle={!isCut}
-          onDo={() => actions.heal([fibre.id])}
+          isDisabled={!isCut}
+          onPress={() => actions.heal([fibre.id])}
         />
       </div>
       <p className="second">{text.cable.cutMeans}</p>
@@ -53,8 +59,11 @@ export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelC
               <FaultButton
                 key={cut.id}
                 label={capital(cutName(words, cut.id))}
-                idle={!cut.oneWay && cut.fibres.every((each) => slice.cuts[each] !== undefined)}
-                onDo={() =>
+                isDisabled={
+                  !cut.oneWay &&
+                  cut.fibres.every((each) => summary.cutPositions[each] !== undefined)
+                }
+                onPress={() =>
                   cut.oneWay
                     ? actions.intervene(oneWayCutBlock(scenario, cut))
                     : actions.cut(cut.fibres, cut.where)
@@ -67,13 +76,15 @@ export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelC
       <Presets
         key={`loss ${fibre.id}`}
         legend={text.cable.loss}
-        means={scenario.transport === 'datagram' ? text.cable.goneMeans : text.cable.lossMeans}
+        description={
+          scenario.transport === 'datagram' ? text.cable.goneMeans : text.cable.lossMeans
+        }
         presets={[...new Set([usual, ...LOSSES])]
           .filter((of) => of >= usual)
           .map((of) => [of, of === usual ? text.cable.lossUsual : share(of)])}
-        now={loss}
-        by={text.cable.lossBy}
-        set={text.set}
+        value={loss}
+        customLabel={text.cable.lossBy}
+        submitLabel={text.set}
         scale={1 / WHOLE}
         min={0}
         max={WHOLE}
@@ -82,27 +93,27 @@ export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelC
       <Presets
         key={`extra ${fibre.id}`}
         legend={text.cable.extra}
-        means=""
+        description=""
         presets={DELAYS.map((by) => [by, by === 0 ? text.cable.extraUsual : `+${amount(by)}`])}
-        now={extra}
-        by={text.cable.extraBy}
-        set={text.set}
+        value={extra}
+        customLabel={text.cable.extraBy}
+        submitLabel={text.set}
         scale={MILLI}
         min={0}
         max={LIMITS.latency / MILLI}
         onSet={(by) => intervene(setIntervention('extra', fibre.id, by))}
       />
-      <LinkTable breaking={breaking} />
+      <LinkTable faultPanel={faultPanel} />
     </>
   );
 }
 
-function LinkTable({ breaking }: { readonly breaking: FaultPanelContext }) {
-  const { tongue: context, slice } = breaking;
-  const { says: text, words, scenario } = context;
+function LinkTable({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+  const { textContext: context, summary } = faultPanel;
+  const { text, words, scenario } = context;
   const { screen } = useShell();
   const actions = useActions();
-  const aim = useScreen((state) => state.aim);
+  const faultSelection = useScreen((state) => state.faultSelection);
   return (
     <div className="table-place">
       <table className="cable-table">
@@ -125,15 +136,17 @@ function LinkTable({ breaking }: { readonly breaking: FaultPanelContext }) {
         <tbody>
           {scenario.fibres.map((each) => {
             const { id, a, b } = each;
-            const isCut = slice.cuts[id] !== undefined;
-            const fault = slice.faults.fibres[id];
+            const isCut = summary.cutPositions[id] !== undefined;
+            const fault = summary.faults.fibres[id];
             const stormy = fault != null && fault.stormUntil !== null;
             return (
               <tr key={id}>
                 <th scope="row">
                   <LinkButton
                     aria-label={text.cable.choose({ cable: fibreName(words, id) })}
-                    onClick={() => screen.setState({ aim: { ...aim, fibre: id } })}
+                    onClick={() =>
+                      screen.setState({ faultSelection: { ...faultSelection, fibre: id } })
+                    }
                   >
                     {capital(fibreName(words, id))}
                   </LinkButton>
@@ -151,8 +164,8 @@ function LinkTable({ breaking }: { readonly breaking: FaultPanelContext }) {
                   <ToggleButton
                     aria-label={
                       isCut
-                        ? words.map.repairCable({ cable: context.cableOf(id) })
-                        : words.map.cutCable({ cable: context.cableOf(id) })
+                        ? words.map.repairCable({ cable: context.cableName(id) })
+                        : words.map.cutCable({ cable: context.cableName(id) })
                     }
                     onClick={() => (isCut ? actions.heal([id]) : actions.cut([id]))}
                   >

@@ -13,11 +13,11 @@ const PATHS: Readonly<Record<LinkState, string>> = {
   still: '',
 };
 
-export function LinkStateIcon({ shown }: { readonly shown: LinkState }) {
+export function LinkStateIcon({ state }: { readonly state: LinkState }) {
   return (
     <svg viewBox="0 0 20 20" className="icon hearing" aria-hidden="true" focusable="false">
-      {shown === 'hears' && <circle cx="10" cy="10" r="5.5" fill="currentColor" />}
-      {shown === 'still' && (
+      {state === 'hears' && <circle cx="10" cy="10" r="5.5" fill="currentColor" />}
+      {state === 'still' && (
         <circle
           cx="10"
           cy="10"
@@ -29,7 +29,7 @@ export function LinkStateIcon({ shown }: { readonly shown: LinkState }) {
         />
       )}
       <path
-        d={PATHS[shown]}
+        d={PATHS[state]}
         fill="none"
         stroke="currentColor"
         strokeWidth="2.4"

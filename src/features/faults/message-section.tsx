@@ -12,15 +12,15 @@ import { usePausedFrame } from '../../views/faults/use-paused-frame.ts';
 /** Maximum messages listed; background traffic can have thousands in flight. */
 const MOST = 100;
 
-export function MessageFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
+export function MessageFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { app } = useShell();
-  const { message: text } = breaking.tongue.says;
+  const { message: text } = faultPanel.textContext.text;
   const frame = usePausedFrame();
   return (
     <>
       <p className="second">{text.means}</p>
       {frame ? (
-        <Messages breaking={breaking} frame={frame} />
+        <Messages faultPanel={faultPanel} frame={frame} />
       ) : (
         <ToggleButton onClick={() => app.actions.play(false)}>{text.pause}</ToggleButton>
       )}
@@ -29,20 +29,20 @@ export function MessageFaultsSection({ breaking }: { readonly breaking: FaultPan
 }
 
 function Messages({
-  breaking,
+  faultPanel,
   frame,
 }: {
-  readonly breaking: FaultPanelContext;
+  readonly faultPanel: FaultPanelContext;
   readonly frame: Frame;
 }) {
   const { app } = useShell();
-  const { tongue: context, slice } = breaking;
-  const { message: text } = context.says;
+  const { textContext: context, summary } = faultPanel;
+  const { message: text } = context.text;
   const [all, setAll] = useState(false);
   // The selected message. Applying a fault clears the selection, so that a double click cannot hit a second message.
   const [chosen, setChosen] = useState<number | 'first' | null>('first');
   const flights = inFlightMessages(frame);
-  const near = flights.filter(({ weight }) => weight !== 'background');
+  const near = flights.filter(({ prominence }) => prominence !== 'background');
   const shown = all || near.length === 0 ? flights.slice(0, MOST) : near;
   const rest = flights.length - shown.length;
   const flight = chosen === 'first' ? shown[0] : shown.find(({ id }) => id === chosen);
@@ -52,7 +52,7 @@ function Messages({
     <>
       <RadioTiles
         legend={text.list}
-        options={shown.map((one) => [one.id, flightText(context, one, slice.operations)])}
+        options={shown.map((one) => [one.id, flightText(context, one, summary.operations)])}
         chosen={flight?.id ?? null}
         onChoose={setChosen}
       />
@@ -60,7 +60,7 @@ function Messages({
         <LinkButton onClick={() => setAll(true)}>{text.rest({ messages: rest })}</LinkButton>
       )}
       <div className="break-row">
-        {actions.map(({ label, act }) => (
+        {actions.map(({ label, run }) => (
           <ToggleButton
             key={label}
             className="break-deed"
@@ -68,7 +68,7 @@ function Messages({
             data-idle={flight ? undefined : ''}
             onClick={() => {
               if (!flight) return;
-              act();
+              run();
               setChosen(null);
             }}
           >

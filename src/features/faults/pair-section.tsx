@@ -10,8 +10,8 @@ import { Select } from '../../kit/inputs.tsx';
 
 export type PairFaultKind = 'block' | 'hold';
 
-export function PairFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
-  const { says: text } = breaking.tongue;
+export function PairFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+  const { text } = faultPanel.textContext;
   const [press, setPress] = useState<PairFaultKind>('block');
   return (
     <>
@@ -26,34 +26,34 @@ export function PairFaultsSection({ breaking }: { readonly breaking: FaultPanelC
         onChoose={setPress}
       />
       <p className="second">{press === 'block' ? text.pair.blocksMeans : text.pair.holdsMeans}</p>
-      <ConnectivityGrid breaking={breaking} press={press} />
+      <ConnectivityGrid faultPanel={faultPanel} faultKind={press} />
       <ul className="hearing-legend">
         {(['hears', 'blocked', 'held', 'cut', 'still'] as const).map((shown) => (
           <li key={shown}>
-            <LinkStateIcon shown={shown} /> {text.pair.legend[shown]}
+            <LinkStateIcon state={shown} /> {text.pair.legend[shown]}
           </li>
         ))}
       </ul>
-      <PairControls breaking={breaking} press={press} />
+      <PairControls faultPanel={faultPanel} faultKind={press} />
     </>
   );
 }
 
 function PairControls({
-  breaking: { tongue: context, hosts, slice, act: intervene },
-  press,
+  faultPanel: { textContext: context, hosts, summary, intervene },
+  faultKind,
 }: {
-  readonly breaking: FaultPanelContext;
-  readonly press: PairFaultKind;
+  readonly faultPanel: FaultPanelContext;
+  readonly faultKind: PairFaultKind;
 }) {
-  const { says: text, nameOf } = context;
+  const { text, hostName } = context;
   const [chosen, setChosen] = useState<{ from?: string; to?: string }>({});
   const ids = hosts.map(({ host }) => host);
   const from = chosen.from ?? ids[0];
   const to = chosen.to ?? ids.find((id) => id !== from);
   if (from === undefined || to === undefined) return null;
-  const { blocked, held } = slice.faults;
-  const on = press === 'block' ? blocked : held;
+  const { blocked, held } = summary.faults;
+  const on = faultKind === 'block' ? blocked : held;
   const is = (pairs: readonly DirectedHostPair[]): boolean =>
     pairs.every(([a, b]) => on.some(isPair(a, b)));
   const both = bothWays(from, to);
@@ -64,7 +64,7 @@ function PairControls({
     const otherHost = other === id ? (end === 'from' ? from : to) : other;
     setChosen(end === 'from' ? { from: id, to: otherHost } : { from: otherHost, to: id });
   };
-  const open = press === 'block' ? 'unblock' : 'release';
+  const open = faultKind === 'block' ? 'unblock' : 'release';
   return (
     <fieldset className="break-deeds">
       <legend>{text.pair.two}</legend>
@@ -74,7 +74,7 @@ function PairControls({
             {text.pair[end]}
             <Select
               value={end === 'from' ? from : to}
-              options={ids.map((id) => [id, nameOf(id)])}
+              options={ids.map((id) => [id, hostName(id)])}
               onChange={(id) => choose(end, id)}
             />
           </label>
@@ -82,19 +82,19 @@ function PairControls({
       </div>
       <div className="break-row">
         <FaultButton
-          label={text.pair[press].one}
-          idle={is([[from, to]])}
-          onDo={() => intervene({ kind: press, pairs: [[from, to]] })}
+          label={text.pair[faultKind].one}
+          isDisabled={is([[from, to]])}
+          onPress={() => intervene({ kind: faultKind, pairs: [[from, to]] })}
         />
         <FaultButton
-          label={text.pair[press].both}
-          idle={is(both)}
-          onDo={() => intervene({ kind: press, pairs: both.map(([a, b]) => [a, b]) })}
+          label={text.pair[faultKind].both}
+          isDisabled={is(both)}
+          onPress={() => intervene({ kind: faultKind, pairs: both.map(([a, b]) => [a, b]) })}
         />
         <FaultButton
-          label={text.pair[press].end}
-          idle={none}
-          onDo={() => intervene({ kind: open, pairs: both.map(([a, b]) => [a, b]) })}
+          label={text.pair[faultKind].end}
+          isDisabled={none}
+          onPress={() => intervene({ kind: open, pairs: both.map(([a, b]) => [a, b]) })}
         />
       </div>
     </fieldset>

@@ -32,16 +32,16 @@ export function FaultsPanel() {
   const actions = useActions();
   const kit = useFaultKit(true);
   useEffect(() => {
-    if (kit === 'missing') actions.cannotOpen();
+    if (kit === 'missing') actions.reportPanelLoadFailure();
   }, [kit, actions]);
-  return kit !== null && kit !== 'missing' && <LoadedFaultsPanel says={kit.says} />;
+  return kit !== null && kit !== 'missing' && <LoadedFaultsPanel text={kit.text} />;
 }
 
-function LoadedFaultsPanel({ says: text }: { readonly says: FaultMessages }) {
+function LoadedFaultsPanel({ text }: { readonly text: FaultMessages }) {
   const { screen } = useShell();
-  const aim = useScreen((state) => state.aim);
-  const breaking = useFaultPanelContext(text);
-  const Section = SECTIONS[aim.part];
+  const faultSelection = useScreen((state) => state.faultSelection);
+  const faultPanel = useFaultPanelContext(text);
+  const Section = SECTIONS[faultSelection.part];
   return (
     <Panel title={text.title}>
       <WithPinnedFigures>
@@ -51,15 +51,15 @@ function LoadedFaultsPanel({ says: text }: { readonly says: FaultMessages }) {
           {PARTS.map((part) => (
             <ToggleButton
               key={part}
-              aria-pressed={part === aim.part}
-              onClick={() => screen.setState({ aim: { ...aim, part } })}
+              aria-pressed={part === faultSelection.part}
+              onClick={() => screen.setState({ faultSelection: { ...faultSelection, part } })}
             >
               {text.parts[part]}
             </ToggleButton>
           ))}
         </fieldset>
-        <Section breaking={breaking} />
-        <ActiveFaults breaking={breaking} />
+        <Section faultPanel={faultPanel} />
+        <ActiveFaults faultPanel={faultPanel} />
         <p className="second">{text.means}</p>
       </WithPinnedFigures>
     </Panel>
@@ -69,7 +69,7 @@ function LoadedFaultsPanel({ says: text }: { readonly says: FaultMessages }) {
 /** Closes the panel as well, so that the caption can narrate the election. */
 function CrashLeader({ label }: { readonly label: string }) {
   const actions = useActions();
-  const leader = useApp(({ slice }) => slice.leader);
+  const leader = useApp(({ summary }) => summary.leader);
   const isRaft = useApp((state) => isVoted(currentMode(state)));
   const crash = (host: string): void => {
     actions.openPanel(null);

@@ -5,14 +5,14 @@ import { standsAt } from '../../wording/fault-text-context.ts';
 import { ToggleButton } from '../../kit/buttons.tsx';
 import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 
-export function PhoneFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
-  const { tongue: context, slice, act: intervene } = breaking;
-  const { says: text, words, scenario } = context;
+export function PhoneFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+  const { textContext: context, summary, intervene } = faultPanel;
+  const { text, words, scenario } = context;
   const [chosen, setChosen] = useState<string | null>(null);
-  const phones = slice.phones.map(({ client }) => client);
+  const phones = summary.phones.map(({ client }) => client);
   const client = scenario.clients.find(({ id }) => id === (chosen ?? phones[0]));
   if (!client) return null;
-  const uses = slice.faults.moved[client.id] ?? client.host;
+  const uses = summary.faults.moved[client.id] ?? client.host;
   const serving = scenario.services[client.service]?.hosts ?? [];
   return (
     <>

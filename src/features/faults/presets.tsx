@@ -5,18 +5,17 @@ import { NumberField } from '../../kit/number-field.tsx';
 
 export function Presets(props: {
   readonly legend: string;
-  readonly means: string;
+  readonly description: string;
   readonly presets: readonly Option<number>[];
-  readonly now: number;
-  /** The label of the input field for a custom value. */
-  readonly by: string;
+  readonly value: number;
+  readonly customLabel: string;
   readonly scale: number;
   readonly min: number;
   readonly max: number;
-  readonly set: string;
+  readonly submitLabel: string;
   readonly onSet: (value: number) => void;
 }) {
-  const { presets, now, scale, onSet } = props;
+  const { presets, value: now, scale, onSet } = props;
   const means = useId();
   const [value, setValue] = useState<number | null>(null);
   const clear = (): void => setValue(null);
@@ -24,7 +23,7 @@ export function Presets(props: {
     <fieldset className="break-deeds" aria-describedby={means}>
       <legend>{props.legend}</legend>
       <p className="second" id={means}>
-        {props.means}
+        {props.description}
       </p>
       <div className="break-row">
         {presets.map(([preset, label]) => (
@@ -40,7 +39,7 @@ export function Presets(props: {
           }}
         >
           <label>
-            <span>{props.by}</span>
+            <span>{props.customLabel}</span>
             <NumberField
               min={props.min}
               max={props.max}
@@ -51,7 +50,7 @@ export function Presets(props: {
             />
           </label>
           <button type="submit" className="toggle" disabled={value === null}>
-            {props.set}
+            {props.submitLabel}
           </button>
         </form>
       </div>

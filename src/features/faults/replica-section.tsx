@@ -16,16 +16,16 @@ const OFFSETS = [0, 250 * MILLI, 2 * SECOND, -2 * SECOND, 60 * SECOND] as const;
 /** Extra fsync latency presets: a healthy, a slow, a stalling and a failing disk. */
 const SYNCS = [0, 20 * MILLI, 200 * MILLI, SECOND] as const;
 
-export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
-  const { tongue: context, hosts, act: intervene } = breaking;
-  const { says: text, nameOf } = context;
+export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+  const { textContext: context, hosts, intervene } = faultPanel;
+  const { text, hostName } = context;
   const { screen } = useShell();
   const actions = useActions();
-  const aim = useScreen((state) => state.aim);
+  const faultSelection = useScreen((state) => state.faultSelection);
   // Default to the leader at the time the panel opened, so that an election does not change the selection.
-  const leader = useApp((state) => state.slice.leader);
+  const leader = useApp((state) => state.summary.leader);
   const [first] = useState(leader);
-  const now = hosts.find(({ host }) => host === (aim.host ?? first)) ?? hosts[0];
+  const now = hosts.find(({ host }) => host === (faultSelection.host ?? first)) ?? hosts[0];
   if (!now) return null;
   const { host } = now;
   const usual = context.scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
@@ -37,9 +37,11 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
     <>
       <RadioTiles
         legend={text.copy.which}
-        options={hosts.map((each) => [each.host, nameOf(each.host)])}
+        options={hosts.map((each) => [each.host, hostName(each.host)])}
         chosen={host}
-        onChoose={(chosen) => screen.setState({ aim: { ...aim, host: chosen } })}
+        onChoose={(chosen) =>
+          screen.setState({ faultSelection: { ...faultSelection, host: chosen } })
+        }
       />
       <fieldset className="break-deeds">
         <legend>{text.copy.machine}</legend>
@@ -48,8 +50,8 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
             <FaultButton
               key={kind}
               label={text.copy[kind]}
-              idle={idle[kind]}
-              onDo={() => intervene({ kind, host })}
+              isDisabled={idle[kind]}
+              onPress={() => intervene({ kind, host })}
             />
           ))}
           <LinkButton onClick={() => actions.inspect(host)}>{text.copy.look}</LinkButton>
@@ -58,15 +60,15 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
           {text.copy.crashMeans} {text.copy.pauseMeans}
         </p>
       </fieldset>
-      <Leadership breaking={breaking} now={now} />
+      <Leadership faultPanel={faultPanel} hostStatus={now} />
       <Presets
         key={`clock ${host}`}
         legend={text.copy.clock}
-        means={text.copy.clockMeans}
+        description={text.copy.clockMeans}
         presets={OFFSETS.map((by) => [usual + by, clock(usual + by)])}
-        now={now.clockOffset}
-        by={text.copy.clockBy}
-        set={text.set}
+        value={now.clockOffset}
+        customLabel={text.copy.clockBy}
+        submitLabel={text.set}
         scale={MILLI}
         min={-LIMITS.timer / MILLI}
         max={LIMITS.timer / MILLI}
@@ -75,11 +77,11 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
       <Presets
         key={`disk ${host}`}
         legend={text.copy.disk}
-        means={text.copy.diskMeans}
+        description={text.copy.diskMeans}
         presets={SYNCS.map((by) => [by, by === 0 ? text.copy.diskUsual : `+${amount(by)}`])}
-        now={now.diskExtra}
-        by={text.copy.diskBy}
-        set={text.set}
+        value={now.diskExtra}
+        customLabel={text.copy.diskBy}
+        submitLabel={text.set}
         scale={MILLI}
         min={0}
         max={LIMITS.latency / MILLI}
@@ -91,36 +93,36 @@ export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPan
 
 /** Leadership controls for a service on this host. If several services have leaders, uses the displayed one. */
 function Leadership({
-  breaking,
-  now,
+  faultPanel,
+  hostStatus,
 }: {
-  readonly breaking: FaultPanelContext;
-  readonly now: HostNow;
+  readonly faultPanel: FaultPanelContext;
+  readonly hostStatus: HostNow;
 }) {
-  const { tongue: context, slice, act: intervene } = breaking;
-  const { says: text, scenario } = context;
-  const { host } = now;
+  const { textContext: context, summary, intervene } = faultPanel;
+  const { text, scenario } = context;
+  const { host } = hostStatus;
   const shown = focusOf(scenario).service;
   const hasLeader = (id: string): boolean =>
     scenario.services[id]!.hosts.includes(host) &&
-    modePreset((id === shown ? slice.switched : null) ?? scenario.services[id]!.mode).agreesBy ===
-      'log';
+    modePreset((id === shown ? summary.switchedMode : null) ?? scenario.services[id]!.mode)
+      .agreesBy === 'log';
   const service = [shown, ...Object.keys(scenario.services)].find(hasLeader);
   if (service === undefined) return null;
-  const isRunning = now.up && !now.paused;
+  const isRunning = hostStatus.up && !hostStatus.paused;
   return (
     <fieldset className="break-deeds">
       <legend>{text.copy.leadership}</legend>
       <div className="break-row">
         <FaultButton
           label={text.copy.transfer}
-          idle={slice.leader === host}
-          onDo={() => intervene({ kind: 'transfer', service, host })}
+          isDisabled={summary.leader === host}
+          onPress={() => intervene({ kind: 'transfer', service, host })}
         />
         <FaultButton
           label={text.copy.takeover}
-          idle={!isRunning}
-          onDo={() => intervene({ kind: 'takeover', service, host })}
+          isDisabled={!isRunning}
+          onPress={() => intervene({ kind: 'takeover', service, host })}
         />
       </div>
       <p className="second">{text.copy.leadershipMeans}</p>
@@ -131,14 +133,14 @@ function Leadership({
 /** A fault button. If `idle` (it would have no effect), it looks muted and explains why when pressed. */
 export function FaultButton(props: {
   readonly label: string;
-  readonly idle: boolean;
-  readonly onDo: () => void;
+  readonly isDisabled: boolean;
+  readonly onPress: () => void;
 }) {
   return (
     <QuietButton
       className="break-deed"
-      data-idle={props.idle ? '' : undefined}
-      onClick={props.onDo}
+      data-idle={props.isDisabled ? '' : undefined}
+      onClick={props.onPress}
     >
       {props.label}
     </QuietButton>

@@ -10,13 +10,13 @@ import type { FaultPanelContext } from '../../views/faults/use-fault-panel-conte
 
 const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
 
-export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
-  const { tongue: context, slice } = breaking;
-  const { says: text, words } = context;
+export function StormFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+  const { textContext: context, summary } = faultPanel;
+  const { text, words } = context;
   const { screen } = useShell();
   const actions = useActions();
-  const [lasts, setLasts] = useState<number>(LASTS[1]);
-  const stormy = Object.entries(slice.faults.fibres).filter(
+  const [duration, setLasts] = useState<number>(LASTS[1]);
+  const stormy = Object.entries(summary.faults.fibres).filter(
     ([, { stormUntil }]) => stormUntil !== null,
   );
   return (
@@ -25,7 +25,7 @@ export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanel
       <RadioTiles
         legend={text.weather.lasts}
         options={LASTS.map((value) => [value, amount(value)])}
-        chosen={lasts}
+        chosen={duration}
         onChoose={setLasts}
       />
       <div className="break-row">
@@ -34,7 +34,7 @@ export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanel
             actions.openPanel(null);
             actions.dismissNotice();
             // Wait a frame, or the closing panel would take the keyboard focus back from the storm tool.
-            requestAnimationFrame(() => screen.setState({ storm: lasts }));
+            requestAnimationFrame(() => screen.setState({ pendingStormDuration: duration }));
           }}
         >
           {text.weather.take}
@@ -49,7 +49,7 @@ export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanel
             <li key={fibre}>
               {text.weather.nowOver({
                 cable: capital(fibreName(words, fibre)),
-                left: Math.max(0, (stormUntil ?? 0) - slice.time),
+                left: Math.max(0, (stormUntil ?? 0) - summary.time),
               })}
             </li>
           ))}

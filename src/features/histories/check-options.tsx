@@ -12,10 +12,10 @@ export function CheckOptions({
   readonly history: JudgedHistory;
 }) {
   const {
-    judge,
-    says: { options: text },
+    historyCheck,
+    text: { options: text },
   } = useHistoryCheck();
-  const [init, setInit] = useState(choices.init ?? '');
+  const [init, setInit] = useState(choices.initialValue ?? '');
   const checked = judged.kind === 'history' ? judged : null;
   const needsInit =
     judged.kind === 'broken'
@@ -27,21 +27,21 @@ export function CheckOptions({
         <label className="field judge-model">
           {text.promised}
           <Select
-            value={choices.promised ?? 'strict-serializable'}
+            value={choices.claimedIsolation ?? 'strict-serializable'}
             options={ISOLATION_MODELS.map((model) => [model, model])}
-            onChange={(promised) => judge.recheck({ promised })}
+            onChange={(claimedIsolation) => historyCheck.recheck({ claimedIsolation })}
           />
         </label>
       )}
       {checked?.unknownBecause === 'guessed' && (
-        <QuietButton onClick={() => judge.judgeAs('kv-append')}>{text.confirm}</QuietButton>
+        <QuietButton onClick={() => historyCheck.checkAs('kv-append')}>{text.confirm}</QuietButton>
       )}
-      {(needsInit || choices.init !== undefined) && (
+      {(needsInit || choices.initialValue !== undefined) && (
         <form
           className="judge-init"
           onSubmit={(event) => {
             event.preventDefault();
-            judge.recheck({ init: init.trim() });
+            historyCheck.recheck({ initialValue: init.trim() });
           }}
         >
           <label className="field judge-model">

@@ -8,7 +8,9 @@ export function listenForFileDrops(app: App): void {
     event.preventDefault();
     // The file is undefined during dragover; it is available only on drop.
     const file = files?.[0];
-    import('./all.ts').then((late) => late.handleFileDrag(app, file)).catch(app.actions.cannotOpen);
+    import('./all.ts')
+      .then((late) => late.handleFileDrag(app, file))
+      .catch(app.actions.reportPanelLoadFailure);
   };
   addEventListener('dragover', take);
   addEventListener('drop', take);

@@ -21,9 +21,11 @@ export function HistoriesPanel() {
 }
 
 function Content() {
-  const { judge, says: text } = useHistoryCheck();
-  const { file, progress, failure, stopped, histories, chosen } = useStore(judge.store);
-  const shown = histories.find(({ place }) => place === chosen);
+  const { historyCheck, text } = useHistoryCheck();
+  const { file, progress, failure, stopped, histories, selectedIndex } = useStore(
+    historyCheck.store,
+  );
+  const shown = histories.find(({ indexInFile }) => indexInFile === selectedIndex);
   if (file === null) {
     return (
       <>
@@ -39,43 +41,45 @@ function Content() {
       {progress && <CheckProgress />}
       {stopped && <p className="second">{text.stopped}</p>}
       {failure && <p role="alert">{text.failures[failure]}</p>}
-      {shown ? <HistoryDetail key={shown.place} history={shown} /> : <HistoryList />}
+      {shown ? <HistoryDetail key={shown.indexInFile} history={shown} /> : <HistoryList />}
     </>
   );
 }
 
 function FileHead({ file, isOneOfMany }: { readonly file: File; readonly isOneOfMany: boolean }) {
-  const { judge, says: text } = useHistoryCheck();
+  const { historyCheck, text } = useHistoryCheck();
   const head = useLostFocus<HTMLParagraphElement>();
   return (
     <p className="judge-file" ref={head} tabIndex={-1}>
       <b>{file.name}</b>
-      {isOneOfMany && <LinkButton onClick={() => judge.choose(null)}>{text.all}</LinkButton>}
-      <LinkButton onClick={judge.putAway}>{text.another}</LinkButton>
+      {isOneOfMany && (
+        <LinkButton onClick={() => historyCheck.selectHistory(null)}>{text.all}</LinkButton>
+      )}
+      <LinkButton onClick={historyCheck.closeFile}>{text.another}</LinkButton>
     </p>
   );
 }
 
 function CheckProgress() {
-  const { judge, says: text } = useHistoryCheck();
-  const { file, progress } = useStore(judge.store);
+  const { historyCheck, text } = useHistoryCheck();
+  const { file, progress } = useStore(historyCheck.store);
   if (!file || !progress) return null;
-  const reads = progress.read < 1;
+  const reads = progress.fractionRead < 1;
   const label = reads ? text.reading({ name: file.name }) : text.explaining;
   return (
     <div className="judge-working">
       <label>
         {label}
-        <progress value={reads ? progress.read : progress.explained || undefined} />
+        <progress value={reads ? progress.fractionRead : progress.fractionExplained || undefined} />
       </label>
-      <QuietButton onClick={judge.stop}>{text.stop}</QuietButton>
+      <QuietButton onClick={historyCheck.stop}>{text.stop}</QuietButton>
     </div>
   );
 }
 
 function Chooser() {
   const { app } = useShell();
-  const { says: text } = useHistoryCheck();
+  const { text } = useHistoryCheck();
   const field = useLostFocus<HTMLInputElement>();
   return (
     <div className="judge-chooser">

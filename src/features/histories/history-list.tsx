@@ -12,8 +12,8 @@ const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonl
 const ROWS = 20;
 
 export function HistoryList() {
-  const { judge, says: text } = useHistoryCheck();
-  const { counts, histories, progress } = useStore(judge.store);
+  const { historyCheck, text } = useHistoryCheck();
+  const { counts, histories, progress } = useStore(historyCheck.store);
   const n = ORDER.reduce((sum, finding) => sum + counts[finding], 0);
   if (n === 0) return null;
   return (
@@ -36,10 +36,10 @@ function Group({
   readonly finding: HistoryFinding;
   readonly histories: readonly JudgedHistory[];
 }) {
-  const { judge, says: text } = useHistoryCheck();
-  const n = useStore(judge.store, ({ counts }) => counts[finding]);
-  const last = useStore(judge.store, ({ left }) => left);
-  const at = histories.findIndex(({ place }) => place === last);
+  const { historyCheck, text } = useHistoryCheck();
+  const n = useStore(historyCheck.store, ({ counts }) => counts[finding]);
+  const last = useStore(historyCheck.store, ({ lastViewedIndex }) => lastViewedIndex);
+  const at = histories.findIndex(({ indexInFile }) => indexInFile === last);
   const [rows, setRows] = useState(Math.max(ROWS, at + 1));
   const left = histories.length - rows;
   return (
@@ -52,14 +52,14 @@ function Group({
       </summary>
       <ul className="plain-list">
         {histories.slice(0, rows).map((history) => (
-          <li key={history.place}>
+          <li key={history.indexInFile}>
             <Row history={history} />
           </li>
         ))}
       </ul>
       {left > 0 && (
         <LinkButton onClick={() => setRows(rows + 5 * ROWS)}>
-          {text.showMore({ n: Math.min(left, 5 * ROWS), of: left })}
+          {text.showMore({ n: Math.min(left, 5 * ROWS), total: left })}
         </LinkButton>
       )}
       {left <= 0 && n > histories.length && (
@@ -70,17 +70,23 @@ function Group({
 }
 
 function Row({ history }: { readonly history: JudgedHistory }) {
-  const { judge, says: text, records } = useHistoryCheck();
-  const { judged, place } = history;
-  const button = useLostFocus<HTMLButtonElement>(judge.store.getState().left === place);
+  const { historyCheck, text, historyText } = useHistoryCheck();
+  const { judged, indexInFile } = history;
+  const button = useLostFocus<HTMLButtonElement>(
+    historyCheck.store.getState().lastViewedIndex === indexInFile,
+  );
   return (
-    <RowButton ref={button} data-place={place} onClick={() => judge.choose(place)}>
+    <RowButton
+      ref={button}
+      data-place={indexInFile}
+      onClick={() => historyCheck.selectHistory(indexInFile)}
+    >
       <b>{judged.id}</b>
       <small>
         {judged.kind === 'history' &&
           text.operations({ model: judged.judgement.model, n: judged.judgement.operations })}
         {judged.kind === 'transactions' && text.transactions}
-        {judged.kind === 'broken' && recordProblemText(records, judged.problem)}
+        {judged.kind === 'broken' && recordProblemText(historyText, judged.problem)}
       </small>
     </RowButton>
   );

@@ -22,14 +22,14 @@ import { useLostFocus } from './use-lost-focus.ts';
 
 export function HistoryDetail({ history }: { readonly history: JudgedHistory }) {
   const context = useHistoryCheck();
-  const { says: text } = context;
+  const { text } = context;
   const { finding, judged } = history;
   const lead = useLostFocus<HTMLParagraphElement>();
   const findings =
     judged.kind === 'history'
       ? [
-          ...(judged.isolation ? isolationSentences(context.records, judged.isolation) : []),
-          ...noteSentences(context.records, judged),
+          ...(judged.isolation ? isolationSentences(context.historyText, judged.isolation) : []),
+          ...noteSentences(context.historyText, judged),
         ]
       : [];
   return (
@@ -38,7 +38,7 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
         <FindingMark finding={finding} />
         <p className="panel-lead" ref={lead} tabIndex={-1} aria-live="polite">
           {judged.kind === 'history' && judged.requestedModels && judged.unknownBecause === null
-            ? verdictText(context.records, judged)
+            ? verdictText(context.historyText, judged)
             : leadOf(text, history)}
         </p>
       </div>
@@ -56,7 +56,7 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
         <>
           <h3>{text.why}</h3>
           <RecordPicture
-            records={context.records}
+            historyText={context.historyText}
             explanation={judged.explanation}
             firstBad={judged.kind === 'history' ? judged.judgement.firstBad : null}
           />
@@ -83,13 +83,13 @@ function leadOf(text: JudgeMessages, { finding, judged }: JudgedHistory): string
 }
 
 function aboutText(
-  { says: text, records }: Pick<HistoryCheckContextValue, 'says' | 'records'>,
+  { text, historyText }: Pick<HistoryCheckContextValue, 'text' | 'historyText'>,
   judged: JudgedRecord,
 ): string {
   const { id } = judged;
-  if (judged.kind === 'broken') return `${id}. ${recordProblemText(records, judged.problem)}`;
+  if (judged.kind === 'broken') return `${id}. ${recordProblemText(historyText, judged.problem)}`;
   if (judged.kind === 'transactions') {
-    return text.about({ id, what: levelsText(records, judged.verdicts) });
+    return text.about({ id, what: levelsText(historyText, judged.verdicts) });
   }
   const { inferredInitial, violationLine, judgement, unknownBecause } = judged;
   const { firstBad, model, operations } = judgement;
@@ -97,35 +97,35 @@ function aboutText(
     text.about({ id, what: text.operations({ model, n: operations }) }),
     ...(firstBad === null || isEventualModelName(model)
       ? []
-      : [text.since({ at: placeText(records, firstBad, violationLine) })]),
+      : [text.since({ at: placeText(historyText, firstBad, violationLine) })]),
     ...(unknownBecause === null ? [] : [text.undecided[unknownBecause]]),
     ...(inferredInitial === null
       ? []
-      : [records.judged.assumed({ value: JSON.stringify(inferredInitial.value) })]),
+      : [historyText.judged.assumed({ value: JSON.stringify(inferredInitial.value) })]),
   ].join(' ');
 }
 
 /** Shows which consistency models the history satisfies, or a progress note while they are still being checked. */
 function ModelResults({ history }: { readonly history: JudgedHistory }) {
-  const { judge, says: text } = useHistoryCheck();
-  const { promises, again } = useStore(judge.store);
+  const { historyCheck, text } = useHistoryCheck();
+  const { report: promises, reportProgress } = useStore(historyCheck.store);
   if (history.judged.kind === 'broken') return null;
   // The other models' results would rest on the same doubtful initial value.
   if (history.judged.kind === 'history' && history.judged.unknownBecause === 'initial') return null;
-  if (!promises) return again && <CheckingModels />;
-  const { ladder: report, rules } = promises;
+  if (!promises) return reportProgress && <CheckingModels />;
+  const { modelReport: report, invariants } = promises;
   // For a history of transactions, isolation levels are reported instead of consistency models.
   if (history.judged.kind === 'history' && history.judged.isolation)
-    return <InvariantResults rules={rules} run={null} />;
+    return <InvariantResults invariants={invariants} runOperations={null} />;
   return (
     <>
       <h3>{text.ladder.title}</h3>
       {report ? (
-        <ModelReportView ladder={report} run={null} />
+        <ModelReportView modelReport={report} runOperations={null} />
       ) : (
         <p className="second">{text.ladder.otherObjects}</p>
       )}
-      <InvariantResults rules={rules} run={null} />
+      <InvariantResults invariants={invariants} runOperations={null} />
     </>
   );
 }

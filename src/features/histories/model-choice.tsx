@@ -5,24 +5,24 @@ import { Select } from '../../kit/inputs.tsx';
 import { useHistoryCheck } from '../../views/consistency/history-check-context.ts';
 
 export function ModelChoice({ history }: { readonly history: JudgedHistory }) {
-  const { judge, says: text } = useHistoryCheck();
-  const again = useStore(judge.store, (state) => state.again);
-  const { fits, judged } = history;
-  if (fits.length < 2 || judged.kind !== 'history') return null;
+  const { historyCheck, text } = useHistoryCheck();
+  const reportProgress = useStore(historyCheck.store, (state) => state.reportProgress);
+  const { compatibleModels, judged } = history;
+  if (compatibleModels.length < 2 || judged.kind !== 'history') return null;
   const { model } = judged.judgement;
   return (
     <label className="field judge-model">
       {text.judgedAs}
       <Select
         value={model}
-        options={fits.map((each) => [
+        options={compatibleModels.map((each) => [
           each,
           `${each}: ${text.models[each === 'unchecked' ? 'merging' : each]}`,
         ])}
-        onChange={(chosen) => chosen !== 'causal' && judge.judgeAs(chosen)}
+        onChange={(chosen) => chosen !== 'causal' && historyCheck.checkAs(chosen)}
       />
       <small>{text.guessed}</small>
-      {again && <progress />}
+      {reportProgress && <progress />}
     </label>
   );
 }

@@ -11,17 +11,17 @@ import { ProofPicture } from '../../views/proof/proof-picture.tsx';
 
 /** Draws a violation in a recorded history. `firstBad` is the index of the first invalid event, or null if unknown. */
 export function RecordPicture(props: {
-  readonly records: RecordMessages;
+  readonly historyText: RecordMessages;
   readonly explanation: ExplanationLike;
   readonly firstBad: number | null;
 }) {
-  const { records, explanation, firstBad } = props;
+  const { historyText, explanation, firstBad } = props;
   const strings = useLazy(loadProof);
   const picture = useMemo(
-    () => strings && recordPicture(strings, records, explanation, firstBad),
-    [strings, records, explanation, firstBad],
+    () => strings && recordPicture(strings, historyText, explanation, firstBad),
+    [strings, historyText, explanation, firstBad],
   );
-  return strings && picture && <ProofPicture picture={picture} label={strings.picture} />;
+  return strings && picture && <ProofPicture diagram={picture} label={strings.picture} />;
 }
 
 export function recordPicture(
@@ -30,7 +30,7 @@ export function recordPicture(
   { operations, contradiction, offendingIndex }: ExplanationLike,
   firstBad: number | null,
 ): ProofDiagramModel {
-  const { partOf, arrows } = proofRoles(contradiction, offendingIndex);
+  const { roleOf, arrows } = proofRoles(contradiction, offendingIndex);
   const ends = operations.map(({ at }) => at?.end);
   return buildProofDiagram(
     operations.map((operation, place) => {
@@ -40,17 +40,17 @@ export function recordPicture(
         who: whose({ id: String(process) }),
         bar: {
           text: `${letter(place)}: ${operationNotation(records, operation)}`,
-          note: noteOf(strings, partOf(place)),
+          note: noteOf(strings, roleOf(place)),
           // Without timing (`at` is absent), draw every operation from 0 to 1, so that they all look concurrent.
-          call: at?.call ?? 0,
+          start: at?.call ?? 0,
           end: at?.end ?? 1,
-          part: partOf(place),
+          role: roleOf(place),
         },
       };
     }),
     arrows,
     {
-      since:
+      marker:
         firstBad !== null && ends.includes(firstBad)
           ? { at: firstBad, text: strings.sinceEvent({ event: String(firstBad) }) }
           : null,

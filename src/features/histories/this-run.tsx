@@ -6,13 +6,13 @@ import { useHistoryCheck } from '../../views/consistency/history-check-context.t
 
 export function ThisRun() {
   const { app } = useShell();
-  const { judge, says: text } = useHistoryCheck();
-  const at = useApp((state) => state.slice.time);
+  const { historyCheck, text } = useHistoryCheck();
+  const at = useApp((state) => state.summary.time);
   const [failed, setFailed] = useState(false);
   const check = (): void => {
     setFailed(false);
     runFile(app, 'jsonl')
-      .then((file) => judge.check(file))
+      .then((file) => historyCheck.check(file))
       .catch(() => setFailed(true));
   };
   return (

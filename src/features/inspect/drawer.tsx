@@ -27,7 +27,7 @@ function Drawer({ text }: ViewProps) {
   const at = tabs.indexOf(tab);
   const [isExpanded, setExpanded] = useState(false);
   useBack();
-  useEffect(() => () => inspectStoreOf(app).setState({ explained: null }), [app]);
+  useEffect(() => () => inspectStoreOf(app).setState({ explainedRequest: null }), [app]);
   const close = () => app.actions.openPanel(null);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions

@@ -5,15 +5,15 @@ import { useApp, useShell } from '../../kit/context.ts';
 
 export function FocusNote() {
   const { language } = useShell();
-  const { about, names } = FOCUS_LABELS[language];
+  const { keyCaption, names } = FOCUS_LABELS[language];
   const key = useApp(({ scenario }) =>
     focusOptions(scenario).length > 1 ? focusOf(scenario).key : null,
   );
-  return key === null ? null : <p className="second">{about(names[key] ?? key)}</p>;
+  return key === null ? null : <p className="second">{keyCaption(names[key] ?? key)}</p>;
 }
 
 export function AllServices() {
   const { language } = useShell();
   const isOne = useApp(({ scenario }) => focusOptions(scenario).length < 2);
-  return isOne ? null : <p className="second">{FOCUS_LABELS[language].all}</p>;
+  return isOne ? null : <p className="second">{FOCUS_LABELS[language].systemCaption}</p>;
 }

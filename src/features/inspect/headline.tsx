@@ -9,8 +9,8 @@ import { HeadlineFigures } from '../../views/meters/headline-figures.tsx';
 
 export function Headline() {
   const words = useMessages();
-  const title = useApp(({ slice, showWholeRun }) =>
-    windowName(words, outcomesIn(slice, showWholeRun).window, slice.time, showWholeRun),
+  const title = useApp(({ summary, showWholeRun }) =>
+    windowName(words, outcomesIn(summary, showWholeRun).window, summary.time, showWholeRun),
   );
   // The opening has no figures yet, and side by side each run keeps its own in view.
   const hasFigures = useApp(

@@ -2,7 +2,7 @@
 import { MARK } from '../../engine/index.ts';
 import type { State } from '../../app/state/state.ts';
 
-type Slice = Pick<State['slice'], 'operations' | 'meters'>;
+type Slice = Pick<State['summary'], 'operations' | 'meters'>;
 
 export function markedIds({ operations, meters }: Slice, mark: keyof typeof MARK): number[] {
   const bit = MARK[mark];

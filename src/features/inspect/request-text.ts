@@ -26,8 +26,8 @@ export function briefText(
 ): { answer: string; finding: string } {
   const { outcome, record, missedWrite, replacedBy, violation, wasReplicaDown } = request;
   if (record?.outcome && (outcome === 'refused' || outcome === 'timedOut')) {
-    const { head, tail } = ticketText(words, record, askedHost(scenario, record));
-    return { answer: head, finding: wasReplicaDown ? text.down : tail };
+    const { headline, detail } = ticketText(words, record, askedHost(scenario, record));
+    return { answer: headline, finding: wasReplicaDown ? text.down : detail };
   }
   const finding = (): string => {
     if (outcome === 'notSent') return wasReplicaDown ? text.down : text.brief.notSent;
@@ -44,11 +44,11 @@ export function briefText(
 /** What was wrong with a request, and what was expected. Empty if nothing was. */
 export function requestFinding(
   words: Messages,
-  says: ProofMessages,
+  strings: ProofMessages,
   scenario: Scenario,
   request: JudgedRequest,
 ): string {
-  const { requests: text } = says;
+  const { requests: text } = strings;
   const { outcome, record, missedWrite, lostWrite, replacedBy, violation, wasReplicaDown } =
     request;
   const about = (write: OperationRecord) => describeWrite(words, scenario, write);
@@ -69,7 +69,7 @@ export function requestFinding(
           text.lost,
           replacedBy
             ? text.replaced(about(replacedBy))
-            : lostWrite && says.lostCause[lostWrite.cause],
+            : lostWrite && strings.lostCause[lostWrite.cause],
         ];
       case 'otherAnomaly':
         if (violation?.kind === 'thin-air') return [text.neverWritten];
@@ -85,7 +85,7 @@ export function requestFinding(
       case 'timedOut':
         return [
           wasReplicaDown && text.down,
-          record && whyText(words, says, record, askedHost(scenario, record)),
+          record && whyText(words, strings, record, askedHost(scenario, record)),
         ];
       case 'notSent':
         return [wasReplicaDown && text.down, text.notSent];
@@ -102,8 +102,8 @@ export function requestFinding(
 /** What the client was told. Empty if nothing yet. */
 export function answerText(words: Messages, scenario: Scenario, { record }: JudgedRequest): string {
   if (!record?.outcome) return '';
-  const { head, tail } = ticketText(words, record, askedHost(scenario, record));
+  const { headline, detail } = ticketText(words, record, askedHost(scenario, record));
   return record.outcome === 'ok' && record.op.f === 'read'
-    ? tail
-    : [head, tail].filter(Boolean).join(': ');
+    ? detail
+    : [headline, detail].filter(Boolean).join(': ');
 }

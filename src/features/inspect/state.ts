@@ -8,9 +8,9 @@ interface InspectState {
   /** The view last shown, with which the drawer opens again. */
   readonly view: InspectView | null;
   /** The request that the user asked to have explained, in place of the caption's example. */
-  readonly explained: { readonly run: Run; readonly request: JudgedRequest } | null;
+  readonly explainedRequest: { readonly run: Run; readonly request: JudgedRequest } | null;
 }
 
 export const inspectStoreOf = perApp(() =>
-  createStore<InspectState>(() => ({ view: null, explained: null })),
+  createStore<InspectState>(() => ({ view: null, explainedRequest: null })),
 );

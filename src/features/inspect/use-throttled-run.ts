@@ -6,7 +6,7 @@ import { useRef } from 'react';
 import type { State } from '../../app/state/state.ts';
 import { useApp } from '../../kit/context.ts';
 
-type RunView = Pick<State, 'scenario' | 'slice' | 'run'>;
+type RunView = Pick<State, 'scenario' | 'summary' | 'run'>;
 
 const MANY = 2000;
 /** Minimum time between updates for a large run, in wall-clock microseconds. */
@@ -15,13 +15,13 @@ const PAUSE = 1_000_000;
 export function useThrottledRun(): RunView {
   const held = useRef<RunView | null>(null);
   return useApp((state) => {
-    const { scenario, slice, run } = state;
+    const { scenario, summary, run } = state;
     const last = held.current;
-    if (last && last.slice === slice && last.run === run) return last;
+    if (last && last.summary === summary && last.run === run) return last;
     const same = last?.scenario === scenario && last.run === run && state.playing;
-    const since = slice.time - (last?.slice.time ?? 0);
+    const since = summary.time - (last?.summary.time ?? 0);
     const soon = since >= 0 && since < PAUSE * state.speed.factor;
-    if (last && same && soon && slice.operations.length > MANY) return last;
-    return (held.current = { scenario, slice, run });
+    if (last && same && soon && summary.operations.length > MANY) return last;
+    return (held.current = { scenario, summary, run });
   });
 }

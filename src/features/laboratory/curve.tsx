@@ -7,11 +7,11 @@ import { ChartFigure, useChartWidth } from '../../kit/chart/figure.tsx';
 import { linearLayout } from '../../kit/chart/layout.ts';
 
 export function FreshnessCurve(props: {
-  readonly says: LaboratoryMessages;
+  readonly text: LaboratoryMessages;
   readonly rows: readonly ExperimentRow[];
   readonly measured: readonly Measured[];
 }) {
-  const { says: text, rows, measured } = props;
+  const { text, rows, measured } = props;
   const place = useRef<HTMLDivElement>(null);
   const width = useChartWidth(place);
   const points = rows.flatMap(({ subject }, i) => {

@@ -37,11 +37,11 @@ export function LaboratoryPanel() {
             title={text.experiments[experiment.id]?.title ?? experiment.id}
             {...fold(experiment.id)}
           >
-            <Repeated {...{ says: text, laboratory, experiment }} />
+            <Repeated {...{ text, laboratory, experiment }} />
           </Fold>
         ))}
         <Fold title={text.own.title} {...fold(CUSTOM_EXPERIMENT)}>
-          <OwnSystemPart says={text} laboratory={laboratory} />
+          <OwnSystemPart text={text} laboratory={laboratory} />
         </Fold>
       </div>
     </Panel>
@@ -76,25 +76,25 @@ function Fold(props: {
 }
 
 function Repeated(props: {
-  readonly says: LaboratoryMessages;
+  readonly text: LaboratoryMessages;
   readonly laboratory: Laboratory;
   readonly experiment: Experiment;
 }) {
-  const { says: text, laboratory, experiment } = props;
+  const { text, laboratory, experiment } = props;
   const { id, source, published } = experiment;
-  const progress = useStore(laboratory.store, ({ done }) => done[id]);
+  const progress = useStore(laboratory.store, ({ progressById }) => progressById[id]);
   useEffect(() => {
-    const known = laboratory.store.getState().done[id];
-    if (!known || known.runs < known.of) laboratory.measure(id);
+    const known = laboratory.store.getState().progressById[id];
+    if (!known || known.runs < known.total) laboratory.measure(id);
     return laboratory.stop;
   }, [laboratory, id]);
   const description = text.experiments[id];
   return (
     <>
       <p>{description?.text}</p>
-      <Running {...{ says: text, laboratory, id }} begin={() => laboratory.measure(id)} />
+      <Running {...{ text, laboratory, id }} begin={() => laboratory.measure(id)} />
       <Results
-        says={text}
+        text={text}
         title={description?.title ?? id}
         rows={published}
         measured={progress?.measured ?? []}

@@ -16,13 +16,16 @@ const USUAL: CustomQuorumSystem = { copies: 3, read: 1, write: 1, disks: 'disk' 
 const upTo = (most: number): readonly number[] => Array.from({ length: most }, (_, i) => i + 1);
 
 export function OwnSystemPart(props: {
-  readonly says: LaboratoryMessages;
+  readonly text: LaboratoryMessages;
   readonly laboratory: Laboratory;
 }) {
-  const { says: text, laboratory } = props;
+  const { text, laboratory } = props;
   const { own } = text;
   const [system, setSystem] = useState(USUAL);
-  const progress = useStore(laboratory.store, ({ done }) => done[CUSTOM_EXPERIMENT]);
+  const progress = useStore(
+    laboratory.store,
+    ({ progressById }) => progressById[CUSTOM_EXPERIMENT],
+  );
   // Always measure on mount, because stored results may be for other parameters.
   useEffect(() => {
     laboratory.measure(USUAL);
@@ -66,12 +69,12 @@ export function OwnSystemPart(props: {
         </label>
       </div>
       <Running
-        {...{ says: text, laboratory }}
+        {...{ text, laboratory }}
         id={CUSTOM_EXPERIMENT}
         begin={() => laboratory.measure(system)}
       />
-      <FreshnessCurve says={text} rows={published} measured={measured} />
-      <Results says={text} title={own.title} rows={published} measured={measured} />
+      <FreshnessCurve text={text} rows={published} measured={measured} />
+      <Results text={text} title={own.title} rows={published} measured={measured} />
       <p className="second">{own.range}</p>
     </>
   );

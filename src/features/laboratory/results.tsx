@@ -7,19 +7,19 @@ import { numberText, printedText, rangeText, subjectText } from './texts.ts';
 const isPublished = (row: ExperimentRow | Published): row is Published => 'value' in row;
 
 export function Results(props: {
-  readonly says: LaboratoryMessages;
+  readonly text: LaboratoryMessages;
   readonly title: string;
   readonly rows: readonly (ExperimentRow | Published)[];
   /** One measurement per row of the experiment. Empty if nothing has run yet. */
   readonly measured: readonly Measured[];
 }) {
-  const { says: text, title, rows, measured } = props;
-  const { heads } = text;
+  const { text, title, rows, measured } = props;
+  const { headers } = text;
   const printed = rows.some(isPublished);
   return (
     <RowTable
       caption={title}
-      heads={printed ? [heads.what, heads.paper, heads.here] : [heads.what, heads.here]}
+      headers={printed ? [headers.what, headers.paper, headers.here] : [headers.what, headers.here]}
       rows={rows.map((row, i) => {
         const estimate = measured[i]?.estimate ?? null;
         const value = isPublished(row) ? row.value : null;

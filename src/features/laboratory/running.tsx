@@ -4,27 +4,27 @@ import type { LaboratoryMessages } from './text/en.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 
 export function Running(props: {
-  readonly says: LaboratoryMessages;
+  readonly text: LaboratoryMessages;
   readonly laboratory: Laboratory;
   readonly id: string;
   readonly begin: () => void;
 }) {
-  const { says: text, laboratory, id, begin } = props;
-  const { now, done, broke } = useStore(laboratory.store);
-  const { runs, of } = done[id] ?? { runs: 0, of: 0 };
-  const running = now === id;
+  const { text, laboratory, id, begin } = props;
+  const { runningId, progressById, hasFailed } = useStore(laboratory.store);
+  const { runs, total } = progressById[id] ?? { runs: 0, total: 0 };
+  const running = runningId === id;
   return (
     <div className="lab-running">
       <QuietButton onClick={running ? laboratory.stop : begin}>
         {running ? text.stop : runs > 0 ? text.again : text.measure}
       </QuietButton>
-      {of > 0 && (
+      {total > 0 && (
         <label>
-          <progress value={runs} max={of} />
-          <span className="second">{text.runs({ n: runs, of })}</span>
+          <progress value={runs} max={total} />
+          <span className="second">{text.runs({ n: runs, total })}</span>
         </label>
       )}
-      {broke && <p role="alert">{text.broke}</p>}
+      {hasFailed && <p role="alert">{text.broke}</p>}
     </div>
   );
 }

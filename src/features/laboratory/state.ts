@@ -15,16 +15,16 @@ export const CUSTOM_EXPERIMENT = 'own';
 
 export interface ExperimentProgress {
   readonly runs: number;
-  readonly of: number;
+  readonly total: number;
   readonly measured: readonly Measured[];
 }
 
 interface Measuring {
   /** Id of the running experiment, or null. */
-  readonly now: string | null;
+  readonly runningId: string | null;
   /** Partial or final results, by experiment id. */
-  readonly done: Readonly<Record<string, ExperimentProgress>>;
-  readonly broke: boolean;
+  readonly progressById: Readonly<Record<string, ExperimentProgress>>;
+  readonly hasFailed: boolean;
 }
 
 export interface Laboratory {
@@ -35,39 +35,46 @@ export interface Laboratory {
 }
 
 export function createLaboratory(runner = createTaskRunner()): Laboratory {
-  const store = createStore<Measuring>(() => ({ now: null, done: {}, broke: false }));
+  const store = createStore<Measuring>(() => ({
+    runningId: null,
+    progressById: {},
+    hasFailed: false,
+  }));
   const stop = (): void => {
     runner.stop();
-    store.setState({ now: null });
+    store.setState({ runningId: null });
   };
   const measure = (experiment: string | CustomQuorumSystem): void => {
     const known = EXPERIMENTS.find(({ id }) => id === experiment);
     const id = known?.id ?? CUSTOM_EXPERIMENT;
-    const of = (typeof experiment === 'string' ? known : customExperiment(experiment))?.runs ?? 0;
-    const report = (progress: Omit<ExperimentProgress, 'of'>): void =>
-      store.setState(({ done }) => ({ done: { ...done, [id]: { of, ...progress } } }));
+    const total =
+      (typeof experiment === 'string' ? known : customExperiment(experiment))?.runs ?? 0;
+    const report = (progress: Omit<ExperimentProgress, 'total'>): void =>
+      store.setState(({ progressById }) => ({
+        progressById: { ...progressById, [id]: { total, ...progress } },
+      }));
     report({ runs: 0, measured: [] });
-    store.setState({ now: id, broke: false });
+    store.setState({ runningId: id, hasFailed: false });
     runner.start('experiment', [experiment], {
       onResult: report,
       onDone: stop,
-      onError: () => store.setState({ now: null, broke: true }),
+      onError: () => store.setState({ runningId: null, hasFailed: true }),
     });
   };
   return { store, measure, stop };
 }
 
 /**
- * Compares an experiment with its paper. Returns how many figures match (`n`), the total (`of`), and how many are
+ * Compares an experiment with its paper. Returns how many figures match (`n`), the total (`total`), and how many are
  * undecided (`open`).
  */
 export function fitting(
   { published }: Experiment,
   { measured }: ExperimentProgress,
-): { readonly n: number; readonly of: number; readonly open: number } {
+): { readonly n: number; readonly total: number; readonly open: number } {
   const found = published.map((row, i) => (measured[i] ? fitOf(row, measured[i]) : 'open'));
   const count = (wanted: ExperimentFit): number => found.filter((one) => one === wanted).length;
-  return { n: count('fits'), of: published.length, open: count('open') };
+  return { n: count('fits'), total: published.length, open: count('open') };
 }
 
 export const laboratoryOf = perApp((_, runner?: PageTaskRunner) => createLaboratory(runner));

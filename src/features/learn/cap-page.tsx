@@ -11,12 +11,12 @@ export function CapPage() {
   const { app } = useShell();
   const context = useLessonTextContext();
   if (!context) return null;
-  const { card: text } = context.says;
+  const { card: text } = context.text;
   return (
     <LearnPage title={text.title}>
       <PageSection title={text.properties}>
         <div className="learn-card">
-          <CapLetters tongue={context} />
+          <CapLetters textContext={context} />
         </div>
       </PageSection>
       <PageSection title={text.theorem}>

@@ -18,15 +18,15 @@ export function CoreTerms({ label }: { readonly label: string }) {
   return (
     <p className="core-terms">
       <b>{label}</b>
-      {TERMS.map((term) => (
+      {TERMS.map((glossaryTerm) => (
         <button
-          key={term}
+          key={glossaryTerm}
           type="button"
           lang="en"
           aria-haspopup="dialog"
-          onClick={() => screen.setState({ term })}
+          onClick={() => screen.setState({ glossaryTerm })}
         >
-          {ENTRIES[term][0].split(',')[0]}
+          {ENTRIES[glossaryTerm][0].split(',')[0]}
         </button>
       ))}
     </p>

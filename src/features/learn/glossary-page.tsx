@@ -35,10 +35,10 @@ function matching(messages: GlossaryMessages, filter: string): readonly Term[] {
 
 export function GlossaryPage() {
   const messages = usePanelChunk(loadGlossary);
-  return messages && <Glossary says={messages} />;
+  return messages && <Glossary text={messages} />;
 }
 
-function Glossary({ says: messages }: { readonly says: GlossaryMessages }) {
+function Glossary({ text: messages }: { readonly text: GlossaryMessages }) {
   const { language } = useShell();
   const [filter, setFilter] = useState('');
   const [addressed] = useState(() =>
@@ -62,7 +62,7 @@ function Glossary({ says: messages }: { readonly says: GlossaryMessages }) {
         />
       </label>
       <output className="second">
-        {messages.found({ n: terms.length, of: GLOSSARY_TERMS.length })}
+        {messages.found({ n: terms.length, total: GLOSSARY_TERMS.length })}
       </output>
       <div className="glossary-terms">
         {terms.map((term) => (
@@ -72,9 +72,9 @@ function Glossary({ says: messages }: { readonly says: GlossaryMessages }) {
             open={term === addressed || terms.length === 1}
           >
             <summary ref={term === addressed ? start : null}>
-              <Name says={messages} term={term} />
+              <Name text={messages} term={term} />
             </summary>
-            <GlossaryEntry says={messages} term={term} />
+            <GlossaryEntry text={messages} term={term} />
           </details>
         ))}
       </div>

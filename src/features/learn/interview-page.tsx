@@ -59,17 +59,20 @@ export function InterviewPage() {
   const context = useLessonTextContext();
   return (
     context && (
-      <LearnPage title={context.says.interview.title} lead={context.says.interview.means}>
+      <LearnPage title={context.text.interview.title} lead={context.text.interview.means}>
         {(Object.keys(INTERVIEW_DEMOS) as QuestionId[]).map((asked) => (
-          <Question key={asked} tongue={context} asked={asked} />
+          <Question key={asked} textContext={context} questionId={asked} />
         ))}
       </LearnPage>
     )
   );
 }
 
-function Question({ tongue: context, asked }: LessonTextProps & { readonly asked: QuestionId }) {
-  const { interview: text } = context.says;
+function Question({
+  textContext: context,
+  questionId,
+}: LessonTextProps & { readonly questionId: QuestionId }) {
+  const { interview: text } = context.text;
   const { app } = useShell();
   const player = usePlayer();
   // Seconds left on the question's timer. Null before it starts; at 0 the model answer is shown.
@@ -79,8 +82,8 @@ function Question({ tongue: context, asked }: LessonTextProps & { readonly asked
     const timer = setTimeout(() => setLeft(left - 1), 1000);
     return () => clearTimeout(timer);
   }, [left]);
-  const [question, answer] = text.questions[asked];
-  const demo = INTERVIEW_DEMOS[asked];
+  const [question, answer] = text.questions[questionId];
+  const demo = INTERVIEW_DEMOS[questionId];
   const [id, say] = 'system' in demo ? [demo.system] : demo;
   const lesson = builtInLesson(id);
   const show = (): void => {
@@ -113,7 +116,7 @@ function Question({ tongue: context, asked }: LessonTextProps & { readonly asked
       </div>
       <SystemLinks
         label={text.inSystems}
-        ids={INTERVIEW_SYSTEMS[asked].map(({ system }) => system)}
+        ids={INTERVIEW_SYSTEMS[questionId].map(({ system }) => system)}
       />
     </details>
   );

@@ -25,7 +25,7 @@ export function LearnPage(props: {
           key={page}
           to={addressOf(page)}
           current={page === current && 'page'}
-          go={() => openPanel(page)}
+          onNavigate={() => openPanel(page)}
         >
           {title[language]}
         </NavigationLink>

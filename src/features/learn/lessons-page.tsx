@@ -22,12 +22,12 @@ export function LessonsPage() {
   const player = usePlayer();
   const actions = useActions();
   if (!context) return null;
-  const { menu } = context.says;
+  const { menu } = context.text;
   const unfinished = (lessons: readonly Lesson[]) =>
     lessons.filter((one) => !player.finished.has(one));
   const tally = (lessons: readonly Lesson[]): string | undefined => {
     const n = lessons.length - unfinished(lessons).length;
-    return n > 0 ? menu.finishedOf({ n, of: lessons.length }) : undefined;
+    return n > 0 ? menu.finishedOf({ n, total: lessons.length }) : undefined;
   };
   const cards = (lessons: readonly Lesson[]) => (
     <div className="page-cards">
@@ -36,7 +36,7 @@ export function LessonsPage() {
           key={lesson.id}
           title={
             <>
-              {player.finished.has(lesson) && <Tick is="met" label={menu.finished} />}{' '}
+              {player.finished.has(lesson) && <Tick status="met" label={menu.finished} />}{' '}
               <span className="lesson-number">{NUMBERED.indexOf(lesson) + 1}</span>{' '}
               {titleOf(context, lesson)}
             </>
@@ -49,7 +49,7 @@ export function LessonsPage() {
   );
   // The opening replaces the run, so Back must be able to restore that.
   const inNewEntry = (start: () => void) => () => {
-    actions.beginEntry();
+    actions.pushHistoryEntry();
     start();
   };
   const further = NUMBERED.slice(BEGINNER_PATH.length);
@@ -65,7 +65,7 @@ export function LessonsPage() {
       </PageSection>
       <PageSection title={menu.further} hint={tally(further)}>
         {cards(further)}
-        <LessonFile tongue={context} />
+        <LessonFile textContext={context} />
       </PageSection>
       <PageSection title={menu.opening}>
         <div className="panel-buttons learn-buttons">
@@ -77,8 +77,8 @@ export function LessonsPage() {
   );
 }
 
-function LessonFile({ tongue: context }: LessonTextProps) {
-  const { menu } = context.says;
+function LessonFile({ textContext: context }: LessonTextProps) {
+  const { menu } = context.text;
   const { store } = useShell().app;
   const player = usePlayer();
   const [problem, setProblem] = useState<Problem | null>(null);

@@ -5,14 +5,14 @@ import { linkTerms } from '../../kit/terms.tsx';
 import './end-card.css';
 
 export function EndCard() {
-  const shown = useApp((state) => state.openingStep === 'end' && state.moment === null);
+  const shown = useApp((state) => state.openingStep === 'end' && state.violationMoment === null);
   return shown ? <Card /> : null;
 }
 
 function Card() {
   const words = useMessages();
   const actions = useActions();
-  const room = useScreen((state) => state.room);
+  const isPresenterView = useScreen((state) => state.isPresenterView);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus({ preventScroll: true }), []);
   const leaveFor = (panel: 'editor' | 'systems' | 'learn') => () => {
@@ -48,7 +48,7 @@ function Card() {
             <button ref={first} type="button" className="button" onClick={actions.skipOpening}>
               {words.doors.free}
             </button>
-            {!room && (
+            {!isPresenterView && (
               <>
                 {(['learn', 'systems', 'own'] as const).map((door) => (
                   <button

@@ -35,8 +35,8 @@ const MARKS = {
   unknown: ['', '–'],
 } as const;
 
-function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: string }) {
-  const [tint, sign] = MARKS[of];
+function Mark({ kind, text }: { readonly kind: keyof typeof MARKS; readonly text: string }) {
+  const [tint, sign] = MARKS[kind];
   return (
     <b className={`operate-mark ${tint}`}>
       <span aria-hidden="true">{sign}</span> {text}
@@ -45,17 +45,17 @@ function Mark({ of, text }: { readonly of: keyof typeof MARKS; readonly text: st
 }
 
 function Verdicts(
-  props: Pick<ViewProps, 'w'> &
+  props: Pick<ViewProps, 'wording'> &
     Record<'verdict' | 'availability', BatteryVerdict | AvailabilityVerdict>,
 ) {
-  const { w, verdict, availability } = props;
-  const { battery: says } = w.messages;
+  const { wording, verdict, availability } = props;
+  const { battery: text } = wording.messages;
   return (
     <span className="operate-verdicts">
-      <Mark of={verdict} text={`${says.safety}: ${says.verdicts[verdict]}`} />{' '}
+      <Mark kind={verdict} text={`${text.safety}: ${text.verdicts[verdict]}`} />{' '}
       <Mark
-        of={availability}
-        text={`${w.messages.kpis.names.availability}: ${says.verdicts[availability]}`}
+        kind={availability}
+        text={`${wording.messages.kpis.names.availability}: ${text.verdicts[availability]}`}
       />
     </span>
   );
@@ -65,17 +65,30 @@ function Verdicts(
  * A button that opens the run of one fault test, just before the fault is repaired. If the test restarts replicas or
  * found a violation, the run opens at its end instead.
  */
-function Open(props: ViewProps & { plan: BatteryPlan; one: BatteryRun; what: string }) {
-  const { w, plan, one, what } = props;
+function Open(
+  props: ViewProps & { plan: BatteryPlan; batteryRun: BatteryRun; description: string },
+) {
+  const { wording, plan, batteryRun, description } = props;
   const { openPanel } = useActions();
-  const at = one.verdict === 'broken' || one.test === 'restart' ? one.until : plan.to - 1;
+  const at =
+    batteryRun.verdict === 'broken' || batteryRun.test === 'restart'
+      ? batteryRun.until
+      : plan.to - 1;
   const onOpen = () => openPanel('incident');
-  return <OpenButton w={w} what={what} run={one.run} at={at} onOpen={onOpen} />;
+  return (
+    <OpenButton
+      wording={wording}
+      description={description}
+      run={batteryRun.run}
+      at={at}
+      onOpen={onOpen}
+    />
+  );
 }
 
 export function BatteryView(props: ViewProps) {
-  const { w, operate, state } = props;
-  const { battery: says, checklist } = w.messages;
+  const { wording, operate, state } = props;
+  const { battery: strings, checklist } = wording.messages;
   const { battery } = state;
   const plan = battery?.plan;
   const all = plan ? batteryRunsOf(plan, battery.incidents) : [];
@@ -83,18 +96,19 @@ export function BatteryView(props: ViewProps) {
   const answers = plan && isDone ? checklistOf(plan, all, state.targets) : [];
   return (
     <>
-      <p className="second">{says.lead}</p>
+      <p className="second">{strings.lead}</p>
       <JobButton
         {...props}
         job="battery"
-        label={says.start}
+        label={strings.start}
         start={operate.runBattery}
         done={all.length}
-        of={plan?.cases.length ?? 0}
+        total={plan?.cases.length ?? 0}
       />
       {isDone && (
         <p className="operate-head operate-overall">
-          <b>{says.overall}</b> <Verdicts w={w} {...worstVerdictsOf(all, state.targets)} />
+          <b>{strings.overall}</b>{' '}
+          <Verdicts wording={wording} {...worstVerdictsOf(all, state.targets)} />
         </p>
       )}
       {plan &&
@@ -102,12 +116,12 @@ export function BatteryView(props: ViewProps) {
           runs.length === 0 && !isDone ? null : (
             <section key={name}>
               <h3 className="operate-head">
-                {says.tests[name]} <Verdicts w={w} {...verdicts} />
+                {strings.tests[name]} <Verdicts wording={wording} {...verdicts} />
               </h3>
-              {runs.length === 0 && <p className="second">{says.untested}</p>}
+              {runs.length === 0 && <p className="second">{strings.untested}</p>}
               <ul className="plain-list operate-results">
                 {runs.map((one) => {
-                  const { title, text } = batteryRunText(w, one);
+                  const { title, text } = batteryRunText(wording, one);
                   return (
                     <li key={title}>
                       <span>
@@ -119,8 +133,8 @@ export function BatteryView(props: ViewProps) {
                       <Open
                         {...props}
                         plan={plan}
-                        one={one}
-                        what={`${says.tests[name]}, ${title}`}
+                        batteryRun={one}
+                        description={`${strings.tests[name]}, ${title}`}
                       />
                     </li>
                   );
@@ -132,8 +146,8 @@ export function BatteryView(props: ViewProps) {
       {plan && isDone && (
         <>
           <p className="second">
-            {says.legend} {availabilityLegend(w, state.targets)}{' '}
-            {says.span({ from: moment(plan.from), to: moment(plan.to), seed: battery.run.seed })}
+            {strings.legend} {availabilityLegend(wording, state.targets)}{' '}
+            {strings.span({ from: moment(plan.from), to: moment(plan.to), seed: battery.run.seed })}
           </p>
           <h3>{checklist.title}</h3>
           <output>{checklist.worst[worstAnswerOf(answers)]}</output>
@@ -142,11 +156,17 @@ export function BatteryView(props: ViewProps) {
             {answers.map((one) => (
               <li key={one.name}>
                 <span>
-                  <Mark of={one.answer} text={checklist.answers[one.answer]} />{' '}
-                  {checklist.questions[one.name]} <small>{answerText(w, one, plan, all)}</small>
+                  <Mark kind={one.answer} text={checklist.answers[one.answer]} />{' '}
+                  {checklist.questions[one.name]}{' '}
+                  <small>{answerText(wording, one, plan, all)}</small>
                 </span>
                 {one.run && (
-                  <Open {...props} plan={plan} one={one.run} what={checklist.questions[one.name]} />
+                  <Open
+                    {...props}
+                    plan={plan}
+                    batteryRun={one.run}
+                    description={checklist.questions[one.name]}
+                  />
                 )}
               </li>
             ))}

@@ -6,8 +6,8 @@ import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
 export function BreakView(props: ViewProps) {
-  const { w, operate, state } = props;
-  const { break: says } = w.messages;
+  const { wording, operate, state } = props;
+  const { break: text } = wording.messages;
   const { openPanel } = useActions();
   const goals = state.search?.goals ?? [];
   const done = goals.reduce(
@@ -16,24 +16,24 @@ export function BreakView(props: ViewProps) {
   );
   return (
     <>
-      <p className="second">{says.lead}</p>
+      <p className="second">{text.lead}</p>
       <JobButton
         {...props}
         job="break"
-        label={says.start}
+        label={text.start}
         start={operate.searchForBreaks}
         done={done}
-        of={goals.length * BREAK_RUNS}
+        total={goals.length * BREAK_RUNS}
       />
       {goals.map((progress, at) => {
         const goal = GOALS[at]!;
         const { counterexample, isOver } = progress;
-        const [headline, ...details] = findingLines(w, goal, progress);
+        const [headline, ...details] = findingLines(wording, goal, progress);
         return (
           <section key={goal}>
             <h3>
-              {says.goals[goal]}{' '}
-              {goal === 'outage' && <small>({says.outageMeans({ time: duration(OUTAGE) })})</small>}
+              {text.goals[goal]}{' '}
+              {goal === 'outage' && <small>({text.outageMeans({ time: duration(OUTAGE) })})</small>}
             </h3>
             {/* Screen readers announce only the final result, not each run's progress. */}
             {!isOver && <p>{headline}</p>}
@@ -46,8 +46,8 @@ export function BreakView(props: ViewProps) {
                   ))}
                 </ul>
                 <OpenButton
-                  w={w}
-                  what={says.goals[goal]}
+                  wording={wording}
+                  description={text.goals[goal]}
                   run={counterexample.run}
                   at={counterexample.showAt}
                   onOpen={() => openPanel(null)}

@@ -21,14 +21,14 @@ import { JobButton, OpenButton } from './parts.tsx';
 import type { ViewProps } from './parts.tsx';
 
 const linked = (ids: readonly number[], text: ReactNode) => (
-  <OperationsLink n={ids.length} ids={() => ids} otherwise={text}>
+  <OperationsLink count={ids.length} ids={() => ids} fallback={text}>
     {text}
   </OperationsLink>
 );
 
-function AsOf({ w, at }: Pick<ViewProps, 'w'> & { readonly at: number }) {
+function AsOf({ wording, at }: Pick<ViewProps, 'wording'> & { readonly at: number }) {
   const isPlaying = useApp((state) => state.playing);
-  const { asOf, trails } = w.messages.report;
+  const { asOf, trails } = wording.messages.report;
   return (
     <p className="second">
       <b>{asOf({ at: moment(at) })}</b> {isPlaying && trails}
@@ -37,7 +37,7 @@ function AsOf({ w, at }: Pick<ViewProps, 'w'> & { readonly at: number }) {
 }
 
 export function IncidentView(props: ViewProps) {
-  const { w, operate, state } = props;
+  const { wording, operate, state } = props;
   const { live, targets } = state;
   const shell = useShell();
   const scenario = useApp((now) => now.scenario.name);
@@ -47,9 +47,9 @@ export function IncidentView(props: ViewProps) {
     () => live && linkTo({ run: live.run, until: live.incident.at }),
     [live],
   );
-  if (!live) return !state.failed && <p>{w.messages.measuring}</p>;
+  if (!live) return !state.failed && <p>{wording.messages.measuring}</p>;
   const { run, incident } = live;
-  const { advice: says } = w.messages;
+  const { advice: strings } = wording.messages;
   // Use the cached advice (from rerunning the incident with other settings) only if it was computed for this run, at or
   // before the current time.
   const reruns =
@@ -63,7 +63,7 @@ export function IncidentView(props: ViewProps) {
           before: reruns.before,
         }
       : null;
-  const report = incidentReport(w, {
+  const report = incidentReport(wording, {
     language: shell.language,
     system: systemMessage(shell, 'name') ?? placeName(shell.words, scenario),
     setupName,
@@ -79,35 +79,40 @@ export function IncidentView(props: ViewProps) {
   };
   return (
     <>
-      <AsOf w={w} at={incident.at} />
-      {rendered(summaryOf(w, incident))}
+      <AsOf wording={wording} at={incident.at} />
+      {rendered(summaryOf(wording, incident))}
       <button type="button" className="button quiet" onClick={print}>
-        {w.messages.report.print}
+        {wording.messages.report.print}
       </button>
-      {incident.unansweredOrInconsistent > 0 && rendered(causesOf(w, incident), 'h3', linked)}
-      {hasImpact(incident) && rendered(impactOf(w, incident), 'h3', linked)}
+      {incident.unansweredOrInconsistent > 0 && rendered(causesOf(wording, incident), 'h3', linked)}
+      {hasImpact(incident) && rendered(impactOf(wording, incident), 'h3', linked)}
       {incident.unansweredOrInconsistent > 0 && (
         <>
-          <h3>{says.title}</h3>
-          <p className="second">{says.lead}</p>
+          <h3>{strings.title}</h3>
+          <p className="second">{strings.lead}</p>
           <JobButton
             {...props}
             job="advice"
-            label={says.find}
+            label={strings.find}
             start={operate.advise}
             done={done}
-            of={reruns?.others.length ?? 0}
+            total={reruns?.others.length ?? 0}
           />
           {advice && (
             <ul className="plain-list operate-results">
               {advice.list.map((one) => {
-                const { title, text } = adviceText(w, advice.before, one);
+                const { title, text } = adviceText(wording, advice.before, one);
                 return (
                   <li key={`${one.kind} ${one.id}`}>
                     <span>
                       <b>{title}</b>: {text}
                     </span>
-                    <OpenButton w={w} what={title} run={one.run} at={advice.before.at} />
+                    <OpenButton
+                      wording={wording}
+                      description={title}
+                      run={one.run}
+                      at={advice.before.at}
+                    />
                   </li>
                 );
               })}
@@ -116,12 +121,12 @@ export function IncidentView(props: ViewProps) {
           <output className="second">
             {advice &&
               (advice.list.length > 0
-                ? says.asOf({ at: moment(advice.before.at) })
-                : noAdviceText(w, advice.reruns))}
+                ? strings.asOf({ at: moment(advice.before.at) })
+                : noAdviceText(wording, advice.reruns))}
           </output>
         </>
       )}
-      {rendered(timelineOf(w, incident), 'h3')}
+      {rendered(timelineOf(wording, incident), 'h3')}
       <PrintedReport report={report} />
     </>
   );

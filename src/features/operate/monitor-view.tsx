@@ -20,14 +20,14 @@ const UNITS = {
 } as const;
 
 export function MonitorView(props: ViewProps) {
-  const { w, operate, state } = props;
-  const { monitor: says, alerts: names } = w.messages;
+  const { wording, operate, state } = props;
+  const { monitor: text, alerts: names } = wording.messages;
   const { thresholds, live } = state;
-  if (!live) return !state.failed && <p>{w.messages.measuring}</p>;
+  if (!live) return !state.failed && <p>{wording.messages.measuring}</p>;
   const { incident } = live;
   const threshold = (name: keyof typeof thresholds, label: string) => (
     <LimitField
-      w={w}
+      wording={wording}
       label={label}
       unit={name === 'window' ? 'time' : UNITS[name]}
       value={thresholds[name]}
@@ -37,14 +37,14 @@ export function MonitorView(props: ViewProps) {
   return (
     <>
       <p className="second">
-        {says.lead} {incident.events.length === 0 && says.tryFault}{' '}
-        {incident.requests === 0 && w.messages.report.noRequests}
+        {text.lead} {incident.events.length === 0 && text.tryFault}{' '}
+        {incident.requests === 0 && wording.messages.report.noRequests}
       </p>
       <table>
         <thead>
           <tr>
-            <th scope="col">{says.alerts}</th>
-            <th scope="col">{says.threshold}</th>
+            <th scope="col">{text.alerts}</th>
+            <th scope="col">{text.threshold}</th>
           </tr>
         </thead>
         <tbody>
@@ -55,17 +55,17 @@ export function MonitorView(props: ViewProps) {
               <tr key={name} className={isRaised ? 'bad' : undefined}>
                 <th scope="row">
                   <span aria-hidden="true">{isRaised ? '▲ ' : '○ '}</span>
-                  <b>{names[name]}</b> <small>{statusOf(w, own)}</small>
+                  <b>{names[name]}</b> <small>{statusOf(wording, own)}</small>
                 </th>
-                <td>{threshold(name, `${says.threshold}: ${names[name]}`)}</td>
+                <td>{threshold(name, `${text.threshold}: ${names[name]}`)}</td>
               </tr>
             );
           })}
           <tr>
             <th scope="row">
-              <small>{says.window}</small>
+              <small>{text.window}</small>
             </th>
-            <td>{threshold('window', says.window)}</td>
+            <td>{threshold('window', text.window)}</td>
           </tr>
         </tbody>
       </table>
@@ -75,26 +75,31 @@ export function MonitorView(props: ViewProps) {
   );
 }
 
-function statusOf({ messages: { monitor: says } }: Wording, alerts: readonly Alert[]): string {
+function statusOf({ messages: { monitor: text } }: Wording, alerts: readonly Alert[]): string {
   const last = alerts.at(-1);
-  if (!last) return says.quiet;
+  if (!last) return text.quiet;
   const [at, untrue] = [
     moment(last.raisedAt),
     alerts.filter(({ isTruePositive }) => !isTruePositive).length,
   ];
   return [
     last.clearedAt === null
-      ? says.raisedSince({ at })
-      : says.cleared({ from: at, to: moment(last.clearedAt) }),
-    ...(alerts.length > 1 ? [says.times({ n: alerts.length })] : []),
-    ...(untrue > 0 ? [says.falseAlarms({ n: untrue })] : []),
+      ? text.raisedSince({ at })
+      : text.cleared({ from: at, to: moment(last.clearedAt) }),
+    ...(alerts.length > 1 ? [text.times({ n: alerts.length })] : []),
+    ...(untrue > 0 ? [text.falseAlarms({ n: untrue })] : []),
   ].join('; ');
 }
 
 const LISTED = 12;
 
-function Suspicions({ w, operate, state, incident }: ViewProps & { readonly incident: Incident }) {
-  const { monitor: says, report } = w.messages;
+function Suspicions({
+  wording,
+  operate,
+  state,
+  incident,
+}: ViewProps & { readonly incident: Incident }) {
+  const { monitor: text, report } = wording.messages;
   const listOf = (all: readonly HostSuspicion[]) => (
     <ul className="plain-list">
       {all.slice(-LISTED).map((one, at) => {
@@ -102,22 +107,22 @@ function Suspicions({ w, operate, state, incident }: ViewProps & { readonly inci
         const from = moment(since);
         return (
           <li key={at}>
-            {suspicionText(w, one)}{' '}
+            {suspicionText(wording, one)}{' '}
             <small>
-              {until === null ? says.since({ at: from }) : report.span({ from, to: moment(until) })}
+              {until === null ? text.since({ at: from }) : report.span({ from, to: moment(until) })}
             </small>
-            {state.showsTruth && (
+            {state.showsInjectedFaults && (
               <small className="operate-truth">
                 {faultSince === null
-                  ? says.wrong
-                  : says.right({ fault: moment(faultSince), noticed: from })}
+                  ? text.wrong
+                  : text.right({ fault: moment(faultSince), noticed: from })}
               </small>
             )}
           </li>
         );
       })}
       {all.length > LISTED && (
-        <li className="second">{w.messages.more({ n: all.length - LISTED })}</li>
+        <li className="second">{wording.messages.more({ n: all.length - LISTED })}</li>
       )}
     </ul>
   );
@@ -125,21 +130,21 @@ function Suspicions({ w, operate, state, incident }: ViewProps & { readonly inci
   const earlier = incident.suspicions.filter(({ until }) => until !== null);
   return (
     <section>
-      <h3>{says.suspicions}</h3>
-      {now.length > 0 ? listOf(now) : <p>{says.nobody}</p>}
+      <h3>{text.suspicions}</h3>
+      {now.length > 0 ? listOf(now) : <p>{text.nobody}</p>}
       {earlier.length > 0 && (
         <details>
-          <summary>{`${says.earlier} (${earlier.length})`}</summary>
+          <summary>{`${text.earlier} (${earlier.length})`}</summary>
           {listOf(earlier)}
         </details>
       )}
       <label className="choice">
         <input
           type="checkbox"
-          checked={state.showsTruth}
-          onChange={({ target }) => operate.store.setState({ showsTruth: target.checked })}
+          checked={state.showsInjectedFaults}
+          onChange={({ target }) => operate.store.setState({ showsInjectedFaults: target.checked })}
         />
-        {says.truth}
+        {text.truth}
       </label>
     </section>
   );
@@ -147,14 +152,14 @@ function Suspicions({ w, operate, state, incident }: ViewProps & { readonly inci
 
 const PRESETS = Object.keys(TARGETS) as TargetPreset[];
 
-export function TargetPresets({ w, operate, state }: ViewProps) {
-  const { kpis: says } = w.messages;
+export function TargetPresets({ wording, operate, state }: ViewProps) {
+  const { kpis: text } = wording.messages;
   const preset = PRESETS.find((id) =>
     KPI_NAMES.every((name) => TARGETS[id][name] === state.targets[name]),
   );
   return (
     <label className="field">
-      {says.preset}
+      {text.preset}
       <select
         value={preset ?? 'own'}
         onChange={({ target }) =>
@@ -163,7 +168,7 @@ export function TargetPresets({ w, operate, state }: ViewProps) {
       >
         {[...PRESETS, ...(preset ? [] : (['own'] as const))].map((id) => (
           <option key={id} value={id} disabled={id === 'own'}>
-            {says.presets[id]}
+            {text.presets[id]}
           </option>
         ))}
       </select>
@@ -172,16 +177,16 @@ export function TargetPresets({ w, operate, state }: ViewProps) {
 }
 
 function Kpis(props: ViewProps & { readonly incident: Incident }) {
-  const { w, operate, state, incident } = props;
-  const { kpis: says } = w.messages;
+  const { wording, operate, state, incident } = props;
+  const { kpis: text } = wording.messages;
   const { targets } = state;
   return (
     <section>
-      <h3>{says.title}</h3>
+      <h3>{text.title}</h3>
       <table>
         <thead>
           <tr>
-            {says.heads.map((head) => (
+            {text.headers.map((head) => (
               <th key={head} scope="col">
                 {head}
               </th>
@@ -191,12 +196,12 @@ function Kpis(props: ViewProps & { readonly incident: Incident }) {
         <tbody>
           {KPI_NAMES.map((name) => (
             <tr key={name}>
-              <th scope="row">{says.names[name]}</th>
-              {rendered(kpiCell(w, name, incident, targets))}
+              <th scope="row">{text.names[name]}</th>
+              {rendered(kpiCell(wording, name, incident, targets))}
               <td>
                 <LimitField
-                  w={w}
-                  label={`${says.heads[2]}: ${says.names[name]}`}
+                  wording={wording}
+                  label={`${text.headers[2]}: ${text.names[name]}`}
                   unit={KPIS[name]}
                   value={targets[name]}
                   onChange={(value) =>

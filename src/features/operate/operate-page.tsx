@@ -31,7 +31,11 @@ function Operate({ text }: { readonly text: OperateMessages }) {
   const stored = useStore(operate.store);
   const run = useApp((now) => now.run);
   const runTitle = useRunTitle();
-  const view = { w: useWording(text), operate, state: { ...stored, ...resultsFor(run, stored) } };
+  const view = {
+    wording: useWording(text),
+    operate,
+    state: { ...stored, ...resultsFor(run, stored) },
+  };
   useEffect(() => operate.stop, [operate]);
   return (
     <Page title={text.title}>

@@ -6,14 +6,14 @@ import { NumberField } from '../../kit/number-field.tsx';
 import { parseNumber } from '../../kit/parse-number.ts';
 
 export interface ViewProps {
-  readonly w: Wording;
+  readonly wording: Wording;
   readonly operate: Operate;
   readonly state: OperateState;
 }
 
 export function OpenButton(props: {
-  readonly w: Wording;
-  readonly what: string;
+  readonly wording: Wording;
+  readonly description: string;
   readonly run: Run;
   readonly at: Micros;
   readonly onOpen?: () => void;
@@ -26,8 +26,8 @@ export function OpenButton(props: {
   };
   return (
     <button type="button" className="link" onClick={open}>
-      {props.w.messages.open}
-      <span className="sr-only">{`: ${props.what}`}</span>
+      {props.wording.messages.open}
+      <span className="sr-only">{`: ${props.description}`}</span>
     </button>
   );
 }
@@ -39,10 +39,10 @@ export function JobButton(
     readonly label: string;
     readonly start: () => void;
     readonly done: number;
-    readonly of: number;
+    readonly total: number;
   },
 ) {
-  const { w, operate, state, done, of } = props;
+  const { wording, operate, state, done, total } = props;
   const isRunning = state.running === props.job;
   return (
     <div className="grid-progress">
@@ -51,12 +51,14 @@ export function JobButton(
         className="button quiet"
         onClick={isRunning ? operate.stop : props.start}
       >
-        {isRunning ? w.messages.stop : props.label}
+        {isRunning ? wording.messages.stop : props.label}
       </button>
-      {(isRunning || done < of) && (
+      {(isRunning || done < total) && (
         <label>
-          <progress value={done} max={of || 1} />
-          <span className="second">{of > 0 && w.messages.battery.progress({ n: done, of })}</span>
+          <progress value={done} max={total || 1} />
+          <span className="second">
+            {total > 0 && wording.messages.battery.progress({ n: done, total })}
+          </span>
         </label>
       )}
     </div>
@@ -70,7 +72,7 @@ const UNITS = {
 } as const;
 
 export function LimitField(props: {
-  readonly w: Wording;
+  readonly wording: Wording;
   readonly label: string;
   readonly unit: keyof typeof UNITS;
   readonly value: number;
@@ -89,7 +91,7 @@ export function LimitField(props: {
         parse={parse}
         value={rounded(props.value / scale)}
         suffix={<span aria-hidden="true">{sign}</span>}
-        error={props.w.messages.numberUpTo({ most })}
+        error={props.wording.messages.numberUpTo({ most })}
         onChange={(value) => props.onChange(rounded(value * scale))}
       />
     </span>

@@ -18,7 +18,7 @@ type Incidents = readonly (Incident | null | undefined)[];
 export interface OperateState {
   readonly thresholds: Thresholds;
   readonly targets: Targets;
-  readonly showsTruth: boolean;
+  readonly showsInjectedFaults: boolean;
   /** The displayed run and its incident report. */
   readonly live: { readonly run: Run; readonly incident: Incident } | null;
   readonly running: 'advice' | 'battery' | 'break' | null;
@@ -78,14 +78,14 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
   const runner = createTaskRunner({ keepAlive: true });
   let rest: ReturnType<typeof setTimeout> | undefined;
   const askIfChanged = (): void => {
-    const { run, slice, replaying } = app.store.getState();
+    const { run, summary, seekStatus } = app.store.getState();
     const { thresholds } = store.getState();
     const isSame =
-      asked?.run === run && asked.until === slice.time && asked.thresholds === thresholds;
-    if (isBusy || isSame || replaying !== null) return;
+      asked?.run === run && asked.until === summary.time && asked.thresholds === thresholds;
+    if (isBusy || isSame || seekStatus !== null) return;
     isBusy = true;
-    asked = { run, until: slice.time, thresholds, ms: performance.now() };
-    runner.start('liveIncident', [{ run, until: slice.time, thresholds }], {
+    asked = { run, until: summary.time, thresholds, ms: performance.now() };
+    runner.start('liveIncident', [{ run, until: summary.time, thresholds }], {
       onResult: (incident) => store.setState({ live: { run, incident } }),
       onDone: scheduleRefresh,
       onError: () => {
@@ -121,7 +121,7 @@ function createOperate(app: App) {
   const store = createStore<OperateState>(() => ({
     thresholds: THRESHOLDS,
     targets: TARGETS.fintech,
-    showsTruth: false,
+    showsInjectedFaults: false,
     live: null,
     running: null,
     failed: false,

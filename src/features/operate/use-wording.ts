@@ -16,7 +16,7 @@ export function useWording(messages: OperateMessages): Wording {
       place: nameOf,
       link: (id: string) => fibreName(words, id),
       person: (id: string) => personName(words, id),
-      mode: (id: string) => words.rules[MODES.find((mode) => mode === id)!].term,
+      mode: (id: string) => words.rules[MODES.find((mode) => mode === id)!].technicalName,
       strategy: (id: string) =>
         [`choice.${id}`, ...(system?.record.sliders ?? []).map((one) => `slider.${one.id}.${id}`)]
           .flatMap((key) => systemMessage({ system }, key) ?? [])

@@ -16,7 +16,7 @@ export function MapSwitch() {
           key={map}
           to={PLAYGROUNDS[map]}
           current={map === shown && 'true'}
-          go={() => openPlayground(map)}
+          onNavigate={() => openPlayground(map)}
         >
           {text[map]}
         </NavigationLink>

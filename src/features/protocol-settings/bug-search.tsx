@@ -9,22 +9,22 @@ import { useShell } from '../../kit/context.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 
 export function BugSearchControl(props: {
-  readonly says: BugMessages;
-  readonly mistake: InjectedBugName;
+  readonly text: BugMessages;
+  readonly bug: InjectedBugName;
 }) {
-  const { says: text, mistake: bug } = props;
+  const { text, bug } = props;
   const { hunt: searchText, promises } = text;
   const { app, words } = useShell();
   const search = bugSearchOf(app);
-  const { mistake: sought, runs, broken, failed } = useStore(search.store);
+  const { bug: sought, runs, isShrinking, failure } = useStore(search.store);
   useEffect(() => search.stop, [search]);
-  const promiseText = (promise: string): string => promises[promise as keyof typeof promises];
+  const promiseText = (property: string): string => promises[property as keyof typeof promises];
   const begin = () => {
     search.begin(bug, {
-      coming: (n, promise) => searchText.coming({ n, what: promiseText(promise) }),
-      now: ({ promise, breach: { evidence } }) =>
+      beforeViolation: (n, property) => searchText.coming({ n, what: promiseText(property) }),
+      atViolation: ({ property, violation: { evidence } }) =>
         [
-          searchText.now({ what: promiseText(promise) }),
+          searchText.now({ what: promiseText(property) }),
           evidence && evidenceText(words, text, evidence),
         ]
           .filter(Boolean)
@@ -37,12 +37,12 @@ export function BugSearchControl(props: {
       <QuietButton onClick={searching ? search.stop : begin}>
         {searching ? searchText.stop : searchText.show}
       </QuietButton>
-      {searching && !broken && <p className="second">{searchText.tried({ n: runs })}</p>}
-      {!searching && failed === null && <p className="second">{searchText.means}</p>}
+      {searching && !isShrinking && <p className="second">{searchText.tried({ n: runs })}</p>}
+      {!searching && failure === null && <p className="second">{searchText.means}</p>}
       {/* Only the result is in the live region, so that screen readers do not announce every attempt. */}
       <output className="second">
-        {searching && broken && searchText.broken({ n: runs })}
-        {!searching && failed && searchText.failed[failed]}
+        {searching && isShrinking && searchText.broken({ n: runs })}
+        {!searching && failure && searchText.failed[failure]}
       </output>
     </div>
   );

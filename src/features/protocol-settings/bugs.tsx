@@ -21,52 +21,55 @@ export function InjectedBugs() {
       <p>{messages.lead}</p>
       <p className="second">{messages.striped}</p>
       {groups.map((group) => (
-        <Group key={group.protocol} says={messages} group={group} />
+        <Group key={group.protocol} text={messages} group={group} />
       ))}
     </>,
   );
 }
 
 interface GroupProps {
-  readonly says: BugMessages;
+  readonly text: BugMessages;
   readonly group: InjectedBugGroup;
 }
 
 /** Lists one protocol's injectable bugs. Starts collapsed if the current mode uses another protocol. */
-function Group({ says: messages, group }: GroupProps) {
+function Group({ text: messages, group }: GroupProps) {
   const words = useMessages();
-  const { modes, rule: switchToMode } = group;
+  const { modes, requiredMode: switchToMode } = group;
   const title = messages.protocol({
-    name: words.rules[modes[0]!].system,
+    name: words.rules[modes[0]!].protocolName,
     rules: list(
-      modes.map((mode) => words.rules[mode].term),
+      modes.map((mode) => words.rules[mode].technicalName),
       words.and,
     ),
   });
-  if (switchToMode === null) return <BugOptions says={messages} group={group} legend={title} />;
+  if (switchToMode === null) return <BugOptions text={messages} group={group} legend={title} />;
   return (
     <details className="mistakes-other">
       <summary>{title}</summary>
-      <p className="second">{messages.otherRule({ rule: words.rules[switchToMode].term })}</p>
-      <BugOptions says={messages} group={group} legend={<span className="sr-only">{title}</span>} />
+      <p className="second">
+        {messages.otherRule({ mode: words.rules[switchToMode].technicalName })}
+      </p>
+      <BugOptions text={messages} group={group} legend={<span className="sr-only">{title}</span>} />
     </details>
   );
 }
 
 function BugOptions({
-  says: messages,
+  text: messages,
   group,
   legend,
 }: GroupProps & { readonly legend: ReactNode }) {
   const radios = useId();
   const actions = useActions();
   const run = useApp((state) => state.run);
-  const { names, on, rule: switchToMode, protocol } = group;
-  const isOn = (name: InjectedBugName | null): boolean => switchToMode === null && on === name;
+  const { names, enabledBug, requiredMode: switchToMode, protocol } = group;
+  const isOn = (name: InjectedBugName | null): boolean =>
+    switchToMode === null && enabledBug === name;
   const choose = (name: InjectedBugName | null) => () => {
     const paxos = paxosSetupFor(run, name);
     const changes = [...enableBugChanges(run, protocol, name), ...(paxos?.changes ?? [])];
-    actions.tune(changes, paxos?.mode ?? switchToMode ?? undefined);
+    actions.changeSettings(changes, paxos?.mode ?? switchToMode ?? undefined);
   };
   const option = (name: InjectedBugName | null, title: string, text: string) => (
     <Fragment key={title}>
@@ -75,7 +78,7 @@ function BugOptions({
         <b>{title}</b>
         <small>{text}</small>
       </label>
-      {name !== null && isOn(name) && <BugSearchControl says={messages} mistake={name} />}
+      {name !== null && isOn(name) && <BugSearchControl text={messages} bug={name} />}
     </Fragment>
   );
   return (

@@ -15,16 +15,16 @@ import '../../kit/panel/inside.css';
 import './model-card.css';
 
 export function ModelLimits() {
-  const inside = usePanelChunk(loadInside);
-  return inside && <Card inside={inside} />;
+  const inspectorText = usePanelChunk(loadInside);
+  return inspectorText && <Card inspectorText={inspectorText} />;
 }
 
-function Card({ inside }: { readonly inside: InsideMessages }) {
+function Card({ inspectorText }: { readonly inspectorText: InsideMessages }) {
   const [scenario, operations] = useApp(
-    useShallow((state) => [state.scenario, state.slice.operations]),
+    useShallow((state) => [state.scenario, state.summary.operations]),
   );
   const card = useMemo(() => scenarioModelCard(scenario), [scenario]);
-  const words = inside.modelCard;
+  const words = inspectorText.modelCard;
   const left = [
     ...(card.disk ? [] : [words.left.disk]),
     words.left.processor,
@@ -39,14 +39,14 @@ function Card({ inside }: { readonly inside: InsideMessages }) {
       <p className="second">
         {words.scenario}: <b>{scenario.name}</b>
       </p>
-      <UpstreamDefaultsSection inside={inside} />
+      <UpstreamDefaultsSection inspectorText={inspectorText} />
       {card.services.map((service) => (
-        <Service key={service.id} inside={inside} service={service} />
+        <Service key={service.id} inspectorText={inspectorText} service={service} />
       ))}
       <TitledTable
         caption={words.delays}
-        heads={[words.delay, words.amount, words.source]}
-        rows={delayRows(inside, card, operations)}
+        headers={[words.delay, words.amount, words.source]}
+        rows={delayRows(inspectorText, card, operations)}
       />
       {card.hasIndiaCables && <p className="second">{words.india}</p>}
       <h3>{words.networkLeftOut}</h3>
@@ -56,34 +56,34 @@ function Card({ inside }: { readonly inside: InsideMessages }) {
 }
 
 function Service({
-  inside,
+  inspectorText,
   service,
 }: {
-  readonly inside: InsideMessages;
+  readonly inspectorText: InsideMessages;
   readonly service: ServiceModel;
 }) {
-  const words = inside.modelCard;
+  const words = inspectorText.modelCard;
   const { rules } = useMessages();
-  const { whatRuns, facts } = PROTOCOL_UI[service.protocol]!;
-  const runs = whatRuns(inside, service);
+  const { simulatedFeatures, facts } = PROTOCOL_UI[service.protocol]!;
+  const runs = simulatedFeatures(inspectorText, service);
   return (
     <section className="model-service">
       <h3 className="model-name">
         {words.service({
           id: service.id,
-          protocol: rules[service.mode].system,
-          copies: service.copies,
+          protocol: rules[service.mode].protocolName,
+          replicaCount: service.copies,
         })}{' '}
-        <small>({rules[service.mode].term})</small>
+        <small>({rules[service.mode].technicalName})</small>
       </h3>
       <h4>{words.executed}</h4>
-      <Points points={runs.executed} />
+      <Points points={runs.simulated} />
       <h4>{words.follows}</h4>
-      <p>{runs.follows}</p>
+      <p>{runs.reference}</p>
       <h4>{words.leftOut}</h4>
       <Points points={runs.leftOut} />
       <h4>{words.timeOuts}</h4>
-      <FactTable caption={words.timeOuts} facts={facts(inside, service)} />
+      <FactTable caption={words.timeOuts} facts={facts(inspectorText, service)} />
     </section>
   );
 }

@@ -23,8 +23,8 @@ export function ServiceTime() {
   return linkTerms(
     <>
       <p className="second">{text.lead}</p>
-      <ServiceTimeChoice says={text} />
-      <Overload says={text} />
+      <ServiceTimeChoice text={text} />
+      <Overload text={text} />
     </>,
   );
 }
@@ -40,7 +40,7 @@ function chosen({ settings }: Run, path: string): number | undefined {
   return typeof value === 'number' ? value : undefined;
 }
 
-function ServiceTimeChoice({ says: text }: { readonly says: CrowdText }) {
+function ServiceTimeChoice({ text }: { readonly text: CrowdText }) {
   const actions = useActions();
   const [service, now] = useApp(
     useShallow(({ run, scenario }) => {
@@ -60,7 +60,7 @@ function ServiceTimeChoice({ says: text }: { readonly says: CrowdText }) {
           key={micros}
           name="crowd-work"
           checked={micros === now}
-          onChange={() => actions.refit(`services.${service}.serviceMicros`, micros)}
+          onChange={() => actions.setScenarioField(`services.${service}.serviceMicros`, micros)}
         >
           {micros === 0 ? text.noTime : text.workFor({ millis: String(micros / 1000) })}
         </Radio>
@@ -70,11 +70,15 @@ function ServiceTimeChoice({ says: text }: { readonly says: CrowdText }) {
   );
 }
 
-function Overload({ says: text }: { readonly says: CrowdText }) {
+function Overload({ text }: { readonly text: CrowdText }) {
   const words = useMessages();
   const actions = useActions();
   const [operations, queues, hosts] = useApp(
-    useShallow(({ slice, scenario }) => [slice.operations, slice.meters.queues, scenario.hosts]),
+    useShallow(({ summary, scenario }) => [
+      summary.operations,
+      summary.meters.queueLengths,
+      scenario.hosts,
+    ]),
   );
   const refused = useMemo(
     () => operations.filter(({ outcome, why }) => outcome === 'failed' && why === 'overload'),
@@ -85,7 +89,7 @@ function Overload({ says: text }: { readonly says: CrowdText }) {
   return (
     <section>
       <h3>{text.soFar}</h3>
-      <p>{text.overload({ n: refused.length, of: operations.length })}</p>
+      <p>{text.overload({ n: refused.length, total: operations.length })}</p>
       <p className="second">
         {waits === 0
           ? text.noQueue

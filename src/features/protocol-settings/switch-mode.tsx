@@ -40,7 +40,7 @@ export function SwitchMode() {
         >
           <ModeIcon mode={mode} />
           <span>
-            <b>{text.to({ rule: rules[mode].term })}</b>
+            <b>{text.to({ mode: rules[mode].technicalName })}</b>
             <small>{obstacleTo(mode) ?? MODE_SWITCH_TEXT[mode]?.[language]}</small>
           </span>
         </RowButton>

@@ -11,29 +11,29 @@ import { LinkButton } from '../../kit/buttons.tsx';
 import './system-settings.css';
 
 export function SystemSettings() {
-  const says = usePanelChunk(loadControls)?.sliders;
+  const text = usePanelChunk(loadControls)?.sliders;
   const record = useShell().system?.record;
   const scenario = useApp((state) => state.scenario);
   const sliders = useMemo(() => (record ? slidersOf(record, scenario) : []), [record, scenario]);
   return (
-    says && (
+    text && (
       <>
-        <p>{says.lead}</p>
+        <p>{text.lead}</p>
         {sliders.map((slider) => (
-          <Slider key={slider.slider} says={says} control={slider} />
+          <Slider key={slider.sliderId} text={text} control={slider} />
         ))}
       </>
     )
   );
 }
 
-function Slider(props: { readonly says: ControlMessages['sliders']; readonly control: Control }) {
-  const { says, control } = props;
+function Slider(props: { readonly text: ControlMessages['sliders']; readonly control: Control }) {
+  const { text, control } = props;
   const shell = useShell();
-  const { app, page = app } = shell;
+  const { app, mainApp = app } = shell;
   const group = useId();
   const chosen = useOptionInForce(control);
-  const title = systemMessage(shell, `slider.${control.slider}`) ?? control.slider;
+  const title = systemMessage(shell, `slider.${control.sliderId}`) ?? control.sliderId;
   return (
     <fieldset className="slider-steps">
       <legend>{title}</legend>
@@ -53,15 +53,15 @@ function Slider(props: { readonly says: ControlMessages['sliders']; readonly con
           </label>
         );
       })}
-      {page === app && (
+      {mainApp === app && (
         <LinkButton
-          aria-label={`${says.compare}: ${title}`}
+          aria-label={`${text.compare}: ${title}`}
           onClick={() => {
             app.actions.openPanel(null);
             compareOptions(app, control);
           }}
         >
-          {says.compare}
+          {text.compare}
         </LinkButton>
       )}
     </fieldset>

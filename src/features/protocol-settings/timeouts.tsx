@@ -51,7 +51,7 @@ function RaftTimeouts() {
   const text = words.elections;
   const { electionTimeoutMin, electionTimeoutMax, heartbeat } = timing;
   const set = (fields: Partial<typeof timing>): void =>
-    actions.tune(
+    actions.changeSettings(
       Object.entries(fields).map(([field, value]) => ({
         path: `services.${service}.raft.${field}`,
         value,
@@ -90,13 +90,13 @@ function RaftTimeouts() {
 function ClientTimeouts() {
   const text = useTunableWords();
   const tuner = useTuner();
-  if (!tuner || tuner.tunable.patience.clients.length === 0) return null;
+  if (!tuner || tuner.tunable.clientTimeouts.clients.length === 0) return null;
   const field = (
     name: 'deadline' | 'retries',
     offered: readonly number[],
     label: (value: number) => string,
   ) => {
-    const now = tuner.tunable.patience[name];
+    const now = tuner.tunable.clientTimeouts[name];
     const options = (now === null ? offered : including(offered, now)).map(
       (value) => [value, label(value)] as const,
     );
@@ -106,7 +106,7 @@ function ClientTimeouts() {
         <Select<number | ''>
           value={now ?? ''}
           options={now === null ? [['', text.differs], ...options] : options}
-          onChange={(value) => tuner.wait(name, Number(value))}
+          onChange={(value) => tuner.setClientTimeout(name, Number(value))}
         />
       </label>
     );

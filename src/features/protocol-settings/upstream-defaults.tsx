@@ -11,8 +11,12 @@ import { PROTOCOL_UI } from '../../views/protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { Button } from '../../kit/buttons.tsx';
 
-export function UpstreamDefaultsSection({ inside }: { readonly inside: InsideMessages }) {
-  const words = inside.asShipped;
+export function UpstreamDefaultsSection({
+  inspectorText,
+}: {
+  readonly inspectorText: InsideMessages;
+}) {
+  const words = inspectorText.asShipped;
   const actions = useActions();
   const run = useApp((state) => state.run);
   // The guided intro's run cannot be changed, so the button is hidden during the intro.
@@ -27,14 +31,19 @@ export function UpstreamDefaultsSection({ inside }: { readonly inside: InsideMes
       <output>{on ? <b>{words.on}</b> : words.lead}</output>
       {!opening && (
         <p className="originals-set">
-          <Button onClick={() => actions.tune([shippedChange(!on)])}>
+          <Button onClick={() => actions.changeSettings([shippedChange(!on)])}>
             {on ? words.back : words.set}
           </Button>
           <small>{words.replays}</small>
         </p>
       )}
       {beside.map((each) => (
-        <Service key={each.service} inside={inside} beside={each} on={on} />
+        <Service
+          key={each.service}
+          inspectorText={inspectorText}
+          comparison={each}
+          usesUpstream={on}
+        />
       ))}
     </section>
   );
@@ -48,32 +57,40 @@ interface Row {
 
 /** Lists the settings whose simulator default differs from the real system's. Omits those that the scenario sets. */
 function rowsOf(
-  inside: InsideMessages,
+  inspectorText: InsideMessages,
   { ours, shipped, originals }: DefaultsComparison,
 ): readonly Row[] {
-  const { values } = PROTOCOL_UI[ours.model.protocol]!;
-  const [here, there] = [values(inside, ours, 'ours'), values(inside, shipped, 'shipped')];
+  const { describeDefaults } = PROTOCOL_UI[ours.model.protocol]!;
+  const [here, there] = [
+    describeDefaults(inspectorText, ours, 'ours'),
+    describeDefaults(inspectorText, shipped, 'shipped'),
+  ];
   return originals
     .map((original) => ({ original, ours: here[original.id], shipped: there[original.id] }))
     .filter((row) => row.ours !== row.shipped);
 }
 
 function Service(props: {
-  readonly inside: InsideMessages;
-  readonly beside: DefaultsComparison;
-  readonly on: boolean;
+  readonly inspectorText: InsideMessages;
+  readonly comparison: DefaultsComparison;
+  readonly usesUpstream: boolean;
 }) {
-  const { inside, beside, on } = props;
+  const { inspectorText, comparison, usesUpstream } = props;
   const { and } = useMessages();
-  const words = inside.asShipped;
-  const rows = rowsOf(inside, beside);
-  const names = beside.kept.map((id) => `“${words.names[id]}”`);
+  const words = inspectorText.asShipped;
+  const rows = rowsOf(inspectorText, comparison);
+  const names = comparison.setByScenario.map((id) => `“${words.names[id]}”`);
   return (
     <>
       {rows.length === 0 ? (
         <p>{words.none}</p>
       ) : (
-        <Table words={words} of={beside.service} rows={rows} on={on} />
+        <Table
+          words={words}
+          systemName={comparison.service}
+          rows={rows}
+          usesUpstream={usesUpstream}
+        />
       )}
       {names.length > 0 && <p className="second">{words.kept({ names: list(names, and) })}</p>}
     </>
@@ -82,23 +99,23 @@ function Service(props: {
 
 function Table(props: {
   readonly words: InsideMessages['asShipped'];
-  readonly of: string;
+  readonly systemName: string;
   readonly rows: readonly Row[];
-  readonly on: boolean;
+  readonly usesUpstream: boolean;
 }) {
-  const { words, of, rows, on } = props;
+  const { words, systemName, rows, usesUpstream } = props;
   const whose = new Set(rows.map(({ original }) => original.whose));
   const [first] = whose;
   const head = (name: string, runs: boolean): string => (runs ? words.now({ name }) : name);
   return (
     <table>
-      <caption className="sr-only">{`${words.title}: ${of}`}</caption>
+      <caption className="sr-only">{`${words.title}: ${systemName}`}</caption>
       <thead>
         <tr>
           <th scope="col">{words.what}</th>
-          <th scope="col">{head(words.ours, !on)}</th>
+          <th scope="col">{head(words.ours, !usesUpstream)}</th>
           <th scope="col">
-            {head(whose.size === 1 && first ? words.whose[first] : words.shipped, on)}
+            {head(whose.size === 1 && first ? words.whose[first] : words.shipped, usesUpstream)}
           </th>
         </tr>
       </thead>

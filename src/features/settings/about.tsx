@@ -42,7 +42,7 @@ export function AboutPanel() {
   const pinned = run.scenario === OPENING_SCENARIO && run.seed === OPENING_SEED;
   return (
     <Panel title={text.about.title}>
-      <p>{text.about.real({ system: words.rules[now].system })}</p>
+      <p>{text.about.real({ system: words.rules[now].protocolName })}</p>
       {bugs.length > 0 && <p>{text.about.broken({ bugs })}</p>}
       <dl>
         <dt>{text.about.seed}</dt>
@@ -69,16 +69,16 @@ export function AboutPanel() {
       {scenario.timeline.length > 0 && (
         <>
           <h3>{text.about.timeline}</h3>
-          <InterventionList acts={scenario.timeline} />
+          <InterventionList interventions={scenario.timeline} />
         </>
       )}
       <h3>{text.about.acts}</h3>
       {run.interventions.length === 0 && <p>{text.about.noActs}</p>}
-      <InterventionList acts={run.interventions} />
+      <InterventionList interventions={run.interventions} />
       <Button
         onClick={() => {
           actions.openPanel(null);
-          actions.anotherSeed();
+          actions.reseed();
         }}
       >
         {text.about.another}
@@ -92,17 +92,17 @@ export function AboutPanel() {
 }
 
 /** Lists interventions by time, since a scenario file may give them in any order. */
-function InterventionList({ acts }: { readonly acts: readonly Intervention[] }) {
+function InterventionList({ interventions }: { readonly interventions: readonly Intervention[] }) {
   const words = useMessages();
   const text = usePanelWords();
   return (
     <ol className="acts">
-      {acts
+      {interventions
         .toSorted((a, b) => a.at - b.at)
         .map((intervention, i) => (
           <li key={i}>
             {needsFaultNotice(intervention) ? (
-              <Fault act={intervention} />
+              <Fault intervention={intervention} />
             ) : (
               interventionLine(words, text, intervention)
             )}
@@ -113,7 +113,7 @@ function InterventionList({ acts }: { readonly acts: readonly Intervention[] }) 
 }
 
 /** A one-line description of an injected fault. */
-function Fault({ act: intervention }: { readonly act: Intervention }) {
+function Fault({ intervention }: { readonly intervention: Intervention }) {
   const words = useMessages();
   const { about } = usePanelWords();
   const faultMessages = usePanelChunk(loadFaultMessages);

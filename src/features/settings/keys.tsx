@@ -20,10 +20,10 @@ export function KeysPanel() {
     .map(({ id }) => cutName(words, id))
     .join(', ');
   const own = names as Readonly<Record<string, string>>;
-  const rows = KEY_COMMANDS.flatMap(({ says: what, shown }) => {
+  const rows = KEY_COMMANDS.flatMap(({ descriptionKey: what, keyLabel }) => {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
-    const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
+    const row = text === '' ? [] : [[own[keyLabel] ?? keyLabel, text] as const];
     // The features' shortcuts go before the A row, except the one for this sheet, which goes before Escape.
     const added = featureShortcuts()
       .filter(({ key }) => what === (key === '?' ? 'escape' : 'a'))

@@ -19,7 +19,7 @@ export function SettingsPanel() {
   const [theme, sound] = useApp(useShallow((state) => [state.theme, state.sound]));
   const page = useApp((state) => state.page);
   const isEmbedded = useApp((state) => state.embedded);
-  const isPresenting = useScreen((state) => state.room);
+  const isPresenting = useScreen((state) => state.isPresenterView);
   const fullscreen = () => {
     actions.openPanel(page);
     document.documentElement.requestFullscreen().catch(() => undefined);

@@ -37,7 +37,7 @@ export function PageShare({
   return (
     <Panel title={text.page.title}>
       <p>{link || kind === 'invalid' ? text.page[kind] : text.tooLarge}</p>
-      {link && <ShareLink says={text} title={panelTitle(page, language)} {...link} />}
+      {link && <ShareLink text={text} title={panelTitle(page, language)} {...link} />}
       {file && (
         <div className="panel-buttons">
           <QuietButton

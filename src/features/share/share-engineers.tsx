@@ -4,11 +4,11 @@ import { useApp } from '../../kit/context.ts';
 import { HashAt } from '../../views/hash-at.tsx';
 
 export function ReproduceSection(props: {
-  readonly says: ShareMessages;
+  readonly text: ShareMessages;
   readonly fragment: string;
 }) {
-  const { says: text, fragment } = props;
-  const at = useApp((state) => state.slice.time);
+  const { text, fragment } = props;
+  const at = useApp((state) => state.summary.time);
   const command = `npm run --silent simulate -- ${fragment} --until ${exactSeconds(at)}s`;
   return (
     <details className="panel-row share-fold">

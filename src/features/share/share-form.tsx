@@ -11,18 +11,18 @@ const STARTS = ['here', 'earlier', 'beginning'] as const satisfies readonly Shar
 const LOCKS = ['none', 'play'] as const satisfies readonly ShareOptions['lock'][];
 
 interface Form {
-  readonly says: ShareMessages;
-  readonly chosen: ShareOptions;
+  readonly text: ShareMessages;
+  readonly options: ShareOptions;
   readonly onChoose: (chosen: ShareOptions) => void;
 }
 
-export function ShareForm({ says: text, chosen, onChoose }: Form) {
+export function ShareForm({ text, options, onChoose }: Form) {
   const { language } = useShell();
   const at = useApp((state) => state.playhead);
   const branches = useApp(
-    (state) => otherBranches(state.run, state.frontier, state.branches).length,
+    (state) => otherBranches(state.run, state.playedUntil, state.branches).length,
   );
-  const change = (changed: Partial<ShareOptions>) => onChoose({ ...chosen, ...changed });
+  const change = (changed: Partial<ShareOptions>) => onChoose({ ...options, ...changed });
   const starts = {
     here: text.start.here({ at }),
     earlier: text.start.earlier({ early: EARLIER }),
@@ -34,7 +34,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         {text.name}
         <input
           type="text"
-          value={chosen.title}
+          value={options.title}
           maxLength={TITLE_MAX}
           autoComplete="off"
           onChange={(event) => change({ title: event.target.value })}
@@ -44,7 +44,7 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         legend={text.starts}
         options={STARTS}
         names={starts}
-        value={chosen.start}
+        value={options.start}
         // Turn on autoplay if the link starts at an earlier point in the run than the current time.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
@@ -52,22 +52,22 @@ export function ShareForm({ says: text, chosen, onChoose }: Form) {
         legend={text.may}
         options={LOCKS}
         names={text.lock}
-        value={chosen.lock}
+        value={options.lock}
         onChange={(lock) => change({ lock })}
       />
       <div className="share-choices">
-        <Checkbox checked={chosen.playing} onChange={(playing) => change({ playing })}>
+        <Checkbox checked={options.playing} onChange={(playing) => change({ playing })}>
           {text.playing}
         </Checkbox>
         <Checkbox
-          checked={chosen.language}
+          checked={options.language}
           lang={language}
           onChange={(on) => change({ language: on })}
         >
           {text.language}
         </Checkbox>
         {branches > 0 && (
-          <Checkbox checked={chosen.branches} onChange={(on) => change({ branches: on })}>
+          <Checkbox checked={options.branches} onChange={(on) => change({ branches: on })}>
             {text.branches({ n: branches })}
           </Checkbox>
         )}

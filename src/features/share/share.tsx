@@ -18,19 +18,19 @@ export const SharePanel = withPanelWords(ShareWithText);
 
 function ShareWithText() {
   const text = usePanelChunk(loadShare);
-  const { holdFor } = useActions();
+  const { suspendPlayback } = useActions();
   // Pause playback, so that the share link points to the moment on screen.
   useEffect(() => {
-    holdFor(true);
-    return () => holdFor(false);
-  }, [holdFor]);
+    suspendPlayback(true);
+    return () => suspendPlayback(false);
+  }, [suspendPlayback]);
   const page = useApp((state) => state.page);
-  return text && (page ? <PageShare text={text} page={page} /> : <Share says={text} />);
+  return text && (page ? <PageShare text={text} page={page} /> : <Share text={text} />);
 }
 
-function Share({ says: text }: { readonly says: ShareMessages }) {
+function Share({ text }: { readonly text: ShareMessages }) {
   const actions = useActions();
-  // `slice` is selected only to force a re-render when the run's hash arrives, just after playback stops.
+  // `summary` is selected only to force a re-render when the run's hash arrives, just after playback stops.
   const {
     title: known,
     lock,
@@ -39,8 +39,8 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
     useShallow((state) => ({
       title: state.title,
       lock: state.lock,
-      comparing: state.timelineResults?.beside != null,
-      slice: state.slice,
+      comparing: state.timelineResults?.comparedBranchId != null,
+      summary: state.summary,
     })),
   );
   const [chosen, choose] = useState<ShareOptions>({
@@ -52,7 +52,7 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
     // Other timeline branches make the QR code denser, so include them by default only when comparing runs.
     branches: comparing,
   });
-  const { fragment, leftOut } = actions.link(chosen);
+  const { fragment, omittedBranchCount } = actions.link(chosen);
   const tooLarge = fragment === '';
   const title = chosen.title.trim();
   return (
@@ -61,14 +61,16 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
         <p>{text.tooLarge}</p>
       ) : (
         <>
-          <ShareLink says={text} fragment={fragment} title={title} />
-          <ShareForm says={text} chosen={chosen} onChoose={choose} />
-          {leftOut > 0 && <p className="second">{text.leftOut({ n: leftOut })}</p>}
-          <ShareEmbed says={text} fragment={fragment} title={title} />
+          <ShareLink text={text} fragment={fragment} title={title} />
+          <ShareForm text={text} options={chosen} onChoose={choose} />
+          {omittedBranchCount > 0 && (
+            <p className="second">{text.leftOut({ n: omittedBranchCount })}</p>
+          )}
+          <ShareEmbed text={text} fragment={fragment} title={title} />
         </>
       )}
-      <ExportOptions says={text} open={tooLarge} />
-      <ReproduceSection says={text} fragment={fragment} />
+      <ExportOptions text={text} open={tooLarge} />
+      <ReproduceSection text={text} fragment={fragment} />
     </Panel>
   );
 }

@@ -39,13 +39,13 @@ function tasksOf(stops: readonly Stop[]): readonly Stop[] {
 /** Renders the handout and prints it. Passing a new `asked` object prints it again. */
 export function Handout(
   props: LessonTextProps & {
-    readonly talk: number;
+    readonly talkMinutes: number;
     readonly stops: readonly Stop[];
     readonly asked: { readonly forTeacher: boolean };
   },
 ) {
-  const { tongue: context, talk, stops, asked } = props;
-  const { handout: messages } = context.says;
+  const { textContext: context, talkMinutes, stops, asked } = props;
+  const { handout: messages } = context.text;
   const { open } = usePlayer();
   const [ready, setReady] = useState<{
     asked: typeof asked;
@@ -72,26 +72,26 @@ export function Handout(
   const paper = createPortal(
     <div className="handout">
       <section>
-        <h1>{talk > 0 ? messages.title : titleOf(context, first.lesson)}</h1>
+        <h1>{talkMinutes > 0 ? messages.title : titleOf(context, first.lesson)}</h1>
         <div className="handout-front">
-          <PaperMap tongue={context} scene={scenesOf(first.lesson)[first.step]!} />
+          <PaperMap textContext={context} scene={scenesOf(first.lesson)[first.step]!} />
           <div className="handout-tasks">
             <h2>{messages.tasks}</h2>
             {tasksOf(stops).map((stop, index) => (
-              <Task key={index} tongue={context} stop={stop} page={ready?.page} />
+              <Task key={index} textContext={context} stop={stop} page={ready?.page} />
             ))}
           </div>
         </div>
-        <Bets tongue={context} bets={bets} />
+        <Bets textContext={context} bets={bets} />
       </section>
-      <HandoutBack tongue={context} />
+      <HandoutBack textContext={context} />
       {ready?.asked.forTeacher && (
         <section>
           <h1>{messages.notes}</h1>
-          {talk > 0 && <Sheet tongue={context} talk={talk} />}
+          {talkMinutes > 0 && <Sheet textContext={context} talkMinutes={talkMinutes} />}
           <h2>{messages.answers}</h2>
           {ready.marks ? (
-            <Answers {...{ tongue: context, bets }} marks={ready.marks} />
+            <Answers {...{ textContext: context, bets }} marks={ready.marks} />
           ) : (
             <p>{messages.failed}</p>
           )}
@@ -109,14 +109,14 @@ export function Handout(
 }
 
 function Task({
-  tongue: context,
+  textContext: context,
   stop,
   page,
 }: LessonTextProps & { readonly stop: Stop; readonly page: string | undefined }) {
   const short = shortFragmentOf(stop.lesson, stop.step);
   const fragment = short ?? fragmentOf(stop);
   const address = `${page}#${fragment}`;
-  const text = lessonTextOf(context, stop.lesson, stepAt(stop).say) ?? context.says.task.yours;
+  const text = lessonTextOf(context, stop.lesson, stepAt(stop).say) ?? context.text.task.yours;
   return (
     <figure>
       {page && fragment !== '' && address.length <= QR_MAX_LENGTH && (
@@ -135,8 +135,11 @@ function Task({
   );
 }
 
-function Bets({ tongue: context, bets }: LessonTextProps & { readonly bets: readonly Stop[] }) {
-  const { handout: messages } = context.says;
+function Bets({
+  textContext: context,
+  bets,
+}: LessonTextProps & { readonly bets: readonly Stop[] }) {
+  const { handout: messages } = context.text;
   if (bets.length === 0) return null;
   return (
     <table className="handout-bets">
@@ -176,7 +179,7 @@ function Bets({ tongue: context, bets }: LessonTextProps & { readonly bets: read
 }
 
 function Answers({
-  tongue: context,
+  textContext: context,
   bets,
   marks,
 }: LessonTextProps & { bets: readonly Stop[]; marks: Marks }) {
@@ -192,7 +195,7 @@ function Answers({
           <li key={index}>
             {betQuestionText(context, lesson, bet)}{' '}
             <b>{right.map((one) => optionText(context, lesson, bet.options[one]!)).join(' · ')}</b>{' '}
-            <small>{context.says.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}</small>
+            <small>{context.text.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}</small>
             {option && (
               <p>
                 {lessonTextOf(context, lesson, option.why)}{' '}
@@ -208,8 +211,11 @@ function Answers({
   );
 }
 
-export function Sheet({ tongue: context, talk }: LessonTextProps & { readonly talk: number }) {
-  const { columns, rows } = context.says.hall;
+export function Sheet({
+  textContext: context,
+  talkMinutes,
+}: LessonTextProps & { readonly talkMinutes: number }) {
+  const { columns, rows } = context.text.hall;
   return (
     <table className="learn-sheet">
       <thead>
@@ -220,9 +226,9 @@ export function Sheet({ tongue: context, talk }: LessonTextProps & { readonly ta
         </tr>
       </thead>
       <tbody>
-        {talkRows(talk).map((row) => (
+        {talkRows(talkMinutes).map((row) => (
           <tr key={row.id}>
-            {[String(minutesOf(row, talk)), ...rows[row.id]].map((cell, index) => (
+            {[String(minutesOf(row, talkMinutes)), ...rows[row.id]].map((cell, index) => (
               <td key={index} data-head={Object.values(columns)[index]}>
                 {cell}
               </td>

@@ -14,7 +14,7 @@ function spread(values: readonly number[], from: number, to: number): (value: nu
 }
 
 export function PaperMap({
-  tongue: { words, says: text },
+  textContext: { words, text },
   scene,
 }: LessonTextProps & { readonly scene: Scene }) {
   const { sites, fibres, clients, timeline } = scenarioOf(scene.run);
@@ -29,12 +29,14 @@ export function PaperMap({
     TOP,
   );
   const points = new Map(sites.map(({ id, lon, lat }) => [id, [x(lon), y(lat)] as const]));
-  const acts = [...timeline, ...scene.run.interventions]
+  const interventions = [...timeline, ...scene.run.interventions]
     .filter(({ at }) => at <= scene.until)
     .toSorted((a, b) => a.at - b.at)
-    .flatMap((act) => (act.kind === 'cut' || act.kind === 'heal' ? [act] : []));
+    .flatMap((intervention) =>
+      intervention.kind === 'cut' || intervention.kind === 'heal' ? [intervention] : [],
+    );
   const isCut = (id: string): boolean =>
-    acts.findLast((act) => act.fibres.includes(id))?.kind === 'cut';
+    interventions.findLast((intervention) => intervention.fibres.includes(id))?.kind === 'cut';
   return (
     <figure className="handout-map">
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">

@@ -35,7 +35,7 @@ export function TeachPage() {
     isOpening ? 'opening' : (lesson && talk) || 'current',
   );
   if (!context) return null;
-  const { hall: text, maker } = context.says;
+  const { hall: text, maker } = context.text;
   const option = (value: Subject, name: string, hint: string) => (
     <Radio
       key={value}
@@ -53,7 +53,7 @@ export function TeachPage() {
     actions.dismissNotice();
     if (isTalk) player.start(stopsOf(subject)[0]!, subject);
     else if (subject === 'opening') {
-      actions.beginEntry();
+      actions.pushHistoryEntry();
       actions.startOpening();
     } else if (lesson) player.start({ lesson, step: 0 });
     else actions.openPanel(null);
@@ -84,25 +84,29 @@ export function TeachPage() {
         </div>
       </PageSection>
       {/* The key discards a handout that was prepared for another subject. */}
-      <Notes key={subject} context={context} of={handoutOf} />
+      <Notes key={subject} context={context} lessonOrTalk={handoutOf} />
     </Page>
   );
 }
 
 function Notes({
   context,
-  of,
+  lessonOrTalk,
 }: {
   readonly context: LessonTextContext;
-  readonly of: Lesson | number;
+  readonly lessonOrTalk: Lesson | number;
 }) {
-  const { hall: text } = context.says;
+  const { hall: text } = context.text;
   const address = usePageAddress();
-  const isPresenting = useScreen(({ room }) => room);
+  const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
   const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
-  const isTalk = typeof of === 'number';
-  const stops = isTalk ? stopsOf(of) : of.steps.map((_, step) => ({ lesson: of, step }));
-  const hint = isTalk ? `${text.talk}, ${text.minutes({ n: of })}` : titleOf(context, of);
+  const isTalk = typeof lessonOrTalk === 'number';
+  const stops = isTalk
+    ? stopsOf(lessonOrTalk)
+    : lessonOrTalk.steps.map((_, step) => ({ lesson: lessonOrTalk, step }));
+  const hint = isTalk
+    ? `${text.talk}, ${text.minutes({ n: lessonOrTalk })}`
+    : titleOf(context, lessonOrTalk);
   return (
     <PageSection title={text.notes} hint={hint}>
       <div className="panel-buttons learn-buttons">
@@ -113,13 +117,20 @@ function Notes({
         ))}
       </div>
       <ReachNote address={address} />
-      {printed && <Handout tongue={context} talk={isTalk ? of : 0} stops={stops} asked={printed} />}
+      {printed && (
+        <Handout
+          textContext={context}
+          talkMinutes={isTalk ? lessonOrTalk : 0}
+          stops={stops}
+          asked={printed}
+        />
+      )}
       <p className="second">{text.before}</p>
       {/* Folded, because the notes hold the answers and this page may already be on the projector. */}
       {isTalk && !isPresenting && (
         <details className="teach-notes">
           <summary>{text.plan}</summary>
-          <Sheet tongue={context} talk={of} />
+          <Sheet textContext={context} talkMinutes={lessonOrTalk} />
         </details>
       )}
     </PageSection>

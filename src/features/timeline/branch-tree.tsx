@@ -15,50 +15,61 @@ const ROW = 100;
 const NAME_LENGTH = 60;
 
 export function BranchTree({
-  futures,
+  branchNodes,
   scale,
 }: {
-  readonly futures: readonly BranchNode[];
+  readonly branchNodes: readonly BranchNode[];
   readonly scale: Scale;
 }) {
   const context = useTimelineText();
-  const { says: strings } = context;
+  const { text: strings } = context;
   const run = useApp((state) => state.run);
-  const names = branchDisplayNames(context, run, futures);
-  const shown = futures.slice(0, MAX_BRANCHES);
+  const names = branchDisplayNames(context, run, branchNodes);
+  const shown = branchNodes.slice(0, MAX_BRANCHES);
   return (
     <section aria-labelledby="time-futures">
-      <h3 id="time-futures">{strings.futures}</h3>
-      {futures.length < 2 && <p className="second">{strings.onlyOne}</p>}
-      <Tree futures={shown} scale={scale} />
+      <h3 id="time-futures">{strings.branchNodes}</h3>
+      {branchNodes.length < 2 && <p className="second">{strings.onlyOne}</p>}
+      <Tree branchNodes={shown} scale={scale} />
       <ol className="plain-list time-futures">
         {shown.map((future, i) => (
-          <BranchRow key={future.number} future={future} name={names[i]!} />
+          <BranchRow key={future.number} node={future} name={names[i]!} />
         ))}
       </ol>
-      {futures.length > MAX_BRANCHES && (
-        <p className="second">{strings.older({ n: futures.length - MAX_BRANCHES })}</p>
+      {branchNodes.length > MAX_BRANCHES && (
+        <p className="second">{strings.older({ n: branchNodes.length - MAX_BRANCHES })}</p>
       )}
     </section>
   );
 }
 
 function Tree({
-  futures,
+  branchNodes,
   scale,
 }: {
-  readonly futures: readonly BranchNode[];
+  readonly branchNodes: readonly BranchNode[];
   readonly scale: Scale;
 }) {
   const x = (at: Micros): number => scale.x(at) * 10;
   const y = (row: number): number => (row + 0.5) * ROW;
-  const rows = futures.map(({ leaves, until, onScreen, number }, row) => {
-    const from = leaves ? x(leaves.at) : 0;
-    return { leaves, onScreen, number, from, row, end: Math.max(x(until), from + 24) };
+  const rows = branchNodes.map(({ forkPoint, playedUntil, onScreen, number }, row) => {
+    const from = forkPoint ? x(forkPoint.at) : 0;
+    return {
+      leaves: forkPoint,
+      onScreen,
+      number,
+      from,
+      row,
+      end: Math.max(x(playedUntil), from + 24),
+    };
   });
   return (
-    <div className="time-tree" aria-hidden="true" style={{ '--rows': futures.length } as object}>
-      <svg viewBox={`0 0 1000 ${futures.length * ROW}`} preserveAspectRatio="none">
+    <div
+      className="time-tree"
+      aria-hidden="true"
+      style={{ '--rows': branchNodes.length } as object}
+    >
+      <svg viewBox={`0 0 1000 ${branchNodes.length * ROW}`} preserveAspectRatio="none">
         {rows
           .map(({ leaves, onScreen, from, end, row }) => (
             <path
@@ -104,17 +115,17 @@ function Badge(props: {
   );
 }
 
-function BranchRow({ future, name }: { readonly future: BranchNode; readonly name: string }) {
-  const { says: strings } = useTimelineText();
+function BranchRow({ node, name }: { readonly node: BranchNode; readonly name: string }) {
+  const { text: strings } = useTimelineText();
   const { requestTimeline } = useActions();
   const [naming, setNaming] = useState(false);
-  const { number, branches, leaves, onScreen } = future;
-  const branch = branches[0] ?? null;
+  const { number, branchIds, forkPoint, onScreen } = node;
+  const branch = branchIds[0] ?? null;
   if (naming) {
     return (
       <li>
         <RenameForm
-          name={future.name ?? ''}
+          name={node.name ?? ''}
           onDone={(given) => {
             if (given !== null) requestTimeline({ kind: 'name', branch, name: given });
             setNaming(false);
@@ -128,17 +139,15 @@ function BranchRow({ future, name }: { readonly future: BranchNode; readonly nam
       <Badge number={number} onScreen={onScreen} />
       <span className="time-name">
         <b>{name}</b>
-        {leaves && (
+        {forkPoint && (
           <small>
-            {leaves.at > 0 ? strings.leftAt({ at: leaves.at }) : strings.otherFromStart}
+            {forkPoint.at > 0 ? strings.leftAt({ at: forkPoint.at }) : strings.otherFromStart}
           </small>
         )}
-        {onScreen && future.name !== null && <small>{strings.onScreen}</small>}
+        {onScreen && node.name !== null && <small>{strings.onScreen}</small>}
       </span>
       <span className="time-deeds">
-        {!onScreen && branch !== null && (
-          <BranchButtons future={future} branch={branch} name={name} />
-        )}
+        {!onScreen && branch !== null && <BranchButtons node={node} branch={branch} name={name} />}
         <LinkButton aria-label={strings.renameNamed({ name })} onClick={() => setNaming(true)}>
           {strings.rename}
         </LinkButton>
@@ -148,15 +157,15 @@ function BranchRow({ future, name }: { readonly future: BranchNode; readonly nam
 }
 
 function BranchButtons(props: {
-  readonly future: BranchNode;
+  readonly node: BranchNode;
   readonly branch: number;
   readonly name: string;
 }) {
-  const { future, branch, name } = props;
-  const { says: strings } = useTimelineText();
+  const { node, branch, name } = props;
+  const { text: strings } = useTimelineText();
   const { requestTimeline } = useActions();
   const held = useApp(({ timelineResults }) =>
-    future.branches.includes(timelineResults?.beside ?? -1),
+    node.branchIds.includes(timelineResults?.comparedBranchId ?? -1),
   );
   return (
     <>
@@ -184,7 +193,7 @@ function RenameForm({
   /** Called with the new name, or null if renaming was cancelled. */
   readonly onDone: (name: string | null) => void;
 }) {
-  const { says: strings } = useTimelineText();
+  const { text: strings } = useTimelineText();
   const [text, setText] = useState(name);
   const keep = (event: FormEvent) => {
     event.preventDefault();

@@ -14,28 +14,28 @@ import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 const MOST = 6;
 const MORE = 50;
 
-export function BranchComparison({ futures }: { readonly futures: readonly BranchNode[] }) {
+export function BranchComparison({ branchNodes }: { readonly branchNodes: readonly BranchNode[] }) {
   const context = useTimelineText();
   const { requestTimeline, compare, openPanel } = useActions();
   const run = useApp((state) => state.run);
   const travels = useApp((state) => state.timelineResults);
-  const beside = travels?.beside ?? null;
-  const otherBranch = futures.find(
-    ({ branches, onScreen }) => beside !== null && branches.includes(beside) && !onScreen,
+  const beside = travels?.comparedBranchId ?? null;
+  const otherBranch = branchNodes.find(
+    ({ branchIds, onScreen }) => beside !== null && branchIds.includes(beside) && !onScreen,
   );
   if (!travels || !otherBranch) return null;
-  const { comparison } = context.says;
+  const { comparison } = context.text;
   const { number } = otherBranch;
   const showBoth = () => {
     openPanel(null);
-    compare([{ run: otherBranch.run, parked: [] }]);
+    compare([{ run: otherBranch.run, savedTunableSettings: [] }]);
   };
   return (
     <section className="time-compared" aria-labelledby="time-compared" aria-live="polite">
       <h3 id="time-compared">{comparison.title({ number })}</h3>
       <p className="second">{branchDisplayName(context, run, otherBranch)}</p>
       {travels.comparison ? (
-        <ComparisonResult key={number} found={travels.comparison} number={number} />
+        <ComparisonResult key={number} comparison={travels.comparison} branchNumber={number} />
       ) : (
         <p className="second">{comparison.working}</p>
       )}
@@ -53,26 +53,26 @@ const scrollIntoView = (place: HTMLElement | null): void =>
   place?.closest('section')?.scrollIntoView?.({ block: 'nearest' });
 
 function ComparisonResult({
-  found,
-  number,
+  comparison: found,
+  branchNumber,
 }: {
-  readonly found: Comparison;
-  readonly number: number;
+  readonly comparison: Comparison;
+  readonly branchNumber: number;
 }) {
-  const { comparison } = useTimelineText().says;
+  const { comparison } = useTimelineText().text;
   const sorts = sorted(found.operations);
-  const [here, there] = [found.here.contradictions, found.there.contradictions];
+  const [here, there] = [found.current.violationCount, found.other.violationCount];
   const apart = divergedIn(found);
   return (
     <div ref={scrollIntoView}>
-      {apart && <p>{comparison.apart[apart]({ number })}</p>}
+      {apart && <p>{comparison.apart[apart]({ number: branchNumber })}</p>}
       {Object.values(sorts).flat().length === 0 && <p className="panel-lead">{comparison.same}</p>}
       {SORTS.map(
         (sort) =>
           sorts[sort].length > 0 && (
             <div key={sort} className={`time-sort time-${sort}`}>
               <p className="panel-lead">
-                {comparison.sorts[sort]({ number, n: sorts[sort].length })}
+                {comparison.sorts[sort]({ number: branchNumber, n: sorts[sort].length })}
               </p>
               <Operations list={sorts[sort]} />
             </div>
@@ -85,21 +85,24 @@ function ComparisonResult({
 }
 
 /** Which of the two compared runs still has diverged replicas, and so may yet lose more writes. */
-function divergedIn({ here, there }: Comparison): 'here' | 'there' | 'both' | null {
-  if (here.apart) return there.apart ? 'both' : 'here';
-  return there.apart ? 'there' : null;
+function divergedIn({ current, other }: Comparison): 'here' | 'there' | 'both' | null {
+  if (current.isDiverged) return other.isDiverged ? 'both' : 'here';
+  return other.isDiverged ? 'there' : null;
 }
 
 function Operations({ list }: { readonly list: readonly OperationDifference[] }) {
-  const { says: text, feed } = useTimelineText();
+  const { text, eventLogContext } = useTimelineText();
   const { comparison } = text;
   const { fate } = comparison;
   const [most, setMost] = useState(MOST);
   return (
     <ul className="plain-list">
-      {list.slice(0, most).map(({ here, there, fates }) => {
-        const record = (here ?? there)!;
-        const who = personName(feed.words, feed.scenario.clients[record.client]?.id ?? '');
+      {list.slice(0, most).map(({ current, other, outcomes }) => {
+        const record = (current ?? other)!;
+        const who = personName(
+          eventLogContext.words,
+          eventLogContext.scenario.clients[record.client]?.id ?? '',
+        );
         const what =
           record.op.f === 'read'
             ? comparison.check({ who })
@@ -110,7 +113,8 @@ function Operations({ list }: { readonly list: readonly OperationDifference[] })
               <b>{what}</b> <small>{exactMoment(record.invokedAt)}</small>
             </span>
             <span>
-              {comparison.here}: {fate[fates[0]]} · {comparison.there}: <b>{fate[fates[1]]}</b>
+              {comparison.here}: {fate[outcomes[0]]} · {comparison.there}:{' '}
+              <b>{fate[outcomes[1]]}</b>
             </span>
           </li>
         );

@@ -12,14 +12,14 @@ export const SORTS = ['survives', 'succeeds', 'fails', 'vanishes', 'other'] as c
 type Sort = (typeof SORTS)[number];
 export type Sorted = Readonly<Record<Sort, readonly OperationDifference[]>>;
 
-const recordOf = ({ here, there }: OperationDifference) => (here ?? there)!;
+const recordOf = ({ current, other }: OperationDifference) => (current ?? other)!;
 
 function isSameRequest(a: OperationDifference, b: OperationDifference): boolean {
-  const [one, other] = [recordOf(a), recordOf(b)];
+  const [operation, other] = [recordOf(a), recordOf(b)];
   return (
-    one.client === other.client &&
-    one.service === other.service &&
-    JSON.stringify(one.op) === JSON.stringify(other.op)
+    operation.client === other.client &&
+    operation.service === other.service &&
+    JSON.stringify(operation.op) === JSON.stringify(other.op)
   );
 }
 
@@ -28,10 +28,10 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
  * the same in both runs.
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
-  const left = operations.filter(({ here }) => here === null);
+  const left = operations.filter(({ current }) => current === null);
   const pairs = operations.flatMap((one): readonly OperationDifference[] => {
-    if (one.here === null) return [];
-    if (one.there !== null) return [one];
+    if (one.current === null) return [];
+    if (one.other !== null) return [one];
     const distance = (other: OperationDifference): number =>
       Math.abs(recordOf(other).invokedAt - recordOf(one).invokedAt);
     const [nearest] = left
@@ -39,8 +39,10 @@ export function paired(operations: readonly OperationDifference[]): readonly Ope
       .toSorted((a, b) => distance(a) - distance(b));
     if (!nearest) return [one];
     left.splice(left.indexOf(nearest), 1);
-    const fates = [one.fates[0], nearest.fates[1]] as const;
-    return fates[0] === fates[1] ? [] : [{ here: one.here, there: nearest.there, fates }];
+    const outcomes = [one.outcomes[0], nearest.outcomes[1]] as const;
+    return outcomes[0] === outcomes[1]
+      ? []
+      : [{ current: one.current, other: nearest.other, outcomes }];
   });
   return [...pairs, ...left].toSorted((a, b) => recordOf(a).invokedAt - recordOf(b).invokedAt);
 }
@@ -49,7 +51,7 @@ export function paired(operations: readonly OperationDifference[]): readonly Ope
 const NOT_DONE: ReadonlySet<ComparedOutcome> = new Set(['declined', 'failed']);
 
 function sortOf(one: OperationDifference): Sort {
-  const [here, there] = one.fates;
+  const [here, there] = one.outcomes;
   if (recordOf(one).op.f === 'read') return 'other';
   if (there === 'ok' && here === 'lost') return 'survives';
   if (there === 'ok' && NOT_DONE.has(here)) return 'succeeds';

@@ -20,14 +20,14 @@ const MOST = 8;
  */
 function missing(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {
-    const { there } = runDifference(run, left);
-    if (there.length > 0 && divergenceTime(run, left) > 0) return there;
+    const { onlyInOther } = runDifference(run, left);
+    if (onlyInOther.length > 0 && divergenceTime(run, left) > 0) return onlyInOther;
   }
   return [];
 }
 
 export function TimelineInterventions() {
-  const { says: text } = useTimelineText();
+  const { text } = useTimelineText();
   const [run, branches] = useApp(useShallow((state) => [state.run, state.branches]));
   const interventions = run.interventions;
   const elsewhere = useMemo(() => missing(run, branches), [run, branches]);
@@ -37,16 +37,22 @@ export function TimelineInterventions() {
       <h3 id="time-hands">{text.hands}</h3>
       <p className="second">{text.handsMean}</p>
       <ul className="plain-list time-hands">
-        {interventions.slice(-MOST).map((act) => (
-          <InterventionRow key={`${act.at} ${JSON.stringify(act)}`} act={act} />
+        {interventions.slice(-MOST).map((intervention) => (
+          <InterventionRow
+            key={`${intervention.at} ${JSON.stringify(intervention)}`}
+            intervention={intervention}
+          />
         ))}
       </ul>
       {elsewhere.length > 0 && (
         <>
           <h4>{text.notHere}</h4>
           <ul className="plain-list time-hands">
-            {elsewhere.slice(0, MOST).map((act) => (
-              <MissingInterventionRow key={`${act.at} ${JSON.stringify(act)}`} act={act} />
+            {elsewhere.slice(0, MOST).map((intervention) => (
+              <MissingInterventionRow
+                key={`${intervention.at} ${JSON.stringify(intervention)}`}
+                intervention={intervention}
+              />
             ))}
           </ul>
         </>
@@ -55,22 +61,24 @@ export function TimelineInterventions() {
   );
 }
 
-function InterventionRow({ act }: { readonly act: Intervention }) {
+function InterventionRow({ intervention }: { readonly intervention: Intervention }) {
   const context = useTimelineText();
-  const { says: text } = context;
+  const { text } = context;
   const { requestTimeline } = useActions();
-  const [playhead, frontier] = useApp(useShallow((state) => [state.playhead, state.frontier]));
-  const what = capital(interventionPhrase(context, act));
-  const shift = (by: Micros) => () => requestTimeline({ kind: 'shift', act, by });
+  const [playhead, playedUntil] = useApp(
+    useShallow((state) => [state.playhead, state.playedUntil]),
+  );
+  const what = capital(interventionPhrase(context, intervention));
+  const shift = (by: Micros) => () => requestTimeline({ kind: 'shift', intervention, by });
   return (
     <li>
       <span>
-        {what} <small>{exactMoment(act.at)}</small>
+        {what} <small>{exactMoment(intervention.at)}</small>
       </span>
       <button
         type="button"
         aria-label={text.earlier({ act: what, by: BY })}
-        disabled={act.at <= BY}
+        disabled={intervention.at <= BY}
         onClick={shift(-BY)}
       >
         −{duration(BY)}
@@ -78,15 +86,15 @@ function InterventionRow({ act }: { readonly act: Intervention }) {
       <button
         type="button"
         aria-label={text.toHere({ act: what, at: playhead })}
-        disabled={act.at === playhead}
-        onClick={shift(playhead - act.at)}
+        disabled={intervention.at === playhead}
+        onClick={shift(playhead - intervention.at)}
       >
         {text.here}
       </button>
       <button
         type="button"
         aria-label={text.later({ act: what, by: BY })}
-        disabled={act.at + BY > frontier}
+        disabled={intervention.at + BY > playedUntil}
         onClick={shift(BY)}
       >
         +{duration(BY)}
@@ -95,20 +103,20 @@ function InterventionRow({ act }: { readonly act: Intervention }) {
   );
 }
 
-function MissingInterventionRow({ act }: { readonly act: Intervention }) {
+function MissingInterventionRow({ intervention }: { readonly intervention: Intervention }) {
   const context = useTimelineText();
-  const { says: text } = context;
+  const { text } = context;
   const { requestTimeline } = useActions();
-  const what = capital(interventionPhrase(context, act));
+  const what = capital(interventionPhrase(context, intervention));
   return (
     <li>
       <span>
-        {what} <small>{exactMoment(act.at)}</small>
+        {what} <small>{exactMoment(intervention.at)}</small>
       </span>
       <button
         type="button"
-        aria-label={text.againNamed({ act: what, at: act.at })}
-        onClick={() => requestTimeline({ kind: 'again', act })}
+        aria-label={text.againNamed({ act: what, at: intervention.at })}
+        onClick={() => requestTimeline({ kind: 'again', intervention })}
       >
         {text.again}
       </button>

@@ -12,29 +12,29 @@ import '../../views/policy/policy-chart.css';
 const LISTED = 6;
 
 export function PolicyChanges() {
-  const says = useLazy(loadPolicyMessages);
-  const { feed } = useTimelineText();
-  const { look } = useActions();
-  const changes = useApp(({ slice }) => slice.policyChanges);
-  if (!says || !changes) return null;
+  const text = useLazy(loadPolicyMessages);
+  const { eventLogContext } = useTimelineText();
+  const { seekAndPause } = useActions();
+  const changes = useApp(({ summary }) => summary.policyChanges);
+  if (!text || !changes) return null;
   const latest = changes
     .filter(({ seen }) => seen !== null)
     .slice(-LISTED)
     .toReversed();
   return (
     <section aria-labelledby="time-policy">
-      <h3 id="time-policy">{says.latest}</h3>
-      {latest.length === 0 && <p className="second">{says.none}</p>}
+      <h3 id="time-policy">{text.latest}</h3>
+      {latest.length === 0 && <p className="second">{text.none}</p>}
       <ul className="plain-list policy-changes">
         {latest.map(({ time, slot, rule, seen }) => {
           const note = { kind: 'policy-changed', rule, seen };
           return (
             <li key={`${time} ${slot}`}>
-              <button type="button" className="link" onClick={() => look(time)}>
+              <button type="button" className="link" onClick={() => seekAndPause(time)}>
                 {moment(time)}
               </button>
               {sentenceOf(
-                feed,
+                eventLogContext,
                 lineOfNote({ time, slot, note }, () => undefined),
               )}
             </li>

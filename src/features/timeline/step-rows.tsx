@@ -11,7 +11,7 @@ import { useMarks } from './use-marks.ts';
 const KINDS: readonly StepKind[] = ['contradiction', 'fault', 'decision', 'event'];
 
 export function StepRows({ scale }: { readonly scale: Scale }) {
-  const { says: text } = useTimelineText();
+  const { text } = useTimelineText();
   const { requestTimeline } = useActions();
   const marks = useMarks(scale);
   const bands = useBands();
@@ -36,7 +36,7 @@ export function StepRows({ scale }: { readonly scale: Scale }) {
               onStep={() => requestTimeline({ kind: 'step', by: kind, direction: 1 })}
             />
             <span className="time-marks" aria-hidden="true">
-              {kind === 'fault' && <Bands bands={bands} scale={scale} says={text} />}
+              {kind === 'fault' && <Bands bands={bands} scale={scale} text={text} />}
               {counts.map(
                 (n, column) =>
                   n > 0 && (

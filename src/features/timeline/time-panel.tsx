@@ -45,14 +45,17 @@ function TimelineWithMessages({ catalogues }: { readonly catalogues: Catalogues 
 }
 
 function Timeline() {
-  const { says: text } = useTimelineText();
-  const [run, frontier, branches] = useApp(
-    useShallow((state) => [state.run, state.frontier, state.branches]),
+  const { text } = useTimelineText();
+  const [run, playedUntil, branches] = useApp(
+    useShallow((state) => [state.run, state.playedUntil, state.branches]),
   );
-  const futures = useMemo(() => branchTree(run, frontier, branches), [run, frontier, branches]);
-  const span = timelineSpan(Math.max(...futures.map(({ until }) => until)));
+  const branchNodes = useMemo(
+    () => branchTree(run, playedUntil, branches),
+    [run, playedUntil, branches],
+  );
+  const span = timelineSpan(Math.max(...branchNodes.map(({ playedUntil: until }) => until)));
   const moments = useApp(useShallow(interventionTimes));
-  const hasPolicy = useApp(({ slice }) => slice.policyChanges !== undefined);
+  const hasPolicy = useApp(({ summary }) => summary.policyChanges !== undefined);
   const [folding, setFolding] = useState(true);
   const folded = useMemo(() => foldedScale(span, moments), [span, moments]);
   const even = useMemo(() => evenScale(span), [span]);
@@ -61,7 +64,7 @@ function Timeline() {
     <Panel title={text.title}>
       <Now />
       <div className="time-picture">
-        <TimeSlider says={text} scale={scale} className="time-tall" />
+        <TimeSlider text={text} scale={scale} className="time-tall" />
         <Ticks scale={scale} />
         {moments.length > 0 && (
           <label className="time-folding">
@@ -75,10 +78,10 @@ function Timeline() {
         )}
         <StepRows scale={scale} />
         {hasPolicy && <PolicyChart from={0} x={scale.x} />}
-        <BranchTree futures={futures} scale={scale} />
+        <BranchTree branchNodes={branchNodes} scale={scale} />
       </div>
       <PolicyChanges />
-      <BranchComparison futures={futures} />
+      <BranchComparison branchNodes={branchNodes} />
       <TimelineInterventions />
       <StartAgain />
     </Panel>
@@ -87,7 +90,7 @@ function Timeline() {
 
 function StartAgain() {
   const { bar } = useMessages();
-  const { openPanel, startAgain } = useActions();
+  const { openPanel, restart: startAgain } = useActions();
   const restart = (): void => {
     openPanel(null);
     startAgain();
@@ -118,28 +121,30 @@ function Ticks({ scale: { ticks } }: { readonly scale: Scale }) {
 
 function Now() {
   const context = useTimelineText();
-  const { says: text } = context;
-  const { look } = useActions();
+  const { text } = context;
+  const { seekAndPause } = useActions();
   const words = useMessages();
   const stepText = useStepText(context);
-  const [playhead, frontier, cameFrom, first] = useApp(
+  const [playhead, playedUntil, cameFrom, first] = useApp(
     useShallow((state) => [
       state.playhead,
-      state.frontier,
-      state.cameFrom,
+      state.playedUntil,
+      state.playheadBeforeRewind,
       state.comparedRuns.length > 0 ? currentMode(state) : null,
     ]),
   );
   return (
     <div className="time-now">
-      {first !== null && <p>{text.ofFirst({ rule: words.rules[first].term })}</p>}
+      {first !== null && <p>{text.ofFirst({ mode: words.rules[first].technicalName })}</p>}
       <b>{exactMoment(playhead)}</b>
       {cameFrom !== null && cameFrom > playhead && (
-        <LinkButton onClick={() => look(cameFrom)}>{text.returnTo({ at: cameFrom })}</LinkButton>
+        <LinkButton onClick={() => seekAndPause(cameFrom)}>
+          {text.returnTo({ at: cameFrom })}
+        </LinkButton>
       )}
       <output>
         <span className="sr-only">{exactMoment(playhead)} </span>
-        {stepText ?? (playhead < frontier ? text.past : text.edge)}
+        {stepText ?? (playhead < playedUntil ? text.past : text.edge)}
       </output>
     </div>
   );

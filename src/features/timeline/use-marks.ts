@@ -6,23 +6,24 @@ import type { Scale } from '../../views/timeline/scale.ts';
 type Counts = TimelineCounts['counts'];
 
 /** Event counts per timeline column, up to the furthest time played. */
-export function useMarks({ edges }: Scale): Counts | null {
-  useMarking(edges);
-  return useApp((state) => countsBy(state, edges));
+export function useMarks({ columnEdges }: Scale): Counts | null {
+  useMarking(columnEdges);
+  return useApp((state) => countsBy(state, columnEdges));
 }
 
-function useMarking(edges: Scale['edges']): void {
+function useMarking(columnEdges: Scale['columnEdges']): void {
   const { requestTimeline } = useActions();
   useEffect(() => {
-    requestTimeline({ kind: 'marks', edges });
+    requestTimeline({ kind: 'marks', columnEdges });
     return () => requestTimeline({ kind: 'no-marks' });
-  }, [requestTimeline, edges]);
+  }, [requestTimeline, columnEdges]);
 }
 
-function countsBy({ timelineResults }: State, edges: Scale['edges']): Counts | null {
-  const marks = timelineResults?.marks;
+function countsBy({ timelineResults }: State, edges: Scale['columnEdges']): Counts | null {
+  const eventCounts = timelineResults?.eventCounts;
   // Compare by value, because arrays from the worker are clones.
   const same =
-    marks?.edges.length === edges.length && marks.edges.every((at, i) => at === edges[i]);
-  return same ? marks.counts : null;
+    eventCounts?.columnEdges.length === edges.length &&
+    eventCounts.columnEdges.every((at, i) => at === edges[i]);
+  return same ? eventCounts.counts : null;
 }

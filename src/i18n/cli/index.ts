@@ -20,16 +20,16 @@ import { hi } from './hi.ts';
 export type CliWords = CliMessages &
   OutcomeMessages & {
     readonly problems: ProblemMessages;
-    readonly mistakes: Pick<BugMessages, 'list' | 'promises'>;
+    readonly bugs: Pick<BugMessages, 'list' | 'promises'>;
   };
 
 export const CLI_WORDS: Readonly<Record<Language, CliWords>> = {
-  en: { ...en, ...outcomes, problems, mistakes },
+  en: { ...en, ...outcomes, problems, bugs: mistakes },
   'hi-Latn': {
     ...hiLatn,
     ...outcomesHiLatn,
     problems: problemsHiLatn,
-    mistakes: mistakesHiLatn,
+    bugs: mistakesHiLatn,
   },
-  hi: { ...hi, ...outcomesHi, problems: problemsHi, mistakes: mistakesHi },
+  hi: { ...hi, ...outcomesHi, problems: problemsHi, bugs: mistakesHi },
 };

@@ -6,26 +6,34 @@ import type { ValueNounsEn } from '../datatypes/en.ts';
 
 export interface ComparedDifferences {
   readonly systems: boolean;
-  readonly hands: boolean;
+  readonly interventions: boolean;
   readonly seeds: boolean;
 }
 
-function differOf({ systems, hands, seeds }: ComparedDifferences): string {
-  const what = [systems && 'the systems', hands && 'the interventions', seeds && 'the seeds'];
+function differOf({
+  systems,
+  interventions: interventionsDiffer,
+  seeds,
+}: ComparedDifferences): string {
+  const what = [
+    systems && 'the systems',
+    interventionsDiffer && 'the interventions',
+    seeds && 'the seeds',
+  ];
   const those = what.filter((one) => one !== false);
   return those.length === 0 ? 'So far all are alike.' : `Only ${list(those, 'and')} differ.`;
 }
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   title: 'Side by side',
   means: (p: ComparedDifferences) =>
-    `Cut or ${it.tryIt.toLowerCase()} once: it happens in each. ${differOf(p)}`,
+    `Cut or ${nouns.promptVerb.toLowerCase()} once: it happens in each. ${differOf(p)}`,
   close: 'Back to one',
   add: 'One more system',
-  system: (p: { n: number; of: number }) => `System ${p.n} of ${p.of}`,
+  system: (p: { n: number; total: number }) => `System ${p.n} of ${p.total}`,
   rule: (p: { n: number }) => `Mode of system ${p.n}`,
-  remove: (p: { n: number; rule: string; numbers: string }) =>
-    `Remove system ${p.n}: ${p.rule}, ${p.numbers}`,
+  remove: (p: { n: number; mode: string; numbers: string }) =>
+    `Remove system ${p.n}: ${p.mode}, ${p.numbers}`,
   /** Labels a side-by-side run that uses the default settings of real databases. */
   asShipped: 'as shipped',
   numbers: 'Settings',
@@ -34,16 +42,16 @@ const written = (it: ValueNounsEn) => ({
   otherHands: 'other interventions',
   /** Shown when a client cannot send because it is waiting for a reply. `systems` lists the runs affected. */
   busy: (p: { who: string; systems: readonly string[] }) =>
-    `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
+    `One ${nouns === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** Row labels, shared with the dashboard. */
   rows,
   /** Labels that mark which of the side-by-side runs did best. */
   headline: {
-    available: (p: { sides: number }): string =>
-      p.sides === 0 ? 'Available' : `Available on ${p.sides === 2 ? 'both' : 'all'} sides`,
+    available: (p: { sideCount: number }): string =>
+      p.sideCount === 0 ? 'Available' : `Available on ${p.sideCount === 2 ? 'both' : 'all'} sides`,
     /** Replaces the `available` heading when none of the compared runs stayed available. */
-    answered: (p: { sides: number }): string =>
-      p.sides === 0 ? 'Answered' : 'Answered on the worst side',
+    answered: (p: { sideCount: number }): string =>
+      p.sideCount === 0 ? 'Answered' : 'Answered on the worst side',
     fastest: 'Fastest',
     none: 'none',
   },

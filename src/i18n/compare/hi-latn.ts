@@ -5,32 +5,33 @@ import { valueNouns } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-function differOf({ systems, hands: interventions, seeds }: ComparedDifferences): string {
+function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
   const what = [systems && 'system', interventions && 'interventions', seeds && 'seed'];
   const those = what.filter((one) => one !== false);
   return those.length === 0 ? 'Abhi sab ek jaise hain.' : `Farq sirf yeh hai: ${those.join(', ')}.`;
 }
 
-const written = (it: ValueNounsHi): CompareMessages => ({
+const written = (nouns: ValueNounsHi): CompareMessages => ({
   title: 'Saath-saath',
-  means: (p) => `Ek baar cable kaatiye ya ${it.act} kijiye: sab mein wahi hota hai. ${differOf(p)}`,
+  means: (p) =>
+    `Ek baar cable kaatiye ya ${nouns.actionNoun} kijiye: sab mein wahi hota hai. ${differOf(p)}`,
   close: 'Ek hi dikhaiye',
   add: 'Ek aur system',
-  system: (p) => `System ${p.n}, kul ${p.of}`,
+  system: (p) => `System ${p.n}, kul ${p.total}`,
   rule: (p) => `System ${p.n} ka mode`,
-  remove: (p) => `System ${p.n} hataiye: ${p.rule}, ${p.numbers}`,
+  remove: (p) => `System ${p.n} hataiye: ${p.mode}, ${p.numbers}`,
   asShipped: 'asli numbers',
   numbers: 'Settings',
   numbersOf: (p) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'jaisa hua',
   otherHands: 'alag interventions',
   busy: (p) =>
-    `Ek baar mein ek ${it.one}: system ${list(p.systems, 'aur')} mein ${p.who} ko abhi jawab nahi mila.`,
+    `Ek baar mein ek ${nouns.changeSingular}: system ${list(p.systems, 'aur')} mein ${p.who} ko abhi jawab nahi mila.`,
   rows,
   headline: {
     available: (p) =>
-      p.sides === 0 ? 'Available' : `${p.sides === 2 ? 'Dono' : 'Har'} taraf available`,
-    answered: (p) => (p.sides === 0 ? 'Jawab mile' : 'Sabse kamzor taraf jawab mile'),
+      p.sideCount === 0 ? 'Available' : `${p.sideCount === 2 ? 'Dono' : 'Har'} taraf available`,
+    answered: (p) => (p.sideCount === 0 ? 'Jawab mile' : 'Sabse kamzor taraf jawab mile'),
     fastest: 'Sabse tez',
     none: 'koi nahi',
   },

@@ -5,32 +5,32 @@ import { valueNouns } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-function differOf({ systems, hands: interventions, seeds }: ComparedDifferences): string {
+function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
   const what = [systems && 'सिस्टम', interventions && 'interventions', seeds && 'seed'];
   const those = what.filter((one) => one !== false);
   return those.length === 0 ? 'अभी सब एक जैसे हैं।' : `फ़र्क़ सिर्फ़ यह है: ${those.join(', ')}।`;
 }
 
-const written = (it: ValueNounsHi): CompareMessages => ({
+const written = (nouns: ValueNounsHi): CompareMessages => ({
   title: 'साथ-साथ',
-  means: (p) => `एक बार केबल काटिए या ${it.act} कीजिए: सब में वही होता है। ${differOf(p)}`,
+  means: (p) => `एक बार केबल काटिए या ${nouns.actionNoun} कीजिए: सब में वही होता है। ${differOf(p)}`,
   close: 'एक ही दिखाइए',
   add: 'एक और सिस्टम',
-  system: (p) => `सिस्टम ${p.n}, कुल ${p.of}`,
+  system: (p) => `सिस्टम ${p.n}, कुल ${p.total}`,
   rule: (p) => `सिस्टम ${p.n} का mode`,
-  remove: (p) => `सिस्टम ${p.n} हटाइए: ${p.rule}, ${p.numbers}`,
+  remove: (p) => `सिस्टम ${p.n} हटाइए: ${p.mode}, ${p.numbers}`,
   asShipped: 'असली नंबर',
   numbers: 'सेटिंग',
   numbersOf: (p) => `सेटिंग, सिस्टम ${p.n}: ${p.numbers}`,
   ownHands: 'जैसा हुआ',
   otherHands: 'अलग interventions',
   busy: (p) =>
-    `एक बार में एक ${it.one}: सिस्टम ${list(p.systems, 'और')} में ${p.who} को अभी जवाब नहीं मिला।`,
+    `एक बार में एक ${nouns.changeSingular}: सिस्टम ${list(p.systems, 'और')} में ${p.who} को अभी जवाब नहीं मिला।`,
   rows,
   headline: {
     available: (p) =>
-      p.sides === 0 ? 'Available रहा' : `${p.sides === 2 ? 'दोनों' : 'हर'} तरफ़ available`,
-    answered: (p) => (p.sides === 0 ? 'जवाब मिले' : 'सबसे कमज़ोर तरफ़ जवाब मिले'),
+      p.sideCount === 0 ? 'Available रहा' : `${p.sideCount === 2 ? 'दोनों' : 'हर'} तरफ़ available`,
+    answered: (p) => (p.sideCount === 0 ? 'जवाब मिले' : 'सबसे कमज़ोर तरफ़ जवाब मिले'),
     fastest: 'सबसे तेज़',
     none: 'कोई नहीं',
   },

@@ -53,7 +53,7 @@ export const en = {
   operations: (p: { model: string; n: number }) =>
     `${p.model}, ${count(p.n)} ${are(p.n, 'operation', 'operations')}`,
   transactions: 'transactions',
-  showMore: (p: { n: number; of: number }) => `Show ${count(p.n)} more of ${count(p.of)}`,
+  showMore: (p: { n: number; total: number }) => `Show ${count(p.n)} more of ${count(p.total)}`,
   firstOnly: (p: { n: number }) => `Only the first ${count(p.n)} are listed.`,
   all: 'All histories',
 
@@ -138,8 +138,8 @@ export const en = {
       'These consistency models are about values that are read and written, not about this history.',
     untested: 'No answer has put a model to the test yet.',
     allHold: 'Every model held so far.',
-    broken: (p: { n: number; of: number }) =>
-      `${count(p.n)} of ${count(p.of)} models ${are(p.n, 'is', 'are')} violated.`,
+    broken: (p: { n: number; total: number }) =>
+      `${count(p.n)} of ${count(p.total)} models ${are(p.n, 'is', 'are')} violated.`,
     noneBroken: 'No model is violated so far.',
     counts: (p: { reads: number; concurrent: number; pending: number }) =>
       [

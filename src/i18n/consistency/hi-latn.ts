@@ -36,7 +36,7 @@ export const hiLatn: JudgeMessages = {
   },
   operations: (p) => `${p.model}, ${plural(p.n, 'operation')}`,
   transactions: 'transactions',
-  showMore: (p) => `${count(p.of)} mein se ${count(p.n)} aur dikhaiye`,
+  showMore: (p) => `${count(p.total)} mein se ${count(p.n)} aur dikhaiye`,
   firstOnly: (p) => `List mein sirf pehli ${count(p.n)} hain.`,
   all: 'Saari histories',
 
@@ -122,7 +122,7 @@ export const hiLatn: JudgeMessages = {
       'Yeh consistency models read aur write hone wali values ke liye hain, is history ke liye nahi.',
     untested: 'Ab tak kisi jawab se kisi model ki parakh nahi hui.',
     allHold: 'Ab tak har model nibha hai.',
-    broken: (p) => `${count(p.of)} mein se ${plural(p.n, 'model')} ka violation hua.`,
+    broken: (p) => `${count(p.total)} mein se ${plural(p.n, 'model')} ka violation hua.`,
     noneBroken: 'Ab tak kisi model ka violation nahi hua.',
     counts: (p) =>
       [

@@ -34,7 +34,7 @@ export const hi: JudgeMessages = {
   },
   operations: (p) => `${p.model}, ${count(p.n)} ऑपरेशन`,
   transactions: 'ट्रांज़ैक्शन',
-  showMore: (p) => `${count(p.of)} में से ${count(p.n)} और दिखाइए`,
+  showMore: (p) => `${count(p.total)} में से ${count(p.n)} और दिखाइए`,
   firstOnly: (p) => `लिस्ट में सिर्फ़ पहली ${count(p.n)} हैं।`,
   all: 'सारी हिस्ट्री',
 
@@ -118,7 +118,7 @@ export const hi: JudgeMessages = {
     otherObjects: 'ये consistency model read और write होने वाली वैल्यू के लिए हैं, इस हिस्ट्री के लिए नहीं।',
     untested: 'अब तक किसी जवाब से किसी model की परख नहीं हुई।',
     allHold: 'अब तक हर model निभा है।',
-    broken: (p) => `${count(p.of)} में से ${count(p.n)} model का violation हुआ।`,
+    broken: (p) => `${count(p.total)} में से ${count(p.n)} model का violation हुआ।`,
     noneBroken: 'अब तक किसी model का violation नहीं हुआ।',
     counts: (p) =>
       [

@@ -18,7 +18,7 @@ export const en = {
     nothing: 'This run has no scoreboard.',
     none: 'No cases so far.',
     notItemised: 'This reading is a total: it has no single cases.',
-    heads: { what: 'Who, where, when', amount: 'Amount' },
+    headers: { what: 'Who, where, when', amount: 'Amount' },
     kinds: {
       overdraft: 'Below zero: owed to the wallet',
       lost: 'Lost write: told “Paid”, never debited',
@@ -36,8 +36,8 @@ export const en = {
     seek: 'Go to this moment',
     show: (p: { key: string }) => `Show ${p.key} on the map`,
     /** The button that reveals `n` more items, out of the `of` items still hidden. */
-    more: (p: { n: number; of: number }) =>
-      p.n === p.of ? `Show ${count(p.n)} more` : `Show ${count(p.n)} of ${count(p.of)} more`,
+    more: (p: { n: number; total: number }) =>
+      p.n === p.total ? `Show ${count(p.n)} more` : `Show ${count(p.n)} of ${count(p.total)} more`,
     fewer: 'Show fewer',
     unlisted: (p: { n: number }) => `${count(p.n)} more, not listed`,
     sum: 'Sum',

@@ -18,7 +18,7 @@ export const hiLatn: ControlMessages = {
     nothing: 'Is run ka koi scoreboard nahi hai.',
     none: 'Abhi tak koi case nahi.',
     notItemised: 'Yeh reading ek total hai: iske alag-alag cases nahi hain.',
-    heads: { what: 'Kaun, kahan, kab', amount: 'Amount' },
+    headers: { what: 'Kaun, kahan, kab', amount: 'Amount' },
     kinds: {
       overdraft: 'Minus mein: wallet ka udhaar',
       lost: 'Lost write: “Paid” dikha, paise nahi kate',
@@ -36,9 +36,9 @@ export const hiLatn: ControlMessages = {
     seek: 'Is pal par jaiye',
     show: (p) => `${p.key} ko map par dekhiye`,
     more: (p) =>
-      p.n === p.of
+      p.n === p.total
         ? `${count(p.n)} aur dekhiye`
-        : `Baaki ${count(p.of)} mein se ${count(p.n)} dekhiye`,
+        : `Baaki ${count(p.total)} mein se ${count(p.n)} dekhiye`,
     fewer: 'Kam dekhiye',
     unlisted: (p) => `${count(p.n)} aur, jo list mein nahi hain`,
     sum: 'Total',

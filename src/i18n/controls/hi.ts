@@ -18,7 +18,7 @@ export const hi: ControlMessages = {
     nothing: 'इस रन का कोई स्कोरबोर्ड नहीं है।',
     none: 'अभी तक कोई मामला नहीं।',
     notItemised: 'यह आँकड़ा एक कुल जोड़ है: इसके अलग-अलग मामले नहीं हैं।',
-    heads: { what: 'कौन, कहाँ, कब', amount: 'कितना' },
+    headers: { what: 'कौन, कहाँ, कब', amount: 'कितना' },
     kinds: {
       overdraft: 'माइनस में: वॉलेट का उधार',
       lost: 'Lost write: पेमेंट मंज़ूर हुआ, पैसे नहीं कटे',
@@ -36,7 +36,7 @@ export const hi: ControlMessages = {
     seek: 'इस पल पर जाइए',
     show: (p) => `${p.key} को नक़्शे पर देखिए`,
     more: (p) =>
-      p.n === p.of ? `${count(p.n)} और देखिए` : `बाक़ी ${count(p.of)} में से ${count(p.n)} देखिए`,
+      p.n === p.total ? `${count(p.n)} और देखिए` : `बाक़ी ${count(p.total)} में से ${count(p.n)} देखिए`,
     fewer: 'कम देखिए',
     unlisted: (p) => `${count(p.n)} और, जो लिस्ट में नहीं हैं`,
     sum: 'कुल',

@@ -3,11 +3,11 @@ import { upperFirst } from './record.ts';
 
 interface FocusLabels {
   readonly label: string;
-  /** Captions that say whether a panel covers only the displayed key (`about`) or the whole system (`all`). */
-  readonly about: (name: string) => string;
-  readonly all: string;
+  /** Captions that say whether a panel covers only the displayed key (`about`) or the whole system (`systemCaption`). */
+  readonly keyCaption: (name: string) => string;
+  readonly systemCaption: string;
   /** A heading such as "Mode for seats". Shown only if the services run in different modes. */
-  readonly rule: (things: string) => string;
+  readonly modeHeading: (things: string) => string;
   readonly things: Readonly<Record<string, string>>;
   readonly names: Readonly<Record<string, string>>;
 }
@@ -15,9 +15,9 @@ interface FocusLabels {
 export const FOCUS_LABELS: Readonly<Record<Language, FocusLabels>> = {
   en: {
     label: 'What replicas and phones show',
-    about: (name) => `Only about: ${name}`,
-    all: 'All services together.',
-    rule: (things) => `Mode for ${things}`,
+    keyCaption: (name) => `Only about: ${name}`,
+    systemCaption: 'All services together.',
+    modeHeading: (things) => `Mode for ${things}`,
     things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
     names: {
       expected: 'Next train',
@@ -34,9 +34,9 @@ export const FOCUS_LABELS: Readonly<Record<Language, FocusLabels>> = {
   },
   'hi-Latn': {
     label: 'Replicas aur phones par kya dikhe',
-    about: (name) => `Sirf iske baare mein: ${name}`,
-    all: 'Sab services milakar.',
-    rule: (things) => `${upperFirst(things)} ka mode`,
+    keyCaption: (name) => `Sirf iske baare mein: ${name}`,
+    systemCaption: 'Sab services milakar.',
+    modeHeading: (things) => `${upperFirst(things)} ka mode`,
     things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
     names: {
       expected: 'Agli train',
@@ -53,9 +53,9 @@ export const FOCUS_LABELS: Readonly<Record<Language, FocusLabels>> = {
   },
   hi: {
     label: 'Replica और फ़ोन पर क्या दिखे',
-    about: (name) => `सिर्फ़ इसके बारे में: ${name}`,
-    all: 'सब सर्विस मिलाकर।',
-    rule: (things) => `${things} का mode`,
+    keyCaption: (name) => `सिर्फ़ इसके बारे में: ${name}`,
+    systemCaption: 'सब सर्विस मिलाकर।',
+    modeHeading: (things) => `${things} का mode`,
     things: { likes: 'लाइक', seats: 'सीटों', list: 'लिस्ट', page: 'पेज' },
     names: {
       expected: 'अगली ट्रेन',

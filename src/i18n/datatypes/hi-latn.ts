@@ -7,49 +7,52 @@ import type { ValueNounsHi } from './hi.ts';
 import type { ValueNouns, ValueKind } from './record.ts';
 
 export const money: ValueNounsHi = {
-  sum: rupees,
-  one: 'payment',
-  many: 'payments',
-  record: 'wallet',
-  deed: (f, n) => `${rupees(n)} ${{ pay: 'pay', add: 'deposit', write: 'write' }[f]} kiye`,
-  tried: (_, n) => `${rupees(n)} pay karne ki koshish`,
+  formatAmount: rupees,
+  changeSingular: 'payment',
+  changePlural: 'payments',
+  recordNoun: 'wallet',
+  changeName: (f, n) => `${rupees(n)} ${{ pay: 'pay', add: 'deposit', write: 'write' }[f]} kiye`,
+  attemptName: (_, n) => `${rupees(n)} pay karne ki koshish`,
   nouns: { pay: 'payment', add: 'deposit', write: 'write', check: 'check' },
-  before: rupees,
-  whose: ({ who, amount }) => `${who} ke ${rupees(amount)} ke payment`,
-  left: (n) => `${rupees(n)} bache`,
-  began: (n) => `Wallet ka balance ${rupees(n)} tha.`,
-  state: 'balance',
-  looked: 'balance check',
-  done: 'Paid',
-  act: 'pay',
+  obliqueAmount: rupees,
+  changeByAuthor: ({ who, amount }) => `${who} ke ${rupees(amount)} ke payment`,
+  valueAfter: (n) => `${rupees(n)} bache`,
+  initialValue: (n) => `Wallet ka balance ${rupees(n)} tha.`,
+  valueNoun: 'balance',
+  readName: 'balance check',
+  successText: 'Paid',
+  actionNoun: 'pay',
 };
 
 function other(
-  sum: ValueNouns['sum'],
-  [one, record, state]: readonly [string, string, string],
+  formatAmount: ValueNouns['formatAmount'],
+  [changeSingular, recordNoun, valueNoun]: readonly [string, string, string],
 ): ValueNounsHi {
-  const many = `${one}s`;
-  const deed = (_: unknown, n: number) => (one === 'like' && n === 1 ? one : `${sum(n)} ka ${one}`);
+  const changePlural = `${changeSingular}s`;
+  const changeName = (_: unknown, n: number) =>
+    changeSingular === 'like' && n === 1
+      ? changeSingular
+      : `${formatAmount(n)} ka ${changeSingular}`;
   return {
-    sum,
-    one,
-    many,
-    record,
-    deed,
-    tried: (f, n) => `${deed(f, n)} karne ki koshish`,
-    nouns: { pay: one, add: one, write: one, check: 'read' },
-    before: sum,
-    whose: ({ who }) => `${who} ke ${one}`,
-    left: (n) => `ab ${sum(n)}`,
-    began: (n) => `Shuru mein: ${sum(n)}.`,
-    state,
-    looked: 'dekha',
-    done: 'Ho gaya',
-    act: one,
+    formatAmount,
+    changeSingular,
+    changePlural,
+    recordNoun,
+    changeName,
+    attemptName: (f, n) => `${changeName(f, n)} karne ki koshish`,
+    nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
+    obliqueAmount: formatAmount,
+    changeByAuthor: ({ who }) => `${who} ke ${changeSingular}`,
+    valueAfter: (n) => `ab ${formatAmount(n)}`,
+    initialValue: (n) => `Shuru mein: ${formatAmount(n)}.`,
+    valueNoun,
+    readName: 'dekha',
+    successText: 'Ho gaya',
+    actionNoun: changeSingular,
   };
 }
 
-const announced = (sum: ValueNouns['sum']): ValueNounsHi =>
+const announced = (sum: ValueNouns['formatAmount']): ValueNounsHi =>
   other(sum, ['announcement', 'board', 'board']);
 const of = (one: string) => (n: number) => plural(n, one);
 

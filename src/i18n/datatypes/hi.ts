@@ -4,75 +4,78 @@ import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
 export interface ValueNounsHi extends ValueNouns {
   /**
-   * `deed` gives the Hindi name of a write, such as "₹400 का पेमेंट" (a payment of ₹400). `tried` gives the name of a
+   * `changeName` gives the Hindi name of a write, such as "₹400 का पेमेंट" (a payment of ₹400). `attemptName` gives the name of a
    * write that was attempted but failed.
    */
-  readonly deed: Says;
-  readonly tried: Says;
+  readonly changeName: Says;
+  readonly attemptName: Says;
   readonly nouns: ByChange<string> & { readonly check: string };
   /** Formats an amount in Hindi's oblique case, as needed before का ("of"), e.g. "2 सीटों" ("2 seats"). */
-  readonly before: (n: number) => string;
+  readonly obliqueAmount: (n: number) => string;
   /** Names a change by its author, e.g. "आशा के ₹400 के पेमेंट" (Asha's ₹400 payment), for use before का, के or को. */
-  readonly whose: (p: { readonly who: string; readonly amount: number }) => string;
+  readonly changeByAuthor: (p: { readonly who: string; readonly amount: number }) => string;
   /** The value after a change, e.g. "₹200 बचे" or "अब 4 मिनट". */
-  readonly left: (n: number) => string;
-  readonly began: (n: number) => string;
-  /** The Hindi noun for the value that a read returns, such as "बैलेंस" (balance). `looked` names the read itself. */
-  readonly state: string;
-  readonly looked: string;
+  readonly valueAfter: (n: number) => string;
+  readonly initialValue: (n: number) => string;
+  /** The Hindi noun for the value that a read returns, such as "बैलेंस" (balance). `readName` names the read itself. */
+  readonly valueNoun: string;
+  readonly readName: string;
   /** The text on a client's phone screen after a successful change. */
-  readonly done: string;
+  readonly successText: string;
   /** Hindi noun for the user's action, in the form that fits before कीजिए ("please do") and करके ("having done"). */
-  readonly act: string;
+  readonly actionNoun: string;
 }
 type Says = (f: keyof ByChange<unknown>, n: number) => string;
 
 export const money: ValueNounsHi = {
-  sum: rupees,
-  one: 'पेमेंट',
-  many: 'पेमेंट',
-  record: 'वॉलेट',
-  deed: (f, n) =>
+  formatAmount: rupees,
+  changeSingular: 'पेमेंट',
+  changePlural: 'पेमेंट',
+  recordNoun: 'वॉलेट',
+  changeName: (f, n) =>
     f === 'write' ? `${rupees(n)} लिखे` : `${rupees(n)} का ${f === 'pay' ? 'पेमेंट' : 'डिपॉज़िट'}`,
-  tried: (_, n) => `${rupees(n)} देने की कोशिश`,
+  attemptName: (_, n) => `${rupees(n)} देने की कोशिश`,
   nouns: { pay: 'पेमेंट', add: 'डिपॉज़िट', write: 'बदलाव', check: 'सवाल' },
-  before: rupees,
-  whose: ({ who, amount }) => `${who} के ${rupees(amount)} के पेमेंट`,
-  left: (n) => `${rupees(n)} बचे`,
-  began: (n) => `वॉलेट में ${rupees(n)} थे।`,
-  state: 'बैलेंस',
-  looked: 'बैलेंस देखा',
-  done: 'पेमेंट हुआ',
-  act: 'पेमेंट',
+  obliqueAmount: rupees,
+  changeByAuthor: ({ who, amount }) => `${who} के ${rupees(amount)} के पेमेंट`,
+  valueAfter: (n) => `${rupees(n)} बचे`,
+  initialValue: (n) => `वॉलेट में ${rupees(n)} थे।`,
+  valueNoun: 'बैलेंस',
+  readName: 'बैलेंस देखा',
+  successText: 'पेमेंट हुआ',
+  actionNoun: 'पेमेंट',
 };
 
 function other(
-  sum: ValueNouns['sum'],
-  [one, record, state]: readonly [string, string, string],
-  before = sum,
+  formatAmount: ValueNouns['formatAmount'],
+  [changeSingular, recordNoun, valueNoun]: readonly [string, string, string],
+  obliqueAmount = formatAmount,
 ): ValueNounsHi {
-  const deed = (_: unknown, n: number) =>
-    one === 'लाइक' && n === 1 ? one : `${before(n)} का ${one}`;
+  const changeName = (_: unknown, n: number) =>
+    changeSingular === 'लाइक' && n === 1
+      ? changeSingular
+      : `${obliqueAmount(n)} का ${changeSingular}`;
   return {
-    sum,
-    one,
-    many: one,
-    record,
-    deed,
-    tried: (f, n) => `${deed(f, n)} करने की कोशिश`,
-    nouns: { pay: one, add: one, write: one, check: 'read' },
-    before,
-    whose: ({ who }) => `${who} के ${one}`,
-    left: (n) => `अब ${sum(n)}`,
-    began: (n) => `शुरू में: ${sum(n)}।`,
-    state,
-    looked: 'देखा',
-    done: 'हो गया',
-    act: one,
+    formatAmount,
+    changeSingular,
+    changePlural: changeSingular,
+    recordNoun,
+    changeName,
+    attemptName: (f, n) => `${changeName(f, n)} करने की कोशिश`,
+    nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
+    obliqueAmount,
+    changeByAuthor: ({ who }) => `${who} के ${changeSingular}`,
+    valueAfter: (n) => `अब ${formatAmount(n)}`,
+    initialValue: (n) => `शुरू में: ${formatAmount(n)}।`,
+    valueNoun,
+    readName: 'देखा',
+    successText: 'हो गया',
+    actionNoun: changeSingular,
   };
 }
 
-const announced = (sum: ValueNouns['sum']): ValueNounsHi => other(sum, ['अनाउंसमेंट', 'बोर्ड', 'बोर्ड']);
+const announced = (sum: ValueNouns['formatAmount']): ValueNounsHi =>
+  other(sum, ['अनाउंसमेंट', 'बोर्ड', 'बोर्ड']);
 
 export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
   rupees: money,

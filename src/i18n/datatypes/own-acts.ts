@@ -2,18 +2,17 @@ import { count } from '../format.ts';
 import type { Language } from '../../engine/internal.ts';
 
 interface Sheet {
-  /** `field` is the input's placeholder, and `send` is the label of its submit button. */
-  readonly field: string;
-  readonly send: string;
-  readonly nothing: string;
+  readonly placeholder: string;
+  readonly submitLabel: string;
+  readonly emptyText: string;
 }
 
 interface OwnActs {
   readonly list: Sheet;
   readonly text: Sheet;
   /** Heading for the value that a client last saw, which may be stale by now. */
-  readonly shown: (name: string) => string;
-  readonly takeOff: (item: string) => string;
+  readonly lastSeenHeading: (name: string) => string;
+  readonly removeLabel: (item: string) => string;
   /** Messages for concurrent versions of a list that have not been merged yet. */
   readonly versions: {
     readonly differ: (n: number) => string;
@@ -25,10 +24,14 @@ interface OwnActs {
 
 export const OWN_ACTS: Readonly<Record<Language, OwnActs>> = {
   en: {
-    list: { field: 'What to add', send: 'Add', nothing: 'Nothing is on the list.' },
-    text: { field: 'What to write next', send: 'Write', nothing: 'The page is empty.' },
-    shown: (name) => `What ${name} saw last`,
-    takeOff: (item) => `Take off: ${item}`,
+    list: { placeholder: 'What to add', submitLabel: 'Add', emptyText: 'Nothing is on the list.' },
+    text: {
+      placeholder: 'What to write next',
+      submitLabel: 'Write',
+      emptyText: 'The page is empty.',
+    },
+    lastSeenHeading: (name) => `What ${name} saw last`,
+    removeLabel: (item) => `Take off: ${item}`,
     versions: {
       differ: (n) => `${count(n)} siblings, lists that differ:`,
       empty: '(empty)',
@@ -37,10 +40,14 @@ export const OWN_ACTS: Readonly<Record<Language, OwnActs>> = {
     },
   },
   'hi-Latn': {
-    list: { field: 'Kya jodna hai', send: 'Jodiye', nothing: 'List khaali hai.' },
-    text: { field: 'Aage kya likhna hai', send: 'Likhiye', nothing: 'Page khaali hai.' },
-    shown: (name) => `${name} ko pichhli baar yeh dikha`,
-    takeOff: (item) => `Hataiye: ${item}`,
+    list: { placeholder: 'Kya jodna hai', submitLabel: 'Jodiye', emptyText: 'List khaali hai.' },
+    text: {
+      placeholder: 'Aage kya likhna hai',
+      submitLabel: 'Likhiye',
+      emptyText: 'Page khaali hai.',
+    },
+    lastSeenHeading: (name) => `${name} ko pichhli baar yeh dikha`,
+    removeLabel: (item) => `Hataiye: ${item}`,
     versions: {
       differ: (n) => `${count(n)} siblings, yaani alag-alag lists:`,
       empty: '(khaali)',
@@ -49,10 +56,10 @@ export const OWN_ACTS: Readonly<Record<Language, OwnActs>> = {
     },
   },
   hi: {
-    list: { field: 'क्या जोड़ना है', send: 'जोड़िए', nothing: 'लिस्ट ख़ाली है।' },
-    text: { field: 'आगे क्या लिखना है', send: 'लिखिए', nothing: 'पेज ख़ाली है।' },
-    shown: (name) => `${name} को पिछली बार यह दिखा`,
-    takeOff: (item) => `हटाइए: ${item}`,
+    list: { placeholder: 'क्या जोड़ना है', submitLabel: 'जोड़िए', emptyText: 'लिस्ट ख़ाली है।' },
+    text: { placeholder: 'आगे क्या लिखना है', submitLabel: 'लिखिए', emptyText: 'पेज ख़ाली है।' },
+    lastSeenHeading: (name) => `${name} को पिछली बार यह दिखा`,
+    removeLabel: (item) => `हटाइए: ${item}`,
     versions: {
       differ: (n) => `${count(n)} siblings, यानी अलग-अलग लिस्ट:`,
       empty: '(ख़ाली)',

@@ -18,12 +18,12 @@ export type ByChange<T> = Readonly<Record<'pay' | 'add' | 'write', T>>;
 
 export interface ValueNouns {
   /** Formats an amount, e.g. "₹400" or "4 minutes". */
-  readonly sum: (n: number) => string;
+  readonly formatAmount: (n: number) => string;
   /** Singular and plural noun for a change, e.g. "payment". */
-  readonly one: string;
-  readonly many: string;
+  readonly changeSingular: string;
+  readonly changePlural: string;
   /** Noun for the record that holds the value, e.g. "wallet" or "board". */
-  readonly record: string;
+  readonly recordNoun: string;
 }
 
 export const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -20,13 +20,13 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
 
 /** Returns the editor's labels for a kind of value other than money. */
 const forValueKind = (name: ValueKind) => {
-  const { record } = valueNouns[name];
+  const { recordNoun } = valueNouns[name];
   const unit = UNITS[name];
   return {
     fields: {
       n: 'Replicas per key, N (may be empty)',
       initial: `${unit} at the start`,
-      key: upperFirst(record),
+      key: upperFirst(recordNoun),
       payMin: `${unit} at once, at least`,
       payMax: `${unit} at once, at most`,
       amount: unit,
@@ -37,7 +37,7 @@ const forValueKind = (name: ValueKind) => {
       add: name === 'likes' ? 'Like' : 'Add',
     },
     wallets: 'What it keeps',
-    things: { wallet: (p: { name: string }) => `${record} ${p.name}` },
+    things: { wallet: (p: { name: string }) => `${recordNoun} ${p.name}` },
   };
 };
 

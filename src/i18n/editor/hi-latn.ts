@@ -18,13 +18,13 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
 };
 
 const ofKept: EditorMessages['ofKept'] = (name) => {
-  const { record } = valueNouns[name];
+  const { recordNoun } = valueNouns[name];
   const unit = UNITS[name];
   return {
     fields: {
       n: 'Har key ke replicas, N (khaali bhi chalega)',
       initial: `Shuru mein: ${unit}`,
-      key: upperFirst(record),
+      key: upperFirst(recordNoun),
       payMin: `Ek baar mein kam se kam: ${unit}`,
       payMax: `Ek baar mein zyada se zyada: ${unit}`,
       amount: unit,
@@ -35,7 +35,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
       add: name === 'likes' ? 'Like karna' : 'Jodna',
     },
     wallets: 'Isme kya rakha hai',
-    things: { wallet: (p) => `${record} ${p.name}` },
+    things: { wallet: (p) => `${recordNoun} ${p.name}` },
   };
 };
 

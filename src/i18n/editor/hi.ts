@@ -17,13 +17,13 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
 };
 
 const ofKept: EditorMessages['ofKept'] = (name) => {
-  const { record } = valueNouns[name];
+  const { recordNoun } = valueNouns[name];
   const unit = UNITS[name];
   return {
     fields: {
       n: 'हर key के replica, N (ख़ाली भी चलेगा)',
       initial: `शुरू में: ${unit}`,
-      key: record,
+      key: recordNoun,
       payMin: `एक बार में कम से कम: ${unit}`,
       payMax: `एक बार में ज़्यादा से ज़्यादा: ${unit}`,
       amount: unit,
@@ -34,7 +34,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
       add: name === 'likes' ? 'लाइक करना' : 'जोड़ना',
     },
     wallets: 'इसमें क्या रखा है',
-    things: { wallet: (p) => `${record} ${p.name}` },
+    things: { wallet: (p) => `${recordNoun} ${p.name}` },
   };
 };
 

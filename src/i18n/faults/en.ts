@@ -172,7 +172,7 @@ export const en = {
     drop: 'Drop it',
     double: 'Duplicate it',
     hold: 'Hold it back',
-    holdFor: (p: { lasts: number }) => `Hold it for ${amount(p.lasts)}`,
+    holdFor: (p: { duration: number }) => `Hold it for ${amount(p.duration)}`,
     release: 'Release it',
     held: (p: { what: string }) => `Held back: ${p.what}`,
     /** Names of the messages between a client and its coordinator replica. */
@@ -229,7 +229,7 @@ export const en = {
     dumb: 'receives, cannot send',
     deaf: 'sends, cannot receive',
     alone: 'cannot send or receive',
-    someDeaf: (p: { count: number; of: number }) => `cannot reach ${p.count} of ${p.of}`,
+    someDeaf: (p: { count: number; total: number }) => `cannot reach ${p.count} of ${p.total}`,
   },
   tag: {
     clock: (p: { by: number }) => signed(p.by),
@@ -253,13 +253,13 @@ export const en = {
     loseNothing: 'Reset packet loss',
     slow: (p: { by: number }) => `Latency +${amount(p.by)}`,
     quick: 'Reset latency',
-    storm: (p: { lasts: number }) => `Storm for ${amount(p.lasts)}`,
+    storm: (p: { duration: number }) => `Storm for ${amount(p.duration)}`,
   },
   switchNow: {
     notWithPolicy: 'Not possible: the service’s policy cannot be carried out in that mode.',
     notSerial: 'Not possible: SERIAL and LOCAL_SERIAL must be on from the start of a run.',
     lead: 'The run goes on in another mode. Each replica starts from the data it has; the switch carries no data across a partition.',
-    to: (p: { rule: string }) => `From now on: ${p.rule}`,
+    to: (p: { mode: string }) => `From now on: ${p.mode}`,
     other:
       'Choosing a mode on the page is different: it replays the same requests and cuts from the start.',
   },
@@ -296,22 +296,22 @@ export const en = {
       `Messages ${directionsText(p.ways)} are held back now. None is lost.`,
     release: (p: { ways: HostPairSummary }) =>
       `Held messages ${directionsText(p.ways)} are delivered now.`,
-    storm: (p: { cables: readonly string[]; lasts: number }) =>
-      `A storm over ${cablesOf(p.cables)} for ${amount(p.lasts)}.`,
+    storm: (p: { cables: readonly string[]; duration: number }) =>
+      `A storm over ${cablesOf(p.cables)} for ${amount(p.duration)}.`,
     move: (p: { who: string; place: string }) =>
       `${p.who} is at ${p.place} now and uses the replica there.`,
     transfer: (p: { place: string }) => `The leader is asked to transfer leadership to ${p.place}.`,
     takeover: (p: { place: string }) =>
       `Takeover: ${p.place} becomes primary with the log that it has.`,
     members: (p: { places: string }) => `Membership change: the voters are to be ${p.places}.`,
-    switch: (p: { rule: string }) => `The mode from now on: ${p.rule}.`,
+    switch: (p: { mode: string }) => `The mode from now on: ${p.mode}.`,
     answer: (p: { who: string }) => `You answer ${p.who} next, in the machine’s place.`,
     home: (p: { who: string; place: string }) => `${p.who} is home again, at ${p.place}.`,
     drop: (p: { what: string }) => `Dropped: ${p.what}. It is not retransmitted.`,
     double: (p: { what: string }) => `Duplicated: ${p.what}.`,
     holdOne: (p: { what: string }) => `Held back: ${p.what}. It waits where it arrives.`,
-    holdFor: (p: { what: string; lasts: number }) =>
-      `Held back for ${amount(p.lasts)}: ${p.what}. It waits where it arrives.`,
+    holdFor: (p: { what: string; duration: number }) =>
+      `Held back for ${amount(p.duration)}: ${p.what}. It waits where it arrives.`,
     releaseOne: (p: { what: string }) => `Released: ${p.what}.`,
   },
   nothing: {

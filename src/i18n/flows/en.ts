@@ -116,7 +116,7 @@ export const en = {
     twoPhase:
       'So in two-phase commit (2PC) nothing is credited until both banks are prepared. A prepared bank is then blocked until it hears commit or abort.',
     hasty: 'This flow refunds all the same, and may pay the same rupees twice.',
-    heads: ['Call', 'Sent', 'Attempts', 'Reply', 'At the callee'],
+    headers: ['Call', 'Sent', 'Attempts', 'Reply', 'At the callee'],
     yes: 'yes',
     no: 'no',
     noReply: 'none yet',

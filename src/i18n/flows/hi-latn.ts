@@ -115,7 +115,7 @@ export const hiLatn: FlowMessages = {
     twoPhase:
       'Isliye two-phase commit (2PC) mein dono banks ke prepare karne tak kuch credit nahi hota. Prepared bank phir commit ya abort sunne tak block rehta hai.',
     hasty: 'Yeh flow phir bhi refund kar deta hai, toh wahi paise do jagah pahunch sakte hain.',
-    heads: ['Call', 'Kab', 'Kitni baar', 'Jawab', 'Wahan kya hua'],
+    headers: ['Call', 'Kab', 'Kitni baar', 'Jawab', 'Wahan kya hua'],
     yes: 'haan',
     no: 'nahi',
     noReply: 'abhi tak nahi',

@@ -16,17 +16,17 @@ export type Can = 'both' | 'read' | 'write' | 'neither';
 
 export interface QuorumShare {
   readonly need: number;
-  readonly of: number;
+  readonly total: number;
   readonly where: Where;
 }
 
 /** Appends the required location to a replica count, e.g. "2 in its own region". Pass `each` for a per-region count. */
-export function ofCopies(copies: string, where: Where, each?: 'each'): string {
-  if (where === 'anywhere') return copies;
-  if (where === 'own-region') return `${copies} in its own region`;
-  return each ? `${copies} in every region` : `${copies}, a majority in every region`;
+export function ofCopies(replicaCount: string, where: Where, each?: 'each'): string {
+  if (where === 'anywhere') return replicaCount;
+  if (where === 'own-region') return `${replicaCount} in its own region`;
+  return each ? `${replicaCount} in every region` : `${replicaCount}, a majority in every region`;
 }
 
 const SHORT_WHERE = { anywhere: '', 'own-region': ' locally', 'every-region': ' in each' } as const;
-export const shareOf = ({ need, of, where }: QuorumShare): string =>
-  `${need} of ${of}${SHORT_WHERE[where]}`;
+export const shareOf = ({ need, total, where }: QuorumShare): string =>
+  `${need} of ${total}${SHORT_WHERE[where]}`;

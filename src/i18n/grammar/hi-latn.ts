@@ -6,11 +6,11 @@ export const inWords = (n: number): string => numbers[n] ?? count(n);
 export const cablesCut = (n: number): string =>
   n === 1 ? 'Ek cable kati hai' : `${count(n)} cables kati hain`;
 
-export function ofCopies(copies: string, where: Where): string {
-  if (where === 'anywhere') return copies;
+export function ofCopies(replicaCount: string, where: Where): string {
+  if (where === 'anywhere') return replicaCount;
   return where === 'own-region'
-    ? `apne region ke ${copies}`
-    : `har region ki majority, yaani ${copies}`;
+    ? `apne region ke ${replicaCount}`
+    : `har region ki majority, yaani ${replicaCount}`;
 }
 
 /** Says in Hinglish that the places named in `cut` are cut off from the rest. The verb agrees in number. */
@@ -24,5 +24,5 @@ export function seconds(micros: number, short?: 'sec'): string {
 }
 
 const WHOSE = { anywhere: '', 'own-region': 'apne region ke ', 'every-region': 'har region ke ' };
-export const shareOf = ({ need, of, where }: QuorumShare): string =>
-  `${WHOSE[where]}${of} mein se ${need}`;
+export const shareOf = ({ need, total, where }: QuorumShare): string =>
+  `${WHOSE[where]}${total} mein se ${need}`;

@@ -6,9 +6,11 @@ export const inWords = (n: number): string => numbers[n] ?? count(n);
 export const cablesCut = (n: number): string =>
   n === 1 ? 'एक केबल कटी है' : `${count(n)} केबल कटी हैं`;
 
-export function ofCopies(copies: string, where: Where): string {
-  if (where === 'anywhere') return copies;
-  return where === 'own-region' ? `अपने रीजन के ${copies}` : `हर रीजन की majority, यानी ${copies}`;
+export function ofCopies(replicaCount: string, where: Where): string {
+  if (where === 'anywhere') return replicaCount;
+  return where === 'own-region'
+    ? `अपने रीजन के ${replicaCount}`
+    : `हर रीजन की majority, यानी ${replicaCount}`;
 }
 
 /** Says in Hindi that the places named in `cut` are cut off from the rest. The verb agrees in number. */
@@ -18,5 +20,5 @@ export const isApart = (cut: string): string =>
 export const seconds = (micros: number): string => `${Math.floor(micros / 1_000_000)}\u00a0सेकंड`;
 
 const WHOSE = { anywhere: '', 'own-region': 'अपने रीजन के ', 'every-region': 'हर रीजन के ' };
-export const shareOf = ({ need, of, where }: QuorumShare): string =>
-  `${WHOSE[where]}${of} में से ${need}`;
+export const shareOf = ({ need, total, where }: QuorumShare): string =>
+  `${WHOSE[where]}${total} में से ${need}`;

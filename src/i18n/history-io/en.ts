@@ -195,8 +195,8 @@ export const en = {
       '-process': ', if each client’s session order counts',
       '-realtime': ', if real-time order counts',
     },
-    anomaly: (p: { name: string; means: string; n: string }) =>
-      `${p.name}${p.n === '1' ? '' : ` (${p.n} times)`}: ${p.means}.`,
+    anomaly: (p: { name: string; description: string; n: string }) =>
+      `${p.name}${p.n === '1' ? '' : ` (${p.n} times)`}: ${p.description}.`,
     isolation: {
       'strict-serializable': 'strict serializability',
       'strong-session-serializable': 'strong session serializability',
@@ -213,10 +213,10 @@ export const en = {
       'read-committed': 'nobody sees what failed or is half done',
       'read-uncommitted': 'no dirty writes',
     },
-    holds: (p: { model: string; means: string; next: string; nextMeans: string }) =>
-      `It satisfies ${p.model} (${p.means}), but not ${p.next} (${p.nextMeans}).`,
-    holdsUnproven: (p: { model: string; means: string; next: string; nextMeans: string }) =>
-      `It does not satisfy ${p.next} (${p.nextMeans}). Nothing found rules out ${p.model} (${p.means}).`,
+    holds: (p: { model: string; description: string; next: string; nextMeans: string }) =>
+      `It satisfies ${p.model} (${p.description}), but not ${p.next} (${p.nextMeans}).`,
+    holdsUnproven: (p: { model: string; description: string; next: string; nextMeans: string }) =>
+      `It does not satisfy ${p.next} (${p.nextMeans}). Nothing found rules out ${p.model} (${p.description}).`,
     holdsNone: 'It satisfies no isolation level, not even read uncommitted.',
     levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
     level: {

@@ -183,7 +183,7 @@ export const hiLatn: RecordMessages = {
       '-process': ', agar har client ka session order gina jaye',
       '-realtime': ', agar real-time order gina jaye',
     },
-    anomaly: (p) => `${p.name}${p.n === '1' ? '' : ` (${p.n} baar)`}: ${p.means}.`,
+    anomaly: (p) => `${p.name}${p.n === '1' ? '' : ` (${p.n} baar)`}: ${p.description}.`,
     isolation: {
       'strict-serializable': 'strict serializability',
       'strong-session-serializable': 'strong session serializability',
@@ -201,9 +201,9 @@ export const hiLatn: RecordMessages = {
       'read-uncommitted': 'koi dirty write nahi hota',
     },
     holds: (p) =>
-      `History ${p.model} par khari utarti hai (${p.means}), lekin ${p.next} par nahi (${p.nextMeans}).`,
+      `History ${p.model} par khari utarti hai (${p.description}), lekin ${p.next} par nahi (${p.nextMeans}).`,
     holdsUnproven: (p) =>
-      `History ${p.next} par khari nahi utarti (${p.nextMeans}). ${p.model} (${p.means}) ke khilaaf kuch nahi mila.`,
+      `History ${p.next} par khari nahi utarti (${p.nextMeans}). ${p.model} (${p.description}) ke khilaaf kuch nahi mila.`,
     holdsNone: 'History kisi isolation level par khari nahi utarti, read uncommitted par bhi nahi.',
     levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
     level: {

@@ -173,7 +173,7 @@ export const hi: RecordMessages = {
       '-process': ', अगर हर क्लाइंट का session order गिना जाए',
       '-realtime': ', अगर real-time order गिना जाए',
     },
-    anomaly: (p) => `${p.name}${p.n === '1' ? '' : ` (${p.n} बार)`}: ${p.means}।`,
+    anomaly: (p) => `${p.name}${p.n === '1' ? '' : ` (${p.n} बार)`}: ${p.description}।`,
     isolation: {
       'strict-serializable': 'strict serializability',
       'strong-session-serializable': 'strong session serializability',
@@ -191,9 +191,9 @@ export const hi: RecordMessages = {
       'read-uncommitted': 'कोई dirty write नहीं होता',
     },
     holds: (p) =>
-      `हिस्ट्री ${p.model} पर खरी उतरती है (${p.means}), लेकिन ${p.next} पर नहीं (${p.nextMeans})।`,
+      `हिस्ट्री ${p.model} पर खरी उतरती है (${p.description}), लेकिन ${p.next} पर नहीं (${p.nextMeans})।`,
     holdsUnproven: (p) =>
-      `हिस्ट्री ${p.next} पर खरी नहीं उतरती (${p.nextMeans})। ${p.model} (${p.means}) के ख़िलाफ़ कुछ नहीं मिला।`,
+      `हिस्ट्री ${p.next} पर खरी नहीं उतरती (${p.nextMeans})। ${p.model} (${p.description}) के ख़िलाफ़ कुछ नहीं मिला।`,
     holdsNone: 'हिस्ट्री किसी isolation level पर खरी नहीं उतरती, read uncommitted पर भी नहीं।',
     levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
     level: {

@@ -47,8 +47,8 @@ export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): s
 }
 
 export function placeText(words: RecordMessages, event: number, line: number | null): string {
-  const said = words.event({ event: String(event) });
-  return line === null ? said : `${said} (${words.line({ line: String(line) })})`;
+  const eventText = words.event({ event: String(event) });
+  return line === null ? eventText : `${eventText} (${words.line({ line: String(line) })})`;
 }
 
 export function levelsText(
@@ -77,7 +77,7 @@ export function isolationSentences(
       const [, kind = name, counted = ''] = /^(.*?)(-process|-realtime)?$/.exec(name) ?? [];
       const means = say.anomalies[kind as keyof typeof say.anomalies];
       const order = say.counted[counted as keyof typeof say.counted];
-      return say.anomaly({ name, means: `${means}${order}`, n: count(n) });
+      return say.anomaly({ name, description: `${means}${order}`, n: count(n) });
     }),
     ...(holds === undefined ? [] : [holdsText(say, holds, isUnproven)]),
   ];
@@ -92,7 +92,7 @@ function holdsText(say: Says, holds: keyof Says['isolation'] | null, isUnproven 
   if (!holds || !next) return say.holdsNone;
   return say[isUnproven ? 'holdsUnproven' : 'holds']({
     model: say.isolation[holds],
-    means: say.isolationMeans[holds],
+    description: say.isolationMeans[holds],
     next: say.isolation[next],
     nextMeans: say.isolationMeans[next],
   });

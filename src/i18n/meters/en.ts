@@ -3,25 +3,25 @@ import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available means that every request to a running replica gets an answer. “Declined” is an answer; “Failed” and “Pending” are not.',
-  row: (p: { place: string; answered: number; of: number }) =>
-    `${p.place}: ${count(p.answered)} of ${count(p.of)} answered. Show these operations.`,
+  row: (p: { place: string; answered: number; total: number }) =>
+    `${p.place}: ${count(p.answered)} of ${count(p.total)} answered. Show these operations.`,
   formal: 'By definition, since the start',
   definitions: {
     total: 'Total availability: every running replica answers every request (the A of CAP)',
     sticky: 'Sticky availability: a client that keeps to one running replica is answered',
     majority: 'Majority availability: a client that can reach a majority is answered',
   },
-  holds: (p: { answered: number; of: number }) =>
-    `${count(p.answered)} of ${count(p.of)} answered: ${p.answered === p.of ? 'yes, so far' : 'not each time'}`,
+  holds: (p: { answered: number; total: number }) =>
+    `${count(p.answered)} of ${count(p.total)} answered: ${p.answered === p.total ? 'yes, so far' : 'not each time'}`,
   sinceCut: 'since the partition began',
   inViolations: 'Answers that are part of a violation',
   notTried: 'not tried yet',
-  fresh: (p: { fresh: number; of: number }) =>
-    `${count(p.fresh)} of ${plural(p.of, 'read', 'reads')} of the last 10 seconds were fresh, not stale.`,
+  fresh: (p: { fresh: number; total: number }) =>
+    `${count(p.fresh)} of ${plural(p.total, 'read', 'reads')} of the last 10 seconds were fresh, not stale.`,
   sinceAgreed: (p: { since: number; switched: boolean; contradictions: number }) =>
     `Since ${p.switched ? 'the mode changed' : 'the replicas converged'} at ${moment(p.since)}: ${p.contradictions === 0 ? 'no violation' : plural(p.contradictions, 'violation', 'violations')}.`,
   show: (p: { n: number }) =>
@@ -37,7 +37,7 @@ const written = (it: ValueNounsEn) => ({
   many: 'Answered',
   through: 'Succeeded',
   declinedToo: (p: { n: number }) =>
-    `${plural(p.n, `${it.one} was`, `${it.many} were`)} declined: an answer as well, but not one of these.`,
+    `${plural(p.n, `${nouns.changeSingular} was`, `${nouns.changePlural} were`)} declined: an answer as well, but not one of these.`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',
@@ -55,8 +55,8 @@ const written = (it: ValueNounsEn) => ({
   apart: 'replicas that differ now',
   apartTerm: 'Divergence',
   apartNone: 'None: every running replica holds the newest version of every key.',
-  apartNow: (p: { copies: number; of: number; records: number }) =>
-    `${count(p.copies)} of ${plural(p.of, 'replica is', 'replicas are')} behind, on ${plural(p.records, 'key', 'keys')}.`,
+  apartNow: (p: { replicaCount: number; total: number; records: number }) =>
+    `${count(p.replicaCount)} of ${plural(p.total, 'replica is', 'replicas are')} behind, on ${plural(p.records, 'key', 'keys')}.`,
   apartRow: (p: { record: string; places: string }) => `${p.record}: behind at ${p.places}`,
   list: (p: { items: readonly string[] }) => list(p.items, 'and'),
 
@@ -86,8 +86,8 @@ const written = (it: ValueNounsEn) => ({
 
   messages: 'Messages per answer',
   messagesNone: 'Nobody was answered yet.',
-  messagesAll: (p: { n: number; of: number; each: string }) =>
-    `${p.each} of every kind: ${count(p.n)} messages for ${plural(p.of, 'answer', 'answers')}`,
+  messagesAll: (p: { n: number; total: number; each: string }) =>
+    `${p.each} of every kind: ${count(p.n)} messages for ${plural(p.total, 'answer', 'answers')}`,
   messagesServing: (p: { n: number; each: string }) =>
     `${p.each} that served a client’s request: ${plural(p.n, 'message', 'messages')}`,
   messagesRest: 'The rest are heartbeats, votes and repair.',
@@ -100,35 +100,35 @@ const written = (it: ValueNounsEn) => ({
   standing: 'So far',
   guarantees: {
     'read-your-writes': {
-      says: it === money ? 'what you paid, you see' : 'what you changed, you see',
+      says: nouns === money ? 'what you paid, you see' : 'what you changed, you see',
       term: 'Read-your-writes',
     },
     'monotonic-reads': { says: 'what you saw never goes back', term: 'Monotonic reads' },
     'monotonic-writes': {
-      says: `one client’s ${it.many} reach you in their order`,
+      says: `one client’s ${nouns.changePlural} reach you in their order`,
       term: 'Monotonic writes',
     },
     'writes-follow-reads': {
-      says: `with ${it.a} you see what it started from`,
+      says: `with ${nouns.nounWithArticle} you see what it started from`,
       term: 'Writes follow reads',
     },
   },
-  held: (p: { held: number; of: number }) =>
-    p.held === p.of
-      ? `Held, ${p.of === 1 ? 'the one time' : `all ${count(p.of)} times`} it was put to the test`
-      : `Held ${count(p.held)} of ${plural(p.of, 'time', 'times')}; of the rest nobody can tell`,
-  broken: (p: { broken: number; of: number }) =>
-    `Violated, ${count(p.broken)} of the ${plural(p.of, 'time', 'times')} it was put to the test`,
+  held: (p: { held: number; total: number }) =>
+    p.held === p.total
+      ? `Held, ${p.total === 1 ? 'the one time' : `all ${count(p.total)} times`} it was put to the test`
+      : `Held ${count(p.held)} of ${plural(p.total, 'time', 'times')}; of the rest nobody can tell`,
+  broken: (p: { broken: number; total: number }) =>
+    `Violated, ${count(p.broken)} of the ${plural(p.total, 'time', 'times')} it was put to the test`,
   vacuous: 'Not put to the test yet, so this says nothing',
   evidence: {
     'read-your-writes': (p: { who: string; at: number; shown: string; other: string }) =>
-      `${p.who} had been told “${it.done}”. At ${exactMoment(p.at)} the answer was ${p.shown}, from before that.`,
+      `${p.who} had been told “${nouns.successText}”. At ${exactMoment(p.at)} the answer was ${p.shown}, from before that.`,
     'monotonic-reads': (p: { who: string; at: number; shown: string; other: string }) =>
       `${p.who} had seen something newer. At ${exactMoment(p.at)} the answer was the older ${p.shown}.`,
     'monotonic-writes': (p: { who: string; at: number; shown: string; other: string }) =>
-      `${p.who} had seen ${it.a} by ${p.other}. At ${exactMoment(p.at)} the answer was ${p.shown}, from before an earlier one by ${p.other}.`,
+      `${p.who} had seen ${nouns.nounWithArticle} by ${p.other}. At ${exactMoment(p.at)} the answer was ${p.shown}, from before an earlier one by ${p.other}.`,
     'writes-follow-reads': (p: { who: string; at: number; shown: string; other: string }) =>
-      `${p.who} had seen ${it.a} by ${p.other}. At ${exactMoment(p.at)} the answer was ${p.shown}, older than what ${p.other} had seen before ${it === money ? 'paying' : 'that'}.`,
+      `${p.who} had seen ${nouns.nounWithArticle} by ${p.other}. At ${exactMoment(p.at)} the answer was ${p.shown}, older than what ${p.other} had seen before ${nouns === money ? 'paying' : 'that'}.`,
   },
   nothing: 'nothing',
   answersOf: (p: { who: string; n: number }) =>

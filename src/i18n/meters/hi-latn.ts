@@ -4,12 +4,12 @@ import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): MeterMessages => ({
+const written = (nouns: ValueNounsHi): MeterMessages => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available ka matlab hai ki chalu replica ko bheji har request ka jawab mile. “Declined” jawab hai; “Failed” aur “Pending” jawab nahi hain.',
   row: (p) =>
-    `${p.place}: ${count(p.of)} mein se ${count(p.answered)} ko jawab mila. Yeh operations dikhaiye.`,
+    `${p.place}: ${count(p.total)} mein se ${count(p.answered)} ko jawab mila. Yeh operations dikhaiye.`,
   formal: 'Definition ke hisaab se, shuru se',
   definitions: {
     total: 'Total availability: har chalu replica har request ka jawab de (CAP ka A yahi hai)',
@@ -17,12 +17,12 @@ const written = (it: ValueNounsHi): MeterMessages => ({
     majority: 'Majority availability: jo client majority tak pahunch sake, usko jawab mile',
   },
   holds: (p) =>
-    `${count(p.of)} mein se ${count(p.answered)} ko jawab mila: ${p.answered === p.of ? 'ab tak haan' : 'har baar nahi'}`,
+    `${count(p.total)} mein se ${count(p.answered)} ko jawab mila: ${p.answered === p.total ? 'ab tak haan' : 'har baar nahi'}`,
   sinceCut: 'partition shuru hone se ab tak',
   inViolations: 'Jo jawab kisi violation mein shaamil hain',
   notTried: 'abhi try nahi kiya',
   fresh: (p) =>
-    `Pichhle 10 seconds mein ${it.state} ${count(p.of)} baar padha gaya; ${count(p.fresh)} baar sabse nayi value mili.`,
+    `Pichhle 10 seconds mein ${nouns.valueNoun} ${count(p.total)} baar padha gaya; ${count(p.fresh)} baar sabse nayi value mili.`,
   sinceAgreed: (p) =>
     `${moment(p.since)} par ${p.switched ? 'mode badla' : 'replicas converge hue'}, uske baad: ${p.contradictions === 0 ? 'koi violation nahi' : plural(p.contradictions, 'violation')}.`,
   show: (p) => (p.n === 1 ? 'Yeh operation dikhaiye' : `Yeh ${count(p.n)} operations dikhaiye`),
@@ -37,7 +37,7 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   many: 'Jawab mile',
   through: 'Safal',
   declinedToo: (p) =>
-    `${plural(p.n, it.one, it.many)} declined: yeh bhi jawab hai, par yahan nahi gina gaya.`,
+    `${plural(p.n, nouns.changeSingular, nouns.changePlural)} declined: yeh bhi jawab hai, par yahan nahi gina gaya.`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',
@@ -56,7 +56,7 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   apartTerm: 'Divergence',
   apartNone: 'Koi nahi: har chalu replica ke paas har key ka sabse naya version hai.',
   apartNow: (p) =>
-    `${count(p.of)} mein se ${plural(p.copies, 'replica')} peeche, ${plural(p.records, 'key')} par.`,
+    `${count(p.total)} mein se ${plural(p.replicaCount, 'replica')} peeche, ${plural(p.records, 'key')} par.`,
   apartRow: (p) => `${p.record}: ${p.places} peeche`,
   list: (p) => list(p.items, 'aur'),
 
@@ -84,7 +84,7 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   messages: 'Ek jawab ke liye messages',
   messagesNone: 'Abhi kisi ko jawab nahi mila.',
   messagesAll: (p) =>
-    `Sab milakar ${p.each}: ${count(p.of)} jawab ke liye ${plural(p.n, 'message')}`,
+    `Sab milakar ${p.each}: ${count(p.total)} jawab ke liye ${plural(p.n, 'message')}`,
   messagesServing: (p) => `Clients ki requests ke liye ${p.each}: ${plural(p.n, 'message')}`,
   messagesRest: 'Baaki heartbeats, votes aur repair hain.',
 
@@ -96,34 +96,34 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   standing: 'Ab tak',
   guarantees: {
     'read-your-writes': {
-      says: `jo aapne ${it === money ? 'pay kiya' : 'badla'}, woh aapko dikhe`,
+      says: `jo aapne ${nouns === money ? 'pay kiya' : 'badla'}, woh aapko dikhe`,
       term: 'Read-your-writes',
     },
     'monotonic-reads': { says: 'jo dekh liya, woh peeche na jaye', term: 'Monotonic reads' },
     'monotonic-writes': {
-      says: `ek client ke ${it.many} aap tak usi order mein aayein`,
+      says: `ek client ke ${nouns.changePlural} aap tak usi order mein aayein`,
       term: 'Monotonic writes',
     },
     'writes-follow-reads': {
-      says: `${it.one} ke saath woh bhi dikhe jahan se woh shuru hua`,
+      says: `${nouns.changeSingular} ke saath woh bhi dikhe jahan se woh shuru hua`,
       term: 'Writes follow reads',
     },
   },
   held: (p) =>
-    p.held === p.of
-      ? `Nibhaya: ${count(p.of)} baar parkha, ${p.of === 1 ? 'sahi nikla' : 'har baar sahi'}`
-      : `${count(p.of)} mein se ${count(p.held)} baar nibhaya; baaki ka pata nahi chal sakta`,
-  broken: (p) => `${count(p.of)} baar parkha, ${count(p.broken)} baar violation hua`,
+    p.held === p.total
+      ? `Nibhaya: ${count(p.total)} baar parkha, ${p.total === 1 ? 'sahi nikla' : 'har baar sahi'}`
+      : `${count(p.total)} mein se ${count(p.held)} baar nibhaya; baaki ka pata nahi chal sakta`,
+  broken: (p) => `${count(p.total)} baar parkha, ${count(p.broken)} baar violation hua`,
   vacuous: 'Abhi parkha hi nahi gaya, isliye isse kuch pata nahi chalta',
   evidence: {
     'read-your-writes': (p) =>
-      `${p.who} ko “${it.done}” bataya gaya tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, usse pehle ka.`,
+      `${p.who} ko “${nouns.successText}” bataya gaya tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, usse pehle ka.`,
     'monotonic-reads': (p) =>
       `${p.who} ko isse naya dikh chuka tha. ${exactMoment(p.at)} par jawab mila purana ${p.shown}.`,
     'monotonic-writes': (p) =>
-      `${p.who} ko ${p.other} ka ${it.one} dikh chuka tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, ${p.other} ke usse pehle wale ${it.one} se bhi purana.`,
+      `${p.who} ko ${p.other} ka ${nouns.changeSingular} dikh chuka tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, ${p.other} ke usse pehle wale ${nouns.changeSingular} se bhi purana.`,
     'writes-follow-reads': (p) =>
-      `${p.who} ko ${p.other} ka ${it.one} dikh chuka tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, usse purana jo ${p.other} ko ${it.one} se pehle dikha tha.`,
+      `${p.who} ko ${p.other} ka ${nouns.changeSingular} dikh chuka tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, usse purana jo ${p.other} ko ${nouns.changeSingular} se pehle dikha tha.`,
   },
   nothing: 'kuch nahi',
   answersOf: (p) => `${p.who} ${p.n === 1 ? 'ka' : 'ke'} ${count(p.n)} jawab dikhaiye`,

@@ -4,11 +4,12 @@ import { valueNouns } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): MeterMessages => ({
+const written = (nouns: ValueNounsHi): MeterMessages => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available का मतलब है कि चालू replica को भेजी हर रिक्वेस्ट का जवाब मिले। “डिक्लाइन” जवाब है; “फ़ेल” और “पेंडिंग” जवाब नहीं हैं।',
-  row: (p) => `${p.place}: ${count(p.of)} में से ${count(p.answered)} को जवाब मिला। ये ऑपरेशन दिखाइए।`,
+  row: (p) =>
+    `${p.place}: ${count(p.total)} में से ${count(p.answered)} को जवाब मिला। ये ऑपरेशन दिखाइए।`,
   formal: 'परिभाषा के हिसाब से, शुरू से',
   definitions: {
     total: 'Total availability: हर चालू replica हर रिक्वेस्ट का जवाब दे (CAP का A यही है)',
@@ -16,12 +17,12 @@ const written = (it: ValueNounsHi): MeterMessages => ({
     majority: 'Majority availability: जो क्लाइंट majority तक पहुँच सके, उसे जवाब मिले',
   },
   holds: (p) =>
-    `${count(p.of)} में से ${count(p.answered)} को जवाब मिला: ${p.answered === p.of ? 'अब तक हाँ' : 'हर बार नहीं'}`,
+    `${count(p.total)} में से ${count(p.answered)} को जवाब मिला: ${p.answered === p.total ? 'अब तक हाँ' : 'हर बार नहीं'}`,
   sinceCut: 'partition शुरू होने से अब तक',
   inViolations: 'जो जवाब किसी violation में शामिल हैं',
   notTried: 'अभी आज़माया नहीं',
   fresh: (p) =>
-    `पिछले 10 सेकंड में ${it.state} ${count(p.of)} बार पढ़ा गया; ${count(p.fresh)} बार सबसे नई वैल्यू मिली।`,
+    `पिछले 10 सेकंड में ${nouns.valueNoun} ${count(p.total)} बार पढ़ा गया; ${count(p.fresh)} बार सबसे नई वैल्यू मिली।`,
   sinceAgreed: (p) =>
     `${moment(p.since)} पर ${p.switched ? 'mode बदला' : 'replica converge हुए'}, उसके बाद: ${p.contradictions === 0 ? 'कोई violation नहीं' : `${count(p.contradictions)} violation`}।`,
   show: (p) => (p.n === 1 ? 'यह ऑपरेशन दिखाइए' : `ये ${count(p.n)} ऑपरेशन दिखाइए`),
@@ -35,7 +36,8 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   payment: 'Write',
   many: 'जवाब मिले',
   through: 'सफल',
-  declinedToo: (p) => `${count(p.n)} ${it.many} डिक्लाइन: यह भी जवाब है, पर यहाँ नहीं गिना गया।`,
+  declinedToo: (p) =>
+    `${count(p.n)} ${nouns.changePlural} डिक्लाइन: यह भी जवाब है, पर यहाँ नहीं गिना गया।`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',
@@ -52,7 +54,8 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   apart: 'अभी कौन-से replica अलग हैं',
   apartTerm: 'Divergence',
   apartNone: 'कोई नहीं: हर चालू replica के पास हर key का सबसे नया वर्ज़न है।',
-  apartNow: (p) => `${count(p.of)} में से ${count(p.copies)} replica पीछे, ${count(p.records)} key पर।`,
+  apartNow: (p) =>
+    `${count(p.total)} में से ${count(p.replicaCount)} replica पीछे, ${count(p.records)} key पर।`,
   apartRow: (p) => `${p.record}: ${p.places} पीछे`,
   list: (p) => list(p.items, 'और'),
 
@@ -79,7 +82,7 @@ const written = (it: ValueNounsHi): MeterMessages => ({
 
   messages: 'एक जवाब के लिए मैसेज',
   messagesNone: 'अभी किसी को जवाब नहीं मिला।',
-  messagesAll: (p) => `सब मिलाकर ${p.each}: ${count(p.of)} जवाब के लिए ${count(p.n)} मैसेज`,
+  messagesAll: (p) => `सब मिलाकर ${p.each}: ${count(p.total)} जवाब के लिए ${count(p.n)} मैसेज`,
   messagesServing: (p) => `क्लाइंट की रिक्वेस्ट के लिए ${p.each}: ${count(p.n)} मैसेज`,
   messagesRest: 'बाक़ी heartbeat, वोट और रिपेयर हैं।',
 
@@ -90,32 +93,32 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   guarantee: 'गारंटी',
   standing: 'अब तक',
   guarantees: {
-    'read-your-writes': { says: `आपका ${it.one} आपको दिखे`, term: 'Read-your-writes' },
+    'read-your-writes': { says: `आपका ${nouns.changeSingular} आपको दिखे`, term: 'Read-your-writes' },
     'monotonic-reads': { says: 'जो देख लिया, वह पीछे न जाए', term: 'Monotonic reads' },
     'monotonic-writes': {
-      says: `एक क्लाइंट के ${it.many} आप तक उसी क्रम में आएँ`,
+      says: `एक क्लाइंट के ${nouns.changePlural} आप तक उसी क्रम में आएँ`,
       term: 'Monotonic writes',
     },
     'writes-follow-reads': {
-      says: `${it.one} के साथ वह भी दिखे जहाँ से वह शुरू हुआ`,
+      says: `${nouns.changeSingular} के साथ वह भी दिखे जहाँ से वह शुरू हुआ`,
       term: 'Writes follow reads',
     },
   },
   held: (p) =>
-    p.held === p.of
-      ? `निभाया: ${count(p.of)} बार परखा, ${p.of === 1 ? 'सही निकला' : 'हर बार सही'}`
-      : `${count(p.of)} में से ${count(p.held)} बार निभाया; बाक़ी का पता नहीं चल सकता`,
-  broken: (p) => `${count(p.of)} बार परखा, ${count(p.broken)} बार violation हुआ`,
+    p.held === p.total
+      ? `निभाया: ${count(p.total)} बार परखा, ${p.total === 1 ? 'सही निकला' : 'हर बार सही'}`
+      : `${count(p.total)} में से ${count(p.held)} बार निभाया; बाक़ी का पता नहीं चल सकता`,
+  broken: (p) => `${count(p.total)} बार परखा, ${count(p.broken)} बार violation हुआ`,
   vacuous: 'अभी परखा ही नहीं गया, इसलिए इससे कुछ पता नहीं चलता',
   evidence: {
     'read-your-writes': (p) =>
-      `${p.who} को “${it.done}” बताया गया था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, उससे पहले का।`,
+      `${p.who} को “${nouns.successText}” बताया गया था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, उससे पहले का।`,
     'monotonic-reads': (p) =>
       `${p.who} को इससे नया दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला पुराना ${p.shown}।`,
     'monotonic-writes': (p) =>
-      `${p.who} को ${p.other} का ${it.one} दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, ${p.other} के उससे पहले वाले ${it.one} से भी पुराना।`,
+      `${p.who} को ${p.other} का ${nouns.changeSingular} दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, ${p.other} के उससे पहले वाले ${nouns.changeSingular} से भी पुराना।`,
     'writes-follow-reads': (p) =>
-      `${p.who} को ${p.other} का ${it.one} दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, उससे पुराना जो ${p.other} को ${it.one} से पहले दिखा था।`,
+      `${p.who} को ${p.other} का ${nouns.changeSingular} दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, उससे पुराना जो ${p.other} को ${nouns.changeSingular} से पहले दिखा था।`,
   },
   nothing: 'कुछ नहीं',
   answersOf: (p) => `${p.who} ${p.n === 1 ? 'का' : 'के'} ${count(p.n)} जवाब दिखाइए`,

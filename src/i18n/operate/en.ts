@@ -47,7 +47,7 @@ export const en = {
       `counting ${count(p.n)} that stalled past the deadline as unanswered`,
     withDown: (p: { n: number }) => `counting ${count(p.n)} to a replica that was down`,
     title: 'KPIs',
-    heads: ['KPI', 'Measured', 'Target'],
+    headers: ['KPI', 'Measured', 'Target'],
     preset: 'Targets (assumed)',
     presets: { fintech: 'Fintech', 'e-commerce': 'E-commerce', social: 'Social', own: 'My own' },
     met: 'met',
@@ -82,12 +82,12 @@ export const en = {
     recoveryPoint: (p: { time: string }) => `The lost writes span ${p.time} (RPO).`,
     noRequests: 'No request has finished yet.',
     fine: (p: { n: number }) => `Nothing went wrong in ${plural(p.n, 'request')}.`,
-    wrong: (p: { n: number; of: number }) =>
-      `${count(p.n)} of ${plural(p.of, 'request')} went wrong.`,
+    wrong: (p: { n: number; total: number }) =>
+      `${count(p.n)} of ${plural(p.total, 'request')} went wrong.`,
     harm: (p: { unanswered: number; inconsistent: number }) =>
       `${count(p.unanswered)} unanswered, ${count(p.inconsistent)} inconsistent`,
-    mostly: (p: { kind: string; means: string }) =>
-      `The commonest cause is “${p.kind}”. ${p.means}`,
+    mostly: (p: { kind: string; description: string }) =>
+      `The commonest cause is “${p.kind}”. ${p.description}`,
     broken: (p: { names: string }) => `Guarantee broken: ${p.names}.`,
     notPromised: (p: { names: string }) =>
       `Did not hold, and this mode does not promise it: ${p.names}.`,
@@ -256,7 +256,7 @@ export const en = {
       'no-quorum': 'The other side has no quorum of its own, so a split brain could not arise.',
       'idle-minority': 'No client asked the side that was cut off, so it could not answer wrongly.',
     },
-    progress: (p: { n: number; of: number }) => `${count(p.n)} of ${count(p.of)} runs`,
+    progress: (p: { n: number; total: number }) => `${count(p.n)} of ${count(p.total)} runs`,
   },
   checklist: {
     title: 'Ready for production?',

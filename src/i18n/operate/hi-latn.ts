@@ -47,7 +47,7 @@ export const hiLatn: OperateMessages = {
     withStalled: (p) => `deadline ke baad tak atki ${count(p.n)} ko bina jawab gina hai`,
     withDown: (p) => `band replica ko gayi ${count(p.n)} bhi gini hain`,
     title: 'KPIs',
-    heads: ['KPI', 'Naapa gaya', 'Target'],
+    headers: ['KPI', 'Naapa gaya', 'Target'],
     preset: 'Targets (maane hue)',
     presets: { ...en.kpis.presets, own: 'Mere apne' },
     met: 'poora hua',
@@ -81,9 +81,9 @@ export const hiLatn: OperateMessages = {
     recoveryPoint: (p) => `Khoye hue writes ${p.time} ke dauraan ke hain (RPO).`,
     noRequests: 'Abhi koi request poori nahi hui hai.',
     fine: (p) => `${count(p.n)} mein se kisi request mein gadbad nahi hui.`,
-    wrong: (p) => `${count(p.of)} mein se ${count(p.n)} requests mein gadbad hui.`,
+    wrong: (p) => `${count(p.total)} mein se ${count(p.n)} requests mein gadbad hui.`,
     harm: (p) => `${count(p.unanswered)} bina jawab, ${count(p.inconsistent)} inconsistent`,
-    mostly: (p) => `Sabse badi wajah “${p.kind}” hai. ${p.means}`,
+    mostly: (p) => `Sabse badi wajah “${p.kind}” hai. ${p.description}`,
     broken: (p) => `Yeh guarantee tooti: ${p.names}.`,
     notPromised: (p) => `Yeh nahi nibha, aur yeh mode iska vaada bhi nahi karta: ${p.names}.`,
     audited: (p) =>
@@ -251,7 +251,7 @@ export const hiLatn: OperateMessages = {
       'idle-minority':
         'Kate hue hisse ko koi request nahi gayi, isliye woh galat jawab de hi nahi sakta tha.',
     },
-    progress: (p) => `${count(p.of)} mein se ${count(p.n)} baar chalaya`,
+    progress: (p) => `${count(p.total)} mein se ${count(p.n)} baar chalaya`,
   },
   checklist: {
     title: 'Production ke liye taiyaar?',

@@ -3,7 +3,7 @@ import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   manual: [
     {
       task: 'Cut the network',
@@ -53,7 +53,9 @@ const written = (it: ValueNounsEn) => ({
     revision: 'Engine revision',
     replicas: 'Replicas',
     start: (p: { amount: number }) =>
-      it === money ? `The wallet starts with ${it.sum(p.amount)}.` : it.began(p.amount),
+      nouns === money
+        ? `The wallet starts with ${nouns.formatAmount(p.amount)}.`
+        : nouns.initialValue(p.amount),
     timeline: 'What the scenario itself does',
     acts: 'Interventions, in order',
     noActs: 'Nothing yet.',
@@ -61,14 +63,14 @@ const written = (it: ValueNounsEn) => ({
       cut: (p: { at: number; what: string }) => `${moment(p.at)}: cut ${p.what}`,
       heal: (p: { at: number; what: string }) => `${moment(p.at)}: repaired ${p.what}`,
       pay: (p: { at: number; who: string; amount: number }) =>
-        `${moment(p.at)}: ${p.who} ${it.did('pay', p.amount)}`,
+        `${moment(p.at)}: ${p.who} ${nouns.pastTense('pay', p.amount)}`,
       check: (p: { at: number; who: string }) =>
-        `${moment(p.at)}: ${p.who} ${it === money ? 'checked' : 'looked'}`,
+        `${moment(p.at)}: ${p.who} ${nouns === money ? 'checked' : 'looked'}`,
       fault: (p: { at: number; what: string }) => `${moment(p.at)}: ${p.what}`,
       add: (p: { at: number; who: string; amount: number }) =>
-        `${moment(p.at)}: ${p.who} ${it.did('add', p.amount)}`,
+        `${moment(p.at)}: ${p.who} ${nouns.pastTense('add', p.amount)}`,
       set: (p: { at: number; who: string; amount: number }) =>
-        `${moment(p.at)}: ${p.who} ${it.did('write', p.amount)}`,
+        `${moment(p.at)}: ${p.who} ${nouns.pastTense('write', p.amount)}`,
     },
     pinned:
       'The opening’s seed is picked so that the leader sits in the north. Its delays and timeouts are drawn from it; the amounts and the scripted taps are ours.',
@@ -92,7 +94,7 @@ const written = (it: ValueNounsEn) => ({
       cuts: (p: { clauses: string }) => `cut: ${p.clauses}`,
       zero: 'repair all',
       m: 'change the mode',
-      pay: `${it.crowd} from the first / second phone`,
+      pay: `${nouns.writeVerb} from the first / second phone`,
       undo: 'undo',
       redo: 'redo',
       space: 'play or pause',

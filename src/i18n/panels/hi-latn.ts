@@ -4,7 +4,7 @@ import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): PanelMessages => ({
+const written = (nouns: ValueNounsHi): PanelMessages => ({
   manual: [
     {
       task: 'Network kaatiye',
@@ -53,7 +53,9 @@ const written = (it: ValueNounsHi): PanelMessages => ({
     revision: 'Engine revision',
     replicas: 'Replicas',
     start: (p) =>
-      it === money ? `Wallet ${it.sum(p.amount)} se shuru hota hai.` : it.began(p.amount),
+      nouns === money
+        ? `Wallet ${nouns.formatAmount(p.amount)} se shuru hota hai.`
+        : nouns.initialValue(p.amount),
     timeline: 'Scenario khud kya karta hai',
     acts: 'Interventions, order se',
     noActs: 'Abhi kuch nahi.',
@@ -61,14 +63,14 @@ const written = (it: ValueNounsHi): PanelMessages => ({
       cut: (p) => `${moment(p.at)}: Cut: ${p.what}`,
       heal: (p) => `${moment(p.at)}: Repair: ${p.what}`,
       pay: (p) =>
-        `${moment(p.at)}: ${p.who} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}`,
+        `${moment(p.at)}: ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
       check: (p) =>
-        `${moment(p.at)}: ${p.who} ka ${it === money ? 'balance check' : it.nouns.check}`,
+        `${moment(p.at)}: ${p.who} ka ${nouns === money ? 'balance check' : nouns.nouns.check}`,
       fault: (p) => `${moment(p.at)}: ${p.what}`,
       add: (p) =>
-        `${moment(p.at)}: ${p.who} ka ${it === money ? `${it.sum(p.amount)} ka deposit` : it.deed('add', p.amount)}`,
+        `${moment(p.at)}: ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
       set: (p) =>
-        `${moment(p.at)}: ${p.who} ka ${it === money ? `${it.sum(p.amount)} write` : it.deed('write', p.amount)}`,
+        `${moment(p.at)}: ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}`,
     },
     pinned:
       'Opening ka seed aise chuna hai ki leader north mein ho. Delays aur timeouts usi se nikalte hain; amounts aur scripted taps hamare hain.',
@@ -93,7 +95,7 @@ const written = (it: ValueNounsHi): PanelMessages => ({
       cuts: (p) => `kaatiye: ${p.clauses}`,
       zero: 'sab repair',
       m: 'mode badaliye',
-      pay: `pehle / doosre phone se ${it.act}`,
+      pay: `pehle / doosre phone se ${nouns.actionNoun}`,
       undo: 'undo',
       redo: 'redo',
       space: 'play ya pause',

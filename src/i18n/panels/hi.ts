@@ -4,7 +4,7 @@ import { valueNouns, money } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): PanelMessages => ({
+const written = (nouns: ValueNounsHi): PanelMessages => ({
   manual: [
     {
       task: 'नेटवर्क काटिए',
@@ -52,18 +52,21 @@ const written = (it: ValueNounsHi): PanelMessages => ({
       `कमांड लाइन पर “simulate” --until ${exactSeconds(p.at)}s के साथ यही hash देता है।`,
     revision: 'इंजन रिवीज़न',
     replicas: 'Replicas',
-    start: (p) => (it === money ? `वॉलेट ${it.sum(p.amount)} से शुरू होता है।` : it.began(p.amount)),
+    start: (p) =>
+      nouns === money
+        ? `वॉलेट ${nouns.formatAmount(p.amount)} से शुरू होता है।`
+        : nouns.initialValue(p.amount),
     timeline: 'सिनेरियो ख़ुद क्या करता है',
     acts: 'Interventions, क्रम से',
     noActs: 'अभी कुछ नहीं।',
     act: {
       cut: (p) => `${moment(p.at)}: कट: ${p.what}`,
       heal: (p) => `${moment(p.at)}: रिपेयर: ${p.what}`,
-      pay: (p) => `${moment(p.at)}: ${p.who} का ${it.deed('pay', p.amount)}`,
-      check: (p) => `${moment(p.at)}: ${p.who} ने ${it.state} देखा`,
+      pay: (p) => `${moment(p.at)}: ${p.who} का ${nouns.changeName('pay', p.amount)}`,
+      check: (p) => `${moment(p.at)}: ${p.who} ने ${nouns.valueNoun} देखा`,
       fault: (p) => `${moment(p.at)}: ${p.what}`,
-      add: (p) => `${moment(p.at)}: ${p.who} का ${it.deed('add', p.amount)}`,
-      set: (p) => `${moment(p.at)}: ${p.who} का ${it.deed('write', p.amount)}`,
+      add: (p) => `${moment(p.at)}: ${p.who} का ${nouns.changeName('add', p.amount)}`,
+      set: (p) => `${moment(p.at)}: ${p.who} का ${nouns.changeName('write', p.amount)}`,
     },
     pinned:
       'शुरुआत का seed ऐसे चुना है कि leader नॉर्थ में हो। देरी और timeout उसी से निकलते हैं; रकम और तय टैप हमारे हैं।',
@@ -87,7 +90,7 @@ const written = (it: ValueNounsHi): PanelMessages => ({
       cuts: (p) => `काटिए: ${p.clauses}`,
       zero: 'सब रिपेयर',
       m: 'mode बदलिए',
-      pay: `पहले / दूसरे फ़ोन से ${it.act}`,
+      pay: `पहले / दूसरे फ़ोन से ${nouns.actionNoun}`,
       undo: 'Undo',
       redo: 'Redo',
       space: 'चलाना या रोकना',

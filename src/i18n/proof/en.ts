@@ -21,10 +21,10 @@ export interface OperationLabel {
 
 function named(
   { who, f, brief, amount, at }: OperationLabel,
-  { sum, nouns }: ValueNounsEn,
+  { formatAmount, nouns }: ValueNounsEn,
 ): string {
   if (brief) return `${who}’s`;
-  const of = amount === null ? '' : ` of ${sum(amount)}`;
+  const of = amount === null ? '' : ` of ${formatAmount(amount)}`;
   return `${who}’s ${f === 'check' ? 'read' : nouns[f]}${of}${at === null ? '' : ` at ${exactMoment(at)}`}`;
 }
 
@@ -49,21 +49,21 @@ function cablesCut(fibres: readonly string[]): string {
   return `The ${list(fibres, 'and')} ${fibres.length === 1 ? 'cable was' : 'cables were'} cut`;
 }
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   lostCause,
   /** Messages for a run without a violation. */
   good: {
     lead: 'Linearizable: one order explains every answer. In this order, each operation sees what those before it had left.',
-    began: (p: { amount: number }) => it.began(p.amount),
-    latest: (p: { n: number; of: number }) =>
-      `These are the latest ${count(p.n)} of ${count(p.of)}.`,
+    began: (p: { amount: number }) => nouns.initialValue(p.amount),
+    latest: (p: { n: number; total: number }) =>
+      `These are the latest ${count(p.n)} of ${count(p.total)}.`,
     unheard: 'The phone got no answer, but others saw its effect.',
     clock:
       'The order respects real time: an operation that ended before another began stands before it.',
     failed: (p: { n: number }) =>
       `${plural(p.n, 'refusal has', 'refusals have')} no place in it: nothing was done.`,
     pending: (p: { n: number }) =>
-      `${plural(p.n, `${it.one} is`, `${it.many} are`)} pending, and may yet find a place in it.`,
+      `${plural(p.n, `${nouns.changeSingular} is`, `${nouns.changePlural} are`)} pending, and may yet find a place in it.`,
     none: 'Nobody has had an answer yet, so there is nothing to check.',
   },
   /** Messages for the checks on CRDT data. `n` is the number of times that a check was applied. */
@@ -76,13 +76,13 @@ const written = (it: ValueNounsEn) => ({
     kept: (p: { n: number }) =>
       p.n === 0
         ? 'Nothing is confirmed yet.'
-        : `Confirmed: ${plural(p.n, it.one, it.many)}. Lost: none.`,
+        : `Confirmed: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. Lost: none.`,
     lost: (p: { n: number; lost: number }) =>
-      `Confirmed: ${plural(p.n, it.one, it.many)}. No running replica has ${it.sum(p.lost)} of that.`,
+      `Confirmed: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. No running replica has ${nouns.formatAmount(p.lost)} of that.`,
     latest: 'What was done last',
     stock: 'Sold, and in stock',
-    enough: (p: { paid: number; had: number }) =>
-      `${it.sum(p.paid)} sold, of ${count(p.had)} in stock.`,
+    enough: (p: { sold: number; available: number }) =>
+      `${nouns.formatAmount(p.sold)} sold, of ${count(p.available)} in stock.`,
     worst: (p: { below: number }) =>
       `Each replica sold from its own view; merged, the stock stood at −${count(p.below)}.`,
     unaware: 'Each replica sells from its own view, and none knows of this yet.',
@@ -108,27 +108,29 @@ const written = (it: ValueNounsEn) => ({
   },
   /** Explains who loses money when an acknowledged payment is lost. */
   whoLost:
-    it === money
+    nouns === money
       ? {
           pay: (p: { who: string; amount: number }) =>
-            `Who lost the ${it.sum(p.amount)}? Not ${p.who}: in the end the wallet was not charged. It is the shop, or the bank if it pays the shop. Which of the two is not part of this run.`,
+            `Who lost the ${nouns.formatAmount(p.amount)}? Not ${p.who}: in the end the wallet was not charged. It is the shop, or the bank if it pays the shop. Which of the two is not part of this run.`,
           add: (p: { who: string; amount: number }) =>
-            `Who lost the ${it.sum(p.amount)}? ${p.who}: it went in, and the wallet does not have it.`,
+            `Who lost the ${nouns.formatAmount(p.amount)}? ${p.who}: it went in, and the wallet does not have it.`,
         }
       : null,
   picture: 'Who did what, in the order of time',
   asTable: 'The same as a table',
   bar: {
     pay: (p: { amount: number; left: number }) =>
-      `${it.does('pay', p.amount)}: yes, ${it.left(p.left)}`,
+      `${nouns.presentTense('pay', p.amount)}: yes, ${nouns.valueAfter(p.left)}`,
     add: (p: { amount: number; left: number }) =>
-      `${it.does('add', p.amount)}: yes, now ${it.sum(p.left)}`,
-    write: (p: { amount: number }) => `${it.does('write', p.amount)}: yes`,
-    check: (p: { sees: number }) => `reads: ${it.sum(p.sees)}`,
+      `${nouns.presentTense('add', p.amount)}: yes, now ${nouns.formatAmount(p.left)}`,
+    write: (p: { amount: number }) => `${nouns.presentTense('write', p.amount)}: yes`,
+    check: (p: { sees: number }) => `reads: ${nouns.formatAmount(p.sees)}`,
     declined: (p: { amount: number; left: number }) =>
-      `wants to ${it.to('pay', p.amount)}: only ${it.sum(p.left)} left`,
-    refused: (p: { f: Change; amount: number }) => `wants to ${it.to(p.f, p.amount)}: refused`,
-    noAnswer: (p: { f: Change; amount: number }) => `${it.does(p.f, p.amount)}: no answer`,
+      `wants to ${nouns.infinitive('pay', p.amount)}: only ${nouns.formatAmount(p.left)} left`,
+    refused: (p: { f: Change; amount: number }) =>
+      `wants to ${nouns.infinitive(p.f, p.amount)}: refused`,
+    noAnswer: (p: { f: Change; amount: number }) =>
+      `${nouns.presentTense(p.f, p.amount)}: no answer`,
     nothing: 'reads: nothing stored',
   },
   /** Annotations appended to an operation's label in the diagram. */
@@ -142,65 +144,65 @@ const written = (it: ValueNounsEn) => ({
   cut: 'network partition',
   must: {
     after: (p: { a: OperationLabel; b: OperationLabel; because: readonly string[] }) =>
-      `${named(p.a, it)} must come after ${named(p.b, it)}, because ${list(p.because, 'and')};`,
+      `${named(p.a, nouns)} must come after ${named(p.b, nouns)}, because ${list(p.because, 'and')};`,
     before: (p: { because: readonly string[] }) =>
       `yet before it, because ${list(p.because, 'and')}.`,
   },
   because: {
     over: (p: { a: OperationLabel; b: OperationLabel }) =>
-      `${named(p.a, it)} was over before ${named(p.b, it)} began`,
+      `${named(p.a, nouns)} was over before ${named(p.b, nouns)} began`,
     saw: (p: { a: OperationLabel; b: OperationLabel }) =>
-      `${named(p.b, it)} saw what ${named(p.a, it)} had left`,
+      `${named(p.b, nouns)} saw what ${named(p.a, nouns)} had left`,
     started: (p: { a: OperationLabel; b: OperationLabel }) =>
-      `${named(p.b, it)} started from what ${named(p.a, it)} had left`,
+      `${named(p.b, nouns)} started from what ${named(p.a, nouns)} had left`,
     stillSaw: (p: { a: OperationLabel; b: OperationLabel; shown: number }) =>
-      `${named(p.a, it)} still saw the ${it.sum(p.shown)} that ${named(p.b, it)} replaced`,
+      `${named(p.a, nouns)} still saw the ${nouns.formatAmount(p.shown)} that ${named(p.b, nouns)} replaced`,
     stillStarted: (p: { a: OperationLabel; b: OperationLabel; shown: number }) =>
-      `${named(p.a, it)} still started from the ${it.sum(p.shown)} that ${named(p.b, it)} replaced`,
+      `${named(p.a, nouns)} still started from the ${nouns.formatAmount(p.shown)} that ${named(p.b, nouns)} replaced`,
     missed: (p: { a: OperationLabel; b: OperationLabel; c: OperationLabel }) =>
-      `${named(p.c, it)} had to know of ${named(p.a, it)} and still saw what ${named(p.b, it)} had left`,
+      `${named(p.c, nouns)} had to know of ${named(p.a, nouns)} and still saw what ${named(p.b, nouns)} had left`,
   },
   cause: {
     label: 'Cause',
     /** The replication message was dropped on a cut link. */
     died: (p: MissedWriteParams & { fibre: string; place: string }) =>
-      `The message about ${it.whose(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
+      `The message about ${nouns.changeByAuthor(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Explains a write that was never sent to a replica, because a partition had already been detected. */
     unsent: (p: MissedWriteParams & { fibres: readonly string[]; holder: string; place: string }) =>
-      `${cablesCut(p.fibres)}, causing a network partition: ${p.holder} could not replicate ${it.whose(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
+      `${cablesCut(p.fibres)}, causing a network partition: ${p.holder} could not replicate ${nouns.changeByAuthor(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Traffic from one host to another was blocked, but no link was cut. */
     closed: (p: MissedWriteParams & { from: string; to: string }) =>
-      `${p.to} could not hear ${p.from}, so the replica that answered ${p.reader} did not know of ${it.whose(p)}.`,
+      `${p.to} could not hear ${p.from}, so the replica that answered ${p.reader} did not know of ${nouns.changeByAuthor(p)}.`,
     apart: (p: MissedWriteParams) =>
-      `A network partition separated the replicas that knew of ${it.whose(p)} from the replica that answered ${p.reader}.`,
+      `A network partition separated the replicas that knew of ${nouns.changeByAuthor(p)} from the replica that answered ${p.reader}.`,
     lag: (p: MissedWriteParams & { place: string }) =>
-      `Replication lag, not a partition: the message about ${it.whose(p)} had not yet reached the replica in ${p.place}, which answered ${p.reader} without it.`,
+      `Replication lag, not a partition: the message about ${nouns.changeByAuthor(p)} had not yet reached the replica in ${p.place}, which answered ${p.reader} without it.`,
     localSerial: (p: MissedWriteParams) =>
-      `LOCAL_SERIAL, not a partition: each region runs its own Paxos. The one that answered ${p.reader} never asked the region that agreed on ${it.whose(p)}. SERIAL would have.`,
+      `LOCAL_SERIAL, not a partition: each region runs its own Paxos. The one that answered ${p.reader} never asked the region that agreed on ${nouns.changeByAuthor(p)}. SERIAL would have.`,
     /** Two overlapping updates started from the same version. */
     concurrent: (p: MissedWriteParams) =>
       `A race, not a partition: ${p.who} and ${p.reader} read the same value at the same time, and each wrote a result based on it. A quorum is not a lock: preventing this takes a conditional write or consensus.`,
     raced: (p: MissedWriteParams) =>
-      `A race, not a partition: the replicas answered ${p.reader} before they had heard of ${it.whose(p)}.`,
+      `A race, not a partition: the replicas answered ${p.reader} before they had heard of ${nouns.changeByAuthor(p)}.`,
     /** Fallback when the missed write cannot be identified. */
     late: 'Replication lag, not a partition: a replica answered before the write had reached it.',
     held: (p: MissedWriteParams & { place: string }) =>
-      `The message about ${it.whose(p)} was held back before ${p.place}, so the replica there answered ${p.reader} without it.`,
+      `The message about ${nouns.changeByAuthor(p)} was held back before ${p.place}, so the replica there answered ${p.reader} without it.`,
     paused: (p: MissedWriteParams & { place: string }) =>
-      `A replica was paused, so the one in ${p.place} answered ${p.reader} without knowing of ${it.whose(p)}.`,
+      `A replica was paused, so the one in ${p.place} answered ${p.reader} without knowing of ${nouns.changeByAuthor(p)}.`,
     skew: (p: MissedWriteParams & { place: string }) =>
-      `Clock skew: under last write wins, a value with a later timestamp replaced ${it.whose(p)}, so ${p.place} did not tell ${p.reader} of it.`,
+      `Clock skew: under last write wins, a value with a later timestamp replaced ${nouns.changeByAuthor(p)}, so ${p.place} did not tell ${p.reader} of it.`,
     /** Explains a stale read under a Raft leader lease, caused by too much clock drift. */
     lease: (p: MissedWriteParams & { place: string }) =>
-      `Clock drift exceeded what the leader lease allows: ${p.place} believed that it was still leader, and answered ${p.reader} without ${it.whose(p)}.`,
+      `Clock drift exceeded what the leader lease allows: ${p.place} believed that it was still leader, and answered ${p.reader} without ${nouns.changeByAuthor(p)}.`,
     loss: (p: MissedWriteParams & { place: string }) =>
-      `The message about ${it.whose(p)} was lost on the way, so the replica in ${p.place} answered ${p.reader} without it.`,
+      `The message about ${nouns.changeByAuthor(p)} was lost on the way, so the replica in ${p.place} answered ${p.reader} without it.`,
     crash: (p: MissedWriteParams & { place: string }) =>
-      `A replica crashed, so the one in ${p.place} answered ${p.reader} without knowing of ${it.whose(p)}.`,
+      `A replica crashed, so the one in ${p.place} answered ${p.reader} without knowing of ${nouns.changeByAuthor(p)}.`,
     overload: (p: MissedWriteParams & { place: string }) =>
-      `The replica in ${p.place} had a full queue, dropped the message about ${it.whose(p)}, and answered ${p.reader} without it.`,
+      `The replica in ${p.place} had a full queue, dropped the message about ${nouns.changeByAuthor(p)}, and answered ${p.reader} without it.`,
     'lost-hint': (p: MissedWriteParams & { place: string }) =>
-      `${p.place} had been unreachable for so long that no hint about ${it.whose(p)} was kept for it, so ${p.reader} was answered without it.`,
+      `${p.place} had been unreachable for so long that no hint about ${nouns.changeByAuthor(p)} was kept for it, so ${p.reader} was answered without it.`,
     /** Added to the explanation of a violation when a write was acknowledged without seeing an earlier write. */
     splitBrain:
       'This is split brain: each side of the partition accepted a write without knowing of the other’s.',
@@ -209,17 +211,17 @@ const written = (it: ValueNounsEn) => ({
     bug: 'The protocol itself had a bug.',
   },
   fineIf: (p: { b: string; told: number }) =>
-    `It would have been fine, had ${p.b} been told ${it.sum(p.told)}.`,
+    `It would have been fine, had ${p.b} been told ${nouns.formatAmount(p.told)}.`,
   fineIfNo: (p: { b: string }) => `It would have been fine, had ${p.b} been told no.`,
   show: 'Show the moment',
   /** Captions shown while the map displays the moment that caused the violation. */
   moment: {
     died: (p: MissedWriteParams & { place: string }) =>
-      `Here the message about ${it.whose(p)} was lost. ${p.place} never got it.`,
+      `Here the message about ${nouns.changeByAuthor(p)} was lost. ${p.place} never got it.`,
     flying: (p: MissedWriteParams & { place: string }) =>
-      `The message about ${it.whose(p)} was still on its way to ${p.place}.`,
+      `The message about ${nouns.changeByAuthor(p)} was still on its way to ${p.place}.`,
     unsent: (p: MissedWriteParams & { place: string }) =>
-      `${p.place} had not heard of ${it.whose(p)}.`,
+      `${p.place} had not heard of ${nouns.changeByAuthor(p)}.`,
     /** Shown when the user has rewound to just before a violation. */
     next: (p: { reader: string }) => `The answer ${p.reader} gets next will be a violation.`,
   },

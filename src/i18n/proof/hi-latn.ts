@@ -10,24 +10,28 @@ import { requests } from './requests/hi-latn.ts';
  * Names an operation in Hinglish, e.g. "Asha ka payment". `of` is the possessive particle: pass `ke` if "ke", "ko" or
  * "ne" follows the name.
  */
-function named({ who, f, amount, at }: OperationLabel, of: 'ka' | 'ke', it: ValueNounsHi): string {
-  const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;
-  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} par)`}`;
+function named(
+  { who, f, amount, at }: OperationLabel,
+  of: 'ka' | 'ke',
+  nouns: ValueNounsHi,
+): string {
+  const rupee = amount === null ? '' : `${nouns.obliqueAmount(amount)} ${of} `;
+  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : nouns.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} par)`}`;
 }
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} cables kati thi`;
   return `${list(fibres, 'aur')} ${fibres.length === 1 ? 'cable kati thi' : 'cables kati thi'}`;
 }
 
-const written = (it: ValueNounsHi): ProofMessages => {
-  const ka = (deed: OperationLabel): string => named(deed, 'ka', it);
-  const ke = (deed: OperationLabel): string => named(deed, 'ke', it);
+const written = (nouns: ValueNounsHi): ProofMessages => {
+  const ka = (label: OperationLabel): string => named(label, 'ka', nouns);
+  const ke = (label: OperationLabel): string => named(label, 'ke', nouns);
   return {
     lostCause,
     good: {
       lead: 'Linearizable: ek hi order mein har jawab sahi baithta hai. Is order mein har operation ko wahi dikhta hai jo pehle walon ke baad bacha tha.',
-      began: (p) => it.began(p.amount),
-      latest: (p) => `${count(p.of)} mein se aakhiri ${count(p.n)}.`,
+      began: (p) => nouns.initialValue(p.amount),
+      latest: (p) => `${count(p.total)} mein se aakhiri ${count(p.n)}.`,
       unheard: 'Phone ko jawab nahi mila, par doosron ko iska asar dikha.',
       clock:
         'Yeh order real time ke hisaab se hai: jo operation doosre ke shuru hone se pehle poora hua, woh usse pehle aata hai.',
@@ -45,12 +49,12 @@ const written = (it: ValueNounsHi): ProofMessages => {
       kept: (p) =>
         p.n === 0
           ? 'Abhi kuch confirm nahi hua.'
-          : `Confirm hue: ${plural(p.n, it.one, it.many)}. Khoya: kuch nahi.`,
+          : `Confirm hue: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. Khoya: kuch nahi.`,
       lost: (p) =>
-        `Confirm hue: ${plural(p.n, it.one, it.many)}. Jo kisi chalu replica ke paas nahi: ${it.sum(p.lost)}.`,
+        `Confirm hue: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. Jo kisi chalu replica ke paas nahi: ${nouns.formatAmount(p.lost)}.`,
       latest: 'Abhi-abhi kya hua',
       stock: 'Kitna bika, kitna stock tha',
-      enough: (p) => `Kul ${it.sum(p.had)}, biki ${count(p.paid)}.`,
+      enough: (p) => `Kul ${nouns.formatAmount(p.available)}, biki ${count(p.sold)}.`,
       worst: (p) =>
         `Har replica ne apni jaankari se becha; merge hone par stock −${count(p.below)} tak gaya.`,
       unaware:
@@ -72,26 +76,26 @@ const written = (it: ValueNounsHi): ProofMessages => {
       },
     },
     whoLost:
-      it !== money
+      nouns !== money
         ? null
         : {
             pay: (p) =>
-              `${it.sum(p.amount)} ka nuksaan kiska? ${p.who} ka nahi: aakhir mein wallet se paise kate hi nahi. Nuksaan dukaan ka hai, ya bank ka, agar bank dukaan ko paise de. Dono mein se kiska, yeh run nahi batata.`,
+              `${nouns.formatAmount(p.amount)} ka nuksaan kiska? ${p.who} ka nahi: aakhir mein wallet se paise kate hi nahi. Nuksaan dukaan ka hai, ya bank ka, agar bank dukaan ko paise de. Dono mein se kiska, yeh run nahi batata.`,
             add: (p) =>
-              `${it.sum(p.amount)} ka nuksaan kiska? ${p.who} ka: paisa daala gaya tha, par wallet mein nahi hai.`,
+              `${nouns.formatAmount(p.amount)} ka nuksaan kiska? ${p.who} ka: paisa daala gaya tha, par wallet mein nahi hai.`,
           },
     picture: 'Kisne kya kiya, time ke order mein',
     asTable: 'Yahi table mein',
     bar: {
-      pay: (p) => `${it.deed('pay', p.amount)}: haan, ${it.left(p.left)}`,
-      add: (p) => `${it.deed('add', p.amount)}: haan, ab ${it.sum(p.left)}`,
-      write: (p) => `${it.deed('write', p.amount)}: haan`,
-      check: (p) => `${it.looked}: ${it.sum(p.sees)}`,
+      pay: (p) => `${nouns.changeName('pay', p.amount)}: haan, ${nouns.valueAfter(p.left)}`,
+      add: (p) => `${nouns.changeName('add', p.amount)}: haan, ab ${nouns.formatAmount(p.left)}`,
+      write: (p) => `${nouns.changeName('write', p.amount)}: haan`,
+      check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.sees)}`,
       declined: (p) =>
-        `${it.tried('pay', p.amount)}: sirf ${it === money ? it.left(p.left) : it.sum(p.left)}`,
-      refused: (p) => `${it.tried(p.f, p.amount)}: mana kiya`,
-      noAnswer: (p) => `${it.deed(p.f, p.amount)}: jawab nahi aaya`,
-      nothing: `${it.looked}: kuch nahi mila`,
+        `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === money ? nouns.valueAfter(p.left) : nouns.formatAmount(p.left)}`,
+      refused: (p) => `${nouns.attemptName(p.f, p.amount)}: mana kiya`,
+      noAnswer: (p) => `${nouns.changeName(p.f, p.amount)}: jawab nahi aaya`,
+      nothing: `${nouns.readName}: kuch nahi mila`,
     },
     parts: { misled: 'kahin nahi baithta', origin: 'iska kasoor nahi' },
     roles: {
@@ -112,64 +116,65 @@ const written = (it: ValueNounsHi): ProofMessages => {
       saw: (p) => `${p.b.who} ko wahi dikha jo ${ke(p.a)} ke baad bacha tha`,
       started: (p) => `${ka(p.b)} wahin se shuru hua jahan ${ke(p.a)} ne chhoda tha`,
       stillSaw: (p) =>
-        it === money
-          ? `${p.a.who} ko ab bhi wahi ${it.sum(p.shown)} dikhe jinko ${ka(p.b)} badal chuka tha`
-          : `${p.a.who} ko ab bhi purana ${it.state} dikha (${it.sum(p.shown)}), jisko ${ka(p.b)} badal chuka tha`,
+        nouns === money
+          ? `${p.a.who} ko ab bhi wahi ${nouns.formatAmount(p.shown)} dikhe jinko ${ka(p.b)} badal chuka tha`
+          : `${p.a.who} ko ab bhi purana ${nouns.valueNoun} dikha (${nouns.formatAmount(p.shown)}), jisko ${ka(p.b)} badal chuka tha`,
       stillStarted: (p) =>
-        it === money
-          ? `${ka(p.a)} ab bhi unhi ${it.sum(p.shown)} se shuru hua jinko ${ka(p.b)} badal chuka tha`
-          : `${ka(p.a)} ab bhi purane se shuru hua (${it.sum(p.shown)}), jisko ${ka(p.b)} badal chuka tha`,
+        nouns === money
+          ? `${ka(p.a)} ab bhi unhi ${nouns.formatAmount(p.shown)} se shuru hua jinko ${ka(p.b)} badal chuka tha`
+          : `${ka(p.a)} ab bhi purane se shuru hua (${nouns.formatAmount(p.shown)}), jisko ${ka(p.b)} badal chuka tha`,
       missed: (p) =>
         `${p.c.who} ko ${ka(p.a)} dikhna chahiye tha, phir bhi wahi dikha jo ${ke(p.b)} ke baad bacha tha`,
     },
     cause: {
       label: 'Wajah',
       died: (p) =>
-        `${it.whose(p)} ka message kati hui ${p.fibre} cable mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
+        `${nouns.changeByAuthor(p)} ka message kati hui ${p.fibre} cable mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       unsent: (p) =>
-        `${cablesCut(p.fibres)}, yaani network partition tha: ${p.holder} se ${p.place} ko ${it.whose(p)} ki khabar nahi mili, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
+        `${cablesCut(p.fibres)}, yaani network partition tha: ${p.holder} se ${p.place} ko ${nouns.changeByAuthor(p)} ki khabar nahi mili, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       closed: (p) =>
-        `${p.from} ke messages ${p.to} tak nahi pahunche, isliye ${p.reader} ko jawab dene wale replica ko ${it.whose(p)} ka pata nahi tha.`,
+        `${p.from} ke messages ${p.to} tak nahi pahunche, isliye ${p.reader} ko jawab dene wale replica ko ${nouns.changeByAuthor(p)} ka pata nahi tha.`,
       apart: (p) =>
-        `Jin replicas ko ${it.whose(p)} ka pata tha aur jis replica ne ${p.reader} ko jawab diya, unke beech network partition tha.`,
+        `Jin replicas ko ${nouns.changeByAuthor(p)} ka pata tha aur jis replica ne ${p.reader} ko jawab diya, unke beech network partition tha.`,
       lag: (p) =>
-        `Wajah partition nahi, replication lag hai: ${it.whose(p)} ka message tab tak ${p.place} ke replica tak nahi pahuncha tha, isliye ${p.reader} ko jawab uske bina mila.`,
+        `Wajah partition nahi, replication lag hai: ${nouns.changeByAuthor(p)} ka message tab tak ${p.place} ke replica tak nahi pahuncha tha, isliye ${p.reader} ko jawab uske bina mila.`,
       localSerial: (p) =>
-        `Wajah partition nahi, LOCAL_SERIAL hai: har region apna alag Paxos chalata hai. ${p.reader} ko jawab dene wale region ne doosre se poochha hi nahi, isliye usko ${it.whose(p)} ki khabar nahi thi. SERIAL mein aisa nahi hota.`,
+        `Wajah partition nahi, LOCAL_SERIAL hai: har region apna alag Paxos chalata hai. ${p.reader} ko jawab dene wale region ne doosre se poochha hi nahi, isliye usko ${nouns.changeByAuthor(p)} ki khabar nahi thi. SERIAL mein aisa nahi hota.`,
       concurrent: (p) =>
         `Wajah partition nahi, race condition hai: ${p.who} aur ${p.reader} ne ek saath ek hi value padhi, aur dono ne usi ke hisaab se nayi value likh di. Quorum lock nahi hota: isko rokne ke liye conditional write ya consensus chahiye.`,
       raced: (p) =>
-        `Wajah partition nahi, race condition hai: replicas ne ${p.reader} ko jawab pehle de diya, ${it.whose(p)} ki khabar unko baad mein mili.`,
+        `Wajah partition nahi, race condition hai: replicas ne ${p.reader} ko jawab pehle de diya, ${nouns.changeByAuthor(p)} ki khabar unko baad mein mili.`,
       late: 'Wajah partition nahi, replication lag hai: ek replica ne write milne se pehle jawab de diya.',
       held: (p) =>
-        `${it.whose(p)} ka message ${p.place} ke bahar roka gaya tha, isliye wahan ke replica ne ${p.reader} ko uske bina jawab diya.`,
+        `${nouns.changeByAuthor(p)} ka message ${p.place} ke bahar roka gaya tha, isliye wahan ke replica ne ${p.reader} ko uske bina jawab diya.`,
       paused: (p) =>
-        `Ek replica ruka hua tha, isliye ${p.place} ke replica ne ${p.reader} ko ${it.whose(p)} ki khabar ke bina jawab diya.`,
+        `Ek replica ruka hua tha, isliye ${p.place} ke replica ne ${p.reader} ko ${nouns.changeByAuthor(p)} ki khabar ke bina jawab diya.`,
       skew: (p) =>
-        `Clock skew: last write wins mein aage ke timestamp wali value ne ${it.whose(p)} ko hata diya, isliye ${p.place} ne ${p.reader} ko woh bataya hi nahi.`,
+        `Clock skew: last write wins mein aage ke timestamp wali value ne ${nouns.changeByAuthor(p)} ko hata diya, isliye ${p.place} ne ${p.reader} ko woh bataya hi nahi.`,
       lease: (p) =>
-        `Clock drift leader lease ki limit se zyada tha: ${p.place} khud ko ab bhi leader maanta raha, isliye ${p.reader} ko ${it.whose(p)} ke bina jawab mila.`,
+        `Clock drift leader lease ki limit se zyada tha: ${p.place} khud ko ab bhi leader maanta raha, isliye ${p.reader} ko ${nouns.changeByAuthor(p)} ke bina jawab mila.`,
       loss: (p) =>
-        `${it.whose(p)} ka message raaste mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
+        `${nouns.changeByAuthor(p)} ka message raaste mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       crash: (p) =>
-        `Ek replica crash ho gaya, isliye ${p.place} ke replica ne ${p.reader} ko ${it.whose(p)} ki khabar ke bina jawab diya.`,
+        `Ek replica crash ho gaya, isliye ${p.place} ke replica ne ${p.reader} ko ${nouns.changeByAuthor(p)} ki khabar ke bina jawab diya.`,
       overload: (p) =>
-        `${p.place} ke replica ki queue bhari thi: usne ${it.whose(p)} ka message drop kar diya aur ${p.reader} ko uske bina jawab diya.`,
+        `${p.place} ke replica ki queue bhari thi: usne ${nouns.changeByAuthor(p)} ka message drop kar diya aur ${p.reader} ko uske bina jawab diya.`,
       'lost-hint': (p) =>
-        `${p.place} itni der offline tha ki uske liye ${it.whose(p)} ka hint nahi rakha gaya, isliye ${p.reader} ko jawab uske bina mila.`,
+        `${p.place} itni der offline tha ki uske liye ${nouns.changeByAuthor(p)} ka hint nahi rakha gaya, isliye ${p.reader} ko jawab uske bina mila.`,
       splitBrain:
         'Yeh split brain hai: partition ke dono taraf write accept hua, aur ek ko doosre ka pata nahi tha.',
       rollback:
         'Log entries ka fork ban gaya: replicas ne alag-alag branches par writes confirm kiye, aur bachti sirf ek branch hai.',
       bug: 'Protocol mein hi bug tha.',
     },
-    fineIf: (p) => `Sab theek hota, agar ${p.b} ko ${it.sum(p.told)} bataya jaata.`,
+    fineIf: (p) => `Sab theek hota, agar ${p.b} ko ${nouns.formatAmount(p.told)} bataya jaata.`,
     fineIfNo: (p) => `Sab theek hota, agar ${p.b} ko mana kar diya jaata.`,
     show: 'Woh pal dikhaiye',
     moment: {
-      died: (p) => `${it.whose(p)} ka message yahin kho gaya. Woh ${p.place} tak pahuncha hi nahi.`,
-      flying: (p) => `${it.whose(p)} ka message abhi ${p.place} ke raaste mein tha.`,
-      unsent: (p) => `${p.place} ko ${it.whose(p)} ka pata nahi tha.`,
+      died: (p) =>
+        `${nouns.changeByAuthor(p)} ka message yahin kho gaya. Woh ${p.place} tak pahuncha hi nahi.`,
+      flying: (p) => `${nouns.changeByAuthor(p)} ka message abhi ${p.place} ke raaste mein tha.`,
+      unsent: (p) => `${p.place} ko ${nouns.changeByAuthor(p)} ka pata nahi tha.`,
       next: (p) => `${p.reader} ko ab jo jawab milega, usse violation hoga.`,
     },
     backTo: (p) => `${exactMoment(p.at)} par wapas`,

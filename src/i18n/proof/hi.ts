@@ -10,24 +10,28 @@ import { requests } from './requests/hi.ts';
  * Names an operation in Hindi, as in "Asha's payment". `of` is the possessive particle: normally का, but के if the
  * phrase is followed by a postposition (के, को or ने).
  */
-function named({ who, f, amount, at }: OperationLabel, of: 'का' | 'के', it: ValueNounsHi): string {
-  const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;
-  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} पर)`}`;
+function named(
+  { who, f, amount, at }: OperationLabel,
+  of: 'का' | 'के',
+  nouns: ValueNounsHi,
+): string {
+  const rupee = amount === null ? '' : `${nouns.obliqueAmount(amount)} ${of} `;
+  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : nouns.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} पर)`}`;
 }
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} केबल कटी थीं`;
   return `${list(fibres, 'और')} केबल कटी ${fibres.length === 1 ? 'थी' : 'थीं'}`;
 }
 
-const written = (it: ValueNounsHi): ProofMessages => {
-  const ka = (deed: OperationLabel): string => named(deed, 'का', it);
-  const ke = (deed: OperationLabel): string => named(deed, 'के', it);
+const written = (nouns: ValueNounsHi): ProofMessages => {
+  const ka = (label: OperationLabel): string => named(label, 'का', nouns);
+  const ke = (label: OperationLabel): string => named(label, 'के', nouns);
   return {
     lostCause,
     good: {
       lead: 'Linearizable: एक ही क्रम में हर जवाब सही बैठता है। इस क्रम में हर ऑपरेशन को वही दिखता है जो पहले वालों के बाद बचा था।',
-      began: (p) => it.began(p.amount),
-      latest: (p) => `${count(p.of)} में से आख़िरी ${count(p.n)}।`,
+      began: (p) => nouns.initialValue(p.amount),
+      latest: (p) => `${count(p.total)} में से आख़िरी ${count(p.n)}।`,
       unheard: 'फ़ोन को जवाब नहीं मिला, पर दूसरों को इसका असर दिखा।',
       clock: 'यह क्रम असली समय के हिसाब से है: जो ऑपरेशन दूसरे के शुरू होने से पहले पूरा हुआ, वह उससे पहले आता है।',
       failed: (p) => `जो रिक्वेस्ट फ़ेल हुईं, वे इस क्रम में नहीं हैं, क्योंकि उनसे कुछ नहीं बदला: ${count(p.n)}।`,
@@ -41,12 +45,14 @@ const written = (it: ValueNounsHi): ProofMessages => {
       unlike: (p) =>
         `दो replica को वही write मिले थे, फिर भी ${exactMoment(p.at)} पर उनकी वैल्यू अलग थीं।`,
       kept: (p) =>
-        p.n === 0 ? 'अभी कुछ कन्फ़र्म नहीं हुआ।' : `कन्फ़र्म हुए: ${count(p.n)} ${it.many}। खोया: कुछ नहीं।`,
+        p.n === 0
+          ? 'अभी कुछ कन्फ़र्म नहीं हुआ।'
+          : `कन्फ़र्म हुए: ${count(p.n)} ${nouns.changePlural}। खोया: कुछ नहीं।`,
       lost: (p) =>
-        `कन्फ़र्म हुए: ${count(p.n)} ${it.many}। जो किसी चालू replica के पास नहीं: ${it.sum(p.lost)}।`,
+        `कन्फ़र्म हुए: ${count(p.n)} ${nouns.changePlural}। जो किसी चालू replica के पास नहीं: ${nouns.formatAmount(p.lost)}।`,
       latest: 'अभी-अभी क्या हुआ',
       stock: 'कितना बिका, कितना स्टॉक था',
-      enough: (p) => `कुल ${it.sum(p.had)}, बिकीं ${count(p.paid)}।`,
+      enough: (p) => `कुल ${nouns.formatAmount(p.available)}, बिकीं ${count(p.sold)}।`,
       worst: (p) => `हर replica ने अपनी जानकारी से बेचा; मर्ज होने पर स्टॉक −${count(p.below)} तक गया।`,
       unaware: 'हर replica अपनी जानकारी से बेचता है। यह बात अभी किसी replica को पता नहीं है।',
     },
@@ -66,26 +72,26 @@ const written = (it: ValueNounsHi): ProofMessages => {
       },
     },
     whoLost:
-      it !== money
+      nouns !== money
         ? null
         : {
             pay: (p) =>
-              `${it.sum(p.amount)} का नुक़सान किसका? ${p.who} का नहीं: आख़िर में वॉलेट से पैसे कटे ही नहीं। नुक़सान दुकान का है, या बैंक का, अगर बैंक दुकान को पैसे दे। दोनों में से किसका, यह रन नहीं बताता।`,
+              `${nouns.formatAmount(p.amount)} का नुक़सान किसका? ${p.who} का नहीं: आख़िर में वॉलेट से पैसे कटे ही नहीं। नुक़सान दुकान का है, या बैंक का, अगर बैंक दुकान को पैसे दे। दोनों में से किसका, यह रन नहीं बताता।`,
             add: (p) =>
-              `${it.sum(p.amount)} का नुक़सान किसका? ${p.who} का: पैसे डाले गए थे, पर वॉलेट में नहीं हैं।`,
+              `${nouns.formatAmount(p.amount)} का नुक़सान किसका? ${p.who} का: पैसे डाले गए थे, पर वॉलेट में नहीं हैं।`,
           },
     picture: 'किसने क्या किया, समय के क्रम में',
     asTable: 'यही टेबल में',
     bar: {
-      pay: (p) => `${it.deed('pay', p.amount)}: हाँ, ${it.left(p.left)}`,
-      add: (p) => `${it.deed('add', p.amount)}: हाँ, अब ${it.sum(p.left)}`,
-      write: (p) => `${it.deed('write', p.amount)}: हाँ`,
-      check: (p) => `${it.looked}: ${it.sum(p.sees)}`,
+      pay: (p) => `${nouns.changeName('pay', p.amount)}: हाँ, ${nouns.valueAfter(p.left)}`,
+      add: (p) => `${nouns.changeName('add', p.amount)}: हाँ, अब ${nouns.formatAmount(p.left)}`,
+      write: (p) => `${nouns.changeName('write', p.amount)}: हाँ`,
+      check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.sees)}`,
       declined: (p) =>
-        `${it.tried('pay', p.amount)}: सिर्फ़ ${it === money ? it.left(p.left) : it.sum(p.left)}`,
-      refused: (p) => `${it.tried(p.f, p.amount)}: मना किया`,
-      noAnswer: (p) => `${it.deed(p.f, p.amount)}: जवाब नहीं आया`,
-      nothing: `${it.looked}: कुछ नहीं मिला`,
+        `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === money ? nouns.valueAfter(p.left) : nouns.formatAmount(p.left)}`,
+      refused: (p) => `${nouns.attemptName(p.f, p.amount)}: मना किया`,
+      noAnswer: (p) => `${nouns.changeName(p.f, p.amount)}: जवाब नहीं आया`,
+      nothing: `${nouns.readName}: कुछ नहीं मिला`,
     },
     parts: { misled: 'कहीं नहीं बैठता', origin: 'इसका क़सूर नहीं' },
     roles: { clash: 'दूसरे से टकराता है', origin: 'इसका क़सूर नहीं: यह बस उनसे पहले का है' },
@@ -103,64 +109,64 @@ const written = (it: ValueNounsHi): ProofMessages => {
       saw: (p) => `${p.b.who} को वही दिखा जो ${ke(p.a)} के बाद बचा था`,
       started: (p) => `${ka(p.b)} वहीं से शुरू हुआ जहाँ ${ke(p.a)} ने छोड़ा था`,
       stillSaw: (p) =>
-        it === money
-          ? `${p.a.who} को अब भी वही ${it.sum(p.shown)} दिखे जिन्हें ${ka(p.b)} बदल चुका था`
-          : `${p.a.who} को अब भी पुराना ${it.state} दिखा (${it.sum(p.shown)}), जिसे ${ka(p.b)} बदल चुका था`,
+        nouns === money
+          ? `${p.a.who} को अब भी वही ${nouns.formatAmount(p.shown)} दिखे जिन्हें ${ka(p.b)} बदल चुका था`
+          : `${p.a.who} को अब भी पुराना ${nouns.valueNoun} दिखा (${nouns.formatAmount(p.shown)}), जिसे ${ka(p.b)} बदल चुका था`,
       stillStarted: (p) =>
-        it === money
-          ? `${ka(p.a)} अब भी उन्हीं ${it.sum(p.shown)} से शुरू हुआ जिन्हें ${ka(p.b)} बदल चुका था`
-          : `${ka(p.a)} अब भी पुराने से शुरू हुआ (${it.sum(p.shown)}), जिसे ${ka(p.b)} बदल चुका था`,
+        nouns === money
+          ? `${ka(p.a)} अब भी उन्हीं ${nouns.formatAmount(p.shown)} से शुरू हुआ जिन्हें ${ka(p.b)} बदल चुका था`
+          : `${ka(p.a)} अब भी पुराने से शुरू हुआ (${nouns.formatAmount(p.shown)}), जिसे ${ka(p.b)} बदल चुका था`,
       missed: (p) =>
         `${p.c.who} को ${ka(p.a)} दिखना चाहिए था, फिर भी वही दिखा जो ${ke(p.b)} के बाद बचा था`,
     },
     cause: {
       label: 'वजह',
       died: (p) =>
-        `${it.whose(p)} का मैसेज कटी हुई ${p.fibre} केबल में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${nouns.changeByAuthor(p)} का मैसेज कटी हुई ${p.fibre} केबल में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       unsent: (p) =>
-        `${cablesCut(p.fibres)}, यानी network partition था: ${p.holder} से ${p.place} को ${it.whose(p)} की ख़बर नहीं मिली, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${cablesCut(p.fibres)}, यानी network partition था: ${p.holder} से ${p.place} को ${nouns.changeByAuthor(p)} की ख़बर नहीं मिली, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       closed: (p) =>
-        `${p.from} के मैसेज ${p.to} तक नहीं पहुँचे, इसलिए ${p.reader} को जवाब देने वाले replica को ${it.whose(p)} का पता नहीं था।`,
+        `${p.from} के मैसेज ${p.to} तक नहीं पहुँचे, इसलिए ${p.reader} को जवाब देने वाले replica को ${nouns.changeByAuthor(p)} का पता नहीं था।`,
       apart: (p) =>
-        `जिन replica को ${it.whose(p)} का पता था और जिस replica ने ${p.reader} को जवाब दिया, उनके बीच network partition था।`,
+        `जिन replica को ${nouns.changeByAuthor(p)} का पता था और जिस replica ने ${p.reader} को जवाब दिया, उनके बीच network partition था।`,
       lag: (p) =>
-        `वजह partition नहीं, replication lag है: ${it.whose(p)} का मैसेज तब तक ${p.place} के replica तक नहीं पहुँचा था, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
+        `वजह partition नहीं, replication lag है: ${nouns.changeByAuthor(p)} का मैसेज तब तक ${p.place} के replica तक नहीं पहुँचा था, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
       localSerial: (p) =>
-        `वजह partition नहीं, LOCAL_SERIAL है: हर region अपना अलग Paxos चलाता है। ${p.reader} को जवाब देने वाले region ने दूसरे से पूछा ही नहीं, इसलिए उसे ${it.whose(p)} की ख़बर नहीं थी। SERIAL में ऐसा नहीं होता।`,
+        `वजह partition नहीं, LOCAL_SERIAL है: हर region अपना अलग Paxos चलाता है। ${p.reader} को जवाब देने वाले region ने दूसरे से पूछा ही नहीं, इसलिए उसे ${nouns.changeByAuthor(p)} की ख़बर नहीं थी। SERIAL में ऐसा नहीं होता।`,
       concurrent: (p) =>
         `वजह partition नहीं, race condition है: ${p.who} और ${p.reader} ने एक साथ एक ही वैल्यू पढ़ी, और दोनों ने उसी के हिसाब से नई वैल्यू लिख दी। Quorum कोई lock नहीं है: इसे रोकने के लिए conditional write या consensus चाहिए।`,
       raced: (p) =>
-        `वजह partition नहीं, race condition है: replica ने ${p.reader} को जवाब पहले दे दिया, ${it.whose(p)} की ख़बर उन्हें बाद में मिली।`,
+        `वजह partition नहीं, race condition है: replica ने ${p.reader} को जवाब पहले दे दिया, ${nouns.changeByAuthor(p)} की ख़बर उन्हें बाद में मिली।`,
       late: 'वजह partition नहीं, replication lag है: एक replica ने write मिलने से पहले जवाब दे दिया।',
       held: (p) =>
-        `${it.whose(p)} का मैसेज ${p.place} के बाहर रोका गया था, इसलिए वहाँ के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${nouns.changeByAuthor(p)} का मैसेज ${p.place} के बाहर रोका गया था, इसलिए वहाँ के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       paused: (p) =>
-        `एक replica रुका हुआ था, इसलिए ${p.place} के replica ने ${p.reader} को ${it.whose(p)} की ख़बर के बिना जवाब दिया।`,
+        `एक replica रुका हुआ था, इसलिए ${p.place} के replica ने ${p.reader} को ${nouns.changeByAuthor(p)} की ख़बर के बिना जवाब दिया।`,
       skew: (p) =>
-        `Clock skew: last write wins में आगे के timestamp वाली वैल्यू ने ${it.whose(p)} को हटा दिया, इसलिए ${p.place} ने ${p.reader} को वह बताया ही नहीं।`,
+        `Clock skew: last write wins में आगे के timestamp वाली वैल्यू ने ${nouns.changeByAuthor(p)} को हटा दिया, इसलिए ${p.place} ने ${p.reader} को वह बताया ही नहीं।`,
       lease: (p) =>
-        `Clock drift, leader lease की सीमा से ज़्यादा था: ${p.place} ख़ुद को अब भी leader मानता रहा, इसलिए ${p.reader} को ${it.whose(p)} के बिना जवाब मिला।`,
+        `Clock drift, leader lease की सीमा से ज़्यादा था: ${p.place} ख़ुद को अब भी leader मानता रहा, इसलिए ${p.reader} को ${nouns.changeByAuthor(p)} के बिना जवाब मिला।`,
       loss: (p) =>
-        `${it.whose(p)} का मैसेज रास्ते में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${nouns.changeByAuthor(p)} का मैसेज रास्ते में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       crash: (p) =>
-        `एक replica क्रैश हो गया, इसलिए ${p.place} के replica ने ${p.reader} को ${it.whose(p)} की ख़बर के बिना जवाब दिया।`,
+        `एक replica क्रैश हो गया, इसलिए ${p.place} के replica ने ${p.reader} को ${nouns.changeByAuthor(p)} की ख़बर के बिना जवाब दिया।`,
       overload: (p) =>
-        `${p.place} के replica की queue भरी थी: उसने ${it.whose(p)} का मैसेज छोड़ दिया और ${p.reader} को उसके बिना जवाब दिया।`,
+        `${p.place} के replica की queue भरी थी: उसने ${nouns.changeByAuthor(p)} का मैसेज छोड़ दिया और ${p.reader} को उसके बिना जवाब दिया।`,
       'lost-hint': (p) =>
-        `${p.place} इतनी देर ऑफ़लाइन था कि उसके लिए ${it.whose(p)} का hint नहीं रखा गया, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
+        `${p.place} इतनी देर ऑफ़लाइन था कि उसके लिए ${nouns.changeByAuthor(p)} का hint नहीं रखा गया, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
       splitBrain:
         'यह split brain है: partition के दोनों तरफ़ write स्वीकार हुआ, और एक को दूसरे का पता नहीं था।',
       rollback:
         'Log fork हो गया: replica ने अलग-अलग branch पर write पक्के किए, और बचती सिर्फ़ एक branch है।',
       bug: 'प्रोटोकॉल में ही bug था।',
     },
-    fineIf: (p) => `सब ठीक होता, अगर ${p.b} को ${it.sum(p.told)} बताया जाता।`,
+    fineIf: (p) => `सब ठीक होता, अगर ${p.b} को ${nouns.formatAmount(p.told)} बताया जाता।`,
     fineIfNo: (p) => `सब ठीक होता, अगर ${p.b} को मना कर दिया जाता।`,
     show: 'वह पल दिखाइए',
     moment: {
-      died: (p) => `${it.whose(p)} का मैसेज यहीं खो गया। वह ${p.place} तक पहुँचा ही नहीं।`,
-      flying: (p) => `${it.whose(p)} का मैसेज अभी ${p.place} के रास्ते में था।`,
-      unsent: (p) => `${p.place} को ${it.whose(p)} का पता नहीं था।`,
+      died: (p) => `${nouns.changeByAuthor(p)} का मैसेज यहीं खो गया। वह ${p.place} तक पहुँचा ही नहीं।`,
+      flying: (p) => `${nouns.changeByAuthor(p)} का मैसेज अभी ${p.place} के रास्ते में था।`,
+      unsent: (p) => `${p.place} को ${nouns.changeByAuthor(p)} का पता नहीं था।`,
       next: (p) => `${p.reader} को अब जो जवाब मिलेगा, उससे violation होगा।`,
     },
     backTo: (p) => `${exactMoment(p.at)} पर वापस`,

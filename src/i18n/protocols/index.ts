@@ -10,5 +10,5 @@ type Called = Readonly<Record<keyof typeof MODE_LABELS, ModeLabels>>;
 
 export const modeLabelsIn = (language: Language): Called =>
   Object.fromEntries(
-    Object.entries(MODE_LABELS).map(([mode, says]) => [mode, says[language]]),
+    Object.entries(MODE_LABELS).map(([mode, text]) => [mode, text[language]]),
   ) as Called;

@@ -1,11 +1,15 @@
 import type { ModeLabelTable } from './record.ts';
 
-const NAMES = { term: 'Longest chain', system: 'Nakamoto', choice: 'Longest chain (Nakamoto)' };
+const NAMES = {
+  technicalName: 'Longest chain',
+  protocolName: 'Nakamoto',
+  choice: 'Longest chain (Nakamoto)',
+};
 
 export const nakamotoNames = {
   'longest-chain': {
-    en: { name: 'The longer fork wins', ...NAMES },
-    'hi-Latn': { name: 'Lamba fork jeetta hai', ...NAMES },
-    hi: { name: 'लंबा fork जीतता है', ...NAMES },
+    en: { plainName: 'The longer fork wins', ...NAMES },
+    'hi-Latn': { plainName: 'Lamba fork jeetta hai', ...NAMES },
+    hi: { plainName: 'लंबा fork जीतता है', ...NAMES },
   },
 } satisfies ModeLabelTable;

@@ -3,21 +3,21 @@ import type { ModeLabelTable } from './record.ts';
 export const raftNames = {
   cp: {
     en: {
-      name: 'Right, or refuse',
-      term: 'CP',
-      system: 'Raft',
+      plainName: 'Right, or refuse',
+      technicalName: 'CP',
+      protocolName: 'Raft',
       choice: 'CP (Raft)',
     },
     'hi-Latn': {
-      name: 'Sahi jawab, warna mana',
-      term: 'CP',
-      system: 'Raft',
+      plainName: 'Sahi jawab, warna mana',
+      technicalName: 'CP',
+      protocolName: 'Raft',
       choice: 'CP (Raft)',
     },
     hi: {
-      name: 'सही जवाब, वरना मना',
-      term: 'CP',
-      system: 'Raft',
+      plainName: 'सही जवाब, वरना मना',
+      technicalName: 'CP',
+      protocolName: 'Raft',
       choice: 'CP (Raft)',
     },
   },

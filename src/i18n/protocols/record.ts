@@ -2,11 +2,11 @@ import type { Language } from '../../engine/internal.ts';
 
 export interface ModeLabels {
   /** The mode's plain-language name, shown beside its technical name. */
-  readonly name: string;
+  readonly plainName: string;
   /** Technical name, such as "CP". */
-  readonly term: string;
+  readonly technicalName: string;
   /** The display name of the protocol or real system that implements the mode, such as "Raft". */
-  readonly system: string;
+  readonly protocolName: string;
   readonly choice: string;
 }
 

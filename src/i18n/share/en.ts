@@ -3,7 +3,7 @@ import { valueNouns } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   title: 'Share this moment',
   page: {
     title: 'Share this page',
@@ -102,12 +102,17 @@ const written = (it: ValueNounsEn) => ({
   lent: {
     label: 'This link',
     /** Summarizes a shared run for a first-time viewer. */
-    sent: (p: { copies: number; services?: number; payments: number; cut: boolean }) => {
-      const copies =
-        (p.services ?? 1) > 1 ? 'Several services' : `${count(p.copies)} replicas of one database`;
-      const payments = p.payments === 1 ? `one ${it.one}` : `${count(p.payments)} ${it.many}`;
+    sent: (p: { replicaCount: number; services?: number; payments: number; cut: boolean }) => {
+      const replicaCount =
+        (p.services ?? 1) > 1
+          ? 'Several services'
+          : `${count(p.replicaCount)} replicas of one database`;
+      const payments =
+        p.payments === 1
+          ? `one ${nouns.changeSingular}`
+          : `${count(p.payments)} ${nouns.changePlural}`;
       const all = [
-        copies,
+        replicaCount,
         ...(p.payments > 0 ? [payments] : []),
         ...(p.cut ? ['a partition'] : []),
       ];

@@ -4,7 +4,7 @@ import { valueNouns } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): ShareMessages => ({
+const written = (nouns: ValueNounsHi): ShareMessages => ({
   title: 'Yeh moment share kijiye',
   page: {
     title: 'Yeh page share kijiye',
@@ -99,9 +99,10 @@ const written = (it: ValueNounsHi): ShareMessages => ({
   lent: {
     label: 'Yeh link',
     sent: (p) => {
-      const payments = p.payments > 0 ? [plural(p.payments, it.one, it.many)] : [];
+      const payments =
+        p.payments > 0 ? [plural(p.payments, nouns.changeSingular, nouns.changePlural)] : [];
       const all = [
-        (p.services ?? 1) > 1 ? 'Kai services' : `${count(p.copies)} replicas`,
+        (p.services ?? 1) > 1 ? 'Kai services' : `${count(p.replicaCount)} replicas`,
         ...payments,
         ...(p.cut ? ['ek partition'] : []),
       ];

@@ -4,7 +4,7 @@ import { valueNouns } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): ShareMessages => ({
+const written = (nouns: ValueNounsHi): ShareMessages => ({
   title: 'यह पल शेयर कीजिए',
   page: {
     title: 'यह पेज शेयर कीजिए',
@@ -97,9 +97,9 @@ const written = (it: ValueNounsHi): ShareMessages => ({
   lent: {
     label: 'यह लिंक',
     sent: (p) => {
-      const payments = p.payments > 0 ? [`${count(p.payments)} ${it.many}`] : [];
+      const payments = p.payments > 0 ? [`${count(p.payments)} ${nouns.changePlural}`] : [];
       const all = [
-        (p.services ?? 1) > 1 ? 'कई सर्विस' : `${count(p.copies)} replica`,
+        (p.services ?? 1) > 1 ? 'कई सर्विस' : `${count(p.replicaCount)} replica`,
         ...payments,
         ...(p.cut ? ['एक partition'] : []),
       ];

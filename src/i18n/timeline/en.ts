@@ -5,14 +5,14 @@ import type { ValueNounsEn } from '../datatypes/en.ts';
 
 export type FateWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open' | 'absent';
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   title: 'Timeline',
   slider: 'Moment on screen',
-  value: (p: { at: number; of: number }) => `${exactMoment(p.at)} of ${moment(p.of)}`,
+  value: (p: { at: number; total: number }) => `${exactMoment(p.at)} of ${moment(p.total)}`,
   returnTo: (p: { at: number }) => `Return to ${exactMoment(p.at)}`,
   toNow: 'Return to now',
   /** Says that the timeline belongs to the first of several side-by-side runs. */
-  ofFirst: (p: { rule: string }) => `First system: ${p.rule}`,
+  ofFirst: (p: { mode: string }) => `First system: ${p.mode}`,
   fold: 'Collapse idle time',
   past: 'In the past: whatever you do here starts a new branch.',
   edge: 'As far as this run has been shown.',
@@ -49,7 +49,7 @@ const written = (it: ValueNounsEn) => ({
     skew: 'clock skew',
   },
 
-  futures: 'Branches',
+  branchNodes: 'Branches',
   onlyOne:
     'A branch is one way this run could go. There is one so far: go back, do something else, and see both here.',
   /** Announces a new branch of the run. `missing` lists the later interventions that the branch leaves out. */
@@ -69,7 +69,7 @@ const written = (it: ValueNounsEn) => ({
   older: (p: { n: number }) => `${plural(p.n, 'older branch', 'older branches')} not drawn`,
   /** Names a branch by how it differs from the current run. */
   called: {
-    rule: (p: { rule: string }) => `${p.rule} mode`,
+    rule: (p: { mode: string }) => `${p.mode} mode`,
     numbers: 'Other settings',
     customers: (p: { n: number }) => (p.n === 0 ? 'No traffic' : plural(p.n, 'client', 'clients')),
     seed: (p: { seed: number }) => `Seed ${p.seed}`,
@@ -91,26 +91,27 @@ const written = (it: ValueNounsEn) => ({
     /** Headings for operations whose outcome differs in the other branch, by category. */
     sorts: {
       survives: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} is not lost` : `these ${count(p.n)} ${it.many} are not lost`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? `this ${nouns.changeSingular} is not lost` : `these ${count(p.n)} ${nouns.changePlural} are not lost`}:`,
       succeeds: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} goes through` : `these ${count(p.n)} ${it.many} go through`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? `this ${nouns.changeSingular} goes through` : `these ${count(p.n)} ${nouns.changePlural} go through`}:`,
       fails: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} does not go through` : `these ${count(p.n)} ${it.many} do not go through`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? `this ${nouns.changeSingular} does not go through` : `these ${count(p.n)} ${nouns.changePlural} do not go through`}:`,
       vanishes: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} is confirmed, then lost` : `these ${count(p.n)} ${it.many} are confirmed, then lost`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? `this ${nouns.changeSingular} is confirmed, then lost` : `these ${count(p.n)} ${nouns.changePlural} are confirmed, then lost`}:`,
       other: (p: { number: number; n: number }) =>
         `In branch ${p.number}, ${p.n === 1 ? 'this answer differs' : `these ${count(p.n)} answers differ`}:`,
     },
     /** Warnings that previously partitioned replicas have not converged yet. */
     apart: {
-      here: () => `Here the replicas have not converged yet: ${it.many} may still be lost.`,
+      here: () =>
+        `Here the replicas have not converged yet: ${nouns.changePlural} may still be lost.`,
       there: (p: { number: number }) =>
-        `In branch ${p.number} the replicas have not converged yet: ${it.many} may still be lost.`,
+        `In branch ${p.number} the replicas have not converged yet: ${nouns.changePlural} may still be lost.`,
       both: () =>
-        `In both branches the replicas have not converged yet: ${it.many} may still be lost.`,
+        `In both branches the replicas have not converged yet: ${nouns.changePlural} may still be lost.`,
     },
-    pay: (p: { who: string; amount: number }) => it.whose(p),
-    check: (p: { who: string }) => `${p.who}’s ${it.nouns.check}`,
+    pay: (p: { who: string; amount: number }) => nouns.changeByAuthor(p),
+    check: (p: { who: string }) => `${p.who}’s ${nouns.nouns.check}`,
     here: 'here',
     there: 'there',
     fate: {
@@ -129,7 +130,7 @@ const written = (it: ValueNounsEn) => ({
     endShort: 'End',
     endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
     /** Labels a replica with the value that it has in the other timeline branch, if the two values differ. */
-    copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
+    copy: (p: { value: number }) => `there ${nouns.formatAmount(p.value)}`,
     copyNone: 'there nothing',
   },
 

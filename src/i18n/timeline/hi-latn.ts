@@ -4,13 +4,13 @@ import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): TimeMessages => ({
+const written = (nouns: ValueNounsHi): TimeMessages => ({
   title: 'Timeline',
   slider: 'Screen par kaun sa pal',
-  value: (p) => `${moment(p.of)} mein se ${exactMoment(p.at)}`,
+  value: (p) => `${moment(p.total)} mein se ${exactMoment(p.at)}`,
   returnTo: (p) => `${exactMoment(p.at)} par lautiye`,
   toNow: 'Live par lautiye',
-  ofFirst: (p) => `Pehla system: ${p.rule}`,
+  ofFirst: (p) => `Pehla system: ${p.mode}`,
   fold: 'Khaali time sametiye',
   past: 'Screen par purana moment hai: yahan kuch bhi karne se nayi branch shuru hogi.',
   edge: 'Yeh run yahin tak dikha hai.',
@@ -47,7 +47,7 @@ const written = (it: ValueNounsHi): TimeMessages => ({
     skew: 'clock skew',
   },
 
-  futures: 'Branches',
+  branchNodes: 'Branches',
   onlyOne:
     'Branch yaani is run ka ek raasta. Abhi ek hi hai: peeche jaiye, kuch aur kijiye, phir dono yahan dikhengi.',
   forked: (p) =>
@@ -65,7 +65,7 @@ const written = (it: ValueNounsHi): TimeMessages => ({
   keep: 'Save kijiye',
   older: (p) => `Purani branches, jo yahan nahi dikhti: ${count(p.n)}`,
   called: {
-    rule: (p) => `${p.rule} mode`,
+    rule: (p) => `${p.mode} mode`,
     numbers: 'Doosri settings',
     customers: (p) => (p.n === 0 ? 'Bina traffic' : plural(p.n, 'client')),
     seed: (p) => `Seed ${p.seed}`,
@@ -85,26 +85,27 @@ const written = (it: ValueNounsHi): TimeMessages => ({
     same: 'Ab tak har jawab wahi hai.',
     sorts: {
       survives: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${it.one} bach gaya` : `yeh ${count(p.n)} ${it.many} bach gaye`}:`,
+        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${nouns.changeSingular} bach gaya` : `yeh ${count(p.n)} ${nouns.changePlural} bach gaye`}:`,
       succeeds: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${it.one} ho gaya` : `yeh ${count(p.n)} ${it.many} ho gaye`}:`,
+        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${nouns.changeSingular} ho gaya` : `yeh ${count(p.n)} ${nouns.changePlural} ho gaye`}:`,
       fails: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${it.one} nahi hua` : `yeh ${count(p.n)} ${it.many} nahi hue`}:`,
+        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${nouns.changeSingular} nahi hua` : `yeh ${count(p.n)} ${nouns.changePlural} nahi hue`}:`,
       vanishes: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${it.one} confirm hokar kho gaya` : `yeh ${count(p.n)} ${it.many} confirm hokar kho gaye`}:`,
+        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${nouns.changeSingular} confirm hokar kho gaya` : `yeh ${count(p.n)} ${nouns.changePlural} confirm hokar kho gaye`}:`,
       other: (p) =>
         `Branch ${p.number} mein ${p.n === 1 ? 'yeh jawab alag hai' : `yeh ${count(p.n)} jawab alag hain`}:`,
     },
     apart: {
-      here: () => `Yahan replicas abhi converge nahi hue: ${it.many} ab bhi kho sakte hain.`,
+      here: () =>
+        `Yahan replicas abhi converge nahi hue: ${nouns.changePlural} ab bhi kho sakte hain.`,
       there: (p) =>
-        `Branch ${p.number} mein replicas abhi converge nahi hue: ${it.many} ab bhi kho sakte hain.`,
+        `Branch ${p.number} mein replicas abhi converge nahi hue: ${nouns.changePlural} ab bhi kho sakte hain.`,
       both: () =>
-        `Dono branches mein replicas abhi converge nahi hue: ${it.many} ab bhi kho sakte hain.`,
+        `Dono branches mein replicas abhi converge nahi hue: ${nouns.changePlural} ab bhi kho sakte hain.`,
     },
     pay: (p) =>
-      `${p.who} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}`,
-    check: (p) => `${p.who} ka ${it.nouns.check}`,
+      `${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
+    check: (p) => `${p.who} ka ${nouns.nouns.check}`,
     here: 'yahan',
     there: 'wahan',
     fate: {
@@ -122,7 +123,7 @@ const written = (it: ValueNounsHi): TimeMessages => ({
     end: 'Compare band kijiye',
     endShort: 'Band kijiye',
     endNamed: (p) => `Isse compare band kijiye: ${p.name}`,
-    copy: (p) => `wahan ${it.sum(p.value)}`,
+    copy: (p) => `wahan ${nouns.formatAmount(p.value)}`,
     copyNone: 'wahan kuch nahi',
   },
 

@@ -4,13 +4,13 @@ import { valueNouns } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): TimeMessages => ({
+const written = (nouns: ValueNounsHi): TimeMessages => ({
   title: 'टाइमलाइन',
   slider: 'स्क्रीन पर कौन-सा पल',
-  value: (p) => `${moment(p.of)} में से ${exactMoment(p.at)}`,
+  value: (p) => `${moment(p.total)} में से ${exactMoment(p.at)}`,
   returnTo: (p) => `${exactMoment(p.at)} पर लौटिए`,
   toNow: 'लाइव पर लौटिए',
-  ofFirst: (p) => `पहला सिस्टम: ${p.rule}`,
+  ofFirst: (p) => `पहला सिस्टम: ${p.mode}`,
   fold: 'ख़ाली समय समेटिए',
   past: 'स्क्रीन पर पुराना पल है: यहाँ कुछ भी करने से नई branch शुरू होगी।',
   edge: 'यह रन यहीं तक दिखा है।',
@@ -47,7 +47,7 @@ const written = (it: ValueNounsHi): TimeMessages => ({
     skew: 'clock skew',
   },
 
-  futures: 'Branches',
+  branchNodes: 'Branches',
   onlyOne: 'Branch यानी इस रन का एक रास्ता। अभी एक ही है: पीछे जाइए, कुछ और कीजिए, फिर दोनों यहाँ दिखेंगी।',
   forked: (p) =>
     `${exactMoment(p.at)} से नई branch शुरू हुई। ${p.missing.length > 0 ? `इसमें नहीं है: ${list(p.missing, 'और')}। ` : ''}पिछली बची हुई है।`,
@@ -64,7 +64,7 @@ const written = (it: ValueNounsHi): TimeMessages => ({
   keep: 'सेव कीजिए',
   older: (p) => `पुरानी branch, जो यहाँ नहीं दिखतीं: ${count(p.n)}`,
   called: {
-    rule: (p) => `${p.rule} mode`,
+    rule: (p) => `${p.mode} mode`,
     numbers: 'दूसरी सेटिंग',
     customers: (p) => (p.n === 0 ? 'बिना ट्रैफ़िक' : `${count(p.n)} क्लाइंट`),
     seed: (p) => `Seed ${p.seed} वाली`,
@@ -84,22 +84,24 @@ const written = (it: ValueNounsHi): TimeMessages => ({
     same: 'अब तक हर जवाब वही है।',
     sorts: {
       survives: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? `यह ${it.one} बच गया` : `ये ${count(p.n)} ${it.one} बच गए`}:`,
+        `Branch ${p.number} में ${p.n === 1 ? `यह ${nouns.changeSingular} बच गया` : `ये ${count(p.n)} ${nouns.changeSingular} बच गए`}:`,
       succeeds: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? `यह ${it.one} हो गया` : `ये ${count(p.n)} ${it.one} हो गए`}:`,
+        `Branch ${p.number} में ${p.n === 1 ? `यह ${nouns.changeSingular} हो गया` : `ये ${count(p.n)} ${nouns.changeSingular} हो गए`}:`,
       fails: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? `यह ${it.one} नहीं हुआ` : `ये ${count(p.n)} ${it.one} नहीं हुए`}:`,
+        `Branch ${p.number} में ${p.n === 1 ? `यह ${nouns.changeSingular} नहीं हुआ` : `ये ${count(p.n)} ${nouns.changeSingular} नहीं हुए`}:`,
       vanishes: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? `यह ${it.one} कन्फ़र्म होकर खो गया` : `ये ${count(p.n)} ${it.one} कन्फ़र्म होकर खो गए`}:`,
+        `Branch ${p.number} में ${p.n === 1 ? `यह ${nouns.changeSingular} कन्फ़र्म होकर खो गया` : `ये ${count(p.n)} ${nouns.changeSingular} कन्फ़र्म होकर खो गए`}:`,
       other: (p) =>
         `Branch ${p.number} में ${p.n === 1 ? 'यह जवाब अलग है' : `ये ${count(p.n)} जवाब अलग हैं`}:`,
     },
     apart: {
-      here: () => `यहाँ replica अभी converge नहीं हुए: ${it.one} अब भी खो सकते हैं।`,
-      there: (p) => `Branch ${p.number} में replica अभी converge नहीं हुए: ${it.one} अब भी खो सकते हैं।`,
-      both: () => `दोनों branch में replica अभी converge नहीं हुए: ${it.one} अब भी खो सकते हैं।`,
+      here: () => `यहाँ replica अभी converge नहीं हुए: ${nouns.changeSingular} अब भी खो सकते हैं।`,
+      there: (p) =>
+        `Branch ${p.number} में replica अभी converge नहीं हुए: ${nouns.changeSingular} अब भी खो सकते हैं।`,
+      both: () =>
+        `दोनों branch में replica अभी converge नहीं हुए: ${nouns.changeSingular} अब भी खो सकते हैं।`,
     },
-    pay: (p) => `${p.who} का ${it.deed('pay', p.amount)}`,
+    pay: (p) => `${p.who} का ${nouns.changeName('pay', p.amount)}`,
     check: (p) => `${p.who} का read`,
     here: 'यहाँ',
     there: 'वहाँ',
@@ -117,7 +119,7 @@ const written = (it: ValueNounsHi): TimeMessages => ({
     end: 'तुलना बंद कीजिए',
     endShort: 'बंद कीजिए',
     endNamed: (p) => `इससे तुलना बंद कीजिए: ${p.name}`,
-    copy: (p) => `वहाँ ${it.sum(p.value)}`,
+    copy: (p) => `वहाँ ${nouns.formatAmount(p.value)}`,
     copyNone: 'वहाँ कुछ नहीं',
   },
 

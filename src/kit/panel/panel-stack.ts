@@ -5,12 +5,12 @@ import type { PanelId } from '../../app/state/state.ts';
 
 export interface PanelStack {
   /** The panels that led to the current one, oldest first. */
-  readonly before: readonly PanelId[];
+  readonly previous: readonly PanelId[];
   /** The panel that was just left with Back, or null. */
-  readonly left: PanelId | null;
+  readonly justClosed: PanelId | null;
 }
 
-export const EMPTY_PANEL_STACK: PanelStack = { before: [], left: null };
+export const EMPTY_PANEL_STACK: PanelStack = { previous: [], justClosed: null };
 
 /**
  * Updates the stack of previously open panels when the user leaves `open` for `next`. If `next` is on the stack, pops
@@ -23,9 +23,9 @@ export function nextPanelStack(
 ): PanelStack {
   if (open === null || next === null) return EMPTY_PANEL_STACK;
   if (panelOf(open) === panelOf(next)) return stack;
-  const known = stack.before.findIndex((panel) => panelOf(panel) === panelOf(next));
-  if (known !== -1) return { before: stack.before.slice(0, known), left: open };
-  return { before: [...stack.before, open], left: null };
+  const known = stack.previous.findIndex((panel) => panelOf(panel) === panelOf(next));
+  if (known !== -1) return { previous: stack.previous.slice(0, known), justClosed: open };
+  return { previous: [...stack.previous, open], justClosed: null };
 }
 
 export const PanelStackContext = createContext<PanelStack>(EMPTY_PANEL_STACK);

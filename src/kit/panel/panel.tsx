@@ -17,7 +17,7 @@ import './panel.css';
 export interface PanelProps {
   readonly title: string;
   readonly children: ReactNode;
-  readonly back?: boolean;
+  readonly hasBackButton?: boolean;
 }
 
 /** Replaces the sheet as the frame of the panels below it. */
@@ -36,21 +36,21 @@ function Sheet(props: PanelProps) {
   // Computed once, on mount, because closing clears the store's `panel` before this component unmounts.
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
-  const headless = useApp((state) => state.embedded) || screen.getState().room;
+  const headless = useApp((state) => state.embedded) || screen.getState().isPresenterView;
   // A panel normally blocks the page by making the main area inert. Use a native modal dialog instead if the page has
   // no header, or in a side-by-side comparison, where the panel is inside that area.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
-  const { before, left } = use(PanelStackContext);
-  const back = before.at(-1);
+  const { previous, justClosed } = use(PanelStackContext);
+  const back = previous.at(-1);
   useEffect(() => {
     if (dialog.current?.open) return;
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
     // After Back, focus the row that had opened the panel which the user just left.
-    const rows = left && `[data-panel=${left}], [data-panel=${panelOf(left)}]`;
+    const rows = justClosed && `[data-panel=${justClosed}], [data-panel=${panelOf(justClosed)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
-  }, [modal, left]);
+  }, [modal, justClosed]);
   useCover(covers);
   useBack();
   const page = useApp((state) => state.page);
@@ -104,12 +104,12 @@ export function SystemLabel() {
     ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
   );
   const { runIndex: n = 1 } = useShell();
-  const of = useApp(({ comparedRuns }) => comparedRuns.length + 1);
+  const total = useApp(({ comparedRuns }) => comparedRuns.length + 1);
   const text = useLazy(isComparing ? loadCompareMessages : null);
   return (
     isComparing && (
       <small>
-        {text && `${text.system({ n, of })}: `}
+        {text && `${text.system({ n, total })}: `}
         <RunName />
       </small>
     )

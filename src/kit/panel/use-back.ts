@@ -7,11 +7,11 @@ import { PanelStackContext } from './panel-stack.ts';
 
 export function useBack(): void {
   const { app } = useShell();
-  const { before } = use(PanelStackContext);
+  const { previous } = use(PanelStackContext);
   useEffect(() => {
     const { panel, page } = app.store.getState();
     if (panel !== null) {
-      const panels = panel === 'system' ? [panel] : [...before, panel];
+      const panels = panel === 'system' ? [panel] : [...previous, panel];
       enterOverlay('panel', {
         panels,
         close: (left) => app.actions.openPanel(panels[left - 1] ?? page),
@@ -23,5 +23,5 @@ export function useBack(): void {
       const next = app.store.getState().panel;
       if (next === null || isPage(next)) leaveOverlay('panel');
     };
-  }, [app, before]);
+  }, [app, previous]);
 }

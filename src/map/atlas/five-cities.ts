@@ -7,7 +7,7 @@ export const FIVE_CITIES: {
   readonly signs: MapAtlas['signs'];
   readonly pins: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
   /** Custom curvatures for links that would overlap each other if drawn with the default one. */
-  readonly bows: Readonly<Record<string, number>>;
+  readonly curvatures: Readonly<Record<string, number>>;
 } = {
   signs: {
     mumbai: { wide: spot('west', 0, 0), phone: spot('west', 0, -0.6) },
@@ -17,5 +17,5 @@ export const FIVE_CITIES: {
     chennai: { wide: spot('east', 0.4, -0.4), phone: spot('east', 0.6, -0.5) },
   },
   pins: { delhi: { dx: -2.2, dy: -0.6 }, bengaluru: { dx: 0.6, dy: 2.2 } },
-  bows: { 'mumbai-delhi': -0.08, 'delhi-bengaluru': 0.1 },
+  curvatures: { 'mumbai-delhi': -0.08, 'delhi-bengaluru': 0.1 },
 };

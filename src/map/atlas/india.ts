@@ -37,7 +37,7 @@ type Shapes<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
 export interface CityDrawing {
   readonly sign: Shapes<SignSpot>;
   /** Direction in which the city's hosts fan out on the map, in degrees anticlockwise from east. */
-  readonly fan: Shapes<number>;
+  readonly hostFanAngle: Shapes<number>;
   readonly pin: Shapes<{ readonly dx: number; readonly dy: number }>;
 }
 
@@ -48,28 +48,28 @@ const onPhones = <T>(wide: T, phone: T): Shapes<T> => ({ wide, phone, low: phone
 export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   mumbai: {
     sign: onPhones({ side: 'west', dx: -2, dy: 0 }, { side: 'west', dx: -1.2, dy: 0 }),
-    fan: always(205),
+    hostFanAngle: always(205),
     pin: onPhones({ dx: 2.6, dy: 0.5 }, { dx: 2, dy: 0.5 }),
   },
   delhi: {
     sign: onPhones({ side: 'east', dx: 3.6, dy: -3.4 }, { side: 'east', dx: 1.4, dy: -1.8 }),
-    fan: onPhones(100, 132),
+    hostFanAngle: onPhones(100, 132),
     pin: onPhones({ dx: -2.7, dy: 0.9 }, { dx: -2.7, dy: 1.5 }),
   },
   bengaluru: {
     sign: onPhones({ side: 'east', dx: 2.8, dy: 0 }, { side: 'east', dx: 1.4, dy: -1.6 }),
-    fan: always(280),
+    hostFanAngle: always(280),
     pin: always({ dx: -2.6, dy: 0.4 }),
   },
   hyderabad: {
     // On wide screens the value label goes east: to the west it would cover the link to Mumbai.
     sign: onPhones({ side: 'east', dx: 0.6, dy: 0.6 }, { side: 'west', dx: 0, dy: 0 }),
-    fan: always(270),
+    hostFanAngle: always(270),
     pin: always({ dx: 2.15, dy: -1.55 }),
   },
   indore: {
     sign: always({ side: 'east', dx: 0, dy: 0 }),
-    fan: always(0),
+    hostFanAngle: always(0),
     pin: onPhones({ dx: 0.9, dy: -1.9 }, { dx: 0.7, dy: -1.5 }),
   },
 };
@@ -77,16 +77,18 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
 /** Map layout for scenarios with three cities and a bank beside each. It leaves room for six replicas' labels. */
 export interface BankDrawing {
   /** Offset of each bank from its city, in drawing units; far enough that the user can cut the link between them. */
-  readonly beside: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
+  readonly offsetsFromCity: Readonly<
+    Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>
+  >;
   readonly signs: Readonly<Record<string, Shapes<SignSpot>>>;
   readonly pins: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
-  readonly bows: Readonly<Record<string, number>>;
+  readonly curvatures: Readonly<Record<string, number>>;
 }
 
 const spot = (side: SignSpot['side'], dx = 0, dy = 0): SignSpot => ({ side, dx, dy });
 
 export const BANK_DRAWING: BankDrawing = {
-  beside: {
+  offsetsFromCity: {
     'bank-mumbai': {
       wide: { dx: -2.4, dy: -3.8 },
       phone: { dx: -1.8, dy: -3.8 },
@@ -112,7 +114,7 @@ export const BANK_DRAWING: BankDrawing = {
     delhi: { ...always({ dx: -0.8, dy: -2.3 }), low: { dx: 2.2, dy: 3.3 } },
     bengaluru: always({ dx: 1, dy: 2.4 }),
   },
-  bows: {
+  curvatures: {
     'bank-mumbai-line': 0,
     'bank-delhi-line': 0,
     'bank-bengaluru-line': 0,

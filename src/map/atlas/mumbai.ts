@@ -23,27 +23,33 @@ export interface MapAtlas {
   readonly id: string;
   readonly hosts: Readonly<Record<string, LonLat>>;
   /** Points that must fit in the viewport in addition to the network. */
-  readonly shows?: readonly LonLat[];
+  readonly pointsInView?: readonly LonLat[];
   /** Points of a country's outline. They fit in the viewport too, unless the network would become too small to use. */
   readonly outline?: readonly LonLat[];
   /** Mercator (the default) preserves angles, for cities; conic preserves areas, for countries. */
   readonly projection?: 'mercator' | 'conic';
   /** Offsets, in drawing units, for hosts that would otherwise overlap on this map. */
-  readonly racks?: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
-  /** Real distance in kilometres of off-map hosts, which are drawn at the map's edge. */
-  readonly far?: Readonly<Record<string, number>>;
+  readonly hostOffsets?: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
+  readonly offMapDistancesKm?: Readonly<Record<string, number>>;
   readonly cables: readonly {
     readonly fibre: string;
     readonly a: string;
     readonly b: string;
-    /** Curvature: sideways offset divided by length. Negative values bend to the other side. `room`, for presenter view, defaults to `phone`. */
-    readonly bow: { readonly wide: number; readonly phone: number; readonly room?: number };
+    /** Curvature: sideways offset divided by length. Negative values bend to the other side. `presenter`, for presenter view, defaults to `phone`. */
+    readonly curvature: {
+      readonly wide: number;
+      readonly phone: number;
+      readonly presenter?: number;
+    };
   }[];
   /** For each host that has no network links of its own, the map node whose links carry its traffic. */
-  readonly beside?: Readonly<Record<string, string>>;
-  /** Where each host's value label goes on the map. `room` is for presenter view, where labels are larger. */
+  readonly attachedNodeByHost?: Readonly<Record<string, string>>;
+  /** Where each host's value label goes on the map. `presenter` is for presenter view, where labels are larger. */
   readonly signs: Readonly<
-    Record<string, { readonly wide: SignSpot; readonly phone: SignSpot; readonly room?: SignSpot }>
+    Record<
+      string,
+      { readonly wide: SignSpot; readonly phone: SignSpot; readonly presenter?: SignSpot }
+    >
   >;
   readonly clients: Readonly<
     Record<
@@ -51,12 +57,12 @@ export interface MapAtlas {
       { readonly at: LonLat; readonly pin: { readonly dx: number; readonly dy: number } }
     >
   >;
-  readonly rings: readonly LandRing[];
+  readonly landRings: readonly LandRing[];
   readonly lakes: readonly (readonly LonLat[])[];
   /** Number of smoothing passes over the outlines. Defaults to 2. */
-  readonly rounds?: number;
+  readonly smoothingPasses?: number;
   /** Layout overrides for phones (`phone`) and for short, wide viewports (`low`). */
-  readonly phone?: Partial<Pick<MapAtlas, 'signs' | 'racks' | 'clients'>>;
+  readonly phone?: Partial<Pick<MapAtlas, 'signs' | 'hostOffsets' | 'clients'>>;
   readonly low?: MapAtlas['phone'];
 }
 
@@ -84,50 +90,65 @@ export const MUMBAI: MapAtlas = {
     vashi: [72.9986, 19.0631],
   },
   cables: [
-    { fibre: 'coast-road', a: 'nariman-point', b: 'worli', bow: { wide: -0.07, phone: -0.07 } },
+    {
+      fibre: 'coast-road',
+      a: 'nariman-point',
+      b: 'worli',
+      curvature: { wide: -0.07, phone: -0.07 },
+    },
     {
       fibre: 'mahim-causeway',
       a: 'worli',
       b: 'bkc',
-      bow: { wide: -0.08, phone: 0, room: -0.16 },
+      curvature: { wide: -0.08, phone: 0, presenter: -0.16 },
     },
-    { fibre: 'dadar-sion-rail', a: 'nariman-point', b: 'bkc', bow: { wide: 0.07, phone: 0.06 } },
+    {
+      fibre: 'dadar-sion-rail',
+      a: 'nariman-point',
+      b: 'bkc',
+      curvature: { wide: 0.07, phone: 0.06 },
+    },
     {
       fibre: 'harbour',
       a: 'nariman-point',
       b: 'vashi',
-      bow: { wide: 0.2, phone: 0.2, room: 0.36 },
+      curvature: { wide: 0.2, phone: 0.2, presenter: 0.36 },
     },
-    { fibre: 'western-line', a: 'bkc', b: 'andheri', bow: { wide: -0.16, phone: -0.08 } },
+    { fibre: 'western-line', a: 'bkc', b: 'andheri', curvature: { wide: -0.16, phone: -0.08 } },
     {
       fibre: 'sion-panvel-bridge',
       a: 'bkc',
       b: 'vashi',
-      bow: { wide: 0.11, phone: 0.14, room: -0.04 },
+      curvature: { wide: 0.11, phone: 0.14, presenter: -0.04 },
     },
-    { fibre: 'airoli', a: 'andheri', b: 'vashi', bow: { wide: -0.17, phone: -0.17, room: 0.06 } },
+    {
+      fibre: 'airoli',
+      a: 'andheri',
+      b: 'vashi',
+      curvature: { wide: -0.17, phone: -0.17, presenter: 0.06 },
+    },
   ],
   signs: {
     'nariman-point': { wide: west(0, -1.5), phone: west(0.2) },
     worli: { wide: west(0, -0.9), phone: west(0) },
-    andheri: { wide: west(-0.2, -0.4), phone: west(-0.7), room: west(-0.2, -0.4) },
+    andheri: { wide: west(-0.2, -0.4), phone: west(-0.7), presenter: west(-0.2, -0.4) },
     bkc: {
       wide: west(-0.9, -1.8),
       phone: west(-0.4, -0.25),
-      room: { side: 'south', dx: 0.4, dy: 0.8 },
+      presenter: { side: 'south', dx: 0.4, dy: 0.8 },
     },
     // On phones, Vashi's label goes above its node. A label beside the node would take a quarter of the map's width.
     vashi: {
       wide: { side: 'east', dx: 0.4, dy: 0 },
       phone: { side: 'north', dx: -1.7, dy: -1.6 },
-      room: { side: 'north', dx: -5.6, dy: -2.2 },
+      presenter: { side: 'north', dx: -5.6, dy: -2.2 },
     },
   },
   clients: {
     asha: { at: [72.8272, 18.9352], pin: { dx: 2, dy: 1.9 } },
     ravi: { at: [72.8464, 19.1197], pin: { dx: 1.95, dy: -1.7 } },
   },
-  rings: [
+  landRings: [
     {
       id: 'mainland',
       kind: 'mainland',

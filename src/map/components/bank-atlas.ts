@@ -7,16 +7,19 @@ import type { SignedAtlas } from './use-atlas.ts';
 type Shape = 'wide' | 'phone' | 'low';
 
 export const hasDrawnBanks = ({ sites }: Scenario): boolean =>
-  Object.keys(BANK_DRAWING.beside).every((bank) => sites.some(({ id }) => id === bank));
+  Object.keys(BANK_DRAWING.offsetsFromCity).every((bank) => sites.some(({ id }) => id === bank));
 
 function placements(
   atlas: SignedAtlas,
   { hosts, clients }: Scenario,
   shape: Shape,
-): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> {
-  const nodes = [...Object.keys(BANK_DRAWING.beside).map((id) => ({ id, site: id })), ...hosts];
+): Pick<MapAtlas, 'hostOffsets' | 'signs' | 'clients'> {
+  const nodes = [
+    ...Object.keys(BANK_DRAWING.offsetsFromCity).map((id) => ({ id, site: id })),
+    ...hosts,
+  ];
   const racks = nodes.flatMap(({ id, site }) => {
-    const beside = BANK_DRAWING.beside[site]?.[shape];
+    const beside = BANK_DRAWING.offsetsFromCity[site]?.[shape];
     return beside ? [[id, beside] as const] : [];
   });
   const signs = Object.entries(BANK_DRAWING.signs).map(
@@ -28,7 +31,7 @@ function placements(
     return [id, { at, pin: BANK_DRAWING.pins[site]?.[shape] ?? pin }] as const;
   });
   return {
-    racks: { ...atlas.racks, ...Object.fromEntries(racks) },
+    hostOffsets: { ...atlas.hostOffsets, ...Object.fromEntries(racks) },
     signs: { ...atlas.signs, ...Object.fromEntries(signs) },
     clients: Object.fromEntries(people),
   };
@@ -37,8 +40,8 @@ function placements(
 export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
   ...atlas,
   cables: atlas.cables.map((cable) => {
-    const bow = BANK_DRAWING.bows[cable.fibre];
-    return bow === undefined ? cable : { ...cable, bow: { wide: bow, phone: bow } };
+    const bow = BANK_DRAWING.curvatures[cable.fibre];
+    return bow === undefined ? cable : { ...cable, curvature: { wide: bow, phone: bow } };
   }),
   ...placements(atlas, scenario, 'wide'),
   phone: placements(atlas, scenario, 'phone'),

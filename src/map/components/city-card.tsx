@@ -20,12 +20,12 @@ function useCardAt({ rect }: SignBox) {
   return card;
 }
 
-function Row({ copy: replica }: { copy: SignModel }) {
+function Row({ replica }: { replica: SignModel }) {
   return (
     <>
-      <span className={`city-lamp city-${replica.lamp}`}>{MARKS[replica.lamp]}</span>
+      <span className={`city-lamp city-${replica.statusLight}`}>{MARKS[replica.statusLight]}</span>
       <span className="city-name">{replica.name}</span>
-      {replica.leader && (
+      {replica.isLeader && (
         <svg className="city-flag" viewBox="0 0 12 12">
           <path d="M2 12V1h8L8 3.5 10 6H2" />
         </svg>
@@ -38,17 +38,17 @@ function Row({ copy: replica }: { copy: SignModel }) {
 interface CardProps {
   readonly box: SignBox;
   readonly sign: SignModel;
-  readonly copies: readonly SignModel[];
+  readonly replicas: readonly SignModel[];
 }
 
 /** A read-only popup that lists a city's replicas on focus. Screen readers skip it, because it repeats the map label. */
-export function CityPreview({ box, copies }: CardProps) {
+export function CityPreview({ box, replicas }: CardProps) {
   const card = useCardAt(box);
   return (
     <div className="city-card city-glance" ref={card} aria-hidden>
-      {copies.map((replica) => (
+      {replicas.map((replica) => (
         <span key={replica.host} className="city-row">
-          <Row copy={replica} />
+          <Row replica={replica} />
         </span>
       ))}
     </div>
@@ -56,25 +56,31 @@ export function CityPreview({ box, copies }: CardProps) {
 }
 
 const closing = (action: MapAction, close: () => void): MapAction => {
-  const { more } = action;
-  const act = (): void => {
+  const { secondaryActions } = action;
+  const run = (): void => {
     close();
-    action.act();
+    action.run();
   };
-  return { ...action, act, ...(more && { more: more.map((each) => closing(each, close)) }) };
+  return {
+    ...action,
+    run,
+    ...(secondaryActions && {
+      secondaryActions: secondaryActions.map((each) => closing(each, close)),
+    }),
+  };
 };
 
 export function CityCard({
   box,
   sign,
-  copies,
+  replicas,
   actionOf,
-  onCopy,
+  onPickReplica,
   onDone,
 }: CardProps & {
   readonly actionOf: (host: string) => MapAction | null;
   /** Called when the user picks a replica in this popup. Acts like a tap on that replica's label on the map. */
-  readonly onCopy: (host: string) => void;
+  readonly onPickReplica: (host: string) => void;
   readonly onDone: () => void;
 }) {
   const all = useRef<HTMLFieldSetElement>(null);
@@ -86,7 +92,7 @@ export function CityCard({
     initialFocus: 'first-button',
     onClose: onDone,
   });
-  const row = copies.findIndex(({ host }) => host === chosen);
+  const row = replicas.findIndex(({ host }) => host === chosen);
   const action = chosen === null ? null : actionOf(chosen);
   return (
     // The lint rule is off because the handler only shields the map from events.
@@ -98,22 +104,22 @@ export function CityCard({
       onPointerDown={(event) => event.stopPropagation()}
     >
       <div className="city-card" ref={card}>
-        {copies.map((replica) => (
+        {replicas.map((replica) => (
           <button
             key={replica.host}
             ref={replica.host === chosen ? chosenRow : null}
             type="button"
             className="city-row"
-            aria-label={replica.label}
+            aria-label={replica.ariaLabel}
             aria-expanded={actionOf(replica.host) ? replica.host === chosen : undefined}
             onClick={() => {
               const offers = actionOf(replica.host) !== null;
-              onCopy(replica.host);
+              onPickReplica(replica.host);
               if (offers) setChosen(replica.host);
               else onDone();
             }}
           >
-            <Row copy={replica} />
+            <Row replica={replica} />
           </button>
         ))}
       </div>

@@ -37,84 +37,92 @@ export function citySigns(
  */
 function valueOf(
   { map }: Messages,
-  copies: readonly SignModel[],
-): Pick<SignModel, 'value' | 'room'> {
-  const holding = copies.filter(({ value, refusal }) => value !== map.noCopy && !refusal);
-  const [first = copies[0]!, ...others] = holding;
-  const room = first.room === undefined ? {} : { room: first.room };
+  replicas: readonly SignModel[],
+): Pick<SignModel, 'value' | 'widestValue'> {
+  const holding = replicas.filter(({ value, refusalText }) => value !== map.noCopy && !refusalText);
+  const [first = replicas[0]!, ...others] = holding;
+  const widest = first.widestValue === undefined ? {} : { widestValue: first.widestValue };
   // Replicas on one side that are equally stale or fresh hold different numbers only while a write is on its way.
-  const isNumber = (one: SignModel): boolean => one.room === undefined && /\d/.test(one.value);
+  const isNumber = (one: SignModel): boolean =>
+    one.widestValue === undefined && /\d/.test(one.value);
   const isAlike = (one: SignModel): boolean =>
     one.value === first.value ||
     ([one, first].every(isNumber) && one.side === first.side && one.stale === first.stale);
-  if (others.every(isAlike)) return { value: first.value, ...room };
+  if (others.every(isAlike)) return { value: first.value, ...widest };
   const longest = holding
-    .map((replica) => replica.room ?? replica.value)
+    .map((replica) => replica.widestValue ?? replica.value)
     .reduce((most, text) => (text.length > most.length ? text : most));
-  return { value: map.differ, room: longest };
+  return { value: map.differ, widestValue: longest };
 }
 
 /** The refusal of replicas that share a label, if all the working ones refuse. */
-function refusalOf(replicas: readonly SignModel[]): SignModel['refusal'] {
-  const working = replicas.filter(({ lamp }) => lamp !== 'crashed' && lamp !== 'paused');
-  return working.every(({ refusal }) => refusal) ? working[0]?.refusal : undefined;
+function refusalOf(replicas: readonly SignModel[]): SignModel['refusalText'] {
+  const working = replicas.filter(
+    ({ statusLight }) => statusLight !== 'crashed' && statusLight !== 'paused',
+  );
+  return working.every(({ refusalText }) => refusalText) ? working[0]?.refusalText : undefined;
 }
 
 /** What a city's replicas show on each side of a partition. Empty unless the sides have their colours. */
-const sidesOf = (words: Messages, copies: readonly SignModel[]): NonNullable<SignModel['halves']> =>
-  [...new Set(copies.flatMap(({ side }) => side ?? []))].map((side) => {
-    const here = copies.filter((one) => one.side === side);
+const sidesOf = (
+  words: Messages,
+  replicas: readonly SignModel[],
+): NonNullable<SignModel['valuesBySide']> =>
+  [...new Set(replicas.flatMap(({ side }) => side ?? []))].map((side) => {
+    const here = replicas.filter((one) => one.side === side);
     return { side, text: refusalOf(here) ?? valueOf(words, here).value };
   });
 
-function signOf(words: Messages, place: string, copies: readonly SignModel[]): SignModel {
+function signOf(words: Messages, place: string, replicas: readonly SignModel[]): SignModel {
   const name = placeName(words, place);
-  const lamps = new Set(copies.map(({ lamp }) => lamp));
-  const leads = (
-    copies.find(({ leader }) => leader) ?? copies.find(({ isCandidate }) => isCandidate)
-  )?.leads;
+  const lamps = new Set(replicas.map(({ statusLight }) => statusLight));
+  const leaderBadgeText = (
+    replicas.find(({ isLeader }) => isLeader) ?? replicas.find(({ isCandidate }) => isCandidate)
+  )?.leaderBadgeText;
   const [lamp = 'running'] = lamps;
   // Choose which replica's value the shared label shows. Prefer replicas that store data (not payment coordinators) and
   // that belong to the displayed service.
-  const storing = copies.filter(({ isFlow }) => !isFlow);
-  const candidates = storing.length > 0 ? storing : copies;
+  const storing = replicas.filter(({ isFlow }) => !isFlow);
+  const candidates = storing.length > 0 ? storing : replicas;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);
   const speaking = own.length > 0 ? own : candidates;
-  const { value, note, isNegative, cutOff } =
-    speaking.find((replica) => replica.lamp !== 'crashed') ?? speaking[0]!;
-  const rankOf = ({ status }: SignModel): number => status?.rank ?? -Infinity;
-  const { status, isRival } = copies.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
+  const { value, note, isNegative, unreachableWarning } =
+    speaking.find((replica) => replica.statusLight !== 'crashed') ?? speaking[0]!;
+  const rankOf = ({ status }: SignModel): number => status?.priority ?? -Infinity;
+  const { status, isRivalPrimary } = replicas.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
   const shown = own.length > 0 ? valueOf(words, own) : { value };
-  const refusal = refusalOf(copies);
+  const refusalText = refusalOf(replicas);
   const sides = sidesOf(words, own);
-  const halves = sides.length === 2 && !note && !status ? sides : undefined;
-  const texts = halves?.map(({ text }) => text) ?? [refusal ?? shown.value];
+  const valuesBySide = sides.length === 2 && !note && !status ? sides : undefined;
+  const texts = valuesBySide?.map(({ text }) => text) ?? [refusalText ?? shown.value];
   return {
     host: place,
-    ...(refusal && { refusal }),
+    ...(refusalText && { refusalText }),
     ...(sides.length === 1 && { side: sides[0]!.side }),
-    ...(halves && { halves, side: halves[1]!.side }),
+    ...(valuesBySide && { valuesBySide, side: valuesBySide[1]!.side }),
     name,
     shortName: shortPlaceName(words, place),
     ...shown,
     ...(note !== undefined && { note }),
     ...(status && { status }),
-    ...(isRival && { isRival }),
-    ...(cutOff && { cutOff }),
+    ...(isRivalPrimary && { isRivalPrimary }),
+    ...(unreachableWarning && { unreachableWarning }),
     ...(isNegative && { isNegative }),
-    lamp: lamps.size === 1 ? lamp : 'running',
-    leader: copies.some(({ leader }) => leader),
-    ...(copies.some(({ isCandidate }) => isCandidate) && { isCandidate: true }),
-    ...(leads !== undefined && { leads }),
-    ...(copies[0]?.tagRoom !== undefined && { tagRoom: copies[0].tagRoom }),
-    stale: copies.some(({ stale }) => stale),
-    label: words.map.city({
+    statusLight: lamps.size === 1 ? lamp : 'running',
+    isLeader: replicas.some(({ isLeader }) => isLeader),
+    ...(replicas.some(({ isCandidate }) => isCandidate) && { isCandidate: true }),
+    ...(leaderBadgeText !== undefined && { leaderBadgeText }),
+    ...(replicas[0]?.widestBadgeText !== undefined && {
+      widestBadgeText: replicas[0].widestBadgeText,
+    }),
+    stale: replicas.some(({ stale }) => stale),
+    ariaLabel: words.map.city({
       // For accessibility, the screen-reader label must start with the visible text.
       place: `${name}: ${[...texts, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
-      copies: copies.length,
-      tellings: copies.map(({ label: description }) => description).join('. '),
+      replicaCount: replicas.length,
+      tellings: replicas.map(({ ariaLabel: description }) => description).join('. '),
     }),
     dimmed: false,
-    copies,
+    replicas,
   };
 }

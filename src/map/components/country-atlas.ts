@@ -69,8 +69,8 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
   /** True if the site has exactly one host. */
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
-  const placements = (shape: Shape): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> => ({
-    racks: racksOf(shared, shape),
+  const placements = (shape: Shape): Pick<MapAtlas, 'hostOffsets' | 'signs' | 'clients'> => ({
+    hostOffsets: racksOf(shared, shape),
     signs: signsOf(places, nodes),
     clients: Object.fromEntries(
       phones.map((client) => [client.id, personOf(client, siteAt, alone, shape)]),
@@ -79,16 +79,16 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
   const atlas: SignedAtlas = {
     id: scenario.name,
     projection: 'conic',
-    shows: cornersOf(Object.values(nodes), LEAST_SPAN),
-    rounds: 1,
+    pointsInView: cornersOf(Object.values(nodes), LEAST_SPAN),
+    smoothingPasses: 1,
     outline: OUTLINE,
     hosts: nodes,
-    gather: (words, signs) => citySigns(words, signs, Object.fromEntries(shared)),
+    mergeSigns: (words, signs) => citySigns(words, signs, Object.fromEntries(shared)),
     cables: cablesOf(scenario, racks, nodeAt),
-    beside: besideOf(scenario, nodeAt),
+    attachedNodeByHost: besideOf(scenario, nodeAt),
     ...placements('wide'),
     phone: placements('phone'),
-    rings: [...ABROAD, ...COUNTRY],
+    landRings: [...ABROAD, ...COUNTRY],
     lakes: [],
   };
   if (hasFiveCities(scenario)) return withFiveCities(atlas, scenario);
@@ -120,7 +120,7 @@ function racksOf(
     shared.flatMap(([place, hosts]) =>
       hosts.map((host, i) => [
         host,
-        fanned(CITY_DRAWINGS[place]?.fan[shape] ?? 270, i, hosts.length),
+        fanned(CITY_DRAWINGS[place]?.hostFanAngle[shape] ?? 270, i, hosts.length),
       ]),
     ),
   );
@@ -145,7 +145,7 @@ function cablesOf(
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
     // On a phone, bend satellite links more, so that they do not overlap hosts and clients.
     const phone = medium ? 2.6 * bow : bow;
-    return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone } };
+    return { fibre: id, a: nodeAt(a), b: nodeAt(b), curvature: { wide: bow, phone } };
   });
 }
 

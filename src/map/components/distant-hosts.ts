@@ -13,13 +13,14 @@ const KM_PER_DEGREE = 111.2;
 export interface DrawnHostPositions {
   readonly hosts: Places;
   /** The real distance in km from the city centre to each distant host, which the map draws closer than it is. */
-  readonly far: Readonly<Record<string, number>>;
+  readonly offMapDistancesKm: Readonly<Record<string, number>>;
 }
 
 export function drawnNear(places: Places): DrawnHostPositions {
   const near = Object.entries(places).filter(([, at]) => isInMetro(at));
   const others = Object.entries(places).filter(([, at]) => !isInMetro(at));
-  if (others.length === 0 || near.length <= others.length) return { hosts: places, far: {} };
+  if (others.length === 0 || near.length <= others.length)
+    return { hosts: places, offMapDistancesKm: {} };
   const lons = near.map(([, [lon]]) => lon);
   const lats = near.map(([, [, lat]]) => lat);
   const middle = [
@@ -28,7 +29,7 @@ export function drawnNear(places: Places): DrawnHostPositions {
   ] as const;
   const reach = Math.max(Math.max(...lons) - middle[0], Math.max(...lats) - middle[1], 0.02);
   const hosts: Record<string, LonLat> = Object.fromEntries(near);
-  const far: Record<string, number> = {};
+  const offMapDistancesKm: Record<string, number> = {};
   const kilometres = ([lon, lat]: LonLat): number => {
     const east = (lon - middle[0]) * Math.cos((middle[1] * Math.PI) / 180);
     return KM_PER_DEGREE * Math.hypot(east, lat - middle[1]);
@@ -41,13 +42,17 @@ export function drawnNear(places: Places): DrawnHostPositions {
       middle[0] + (x / longest) * reach * out,
       middle[1] + (y / longest) * reach * out,
     ];
-    while (Object.keys(far).some((other) => distance(hosts[other]!, spot()) < APART * reach)) {
+    while (
+      Object.keys(offMapDistancesKm).some(
+        (other) => distance(hosts[other]!, spot()) < APART * reach,
+      )
+    ) {
       out += APART;
     }
     hosts[host] = spot();
-    far[host] = Math.round(kilometres(at));
+    offMapDistancesKm[host] = Math.round(kilometres(at));
   }
-  return { hosts, far };
+  return { hosts, offMapDistancesKm };
 }
 
 const mean = (a: number, b: number): number => (a + b) / 2;

@@ -7,7 +7,7 @@ export const hasFiveCities = ({ hosts }: Scenario): boolean =>
   Object.keys(FIVE_CITIES.signs).every((city) => hosts.some(({ id }) => id === city));
 
 export function withFiveCities(atlas: SignedAtlas, scenario: Scenario): SignedAtlas {
-  const { pins, bows } = FIVE_CITIES;
+  const { pins, curvatures } = FIVE_CITIES;
   const signs = { ...atlas.signs, ...FIVE_CITIES.signs };
   const clients = Object.fromEntries(
     Object.entries(atlas.clients).map(([id, { at, pin }]) => {
@@ -16,8 +16,8 @@ export function withFiveCities(atlas: SignedAtlas, scenario: Scenario): SignedAt
     }),
   );
   const cables = atlas.cables.map((cable) => {
-    const bow = bows[cable.fibre];
-    return bow === undefined ? cable : { ...cable, bow: { wide: bow, phone: bow } };
+    const bow = curvatures[cable.fibre];
+    return bow === undefined ? cable : { ...cable, curvature: { wide: bow, phone: bow } };
   });
   return {
     ...atlas,

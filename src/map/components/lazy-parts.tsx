@@ -15,11 +15,11 @@ export function useLazyMapPart<T>(
   wanted: unknown,
   onMissing?: () => void,
 ): T | null {
-  const [loaded, setHere] = useState(file.now);
+  const [loaded, setHere] = useState(file.getIfLoaded);
   useEffect(() => {
     if (wanted && !loaded) file.load().then(setHere, () => onMissing?.());
   }, [file, wanted, loaded, onMissing]);
-  return loaded ?? file.now();
+  return loaded ?? file.getIfLoaded();
 }
 
 type OpenedProps = ComponentProps<Awaited<ReturnType<typeof opened.load>>['MapPopups']>;
@@ -28,7 +28,7 @@ export function LazyOpened(props: OpenedProps) {
   const { picked, focused, model } = props;
   const file = useLazyMapPart(
     opened,
-    picked ?? (focused !== null || model.signs.some(({ copies }) => copies)),
+    picked ?? (focused !== null || model.signs.some(({ replicas }) => replicas)),
   );
   return file && <file.MapPopups {...props} />;
 }

@@ -4,8 +4,8 @@ import type { HighlightLayers } from './map-stage.tsx';
 import './look-here.css';
 
 export const highlightSign = (host: string): HighlightLayers => ({
-  onCables: () => null,
-  onSigns: (layout) => <Ring layout={layout} host={host} />,
+  cableOverlay: () => null,
+  signOverlay: (layout) => <Ring layout={layout} host={host} />,
 });
 
 function Ring({ layout, host }: { readonly layout: MapLayout; readonly host: string }) {

@@ -11,7 +11,7 @@ interface CableProps {
   readonly curve: CableCurve;
   readonly cable: CableModel;
   /** Where the user's drag crosses this link, from 0 to 1000 along its length. Null if it does not cross. */
-  readonly marked: number | null;
+  readonly strokeCrossing: number | null;
   readonly onPick: (fibre: string) => void;
 }
 
@@ -21,29 +21,29 @@ const SCISSORS =
 /** Scissors between the link's two ends. `cut` and `gap` are in thousandths of the link's length. */
 function Cut({
   curve,
-  cut,
+  cutPosition,
   gap,
-  unit,
+  unitPx,
 }: {
   curve: CableCurve;
-  cut: number;
+  cutPosition: number;
   gap: number;
-  unit: number;
+  unitPx: number;
 }) {
-  const { x, y } = pointOnCable(curve, cut);
-  const ends = [cut - gap, cut + gap]
+  const { x, y } = pointOnCable(curve, cutPosition);
+  const ends = [cutPosition - gap, cutPosition + gap]
     .filter((where) => where > 0 && where < 1000)
     .map((where) => {
       const at = pointOnCable(curve, where);
-      const [dx, dy] = [0.44 * unit * Math.sin(at.angle), -0.44 * unit * Math.cos(at.angle)];
+      const [dx, dy] = [0.44 * unitPx * Math.sin(at.angle), -0.44 * unitPx * Math.cos(at.angle)];
       return pathOf([1, -1].map((way) => ({ x: at.x + way * dx, y: at.y + way * dy })));
     });
   return (
     <>
-      <path className="map-core" d={ends.join('')} strokeWidth={0.22 * unit} />
+      <path className="map-core" d={ends.join('')} strokeWidth={0.22 * unitPx} />
       <g
         className="map-cut"
-        transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${unit / 16.5})`}
+        transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${unitPx / 16.5})`}
       >
         <circle r={13} />
         <path d={SCISSORS} />
@@ -58,7 +58,7 @@ function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolea
   return (
     <g
       className="map-satellite"
-      transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${props.layout.unit / 14})`}
+      transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${props.layout.unitPx / 14})`}
     >
       <path
         transform="rotate(-35)"
@@ -69,10 +69,10 @@ function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolea
   );
 }
 
-function Cable({ layout, curve, cable, marked, onPick }: CableProps) {
-  const cut = marked ?? (cable.state === 'cut' ? cable.where : null);
-  const { unit, cableWidth } = layout;
-  const gap = (1300 * cutUnit(curve, unit)) / curve.length;
+function Cable({ layout, curve, cable, strokeCrossing, onPick }: CableProps) {
+  const cut = strokeCrossing ?? (cable.state === 'cut' ? cable.cutPosition : null);
+  const { unitPx, cableWidth } = layout;
+  const gap = (1300 * cutUnit(curve, unitPx)) / curve.length;
   const whole = pathOf(curve.points);
   const parts =
     cut === null
@@ -86,7 +86,7 @@ function Cable({ layout, curve, cable, marked, onPick }: CableProps) {
     event.preventDefault();
     onPick(cable.fibre);
   };
-  const asked = cable.state === 'asked' || marked !== null;
+  const asked = cable.state === 'asked' || strokeCrossing !== null;
   const state = cut === null ? (asked ? 'asked' : 'normal') : 'cut';
   return (
     <g
@@ -94,7 +94,7 @@ function Cable({ layout, curve, cable, marked, onPick }: CableProps) {
       {...AS_BUTTON}
       aria-label={cable.label}
       data-fibre={cable.fibre}
-      data-strain={cable.strain}
+      data-strain={cable.faultKeywords}
       data-medium={cable.medium}
       onKeyDown={onKeyDown}
     >
@@ -103,7 +103,7 @@ function Cable({ layout, curve, cable, marked, onPick }: CableProps) {
       <path className="map-sheath" d={whole} strokeWidth={10} />
       <path className="map-sheath-gap" d={whole} strokeWidth={6.4} />
       {parts.map((d, i) => (
-        <path key={`c${i}`} className="map-casing" d={d} strokeWidth={cableWidth + 0.24 * unit} />
+        <path key={`c${i}`} className="map-casing" d={d} strokeWidth={cableWidth + 0.24 * unitPx} />
       ))}
       {parts.map((d, i) => (
         <path
@@ -115,7 +115,7 @@ function Cable({ layout, curve, cable, marked, onPick }: CableProps) {
       ))}
       {cable.medium && <Satellite layout={layout} curve={curve} isDown={cut !== null} />}
       {cut !== null && !cable.medium && (
-        <Cut curve={curve} cut={cut} gap={gap} unit={cutUnit(curve, unit)} />
+        <Cut curve={curve} cutPosition={cut} gap={gap} unitPx={cutUnit(curve, unitPx)} />
       )}
     </g>
   );
@@ -125,12 +125,12 @@ function Cable({ layout, curve, cable, marked, onPick }: CableProps) {
 export function MapCables({
   layout,
   cables,
-  marks,
+  strokeCrossings,
   onPick,
 }: {
   layout: MapLayout;
   cables: readonly CableModel[];
-  marks: ReadonlyMap<string, number>;
+  strokeCrossings: ReadonlyMap<string, number>;
   onPick: (fibre: string) => void;
 }) {
   return layout.cables.map((curve) => {
@@ -142,7 +142,7 @@ export function MapCables({
           layout={layout}
           curve={curve}
           cable={cable}
-          marked={marks.get(curve.fibre) ?? null}
+          strokeCrossing={strokeCrossings.get(curve.fibre) ?? null}
           onPick={onPick}
         />
       )

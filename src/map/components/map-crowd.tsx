@@ -37,7 +37,7 @@ export function ClientMarks(props: {
   });
 }
 
-type Scale = Pick<MapLayout, 'kind' | 'room' | 'unit'>;
+type Scale = Pick<MapLayout, 'kind' | 'isPresenterView' | 'unitPx'>;
 
 /** Maximum number of boxes drawn for a queue. The count beside them gives the full length. */
 const BOXES = 8;

@@ -6,23 +6,31 @@ import type { MapViewport } from './use-viewport.ts';
 
 /** Shows how to cut links: a looping swipe across the cables, or a dashed arrow with reduced motion. */
 export function MapGhost({
-  sight: viewport,
+  viewport,
   fibres,
-  still,
+  reducedMotion,
 }: {
-  sight: MapViewport;
+  viewport: MapViewport;
   fibres: readonly string[];
-  still: boolean;
+  reducedMotion: boolean;
 }) {
   const wanted = fibres.join();
-  const { whole, view, layout } = viewport;
+  const { unzoomedLayout, view, layout } = viewport;
   const stroke = useMemo(
     () =>
-      straightStroke(whole.cables, Object.values(whole.nodes), wanted.split(','), 2.6 * whole.unit),
-    [whole, wanted],
+      straightStroke(
+        unzoomedLayout.cables,
+        Object.values(unzoomedLayout.nodes),
+        wanted.split(','),
+        2.6 * unzoomedLayout.unitPx,
+      ),
+    [unzoomedLayout, wanted],
   );
   if (!stroke) return null;
-  const [from, to] = [seenAt(view, whole, stroke.from), seenAt(view, whole, stroke.to)];
+  const [from, to] = [
+    seenAt(view, unzoomedLayout, stroke.from),
+    seenAt(view, unzoomedLayout, stroke.to),
+  ];
   const d = `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`;
   const turn = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const style = motion({
@@ -30,9 +38,9 @@ export function MapGhost({
     '--run-y': `${(to.y - from.y).toFixed(1)}px`,
   });
   return (
-    <g className={still ? 'map-ghost map-still' : 'map-ghost'} aria-hidden="true">
-      <path className="map-ghost-line" d={d} pathLength={still ? undefined : 1} />
-      {still ? (
+    <g className={reducedMotion ? 'map-ghost map-still' : 'map-ghost'} aria-hidden="true">
+      <path className="map-ghost-line" d={d} pathLength={reducedMotion ? undefined : 1} />
+      {reducedMotion ? (
         <path
           className="map-ghost-head"
           transform={`translate(${to.x} ${to.y}) rotate(${turn})`}
@@ -41,8 +49,8 @@ export function MapGhost({
       ) : (
         <g transform={`translate(${from.x} ${from.y})`}>
           <g className="map-ghost-hand" style={style}>
-            <circle r={0.95 * layout.unit} className="map-ghost-halo" />
-            <circle r={0.42 * layout.unit} className="map-ghost-tip" />
+            <circle r={0.95 * layout.unitPx} className="map-ghost-halo" />
+            <circle r={0.42 * layout.unitPx} className="map-ghost-tip" />
           </g>
         </g>
       )}

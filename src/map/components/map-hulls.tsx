@@ -5,19 +5,21 @@ import type { HullSide } from '../render/hulls.ts';
 import type { MapLayout } from '../render/layout.ts';
 
 export function MapHulls({ layout, sides }: { layout: MapLayout; sides: readonly HullSide[] }) {
-  const key = JSON.stringify(sides, ['hosts', 'pattern']);
+  const key = JSON.stringify(sides, ['hosts', 'sideColour']);
   return useMemo(
     () =>
-      hullsOf(layout, JSON.parse(key) as HullSide[]).map(({ pattern, ring, lines, radius }, i) => (
-        <path
-          key={i}
-          className="map-hull"
-          data-colour={pattern}
-          d={ring.length > 0 ? pathOf(ring, true) : lines.map((line) => pathOf(line)).join('')}
-          fillOpacity={ring.length > 0 ? 1 : 0}
-          strokeWidth={2 * radius}
-        />
-      )),
+      hullsOf(layout, JSON.parse(key) as HullSide[]).map(
+        ({ sideColour, ring, lines, radius }, i) => (
+          <path
+            key={i}
+            className="map-hull"
+            data-colour={sideColour}
+            d={ring.length > 0 ? pathOf(ring, true) : lines.map((line) => pathOf(line)).join('')}
+            fillOpacity={ring.length > 0 ? 1 : 0}
+            strokeWidth={2 * radius}
+          />
+        ),
+      ),
     [layout, key],
   );
 }

@@ -5,12 +5,12 @@ import type { SignBox } from '../render/layout.ts';
 import type { SignModel } from '../render/map-model.ts';
 
 /** A ring around a follower's node. It fills clockwise as the replication lag grows. */
-export function LagRing({ at, unit, lag }: { at: Point; unit: number; lag: number }) {
-  const ring = { r: 0.85 * unit, pathLength: 1, strokeDasharray: `${lag} 1` };
+export function LagRing({ at, unitPx, lag }: { at: Point; unitPx: number; lag: number }) {
+  const ring = { r: 0.85 * unitPx, pathLength: 1, strokeDasharray: `${lag} 1` };
   return (
     <g className="map-lag" transform={`translate(${at.x} ${at.y}) rotate(-90)`}>
-      <circle {...ring} strokeWidth={0.5 * unit + 2} />
-      <circle {...ring} strokeWidth={0.5 * unit} />
+      <circle {...ring} strokeWidth={0.5 * unitPx + 2} />
+      <circle {...ring} strokeWidth={0.5 * unitPx} />
     </g>
   );
 }
@@ -20,32 +20,38 @@ export function LagRing({ at, unit, lag }: { at: Point; unit: number; lag: numbe
  */
 export function LagBar({
   box,
-  unit,
+  unitPx,
   lag,
 }: {
   box: SignBox;
-  unit: number;
+  unitPx: number;
   lag: number | undefined;
 }) {
   if (lag === undefined) return null;
   const { x, y, width, height } = box.rect;
-  const d = `M${x + 0.24 * unit} ${y + height - 0.1 * unit}h${lag * (width - 1.2 * unit)}`;
-  return <path className="map-lag-bar" d={d} strokeWidth={0.26 * unit} />;
+  const d = `M${x + 0.24 * unitPx} ${y + height - 0.1 * unitPx}h${lag * (width - 1.2 * unitPx)}`;
+  return <path className="map-lag-bar" d={d} strokeWidth={0.26 * unitPx} />;
 }
 
 export function StatusLines({
   sign,
   x,
   y,
-  line,
+  lineHeight,
 }: {
   sign: SignModel;
   x: number;
   y: number;
-  line: number;
+  lineHeight: number;
 }) {
   return sign.status?.lines.map((text, i) => (
-    <text key={i} className="map-flap-age" x={x} y={y + (i + 0.6) * line} fontSize={letterIn(line)}>
+    <text
+      key={i}
+      className="map-flap-age"
+      x={x}
+      y={y + (i + 0.6) * lineHeight}
+      fontSize={letterIn(lineHeight)}
+    >
       {` ${text}`}
     </text>
   ));

@@ -3,19 +3,19 @@ import type { MapLayout } from '../render/layout.ts';
 
 /** A city whose racks are collapsed is a disc with a dot for each. */
 export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: ReadonlySet<string> }) {
-  const { unit, racks, collapsed = {} } = layout;
-  const disc = (layout.kind === 'wide' ? 0.8 : 0.62) * unit;
+  const { unitPx, offsetNodeIds, collapsedInto = {} } = layout;
+  const disc = (layout.kind === 'wide' ? 0.8 : 0.62) * unitPx;
   return Object.entries(layout.nodes).map(([host, { x, y }]) => {
-    if (Object.hasOwn(collapsed, host)) return null;
-    const inside = racks.filter((rack) => collapsed[rack] === host);
-    const isRack = racks.includes(host);
+    if (Object.hasOwn(collapsedInto, host)) return null;
+    const inside = offsetNodeIds.filter((rack) => collapsedInto[rack] === host);
+    const isRack = offsetNodeIds.includes(host);
     return (
       <g key={host} className={dimmed.has(host) ? 'map-node map-dimmed' : 'map-node'}>
         <circle
           cx={x}
           cy={y}
-          r={inside.length > 0 ? disc : (isRack ? 0.24 : 0.44) * unit}
-          strokeWidth={(isRack || inside.length > 0 ? 0.14 : 0.19) * unit}
+          r={inside.length > 0 ? disc : (isRack ? 0.24 : 0.44) * unitPx}
+          strokeWidth={(isRack || inside.length > 0 ? 0.14 : 0.19) * unitPx}
         />
         {inside.map((rack, i) => {
           const turn = (2 * Math.PI * i) / inside.length;
@@ -36,7 +36,7 @@ export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: Readon
 
 export function MapPlaceNames({ layout }: { layout: MapLayout }) {
   const size = tagType(layout);
-  return layout.names.map(({ node, name, rect }) => (
+  return layout.placeLabels.map(({ node, name, rect }) => (
     <text key={node} className="map-place-name" x={rect.x} y={rect.y + 0.95 * size} fontSize={size}>
       {name}
     </text>

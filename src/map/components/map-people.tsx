@@ -7,27 +7,27 @@ import type { DraggedPin } from './use-pin-drag.ts';
 /** Draws the clients' map pins. Each has the shape (disc or rounded square) shown in its client's panel. */
 export function MapPeople({
   layout,
-  people,
-  carried,
+  clients,
+  draggedPin,
   onEnter,
 }: {
   layout: MapLayout;
-  people: readonly PersonModel[];
-  carried: DraggedPin | null;
+  clients: readonly PersonModel[];
+  draggedPin: DraggedPin | null;
   /** Called when a client's pin is activated. If undefined, the pins are not buttons. */
   onEnter: ((client: string) => void) | undefined;
 }) {
   // Presenter view enlarges each client's map pin and the initial inside it.
-  const r = (layout.room ? 1 : 0.82) * layout.unit;
-  const letter = (layout.room ? 1.5 : 1.12) * r;
-  return people.map(({ client, initial, shape, label, side }) => {
-    const spot = layout.people.find((person) => person.client === client);
+  const r = (layout.isPresenterView ? 1 : 0.82) * layout.unitPx;
+  const letter = (layout.isPresenterView ? 1.5 : 1.12) * r;
+  return clients.map(({ client, initial, shape, label, side }) => {
+    const spot = layout.clients.find((person) => person.client === client);
     if (!spot) return null;
-    const held = carried?.client === client ? carried : null;
-    const { foot } = spot;
+    const held = draggedPin?.client === client ? draggedPin : null;
+    const { anchor } = spot;
     // Draw a dragged pin above the finger, so that it stays visible.
-    const pin = held ? { x: held.at.x, y: held.at.y - 1.9 * layout.unit } : spot.pin;
-    const over = layout.nodes[held?.over ?? ''];
+    const pin = held ? { x: held.at.x, y: held.at.y - 1.9 * layout.unitPx } : spot.pin;
+    const over = layout.nodes[held?.hoveredHost ?? ''];
     return (
       <g
         key={client}
@@ -45,13 +45,18 @@ export function MapPeople({
         }}
       >
         {over && (
-          <circle className="map-person-over" cx={over.x} cy={over.y} r={1.1 * layout.unit} />
+          <circle className="map-person-over" cx={over.x} cy={over.y} r={1.1 * layout.unitPx} />
         )}
         {onEnter && (
-          <circle className="map-person-hit" cx={pin.x} cy={pin.y} r={HIT_RADIUS * layout.unit} />
+          <circle className="map-person-hit" cx={pin.x} cy={pin.y} r={HIT_RADIUS * layout.unitPx} />
         )}
-        <path className="map-person-stem" d={`M${foot.x} ${foot.y}L${pin.x} ${pin.y}`} />
-        <circle className="map-person-foot" cx={foot.x} cy={foot.y} r={FOOT_RADIUS * layout.unit} />
+        <path className="map-person-stem" d={`M${anchor.x} ${anchor.y}L${pin.x} ${pin.y}`} />
+        <circle
+          className="map-person-foot"
+          cx={anchor.x}
+          cy={anchor.y}
+          r={FOOT_RADIUS * layout.unitPx}
+        />
         {shape === 'square' ? (
           <rect
             className="map-person-pin"

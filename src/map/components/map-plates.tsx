@@ -7,12 +7,12 @@ import type { PlacedChip } from '../render/plates.ts';
 import { textWidth } from '../render/text-width.ts';
 
 /**
- * A piece of the tooltip shown while the user drags to cut links. `pattern` adds a dot of the colour that marks one
+ * A piece of the tooltip shown while the user drags to cut links. `sideColour` adds a dot of the colour that marks one
  * side of the partition.
  */
 export interface BubblePart {
   readonly text: string;
-  readonly pattern?: SideColour;
+  readonly sideColour?: SideColour;
 }
 
 /** Draws the current text of each side's label (`chips`) at the place found for it. */
@@ -26,11 +26,11 @@ export function MapChips(props: {
     const chip = props.chips.find((one) => one.group === group);
     if (!chip) return null;
     // After a repair, a label of one line gives the loss instead of the name.
-    const loss = chip.fate && !form.line && chip.statement?.brief;
+    const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
     const names = loss ? [loss] : nameLinesOf(chip.name, form);
     const { statement } = chip;
     // Where the second line lists the lost payments, their number follows the name.
-    const left = width + props.layout.gap - textWidth(names.at(-1)!, title);
+    const left = width + props.layout.minLabelGap - textWidth(names.at(-1)!, title);
     const lost =
       form.line === 'detail' &&
       statement?.detail &&
@@ -40,8 +40,8 @@ export function MapChips(props: {
         key={group}
         className="map-chip"
         data-group={group}
-        data-colour={chip.pattern}
-        data-fate={chip.fate}
+        data-colour={chip.sideColour}
+        data-fate={chip.writesOutcome}
       >
         {names.map((name, i) => (
           <text key={i} x={x} y={y + (CHIP_LEADING * i + 1) * title} fontSize={line}>
@@ -49,7 +49,7 @@ export function MapChips(props: {
               {name}
             </tspan>
             {i === names.length - 1 && (
-              <tspan className="map-count">{chip.fate ? lost : chip[form.count]}</tspan>
+              <tspan className="map-count">{chip.writesOutcome ? lost : chip[form.count]}</tspan>
             )}
           </text>
         ))}
@@ -74,10 +74,10 @@ export function MapCounter({
   rect,
 }: {
   layout: MapLayout;
-  counter: NonNullable<MapModel['counter']>;
+  counter: NonNullable<MapModel['quorumCounter']>;
   rect: Rect;
 }) {
-  const { unit } = layout;
+  const { unitPx } = layout;
   const middle = rect.y + rect.height / 2;
   return (
     <g className="map-counter">
@@ -86,14 +86,14 @@ export function MapCounter({
         <circle
           key={i}
           className={i < counter.have ? 'map-pip map-pip-full' : 'map-pip'}
-          cx={rect.x + 0.95 * unit + i * 1.05 * unit}
+          cx={rect.x + 0.95 * unitPx + i * 1.05 * unitPx}
           cy={middle}
-          r={0.34 * unit}
+          r={0.34 * unitPx}
         />
       ))}
       <text
         className="map-strong"
-        x={rect.x + 0.9 * unit + counter.of * 1.05 * unit}
+        x={rect.x + 0.9 * unitPx + counter.of * 1.05 * unitPx}
         y={middle + 0.355 * counterType(layout)}
         fontSize={counterType(layout)}
       >
@@ -110,8 +110,8 @@ const PART_GAP = 1.2;
 const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): ViewportSize => {
   const size = bubbleType(layout);
   const inner = parts.reduce(
-    (sum, { text, pattern }) =>
-      sum + textWidth(text, size) + (pattern === undefined ? 0 : SWATCH_SPACE * size),
+    (sum, { text, sideColour }) =>
+      sum + textWidth(text, size) + (sideColour === undefined ? 0 : SWATCH_SPACE * size),
     0,
   );
   const gaps = (parts.length - 1) * PART_GAP * size;
@@ -127,7 +127,7 @@ const inRow = (parts: readonly BubblePart[], size: number): PlacedPart[] => {
   let x = 0.75 * size;
   for (const part of parts) {
     row.push({ ...part, x });
-    const lead = part.pattern === undefined ? 0 : SWATCH_SPACE * size;
+    const lead = part.sideColour === undefined ? 0 : SWATCH_SPACE * size;
     x += lead + textWidth(part.text, size) + PART_GAP * size;
   }
   return row;
@@ -140,8 +140,8 @@ export function MapBubble({ layout, parts }: { layout: MapLayout; parts: readonl
   return (
     <g className="map-bubble" data-width={width} data-height={height}>
       <rect className="map-bubble-plate" width={width} height={height} rx={5} />
-      {inRow(parts, size).map(({ text, pattern, x }, i) => {
-        const lead = pattern === undefined ? 0 : SWATCH_SPACE * size;
+      {inRow(parts, size).map(({ text, sideColour, x }, i) => {
+        const lead = sideColour === undefined ? 0 : SWATCH_SPACE * size;
         return (
           <g key={i}>
             {i > 0 && (
@@ -150,10 +150,10 @@ export function MapBubble({ layout, parts }: { layout: MapLayout; parts: readonl
                 d={`M${x - 0.6 * PART_GAP * size} ${0.5 * size}V${height - 0.5 * size}`}
               />
             )}
-            {pattern !== undefined && (
+            {sideColour !== undefined && (
               <circle
                 className="map-swatch"
-                data-colour={pattern}
+                data-colour={sideColour}
                 cx={x + size / 2}
                 cy={height / 2}
                 r={0.45 * size}

@@ -25,7 +25,7 @@ const cards = lazyModule(() => import('./city-card.tsx'));
 
 /** Lazy-loads the popup that lists a city's replicas. If loading fails, selecting a map label retries it. */
 function useCards(wanted: boolean, picked: string | null) {
-  const [file, setFile] = useState(cards.now);
+  const [file, setFile] = useState(cards.getIfLoaded);
   useEffect(() => {
     if ((wanted || picked !== null) && !file) cards.load().then(setFile, () => undefined);
   }, [wanted, picked, file]);
@@ -34,7 +34,7 @@ function useCards(wanted: boolean, picked: string | null) {
 
 export function MapPopups(props: MapPopupsProps) {
   const { layout, model, picked, actions, onDone } = props;
-  const city = model.signs.some(({ host, copies }) => host === picked?.id && copies);
+  const city = model.signs.some(({ host, replicas }) => host === picked?.id && replicas);
   return (
     <>
       <PickedButton {...{ layout, actions, onDone }} picked={city ? null : picked} />
@@ -46,13 +46,13 @@ export function MapPopups(props: MapPopupsProps) {
 function City({ layout, model, picked, focused, actions, onDone }: MapPopupsProps) {
   const pickedHost = picked?.kind === 'sign' ? picked.id : null;
   const file = useCards(
-    model.signs.some(({ copies }) => copies),
+    model.signs.some(({ replicas }) => replicas),
     pickedHost,
   );
   const cityOf = (host: string | null) => {
     const sign = model.signs.find((one) => one.host === host);
     const box = layout.signs.find((one) => one.host === host);
-    return sign?.copies && box ? { sign, box, copies: sign.copies } : null;
+    return sign?.replicas && box ? { sign, box, replicas: sign.replicas } : null;
   };
   if (!file) return null;
   const { CityCard, CityPreview } = file;
@@ -63,7 +63,7 @@ function City({ layout, model, picked, focused, actions, onDone }: MapPopupsProp
         key={open.sign.host}
         {...{ onDone, ...open }}
         actionOf={(host) => actions.signAction?.(host) ?? null}
-        onCopy={(host) => actions.onSign?.(host)}
+        onPickReplica={(host) => actions.onSign?.(host)}
       />
     );
   }

@@ -15,38 +15,41 @@ import type { DraggedPin } from './use-pin-drag.ts';
 import type { PainterTargets } from './use-painter.ts';
 
 export interface MapSceneProps {
-  readonly sight: MapViewport;
+  readonly viewport: MapViewport;
   readonly model: MapModel;
   readonly sides: readonly HullSide[];
   readonly plates: Plates;
   readonly drawing: boolean;
   /** The links crossed by the cut that the user is drawing: link id -> crossing point along the link (0 to 1000). */
-  readonly marks: ReadonlyMap<string, number>;
+  readonly strokeCrossings: ReadonlyMap<string, number>;
   readonly dimmed: ReadonlySet<string>;
-  readonly bubble: readonly BubblePart[] | null;
-  readonly ghost: boolean;
-  readonly still: boolean;
+  readonly cutTooltip: readonly BubblePart[] | null;
+  readonly showsCutHint: boolean;
+  readonly reducedMotion: boolean;
   readonly targets: PainterTargets;
   readonly onPick: (fibre: string) => void;
   readonly onFocusHost: (host: string | null) => void;
   readonly onEnterHost: (host: string) => void;
-  readonly carried: DraggedPin | null;
+  readonly draggedPin: DraggedPin | null;
   readonly onEnterPerson: ((client: string) => void) | undefined;
   readonly tagLayerRef: (layer: SVGGElement | null) => void;
   readonly traffic: ReactNode;
-  /** Extra layers: `onCables` above the cables and under the messages, `onSigns` above the value labels. */
-  readonly onCables: ReactNode;
-  readonly onSigns: ReactNode;
+  /** Extra layers: `cableOverlay` above the cables and under the messages, `signOverlay` above the value labels. */
+  readonly cableOverlay: ReactNode;
+  readonly signOverlay: ReactNode;
 }
 
 /** Draws the map's layers from the bottom up, with messages layered between the cables and the nodes. */
 export function MapScene(props: MapSceneProps) {
-  const { sight: viewport, model, dimmed, drawing, bubble, plates, tagLayerRef } = props;
+  const { viewport, model, dimmed, drawing, cutTooltip, plates, tagLayerRef } = props;
   const { layout } = viewport;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
   const drawn = useLazyMapPart(
     drawnPlates,
-    drawing || props.sides.length > 1 || plates.chips.length > 0 || plates.counter !== null,
+    drawing ||
+      props.sides.length > 1 ||
+      plates.sideLabels.length > 0 ||
+      plates.quorumCounter !== null,
   );
   const frame = {
     viewBox: `0 0 ${layout.width} ${layout.height}`,
@@ -61,18 +64,18 @@ export function MapScene(props: MapSceneProps) {
         <MapCables
           layout={layout}
           cables={model.cables}
-          marks={props.marks}
+          strokeCrossings={props.strokeCrossings}
           onPick={props.onPick}
         />
         {props.traffic}
-        {props.onCables}
+        {props.cableOverlay}
       </svg>
       <canvas ref={messagesRef} className="map-layer" aria-hidden="true" />
       <svg className="map-layer map-upper" {...frame}>
         <MapPeople
           layout={layout}
-          people={model.people}
-          carried={props.carried}
+          clients={model.clients}
+          draggedPin={props.draggedPin}
           onEnter={props.onEnterPerson}
         />
         <MapSigns
@@ -82,24 +85,30 @@ export function MapScene(props: MapSceneProps) {
           onFocusHost={props.onFocusHost}
           onEnterHost={props.onEnterHost}
         />
-        <MapLeaders taken={plates.chips} layout={layout} signs={model.signs} />
+        <MapLeaders occupied={plates.sideLabels} layout={layout} signs={model.signs} />
         {Object.entries(model.lags ?? {}).map(([host, lag]) => {
           const at = layout.nodes[host];
-          return at && <LagRing key={host} at={at} unit={layout.unit} lag={lag} />;
+          return at && <LagRing key={host} at={at} unitPx={layout.unitPx} lag={lag} />;
         })}
         <MapNodes layout={layout} dimmed={dimmed} />
         <MapPlaceNames layout={layout} />
         <g ref={tagLayerRef} />
-        {props.onSigns}
-        {drawn && <drawn.MapChips layout={layout} chips={model.chips} placed={plates.chips} />}
-        {drawn && model.counter && plates.counter && (
-          <drawn.MapCounter layout={layout} counter={model.counter} rect={plates.counter} />
+        {props.signOverlay}
+        {drawn && (
+          <drawn.MapChips layout={layout} chips={model.sideLabels} placed={plates.sideLabels} />
         )}
-        {props.ghost && asked.length > 0 && !drawing && (
-          <LazyGhost sight={viewport} fibres={asked} still={props.still} />
+        {drawn && model.quorumCounter && plates.quorumCounter && (
+          <drawn.MapCounter
+            layout={layout}
+            counter={model.quorumCounter}
+            rect={plates.quorumCounter}
+          />
+        )}
+        {props.showsCutHint && asked.length > 0 && !drawing && (
+          <LazyGhost viewport={viewport} fibres={asked} reducedMotion={props.reducedMotion} />
         )}
         <g ref={bubbleRef}>
-          {drawn && bubble && <drawn.MapBubble layout={layout} parts={bubble} />}
+          {drawn && cutTooltip && <drawn.MapBubble layout={layout} parts={cutTooltip} />}
         </g>
       </svg>
       <canvas ref={trailRef} className="map-layer map-upper" aria-hidden="true" />

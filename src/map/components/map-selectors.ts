@@ -30,30 +30,50 @@ export const useLayout = (
   size: ViewportSize,
   { signs, places = [] }: Pick<MapModel, 'signs' | 'places'>,
   kind: LayoutKind | undefined,
-  room: PresenterScale = false,
+  presenterScale: PresenterScale = false,
   overlays: readonly Rect[] = [],
 ): MapLayout => {
   const key = JSON.stringify(
-    signs.map(({ host, name, shortName, value, room, copies, age, note, tagRoom, status }) => ({
-      host,
-      name,
-      shortName,
-      value: (room ?? value).replace(/\d/g, '0'),
-      tag: tagRoom,
-      status: status && { lines: status.lines.length, room: status.room },
-      lamps: copies?.length ?? 1,
-      ...((age ?? note) !== undefined && { aged: true, note }),
-    })),
+    signs.map(
+      ({
+        host,
+        name,
+        shortName,
+        value,
+        widestValue,
+        replicas,
+        age,
+        note,
+        widestBadgeText,
+        status,
+      }) => ({
+        host,
+        name,
+        shortName,
+        value: (widestValue ?? value).replace(/\d/g, '0'),
+        leaderBadgeText: widestBadgeText,
+        status: status && { lines: status.lines.length, widestText: status.widestText },
+        replicaCount: replicas?.length ?? 1,
+        ...((age ?? note) !== undefined && { showsAge: true, note }),
+      }),
+    ),
   );
-  const { width, height, letter = 1 } = size;
+  const { width, height, fontScale = 1 } = size;
   const covered = JSON.stringify(overlays);
   const font = useFontWidth();
   const layout = useMemo(
     // `font` is a dependency because text widths change when the font does.
     () =>
-      layOut(atlas, { width, height, letter }, JSON.parse(key) as SignText[], kind, room, overlays),
+      layOut(
+        atlas,
+        { width, height, fontScale },
+        JSON.parse(key) as SignText[],
+        kind,
+        presenterScale,
+        overlays,
+      ),
     // oxlint-disable-next-line react/exhaustive-deps
-    [atlas, width, height, letter, key, kind, room, font, covered],
+    [atlas, width, height, fontScale, key, kind, presenterScale, font, covered],
   );
   const named = JSON.stringify(places);
   return useMemo(() => withPlaceNames(layout, JSON.parse(named) as PlaceModel[]), [layout, named]);
@@ -68,10 +88,12 @@ const noClientMoves: ApplyClientMoves = (whole) => whole;
  */
 export const useMovedClients = (
   whole: MapLayout,
-  people: MapModel['people'],
+  people: MapModel['clients'],
   roamed: ApplyClientMoves = noClientMoves,
 ): MapLayout => {
-  const key = JSON.stringify(people.flatMap(({ client, at }) => (at ? [[client, at]] : [])));
+  const key = JSON.stringify(
+    people.flatMap(({ client, movedToHost }) => (movedToHost ? [[client, movedToHost]] : [])),
+  );
   return useMemo(
     () => roamed(whole, new Map(JSON.parse(key) as [string, string][])),
     [whole, key, roamed],
@@ -100,9 +122,13 @@ const useFontWidth = (): number => {
 
 /** Maps the id of each cut link to the position of the cut, in thousandths of the link's length from end `a`. */
 export const cutPlaces = (cables: readonly CableModel[]): ReadonlyMap<string, number> =>
-  new Map(cables.filter(({ state }) => state === 'cut').map(({ fibre, where }) => [fibre, where]));
+  new Map(
+    cables
+      .filter(({ state }) => state === 'cut')
+      .map(({ fibre, cutPosition }) => [fibre, cutPosition]),
+  );
 
-const linksOf = ({ cables, joints }: MapLayout) => [...cables, ...joints];
+const linksOf = ({ cables, sameSiteLinks }: MapLayout) => [...cables, ...sameSiteLinks];
 
 /** The partition that would result if the links under the user's drag were also cut. */
 export const previewOf = (
@@ -118,7 +144,7 @@ export const previewOf = (
   const hosts = model.signs.map(({ host }) => host);
   return {
     fibres,
-    where: marks.map(({ where }) => where),
+    cutPositions: marks.map(({ positionPerMille }) => positionPerMille),
     groups:
       groupsOf?.(cut) ??
       defaultGroups(connectedComponents(hosts, linksOf(layout), new Set(cut)), nameOf),
@@ -132,31 +158,31 @@ export const withPlaces = <G extends { readonly hosts: readonly string[] }>(
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Returns the model with each partition side (`chips`) extended to include its nodes that hold no replica. */
+/** Returns the model with each partition side (`sideLabels`) extended to include its nodes that hold no replica. */
 export const joinedChips = (model: MapModel, layout: MapLayout): MapModel => {
-  const cut = new Set(model.repaired ?? cutPlaces(model.cables).keys());
-  const chips = withPlaces(model.chips, layout, cut);
-  return chips === model.chips ? model : { ...model, chips };
+  const cut = new Set(model.repairedLinks ?? cutPlaces(model.cables).keys());
+  const sideLabels = withPlaces(model.sideLabels, layout, cut);
+  return sideLabels === model.sideLabels ? model : { ...model, sideLabels };
 };
 
 export const replicasOfSign = (model: MapModel, host: string): readonly SignModel[] | undefined =>
-  model.signs.find((sign) => sign.host === host)?.copies;
+  model.signs.find((sign) => sign.host === host)?.replicas;
 
 export const leaderFlags = (layout: MapLayout, signs: readonly SignModel[]): Rect[] =>
   layout.signs
-    .filter(({ host }) => signs.some((sign) => sign.host === host && sign.leader))
-    .map(({ flag }) => flag);
+    .filter(({ host }) => signs.some((sign) => sign.host === host && sign.isLeader))
+    .map(({ leaderBadge }) => leaderBadge);
 
 export const occupiedAreas = (layout: MapLayout, model: MapModel, plates: Plates): Rect[] => [
   ...layout.overlays,
   ...leaderFlags(layout, model.signs),
-  ...[...plates.chips, ...layout.names].map(({ rect }) => rect),
+  ...[...plates.sideLabels, ...layout.placeLabels].map(({ rect }) => rect),
 ];
 
 export const placesOn = (layout: MapLayout, marks: readonly CableCutMark[]): Point[] =>
-  marks.flatMap(({ fibre, where }) => {
+  marks.flatMap(({ fibre, positionPerMille }) => {
     const curve = layout.cables.find((cable) => cable.fibre === fibre);
-    return curve ? [pointOnCable(curve, where)] : [];
+    return curve ? [pointOnCable(curve, positionPerMille)] : [];
   });
 
 /** The hosts that host `focused` cannot send to, because of a partition or of blocked messages (`deafTo`). */

@@ -19,12 +19,17 @@ const CALM_MS = 1200;
 interface ValueProps {
   readonly box: SignBox;
   readonly value: string;
-  /** The width available for the value, and the height of its centre. */
-  readonly room: number;
-  readonly middle: number;
+  readonly availableWidth: number;
+  readonly centreY: number;
 }
 
-function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded: boolean }) {
+function Flap({
+  box,
+  value,
+  availableWidth,
+  centreY,
+  faded,
+}: ValueProps & { readonly faded: boolean }) {
   // `before` starts equal to `value`, so the first render does not animate.
   const [shown, setShown] = useState({ value, before: value, isCalm: true });
   if (shown.value !== value)
@@ -34,9 +39,9 @@ function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded
     const timer = setTimeout(() => setShown((now) => ({ ...now, isCalm: true })), CALM_MS);
     return () => clearTimeout(timer);
   }, [shown]);
-  const valueSize = Math.min(box.valueSize, room / (CELL * flapCellCount(value)));
+  const valueSize = Math.min(box.valueSize, availableWidth / (CELL * flapCellCount(value)));
   const cell = CELL * valueSize;
-  const left = box.rect.x + box.inset;
+  const left = box.rect.x + box.paddingLeft;
   const before = piecesOf(shown.before);
   const flipping = shown.value !== shown.before;
   return (
@@ -46,9 +51,9 @@ function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded
       opacity={faded ? 0.55 : undefined}
       aria-hidden="true"
     >
-      {piecesOf(value).map(({ text: character, at: i, cells, isWord }) => {
-        const x = left + (i + cells / 2) * cell;
-        const baseline = middle + 0.33 * valueSize;
+      {piecesOf(value).map(({ text: character, firstCell: i, cellCount, isWord }) => {
+        const x = left + (i + cellCount / 2) * cell;
+        const baseline = centreY + 0.33 * valueSize;
         if (isWord)
           return (
             <text key={i} className="map-flap-unit" x={left + i * cell} y={baseline}>
@@ -56,7 +61,8 @@ function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded
             </text>
           );
         // The flip animation starts from the digit previously at this position, or from blank if there was none.
-        const was = before.find(({ at, isWord: none }) => at === i && !none)?.text ?? '';
+        const was =
+          before.find(({ firstCell, isWord: none }) => firstCell === i && !none)?.text ?? '';
         const flips = flipping && was !== character;
         return (
           <g
@@ -79,15 +85,15 @@ function Flap({ box, value, room, middle, faded }: ValueProps & { readonly faded
   );
 }
 
-function Word({ box, value: text, room, middle }: ValueProps) {
-  const fitting = (0.95 * room) / textWidth(text, 1);
+function Word({ box, value: text, availableWidth, centreY }: ValueProps) {
+  const fitting = (0.95 * availableWidth) / textWidth(text, 1);
   // A long word is condensed rather than set smaller than the name, so that it stays legible on a projector.
   const size = Math.max(box.nameSize, Math.min(0.74 * box.valueSize, fitting));
   return (
     <text
       className="map-flap-word"
-      transform={`translate(${box.rect.x + box.inset}) scale(${Math.min(1, fitting / size)} 1)`}
-      y={middle + 0.36 * size}
+      transform={`translate(${box.rect.x + box.paddingLeft}) scale(${Math.min(1, fitting / size)} 1)`}
+      y={centreY + 0.36 * size}
       fontSize={size}
       aria-hidden="true"
     >
@@ -97,14 +103,24 @@ function Word({ box, value: text, room, middle }: ValueProps) {
 }
 
 /** Two rows for a city that is split. The lower one has the label's own colour. */
-function Halves({ box, room, middle, halves }: ValueProps & Required<Pick<SignModel, 'halves'>>) {
+function Halves({
+  box,
+  availableWidth,
+  centreY,
+  valuesBySide,
+}: ValueProps & Required<Pick<SignModel, 'valuesBySide'>>) {
   const { x, y, width } = box.rect;
-  const height = middle - y - box.bandHeight;
+  const height = centreY - y - box.headerHeight;
   const row = { ...box, valueSize: 1.15 * height, nameSize: 0 };
-  return halves.map(({ side, text }, i) => (
+  return valuesBySide.map(({ side, text }, i) => (
     <g key={side} data-colour={side}>
-      {i === 0 && <rect className="map-half" {...{ x, width, height }} y={middle - height} />}
-      <Word box={row} value={`${text} `} room={room} middle={middle + (i - 0.5) * height} />
+      {i === 0 && <rect className="map-half" {...{ x, width, height }} y={centreY - height} />}
+      <Word
+        box={row}
+        value={`${text} `}
+        availableWidth={availableWidth}
+        centreY={centreY + (i - 0.5) * height}
+      />
     </g>
   ));
 }
@@ -113,17 +129,17 @@ function Halves({ box, room, middle, halves }: ValueProps & Required<Pick<SignMo
 export function StatusLamp({
   x,
   y,
-  unit,
+  unitPx,
   lamp,
 }: {
   x: number;
   y: number;
-  unit: number;
-  lamp: SignModel['lamp'];
+  unitPx: number;
+  lamp: SignModel['statusLight'];
 }) {
-  const r = 0.4 * unit;
+  const r = 0.4 * unitPx;
   if (lamp === 'crashed') {
-    const a = 0.32 * unit;
+    const a = 0.32 * unitPx;
     return (
       <path
         className="map-lamp-cross"
@@ -148,7 +164,7 @@ export function StatusLamp({
     );
   }
   if (lamp === 'paused') {
-    const b = 0.13 * unit;
+    const b = 0.13 * unitPx;
     return (
       <g className="map-lamp-paused">
         <circle cx={x} cy={y} r={r} />
@@ -156,27 +172,29 @@ export function StatusLamp({
       </g>
     );
   }
-  return <circle className="map-lamp-lit" cx={x} cy={y} r={0.26 * unit} />;
+  return <circle className="map-lamp-lit" cx={x} cy={y} r={0.26 * unitPx} />;
 }
 
 const SMALL_LAMP = 0.76;
 
-const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
-  copies?.some(({ refusal }) => !refusal) ? copies.map((replica) => replica.lamp) : [lamp];
+const lampsOf = ({ replicas, statusLight }: SignModel): readonly SignModel['statusLight'][] =>
+  replicas?.some(({ refusalText }) => !refusalText)
+    ? replicas.map((replica) => replica.statusLight)
+    : [statusLight];
 
 function Lamps(props: {
-  lamps: readonly SignModel['lamp'][];
+  lamps: readonly SignModel['statusLight'][];
   right: number;
-  middle: number;
-  unit: number;
+  centreY: number;
+  unitPx: number;
 }) {
-  const { lamps, right, middle, unit } = props;
+  const { lamps, right, centreY, unitPx } = props;
   return lamps.map((lamp, i, all) => (
     <StatusLamp
       key={i}
-      x={right - 0.68 * unit - (all.length - 1 - i) * LAMP_STEP * unit}
-      y={middle + (all.length === 1 ? 0 : i % 2 === 0 ? 0.25 : -0.38) * unit}
-      unit={all.length === 1 ? unit : SMALL_LAMP * unit}
+      x={right - 0.68 * unitPx - (all.length - 1 - i) * LAMP_STEP * unitPx}
+      y={centreY + (all.length === 1 ? 0 : i % 2 === 0 ? 0.25 : -0.38) * unitPx}
+      unitPx={all.length === 1 ? unitPx : SMALL_LAMP * unitPx}
       lamp={lamp}
     />
   ));
@@ -191,43 +209,43 @@ export function SignBoard({
   sign: SignModel;
   layout: MapLayout;
 }) {
-  const { unit } = layout;
+  const { unitPx } = layout;
   const { x, y, width, height } = box.rect;
-  const band = y + box.bandHeight;
+  const band = y + box.headerHeight;
   const bottom = y + height;
   const right = x + width;
-  const r = 0.38 * unit;
+  const r = 0.38 * unitPx;
   // A side's colour or a refusal already says that the replicas differ.
-  const isFolded = sign.stale && !sign.side && !sign.refusal;
-  const fold = isFolded ? 0.6 * unit : 0;
+  const isFolded = sign.stale && !sign.side && !sign.refusalText;
+  const fold = isFolded ? 0.6 * unitPx : 0;
   const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
   const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
   const corner = isFolded ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
-  const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unit, layout.room);
-  const statusLine = sign.status ? ageLine(unit, layout.room) : 0;
+  const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unitPx, layout.isPresenterView);
+  const statusLine = sign.status ? ageLine(unitPx, layout.isPresenterView) : 0;
   const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
-  const middle = (band + valueEnd - line) / 2;
+  const centreY = (band + valueEnd - line) / 2;
   const lamps = lampsOf(sign);
-  const room = width - box.inset - lampsWidth(lamps.length) * unit;
-  const value = { box, room, middle, value: sign.refusal ?? sign.value };
+  const availableWidth = width - box.paddingLeft - lampsWidth(lamps.length) * unitPx;
+  const value = { box, availableWidth, centreY, value: sign.refusalText ?? sign.value };
   return (
     // Hidden from screen readers, because the enclosing button's label says the same.
     <g
       aria-hidden="true"
       data-colour={sign.side}
-      data-cut-off={sign.cutOff && ''}
-      data-rival={sign.isRival}
+      data-cut-off={sign.unreachableWarning && ''}
+      data-rival={sign.isRivalPrimary}
       data-status={sign.status && ''}
     >
       <rect
         className="map-board-shadow"
-        {...grown({ x, y: y + 0.1 * unit, width, height }, 0.2 * unit)}
-        rx={0.6 * unit}
+        {...grown({ x, y: y + 0.1 * unitPx, width, height }, 0.2 * unitPx)}
+        rx={0.6 * unitPx}
       />
       <rect
         className="map-board-casing"
-        {...grown({ x, y, width, height }, CASING * unit)}
-        rx={0.5 * unit}
+        {...grown({ x, y, width, height }, CASING * unitPx)}
+        rx={0.5 * unitPx}
       />
       <path
         className="map-board"
@@ -235,8 +253,8 @@ export function SignBoard({
       />
       <text
         className="map-board-name"
-        x={x + box.inset}
-        y={y + box.bandHeight / 2 + 0.355 * box.nameSize}
+        x={x + box.paddingLeft}
+        y={y + box.headerHeight / 2 + 0.355 * box.nameSize}
         fontSize={box.nameSize}
       >
         {box.name}
@@ -247,52 +265,53 @@ export function SignBoard({
       />
       {isFolded && <path className="map-dog-ear" d={ear} />}
       <g className="map-flap-value" data-negative={sign.isNegative}>
-        {sign.halves ? (
-          <Halves {...value} halves={sign.halves} />
-        ) : (sign.refusal ?? sign.room) !== undefined ? (
+        {sign.valuesBySide ? (
+          <Halves {...value} valuesBySide={sign.valuesBySide} />
+        ) : (sign.refusalText ?? sign.widestValue) !== undefined ? (
           <Word {...value} />
         ) : (
-          <Flap {...value} faded={sign.lamp === 'crashed'} />
+          <Flap {...value} faded={sign.statusLight === 'crashed'} />
         )}
       </g>{' '}
       {line > 0 && (
         <text
           className="map-flap-age"
-          x={x + box.inset}
+          x={x + box.paddingLeft}
           y={valueEnd - 0.45 * line}
           fontSize={letterIn(line)}
         >
           {sign.age ?? sign.note}
         </text>
       )}
-      <LagBar box={box} unit={unit} lag={sign.status?.lag} />
-      <StatusLines sign={sign} x={x + box.inset} y={valueEnd} line={statusLine} />
-      <Lamps {...{ lamps, right, middle, unit }} />
+      <LagBar box={box} unitPx={unitPx} lag={sign.status?.lag} />
+      <StatusLines sign={sign} x={x + box.paddingLeft} y={valueEnd} lineHeight={statusLine} />
+      <Lamps {...{ lamps, right, centreY, unitPx }} />
     </g>
   );
 }
 
 /** The leader's flag badge, with text if it fits. `aria-hidden`, as the replica's label already says "leader". */
 export function LeaderTag(props: {
-  layout: Pick<MapLayout, 'room' | 'unit'>;
-  box: Pick<SignBox, 'host' | 'rect' | 'flag'>;
+  layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>;
+  box: Pick<SignBox, 'host' | 'rect' | 'leaderBadge'>;
   text: string | undefined;
-  isRival?: boolean | undefined;
+  isRivalPrimary?: boolean | undefined;
   isCandidate?: boolean;
 }) {
   const { layout, box } = props;
-  const { y, height: h } = box.flag;
-  const text = box.flag.width > h ? props.text : undefined;
+  const { y, height: h } = box.leaderBadge;
+  const text = box.leaderBadge.width > h ? props.text : undefined;
   const wanted = tagWidth(layout, text);
-  const width = text === undefined ? h : Math.min(box.flag.width, wanted);
+  const width = text === undefined ? h : Math.min(box.leaderBadge.width, wanted);
   // If the badge sits left of the replica's label, right-align it in its space so that it stays next to the label.
-  const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
+  const x =
+    box.leaderBadge.x + (box.leaderBadge.x < box.rect.x - 1 ? box.leaderBadge.width - width : 0);
   const size = tagType(layout);
   return (
     <g
       className="map-flag"
       data-leader={props.isCandidate ? undefined : box.host}
-      data-rival={props.isRival}
+      data-rival={props.isRivalPrimary}
       aria-hidden="true"
     >
       {text !== undefined && <rect x={x} y={y} width={width} height={h} rx={h / 4} />}
@@ -326,20 +345,20 @@ export function MapSigns({
   onFocusHost: (host: string | null) => void;
   onEnterHost: (host: string) => void;
 }) {
-  const { unit } = layout;
+  const { unitPx } = layout;
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);
     if (!sign) return null;
-    const [node, foot] = box.stem;
+    const [node, foot] = box.connectorLine;
     const faded = sign.dimmed || dimmed.has(sign.host);
     return (
       <g
         key={box.host}
         className={faded ? 'map-sign map-dimmed' : 'map-sign'}
         {...AS_BUTTON}
-        aria-label={sign.label}
+        aria-label={sign.ariaLabel}
         data-host={box.host}
-        data-lamp={sign.lamp}
+        data-lamp={sign.statusLight}
         onFocus={() => onFocusHost(box.host)}
         onBlur={() => onFocusHost(null)}
         onKeyDown={(event) => {
@@ -354,9 +373,9 @@ export function MapSigns({
         <path
           className="map-stem"
           d={`M${node.x} ${node.y}L${foot.x} ${foot.y}`}
-          strokeWidth={0.1 * unit}
+          strokeWidth={0.1 * unitPx}
         />
-        <circle className="map-sign-hit" cx={node.x} cy={node.y} r={0.9 * unit} />
+        <circle className="map-sign-hit" cx={node.x} cy={node.y} r={0.9 * unitPx} />
         <SignBoard box={box} sign={sign} layout={layout} />
         <rect className="map-focus-ring" {...focusRingOf(box.rect, layout)} rx={7} />
       </g>
@@ -371,27 +390,27 @@ export function MapSigns({
 export function MapLeaders({
   layout,
   signs,
-  taken,
+  occupied,
 }: {
   layout: MapLayout;
   signs: readonly SignModel[];
-  taken: readonly { readonly rect: Rect }[];
+  occupied: readonly { readonly rect: Rect }[];
 }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);
     return (
-      (sign?.leader || sign?.isCandidate) && (
+      (sign?.isLeader || sign?.isCandidate) && (
         <LeaderTag
           key={box.host}
           layout={layout}
           box={
-            taken.some(({ rect }) => overlaps(rect, box.flag))
-              ? { ...box, flag: flagInBand(box) }
+            occupied.some(({ rect }) => overlaps(rect, box.leaderBadge))
+              ? { ...box, leaderBadge: flagInBand(box) }
               : box
           }
-          text={sign.leads}
-          isRival={sign.isRival}
-          isCandidate={!sign.leader}
+          text={sign.leaderBadgeText}
+          isRivalPrimary={sign.isRivalPrimary}
+          isCandidate={!sign.isLeader}
         />
       )
     );

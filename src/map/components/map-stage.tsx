@@ -46,14 +46,13 @@ export interface MapStageProps {
   readonly atlas?: MapAtlas;
   /** Which layout to use. The default is the phone layout if the width is below 560 px. */
   readonly kind?: LayoutKind;
-  /** Enlarges the map's labels for presenter view. */
-  readonly room?: PresenterScale;
+  readonly presenterScale?: PresenterScale;
   readonly view?: MapViewTransform;
   /** Called at most once a frame when a gesture or keyboard focus moves the map. If absent, the view is fixed. */
   readonly onView?: (view: MapViewTransform) => void;
   /** Clients and places that take no part. If set, they and the racks of healthy cities are drawn only on demand. */
-  readonly idle?: Details | undefined;
-  readonly wholeMap?: string;
+  readonly idleDetails?: Details | undefined;
+  readonly resetZoomLabel?: string;
   /** Areas of the map covered by the page's overlays, in map pixels. */
   readonly reserved?: readonly Rect[];
   /** Changing this value makes the canvas painter re-read its colours. */
@@ -62,7 +61,7 @@ export interface MapStageProps {
   /** Whether the user can drag across links to cut them (default true). False during a replay, for example. */
   readonly canDraw?: boolean;
   /** If true, plays a looping animation that shows how to drag across the cables that the user is asked to cut. */
-  readonly ghost?: boolean;
+  readonly showsCutHint?: boolean;
   /** Supplies the frame to paint. Polled once per animation frame. */
   readonly frameSource?: FrameSource;
   /**
@@ -71,7 +70,7 @@ export interface MapStageProps {
    */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
   /** Text of the tooltip shown while the user drags across links to cut them. Null hides the tooltip. */
-  readonly bubble?: (preview: StrokePreview) => readonly BubblePart[] | null;
+  readonly cutTooltip?: (preview: StrokePreview) => readonly BubblePart[] | null;
   readonly onStrokeStart?: () => void;
   readonly onStrokePreview?: (preview: StrokePreview) => void;
   /**
@@ -89,38 +88,38 @@ export interface MapStageProps {
    */
   readonly signAction?: (host: string) => MapAction | null;
   readonly onSign?: (host: string) => void;
-  /** Returns the action to offer when the user taps a client on the map. Needs `onCarry` to be set. */
+  /** Returns the action to offer when the user taps a client on the map. Needs `onMoveClient` to be set. */
   readonly personAction?: (client: string) => MapAction | null;
   readonly onPerson?: (client: string) => void;
-  readonly onCarry?: ((client: string, host: string) => void) | undefined;
+  readonly onMoveClient?: ((client: string, host: string) => void) | undefined;
   readonly onHostFocus?: (host: string | null) => void;
   readonly layers?: MapLayers | undefined;
   readonly Traffic?: ComponentType<TrafficProps> | undefined;
-  readonly lit?: HighlightLayers | undefined;
+  readonly highlights?: HighlightLayers | undefined;
 }
 
 export interface TrafficProps {
   readonly layout: MapLayout;
   readonly signs: MapModel['signs'];
-  readonly taken: readonly Rect[];
+  readonly occupied: readonly Rect[];
   /** The SVG group in which text badges are drawn, above the messages and nodes. */
   readonly tagLayer: SVGGElement | null;
 }
 
 export interface HighlightLayers {
-  readonly onCables: (layout: MapLayout) => ReactNode;
+  readonly cableOverlay: (layout: MapLayout) => ReactNode;
   /** Renders the highlights over the replicas' labels. `taken` lists the areas that labels and overlays occupy. */
-  readonly onSigns: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
+  readonly signOverlay: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
 }
 
 export interface MapLayers {
-  readonly onCables: (layout: MapLayout) => ReactNode;
-  readonly onSigns: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
-  readonly above: (layout: MapLayout) => ReactNode;
+  readonly cableOverlay: (layout: MapLayout) => ReactNode;
+  readonly signOverlay: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
+  readonly topOverlay: (layout: MapLayout) => ReactNode;
   /** The hosts that `host` cannot reach because of a `block` fault, as opposed to a cut link. */
-  readonly deafTo: (host: string) => readonly string[];
+  readonly blockedPeersOf: (host: string) => readonly string[];
   /** Returns the layout with moved clients at their new hosts. `moved` maps client -> host. */
-  readonly roamed: (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
+  readonly withMovedClients: (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
 }
 
 const strokeCallbacks = (
@@ -129,8 +128,8 @@ const strokeCallbacks = (
 ) => ({
   onMarks: (marks: readonly CableCutMark[]): void => onStrokePreview?.(preview(marks)),
   onEnd: (marks: readonly CableCutMark[]): void => {
-    const { fibres, where } = preview(marks);
-    onStrokeEnd?.(fibres, where);
+    const { fibres, cutPositions } = preview(marks);
+    onStrokeEnd?.(fibres, cutPositions);
   },
   onCancel: (): void => onStrokeCancel?.(),
 });
@@ -153,7 +152,7 @@ function useCutting(
   const { layout, model, cutBefore, pick, setPicked, showDetails } = at;
   const preview = (marks: readonly CableCutMark[]): StrokePreview =>
     previewOf(layout, model, props.groupsOf, marks);
-  const whole = layout.cables.filter(({ fibre }) => !cutBefore.has(fibre));
+  const uncutCables = layout.cables.filter(({ fibre }) => !cutBefore.has(fibre));
   const stroke = useStroke({
     ...strokeCallbacks(props, preview),
     onStart: () => {
@@ -162,13 +161,13 @@ function useCutting(
     },
     enabled: props.canDraw ?? true,
     layout,
-    whole,
+    uncutCables,
     onTap: pick('cable'),
     onTapSign: pick('sign'),
   });
   const carry = usePinDrag({
     layout,
-    onCarry: props.onCarry,
+    onMoveClient: props.onMoveClient,
     onHold: (held) => {
       showDetails(held);
       (held ? props.onStrokeStart : props.onStrokeCancel)?.();
@@ -186,18 +185,18 @@ const both = (first: ReactNode, second: ReactNode): ReactNode => (
 );
 
 function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | null>) {
-  const { atlas = MUMBAI, view = WHOLE, reserved, layers, lit } = props;
+  const { atlas = MUMBAI, view = WHOLE, reserved, layers, highlights } = props;
   const size = useViewportSize(stage, props.initialSize);
-  const laidOut = useLayout(atlas, size, props.model, props.kind, props.room, reserved);
+  const laidOut = useLayout(atlas, size, props.model, props.kind, props.presenterScale, reserved);
   const viewport = useMapViewport(
-    useMovedClients(laidOut, props.model.people, layers?.roamed),
+    useMovedClients(laidOut, props.model.clients, layers?.withMovedClients),
     view,
   );
   const [layout, showDetails] = useDetails(
     stage,
     viewport.layout,
     props.model,
-    lit ? undefined : props.idle,
+    highlights ? undefined : props.idleDetails,
   );
   return { viewport, layout, showDetails };
 }
@@ -207,7 +206,7 @@ export function MapStage(props: MapStageProps) {
   const targets = usePainterTargets();
   const probe = useRef<HTMLSpanElement>(null);
   const stage = useRef<HTMLDivElement>(null);
-  const { onView, wholeMap, onSign, layers, lit, Traffic } = props;
+  const { onView, resetZoomLabel, onSign, layers, highlights, Traffic } = props;
   const { viewport, layout, showDetails } = useStageLayout(props, stage);
   const [focused, setFocused] = useState<string | null>(null);
   const [picked, setPicked] = useState<Picked>(null);
@@ -231,21 +230,28 @@ export function MapStage(props: MapStageProps) {
     setPicked,
     showDetails,
   });
-  const marks = new Map(stroke.marks.map(({ fibre, where }) => [fibre, where]));
+  const strokeCrossings = new Map(
+    stroke.marks.map(({ fibre, positionPerMille }) => [fibre, positionPerMille]),
+  );
   // Show the partition's current sides or, while the user is drawing a cut, the sides that it would create.
   const groups =
-    stroke.drawing || model.repaired || model.chips.length < 2 ? shown.groups : model.chips;
-  const cuts = new Map([...cutBefore, ...marks]);
+    stroke.drawing || model.repairedLinks || model.sideLabels.length < 2
+      ? shown.groups
+      : model.sideLabels;
+  const cuts = new Map([...cutBefore, ...strokeCrossings]);
   const sides = withPlaces(groups, layout, new Set(cuts.keys()));
-  const plates = usePlates(viewport, model, [reserved, resetZoomButtonRect(layout, wholeMap)]);
-  const taken = occupiedAreas(layout, model, plates);
+  const plates = usePlates(viewport, model, [
+    reserved,
+    resetZoomButtonRect(layout, resetZoomLabel),
+  ]);
+  const occupied = occupiedAreas(layout, model, plates);
   usePainter(targets, probe, {
     layout,
     frameSource: props.frameSource,
-    taken,
+    occupied,
     stroke,
     cuts: placesOn(layout, stroke.marks),
-    still: reducedMotion,
+    reducedMotion,
     theme: props.theme,
   });
   return (
@@ -259,25 +265,36 @@ export function MapStage(props: MapStageProps) {
     >
       <span ref={probe} className="map-probe" />
       <MapScene
-        {...{ sight: { ...viewport, layout }, model, sides, plates, marks, targets, tagLayerRef }}
+        {...{
+          viewport: { ...viewport, layout },
+          model,
+          sides,
+          plates,
+          strokeCrossings,
+          targets,
+          tagLayerRef,
+        }}
         drawing={stroke.drawing}
-        dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.deafTo)}
-        bubble={stroke.drawing ? (props.bubble?.(shown) ?? null) : null}
-        ghost={props.ghost ?? false}
-        still={reducedMotion}
+        dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
+        cutTooltip={stroke.drawing ? (props.cutTooltip?.(shown) ?? null) : null}
+        showsCutHint={props.showsCutHint ?? false}
+        reducedMotion={reducedMotion}
         onPick={pick('cable')}
         onFocusHost={(host) => {
           setFocused(host);
           props.onHostFocus?.(host);
         }}
         onEnterHost={pick('sign')}
-        carried={carry.carried}
-        onEnterPerson={props.onCarry && pick('person')}
-        traffic={Traffic && <Traffic {...{ layout, taken, tagLayer }} signs={model.signs} />}
-        onCables={both(layers?.onCables(layout), lit?.onCables(layout))}
-        onSigns={both(layers?.onSigns(layout, taken), lit?.onSigns(layout, taken))}
+        draggedPin={carry.draggedPin}
+        onEnterPerson={props.onMoveClient && pick('person')}
+        traffic={Traffic && <Traffic {...{ layout, occupied, tagLayer }} signs={model.signs} />}
+        cableOverlay={both(layers?.cableOverlay(layout), highlights?.cableOverlay(layout))}
+        signOverlay={both(
+          layers?.signOverlay(layout, occupied),
+          highlights?.signOverlay(layout, occupied),
+        )}
       />
-      {layers?.above(layout)}
+      {layers?.topOverlay(layout)}
       <LazyOpened
         {...{ layout, model, picked }}
         focused={stroke.drawing ? null : focused}
@@ -286,7 +303,7 @@ export function MapStage(props: MapStageProps) {
       />
       <ResetZoomButton
         layout={layout}
-        label={stroke.drawing ? undefined : wholeMap}
+        label={stroke.drawing ? undefined : resetZoomLabel}
         onPress={() => onView?.(WHOLE)}
       />
     </section>

@@ -7,9 +7,9 @@ export const readPalette = (probe: HTMLElement): Palette => {
     return getComputedStyle(probe).color;
   };
   return {
-    page: colour('--page'),
+    background: colour('--page'),
     ink: colour('--ink'),
-    act: colour('--message'),
+    accent: colour('--message'),
     casing: colour('--casing'),
     outline: colour('--edge'),
     glow: colour('--glow'),

@@ -6,12 +6,12 @@ import { shownPlace } from '../render/zoomed.ts';
 import { usePopup } from '../../kit/popup/use-popup.ts';
 import { usePlacement, type Anchor } from '../../kit/popup/use-placement.ts';
 
-/** An action offered for a selected map element. `more` lists further actions, shown after it in a menu. */
+/** An action offered for a selected map element. `secondaryActions` lists further actions, shown after it in a menu. */
 export interface MapAction {
   readonly label: string;
-  readonly act: () => void;
-  readonly more?: readonly MapAction[];
-  readonly menu?: string;
+  readonly run: () => void;
+  readonly secondaryActions?: readonly MapAction[];
+  readonly menuLabel?: string;
 }
 
 export type Picked = { readonly kind: 'cable' | 'sign' | 'person'; readonly id: string } | null;
@@ -25,8 +25,8 @@ type ActionOf = ((id: string) => MapAction | null) | undefined;
 function placeOf(layout: MapLayout, { kind, id }: NonNullable<Picked>): Rect | null {
   if (kind === 'sign') return layout.signs.find(({ host }) => host === id)?.rect ?? null;
   const curve = layout.cables.find(({ fibre }) => fibre === id);
-  const pin = layout.people.find(({ client }) => client === id)?.pin;
-  if (kind === 'person') return pin ? squareAround(pin, layout.unit) : null;
+  const pin = layout.clients.find(({ client }) => client === id)?.pin;
+  if (kind === 'person') return pin ? squareAround(pin, layout.unitPx) : null;
   return curve ? squareAround(pointOnCable(curve, shownPlace(layout, curve)), 0) : null;
 }
 
@@ -71,8 +71,8 @@ export function ActionMenu({
   kind?: NonNullable<Picked>['kind'] | 'message';
   onDone: () => void;
 }) {
-  const { more = [] } = action;
-  const items = [action, ...more];
+  const { secondaryActions = [] } = action;
+  const items = [action, ...secondaryActions];
   const menu = useRef<HTMLFieldSetElement>(null);
   const pressed = useRef(false);
   usePlacement(
@@ -99,13 +99,13 @@ export function ActionMenu({
     <fieldset
       ref={menu}
       className="map-menu"
-      aria-label={action.menu}
-      data-many={more.length > 0 ? '' : undefined}
+      aria-label={action.menuLabel}
+      data-many={secondaryActions.length > 0 ? '' : undefined}
       data-kind={kind}
     >
-      {more.length > 0 && action.menu !== undefined && (
+      {secondaryActions.length > 0 && action.menuLabel !== undefined && (
         <p className="map-menu-title" aria-hidden="true">
-          {action.menu}
+          {action.menuLabel}
         </p>
       )}
       {items.map((each, i) => (
@@ -121,7 +121,7 @@ export function ActionMenu({
             // Ignore a pointer click that did not start on the menu. Keyboard clicks have a `detail` of 0.
             if (detail > 0 && !pressed.current) return;
             close();
-            each.act();
+            each.run();
           }}
           onKeyDown={onKeyDown}
         >

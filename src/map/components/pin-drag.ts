@@ -21,7 +21,7 @@ function placeUnder(layout: MapLayout, at: Point): string | null {
     far.set(host, Math.min(far.get(host) ?? Infinity, distanceToRect(at, rect)));
   }
   const [nearest] = [...far].toSorted(([, a], [, b]) => a - b);
-  return nearest && nearest[1] <= REACH_UNITS * layout.unit ? nearest[0] : null;
+  return nearest && nearest[1] <= REACH_UNITS * layout.unitPx ? nearest[0] : null;
 }
 
 const pinUnder = ({ target }: ReactPointerEvent): string | null =>
@@ -50,19 +50,19 @@ export class PinDrag {
     this.show(null);
   };
 
-  down(event: Event): boolean {
-    const client = this.options().onCarry && event.button === 0 ? pinUnder(event) : null;
+  onPointerDown(event: Event): boolean {
+    const client = this.options().onMoveClient && event.button === 0 ? pinUnder(event) : null;
     if (client === null || this.press) return false;
     this.press = { id: event.pointerId, client, from: positionIn(event), dragged: false };
     return true;
   }
 
-  move(event: Event): boolean {
+  onPointerMove(event: Event): boolean {
     const { press } = this;
     if (press?.id !== event.pointerId) return false;
     const at = positionIn(event);
     // The button was released without a pointerup event.
-    if (event.buttons === 0) return this.lost(event);
+    if (event.buttons === 0) return this.onPointerCancel(event);
     if (!press.dragged) {
       if (distance(press.from, at) < SLACK) return true;
       press.dragged = true;
@@ -70,22 +70,22 @@ export class PinDrag {
       addEventListener('keydown', this.onKey);
       this.options().onHold(true);
     }
-    this.show({ client: press.client, at, over: placeUnder(this.options().layout, at) });
+    this.show({ client: press.client, at, hoveredHost: placeUnder(this.options().layout, at) });
     return true;
   }
 
-  up(event: Event): boolean {
+  onPointerUp(event: Event): boolean {
     const { press } = this;
     if (press?.id !== event.pointerId) return false;
-    const { layout, onCarry, onTap } = this.options();
+    const { layout, onMoveClient, onTap } = this.options();
     const over = press.dragged ? placeUnder(layout, positionIn(event)) : null;
     this.cancel();
     if (!press.dragged) onTap(press.client);
-    else if (over !== null) onCarry?.(press.client, over);
+    else if (over !== null) onMoveClient?.(press.client, over);
     return true;
   }
 
-  lost(event: Event): boolean {
+  onPointerCancel(event: Event): boolean {
     if (this.press?.id !== event.pointerId) return false;
     this.cancel();
     return true;

@@ -7,15 +7,15 @@ import { textWidth } from '../render/text-width.ts';
 const TARGET = 44;
 const GAP = 4;
 
-const typeSize = (layout: MapLayout): number => Math.max(14, 0.95 * layout.unit);
+const typeSize = (layout: MapLayout): number => Math.max(14, 0.95 * layout.unitPx);
 
 /** Bounds of the reset-zoom button, which map labels must avoid; null if hidden. Computed without the DOM. */
 export const resetZoomButtonRect = (layout: MapLayout, label: string | undefined): Rect | null => {
-  if (label === undefined || layout.scale === 1) return null;
+  if (label === undefined || layout.zoom === 1) return null;
   const size = typeSize(layout);
   const width = Math.ceil(textWidth(label, size) + 1.8 * size);
   const height = Math.ceil(Math.max(TARGET, 2.6 * size));
-  const margin = layout.kind === 'phone' ? 8 : 1.9 * layout.unit;
+  const margin = layout.kind === 'phone' ? 8 : 1.9 * layout.unitPx;
   const corner = {
     x: layout.width - width - margin,
     y: layout.height - height - margin,

@@ -20,12 +20,12 @@ const PINS = [
 
 /** A map without land, used while the country's outline is loading or if loading fails. */
 export function bareAtlasOf(scenario: Scenario): MapAtlas {
-  return { ...atlasOf(scenario), rings: [], lakes: [] };
+  return { ...atlasOf(scenario), landRings: [], lakes: [] };
 }
 
 export function atlasOf(scenario: Scenario): MapAtlas {
   const drawn = drawnNear(nodesOf(scenario));
-  const { hosts, far } = drawn;
+  const { hosts, offMapDistancesKm } = drawn;
   const phones = scenario.clients.filter((client) => client.workload === undefined).slice(0, 8);
   const places = Object.values(hosts);
   const middle = places.reduce((sum, [lon]) => sum + lon, 0) / Math.max(1, places.length);
@@ -34,7 +34,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     if (isAtHome(id, at) && MUMBAI.signs[id]) return MUMBAI.signs[id];
     const { wide } = signOn(at[0] <= middle);
     // On a phone, put a distant host's label below it: at the side, it would take a quarter of the width.
-    return { wide, phone: far[id] === undefined ? wide : BELOW };
+    return { wide, phone: offMapDistancesKm[id] === undefined ? wide : BELOW };
   };
   const nodeAt = (site: string): string =>
     scenario.hosts.find((host) => host.site === site)?.id ?? site;
@@ -42,10 +42,10 @@ export function atlasOf(scenario: Scenario): MapAtlas {
   return {
     id: scenario.name,
     hosts,
-    far,
-    shows: cornersOf(places, LEAST_SPAN),
+    offMapDistancesKm,
+    pointsInView: cornersOf(places, LEAST_SPAN),
     cables: cablesOf(scenario, nodeAt),
-    beside: besideOf(scenario, nodeAt),
+    attachedNodeByHost: besideOf(scenario, nodeAt),
     signs,
     clients: Object.fromEntries(
       phones.map((client, i) => {
@@ -55,7 +55,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
         return [client.id, personOf(client, drawn, { dx: east ? -dx : dx, dy: dy + 2 * before })];
       }),
     ),
-    rings: MUMBAI.rings,
+    landRings: MUMBAI.landRings,
     lakes: MUMBAI.lakes,
   };
 }
@@ -68,7 +68,7 @@ function cablesOf({ fibres }: Scenario, nodeAt: (site: string) => string): MapAt
       fibre: fibre.id,
       a: nodeAt(fibre.a),
       b: nodeAt(fibre.b),
-      bow: drawn?.bow ?? { wide: bow, phone: bow },
+      curvature: drawn?.curvature ?? { wide: bow, phone: bow },
     };
   });
 }
@@ -81,10 +81,10 @@ export function signOn(west: boolean): Record<'wide' | 'phone', SignSpot> {
 /** Positions a client. If its host is off the map, the client is drawn with that host at the map's edge. */
 function personOf(
   { lon, lat, host }: ClientSettings,
-  { hosts, far }: DrawnHostPositions,
+  { hosts, offMapDistancesKm }: DrawnHostPositions,
   pin: MapAtlas['clients'][string]['pin'],
 ): MapAtlas['clients'][string] {
-  const known = lon !== undefined && lat !== undefined && far[host] === undefined;
+  const known = lon !== undefined && lat !== undefined && offMapDistancesKm[host] === undefined;
   return { at: known ? [lon, lat] : (hosts[host] ?? [0, 0]), pin };
 }
 

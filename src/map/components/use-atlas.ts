@@ -11,7 +11,7 @@ import { keepTrying } from '../../kit/retry.ts';
 
 export interface SignedAtlas extends MapAtlas {
   /** Converts the per-host labels into those that this map shows, e.g. by merging all labels in a city into one. */
-  readonly gather?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
+  readonly mergeSigns?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
 }
 type AtlasOf = (scenario: Scenario) => SignedAtlas;
 
@@ -21,12 +21,12 @@ const SEA: SignedAtlas = {
   cables: [],
   signs: {},
   clients: {},
-  rings: [],
+  landRings: [],
   lakes: [],
 };
 
 const defaultAtlasOf: AtlasOf = () => MUMBAI;
-const home = { now: () => defaultAtlasOf, load: async () => defaultAtlasOf };
+const home = { getIfLoaded: () => defaultAtlasOf, load: async () => defaultAtlasOf };
 const city = lazyModule(
   async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).atlasOf,
 );
@@ -51,8 +51,8 @@ const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
 
 export function useAtlas(scenario: Scenario): SignedAtlas {
   const map = isDrawnTopology(scenario) ? home : mapFor(scenario);
-  const whole = map.now();
-  const atlasOf = whole ?? (map === country ? bare.now() : null);
+  const whole = map.getIfLoaded();
+  const atlasOf = whole ?? (map === country ? bare.getIfLoaded() : null);
   const [, setFetched] = useState<AtlasOf | null>(null);
   useEffect(() => {
     if (whole) return undefined;

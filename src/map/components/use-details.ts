@@ -27,7 +27,7 @@ export function useDetails(
       for (const type of types) document.removeEventListener(type, follow, true);
     };
   }, [stage]);
-  const key = idle && !isShown && full.scale === 1 && JSON.stringify(detailsOf(full, model, idle));
+  const key = idle && !isShown && full.zoom === 1 && JSON.stringify(detailsOf(full, model, idle));
   const layout = useMemo(
     () => (key ? collapsedLayout(full, JSON.parse(key) as Details) : full),
     [full, key],

@@ -43,23 +43,24 @@ export const useMapGestures = (
     view,
     onView,
     size: layout,
-    drawing: drawing || carry.carried !== null,
+    drawing: drawing || carry.draggedPin !== null,
   });
   return {
     onPointerDown: (event) => {
-      if (moves.down(event)) {
+      if (moves.onPointerDown(event)) {
         cancel();
         carry.cancel();
-      } else if (!carry.down(event)) handlers.onPointerDown(event);
+      } else if (!carry.onPointerDown(event)) handlers.onPointerDown(event);
     },
     onPointerMove: (event) => {
-      if (!moves.move(event) && !carry.move(event)) handlers.onPointerMove(event);
+      if (!moves.onPointerMove(event) && !carry.onPointerMove(event)) handlers.onPointerMove(event);
     },
     onPointerUp: (event) => {
-      if (!moves.up(event) && !carry.up(event)) handlers.onPointerUp(event);
+      if (!moves.onPointerUp(event) && !carry.onPointerUp(event)) handlers.onPointerUp(event);
     },
     onPointerCancel: (event) => {
-      if (!moves.up(event) && !carry.lost(event)) handlers.onPointerCancel(event);
+      if (!moves.onPointerUp(event) && !carry.onPointerCancel(event))
+        handlers.onPointerCancel(event);
     },
     onFocus: ({ target }) => {
       const off = isWholeMap(view) ? null : panToReveal(layout, target);

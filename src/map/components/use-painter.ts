@@ -44,11 +44,11 @@ interface PainterInput {
   readonly layout: MapLayout;
   readonly frameSource: FrameSource | undefined;
   /** Areas occupied by labels and overlays, which message labels avoid. */
-  readonly taken: readonly Rect[];
+  readonly occupied: readonly Rect[];
   readonly stroke: Stroke;
   /** Points where the line that the user is drawing has cut cables so far. */
   readonly cuts: readonly Point[];
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
   readonly theme: string | undefined;
 }
 
@@ -77,7 +77,7 @@ const moveBubble = (input: PainterInput, bubble: SVGGElement | null): void => {
   const held = input.stroke.current();
   const tip = held?.line.at(-1);
   const plate = bubble?.querySelector<SVGGElement>('.map-bubble');
-  const plates = drawnPlates.now();
+  const plates = drawnPlates.getIfLoaded();
   if (!bubble || !plate || !plates || !held || !tip) return;
   const size = { width: Number(plate.dataset['width']), height: Number(plate.dataset['height']) };
   const { x, y } = plates.bubbleCorner(input.layout, size, tip, input.cuts, held.pointer);
@@ -91,17 +91,17 @@ interface ReadColours {
 
 interface Painter {
   readonly paint: (now: number) => void;
-  readonly again: () => void;
+  readonly invalidate: () => void;
   readonly forgetColours: () => void;
 }
 
 const paletteReader = (
   probe: RefObject<HTMLElement | null>,
   latest: RefObject<PainterInput>,
-): { readonly now: () => Palette | null; readonly forget: () => void } => {
+): { readonly current: () => Palette | null; readonly invalidate: () => void } => {
   let colours: ReadColours | null = null;
   return {
-    now: () => {
+    current: () => {
       const { theme } = latest.current;
       if (colours && colours.theme === theme) return colours.palette;
       if (!probe.current) return null;
@@ -109,7 +109,7 @@ const paletteReader = (
       colours = { theme, palette };
       return palette;
     },
-    forget: () => {
+    invalidate: () => {
       colours = null;
     },
   };
@@ -123,7 +123,7 @@ const createPainter = (
   const colours = paletteReader(probe, latest);
   const lostMessages: DroppedMessageMarks = new Map();
   const names: NamesShown = new Map();
-  let routes: { readonly of: MapLayout; readonly all: Routes } | null = null;
+  let routes: { readonly layout: MapLayout; readonly routes: Routes } | null = null;
   let epoch: number | undefined;
   /** What the canvas was last painted from. A picture that stands still is not painted again. */
   let inputs: readonly unknown[] = [];
@@ -131,11 +131,11 @@ const createPainter = (
   let painted = 0;
 
   const routesNow = (layout: MapLayout): Routes => {
-    if (routes?.of !== layout) routes = { of: layout, all: routesOf(layout) };
-    return routes.all;
+    if (routes?.layout !== layout) routes = { layout, routes: routesOf(layout) };
+    return routes.routes;
   };
   const paintDots = (now: number): void => {
-    const { frameSource, layout, still, taken } = latest.current;
+    const { frameSource, layout, reducedMotion, occupied } = latest.current;
     const frame = frameSource?.() ?? null;
     if (frame?.epoch !== epoch) {
       lostMessages.clear();
@@ -143,20 +143,28 @@ const createPainter = (
     }
     epoch = frame?.epoch;
     const dots = frame?.dots ?? [];
-    const deaths = crossesAt(lostMessages, dots, now, frame?.isPaused);
-    const named = namedAt(names, dots, now, MOST_NAMES[layout.kind]);
-    const nothing = dots.length + deaths.length + named.length === 0;
+    const dropMarks = crossesAt(lostMessages, dots, now, frame?.isPaused);
+    const labelledDots = namedAt(names, dots, now, MOST_NAMES[layout.kind]);
+    const nothing = dots.length + dropMarks.length + labelledDots.length === 0;
     const canvas = targets.messagesRef.current;
-    const palette = colours.now();
+    const palette = colours.current();
     const content =
-      nothing || (frame?.isPaused ? JSON.stringify([dots, deaths, named, taken]) : now);
+      nothing ||
+      (frame?.isPaused ? JSON.stringify([dots, dropMarks, labelledDots, occupied]) : now);
     // An export swaps the context to capture the picture.
-    const next = [content, layout, palette, still, canvas?.getContext('2d')];
+    const next = [content, layout, palette, reducedMotion, canvas?.getContext('2d')];
     if (next.every((input, i) => input === inputs[i])) return;
     inputs = next;
     const ctx = cleared(canvas, layout);
     if (ctx && palette)
-      paintMessages(ctx, layout, routesNow(layout), { dots, deaths, named, taken }, palette, still);
+      paintMessages(
+        ctx,
+        layout,
+        routesNow(layout),
+        { dots, dropMarks, labelledDots, occupied },
+        palette,
+        reducedMotion,
+      );
   };
   const paintLine = (): void => {
     const { stroke, layout } = latest.current;
@@ -164,8 +172,8 @@ const createPainter = (
     if (!held && !hadTrail) return;
     hadTrail = held !== null;
     const ctx = cleared(targets.trailRef.current, layout);
-    const palette = colours.now();
-    if (ctx && held && palette) paintTrail(ctx, held.line, layout.unit, palette);
+    const palette = colours.current();
+    if (ctx && held && palette) paintTrail(ctx, held.line, layout.unitPx, palette);
     moveBubble(latest.current, targets.bubbleRef.current);
   };
   const paint = (now: number): void => {
@@ -173,10 +181,10 @@ const createPainter = (
     paintDots(now);
     paintLine();
   };
-  const again = (): void => {
+  const invalidate = (): void => {
     if (painted > 0) paint(painted);
   };
-  return { paint, again, forgetColours: colours.forget };
+  return { paint, invalidate, forgetColours: colours.invalidate };
 };
 
 export const usePainter = (
@@ -190,7 +198,7 @@ export const usePainter = (
   useLayoutEffect(() => {
     const moved = latest.current.layout !== input.layout;
     latest.current = input;
-    if (moved) painter.current?.again();
+    if (moved) painter.current?.invalidate();
   });
   useEffect(() => {
     const mine = createPainter(targets, probe, latest);

@@ -9,12 +9,12 @@ import type { PinDrag } from './pin-drag.ts';
 export interface DraggedPin {
   readonly client: string;
   readonly at: Point;
-  readonly over: string | null;
+  readonly hoveredHost: string | null;
 }
 
 export interface PinDragOptions {
   readonly layout: MapLayout;
-  readonly onCarry: ((client: string, host: string) => void) | undefined;
+  readonly onMoveClient: ((client: string, host: string) => void) | undefined;
   readonly onHold: (held: boolean) => void;
   readonly onTap: (client: string) => void;
 }
@@ -22,25 +22,25 @@ export interface PinDragOptions {
 type ConsumingHandler = (event: ReactPointerEvent<HTMLElement>) => boolean;
 
 export interface PinDragHandlers {
-  readonly carried: DraggedPin | null;
+  readonly draggedPin: DraggedPin | null;
   /** True once dragging is enabled and its code has loaded. */
   readonly ready: boolean;
   readonly cancel: () => void;
   /** Each handler returns true if it consumed the event, so that the map does not also start cutting links. */
-  readonly down: ConsumingHandler;
-  readonly move: ConsumingHandler;
-  readonly up: ConsumingHandler;
-  readonly lost: ConsumingHandler;
+  readonly onPointerDown: ConsumingHandler;
+  readonly onPointerMove: ConsumingHandler;
+  readonly onPointerUp: ConsumingHandler;
+  readonly onPointerCancel: ConsumingHandler;
 }
 
 export function usePinDrag(options: PinDragOptions): PinDragHandlers {
-  const [carried, setCarried] = useState<DraggedPin | null>(null);
+  const [draggedPin, setCarried] = useState<DraggedPin | null>(null);
   const [carrying, setCarrying] = useState<PinDrag | null>(null);
   const latest = useRef(options);
   useEffect(() => {
     latest.current = options;
   });
-  const can = options.onCarry !== undefined;
+  const can = options.onMoveClient !== undefined;
   useEffect(() => {
     if (!can) return;
     // Lazy-load the code for dragging client pins. Until it loads, pressing a pin acts like pressing the map.
@@ -51,12 +51,12 @@ export function usePinDrag(options: PinDragOptions): PinDragHandlers {
   }, [can]);
   useEffect(() => () => carrying?.cancel(), [carrying]);
   return {
-    carried,
+    draggedPin,
     ready: can && carrying !== null,
     cancel: () => carrying?.cancel(),
-    down: (event) => carrying?.down(event) ?? false,
-    move: (event) => carrying?.move(event) ?? false,
-    up: (event) => carrying?.up(event) ?? false,
-    lost: (event) => carrying?.lost(event) ?? false,
+    onPointerDown: (event) => carrying?.onPointerDown(event) ?? false,
+    onPointerMove: (event) => carrying?.onPointerMove(event) ?? false,
+    onPointerUp: (event) => carrying?.onPointerUp(event) ?? false,
+    onPointerCancel: (event) => carrying?.onPointerCancel(event) ?? false,
   };
 }

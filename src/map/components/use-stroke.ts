@@ -19,7 +19,7 @@ const SAMPLE_EVERY = 2;
 interface Options {
   readonly enabled: boolean;
   readonly layout: MapLayout;
-  readonly whole: readonly CableCurve[];
+  readonly uncutCables: readonly CableCurve[];
   readonly onStart: () => void;
   readonly onMarks: (marks: readonly CableCutMark[]) => void;
   readonly onEnd: (marks: readonly CableCutMark[]) => void;
@@ -61,7 +61,9 @@ export const positionIn = (event: ReactPointerEvent<HTMLElement>): Point => {
 
 const sameMarks = (a: readonly CableCutMark[], b: readonly CableCutMark[]): boolean =>
   a.length === b.length &&
-  a.every((mark, i) => mark.fibre === b[i]?.fibre && mark.where === b[i]?.where);
+  a.every(
+    (mark, i) => mark.fibre === b[i]?.fibre && mark.positionPerMille === b[i]?.positionPerMille,
+  );
 
 const becomesLine = ({ pointer, from }: Press, at: Point, width: number): boolean => {
   const atEdge = from.x < EDGE || from.x > width - EDGE;
@@ -69,11 +71,11 @@ const becomesLine = ({ pointer, from }: Press, at: Point, width: number): boolea
 };
 
 const marksOn = (
-  { nodes, racks }: MapLayout,
+  { nodes, offsetNodeIds }: MapLayout,
   { line, pointer }: Press,
   cables: readonly CableCurve[],
 ): CableCutMark[] =>
-  sparingRacks(strokeCuts(line, cables, Object.values(nodes), pointer), cables, racks);
+  sparingRacks(strokeCuts(line, cables, Object.values(nodes), pointer), cables, offsetNodeIds);
 
 const cableUnder = (
   at: Point,
@@ -140,7 +142,8 @@ export const useStroke = (options: Options): Stroke => {
     return () => removeEventListener('keydown', onKey);
   }, [drawing]);
 
-  const marksNow = (held: Press, cables = options.whole) => marksOn(options.layout, held, cables);
+  const marksNow = (held: Press, cables = options.uncutCables) =>
+    marksOn(options.layout, held, cables);
 
   const onPointerDown = (event: ReactPointerEvent<HTMLElement>): void => {
     if (press.current) return cancel();

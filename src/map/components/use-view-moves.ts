@@ -29,9 +29,9 @@ type ConsumingHandler = (event: ReactPointerEvent<HTMLElement>) => boolean;
 
 /** Each handler returns true if the event pans or zooms the map, and so is not part of drawing a cut. */
 export interface ViewMoves {
-  readonly down: ConsumingHandler;
-  readonly move: ConsumingHandler;
-  readonly up: ConsumingHandler;
+  readonly onPointerDown: ConsumingHandler;
+  readonly onPointerMove: ConsumingHandler;
+  readonly onPointerUp: ConsumingHandler;
 }
 
 const useOncePerFrame = (
@@ -111,7 +111,7 @@ interface PointerState {
   /** Pointer id -> touch position, as a fraction of the map's size. */
   readonly fingers: Map<number, Point>;
   /** True during a multi-touch pan or zoom: from the second finger's touch until all fingers have lifted. */
-  together: boolean;
+  isMultiTouch: boolean;
   drag: { readonly id: number; at: Point } | null;
 }
 
@@ -132,7 +132,7 @@ const pinched = (before: readonly Point[], after: readonly Point[], size: Viewpo
 /** Turns wheel and pointer events into zooming and panning. Runs before the handlers that draw cuts. */
 export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Options): ViewMoves => {
   const { view, size } = options;
-  const pointers = useRef<PointerState>({ fingers: new Map(), together: false, drag: null });
+  const pointers = useRef<PointerState>({ fingers: new Map(), isMultiTouch: false, drag: null });
   const change = useOncePerFrame(view, options.onView);
   useWheel(stage, options, change);
 
@@ -140,15 +140,15 @@ export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Opti
     const { x, y } = positionIn(event);
     return { x: x / size.width, y: y / size.height };
   };
-  const down: ConsumingHandler = (event) => {
+  const onPointerDown: ConsumingHandler = (event) => {
     const held = pointers.current;
     if (event.pointerType === 'touch') {
       // A primary touch starts a new gesture: drop touches whose pointerup was missed.
       if (event.isPrimary) held.fingers.clear();
       held.fingers.set(event.pointerId, share(event));
-      held.together = held.fingers.size > 1;
-      if (held.together) event.currentTarget.setPointerCapture(event.pointerId);
-      return held.together;
+      held.isMultiTouch = held.fingers.size > 1;
+      if (held.isMultiTouch) event.currentTarget.setPointerCapture(event.pointerId);
+      return held.isMultiTouch;
     }
     const drags = event.button === 1 || (event.button === 0 && event.shiftKey && !isWholeMap(view));
     if (!drags || options.drawing) return false;
@@ -157,7 +157,7 @@ export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Opti
     held.drag = { id: event.pointerId, at: share(event) };
     return true;
   };
-  const move: ConsumingHandler = (event) => {
+  const onPointerMove: ConsumingHandler = (event) => {
     const held = pointers.current;
     const at = share(event);
     if (held.drag?.id === event.pointerId) {
@@ -169,19 +169,19 @@ export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Opti
     if (!held.fingers.has(event.pointerId)) return false;
     const before = [...held.fingers.values()];
     held.fingers.set(event.pointerId, at);
-    if (held.together) change(pinched(before, [...held.fingers.values()], size));
-    return held.together;
+    if (held.isMultiTouch) change(pinched(before, [...held.fingers.values()], size));
+    return held.isMultiTouch;
   };
-  const up: ConsumingHandler = (event) => {
+  const onPointerUp: ConsumingHandler = (event) => {
     const held = pointers.current;
     if (held.drag?.id === event.pointerId) {
       held.drag = null;
       return true;
     }
-    const ours = held.together && held.fingers.has(event.pointerId);
+    const ours = held.isMultiTouch && held.fingers.has(event.pointerId);
     held.fingers.delete(event.pointerId);
-    if (held.fingers.size === 0) held.together = false;
+    if (held.fingers.size === 0) held.isMultiTouch = false;
     return ours;
   };
-  return { down, move, up };
+  return { onPointerDown, onPointerMove, onPointerUp };
 };

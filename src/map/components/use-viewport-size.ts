@@ -11,7 +11,7 @@ export const fontScaleOf = (element: HTMLElement): number => {
 function measure(element: HTMLElement): ViewportSize | null {
   const width = Math.round(element.clientWidth);
   const height = Math.round(element.clientHeight);
-  return width < 1 || height < 1 ? null : { width, height, letter: fontScaleOf(element) };
+  return width < 1 || height < 1 ? null : { width, height, fontScale: fontScaleOf(element) };
 }
 
 export const useViewportSize = (

@@ -10,14 +10,17 @@ import { closerPlates, drawnPlates, useLazyMapPart } from './lazy-parts.tsx';
 import { leaderFlags } from './map-selectors.ts';
 
 export interface MapViewport {
-  readonly whole: MapLayout;
+  readonly unzoomedLayout: MapLayout;
   readonly view: MapViewTransform;
   /** The full map's layout, with the current zoom and pan applied. */
   readonly layout: MapLayout;
 }
 
-export const useMapViewport = (whole: MapLayout, view: MapViewTransform): MapViewport =>
-  useMemo(() => ({ whole, view, layout: zoomedLayout(whole, view) }), [whole, view]);
+export const useMapViewport = (unzoomedLayout: MapLayout, view: MapViewTransform): MapViewport =>
+  useMemo(
+    () => ({ unzoomedLayout, view, layout: zoomedLayout(unzoomedLayout, view) }),
+    [unzoomedLayout, view],
+  );
 
 const REST_MS = 160;
 
@@ -33,49 +36,54 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
 
 /** Positions the labels of a partition's sides, and the quorum counter. */
 export const usePlates = (
-  { whole, view, layout }: MapViewport,
-  { chips, counter, signs }: MapModel,
+  { unzoomedLayout, view, layout }: MapViewport,
+  { sideLabels, quorumCounter, signs }: MapModel,
   /** Areas covered by the page's overlays, and by the reset-zoom button when zoomed in. */
   [reserved, button]: readonly [readonly Rect[], Rect | null],
 ): Plates => {
   const rested = useSettledView(view);
   const closer = useLazyMapPart(closerPlates, !isWholeMap(view));
-  const drawn = useLazyMapPart(drawnPlates, chips.length + (counter ? 1 : 0));
-  const shapes = chips.map(({ group, name, copies, short, room, hosts }) => ({
-    group,
-    name,
-    copies,
-    short,
-    room,
-    hosts,
-  }));
+  const drawn = useLazyMapPart(drawnPlates, sideLabels.length + (quorumCounter ? 1 : 0));
+  const shapes = sideLabels.map(
+    ({ group, name, replicaCountText, shortCountText, widestStatement, hosts }) => ({
+      group,
+      name,
+      replicaCountText,
+      shortCountText,
+      widestStatement,
+      hosts,
+    }),
+  );
   // The frame of a cut is the page's busiest, so the search for free places follows in a task of its own.
   const sidesKey = useDeferredValue(JSON.stringify(shapes));
   const overlaysKey = JSON.stringify(reserved);
   const sides = useMemo(() => {
     const wanted = JSON.parse(sidesKey) as ChipShape[];
     const overlays = JSON.parse(overlaysKey) as Rect[];
-    return { overlays, chips: drawn?.placeChips(whole, wanted, overlays) ?? [] };
-  }, [drawn, whole, sidesKey, overlaysKey]);
-  const counterKey = JSON.stringify([counter, counter ? leaderFlags(whole, signs) : []]);
+    return { overlays, chips: drawn?.placeChips(unzoomedLayout, wanted, overlays) ?? [] };
+  }, [drawn, unzoomedLayout, sidesKey, overlaysKey]);
+  const counterKey = JSON.stringify([
+    quorumCounter,
+    quorumCounter ? leaderFlags(unzoomedLayout, signs) : [],
+  ]);
   const placed = useMemo(() => {
-    const [wanted, flags] = JSON.parse(counterKey) as [MapModel['counter'], Rect[]];
+    const [wanted, flags] = JSON.parse(counterKey) as [MapModel['quorumCounter'], Rect[]];
     const taken = [...sides.overlays, ...flags, ...sides.chips.map(({ rect }) => rect)];
     const plates = {
-      chips: sides.chips,
-      counter: drawn?.placeCounter(whole, wanted, taken) ?? null,
+      sideLabels: sides.chips,
+      quorumCounter: drawn?.placeCounter(unzoomedLayout, wanted, taken) ?? null,
     };
     return { host: wanted?.host, overlays: sides.overlays, plates };
-  }, [drawn, whole, sides, counterKey]);
+  }, [drawn, unzoomedLayout, sides, counterKey]);
   const corner = JSON.stringify(button);
   const settled = useMemo(() => {
     const { host, overlays, plates } = placed;
-    const there = zoomedLayout(whole, rested);
-    if (!closer || there === whole) return { layout: whole, plates };
+    const there = zoomedLayout(unzoomedLayout, rested);
+    if (!closer || there === unzoomedLayout) return { layout: unzoomedLayout, plates };
     const taken = [...overlays, JSON.parse(corner) as Rect | null].filter((rect) => rect !== null);
-    const carried = closer.carriedPlates(plates, host, whole, there);
+    const carried = closer.carriedPlates(plates, host, unzoomedLayout, there);
     return { layout: there, plates: closer.settledPlates(there, carried, host, taken) };
-  }, [closer, placed, whole, rested, corner]);
+  }, [closer, placed, unzoomedLayout, rested, corner]);
   return useMemo(
     () =>
       !closer || settled.layout === layout

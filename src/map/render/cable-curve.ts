@@ -8,7 +8,7 @@ export interface CableCurve {
   readonly b: string;
   readonly points: readonly Point[];
   /** Cumulative length from end a at each of `points`; strictly increasing. */
-  readonly lengths: readonly number[];
+  readonly cumulativeLengths: readonly number[];
   readonly length: number;
 }
 
@@ -30,15 +30,17 @@ export const bowedCable = (
     y: (from.y + to.y) / 2 + (to.x - from.x) * bow,
   };
   const points: Point[] = [];
-  const lengths: number[] = [];
+  const cumulativeLengths: number[] = [];
   for (let i = 0; i <= SEGMENTS; i += 1) {
     const t = i / SEGMENTS;
     const point = lerpPoint(lerpPoint(from, control, t), lerpPoint(control, to, t), t);
     const before = points.at(-1);
-    lengths.push((lengths.at(-1) ?? 0) + (before === undefined ? 0 : distance(before, point)));
+    cumulativeLengths.push(
+      (cumulativeLengths.at(-1) ?? 0) + (before === undefined ? 0 : distance(before, point)),
+    );
     points.push(point);
   }
-  return { fibre, ...ends, points, lengths, length: lengths.at(-1) ?? 0 };
+  return { fibre, ...ends, points, cumulativeLengths, length: cumulativeLengths.at(-1) ?? 0 };
 };
 
 const indexAt = (curve: CableCurve, length: number): number => {
@@ -46,7 +48,7 @@ const indexAt = (curve: CableCurve, length: number): number => {
   let high = curve.points.length - 2;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
-    if ((curve.lengths[middle] ?? 0) <= length) low = middle;
+    if ((curve.cumulativeLengths[middle] ?? 0) <= length) low = middle;
     else high = middle - 1;
   }
   return low;
@@ -61,31 +63,31 @@ export const pointOnCable = (
   const i = indexAt(curve, length);
   const a = curve.points[i] ?? { x: 0, y: 0 };
   const b = curve.points[i + 1] ?? a;
-  const start = curve.lengths[i] ?? 0;
-  const span = (curve.lengths[i + 1] ?? start) - start;
+  const start = curve.cumulativeLengths[i] ?? 0;
+  const span = (curve.cumulativeLengths[i + 1] ?? start) - start;
   const at = lerpPoint(a, b, span === 0 ? 0 : (length - start) / span);
   return { x: at.x, y: at.y, angle: Math.atan2(b.y - a.y, b.x - a.x) };
 };
 
 export const perMilleAt = (curve: CableCurve, index: number, fraction: number): number => {
-  const start = curve.lengths[index] ?? 0;
-  const end = curve.lengths[index + 1] ?? start;
+  const start = curve.cumulativeLengths[index] ?? 0;
+  const end = curve.cumulativeLengths[index + 1] ?? start;
   return curve.length === 0 ? 0 : ((start + (end - start) * fraction) / curve.length) * 1000;
 };
 
-/** The cable's nearest point to `p`: its position (`where`) in thousandths of the cable, and its distance to `p`. */
+/** The cable's nearest point to `p`: its position (`positionPerMille`) in thousandths of the cable, and its distance to `p`. */
 export const nearestPlace = (
   curve: CableCurve,
   p: Point,
-): { readonly where: number; readonly distance: number } => {
-  let best = { where: 0, distance: Infinity };
+): { readonly positionPerMille: number; readonly distance: number } => {
+  let best = { positionPerMille: 0, distance: Infinity };
   for (let i = 0; i + 1 < curve.points.length; i += 1) {
     const a = curve.points[i];
     const b = curve.points[i + 1];
     if (a === undefined || b === undefined) continue;
     const near = nearestOnSegment(p, a, b);
     if (near.distance < best.distance) {
-      best = { where: perMilleAt(curve, i, near.fraction), distance: near.distance };
+      best = { positionPerMille: perMilleAt(curve, i, near.fraction), distance: near.distance };
     }
   }
   return best;
@@ -95,7 +97,7 @@ export const portion = (curve: CableCurve, from: number, to: number): Point[] =>
   const first = (from / 1000) * curve.length;
   const last = (to / 1000) * curve.length;
   const inner = curve.points.filter((_, i) => {
-    const length = curve.lengths[i] ?? 0;
+    const length = curve.cumulativeLengths[i] ?? 0;
     return length > first && length < last;
   });
   return [pointOnCable(curve, from), ...inner, pointOnCable(curve, to)].map(({ x, y }) => ({

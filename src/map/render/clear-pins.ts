@@ -2,7 +2,7 @@ import { contains, distance, holds, lerpPoint, overlaps, squareAround } from './
 import type { Point } from './geometry.ts';
 import type { MapLayout, PersonSpot } from './layout.ts';
 
-type PinSurroundings = Pick<MapLayout, 'width' | 'height' | 'unit' | 'nodes' | 'overlays'>;
+type PinSurroundings = Pick<MapLayout, 'width' | 'height' | 'unitPx' | 'nodes' | 'overlays'>;
 
 /** Half the width of a pin (a client's marker on the map), in drawing units. */
 const RADIUS = 0.8;
@@ -32,9 +32,9 @@ export function clearPins(
   usual: readonly PersonSpot[],
   surroundings: PinSurroundings,
 ): PersonSpot[] {
-  const { unit, width, height, overlays } = surroundings;
-  const boxOf = (pin: Point) => squareAround(pin, RADIUS * unit);
-  const nodes = Object.values(surroundings.nodes).map((node) => squareAround(node, 0.5 * unit));
+  const { unitPx, width, height, overlays } = surroundings;
+  const boxOf = (pin: Point) => squareAround(pin, RADIUS * unitPx);
+  const nodes = Object.values(surroundings.nodes).map((node) => squareAround(node, 0.5 * unitPx));
   const placed: PersonSpot[] = [];
   const isCovered = (pin: Point): boolean =>
     [...overlays, ...placed.map((other) => boxOf(other.pin))].some((rect) =>
@@ -42,7 +42,7 @@ export function clearPins(
     );
   const crossesPin = (foot: Point, pin: Point): boolean =>
     [0.2, 0.4, 0.6, 0.8].some((part) =>
-      placed.some((other) => distance(other.pin, lerpPoint(foot, pin, part)) < RADIUS * unit),
+      placed.some((other) => distance(other.pin, lerpPoint(foot, pin, part)) < RADIUS * unitPx),
     );
   for (const spot of usual) {
     // A client's marker is misplaced if something covers it. It is also misplaced if it lies on another client's map
@@ -50,18 +50,19 @@ export function clearPins(
     const isMisplaced = (pin: Point): boolean =>
       isCovered(pin) ||
       usual.some(
-        ({ foot }) =>
-          distance(foot, spot.foot) > RADIUS * unit && distance(foot, pin) < RADIUS * unit,
+        ({ anchor }) =>
+          distance(anchor, spot.anchor) > RADIUS * unitPx &&
+          distance(anchor, pin) < RADIUS * unitPx,
       ) ||
-      [...overlays, ...nodes].some((rect) => holds(rect, buttonCentreOf(spot.foot, pin, unit)));
+      [...overlays, ...nodes].some((rect) => holds(rect, buttonCentreOf(spot.anchor, pin, unitPx)));
     const isFree = (pin: Point): boolean =>
       contains({ x: 0, y: 0, width, height }, boxOf(pin)) &&
       !isMisplaced(pin) &&
       !nodes.some((node) => overlaps(node, boxOf(pin))) &&
-      !crossesPin(spot.foot, pin);
+      !crossesPin(spot.anchor, pin);
     const moved = ({ x, y }: Point): Point => ({
-      x: spot.pin.x + x * unit,
-      y: spot.pin.y + y * unit,
+      x: spot.pin.x + x * unitPx,
+      y: spot.pin.y + y * unitPx,
     });
     const pin = isMisplaced(spot.pin) ? OFFSETS.map(moved).find(isFree) : undefined;
     placed.push(pin ? { ...spot, pin } : spot);

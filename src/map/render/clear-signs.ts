@@ -12,24 +12,32 @@ import {
 import type { Rect } from './geometry.ts';
 import type { MapLayout, SignBox } from './layout.ts';
 
-type Placed = Omit<SignBox, 'flag'>;
+type Placed = Omit<SignBox, 'leaderBadge'>;
 
 export interface UnplacedSign {
-  readonly usual: SignSpot;
-  readonly at: (spot: SignSpot) => Placed;
+  readonly defaultSpot: SignSpot;
+  readonly placeAt: (spot: SignSpot) => Placed;
 }
 
 export type Surroundings = Pick<
   MapLayout,
-  'width' | 'height' | 'unit' | 'gap' | 'nodes' | 'cables' | 'people' | 'overlays'
+  'width' | 'height' | 'unitPx' | 'minLabelGap' | 'nodes' | 'cables' | 'clients' | 'overlays'
 >;
 
 /** Returns a function that counts a rectangle's collisions with map objects, the viewport edge and cables. */
-export function clashesOf({ width, height, unit, nodes, cables, people, overlays }: Surroundings) {
+export function clashesOf({
+  width,
+  height,
+  unitPx,
+  nodes,
+  cables,
+  clients,
+  overlays,
+}: Surroundings) {
   const viewport = { x: 0, y: 0, width, height };
   const things = [
-    ...Object.values(nodes).map((node) => squareAround(node, 0.5 * unit)),
-    ...people.map(({ pin }) => squareAround(pin, 0.82 * unit)),
+    ...Object.values(nodes).map((node) => squareAround(node, 0.5 * unitPx)),
+    ...clients.map(({ pin }) => squareAround(pin, 0.82 * unitPx)),
     ...overlays,
   ];
   return (rect: Rect, others: readonly Rect[]) => ({
@@ -44,11 +52,11 @@ export function clashesOf({ width, height, unit, nodes, cables, people, overlays
 const LONG_CABLE = 4;
 
 /** Counts the inter-city cables whose midpoint, where a scripted cut would be drawn, is under `rect`. */
-export const cutsUnder = (rect: Rect, { cables, unit }: Surroundings): number =>
+export const cutsUnder = (rect: Rect, { cables, unitPx }: Surroundings): number =>
   cables.filter(
     ({ points }) =>
       holds(rect, points[points.length >> 1]!) &&
-      distance(points[0]!, points.at(-1)!) > LONG_CABLE * unit,
+      distance(points[0]!, points.at(-1)!) > LONG_CABLE * unitPx,
   ).length;
 
 const sharedArea = (a: Rect, b: Rect): number =>
@@ -102,14 +110,14 @@ export const clearSigns = (
   all: readonly UnplacedSign[],
   around: Surroundings,
 ): readonly Placed[] => {
-  const { unit, gap } = around;
-  const clashes = clashesOf(around);
-  const signs = all.map(({ usual, at }) => at(usual));
+  const { unitPx, minLabelGap } = around;
+  const conflicts = clashesOf(around);
+  const signs = all.map(({ defaultSpot, placeAt }) => placeAt(defaultSpot));
   const costOf = ({ host, rect }: Placed): number => {
     const others = signs.filter((sign) => sign.host !== host);
-    const { hidden, crossed } = clashes(
+    const { hidden, crossed } = conflicts(
       rect,
-      others.map((sign) => grown(sign.rect, gap / 2)),
+      others.map((sign) => grown(sign.rect, minLabelGap / 2)),
     );
     const buried = buriedShare(
       rect,
@@ -129,16 +137,16 @@ export const clearSigns = (
   };
   for (let round = 0; round < ROUNDS; round++) {
     let moved = false;
-    for (const [i, { at }] of all.entries()) {
+    for (const [i, { placeAt }] of all.entries()) {
       const now = signs[i]!;
       let least = costOf(now);
       if (least < COSTS.astray) continue;
-      const spots = spotsAround(now.rect.width / unit);
+      const spots = spotsAround(now.rect.width / unitPx);
       for (const [steps, spot] of (least < COSTS.unreadable
         ? spots
         : [...spots, ...FAR_SPOTS]
       ).entries()) {
-        const sign = at(spot);
+        const sign = placeAt(spot);
         const cost = costOf(sign) + steps;
         if (cost >= least) continue;
         [signs[i], least, moved] = [sign, cost, true];

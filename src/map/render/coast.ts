@@ -27,10 +27,10 @@ const clipBy = (ring: readonly Point[], side: (p: Point) => number): Point[] =>
     const before = ring[(i + ring.length - 1) % ring.length] ?? p;
     const here = side(p);
     const there = side(before);
-    const kept = here >= 0 ? [p] : [];
-    if (here >= 0 === there >= 0) return kept;
+    const result = here >= 0 ? [p] : [];
+    if (here >= 0 === there >= 0) return result;
     const t = there / (there - here);
-    return [{ x: before.x + (p.x - before.x) * t, y: before.y + (p.y - before.y) * t }, ...kept];
+    return [{ x: before.x + (p.x - before.x) * t, y: before.y + (p.y - before.y) * t }, ...result];
   });
 
 export const clipped = (ring: readonly Point[], to: Rect): Point[] => {
@@ -44,10 +44,10 @@ export const clipped = (ring: readonly Point[], to: Rect): Point[] => {
 };
 
 export const thinned = (ring: readonly Point[], gap: number): Point[] => {
-  const kept: Point[] = [];
+  const result: Point[] = [];
   for (const p of ring) {
-    const last = kept.at(-1);
-    if (last === undefined || distance(last, p) >= gap) kept.push(p);
+    const last = result.at(-1);
+    if (last === undefined || distance(last, p) >= gap) result.push(p);
   }
-  return kept;
+  return result;
 };

@@ -15,13 +15,16 @@ export function detailsOf(layout: MapLayout, model: MapModel, idle: Details): De
     return (
       links.length === 1 &&
       link?.state === 'normal' &&
-      !link.strain &&
-      !model.people.some(({ at }) => at === node)
+      !link.faultKeywords &&
+      !model.clients.some(({ movedToHost }) => movedToHost === node)
     );
   };
-  const racks = model.signs.flatMap(({ copies = [] }) =>
-    copies.every(({ host, lamp }) => isQuiet(host) && lamp !== 'crashed' && lamp !== 'paused')
-      ? copies.map(({ host }) => host)
+  const racks = model.signs.flatMap(({ replicas = [] }) =>
+    replicas.every(
+      ({ host, statusLight }) =>
+        isQuiet(host) && statusLight !== 'crashed' && statusLight !== 'paused',
+    )
+      ? replicas.map(({ host }) => host)
       : [],
   );
   return { nodes: [...racks, ...idle.nodes.filter(isQuiet)], clients: idle.clients };
@@ -34,14 +37,17 @@ export function collapsedLayout(layout: MapLayout, { nodes, clients }: Details):
   const pairs = links.map(({ a, b }): [string, string] => (nodes.includes(a) ? [a, b] : [b, a]));
   return {
     ...layout,
-    collapsed: Object.fromEntries(pairs),
+    collapsedInto: Object.fromEntries(pairs),
     nodes: {
       ...layout.nodes,
       ...Object.fromEntries(pairs.map(([node, into]) => [node, layout.nodes[into]!])),
     },
     cables: layout.cables.filter((cable) => !links.includes(cable)),
-    joints: [...layout.joints, ...pairs.map(([a, b]) => ({ fibre: '' as const, a, b }))],
-    names: layout.names.filter(({ node }) => !nodes.includes(node)),
-    people: layout.people.filter(({ client }) => !clients.includes(client)),
+    sameSiteLinks: [
+      ...layout.sameSiteLinks,
+      ...pairs.map(([a, b]) => ({ fibre: '' as const, a, b })),
+    ],
+    placeLabels: layout.placeLabels.filter(({ node }) => !nodes.includes(node)),
+    clients: layout.clients.filter(({ client }) => !clients.includes(client)),
   };
 }

@@ -35,19 +35,19 @@ export function crowdSpots(
   counts: ReadonlyMap<string, number>,
   taken: readonly Rect[],
 ): CrowdSpots {
-  const { unit, nodes } = layout;
+  const { unitPx, nodes } = layout;
   const most = Math.max(...counts.values());
   const radius =
     (most > MANY && layout.kind === 'phone'
       ? 0.13
       : most > FEW || layout.kind === 'phone'
         ? 0.19
-        : 0.25) * unit;
+        : 0.25) * unitPx;
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
   const solid = [
     ...taken,
     ...layout.signs.map(({ rect }) => rect),
-    ...layout.people.map(({ pin }) => squareAround(pin, 0.85 * unit)),
+    ...layout.clients.map(({ pin }) => squareAround(pin, 0.85 * unitPx)),
   ].map((rect) => grown(rect, radius + 2));
   const rings = Object.values(nodes);
   const homes = [...counts.keys()].flatMap((node) => nodes[node] ?? []);
@@ -63,7 +63,7 @@ export function crowdSpots(
         contains(viewport, squareAround(at, radius)) &&
         !solid.some((rect) => holds(rect, at)) &&
         rings.every(
-          (ring) => distance(ring, at) > (layout.collapsed ? 0.9 : 0.6) * unit + radius,
+          (ring) => distance(ring, at) > (layout.collapsedInto ? 0.9 : 0.6) * unitPx + radius,
         ) &&
         // Keep each client's symbol clearly nearest to its own node, or it would seem to belong to another.
         homes.every(

@@ -22,12 +22,12 @@ export const crossesAt = (
 ): DroppedMessageCross[] => {
   const listed = new Set<number>();
   for (const dot of dots) {
-    if (!dot.died) continue;
+    if (!dot.isDropped) continue;
     listed.add(dot.id);
     if (!dropped.has(dot.id)) dropped.set(dot.id, { dot, since: now });
   }
   for (const [id, { dot, since }] of isPaused ? dropped : [])
-    if (dot.weight === 'sampled' && now - since < HOLD)
+    if (dot.prominence === 'sampled' && now - since < HOLD)
       dropped.set(id, { dot, since: now - APPEAR });
   const byCable = new Map<string, DroppedMessageCross>();
   for (const [id, { dot, since }] of dropped) {
@@ -36,7 +36,7 @@ export const crossesAt = (
       if (!listed.has(id)) dropped.delete(id);
       continue;
     }
-    byCable.set('fibre' in dot.at ? `${dot.at.fibre} ${dot.heading}` : dot.at.client, {
+    byCable.set('fibre' in dot.at ? `${dot.at.fibre} ${dot.direction}` : dot.at.client, {
       dot,
       opacity,
     });

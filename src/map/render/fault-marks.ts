@@ -11,8 +11,8 @@ const STORM_SHARE = 0.16;
 /** Distance of a "blocked" or "held" icon from the receiving node, in thousandths of the path's length. */
 export const RECEIVER_OFFSET = 300;
 
-export const stormRadius = ({ unit, width, height }: MapLayout): number =>
-  Math.min(STORM_UNITS * unit, STORM_SHARE * Math.min(width, height));
+export const stormRadius = ({ unitPx, width, height }: MapLayout): number =>
+  Math.min(STORM_UNITS * unitPx, STORM_SHARE * Math.min(width, height));
 
 export const fibresUnder = (layout: MapLayout, middle: Point, radius: number): string[] =>
   layout.cables
@@ -33,7 +33,7 @@ export const wavePath = (curve: CableCurve, unit: number): string => {
 
 export const straightCurve = (from: Point, to: Point): CableCurve => {
   const length = Math.max(1, distance(from, to));
-  return { fibre: '', a: '', b: '', points: [from, to], lengths: [0, length], length };
+  return { fibre: '', a: '', b: '', points: [from, to], cumulativeLengths: [0, length], length };
 };
 
 const moved = (at: Point, along: number, aside: number, angle: number): Point => ({

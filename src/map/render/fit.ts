@@ -4,13 +4,13 @@ import type { Point, Rect } from './geometry.ts';
 /** A map object that keeps its pixel size at any scale: a node, a value label or a client's pin. */
 export interface Marker {
   /** The marker's anchor, in projected map coordinates before scaling. */
-  readonly at: Point;
+  readonly anchor: Point;
   /** The marker's bounds in pixels, relative to its anchor. */
   readonly rect: Rect;
   /** True for a replica's value label, which can move to another side of its node if it does not fit. */
   readonly movable?: boolean;
   /** True if the map's overlaid controls are allowed to cover this marker. */
-  readonly passes?: boolean;
+  readonly mayBeCovered?: boolean;
 }
 
 /** A map transform: point `p` of the projected plane is drawn at `scale * p + shift`. */
@@ -31,16 +31,16 @@ const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
 /** The largest map scale allowed, in pixels per radian. At this scale a single street would fill the viewport. */
 const LARGEST = 2 ** 24;
 
-const placed = ({ at, rect }: Marker, { scale, shift }: MapFit): Rect => ({
+const placed = ({ anchor, rect }: Marker, { scale, shift }: MapFit): Rect => ({
   ...rect,
-  x: scale * at.x + shift.x + rect.x,
-  y: scale * at.y + shift.y + rect.y,
+  x: scale * anchor.x + shift.x + rect.x,
+  y: scale * anchor.y + shift.y + rect.y,
 });
 
 function boundsOf(markers: readonly Marker[], scale: number): Rect {
   let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
-  for (const { at, rect } of markers) {
-    const [x, y] = [scale * at.x + rect.x, scale * at.y + rect.y];
+  for (const { anchor, rect } of markers) {
+    const [x, y] = [scale * anchor.x + rect.x, scale * anchor.y + rect.y];
     left = Math.min(left, x);
     top = Math.min(top, y);
     right = Math.max(right, x + rect.width);
@@ -73,7 +73,7 @@ export function fitMarkers(
   const fixed = markers.filter(({ movable }) => !movable);
   const [withSigns, bare] = [largestScale(markers, area), largestScale(fixed, area)];
   const largest = Math.max(withSigns, LEAST_FOR_SIGNS * bare);
-  const solid = markers.filter(({ passes }) => !passes);
+  const solid = markers.filter(({ mayBeCovered }) => !mayBeCovered);
   let best = { fit: { scale: largest, shift: { x: 0, y: 0 } }, cost: Infinity };
   for (const share of SHRINK) {
     const scale = share * largest;

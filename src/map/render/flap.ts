@@ -3,9 +3,8 @@ import { textWidth } from './text-width.ts';
 
 export interface Piece {
   readonly text: string;
-  /** The index of this piece's first character cell in the label. `cells` is how many cells it spans. */
-  readonly at: number;
-  readonly cells: number;
+  readonly firstCell: number;
+  readonly cellCount: number;
   readonly isWord: boolean;
 }
 
@@ -16,15 +15,19 @@ export const CELL = 0.56;
 const NARROW = /[,.:]/;
 
 export function piecesOf(value: string): readonly Piece[] {
-  let at = 0;
+  let firstCell = 0;
   return (value.match(/\s*[\p{L}\p{M}]+\s*|./gu) ?? []).map((text) => {
     const isWord = /\p{L}/u.test(text);
-    const cells = isWord ? Math.ceil(textWidth(text, WORD) / CELL) : NARROW.test(text) ? 0.5 : 1;
-    const piece = { text, at, cells, isWord };
-    at += cells;
+    const cellCount = isWord
+      ? Math.ceil(textWidth(text, WORD) / CELL)
+      : NARROW.test(text)
+        ? 0.5
+        : 1;
+    const piece = { text, firstCell, cellCount, isWord };
+    firstCell += cellCount;
     return piece;
   });
 }
 
 export const flapCellCount = (value: string): number =>
-  piecesOf(value).reduce((sum, { cells }) => sum + cells, 0);
+  piecesOf(value).reduce((sum, { cellCount }) => sum + cellCount, 0);

@@ -42,7 +42,7 @@ export const defaultGroups = (
   return parts.map((hosts, i) => ({
     name: hosts.map(nameOf).join(', '),
     hosts,
-    pattern: i === plain ? 2 : i === 0 ? 1 : 3,
+    sideColour: i === plain ? 2 : i === 0 ? 1 : 3,
   }));
 };
 

@@ -5,11 +5,11 @@ import type { Point } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 import type { ChipModel, SideColour } from './map-model.ts';
 
-export type HullSide = Pick<ChipModel, 'hosts' | 'pattern'>;
+export type HullSide = Pick<ChipModel, 'hosts' | 'sideColour'>;
 
 /** Covers `ring`, and everything within `radius` of `ring` and of `lines`. */
 export interface Hull {
-  readonly pattern: SideColour;
+  readonly sideColour: SideColour;
   readonly ring: readonly Point[];
   readonly lines: readonly (readonly Point[])[];
   readonly radius: number;
@@ -19,11 +19,11 @@ export interface Hull {
 export const HULL_RADIUS = { wide: 2, phone: 1.35, least: 0.6 };
 
 export function hullsOf(
-  { nodes, cables, kind, unit }: MapLayout,
+  { nodes, cables, kind, unitPx }: MapLayout,
   sides: readonly HullSide[],
 ): Hull[] {
   if (sides.length < 2) return [];
-  return sides.map(({ hosts, pattern }) => {
+  return sides.map(({ hosts, sideColour }) => {
     const own = hosts.flatMap((host) => nodes[host] ?? []);
     const foreign = Object.values(nodes).filter((node) => !own.includes(node));
     const lines = [
@@ -37,8 +37,8 @@ export function hullsOf(
       ...foreign.map((node) => Math.min(...points.map((p) => distance(p, node)))),
     );
     const radius = Math.max(
-      HULL_RADIUS.least * unit,
-      Math.min(HULL_RADIUS[kind] * unit, 0.48 * apart),
+      HULL_RADIUS.least * unitPx,
+      Math.min(HULL_RADIUS[kind] * unitPx, 0.48 * apart),
     );
     const ring = (polygonHull(points.map(({ x, y }) => [x, y])) ?? []).map(([x, y]) => ({ x, y }));
     const covers = (node: Point): boolean =>
@@ -46,7 +46,7 @@ export function hullsOf(
       ring.some((p, i) => nearestOnSegment(node, ring.at(i - 1)!, p).distance < radius);
     // A convex hull may take in another side's node. The shape then only follows the side's links.
     return ring.length === 0 || foreign.some(covers)
-      ? { pattern, radius, ring: [], lines }
-      : { pattern, radius, ring, lines: [] };
+      ? { sideColour, radius, ring: [], lines }
+      : { sideColour, radius, ring, lines: [] };
   });
 }

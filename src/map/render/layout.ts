@@ -23,7 +23,7 @@ export interface ViewportSize {
   readonly width: number;
   readonly height: number;
   /** The browser's font size relative to the default. Defaults to 1. */
-  readonly letter?: number;
+  readonly fontScale?: number;
 }
 
 /** The text of a replica's value label on the map. It determines the label's size. */
@@ -33,15 +33,14 @@ export interface SignText {
   readonly shortName: string;
   readonly value: string;
   /** Number of replicas that share this value label, each with a status light. Defaults to 1. */
-  readonly lamps?: number;
-  /** True if the value label has an extra line for the age of its value. */
-  readonly aged?: boolean;
+  readonly replicaCount?: number;
+  readonly showsAge?: boolean;
   /** An extra line of text in the replica's label on the map. The label is made wide enough for it. */
   readonly note?: string;
   /** Text that the leader badge must be wide enough to hold. Undefined if the badge is only an icon. */
-  readonly tag?: string;
+  readonly leaderBadgeText?: string;
   /** Set if the label ends with status lines: their number, and the longest text to reserve space for. */
-  readonly status?: { readonly lines: number; readonly room: string };
+  readonly status?: { readonly lines: number; readonly widestText: string };
 }
 
 export interface SignBox {
@@ -49,20 +48,19 @@ export interface SignBox {
   readonly rect: Rect;
   /** The place name to print on the label: the full name or its abbreviation, depending on the layout. */
   readonly name: string;
-  readonly bandHeight: number;
+  readonly headerHeight: number;
   readonly nameSize: number;
   readonly valueSize: number;
-  /** Padding to the left of the text. */
-  readonly inset: number;
-  readonly stem: readonly [Point, Point];
+  readonly paddingLeft: number;
+  readonly connectorLine: readonly [Point, Point];
   /** Bounds of the badge that marks the leader; a square if only its flag icon fits. */
-  readonly flag: Rect;
+  readonly leaderBadge: Rect;
 }
 
-/** A closed outline: `ring` is thinned for normal drawing, `fine` has full detail for zooming. */
+/** A closed outline: `ring` is thinned for normal drawing, `smoothedRing` has full detail for zooming. */
 export interface Outline {
   readonly ring: readonly Point[];
-  readonly fine: readonly Point[];
+  readonly smoothedRing: readonly Point[];
 }
 
 interface LandShape extends Outline {
@@ -72,35 +70,33 @@ interface LandShape extends Outline {
 
 export interface PersonSpot {
   readonly client: string;
-  readonly foot: Point;
+  readonly anchor: Point;
   readonly pin: Point;
 }
 
 export interface MapLayout extends ViewportSize {
   readonly kind: LayoutKind;
   /** The drawing unit in pixels: the root font size on wide screens, a little less on phone screens. */
-  readonly unit: number;
-  /** True in presenter view, where labels use larger text. */
-  readonly room: boolean;
+  readonly unitPx: number;
+  readonly isPresenterView: boolean;
   readonly cableWidth: number;
   readonly nodes: Readonly<Record<string, Point>>;
   readonly cables: readonly CableCurve[];
   readonly signs: readonly SignBox[];
-  readonly people: readonly PersonSpot[];
+  readonly clients: readonly PersonSpot[];
   readonly lands: readonly LandShape[];
   readonly lakes: readonly Outline[];
   /** Ids of the nodes that are drawn slightly away from their site's position, because several nodes share that site. */
-  readonly racks: readonly string[];
+  readonly offsetNodeIds: readonly string[];
   /** For each node that is not drawn, the node that stands for it. */
-  readonly collapsed?: Readonly<Record<string, string>>;
+  readonly collapsedInto?: Readonly<Record<string, string>>;
   /** Zero-length links between hosts of the same site. They cannot be cut. */
-  readonly joints: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
+  readonly sameSiteLinks: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
   /** The names of the places that have a client but no value label. */
-  readonly names: readonly (PlaceModel & { readonly rect: Rect })[];
+  readonly placeLabels: readonly (PlaceModel & { readonly rect: Rect })[];
   /** Zoom factor; 1 shows the whole map. */
-  readonly scale: number;
-  /** Minimum distance between two labels. */
-  readonly gap: number;
+  readonly zoom: number;
+  readonly minLabelGap: number;
   /** Parts of the viewport that other UI elements cover. */
   readonly overlays: readonly Rect[];
 }
@@ -117,18 +113,20 @@ export type PresenterScale = boolean | 'part';
 
 /** Converts a label's `usual` font size from drawing units to pixels. Presenter view gets a larger size. */
 export const plateType = (
-  { room: presenter, unit }: Pick<MapLayout, 'room' | 'unit'>,
+  { isPresenterView: presenter, unitPx }: Pick<MapLayout, 'isPresenterView' | 'unitPx'>,
   usual: number,
   least = 12,
-): number => Math.max(least, (presenter ? 1.42 : usual) * unit);
+): number => Math.max(least, (presenter ? 1.42 : usual) * unitPx);
 /** The map's width, height and drawing unit, in px, on a 1280x720 page. Other page sizes scale from these. */
 const REFERENCE = { width: 760, height: 616, unit: 16 };
 
 /** A viewport narrower or shorter than this gets the phone layout. */
 const PHONE_UNDER: ViewportSize = { width: 560, height: 400 };
 
-export const kindFor = ({ width, height, letter = 1 }: ViewportSize): LayoutKind =>
-  width < PHONE_UNDER.width * letter || height < PHONE_UNDER.height * letter ? 'phone' : 'wide';
+export const kindFor = ({ width, height, fontScale = 1 }: ViewportSize): LayoutKind =>
+  width < PHONE_UNDER.width * fontScale || height < PHONE_UNDER.height * fontScale
+    ? 'phone'
+    : 'wide';
 
 const PRESENTER_SCALE = 1.2;
 
@@ -146,53 +144,62 @@ const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale
 /** Margins between the outermost nodes or labels and the viewport's edges, in drawing units. */
 const MARGINS = { wide: { x: 1.9, y: 1.9 }, phone: { x: 0.4, y: 0.35 }, bare: { x: 3, y: 3 } };
 
-type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
+type Spotted = readonly { readonly sign: SignSize; readonly defaultSpot: SignSpot }[];
 
 /** Returns a map projection that fits the network and its labels in the viewport. The coastline may not fit. */
 const fitProjection = (
   atlas: MapAtlas,
   signs: Spotted,
-  bent: LayoutKind | 'room',
-  viewport: Pick<MapLayout, 'width' | 'height' | 'kind' | 'unit' | 'room' | 'gap' | 'overlays'>,
+  bent: LayoutKind | 'presenter',
+  viewport: Pick<
+    MapLayout,
+    'width' | 'height' | 'kind' | 'unitPx' | 'isPresenterView' | 'minLabelGap' | 'overlays'
+  >,
 ): ((place: LonLat) => Point) => {
-  const { unit } = viewport;
+  const { unitPx } = viewport;
   const plane = PROJECTIONS[atlas.projection ?? 'mercator'];
-  const offset = ({ dx, dy } = { dx: 0, dy: 0 }): Point => ({ x: dx * unit, y: dy * unit });
+  const offset = ({ dx, dy } = { dx: 0, dy: 0 }): Point => ({ x: dx * unitPx, y: dy * unitPx });
   const at = (host: string): Point => plane(atlas.hosts[host] ?? [0, 0]);
   const passing = (point: Point): Marker => ({
-    at: point,
+    anchor: point,
     rect: squareAround(offset(), 0),
-    passes: true,
+    mayBeCovered: true,
   });
   const markers: Marker[] = [
     ...Object.keys(atlas.hosts).map((host) => ({
-      at: at(host),
-      rect: squareAround(offset(atlas.racks?.[host]), 0.8 * unit),
+      anchor: at(host),
+      rect: squareAround(offset(atlas.hostOffsets?.[host]), 0.8 * unitPx),
     })),
     ...Object.values(atlas.clients).map((person) => ({
-      at: plane(person.at),
-      rect: squareAround(offset(person.pin), 0.9 * unit),
+      anchor: plane(person.at),
+      rect: squareAround(offset(person.pin), 0.9 * unitPx),
     })),
-    ...signs.map(({ sign, usual }) => ({
-      at: at(sign.text.host),
-      rect: signRect(offset(atlas.racks?.[sign.text.host]), usual, sign, unit),
+    ...signs.map(({ sign, defaultSpot }) => ({
+      anchor: at(sign.text.host),
+      rect: signRect(offset(atlas.hostOffsets?.[sign.text.host]), defaultSpot, sign, unitPx),
       movable: true,
     })),
     ...atlas.cables
       .filter(({ a, b }) => atlas.hosts[a] && atlas.hosts[b])
       .flatMap(
         (cable) =>
-          bowedCable('', cable, at(cable.a), at(cable.b), cable.bow[bent] ?? cable.bow.phone)
-            .points,
+          bowedCable(
+            '',
+            cable,
+            at(cable.a),
+            at(cable.b),
+            cable.curvature[bent] ?? cable.curvature.phone,
+          ).points,
       )
       .map(passing),
-    ...(atlas.shows ?? []).map(plane).map(passing),
+    ...(atlas.pointsInView ?? []).map(plane).map(passing),
   ];
   if (markers.length === 0) return plane;
-  const margin = MARGINS[signs.length === 0 ? 'bare' : viewport.room ? 'phone' : viewport.kind];
-  const [x, y] = [margin.x * unit, margin.y * unit];
+  const margin =
+    MARGINS[signs.length === 0 ? 'bare' : viewport.isPresenterView ? 'phone' : viewport.kind];
+  const [x, y] = [margin.x * unitPx, margin.y * unitPx];
   const area = { x, y, width: viewport.width - 2 * x, height: viewport.height - 2 * y };
-  const overlays = viewport.overlays.map((overlay) => grown(overlay, viewport.gap / 2));
+  const overlays = viewport.overlays.map((overlay) => grown(overlay, viewport.minLabelGap / 2));
   const { scale, shift } = fitMarkers(markers, area, overlays);
   return (place) => {
     const point = plane(place);
@@ -200,12 +207,15 @@ const fitProjection = (
   };
 };
 
-export const tagType = (layout: Pick<MapLayout, 'room' | 'unit'>): number => plateType(layout, 0.8);
-export const tagHeight = (layout: Pick<MapLayout, 'room' | 'unit'>): number =>
+export const tagType = (layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>): number =>
+  plateType(layout, 0.8);
+export const tagHeight = (layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>): number =>
   1.4 * tagType(layout);
 
-export const tagWidth = (layout: Pick<MapLayout, 'room' | 'unit'>, text = ''): number =>
-  tagHeight(layout) + (text === '' ? 0 : textWidth(`${text} `, tagType(layout)));
+export const tagWidth = (
+  layout: Pick<MapLayout, 'isPresenterView' | 'unitPx'>,
+  text = '',
+): number => tagHeight(layout) + (text === '' ? 0 : textWidth(`${text} `, tagType(layout)));
 
 /** Coastline points closer than this many pixels are merged. */
 export const COAST_GAP = 1.5;
@@ -225,13 +235,13 @@ const landShapes = (
 ): Pick<MapLayout, 'lands' | 'lakes'> => {
   const frame = frameOf(size);
   const outline = (points: readonly LonLat[]): Outline => {
-    const ring = smoothed(clockwise(points.map(project)), atlas.rounds ?? 2);
+    const ring = smoothed(clockwise(points.map(project)), atlas.smoothingPasses ?? 2);
     return {
       ring: thinned(clipped(ring, frame), COAST_GAP),
-      fine: clipped(smoothed(ring, 1), frame),
+      smoothedRing: clipped(smoothed(ring, 1), frame),
     };
   };
-  const lands = atlas.rings.map((ring) => ({
+  const lands = atlas.landRings.map((ring) => ({
     id: ring.id,
     kind: ring.kind,
     ...outline(ring.points),
@@ -247,14 +257,14 @@ const LEAST_LINK = 2;
 
 /** Like `fitProjection`, but shows the country's whole outline if the links stay long enough. */
 const fitOutline: typeof fitProjection = (atlas, signs, bent, viewport) => {
-  const { outline, hosts, racks = {} } = atlas;
+  const { outline, hosts, hostOffsets = {} } = atlas;
   if (outline) {
-    const project = fitProjection({ ...atlas, shows: outline }, signs, bent, viewport);
+    const project = fitProjection({ ...atlas, pointsInView: outline }, signs, bent, viewport);
     const isUsable = atlas.cables
-      .filter(({ a, b }) => hosts[a] && hosts[b] && !racks[a] && !racks[b])
+      .filter(({ a, b }) => hosts[a] && hosts[b] && !hostOffsets[a] && !hostOffsets[b])
       .every(
         ({ a, b }) =>
-          distance(project(hosts[a]!), project(hosts[b]!)) >= LEAST_LINK * viewport.unit,
+          distance(project(hosts[a]!), project(hosts[b]!)) >= LEAST_LINK * viewport.unitPx,
       );
     if (isUsable) return project;
   }
@@ -270,59 +280,71 @@ function arrange(
   texts: readonly SignText[],
   {
     kind,
-    unit,
-    room: presenter,
+    unitPx,
+    presenterScale: presenter,
     overlays,
-  }: { kind: LayoutKind; unit: number; room: PresenterScale; overlays: readonly Rect[] },
+  }: {
+    kind: LayoutKind;
+    unitPx: number;
+    presenterScale: PresenterScale;
+    overlays: readonly Rect[];
+  },
 ) {
-  const gap = kind === 'phone' ? 4 : 8;
+  const minLabelGap = kind === 'phone' ? 4 : 8;
   // Presenter view enlarges the labels if the map is wide or is one of several shown side by side.
   const isLarge = presenter === 'part' || (presenter && kind === 'wide');
-  const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
+  const viewport = { ...size, kind, unitPx, minLabelGap, overlays, isPresenterView: isLarge };
   const measures = signMeasures(kind, presenter, texts, size);
   const spotted = texts.flatMap((text) => {
     const spots = atlas.signs[text.host];
-    const usual = (presenter && spots?.room) || spots?.[kind];
-    return usual && atlas.hosts[text.host]
-      ? [{ sign: signSize(text, kind, unit, presenter, measures), usual }]
+    const defaultSpot = (presenter && spots?.presenter) || spots?.[kind];
+    return defaultSpot && atlas.hosts[text.host]
+      ? [{ sign: signSize(text, kind, unitPx, presenter, measures), defaultSpot }]
       : [];
   });
-  const bent = presenter ? 'room' : kind;
+  const bent = presenter ? 'presenter' : kind;
   const project = fitOutline(atlas, spotted, bent, viewport);
   const nodes = Object.fromEntries(
     Object.entries(atlas.hosts).map(([host, place]) => {
       const { x, y } = project(place);
-      const { dx, dy } = atlas.racks?.[host] ?? { dx: 0, dy: 0 };
-      return [host, { x: x + dx * unit, y: y + dy * unit }];
+      const { dx, dy } = atlas.hostOffsets?.[host] ?? { dx: 0, dy: 0 };
+      return [host, { x: x + dx * unitPx, y: y + dy * unitPx }];
     }),
   );
-  const cables = atlas.cables.flatMap(({ fibre, a, b, bow }) => {
+  const cables = atlas.cables.flatMap(({ fibre, a, b, curvature }) => {
     const from = nodes[a];
     const to = nodes[b];
-    return from && to ? [bowedCable(fibre, { a, b }, from, to, bow[bent] ?? bow.phone)] : [];
+    return from && to
+      ? [bowedCable(fibre, { a, b }, from, to, curvature[bent] ?? curvature.phone)]
+      : [];
   });
-  const boards = spotted.map(({ sign, usual }): UnplacedSign => ({
-    usual,
-    at: (spot) => placeSign(sign, nodes[sign.text.host]!, spot, unit, size, measures),
+  const boards = spotted.map(({ sign, defaultSpot }): UnplacedSign => ({
+    defaultSpot,
+    placeAt: (spot) => placeSign(sign, nodes[sign.text.host]!, spot, unitPx, size, measures),
   }));
   const pinned = Object.entries(atlas.clients).map(([client, { at, pin }]) => {
-    const foot = project(at);
-    return { client, foot, pin: { x: foot.x + pin.dx * unit, y: foot.y + pin.dy * unit } };
+    const anchor = project(at);
+    return {
+      client,
+      anchor,
+      pin: { x: anchor.x + pin.dx * unitPx, y: anchor.y + pin.dy * unitPx },
+    };
   });
-  const people = clearPins(pinned, { ...viewport, nodes });
-  const around = { ...viewport, nodes, cables, people };
+  const clients = clearPins(pinned, { ...viewport, nodes });
+  const around = { ...viewport, nodes, cables, clients };
   const signs = clearSigns(boards, around);
-  const clashes = clashesOf(around);
+  const conflicts = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
   // Count the labels whose centre lies over another host's node. A screen reader's click there could hit that host.
   const obstructed = signs.filter((sign) =>
     Object.entries(nodes).some(
       ([host, node]) =>
-        host !== sign.host && overlaps(buttonCentre(sign, around), squareAround(node, 0.4 * unit)),
+        host !== sign.host &&
+        overlaps(buttonCentre(sign, around), squareAround(node, 0.4 * unitPx)),
     ),
   ).length;
   const hidden = signs.reduce(
-    (sum, { rect }) => sum + clashes(rect, othersOf(rect)).hidden + cutsUnder(rect, around),
+    (sum, { rect }) => sum + conflicts(rect, othersOf(rect)).hidden + cutsUnder(rect, around),
     obstructed,
   );
   const buried = signs.reduce(
@@ -348,12 +370,17 @@ export const layOut = (
   const low = kind === 'phone' && size.height < LOW * size.width;
   const atlas = { ...drawn, ...(kind === 'phone' && drawn.phone), ...(low && drawn.low) };
   // To allow for a larger browser font, compute the drawing unit for a smaller viewport, then scale it up.
-  const { letter = 1 } = size;
-  const normalized = { width: size.width / letter, height: size.height / letter };
-  const unit = letter * unitFor(kind, normalized, presenter);
+  const { fontScale = 1 } = size;
+  const normalized = { width: size.width / fontScale, height: size.height / fontScale };
+  const unit = fontScale * unitFor(kind, normalized, presenter);
   const at = (share: number) =>
-    arrange(atlas, size, texts, { kind, unit: share * unit, room: presenter, overlays });
-  const isProjected = presenter === 'part' || (presenter && kind === 'wide' && letter === 1);
+    arrange(atlas, size, texts, {
+      kind,
+      unitPx: share * unit,
+      presenterScale: presenter,
+      overlays,
+    });
+  const isProjected = presenter === 'part' || (presenter && kind === 'wide' && fontScale === 1);
   let best = at(1);
   for (const share of SMALLER) {
     const isLast = share === SMALLER.at(-1);
@@ -365,20 +392,24 @@ export const layOut = (
   // On a crowded map a label may cover a client's marker. Move the marker, since it is the smaller of the two.
   const covering = [
     ...overlays,
-    ...signs.map(({ rect }) => grown(rect, CASING * best.around.unit)),
+    ...signs.map(({ rect }) => grown(rect, CASING * best.around.unitPx)),
   ];
-  const people = clearPins(best.around.people, { ...best.around, overlays: covering });
-  const around = { ...best.around, people };
-  const tag = texts.find((text) => text.tag)?.tag;
-  const badge = { width: tagWidth(around, tag), height: tagHeight(around) };
+  const clients = clearPins(best.around.clients, { ...best.around, overlays: covering });
+  const around = { ...best.around, clients };
+  const leaderBadgeText = texts.find((text) => text.leaderBadgeText)?.leaderBadgeText;
+  const badge = { width: tagWidth(around, leaderBadgeText), height: tagHeight(around) };
   return {
     ...around,
-    cableWidth: kind === 'phone' ? 2.2 : 0.2 * around.unit,
-    signs: withFlags(signs, around, tag ? badge : null),
+    cableWidth: kind === 'phone' ? 2.2 : 0.2 * around.unitPx,
+    signs: withFlags(signs, around, leaderBadgeText ? badge : null),
     ...landShapes(atlas, size, project),
-    racks: Object.keys(atlas.racks ?? {}),
-    joints: Object.entries(atlas.beside ?? {}).map(([a, b]) => ({ fibre: '', a, b })),
-    names: [],
-    scale: 1,
+    offsetNodeIds: Object.keys(atlas.hostOffsets ?? {}),
+    sameSiteLinks: Object.entries(atlas.attachedNodeByHost ?? {}).map(([a, b]) => ({
+      fibre: '',
+      a,
+      b,
+    })),
+    placeLabels: [],
+    zoom: 1,
   };
 };

@@ -6,7 +6,7 @@ export type SideColour = 1 | 2 | 3;
 
 interface StatusLines {
   readonly lines: readonly string[];
-  readonly room: string;
+  readonly widestText: string;
 }
 
 export interface SignModel {
@@ -15,23 +15,22 @@ export interface SignModel {
   readonly shortName: string;
   /** Formatted value, e.g. "₹500". */
   readonly value: string;
-  readonly lamp: ReplicaLampState;
+  readonly statusLight: ReplicaLampState;
   /** The word shown instead of `value` while the replica refuses or fails to tell it. */
-  readonly refusal?: string;
+  readonly refusalText?: string;
   /** Set while the sides of a partition hold different values, or one refuses. */
   readonly side?: SideColour;
   /** For a city that a partition splits in two: what each side shows, instead of `value`. */
-  readonly halves?: readonly { readonly side: SideColour; readonly text: string }[];
-  readonly leader: boolean;
+  readonly valuesBySide?: readonly { readonly side: SideColour; readonly text: string }[];
+  readonly isLeader: boolean;
   /** True while the replica asks for votes. It then has a hollow leader badge. */
   readonly isCandidate?: boolean;
-  /** `leads` is the leader badge's text. `tagRoom` is its longest possible text, used to reserve space. */
-  readonly leads?: string;
-  readonly tagRoom?: string;
+  readonly leaderBadgeText?: string;
+  readonly widestBadgeText?: string;
   /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
-  readonly copies?: readonly SignModel[];
+  readonly replicas?: readonly SignModel[];
   /** If set, the label is sized to fit this text instead of `value`. */
-  readonly room?: string;
+  readonly widestValue?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly age?: string;
   /** A short caption, such as the owner's name, shown instead of `age`. */
@@ -41,25 +40,24 @@ export interface SignModel {
     /** A one-line version of the status, for a map with many labels. */
     readonly brief?: StatusLines;
     /** When several replicas share a map label, the status with the highest rank is shown. */
-    readonly rank: number;
+    readonly priority: number;
     /** The follower's replication lag as a gauge level from 0 to 1. Absent if it is not behind. */
     readonly lag?: number;
   };
   /** True if this replica is one of several simultaneous primaries (split brain). */
-  readonly isRival?: boolean;
+  readonly isRivalPrimary?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */
   readonly isOtherService?: boolean;
   /** True if `value` counts the multi-step payments still in progress, instead of showing a stored value. */
   readonly isFlow?: boolean;
   /** A warning text, set only if the service being displayed cannot reach this host. */
-  readonly cutOff?: string;
+  readonly unreachableWarning?: string;
   /** The number that `value` shows. */
   readonly amount?: number;
   readonly isNegative?: boolean;
   /** True if the replica is missing an acknowledged write. Drawn as a folded corner on a plain label. */
   readonly stale: boolean;
-  /** The accessible name, as one full sentence. */
-  readonly label: string;
+  readonly ariaLabel: string;
   /** True if the hovered or focused replica cannot reach this one. */
   readonly dimmed: boolean;
 }
@@ -69,10 +67,10 @@ export interface CableModel {
   readonly name: string;
   readonly state: 'normal' | 'asked' | 'cut';
   /** Position of the cut, in thousandths of the cable's length from end `a`. */
-  readonly where: number;
+  readonly cutPosition: number;
   readonly label: string;
   /** The faults injected on this link, as keywords for CSS. */
-  readonly strain?: string;
+  readonly faultKeywords?: string;
   readonly medium?: 'satellite';
 }
 
@@ -82,7 +80,7 @@ export interface PersonModel {
   readonly shape: 'disc' | 'square';
   readonly label: string;
   /** The host that the client was moved to. Undefined if it is at its original site. */
-  readonly at?: string;
+  readonly movedToHost?: string;
   readonly side?: SideColour;
 }
 
@@ -100,19 +98,19 @@ export interface Statement {
 
 export interface ChipModel {
   readonly group: string;
-  readonly pattern: SideColour;
+  readonly sideColour: SideColour;
   readonly name: string;
-  readonly copies: string;
+  readonly replicaCountText: string;
   /** The replica count in short form, e.g. "2/5". */
-  readonly short: string;
+  readonly shortCountText: string;
   /** What this side of the partition can do, in full and brief form. Null if there is nothing to show. */
   readonly statement: Statement | null;
   /**
    * The longest possible `statement`. Space is reserved for it, so that the label does not move when the text changes.
    */
-  readonly room: Statement;
+  readonly widestStatement: Statement;
   /** Set if the partition is repaired: whether this side's writes were lost or kept. */
-  readonly fate?: 'lost' | 'kept';
+  readonly writesOutcome?: 'lost' | 'kept';
   readonly hosts: readonly string[];
 }
 
@@ -120,15 +118,15 @@ export interface DotModel {
   readonly id: number;
   readonly shape: 'request' | 'copy' | 'vote' | 'answer';
   /** A `sampled` message is drawn slower than it travelled. */
-  readonly weight: 'hero' | 'related' | 'sampled' | 'background';
+  readonly prominence: 'hero' | 'related' | 'sampled' | 'background';
   /** Position on a link (per mille from end a) or on a client's access link (0 = client, 1000 = site). */
   readonly at:
-    | { readonly fibre: string; readonly where: number }
-    | { readonly client: string; readonly where: number };
-  readonly heading: 1 | -1;
-  readonly died: boolean;
+    | { readonly fibre: string; readonly positionPerMille: number }
+    | { readonly client: string; readonly positionPerMille: number };
+  readonly direction: 1 | -1;
+  readonly isDropped: boolean;
   /** Where on its link a sampled message is going to be lost. */
-  readonly lostAt?: number;
+  readonly dropPosition?: number;
   readonly label: string | null;
   /** The protocol's name for the message. Undefined if the map does not show message names. */
   readonly name?: string;
@@ -142,14 +140,14 @@ export interface MapModel {
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];
-  readonly people: readonly PersonModel[];
+  readonly clients: readonly PersonModel[];
   /** The places that have a client but no value label. */
   readonly places?: readonly PlaceModel[];
-  readonly chips: readonly ChipModel[];
-  /** Set if `chips` are the sides of a repaired partition: the links that were cut. */
-  readonly repaired?: readonly string[];
+  readonly sideLabels: readonly ChipModel[];
+  /** Set if `sideLabels` are the sides of a repaired partition: the links that were cut. */
+  readonly repairedLinks?: readonly string[];
   /** The quorum counter beside a host, such as "2 of 5" replicas reached. */
-  readonly counter: {
+  readonly quorumCounter: {
     readonly host: string;
     readonly have: number;
     readonly of: number;
@@ -159,10 +157,10 @@ export interface MapModel {
 
 export interface StrokePreview {
   readonly fibres: readonly string[];
-  readonly where: readonly number[];
+  readonly cutPositions: readonly number[];
   readonly groups: readonly {
     readonly name: string;
     readonly hosts: readonly string[];
-    readonly pattern: SideColour;
+    readonly sideColour: SideColour;
   }[];
 }

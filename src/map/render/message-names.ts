@@ -17,7 +17,7 @@ export function namedAt(
   now: number,
   most: number,
 ): DotModel[] {
-  const named = dots.filter(({ name, died }) => name !== undefined && !died);
+  const named = dots.filter(({ name, isDropped }) => name !== undefined && !isDropped);
   for (const [name, { dot, since }] of shown) {
     const moved = named.find(({ id }) => id === dot.id);
     if (moved) shown.set(name, { dot: moved, since });
@@ -25,13 +25,14 @@ export function namedAt(
   }
   // Label background messages, such as heartbeats, only while no user-triggered message is in flight.
   const isBusy = dots.some(
-    ({ weight, died }) => (weight === 'hero' || weight === 'related') && !died,
+    ({ prominence, isDropped }) =>
+      (prominence === 'hero' || prominence === 'related') && !isDropped,
   );
   for (const [name, { dot }] of shown)
-    if (isBusy && dot.weight === 'background') shown.delete(name);
+    if (isBusy && dot.prominence === 'background') shown.delete(name);
   for (const weight of isBusy ? WEIGHTS.slice(0, 2) : WEIGHTS) {
     for (const dot of named) {
-      if (dot.weight !== weight || shown.size >= most || shown.has(dot.name!)) continue;
+      if (dot.prominence !== weight || shown.size >= most || shown.has(dot.name!)) continue;
       shown.set(dot.name!, { dot, since: now });
     }
   }

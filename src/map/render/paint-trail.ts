@@ -48,7 +48,7 @@ export const paintTrail = (
   for (const { right } of edge.toReversed()) ctx.lineTo(right.x, right.y);
   ctx.closePath();
   ctx.lineJoin = 'round';
-  ctx.fillStyle = palette.page;
+  ctx.fillStyle = palette.background;
   ctx.fill();
   ctx.lineWidth = 1.25;
   ctx.strokeStyle = palette.ink;
@@ -61,7 +61,7 @@ export const paintTrail = (
   ctx.globalAlpha = 1;
   ctx.beginPath();
   ctx.arc(tip.x, tip.y, 0.42 * unit, 0, 2 * Math.PI);
-  ctx.fillStyle = palette.page;
+  ctx.fillStyle = palette.background;
   ctx.fill();
   ctx.lineWidth = 2;
   ctx.strokeStyle = palette.ink;

@@ -10,9 +10,9 @@ import { textWidth } from './text-width.ts';
 
 /** Colours as plain CSS colour strings, resolved once per theme. */
 export interface Palette {
-  readonly page: string;
+  readonly background: string;
   readonly ink: string;
-  readonly act: string;
+  readonly accent: string;
   readonly casing: string;
   readonly outline: string;
   readonly glow: string;
@@ -67,17 +67,17 @@ const FAINT = 0.6;
 /** Cable curves and client access paths by id, so that painting a frame needs no search. */
 export interface Routes {
   readonly cables: ReadonlyMap<string, CableCurve>;
-  readonly legs: ReadonlyMap<string, readonly Point[]>;
+  readonly accessLinks: ReadonlyMap<string, readonly Point[]>;
 }
 
 /** Builds the paths along which messages are drawn: the cables, and each client's path to its nearest node. */
 export const routesOf = (layout: MapLayout): Routes => ({
   cables: new Map(layout.cables.map((cable) => [cable.fibre, cable])),
-  legs: new Map(
-    layout.people.map(({ client, foot, pin }) => {
+  accessLinks: new Map(
+    layout.clients.map(({ client, anchor, pin }) => {
       const nodes = Object.values(layout.nodes);
-      const node = nodes.reduce((a, b) => (distance(b, foot) < distance(a, foot) ? b : a), pin);
-      return [client, distance(node, foot) < 1 ? [pin, node] : [pin, foot, node]];
+      const node = nodes.reduce((a, b) => (distance(b, anchor) < distance(a, anchor) ? b : a), pin);
+      return [client, distance(node, anchor) < 1 ? [pin, node] : [pin, anchor, node]];
     }),
   ),
 });
@@ -94,9 +94,13 @@ const placeOnLeg = (leg: readonly Point[], where: number): Place => {
 
 export const messagePosition = (routes: Routes, dot: DotModel): Place | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
-  const leg = 'client' in dot.at ? routes.legs.get(dot.at.client) : undefined;
-  const at = cable ? pointOnCable(cable, dot.at.where) : leg ? placeOnLeg(leg, dot.at.where) : null;
-  return at && (dot.heading === 1 ? at : { ...at, angle: at.angle + Math.PI });
+  const leg = 'client' in dot.at ? routes.accessLinks.get(dot.at.client) : undefined;
+  const at = cable
+    ? pointOnCable(cable, dot.at.positionPerMille)
+    : leg
+      ? placeOnLeg(leg, dot.at.positionPerMille)
+      : null;
+  return at && (dot.direction === 1 ? at : { ...at, angle: at.angle + Math.PI });
 };
 
 /**
@@ -147,11 +151,11 @@ const paintShape = (
   ctx.lineWidth = ring ? rim + 3.2 : 3.2;
   ctx.strokeStyle = palette.casing;
   ctx.stroke();
-  ctx.fillStyle = ring ? palette.page : palette.act;
+  ctx.fillStyle = ring ? palette.background : palette.accent;
   ctx.fill();
   if (!ring) return;
   ctx.lineWidth = rim;
-  ctx.strokeStyle = palette.act;
+  ctx.strokeStyle = palette.accent;
   ctx.stroke();
 };
 
@@ -164,11 +168,11 @@ const paintFaint = (
   palette: Palette,
 ): void => {
   ctx.globalAlpha = FAINT;
-  ctx.fillStyle = palette.act;
-  ctx.strokeStyle = palette.act;
+  ctx.fillStyle = palette.accent;
+  ctx.strokeStyle = palette.accent;
   ctx.lineWidth = 1.5;
   for (const dot of dots) {
-    if (dot.weight !== 'background' || dot.died) continue;
+    if (dot.prominence !== 'background' || dot.isDropped) continue;
     const at = messagePosition(routes, dot);
     if (at === null) continue;
     if (dot.shape === 'copy') {
@@ -187,20 +191,21 @@ const drawnAt = (
   routes: Routes,
   dot: DotModel,
   unit: number,
-): (Place & { unit: number }) | null => {
+): (Place & { unitPx: number }) | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
-  const least = dot.lostAt === undefined ? LEAST_SAMPLED : LEAST_SAMPLED_LOST;
-  if (cable && dot.weight === 'sampled' && cable.length < least * unit) return null;
-  const lostAt = dot.died ? dot.at.where : dot.lostAt;
+  const least = dot.dropPosition === undefined ? LEAST_SAMPLED : LEAST_SAMPLED_LOST;
+  if (cable && dot.prominence === 'sampled' && cable.length < least * unit) return null;
+  const dropPosition = dot.isDropped ? dot.at.positionPerMille : dot.dropPosition;
   const own = cable ? cutUnit(cable, unit) : unit;
-  let { where } = dot.at;
-  if (cable && lostAt !== undefined) {
-    const start = dot.heading === 1 ? 0 : 1000;
-    const way = (Math.abs(lostAt - start) / 1000) * cable.length;
-    where = start + (where - start) * Math.max(0, 1 - (STOPS_SHORT * own) / way);
+  let { positionPerMille } = dot.at;
+  if (cable && dropPosition !== undefined) {
+    const start = dot.direction === 1 ? 0 : 1000;
+    const way = (Math.abs(dropPosition - start) / 1000) * cable.length;
+    positionPerMille =
+      start + (positionPerMille - start) * Math.max(0, 1 - (STOPS_SHORT * own) / way);
   }
-  const at = messagePosition(routes, { ...dot, at: { ...dot.at, where } });
-  return at && { ...at, unit: Math.max(0.75 * unit, own) };
+  const at = messagePosition(routes, { ...dot, at: { ...dot.at, positionPerMille } });
+  return at && { ...at, unitPx: Math.max(0.75 * unit, own) };
 };
 
 /** A tail shows a message's direction, also in a still picture. */
@@ -233,10 +238,10 @@ const paintDeath = (
   ctx.globalAlpha = death.opacity;
   trace(ctx, 'copy', at, DEAD_RADIUS * unit);
   ctx.lineJoin = 'round';
-  ctx.fillStyle = palette.page;
+  ctx.fillStyle = palette.background;
   ctx.fill();
   ctx.lineWidth = 1.5;
-  ctx.strokeStyle = palette.act;
+  ctx.strokeStyle = palette.accent;
   ctx.stroke();
   ctx.beginPath();
   ctx.moveTo(x - arm, y - arm);
@@ -258,7 +263,7 @@ const labelCorner = (
   const { width, height } = size;
   const tries = [1.55, 2.7]
     .flatMap((units) => {
-      const away = units * layout.unit;
+      const away = units * layout.unitPx;
       return [
         { x: at.x - width / 2, y: at.y + away - height / 2 },
         { x: at.x - width / 2, y: at.y - away - height / 2 },
@@ -273,12 +278,12 @@ const labelCorner = (
   const nodes = Object.values(layout.nodes);
   const hidden = (corner: Point): number => {
     const rect = { ...corner, ...size };
-    const near = grown(rect, 0.5 * layout.unit);
+    const near = grown(rect, 0.5 * layout.unitPx);
     return (
       4 * taken.filter((other) => overlaps(other, rect)).length +
       2 * layout.signs.filter((sign) => overlaps(sign.rect, rect)).length +
       nodes.filter((node) => holds(near, node)).length +
-      2 * layout.people.filter(({ pin }) => holds(grown(rect, layout.unit), pin)).length
+      2 * layout.clients.filter(({ pin }) => holds(grown(rect, layout.unitPx), pin)).length
     );
   };
   return tries.reduce((best, corner) => (hidden(corner) < hidden(best) ? corner : best));
@@ -303,19 +308,19 @@ const paintLabel = (
   taken: Rect[],
 ): void => {
   const size = plateType(layout, isName ? 0.78 : 0.84);
-  const width = textWidth(label, size) + 1.1 * layout.unit;
+  const width = textWidth(label, size) + 1.1 * layout.unitPx;
   const height = size * (isName ? 1.45 : 1.75);
   const { x, y } = labelCorner(layout, at, { width, height }, taken);
   const solid = [...taken, ...layout.signs.map(({ rect }) => rect)];
   const rect = { x, y, width, height };
-  const marks = [...Object.values(layout.nodes), ...layout.people.map(({ pin }) => pin)];
-  const isCovered = marks.some((mark) => holds(grown(rect, 0.25 * layout.unit), mark));
+  const marks = [...Object.values(layout.nodes), ...layout.clients.map(({ pin }) => pin)];
+  const isCovered = marks.some((mark) => holds(grown(rect, 0.25 * layout.unitPx), mark));
   if (isName && (isCovered || solid.some((other) => overlaps(other, rect)))) return;
   taken.push(rect);
   const middle = y + height / 2;
   ctx.beginPath();
   ctx.roundRect(x, y, width, height, 4);
-  ctx.fillStyle = palette.page;
+  ctx.fillStyle = palette.background;
   ctx.fill();
   ctx.lineWidth = 1.2;
   ctx.strokeStyle = palette.outline;
@@ -323,7 +328,7 @@ const paintLabel = (
   ctx.font = `700 ${size}px ${palette.font}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
-  ctx.fillStyle = isName ? palette.act : palette.ink;
+  ctx.fillStyle = isName ? palette.accent : palette.ink;
   ctx.fillText(label, x + width / 2, middle + size * 0.04);
 };
 
@@ -331,14 +336,14 @@ const paintLabel = (
 const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Palette): void => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
   if (!cable) return;
-  const tip = dot.heading === 1 ? 920 : 80;
+  const tip = dot.direction === 1 ? 920 : 80;
   const points = portion(cable, Math.min(tip, 1000 - tip), Math.max(tip, 1000 - tip));
   const head = pointOnCable(cable, tip);
-  const angle = dot.heading === 1 ? head.angle : head.angle + Math.PI;
+  const angle = dot.direction === 1 ? head.angle : head.angle + Math.PI;
   ctx.beginPath();
   points.forEach((p, i) => (i === 0 ? ctx.moveTo(p.x, p.y) : ctx.lineTo(p.x, p.y)));
   ctx.lineWidth = 3;
-  ctx.strokeStyle = palette.act;
+  ctx.strokeStyle = palette.accent;
   ctx.stroke();
   ctx.save();
   ctx.translate(head.x, head.y);
@@ -348,7 +353,7 @@ const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Pal
   ctx.lineTo(-6, -7);
   ctx.lineTo(-6, 7);
   ctx.closePath();
-  ctx.fillStyle = palette.act;
+  ctx.fillStyle = palette.accent;
   ctx.fill();
   ctx.restore();
 };
@@ -360,44 +365,48 @@ export const paintMessages = (
   routes: Routes,
   frame: {
     readonly dots: readonly DotModel[];
-    readonly deaths: readonly DroppedMessageCross[];
-    readonly named?: readonly DotModel[];
-    readonly taken?: readonly Rect[];
+    readonly dropMarks: readonly DroppedMessageCross[];
+    readonly labelledDots?: readonly DotModel[];
+    readonly occupied?: readonly Rect[];
   },
   palette: Palette,
   still: boolean,
 ): void => {
   const labels: Label[] = [];
-  paintFaint(ctx, routes, frame.dots, RADIUS.background * layout.unit, palette);
+  paintFaint(ctx, routes, frame.dots, RADIUS.background * layout.unitPx, palette);
   ctx.lineJoin = 'round';
   for (const dot of still ? [] : frame.dots) {
-    const at = dot.weight === 'sampled' && !dot.died && drawnAt(routes, dot, layout.unit);
+    const at =
+      dot.prominence === 'sampled' && !dot.isDropped && drawnAt(routes, dot, layout.unitPx);
     if (!at) continue;
     // The tail grows as the message leaves its node.
-    const left = Math.min(1, (dot.heading === 1 ? dot.at.where : 1000 - dot.at.where) / 200);
-    paintTail(ctx, at, left * RADIUS.sampled * at.unit, palette);
-    paintShape(ctx, at, dot.shape, RADIUS.sampled * at.unit, palette);
+    const left = Math.min(
+      1,
+      (dot.direction === 1 ? dot.at.positionPerMille : 1000 - dot.at.positionPerMille) / 200,
+    );
+    paintTail(ctx, at, left * RADIUS.sampled * at.unitPx, palette);
+    paintShape(ctx, at, dot.shape, RADIUS.sampled * at.unitPx, palette);
   }
   for (const weight of ['related', 'hero'] as const) {
     for (const dot of frame.dots) {
-      if (dot.weight !== weight || dot.died) continue;
+      if (dot.prominence !== weight || dot.isDropped) continue;
       const at = messagePosition(routes, dot);
       if (at === null) continue;
       if (still) paintHop(ctx, routes, dot, palette);
-      paintShape(ctx, at, dot.shape, RADIUS[weight] * layout.unit, palette);
+      paintShape(ctx, at, dot.shape, RADIUS[weight] * layout.unitPx, palette);
       if (dot.label !== null) labels.push({ at, text: dot.label });
     }
   }
-  for (const death of frame.deaths) {
-    const at = drawnAt(routes, death.dot, layout.unit);
-    if (at !== null) paintDeath(ctx, at.unit, at, death, palette);
+  for (const death of frame.dropMarks) {
+    const at = drawnAt(routes, death.dot, layout.unitPx);
+    if (at !== null) paintDeath(ctx, at.unitPx, at, death, palette);
   }
   // Skip message labels on a small map in presenter view. They do not fit, and the client list has the same text.
-  if (layout.room && layout.kind === 'phone') return;
-  for (const dot of frame.named ?? []) {
+  if (layout.isPresenterView && layout.kind === 'phone') return;
+  for (const dot of frame.labelledDots ?? []) {
     const at = messagePosition(routes, dot);
     if (at && dot.name) labels.push({ at, text: dot.name, isName: true });
   }
-  const taken = [...(frame.taken ?? [])];
+  const taken = [...(frame.occupied ?? [])];
   for (const label of labels) paintLabel(ctx, layout, label, palette, taken);
 };

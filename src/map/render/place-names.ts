@@ -12,22 +12,22 @@ export function withPlaceNames(bare: MapLayout, places: readonly PlaceModel[]): 
     if (!near) return layout;
     const find = (units: number, mayCrossCables: boolean) =>
       freeSpot(
-        { ...layout, gap: 1 },
+        { ...layout, minLabelGap: 1 },
         {
           size: { width: textWidth(place.name, type), height: 1.2 * type },
           near,
-          own: [pointRect(near)],
-          foreign: layout.signs.map(({ stem }) => pointRect(stem[0])),
-          within: units * layout.unit,
+          subjectRects: [pointRect(near)],
+          unrelatedRects: layout.signs.map(({ connectorLine }) => pointRect(connectorLine[0])),
+          maxDistance: units * layout.unitPx,
           avoid: [
             ...obstaclesOf(layout),
             ...layout.overlays,
-            ...layout.signs.map(({ flag }) => flag),
+            ...layout.signs.map(({ leaderBadge }) => leaderBadge),
           ],
           mayCrossCables,
         },
       );
     const rect = find(1.2, false) ?? find(3, true);
-    return rect ? { ...layout, names: [...layout.names, { ...place, rect }] } : layout;
+    return rect ? { ...layout, placeLabels: [...layout.placeLabels, { ...place, rect }] } : layout;
   }, bare);
 }

@@ -11,13 +11,16 @@ import { freeSpot, obstaclesOf, pointRect } from './spots.ts';
 import { textWidth } from './text-width.ts';
 
 /** What decides where a side's label stands. It leaves out the current statement, so that the label stays put. */
-export type ChipShape = Pick<ChipModel, 'group' | 'name' | 'copies' | 'short' | 'room' | 'hosts'>;
+export type ChipShape = Pick<
+  ChipModel,
+  'group' | 'name' | 'replicaCountText' | 'shortCountText' | 'widestStatement' | 'hosts'
+>;
 
 /** The parts of a side's label: which replica count follows the name, and the line under it. */
 export interface ChipForm {
   /** The number of lines that the name takes. */
   readonly nameLines: 0 | 1 | 2;
-  readonly count: 'copies' | 'short';
+  readonly count: 'replicaCountText' | 'shortCountText';
   readonly line: keyof Statement | null;
 }
 
@@ -28,8 +31,8 @@ export interface PlacedChip {
 }
 
 export interface Plates {
-  readonly chips: readonly PlacedChip[];
-  readonly counter: Rect | null;
+  readonly sideLabels: readonly PlacedChip[];
+  readonly quorumCounter: Rect | null;
 }
 
 export const counterType = (layout: MapLayout): number => plateType(layout, 0.9, 0);
@@ -45,16 +48,16 @@ export const CHIP_LEADING = 1.3;
 const FORMS: readonly ChipForm[] = [
   ...(
     [
-      { count: 'copies', line: 'detail' },
-      { count: 'short', line: 'detail' },
-      { count: 'copies', line: 'full' },
-      { count: 'short', line: 'full' },
-      { count: 'short', line: 'brief' },
-      { count: 'short', line: null },
+      { count: 'replicaCountText', line: 'detail' },
+      { count: 'shortCountText', line: 'detail' },
+      { count: 'replicaCountText', line: 'full' },
+      { count: 'shortCountText', line: 'full' },
+      { count: 'shortCountText', line: 'brief' },
+      { count: 'shortCountText', line: null },
     ] as const
   ).flatMap((form) => ([1, 2] as const).map((nameLines) => ({ ...form, nameLines }))),
-  { nameLines: 0, count: 'short', line: 'brief' },
-  { nameLines: 0, count: 'short', line: null },
+  { nameLines: 0, count: 'shortCountText', line: 'brief' },
+  { nameLines: 0, count: 'shortCountText', line: null },
 ];
 
 /** The lines of a side's name. The replica count follows the last one. */
@@ -67,7 +70,7 @@ export function nameLinesOf(name: string, { nameLines }: ChipForm): readonly str
 
 function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportSize {
   const { title, line } = chipType(layout);
-  const lines = form.line ? [chip.room[form.line] ?? chip.room.full] : [];
+  const lines = form.line ? [chip.widestStatement[form.line] ?? chip.widestStatement.full] : [];
   const names = nameLinesOf(chip.name, form).map((text) => textWidth(text, title));
   return {
     width: Math.max(
@@ -90,16 +93,16 @@ const CHIP_REACH = { wide: 5, phone: 1.5 };
 const CITY = 4;
 
 /** Tests whether a label stands between a side's links, and whether it keeps off the edge of the side's hull. */
-function hullTests({ cables, kind, unit }: MapLayout, hosts: readonly string[]) {
+function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]) {
   const points = cables
     .filter(({ a, b }) => hosts.includes(a) && hosts.includes(b))
-    .flatMap((cable) => thinned(cable.points, unit));
+    .flatMap((cable) => thinned(cable.points, unitPx));
   const ring = polygonHull(points.map(({ x, y }) => [x, y]));
   const isInside = ({ x, y, width, height }: Rect): boolean =>
     ring !== null && polygonContains(ring, [x + width / 2, y + height / 2]);
   const isOffEdge = (rect: Rect): boolean =>
     isInside(rect) ||
-    points.every((p) => distanceToRect(p, rect) > 0.85 * HULL_RADIUS[kind] * unit);
+    points.every((p) => distanceToRect(p, rect) > 0.85 * HULL_RADIUS[kind] * unitPx);
   return { isInside, isOffEdge };
 }
 
@@ -111,38 +114,38 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   ];
   const side = (isOwn: boolean): Rect[] =>
     things.filter(({ host }) => chip.hosts.includes(host) === isOwn).map(({ rect }) => rect);
-  const own = side(true);
+  const subjectRects = side(true);
   // A rack that is cut off stands amid its city, so its label cannot keep away from the city's other nodes.
-  const isRack = chip.hosts.every((host) => layout.racks.includes(host));
+  const isRack = chip.hosts.every((host) => layout.offsetNodeIds.includes(host));
   const isApart = (rect: Rect): boolean =>
-    own.every((one) => gapBetween(one, rect) > CITY * layout.unit);
+    subjectRects.every((one) => gapBetween(one, rect) > CITY * layout.unitPx);
   const request = {
-    own,
-    foreign: side(false).filter((rect) => !isRack || isApart(rect)),
+    subjectRects,
+    unrelatedRects: side(false).filter((rect) => !isRack || isApart(rect)),
     near: middleOf(chip.hosts.flatMap((host) => layout.nodes[host] ?? [])),
-    side: chip.hosts,
-    within: CHIP_REACH[layout.kind] * layout.unit,
+    sideHosts: chip.hosts,
+    maxDistance: CHIP_REACH[layout.kind] * layout.unitPx,
   };
   // Any replica may become the leader, so the badges' places are kept free where there is room.
-  const flags = layout.signs.map(({ flag }) => flag);
-  const isSmall = layout.kind === 'phone' || layout.room;
+  const flags = layout.signs.map(({ leaderBadge }) => leaderBadge);
+  const isSmall = layout.kind === 'phone' || layout.isPresenterView;
   const forms = FORMS.filter(
     ({ line, count, nameLines }) =>
-      !(isSmall && (line === 'detail' || count === 'copies')) &&
+      !(isSmall && (line === 'detail' || count === 'replicaCountText')) &&
       (nameLines < 2 || chip.name.includes(' ')),
   );
   // Background clients stand around the nodes.
-  const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.7 * layout.unit));
+  const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.7 * layout.unitPx));
   const outline = layout.lands.find(({ kind }) => kind === 'country')?.ring ?? [];
   const roomy = {
     avoid: isSmall ? taken : [...taken, ...flags, ...crowds],
-    clearOf: thinned(outline, 0.5 * layout.unit),
+    clearOf: thinned(outline, 0.5 * layout.unitPx),
   };
   const fullest = forms.filter(({ line, nameLines }) => nameLines > 0 && line === forms[0]!.line);
   // There is no room between a country's cities, so the label lines up under or over one of its side's value labels.
   const boards = layout.signs.filter(({ host }) => outline.length > 0 && chip.hosts.includes(host));
   const aligned = (form: ChipForm): Point[] => {
-    const [{ height }, air] = [chipSize(layout, chip, form), layout.gap + 1];
+    const [{ height }, air] = [chipSize(layout, chip, form), layout.minLabelGap + 1];
     return [
       ...boards.map(({ rect }) => ({ x: rect.x, y: rect.y + rect.height + air })),
       ...boards.map(({ rect }) => ({ x: rect.x, y: rect.y - height - air })),
@@ -188,19 +191,19 @@ const COUNTER_REACH = 6;
 /** Positions the quorum counter outside the `taken` areas. Null if there is no room near its host. */
 export function placeCounter(
   layout: MapLayout,
-  counter: MapModel['counter'],
+  counter: MapModel['quorumCounter'],
   taken: readonly Rect[],
 ): Rect | null {
   const node = counter && layout.nodes[counter.host];
   if (!node) return null;
-  const [{ unit }, type] = [layout, counterType(layout)];
-  const width = Math.ceil((counter.of * 1.05 + 1.7) * unit + textWidth(counter.text, type));
+  const [{ unitPx }, type] = [layout, counterType(layout)];
+  const width = Math.ceil((counter.of * 1.05 + 1.7) * unitPx + textWidth(counter.text, type));
   return freeSpot(layout, {
-    size: { width, height: Math.ceil(Math.max(1.8 * unit, 1.5 * type)) },
-    near: { x: node.x + width / 2 + unit, y: node.y + 1.75 * unit },
-    own: [pointRect(node)],
-    foreign: [],
-    within: COUNTER_REACH * unit,
+    size: { width, height: Math.ceil(Math.max(1.8 * unitPx, 1.5 * type)) },
+    near: { x: node.x + width / 2 + unitPx, y: node.y + 1.75 * unitPx },
+    subjectRects: [pointRect(node)],
+    unrelatedRects: [],
+    maxDistance: COUNTER_REACH * unitPx,
     avoid: [...obstaclesOf(layout), ...taken],
   });
 }
@@ -239,11 +242,11 @@ export const bubbleCorner = (
     { x: tip.x - width / 2, y: tip.y + up },
   ].map(within);
   const places = Object.values(layout.nodes);
-  const people = layout.people.map(({ pin }) => pin);
+  const people = layout.clients.map(({ pin }) => pin);
   const covered = (corner: Point): number => {
     const rect = { ...corner, width, height };
-    const roomy = grown(rect, 1.2 * layout.unit);
-    const near = grown(rect, 0.6 * layout.unit);
+    const roomy = grown(rect, 1.2 * layout.unitPx);
+    const near = grown(rect, 0.6 * layout.unitPx);
     const count = (points: readonly Point[], area: Rect): number =>
       points.filter((p) => holds(area, p)).length;
     return (

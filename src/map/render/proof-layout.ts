@@ -9,7 +9,7 @@ export interface ProofBar {
   readonly text: string;
   readonly note: string;
   /** Start and end time, in any unit. `end` is Infinity if the outcome is unknown. */
-  readonly call: number;
+  readonly start: number;
   readonly end: number;
 }
 
@@ -17,15 +17,15 @@ export interface ProofArrow {
   /** The arrow says that operation `from` must come before `to`. Both are indices into the diagram's operation bars. */
   readonly from: number;
   readonly to: number;
-  readonly half: 'after' | 'before';
+  readonly relation: 'after' | 'before';
 }
 
 export interface ProofShape {
   readonly rows: readonly string[];
   readonly bars: readonly ProofBar[];
   readonly arrows: readonly ProofArrow[];
-  /** An optional labelled instant (`since`) and interval (`band`) to mark on the diagram. */
-  readonly since: { readonly at: number; readonly text: string } | null;
+  /** An optional labelled instant (`marker`) and interval (`band`) to mark on the diagram. */
+  readonly marker: { readonly at: number; readonly text: string } | null;
   readonly band: { readonly from: number; readonly to: number; readonly text: string } | null;
 }
 
@@ -40,11 +40,11 @@ export interface PlacedBar {
 }
 
 export interface PlacedArrow {
-  readonly half: ProofArrow['half'];
+  readonly relation: ProofArrow['relation'];
   readonly path: string;
-  /** `head` is the position of the arrow's tip. `tag` is the position of the number that labels the arrow. */
-  readonly head: { readonly x: number; readonly y: number };
-  readonly tag: { readonly x: number; readonly y: number };
+  /** `tip` is the position of the arrow's tip. `labelPosition` is the position of the number that labels the arrow. */
+  readonly tip: { readonly x: number; readonly y: number };
+  readonly labelPosition: { readonly x: number; readonly y: number };
 }
 
 export interface ProofLayout {
@@ -60,7 +60,7 @@ export interface ProofLayout {
   }[];
   readonly bars: readonly PlacedBar[];
   readonly arrows: readonly PlacedArrow[];
-  readonly since: { readonly x: number; readonly textX: number; readonly textY: number } | null;
+  readonly marker: { readonly x: number; readonly textX: number; readonly textY: number } | null;
   readonly band: { readonly x1: number; readonly x2: number; readonly textX: number } | null;
   /** The y at which the rows begin, below the labels at the top of the diagram. */
   readonly top: number;
@@ -77,13 +77,13 @@ const TRACK_GAP = 1.6;
 /** Lays out the diagram of a violation's proof. `size` is the font size in pixels. */
 export function layOutProof(shape: ProofShape, width: number, size: number): ProofLayout {
   const tracks = { after: tracksOf(shape, 'after'), before: tracksOf(shape, 'before') };
-  const gutter = (half: ProofArrow['half']): number =>
+  const gutter = (half: ProofArrow['relation']): number =>
     (GUTTER + TRACK_GAP * Math.max(0, ...tracks[half].values())) * size;
   const left = gutter('before');
   const right = width - gutter('after');
   const pad = PAD * size;
   const xOf = columnsOf(shape, left + 2 * pad, right - 2 * pad);
-  const notes = (shape.band ? 1 : 0) + (shape.since ? 1 : 0);
+  const notes = (shape.band ? 1 : 0) + (shape.marker ? 1 : 0);
   const top = notes * LINE * size + (notes > 0 ? pad : 0);
   const bars: PlacedBar[] = [];
   let y = top;
@@ -92,10 +92,10 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
     y += pad + LINE * size;
     shape.bars.forEach((bar, i) => {
       if (bar.row !== row) return;
-      const [x1, x2] = [xOf(bar.call), Math.max(xOf(bar.call) + BAR * size, xOf(bar.end))];
-      const room = right - left - 2 * pad;
+      const [x1, x2] = [xOf(bar.start), Math.max(xOf(bar.start) + BAR * size, xOf(bar.end))];
+      const availableWidth = right - left - 2 * pad;
       const note = bar.note === '' ? 0 : textWidth(`\u2003${bar.note}`, size);
-      const lines = wrapped(bar.text, room, size, note);
+      const lines = wrapped(bar.text, availableWidth, size, note);
       const wide = lines.map((line) => textWidth(line, size, 400));
       const widest = Math.max(...wide.slice(0, -1), wide.at(-1)! + note);
       const textX = Math.max(left + pad, Math.min(x1, right - pad - widest));
@@ -109,14 +109,14 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
     return strip;
   });
   const arrows = shape.arrows.map((arrow) => {
-    const track = tracks[arrow.half].get(arrow)!;
-    const edge = arrow.half === 'after' ? right : left;
-    const away = (GUTTER / 2 + TRACK_GAP * track) * size * (arrow.half === 'after' ? 1 : -1);
+    const track = tracks[arrow.relation].get(arrow)!;
+    const edge = arrow.relation === 'after' ? right : left;
+    const away = (GUTTER / 2 + TRACK_GAP * track) * size * (arrow.relation === 'after' ? 1 : -1);
     return placedArrow(arrow, bars, edge + away, size);
   });
   const place = (text: string, x: number): number =>
     Math.max(left, Math.min(x, right - textWidth(text, size, 400)));
-  const { since, band } = shape;
+  const { marker, band } = shape;
   return {
     width,
     height: y - pad,
@@ -126,9 +126,9 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
     bars,
     arrows,
     top,
-    since: since && {
-      x: xOf(since.at),
-      textX: place(since.text, xOf(since.at)),
+    marker: marker && {
+      x: xOf(marker.at),
+      textX: place(marker.text, xOf(marker.at)),
       textY: top - pad - 0.35 * size,
     },
     band: band && {
@@ -141,13 +141,13 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
 
 /** Returns a function from time to x position. Events are evenly spaced, and Infinity maps to the right edge. */
 function columnsOf(
-  { bars, since, band }: ProofShape,
+  { bars, marker, band }: ProofShape,
   from: number,
   to: number,
 ): (position: number) => number {
   const times = [
-    ...bars.flatMap(({ call, end }) => [call, end]),
-    ...(since ? [since.at] : []),
+    ...bars.flatMap(({ start, end }) => [start, end]),
+    ...(marker ? [marker.at] : []),
     ...(band ? [band.from, band.to] : []),
   ];
   const moments = [...new Set(times.filter(Number.isFinite))].toSorted((a, b) => a - b);
@@ -165,7 +165,7 @@ function columnsOf(
  */
 function tracksOf(
   { arrows }: ProofShape,
-  half: ProofArrow['half'],
+  half: ProofArrow['relation'],
 ): ReadonlyMap<ProofArrow, number> {
   const span = ({ from, to }: ProofArrow): readonly [number, number] => [
     Math.min(from, to),
@@ -173,7 +173,7 @@ function tracksOf(
   ];
   const tracks = new Map<ProofArrow, number>();
   const own = arrows
-    .filter((arrow) => arrow.half === half)
+    .filter((arrow) => arrow.relation === half)
     .toSorted((a, b) => span(a)[1] - span(a)[0] - (span(b)[1] - span(b)[0]));
   for (const arrow of own) {
     const [top, bottom] = span(arrow);
@@ -184,39 +184,40 @@ function tracksOf(
 }
 
 function placedArrow(
-  { from, to, half }: ProofArrow,
+  { from, to, relation }: ProofArrow,
   bars: readonly PlacedBar[],
   x: number,
   size: number,
 ): PlacedArrow {
   const [a, b] = [bars[from]!, bars[to]!];
-  const side = half === 'after' ? 1 : -1;
+  const side = relation === 'after' ? 1 : -1;
   const end = ({ x1, x2 }: PlacedBar): number => (side > 0 ? x2 : x1) + side * 0.35 * size;
   // Offset outgoing and incoming arrows so that they do not overlap.
   const apart = 0.16 * size;
   const [y1, y2] = [a.y + apart, b.y - apart];
   const down = Math.sign(y2 - y1);
   const bend = Math.min(0.6 * size, Math.abs(y2 - y1) / 2);
-  const head = { x: end(b) + side * 0.2 * size, y: y2 };
+  const tip = { x: end(b) + side * 0.2 * size, y: y2 };
   const path = [
     `M${end(a)} ${y1}`,
     `H${x - side * bend}`,
     `Q${x} ${y1} ${x} ${y1 + down * bend}`,
     `V${y2 - down * bend}`,
     `Q${x} ${y2} ${x - side * bend} ${y2}`,
-    `H${head.x + side * 0.5 * size}`,
+    `H${tip.x + side * 0.5 * size}`,
   ].join('');
-  return { half, path, head, tag: { x, y: (y1 + y2) / 2 } };
+  return { relation, path, tip, labelPosition: { x, y: (y1 + y2) / 2 } };
 }
 
-/** Wraps text into lines `room` pixels wide, without splitting words. Keeps `behind` pixels free on the last line. */
-function wrapped(text: string, room: number, size: number, behind: number): string[] {
+/** Wraps text into lines `availableWidth` pixels wide, without splitting words. Keeps `behind` pixels free on the last line. */
+function wrapped(text: string, availableWidth: number, size: number, behind: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && textWidth(longer, size, 400) <= room) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && textWidth(longer, size, 400) <= availableWidth)
+      lines[lines.length - 1] = longer;
     else lines.push(word);
   }
-  if (textWidth(lines.at(-1)!, size, 400) + behind > room) lines.push('');
+  if (textWidth(lines.at(-1)!, size, 400) + behind > availableWidth) lines.push('');
   return lines;
 }

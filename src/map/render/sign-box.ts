@@ -9,25 +9,66 @@ import { textWidth } from './text-width.ts';
 export const CASING = 0.12;
 
 export interface SignMeasures {
-  readonly name: number;
-  readonly value: number;
-  readonly band: number;
-  readonly flap: number;
-  /** Padding to the left of the text. */
-  readonly inset: number;
-  readonly least: number;
+  readonly nameSize: number;
+  readonly valueSize: number;
+  readonly headerHeight: number;
+  readonly valueHeight: number;
+  readonly paddingLeft: number;
+  readonly minWidth: number;
 }
 
 /** Dimensions, in drawing units, of the label that shows a replica's name and value. */
 const MEASURES = {
-  wide: { name: 0.94, value: 2.1, band: 1.5, flap: 2.7, inset: 0.6, least: 8 },
-  phone: { name: 0.9, value: 1.6, band: 1.4, flap: 2.05, inset: 0.45, least: 5.9 },
-  'wide-dense': { name: 0.88, value: 1.5, band: 1.5, flap: 2.1, inset: 0.55, least: 6.4 },
-  'phone-dense': { name: 0.88, value: 1.3, band: 1.4, flap: 1.76, inset: 0.4, least: 5.4 },
+  wide: {
+    nameSize: 0.94,
+    valueSize: 2.1,
+    headerHeight: 1.5,
+    valueHeight: 2.7,
+    paddingLeft: 0.6,
+    minWidth: 8,
+  },
+  phone: {
+    nameSize: 0.9,
+    valueSize: 1.6,
+    headerHeight: 1.4,
+    valueHeight: 2.05,
+    paddingLeft: 0.45,
+    minWidth: 5.9,
+  },
+  'wide-dense': {
+    nameSize: 0.88,
+    valueSize: 1.5,
+    headerHeight: 1.5,
+    valueHeight: 2.1,
+    paddingLeft: 0.55,
+    minWidth: 6.4,
+  },
+  'phone-dense': {
+    nameSize: 0.88,
+    valueSize: 1.3,
+    headerHeight: 1.4,
+    valueHeight: 1.76,
+    paddingLeft: 0.4,
+    minWidth: 5.4,
+  },
   // Presenter view, where the name too is read from afar.
-  room: { name: 1.42, value: 1.9, band: 1.8, flap: 2.2, inset: 0.5, least: 7.6 },
+  presenter: {
+    nameSize: 1.42,
+    valueSize: 1.9,
+    headerHeight: 1.8,
+    valueHeight: 2.2,
+    paddingLeft: 0.5,
+    minWidth: 7.6,
+  },
   // Presenter view with several maps side by side, or many labels.
-  part: { name: 1.42, value: 1.42, band: 1.6, flap: 1.65, inset: 0.4, least: 4.8 },
+  part: {
+    nameSize: 1.42,
+    valueSize: 1.42,
+    headerHeight: 1.6,
+    valueHeight: 1.65,
+    paddingLeft: 0.4,
+    minWidth: 4.8,
+  },
 } satisfies Record<string, SignMeasures>;
 
 /** A long value is set smaller, down to this size in drawing units, so that its label keeps its size and place. */
@@ -38,7 +79,7 @@ const FEW = 5;
 const SMALL_MAP = { width: 350, height: 270 };
 
 /** Font size of a replica's name: at least 10.5 px, to stay legible when a crowded map shrinks its labels. */
-const nameSizeOf = (m: SignMeasures, unit: number): number => Math.max(10.5, m.name * unit);
+const nameSizeOf = (m: SignMeasures, unit: number): number => Math.max(10.5, m.nameSize * unit);
 
 /** The width that a label's status lights take, in drawing units. Several stand in two staggered rows. */
 export const lampsWidth = (lamps: number): number => 1.35 + (lamps - 1) * LAMP_STEP;
@@ -61,9 +102,9 @@ export function signMeasures(
     width < SMALL_MAP.width ||
     height < SMALL_MAP.height ||
     texts.length > FEW ||
-    texts.some(({ aged, status }) => aged ?? status);
+    texts.some(({ showsAge, status }) => showsAge ?? status);
   if (presenter === 'part') return MEASURES.part;
-  if (presenter && kind === 'wide') return MEASURES[isDense ? 'part' : 'room'];
+  if (presenter && kind === 'wide') return MEASURES[isDense ? 'part' : 'presenter'];
   return MEASURES[isDense ? (`${kind}-dense` as const) : kind];
 }
 
@@ -77,21 +118,21 @@ export const signSize = (
   const name = presenter || kind === 'phone' ? text.shortName : text.name;
   const cell = CELL * LEAST_VALUE[presenter === 'part' ? 'wide' : kind];
   const cells = Math.max(4, flapCellCount(text.value));
-  const line = text.aged ? ageLine(unit, presenter !== false) : 0;
+  const line = text.showsAge ? ageLine(unit, presenter !== false) : 0;
   const status = text.status === undefined ? 0 : ageLine(unit, presenter !== false);
   const width = Math.max(
-    textWidth(text.note ?? '', letterIn(line)) + 2 * m.inset * unit,
-    textWidth(text.status?.room ?? '', letterIn(status)) + 1.2 * unit,
+    textWidth(text.note ?? '', letterIn(line)) + 2 * m.paddingLeft * unit,
+    textWidth(text.status?.widestText ?? '', letterIn(status)) + 1.2 * unit,
     // The band has room for the leader's flag after the name.
-    textWidth(name, nameSizeOf(m, unit)) + (m.inset + 0.85 * m.band) * unit,
-    (m.inset + cells * cell + lampsWidth(text.lamps ?? 1)) * unit,
-    m.least * unit,
+    textWidth(name, nameSizeOf(m, unit)) + (m.paddingLeft + 0.85 * m.headerHeight) * unit,
+    (m.paddingLeft + cells * cell + lampsWidth(text.replicaCount ?? 1)) * unit,
+    m.minWidth * unit,
   );
   return {
     text,
     name,
     width: Math.ceil(width),
-    height: (m.band + m.flap) * unit + line + (text.status?.lines ?? 0) * status,
+    height: (m.headerHeight + m.valueHeight) * unit + line + (text.status?.lines ?? 0) * status,
   };
 };
 
@@ -122,7 +163,7 @@ export const placeSign = (
   unit: number,
   viewport: ViewportSize,
   m: SignMeasures,
-): Omit<SignBox, 'flag'> => {
+): Omit<SignBox, 'leaderBadge'> => {
   const corner = signRect(node, spot, sign, unit);
   // Clamp to the viewport: in a narrow one, not all value labels fit beside the network.
   const most = viewport.width - 0.35 * unit - sign.width;
@@ -132,10 +173,10 @@ export const placeSign = (
     host: sign.text.host,
     rect,
     name: sign.name,
-    bandHeight: m.band * unit,
+    headerHeight: m.headerHeight * unit,
     nameSize: nameSizeOf(m, unit),
-    valueSize: m.value * unit,
-    inset: m.inset * unit,
-    stem: stemOf(node, rect, spot.side, unit),
+    valueSize: m.valueSize * unit,
+    paddingLeft: m.paddingLeft * unit,
+    connectorLine: stemOf(node, rect, spot.side, unit),
   };
 };

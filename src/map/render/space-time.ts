@@ -14,9 +14,13 @@ export interface TimeScale {
   readonly time: (x: number) => number;
   readonly ticks: readonly { readonly x: number; readonly time: number }[];
   /** Interval between ticks, in microseconds. */
-  readonly step: number;
-  /** The idle periods collapsed on the time axis, each with its x range and its simulated duration (`lasts`). */
-  readonly folds: readonly { readonly x1: number; readonly x2: number; readonly lasts: number }[];
+  readonly tickInterval: number;
+  /** The idle periods collapsed on the time axis, each with its x range and its simulated duration (`duration`). */
+  readonly collapsedGaps: readonly {
+    readonly x1: number;
+    readonly x2: number;
+    readonly duration: number;
+  }[];
 }
 
 const STEPS = [1, 2, 5].flatMap((step) => [1e3, 1e4, 1e5, 1e6, 1e7].map((unit) => step * unit));
@@ -54,7 +58,7 @@ export function timeScale(
     const share = Math.min(1, Math.max(0, (at - on.x1) / (on.x2 - on.x1)));
     return Math.round(on.from + share * (on.to - on.from));
   };
-  const step = ASCENDING.find((each) => each * perMicro >= label) ?? ASCENDING.at(-1)!;
+  const tickInterval = ASCENDING.find((each) => each * perMicro >= label) ?? ASCENDING.at(-1)!;
   const ticks: { x: number; time: number }[] = [];
   const mark = (at: number): void => {
     const place = x(at);
@@ -64,14 +68,15 @@ export function timeScale(
   for (const { from, to, folded } of placed) {
     if (folded) continue;
     const marked = ticks.length;
-    for (let at = Math.ceil(from / step) * step; at <= to; at += step) mark(at);
+    for (let at = Math.ceil(from / tickInterval) * tickInterval; at <= to; at += tickInterval)
+      mark(at);
     // If this interval contains no round time for a tick, put a tick at its start.
     if (ticks.length === marked) mark(from);
   }
-  const folds = placed.flatMap(({ from, to, x1, x2, folded }) =>
-    folded ? [{ x1, x2, lasts: to - from }] : [],
+  const collapsedGaps = placed.flatMap(({ from, to, x1, x2, folded }) =>
+    folded ? [{ x1, x2, duration: to - from }] : [],
   );
-  return { left, right, x, time, ticks, step, folds };
+  return { left, right, x, time, ticks, tickInterval, collapsedGaps };
 }
 
 /** Idle periods shorter than this (in microseconds) get no label. */
@@ -79,18 +84,18 @@ const MIN_LABELLED_IDLE: number = 1_000_000;
 
 /** Positions a duration label on each long idle period, skipping labels that would overlap. */
 export function silencesOf(
-  { folds, left, right }: Pick<TimeScale, 'folds' | 'left' | 'right'>,
-  wideOf: (lasts: number) => number,
+  { collapsedGaps, left, right }: Pick<TimeScale, 'collapsedGaps' | 'left' | 'right'>,
+  wideOf: (duration: number) => number,
   gap: number,
-): readonly { readonly x: number; readonly lasts: number }[] {
-  const labels: { x: number; lasts: number }[] = [];
+): readonly { readonly x: number; readonly duration: number }[] {
+  const labels: { x: number; duration: number }[] = [];
   let free = left;
-  for (const { x1, x2, lasts } of folds) {
-    if (lasts < MIN_LABELLED_IDLE) continue;
-    const wide = wideOf(lasts);
+  for (const { x1, x2, duration } of collapsedGaps) {
+    if (duration < MIN_LABELLED_IDLE) continue;
+    const wide = wideOf(duration);
     const x = Math.min(right - wide, Math.max(left, (x1 + x2 - wide) / 2));
     if (x < free) continue;
-    labels.push({ x, lasts });
+    labels.push({ x, duration });
     free = x + wide + gap;
   }
   return labels;
@@ -111,7 +116,7 @@ const FOOT = 1.8;
 export interface DiagramRows {
   readonly rows: readonly DiagramRow[];
   readonly height: number;
-  readonly axis: number;
+  readonly axisY: number;
 }
 
 /** Lays out the rows, spreading replicas as far as `height` allows. `strips` is the number of fault bars at the top. */
@@ -134,8 +139,8 @@ export function layoutDiagramRows(
     y += high;
     return { y: at, kind };
   });
-  const axis = y + (HEAD / 2) * letter;
-  return { rows, height: axis + FOOT * letter, axis };
+  const axisY = y + (HEAD / 2) * letter;
+  return { rows, height: axisY + FOOT * letter, axisY };
 }
 
 export interface Slant {
@@ -152,8 +157,7 @@ export interface MessagePath {
   readonly dueAt: number;
   readonly endedAt: number;
   readonly fate: 'flying' | 'waiting' | 'delivered' | 'died';
-  /** True if the message was dropped at the receiver rather than in transit. */
-  readonly refused: boolean;
+  readonly isDroppedAtReceiver: boolean;
 }
 
 /** The line of a message dropped in transit ends between 20% and 80% of the way to its receiver. */
@@ -168,13 +172,13 @@ export function slantOf(
   [y1, y2, cutY]: readonly [from: number, to: number, cutY: number | null],
   until: number,
 ): Slant {
-  const { sentAt, dueAt, endedAt, fate, refused } = message;
+  const { sentAt, dueAt, endedAt, fate, isDroppedAtReceiver } = message;
   const [x1, down] = [scale.x(sentAt), Math.sign(y2 - y1)];
   const share = Math.min(1, (Math.min(endedAt, until) - sentAt) / Math.max(1, dueAt - sentAt));
   if (fate === 'died') {
     const x2 = scale.x(endedAt);
     const along = Math.min(DEAD_LAST, Math.max(DEAD_FIRST, share));
-    const y = refused ? y2 - down * BEFORE_LINE : (cutY ?? y1 + (y2 - y1) * along);
+    const y = isDroppedAtReceiver ? y2 - down * BEFORE_LINE : (cutY ?? y1 + (y2 - y1) * along);
     return { x1, y1, x2, y2: y, end: 'dies' };
   }
   if (fate === 'flying' && share < 1) {
@@ -191,19 +195,22 @@ const HEAD_LONG = 8;
 const HEAD_WIDE = 3.6;
 
 /** Returns SVG path data for a message. The arrowhead is separate because it is filled. */
-export function slantPath({ x1, y1, x2, y2, end }: Slant): { line: string; head: string } {
-  const line = `M${r(x1)} ${r(y1)}L${r(x2)} ${r(y2)}`;
+export function slantPath({ x1, y1, x2, y2, end }: Slant): {
+  linePath: string;
+  arrowheadPath: string;
+} {
+  const linePath = `M${r(x1)} ${r(y1)}L${r(x2)} ${r(y2)}`;
   if (end === 'dies') {
     const cross = `M${r(x2 - CROSS)} ${r(y2 - CROSS)}l${2 * CROSS} ${2 * CROSS}m0 ${-2 * CROSS}l${-2 * CROSS} ${2 * CROSS}`;
-    return { line: line + cross, head: '' };
+    return { linePath: linePath + cross, arrowheadPath: '' };
   }
-  if (end === 'flies') return { line, head: '' };
+  if (end === 'flies') return { linePath, arrowheadPath: '' };
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
   const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
   const [bx, by] = [x2 - dx * HEAD_LONG, y2 - dy * HEAD_LONG];
   const [wx, wy] = [-dy * HEAD_WIDE, dx * HEAD_WIDE];
-  const head = `M${r(x2)} ${r(y2)}L${r(bx + wx)} ${r(by + wy)}L${r(bx - wx)} ${r(by - wy)}Z`;
-  return { line, head };
+  const arrowheadPath = `M${r(x2)} ${r(y2)}L${r(bx + wx)} ${r(by + wy)}L${r(bx - wx)} ${r(by - wy)}Z`;
+  return { linePath, arrowheadPath };
 }
 
 const r = (value: number): number => Math.round(value * 10) / 10;

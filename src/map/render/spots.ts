@@ -16,9 +16,9 @@ import type { MapLayout, ViewportSize } from './layout.ts';
 const STEP = 0.4;
 
 export const obstaclesOf = (layout: MapLayout): Rect[] => [
-  ...[...layout.signs, ...layout.names].map(({ rect }) => rect),
-  ...layout.people.map(({ pin }) => squareAround(pin, 0.85 * layout.unit)),
-  ...Object.values(layout.nodes).map((node) => squareAround(node, 0.5 * layout.unit)),
+  ...[...layout.signs, ...layout.placeLabels].map(({ rect }) => rect),
+  ...layout.clients.map(({ pin }) => squareAround(pin, 0.85 * layout.unitPx)),
+  ...Object.values(layout.nodes).map((node) => squareAround(node, 0.5 * layout.unitPx)),
 ];
 
 /** Distances to keep from a link, in drawing units. A cut's scissors are wider than its link. */
@@ -28,7 +28,7 @@ const MARGIN = { whole: 0.3, cut: 0.85 };
 export const onCable = (layout: MapLayout, rect: Rect, side?: readonly string[]): boolean =>
   layout.cables.some(({ a, b, points }) => {
     const isCut = side && !(side.includes(a) && side.includes(b));
-    const wide = grown(rect, MARGIN[isCut ? 'cut' : 'whole'] * layout.unit);
+    const wide = grown(rect, MARGIN[isCut ? 'cut' : 'whole'] * layout.unitPx);
     return points.some((p) => holds(wide, p));
   });
 
@@ -46,16 +46,16 @@ function along([from, to]: readonly [Point, Point]): Point[] {
 export interface SpotRequest {
   readonly size: ViewportSize;
   readonly near: Point;
-  /** `own`: the things that the label describes. `foreign`: things that it must not appear to describe. */
-  readonly own: readonly Rect[];
-  readonly foreign: readonly Rect[];
-  /** Maximum distance in pixels from the nearest thing in `own`. Undefined means unlimited. */
-  readonly within?: number;
+  /** `subjectRects`: the things that the label describes. `unrelatedRects`: things that it must not appear to describe. */
+  readonly subjectRects: readonly Rect[];
+  readonly unrelatedRects: readonly Rect[];
+  /** Maximum distance in pixels from the nearest thing in `subjectRects`. Undefined means unlimited. */
+  readonly maxDistance?: number;
   readonly avoid: readonly Rect[];
   /** Points of a line that must stay in view, such as a country's outline. */
   readonly clearOf?: readonly Point[];
   /** The hosts of the partition's side that the label describes. */
-  readonly side?: readonly string[];
+  readonly sideHosts?: readonly string[];
   /** If set, only these top left corners are tried, in order. */
   readonly among?: readonly Point[];
   /** A further condition on the label's place. */
@@ -65,34 +65,43 @@ export interface SpotRequest {
 
 /** Finds the free position for a label that is nearest to `near`. Returns null if there is none. */
 export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
-  const { own, foreign, within = Infinity } = request;
+  const { subjectRects, unrelatedRects, maxDistance = Infinity } = request;
   const { width, height } = request.size;
-  const { gap } = layout;
-  const obstacles = request.avoid.map((rect) => grown(rect, gap));
-  const lines = [...(request.clearOf ?? []), ...layout.signs.flatMap(({ stem }) => along(stem))];
+  const { minLabelGap } = layout;
+  const obstacles = request.avoid.map((rect) => grown(rect, minLabelGap));
+  const lines = [
+    ...(request.clearOf ?? []),
+    ...layout.signs.flatMap(({ connectorLine }) => along(connectorLine)),
+  ];
   const isFree = (rect: Rect): boolean => {
     if (obstacles.some((obstacle) => overlaps(obstacle, rect))) return false;
-    const far = reach(own, rect);
-    if (far > within || reach(foreign, rect) < far) return false;
+    const far = reach(subjectRects, rect);
+    if (far > maxDistance || reach(unrelatedRects, rect) < far) return false;
     if (request.admits?.(rect) === false) return false;
     if (lines.some((p) => holds(rect, p))) return false;
-    return request.mayCrossCables === true || !onCable(layout, rect, request.side);
+    return request.mayCrossCables === true || !onCable(layout, rect, request.sideHosts);
   };
   if (request.among) {
-    const area = grown({ x: 0, y: 0, width: layout.width, height: layout.height }, -gap);
+    const area = grown({ x: 0, y: 0, width: layout.width, height: layout.height }, -minLabelGap);
     const rects = request.among.map((corner) => ({ ...corner, width, height }));
     return rects.find((rect) => contains(area, rect) && isFree(rect)) ?? null;
   }
-  const step = STEP * layout.unit;
-  const left = Math.max(gap, Math.min(...own.map(({ x }) => x)) - within - width);
-  const top = Math.max(gap, Math.min(...own.map(({ y }) => y)) - within - height);
+  const step = STEP * layout.unitPx;
+  const left = Math.max(
+    minLabelGap,
+    Math.min(...subjectRects.map(({ x }) => x)) - maxDistance - width,
+  );
+  const top = Math.max(
+    minLabelGap,
+    Math.min(...subjectRects.map(({ y }) => y)) - maxDistance - height,
+  );
   const right = Math.min(
-    layout.width - gap - width,
-    Math.max(...own.map((r) => r.x + r.width)) + within,
+    layout.width - minLabelGap - width,
+    Math.max(...subjectRects.map((r) => r.x + r.width)) + maxDistance,
   );
   const bottom = Math.min(
-    layout.height - gap - height,
-    Math.max(...own.map((r) => r.y + r.height)) + within,
+    layout.height - minLabelGap - height,
+    Math.max(...subjectRects.map((r) => r.y + r.height)) + maxDistance,
   );
   let best: Rect | null = null;
   let least = Infinity;

@@ -55,7 +55,7 @@ const candidateLines = (wanted: readonly CableCurve[], overshoot: number): Line[
 const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly Point[]): number =>
   Math.min(
     ...nodes.map((node) => nearestOnSegment(node, line[0], line[1]).distance),
-    ...marks.map(({ where }) => Math.min(where, 1000 - where) / 4),
+    ...marks.map(({ positionPerMille }) => Math.min(positionPerMille, 1000 - positionPerMille) / 4),
   );
 
 /**

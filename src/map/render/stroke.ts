@@ -7,7 +7,7 @@ import type { Point } from './geometry.ts';
 export interface CableCutMark {
   readonly fibre: string;
   /** Where the cable is cut, in whole thousandths of its length from its endpoint `a`. */
-  readonly where: number;
+  readonly positionPerMille: number;
 }
 
 /**
@@ -31,7 +31,7 @@ export const crossings = (line: readonly Point[], cable: CableCurve): number[] =
     const p = line[i];
     const q = line[i + 1];
     if (p === undefined || q === undefined) continue;
-    const along: { where: number; far: number }[] = [];
+    const along: { positionPerMille: number; distance: number }[] = [];
     for (let j = 0; j + 1 < cable.points.length; j += 1) {
       const a = cable.points[j];
       const b = cable.points[j + 1];
@@ -39,10 +39,10 @@ export const crossings = (line: readonly Point[], cable: CableCurve): number[] =
       const fraction = segmentCrossing(p, q, a, b);
       if (fraction === null) continue;
       const at = lerpPoint(a, b, fraction);
-      along.push({ where: perMilleAt(cable, j, fraction), far: distance(p, at) });
+      along.push({ positionPerMille: perMilleAt(cable, j, fraction), distance: distance(p, at) });
     }
-    along.sort((one, other) => one.far - other.far);
-    found.push(...along.map(({ where }) => where));
+    along.sort((one, other) => one.distance - other.distance);
+    found.push(...along.map(({ positionPerMille }) => positionPerMille));
   }
   return found;
 };
@@ -88,8 +88,8 @@ const snapped = (
   const ends = [line[0], line.at(-1)].filter((p): p is Point => p !== undefined);
   for (const end of ends) {
     const near = nearestPlace(cable, end);
-    const clearOfNodes = near.where > END_AIR && near.where < 1000 - END_AIR;
-    if (clearOfNodes && near.distance <= SNAP[pointer]) return near.where;
+    const clearOfNodes = near.positionPerMille > END_AIR && near.positionPerMille < 1000 - END_AIR;
+    if (clearOfNodes && near.distance <= SNAP[pointer]) return near.positionPerMille;
   }
   return null;
 };
@@ -111,7 +111,7 @@ export const strokeCuts = (
     const crossed = places.length % 2 === 1 ? places.at(-1) : undefined;
     const untouched = places.length === 0 && loop === null;
     const where = crossed ?? (untouched ? snapped(drawn, cable, pointer) : null);
-    return where === null ? [] : [{ fibre: cable.fibre, where: inner(where) }];
+    return where === null ? [] : [{ fibre: cable.fibre, positionPerMille: inner(where) }];
   });
 };
 

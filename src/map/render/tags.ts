@@ -37,10 +37,10 @@ export function tagSpot(
       [right + reach, sign.x - width - reach].map((x) => ({ x, y })),
     ),
   ];
-  const clashes = clashesOf(around);
+  const conflicts = clashesOf(around);
   const spots = corners.map((corner, order) => {
     const rect = { ...corner, width, height };
-    const { hidden, crossed } = clashes(rect, taken);
+    const { hidden, crossed } = conflicts(rect, taken);
     return {
       rect,
       isFree: hidden === 0,
@@ -57,10 +57,10 @@ export function focusRingOf(rect: Rect, { width, height }: ViewportSize): Rect {
 }
 
 /** A small square at the centre of a replica's map button. Assistive tools click there, so nothing may cover it. */
-export function buttonCentre(sign: Omit<SignBox, 'flag'>, around: Surroundings): Rect {
-  const [rect, node, { unit }] = [focusRingOf(sign.rect, around), sign.stem[0], around];
+export function buttonCentre(sign: Omit<SignBox, 'leaderBadge'>, around: Surroundings): Rect {
+  const [rect, node, { unitPx }] = [focusRingOf(sign.rect, around), sign.connectorLine[0], around];
   const middle = (from: number, length: number, at: number): number =>
-    (Math.min(from, at - 0.9 * unit) + Math.max(from + length, at + 0.9 * unit)) / 2;
+    (Math.min(from, at - 0.9 * unitPx) + Math.max(from + length, at + 0.9 * unitPx)) / 2;
   return squareAround(
     { x: middle(rect.x, rect.width, node.x), y: middle(rect.y, rect.height, node.y) },
     2,
@@ -68,16 +68,16 @@ export function buttonCentre(sign: Omit<SignBox, 'flag'>, around: Surroundings):
 }
 
 /** The square at the end of a label's name band, where the leader's flag stands if its badge has no room. */
-export const flagInBand = ({ rect, bandHeight }: Omit<SignBox, 'flag'>): Rect => ({
-  x: rect.x + rect.width - bandHeight,
+export const flagInBand = ({ rect, headerHeight }: Omit<SignBox, 'leaderBadge'>): Rect => ({
+  x: rect.x + rect.width - headerHeight,
   y: rect.y,
-  width: bandHeight,
-  height: bandHeight,
+  width: headerHeight,
+  height: headerHeight,
 });
 
 /** Finds the place of each replica's "leader" badge of the given size. Without a size, all flags stand in the band. */
 export function withFlags(
-  signs: readonly Omit<SignBox, 'flag'>[],
+  signs: readonly Omit<SignBox, 'leaderBadge'>[],
   around: Surroundings & Pick<MapLayout, 'kind'>,
   size: ViewportSize | null,
 ): SignBox[] {
@@ -89,6 +89,6 @@ export function withFlags(
     // On a phone a badge over a link would hide its cut.
     const fits =
       spot?.isFree && (around.kind === 'wide' || clashesOf(around)(spot.rect, []).crossed === 0);
-    return { ...sign, flag: fits ? spot.rect : flagInBand(sign) };
+    return { ...sign, leaderBadge: fits ? spot.rect : flagInBand(sign) };
   });
 }

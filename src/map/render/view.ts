@@ -1,28 +1,28 @@
 /**
- * The map's zoom and pan: point `p` appears at `k * p + (x, y)`. `x` and `y` are fractions of the viewport, so they
+ * The map's zoom and pan: point `p` appears at `zoom * p + (x, y)`. `x` and `y` are fractions of the viewport, so they
  * stay valid after a resize.
  */
 import type { Point } from './geometry.ts';
 
 export interface MapViewTransform {
   /** Zoom factor, from 1 to `CLOSEST`. */
-  readonly k: number;
+  readonly zoom: number;
   readonly x: number;
   readonly y: number;
 }
 
-export const WHOLE: MapViewTransform = { k: 1, x: 0, y: 0 };
+export const WHOLE: MapViewTransform = { zoom: 1, x: 0, y: 0 };
 export const CLOSEST = 6;
 export const MIDDLE: Point = { x: 0.5, y: 0.5 };
 /** Zoom factors up to this are treated as 1, which shows the whole map. */
 const ALMOST_WHOLE = 1.004;
 
-export const isWholeMap = (view: MapViewTransform): boolean => view.k === 1;
+export const isWholeMap = (view: MapViewTransform): boolean => view.zoom === 1;
 
-const limited = ({ k, x, y }: MapViewTransform): MapViewTransform => {
-  if (!(k > ALMOST_WHOLE)) return WHOLE;
-  const within = (offset: number): number => Math.min(0, Math.max(1 - k, offset));
-  return { k, x: within(x), y: within(y) };
+const limited = ({ zoom, x, y }: MapViewTransform): MapViewTransform => {
+  if (!(zoom > ALMOST_WHOLE)) return WHOLE;
+  const within = (offset: number): number => Math.min(0, Math.max(1 - zoom, offset));
+  return { zoom, x: within(x), y: within(y) };
 };
 
 /**
@@ -35,13 +35,13 @@ export const moved = (
   to: Point,
   factor: number,
 ): MapViewTransform => {
-  const k = Math.min(CLOSEST, Math.max(1, view.k * factor));
+  const zoom = Math.min(CLOSEST, Math.max(1, view.zoom * factor));
   const next = limited({
-    k,
-    x: to.x - (k / view.k) * (from.x - view.x),
-    y: to.y - (k / view.k) * (from.y - view.y),
+    zoom,
+    x: to.x - (zoom / view.zoom) * (from.x - view.x),
+    y: to.y - (zoom / view.zoom) * (from.y - view.y),
   });
-  return next.k === view.k && next.x === view.x && next.y === view.y ? view : next;
+  return next.zoom === view.zoom && next.x === view.x && next.y === view.y ? view : next;
 };
 
 export const zoomedView = (view: MapViewTransform, at: Point, factor: number): MapViewTransform =>

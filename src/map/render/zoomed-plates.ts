@@ -29,16 +29,17 @@ const carried = (rect: Rect, hosts: readonly string[], from: MapLayout, to: MapL
 };
 
 export const carriedPlates = (
-  { chips, counter }: Plates,
+  { sideLabels, quorumCounter }: Plates,
   host: string | undefined,
   from: MapLayout,
   to: MapLayout,
 ): Plates => ({
-  chips: chips.map((placed) => ({
+  sideLabels: sideLabels.map((placed) => ({
     ...placed,
     rect: carried(placed.rect, placed.chip.hosts, from, to),
   })),
-  counter: counter && carried(counter, host === undefined ? [] : [host], from, to),
+  quorumCounter:
+    quorumCounter && carried(quorumCounter, host === undefined ? [] : [host], from, to),
 });
 
 const viewportOf = ({ width, height }: MapLayout): Rect => ({ x: 0, y: 0, width, height });
@@ -58,7 +59,7 @@ const closelySampled = (layout: MapLayout): MapLayout => ({
     points: cable.points.flatMap((p, i) => {
       const next = cable.points[i + 1];
       if (!next) return [p];
-      const parts = Math.ceil(layout.scale);
+      const parts = Math.ceil(layout.zoom);
       return Array.from({ length: parts }, (_, part) => lerpPoint(p, next, part / parts));
     }),
   })),
@@ -69,11 +70,11 @@ type Settle = (rect: Rect, own: readonly Point[], foreign: readonly Point[]) => 
 /** Returns a function that places labels on the zoomed map one by one. A label keeps its position if it fits there. */
 const settler = (shown: MapLayout, reserved: readonly Rect[]): Settle => {
   const layout = closelySampled(shown);
-  const inner = grown(viewportOf(layout), -layout.gap);
+  const inner = grown(viewportOf(layout), -layout.minLabelGap);
   const taken: Rect[] = [...obstaclesOf(layout), ...reserved];
   const fits = (rect: Rect): boolean =>
     contains(inner, rect) &&
-    !taken.some((other) => overlaps(grown(other, layout.gap), rect)) &&
+    !taken.some((other) => overlaps(grown(other, layout.minLabelGap), rect)) &&
     !onCable(layout, rect);
   return (rect, own, foreign) => {
     const spot = fits(rect)
@@ -81,8 +82,8 @@ const settler = (shown: MapLayout, reserved: readonly Rect[]): Settle => {
       : freeSpot(layout, {
           size: { width: rect.width, height: rect.height },
           near: middleOf(own),
-          own: own.map(pointRect),
-          foreign: foreign.map(pointRect),
+          subjectRects: own.map(pointRect),
+          unrelatedRects: foreign.map(pointRect),
           avoid: taken,
         });
     if (spot) taken.push(spot);
@@ -96,16 +97,16 @@ const settler = (shown: MapLayout, reserved: readonly Rect[]): Settle => {
  */
 export const settledPlates = (
   layout: MapLayout,
-  { chips, counter }: Plates,
+  { sideLabels, quorumCounter }: Plates,
   host: string | undefined,
   reserved: readonly Rect[],
 ): Plates => {
-  if (layout.scale === 1) return { chips, counter };
+  if (layout.zoom === 1) return { sideLabels, quorumCounter };
   const settle = settler(layout, reserved);
   const node = layout.nodes[host ?? ''];
-  const { unit } = layout;
+  const { unitPx } = layout;
   const seen = node && holds(viewportOf(layout), node);
-  const beside = node && { x: node.x + unit, y: node.y + 1.75 * unit };
+  const beside = node && { x: node.x + unitPx, y: node.y + 1.75 * unitPx };
   const settleChip = (placed: PlacedChip): PlacedChip[] => {
     const { hosts } = placed.chip;
     const own = seenOf(layout, hosts);
@@ -117,7 +118,8 @@ export const settledPlates = (
     return rect ? [{ ...placed, rect }] : [];
   };
   return {
-    counter: counter && seen && beside ? settle(counter, [beside], []) : counter,
-    chips: chips.flatMap(settleChip),
+    quorumCounter:
+      quorumCounter && seen && beside ? settle(quorumCounter, [beside], []) : quorumCounter,
+    sideLabels: sideLabels.flatMap(settleChip),
   };
 };

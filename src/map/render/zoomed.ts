@@ -14,8 +14,8 @@ export const seenAt = (
   { width, height }: ViewportSize,
   p: Point,
 ): Point => ({
-  x: view.k * p.x + view.x * width,
-  y: view.k * p.y + view.y * height,
+  x: view.zoom * p.x + view.x * width,
+  y: view.zoom * p.y + view.y * height,
 });
 
 const shifted = (rect: Rect, by: Point): Rect => ({ ...rect, x: rect.x + by.x, y: rect.y + by.y });
@@ -23,19 +23,19 @@ const shifted = (rect: Rect, by: Point): Rect => ({ ...rect, x: rect.x + by.x, y
 const closerCable = (cable: CableCurve, k: number, seen: (p: Point) => Point): CableCurve => ({
   ...cable,
   points: cable.points.map(seen),
-  lengths: cable.lengths.map((length) => length * k),
+  cumulativeLengths: cable.cumulativeLengths.map((length) => length * k),
   length: cable.length * k,
 });
 
 const closerSign = (sign: SignBox, seen: (p: Point) => Point): SignBox => {
-  const [node, foot] = sign.stem;
+  const [node, foot] = sign.connectorLine;
   const at = seen(node);
   const by = { x: at.x - node.x, y: at.y - node.y };
   return {
     ...sign,
     rect: shifted(sign.rect, by),
-    flag: shifted(sign.flag, by),
-    stem: [at, { x: foot.x + by.x, y: foot.y + by.y }],
+    leaderBadge: shifted(sign.leaderBadge, by),
+    connectorLine: [at, { x: foot.x + by.x, y: foot.y + by.y }],
   };
 };
 
@@ -45,25 +45,29 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
   const frame = frameOf(whole);
   const closer = <T extends Outline>(outline: T): T => ({
     ...outline,
-    ring: thinned(clipped(outline.fine.map(seen), frame), COAST_GAP),
+    ring: thinned(clipped(outline.smoothedRing.map(seen), frame), COAST_GAP),
   });
   return {
     ...whole,
     nodes: Object.fromEntries(Object.entries(whole.nodes).map(([host, at]) => [host, seen(at)])),
-    cables: whole.cables.map((cable) => closerCable(cable, view.k, seen)),
+    cables: whole.cables.map((cable) => closerCable(cable, view.zoom, seen)),
     signs: whole.signs.map((sign) => closerSign(sign, seen)),
-    people: whole.people.map(({ client, foot, pin }) => {
-      const at = seen(foot);
-      return { client, foot: at, pin: { x: pin.x + at.x - foot.x, y: pin.y + at.y - foot.y } };
+    clients: whole.clients.map(({ client, anchor, pin }) => {
+      const at = seen(anchor);
+      return {
+        client,
+        anchor: at,
+        pin: { x: pin.x + at.x - anchor.x, y: pin.y + at.y - anchor.y },
+      };
     }),
     lands: whole.lands.map(closer).filter(({ ring }) => ring.length > 2),
     lakes: whole.lakes.map(closer).filter(({ ring }) => ring.length > 2),
-    names: whole.names.map((name) => {
+    placeLabels: whole.placeLabels.map((name) => {
       const was = whole.nodes[name.node]!;
       const at = seen(was);
       return { ...name, rect: shifted(name.rect, { x: at.x - was.x, y: at.y - was.y }) };
     }),
-    scale: view.k,
+    zoom: view.zoom,
   };
 };
 
@@ -75,7 +79,7 @@ const ACTION_ROOM = { x: 90, y: 30 };
  * room for the button.
  */
 export const shownPlace = (layout: MapLayout, cable: CableCurve): number => {
-  if (layout.scale === 1) return 500;
+  if (layout.zoom === 1) return 500;
   const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
   const { x, y } = ACTION_ROOM;
   const roomy = { x, y, width: viewport.width - 2 * x, height: viewport.height - 2 * y };
@@ -86,9 +90,9 @@ export const shownPlace = (layout: MapLayout, cable: CableCurve): number => {
 
 /** Returns the pan needed to bring `rect` into the viewport with a margin, or null if it is already there. */
 export const panIntoViewport = (layout: MapLayout, rect: Rect): Point | null => {
-  const air = 1.5 * layout.gap;
-  const into = (start: number, length: number, room: number): number =>
-    start < air ? air - start : Math.min(0, room - air - start - length);
+  const air = 1.5 * layout.minLabelGap;
+  const into = (start: number, length: number, available: number): number =>
+    start < air ? air - start : Math.min(0, available - air - start - length);
   const x = into(rect.x, rect.width, layout.width);
   const y = into(rect.y, rect.height, layout.height);
   return x === 0 && y === 0 ? null : { x, y };

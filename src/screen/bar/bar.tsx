@@ -37,15 +37,15 @@ const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.ts
 export function Bar() {
   const words = useMessages();
   const opening = useApp((state) => state.openingStep !== null);
-  const room = useScreen((state) => state.room);
-  const view = useLazy(room ? loadPresenterView : null);
+  const isPresenterView = useScreen((state) => state.isPresenterView);
+  const view = useLazy(isPresenterView ? loadPresenterView : null);
   const hopByHop = useApp(isHopByHop);
   const hops = useLazy(hopByHop ? loadHops : null);
   return (
     <footer className="bar" aria-label={words.bar.label}>
       {opening ? <OpeningBar /> : <FreeBar />}
       {hopByHop && hops && createElement(hops)}
-      {room && view && createElement(view)}
+      {isPresenterView && view && createElement(view)}
     </footer>
   );
 }
@@ -93,7 +93,7 @@ function promptLabel(words: Messages, asked: State['asked']): string | null {
     case 'pay':
       return words.buttons.payAmount({ amount: ASHA_AMOUNT });
     case 'rule':
-      return words.rules.ap.name;
+      return words.rules.ap.plainName;
     case 'repair':
       return words.buttons.repairCables;
     case 'next':
@@ -112,8 +112,8 @@ function OpeningBar() {
   // These prompts point to a control outside this bar, so the bar shows a button for them only on phones.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
-  const room = useScreen((state) => state.room);
-  const bet = useLazy(canUndo && !room ? loadBet : null);
+  const isPresenterView = useScreen((state) => state.isPresenterView);
+  const bet = useLazy(canUndo && !isPresenterView ? loadBet : null);
   return (
     <>
       {!over && (
@@ -129,13 +129,8 @@ function OpeningBar() {
           />
         </>
       )}
-      <Tool
-        icon="again"
-        label={words.bar.again}
-        className="only-wide"
-        onClick={actions.startAgain}
-      />
-      {!room && bet && createElement(bet)}
+      <Tool icon="again" label={words.bar.again} className="only-wide" onClick={actions.restart} />
+      {!isPresenterView && bet && createElement(bet)}
       {label !== null && (
         // `key` remounts the button, so that a press begun under one prompt cannot trigger the next prompt's action.
         <button
@@ -159,21 +154,21 @@ function OpeningBar() {
 /** True if any of the runs on screen has a fault. */
 const isBroken = (apps: readonly App[]): boolean =>
   apps.some(({ store, frame }) => {
-    const { slice, scenario } = store.getState();
-    return anyBroken(slice) || hostsDown(scenario, frame()?.replicas ?? []).length > 0;
+    const { summary, scenario } = store.getState();
+    return anyBroken(summary) || hostsDown(scenario, frame()?.replicas ?? []).length > 0;
   });
 
 function FreeBar() {
   const words = useMessages();
   const actions = useActions();
   const scrubber = useLazy(loadScrubber);
-  const room = useScreen((state) => state.room);
+  const isPresenterView = useScreen((state) => state.isPresenterView);
   const isCompact = useBreakpoint('compact');
   const canUndo = useApp((state) => state.canUndo);
   const broken = useEverySystem(isBroken);
   const { app, system } = useShell();
   const beside = useApp((state) => state.comparedRuns.length > 0);
-  const isFolded = isCompact || room;
+  const isFolded = isCompact || isPresenterView;
   const undo = (
     <Tool icon="undo" label={words.bar.undo} disabled={!canUndo} onClick={actions.undo} />
   );
@@ -222,7 +217,7 @@ function FreeBar() {
       )}
       <InspectTool />
       {/* Presenter view has no header, so the header's tool buttons go here. */}
-      {room && <PageTools />}
+      {isPresenterView && <PageTools />}
       <RunHash />
     </>
   );
@@ -265,6 +260,6 @@ function SpeedChip({ className = '' }: { readonly className?: string }) {
 
 /** Hidden element that lets a benchmark detect when a replay has been rendered. */
 function RunHash() {
-  const hash = useApp((state) => (state.replaying === null ? state.slice.traceHash : ''));
+  const hash = useApp((state) => (state.seekStatus === null ? state.summary.traceHash : ''));
   return <data className="run-hash" value={hash} hidden />;
 }

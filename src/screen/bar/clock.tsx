@@ -5,14 +5,16 @@ import { useActions, useApp, useShell } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 
 /** The moment on screen, which opens the timeline, and, if it is in the past, the way back to the present. */
-export function Clock({ says: text }: { readonly says: TimeMessages }) {
+export function Clock({ text }: { readonly text: TimeMessages }) {
   const { store } = useShell().app;
-  const { look, openPanel } = useActions();
+  const { seekAndPause, openPanel } = useActions();
   const isOpen = useApp(({ panel }) => panel === 'time');
   const [time, isPast, speed] = useApp(
     useShallow((state) => [
-      wholeSeconds(state.slice.time),
-      state.playhead < state.frontier && state.replaying === null && state.moment === null,
+      wholeSeconds(state.summary.time),
+      state.playhead < state.playedUntil &&
+        state.seekStatus === null &&
+        state.violationMoment === null,
       state.speed.factor,
     ]),
   );
@@ -37,7 +39,7 @@ export function Clock({ says: text }: { readonly says: TimeMessages }) {
           onClick={({ currentTarget }) => {
             // This click unmounts the button, so move focus to the timeline.
             currentTarget.closest('.bar')?.querySelector<HTMLElement>('.time-line')?.focus();
-            look(store.getState().frontier);
+            seekAndPause(store.getState().playedUntil);
           }}
         >
           <ToolIcon kind="end" />

@@ -24,23 +24,23 @@ export function Scrubber() {
 
 function LoadedScrubber({ catalogues }: { readonly catalogues: Catalogues }) {
   useForks(useCreateTimelineText(catalogues));
-  const { says: text } = catalogues;
+  const { text } = catalogues;
   const open = useApp((state) => state.panel === 'time');
   return (
     <>
-      {!open && <Edge says={text} />}
-      <Clock says={text} />
+      {!open && <Edge text={text} />}
+      <Clock text={text} />
     </>
   );
 }
 
-function Edge({ says: text }: { readonly says: TimeMessages }) {
+function Edge({ text }: { readonly text: TimeMessages }) {
   const bands = useBands();
   const { openPanel } = useActions();
-  const span = useApp((state) => timelineSpan(state.frontier));
+  const span = useApp((state) => timelineSpan(state.playedUntil));
   const scale = useMemo(() => evenScale(span), [span]);
   return (
-    <TimeSlider says={text} scale={scale} className="time-edge" onTap={() => openPanel('time')}>
+    <TimeSlider text={text} scale={scale} className="time-edge" onTap={() => openPanel('time')}>
       <Bands bands={bands} scale={scale} />
       {bands.slice(-MOST_PINS).map(({ kind, from }) => (
         <svg

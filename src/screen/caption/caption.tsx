@@ -34,9 +34,9 @@ export function Caption() {
       className="caption"
       data-long={long}
       data-headline={
-        (!opening && (text.small !== null || text.main.length <= HEADLINE)) || undefined
+        (!opening && (text.secondLine !== null || text.main.length <= HEADLINE)) || undefined
       }
-      data-prompt={text.small === words.free.cutOne || undefined}
+      data-prompt={text.secondLine === words.free.cutOne || undefined}
       data-told={opening && override !== null}
       aria-live="polite"
       aria-atomic="true"
@@ -45,8 +45,8 @@ export function Caption() {
         {linkTerms(unbroken(text.main))}
         {text.aside !== null && <small className="caption-aside"> {linkTerms(text.aside)}</small>}
       </span>
-      {text.small !== null && <small>{linkTerms(text.small)}</small>}
-      {text.small !== null && !opening && <Unfold label={words.bar.explain} />}
+      {text.secondLine !== null && <small>{linkTerms(text.secondLine)}</small>}
+      {text.secondLine !== null && !opening && <Unfold label={words.bar.explain} />}
       {button && (
         <button
           type="button"

@@ -15,9 +15,9 @@ import { captionText } from '../../wording/caption-text.ts';
 const SKIP_DELAY_MS = 250;
 
 /** The latest log event about a user-initiated operation since the last intervention. Ignores lost messages. */
-function latestUserEvent({ feed, run, playhead }: State): LogEvent | null {
+function latestUserEvent({ eventLog, run, playhead }: State): LogEvent | null {
   const since = run.interventions.findLast(({ at }) => at <= playhead)?.at ?? 0;
-  const lines = feed?.lines.filter(
+  const lines = eventLog?.lines.filter(
     ({ last, happening, operations }) =>
       last >= since && happening.kind !== 'died' && operations.some(({ byHand }) => byHand),
   );
@@ -25,25 +25,25 @@ function latestUserEvent({ feed, run, playhead }: State): LogEvent | null {
 }
 
 export function HopCaption() {
-  const inside = useLazy(loadInside);
-  return inside && <Hop inside={inside} />;
+  const inspectorText = useLazy(loadInside);
+  return inspectorText && <Hop inspectorText={inspectorText} />;
 }
 
-function Hop({ inside }: { readonly inside: InsideMessages }) {
+function Hop({ inspectorText }: { readonly inspectorText: InsideMessages }) {
   const words = useMessages();
   const { screen } = useShell();
   const scenario = useApp((state) => state.scenario);
-  const news = useApp(latestUserEvent);
+  const event = useApp(latestUserEvent);
   const context = useMemo(
-    () => ({ words, inside, scenario, places: placesOf(words, scenario) }),
-    [words, inside, scenario],
+    () => ({ words, inspectorText, scenario, places: placesOf(words, scenario) }),
+    [words, inspectorText, scenario],
   );
   const setCaption = useCallback(
     (text: string | null) => screen.setState({ captionOverride: text }),
     [screen],
   );
   useEffect(() => () => setCaption(null), [setCaption]);
-  useAutoAdvance(news && sentenceOf(context, news), setCaption);
+  useAutoAdvance(event && sentenceOf(context, event), setCaption);
   return null;
 }
 
@@ -59,7 +59,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.playhead,
       captionText(words, state).main,
       state.asked === 'next' && state.panel === null,
-      state.slice.time === state.playhead,
+      state.summary.time === state.playhead,
     ]),
   );
   /** The last text shown and its playback time. A step that shows new text must not be skipped automatically. */

@@ -40,12 +40,12 @@ const percentOf = ({ answered, closed }: Availability): string =>
   sharePercentText(answered / closed);
 
 export function AvailabilityRow({ view }: ViewProps) {
-  const { availability: says } = view.says;
+  const { availability: text } = view.text;
   const { sides } = view.outcomes;
   const service = useCountedService(view.scenario);
   return (
-    <section className="live-row" data-row="availability" aria-label={says.term}>
-      <RowHeading term={says.term} gloss={says.gloss} />
+    <section className="live-row" data-row="availability" aria-label={text.term}>
+      <RowHeading term={text.term} gloss={text.gloss} />
       <div className="live-lanes" data-sides={sides.length > 2 ? 'many' : sides.length}>
         {sides.length === 0 && <Lane view={view} />}
         {sides.toReversed().map((side) => (
@@ -54,7 +54,7 @@ export function AvailabilityRow({ view }: ViewProps) {
       </div>
       <p className="live-notes">
         <Qualifiers view={view} />
-        {service && <span>{says.only({ service })}</span>}
+        {service && <span>{text.only({ service })}</span>}
       </p>
     </section>
   );
@@ -63,10 +63,10 @@ export function AvailabilityRow({ view }: ViewProps) {
 /** The figure and the chart of one side of the window's partition, or of all clients. */
 function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides'][number] }) {
   const words = useMessages();
-  const { says, scenario, metrics, outcomes } = view;
+  const { text, scenario, metrics, outcomes } = view;
   const share = side ?? outcomes.availability;
   const grade = outcomeGrade(outcomes, share);
-  const colour = side ? `var(--group-${side.pattern})` : 'var(--act)';
+  const colour = side ? `var(--group-${side.sideColour})` : 'var(--act)';
   const recent = recentRequests(metrics, side?.id);
   const isNews =
     recent.closed > 0 && (view.isPast || availabilityGrade(recent) !== availabilityGrade(share));
@@ -79,7 +79,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
       {share.closed === 0 ? (
         <p className="live-none">
           {
-            says.availability[
+            text.availability[
               outcomes.waiting > 0 ? 'waiting' : outcomes.down > 0 ? 'allDown' : 'noRequests'
             ]
           }
@@ -89,7 +89,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
           view={view}
           className="live-share"
           grade={grade}
-          opens={{ figure: 'availability', ...(side && { side: side.id }) }}
+          requestFilter={{ figure: 'availability', ...(side && { side: side.id }) }}
         >
           <b>
             <GradeMark grade={grade} />
@@ -98,7 +98,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
           <span>
             {side && <span className="live-side">{sideName(words, scenario, [side.name])} </span>}
             {share.closed >= COUNTS_BELOW && (
-              <span className="live-of">{says.availability.of(share)}</span>
+              <span className="live-of">{text.availability.of(share)}</span>
             )}
             {isNews && <OtherFigure view={view} figureOf={figureOf} />}
           </span>
@@ -106,7 +106,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
       )}
       <RowChart
         view={view}
-        label={says.availability.chart}
+        label={text.availability.chart}
         colour={colour}
         leastMax={1}
         steps
@@ -122,7 +122,7 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
 function Qualifiers({ view }: ViewProps) {
   const words = useMessages();
   const { overdue, firstTry, down, sides, byPlace, availability } = view.outcomes;
-  const { availability: says } = view.says;
+  const { availability: text } = view.text;
   const graded = (grade: Grade) =>
     byPlace.flatMap((share, place) =>
       availabilityGrade(share) === grade ? { ...share, place } : [],
@@ -133,27 +133,32 @@ function Qualifiers({ view }: ViewProps) {
   return (
     <>
       {overdue > 0 && (
-        <Figure view={view} grade="partial" opens={{ figure: 'overdue' }}>
+        <Figure view={view} grade="partial" requestFilter={{ figure: 'overdue' }}>
           {words.outcomes.count.overdue({ n: overdue })}
         </Figure>
       )}
       {firstTry && (
-        <Figure view={view} opens={{ figure: 'firstTry' }}>
-          {says.firstTry({ share: availabilityText(firstTry) })}
+        <Figure view={view} requestFilter={{ figure: 'firstTry' }}>
+          {text.firstTry({ share: availabilityText(firstTry) })}
         </Figure>
       )}
       {down > 0 && (
-        <Figure view={view} opens={{ figure: 'down' }}>
-          {says.notCounted}: {words.outcomes.count.down({ n: down })}
+        <Figure view={view} requestFilter={{ figure: 'down' }}>
+          {text.notCounted}: {words.outcomes.count.down({ n: down })}
         </Figure>
       )}
       {worst.length > MOST_PLACES ? (
-        <Figure view={view} grade={lowest} opens={{ figure: 'availability' }}>
-          {says.places({ n: worst.length })}: {availabilityText(sumAvailability(worst))}
+        <Figure view={view} grade={lowest} requestFilter={{ figure: 'availability' }}>
+          {text.places({ n: worst.length })}: {availabilityText(sumAvailability(worst))}
         </Figure>
       ) : (
         worst.map(({ place, ...share }) => (
-          <Figure key={place} view={view} grade={lowest} opens={{ figure: 'availability', place }}>
+          <Figure
+            key={place}
+            view={view}
+            grade={lowest}
+            requestFilter={{ figure: 'availability', place }}
+          >
             {placeName(words, view.scenario.sites[place]!.id)} {availabilityText(share)}
           </Figure>
         ))

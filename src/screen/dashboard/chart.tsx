@@ -29,10 +29,10 @@ interface ChartProps extends ViewProps {
 /** A run's figure for the window, which labels the other mode's line. */
 type FigureOf = (run: Counted) => string | null;
 
-function otherLabel({ other }: DashboardView, figureOf: FigureOf, className: string) {
-  const figure = other && !other.isBehind ? figureOf(other) : null;
-  return other && other.name.length <= LONGEST_NAME
-    ? { className, text: figure && `${other.name} ${figure}` }
+function otherLabel({ otherMode }: DashboardView, figureOf: FigureOf, className: string) {
+  const figure = otherMode && !otherMode.isBehind ? figureOf(otherMode) : null;
+  return otherMode && otherMode.name.length <= LONGEST_NAME
+    ? { className, text: figure && `${otherMode.name} ${figure}` }
     : { className: `${className} live-dashed`, text: figure };
 }
 
@@ -50,28 +50,30 @@ export function OtherFigure({ view, figureOf }: ViewProps & { readonly figureOf:
 }
 
 export function RowChart({ view, colour, pointsOf, figureOf, now, ...props }: ChartProps) {
-  const { x, metrics, other } = view;
+  const { x, metrics, otherMode } = view;
   const { store, actions } = useShell().app;
-  const [own, dashed] = [pointsOf(view), other ? pointsOf(other) : []];
+  const [own, dashed] = [pointsOf(view), otherMode ? pointsOf(otherMode) : []];
   const max = [...own, ...dashed].reduce(
     (most, { value }) => Math.max(most, value),
     props.leastMax,
   );
   const y = scaleLinear([0, max], [100, 0]);
   const series: Series[] = [
-    ...(other ? [{ points: dashed, lineStyle: 'other' }] : []),
+    ...(otherMode ? [{ points: dashed, lineStyle: 'other' }] : []),
     { points: own, isFilled: true, marker: 'dot', markedPoints: own.slice(-1) },
   ];
   const seek = ({ clientX, currentTarget }: MouseEvent): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
-    actions.look(Math.min(store.getState().frontier, x.invert(((clientX - left) / width) * 100)));
+    actions.seekAndPause(
+      Math.min(store.getState().playedUntil, x.invert(((clientX - left) / width) * 100)),
+    );
   };
   const { kind, since, until } = view.outcomes.window;
   const theirs = otherLabel(view, figureOf, 'live-other');
   const ends = [
     {
       className: 'live-end',
-      text: now ? `${view.says.axis.now} ${now}` : props.end,
+      text: now ? `${view.text.axis.now} ${now}` : props.end,
       points: own,
     },
     { ...theirs, points: dashed },

@@ -27,40 +27,40 @@ const COLOURS = {
 
 /** The sentence under a verdict that has no anomalies to list. */
 function explanationOf(words: Messages, view: DashboardView, isLesson: boolean): ReactNode {
-  const { scenario, metrics, outcomes, isOrdered } = view;
-  const { consistency: says } = view.says;
+  const { scenario, metrics, outcomes, isTotallyOrdered } = view;
+  const { consistency: text } = view.text;
   const { merges, isRegister } = focusOf(scenario);
   if (metrics.oversold) return words.verdict.paidFrom(metrics.oversold);
-  if (isOverdrawn(scenario, metrics)) return says.belowZero;
-  if (merges) return isOrdered ? says.ordered : says.merging;
-  if (!isRegister) return says.unchecked;
+  if (isOverdrawn(scenario, metrics)) return text.belowZero;
+  if (merges) return isTotallyOrdered ? text.ordered : text.merging;
+  if (!isRegister) return text.unchecked;
   if (outcomes.verdict === 'linearizable')
     return (
-      <Figure view={view} opens={{ figure: 'correct' }}>
-        {says.explained({ answers: outcomes.correct })}
+      <Figure view={view} requestFilter={{ figure: 'correct' }}>
+        {text.explained({ answers: outcomes.correct })}
       </Figure>
     );
-  if (outcomes.verdict === 'noAnomaly') return says.outside;
+  if (outcomes.verdict === 'noAnomaly') return text.outside;
   if (outcomes.verdict !== 'noAnswers') return words.verdict.notKnown;
   if (outcomes.requests > 0) return words.verdict.nobodyAnswered;
   const isTrafficOff = scenario.crowd?.size === 0 && !hasScriptedClients(scenario);
-  return isTrafficOff && !isLesson && outcomes.waiting === 0 ? says.idle : '';
+  return isTrafficOff && !isLesson && outcomes.waiting === 0 ? text.idle : '';
 }
 
-function Total({ view: { says, outcomes } }: ViewProps) {
+function Total({ view: { text, outcomes } }: ViewProps) {
   const n = outcomes.foundAfterRepair;
   return (
     <>
       {count(outcomes.anomalies)}
-      {n > 0 && <small> {says.consistency.including({ n })}</small>}
+      {n > 0 && <small> {text.consistency.including({ n })}</small>}
     </>
   );
 }
 
 export function ConsistencyRow({ view }: ViewProps) {
   const words = useMessages();
-  const { scenario, metrics, outcomes, isOrdered } = view;
-  const { consistency: says } = view.says;
+  const { scenario, metrics, outcomes, isTotallyOrdered } = view;
+  const { consistency: strings } = view.text;
   const { anomalies, foundAfterRepair, overwritten } = outcomes;
   const { merges, isRegister, service, settings } = focusOf(scenario);
   const { grade, text } = gradedVerdict(words, scenario, metrics, outcomes);
@@ -76,13 +76,15 @@ export function ConsistencyRow({ view }: ViewProps) {
   const figureOf = (run: Counted): string =>
     count(isCounted ? run.outcomes.anomalies : pointsOf(run).at(-1)!.value);
   const registerGloss =
-    isOrdered && settings.raft?.reads === 'local' ? says.localReads : says.gloss;
+    isTotallyOrdered && settings.raft?.reads === 'local' ? strings.localReads : strings.gloss;
   return (
-    <section className="live-row" data-row="consistency" aria-label={says.term}>
+    <section className="live-row" data-row="consistency" aria-label={strings.term}>
       <div className="live-figures">
         <RowHeading
-          term={says.term}
-          gloss={merges ? says[isOrdered ? 'orderedGloss' : 'mergingGloss'] : registerGloss}
+          term={strings.term}
+          gloss={
+            merges ? strings[isTotallyOrdered ? 'orderedGloss' : 'mergingGloss'] : registerGloss
+          }
         />
         {/* Divergence changes too often to be announced. */}
         <p className="live-main" data-grade={grade} aria-live={merges ? 'off' : 'polite'}>
@@ -91,7 +93,7 @@ export function ConsistencyRow({ view }: ViewProps) {
         </p>
         <div className="live-sum">
           {isCounted && outcomes.verdict !== 'noAnswers' && (
-            <Figure view={view} opens={{ figure: 'anomalies' }}>
+            <Figure view={view} requestFilter={{ figure: 'anomalies' }}>
               {words.outcomes.count.anomalies({ n: anomalies })}
             </Figure>
           )}
@@ -101,7 +103,9 @@ export function ConsistencyRow({ view }: ViewProps) {
         <RowChart
           view={view}
           label={
-            isCounted ? says.chart : `${says.mergingChart} (${behindLabel(view.says, scenario)})`
+            isCounted
+              ? strings.chart
+              : `${strings.mergingChart} (${behindLabel(view.text, scenario)})`
           }
           colour={COLOURS[isCounted ? grade : 'none']}
           // The note on later anomalies needs the room below the line's end.
@@ -119,7 +123,7 @@ export function ConsistencyRow({ view }: ViewProps) {
             {index > 0 && ' '}
             <span className="live-part">
               {index === 0 ? '= ' : '+ '}
-              <Figure view={view} opens={{ figure }}>
+              <Figure view={view} requestFilter={{ figure }}>
                 {part}
               </Figure>
               {example && ':'}
@@ -130,7 +134,7 @@ export function ConsistencyRow({ view }: ViewProps) {
         {overwritten > 0 && (
           <>
             {' · '}
-            <Figure view={view} opens={{ figure: 'overwritten' }}>
+            <Figure view={view} requestFilter={{ figure: 'overwritten' }}>
               {words.outcomes.count.overwritten({ n: overwritten })}
             </Figure>
           </>

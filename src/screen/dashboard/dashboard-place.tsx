@@ -11,7 +11,7 @@ export async function loadDashboardView(language: Language) {
     import('./dashboard.tsx'),
     loadDashboard(language),
   ]);
-  return { Dashboard, says: messages };
+  return { Dashboard, text: messages };
 }
 
 export function DashboardPlace() {
@@ -24,5 +24,5 @@ export function DashboardPlace() {
   // `attempt` changes with every intervention, which makes `useLazy` retry if the dashboard's code failed to load.
   const attempt = useApp(({ run }) => run.interventions.length);
   const loaded = useLazy(loadDashboardView, reportLoadFailure, attempt);
-  return <div className="dashboard-place">{loaded && <loaded.Dashboard says={loaded.says} />}</div>;
+  return <div className="dashboard-place">{loaded && <loaded.Dashboard text={loaded.text} />}</div>;
 }

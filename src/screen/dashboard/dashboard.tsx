@@ -15,18 +15,20 @@ import './dashboard-short.css';
 /** The start of the axis is labelled only if the next label is at least this far along, in percent. */
 const ROOM_FOR_START = 25;
 
-export function Dashboard({ says }: { readonly says: DashboardMessages }) {
-  const view = useView(says);
-  const { x, outcomes, metrics, other } = view;
+export function Dashboard({ text }: { readonly text: DashboardMessages }) {
+  const view = useView(text);
+  const { x, outcomes, metrics, otherMode } = view;
   const { kind, since, until } = outcomes.window;
   // During a replay the requests behind the figures are not available yet.
-  const isFilling = useApp((state) => state.replayed !== null);
+  const isFilling = useApp((state) => state.replayProgress !== null);
   return (
-    <section className="dashboard" data-filling={isFilling || undefined} aria-label={says.label}>
+    <section className="dashboard" data-filling={isFilling || undefined} aria-label={text.label}>
       <div className="live-head">
         <Replaying />
         <WindowMenu view={view} />
-        {other && <p className="live-key live-dashed">{says.compare({ mode: other.name })}</p>}
+        {otherMode && (
+          <p className="live-key live-dashed">{text.compare({ mode: otherMode.name })}</p>
+        )}
       </div>
       <div className="live-rows" inert={isFilling}>
         {kind !== 'run' && (
@@ -44,7 +46,7 @@ export function Dashboard({ says }: { readonly says: DashboardMessages }) {
 }
 
 /** Each label ends a box that reaches back to the label before, so labels push each other aside and never overlap. */
-function TimeAxis({ view: { says, x, metrics, outcomes } }: ViewProps) {
+function TimeAxis({ view: { text, x, metrics, outcomes } }: ViewProps) {
   const { kind, since, faults } = outcomes.window;
   const isFault = kind === 'fault';
   const [fault, now] = [isFault ? x(since) : 0, x(metrics.time)];
@@ -54,11 +56,11 @@ function TimeAxis({ view: { says, x, metrics, outcomes } }: ViewProps) {
       {(isFault ? fault : now) >= ROOM_FOR_START && <small>{wholeSeconds(x.invert(0))}</small>}
       {isFault && (
         <b style={{ flexBasis: `calc(${fault}% + 1.8em)` }}>
-          {says.axis[isCut ? 'cut' : 'fault']}, {wholeSeconds(since)}
+          {text.axis[isCut ? 'cut' : 'fault']}, {wholeSeconds(since)}
         </b>
       )}
       <span style={{ flexBasis: `calc(${now - fault}% + ${isFault ? 0 : 2}em)` }}>
-        {says.axis.now}, {wholeSeconds(metrics.time)}
+        {text.axis.now}, {wholeSeconds(metrics.time)}
       </span>
     </div>
   );

@@ -14,39 +14,39 @@ const figureOf = ({ outcomes: { latency } }: Counted): string | null =>
   latency.p50 === null ? null : shortTime(latency.p50);
 
 export function LatencyRow({ view }: ViewProps) {
-  const { latency: says } = view.says;
+  const { latency: text } = view.text;
   const { count, p50, p99 } = view.outcomes.latency;
   const now = view.isPast ? (recentSeconds(view.metrics).at(-1)?.p50 ?? null) : null;
   return (
-    <section className="live-row" data-row="latency" aria-label={says.term}>
+    <section className="live-row" data-row="latency" aria-label={text.term}>
       <div className="live-figures">
-        <RowHeading term={says.term} gloss={says.gloss} />
+        <RowHeading term={text.term} gloss={text.gloss} />
         {p50 === null || p99 === null ? (
-          <p className="live-none">{says.noAnswers}</p>
+          <p className="live-none">{text.noAnswers}</p>
         ) : (
-          <Figure view={view} className="live-main" opens={{ figure: 'latency' }}>
+          <Figure view={view} className="live-main" requestFilter={{ figure: 'latency' }}>
             {shortTime(p50)}
             {count >= LEAST_FOR_P99 && (
               <small>
                 {' '}
-                {says.p99} {shortTime(p99)}
+                {text.p99} {shortTime(p99)}
               </small>
             )}
             {now !== null && (
               <OtherFigure
                 view={view}
-                figureOf={(run) => figureOf(run) && `${says.p50} ${figureOf(run)}`}
+                figureOf={(run) => figureOf(run) && `${text.p50} ${figureOf(run)}`}
               />
             )}
           </Figure>
         )}
         {p50 !== null && hasStretchedDelays(view.scenario) && (
-          <p className="live-stretched">{says.stretched}</p>
+          <p className="live-stretched">{text.stretched}</p>
         )}
       </div>
       <RowChart
         view={view}
-        label={says.chart}
+        label={text.chart}
         colour="var(--ink2)"
         leastMax={LEAST_MAX}
         pointsOf={({ metrics, outcomes }) => latencyPoints(metrics, outcomes)}

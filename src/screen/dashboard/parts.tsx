@@ -28,7 +28,7 @@ export function Figure(
   props: ViewProps & {
     readonly className?: string;
     readonly grade?: Grade;
-    readonly opens: RequestFilter;
+    readonly requestFilter: RequestFilter;
     readonly children: ReactNode;
   },
 ) {
@@ -38,8 +38,8 @@ export function Figure(
       type="button"
       className={`live-figure ${props.className ?? ''}`}
       data-grade={props.grade}
-      title={props.view.says.showRequests}
-      onClick={() => openRequests(props.opens)}
+      title={props.view.text.showRequests}
+      onClick={() => openRequests(props.requestFilter)}
     >
       {props.children}
     </button>

@@ -11,7 +11,7 @@ export function useSeeWhy(metrics: Metrics): () => void {
   return () => {
     if (!isOverdrawn(scenario, metrics) || rows.length === 0) return app.actions.openPanel('why');
     // Reset the panel's selection, so that it opens on the list of overdrawn accounts.
-    screen.setState({ cases: null });
+    screen.setState({ casesMetric: null });
     app.actions.openPanel('cases');
   };
 }

@@ -23,14 +23,14 @@ export interface Counted {
 }
 
 export interface DashboardView extends Counted {
-  readonly says: DashboardMessages;
+  readonly text: DashboardMessages;
   readonly scenario: Scenario;
   /** True under a consensus mode, where even a CRDT's writes are applied in one order. */
-  readonly isOrdered: boolean;
+  readonly isTotallyOrdered: boolean;
   /** True if the window has ended or began before the latest fault, so that its figures are not those of now. */
   readonly isPast: boolean;
   /** The same run under the other mode. While it lags behind playback, its figures are out of date. */
-  readonly other: (Counted & { readonly name: string; readonly isBehind: boolean }) | null;
+  readonly otherMode: (Counted & { readonly name: string; readonly isBehind: boolean }) | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
 }
@@ -39,15 +39,15 @@ export interface ViewProps {
   readonly view: DashboardView;
 }
 
-export function useView(says: DashboardMessages): DashboardView {
-  const [scenario, metrics, other, frontier, speed, isOrdered, isWholeRun] = useApp(
+export function useView(text: DashboardMessages): DashboardView {
+  const [scenario, metrics, other, playedUntil, speed, isTotallyOrdered, isWholeRun] = useApp(
     useShallow((state) => [
-      (state.replayed ?? state).scenario,
-      state.replayed?.metrics ?? metricsOf(state.slice),
-      state.showOtherMode && !state.replayed && state.slice.outcomes.window.kind !== 'run'
+      (state.replayProgress ?? state).scenario,
+      state.replayProgress?.metrics ?? metricsOf(state.summary),
+      state.showOtherMode && !state.replayProgress && state.summary.outcomes.window.kind !== 'run'
         ? state.otherMode
         : null,
-      state.frontier,
+      state.playedUntil,
       state.speed.factor,
       isVoted(currentMode(state)),
       state.showWholeRun,
@@ -66,13 +66,16 @@ export function useView(says: DashboardMessages): DashboardView {
     const start =
       (metrics.series[0]?.at ?? 0) >= SECOND && (kind === 'run' || since >= SECOND) ? SECOND : 0;
     return {
-      says,
+      text,
       scenario,
       ...counted(metrics),
-      isOrdered,
+      isTotallyOrdered,
       isPast: kind !== 'run' && (isWholeRun || until !== null),
-      other: other && lead <= LAG_ALLOWED ? { name, ...counted(other.metrics), isBehind } : null,
-      x: scaleLinear([start, Math.max(LEAST_SPAN, frontier, metrics.time)], [0, 100]).clamp(true),
+      otherMode:
+        other && lead <= LAG_ALLOWED ? { name, ...counted(other.metrics), isBehind } : null,
+      x: scaleLinear([start, Math.max(LEAST_SPAN, playedUntil, metrics.time)], [0, 100]).clamp(
+        true,
+      ),
     };
-  }, [says, scenario, metrics, other, frontier, speed, isOrdered, isWholeRun, name]);
+  }, [text, scenario, metrics, other, playedUntil, speed, isTotallyOrdered, isWholeRun, name]);
 }

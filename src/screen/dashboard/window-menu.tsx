@@ -9,7 +9,7 @@ import type { ViewProps } from './view.ts';
 
 /** Names the window that all rows count, and opens the dashboard's options. */
 export function WindowMenu({ view }: ViewProps) {
-  const { says, metrics, outcomes } = view;
+  const { text, metrics, outcomes } = view;
   const {
     words,
     app: { actions },
@@ -38,17 +38,17 @@ export function WindowMenu({ view }: ViewProps) {
               checked={isWholeRun}
               onChange={() => actions.setShowWholeRun(!isWholeRun)}
             />
-            {says.wholeRun}
+            {text.wholeRun}
           </label>
-          <OtherModeSwitch label={says.compare} />
+          <OtherModeSwitch label={text.compare} />
         </>
       )}
       <button type="button" onClick={() => actions.openPanel('series')}>
-        {says.table.title}
+        {text.table.title}
       </button>
       {metrics.wholeRun.requests > 0 && !isLesson && (
         <button type="button" onClick={() => actions.openPanel('incident')}>
-          {says.report}
+          {text.report}
         </button>
       )}
     </Dropdown>

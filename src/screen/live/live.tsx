@@ -14,20 +14,20 @@ export function Live() {
 }
 
 export function liveText(words: Messages, state: State): string {
-  const { slice } = state;
-  const cables = Object.keys(slice.cuts).length;
+  const { summary } = state;
+  const cables = Object.keys(summary.cutPositions).length;
   if (cables === 0) return '';
-  if (slice.groups.length < 2) {
+  if (summary.groups.length < 2) {
     return strandedText(words, state) ?? words.live.cutRerouted({ cables });
   }
   return words.live.cutOff({
     cut: cutOffName(words, state),
-    groups: slice.groups
-      .toSorted((a, b) => a.copies - b.copies)
+    groups: summary.groups
+      .toSorted((a, b) => a.replicaCount - b.replicaCount)
       .map((group) => ({
         places: group.hosts.map((host) => placeName(words, host)),
-        copies: group.copies,
-        of: group.of,
+        replicaCount: group.replicaCount,
+        total: group.totalReplicas,
       })),
   });
 }

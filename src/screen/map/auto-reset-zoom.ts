@@ -16,7 +16,7 @@ export function autoResetZoom(app: App, screen: StoreApi<Screen>): () => void {
       otherPlaces ||
       (needsWholeMap(now) && (now.openingStep !== before.openingStep || now.asked !== before.asked))
     ) {
-      screen.setState({ view: WHOLE });
+      screen.setState({ mapView: WHOLE });
     }
   });
 }

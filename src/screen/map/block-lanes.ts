@@ -70,7 +70,7 @@ function discardedLane(tree: BlockTree, followed: readonly Lane[]): Lane[] {
     .toSorted((a, b) => b.own.length - a.own.length);
   if (!longest) return [];
   const { blocks, own } = longest;
-  const hosts = [...new Set(own.map(({ by }) => by))];
+  const hosts = [...new Set(own.map(({ producer }) => producer))];
   return [
     {
       hosts,

@@ -17,13 +17,13 @@ import './blocks.css';
 
 /** Builds a badge for each replica's label on the map, showing its vote count, its chain height or "Byzantine". */
 export function blockTags(
-  says: BlockMessages,
+  strings: BlockMessages,
   { blockTree }: RunSummary,
   signs: readonly SignModel[],
   isSmall: boolean,
 ): DataTag[] {
   return signs.flatMap((sign): DataTag[] => {
-    const hosts = (sign.copies ?? [sign]).map(({ host }) => host);
+    const hosts = (sign.replicas ?? [sign]).map(({ host }) => host);
     const here = blockTree?.replicas.filter(({ host }) => hosts.includes(host)) ?? [];
     const replica = here.find(({ isByzantine }) => isByzantine) ?? here[0];
     if (!blockTree || !replica) return [];
@@ -31,12 +31,12 @@ export function blockTags(
     // On a small map, only Byzantine replicas get a badge; the blockchain diagram already shows votes and heights.
     if (isSmall && !isByzantine) return [];
     const [tone, full] = isByzantine
-      ? (['bad', says.byzantine] as const)
+      ? (['bad', strings.byzantine] as const)
       : tally
-        ? (['wait', says.votes(tally)] as const)
-        : (['plain', says.height(blockTree.blocks[tip]!.height)] as const);
+        ? (['wait', strings.votes(tally)] as const)
+        : (['plain', strings.height(blockTree.blocks[tip]!.height)] as const);
     // A small map may have no room beside the replica's label, so the badge names its place.
-    const text = isSmall ? says.lies(sign.shortName) : full;
+    const text = isSmall ? strings.lies(sign.shortName) : full;
     return [{ id: `blocks ${sign.host}`, host, tone, text, full }];
   });
 }
@@ -65,20 +65,20 @@ function nameOf(words: Messages, scenario: Scenario, { hosts, isDiscarded }: Lan
 }
 
 function titleOf(
-  says: BlockMessages,
+  text: BlockMessages,
   name: string,
   lane: Lane,
   { lostWrites }: RunSummary,
 ): readonly [string, string] {
   if (!lane.isDiscarded)
-    return [name, lane.tally ? says.votes(lane.tally) : says.height(lane.height)];
+    return [name, lane.tally ? text.votes(lane.tally) : text.height(lane.height)];
   // Estimate how many writes were lost with this fork. `lostWrites` does not say which fork each write was on.
   const undone = Math.min(
     lostWrites.length,
     lane.blocks.reduce((sum, { writes }) => sum + writes, 0),
   );
-  const discarded = says.discarded(lane.blocks.length);
-  return undone > 0 ? [discarded, says.undone(undone)] : [name, discarded];
+  const discarded = text.discarded(lane.blocks.length);
+  return undone > 0 ? [discarded, text.undone(undone)] : [name, discarded];
 }
 
 function latitudeOf({ hosts, sites }: Scenario, host: string): number {
@@ -103,28 +103,28 @@ function columnsOf({ trunk, lanes }: BlockLanes, size: keyof typeof COLUMNS): Co
 }
 
 export function BlockStrip({
-  says,
+  text,
   short,
 }: {
-  readonly says: BlockMessages;
+  readonly text: BlockMessages;
   readonly short: boolean;
 }) {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
-  const slice = useApp((state) => state.slice);
-  const isRoom = useScreen((screen) => screen.room);
-  if (!slice.blockTree) return null;
+  const summary = useApp((state) => state.summary);
+  const isRoom = useScreen((screen) => screen.isPresenterView);
+  if (!summary.blockTree) return null;
   const { trunk, lanes } = blockLanes(
-    slice.blockTree,
-    slice,
+    summary.blockTree,
+    summary,
     (host) => -latitudeOf(scenario, host),
   );
   const columns = columnsOf({ trunk, lanes }, short || isRoom ? 'short' : 'wide');
   const [alone, ...others] = lanes.filter(({ isDiscarded }) => !isDiscarded);
   const titles = lanes.map((lane) => {
     const name =
-      lane === alone && others.length === 0 ? says.everybody : nameOf(words, scenario, lane);
-    return titleOf(says, name, lane, slice);
+      lane === alone && others.length === 0 ? text.everybody : nameOf(words, scenario, lane);
+    return titleOf(text, name, lane, summary);
   });
   const confirmed = Math.max(0, ...lanes.map((lane) => lane.confirmed));
   const depth = alone && alone.confirmed > 0 ? alone.height - alone.confirmed + 1 : 1;
@@ -134,22 +134,22 @@ export function BlockStrip({
       className="blocks"
       data-short={short || undefined}
       {...AS_IMAGE}
-      aria-label={`${says.title}. ${titles.map((title) => title.join(': ')).join('. ')}`}
+      aria-label={`${text.title}. ${titles.map((title) => title.join(': ')).join('. ')}`}
     >
       <p className="blocks-key">
-        <b>{says.title}</b>
+        <b>{text.title}</b>
         <span data-state="confirmed">
-          {depth > 1 ? says.confirmations(depth) : says.key.confirmed}
+          {depth > 1 ? text.confirmations(depth) : text.key.confirmed}
         </span>
-        <span data-state="unconfirmed">{says.key.unconfirmed}</span>
-        <span data-writes="">{says.key.writes}</span>
+        <span data-state="unconfirmed">{text.key.unconfirmed}</span>
+        <span data-writes="">{text.key.writes}</span>
       </p>
       <div
         className="blocks-grid"
         style={{ '--columns': columns.count, '--lanes': lanes.length } as CSSProperties}
       >
         <Blocks
-          of={{ blocks: trunk, confirmed, isDiscarded: false }}
+          lane={{ blocks: trunk, confirmed, isDiscarded: false }}
           columns={columns}
           gridRow="1 / -1"
         />
@@ -182,7 +182,7 @@ function LaneRow(
   const after = (height: number): number => Math.max(1, height - columns.first + 2);
   return (
     <>
-      <Blocks of={lane} columns={columns} gridRow={gridRow} />
+      <Blocks lane={lane} columns={columns} gridRow={gridRow} />
       {lane.tally && (
         <Votes
           tally={lane.tally}
@@ -199,14 +199,14 @@ function LaneRow(
 }
 
 function Blocks(
-  props: RowProps & { readonly of: Pick<Lane, 'blocks' | 'confirmed' | 'isDiscarded'> },
+  props: RowProps & { readonly lane: Pick<Lane, 'blocks' | 'confirmed' | 'isDiscarded'> },
 ) {
   const words = useMessages();
-  const { blocks, confirmed, isDiscarded } = props.of;
+  const { blocks, confirmed, isDiscarded } = props.lane;
   const { first, isNumbered } = props.columns;
   return blocks
     .filter(({ height }) => height >= first)
-    .map(({ id, height, writes, phones }) => (
+    .map(({ id, height, writes, userClients }) => (
       <span
         key={id}
         className="block"
@@ -215,8 +215,8 @@ function Blocks(
         style={{ gridRow: props.gridRow, gridColumn: height - first + 1 }}
       >
         {/* A block has room for one label. If it holds clients' payments, show their initials instead of its number. */}
-        {phones.length > 0 ? (
-          <b>{[...new Set(phones)].map((client) => personInitial(words, client)).join('')}</b>
+        {userClients.length > 0 ? (
+          <b>{[...new Set(userClients)].map((client) => personInitial(words, client)).join('')}</b>
         ) : (
           isNumbered && height
         )}

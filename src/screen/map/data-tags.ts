@@ -28,14 +28,14 @@ export function sumText(
   { words, scenario }: FlowWords,
   { contributions = {} }: RunSummary,
 ): string | null {
-  const { settings, key, kept } = focusOf(scenario);
+  const { settings, key, valueKind } = focusOf(scenario);
   const first = [settings, ...shardsOf(scenario)].reduce(
-    (all, one) => all + (one.initial[key] ?? 0),
+    (all, candidate) => all + (candidate.initial[key] ?? 0),
     0,
   );
   const parts = Object.values(contributions);
   if (parts.length < (first === 0 ? 2 : 1)) return null;
-  const format = kept === 'rupees' ? rupees : count;
+  const format = valueKind === 'rupees' ? rupees : count;
   const terms = parts.map((part) => `${part < 0 ? '−' : '+'} ${format(Math.abs(part))}`).join(' ');
   const sum = parts.reduce((all, part) => all + part, first);
   const left = first === 0 ? terms.replace(/^\+ /, '') : `${format(first)} ${terms}`;
@@ -51,7 +51,7 @@ const tag = (id: string, host: string, tone: Tone, full: string, text = full): D
 });
 
 function linkTags(
-  { says, scenario: { services, hosts } }: FlowWords,
+  { text, scenario: { services, hosts } }: FlowWords,
   { flows }: RunSummary,
 ): DataTag[] {
   const links = flows?.links.toSorted((a, b) => b.overdue - a.overdue) ?? [];
@@ -67,7 +67,7 @@ function linkTags(
         ? [tag(`${id} breaker`, host, 'bad', `circuit breaker ${breaker}`, `breaker ${breaker}`)]
         : []),
       ...(overdue > 0
-        ? [tag(id, host, 'wait', says.map.overdue(overdue), says.map.overdueShort(overdue))]
+        ? [tag(id, host, 'wait', text.map.overdue(overdue), text.map.overdueShort(overdue))]
         : []),
     ];
   });
@@ -75,7 +75,7 @@ function linkTags(
 
 /** True if the map is crowded, because it shows multi-step payments or several replicas share one label. */
 export const isCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
-  focusOf(scenario).isFlow || signs.some(({ copies }) => copies);
+  focusOf(scenario).isFlow || signs.some(({ replicas }) => replicas);
 
 function queueTags(
   { words, scenario }: FlowWords,
@@ -83,7 +83,7 @@ function queueTags(
   signs: readonly SignModel[],
 ): DataTag[] {
   return signs.flatMap((sign) => {
-    const length = queueAt(sign, scenario, meters.queues);
+    const length = queueAt(sign, scenario, meters.queueLengths);
     return length >= LONG_QUEUE
       ? [tag(`queue ${sign.host}`, sign.host, 'bad', words.map.queueBrief({ length }))]
       : [];
@@ -97,23 +97,23 @@ export const queueAt = (sign: SignModel, { hosts }: Scenario, queues: readonly n
 
 /** The hosts that a map label stands for, narrowed to those running the displayed service if any do. */
 function hostsBehind(sign: SignModel): readonly SignModel[] {
-  const all = sign.copies ?? [sign];
+  const all = sign.replicas ?? [sign];
   const own = all.filter(({ isOtherService }) => !isOtherService);
   return own.length > 0 ? own : all;
 }
 
 /** Badges that count the requests rejected by full queues; red while rejections continue. */
 function refusalTags(
-  { says }: FlowWords,
+  { text }: FlowWords,
   { congestion }: RunSummary,
   signs: readonly SignModel[],
 ): DataTag[] {
   return signs.flatMap((sign) => {
     const hosts = hostsBehind(sign).map(({ host }) => host);
-    const refused = congestion?.refused.filter(({ host }) => hosts.includes(host)) ?? [];
+    const refused = congestion?.queueRejections.filter(({ host }) => hosts.includes(host)) ?? [];
     const total = refused.reduce((sum, one) => sum + one.count, 0);
     const tone = refused.some(({ isRecent }) => isRecent) ? 'bad' : 'plain';
-    return total > 0 ? [tag(`refused ${sign.host}`, sign.host, tone, says.map.refused(total))] : [];
+    return total > 0 ? [tag(`refused ${sign.host}`, sign.host, tone, text.map.refused(total))] : [];
   });
 }
 
@@ -122,7 +122,7 @@ function refusalTags(
  * is in transit, missing or surplus.
  */
 function moneyTags(
-  { says, scenario }: FlowWords,
+  { text, scenario }: FlowWords,
   { flows, leader, faults, serviceSigns = {} }: RunSummary,
   isSmall: boolean,
 ): DataTag[] {
@@ -133,28 +133,31 @@ function moneyTags(
     const isOpen = unfinished.some((n) => n !== null && n > 0);
     const about = inFlight < 0 ? 'surplus' : isOpen ? 'inFlight' : 'missing';
     const tone = about === 'inFlight' ? 'wait' : 'bad';
-    tags.set('', tag('money', leader, tone, says.map[about](Math.abs(inFlight))));
+    tags.set('', tag('money', leader, tone, text.map[about](Math.abs(inFlight))));
   }
-  for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
-    if (kept === 'unfinished' || value === null || tags.has(service)) continue;
+  for (const [host, { service, key, valueKind, value }] of Object.entries(serviceSigns)) {
+    if (valueKind === 'unfinished' || value === null || tags.has(service)) continue;
     // Each badge shows a service's change in value since the start. To save space, a small map shows them only for
     // money, and hides them while any link has a fault.
-    if (isSmall && (kept !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
+    if (isSmall && (valueKind !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
-      tags.set(service, tag(`change ${service}`, host, 'plain', signed(change, kept === 'rupees')));
+      tags.set(
+        service,
+        tag(`change ${service}`, host, 'plain', signed(change, valueKind === 'rupees')),
+      );
   }
   return [...tags.values()];
 }
 
 function sumTags(
-  { says: { map }, scenario }: FlowWords,
-  slice: RunSummary,
+  { text: { map }, scenario }: FlowWords,
+  summary: RunSummary,
   isSmall: boolean,
 ): DataTag[] {
-  const { kept, key, settings, isBehindFlows } = focusOf(scenario);
-  const isMoney = kept === 'rupees';
-  const { belowZero = {}, contributions = {}, lacking = {} } = slice;
+  const { valueKind, key, settings, isBehindFlows } = focusOf(scenario);
+  const isMoney = valueKind === 'rupees';
+  const { belowZero = {}, contributions = {}, missingAmountByHost = {} } = summary;
   return [
     // Give each host a badge with the sum of the writes it acknowledged. Omit these if a small map also shows queues.
     ...Object.entries(isSmall && settings.serviceMicros && !isBehindFlows ? {} : contributions).map(
@@ -179,7 +182,7 @@ function sumTags(
     }),
     // Add a badge to each replica that is missing writes. Skip keys that are updated by another service's transactions,
     // where every replica would get the same badge.
-    ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
+    ...Object.entries(isBehindFlows ? {} : missingAmountByHost).map(([host, amount]) =>
       tag(
         `lacks ${host}`,
         host,
@@ -192,25 +195,25 @@ function sumTags(
 
 /** The map's badges, most important first. A badge is dropped if no space is left for it. */
 export function dataTags(
-  speech: FlowWords,
-  slice: RunSummary,
+  flowContext: FlowWords,
+  summary: RunSummary,
   signs: readonly SignModel[],
   isSmall: boolean,
 ): DataTag[] {
   const queues =
-    isSmall && isCrowded(speech.scenario, signs) ? queueTags(speech, slice, signs) : [];
-  const [first, second, ...others] = linkTags(speech, slice);
+    isSmall && isCrowded(flowContext.scenario, signs) ? queueTags(flowContext, summary, signs) : [];
+  const [first, second, ...others] = linkTags(flowContext, summary);
   return [
-    ...signs.map(({ host, cutOff }) =>
-      cutOff ? tag(`cut ${host}`, host, 'bad', cutOff) : undefined,
+    ...signs.map(({ host, unreachableWarning }) =>
+      unreachableWarning ? tag(`cut ${host}`, host, 'bad', unreachableWarning) : undefined,
     ),
     first,
     second,
     ...queues,
-    ...refusalTags(speech, slice, signs),
-    ...moneyTags(speech, slice, isSmall),
+    ...refusalTags(flowContext, summary, signs),
+    ...moneyTags(flowContext, summary, isSmall),
     ...others,
-    ...sumTags(speech, slice, isSmall),
+    ...sumTags(flowContext, summary, isSmall),
   ]
     .filter((one) => one !== undefined)
     .map((one) => (isSmall ? one : { ...one, text: one.full }));

@@ -23,10 +23,9 @@ export interface DotsInput {
   readonly scenario: Scenario;
   readonly operations: ReadonlyMap<number, OperationRecord>;
   readonly words: Messages;
-  readonly factor: number;
-  /** If true, each message on the map is labelled with the name of its message type. */
-  readonly named?: boolean;
-  readonly said?: (flight: FlightFrame) => string | undefined;
+  readonly playbackSpeed: number;
+  readonly showsMessageNames?: boolean;
+  readonly labelOf?: (flight: FlightFrame) => string | undefined;
 }
 
 const REPLICA_REQUESTS: ReadonlySet<FlightFrame['kind']> = new Set([
@@ -44,36 +43,36 @@ export function dotsOf({
   scenario,
   operations,
   words,
-  factor,
-  named,
-  said: customLabel,
+  playbackSpeed,
+  showsMessageNames,
+  labelOf: customLabel,
 }: DotsInput): DotModel[] {
   const labelled = new Set<string>();
   const dots: DotModel[] = [];
   for (const flight of frame.flights) {
-    if (flight.weight === 'background' && factor >= SAMPLED_FROM) continue;
+    if (flight.prominence === 'background' && playbackSpeed >= SAMPLED_FROM) continue;
     const at = placeOf(flight, scenario);
     if (!at) continue;
     let label: string | null = null;
-    if (flight.weight === 'hero' && !flight.died) {
+    if (flight.prominence === 'hero' && !flight.isDropped) {
       const own = customLabel?.(flight);
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // If `named` is set, label a request between replicas with its message type instead of its operation.
-        const isOwn = !named || !REPLICA_REQUESTS.has(flight.kind);
+        // If `showsMessageNames` is set, label a request between replicas with its message type instead of its operation.
+        const isOwn = !showsMessageNames || !REPLICA_REQUESTS.has(flight.kind);
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }
     }
     // Show the name of the message's type only if the message has no plain-language `label`.
-    const name = named && label === null ? MESSAGE_NAMES[flight.kind] : undefined;
+    const name = showsMessageNames && label === null ? MESSAGE_NAMES[flight.kind] : undefined;
     dots.push({
       id: flight.id,
       shape: SHAPES[flight.messageClass],
-      weight: flight.weight,
+      prominence: flight.prominence,
       at,
-      heading: flight.heading,
-      died: flight.died,
+      direction: flight.direction,
+      isDropped: flight.isDropped,
       label,
       ...(name !== undefined && { name }),
     });
@@ -82,13 +81,13 @@ export function dotsOf({
 }
 
 function placeOf(flight: FlightFrame, scenario: Scenario): DotModel['at'] | null {
-  const { where } = flight;
+  const { positionPerMille } = flight;
   if (flight.client >= 0) {
     const client = scenario.clients[flight.client];
-    return client ? { client: client.id, where } : null;
+    return client ? { client: client.id, positionPerMille } : null;
   }
   const fibre = scenario.fibres[flight.fibre];
-  return fibre ? { fibre: fibre.id, where } : null;
+  return fibre ? { fibre: fibre.id, positionPerMille } : null;
 }
 
 function labelOf(

@@ -15,8 +15,8 @@ export function FlowLines(props: {
 }) {
   const { layout, spots } = props;
   const scenario = useApp((state) => state.scenario);
-  const flows = useApp(({ slice }) => slice.flows);
-  const leader = useApp(({ slice }) => slice.leader);
+  const flows = useApp(({ summary }) => summary.flows);
+  const leader = useApp(({ summary }) => summary.leader);
   if (!flows || !focusOf(scenario).isFlow) return null;
   const nodeOf = (host: string | null | undefined): Point | undefined =>
     layout.nodes[host ?? ''] ??
@@ -39,7 +39,7 @@ export function FlowLines(props: {
               key={callee}
               className="map-lines-calls"
               d={line(nodeOf(leader), nodeOf(scenario.services[callee]?.hosts[0]))}
-              strokeWidth={0.2 * layout.unit * (1 + Math.log10(overdue))}
+              strokeWidth={0.2 * layout.unitPx * (1 + Math.log10(overdue))}
             />
           ),
       )}

@@ -12,7 +12,7 @@ import { MessageSample } from './message-sample.ts';
 const userOperationsById = (
   operations: readonly OperationRecord[],
 ): ReadonlyMap<number, OperationRecord> =>
-  new Map(userOperations(operations).map((one) => [one.id, one]));
+  new Map(userOperations(operations).map((operation) => [operation.id, operation]));
 
 /** A paused run that moves on by more playing time than this was sought, not stepped. */
 const SEEK_MS = 500;
@@ -27,17 +27,17 @@ export function createFrameSource(
   let last = 0;
   let cuts = 0;
   let repairedAt = -1;
-  let known = app.store.getState().slice.operations;
+  let known = app.store.getState().summary.operations;
   let operations = userOperationsById(known);
   return () => {
     const frame = app.frame();
     if (!frame) return null;
-    const { scenario, slice, speed, openingStep, playing } = app.store.getState();
-    const { factor } = speed;
-    const isSampled = factor >= SAMPLED_FROM;
+    const { scenario, summary, speed, openingStep, playing } = app.store.getState();
+    const { factor: playbackSpeed } = speed;
+    const isSampled = playbackSpeed >= SAMPLED_FROM;
     // Playing time, not wall time, so that the sample stands still with the run.
-    const playedMs = Math.max(0, frame.time - last) / 1000 / factor;
-    const cutNow = Object.keys(slice.cuts).length + slice.faults.blocked.length;
+    const playedMs = Math.max(0, frame.time - last) / 1000 / playbackSpeed;
+    const cutNow = Object.keys(summary.cutPositions).length + summary.faults.blocked.length;
     // After a seek or a heal, clear the crosses that mark lost messages, or they would look like cut links.
     const isSought = frame.time < last || (!playing && playedMs > SEEK_MS);
     if (isSought || cutNow < cuts) {
@@ -46,19 +46,22 @@ export function createFrameSource(
       repairedAt = frame.time < last || cutNow >= cuts ? -1 : frame.time;
     }
     [last, cuts] = [frame.time, cutNow];
-    const flights = frame.flights.filter(({ died, diedAt }) => !died || diedAt > repairedAt);
-    if (slice.operations !== known) {
-      known = slice.operations;
+    const flights = frame.flights.filter(
+      ({ isDropped, droppedAt }) => !isDropped || droppedAt > repairedAt,
+    );
+    if (summary.operations !== known) {
+      known = summary.operations;
       operations = userOperationsById(known);
     }
-    const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
+    const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, summary);
     // Whether to label messages with their type. True when paused, or in slow motion if the map is not busy with
     // multi-step payments or per-host sums. Always false in the guided intro.
-    const named =
-      openingStep === null && (!playing || (!isSampled && !slice.flows && !slice.contributions));
+    const showsMessageNames =
+      openingStep === null &&
+      (!playing || (!isSampled && !summary.flows && !summary.contributions));
     if (!isSampled) sample.clear();
     const sampled = isSampled
-      ? sample.advance(playedMs, { ...frame, flights }, scenario, slice, !playing)
+      ? sample.advance(playedMs, { ...frame, flights }, scenario, summary, !playing)
       : [];
     // Votes serve no request. While the sample moves, it shows them.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
@@ -68,9 +71,9 @@ export function createFrameSource(
         scenario,
         operations,
         words,
-        factor,
-        named,
-        said: customLabel,
+        playbackSpeed,
+        showsMessageNames,
+        labelOf: customLabel,
       }).concat(sampled),
       epoch,
       isPaused: !playing,

@@ -51,10 +51,10 @@ const [FROM, TO] = [
   { ...MIDDLE, x: WIDTH - 10 },
 ];
 const SAMPLE_CABLE = straightCurve(FROM, TO);
-const NO_MAP = { ...MUMBAI, hosts: {}, clients: {}, rings: [], lakes: [] };
+const NO_MAP = { ...MUMBAI, hosts: {}, clients: {}, landRings: [], lakes: [] };
 const SAMPLE_LAYOUT: MapLayout = {
   ...layOut(NO_MAP, { width: WIDTH, height: HEIGHT }, [], 'phone'),
-  unit: UNIT,
+  unitPx: UNIT,
   cableWidth: 3,
   nodes: { a: FROM, b: TO },
   cables: [SAMPLE_CABLE],
@@ -68,40 +68,44 @@ function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
     ...text,
     stale,
     isNegative: amount < 0,
-    lamp: 'running',
-    leader: false,
-    label: '',
+    statusLight: 'running',
+    isLeader: false,
+    ariaLabel: '',
     dimmed: false,
   };
-  const unit = 9.6;
+  const unitPx = 9.6;
   const measures = signMeasures('phone', false, []);
-  const size = signSize(text, 'phone', unit, false, measures);
+  const size = signSize(text, 'phone', unitPx, false, measures);
   const corner = { x: (WIDTH - size.width) / 2, y: (HEIGHT - size.height) / 2 };
   const box = placeSign(
     size,
     corner,
     { side: 'south', dx: 0, dy: 0 },
-    unit,
+    unitPx,
     SAMPLE_LAYOUT,
     measures,
   );
   return (
-    <SignBoard box={{ ...box, flag: box.rect }} sign={model} layout={{ ...SAMPLE_LAYOUT, unit }} />
+    <SignBoard
+      box={{ ...box, leaderBadge: box.rect }}
+      sign={model}
+      layout={{ ...SAMPLE_LAYOUT, unitPx }}
+    />
   );
 }
 
 const lamp = (state: LampState): ReactNode => (
   <g className="map-sign" data-lamp={state}>
     <rect className="map-flap" width={WIDTH} height={HEIGHT} />
-    <StatusLamp {...MIDDLE} unit={1.2 * UNIT} lamp={state} />
+    <StatusLamp {...MIDDLE} unitPx={1.2 * UNIT} lamp={state} />
   </g>
 );
 
-const cable = (state: 'normal' | 'cut', strain = '', more = {}): ReactNode => (
+const cable = (state: 'normal' | 'cut', faultKeywords = '', more = {}): ReactNode => (
   <MapCables
     layout={SAMPLE_LAYOUT}
-    cables={[{ fibre: '', name: '', label: '', state, where: 500, strain, ...more }]}
-    marks={new Map()}
+    cables={[{ fibre: '', name: '', label: '', state, cutPosition: 500, faultKeywords, ...more }]}
+    strokeCrossings={new Map()}
     onPick={() => undefined}
   />
 );
@@ -131,19 +135,19 @@ const TAGS = {
 } as const;
 
 const SIDES = [
-  { hosts: ['a'], pattern: 1 },
-  { hosts: ['b'], pattern: 2 },
+  { hosts: ['a'], sideColour: 1 },
+  { hosts: ['b'], sideColour: 2 },
 ] as const;
 const SIDES_LAYOUT = {
   ...SAMPLE_LAYOUT,
-  unit: 12,
+  unitPx: 12,
   nodes: { a: { ...MIDDLE, x: 22 }, b: { ...MIDDLE, x: 62 } },
 };
 
 function pin(words: Messages): ReactNode {
   const layout = {
     ...SAMPLE_LAYOUT,
-    people: [{ client: '', foot: { x: 20, y: 28 }, pin: MIDDLE }],
+    clients: [{ client: '', anchor: { x: 20, y: 28 }, pin: MIDDLE }],
   };
   const person = {
     client: '',
@@ -151,7 +155,7 @@ function pin(words: Messages): ReactNode {
     shape: 'disc',
     label: '',
   } as const;
-  return <MapPeople layout={layout} people={[person]} carried={null} onEnter={undefined} />;
+  return <MapPeople layout={layout} clients={[person]} draggedPin={null} onEnter={undefined} />;
 }
 
 function sample(mark: Mark, words: Messages): ReactNode {
@@ -163,7 +167,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
     case 'diverged':
       return <g data-colour={1}>{sign(words, false)}</g>;
     case 'lag':
-      return <LagRing at={MIDDLE} unit={0.9 * UNIT} lag={0.7} />;
+      return <LagRing at={MIDDLE} unitPx={0.9 * UNIT} lag={0.7} />;
     case 'negative':
       return sign(words, false, -100);
     case 'cut-off':
@@ -191,14 +195,14 @@ function sample(mark: Mark, words: Messages): ReactNode {
     case 'crashed':
       return lamp(mark);
     case 'leader': {
-      const flag = centred({
+      const leaderBadge = centred({
         width: tagWidth(SAMPLE_LAYOUT, words.map.leader),
         height: tagHeight(SAMPLE_LAYOUT),
       });
       return (
         <LeaderTag
           layout={SAMPLE_LAYOUT}
-          box={{ host: '', rect: flag, flag }}
+          box={{ host: '', rect: leaderBadge, leaderBadge }}
           text={words.map.leader}
         />
       );
@@ -281,8 +285,18 @@ function onCable(mark: CableMark): ReactNode {
             />
           ) : (
             <>
-              <StopBadge way={SAMPLE_CABLE} where={300} kind="block" layout={SAMPLE_LAYOUT} />
-              <StopBadge way={SAMPLE_CABLE} where={700} kind="hold" layout={SAMPLE_LAYOUT} />
+              <StopBadge
+                path={SAMPLE_CABLE}
+                positionPerMille={300}
+                kind="block"
+                layout={SAMPLE_LAYOUT}
+              />
+              <StopBadge
+                path={SAMPLE_CABLE}
+                positionPerMille={700}
+                kind="hold"
+                layout={SAMPLE_LAYOUT}
+              />
             </>
           )}
         </g>
@@ -304,7 +318,7 @@ const SHAPES: Partial<Record<Mark, DotModel['shape']>> = {
   lost: 'request',
 };
 
-function Message({ shape, died }: Pick<DotModel, 'shape' | 'died'>) {
+function Message({ shape, isDropped }: Pick<DotModel, 'shape' | 'isDropped'>) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
     const ctx = canvas.current?.getContext('2d');
@@ -312,13 +326,13 @@ function Message({ shape, died }: Pick<DotModel, 'shape' | 'died'>) {
     const dot: DotModel = {
       id: 0,
       shape,
-      died,
-      weight: 'hero',
-      at: { fibre: '', where: 500 },
-      heading: 1,
+      isDropped,
+      prominence: 'hero',
+      at: { fibre: '', positionPerMille: 500 },
+      direction: 1,
       label: null,
     };
-    const frame = { dots: [dot], deaths: died ? [{ dot, opacity: 1 }] : [] };
+    const frame = { dots: [dot], dropMarks: isDropped ? [{ dot, opacity: 1 }] : [] };
     ctx.setTransform(2, 0, 0, 2, 0, 0);
     paintMessages(
       ctx,
@@ -328,7 +342,7 @@ function Message({ shape, died }: Pick<DotModel, 'shape' | 'died'>) {
       readPalette(canvas.current),
       false,
     );
-  }, [shape, died]);
+  }, [shape, isDropped]);
   return <canvas ref={canvas} className="map-layer" width={2 * WIDTH} height={2 * HEIGHT} />;
 }
 
@@ -340,7 +354,7 @@ export function LegendMark({ mark }: { readonly mark: Mark }) {
       <svg className="map-layer" viewBox={`0 0 ${WIDTH} ${HEIGHT}`}>
         {sample(mark, words)}
       </svg>
-      {shape && <Message shape={shape} died={mark === 'lost'} />}
+      {shape && <Message shape={shape} isDropped={mark === 'lost'} />}
     </span>
   );
 }

@@ -9,7 +9,7 @@ import { LegendMark } from './legend-marks.tsx';
 import './legend.css';
 
 interface LegendProps {
-  readonly says: LegendMessages;
+  readonly text: LegendMessages;
   readonly opener: RefObject<HTMLElement | null>;
   readonly onClose: () => void;
 }
@@ -20,14 +20,14 @@ function useMarks(opener: LegendProps['opener']) {
   useLayoutEffect(() => {
     // Maps that stand side by side share one legend.
     const maps = opener.current?.closest('.stage') ?? document.body;
-    const look = (): void => {
+    const update = (): void => {
       const now = marksOn(maps);
       setShown((before) =>
         now.every((mark) => before.includes(mark)) ? before : [...before, ...now],
       );
     };
-    look();
-    const observer = new MutationObserver(look);
+    update();
+    const observer = new MutationObserver(update);
     observer.observe(maps, { childList: true, subtree: true });
     return () => observer.disconnect();
   }, [opener]);
@@ -35,7 +35,7 @@ function useMarks(opener: LegendProps['opener']) {
 }
 
 /** The map's legend, in a non-modal dialog. Closes on Escape, or when the user presses or moves focus outside it. */
-export function Legend({ says: text, opener, onClose }: LegendProps) {
+export function Legend({ text, opener, onClose }: LegendProps) {
   const words = useMessages();
   const shown = useMarks(opener);
   const id = useId();

@@ -31,10 +31,10 @@ import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
 
 export type MapState = Pick<
   State,
-  'scenario' | 'slice' | 'openingStep' | 'asked' | 'facts' | 'notice' | 'mode' | 'replaying'
+  'scenario' | 'summary' | 'openingStep' | 'asked' | 'facts' | 'notice' | 'mode' | 'seekStatus'
 > & {
   /** True while a lesson waits for the user's prediction. The map must then not reveal which replicas refuse requests. */
-  readonly betting?: boolean;
+  readonly awaitsPrediction?: boolean;
 };
 
 /** Maximum number of client pins; more would cover the map. */
@@ -49,45 +49,45 @@ export function mapModel(
   state: MapState,
   replicas: readonly ReplicaFrame[],
   short: boolean,
-  { gather, far }: Pick<SignedAtlas, 'gather' | 'far'> = {},
+  { mergeSigns, offMapDistancesKm }: Pick<SignedAtlas, 'mergeSigns' | 'offMapDistancesKm'> = {},
   byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
   // Show no value labels until the run has loaded, or their first values would trigger the flip animation.
   const visibleSigns =
-    state.replaying === 'blank'
+    state.seekStatus === 'blank'
       ? []
-      : signs(words, state, replicas, short, far).map((sign) =>
-          withReplication(words, byKind(sign), state.slice.replication?.[sign.host], short),
+      : signs(words, state, replicas, short, offMapDistancesKm).map((sign) =>
+          withReplication(words, byKind(sign), state.summary.replication?.[sign.host], short),
         );
-  const coloured = withSideColours(visibleSigns, state.slice);
-  const gathered = withBriefStatus(gather?.(words, coloured) ?? coloured);
+  const coloured = withSideColours(visibleSigns, state.summary);
+  const gathered = withBriefStatus(mergeSigns?.(words, coloured) ?? coloured);
   const shown = short ? fewEnough(gathered, state).map(withOneAge) : gathered;
-  const { groups, repair } = state.slice;
+  const { groups, recentRepair } = state.summary;
   return {
     signs: shown,
     places: shown.length > 0 ? unnamedPlaces(words, state.scenario, shown) : [],
     lags: lagsOf(gathered),
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
-    people: state.slice.phones.slice(0, MAX_PINS).map((phone, index) => {
+    clients: state.summary.phones.slice(0, MAX_PINS).map((phone, index) => {
       const name = personName(words, phone.client);
       const { movedTo, place } = whereIs(words, state, phone.client);
       const host = movedTo ?? state.scenario.clients.find(({ id }) => id === phone.client)?.host;
       const side = groups.length > 1 && groups.find(({ hosts }) => hosts.includes(host ?? ''));
       return {
         client: phone.client,
-        ...(side && { side: side.pattern }),
+        ...(side && { side: side.sideColour }),
         initial: personInitial(words, phone.client),
         shape: index % 2 === 0 ? ('disc' as const) : ('square' as const),
         label: words.map.person({ name, place }),
-        ...(movedTo !== null && { at: movedTo }),
+        ...(movedTo !== null && { movedToHost: movedTo }),
       };
     }),
-    chips: sideLabels(words, state, coloured, {
+    sideLabels: sideLabels(words, state, coloured, {
       isSilent: !showsRefusals(state),
       waits: waitsForQuorum(state),
     }),
-    ...(repair && { repaired: repair.cut }),
-    counter: counter(words, state),
+    ...(recentRepair && { repairedLinks: recentRepair.cut }),
+    quorumCounter: counter(words, state),
   };
 }
 
@@ -98,14 +98,17 @@ const MAX_LARGE_SIGNS = 7;
  * If the map has too many replica labels, keeps only the important ones: those of leaders, of crashed or paused hosts,
  * and of hosts that a user-controlled client talks to.
  */
-function fewEnough(all: readonly SignModel[], { scenario, slice }: MapState): readonly SignModel[] {
+function fewEnough(
+  all: readonly SignModel[],
+  { scenario, summary }: MapState,
+): readonly SignModel[] {
   if (all.length <= MAX_LARGE_SIGNS || all.some((sign) => sign.isOtherService)) return all;
   const asked = scenario.clients
-    .filter(({ id }) => slice.phones.some(({ client }) => client === id))
+    .filter(({ id }) => summary.phones.some(({ client }) => client === id))
     .map(({ host }) => host);
-  const matters = ({ host, leader, lamp }: SignModel): boolean =>
-    leader || asked.includes(host) || lamp === 'crashed' || lamp === 'paused';
-  return all.filter((sign) => (sign.copies ?? [sign]).some(matters));
+  const matters = ({ host, isLeader, statusLight }: SignModel): boolean =>
+    isLeader || asked.includes(host) || statusLight === 'crashed' || statusLight === 'paused';
+  return all.filter((sign) => (sign.replicas ?? [sign]).some(matters));
 }
 
 /** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
@@ -114,9 +117,9 @@ const SIGN_ROOM = '0'.repeat(6);
 /** Intro steps in which the map hides which replicas refuse requests, as that would spoil the quiz. */
 const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 
-function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
+function showsRefusals({ openingStep, facts, awaitsPrediction }: MapState): boolean {
   if (openingStep === 'refused') return (facts?.asha?.outcome ?? null) !== null;
-  return !betting && !UNTIL_THE_BET.includes(openingStep);
+  return !awaitsPrediction && !UNTIL_THE_BET.includes(openingStep);
 }
 
 /** Without a quorum, a BFT replica keeps requests in its mempool instead of refusing them. */
@@ -138,8 +141,9 @@ const lampOf = (
 /** Which requests a host's replica does not answer, the word for that, and whether its clients are left waiting. */
 function refusalAt(state: MapState, host: string, slot: number) {
   const { dynamo, raft } = focusOf(state.scenario).settings;
-  const { looks, refusing, unanswered } = state.slice;
-  const isTooStale = (dynamo?.darkAfter ?? raft?.maxAge) !== undefined && looks?.[slot] === null;
+  const { readStatuses, refusing, unanswered } = state.summary;
+  const isTooStale =
+    (dynamo?.darkAfter ?? raft?.maxAge) !== undefined && readStatuses?.[slot] === null;
   const lacks = showsRefusals(state) ? refusing?.[host] : undefined;
   const fails = showsRefusals(state) && !lacks ? unanswered?.[host] : undefined;
   return {
@@ -154,9 +158,9 @@ function signs(
   state: MapState,
   replicas: readonly ReplicaFrame[],
   short: boolean,
-  far: SignedAtlas['far'] = {},
+  far: SignedAtlas['offMapDistancesKm'] = {},
 ): SignModel[] {
-  const { scenario, openingStep, slice } = state;
+  const { scenario, openingStep, summary } = state;
   // Omit the Raft term during the guided intro, which has not explained terms.
   const leadsIn = (term: number) =>
     openingStep === null ? words.map.leaderIn({ term }) : words.map.leader;
@@ -170,39 +174,47 @@ function signs(
       ({ hosts }) => !hosts.includes(host.id),
     );
     const atStart = isUnused ? null : initial;
-    const money = replica ? replica.value : atStart;
-    const isKeeper = slice.keepers.includes(host.id);
+    const value = replica ? replica.value : atStart;
+    const holdsKey = summary.replicaHosts.includes(host.id);
     const { [host.id]: km } = far;
     const away = km === undefined ? '' : ` · ${kilometres(km)}`;
     const isAlone = scenario.hosts.every(({ id, site }) => site !== host.site || id === host.id);
     const called = isAlone ? host.site : host.id;
     const name = placeName(words, called) + away;
     const shortName = shortPlaceName(words, called) + away;
-    const isOtherDown = slot < 0 && slice.serviceSigns?.[host.id]?.value === null;
+    const isOtherDown = slot < 0 && summary.serviceSigns?.[host.id]?.value === null;
     const { refuses, word, waits } = refusalAt(state, host.id, slot);
-    const refusal = words.map[word];
-    const lamp = isOtherDown ? 'crashed' : lampOf(replica, refuses);
-    const leader = replica
+    const refusalText = words.map[word];
+    const statusLight = isOtherDown ? 'crashed' : lampOf(replica, refuses);
+    const isLeader = replica
       ? replica.up && replica.role === 'leader'
       : openingStep === 'hello' && host.id === OPENING_LEADER;
-    const { isDark, said, ...flap } = signContentOf(words, slice, {
+    const {
+      isDark,
+      said: text,
+      ...flap
+    } = signContentOf(words, summary, {
       slot,
-      money,
+      value,
       initial,
-      isKeeper,
-      isDown: lamp === 'crashed',
+      holdsKey,
+      isDown: statusLight === 'crashed',
     });
-    const stale = replica?.stale === true && isKeeper && !isDark;
+    const stale = replica?.stale === true && holdsKey && !isDark;
     const hides =
-      lamp === 'refusing' && isKeeper && !isDark && isWallet(scenario) && !waitsForQuorum(state);
+      statusLight === 'refusing' &&
+      holdsKey &&
+      !isDark &&
+      isWallet(scenario) &&
+      !waitsForQuorum(state);
     // A minority's replicas stand for election again and again in vain, so only a narrated election is marked.
     const isCandidate =
       openingStep === null &&
-      !leader &&
-      lamp === 'running' &&
-      slice.election?.host === host.id &&
+      !isLeader &&
+      statusLight === 'running' &&
+      summary.election?.host === host.id &&
       replica?.role === 'candidate';
-    const leads = leader
+    const leaderBadgeText = isLeader
       ? leadsIn(replica?.term ?? 0)
       : isCandidate
         ? words.map.candidate
@@ -212,22 +224,26 @@ function signs(
       name,
       shortName,
       ...flap,
-      ...(money !== null && { amount: money }),
-      ...(money !== null && money < 0 && { isNegative: true }),
-      lamp,
-      ...(hides && { refusal }),
-      leader,
+      ...(value !== null && { amount: value }),
+      ...(value !== null && value < 0 && { isNegative: true }),
+      statusLight,
+      ...(hides && { refusalText }),
+      isLeader,
       ...(isCandidate && { isCandidate }),
-      ...(leads !== undefined && { leads }),
-      tagRoom: leadsIn(10),
+      ...(leaderBadgeText !== undefined && { leaderBadgeText }),
+      widestBadgeText: leadsIn(10),
       stale,
       // The accessible name uses the visible place name, so that voice control matches it.
-      label: words.map.sign({
+      ariaLabel: words.map.sign({
         place: short ? shortName : name,
-        value: hides ? `${refusal}, ${said}` : said,
-        leads,
+        value: hides ? `${refusalText}, ${text}` : text,
+        leaderBadgeText,
         stale,
-        lamp: hides ? 'running' : lamp === 'refusing' && waits ? 'waiting' : lamp,
+        statusLight: hides
+          ? 'running'
+          : statusLight === 'refusing' && waits
+            ? 'waiting'
+            : statusLight,
       }),
       dimmed: false,
     };
@@ -236,35 +252,38 @@ function signs(
 
 interface ReplicaValue {
   readonly slot: number;
-  readonly money: number | null;
+  readonly value: number | null;
   readonly initial: number | null;
-  readonly isKeeper: boolean;
+  readonly holdsKey: boolean;
   readonly isDown: boolean;
 }
 
 function signContentOf(
   words: Messages,
-  { signs: shown, looks = [] }: MapState['slice'],
-  { slot, money, initial, isKeeper, isDown }: ReplicaValue,
-): Pick<SignModel, 'value' | 'room' | 'age'> & { readonly isDark: boolean; readonly said: string } {
+  { displayValues: shown, readStatuses = [] }: MapState['summary'],
+  { slot, value: money, initial, holdsKey, isDown }: ReplicaValue,
+): Pick<SignModel, 'value' | 'widestValue' | 'age'> & {
+  readonly isDark: boolean;
+  readonly said: string;
+} {
   const sees = money ?? initial ?? 0;
   const whole = shown?.[slot];
   const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
-  const look = looks[slot];
+  const readStatus = readStatuses[slot];
   // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
-  const isDark = look === null && !isDown;
-  const isAged = looks.some((each) => each?.age !== undefined);
-  const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });
+  const isDark = readStatus === null && !isDown;
+  const isAged = readStatuses.some((each) => each?.age !== undefined);
+  const age = readStatus?.age === undefined ? '' : words.phone.agoShort({ age: readStatus.age });
   // A host without a value shows a dash (down, or key deleted), or "no replica" if it never stores the key.
-  const none = isKeeper ? '—' : words.map.noCopy;
+  const none = holdsKey ? '—' : words.map.noCopy;
   const held = money === null ? none : amount;
   const value = isDark ? words.map.wait : held;
-  const isWord = isDark || (money === null && !isKeeper);
-  const room = shown ? SIGN_ROOM : isWord ? amount : undefined;
+  const isWord = isDark || (money === null && !holdsKey);
+  const widestValue = shown ? SIGN_ROOM : isWord ? amount : undefined;
   const fullText = money === null ? value : displayValueText(words, whole ?? null, sees);
   return {
     value,
-    ...(room !== undefined && { room }),
+    ...(widestValue !== undefined && { widestValue }),
     ...(isAged && { age }),
     isDark,
     said: [isDark ? value : fullText, age].filter((part) => part !== '').join(', '),
@@ -272,7 +291,7 @@ function signContentOf(
 }
 
 function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][number]): CableModel {
-  const where = state.slice.cuts[fibre.id];
+  const where = state.summary.cutPositions[fibre.id];
   const island = state.scenario.cuts[0]?.fibres ?? [];
   const asked =
     (state.asked === 'cut' && island.includes(fibre.id)) || state.notice?.fibre === fibre.id;
@@ -281,7 +300,7 @@ function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][numbe
     fibre: fibre.id,
     name,
     state: where !== undefined ? 'cut' : asked ? 'asked' : 'normal',
-    where: where ?? 500,
+    cutPosition: where ?? 500,
     ...(fibre.medium && { medium: fibre.medium }),
     label: words.map.cable({
       name,
@@ -299,7 +318,7 @@ function unnamedPlaces(
   shown: readonly SignModel[],
 ): PlaceModel[] {
   const named = new Set(
-    shown.flatMap((sign) => [sign, ...(sign.copies ?? [])]).map(({ host }) => host),
+    shown.flatMap((sign) => [sign, ...(sign.replicas ?? [])]).map(({ host }) => host),
   );
   return [...new Set(clients.map(({ site }) => site))].flatMap((site) => {
     const nodes = [...hosts.filter((host) => host.site === site).map(({ id }) => id), site];
@@ -309,22 +328,25 @@ function unnamedPlaces(
   });
 }
 
-function counter(words: Messages, { slice, openingStep, facts }: MapState): MapModel['counter'] {
+function counter(
+  words: Messages,
+  { summary, openingStep, facts }: MapState,
+): MapModel['quorumCounter'] {
   const stopped =
     (openingStep === 'refused' || openingStep === 'rule') && facts?.asha?.gathered
       ? { host: facts.asha.host, ...facts.asha.gathered }
       : null;
-  const now = slice.gathering ?? stopped;
+  const now = summary.quorumProgress ?? stopped;
   if (!now) return null;
-  const { host, have, of } = now;
-  return { host, have, of, text: words.map.gathered({ have, of }) };
+  const { host, have, of: total } = now;
+  return { host, have, of: total, text: words.map.gathered({ have, total }) };
 }
 
 /** The sides of the partition that would result if the links in `cut` were cut. */
 export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
-  return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, pattern }) => ({
+  return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, sideColour }) => ({
     name,
     hosts,
-    pattern,
+    sideColour,
   }));
 }

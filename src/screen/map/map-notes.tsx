@@ -9,11 +9,11 @@ import './map-notes.css';
 
 async function loadLegend(language: Language) {
   const { Legend } = await import('./legend.tsx');
-  return { Legend, says: await loadLegendWords(language) };
+  return { Legend, text: await loadLegendWords(language) };
 }
 
 function FaultsButton() {
-  const { app, page = app, words } = useShell();
+  const { app, mainApp = app, words } = useShell();
   const mayAct = useApp(({ lock, stopAt }) => lock === 'none' && stopAt === null);
   return (
     mayAct && (
@@ -22,7 +22,7 @@ function FaultsButton() {
         className="faults-button"
         aria-label={words.map.faults}
         title={words.map.faults}
-        onClick={() => page.actions.openPanel('break')}
+        onClick={() => mainApp.actions.openPanel('break')}
       >
         <ToolIcon kind="fault" />
         <span>{words.map.faults}</span>
@@ -33,13 +33,13 @@ function FaultsButton() {
 
 export function MapTools() {
   const words = useMessages();
-  const { cannotOpen } = useActions();
+  const { reportPanelLoadFailure } = useActions();
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const onMissing = useCallback(() => {
     setOpen(false);
-    cannotOpen();
-  }, [cannotOpen]);
+    reportPanelLoadFailure();
+  }, [reportPanelLoadFailure]);
   const part = useLazy(isOpen ? loadLegend : null, onMissing);
   return (
     <>
@@ -58,7 +58,7 @@ export function MapTools() {
         </button>
       </div>
       {isOpen && part && (
-        <part.Legend says={part.says} opener={button} onClose={() => setOpen(false)} />
+        <part.Legend text={part.text} opener={button} onClose={() => setOpen(false)} />
       )}
     </>
   );
@@ -67,7 +67,7 @@ export function MapTools() {
 const loadSum = () => import('./traffic.tsx');
 
 export function SignsNote() {
-  const addsUp = useApp(({ scenario }) => focusOf(scenario).addsUp);
-  const sum = useLazy(addsUp ? loadSum : null);
-  return addsUp && sum && <sum.SumNote />;
+  const isSumOfWrites = useApp(({ scenario }) => focusOf(scenario).isSumOfWrites);
+  const sum = useLazy(isSumOfWrites ? loadSum : null);
+  return isSumOfWrites && sum && <sum.SumNote />;
 }

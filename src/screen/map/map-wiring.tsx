@@ -41,19 +41,20 @@ const loadServiceSigns = () => import('./service-signs.ts');
  * True if the UI should chart which rule of a service's adaptive policy is active. Rules that force a failover or
  * change the voting members need no chart, because the map shows their effect.
  */
-const hasPolicyChart = ({ slice, scenario }: State): boolean =>
-  slice.policyChanges !== undefined &&
+const hasPolicyChart = ({ summary, scenario }: State): boolean =>
+  summary.policyChanges !== undefined &&
   Object.values(scenario.services).some(({ policy }) =>
     policy?.rules.some(({ takeover, members }) => !takeover && !members),
   );
 
-const hasTraffic = ({ scenario, slice }: State): boolean =>
-  (slice.flows ?? slice.policyChanges ?? slice.blockTree ?? slice.contributions) !== undefined ||
-  slice.congestion !== undefined ||
+const hasTraffic = ({ scenario, summary }: State): boolean =>
+  (summary.flows ?? summary.policyChanges ?? summary.blockTree ?? summary.contributions) !==
+    undefined ||
+  summary.congestion !== undefined ||
   scenario.clients.some(({ workload }) => workload) ||
-  slice.meters.queues.some((length) => length > 1);
+  summary.meters.queueLengths.some((length) => length > 1);
 
-const hasWaitingRoom = ({ slice: { congestion } }: State): boolean =>
+const hasWaitingRoom = ({ summary: { congestion } }: State): boolean =>
   congestion !== undefined && congestion.rate + congestion.waiting > 0;
 
 function OpenWaitingRoom() {
@@ -71,18 +72,18 @@ function useMapState() {
   return useApp(
     useShallow((all) => ({
       scenario: all.scenario,
-      slice: steady(all.slice),
+      summary: steady(all.summary),
       openingStep: all.openingStep,
       asked: all.asked,
       facts: all.facts,
       notice: all.notice,
       mode: all.mode,
       rewinding: all.rewinding,
-      replaying: all.replaying,
+      seekStatus: all.seekStatus,
       reducedMotion: all.reducedMotion,
       theme: all.theme,
       panel: all.panel,
-      betting: all.lesson !== null && !betSettled,
+      awaitsPrediction: all.lesson !== null && !betSettled,
     })),
   );
 }
@@ -93,64 +94,67 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const { actions } = app;
   const place = useRef<HTMLDivElement>(null);
   const state = useMapState();
-  const view = useScreen((all) => all.view);
-  const room = useScreen((all) => all.room);
+  const mapView = useScreen((all) => all.mapView);
+  const isPresenterView = useScreen((all) => all.isPresenterView);
   useEffect(() => autoResetZoom(app, screen), [app, screen]);
   const replicas = useReplicas(app);
-  const { phone, reserved } = useMapSurroundings(place, state.openingStep);
+  const { isPhoneLayout, reserved } = useMapSurroundings(place, state.openingStep);
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
   const hasPolicy = useApp(hasPolicyChart);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
   const atlas = useAtlas(state.scenario);
-  const hold = (drawing: boolean): void => {
-    screen.setState({ drawing });
-    actions.holdFor(drawing);
+  const hold = (isDrawingCut: boolean): void => {
+    screen.setState({ isDrawingCut });
+    actions.suspendPlayback(isDrawingCut);
   };
-  const { hands: faultLayers, want } = useFaultLayers(state, replicas, hold, of !== undefined);
+  const { faultLayers, loadFaultLayers } = useFaultLayers(state, replicas, hold, of !== undefined);
   const shown = useMoment();
   const differing = useDiffering();
-  const highlightedHost = useScreen((all) => all.look);
+  const highlightedHost = useScreen((all) => all.highlightedHost);
   const highlight = useLazy(highlightedHost === null ? null : loadHighlight);
-  const speech = useFlowWords();
+  const flowContext = useFlowWords();
   const blocks = useBlocks();
-  const byKind = useLazy(speech ? loadServiceSigns : null);
+  const byKind = useLazy(flowContext ? loadServiceSigns : null);
   const model = useMemo(() => {
-    const short = phone || room;
-    if (!speech || !byKind) return mapModel(words, state, replicas, short, atlas);
+    const short = isPhoneLayout || isPresenterView;
+    if (!flowContext || !byKind) return mapModel(words, state, replicas, short, atlas);
     const usual = mapModel(words, state, replicas, short, atlas, (sign) =>
-      byKind.serviceSign(speech, state.slice, sign, short),
+      byKind.serviceSign(flowContext, state.summary, sign, short),
     );
-    return { ...usual, chips: byKind.serviceChips(speech, usual.chips) };
-  }, [words, state, replicas, phone, room, atlas, speech, byKind]);
+    return { ...usual, sideLabels: byKind.serviceChips(flowContext, usual.sideLabels) };
+  }, [words, state, replicas, isPhoneLayout, isPresenterView, atlas, flowContext, byKind]);
   const idle = useIdle(model);
-  const frameSource = useMemo(() => createFrameSource(app, words, speech), [app, words, speech]);
+  const frameSource = useMemo(
+    () => createFrameSource(app, words, flowContext),
+    [app, words, flowContext],
+  );
   const groupsOf = useCallback(
     (cut: readonly string[]) => previewGroups(state.scenario, cut),
     [state.scenario],
   );
   const label = atlas.projection === 'conic' ? words.app.mapOfIndia : words.app.mapOf;
   const map = (
-    <div className="map-place" ref={place} data-short={phone || undefined}>
+    <div className="map-place" ref={place} data-short={isPhoneLayout || undefined}>
       <MapStage
         model={faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model}
         atlas={atlas}
-        idle={idle}
+        idleDetails={idle}
         label={of === undefined ? label : `${of}: ${label}`}
         initialSize={WIDE_VIEWPORT}
-        view={view}
-        room={room && of !== undefined ? 'part' : room}
-        onView={(next) => screen.setState({ view: next })}
-        wholeMap={words.map.wholeMap}
+        view={mapView}
+        presenterScale={isPresenterView && of !== undefined ? 'part' : isPresenterView}
+        onView={(next) => screen.setState({ mapView: next })}
+        resetZoomLabel={words.map.wholeMap}
         // The map rereads its colours when this changes. Presenter view (`room`) forces light colours.
-        theme={`${state.theme} ${room}`}
+        theme={`${state.theme} ${isPresenterView}`}
         reducedMotion={state.reducedMotion}
         canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}
-        ghost={state.asked === 'cut'}
+        showsCutHint={state.asked === 'cut'}
         frameSource={frameSource}
         Traffic={traffic?.MapTraffic}
         reserved={reserved}
         groupsOf={groupsOf}
-        bubble={(preview) => bubbleText(words, preview, state.scenario)}
+        cutTooltip={(preview) => bubbleText(words, preview, state.scenario)}
         onStrokeStart={() => hold(true)}
         onStrokeCancel={() => hold(false)}
         onStrokeEnd={(fibres, where) => {
@@ -158,12 +162,12 @@ export function LiveMap({ of }: { readonly of?: string }) {
           actions.cut(fibres, where);
         }}
         layers={faultLayers ?? undefined}
-        lit={
+        highlights={
           shown?.litBy(shown, app.frame) ??
           differing ??
           (highlightedHost === null ? undefined : highlight?.(highlightedHost))
         }
-        {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
+        {...tapsOn({ app, screen, words, state, faultLayers, loadFaultLayers })}
       />
       {hasPolicy && policy && <policy.RecentPolicy />}
       <OpenWaitingRoom />
@@ -174,7 +178,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
   return (
     <>
       {map}
-      {blocks && <blocks.BlockStrip says={blocks.says} short={phone} />}
+      {blocks && <blocks.BlockStrip text={blocks.text} short={isPhoneLayout} />}
     </>
   );
 }
@@ -190,14 +194,14 @@ function withFaults(
     ...model,
     signs: model.signs.map((sign) => ({
       ...sign,
-      label: withSuffix(sign.label, faultLayers.ofSign(sign.host)),
+      ariaLabel: withSuffix(sign.ariaLabel, faultLayers.hostFaultsText(sign.host)),
     })),
     cables: model.cables.map((cable) => {
       const fibre = fibres.find(({ id }) => id === cable.fibre);
       return {
         ...cable,
-        label: withSuffix(cable.label, faultLayers.ofCable(cable.fibre)),
-        ...(fibre && { strain: faultLayers.strainOf(fibre) }),
+        label: withSuffix(cable.label, faultLayers.cableFaultsText(cable.fibre)),
+        ...(fibre && { faultKeywords: faultLayers.faultKeywordsOf(fibre) }),
       };
     }),
   };
@@ -210,9 +214,9 @@ function bubbleText(
   scenario: Scenario,
 ): readonly BubblePart[] | null {
   if (groups.length > 1) {
-    return groups.map(({ name, hosts, pattern }) => ({
+    return groups.map(({ name, hosts, sideColour }) => ({
       text: words.map.groupCount({ name: sideName(words, scenario, [name]), count: hosts.length }),
-      pattern,
+      sideColour,
     }));
   }
   if (fibres.length === 0) return null;

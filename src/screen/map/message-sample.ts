@@ -17,9 +17,9 @@ const REST_MS = 700;
 
 /** How long a message has been on its hop in a still picture. In one direction, lost messages have reached their end. */
 const headStart = (flight: FlightFrame): number =>
-  flight.died && flight.heading === 1
+  flight.isDropped && flight.direction === 1
     ? hopOf(flight) + 1
-    : (flight.died ? 0.7 : 0.45) * hopOf(flight);
+    : (flight.isDropped ? 0.7 : 0.45) * hopOf(flight);
 
 interface Sampled {
   readonly flight: FlightFrame;
@@ -30,7 +30,7 @@ interface Sampled {
 const hostsBySlot = ({ services }: Scenario): string[] =>
   Object.values(services).flatMap(({ hosts }) => hosts);
 
-type Network = Pick<RunSummary, 'cuts' | 'faults'>;
+type Network = Pick<RunSummary, 'cutPositions' | 'faults'>;
 
 /**
  * Where on its link a message is lost: null if it is not, undefined if it should not be sampled. The engine drops a
@@ -39,28 +39,28 @@ type Network = Pick<RunSummary, 'cuts' | 'faults'>;
 function lossOf(
   flight: FlightFrame,
   scenario: Scenario,
-  { faults: { blocked }, cuts }: Network,
+  { faults: { blocked }, cutPositions }: Network,
 ): number | null | undefined {
   const { id, a, b } = scenario.fibres[flight.fibre]!;
-  const usual = flight.died ? flight.where : null;
-  if (blocked.length === 0 || cuts[id] !== undefined) return usual;
+  const usual = flight.isDropped ? flight.positionPerMille : null;
+  if (blocked.length === 0 || cutPositions[id] !== undefined) return usual;
   const hosts = hostsBySlot(scenario);
   if (!blocked.some(isPair(hosts[flight.from] ?? '', hosts[flight.to] ?? ''))) return usual;
   const isMarked =
-    blocked.some(flight.heading === 1 ? isPair(a, b) : isPair(b, a)) ||
+    blocked.some(flight.direction === 1 ? isPair(a, b) : isPair(b, a)) ||
     scenario.cuts.some(({ oneWay, fibres }) => oneWay && fibres.includes(id));
   if (!isMarked) return undefined;
-  return flight.heading === 1 ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET;
+  return flight.direction === 1 ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET;
 }
 
 /** A site forwards messages even while its replicas are down, but a hop from there would look as if they had sent it. */
 function leavesDownSite(
-  { fibre, heading }: FlightFrame,
+  { fibre, direction }: FlightFrame,
   { replicas }: Frame,
   scenario: Scenario,
 ): boolean {
   if (replicas.every(({ up }) => up)) return false;
-  const from = scenario.fibres[fibre]![heading === 1 ? 'a' : 'b'];
+  const from = scenario.fibres[fibre]![direction === 1 ? 'a' : 'b'];
   const hosts = hostsBySlot(scenario);
   const there = replicas.filter((_, slot) =>
     scenario.hosts.some(({ id, site }) => site === from && id === hosts[slot]),
@@ -92,15 +92,15 @@ export class MessageSample {
     // A run that is opened or sought while paused shows its messages under way, not hidden under their senders.
     const isStill = this.isNew && isPaused;
     this.isNew = false;
-    const crossesCut = ({ died, fibre }: FlightFrame): boolean =>
-      !died && network.cuts[fibres[fibre]!.id] !== undefined;
+    const crossesCut = ({ isDropped, fibre }: FlightFrame): boolean =>
+      !isDropped && network.cutPositions[fibres[fibre]!.id] !== undefined;
     for (const flight of ms > 0 || isStill ? frame.flights : []) {
-      if (!fibres[flight.fibre] || flight.weight === 'hero' || crossesCut(flight)) continue;
+      if (!fibres[flight.fibre] || flight.prominence === 'hero' || crossesCut(flight)) continue;
       // While paused, the other messages in flight are drawn where they are.
-      if (isStill && !flight.died && flight.weight !== 'background') continue;
-      const lane = flight.heading * (flight.fibre + 1);
+      if (isStill && !flight.isDropped && flight.prominence !== 'background') continue;
+      const lane = flight.direction * (flight.fibre + 1);
       // Two messages under way would meet in the middle of a still picture's link.
-      if (isStill && !flight.died && lanes.get(-lane)?.lostAt === null) continue;
+      if (isStill && !flight.isDropped && lanes.get(-lane)?.lostAt === null) continue;
       const held = lanes.get(lane);
       // A message that was sampled in flight may turn out to be lost.
       const isHeld = held?.flight.id === flight.id;
@@ -116,25 +116,25 @@ export class MessageSample {
         });
     }
     const dots: DotModel[] = [];
-    for (const [lane, { flight, since, lostAt }] of lanes) {
-      const { id, heading } = flight;
+    for (const [lane, { flight, since, lostAt: dropPosition }] of lanes) {
+      const { id, direction } = flight;
       const age = this.now - since;
       const fibre = fibres[flight.fibre]?.id;
       if (fibre === undefined || crossesCut(flight) || age > hopOf(flight) + REST_MS) {
         lanes.delete(lane);
         continue;
       }
-      const start = heading === 1 ? 0 : 1000;
+      const start = direction === 1 ? 0 : 1000;
       const done = Math.min(1, age / hopOf(flight));
-      if (done === 1 && lostAt === null) continue;
+      if (done === 1 && dropPosition === null) continue;
       dots.push({
         id,
         shape: SHAPES[flight.messageClass],
-        weight: 'sampled',
-        at: { fibre, where: start + done * ((lostAt ?? 1000 - start) - start) },
-        heading,
-        died: done === 1,
-        ...(lostAt !== null && { lostAt }),
+        prominence: 'sampled',
+        at: { fibre, positionPerMille: start + done * ((dropPosition ?? 1000 - start) - start) },
+        direction,
+        isDropped: done === 1,
+        ...(dropPosition !== null && { dropPosition }),
         label: null,
       });
     }

@@ -24,26 +24,30 @@ const signalsText = (
 
 export function policyTags(
   words: Messages,
-  state: Pick<State, 'scenario' | 'slice' | 'mode'>,
+  state: Pick<State, 'scenario' | 'summary' | 'mode'>,
   text: SystemText | undefined,
   signs: readonly SignModel[],
   isSmall: boolean,
 ): DataTag[] {
-  if (!state.slice.policyChanges) return [];
+  if (!state.summary.policyChanges) return [];
   const name = ruleNamer(state, text);
   const replicas = policyReplicas(state);
-  return signs.flatMap(({ host, lamp, copies = [{ host, lamp }] }) => {
-    const latest = replicas
-      .filter((one) => copies.some((copy) => copy.host === one.host && copy.lamp !== 'crashed'))
-      .map(({ changes }) => changes.at(-1));
-    const names = latest.map((change) => name(change?.rule ?? null));
-    return [...new Set(names)].filter(Boolean).map((level): DataTag => {
-      const alike = latest.filter((_, index) => names[index] === level);
-      const seen = alike[0]?.rule && alike[0].seen && signalsText(words, alike[0].seen);
-      const short = alike.length < latest.length ? `${alike.length}× ${level}` : level;
-      const full = seen ? `${seen}: ${short}` : short;
-      const tone = alike[0]?.rule ? 'active' : 'plain';
-      return { id: `policy ${host} ${level}`, host, tone, full, text: isSmall ? short : full };
-    });
-  });
+  return signs.flatMap(
+    ({ host, statusLight, replicas: siteReplicas = [{ host, statusLight }] }) => {
+      const latest = replicas
+        .filter((one) =>
+          siteReplicas.some((copy) => copy.host === one.host && copy.statusLight !== 'crashed'),
+        )
+        .map(({ changes }) => changes.at(-1));
+      const names = latest.map((change) => name(change?.rule ?? null));
+      return [...new Set(names)].filter(Boolean).map((level): DataTag => {
+        const alike = latest.filter((_, index) => names[index] === level);
+        const seen = alike[0]?.rule && alike[0].seen && signalsText(words, alike[0].seen);
+        const short = alike.length < latest.length ? `${alike.length}× ${level}` : level;
+        const full = seen ? `${seen}: ${short}` : short;
+        const tone = alike[0]?.rule ? 'active' : 'plain';
+        return { id: `policy ${host} ${level}`, host, tone, full, text: isSmall ? short : full };
+      });
+    },
+  );
 }

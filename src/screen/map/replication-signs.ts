@@ -65,7 +65,7 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         ...sign,
         ...(status && {
           status: { ...status, ...status.brief },
-          label: sign.label.replace(spoken(status.lines), () =>
+          ariaLabel: sign.ariaLabel.replace(spoken(status.lines), () =>
             spoken((status.brief ?? status).lines),
           ),
         }),
@@ -73,8 +73,8 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
 
 /** Saves space on a small map: hides a follower's replication lag if its label already shows the age of its data. */
 export function withOneAge(sign: SignModel): SignModel {
-  const { status, age, leader } = sign;
-  if (!status || age === undefined || leader) return sign;
+  const { status, age, isLeader } = sign;
+  if (!status || age === undefined || isLeader) return sign;
   return {
     ...sign,
     status: { ...status, lines: [] },
@@ -99,22 +99,25 @@ export function withReplication(
   const words = map.replication;
   const brief = {
     lines: [briefOf(words, now)],
-    room: widest(LONGEST.map((role) => briefOf(words, role))),
+    widestText: widest(LONGEST.map((role) => briefOf(words, role))),
   };
-  const { lines, room } = short
+  const { lines, widestText } = short
     ? brief
-    : { lines: linesOf(words, now), room: widest(LONGEST.flatMap((role) => linesOf(words, role))) };
+    : {
+        lines: linesOf(words, now),
+        widestText: widest(LONGEST.flatMap((role) => linesOf(words, role))),
+      };
   // The text shown above the status line. Screen readers should read the status after it.
   const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {
     ...sign,
-    status: { lines, room, brief, rank: rankOf(now), ...gaugeOf(now) },
-    tagRoom: words.primary,
-    ...(sign.leader && { leads: words.primary }),
-    ...(now.role === 'primary' && now.primaries > 1 && { isRival: true }),
-    label: sign.label.includes(above)
-      ? sign.label.replace(above, () => above + added)
-      : sign.label + added,
+    status: { lines, widestText, brief, priority: rankOf(now), ...gaugeOf(now) },
+    widestBadgeText: words.primary,
+    ...(sign.isLeader && { leaderBadgeText: words.primary }),
+    ...(now.role === 'primary' && now.primaries > 1 && { isRivalPrimary: true }),
+    ariaLabel: sign.ariaLabel.includes(above)
+      ? sign.ariaLabel.replace(above, () => above + added)
+      : sign.ariaLabel + added,
   };
 }

@@ -14,64 +14,69 @@ import type { FlowWords } from '../../wording/flow-text.ts';
 const ROOM = '0'.repeat(7);
 
 /** True if the displayed service coordinates multi-step transactions and `host` is cut off from all its replicas. */
-function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boolean {
+function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string): boolean {
   const { isFlow, settings } = focusOf(scenario);
   const siteOf = (id: string): string => scenario.hosts.find((one) => one.id === id)!.site;
   const links = scenario.fibres.map(({ id, a, b }) => ({ fibre: id, a, b }));
   const sites = [host, ...settings.hosts].map(siteOf);
-  const [reached] = connectedComponents(sites, links, new Set(Object.keys(cuts)));
+  const [reached] = connectedComponents(sites, links, new Set(Object.keys(cutPositions)));
   return isFlow && reached!.length === 1;
 }
 
 /** Adapts a replica's map label to its kind of service. `short` is true if there is no room for a second line. */
 export function serviceSign(
-  speech: FlowWords,
-  slice: RunSummary,
+  flowContext: FlowWords,
+  summary: RunSummary,
   sign: SignModel,
   short: boolean,
 ): SignModel {
-  const { words, says, scenario } = speech;
-  const looked = focusOf(scenario);
+  const { words, text, scenario } = flowContext;
+  const focus = focusOf(scenario);
   const described = (next: SignModel, value: string): SignModel => ({
     ...next,
-    label: words.map.sign({
+    ariaLabel: words.map.sign({
       ...next,
       place: short ? next.shortName : next.name,
       value,
-      leads: next.leads,
+      leaderBadgeText: next.leaderBadgeText,
     }),
   });
-  const own = slice.serviceSigns?.[sign.host];
+  const own = summary.serviceSigns?.[sign.host];
   if (!own) {
-    if (!looked.addsUp || looked.kept !== 'rupees') return sign;
-    const note = ownerOf(speech, looked.key);
+    if (!focus.isSumOfWrites || focus.valueKind !== 'rupees') return sign;
+    const note = ownerOf(flowContext, focus.key);
     // Staleness is not measured for keys that multi-step payments update, so never mark their values as stale.
-    const stale = sign.stale && !looked.isBehindFlows;
+    const stale = sign.stale && !focus.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
-  const { room: _, age: __, ...rest } = sign;
-  const { sign: named } = termsOf({ value: speech.text[`value.${own.service}`] });
-  const format = named ?? (own.kept === 'rupees' ? rupees : count);
+  const { widestValue: _, age: __, ...rest } = sign;
+  const { mapLabel: named } = termsOf({ value: flowContext.systemText[`value.${own.service}`] });
+  const format = named ?? (own.valueKind === 'rupees' ? rupees : count);
   const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
-  if (own.kept !== 'unfinished') {
+  if (own.valueKind !== 'unfinished') {
     const isAccount = own.key.startsWith(`${own.service}:`);
     const isPersonal = named && scenario.clients.some(({ key }) => key === own.key);
     const note = isAccount
-      ? says.map.account(ownerOf(speech, own.key))
+      ? text.map.account(ownerOf(flowContext, own.key))
       : isPersonal
-        ? ownerOf(speech, own.key)
+        ? ownerOf(flowContext, own.key)
         : placeName(words, own.service);
-    const cutOff = isCutOff(scenario, slice, sign.host) && says.map.cutOff;
+    const unreachableWarning = isCutOff(scenario, summary, sign.host) && text.map.cutOff;
     return described(
-      { ...base, isOtherService: true, ...(!short && { note }), ...(cutOff && { cutOff }) },
-      [value, note, cutOff].filter(Boolean).join(', '),
+      {
+        ...base,
+        isOtherService: true,
+        ...(!short && { note }),
+        ...(unreachableWarning && { unreachableWarning }),
+      },
+      [value, note, unreachableWarning].filter(Boolean).join(', '),
     );
   }
-  const note = says.map.unfinished;
+  const note = text.map.unfinished;
   const name = placeName(words, sign.host);
   // Omit the leader badge for a service with a single replica, which is always the leader.
-  const { leads: ___, ...unled } = { ...base, leader: false };
+  const { leaderBadgeText: ___, ...unled } = { ...base, isLeader: false };
   const isAlone = scenario.services[own.service]!.hosts.length === 1;
   const titled = {
     ...(isAlone ? unled : base),
@@ -81,14 +86,14 @@ export function serviceSign(
   };
   if (!short) return described({ ...titled, note }, `${value}, ${note}`);
   const small = described(
-    { ...titled, value: `${value} ${note}`, room: ROOM },
+    { ...titled, value: `${value} ${note}`, widestValue: ROOM },
     `${value}, ${note}`,
   );
-  return { ...small, label: `${small.label} (${name})` };
+  return { ...small, ariaLabel: `${small.ariaLabel} (${name})` };
 }
 
 export function serviceChips(
-  { says, scenario, words }: FlowWords,
+  { text, scenario, words }: FlowWords,
   chips: readonly ChipModel[],
 ): readonly ChipModel[] {
   const { settings, isFlow, isBehindFlows } = focusOf(scenario);
@@ -100,16 +105,18 @@ export function serviceChips(
     return parted.length > 1 ? parted : [];
   }
   // If the scenario has a custom payment flow, keep the labels: that flow may not support offline payments.
-  const keys = Object.values(scenario.services).flatMap((one) => Object.values(one.keys ?? {}));
+  const keys = Object.values(scenario.services).flatMap((candidate) =>
+    Object.values(candidate.keys ?? {}),
+  );
   if (keys.some(({ flow }) => flow)) return chips;
   // Card terminals still accept payments when cut off, so label their side "offline", not "refusing".
-  const statement = { full: says.map.offline, brief: says.map.offline };
+  const statement = { full: text.map.offline, brief: text.map.offline };
   return chips.map((chip) =>
     isBehindFlows &&
-    !chip.fate &&
+    !chip.writesOutcome &&
     chip.statement &&
     chip.statement.full !== words.map.statements['can-decide']
-      ? { ...chip, statement, room: statement }
+      ? { ...chip, statement, widestStatement: statement }
       : chip,
   );
 }

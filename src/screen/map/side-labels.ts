@@ -13,34 +13,36 @@ import { sideName } from '../../wording/sides.ts';
 
 /** True if the map shows a balance that clients read and pay from directly. */
 export function isWallet(scenario: Scenario): boolean {
-  const { kept, isRegister, isFlow, isBehindFlows } = focusOf(scenario);
-  return kept === 'rupees' && isRegister && !isFlow && !isBehindFlows;
+  const { valueKind, isRegister, isFlow, isBehindFlows } = focusOf(scenario);
+  return valueKind === 'rupees' && isRegister && !isFlow && !isBehindFlows;
 }
 
-const liveOn = (signs: readonly SignModel[], { hosts }: Group, { keepers }: RunSummary) =>
+const liveOn = (signs: readonly SignModel[], { hosts }: Group, { replicaHosts }: RunSummary) =>
   signs.filter(
-    ({ host, lamp }) => hosts.includes(host) && keepers.includes(host) && lamp !== 'crashed',
+    ({ host, statusLight }) =>
+      hosts.includes(host) && replicaHosts.includes(host) && statusLight !== 'crashed',
   );
 
 /** Gives each replica its side's colour while one side refuses or two sides differ, also just after the repair. */
 export function withSideColours(
   signs: readonly SignModel[],
-  slice: RunSummary,
+  summary: RunSummary,
 ): readonly SignModel[] {
-  const sides = slice.repair?.sides ?? slice.groups;
+  const sides = summary.recentRepair?.sides ?? summary.groups;
   if (sides.length < 2) return signs;
-  const live = sides.map((side) => liveOn(signs, side, slice)).filter(({ length }) => length > 0);
+  const live = sides.map((side) => liveOn(signs, side, summary)).filter(({ length }) => length > 0);
   // Sides differ if they share no value, so lag within a side changes nothing.
   const differ = live.some((one) =>
     live.some((other) => !one.some(({ value }) => other.some((sign) => sign.value === value))),
   );
-  const isApart = slice.repair
+  const isApart = summary.recentRepair
     ? differ && signs.some(({ stale }) => stale)
-    : differ || signs.some(({ lamp }) => lamp === 'refusing' || lamp === 'read-only');
+    : differ ||
+      signs.some(({ statusLight }) => statusLight === 'refusing' || statusLight === 'read-only');
   if (!isApart) return signs;
   return signs.map((sign) => {
     const side = sides.find(({ hosts }) => hosts.includes(sign.host));
-    return side ? { ...sign, side: side.pattern } : sign;
+    return side ? { ...sign, side: side.sideColour } : sign;
   });
 }
 
@@ -70,35 +72,35 @@ function roomOf({ map }: Messages, wallet: boolean): Statement {
 
 function statementOf(
   { map }: Messages,
-  { statement }: Group,
+  { ability }: Group,
   wallets: readonly SignModel[],
   from: number | undefined,
   waits: boolean,
 ): Statement | null {
-  if (statement === 'none') return null;
-  if (statement === 'cannot-decide' && waits) return map.mustWait;
-  const said = { full: map.statements[statement], brief: map.statementsBrief[statement] };
+  if (ability === 'none') return null;
+  if (ability === 'cannot-decide' && waits) return map.mustWait;
+  const text = { full: map.statements[ability], brief: map.statementsBrief[ability] };
   const [first] = wallets;
-  if (first?.refusal) return first.stale ? { ...said, detail: map.hides(first) } : said;
-  if (from === undefined) return said;
+  if (first?.refusalText) return first.stale ? { ...text, detail: map.hides(first) } : text;
+  if (from === undefined) return text;
   const paid = from - Math.min(...wallets.flatMap(({ amount }) => amount ?? []));
-  return paid > 0 ? { ...said, detail: map.paidHere({ from, paid }) } : said;
+  return paid > 0 ? { ...text, detail: map.paidHere({ from, paid }) } : text;
 }
 
 function lossOf(
   { map }: Messages,
-  { lost: n, examples }: RepairedSide,
-  room: Statement,
+  { lostWriteCount: n, examples }: RepairedSide,
+  widestStatement: Statement,
 ): Statement {
   if (n === 0) return { full: map.noneLost, brief: map.lostBrief({ n }) };
   const amounts = examples
     .filter(({ op }) => op.f === 'update')
-    .map((one) => rupees(amountAsked(one)));
+    .map((operation) => rupees(amountAsked(operation)));
   const detail = amounts
     .map((_, i) => [...amounts.slice(0, i + 1), ...(i + 1 < n ? ['…'] : [])].join(', '))
-    .findLast((text) => textWidth(text, 1) <= textWidth(room.detail ?? '', 1));
+    .findLast((text) => textWidth(text, 1) <= textWidth(widestStatement.detail ?? '', 1));
   return {
-    full: map.lost({ n, wallets: room.detail !== undefined }),
+    full: map.lost({ n, wallets: widestStatement.detail !== undefined }),
     brief: map.lostBrief({ n }),
     ...(detail && { detail }),
   };
@@ -110,59 +112,71 @@ function lossOf(
  */
 export function sideLabels(
   words: Messages,
-  { scenario, slice, openingStep }: Pick<State, 'scenario' | 'slice' | 'openingStep'>,
+  { scenario, summary, openingStep }: Pick<State, 'scenario' | 'summary' | 'openingStep'>,
   signs: readonly SignModel[],
   { isSilent, waits }: { readonly isSilent: boolean; readonly waits: boolean },
 ): ChipModel[] {
   const repaired =
-    !isSilent && slice.repair?.sides.some(({ lost }) => lost > 0) && slice.repair.sides;
-  if (!repaired && slice.groups.length < 2) return [];
+    !isSilent &&
+    summary.recentRepair?.sides.some(({ lostWriteCount }) => lostWriteCount > 0) &&
+    summary.recentRepair.sides;
+  if (!repaired && summary.groups.length < 2) return [];
   const wallet = isWallet(scenario);
-  const room = roomOf(words, wallet);
+  const widestStatement = roomOf(words, wallet);
   const labelOf = (group: Group) => ({
     group: group.name,
-    pattern: group.pattern,
+    sideColour: group.sideColour,
     name: sideName(words, scenario, [group.name]),
     ...countsOf(words, group),
-    room,
+    widestStatement,
     hosts: group.hosts,
   });
   if (repaired)
     return repaired.map((side) => ({
       ...labelOf(side),
-      statement: lossOf(words, side, room),
-      fate: side.lost > 0 ? 'lost' : 'kept',
+      statement: lossOf(words, side, widestStatement),
+      writesOutcome: side.lostWriteCount > 0 ? 'lost' : 'kept',
     }));
-  return slice.groups.map((group) => {
-    const live = liveOn(signs, group, slice);
+  return summary.groups.map((group) => {
+    const live = liveOn(signs, group, summary);
     // The opening's story is about who answers, so its labels keep to that.
     const wallets = wallet && openingStep === null ? live : [];
     // A side's statement counts its crashed replicas too, so the side may be unable to answer after all.
     const isDown = group.hosts.every((id) =>
-      signs.some(({ host, lamp }) => host === id && (lamp === 'crashed' || lamp === 'paused')),
+      signs.some(
+        ({ host, statusLight }) =>
+          host === id && (statusLight === 'crashed' || statusLight === 'paused'),
+      ),
     );
     const isUnable =
-      isDown || (group.statement === 'can-decide' && !live.some(({ lamp }) => lamp === 'running'));
+      isDown ||
+      (group.ability === 'can-decide' &&
+        !live.some(({ statusLight }) => statusLight === 'running'));
     return {
       ...labelOf(group),
       statement:
         isSilent || isUnable
           ? null
-          : statementOf(words, group, wallets, slice.paidFrom?.[group.name], waits),
+          : statementOf(words, group, wallets, summary.startBalanceBySide?.[group.name], waits),
     };
   });
 }
 
 function countsOf(
   { map }: Messages,
-  { copies, of, deciders, hosts }: Group,
-): Pick<ChipModel, 'copies' | 'short'> {
-  const votes = votesOf(deciders, hosts);
-  if (votes.of === of) return { copies: map.ofCopies({ copies, of }), short: `${copies}/${of}` };
-  if (votes.of > 1) return { copies: map.ofVotes(votes), short: `${votes.have}/${votes.of}` };
+  { replicaCount, totalReplicas, voterSets, hosts }: Group,
+): Pick<ChipModel, 'replicaCountText' | 'shortCountText'> {
+  const votes = votesOf(voterSets, hosts);
+  if (votes.total === totalReplicas)
+    return {
+      replicaCountText: map.ofCopies({ replicaCount, total: totalReplicas }),
+      shortCountText: `${replicaCount}/${totalReplicas}`,
+    };
+  if (votes.total > 1)
+    return { replicaCountText: map.ofVotes(votes), shortCountText: `${votes.have}/${votes.total}` };
   // A service with one voter is primary-backup, so say whether this side has the primary instead of counting votes.
   const { hasPrimary, primary, noPrimary, noPrimaryBrief } = map.replication;
   return votes.have > 0
-    ? { copies: hasPrimary, short: primary }
-    : { copies: noPrimary, short: noPrimaryBrief };
+    ? { replicaCountText: hasPrimary, shortCountText: primary }
+    : { replicaCountText: noPrimary, shortCountText: noPrimaryBrief };
 }

@@ -2,48 +2,48 @@
 import type { RunSummary } from '../../app/state/state.ts';
 
 const mapKeyOf = ({
-  cuts,
+  cutPositions,
   groups,
-  repair,
+  recentRepair,
   election,
   refusing,
   unanswered,
-  paidFrom,
+  startBalanceBySide,
   phones,
   faults,
-  gathering,
-  signs,
-  looks,
+  quorumProgress,
+  displayValues,
+  readStatuses,
   serviceSigns,
   replication,
 }: RunSummary): string =>
   JSON.stringify([
-    cuts,
+    cutPositions,
     groups,
-    repair,
+    recentRepair,
     election?.host,
     refusing,
     unanswered,
-    paidFrom,
+    startBalanceBySide,
     phones.map(({ client }) => client),
     faults,
-    gathering,
-    signs,
-    looks,
+    quorumProgress,
+    displayValues,
+    readStatuses,
     serviceSigns,
     replication,
   ]);
 
 /** Creates a memoized selector of the run summary. Its result changes only when something shown on the map changes. */
-export function stableMapSummary(): (slice: RunSummary) => RunSummary {
+export function stableMapSummary(): (summary: RunSummary) => RunSummary {
   let [seen, shown]: (RunSummary | null)[] = [null, null];
-  let looks = '';
-  return (slice) => {
-    if (shown && slice === seen) return shown;
-    seen = slice;
-    const now = mapKeyOf(slice);
-    if (!shown || now !== looks) shown = slice;
-    looks = now;
+  let lastKey = '';
+  return (summary) => {
+    if (shown && summary === seen) return shown;
+    seen = summary;
+    const now = mapKeyOf(summary);
+    if (!shown || now !== lastKey) shown = summary;
+    lastKey = now;
     return shown;
   };
 }

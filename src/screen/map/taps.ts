@@ -11,7 +11,13 @@ import { hostAt } from '../../wording/client-location.ts';
 type Taps = Required<
   Pick<
     MapStageProps,
-    'signAction' | 'onSign' | 'cableAction' | 'onCable' | 'personAction' | 'onPerson' | 'onCarry'
+    | 'signAction'
+    | 'onSign'
+    | 'cableAction'
+    | 'onCable'
+    | 'personAction'
+    | 'onPerson'
+    | 'onMoveClient'
   >
 >;
 
@@ -19,19 +25,19 @@ export function tapsOn(props: {
   readonly app: App;
   readonly screen: StoreApi<Screen>;
   readonly words: Messages;
-  readonly state: Pick<State, 'openingStep' | 'panel' | 'slice' | 'notice' | 'scenario'>;
+  readonly state: Pick<State, 'openingStep' | 'panel' | 'summary' | 'notice' | 'scenario'>;
   /** Null until the code that draws and injects faults on the map has been lazy-loaded. */
-  readonly hands: LoadedFaultLayers | null;
-  readonly want: () => void;
+  readonly faultLayers: LoadedFaultLayers | null;
+  readonly loadFaultLayers: () => void;
 }): Taps {
-  const { screen, words, hands: faultLayers } = props;
+  const { screen, words, faultLayers } = props;
   const { actions } = props.app;
-  const { panel, slice, notice } = props.state;
+  const { panel, summary, notice } = props.state;
   const free = props.state.openingStep === null;
   const aimAt = (aim: Partial<FaultSelection>): void =>
-    screen.setState((now) => ({ aim: { ...now.aim, ...aim } }));
+    screen.setState((now) => ({ faultSelection: { ...now.faultSelection, ...aim } }));
   const reach = (): void => {
-    props.want();
+    props.loadFaultLayers();
     // Dismiss the previous intervention's notice, which would cover the menu. Undo is still available in the bottom
     // bar.
     if (notice?.intervention) actions.dismissNotice();
@@ -40,17 +46,19 @@ export function tapsOn(props: {
     signAction: (host) => {
       if (!free || panel === 'inspector' || panel === 'break') return null;
       const more = faultLayers && {
-        more: faultLayers.signDeeds(host),
-        menu: faultLayers.menuOfSign(host),
+        secondaryActions: faultLayers.hostActions(host),
+        menuLabel: faultLayers.hostMenuLabel(host),
       };
-      return { label: words.inside.look, act: () => actions.inspect(host), ...more };
+      return { label: words.inside.look, run: () => actions.inspect(host), ...more };
     },
     personAction: (client) => {
-      const [first, ...more] = (free && faultLayers?.personDeeds(client)) || [];
-      return first ? { ...first, more, menu: faultLayers!.menuOfPerson(client) } : null;
+      const [first, ...secondaryActions] = (free && faultLayers?.clientActions(client)) || [];
+      return first
+        ? { ...first, secondaryActions, menuLabel: faultLayers!.clientMenuLabel(client) }
+        : null;
     },
     onPerson: () => reach(),
-    onCarry: free
+    onMoveClient: free
       ? (client, host) => {
           const there = hostAt(props.state, client, host);
           if (there === null) return;
@@ -69,12 +77,12 @@ export function tapsOn(props: {
       if (panel === 'break') return null;
       const cable = words.theFibre({ fibre: fibreName(words, fibre) });
       const more = faultLayers && {
-        more: faultLayers.cableDeeds(fibre),
-        menu: faultLayers.menuOfCable(fibre),
+        secondaryActions: faultLayers.cableActions(fibre),
+        menuLabel: faultLayers.cableMenuLabel(fibre),
       };
-      return slice.cuts[fibre] === undefined
-        ? { label: words.map.cutCable({ cable }), act: () => actions.cut([fibre]), ...more }
-        : { label: words.map.repairCable({ cable }), act: () => actions.heal([fibre]), ...more };
+      return summary.cutPositions[fibre] === undefined
+        ? { label: words.map.cutCable({ cable }), run: () => actions.cut([fibre]), ...more }
+        : { label: words.map.repairCable({ cable }), run: () => actions.heal([fibre]), ...more };
     },
     onCable: (fibre) => {
       if (!free) return;

@@ -34,10 +34,11 @@ import { FlowLines } from './flow-lines.tsx';
 import { policyTags } from './policy-tags.ts';
 
 class LastEnded {
-  readonly of: (OperationRecord | undefined)[] = [];
+  readonly byClient: (OperationRecord | undefined)[] = [];
 
-  closed(one: OperationRecord): void {
-    if (one.finishedIndex > (this.of[one.client]?.finishedIndex ?? -1)) this.of[one.client] = one;
+  onCompleted(operation: OperationRecord): void {
+    if (operation.finishedIndex > (this.byClient[operation.client]?.finishedIndex ?? -1))
+      this.byClient[operation.client] = operation;
   }
 }
 
@@ -53,11 +54,11 @@ function outcomeOf(last: OperationRecord | undefined): ClientOutcome {
 function clientsByNode(
   scenario: Scenario,
   { nodes }: MapLayout,
-  moved: State['slice']['faults']['moved'],
+  moved: State['summary']['faults']['moved'],
 ) {
   const byNode = new Map<string, number[]>();
-  const looked = focusOf(scenario);
-  const isShown = focusOptions(scenario).length > 1 ? isAbout(looked) : () => true;
+  const focus = focusOf(scenario);
+  const isShown = focusOptions(scenario).length > 1 ? isAbout(focus) : () => true;
   for (const [index, { id, site, host, service, workload }] of scenario.clients.entries()) {
     if (!workload?.keys.some((key) => isShown({ service, op: { f: 'read', key } }))) continue;
     const node = moved[id] ?? (nodes[site] ? site : host);
@@ -73,32 +74,34 @@ const QUEUE_FROM = 2;
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const scenario = useApp((state) => state.scenario);
   const { hosts } = scenario;
-  const queues = useApp(({ slice }) => slice.meters.queues);
-  const lengths = new Map(signs.map((sign) => [sign.host, queueAt(sign, scenario, queues)]));
+  const queueLengths = useApp(({ summary }) => summary.meters.queueLengths);
+  const lengths = new Map(signs.map((sign) => [sign.host, queueAt(sign, scenario, queueLengths)]));
   const [formed, setFormed] = useState({ hosts, at: [] as readonly string[] });
   const before = formed.hosts === hosts ? formed.at : [];
   const now = [...lengths].filter(
     ([host, length]) => length >= QUEUE_FROM || before.includes(host),
   );
   if (now.length > before.length) setFormed({ hosts, at: now.map(([host]) => host) });
-  const down = new Set(signs.filter(({ lamp }) => lamp === 'crashed').map(({ host }) => host));
+  const down = new Set(
+    signs.filter(({ statusLight }) => statusLight === 'crashed').map(({ host }) => host),
+  );
   return new Map(now.filter(([host]) => !down.has(host)));
 }
 
 /** Shows the sum of all acknowledged writes, so that the user can compare it with each replica's value. */
 export function SumNote() {
-  const speech = useFlowWords();
-  const { kept, key } = focusOf(useApp((state) => state.scenario));
-  const sum = useApp(({ slice }) => speech && sumText(speech, slice));
+  const flowContext = useFlowWords();
+  const { valueKind, key } = focusOf(useApp((state) => state.scenario));
+  const sum = useApp(({ summary }) => flowContext && sumText(flowContext, summary));
   return (
     <p className="sum-note" data-map-overlay="">
       {sum === null ? (
         '\u00a0'
       ) : (
         <span>
-          <span className="only-wide">{speech?.says.map.confirmed}: </span>
-          {speech && kept === 'rupees' && (
-            <span className="only-phone">{ownerOf(speech, key)}: </span>
+          <span className="only-wide">{flowContext?.text.map.confirmed}: </span>
+          {flowContext && valueKind === 'rupees' && (
+            <span className="only-phone">{ownerOf(flowContext, key)}: </span>
           )}
           <b>{sum}</b>
         </span>
@@ -112,23 +115,23 @@ export function SumNote() {
  * place before the queues.
  */
 function usePlaces(
-  { layout, taken }: TrafficProps,
+  { layout, occupied }: TrafficProps,
   queued: readonly string[],
   texts: readonly DataTag[],
   first: number,
 ) {
   const scenario = useApp((state) => state.scenario);
-  const moved = useApp(({ slice }) => JSON.stringify(slice.faults.moved));
+  const moved = useApp(({ summary }) => JSON.stringify(summary.faults.moved));
   // Mask the digits, so that a badge does not move when only its number changes.
   const shapes = texts.map(({ host, text }) => [host, text.replace(/\d/g, '0')]);
-  const key = JSON.stringify([taken, queued, shapes]);
+  const key = JSON.stringify([occupied, queued, shapes]);
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
     plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout)]));
     // Keep badges off the centre of each client's pin, so that the pin stays clickable.
     plates.push(
-      ...layout.people.map(({ pin, foot }) =>
-        squareAround(lerpPoint(pin, foot, 0.3), 0.3 * layout.unit),
+      ...layout.clients.map(({ pin, anchor }) =>
+        squareAround(lerpPoint(pin, anchor, 0.3), 0.3 * layout.unitPx),
       ),
     );
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
@@ -136,7 +139,7 @@ function usePlaces(
       // Look for a free spot, relaxing the rules in turn: allow covering nodes, then the edges of client markers, then
       // allow a greater distance.
       const overNodes = { ...layout, nodes: {} };
-      const overPinEdges = { ...overNodes, unit: 0.55 * layout.unit };
+      const overPinEdges = { ...overNodes, unitPx: 0.55 * layout.unitPx };
       const tries = [
         [layout, 1.9],
         [overNodes, 1.9],
@@ -147,7 +150,8 @@ function usePlaces(
       const spot = tries
         .map(
           ([around, reach]) =>
-            sign && tagSpot(sign.rect, size, around, plates, mustBeFree ? reach * layout.unit : 0),
+            sign &&
+            tagSpot(sign.rect, size, around, plates, mustBeFree ? reach * layout.unitPx : 0),
         )
         .find((one) => !mustBeFree || one?.isFree);
       if (!spot) return undefined;
@@ -170,26 +174,26 @@ export function MapTraffic(props: TrafficProps) {
   const { layout, signs } = props;
   const { words, system } = useShell();
   const mode = useApp((state) => state.mode);
-  const speech = useFlowWords();
+  const flowContext = useFlowWords();
   const scenario = useApp((state) => state.scenario);
-  const slice = useApp((state) => state.slice);
-  const isMoney = focusOf(scenario).kept === 'rupees';
+  const summary = useApp((state) => state.summary);
+  const isMoney = focusOf(scenario).valueKind === 'rupees';
   const isSmall = layout.kind === 'phone';
   // Under light traffic the replicas' labels already say who is answered.
-  const hasMarks = useApp(({ run }) => trafficOf(run) !== 'light') || layout.scale > 1;
+  const hasMarks = useApp(({ run }) => trafficOf(run) !== 'light') || layout.zoom > 1;
   const queues = useQueues(signs);
   const blocks = useBlocks();
   // Draw no request queues on a small, crowded map. `dataTags` shows the long queues as text instead.
   const queued = isSmall && isCrowded(scenario, signs) ? [] : [...queues.keys()];
-  const levels = policyTags(words, { scenario, slice, mode }, system?.text, signs, isSmall);
+  const levels = policyTags(words, { scenario, summary, mode }, system?.text, signs, isSmall);
   const texts = [
     ...levels,
-    ...(speech ? dataTags(speech, slice, signs, isSmall) : []),
-    ...(blocks?.blockTags(blocks.says, slice, signs, isSmall) ?? []),
+    ...(flowContext ? dataTags(flowContext, summary, signs, isSmall) : []),
+    ...(blocks?.blockTags(blocks.text, summary, signs, isSmall) ?? []),
   ].map((tag) => ({
     ...tag,
     host:
-      signs.find((sign) => [sign, ...(sign.copies ?? [])].some(({ host }) => host === tag.host))
+      signs.find((sign) => [sign, ...(sign.replicas ?? [])].some(({ host }) => host === tag.host))
         ?.host ?? '',
   }));
   const { byNode, queueRects, textRects, radius, spots } = usePlaces(
@@ -198,23 +202,23 @@ export function MapTraffic(props: TrafficProps) {
     texts,
     levels.length,
   );
-  const pending = new Set(slice.flows?.pending);
-  const retrying = new Set(slice.congestion?.retrying);
+  const pending = new Set(summary.flows?.pending);
+  const retrying = new Set(summary.congestion?.retrying);
   const outcomeAt = (client: number): ClientOutcome => {
     const { host, workload } = scenario.clients[client]!;
-    if (isMoney && slice.belowZero?.[host]?.includes(workload!.keys[0]!)) return 'overdrawn';
+    if (isMoney && summary.belowZero?.[host]?.includes(workload!.keys[0]!)) return 'overdrawn';
     if (retrying.has(client)) return 'refused';
     if (pending.has(client)) return 'unknown';
     const outcome = outcomeOf(last[client]);
     // Show a timed-out payment as answered once it is no longer pending: the client has polled for its outcome.
-    return outcome === 'unknown' && slice.flows && last[client]?.op.f === 'update'
+    return outcome === 'unknown' && summary.flows && last[client]?.op.f === 'update'
       ? 'answered'
       : outcome;
   };
   const spotOf = new Map(
     [...byNode].flatMap(([node, clients]) => clients.map((one, i) => [one, spots.get(node)?.[i]])),
   );
-  const last = lastEnded.of(slice.operations, () => new LastEnded()).of;
+  const last = lastEnded.counterFor(summary.operations, () => new LastEnded()).byClient;
   return (
     <>
       <FlowLines layout={layout} spots={spotOf} />

@@ -4,13 +4,13 @@ import { useApp } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 
 async function load(language: Language) {
-  const [code, says] = await Promise.all([import('./blocks.tsx'), loadBlockWords(language)]);
-  return { ...code, says };
+  const [code, text] = await Promise.all([import('./blocks.tsx'), loadBlockWords(language)]);
+  return { ...code, text };
 }
 
 /** Lazy-loads the code and text that draw a blockchain. Null until loaded, or if the displayed service has no blocks. */
 export function useBlocks() {
-  const hasBlocks = useApp(({ slice }) => slice.blockTree !== undefined);
+  const hasBlocks = useApp(({ summary }) => summary.blockTree !== undefined);
   const loaded = useLazy(hasBlocks ? load : null);
   return hasBlocks ? loaded : null;
 }

@@ -9,16 +9,19 @@ import { shownPhones } from '../../kit/screen.ts';
  * The playground's clients that have no phone on screen and have done nothing, and the places where only they live.
  * Undefined if the map must show everything, as it must to mark a fault between two hosts.
  */
-export function useIdle({ places = [], people }: MapModel): Details | undefined {
+export function useIdle({ places = [], clients: people }: MapModel): Details | undefined {
   const scenario = useApp((state) => state.scenario);
   const shown = useScreen(
     useShallow((all) => shownPhones(all, people).map(({ client }) => client)),
   );
   const clients = useApp(
-    useShallow(({ run, slice: { phones, faults } }) =>
+    useShallow(({ run, summary: { phones, faults } }) =>
       isPlayground(run) && faults.blocked.length + faults.held.length === 0
         ? phones
-            .filter(({ client, last }) => !last && !faults.moved[client] && !shown.includes(client))
+            .filter(
+              ({ client, lastOperation }) =>
+                !lastOperation && !faults.moved[client] && !shown.includes(client),
+            )
             .map(({ client }) => client)
         : undefined,
     ),

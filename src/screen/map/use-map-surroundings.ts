@@ -6,13 +6,13 @@ import { kindFor } from '../../map/render/layout.ts';
 import { fontScaleOf } from '../../map/components/use-viewport-size.ts';
 
 export interface MapSurroundings {
-  readonly phone: boolean;
+  readonly isPhoneLayout: boolean;
   readonly reserved: readonly Rect[];
 }
 
 const OVERLAYS = '[data-map-overlay], .corner, .system-place';
 
-const NOTHING: MapSurroundings = { phone: false, reserved: [] };
+const NOTHING: MapSurroundings = { isPhoneLayout: false, reserved: [] };
 
 /** Measures the elements around the map, and repeats that on each resize and each step of the guided intro. */
 export function useMapSurroundings(
@@ -36,9 +36,10 @@ export function useMapSurroundings(
         };
       };
       const { width, height } = origin;
-      const phone = width > 0 && kindFor({ width, height, letter: fontScaleOf(area) }) === 'phone';
+      const isPhoneLayout =
+        width > 0 && kindFor({ width, height, fontScale: fontScaleOf(area) }) === 'phone';
       const next: MapSurroundings = {
-        phone,
+        isPhoneLayout,
         reserved: [...area.parentElement!.querySelectorAll(OVERLAYS)]
           .map(inStage)
           .filter((rect) => rect.width > 1),

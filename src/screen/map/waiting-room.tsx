@@ -22,15 +22,15 @@ const figures = (places: number): string =>
   }).join('');
 
 export function WaitingRoomBox() {
-  const says = useFlowWords()?.says.room;
-  const rate = useApp(({ slice }) => slice.congestion?.rate ?? 0);
-  const waiting = useApp(({ slice }) => slice.congestion?.waiting ?? 0);
-  if (!says) return null;
+  const text = useFlowWords()?.text.room;
+  const rate = useApp(({ summary }) => summary.congestion?.rate ?? 0);
+  const waiting = useApp(({ summary }) => summary.congestion?.waiting ?? 0);
+  if (!text) return null;
   const scale = scaleOf(waiting);
   return (
-    <section className="waiting-room" data-map-overlay="" aria-label={says.name}>
+    <section className="waiting-room" data-map-overlay="" aria-label={text.name}>
       <p>
-        <span>{says.name}</span> <b>{says.waiting(count(waiting))}</b>
+        <span>{text.name}</span> <b>{text.waiting(count(waiting))}</b>
       </p>
       <svg viewBox={`0 0 ${10 * COLUMNS + 26} ${12 * ROWS}`} aria-hidden="true">
         <path className="waiting-room-free" d={figures(COLUMNS * ROWS)} />
@@ -38,7 +38,7 @@ export function WaitingRoomBox() {
         <path className="waiting-room-door" d="M204 0v12m0 12v12m0 -18h19m-6 -6l6 6l-6 6" />
       </svg>
       <p>
-        <small>{scale > 1 && says.scale(count(scale))}</small> <b>{says.rate(count(rate))}</b>
+        <small>{scale > 1 && text.scale(count(scale))}</small> <b>{text.rate(count(rate))}</b>
       </p>
     </section>
   );

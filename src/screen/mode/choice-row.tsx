@@ -22,7 +22,7 @@ const BUTTONS_MAX = 4;
 export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
   const shell = useShell();
   const { app, words } = shell;
-  const says = useLazy(loadControls);
+  const text = useLazy(loadControls);
   const scenario = useApp((state) => state.scenario);
   const choices = useMemo(() => choicesInView(record, scenario), [record, scenario]);
   const sliders = useMemo(() => slidersOf(record, scenario), [record, scenario]);
@@ -37,17 +37,18 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
   const hasViews = (record.views?.length ?? 0) > 1;
   const hasModes = choices.options.some(({ mode }) => mode);
   // The link above opens the same sheet. Presenter view hides it.
-  const hasSettingsLink = !useScreen(({ room }) => room) && sliders.length > 1;
+  const hasSettingsLink =
+    !useScreen(({ isPresenterView }) => isPresenterView) && sliders.length > 1;
   const inline = sliders.length === 1 ? sliders[0] : sliders.find(({ ordered }) => ordered);
   return (
     <div className="mode choice-row">
       <div className="mode-beside" data-several={hasViews || sliders.length > 0 || undefined}>
-        {hasViews && <Views record={record} label={says?.views} />}
+        {hasViews && <Views record={record} label={text?.views} />}
         {gloss && choices.options.length > 0 && <span className="choice-gloss">{gloss}</span>}
         {inline && (
           <label className="choice-slider">
             <span className={hasViews ? 'sr-only' : undefined}>
-              {systemMessage(shell, `slider.${inline.slider}`) ?? inline.slider}
+              {systemMessage(shell, `slider.${inline.sliderId}`) ?? inline.sliderId}
             </span>
             {inline.ordered ? <Range control={inline} /> : <OptionSelect control={inline} />}
           </label>
@@ -60,7 +61,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
             aria-label={hasSettingsLink ? words.rule.settings : undefined}
             onClick={() => app.actions.openPanel('sliders')}
           >
-            {says?.sliders[sliders.length === 1 ? 'compareShort' : 'open']}
+            {text?.sliders[sliders.length === 1 ? 'compareShort' : 'open']}
           </button>
         )}
         {hasModes && (
@@ -160,14 +161,14 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
   const { record, label } = props;
   const { views = [] } = record;
   const shell = useShell();
-  const { lookAt } = useActions();
+  const { setFocus } = useActions();
   const group = useId();
   const shown = useApp(({ scenario }) => viewIn(record, scenario));
   const names = views.map(
     ({ service, key }) => systemMessage(shell, `view.${service}.${key}`) ?? key,
   );
   const show = (index: number) =>
-    lookAt({ service: views[index]!.service, key: views[index]!.key });
+    setFocus({ service: views[index]!.service, key: views[index]!.key });
   // Use a dropdown instead of tabs if there are many keys to choose from, or if a slider needs the room.
   if (views.length > BUTTONS_MAX || views.some(({ sliders }) => sliders)) {
     return (

@@ -9,10 +9,10 @@ export function FocusSelector() {
   const { language } = useShell();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { label, names, rule, things } = FOCUS_LABELS[language];
+  const { label, names, modeHeading, things } = FOCUS_LABELS[language];
   const all = focusOptions(scenario);
-  const { service, kept: valueKind } = focusOf(scenario);
-  const shown = all.findIndex((one) => one.service === service && one.kept === valueKind);
+  const { service, valueKind } = focusOf(scenario);
+  const shown = all.findIndex((one) => one.service === service && one.valueKind === valueKind);
   const ofService = all
     .filter((one) => one.service === service)
     .map(({ key }) => things[key] ?? key);
@@ -23,7 +23,7 @@ export function FocusSelector() {
         value={shown}
         onChange={({ target }) => {
           const chosen = all[Number(target.value)];
-          if (chosen) actions.lookAt({ service: chosen.service, key: chosen.key });
+          if (chosen) actions.setFocus({ service: chosen.service, key: chosen.key });
         }}
       >
         {all.map(({ service: id, key }, index) => (
@@ -33,7 +33,9 @@ export function FocusSelector() {
         ))}
       </select>
       {/* Each service has its own consistency mode, so list the data that the selected mode applies to. */}
-      {Object.keys(scenario.services).length > 1 && <span>{rule(list(ofService, and))}</span>}
+      {Object.keys(scenario.services).length > 1 && (
+        <span>{modeHeading(list(ofService, and))}</span>
+      )}
     </div>
   );
 }

@@ -56,12 +56,12 @@ export function ModeNumbers() {
 
 /** Shows a note if the scenario overrides the mode's consistency levels, since AP may then refuse requests. */
 function Overridden() {
-  const { tunable, rule } = useMessages();
+  const { tunable, rule: modeText } = useMessages();
   const scenario = useApp((state) => state.scenario);
   const mode = useApp(currentMode);
   if (!hasNumbers(scenario, mode)) return null;
   return (
-    <p className="mode-overridden">{`${tunable.overrides} ${upperFirst(rule.levels(levelsInForce(scenario, mode)))}`}</p>
+    <p className="mode-overridden">{`${tunable.overrides} ${upperFirst(modeText.levels(levelsInForce(scenario, mode)))}`}</p>
   );
 }
 
@@ -128,7 +128,7 @@ function Toggle({ modes }: { readonly modes: readonly Mode[] }) {
               checked={each === mode}
               onChange={() => choose(each)}
             />
-            <b>{words.rules[each].term}</b> <small>{words.rules[each].name}</small>
+            <b>{words.rules[each].technicalName}</b> <small>{words.rules[each].plainName}</small>
           </label>
         ))}
       </div>

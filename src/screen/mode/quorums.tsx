@@ -11,10 +11,10 @@ import { GradeMark } from '../../views/meters/grade-mark.tsx';
 /** Says whether quorums overlap. Even if R + W > N, sloppy or region-local quorums may miss each other. */
 function overlapOf(
   { tunable: messages }: Messages,
-  { agreement, values }: Tunable,
+  { quorumAnalysis, values }: Tunable,
   hasBug: boolean,
 ) {
-  const { shared, standIns, read, write, copies } = agreement;
+  const { shared, standIns, read, write, copies: replicas } = quorumAnalysis;
   if (values.write === 'SERIAL' && !isSerial(values.read) && !hasBug)
     return shared > 0
       ? ({ grade: 'good', text: messages.paxosWrites } as const)
@@ -24,7 +24,7 @@ function overlapOf(
       ? ({ grade: 'good', text: messages.paxos } as const)
       : ({ grade: 'partial', text: messages.localPaxos } as const);
   if (shared > 0 && !standIns) return { grade: 'good', text: messages.overlap } as const;
-  const isAbove = read.need + write.need > copies.length;
+  const isAbove = read.need + write.need > replicas.length;
   return { grade: 'partial', text: isAbove ? messages.mayMissAnyway : messages.mayMiss } as const;
 }
 
@@ -38,11 +38,11 @@ export function Quorums() {
   const isCompact = useBreakpoint('compact');
   if (!tuner) return null;
   const { tunable: messages } = words;
-  const { agreement, values } = tuner.tunable;
+  const { quorumAnalysis, values } = tuner.tunable;
   // Levels such as SERIAL or LOCAL_QUORUM are shown by name, since they are not plain replica counts.
   const [read, write] = (['read', 'write'] as const).map((field) =>
-    agreement[field].where === 'anywhere' && !isSerial(values[field])
-      ? agreement[field].need
+    quorumAnalysis[field].where === 'anywhere' && !isSerial(values[field])
+      ? quorumAnalysis[field].need
       : values[field],
   );
   const { grade, text } = overlapOf(words, tuner.tunable, hasBug);
@@ -54,7 +54,7 @@ export function Quorums() {
         data-grade={grade}
         onClick={() => openPanel('tunable')}
       >
-        <b>{`N\u00a0${agreement.copies.length}, R\u00a0${read}, W\u00a0${write}`}</b>{' '}
+        <b>{`N\u00a0${quorumAnalysis.copies.length}, R\u00a0${read}, W\u00a0${write}`}</b>{' '}
         <span aria-live="polite">
           <GradeMark grade={grade} />
           {text}

@@ -19,30 +19,34 @@ export interface Tuner {
   readonly tunable: Tunable;
   readonly set: <F extends ModeField>(field: F, value: ModeValues[F]) => void;
   readonly setLevel: (field: 'read' | 'write', level: ModeValues['read']) => void;
-  /** Sets the replication factor N. */
-  readonly keep: (count: number) => void;
-  readonly wait: (field: 'deadline' | 'retries', value: number) => void;
+  readonly setReplicationFactor: (count: number) => void;
+  readonly setClientTimeout: (field: 'deadline' | 'retries', value: number) => void;
   readonly applyPreset: (preset: QuorumPreset) => void;
   readonly reset: () => void;
 }
 
 export function useTuner(): Tuner | null {
   const actions = useActions();
-  const [run, parked, shown] = useApp(
-    useShallow(({ run: now, parked: laid, scenario }) => [now, laid, scenario.shown]),
+  const [run, savedTunableSettings, shown] = useApp(
+    useShallow(({ run: now, savedTunableSettings: laid, scenario }) => [now, laid, scenario.shown]),
   );
   return useMemo(() => {
-    const tunable = tunableOf(run, parked, shown);
+    const tunable = tunableOf(run, savedTunableSettings, shown);
     return (
       tunable && {
         tunable,
-        set: (field, value) => actions.tune([changeOf(tunable, field, value)], tunable.rule),
-        setLevel: (field, level) => actions.tune(levelChanges(tunable, field, level), tunable.rule),
-        keep: (count) => actions.tune(replicaCountChanges(tunable, count), tunable.rule),
-        wait: (field, value) => actions.tune(clientTimeoutChanges(tunable, field, value)),
-        applyPreset: (preset) => actions.tune(presetChanges(tunable, preset), tunable.rule),
-        reset: () => actions.tune(resetOf(tunable)),
+        set: (field, value) =>
+          actions.changeSettings([changeOf(tunable, field, value)], tunable.editedMode),
+        setLevel: (field, level) =>
+          actions.changeSettings(levelChanges(tunable, field, level), tunable.editedMode),
+        setReplicationFactor: (count) =>
+          actions.changeSettings(replicaCountChanges(tunable, count), tunable.editedMode),
+        setClientTimeout: (field, value) =>
+          actions.changeSettings(clientTimeoutChanges(tunable, field, value)),
+        applyPreset: (preset) =>
+          actions.changeSettings(presetChanges(tunable, preset), tunable.editedMode),
+        reset: () => actions.changeSettings(resetOf(tunable)),
       }
     );
-  }, [run, parked, shown, actions]);
+  }, [run, savedTunableSettings, shown, actions]);
 }

@@ -16,8 +16,8 @@ function useLinkTo(target: PanelId) {
   const isOpen = useApp(({ page }) => page === target);
   const current = (isOpen || destination === target) && ('page' as const);
   return target === PLAYGROUND
-    ? { current, to: PLAYGROUNDS.mumbai, go: () => openPlayground() }
-    : { current, to: addressOf(target), go: () => openPanel(target) };
+    ? { current, to: PLAYGROUNDS.mumbai, onNavigate: () => openPlayground() }
+    : { current, to: addressOf(target), onNavigate: () => openPanel(target) };
 }
 
 function PlainLink({ to }: { readonly to: PanelId }) {

@@ -5,7 +5,7 @@ export function NavigationLink(props: {
   readonly to: string;
   readonly current: 'page' | 'true' | false;
   readonly className?: string | undefined;
-  readonly go: () => void;
+  readonly onNavigate: () => void;
   readonly children: ReactNode;
 }) {
   return (
@@ -16,7 +16,7 @@ export function NavigationLink(props: {
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
         event.preventDefault();
-        props.go();
+        props.onNavigate();
       }}
     >
       {props.children}

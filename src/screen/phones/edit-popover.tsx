@@ -16,7 +16,7 @@ export function PhoneEditPopover({
   readonly name: string;
 }) {
   const words = useMessages();
-  const { language, kept: valueKind } = useShell();
+  const { language, valueKind } = useShell();
   const id = useId();
   const opener = useRef<HTMLButtonElement>(null);
   const field = useRef<HTMLInputElement>(null);
@@ -51,11 +51,11 @@ export function PhoneEditPopover({
         popover="manual"
         tabIndex={-1}
         className="own-acts"
-        aria-label={messages.shown(name)}
+        aria-label={messages.lastSeenHeading(name)}
         onBeforeToggle={({ newState }) => setOpen(newState === 'open')}
         onToggle={({ newState }) => newState === 'open' && field.current?.focus()}
       >
-        <b>{messages.shown(name)}</b>
+        <b>{messages.lastSeenHeading(name)}</b>
         {valueKind === 'list' ? <Items client={client} /> : <Lines client={client} />}
         <LastOutcome client={client} />
         <Field client={client} field={field} />
@@ -65,16 +65,16 @@ export function PhoneEditPopover({
 }
 
 const usePhone = (client: string) =>
-  useApp(({ slice }) => slice.phones.find((phone) => phone.client === client));
+  useApp(({ summary }) => summary.phones.find((phone) => phone.client === client));
 
 /** Shows the list as this client last read it; the client can remove only the items it has seen. */
 function Items({ client }: { readonly client: string }) {
   const { language } = useShell();
   const messages = OWN_ACTS[language];
-  const shown = usePhone(client)?.shown;
-  if (shown?.as === 'versions') return <Versions client={client} shown={shown} />;
-  if (!shown || shown.items.length === 0) return <p>{messages.list.nothing}</p>;
-  return <Removable client={client} items={shown.items} />;
+  const displayValue = usePhone(client)?.displayValue;
+  if (displayValue?.as === 'versions') return <Versions client={client} shown={displayValue} />;
+  if (!displayValue || displayValue.items.length === 0) return <p>{messages.list.emptyText}</p>;
+  return <Removable client={client} items={displayValue.items} />;
 }
 
 /** Shows conflicting versions of a list. The next write merges them into their union. */
@@ -123,7 +123,7 @@ function Removable(props: { readonly client: string; readonly items: readonly st
           <span>{item}</span>
           <button
             type="button"
-            aria-label={OWN_ACTS[language].takeOff(item)}
+            aria-label={OWN_ACTS[language].removeLabel(item)}
             onClick={({ currentTarget }) => {
               focusPopover(currentTarget);
               actions.change(client, { kind: 'act', name: 'remove', fields: { item } });
@@ -139,20 +139,20 @@ function Removable(props: { readonly client: string; readonly items: readonly st
 
 function Lines({ client }: { readonly client: string }) {
   const { language } = useShell();
-  const text = usePhone(client)?.shown?.items.join('\n') ?? '';
-  return <p className="own-acts-text">{text || OWN_ACTS[language].text.nothing}</p>;
+  const text = usePhone(client)?.displayValue?.items.join('\n') ?? '';
+  return <p className="own-acts-text">{text || OWN_ACTS[language].text.emptyText}</p>;
 }
 
 /** The last request's outcome, repeated here because the popover may cover the client's panel. */
 function LastOutcome({ client }: { readonly client: string }) {
   const words = useMessages();
   const phone = usePhone(client);
-  const { head, tail } = phone?.last
-    ? ticketText(words, phone.last, '', phone.shown)
-    : { head: '', tail: '' };
+  const { headline, detail } = phone?.lastOperation
+    ? ticketText(words, phone.lastOperation, '', phone.displayValue)
+    : { headline: '', detail: '' };
   return (
     <p className="own-acts-told" aria-hidden="true">
-      {[head, tail].filter((part) => part !== '').join(' · ')}
+      {[headline, detail].filter((part) => part !== '').join(' · ')}
     </p>
   );
 }
@@ -161,7 +161,7 @@ function Field(props: {
   readonly client: string;
   readonly field: React.RefObject<HTMLInputElement | null>;
 }) {
-  const { language, kept: valueKind } = useShell();
+  const { language, valueKind } = useShell();
   const actions = useActions();
   const { client, field } = props;
   const phone = usePhone(client);
@@ -188,11 +188,11 @@ function Field(props: {
         name="written"
         type="text"
         autoComplete="off"
-        aria-label={messages.field}
-        placeholder={messages.field}
+        aria-label={messages.placeholder}
+        placeholder={messages.placeholder}
       />
       <button type="submit" className="button">
-        {messages.send}
+        {messages.submitLabel}
       </button>
     </form>
   );

@@ -6,21 +6,21 @@ import { checksText, ownerOf, paymentText, ticketOf } from '../../wording/flow-t
 import { useCoarseTime, useFlowWords } from '../../wording/use-flows.ts';
 
 export function FlowResult({ client }: { readonly client: string }) {
-  const speech = useFlowWords();
-  const trail = useApp(({ slice }) => slice.flows?.trails[client]);
+  const flowContext = useFlowWords();
+  const trail = useApp(({ summary }) => summary.flows?.trails[client]);
   const now = useCoarseTime();
-  if (!speech) return null;
-  if (!trail) return <span className="only-wide second">{speech.says.phone.idle}</span>;
-  const { mark, head, tail } = ticketOf(speech, trail);
+  if (!flowContext) return null;
+  if (!trail) return <span className="only-wide second">{flowContext.text.phone.idle}</span>;
+  const { mark, headline, detail } = ticketOf(flowContext, trail);
   return (
     <>
       <OutcomeMark kind={mark} />
       <p className="row-flow">
         <output>
-          <b>{head}</b> <span>· {paymentText(speech, trail)}</span> <small>{tail}</small>
+          <b>{headline}</b> <span>· {paymentText(flowContext, trail)}</span> <small>{detail}</small>
         </output>{' '}
         {/* The countdown is outside the live region, so that screen readers do not announce every tick. */}
-        <small>{checksText(speech, trail, now)}</small>
+        <small>{checksText(flowContext, trail, now)}</small>
       </p>
     </>
   );
@@ -29,23 +29,23 @@ export function FlowResult({ client }: { readonly client: string }) {
 export function TransferActs({ client, name }: { readonly client: string; readonly name: string }) {
   const { screen } = useShell();
   const actions = useActions();
-  const speech = useFlowWords();
+  const flowContext = useFlowWords();
   const shown = useScreen((state) => state);
-  const chosen = shown.transfers;
-  if (!speech) return null;
-  const { phone: says } = speech.says;
-  const all = transfersOf(speech.scenario, shown, client);
+  const chosen = shown.transferIndexByClient;
+  if (!flowContext) return null;
+  const { phone: text } = flowContext.text;
+  const all = transfersOf(flowContext.scenario, shown, client);
   const index = transferFor(all, chosen?.[client]);
-  const labels = all.map(({ to, amount }) => says.pay(ownerOf(speech, to), amount));
+  const labels = all.map(({ to, amount }) => text.pay(ownerOf(flowContext, to), amount));
   return (
     <>
       <button
         type="button"
         className="button quiet"
-        aria-label={says.statusLabel(name)}
-        onClick={() => actions.check(client)}
+        aria-label={text.statusLabel(name)}
+        onClick={() => actions.read(client)}
       >
-        {says.status}
+        {text.status}
       </button>
       {all.length > 0 && (
         <span className="pay">
@@ -60,10 +60,12 @@ export function TransferActs({ client, name }: { readonly client: string; readon
             {labels[index]}
           </button>
           <select
-            aria-label={`${name}: ${says.choose}`}
+            aria-label={`${name}: ${text.choose}`}
             value={index}
             onChange={({ target }) =>
-              screen.setState({ transfers: { ...chosen, [client]: Number(target.value) } })
+              screen.setState({
+                transferIndexByClient: { ...chosen, [client]: Number(target.value) },
+              })
             }
           >
             {labels.map((label, i) => (

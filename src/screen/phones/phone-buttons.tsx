@@ -23,16 +23,16 @@ export const loadFlowPhone = () => import('./flow-phone.tsx');
 export const PhoneButtons = memo(function PhoneButtons(props: PayerProps) {
   const words = useMessages();
   const actions = useActions();
-  const { app, kept: valueKind = 'rupees' } = useShell();
+  const { app, valueKind = 'rupees' } = useShell();
   const own = CHANGES[valueKind] === null;
   const OwnActs = useLazy(own ? loadEditPopover : null);
   const isReadOnly = useApp(() => isReadOnlyClient(app, props.client));
-  const looked = useApp(useShallow(({ scenario }) => focusOf(scenario)));
-  const flow = useLazy(looked.isTransfer ? loadFlowPhone : null);
-  if (looked.isTransfer)
+  const focus = useApp(useShallow(({ scenario }) => focusOf(scenario)));
+  const flow = useLazy(focus.isTransfer ? loadFlowPhone : null);
+  if (focus.isTransfer)
     return <div className="phone-acts">{flow && <flow.TransferActs {...props} />}</div>;
   // No balance button here: clients of multi-step payments, such as card terminals, can only pay.
-  if (looked.isFlow || looked.isBehindFlows)
+  if (focus.isFlow || focus.isBehindFlows)
     return <div className="phone-acts">{!isReadOnly && <Pay {...props} />}</div>;
   return (
     <div className="phone-acts">
@@ -40,7 +40,7 @@ export const PhoneButtons = memo(function PhoneButtons(props: PayerProps) {
         type="button"
         className="button quiet"
         aria-label={words.phone.checkLabel({ name: props.name })}
-        onClick={() => actions.check(props.client)}
+        onClick={() => actions.read(props.client)}
       >
         {words.phone.check}
       </button>
@@ -83,7 +83,7 @@ function AmountSelect(props: PayerProps) {
   const { words, screen } = useShell();
   const { amount, amounts } = useAmounts(props);
   const choose = (next: number) =>
-    screen.setState((now) => ({ amounts: { ...now.amounts, [props.client]: next } }));
+    screen.setState((now) => ({ amountByClient: { ...now.amountByClient, [props.client]: next } }));
   return (
     <select
       aria-label={`${props.name}: ${words.phone.amount}`}
@@ -104,7 +104,7 @@ export function AmountFields() {
   const words = useMessages();
   const screen = useScreen((state) => state);
   const clients = useApp(
-    useShallow(({ slice }) => shownPhones(screen, slice.phones).map(({ client }) => client)),
+    useShallow(({ summary }) => shownPhones(screen, summary.phones).map(({ client }) => client)),
   );
   return (
     useCards() &&

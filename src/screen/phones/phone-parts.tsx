@@ -16,40 +16,42 @@ export interface PhoneProps {
 }
 
 /** The displayed result of a client's last operation, or "undone" if a rollback has since lost that write. */
-export function useTicket({ last, shown }: PhoneState): Ticket | null {
+export function useTicket({ lastOperation, displayValue }: PhoneState): Ticket | null {
   const words = useMessages();
-  const host = useApp(({ scenario }) => (last ? askedHost(scenario, last) : ''));
-  const isUndone = useApp(({ slice }) =>
-    slice.lostWrites.some(({ version, cause }) => version === last?.id && cause === 'rollback'),
+  const host = useApp(({ scenario }) => (lastOperation ? askedHost(scenario, lastOperation) : ''));
+  const isUndone = useApp(({ summary }) =>
+    summary.lostWrites.some(
+      ({ version, cause }) => version === lastOperation?.id && cause === 'rollback',
+    ),
   );
   const { undone, wasConfirmed } = words.outcome;
-  if (isUndone) return { mark: 'failed', head: undone, tail: wasConfirmed, more: null };
-  return last && ticketText(words, last, host, shown);
+  if (isUndone) return { mark: 'failed', headline: undone, detail: wasConfirmed, refusedBy: null };
+  return lastOperation && ticketText(words, lastOperation, host, displayValue);
 }
 
 /** Drops a phone's opening balance where traffic spends from the wallet at once, since it would contradict the map. */
 export function useDisplayedPhone(phone: PhoneState): PhoneState {
   const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === phone.key && crowd.size > 0);
-  return isShared && phone.toldAt === 0
-    ? { ...phone, balance: null, toldAt: null, outOfDateBy: null }
+  return isShared && phone.repliedAt === 0
+    ? { ...phone, balance: null, repliedAt: null, staleFor: null }
     : phone;
 }
 
 /** True if the phones are cards side by side. Other data than a wallet needs the width of a row. */
 export function useCards(): boolean {
-  const { system, kept = 'rupees' } = useShell();
+  const { system, valueKind = 'rupees' } = useShell();
   const isCompact = useBreakpoint('compact');
   // A lesson's bar has no menu in which to choose the amounts.
   const needsRows = useApp((state) => hasFlows(state) || (isCompact && state.lesson !== null));
-  return !system && kept === 'rupees' && !needsRows;
+  return !system && valueKind === 'rupees' && !needsRows;
 }
 
 /** The side of the partition that a client's replica is on, if there is a partition. */
-function sideOf({ scenario, slice }: State, client: string) {
+function sideOf({ scenario, summary }: State, client: string) {
   const host =
-    slice.faults.moved[client] ?? scenario.clients.find(({ id }) => id === client)?.host ?? '';
-  return slice.groups.length > 1
-    ? slice.groups.find(({ hosts }) => hosts.includes(host))
+    summary.faults.moved[client] ?? scenario.clients.find(({ id }) => id === client)?.host ?? '';
+  return summary.groups.length > 1
+    ? summary.groups.find(({ hosts }) => hosts.includes(host))
     : undefined;
 }
 
@@ -58,9 +60,9 @@ export function usePhone(phone: PhoneState) {
   const [place, pattern, seconds] = useApp(
     useShallow((state) => [
       whereIs(words, state, phone.client).place,
-      sideOf(state, phone.client)?.pattern,
+      sideOf(state, phone.client)?.sideColour,
       // Round to whole seconds, so that the client's panel re-renders once a second, not on every frame.
-      Math.floor((state.playhead - (phone.asOf ?? phone.toldAt ?? 0)) / 1_000_000),
+      Math.floor((state.playhead - (phone.asOf ?? phone.repliedAt ?? 0)) / 1_000_000),
     ]),
   );
   const name = personName(words, phone.client);
@@ -72,7 +74,7 @@ export function usePhone(phone: PhoneState) {
 export function ClientBadge({ client }: { readonly client: string }) {
   const words = useMessages();
   const square = useApp(
-    ({ slice }) => slice.phones.findIndex((one) => one.client === client) % 2 === 1,
+    ({ summary }) => summary.phones.findIndex((one) => one.client === client) % 2 === 1,
   );
   return (
     <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">
@@ -81,22 +83,22 @@ export function ClientBadge({ client }: { readonly client: string }) {
   );
 }
 
-/** Shows the age of a client's value. `toldAt` is when it was received; null for the initial balance. */
+/** Shows the age of a client's value. `repliedAt` is when it was received; null for the initial balance. */
 export function ValueAge(props: {
-  readonly toldAt: number | null;
+  readonly repliedAt: number | null;
   readonly seconds: number;
   readonly short?: boolean;
 }) {
-  const { toldAt, seconds } = props;
+  const { repliedAt, seconds } = props;
   const { phone: text } = useMessages();
-  if (toldAt === null) return <span>{text.notAsked}</span>;
-  if (toldAt > 0 && seconds < 1) return <span>{text.now}</span>;
+  if (repliedAt === null) return <span>{text.notAsked}</span>;
+  if (repliedAt > 0 && seconds < 1) return <span>{text.now}</span>;
   const age = { age: seconds * 1_000_000 };
-  const short = toldAt === 0 ? text.fromStartShort : text.agoShort(age);
+  const short = repliedAt === 0 ? text.fromStartShort : text.agoShort(age);
   if (props.short) return short;
   return (
     <span>
-      <span className="only-wide">{toldAt === 0 ? text.fromStart : text.ago(age)}</span>
+      <span className="only-wide">{repliedAt === 0 ? text.fromStart : text.ago(age)}</span>
       <span className="only-phone">{short}</span>
     </span>
   );
@@ -105,9 +107,9 @@ export function ValueAge(props: {
 export function Balance({ phone, name }: { readonly phone: PhoneState; readonly name: string }) {
   const words = useMessages();
   const { app } = useShell();
-  const { balance, shown } = phone;
+  const { balance, displayValue } = phone;
   if (balance === null) return <b>—</b>;
-  const reply = displayValueText(words, shown, balance);
+  const reply = displayValueText(words, displayValue, balance);
   const label = words.phone.behindBalance({ name, balance });
   return (
     <button
@@ -116,15 +118,15 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
       // Use `label` as the `aria-label` only if it contains the visible text. Otherwise use it as the `title`.
-      {...{ [shown || !label.includes(reply) ? 'title' : 'aria-label']: label }}
+      {...{ [displayValue || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
       }
     >
-      {shown ? (
+      {displayValue ? (
         <>
           <span className="only-wide">{reply}</span>
-          <span className="only-phone">{signText(words, shown, balance)}</span>
+          <span className="only-phone">{signText(words, displayValue, balance)}</span>
         </>
       ) : (
         reply
@@ -134,12 +136,12 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
 }
 
 /** Finds the operation that returned the client's displayed balance. Returns `[id]`, or `[]` if there is none. */
-function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
-  const reply = slice.operations.findLast(
-    (one) =>
-      scenario.clients[one.client]?.id === phone.client &&
-      one.outcome !== null &&
-      one.finishedAt === phone.toldAt,
+function behindBalance(phone: PhoneState, { scenario, summary }: State): readonly number[] {
+  const reply = summary.operations.findLast(
+    (operation) =>
+      scenario.clients[operation.client]?.id === phone.client &&
+      operation.outcome !== null &&
+      operation.finishedAt === phone.repliedAt,
   );
   return reply ? [reply.id] : [];
 }

@@ -45,8 +45,8 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
   const words = useMessages();
   const { openPanel } = useActions();
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
-  const { client, last, outOfDateBy } = phone;
-  const isOld = outOfDateBy !== null && outOfDateBy >= MIN_STALENESS_SHOWN;
+  const { client, lastOperation, staleFor } = phone;
+  const isOld = staleFor !== null && staleFor >= MIN_STALENESS_SHOWN;
   return (
     <section
       className="phone-row"
@@ -63,29 +63,30 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
       <div
         className="row-balance"
         data-old={isOld || undefined}
-        title={isOld ? words.phone.outOfDate({ behind: outOfDateBy }) : undefined}
+        title={isOld ? words.phone.outOfDate({ behind: staleFor }) : undefined}
       >
         <Balance phone={phone} name={name} />
         <small>
-          <ValueAge toldAt={phone.toldAt} seconds={seconds} short />
+          <ValueAge repliedAt={phone.repliedAt} seconds={seconds} short />
         </small>
       </div>
       <div className="row-result">
-        {ticket && last && (
+        {ticket && lastOperation && (
           <output>
             <OutcomeMark kind={ticket.mark} />
             <span>
               <span>
-                <b>{ticket.head}</b>
+                <b>{ticket.headline}</b>
               </span>{' '}
-              <span>{ticket.tail}</span> {ticket.more && <span>{ticket.more.short}</span>}
+              <span>{ticket.detail}</span>{' '}
+              {ticket.refusedBy && <span>{ticket.refusedBy.short}</span>}
             </span>
-            {last.why !== undefined && (
+            {lastOperation.why !== undefined && (
               <button
                 type="button"
                 className="number"
-                aria-label={`${ticket.head}: ${words.verdict.seeWhy}`}
-                onClick={() => openPanel('operations', [last.id])}
+                aria-label={`${ticket.headline}: ${words.verdict.seeWhy}`}
+                onClick={() => openPanel('operations', [lastOperation.id])}
               />
             )}
           </output>
@@ -128,16 +129,18 @@ export function Owner(props: {
 }) {
   const words = useMessages();
   const { screen, app } = useShell();
-  const phones = useApp((state) => state.slice.phones);
+  const phones = useApp((state) => state.summary.phones);
   const shown = useScreen((state) => state);
   if (phones.length <= (props.follows ? 1 : 2)) return <b>{props.name}</b>;
   const others = shownPhones(shown, phones).map(({ client }) => client);
   const choose = (client: string) => {
     const [first = '', second = ''] = others;
     if (props.follows)
-      screen.setState({ followed: { client, since: latestOf(app.store.getState().slice)?.id } });
+      screen.setState({
+        followedPayment: { client, latestPaymentId: latestOf(app.store.getState().summary)?.id },
+      });
     if (!others.includes(client))
-      screen.setState({ cards: props.index === 0 ? [client, second] : [first, client] });
+      screen.setState({ shownClients: props.index === 0 ? [client, second] : [first, client] });
   };
   return (
     <span className="row-owner">

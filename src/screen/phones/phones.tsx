@@ -15,7 +15,7 @@ import './phone-row.css';
 import './phone-cards.css';
 
 export function Phones() {
-  const phones = useApp((state) => state.slice.phones);
+  const phones = useApp((state) => state.summary.phones);
   const opening = useApp((state) => state.openingStep !== null);
   const screen = useScreen((state) => state);
   const isFlow = useApp(hasFlows);
@@ -37,14 +37,15 @@ function FlowPhones() {
   const state = useScreen((all) => all);
   const shown = shownPhones(
     state,
-    useApp(({ slice }) => slice.phones),
+    useApp(({ summary }) => summary.phones),
   );
-  const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
+  const followed =
+    useApp(({ summary }) => followedIn(summary, state.followedPayment)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
   // If the user is watching a payment whose client is not on screen, show that client in the second row.
   useEffect(() => {
-    if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
+    if (!isShown && followed !== undefined) screen.setState({ shownClients: [first, followed] });
   }, [screen, isShown, first, followed]);
   return (
     <div className="phone-rows">
@@ -70,7 +71,7 @@ function PhoneCard({ phone, index }: PhoneProps) {
       </div>
       <div className="phone-balance">
         <Balance phone={phone} name={name} />
-        <ValueAge toldAt={phone.toldAt} seconds={seconds} />
+        <ValueAge repliedAt={phone.repliedAt} seconds={seconds} />
       </div>
       <div className="phone-result">
         {asked && (
@@ -89,14 +90,14 @@ function PhoneCard({ phone, index }: PhoneProps) {
               <OutcomeMark kind={ticket.mark} />
             </span>
             <span className="ticket-words">
-              <b>{ticket.head}</b>
-              <span className="ticket-tail">{ticket.tail}</span>
+              <b>{ticket.headline}</b>
+              <span className="ticket-tail">{ticket.detail}</span>
             </span>
-            {ticket.more !== null && (
+            {ticket.refusedBy !== null && (
               <span className="ticket-more">
                 {' '}
-                <span className="only-wide">{ticket.more.full}</span>
-                <span className="only-phone">{ticket.more.short}</span>
+                <span className="only-wide">{ticket.refusedBy.full}</span>
+                <span className="only-phone">{ticket.refusedBy.short}</span>
               </span>
             )}
           </output>

@@ -15,7 +15,7 @@ import './scoreboard.css';
 export function Scoreboard({ of }: { readonly of?: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);
-  const says = words?.scoreboard;
+  const text = words?.scoreboard;
   const { rows, readings, labelOf } = useScoreboard(words?.cases);
   const measured = useReadings(
     [
@@ -28,12 +28,12 @@ export function Scoreboard({ of }: { readonly of?: string }) {
   const [last, setLast] = useState(measured);
   if (measured && JSON.stringify(measured) !== JSON.stringify(last)) setLast(measured);
   const values = measured ?? last;
-  if (!says || rows.length === 0) return null;
+  if (!text || rows.length === 0) return null;
   return (
     <ul
       className="scoreboard"
       aria-busy={measured === null}
-      aria-label={of === undefined ? says.label : `${says.label}: ${of}`}
+      aria-label={of === undefined ? text.label : `${text.label}: ${of}`}
       data-map-overlay={of === undefined ? '' : undefined}
     >
       {rows.map(({ reading, must }) => {
@@ -47,7 +47,7 @@ export function Scoreboard({ of }: { readonly of?: string }) {
               data-grade={grade}
               title={label}
               onClick={() => {
-                screen.setState({ cases: reading });
+                screen.setState({ casesMetric: reading });
                 app.actions.openPanel('cases');
               }}
             >
@@ -56,7 +56,7 @@ export function Scoreboard({ of }: { readonly of?: string }) {
                 {grade && <GradeMark grade={grade} />}
                 {formatReading(readings[reading]!, value)}
               </b>
-              {grade && <span className="sr-only">, {says[grade]}</span>}
+              {grade && <span className="sr-only">, {text[grade]}</span>}
             </button>
           </li>
         );

@@ -55,7 +55,7 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
   const held = over || focused;
   const place = useRef<HTMLDivElement>(null);
   // Re-render when cuts, faults or the panel change, so that the toast moves clear of new labels and controls.
-  useApp(useShallow(({ slice, panel }) => [slice.cuts, slice.faults, panel]));
+  useApp(useShallow(({ summary, panel }) => [summary.cutPositions, summary.faults, panel]));
   useLayoutEffect(() => {
     // A toast that moved from under the pointer would lose the press on its button.
     if (place.current && !held) positionToast(place.current);
@@ -120,7 +120,7 @@ function NoticeAction({ notice }: { readonly notice: Notice }) {
       );
     case 'start-again':
       return (
-        <button type="button" className="toast-action" onClick={act(actions.startAgain)}>
+        <button type="button" className="toast-action" onClick={act(actions.restart)}>
           {words.bar.again}
         </button>
       );

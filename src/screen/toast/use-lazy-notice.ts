@@ -37,7 +37,7 @@ function useInterventionNotice(notice: Notice | null): LazyText {
   const kit = useFaultKit(wanted);
   if (!notice || !wanted || kit === 'missing') return null;
   if (!kit) return undefined;
-  return kit.tools.faultNoticeText(kit.tools.faultTextContext(words, kit.says, scenario), notice);
+  return kit.tools.faultNoticeText(kit.tools.faultTextContext(words, kit.text, scenario), notice);
 }
 
 const OPENED: ReadonlySet<Notice['key']> = new Set([
@@ -56,7 +56,7 @@ const loadOpened = (async (language) => {
     loadEditor(language),
     loadProblems(language),
   ]);
-  return { openedText, says: text, problems };
+  return { openedText, text, problems };
 }) satisfies Load<unknown>;
 
 function useOpened(notice: Notice | null): LazyText {
@@ -67,6 +67,6 @@ function useOpened(notice: Notice | null): LazyText {
   const kit = useLazy(wanted ? loadOpened : null, onMissing);
   if (!wanted) return null;
   if (!kit) return missing ? null : undefined;
-  const { openedText, says: text, problems } = kit;
-  return openedText({ words, says: text, problems }, notice);
+  const { openedText, text, problems } = kit;
+  return openedText({ words, text, problems }, notice);
 }

@@ -8,8 +8,8 @@ import './top.css';
 export function SkipButton() {
   const words = useMessages();
   const actions = useActions();
-  const { still } = useShell();
-  if (still === true) {
+  const { isPrerendering } = useShell();
+  if (isPrerendering === true) {
     return (
       <EarlyPress className="chip skip" type="checkbox" value="skip">
         {words.buttons.skip}
@@ -26,8 +26,8 @@ export function SkipButton() {
 /** Presenter view has no header, so this shows the language picker and Skip button during the guided intro. */
 export function Top() {
   const opening = useApp((state) => state.openingStep !== null);
-  const room = useScreen((state) => state.room);
-  if (!opening || !room) return null;
+  const isPresenterView = useScreen((state) => state.isPresenterView);
+  if (!opening || !isPresenterView) return null;
   return (
     <div className="top only-wide">
       <LanguageChips />

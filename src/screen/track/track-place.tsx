@@ -5,8 +5,8 @@ import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 
 async function load(language: Language) {
-  const [code, says] = await Promise.all([import('./track.tsx'), loadTrack(language)]);
-  return { ...code, says };
+  const [code, text] = await Promise.all([import('./track.tsx'), loadTrack(language)]);
+  return { ...code, text };
 }
 
 /**
@@ -16,5 +16,5 @@ async function load(language: Language) {
 export function TrackPlace(props: { readonly part: 'close-up' | 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;
   const loaded = useLazy(track ? load : null);
-  return track && loaded && <loaded.TrackPart track={track} says={loaded.says} {...props} />;
+  return track && loaded && <loaded.TrackPart track={track} text={loaded.text} {...props} />;
 }

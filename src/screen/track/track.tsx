@@ -17,7 +17,7 @@ import './track.css';
 
 interface Props {
   readonly track: TrackSettings;
-  readonly says: TrackMessages;
+  readonly text: TrackMessages;
   readonly journey: Journey;
 }
 
@@ -50,12 +50,15 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
   if (!from || !to) return null;
   const point = (metres: number) => lerpPoint(from, to, metres / (journey.length || 1));
-  const [rider, dot] = [point(journey.at), journey.dot && point(journey.dot.at)];
+  const [rider, dot] = [
+    point(journey.position),
+    journey.lastRead && point(journey.lastRead.position),
+  ];
   return (
     <g aria-hidden="true" pointerEvents="none">
       <path className="track-route" d={pathOf([from, to])} />
-      <g transform={`translate(${rider.x} ${rider.y}) scale(${layout.unit / 16})`}>{RIDER}</g>
-      {dot && <circle className="track-map-dot" cx={dot.x} cy={dot.y} r={0.25 * layout.unit} />}
+      <g transform={`translate(${rider.x} ${rider.y}) scale(${layout.unitPx / 16})`}>{RIDER}</g>
+      {dot && <circle className="track-map-dot" cx={dot.x} cy={dot.y} r={0.25 * layout.unitPx} />}
     </g>
   );
 }
@@ -65,50 +68,54 @@ const SECONDS_SHOWN = 60;
 /** A reported position older than this many µs is marked as stale. */
 const OLD = 10_000_000;
 
-function CloseUp({ track, says, journey, overMap }: Props & { readonly overMap?: boolean }) {
+function CloseUp({ track, text, journey, overMap }: Props & { readonly overMap?: boolean }) {
   const words = useMessages();
-  const { at, dot, isRefused } = journey;
+  const { position, lastRead, isRefused } = journey;
   const shown = (track.speed / 3.6) * SECONDS_SHOWN;
-  const share = (metres: number): number => Math.max(0, 1 - (at - metres) / shown);
+  const share = (metres: number): number => Math.max(0, 1 - (position - metres) / shown);
   const post = 10 ** Math.floor(Math.log10(shown / 2));
   const name = personName(words, track.watcher);
-  const wentBack = dot !== null && dot.furthest > dot.at;
+  const wentBack = lastRead !== null && lastRead.furthest > lastRead.position;
   const style = {
-    '--dot': dot ? share(dot.at) : 0.5,
-    '--furthest': share(dot?.furthest ?? at),
+    '--dot': lastRead ? share(lastRead.position) : 0.5,
+    '--furthest': share(lastRead?.furthest ?? position),
     '--post': post / shown,
-    '--passed': (at % post) / shown,
+    '--passed': (position % post) / shown,
   } as CSSProperties;
   return (
     <section
       className={`track ${overMap ? 'only-wide' : 'only-phone'}`}
-      aria-label={says.closeUp}
+      aria-label={text.closeUp}
       data-map-overlay={overMap ? '' : undefined}
-      data-old={dot && dot.age >= OLD ? '' : undefined}
+      data-old={lastRead && lastRead.age >= OLD ? '' : undefined}
       style={style}
     >
       <p className="track-above">
         {wentBack ? (
-          <b className="track-alert">{says.back({ length: dot.furthest - dot.at })}</b>
+          <b className="track-alert">
+            {text.back({ length: lastRead.furthest - lastRead.position })}
+          </b>
         ) : (
-          <small aria-hidden="true">{says.closeUp}</small>
+          <small aria-hidden="true">{text.closeUp}</small>
         )}
-        {dot && <b className="track-metres">{says.behind({ length: at - dot.at })}</b>}
+        {lastRead && (
+          <b className="track-metres">{text.behind({ length: position - lastRead.position })}</b>
+        )}
       </p>
       <div className="track-road" aria-hidden="true">
-        {dot && <i className="track-gap" />}
+        {lastRead && <i className="track-gap" />}
         {wentBack && <i className="track-jump" />}
         {RIDER_ICON}
-        {dot && <i className="track-dot" />}
+        {lastRead && <i className="track-dot" />}
       </div>
       <b className="track-name">{personName(words, track.client)}</b>
       <p className="track-below">
-        {dot && (
+        {lastRead && (
           <span>
-            {says.dot({ name })}: <b>{says.old({ age: dot.age })}</b>
+            {text.dot({ name })}: <b>{text.old({ age: lastRead.age })}</b>
           </span>
         )}
-        {isRefused && <b className="track-alert">✕ {says.noDot({ name })}</b>}
+        {isRefused && <b className="track-alert">✕ {text.noDot({ name })}</b>}
       </p>
     </section>
   );
@@ -135,22 +142,24 @@ function Row(props: {
 }
 
 function TrackPhones(props: Props) {
-  const { track, says, journey } = props;
-  const { dot, isRefused, sent, key } = journey;
+  const { track, text, journey } = props;
+  const { lastRead, isRefused, sinceLastWrite, key } = journey;
   const words = useMessages();
   const { intervene } = useActions();
   const name = personName(words, track.watcher);
   return (
     <>
       <Row client={track.client} badge={RIDER_ICON}>
-        <div className="row-result">{sent === null ? says.notSent : says.sent({ age: sent })}</div>
+        <div className="row-result">
+          {sinceLastWrite === null ? text.notSent : text.sent({ age: sinceLastWrite })}
+        </div>
       </Row>
       <CloseUp {...props} />
       <Row client={track.watcher} badge={<i className="track-dot" />}>
-        <div className="row-result" data-old={dot && dot.age >= OLD ? '' : undefined}>
+        <div className="row-result" data-old={lastRead && lastRead.age >= OLD ? '' : undefined}>
           {isRefused && <OutcomeMark kind="failed" />}
-          {dot && <span className="only-wide">{says.position}:</span>}
-          <b>{dot ? says.old({ age: dot.age }) : says.none}</b>
+          {lastRead && <span className="only-wide">{text.position}:</span>}
+          <b>{lastRead ? text.old({ age: lastRead.age }) : text.none}</b>
         </div>
         <div className="phone-acts">
           <button

@@ -8,31 +8,35 @@ import { trackLength, trackPosition } from '../../kit/track-position.ts';
 export interface Journey {
   readonly length: number;
   readonly key: string;
-  readonly at: number;
+  readonly position: number;
   /**
    * What the watching client has read: the last position (`at`) and the furthest so far. Null before its first read, or
    * if its last read failed.
    */
-  readonly dot: { readonly at: number; readonly age: Micros; readonly furthest: number } | null;
+  readonly lastRead: {
+    readonly position: number;
+    readonly age: Micros;
+    readonly furthest: number;
+  } | null;
   readonly isRefused: boolean;
   /** Time since the tracked client last wrote its position. Null before its first write, or if its last write failed. */
-  readonly sent: Micros | null;
+  readonly sinceLastWrite: Micros | null;
 }
 
 export function useJourney(track: TrackSettings): Journey {
   const { scenario } = useShell().system!.record;
   const clients = useApp((state) => state.scenario.clients);
-  const slice = useApp((state) => state.slice);
+  const summary = useApp((state) => state.summary);
   return useMemo(() => {
-    const { operations, time } = slice;
+    const { operations, time } = summary;
     const key = clients.find(({ id }) => id === track.client)?.workload?.keys[0] ?? '';
     const finished = (client: string, isRead: boolean): OperationRecord[] =>
       operations.filter(
-        (one) =>
-          clients[one.client]?.id === client &&
-          one.op.key === key &&
-          (one.op.f === 'read') === isRead &&
-          one.outcome !== null,
+        (operation) =>
+          clients[operation.client]?.id === client &&
+          operation.op.key === key &&
+          (operation.op.f === 'read') === isRead &&
+          operation.outcome !== null,
       );
     const at = (ms: number): number => trackPosition(track, scenario, ms);
     const values = finished(track.watcher, true).map(({ outcome, seen }) =>
@@ -44,13 +48,13 @@ export function useJourney(track: TrackSettings): Journey {
     return {
       length: trackLength(track, scenario),
       key,
-      at: at(time / 1000),
-      dot:
+      position: at(time / 1000),
+      lastRead:
         typeof last === 'number'
-          ? { at: at(last), age: Math.max(0, time - last * 1000), furthest: at(furthest) }
+          ? { position: at(last), age: Math.max(0, time - last * 1000), furthest: at(furthest) }
           : null,
       isRefused: last === null,
-      sent: write?.outcome === 'ok' ? time - write.invokedAt : null,
+      sinceLastWrite: write?.outcome === 'ok' ? time - write.invokedAt : null,
     };
-  }, [track, scenario, clients, slice]);
+  }, [track, scenario, clients, summary]);
 }

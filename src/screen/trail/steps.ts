@@ -38,7 +38,7 @@ export const longestFlowIn = ({ services }: Scenario): FlowTable | undefined =>
 
 /** Lists a payment's calls in time order, followed by the remaining steps of `plan`, if given. */
 export function trailSteps(
-  speech: FlowWords,
+  flowContext: FlowWords,
   trail: Trail | undefined,
   plan: FlowTable | undefined,
   now: Micros,
@@ -47,20 +47,25 @@ export function trailSteps(
   const planned = plan ? planOf(plan) : [];
   const columns = [...new Set([...planned, ...calls.map(({ name, of }) => of ?? name)])];
   const made = calls.map((call): Step => {
-    const { name, act, of } = call;
+    const { name, act: intervention, of } = call;
     const isFollowed = calls.some((other) => other.of === name);
-    const { mark, state, details } = callState(speech, call, now);
+    const { mark, state, details } = callState(flowContext, call, now);
     const isRetried = call.attempts > 1 && mark !== 'failed';
     return {
       mark,
       state,
       // If upcoming steps (`plan`) are also drawn, save space by showing only the attempt count of a retried call.
-      details: plan ? (isRetried ? [speech.says.trail.attempts(call.attempts)] : []) : details,
+      details: plan ? (isRetried ? [flowContext.text.trail.attempts(call.attempts)] : []) : details,
       id: name,
       column: columns.indexOf(of ?? name) + 1,
-      role: act === 'undo' || act === 'settle' ? act : isFollowed ? 'followed' : 'step',
-      name: callName(speech, plan ? { ...call, isMoney: false } : call),
-      service: placeName(speech.words, call.service),
+      role:
+        intervention === 'undo' || intervention === 'settle'
+          ? intervention
+          : isFollowed
+            ? 'followed'
+            : 'step',
+      name: callName(flowContext, plan ? { ...call, isMoney: false } : call),
+      service: placeName(flowContext.words, call.service),
     };
   });
   if (!plan) return made;
@@ -69,15 +74,15 @@ export function trailSteps(
   const toCome = planned
     .filter((name) => !calls.some((call) => call.name === name))
     .map((name): Step => {
-      const { act, service = '' } = plan.calls[name]!;
+      const { act: intervention, service = '' } = plan.calls[name]!;
       const state = open.includes(name) ? 'waiting' : ahead.includes(name) ? 'later' : 'skipped';
       return {
         id: name,
         column: columns.indexOf(name) + 1,
         role: 'step',
-        name: callName(speech, { name, act, amount: 0, isMoney: false }),
-        service: placeName(speech.words, service),
-        state: speech.says.trail.planned[state],
+        name: callName(flowContext, { name, act: intervention, amount: 0, isMoney: false }),
+        service: placeName(flowContext.words, service),
+        state: flowContext.text.trail.planned[state],
         details: [],
       };
     });

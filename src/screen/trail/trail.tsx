@@ -22,11 +22,11 @@ const LONG_FLOW = 3;
  * replaces the second client's controls.
  */
 export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
-  const speech = useFlowWords();
+  const flowContext = useFlowWords();
   const trail = useTrail();
   const { openPanel } = useActions();
-  if (!speech) return null;
-  const { says, scenario } = speech;
+  if (!flowContext) return null;
+  const { text, scenario } = flowContext;
   const { service, isFlow } = focusOf(scenario);
   const longest = longestFlowIn(scenario);
   const isLong = longest !== undefined && planOf(longest).length >= LONG_FLOW;
@@ -38,21 +38,21 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   return (
     <section
       className={overMap ? 'trail only-wide' : 'trail only-phone'}
-      aria-label={says.trail.title}
+      aria-label={text.trail.title}
       data-map-overlay={overMap ? '' : undefined}
       data-long={isLong ? '' : undefined}
     >
       {showsCalls && (
         <div className="trail-calls">
           <p className="trail-title">
-            {overMap ? says.trail.title : says.trail.titleShort}
-            {trail && <b className="only-wide"> · {trailName(speech, trail)}</b>}
+            {overMap ? text.trail.title : text.trail.titleShort}
+            {trail && <b className="only-wide"> · {trailName(flowContext, trail)}</b>}
           </p>
-          <Steps speech={speech} trail={trail} plan={plan} />
+          <Steps flowContext={flowContext} trail={trail} plan={plan} />
         </div>
       )}
-      {hasCrowd && (overMap || !showsCalls) && <Load speech={speech} />}
-      <button type="button" aria-label={says.trail.open} onClick={() => openPanel('payments')}>
+      {hasCrowd && (overMap || !showsCalls) && <Load flowContext={flowContext} />}
+      <button type="button" aria-label={text.trail.open} onClick={() => openPanel('payments')}>
         <ToolIcon kind="onward" />
       </button>
     </section>
@@ -64,18 +64,18 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
  * chronological.
  */
 function Steps(props: {
-  readonly speech: FlowWords;
+  readonly flowContext: FlowWords;
   readonly trail: Trail | undefined;
   readonly plan: FlowTable | undefined;
 }) {
-  const { speech, trail, plan } = props;
+  const { flowContext, trail, plan } = props;
   const now = useCoarseTime();
-  const { says } = speech;
-  const steps = trailSteps(speech, trail, plan, now);
+  const { text } = flowContext;
+  const steps = trailSteps(flowContext, trail, plan, now);
   if (steps.length === 0) {
-    if (!trail) return <p>{says.trail.idle}</p>;
+    if (!trail) return <p>{text.trail.idle}</p>;
     const isRefused = trail.operation.outcome === 'failed' || trail.stage === trail.table.onCancel;
-    return <p>{isRefused ? says.trail.notBegun : trail.stage ? '…' : says.trail.notArrived}</p>;
+    return <p>{isRefused ? text.trail.notBegun : trail.stage ? '…' : text.trail.notArrived}</p>;
   }
   return (
     <ol>
@@ -104,8 +104,8 @@ function Steps(props: {
 /** The load bars are scaled to the largest count, or to this value if every count is smaller. */
 const LEAST_SCALE = 100;
 
-function Load({ speech: { says } }: { readonly speech: FlowWords }) {
-  const flows = useApp(({ slice }) => slice.flows);
+function Load({ flowContext: { text } }: { readonly flowContext: FlowWords }) {
+  const flows = useApp(({ summary }) => summary.flows);
   const pending = usePending().now;
   const rows = (['requests', 'checks', 'pending'] as const).map((name) => ({
     name,
@@ -113,10 +113,10 @@ function Load({ speech: { says } }: { readonly speech: FlowWords }) {
   }));
   const scale = Math.max(LEAST_SCALE, ...rows.map(({ n }) => n));
   return (
-    <ul className="trail-load" aria-label={says.map.load}>
+    <ul className="trail-load" aria-label={text.map.load}>
       {rows.map(({ name, n }) => (
         <li key={name} data-load={name}>
-          <b>{count(n)}</b> <span>{says.map[name]}</span>
+          <b>{count(n)}</b> <span>{text.map[name]}</span>
           <i style={{ scale: `${n / scale} 1` }} />
         </li>
       ))}

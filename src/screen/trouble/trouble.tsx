@@ -2,12 +2,12 @@ import { useApp, useMessages } from '../../kit/context.ts';
 
 export function Trouble() {
   const words = useMessages();
-  const trouble = useApp((state) => state.trouble);
-  if (!trouble) return null;
+  const fatalError = useApp((state) => state.fatalError);
+  if (!fatalError) return null;
   return (
     <div className="trouble" role="alert">
       <h2>{words.trouble.title}</h2>
-      <p>{words.trouble[trouble.key === 'noWorker' ? 'noWorker' : 'crashed']}</p>
+      <p>{words.trouble[fatalError.key === 'noWorker' ? 'noWorker' : 'crashed']}</p>
       <button type="button" className="button" onClick={() => location.reload()}>
         {words.trouble.reload}
       </button>

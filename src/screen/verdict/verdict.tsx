@@ -21,8 +21,8 @@ const STEPS_SHOWN = 3;
 export function VerdictBoard() {
   const words = useMessages();
   const actions = useActions();
-  const [scenario, slice] = useApp(useShallow((state) => [state.scenario, state.slice]));
-  const { operations, violations, verdict } = slice;
+  const [scenario, summary] = useApp(useShallow((state) => [state.scenario, state.summary]));
+  const { operations, violations, verdict } = summary;
   const first = violations[0];
   const evidence = useMemo(
     () => evidenceContext(words, scenario, operations),
@@ -49,7 +49,7 @@ export function VerdictBoard() {
           </button>
         )}
       </div>
-      {order && <Linearization all={evidence} order={order} />}
+      {order && <Linearization evidence={evidence} order={order} />}
     </section>
   );
 }
@@ -65,7 +65,7 @@ function Checked({ operations }: { readonly operations: readonly OperationRecord
   const actions = useActions();
   const { answered, unknown: pending } = outcomesOf(operations);
   if (answered === 0 && pending === 0) return null;
-  const ids = operationsWithReplies(operations).map((one) => one.id);
+  const ids = operationsWithReplies(operations).map((operation) => operation.id);
   return (
     <>
       <button type="button" className="number" onClick={() => actions.openPanel('operations', ids)}>
@@ -80,7 +80,7 @@ function ViolationDetail({ detail }: { readonly detail: string }) {
   const { verdict: messages } = useMessages();
   const actions = useActions();
   const [openingStep, { agree, convergedAt, violations }] = useApp(
-    useShallow((state) => [state.openingStep, state.slice]),
+    useShallow((state) => [state.openingStep, state.summary]),
   );
   const first = violations[0];
   if (!first || (openingStep !== 'settled' && openingStep !== 'end')) return detail;
@@ -97,27 +97,27 @@ function ViolationDetail({ detail }: { readonly detail: string }) {
 }
 
 function Linearization({
-  all: evidence,
+  evidence,
   order,
 }: {
-  readonly all: EvidenceContext;
+  readonly evidence: EvidenceContext;
   readonly order: readonly OperationRecord[];
 }) {
   return (
     <ol className="story only-wide" aria-label={evidence.words.verdict.story}>
-      {order.slice(-STEPS_SHOWN).map((one) => (
-        <li key={one.id}>{stepText(evidence, one)}</li>
+      {order.slice(-STEPS_SHOWN).map((operation) => (
+        <li key={operation.id}>{stepText(evidence, operation)}</li>
       ))}
     </ol>
   );
 }
 
-function stepText(evidence: EvidenceContext, one: OperationRecord): string {
+function stepText(evidence: EvidenceContext, operation: OperationRecord): string {
   const { steps } = evidence.words.verdict;
-  const name = clientName(evidence, one);
-  const balance = balanceInReply(one) ?? 0;
-  if (one.outcome === 'declined') return steps.declined({ name, left: balance });
-  return one.op.f === 'read'
+  const name = clientName(evidence, operation);
+  const balance = balanceInReply(operation) ?? 0;
+  if (operation.outcome === 'declined') return steps.declined({ name, left: balance });
+  return operation.op.f === 'read'
     ? steps.saw({ name, sees: balance })
-    : steps.paid({ name, amount: amountAsked(one) });
+    : steps.paid({ name, amount: amountAsked(operation) });
 }

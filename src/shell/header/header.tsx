@@ -11,10 +11,10 @@ export function Header() {
   const words = useMessages();
   const opening = useApp((state) => state.openingStep !== null);
   const embedded = useApp((state) => state.embedded);
-  const room = useScreen((state) => state.room);
+  const isPresenterView = useScreen((state) => state.isPresenterView);
   useTitle();
   // No visible header when embedded (the host page has navigation) or in presenter view (needs the height).
-  if (embedded || room)
+  if (embedded || isPresenterView)
     return (
       <header className="sr-only">
         <h1>{words.app.name}</h1>

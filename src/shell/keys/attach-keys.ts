@@ -7,8 +7,8 @@ import type { Screen } from '../../kit/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 
 /** True once a run is shown. Until then, a key press would act on a placeholder that is about to be replaced. */
-const hasRun = ({ slice, replaying }: State): boolean =>
-  slice.traceHash !== '' && replaying === null;
+const hasRun = ({ summary, seekStatus }: State): boolean =>
+  summary.traceHash !== '' && seekStatus === null;
 
 /**
  * Attaches the keyboard listeners and returns a cleanup function. `early` holds the key presses made before this module
@@ -38,13 +38,14 @@ export function attachKeys(
     const target = event.target instanceof Element ? event.target : null;
     // True if the target should handle Enter and Space itself: it matches `kinds` and was not focused by a click or
     // tap.
-    const own = (kinds: string): boolean => !pointed.is(target) && target?.closest(kinds) != null;
+    const own = (kinds: string): boolean =>
+      !pointed.wasFocusedByPointer(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();
   };
   // Some browsers click a button on Space keyup even if the keydown was prevented.
   const onKeyUp = (event: KeyboardEvent): void => {
     const target = event.target instanceof Element ? event.target : null;
-    if (event.key === ' ' && pointed.is(target) && shortcutsActive(app, target))
+    if (event.key === ' ' && pointed.wasFocusedByPointer(target) && shortcutsActive(app, target))
       event.preventDefault();
   };
   document.addEventListener('keydown', onKeyDown);

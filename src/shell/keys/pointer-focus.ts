@@ -4,7 +4,7 @@ const CONTROL = 'button, a, input, summary, label, [role=button], [tabindex]';
 const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
 export interface PointerFocus {
-  readonly is: (target: Element | null) => boolean;
+  readonly wasFocusedByPointer: (target: Element | null) => boolean;
   readonly stop: () => void;
 }
 
@@ -31,7 +31,7 @@ export function watchPointerFocus(root: Document): PointerFocus {
   root.addEventListener('pointerdown', onPointerDown, true);
   root.addEventListener('keydown', onKeyDown, true);
   return {
-    is: (target) => [...pointed].some((control) => control.contains(target)),
+    wasFocusedByPointer: (target) => [...pointed].some((control) => control.contains(target)),
     stop: () => {
       root.removeEventListener('pointerdown', onPointerDown, true);
       root.removeEventListener('keydown', onKeyDown, true);

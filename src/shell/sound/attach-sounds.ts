@@ -9,13 +9,13 @@ const play = (sound: Sound): void => {
 
 export function attachSounds(app: App): () => void {
   return app.store.subscribe((now, before) => {
-    if (!now.sound || now.slice === before.slice || now.rewinding) return;
-    const cuts = Object.keys(now.slice.cuts).length;
-    const were = Object.keys(before.slice.cuts).length;
+    if (!now.sound || now.summary === before.summary || now.rewinding) return;
+    const cuts = Object.keys(now.summary.cutPositions).length;
+    const were = Object.keys(before.summary.cutPositions).length;
     if (cuts > were) {
       play('snip');
       navigator.vibrate?.(20);
-      if (now.slice.groups.length > before.slice.groups.length) play('thud');
+      if (now.summary.groups.length > before.summary.groups.length) play('thud');
     } else if (cuts === 0 && were > 0) play('chime');
   });
 }

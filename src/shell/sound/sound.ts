@@ -11,39 +11,64 @@ function output(): AudioContext | null {
 
 interface Tone {
   readonly type: OscillatorType;
-  readonly from: number;
-  readonly to: number;
-  /** Duration in seconds. */
-  readonly lasts: number;
-  readonly after: number;
+  readonly startHz: number;
+  readonly endHz: number;
+  readonly durationSeconds: number;
+  readonly delaySeconds: number;
   readonly volume: number;
 }
 
-function tone(audio: AudioContext, { type, from, to, lasts, after, volume }: Tone): void {
-  const start = audio.currentTime + after;
+function tone(
+  audio: AudioContext,
+  { type, startHz, endHz, durationSeconds, delaySeconds, volume }: Tone,
+): void {
+  const start = audio.currentTime + delaySeconds;
   const oscillator = audio.createOscillator();
   const gain = audio.createGain();
   oscillator.type = type;
-  oscillator.frequency.setValueAtTime(from, start);
-  oscillator.frequency.exponentialRampToValueAtTime(to, start + lasts);
+  oscillator.frequency.setValueAtTime(startHz, start);
+  oscillator.frequency.exponentialRampToValueAtTime(endHz, start + durationSeconds);
   gain.gain.setValueAtTime(volume, start);
-  gain.gain.exponentialRampToValueAtTime(0.001, start + lasts);
+  gain.gain.exponentialRampToValueAtTime(0.001, start + durationSeconds);
   oscillator.connect(gain).connect(audio.destination);
   oscillator.start(start);
-  oscillator.stop(start + lasts);
+  oscillator.stop(start + durationSeconds);
 }
 
 export type Sound = 'snip' | 'thud' | 'chime';
 
 const SOUNDS: Readonly<Record<Sound, readonly Tone[]>> = {
   snip: [
-    { type: 'square', from: 2600, to: 900, lasts: 0.03, after: 0, volume: 0.12 },
-    { type: 'square', from: 1800, to: 500, lasts: 0.03, after: 0.04, volume: 0.12 },
+    {
+      type: 'square',
+      startHz: 2600,
+      endHz: 900,
+      durationSeconds: 0.03,
+      delaySeconds: 0,
+      volume: 0.12,
+    },
+    {
+      type: 'square',
+      startHz: 1800,
+      endHz: 500,
+      durationSeconds: 0.03,
+      delaySeconds: 0.04,
+      volume: 0.12,
+    },
   ],
-  thud: [{ type: 'sine', from: 110, to: 45, lasts: 0.18, after: 0, volume: 0.5 }],
+  thud: [
+    { type: 'sine', startHz: 110, endHz: 45, durationSeconds: 0.18, delaySeconds: 0, volume: 0.5 },
+  ],
   chime: [
-    { type: 'sine', from: 880, to: 878, lasts: 0.12, after: 0, volume: 0.2 },
-    { type: 'sine', from: 1320, to: 1318, lasts: 0.12, after: 0.07, volume: 0.2 },
+    { type: 'sine', startHz: 880, endHz: 878, durationSeconds: 0.12, delaySeconds: 0, volume: 0.2 },
+    {
+      type: 'sine',
+      startHz: 1320,
+      endHz: 1318,
+      durationSeconds: 0.12,
+      delaySeconds: 0.07,
+      volume: 0.2,
+    },
   ],
 };
 

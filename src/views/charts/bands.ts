@@ -8,14 +8,14 @@ export interface Band {
   readonly from: Micros;
   /** The end time, or the playhead if the fault is still active. */
   readonly to: Micros;
-  readonly open: boolean;
+  readonly isActive: boolean;
 }
 
 interface FaultChange {
   readonly at: Micros;
   readonly kind: BandKind;
-  readonly what: string;
-  readonly on: boolean;
+  readonly target: string;
+  readonly isActive: boolean;
 }
 
 /** For each kind of fault, the intervals up to `now` in which at least one such fault was active. */
@@ -50,24 +50,24 @@ function spans(kind: BandKind, changes: readonly FaultChange[], now: Micros): re
   const found: Band[] = [];
   const broken = new Set<string>();
   let from = 0;
-  for (const { at, what, on } of changes) {
+  for (const { at, target, isActive } of changes) {
     const before = broken.size;
-    if (on) broken.add(what);
-    else broken.delete(what);
+    if (isActive) broken.add(target);
+    else broken.delete(target);
     if (before === 0 && broken.size > 0) from = at;
-    if (before > 0 && broken.size === 0) found.push({ kind, from, to: at, open: false });
+    if (before > 0 && broken.size === 0) found.push({ kind, from, to: at, isActive: false });
   }
-  if (broken.size > 0) found.push({ kind, from, to: now, open: true });
+  if (broken.size > 0) found.push({ kind, from, to: now, isActive: true });
   return found;
 }
 
 function faultChangesOf(scenario: Scenario, intervention: Intervention): readonly FaultChange[] {
   const { at } = intervention;
-  const change = (kind: BandKind, what: string, on: boolean): FaultChange => ({
+  const change = (kind: BandKind, target: string, isActive: boolean): FaultChange => ({
     at,
     kind,
-    what,
-    on,
+    target,
+    isActive,
   });
   switch (intervention.kind) {
     case 'cut':

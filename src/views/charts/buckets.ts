@@ -9,31 +9,32 @@ const COLUMNS_MIN = 8;
 export interface Columns {
   readonly now: Micros;
   /** Column width in µs: a power-of-two number of seconds, so that metric samples fall on column edges. */
-  readonly step: Micros;
-  readonly begun: number;
+  readonly columnDuration: Micros;
+  readonly elapsedCount: number;
   /** Number of columns drawn, including empty future columns. */
-  readonly drawn: number;
+  readonly drawnCount: number;
 }
 
 export function columnsOf(now: Micros): Columns {
-  let step = SECOND;
-  while (now / step > COLUMNS_MAX) step *= 2;
-  const begun = Math.max(1, Math.ceil(now / step));
-  return { now, step, begun, drawn: Math.max(COLUMNS_MIN, begun) };
+  let columnDuration = SECOND;
+  while (now / columnDuration > COLUMNS_MAX) columnDuration *= 2;
+  const elapsedCount = Math.max(1, Math.ceil(now / columnDuration));
+  return { now, columnDuration, elapsedCount, drawnCount: Math.max(COLUMNS_MIN, elapsedCount) };
 }
 
 /** The column containing a time. A time on an edge belongs to the earlier column. */
-export function columnAt({ step }: Columns, at: Micros): number {
-  return Math.max(0, Math.ceil(at / step) - 1);
+export function columnAt({ columnDuration }: Columns, at: Micros): number {
+  return Math.max(0, Math.ceil(at / columnDuration) - 1);
 }
 
 export function closedByColumn(
   columns: Columns,
   operations: readonly OperationRecord[],
 ): readonly (readonly OperationRecord[])[] {
-  const closed: OperationRecord[][] = Array.from({ length: columns.begun }, () => []);
-  for (const one of operations) {
-    if (one.outcome !== null) closed[columnAt(columns, one.finishedAt)]?.push(one);
+  const closed: OperationRecord[][] = Array.from({ length: columns.elapsedCount }, () => []);
+  for (const operation of operations) {
+    if (operation.outcome !== null)
+      closed[columnAt(columns, operation.finishedAt)]?.push(operation);
   }
   return closed;
 }

@@ -37,7 +37,9 @@ export function latencySeries(
   operations: readonly OperationRecord[],
 ): { readonly half: Values; readonly most: Values } {
   const took = closedByColumn(columns, operations).map((each) =>
-    each.filter(({ outcome }) => outcome === 'ok').map((one) => one.finishedAt - one.invokedAt),
+    each
+      .filter(({ outcome }) => outcome === 'ok')
+      .map((operation) => operation.finishedAt - operation.invokedAt),
   );
   return {
     half: took.map((values) => quantileOf(values, 0.5)),
@@ -53,10 +55,10 @@ export function messagesOf(
   { list }: Samples,
 ): { readonly sent: Values; readonly serving: Values; readonly died: Values } {
   const rate = (of: (sample: Samples['list'][number]) => number): Values =>
-    Array.from({ length: columns.begun }, (_, column) => {
-      const from = column * columns.step;
+    Array.from({ length: columns.elapsedCount }, (_, column) => {
+      const from = column * columns.columnDuration;
       const before = list.findLast(({ at }) => at <= from);
-      const after = list.findLast(({ at }) => at <= from + columns.step);
+      const after = list.findLast(({ at }) => at <= from + columns.columnDuration);
       if (!after || after.at <= from) return null;
       return ((of(after) - (before ? of(before) : 0)) * 1_000_000) / (after.at - from);
     });
@@ -72,11 +74,11 @@ export function divergenceSeries(
   columns: Columns,
   { list }: Samples,
 ): { readonly behind: Values; readonly keys: Values } {
-  const behind: (number | null)[] = Array.from({ length: columns.begun }, () => null);
+  const behind: (number | null)[] = Array.from({ length: columns.elapsedCount }, () => null);
   const keys = [...behind];
   for (const sample of list) {
     const column = columnAt(columns, sample.at);
-    if (column >= columns.begun) continue;
+    if (column >= columns.elapsedCount) continue;
     behind[column] = Math.max(behind[column] ?? 0, sample.behind);
     keys[column] = Math.max(keys[column] ?? 0, sample.keys);
   }

@@ -7,23 +7,23 @@ import { ExplanationProof, Reasons } from './proof.tsx';
 
 /** Shows the operations that prove a violation. `run` holds the simulated operations; it is null for an imported file. */
 export function ViolationEvidence({
-  rung: result,
-  run,
+  result,
+  runOperations,
 }: {
-  readonly rung: ExplainedModelResult;
-  readonly run: readonly OperationRecord[] | null;
+  readonly result: ExplainedModelResult;
+  readonly runOperations: readonly OperationRecord[] | null;
 }) {
-  const { says: text } = useHistoryCheck();
+  const { text } = useHistoryCheck();
   const { explanation } = result;
-  const shown = run ? operationsOf(result, run) : [];
+  const shown = runOperations ? operationsOf(result, runOperations) : [];
   if (shown.length === 0 && !explanation) return null;
   const names = new Map(shown.map(({ id }, at) => [id, letter(at)]));
   return (
     <details>
       <summary>{text.ladder.evidence}</summary>
-      {run && <OperationTable operations={shown} names={names} />}
-      {run && explanation && <Reasons explanation={explanation} />}
-      {!run && explanation && <ExplanationProof explanation={explanation} />}
+      {runOperations && <OperationTable operations={shown} names={names} />}
+      {runOperations && explanation && <Reasons explanation={explanation} />}
+      {!runOperations && explanation && <ExplanationProof explanation={explanation} />}
     </details>
   );
 }

@@ -4,10 +4,10 @@ import type { JudgeMessages } from '../../i18n/consistency/en.ts';
 import type { RecordMessages } from '../../i18n/history-io/en.ts';
 
 export interface HistoryCheckContextValue {
-  readonly judge: HistoryCheck;
-  readonly says: JudgeMessages;
+  readonly historyCheck: HistoryCheck;
+  readonly text: JudgeMessages;
   /** UI text for file errors and for explanations of violations. */
-  readonly records: RecordMessages;
+  readonly historyText: RecordMessages;
 }
 
 export const HistoryCheckContext = createContext<HistoryCheckContextValue | null>(null);

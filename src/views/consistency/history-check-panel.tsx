@@ -25,10 +25,10 @@ export function HistoryCheckPanel(props: {
 export function HistoryCheckProvider({ children }: { readonly children: ReactNode }) {
   const { app } = useShell();
   const text = usePanelChunk(loadJudge);
-  const records = usePanelChunk(loadRecords);
+  const historyText = usePanelChunk(loadRecords);
   const context = useMemo(
-    () => text && records && { judge: historyCheckOf(app), says: text, records },
-    [app, text, records],
+    () => text && historyText && { historyCheck: historyCheckOf(app), text, historyText },
+    [app, text, historyText],
   );
   return context && <HistoryCheckContext value={context}>{children}</HistoryCheckContext>;
 }

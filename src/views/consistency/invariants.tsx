@@ -8,14 +8,14 @@ import { ModelListItem } from './model-item.tsx';
 import './model-report.css';
 
 export function InvariantResults({
-  rules: invariants,
-  run,
+  invariants,
+  runOperations,
 }: {
-  readonly rules: readonly InvariantReport[];
+  readonly invariants: readonly InvariantReport[];
   /** The run's operations, or null for an imported history. */
-  readonly run: readonly OperationRecord[] | null;
+  readonly runOperations: readonly OperationRecord[] | null;
 }) {
-  const { says: text } = useHistoryCheck();
+  const { text } = useHistoryCheck();
   const words = text.rules;
   if (invariants.length === 0) return null;
   return (
@@ -24,15 +24,15 @@ export function InvariantResults({
       <ul>
         {invariants.map((each) => (
           <ModelListItem
-            key={each.rule}
-            id={each.rule}
-            standing={standingOf(each)}
-            name={words.names[each.rule].name}
-            term={words.terms[each.rule]}
-            means={words.names[each.rule].means}
-            stands={standsText(text, each)}
+            key={each.invariant}
+            id={each.invariant}
+            status={standingOf(each)}
+            name={words.names[each.invariant].name}
+            term={words.terms[each.invariant]}
+            description={words.names[each.invariant].means}
+            statusText={standsText(text, each)}
           >
-            <InvariantEvidence rule={each} run={run} />
+            <InvariantEvidence invariant={each} runOperations={runOperations} />
           </ModelListItem>
         ))}
       </ul>
@@ -51,24 +51,24 @@ function standsText(
 ): string {
   const standing = standingOf(invariant);
   if (standing === 'vacuous') return ladder.standings.vacuous;
-  if (!invariant.first) return invariants.held({ n: invariant.checked });
-  const { kind, of, found, expected } = invariant.first;
+  if (!invariant.firstViolation) return invariants.held({ n: invariant.checkedCount });
+  const { kind, of, found, expected } = invariant.firstViolation;
   return invariants.breaches[kind]({ of: of ?? '', found: found ?? 0, expected: expected ?? 0 });
 }
 
 function InvariantEvidence({
-  rule: { operations, details: operationDetails },
-  run,
+  invariant: { operations, details: operationDetails },
+  runOperations,
 }: {
-  readonly rule: InvariantReport;
-  readonly run: readonly OperationRecord[] | null;
+  readonly invariant: InvariantReport;
+  readonly runOperations: readonly OperationRecord[] | null;
 }) {
-  const { says: text } = useHistoryCheck();
+  const { text } = useHistoryCheck();
   return (
     <details>
       <summary>{text.ladder.evidence}</summary>
-      {run ? (
-        <OperationTable operations={operations.flatMap((place) => run[place] ?? [])} />
+      {runOperations ? (
+        <OperationTable operations={operations.flatMap((place) => runOperations[place] ?? [])} />
       ) : (
         <OperationSentences operations={operationDetails} />
       )}

@@ -32,8 +32,8 @@ const PLACES: Readonly<Record<ConsistencyModel, readonly [x: number, y: number]>
 /** Maximum line length of a model's name, in characters. */
 const LINE = 12;
 
-export function Lattice({ rungs: results }: { readonly rungs: ExplainedModelReport['rungs'] }) {
-  const { says: text } = useHistoryCheck();
+export function Lattice({ results }: { readonly results: ExplainedModelReport['rungs'] }) {
+  const { text } = useHistoryCheck();
   return (
     <svg
       className="lattice"
@@ -71,7 +71,7 @@ export function Lattice({ rungs: results }: { readonly rungs: ExplainedModelRepo
               className={`standing-mark standing-mark-${modelStatusOf(results[model])}`}
               transform="translate(-12 -12)"
             >
-              <StandingShape standing={modelStatusOf(results[model])} />
+              <StandingShape status={modelStatusOf(results[model])} />
             </g>
             {linesOf(text.ladder.shortTerms[model]).map((line, at) => (
               <text key={line} y={29 + at * 15} textAnchor="middle">

@@ -30,8 +30,8 @@ function TornPage() {
 const line = { fill: 'none', stroke: 'currentColor', strokeLinecap: 'round' } as const;
 
 /** A consistency model's result icon (24 × 24): filled = held, crossed diamond = violated, empty circle = untested. */
-export function StandingShape({ standing }: { readonly standing: ModelStatus }) {
-  switch (standing) {
+export function StandingShape({ status }: { readonly status: ModelStatus }) {
+  switch (status) {
     case 'held':
       return <MarkShape kind="paid" />;
     case 'broken':
@@ -55,15 +55,15 @@ export function StandingShape({ standing }: { readonly standing: ModelStatus }) 
   }
 }
 
-export function StandingMark({ standing }: { readonly standing: ModelStatus }) {
+export function StandingMark({ status }: { readonly status: ModelStatus }) {
   return (
     <svg
       viewBox="0 0 24 24"
-      className={`standing-mark standing-mark-${standing}`}
+      className={`standing-mark standing-mark-${status}`}
       aria-hidden="true"
       focusable="false"
     >
-      <StandingShape standing={standing} />
+      <StandingShape status={status} />
     </svg>
   );
 }

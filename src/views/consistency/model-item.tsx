@@ -4,24 +4,23 @@ import type { ModelStatus } from './model-status.ts';
 
 export function ModelListItem(props: {
   readonly id: string;
-  readonly standing: ModelStatus;
+  readonly status: ModelStatus;
   readonly name: string;
   readonly term: string;
-  readonly means: string;
-  /** The consistency model's check result, as text. */
-  readonly stands: string;
+  readonly description: string;
+  readonly statusText: string;
   /** The evidence, shown only if the model is violated. */
   readonly children: ReactNode;
 }) {
-  const { id, standing, name, term, means, stands, children } = props;
+  const { id, status, name, term, description, statusText, children } = props;
   return (
-    <li data-promise={id} data-standing={standing}>
-      <StandingMark standing={standing} />
+    <li data-promise={id} data-standing={status}>
+      <StandingMark status={status} />
       <div>
         <b>{term}</b> <small>({name})</small>
-        <p className="second">{means}</p>
-        <p className="standing">{stands}</p>
-        {standing === 'broken' && children}
+        <p className="second">{description}</p>
+        <p className="standing">{statusText}</p>
+        {status === 'broken' && children}
       </div>
     </li>
   );

@@ -18,16 +18,16 @@ import './marked-once.css';
 const GROUPS = ['unavailable', 'sticky', 'total'] as const;
 
 export function ModelReportView({
-  ladder: report,
-  run,
+  modelReport: report,
+  runOperations,
   at,
 }: {
-  readonly ladder: ExplainedModelReport;
+  readonly modelReport: ExplainedModelReport;
   /** The run's operations, or null for an imported history. */
-  readonly run: readonly OperationRecord[] | null;
+  readonly runOperations: readonly OperationRecord[] | null;
   readonly at?: Micros;
 }) {
-  const { says: text } = useHistoryCheck();
+  const { text } = useHistoryCheck();
   const { rungs: results, counts } = report;
   const words = text.ladder;
   return (
@@ -37,7 +37,7 @@ export function ModelReportView({
         {words.counts(counts)} {at !== undefined && words.upTo({ at })}
       </p>
       <p className="second">{linkTerms(words.lead)}</p>
-      <Lattice rungs={results} />
+      <Lattice results={results} />
       {GROUPS.map((group) => (
         <section key={group} className="ladder-group" data-group={group}>
           <h3>
@@ -48,13 +48,13 @@ export function ModelReportView({
               <ModelListItem
                 key={model}
                 id={model}
-                standing={modelStatusOf(results[model])}
+                status={modelStatusOf(results[model])}
                 name={words.models[model].name}
                 term={words.terms[model]}
-                means={words.models[model].means}
-                stands={modelStatusText(text, results[model])}
+                description={words.models[model].means}
+                statusText={modelStatusText(text, results[model])}
               >
-                <ViolationEvidence rung={results[model]} run={run} />
+                <ViolationEvidence result={results[model]} runOperations={runOperations} />
               </ModelListItem>
             ))}
           </ul>
@@ -65,7 +65,7 @@ export function ModelReportView({
 }
 
 export function CheckingModels() {
-  const { says: text } = useHistoryCheck();
+  const { text } = useHistoryCheck();
   return (
     <label className="judge-working">
       {text.ladder.climbing}
@@ -76,10 +76,10 @@ export function CheckingModels() {
 
 function headline({ ladder: text }: JudgeMessages, results: ExplainedModelReport['rungs']): string {
   const standings = CONSISTENCY_MODELS.map((model) => modelStatusOf(results[model]));
-  const of = standings.length;
+  const total = standings.length;
   const n = standings.filter((standing) => standing === 'broken').length;
-  if (n > 0) return text.broken({ n, of });
+  if (n > 0) return text.broken({ n, total });
   const held = standings.filter((standing) => standing === 'held').length;
   if (held === 0) return text.untested;
-  return held === of ? text.allHold : text.noneBroken;
+  return held === total ? text.allHold : text.noneBroken;
 }

@@ -12,10 +12,10 @@ export function ExplanationProof({ explanation }: { readonly explanation: Explan
 }
 
 export function OperationSentences({ operations }: Pick<Explanation, 'operations'>) {
-  const { records } = useHistoryCheck();
+  const { historyText } = useHistoryCheck();
   return (
     <ul className="plain-list judge-told">
-      {operationSentences(records, operations).map((sentence) => (
+      {operationSentences(historyText, operations).map((sentence) => (
         <li key={sentence}>{sentence}</li>
       ))}
     </ul>
@@ -24,6 +24,8 @@ export function OperationSentences({ operations }: Pick<Explanation, 'operations
 
 /** Renders a proof's reasoning without its operations, which an adjacent table or diagram shows. */
 export function Reasons({ explanation }: { readonly explanation: Explanation }) {
-  const { records } = useHistoryCheck();
-  return reasonSentences(records, explanation).map((sentence) => <p key={sentence}>{sentence}</p>);
+  const { historyText } = useHistoryCheck();
+  return reasonSentences(historyText, explanation).map((sentence) => (
+    <p key={sentence}>{sentence}</p>
+  ));
 }

@@ -29,7 +29,7 @@ export function linkStateBetween(
 
 export type HostIsolation =
   | { readonly kind: 'none' | 'dumb' | 'deaf' | 'alone' }
-  | { readonly kind: 'some-deaf'; readonly count: number; readonly of: number };
+  | { readonly kind: 'some-deaf'; readonly count: number; readonly total: number };
 
 /**
  * Describes which of a host's messages are blocked: it cannot send (`dumb`), cannot receive (`deaf`), can do neither
@@ -40,11 +40,11 @@ export function hostIsolation(
   host: string,
   hosts: readonly string[],
 ): HostIsolation {
-  const of = hosts.filter((other) => other !== host).length;
+  const total = hosts.filter((other) => other !== host).length;
   const unheard = faults.blocked.filter(([from]) => from === host).length;
   const unhearing = faults.blocked.filter(([, to]) => to === host).length;
-  if (of === 0 || unheard + unhearing === 0) return { kind: 'none' };
-  if (unheard === of) return { kind: unhearing === of ? 'alone' : 'dumb' };
-  if (unhearing === of) return { kind: 'deaf' };
-  return unheard === 0 ? { kind: 'none' } : { kind: 'some-deaf', count: unheard, of };
+  if (total === 0 || unheard + unhearing === 0) return { kind: 'none' };
+  if (unheard === total) return { kind: unhearing === total ? 'alone' : 'dumb' };
+  if (unhearing === total) return { kind: 'deaf' };
+  return unheard === 0 ? { kind: 'none' } : { kind: 'some-deaf', count: unheard, total };
 }

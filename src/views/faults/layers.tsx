@@ -17,67 +17,76 @@ import { hostsNow } from './use-fault-panel-context.ts';
 
 interface FaultLayers extends MapLayers {
   /** The host's faults, for its accessible label; '' if there are none. */
-  readonly ofSign: (host: string) => string;
-  readonly ofCable: (fibre: string) => string;
-  readonly strainOf: (fibre: { id: string; a: string; b: string }) => string;
-  readonly signDeeds: (host: string) => readonly MapAction[];
-  readonly cableDeeds: (fibre: string) => readonly MapAction[];
-  readonly personDeeds: (client: string) => readonly MapAction[];
-  readonly menuOfPerson: (client: string) => string;
-  readonly menuOfSign: (host: string) => string;
-  readonly menuOfCable: (fibre: string) => string;
+  readonly hostFaultsText: (host: string) => string;
+  readonly cableFaultsText: (fibre: string) => string;
+  readonly faultKeywordsOf: (fibre: { id: string; a: string; b: string }) => string;
+  readonly hostActions: (host: string) => readonly MapAction[];
+  readonly cableActions: (fibre: string) => readonly MapAction[];
+  readonly clientActions: (client: string) => readonly MapAction[];
+  readonly clientMenuLabel: (client: string) => string;
+  readonly hostMenuLabel: (host: string) => string;
+  readonly cableMenuLabel: (fibre: string) => string;
 }
 
 export function faultMapLayers(props: {
   readonly app: App;
   readonly words: Messages;
-  readonly says: FaultMessages;
-  readonly state: Pick<State, 'scenario' | 'slice' | 'panel'>;
+  readonly text: FaultMessages;
+  readonly state: Pick<State, 'scenario' | 'summary' | 'panel'>;
   readonly replicas: readonly ReplicaFrame[];
   /** Duration of the storm (a draggable area of message loss) that the user is placing, or null. */
-  readonly storm: number | null;
+  readonly pendingStormDuration: number | null;
   readonly onStormGone: () => void;
   readonly onHold: (held: boolean) => void;
-  readonly isOneOfSeveral: boolean;
+  readonly isSideBySide: boolean;
   readonly dotsOf: (frame: Frame) => readonly DotModel[];
-  readonly onAim: (aim: Partial<FaultSelection>) => void;
+  readonly onSelectTarget: (aim: Partial<FaultSelection>) => void;
 }): FaultLayers {
-  const { app, words, says: text, state, storm } = props;
-  const { slice, scenario } = state;
+  const { app, words, text, state, pendingStormDuration } = props;
+  const { summary, scenario } = state;
   const context = faultTextContext(words, text, scenario);
-  const hosts = hostsNow(context, slice, props.replicas);
+  const hosts = hostsNow(context, summary, props.replicas);
   const intervene = app.actions.intervene;
-  const tapping = { tongue: context, slice, hosts, act: intervene, aim: props.onAim };
+  const tapping = {
+    textContext: context,
+    summary,
+    hosts,
+    intervene,
+    selectTarget: props.onSelectTarget,
+  };
   return {
-    onCables: (layout) => <CableMarks layout={layout} tongue={context} slice={slice} />,
-    onSigns: (layout, occupied) => (
-      <FaultTags layout={layout} occupied={occupied} tongue={context} slice={slice} />
+    cableOverlay: (layout) => (
+      <CableMarks layout={layout} textContext={context} summary={summary} />
     ),
-    above: (layout) =>
-      storm === null ? (
-        <MessageTool layout={layout} {...{ tongue: context, app }} {...props} />
+    signOverlay: (layout, occupied) => (
+      <FaultTags layout={layout} occupied={occupied} textContext={context} summary={summary} />
+    ),
+    topOverlay: (layout) =>
+      pendingStormDuration === null ? (
+        <MessageTool layout={layout} {...{ textContext: context, app }} {...props} />
       ) : (
         <StormTool
           layout={layout}
-          tongue={context}
+          textContext={context}
           onHold={props.onHold}
           onBreak={(fibres) => {
-            intervene({ kind: 'storm', fibres: [...fibres], duration: storm });
+            intervene({ kind: 'storm', fibres: [...fibres], duration: pendingStormDuration });
             props.onStormGone();
           }}
           onLeave={props.onStormGone}
         />
       ),
-    roamed: withMovedClients,
-    deafTo: (host) => slice.faults.blocked.filter(([from]) => from === host).map(([, to]) => to),
-    ofSign: (host) => hostFaultTexts(context, slice, host, 'label').join(', '),
-    ofCable: (fibre) => linkFaultTexts(context, slice, fibre).join(', '),
-    strainOf: (fibre) => strainOf(slice, fibre),
-    signDeeds: (host) => replicaActions(tapping, host),
-    cableDeeds: (fibre) => linkActions(tapping, fibre),
-    personDeeds: (client) => clientMoveActions(tapping, client),
-    menuOfPerson: (client) => text.phone.menu({ who: personName(words, client) }),
-    menuOfSign: (host) => text.menu({ thing: context.nameOf(host) }),
-    menuOfCable: (fibre) => text.menu({ thing: context.cableOf(fibre) }),
+    withMovedClients,
+    blockedPeersOf: (host) =>
+      summary.faults.blocked.filter(([from]) => from === host).map(([, to]) => to),
+    hostFaultsText: (host) => hostFaultTexts(context, summary, host, 'label').join(', '),
+    cableFaultsText: (fibre) => linkFaultTexts(context, summary, fibre).join(', '),
+    faultKeywordsOf: (fibre) => strainOf(summary, fibre),
+    hostActions: (host) => replicaActions(tapping, host),
+    cableActions: (fibre) => linkActions(tapping, fibre),
+    clientActions: (client) => clientMoveActions(tapping, client),
+    clientMenuLabel: (client) => text.phone.menu({ who: personName(words, client) }),
+    hostMenuLabel: (host) => text.menu({ thing: context.hostName(host) }),
+    cableMenuLabel: (fibre) => text.menu({ thing: context.cableName(fibre) }),
   };
 }

@@ -23,11 +23,11 @@ import './map-marks.css';
 
 interface MarksProps {
   readonly layout: MapLayout;
-  readonly tongue: FaultTextContext;
-  readonly slice: RunSummary;
+  readonly textContext: FaultTextContext;
+  readonly summary: RunSummary;
 }
 
-const tagSize = ({ unit }: MapLayout): number => Math.max(12, 0.78 * unit);
+const tagSize = ({ unitPx }: MapLayout): number => Math.max(12, 0.78 * unitPx);
 
 function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
   return (
@@ -41,25 +41,26 @@ function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number
 }
 
 /** Draws faults on cables: waves for message loss, chevrons for a one-way link, icons for blocked or held messages. */
-export function CableMarks({ layout, tongue: context, slice }: MarksProps) {
-  const { faults, cuts } = slice;
+export function CableMarks({ layout, textContext: context, summary }: MarksProps) {
+  const { faults, cutPositions } = summary;
   return (
     <g aria-hidden="true">
       {layout.cables.map((curve) =>
-        faults.fibres[curve.fibre]?.stormUntil != null && cuts[curve.fibre] === undefined ? (
+        faults.fibres[curve.fibre]?.stormUntil != null &&
+        cutPositions[curve.fibre] === undefined ? (
           <Stormy key={curve.fibre} curve={curve} layout={layout} />
         ) : null,
       )}
-      <BlockedDirections layout={layout} tongue={context} slice={slice} />
+      <BlockedDirections layout={layout} textContext={context} summary={summary} />
     </g>
   );
 }
 
 function Stormy({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
-  const wave = wavePath(curve, layout.unit);
+  const wave = wavePath(curve, layout.unitPx);
   return (
     <g className="map-storm">
-      <path className="map-storm-area" d={pathOf(curve.points)} strokeWidth={3.4 * layout.unit} />
+      <path className="map-storm-area" d={pathOf(curve.points)} strokeWidth={3.4 * layout.unitPx} />
       <path className="map-storm-bed" d={wave} strokeWidth={layout.cableWidth + 3} />
       <path className="map-storm-wave" d={wave} strokeWidth={layout.cableWidth} />
     </g>
@@ -74,7 +75,7 @@ type Pair = readonly [from: string, to: string];
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
-  { layout, tongue: context }: MarksProps,
+  { layout, textContext: context }: MarksProps,
 ): readonly Pair[] {
   const { scenario } = context;
   return scenario.cuts.reduce((pairs, cut) => {
@@ -93,11 +94,11 @@ function collapseOneWayCuts(
 
 /** True if every path between a pair crosses a link that is marked as blocked, so that it needs no line of its own. */
 function isBehindMarks(
-  { cables, joints }: MapLayout,
+  { cables, sameSiteLinks }: MapLayout,
   blocked: readonly Pair[],
   [from, to]: Pair,
 ): boolean {
-  const open = [...cables, ...joints]
+  const open = [...cables, ...sameSiteLinks]
     .flatMap(({ a, b }): Pair[] => [
       [a, b],
       [b, a],
@@ -109,12 +110,12 @@ function isBehindMarks(
 }
 
 function BlockedDirections(props: MarksProps) {
-  const { layout, tongue: context, slice } = props;
-  const { held } = slice.faults;
-  const blocked = collapseOneWayCuts(slice.faults.blocked, props);
+  const { layout, textContext: context, summary } = props;
+  const { held } = summary.faults;
+  const blocked = collapseOneWayCuts(summary.faults.blocked, props);
   const hosts = context.scenario.hosts.map(({ id }) => id);
   const muted = (host: string): boolean =>
-    !['none', 'some-deaf'].includes(hostIsolation(slice, host, hosts).kind);
+    !['none', 'some-deaf'].includes(hostIsolation(summary, host, hosts).kind);
   const marked = [
     ...blocked.map((pair) => ({ pair, kind: 'block' as const })),
     ...held.map((pair) => ({ pair, kind: 'hold' as const })),
@@ -122,7 +123,7 @@ function BlockedDirections(props: MarksProps) {
   return marked.map(({ pair, kind }) => {
     const found = pathBetween(layout, pair);
     if (!found) return null;
-    const { way: path, direct, towards } = found;
+    const { path, direct, towards } = found;
     const [from, to] = pair;
     // If a host is isolated, its label says so. Do not also draw a dotted "blocked" line to every other host.
     if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
@@ -144,13 +145,13 @@ function BlockedDirections(props: MarksProps) {
             <path
               key={where}
               className="map-chevron"
-              d={chevron(path, where, back, layout.unit)}
-              strokeWidth={0.19 * layout.unit}
+              d={chevron(path, where, back, layout.unitPx)}
+              strokeWidth={0.19 * layout.unitPx}
             />
           ))}
         <StopBadge
-          way={path}
-          where={towards === 'b' ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET}
+          path={path}
+          positionPerMille={towards === 'b' ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET}
           kind={kind}
           layout={layout}
         />
@@ -160,18 +161,18 @@ function BlockedDirections(props: MarksProps) {
 }
 
 export function StopBadge(props: {
-  readonly way: CableCurve;
-  readonly where: number;
+  readonly path: CableCurve;
+  readonly positionPerMille: number;
   readonly kind: 'block' | 'hold';
   readonly layout: MapLayout;
 }) {
-  const unit = cutUnit(props.way, props.layout.unit);
-  const d = stopMark(props.way, props.where, props.kind, 0.75 * unit);
-  const { x, y } = pointOnCable(props.way, props.where);
+  const unitPx = cutUnit(props.path, props.layout.unitPx);
+  const d = stopMark(props.path, props.positionPerMille, props.kind, 0.75 * unitPx);
+  const { x, y } = pointOnCable(props.path, props.positionPerMille);
   return (
     <>
-      <circle className="map-stop-bed" cx={x} cy={y} r={0.75 * unit} />
-      <path className="map-stop" d={d} strokeWidth={0.15 * unit} />
+      <circle className="map-stop-bed" cx={x} cy={y} r={0.75 * unitPx} />
+      <path className="map-stop" d={d} strokeWidth={0.15 * unitPx} />
     </>
   );
 }
@@ -180,18 +181,18 @@ export function StopBadge(props: {
 function pathBetween(
   layout: MapLayout,
   [from, to]: DirectedHostPair,
-): { way: CableCurve; direct: boolean; towards: 'a' | 'b' } | null {
+): { path: CableCurve; direct: boolean; towards: 'a' | 'b' } | null {
   const cable = layout.cables.find(
     ({ a, b }) => (a === from && b === to) || (a === to && b === from),
   );
-  if (cable) return { way: cable, direct: true, towards: cable.b === to ? 'b' : 'a' };
+  if (cable) return { path: cable, direct: true, towards: cable.b === to ? 'b' : 'a' };
   const [start, end] = [layout.nodes[from], layout.nodes[to]];
-  return start && end ? { way: straightCurve(start, end), direct: false, towards: 'b' } : null;
+  return start && end ? { path: straightCurve(start, end), direct: false, towards: 'b' } : null;
 }
 
 /** A link's faults as space-separated tokens for the stylesheet; '' if there are none. */
 export function strainOf(
-  { faults, cuts }: RunSummary,
+  { faults, cutPositions }: RunSummary,
   { id, a, b }: { id: string; a: string; b: string },
 ): string {
   const fault = faults.fibres[id];
@@ -199,7 +200,7 @@ export function strainOf(
   return [
     fault && fault.extra > 0 ? 'slow' : '',
     fault && fault.loss > 0 ? 'lossy' : '',
-    fault && fault.stormUntil !== null && cuts[id] === undefined ? 'stormy' : '',
+    fault && fault.stormUntil !== null && cutPositions[id] === undefined ? 'stormy' : '',
     one ? 'one-way' : '',
   ]
     .filter((part) => part !== '')
@@ -207,7 +208,7 @@ export function strainOf(
 }
 
 export function linkFaultTexts(
-  { says: messages, scenario }: FaultTextContext,
+  { text: messages, scenario }: FaultTextContext,
   { faults }: RunSummary,
   fibre: string,
 ): string[] {
@@ -226,15 +227,15 @@ export function linkFaultTexts(
  * left out, because icons already show it.
  */
 export function hostFaultTexts(
-  { says: messages, scenario }: FaultTextContext,
-  slice: RunSummary,
+  { text: messages, scenario }: FaultTextContext,
+  summary: RunSummary,
   host: string,
   where: 'plates' | 'label',
 ): string[] {
-  const fault = slice.faults.hosts[host];
+  const fault = summary.faults.hosts[host];
   const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
   const mute = hostIsolation(
-    slice,
+    summary,
     host,
     scenario.hosts.map(({ id }) => id),
   );
@@ -248,7 +249,7 @@ export function hostFaultTexts(
 }
 
 function muteText(
-  { mute }: FaultTextContext['says'],
+  { mute }: FaultTextContext['text'],
   how: ReturnType<typeof hostIsolation>,
 ): string {
   switch (how.kind) {
@@ -265,7 +266,7 @@ function muteText(
 
 /** Draws a text label on each faulty link and replica, above the messages. */
 export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect[] }) {
-  const { layout, tongue: context, slice, occupied } = props;
+  const { layout, textContext: context, summary, occupied } = props;
   const size = tagSize(layout);
   const small = layout.kind === 'phone';
   const height = 1.7 * size;
@@ -279,7 +280,7 @@ export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect
   for (const { host, rect } of layout.signs) {
     // Where the replica's label has no free edge left, a tag stands beside an earlier one.
     const anchors = [rect];
-    for (const [i, text] of hostFaultTexts(context, slice, host, 'plates').entries()) {
+    for (const [i, text] of hostFaultTexts(context, summary, host, 'plates').entries()) {
       const spots = anchors.map((anchor) => tagSpot(anchor, boxOf(text), layout, taken));
       const spot = spots.find(({ isFree }) => isFree) ?? spots.at(-1)!;
       anchors.push(spot.rect);
@@ -287,10 +288,10 @@ export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect
     }
   }
   for (const curve of layout.cables) {
-    const faultTexts = linkFaultTexts(context, slice, curve.fibre);
+    const faultTexts = linkFaultTexts(context, summary, curve.fibre);
     // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
-    const text = faultTexts.filter((part) => !small || part !== context.says.tag.storm).join(' · ');
-    const oneWay = strainOf(slice, { ...curve, id: curve.fibre }).includes('one-way');
+    const text = faultTexts.filter((part) => !small || part !== context.text.tag.storm).join(' · ');
+    const oneWay = strainOf(summary, { ...curve, id: curve.fibre }).includes('one-way');
     if (text !== '') put(curve.fibre, text, plateOn(curve, boxOf(text), taken, layout, oneWay));
   }
   return (

@@ -26,28 +26,28 @@ export function flightText(
 }
 
 export function messageActions(
-  { says: { message: messages }, scenario }: FaultTextContext,
+  { text: { message: messages }, scenario }: FaultTextContext,
   app: App,
   frame: Frame,
   flight: FlightFrame,
   more = false,
 ): readonly MapAction[] {
-  const { slice } = app.store.getState();
-  const isHeld = slice.faults.messages?.held[flight.id] !== undefined;
+  const { summary } = app.store.getState();
+  const isHeld = summary.faults.messages?.held[flight.id] !== undefined;
   const action = (
     label: string,
     kind: Parameters<typeof messageIntervention>[0],
-    lasts?: Micros,
+    duration?: Micros,
   ): MapAction => ({
     label,
-    act: () => app.actions.intervene(messageIntervention(kind, flight, frame, scenario, lasts)),
+    run: () => app.actions.intervene(messageIntervention(kind, flight, frame, scenario, duration)),
   });
   return [
     action(messages.drop, 'drop'),
     isHeld ? action(messages.release, 'release') : action(messages.hold, 'hold'),
     action(messages.double, 'double'),
     ...(more && !isHeld
-      ? [action(messages.holdFor({ lasts: TIMED_HOLD }), 'hold', TIMED_HOLD)]
+      ? [action(messages.holdFor({ duration: TIMED_HOLD }), 'hold', TIMED_HOLD)]
       : []),
   ];
 }

@@ -28,10 +28,10 @@ interface Spot {
 
 interface ToolProps {
   readonly layout: MapLayout;
-  readonly tongue: FaultTextContext;
+  readonly textContext: FaultTextContext;
   readonly app: App;
   readonly dotsOf: (frame: Frame) => readonly DotModel[];
-  readonly isOneOfSeveral: boolean;
+  readonly isSideBySide: boolean;
 }
 
 /**
@@ -41,10 +41,10 @@ interface ToolProps {
 function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | null {
   const { at } = dot;
   if (!('client' in at)) return messagePosition(routes, dot);
-  const pin = layout.people.find(({ client }) => client === at.client)?.pin;
-  for (let { where } = at; where < 1000; where += 25) {
-    const place = messagePosition(routes, { ...dot, at: { ...at, where } });
-    if (!pin || !place || distance(pin, place) > 1.3 * layout.unit) return place;
+  const pin = layout.clients.find(({ client }) => client === at.client)?.pin;
+  for (let { positionPerMille } = at; positionPerMille < 1000; positionPerMille += 25) {
+    const place = messagePosition(routes, { ...dot, at: { ...at, positionPerMille } });
+    if (!pin || !place || distance(pin, place) > 1.3 * layout.unitPx) return place;
   }
   return messagePosition(routes, dot);
 }
@@ -55,11 +55,11 @@ function spotsOn(layout: MapLayout, frame: Frame, dots: readonly DotModel[]): re
   const flights = new Map(frame.flights.map((flight) => [flight.id, flight]));
   return dots.flatMap((dot) => {
     const flight = flights.get(dot.id);
-    const at = dot.died || !flight ? null : placeBeside(layout, routes, dot);
+    const at = dot.isDropped || !flight ? null : placeBeside(layout, routes, dot);
     if (!at || !flight) return [];
     const hidden =
       layout.signs.some(({ rect }) => holds(rect, at)) ||
-      layout.people.some(({ pin }) => distance(pin, at) < layout.unit);
+      layout.clients.some(({ pin }) => distance(pin, at) < layout.unitPx);
     return hidden ? [] : [{ flight, at }];
   });
 }
@@ -67,7 +67,7 @@ function spotsOn(layout: MapLayout, frame: Frame, dots: readonly DotModel[]): re
 export function MessageTool(props: ToolProps) {
   return (
     <>
-      {props.isOneOfSeveral ? (
+      {props.isSideBySide ? (
         <NoSuchMessageNote {...props} />
       ) : (
         <NotifyNoSuchMessage app={props.app} />
@@ -107,7 +107,7 @@ function Spots(props: ToolProps) {
           <circle
             key={flight.id}
             data-message={flight.id}
-            data-weight={flight.weight}
+            data-weight={flight.prominence}
             data-picked={chosen.some((one) => one.flight.id === flight.id) || undefined}
             cx={at.x}
             cy={at.y}
@@ -125,7 +125,7 @@ function Spots(props: ToolProps) {
         <ActionMenu
           key={chosen.map(({ flight }) => flight.id).join()}
           kind="message"
-          at={squareAround(chosen[0].at, Math.max(REACH.mouse, layout.unit))}
+          at={squareAround(chosen[0].at, Math.max(REACH.mouse, layout.unitPx))}
           action={offered(props, frame, chosen, pick)}
           onDone={() => pick([])}
         />
@@ -135,41 +135,47 @@ function Spots(props: ToolProps) {
 }
 
 function offered(
-  { tongue: context, app }: ToolProps,
+  { textContext: context, app }: ToolProps,
   frame: Frame,
   chosen: readonly Spot[],
   pick: (ids: readonly number[]) => void,
 ): MapAction {
-  const { operations } = app.store.getState().slice;
+  const { operations } = app.store.getState().summary;
   const textOf = ({ flight }: Spot): string => flightText(context, flight, operations);
   const isOne = chosen.length === 1;
-  const [first, ...more] = isOne
+  const [first, ...secondaryActions] = isOne
     ? messageActions(context, app, frame, chosen[0]!.flight)
-    : chosen.map((spot) => ({ label: textOf(spot), act: () => pick([spot.flight.id]) }));
-  return { ...first!, more, menu: isOne ? textOf(chosen[0]!) : context.says.message.which };
+    : chosen.map((spot) => ({ label: textOf(spot), run: () => pick([spot.flight.id]) }));
+  return {
+    ...first!,
+    secondaryActions,
+    menuLabel: isOne ? textOf(chosen[0]!) : context.text.message.which,
+  };
 }
 
 /** In a side-by-side comparison, says that the message targeted by an intervention does not exist in this run. */
-function NoSuchMessageNote({ tongue: context }: ToolProps) {
-  const inVain = useApp(({ slice }) => slice.faults.messages?.inVain);
+function NoSuchMessageNote({ textContext: context }: ToolProps) {
+  const inVain = useApp(({ summary }) => summary.faults.messages?.inVain);
   const interventions = useApp(({ run }) => run.interventions);
   const intervention = interventions.findLast(
     ({ at, kind }) => kind === 'message' && inVain?.includes(at),
   );
   if (intervention?.kind !== 'message') return null;
   const what = messageText(context, intervention.message);
-  return <p className="map-in-vain">{context.says.message.notHere({ what })}</p>;
+  return <p className="map-in-vain">{context.text.message.notHere({ what })}</p>;
 }
 
 /** Tells the user if a fault targets a message that is never sent. Notifies once per fault in each mode. */
 function NotifyNoSuchMessage({ app }: Pick<ToolProps, 'app'>) {
-  const inVain = useApp(({ slice }) => slice.faults.messages?.inVain);
+  const inVain = useApp(({ summary }) => summary.faults.messages?.inVain);
   const notified = useRef(new Set<string>());
   useEffect(() => {
     const { run, mode } = app.store.getState();
     for (const at of inVain ?? []) {
       const name = `${mode} ${at}`;
-      const intervention = run.interventions.find((one) => one.at === at && one.kind === 'message');
+      const intervention = run.interventions.find(
+        (candidate) => candidate.at === at && candidate.kind === 'message',
+      );
       if (!intervention || notified.current.has(name)) continue;
       notified.current.add(name);
       app.store.setState({ notice: noSuchMessageNotice(intervention) });

@@ -22,7 +22,7 @@ const SLACK = 6;
 
 export interface StormToolProps {
   readonly layout: MapLayout;
-  readonly tongue: FaultTextContext;
+  readonly textContext: FaultTextContext;
   readonly onHold: (held: boolean) => void;
   readonly onBreak: (fibres: readonly string[]) => void;
   readonly onLeave: () => void;
@@ -54,8 +54,14 @@ function useHold(onHold: (held: boolean) => void, onLeave: () => void): void {
   }, []);
 }
 
-export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }: StormToolProps) {
-  const { weather } = context.says;
+export function StormTool({
+  layout,
+  textContext: context,
+  onHold,
+  onBreak,
+  onLeave,
+}: StormToolProps) {
+  const { weather } = context.text;
   const [at, setAt] = useState<Point>(() => middleOf(layout));
   const grip = useRef<{ readonly from: Point; readonly grabbed: Point; dragged: boolean } | null>(
     null,
@@ -65,7 +71,7 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
   useEffect(() => disc.current?.focus({ preventScroll: true }), []);
   const radius = stormRadius(layout);
   const under = fibresUnder(layout, at, radius);
-  const over = weather.over({ cables: under.map(context.cableOf) });
+  const over = weather.over({ cables: under.map(context.cableName) });
   const clamped = ({ x, y }: Point): Point => ({
     x: Math.min(layout.width, Math.max(0, x)),
     y: Math.min(layout.height, Math.max(0, y)),
@@ -94,13 +100,13 @@ export function StormTool({ layout, tongue: context, onHold, onBreak, onLeave }:
     const step = STEPS[event.key];
     if (!step) return;
     event.preventDefault();
-    const far = STEP * layout.unit;
+    const far = STEP * layout.unitPx;
     setAt(clamped({ x: at.x + step.x * far, y: at.y + step.y * far }));
   };
   return (
     // Stop presses on the tool from also starting a tap or a cable-cutting drag on the map.
     <div className="storm-tool" onPointerDown={(event) => event.stopPropagation()}>
-      <StormPicture layout={layout} at={at} radius={radius} under={under} />
+      <StormPicture layout={layout} at={at} radius={radius} coveredLinks={under} />
       <button
         ref={disc}
         type="button"
@@ -132,12 +138,12 @@ function StormPicture({
   layout,
   at,
   radius,
-  under,
+  coveredLinks,
 }: {
   readonly layout: MapLayout;
   readonly at: Point;
   readonly radius: number;
-  readonly under: readonly string[];
+  readonly coveredLinks: readonly string[];
 }) {
   const r = radius / 5;
   return (
@@ -147,14 +153,14 @@ function StormPicture({
       aria-hidden="true"
     >
       {layout.cables
-        .filter(({ fibre }) => under.includes(fibre))
+        .filter(({ fibre }) => coveredLinks.includes(fibre))
         .map((curve) => {
           return (
             <g key={curve.fibre} className="map-storm">
               <path
                 className="map-storm-area"
                 d={pathOf(curve.points)}
-                strokeWidth={1.7 * layout.unit}
+                strokeWidth={1.7 * layout.unitPx}
               />
             </g>
           );

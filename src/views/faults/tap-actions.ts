@@ -21,23 +21,23 @@ const SLOWER = 100 * MILLI;
 const STORM = 15 * SECOND;
 
 export interface TapActionContext {
-  readonly tongue: FaultTextContext;
-  readonly slice: RunSummary;
+  readonly textContext: FaultTextContext;
+  readonly summary: RunSummary;
   readonly hosts: readonly HostNow[];
-  readonly act: (intervention: UntimedIntervention) => void;
-  readonly aim: (aim: Partial<FaultSelection>) => void;
+  readonly intervene: (intervention: UntimedIntervention) => void;
+  readonly selectTarget: (aim: Partial<FaultSelection>) => void;
 }
 
 export function replicaActions(
-  { tongue: context, slice, hosts, act, aim }: TapActionContext,
+  { textContext: context, summary, hosts, intervene, selectTarget }: TapActionContext,
   host: string,
 ): MapAction[] {
-  const { says: text, scenario, nameOf } = context;
+  const { text, scenario, hostName } = context;
   const now = hosts.find((each) => each.host === host);
   if (!now) return [];
   const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
   const ids = hosts.map((each) => each.host);
-  const { kind } = hostIsolation(slice, host, ids);
+  const { kind } = hostIsolation(summary, host, ids);
   const cannotSend = kind === 'dumb' || kind === 'alone';
   const cannotReceive = kind === 'deaf' || kind === 'alone';
   const copyPairs = (pairs: readonly DirectedHostPair[]) =>
@@ -45,7 +45,7 @@ export function replicaActions(
   const [outgoing, incoming] = [copyPairs(allFrom(host, ids)), copyPairs(allTo(host, ids))];
   const action = (label: string, intervention: UntimedIntervention): MapAction => ({
     label,
-    act: () => act(intervention),
+    run: () => intervene(intervention),
   });
   return [
     now.up
@@ -67,22 +67,22 @@ export function replicaActions(
       ? action(text.deeds.diskSlow({ by: SLOW_DISK }), setIntervention('disk', host, SLOW_DISK))
       : action(text.deeds.diskUsual, setIntervention('disk', host, 0)),
     {
-      label: text.more({ thing: nameOf(host) }),
-      act: () => aim({ part: 'copy', host }),
+      label: text.more({ thing: hostName(host) }),
+      run: () => selectTarget({ part: 'copy', host }),
     },
   ];
 }
 
 export function linkActions(
-  { tongue: context, slice, act, aim }: TapActionContext,
+  { textContext: context, summary, intervene, selectTarget }: TapActionContext,
   fibre: string,
 ): MapAction[] {
-  const { says: text, words, scenario } = context;
+  const { text, words, scenario } = context;
   const usual = scenario.fibres.find(({ id }) => id === fibre)?.loss ?? 0;
-  const { loss, extra } = slice.faults.fibres[fibre] ?? { loss: usual, extra: 0 };
+  const { loss, extra } = summary.faults.fibres[fibre] ?? { loss: usual, extra: 0 };
   const action = (label: string, intervention: UntimedIntervention): MapAction => ({
     label,
-    act: () => act(intervention),
+    run: () => intervene(intervention),
   });
   return [
     loss === usual
@@ -91,30 +91,37 @@ export function linkActions(
     extra === 0
       ? action(text.deeds.slow({ by: SLOWER }), setIntervention('extra', fibre, SLOWER))
       : action(text.deeds.quick, setIntervention('extra', fibre, 0)),
-    action(text.deeds.storm({ lasts: STORM }), { kind: 'storm', fibres: [fibre], duration: STORM }),
+    action(text.deeds.storm({ duration: STORM }), {
+      kind: 'storm',
+      fibres: [fibre],
+      duration: STORM,
+    }),
     {
       label: text.more({ thing: fibreName(words, fibre) }),
-      act: () => aim({ part: 'cable', fibre }),
+      run: () => selectTarget({ part: 'cable', fibre }),
     },
   ];
 }
 
 /** Menu actions that move a client to another host, as an alternative to dragging its pin. */
 export function clientMoveActions(
-  { tongue: context, slice, act, aim }: TapActionContext,
+  { textContext: context, summary, intervene, selectTarget }: TapActionContext,
   client: string,
 ): MapAction[] {
-  const { says: text, scenario } = context;
+  const { text, scenario } = context;
   const who = scenario.clients.find(({ id }) => id === client);
   if (!who) return [];
-  const uses = slice.faults.moved[client] ?? who.host;
+  const uses = summary.faults.moved[client] ?? who.host;
   const moves = (scenario.services[who.service]?.hosts ?? [])
     .filter((host) => host !== uses)
     .map((host) => ({
       label: text.phone.moveTo({ place: standsAt(context, client, host).place }),
-      act: () => act({ kind: 'move', client, host }),
+      run: () => intervene({ kind: 'move', client, host }),
     }));
   if (moves.length <= MENU_ENTRIES) return moves;
   const label = text.more({ thing: personName(context.words, client) });
-  return [...moves.slice(0, MENU_ENTRIES - 1), { label, act: () => aim({ part: 'phone' }) }];
+  return [
+    ...moves.slice(0, MENU_ENTRIES - 1),
+    { label, run: () => selectTarget({ part: 'phone' }) },
+  ];
 }

@@ -6,7 +6,7 @@ import { useLazy } from '../../kit/lazy.ts';
 import type { Load } from '../../kit/lazy.ts';
 
 export interface FaultKit {
-  readonly says: FaultMessages;
+  readonly text: FaultMessages;
   readonly tools: typeof import('./kit.ts');
 }
 
@@ -15,7 +15,7 @@ const loadKit: Load<FaultKit> = async (language) => {
     loadFaultMessages(language),
     import('./kit.ts'),
   ]);
-  return { says: text, tools: { faultMapLayers, faultNoticeText, faultTextContext } };
+  return { text, tools: { faultMapLayers, faultNoticeText, faultTextContext } };
 };
 
 /** Loads the fault UI once `wanted` is true. Returns null until then, or 'missing' if loading failed. */

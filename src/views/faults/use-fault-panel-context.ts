@@ -15,17 +15,17 @@ export interface HostNow extends HostFault {
 }
 
 export interface FaultPanelContext {
-  readonly tongue: FaultTextContext;
-  readonly slice: State['slice'];
+  readonly textContext: FaultTextContext;
+  readonly summary: State['summary'];
   readonly hosts: readonly HostNow[];
-  readonly act: (intervention: UntimedIntervention) => void;
+  readonly intervene: (intervention: UntimedIntervention) => void;
 }
 
 const NO_FAULT: HostFault = { paused: false, waiting: 0, clockOffset: 0, diskExtra: 0 };
 
 export function hostsNow(
   { words, scenario }: FaultTextContext,
-  { faults }: State['slice'],
+  { faults }: State['summary'],
   replicas: readonly ReplicaFrame[],
 ): HostNow[] {
   const { hostAt } = placesOf(words, scenario);
@@ -45,9 +45,9 @@ export function hostsNow(
 export function useFaultPanelContext(text: FaultMessages): FaultPanelContext {
   const { app, words } = useShell();
   const scenario = useApp((state) => state.scenario);
-  const slice = useApp((state) => state.slice);
+  const summary = useApp((state) => state.summary);
   const replicas = useReplicas(app);
   const context = useMemo(() => faultTextContext(words, text, scenario), [words, text, scenario]);
-  const hosts = useMemo(() => hostsNow(context, slice, replicas), [context, slice, replicas]);
-  return { tongue: context, slice, hosts, act: app.actions.intervene };
+  const hosts = useMemo(() => hostsNow(context, summary, replicas), [context, summary, replicas]);
+  return { textContext: context, summary, hosts, intervene: app.actions.intervene };
 }

@@ -11,7 +11,7 @@ interface Figure {
 export type Cell = readonly Figure[] | null | undefined;
 
 interface Props {
-  readonly says: GridMessages;
+  readonly text: GridMessages;
   readonly caption: string;
   readonly rows: readonly string[];
   readonly columns: readonly string[];
@@ -24,14 +24,14 @@ interface Props {
 }
 
 export function Grid(props: Props) {
-  const { says, caption, rows, columns, labels, cell, tone, opened, onOpen } = props;
+  const { text, caption, rows, columns, labels, cell, tone, opened, onOpen } = props;
   return (
     <div className="grid">
       <table>
         <caption>
           {caption}
           <span className="grid-legend">
-            {says.legend}
+            {text.legend}
             {labels.map((label, i) => (
               <span key={i}>{`${i + 1}. ${label}`}</span>
             ))}
@@ -61,7 +61,7 @@ export function Grid(props: Props) {
                     onClick={() => onOpen(row, column)}
                   >
                     <span className="sr-only">{`${name}, ${columns[column]}.`}</span>{' '}
-                    <Figures says={says} cell={cell(row, column)} labels={labels} />
+                    <Figures text={text} cell={cell(row, column)} labels={labels} />
                   </button>
                 </td>
               ))}
@@ -74,8 +74,8 @@ export function Grid(props: Props) {
 }
 
 /** A cell's values. An empty cell renders the same number of lines, to avoid a layout shift. */
-function Figures(props: Pick<Props, 'says' | 'labels'> & { readonly cell: Cell }) {
-  const { says, cell, labels } = props;
+function Figures(props: Pick<Props, 'text' | 'labels'> & { readonly cell: Cell }) {
+  const { text: strings, cell, labels } = props;
   return (
     <>
       {labels.map((label, i) => (
@@ -91,32 +91,32 @@ function Figures(props: Pick<Props, 'says' | 'labels'> & { readonly cell: Cell }
       <span className="sr-only">
         {cell
           ?.flatMap(({ text, failed }, i) =>
-            text === '' ? [] : `${labels[i]}: ${text}${failed ? ` (${says.failed})` : ''}`,
+            text === '' ? [] : `${labels[i]}: ${text}${failed ? ` (${strings.failed})` : ''}`,
           )
-          .join('. ') ?? (cell === null ? says.noRun : says.waiting)}
+          .join('. ') ?? (cell === null ? strings.noRun : strings.waiting)}
       </span>
     </>
   );
 }
 
 export function GridProgress(props: {
-  readonly says: GridMessages;
+  readonly text: GridMessages;
   readonly done: number;
-  readonly of: number;
+  readonly total: number;
   readonly running: boolean;
   readonly onStop: () => void;
   readonly onStart: () => void;
 }) {
-  const { says, done, of, running, onStop, onStart } = props;
+  const { text, done, total, running, onStop, onStart } = props;
   return (
     <div className="grid-progress">
       {/* Keep the button after measuring has finished, because removing it could drop the keyboard focus. */}
-      <QuietButton aria-disabled={done === of} onClick={running ? onStop : onStart}>
-        {done === of ? says.done : running ? says.stop : says.resume}
+      <QuietButton aria-disabled={done === total} onClick={running ? onStop : onStart}>
+        {done === total ? text.done : running ? text.stop : text.resume}
       </QuietButton>
       <label>
-        <progress value={done} max={of} />
-        <span className="second">{says.runs({ n: done, of })}</span>
+        <progress value={done} max={total} />
+        <span className="second">{text.runs({ n: done, total })}</span>
       </label>
     </div>
   );

@@ -9,21 +9,21 @@ export function IntroPanel() {
   const context = useLessonTextContext();
   return (
     context && (
-      <Panel title={context.says.hall.intro}>
+      <Panel title={context.text.hall.intro}>
         <div className="learn-card learn-intro">
-          <p>{context.says.hall.replicas}</p>
-          <CapLetters tongue={context} />
-          <p className="learn-choice">{context.says.hall.begin}</p>
+          <p>{context.text.hall.replicas}</p>
+          <CapLetters textContext={context} />
+          <p className="learn-choice">{context.text.hall.begin}</p>
         </div>
       </Panel>
     )
   );
 }
 
-export function CapLetters({ tongue: context }: LessonTextProps) {
+export function CapLetters({ textContext: context }: LessonTextProps) {
   return linkTerms(
     <dl className="learn-letters">
-      {Object.entries(context.says.card.letters).map(([letter, [word, means]]) => (
+      {Object.entries(context.text.card.letters).map(([letter, [word, means]]) => (
         <div key={letter}>
           <dt>
             <b>{letter}</b> {word}

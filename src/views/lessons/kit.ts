@@ -9,14 +9,14 @@ import { usePanelChunk } from '../../kit/lazy.ts';
 import type { LessonTextContext } from './lesson-text.ts';
 
 export interface LessonTextProps {
-  readonly tongue: LessonTextContext;
+  readonly textContext: LessonTextContext;
 }
 
 /** Returns what is needed to render lesson text in the current language, or null until its messages have loaded. */
 export function useLessonTextContext(): LessonTextContext | null {
   const { words, language } = useShell();
   const text = usePanelChunk(loadLearn);
-  return useMemo(() => text && { words, says: text, language }, [words, text, language]);
+  return useMemo(() => text && { words, text, language }, [words, text, language]);
 }
 
 export const usePlayer = (): Player => playerOf(useShell().app);

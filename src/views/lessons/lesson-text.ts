@@ -19,7 +19,7 @@ import { cutName, fibreName, personName, placeName } from '../../i18n/names.ts';
 
 export interface LessonTextContext {
   readonly words: Messages;
-  readonly says: LearnMessages;
+  readonly text: LearnMessages;
   readonly language: Language;
 }
 
@@ -30,7 +30,7 @@ export function lessonTextOf(
   key: string | undefined,
 ): string | null {
   if (key === undefined) return null;
-  const ours: Readonly<Record<string, Readonly<Record<string, string>>>> = context.says.lessons;
+  const ours: Readonly<Record<string, Readonly<Record<string, string>>>> = context.text.lessons;
   const { words = {} } = lesson;
   const all =
     builtInLesson(lesson.id) === lesson
@@ -40,9 +40,9 @@ export function lessonTextOf(
 }
 
 export const titleOf = (context: LessonTextContext, lesson: Lesson): string =>
-  lessonTextOf(context, lesson, 'title') ?? context.says.lesson.untitled;
+  lessonTextOf(context, lesson, 'title') ?? context.text.lesson.untitled;
 
-function readingWords({ says: messages }: LessonTextContext, name: string) {
+function readingWords({ text: messages }: LessonTextContext, name: string) {
   const reading = readingOf(name)!;
   const [label, means] = messages.readings[reading.kind];
   return { ...reading, ...LESSON_READINGS[reading.kind], label, means };
@@ -50,7 +50,7 @@ function readingWords({ says: messages }: LessonTextContext, name: string) {
 
 export function readingName(context: LessonTextContext, name: string): string {
   const { label, of, subject, before } = readingWords(context, name);
-  const { words, says: messages } = context;
+  const { words, text: messages } = context;
   const reading = label({ name: (of === 'client' ? personName : placeName)(words, subject) });
   return before ? messages.before({ reading }) : reading;
 }
@@ -70,7 +70,7 @@ export function readingValueText(
   value: ReadingValue,
 ): string {
   const { outcome } = context.words;
-  const { values } = context.says;
+  const { values } = context.text;
   if (value === null) return values.none;
   if (typeof value === 'boolean') return value ? values.yes : values.no;
   if (typeof value === 'string') return outcomeText(context, value);
@@ -89,7 +89,7 @@ export const readingText = (
 
 /** Describes the value that a condition requires, e.g. "at most 2". */
 export function wantedText(context: LessonTextContext, [name, is, to]: Condition): string {
-  const { values } = context.says;
+  const { values } = context.text;
   const format = (one: ReadingValue): string => readingValueText(context, name, one);
   if (is === 'in') return list(to.map(format), values.or);
   const value = isNamed(to) ? readingName(context, to) : format(to);
@@ -104,46 +104,50 @@ export const betQuestionText = (context: LessonTextContext, lesson: Lesson, bet:
   lessonTextOf(context, lesson, bet.ask) ?? `${readingName(context, bet.options[0]!.if[0]![0])}?`;
 
 export function lessonActionText(
-  { words, says: messages }: LessonTextContext,
+  { words, text: messages }: LessonTextContext,
   scenario: Scenario,
   action: LessonIntervention,
 ): string {
-  const { deeds } = messages;
+  const { deeds: actionText } = messages;
   if (action.kind === 'invoke') {
     const name = personName(words, action.client);
-    if (action.act.kind === 'check') return deeds.checks({ name });
+    if (action.act.kind === 'check') return actionText.checks({ name });
     const { change } = action.act;
-    if (change.kind !== 'pay') return deeds.other;
-    return deeds.pays({ name, amount: words.outcome.sees({ sees: change.amount }) });
+    if (change.kind !== 'pay') return actionText.other;
+    return actionText.pays({ name, amount: words.outcome.sees({ sees: change.amount }) });
   }
   if (action.kind === 'cut') {
     const fibres = action.fibres.toSorted().join();
     const named = scenario.cuts.find((cut) => cut.fibres.toSorted().join() === fibres);
-    if (named) return deeds.cutOff({ name: cutName(words, named.id) });
+    if (named) return actionText.cutOff({ name: cutName(words, named.id) });
     return action.fibres.length === 1
-      ? deeds.cutOne({ name: fibreName(words, fibres) })
-      : deeds.cut;
+      ? actionText.cutOne({ name: fibreName(words, fibres) })
+      : actionText.cut;
   }
   if (action.kind === 'heal') return words.buttons.repairCables;
-  if (action.kind === 'block') return deeds.block;
-  if (!('host' in action)) return deeds.other;
+  if (action.kind === 'block') return actionText.block;
+  if (!('host' in action)) return actionText.other;
   const name = placeName(words, action.host);
   if (action.kind === 'move')
-    return deeds.move({ name: personName(words, action.client), place: name });
-  if (action.kind === 'skew' && action.offset > 0) return deeds.ahead({ name });
+    return actionText.move({ name: personName(words, action.client), place: name });
+  if (action.kind === 'skew' && action.offset > 0) return actionText.ahead({ name });
   return action.kind === 'crash' || action.kind === 'restart'
-    ? deeds[action.kind]({ name })
-    : deeds.other;
+    ? actionText[action.kind]({ name })
+    : actionText.other;
 }
 
 export function gateText(
   context: LessonTextContext,
   scenario: Scenario,
-  { acts = [] }: LessonStep,
+  { acts: interventions = [] }: LessonStep,
 ): string {
-  const payments = acts.filter((act) => act.kind === 'invoke' && act.act.kind === 'change');
-  const areBoth = payments.length === 2 && acts.length === 2;
-  return areBoth ? context.says.deeds.bothPay : lessonActionText(context, scenario, acts[0]!);
+  const payments = interventions.filter(
+    (intervention) => intervention.kind === 'invoke' && intervention.act.kind === 'change',
+  );
+  const areBoth = payments.length === 2 && interventions.length === 2;
+  return areBoth
+    ? context.text.deeds.bothPay
+    : lessonActionText(context, scenario, interventions[0]!);
 }
 
 /** Returns a lesson step's caption with its metric values filled in. `readings` is null until they are computed. */
@@ -154,8 +158,10 @@ export function stepText(
 ): string {
   const written = lessonTextOf(context, lesson, step.say);
   if (written === null) {
-    const acts = step.acts?.map((act) => lessonActionText(context, scenario, act)).join(' · ');
-    return step.exercise ? context.says.task.yours : (acts ?? '');
+    const acts = step.acts
+      ?.map((intervention) => lessonActionText(context, scenario, intervention))
+      .join(' · ');
+    return step.exercise ? context.text.task.yours : (acts ?? '');
   }
   return written.replaceAll(/\{([^{}]+)\}/g, (whole, name: string) => {
     if (!step.holds?.some(([held]) => held === name)) return whole;

@@ -13,9 +13,9 @@ export type ConvergenceAfterRepair =
 export function convergenceAfterRepair(
   scenario: Scenario,
   run: Run,
-  slice: RunSummary,
+  summary: RunSummary,
 ): ConvergenceAfterRepair {
-  const { time, convergedAt, cutSince, faults } = slice;
+  const { time, convergedAt, cutSince, faults } = summary;
   if (cutSince !== null || faults.blocked.length > 0 || faults.held.length > 0) {
     return { kind: 'apart' };
   }

@@ -18,7 +18,7 @@ export function HeadlineFigures() {
   const words = useMessages();
   const labels = usePanelChunk(loadDashboard);
   const scenario = useApp((state) => state.scenario);
-  const metrics = useApp((state) => metricsOf(state.slice));
+  const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
   if (!labels) return null;
   const outcomes = outcomesIn(metrics, isWholeRun);
@@ -36,7 +36,7 @@ export function HeadlineFigures() {
         {sides.toReversed().map((side, index) => (
           <span key={side.id}>
             {index > 0 && ' · '}
-            <b style={{ color: `var(--group-${side.pattern})` }}>
+            <b style={{ color: `var(--group-${side.sideColour})` }}>
               {sideName(words, scenario, [side.name])}
             </b>{' '}
             {labels.availability.of(side)}

@@ -1,23 +1,23 @@
-/** A number that, when clicked, lists the operations it counts. Renders `otherwise` if there are none. */
+/** A number that, when clicked, lists the operations it counts. Renders `fallback` if there are none. */
 import type { ReactNode } from 'react';
 import { useActions } from '../../kit/context.ts';
 import { NumberButton } from '../../kit/buttons.tsx';
 import './operations-link.css';
 
 export function OperationsLink({
-  n,
+  count,
   ids,
   children,
-  otherwise = null,
+  fallback = null,
 }: {
   /** The number of operations that this button lists when clicked. */
-  readonly n: number;
+  readonly count: number;
   readonly ids: () => readonly number[];
   readonly children: ReactNode;
-  readonly otherwise?: ReactNode;
+  readonly fallback?: ReactNode;
 }) {
   const actions = useActions();
-  if (n === 0) return otherwise;
+  if (count === 0) return fallback;
   return (
     <NumberButton onClick={() => actions.openPanel('operations', ids())}>{children}</NumberButton>
   );

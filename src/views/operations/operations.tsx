@@ -33,7 +33,7 @@ export function OperationTable({
 }) {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
-  const all = useMemo(
+  const evidence = useMemo(
     () => evidenceContext(words, scenario, operations),
     [words, scenario, operations],
   );
@@ -45,7 +45,7 @@ export function OperationTable({
     <div className="table-place">
       {earlier > 0 && (
         <LinkButton onClick={() => setRows(rows + ROWS)}>
-          {words.operations.earlier({ n: Math.min(ROWS, earlier), of: earlier })}
+          {words.operations.earlier({ n: Math.min(ROWS, earlier), total: earlier })}
         </LinkButton>
       )}
       <table>
@@ -60,37 +60,37 @@ export function OperationTable({
           </tr>
         </thead>
         <tbody>
-          {operations.slice(earlier).map((one) => {
-            const host = askedHost(scenario, one);
-            const reply = ticketText(words, one, host);
-            const role = roles?.get(one.id);
-            const why = text && whyText(words, text, one, host);
+          {operations.slice(earlier).map((operation) => {
+            const host = askedHost(scenario, operation);
+            const reply = ticketText(words, operation, host);
+            const role = roles?.get(operation.id);
+            const why = text && whyText(words, text, operation, host);
             return (
-              <tr key={one.id} data-role={role?.kind}>
+              <tr key={operation.id} data-role={role?.kind}>
                 <th scope="row">
-                  {names && <b>{names.get(one.id)} </b>}
-                  {clientName(all, one)}
+                  {names && <b>{names.get(operation.id)} </b>}
+                  {clientName(evidence, operation)}
                 </th>
                 <td>
-                  {askedText(words, text, one)}
-                  {one.op.f === 'update' && one.seen?.data != null && (
-                    <small>{words.operations.saw({ saw: one.seen.data })}</small>
+                  {askedText(words, text, operation)}
+                  {operation.op.f === 'update' && operation.seen?.data != null && (
+                    <small>{words.operations.saw({ saw: operation.seen.data })}</small>
                   )}
                   {role && <small className="role">{role.text}</small>}
                 </td>
                 <td>
                   <span className="told">
-                    <OutcomeMark kind={operationMarkKind(one)} />
+                    <OutcomeMark kind={operationMarkKind(operation)} />
                     <span>
-                      <b>{reply.head}</b> {reply.tail}
+                      <b>{reply.headline}</b> {reply.detail}
                     </span>
                   </span>
                   {why !== null && <small>{why}</small>}
                 </td>
                 <td className="right">
-                  {one.outcome === null
-                    ? words.operations.open({ from: one.invokedAt })
-                    : words.operations.at({ from: one.invokedAt, to: one.finishedAt })}
+                  {operation.outcome === null
+                    ? words.operations.open({ from: operation.invokedAt })
+                    : words.operations.at({ from: operation.invokedAt, to: operation.finishedAt })}
                 </td>
               </tr>
             );
@@ -120,13 +120,13 @@ export function askedText(
 export function whyText(
   words: Messages,
   { why: text }: ProofMessages,
-  one: OperationRecord,
+  operation: OperationRecord,
   host: string,
 ): string | null {
-  if (one.why === undefined || one.outcome === 'ok') return null;
+  if (operation.why === undefined || operation.outcome === 'ok') return null;
   const place = words.places[host as keyof Messages['places']] ?? host;
-  const gathered = one.reply?.gathered ?? { have: 0, of: 0, need: 0 };
-  switch (one.why) {
+  const gathered = operation.reply?.gathered ?? { have: 0, of: 0, need: 0 };
+  switch (operation.why) {
     case 'no-leader':
       // If a majority was reachable but had no leader, report that an election was in progress.
       return gathered.have >= gathered.need && gathered.need > 0
@@ -135,7 +135,7 @@ export function whyText(
     case 'no-quorum':
       return text['no-quorum']({ place, ...gathered });
     case 'timed-out':
-      return timedOutText(text, one);
+      return timedOutText(text, operation);
     case 'insufficient':
       return null;
     case 'stepped-down':
@@ -145,21 +145,21 @@ export function whyText(
     case 'policy':
     case 'partition-limit':
     case 'share-limit':
-      return text[one.why]({ place });
+      return text[operation.why]({ place });
     case 'size-limit':
-      return text[one.why]({ n: one.reply?.limit ?? 0 });
+      return text[operation.why]({ n: operation.reply?.limit ?? 0 });
     case 'mismatch':
     case 'breaker-open':
     case 'returned':
     case 'switched':
     case 'unsupported':
-      return text[one.why];
+      return text[operation.why];
   }
 }
 
 /** Describes a timeout. It mentions an unknown outcome only for a write that may have taken effect. */
-function timedOutText(why: ProofMessages['why'], one: OperationRecord): string {
-  const after = one.finishedAt - one.invokedAt;
-  if (one.op.f === 'read') return why.noAnswer({ after });
-  return one.outcome === 'failed' ? why.gaveUp({ after }) : why['timed-out']({ after });
+function timedOutText(why: ProofMessages['why'], operation: OperationRecord): string {
+  const after = operation.finishedAt - operation.invokedAt;
+  if (operation.op.f === 'read') return why.noAnswer({ after });
+  return operation.outcome === 'failed' ? why.gaveUp({ after }) : why['timed-out']({ after });
 }

@@ -25,10 +25,10 @@ export function PolicyChart({
   readonly x: (time: Micros) => number;
 }) {
   const { words, system } = useShell();
-  const says = useLazy(loadPolicyMessages);
-  const state = useApp(useShallow(({ scenario, slice, mode }) => ({ scenario, slice, mode })));
-  if (!says) return null;
-  const now = state.slice.time;
+  const text = useLazy(loadPolicyMessages);
+  const state = useApp(useShallow(({ scenario, summary, mode }) => ({ scenario, summary, mode })));
+  if (!text) return null;
+  const now = state.summary.time;
   const name = ruleNamer(state, system?.text);
   const names = activeRuleNames(state, name);
   const replicas = policyReplicas(state);
@@ -46,7 +46,7 @@ export function PolicyChart({
           from,
         );
         const place = placeName(words, id);
-        const label = says.row({
+        const label = text.row({
           place,
           changes: here.flatMap(({ changes }) => changes.filter(({ time }) => time >= from)).length,
           unanswered: seconds.reduce((sum, { unanswered }) => sum + unanswered, 0),
@@ -84,13 +84,13 @@ export function PolicyChart({
         );
       })}
       <p className="policy-key">
-        <span data-fill="own">{name(null) || says.noAction}</span>
+        <span data-fill="own">{name(null) || text.noAction}</span>
         {names.map((one, index) => (
           <span key={one} data-fill={index % PATTERNS}>
             {one}
           </span>
         ))}
-        <span data-fill="unanswered">{says.unanswered}</span>
+        <span data-fill="unanswered">{text.unanswered}</span>
       </p>
     </div>
   );
@@ -99,8 +99,8 @@ export function PolicyChart({
 const RECENT: Micros = 12 * SECOND;
 
 export function RecentPolicy() {
-  const says = useLazy(loadPolicyMessages);
-  const from = useApp(({ slice }) => Math.max(0, slice.time - RECENT));
+  const text = useLazy(loadPolicyMessages);
+  const from = useApp(({ summary }) => Math.max(0, summary.time - RECENT));
   // Show the chart only for policy rules that set consistency levels; the map already shows the effects of other rules.
   const setsLevels = useApp(({ scenario }) =>
     focusOf(scenario).settings.policy?.rules.some(({ read, write }) => read ?? write),
@@ -108,7 +108,7 @@ export function RecentPolicy() {
   if (!setsLevels) return null;
   return (
     <div className="policy-recent" data-map-overlay="">
-      <p>{says?.recent({ time: wholeSeconds(RECENT) })} →</p>
+      <p>{text?.recent({ time: wholeSeconds(RECENT) })} →</p>
       <PolicyChart from={from} x={(time) => (100 * (time - from)) / RECENT} />
     </div>
   );

@@ -9,7 +9,7 @@ import type { State } from '../../app/state/state.ts';
 import { ruleLevels } from '../../wording/policy-sentence.ts';
 import { slotsOf } from '../../wording/slots.ts';
 
-type Shown = Pick<State, 'scenario' | 'slice' | 'mode'>;
+type Shown = Pick<State, 'scenario' | 'summary' | 'mode'>;
 type Named = Pick<RuleInForce, 'id' | 'read' | 'write'>;
 
 /**
@@ -33,13 +33,13 @@ export const activeRuleNames = (state: Shown, name: (rule: Named) => string): st
 ];
 
 /** Each replica of the displayed service, with the changes that the adaptive policy has made to it. */
-export function policyReplicas({ scenario, slice }: Shown) {
+export function policyReplicas({ scenario, summary }: Shown) {
   const { service, settings } = focusOf(scenario);
   return slotsOf(scenario, service).map((slot, replica) => {
     const host = settings.hosts[replica]!;
     const site = scenario.hosts.find(({ id }) => id === host)!.site;
     const place = scenario.sites.find(({ id }) => id === site)!.region ?? site;
-    const changes = slice.policyChanges?.filter((change) => change.slot === slot) ?? [];
+    const changes = summary.policyChanges?.filter((change) => change.slot === slot) ?? [];
     return { replica, host, place, changes };
   });
 }
@@ -53,20 +53,25 @@ export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: 
 
 /** For each second since `from`, counts the finished requests sent to `replicas` and how many went unanswered. */
 export function requestsBySecond(
-  { scenario, slice: { operations } }: Shown,
+  { scenario, summary: { operations } }: Shown,
   replicas: readonly number[],
   from: Micros,
 ) {
   const { service } = focusOf(scenario);
   const seconds = new Map<Micros, { all: number; unanswered: number }>();
   for (let index = operations.length - 1; index >= 0; index--) {
-    const one = operations[index]!;
-    if (one.invokedAt < from) break;
-    if (!one.outcome || one.service !== service || !replicas.includes(one.replica)) continue;
-    const second = one.invokedAt - (one.invokedAt % SECOND);
+    const operation = operations[index]!;
+    if (operation.invokedAt < from) break;
+    if (
+      !operation.outcome ||
+      operation.service !== service ||
+      !replicas.includes(operation.replica)
+    )
+      continue;
+    const second = operation.invokedAt - (operation.invokedAt % SECOND);
     const counts = seconds.get(second) ?? { all: 0, unanswered: 0 };
     counts.all++;
-    if (!isServed(one)) counts.unanswered++;
+    if (!isServed(operation)) counts.unanswered++;
     seconds.set(second, counts);
   }
   return [...seconds].map(([time, counts]) => ({ time, ...counts }));

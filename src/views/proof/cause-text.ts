@@ -16,8 +16,8 @@ interface Miss {
   readonly write: OperationRecord;
   readonly reader: OperationRecord;
   /** `host` is the host that replied to the read; `holder` is one that had the missed write. */
-  readonly host: string | null;
-  readonly holder: string | null;
+  readonly readHost: string | null;
+  readonly hostWithWrite: string | null;
 }
 
 /** The write that was missed in a violation, and the operation that missed it. Null if either is unknown. */
@@ -32,8 +32,8 @@ export function missedIn(evidence: EvidenceContext, { cause }: FoundViolation): 
   return {
     write,
     reader,
-    host: hostOf(cause.replica),
-    holder: hostOf(cause.holder ?? cause.sender),
+    readHost: hostOf(cause.replica),
+    hostWithWrite: hostOf(cause.holder ?? cause.sender),
   };
 }
 
@@ -81,13 +81,13 @@ export function causeText(
   const missed = missedIn(evidence, violation);
   if (cause.kind === 'bug' || cause.kind === 'rollback') return words[cause.kind];
   if (!missed) return words.late;
-  const { host } = missed;
+  const { readHost } = missed;
   const params = missParams(evidence, missed);
   if (cause.kind === 'cut') return cutText(text, evidence, violation, { ...missed, ...params });
   if (cause.kind === 'lag' && isSeparatePaxos(evidence, missed, interventions))
     return words.localSerial(params);
-  if (host === null) return words.raced(params);
-  const at = { ...params, place: placeName(evidence.words, host) };
+  if (readHost === null) return words.raced(params);
+  const at = { ...params, place: placeName(evidence.words, readHost) };
   if (cause.lease) return words.lease(at);
   if (cause.kind !== 'lag') return words[cause.kind](at);
   if (cause.waited) return words[cause.waited](at);
@@ -112,9 +112,12 @@ export function momentText(
   violation: FoundViolation,
 ): string {
   const missed = missedIn(evidence, violation);
-  if (!missed?.host) return causeText(text, evidence, violation);
+  if (!missed?.readHost) return causeText(text, evidence, violation);
   const { kind, flight } = violation.cause;
-  const params = { ...missParams(evidence, missed), place: placeName(evidence.words, missed.host) };
+  const params = {
+    ...missParams(evidence, missed),
+    place: placeName(evidence.words, missed.readHost),
+  };
   const fate = flight === undefined ? 'unsent' : kind === 'lag' ? 'flying' : 'died';
   return `${text.moment[fate](params)} ${text.moment.next(params)}`;
 }
@@ -124,23 +127,23 @@ function cutText(
   { cause: text }: ProofMessages,
   evidence: EvidenceContext,
   violation: FoundViolation,
-  params: Pick<Miss, 'host' | 'holder'> & Parameters<ProofMessages['cause']['apart']>[0],
+  params: Pick<Miss, 'readHost' | 'hostWithWrite'> & Parameters<ProofMessages['cause']['apart']>[0],
 ): string {
   const { cause } = violation;
-  const { host, holder, ...who } = params;
+  const { readHost, hostWithWrite, ...who } = params;
   const { scenario, words } = evidence;
   if (cause.pair) {
     const [from, to] = cause.pair.map((at) => placeName(words, scenario.hosts[at]?.id ?? ''));
     return text.closed({ ...who, from: from!, to: to! });
   }
-  if (host === null) return text.apart(who);
-  const place = placeName(words, host);
+  if (readHost === null) return text.apart(who);
+  const place = placeName(words, readHost);
   const fibres = causeLinks(evidence, violation).map((id) => fibreName(words, id));
   if (cause.flight !== undefined && fibres[0] !== undefined) {
     return text.died({ ...who, place, fibre: fibres[0] });
   }
-  if (holder === null || fibres.length === 0) return text.apart(who);
-  return text.unsent({ ...who, place, fibres, holder: placeName(words, holder) });
+  if (hostWithWrite === null || fibres.length === 0) return text.apart(who);
+  return text.unsent({ ...who, place, fibres, holder: placeName(words, hostWithWrite) });
 }
 
 /**
@@ -155,9 +158,11 @@ export function causeLinks(
   const indices = cause.fibre === undefined ? (cause.cut ?? []) : [cause.fibre];
   const open = indices.flatMap((index) => evidence.scenario.fibres[index]?.id ?? []);
   if (cause.fibre !== undefined) return open;
-  const { host = null, holder = null } = missedIn(evidence, violation) ?? {};
+  const { readHost = null, hostWithWrite = null } = missedIn(evidence, violation) ?? {};
   const parts = (cut: NamedCut): boolean =>
     cut.fibres.every((fibre) => open.includes(fibre)) &&
-    cut.groups.some(({ hosts }) => hosts.includes(holder ?? '') && !hosts.includes(host ?? ''));
+    cut.groups.some(
+      ({ hosts }) => hosts.includes(hostWithWrite ?? '') && !hosts.includes(readHost ?? ''),
+    );
   return evidence.scenario.cuts.find(parts)?.fibres ?? open;
 }

@@ -35,10 +35,10 @@ function useEvidence({ moment }: ShownMoment): EvidenceContext {
 }
 
 export function MomentPlate(shown: ShownMoment) {
-  const { says: strings, moment } = shown;
+  const { text: strings, moment } = shown;
   const evidence = useEvidence(shown);
-  const { leaveMoment } = useActions();
-  const cameFrom = useApp((state) => state.cameFrom);
+  const { leaveViolationMoment } = useActions();
+  const playheadBeforeRewind = useApp((state) => state.playheadBeforeRewind);
   const back = useRef<HTMLButtonElement>(null);
   useEffect(() => back.current?.focus({ preventScroll: true }), []);
   return (
@@ -48,12 +48,12 @@ export function MomentPlate(shown: ShownMoment) {
         ref={back}
         type="button"
         className="toast-action"
-        onClick={leaveMoment}
+        onClick={leaveViolationMoment}
         onKeyDown={({ key }) => {
-          if (key === 'Escape') leaveMoment();
+          if (key === 'Escape') leaveViolationMoment();
         }}
       >
-        {strings.backTo({ at: cameFrom ?? moment.at })}
+        {strings.backTo({ at: playheadBeforeRewind ?? moment.at })}
       </button>
     </div>
   );
@@ -61,8 +61,10 @@ export function MomentPlate(shown: ShownMoment) {
 
 /** Map layers that highlight a violation's links and replicas while the playhead is at `shown.moment`. */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
-  onCables: (layout) => <HighlightedCables {...{ shown, layout }} />,
-  onSigns: (layout, taken) => <HighlightedReplicas {...{ shown, layout, taken, frame }} />,
+  cableOverlay: (layout) => <HighlightedCables {...{ shown, layout }} />,
+  signOverlay: (layout, occupied) => (
+    <HighlightedReplicas {...{ shown, layout, occupied, frame }} />
+  ),
 });
 
 interface Marks {
@@ -82,7 +84,7 @@ function HighlightedCables({ shown, layout }: Marks) {
       {layout.cables
         .filter(({ fibre }) => lit.includes(fibre))
         .map(({ fibre, points }) => (
-          <path key={fibre} d={pathOf(points)} strokeWidth={1.1 * layout.unit} />
+          <path key={fibre} d={pathOf(points)} strokeWidth={1.1 * layout.unitPx} />
         ))}
     </g>
   );
@@ -91,18 +93,20 @@ function HighlightedCables({ shown, layout }: Marks) {
 function HighlightedReplicas({
   shown,
   layout,
-  taken,
+  occupied,
   frame,
-}: Marks & { readonly taken: readonly Rect[]; readonly frame: App['frame'] }) {
+}: Marks & { readonly occupied: readonly Rect[]; readonly frame: App['frame'] }) {
   const evidence = useEvidence(shown);
   const isThere = useIsThere(shown);
-  const { says: strings, moment } = shown;
+  const { text: strings, moment } = shown;
   const missed = missedIn(evidence, moment.violation);
   if (!missed || !isThere) return null;
-  const signs = layout.signs.filter(({ host }) => host === missed.host || host === missed.holder);
+  const signs = layout.signs.filter(
+    ({ host }) => host === missed.readHost || host === missed.hostWithWrite,
+  );
   const message = messageAt(evidence, shown, layout, frame());
-  const readerNode = layout.nodes[missed.host ?? ''];
-  const end = message?.died ? strings.message.died : strings.message.flying;
+  const readerNode = layout.nodes[missed.readHost ?? ''];
+  const end = message?.isDropped ? strings.message.died : strings.message.flying;
   // Label the message that carried the missed write. If none was sent, label the reader's replica instead. A narrow map
   // has no room for a label on the replica.
   const at = message?.at ?? (layout.kind === 'wide' ? readerNode : undefined);
@@ -115,7 +119,7 @@ function HighlightedReplicas({
         <Plate
           text={`${rupees(amountAsked(missed.write))} · ${message ? end : strings.message.unsent}`}
           at={at}
-          taken={taken}
+          occupied={occupied}
           layout={layout}
         />
       )}
@@ -126,7 +130,7 @@ function HighlightedReplicas({
 
 interface Seen {
   readonly at: Point;
-  readonly died: boolean;
+  readonly isDropped: boolean;
 }
 
 /**
@@ -142,15 +146,17 @@ function messageAt(
   if (frame?.time !== moment.at) return null;
   const flight = frame.flights.find(({ id }) => id === moment.violation.cause.flight);
   const curve = cables.find(({ fibre }) => fibre === scenario.fibres[flight?.fibre ?? -1]?.id);
-  return flight && curve ? { at: pointOnCable(curve, flight.where), died: flight.died } : null;
+  return flight && curve
+    ? { at: pointOnCable(curve, flight.positionPerMille), isDropped: flight.isDropped }
+    : null;
 }
 
-function Message({ at, died, layout }: Seen & { readonly layout: MapLayout }) {
-  const r = 0.72 * layout.unit;
+function Message({ at, isDropped, layout }: Seen & { readonly layout: MapLayout }) {
+  const r = 0.72 * layout.unitPx;
   return (
-    <g className="moment-message" data-died={died || undefined}>
+    <g className="moment-message" data-died={isDropped || undefined}>
       <rect x={at.x - r} y={at.y - r} width={2 * r} height={2 * r} />
-      {died && (
+      {isDropped && (
         <path
           d={`M${at.x - r / 2} ${at.y - r / 2}l${r} ${r}M${at.x + r / 2} ${at.y - r / 2}l${-r} ${r}`}
         />
@@ -162,16 +168,16 @@ function Message({ at, died, layout }: Seen & { readonly layout: MapLayout }) {
 function Plate(props: {
   readonly text: string;
   readonly at: Point;
-  readonly taken: readonly Rect[];
+  readonly occupied: readonly Rect[];
   readonly layout: MapLayout;
 }) {
-  const { text, at, taken, layout } = props;
+  const { text, at, occupied, layout } = props;
   const size = plateType(layout, 0.78);
   const box = { width: textWidth(text, size) + 0.9 * size, height: 1.7 * size };
   const rect = placeLabelNear(layout, at, box, [
     ...obstaclesOf(layout),
-    ...taken,
-    squareAround(at, layout.unit),
+    ...occupied,
+    squareAround(at, layout.unitPx),
   ]);
   const middle = centreOf(rect);
   return (
@@ -192,11 +198,11 @@ function placeLabelNear(
   box: ViewportSize,
   avoid: readonly Rect[],
 ): Rect {
-  const { unit, width, height } = layout;
+  const { unitPx, width, height } = layout;
   const bounds = { x: 2, y: 2, width: width - 4, height: height - 4 };
   const places = Array.from({ length: 24 * 16 }, (_, i): Rect => {
     const angle = ((i % 16) * Math.PI) / 8;
-    const far = (1.5 + Math.floor(i / 16) / 2) * unit;
+    const far = (1.5 + Math.floor(i / 16) / 2) * unitPx;
     return {
       x: at.x + Math.cos(angle) * (far + box.width / 2) - box.width / 2,
       y: at.y + Math.sin(angle) * (far + box.height / 2) - box.height / 2,

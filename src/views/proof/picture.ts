@@ -6,7 +6,7 @@ export interface PictureBar extends ProofBar {
    * The operation's role in a violation's proof. The `misled` operation got the wrong reply: it would have to come both
    * before and after the `clash` operation.
    */
-  readonly part: 'misled' | 'clash' | 'origin' | 'other';
+  readonly role: 'misled' | 'clash' | 'origin' | 'other';
 }
 
 export interface ProofDiagramModel extends ProofShape {
@@ -34,14 +34,14 @@ interface Step {
 export function proofRoles(
   contradiction: Contradicting | null,
   blame: number,
-): { readonly partOf: (place: number) => PictureBar['part']; readonly arrows: ProofArrow[] } {
-  const arrowsOf = (half: keyof Contradicting): ProofArrow[] =>
-    (contradiction?.[half] ?? []).map(({ from, to }) => ({ from, to, half }));
+): { readonly roleOf: (place: number) => PictureBar['role']; readonly arrows: ProofArrow[] } {
+  const arrowsOf = (relation: keyof Contradicting): ProofArrow[] =>
+    (contradiction?.[relation] ?? []).map(({ from, to }) => ({ from, to, relation }));
   const steps = contradiction ? [...contradiction.after, ...contradiction.before] : [];
   const involved = new Set(steps.flatMap(({ from, to, reader = from }) => [from, to, reader]));
   return {
     arrows: [...arrowsOf('after'), ...arrowsOf('before')],
-    partOf: (place) => {
+    roleOf: (place) => {
       if (!contradiction) return place === blame ? 'misled' : 'other';
       if (place < 2) return place === 0 ? 'misled' : 'clash';
       return involved.has(place) || place === blame ? 'other' : 'origin';
@@ -49,7 +49,7 @@ export function proofRoles(
   };
 }
 
-export const noteOf = ({ parts }: ProofMessages, part: PictureBar['part']): string =>
+export const noteOf = ({ parts }: ProofMessages, part: PictureBar['role']): string =>
   part === 'misled' || part === 'origin' ? parts[part] : '';
 
 interface Drawn {
@@ -61,9 +61,9 @@ interface Drawn {
 export function buildProofDiagram(
   drawn: readonly Drawn[],
   arrows: readonly ProofArrow[],
-  notes: Pick<ProofShape, 'since' | 'band'>,
+  notes: Pick<ProofShape, 'marker' | 'band'>,
 ): ProofDiagramModel {
-  const byTime = drawn.toSorted((a, b) => a.bar.call - b.bar.call);
+  const byTime = drawn.toSorted((a, b) => a.bar.start - b.bar.start);
   const rows = [...new Set(byTime.map(({ who }) => who))];
   const order = rows.flatMap((row) => byTime.filter(({ who }) => who === row));
   const placeOf = (place: number): number => order.indexOf(drawn[place]!);
@@ -71,6 +71,10 @@ export function buildProofDiagram(
     ...notes,
     rows,
     bars: order.map(({ who, bar }) => ({ ...bar, row: rows.indexOf(who) })),
-    arrows: arrows.map(({ from, to, half }) => ({ from: placeOf(from), to: placeOf(to), half })),
+    arrows: arrows.map(({ from, to, relation }) => ({
+      from: placeOf(from),
+      to: placeOf(to),
+      relation,
+    })),
   };
 }

@@ -7,64 +7,63 @@ import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import './proof.css';
 
 export function ProofPicture({
-  picture,
+  diagram,
   label,
 }: {
-  readonly picture: ProofDiagramModel;
+  readonly diagram: ProofDiagramModel;
   readonly label: string;
 }) {
   const place = useRef<HTMLDivElement>(null);
-  const { width, letter } = useMeasured(place, widthAndFontSize, PHONE);
-  const layout = layOutProof(picture, width, letter);
+  const { width, fontSizePx } = useMeasured(place, widthAndFontSize, PHONE);
+  const layout = layOutProof(diagram, width, fontSizePx);
   return (
     <figure className="proof-figure" aria-label={label}>
       <div ref={place} className="proof-place" style={{ height: layout.height }}>
         <svg width={width} height={layout.height} aria-hidden="true">
-          <Strips layout={layout} picture={picture} letter={letter} />
-          <Since layout={layout} picture={picture} letter={letter} />
+          <Strips layout={layout} diagram={diagram} fontSizePx={fontSizePx} />
+          <Since layout={layout} diagram={diagram} fontSizePx={fontSizePx} />
           {layout.bars.map((bar, i) => (
-            <Bar key={`b${i}`} bar={bar} told={picture.bars[i]!} letter={letter} />
+            <Bar key={`b${i}`} bar={bar} model={diagram.bars[i]!} fontSizePx={fontSizePx} />
           ))}
           {layout.arrows.map((arrow, i) => (
-            <Arrow key={`a${i}`} arrow={arrow} letter={letter} />
+            <Arrow key={`a${i}`} arrow={arrow} fontSizePx={fontSizePx} />
           ))}
         </svg>
       </div>
-      <ScreenReaderList picture={picture} />
+      <ScreenReaderList diagram={diagram} />
     </figure>
   );
 }
 
 /** Screen reader version of the diagram: the operations in order of invocation. */
-function ScreenReaderList({ picture }: { readonly picture: ProofDiagramModel }) {
-  const { rows, bars, since, band } = picture;
-  const order = bars.toSorted((a, b) => a.call - b.call);
+function ScreenReaderList({ diagram }: { readonly diagram: ProofDiagramModel }) {
+  const { rows, bars, marker, band } = diagram;
+  const order = bars.toSorted((a, b) => a.start - b.start);
   return (
     <ol className="sr-only">
       {band && <li>{band.text}</li>}
       {order.map(({ row, text, note }) => (
         <li key={`${row} ${text} ${note}`}>{[rows[row], text, note].filter(Boolean).join(', ')}</li>
       ))}
-      {since && <li>{since.text}</li>}
+      {marker && <li>{marker.text}</li>}
     </ol>
   );
 }
 
 interface FigureSize {
   readonly width: number;
-  /** Font size in pixels. */
-  readonly letter: number;
+  readonly fontSizePx: number;
 }
 
-const PHONE: FigureSize = { width: 328, letter: 13 };
+const PHONE: FigureSize = { width: 328, fontSizePx: 13 };
 
 interface Part {
   readonly layout: ProofLayout;
-  readonly picture: ProofDiagramModel;
-  readonly letter: number;
+  readonly diagram: ProofDiagramModel;
+  readonly fontSizePx: number;
 }
 
-function Strips({ layout, picture, letter }: Part) {
+function Strips({ layout, diagram, fontSizePx }: Part) {
   const { left, right, rows, band, height, top } = layout;
   const width = right - left;
   return (
@@ -75,16 +74,16 @@ function Strips({ layout, picture, letter }: Part) {
       {band && (
         <g className="proof-cut">
           <rect x={band.x1} y={top} width={band.x2 - band.x1} height={height - top} />
-          <rect x={band.x1} width={band.x2 - band.x1} height={1.3 * letter} />
+          <rect x={band.x1} width={band.x2 - band.x1} height={1.3 * fontSizePx} />
           <path d={`M${band.x1} 0V${height}`} />
-          <text x={band.textX} y={letter}>
-            {picture.band?.text}
+          <text x={band.textX} y={fontSizePx}>
+            {diagram.band?.text}
           </text>
         </g>
       )}
       {rows.map((row, i) => (
-        <text key={row.y} className="proof-who" x={left + 0.6 * letter} y={row.titleY}>
-          {picture.rows[i]}
+        <text key={row.y} className="proof-who" x={left + 0.6 * fontSizePx} y={row.titleY}>
+          {diagram.rows[i]}
         </text>
       ))}
     </>
@@ -94,14 +93,14 @@ function Strips({ layout, picture, letter }: Part) {
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
 /** A vertical line that marks the moment from which the history is no longer linearizable. */
-function Since({ layout, picture }: Part) {
-  const { since, top, height } = layout;
-  if (!since) return null;
+function Since({ layout, diagram }: Part) {
+  const { marker, top, height } = layout;
+  if (!marker) return null;
   return (
     <g className="proof-since">
-      <path d={`M${since.x} ${top - 2}V${height}`} />
-      <text x={since.textX} y={since.textY}>
-        {picture.since?.text}
+      <path d={`M${marker.x} ${top - 2}V${height}`} />
+      <text x={marker.textX} y={marker.textY}>
+        {diagram.marker?.text}
       </text>
     </g>
   );
@@ -109,21 +108,21 @@ function Since({ layout, picture }: Part) {
 
 function Bar({
   bar,
-  told: model,
-  letter,
+  model,
+  fontSizePx,
 }: {
   readonly bar: PlacedBar;
-  readonly told: PictureBar;
-  readonly letter: number;
+  readonly model: PictureBar;
+  readonly fontSizePx: number;
 }) {
   const { x1, x2, y } = bar;
-  const thick = 0.55 * letter;
+  const thick = 0.55 * fontSizePx;
   const box = { x: x1, y: y - thick / 2, width: x2 - x1, height: thick, rx: 2 };
-  const ring = 0.32 * letter;
+  const ring = 0.32 * fontSizePx;
   const open = model.end === Infinity;
   return (
-    <g className="proof-bar" data-part={model.part} data-open={open || undefined}>
-      {(model.part === 'misled' || model.part === 'clash') && (
+    <g className="proof-bar" data-part={model.role} data-open={open || undefined}>
+      {(model.role === 'misled' || model.role === 'clash') && (
         <rect
           className="proof-ring"
           x={box.x - ring}
@@ -142,7 +141,7 @@ function Bar({
         <text key={line} x={bar.textX} y={bar.textY[i]}>
           {line}
           {model.note !== '' && i === bar.lines.length - 1 && (
-            <tspan className="proof-note" dx={line === '' ? 0 : 0.7 * letter}>
+            <tspan className="proof-note" dx={line === '' ? 0 : 0.7 * fontSizePx}>
               {model.note}
             </tspan>
           )}
@@ -152,54 +151,65 @@ function Bar({
   );
 }
 
-function Arrow({ arrow, letter }: { readonly arrow: PlacedArrow; readonly letter: number }) {
-  const { half, head, tag } = arrow;
-  const long = 0.55 * letter * (half === 'after' ? 1 : -1);
-  const high = 0.36 * letter;
-  const { x, y } = head;
+function Arrow({
+  arrow,
+  fontSizePx,
+}: {
+  readonly arrow: PlacedArrow;
+  readonly fontSizePx: number;
+}) {
+  const { relation, tip, labelPosition } = arrow;
+  const long = 0.55 * fontSizePx * (relation === 'after' ? 1 : -1);
+  const high = 0.36 * fontSizePx;
+  const { x, y } = tip;
   return (
-    <g className="proof-arrow" data-half={half}>
+    <g className="proof-arrow" data-half={relation}>
       <path className="proof-way" d={arrow.path} />
       <path
         className="proof-head"
         d={`M${x + long} ${y - high}L${x} ${y}L${x + long} ${y + high}`}
       />
-      <HalfShape half={half} x={tag.x} y={tag.y} letter={letter} />
+      <HalfShape
+        relation={relation}
+        x={labelPosition.x}
+        y={labelPosition.y}
+        fontSizePx={fontSizePx}
+      />
     </g>
   );
 }
 
 function HalfShape({
-  half,
+  relation,
   x,
   y,
-  letter,
+  fontSizePx,
 }: {
-  readonly half: PlacedArrow['half'];
+  readonly relation: PlacedArrow['relation'];
   readonly x: number;
   readonly y: number;
-  readonly letter: number;
+  readonly fontSizePx: number;
 }) {
-  const r = 0.72 * letter;
+  const r = 0.72 * fontSizePx;
   return (
-    <g className="proof-half" data-half={half}>
-      {half === 'after' ? (
+    <g className="proof-half" data-half={relation}>
+      {relation === 'after' ? (
         <circle cx={x} cy={y} r={r} />
       ) : (
         <rect x={x - r} y={y - r} width={2 * r} height={2 * r} rx={2} />
       )}
-      <text x={x} y={y + 0.33 * letter} textAnchor="middle">
-        {half === 'after' ? 1 : 2}
+      <text x={x} y={y + 0.33 * fontSizePx} textAnchor="middle">
+        {relation === 'after' ? 1 : 2}
       </text>
     </g>
   );
 }
 
-export function HalfMark({ half }: { readonly half: PlacedArrow['half'] }) {
+export function HalfMark({ relation }: { readonly relation: PlacedArrow['relation'] }) {
   return (
     <svg className="proof-mark" viewBox="0 0 40 20" aria-hidden="true">
-      <path className="proof-way" data-half={half} d="M18 10H40" />
-      <HalfShape half={half} x={10} y={10} letter={12.5} />
+      <path className="proof-way" data-half={relation} d="M18 10H40" />
+      <HalfShape relation={relation} x={10} y={10} fontSizePx={12.5} />
     </svg>
   );
 }

@@ -7,18 +7,18 @@ import type { Load } from '../../kit/lazy.ts';
 
 export interface ShownMoment {
   readonly moment: ViolationMoment;
-  readonly says: ProofMessages;
+  readonly text: ProofMessages;
 }
 
-type Kit = Pick<ShownMoment, 'says'> & typeof import('./moment.tsx');
+type Kit = Pick<ShownMoment, 'text'> & typeof import('./moment.tsx');
 
 export const loadMoment: Load<Kit> = async (language) => {
   const [text, parts] = await Promise.all([loadProof(language), import('./moment.tsx')]);
-  return { says: text, ...parts };
+  return { text, ...parts };
 };
 
 export function useMoment(): (ShownMoment & Kit) | null {
-  const moment = useApp((state) => state.moment);
-  const kit = useLazy(moment && loadMoment);
-  return moment && kit && { moment, ...kit };
+  const violationMoment = useApp((state) => state.violationMoment);
+  const kit = useLazy(violationMoment && loadMoment);
+  return violationMoment && kit && { moment: violationMoment, ...kit };
 }

@@ -5,14 +5,14 @@ import { operationName } from '../../wording/parts.ts';
 import type { InspectorContext } from './inspector-context.ts';
 
 export function BlockTable({
-  seen,
-  inside,
+  inspectorContext,
+  inspection: inside,
 }: {
-  readonly seen: InspectorContext;
-  readonly inside: ChainInspection;
+  readonly inspectorContext: InspectorContext;
+  readonly inspection: ChainInspection;
 }) {
-  const { tongue: context, inspection, nameOf } = seen;
-  const { inspector: text } = context.inside.blocks;
+  const { textContext: context, inspection, nameOf } = inspectorContext;
+  const { inspector: text } = context.inspectorText.blocks;
   const requestsText = (ids: readonly number[]): string => {
     const named = ids.flatMap((id) => inspection.operations.get(id) ?? []);
     const n = ids.length - named.length;
@@ -25,7 +25,7 @@ export function BlockTable({
       <h3>{text.blocks}</h3>
       <RowTable
         caption={text.blocks}
-        heads={text.heads}
+        headers={text.headers}
         rows={inside.blocks.map(({ id, height, by, requests }) => ({
           id,
           cells: [`${height} ${shortHash(id)}`, nameOf(by), requestsText(requests)],

@@ -2,8 +2,8 @@ import type { ServiceInspection } from '../../app/state/state.ts';
 import type { TextContext } from '../../wording/parts.ts';
 
 export interface InspectorContext {
-  readonly tongue: TextContext;
+  readonly textContext: TextContext;
   readonly inspection: ServiceInspection;
-  readonly self: number;
+  readonly selectedReplica: number;
   readonly nameOf: (replica: number) => string;
 }

@@ -7,24 +7,24 @@ import type { Fact } from '../../kit/facts.tsx';
 import type { InspectorContext } from './inspector-context.ts';
 
 export interface PartsProps {
-  readonly seen: InspectorContext;
+  readonly inspectorContext: InspectorContext;
   /** The replica's internal state, or null while it is down. */
-  readonly inside: ReplicaInspection | null;
+  readonly inspection: ReplicaInspection | null;
 }
 
 /** The protocol features that are simulated, and those omitted, under a service's current configuration. */
 export interface SimulatedFeatures {
-  readonly follows: string;
-  readonly executed: readonly string[];
+  readonly reference: string;
+  readonly simulated: readonly string[];
   readonly leftOut: readonly string[];
 }
 
 export interface ProtocolUi {
-  readonly Parts: ComponentType<PartsProps>;
-  readonly whatRuns: (words: InsideMessages, service: ServiceModel) => SimulatedFeatures;
+  readonly Inspector: ComponentType<PartsProps>;
+  readonly simulatedFeatures: (words: InsideMessages, service: ServiceModel) => SimulatedFeatures;
   readonly facts: (words: InsideMessages, service: ServiceModel) => Fact[];
   /** Describes a protocol's default settings, for the simulator (`ours`) or the real system (`shipped`). */
-  readonly values: (
+  readonly describeDefaults: (
     words: InsideMessages,
     numbers: ServiceDefaults,
     whose: 'ours' | 'shipped',

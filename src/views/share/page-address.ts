@@ -5,7 +5,7 @@ export interface PageAddress {
   /** The page's URL without query and fragment. */
   readonly url: string;
   /** Who can open `url`: devices on the LAN (`network`) or only this device (`loopback`, `file`). Null if anyone can. */
-  readonly reach: 'network' | 'loopback' | 'file' | null;
+  readonly reachableFrom: 'network' | 'loopback' | 'file' | null;
 }
 
 /** Matches loopback host names, as `URL` normalises them. Other devices cannot open such URLs. */
@@ -35,18 +35,23 @@ async function networkUrl(page: string): Promise<string | null> {
 export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
   const { protocol, hostname } = new URL(url);
   // Treat any non-HTTP scheme as a file: Android opens downloads at a `content:` address.
-  if (!protocol.startsWith('http')) return { url, reach: 'file' };
-  if (!LOOPBACK.test(hostname)) return { url, reach: null };
+  if (!protocol.startsWith('http')) return { url, reachableFrom: 'file' };
+  if (!LOOPBACK.test(hostname)) return { url, reachableFrom: null };
   const network = await networkUrl(url);
-  return network === null ? { url, reach: 'loopback' } : { url: network, reach: 'network' };
+  return network === null
+    ? { url, reachableFrom: 'loopback' }
+    : { url: network, reachableFrom: 'network' };
 }
 
-export const isLocalOnly = ({ reach }: PageAddress): boolean =>
-  reach === 'loopback' || reach === 'file';
+export const isLocalOnly = ({ reachableFrom }: PageAddress): boolean =>
+  reachableFrom === 'loopback' || reachableFrom === 'file';
 
 /** The page's address for share links. While the LAN address is being looked up, returns the address bar's URL. */
 export function usePageAddress(): PageAddress {
-  const [address, setAddress] = useState<PageAddress>(() => ({ url: shownUrl(), reach: null }));
+  const [address, setAddress] = useState<PageAddress>(() => ({
+    url: shownUrl(),
+    reachableFrom: null,
+  }));
   useEffect(() => {
     void findPageAddress().then(setAddress);
   }, []);

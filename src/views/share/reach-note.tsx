@@ -7,11 +7,11 @@ import './reach-note.css';
 
 export function ReachNote({ address }: { readonly address: PageAddress }) {
   const text = useLazy(loadShare)?.reach;
-  const { url, reach } = address;
-  if (!text || reach === null) return null;
+  const { url, reachableFrom } = address;
+  if (!text || reachableFrom === null) return null;
   return (
     <p role="note" className={isLocalOnly(address) ? 'reach-warning' : 'second'}>
-      {reach === 'file' ? text.file : text[reach]({ address: new URL(url).host })}
+      {reachableFrom === 'file' ? text.file : text[reachableFrom]({ address: new URL(url).host })}
     </p>
   );
 }

@@ -14,13 +14,13 @@ import { ReachNote } from './reach-note.tsx';
 const loadCode = (async () => (await import('./share-qr.tsx')).QrCode) satisfies Load<unknown>;
 
 interface Shared {
-  readonly says: ShareMessages;
+  readonly text: ShareMessages;
   readonly fragment: string;
   readonly title: string;
 }
 
 export function ShareLink(props: Shared & { readonly query?: string }) {
-  const { says: text, title } = props;
+  const { text, title } = props;
   const words = useMessages();
   const [coded, setCoded] = useState(false);
   const address = usePageAddress();
@@ -28,17 +28,17 @@ export function ShareLink(props: Shared & { readonly query?: string }) {
   return (
     <>
       <CopyField
-        says={text}
+        statusText={text}
         label={text.link}
-        copy={text.copy}
+        copyLabel={text.copy}
         text={url}
-        send={{ name: text.send, title: title || words.app.title, failed: text.sendFailed }}
-        more={<QuietButton onClick={() => setCoded(true)}>{text.qr.show}</QuietButton>}
+        webShare={{ name: text.send, title: title || words.app.title, failed: text.sendFailed }}
+        extraButtons={<QuietButton onClick={() => setCoded(true)}>{text.qr.show}</QuietButton>}
       />
       <ReachNote address={address} />
       {coded && (
         <Code
-          says={text}
+          text={text}
           address={address}
           url={url}
           title={title}
@@ -49,7 +49,7 @@ export function ShareLink(props: Shared & { readonly query?: string }) {
   );
 }
 
-export function ShareEmbed({ says: text, fragment, title }: Shared) {
+export function ShareEmbed({ text, fragment, title }: Shared) {
   const words = useMessages();
   const address = usePageAddress();
   return (
@@ -59,9 +59,9 @@ export function ShareEmbed({ says: text, fragment, title }: Shared) {
       </summary>
       <p className="second">{text.embed.means}</p>
       <CopyField
-        says={text}
+        statusText={text}
         label={text.embed.code}
-        copy={text.embed.copy}
+        copyLabel={text.embed.copy}
         text={embedCode(`${address.url}?embed#${fragment}`, title || words.app.title)}
       />
       <ReachNote address={address} />
@@ -70,7 +70,7 @@ export function ShareEmbed({ says: text, fragment, title }: Shared) {
 }
 
 function Code(props: {
-  readonly says: ShareMessages;
+  readonly text: ShareMessages;
   readonly address: PageAddress;
   readonly url: string;
   readonly title: string;

@@ -35,14 +35,14 @@ export function qrDataUrl(url: string): string {
 }
 
 export function QrCode(props: {
-  readonly says: ShareMessages;
+  readonly text: ShareMessages;
   readonly address: PageAddress;
   readonly url: string;
   readonly title: string;
   readonly onClose: () => void;
 }) {
   const { address, url, onClose } = props;
-  const text = props.says.qr;
+  const text = props.text.qr;
   const dialog = useRef<HTMLDialogElement>(null);
   const code = useMemo(() => (url.length > QR_MAX_LENGTH ? null : qrDataUrl(url)), [url]);
   useEffect(() => {

@@ -26,11 +26,11 @@ export function playDemo(shell: DemoShell, demo: Try): void {
     app.actions.openPanel(null);
     const mergeUndo = asOneStep(app, actionsOf(demo.steps));
     closeComparison(app, demo.steps);
-    screen.setState({ look: demo.host ?? null, cards: actorsOf(demo) });
+    screen.setState({ highlightedHost: demo.host ?? null, shownClients: actorsOf(demo) });
     restartIfChanged(app, endOf(demo));
     mergeUndo();
     app.player.play(demoScript(shell, demo, mergeUndo));
-    if (demo.view) app.actions.lookAt(demo.view);
+    if (demo.view) app.actions.setFocus(demo.view);
   });
 }
 
@@ -41,7 +41,7 @@ function demoScript(shell: DemoShell, demo: Try, mergeUndo: () => void): Script 
   const timeOf = (index: number): number =>
     steps[index] ? from + steps[index].after : endOf(demo);
   const restoreScreen = (): void => {
-    shell.screen.setState({ look: null });
+    shell.screen.setState({ highlightedHost: null });
     if (steps.some(({ action }) => action?.kind === 'speed')) actions.setSpeed('auto');
   };
   const compiled = steps.map(({ action, say, pause }, index): Step => ({
@@ -52,7 +52,7 @@ function demoScript(shell: DemoShell, demo: Try, mergeUndo: () => void): Script 
     captionWhen: (state) => hasHadEffect(steps.slice(0, index + 1), state),
     onEnter() {
       if (action) offerAgain(shell, action);
-      if (pause && shell.screen.getState().room) actions.play(false);
+      if (pause && shell.screen.getState().isPresenterView) actions.play(false);
     },
   }));
   return {
@@ -88,15 +88,15 @@ function demoScript(shell: DemoShell, demo: Try, mergeUndo: () => void): Script 
 }
 
 /** True once the last of `steps` has taken effect: its fault or repair is applied, or its request is done. */
-function hasHadEffect(steps: Try['steps'], { slice, scenario }: State): boolean {
+function hasHadEffect(steps: Try['steps'], { summary, scenario }: State): boolean {
   const last = steps.at(-1)!.action;
-  if (last?.kind === 'repair') return !anyBroken(slice);
-  if (last?.kind === 'cut' || last?.kind === 'block') return anyBroken(slice);
+  if (last?.kind === 'repair') return !anyBroken(summary);
+  if (last?.kind === 'cut' || last?.kind === 'block') return anyBroken(summary);
   if (last?.kind !== 'invoke') return true;
   const asked = steps.filter(
     ({ action }) => action?.kind === 'invoke' && action.client === last.client,
   );
-  const answered = slice.operations.filter(
+  const answered = summary.operations.filter(
     ({ byHand, client, outcome }) =>
       byHand && outcome !== null && scenario.clients[client]?.id === last.client,
   );
@@ -105,14 +105,14 @@ function hasHadEffect(steps: Try['steps'], { slice, scenario }: State): boolean 
 
 /** Restarts the scenario, undoably, if the user has changed the run or played it past `until`. */
 function restartIfChanged({ store, actions }: App, until: number): void {
-  const { run, lock, frontier } = store.getState();
+  const { run, lock, playedUntil } = store.getState();
   // Playing past `until` counts as a change: the demo would otherwise start with a "viewing the past" notice.
   const isTouched =
-    frontier >= until ||
+    playedUntil >= until ||
     run.mode !== undefined ||
     run.settings.length + run.interventions.length > 0;
   // An unchanged run needs no restart, and a read-only run must not be restarted.
-  if (isTouched && lock === 'none') actions.openStage(run.scenario);
+  if (isTouched && lock === 'none') actions.openScenario(run.scenario);
 }
 
 const actionsOf = (steps: Try['steps']): Action[] => steps.flatMap(({ action }) => action ?? []);
@@ -131,13 +131,14 @@ function offerAgain({ app, screen }: DemoShell, action: Action): void {
   const { change } = action.act;
   const now = screen.getState();
   if (change.kind !== 'act') {
-    screen.setState({ amounts: { ...now.amounts, [client]: change.amount } });
+    screen.setState({ amountByClient: { ...now.amountByClient, [client]: change.amount } });
     return;
   }
   const index = transfersOf(app.store.getState().scenario, now, client).findIndex(
     ({ to, amount }) => to === change.fields['to'] && amount === change.fields['amount'],
   );
-  if (index >= 0) screen.setState({ transfers: { ...now.transfers, [client]: index } });
+  if (index >= 0)
+    screen.setState({ transferIndexByClient: { ...now.transferIndexByClient, [client]: index } });
 }
 
 /** Closes the side-by-side view, unless the demo is about to use it. */

@@ -33,21 +33,21 @@ export function useSaid(): string | null {
   const { system } = useShell();
   const demoId = useApp(demoIdOf);
   const captionKey = useApp(({ guided }) => guided?.caption ?? null);
-  const says = useLazy(loadGallery);
+  const text = useLazy(loadGallery);
   const tried = system?.record.tries?.find(({ id }) => id === demoId);
   const isOver = useApp(isScriptOver) && demoId !== null;
   const ending = useEnding(tried, isOver);
   const caption = useSystemText(tried && (captionKey ?? `try.${tried.id}.see`));
-  const isOnItsWay = useApp(({ replaying }) => replaying !== null);
+  const isOnItsWay = useApp(({ seekStatus }) => seekStatus !== null);
   // True if the user has switched to a service or key other than the one that the demo's captions describe.
   const isElsewhere = useApp(({ scenario }) => {
     const { service, key } = focusOf(scenario);
     return tried?.view !== undefined && (tried.view.service !== service || tried.view.key !== key);
   });
-  if (!tried || !says) return null;
+  if (!tried || !text) return null;
   const title = tryTitle(system?.text, tried.id);
   if (isOver) return ending === '' ? title : ending;
   if (isElsewhere) return null;
   if (isOnItsWay || caption === null) return title;
-  return captionKey === null ? says.shown({ title, see: caption }) : caption;
+  return captionKey === null ? text.shown({ title, see: caption }) : caption;
 }

@@ -7,21 +7,21 @@ import { useApp } from '../../kit/context.ts';
 import type { Scale } from './scale.ts';
 
 export function useBands(): readonly Band[] {
-  const [scenario, run, frontier] = useApp(
-    useShallow((state) => [state.scenario, state.run, state.frontier]),
+  const [scenario, run, playedUntil] = useApp(
+    useShallow((state) => [state.scenario, state.run, state.playedUntil]),
   );
-  return useMemo(() => bandsOf(scenario, run, frontier), [scenario, run, frontier]);
+  return useMemo(() => bandsOf(scenario, run, playedUntil), [scenario, run, playedUntil]);
 }
 
 export function Bands({
   bands,
   scale,
-  says: text,
+  text,
 }: {
   readonly bands: readonly Band[];
   readonly scale: Scale;
   /** The texts for labelling the timeline's fault intervals. If omitted, they are unlabelled. */
-  readonly says?: TimeMessages;
+  readonly text?: TimeMessages;
 }) {
   return bands.map(({ kind, from, to }) => (
     <span

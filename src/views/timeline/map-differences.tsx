@@ -15,8 +15,8 @@ import './timeline.css';
 export async function differencesIn(language: Language): Promise<HighlightLayers> {
   const strings = await loadTime(language);
   return {
-    onCables: () => null,
-    onSigns: (layout) => <OtherNumbers layout={layout} says={strings} />,
+    cableOverlay: () => null,
+    signOverlay: (layout) => <OtherNumbers layout={layout} text={strings} />,
   };
 }
 
@@ -25,10 +25,10 @@ const NEAR: Micros = 500_000;
 
 function OtherNumbers({
   layout,
-  says: strings,
+  text: strings,
 }: {
   readonly layout: MapLayout;
-  readonly says: TimeMessages;
+  readonly text: TimeMessages;
 }) {
   const [scenario, comparison, isCurrent] = useApp(
     useShallow((state) => {
@@ -42,15 +42,15 @@ function OtherNumbers({
     }),
   );
   if (!comparison || !isCurrent) return null;
-  const { here, there } = comparison;
+  const { current, other } = comparison;
   const hosts = Object.values(scenario.services).flatMap((service) => service.hosts);
   const size = plateType(layout, 0.78);
   return (
     <g className="time-others" aria-hidden="true">
       {layout.signs.map(({ host, rect }) => {
         const slot = hosts.indexOf(host);
-        const value = there.values[slot];
-        if (value === undefined || value === here.values[slot]) return null;
+        const value = other.values[slot];
+        if (value === undefined || value === current.values[slot]) return null;
         const text =
           value === null ? strings.comparison.copyNone : strings.comparison.copy({ value });
         const width = textWidth(text, size) + 0.9 * size;

@@ -18,14 +18,14 @@ export interface Scale {
   readonly x: (at: Micros) => number;
   readonly time: (x: number) => Micros;
   readonly ticks: readonly { readonly x: number; readonly time: Micros }[];
-  readonly folds: readonly { readonly x1: number; readonly x2: number }[];
+  readonly collapsedGaps: readonly { readonly x1: number; readonly x2: number }[];
   /** The times at the column boundaries. */
-  readonly edges: readonly Micros[];
+  readonly columnEdges: readonly Micros[];
 }
 
-/** The timeline's duration: the shortest of `SPANS` that leaves room after `frontier`, the furthest time played. */
-export const timelineSpan = (frontier: Micros): Micros =>
-  SPANS.find((span) => frontier <= span * FARTHEST) ?? Math.max(frontier, SPANS.at(-1)!);
+/** The timeline's duration: the shortest of `SPANS` that leaves room after `playedUntil`, the furthest time played. */
+export const timelineSpan = (playedUntil: Micros): Micros =>
+  SPANS.find((span) => playedUntil <= span * FARTHEST) ?? Math.max(playedUntil, SPANS.at(-1)!);
 
 const within = (x: number): number => Math.min(100, Math.max(0, x));
 
@@ -36,7 +36,7 @@ export function evenScale(span: Micros): Scale {
   const x = (at: Micros): number => within((at / span) * 100);
   const time = (place: number): Micros => Math.round((place / 100) * span);
   const ticks = [0, 20, 40, 60, 80, 100].map((place) => ({ x: place, time: time(place) }));
-  return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
+  return { span, x, time, ticks, collapsedGaps: [], columnEdges: edgesOf(time) };
 }
 
 /** Time (µs) before and after each intervention that the timeline never collapses. It is enough to show a reply. */
@@ -64,10 +64,10 @@ function stretchesOf(span: Micros, moments: readonly Micros[]): readonly AxisStr
 /** Returns a scale that is linear around `moments` and collapses the idle time between them. */
 export function foldedScale(span: Micros, moments: readonly Micros[]): Scale {
   const stretches = stretchesOf(span, moments);
-  const room = stretches.reduce((sum, { width }) => sum + width, 0);
-  const scale = timeScale(stretches, room, { left: 0, right: 100, label: LABEL });
+  const totalWidth = stretches.reduce((sum, { width }) => sum + width, 0);
+  const scale = timeScale(stretches, totalWidth, { left: 0, right: 100, label: LABEL });
   const x = (at: Micros): number => within(scale.x(at));
-  return { ...scale, span, x, edges: edgesOf(scale.time) };
+  return { ...scale, span, x, columnEdges: edgesOf(scale.time) };
 }
 
 /** Returns the times of the interventions in all branches, and of the scenario's scripted events so far. */
@@ -75,10 +75,10 @@ export const interventionTimes = ({
   scenario,
   run,
   branches,
-  frontier,
+  playedUntil,
 }: State): readonly Micros[] => [
   ...new Set([
-    ...scenario.timeline.map(({ at }) => at).filter((at) => at <= frontier),
+    ...scenario.timeline.map(({ at }) => at).filter((at) => at <= playedUntil),
     ...[run, ...branches.map((branch) => branch.run)].flatMap(({ interventions }) =>
       interventions.map(({ at }) => at),
     ),

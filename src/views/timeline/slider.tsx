@@ -14,7 +14,7 @@ const COARSE: Micros = 1_000_000;
 /** A touch that moves fewer pixels than this counts as a tap. */
 const TAP = 8;
 
-function seekTarget(key: string, at: Micros, frontier: Micros): Micros | undefined {
+function seekTarget(key: string, at: Micros, playedUntil: Micros): Micros | undefined {
   const known: Readonly<Record<string, Micros>> = {
     ArrowLeft: at - FINE,
     ArrowDown: at - FINE,
@@ -23,7 +23,7 @@ function seekTarget(key: string, at: Micros, frontier: Micros): Micros | undefin
     PageDown: at - COARSE,
     PageUp: at + COARSE,
     Home: 0,
-    End: frontier,
+    End: playedUntil,
   };
   return Object.hasOwn(known, key) ? known[key] : undefined;
 }
@@ -64,23 +64,23 @@ function useThumb(
 }
 
 export function TimeSlider({
-  says: text,
+  text,
   scale,
   className,
   onTap,
   children,
 }: {
-  readonly says: TimeMessages;
+  readonly text: TimeMessages;
   readonly scale: Scale;
   readonly className: string;
   /** If set, a tap calls this instead of seeking, and only a drag seeks. For timelines too thin to tap accurately. */
   readonly onTap?: () => void;
   readonly children?: ReactNode;
 }) {
-  const { look } = useActions();
+  const { seekAndPause } = useActions();
   const [held, setHeld] = useState(false);
-  const [playhead, frontier, playing] = useApp(
-    useShallow((state) => [state.playhead, state.frontier, state.playing]),
+  const [playhead, playedUntil, playing] = useApp(
+    useShallow((state) => [state.playhead, state.playedUntil, state.playing]),
   );
   const line = useRef<HTMLDivElement>(null);
   const glides = playing && !held;
@@ -91,7 +91,7 @@ export function TimeSlider({
   const drag = ({ clientX }: PointerEvent): void => {
     const { left, width } = line.current!.getBoundingClientRect();
     const place = Math.min(100, Math.max(0, ((clientX - left) / width) * 100));
-    look(Math.min(scale.time(place), Math.round(FARTHEST * scale.span)));
+    seekAndPause(Math.min(scale.time(place), Math.round(FARTHEST * scale.span)));
   };
   const moves = (event: PointerEvent): void => {
     if (!held || (down.current !== null && Math.abs(event.clientX - down.current) < TAP)) return;
@@ -104,10 +104,10 @@ export function TimeSlider({
   };
   const press = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const to = seekTarget(event.key, playhead, frontier);
+    const to = seekTarget(event.key, playhead, playedUntil);
     if (to === undefined) return;
     event.preventDefault();
-    look(Math.max(0, to));
+    seekAndPause(Math.max(0, to));
   };
   return (
     <div
@@ -119,9 +119,9 @@ export function TimeSlider({
       tabIndex={0}
       aria-label={text.slider}
       aria-valuemin={0}
-      aria-valuemax={frontier / 1_000_000}
+      aria-valuemax={playedUntil / 1_000_000}
       aria-valuenow={playhead / 1_000_000}
-      aria-valuetext={text.value({ at: playhead, of: frontier })}
+      aria-valuetext={text.value({ at: playhead, total: playedUntil })}
       data-held={held ? '' : undefined}
       onKeyDown={press}
       onPointerDown={(event) => {
@@ -138,8 +138,8 @@ export function TimeSlider({
       }}
       onPointerCancel={letGo}
     >
-      <span className="time-shown" style={{ width: `${scale.x(frontier)}%` }} />
-      {scale.folds.map(({ x1, x2 }) => (
+      <span className="time-shown" style={{ width: `${scale.x(playedUntil)}%` }} />
+      {scale.collapsedGaps.map(({ x1, x2 }) => (
         <span key={x1} className="time-fold" style={{ left: `${x1}%`, width: `${x2 - x1}%` }} />
       ))}
       {children}

@@ -23,7 +23,7 @@ function forkIn(now: State, before: State): Fork | null {
   // Report only branches created by an intervention. Undo, mode changes and new runs have their own notices.
   const intervened = now.run.interventions.at(-1)?.at === now.playhead;
   if (!intervened || at <= 0 || left.shownUntil <= at + 1) return null;
-  return { at, missing: runDifference(now.run, left.run).there };
+  return { at, missing: runDifference(now.run, left.run).onlyInOther };
 }
 
 export function useForks(context: TimelineTextContext): void {
@@ -35,7 +35,7 @@ export function useForks(context: TimelineTextContext): void {
         // Skip the notice while a scripted demo is playing: the demo branched the run, not the user.
         if (fork === null || isDemoPlaying(now)) return;
         const { at, missing } = fork;
-        const story = context.says.forked({ at, missing: interventionPhrases(context, missing) });
+        const story = context.text.forked({ at, missing: interventionPhrases(context, missing) });
         const notice = { key: 'told', parameters: { story }, action: 'undo' } as const;
         // Use a microtask, so that this notice replaces the one set by the intervention that created the branch.
         queueMicrotask(() => app.store.setState({ notice }));

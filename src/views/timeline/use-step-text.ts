@@ -8,13 +8,13 @@ export function useStepText(context: TimelineTextContext): string | null {
   const [playhead, stepped, run, scenario] = useApp(
     useShallow((state) => [
       state.playhead,
-      state.timelineResults?.stepped ?? null,
+      state.timelineResults?.lastStep ?? null,
       state.run,
       state.scenario,
     ]),
   );
   if (!stepped) return null;
-  if (stepped.at === null) return context.says.none[stepped.direction < 0 ? 'before' : 'after'];
+  if (stepped.at === null) return context.text.none[stepped.direction < 0 ? 'before' : 'after'];
   if (stepped.at !== playhead) return null;
   return steppedText(context, stepped, [...scenario.timeline, ...run.interventions]);
 }

@@ -34,7 +34,7 @@ export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
 export function explainedReportOfRun(
   all: readonly OperationRecord[],
   { services }: Pick<Scenario, 'services'>,
-  copies: ReplicaConvergence,
+  convergence: ReplicaConvergence,
 ): ExplainedModelReport {
   // The consistency models apply only to registers, so skip operations on other data types.
   const positions = [...all.keys()].filter((at) => {
@@ -55,13 +55,13 @@ export function explainedReportOfRun(
       end: finishedIndex < 0 ? Infinity : finishedIndex,
     }),
   );
-  const report = withExplanations(modelReportOf(history, { copies }), (proof) =>
+  const report = withExplanations(modelReportOf(history, { copies: convergence }), (proof) =>
     explainCausal(proof, operations),
   );
   if (history === all) return report;
-  const rungs = Object.entries(report.rungs).map(([model, rung]) => [
+  const rungs = Object.entries(report.rungs).map(([model, result]) => [
     model,
-    { ...rung, operations: rung.operations.map((at) => positions[at]!) },
+    { ...result, operations: result.operations.map((at) => positions[at]!) },
   ]);
   return { ...report, rungs: Object.fromEntries(rungs) as ExplainedModelReport['rungs'] };
 }
@@ -93,9 +93,9 @@ function withExplanations(
   { rungs, ...rest }: ModelReport,
   explain: (proof: ModelProof) => Explanation,
 ): ExplainedModelReport {
-  const explained = Object.entries(rungs).map(([model, { proof, ...rung }]) => [
+  const explained = Object.entries(rungs).map(([model, { proof, ...result }]) => [
     model,
-    { ...rung, explanation: proof && explain(proof) },
+    { ...result, explanation: proof && explain(proof) },
   ]);
   return { ...rest, rungs: Object.fromEntries(explained) as ExplainedModelReport['rungs'] };
 }

@@ -30,7 +30,7 @@ class ProgressReporter {
   };
   private histories: JudgedHistory[] = [];
   private lastPostMs: number;
-  read = 0;
+  fractionRead = 0;
 
   constructor(ports: JudgePorts) {
     this.ports = ports;
@@ -48,51 +48,63 @@ class ProgressReporter {
     if (isDue || this.histories.length >= BATCH_SIZE) this.flush(explained);
   }
 
-  flush(explained: number): void {
-    const { histories, counts, read } = this;
+  flush(fractionExplained: number): void {
+    const { histories, counts, fractionRead } = this;
     this.histories = [];
     this.lastPostMs = this.ports.wallMs();
-    this.ports.post({ kind: 'judged', histories, counts: { ...counts }, read, explained });
+    this.ports.post({
+      kind: 'judged',
+      histories,
+      counts: { ...counts },
+      fractionRead,
+      fractionExplained,
+    });
   }
 }
 
 export async function judgeFile(question: FileQuestion, ports: JudgePorts): Promise<void> {
-  const { file, name, choices, only } = question;
-  const { model = null, init, promised } = choices;
+  const { file, name, choices, onlyIndex } = question;
+  const { model = null, initialValue, claimedIsolation } = choices;
   const reader = new RecordReader({
     name,
     format: null,
     model,
-    ...(init && { init: initialValueOf(init) }),
+    ...(initialValue && { init: initialValueOf(initialValue) }),
   });
   const progress = new ProgressReporter(ports);
   let place = 0;
   const judge = (records: readonly ReadRecord[]): void => {
     for (const record of records) {
       const here = place++;
-      if (only !== null && only !== here) continue;
+      if (onlyIndex !== null && onlyIndex !== here) continue;
       const judged = judgeRecord(record, {
         progress: (share) => progress.report(share),
-        ...(promised && { requestedModels: [promised] }),
+        ...(claimedIsolation && { requestedModels: [claimedIsolation] }),
       });
-      const fits = record.kind === 'history' ? record.fittingModels : [];
-      progress.add({ place: here, finding: findingOf(judged), judged, fits, choices });
+      const compatibleModels = record.kind === 'history' ? record.fittingModels : [];
+      progress.add({
+        indexInFile: here,
+        finding: findingOf(judged),
+        judged,
+        compatibleModels,
+        choices,
+      });
       progress.report(0);
-      if (only === null) continue;
-      const rules = record.kind === 'history' ? invariantsOfImported(record.history) : [];
+      if (onlyIndex === null) continue;
+      const invariants = record.kind === 'history' ? invariantsOfImported(record.history) : [];
       ports.post({
         kind: 'promises',
-        promises: { ladder: explainedReportOfImported(record, judged), rules },
+        report: { modelReport: explainedReportOfImported(record, judged), invariants },
       });
     }
   };
   try {
-    for await (const text of piecesOf(file, (share) => (progress.read = share))) {
+    for await (const text of piecesOf(file, (share) => (progress.fractionRead = share))) {
       judge(reader.push(text));
       progress.report(0);
-      if (only !== null && place > only) break;
+      if (onlyIndex !== null && place > onlyIndex) break;
     }
-    if (only === null || place <= only) judge(reader.end());
+    if (onlyIndex === null || place <= onlyIndex) judge(reader.end());
     progress.flush(1);
     ports.post({ kind: 'done' });
   } catch (error) {

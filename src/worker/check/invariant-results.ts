@@ -7,10 +7,10 @@ type DomainInvariantKey = keyof DomainJudged;
 type First = NonNullable<NonNullable<DomainJudged[DomainInvariantKey]>['first']>;
 
 export interface InvariantReport {
-  readonly rule: DomainInvariantKey;
+  readonly invariant: DomainInvariantKey;
   readonly verdict: Verdict;
-  readonly checked: number;
-  readonly first: Pick<First, 'kind' | 'of' | 'found' | 'expected'> | null;
+  readonly checkedCount: number;
+  readonly firstViolation: Pick<First, 'kind' | 'of' | 'found' | 'expected'> | null;
   /** History indices of the operations that show the first violation. */
   readonly operations: readonly number[];
   /** Full records of `operations`, for an imported history. Empty for a simulated run. */
@@ -32,15 +32,17 @@ function toReports(
   judged: DomainJudged,
   describe: (places: readonly number[]) => readonly ExplainedRecordOperation[],
 ): readonly InvariantReport[] {
-  return Object.entries(judged).map(([rule, { verdict, checked, first }]) => {
-    const operations = first ? [...first.blame, first.at] : [];
-    return {
-      rule: rule as DomainInvariantKey,
-      verdict,
-      checked,
-      first,
-      operations,
-      details: describe(operations),
-    };
-  });
+  return Object.entries(judged).map(
+    ([invariant, { verdict, checked: checkedCount, first: firstViolation }]) => {
+      const operations = firstViolation ? [...firstViolation.blame, firstViolation.at] : [];
+      return {
+        invariant: invariant as DomainInvariantKey,
+        verdict,
+        checkedCount,
+        firstViolation,
+        operations,
+        details: describe(operations),
+      };
+    },
+  );
 }

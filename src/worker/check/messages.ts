@@ -24,8 +24,8 @@ export type HistoryFinding = Verdict | 'broken';
 export interface CheckChoices {
   readonly model?: RecordedModel;
   /** The initial value, as typed. */
-  readonly init?: string;
-  readonly promised?: IsolationModel | undefined;
+  readonly initialValue?: string;
+  readonly claimedIsolation?: IsolationModel | undefined;
 }
 
 export interface FileQuestion {
@@ -34,13 +34,13 @@ export interface FileQuestion {
   readonly name: string;
   readonly choices: CheckChoices;
   /** If set, only the history with this index is checked, but against every consistency model. */
-  readonly only: number | null;
+  readonly onlyIndex: number | null;
 }
 
 export type ToJudge =
   | FileQuestion
   /** Updates the worker's copy of the current run's operations, which later requests use. */
-  | { readonly kind: 'operations'; readonly news: ListDelta<OperationRecord> }
+  | { readonly kind: 'operations'; readonly delta: ListDelta<OperationRecord> }
   /** Request to export the current run's client history as a file. */
   | {
       readonly kind: 'write';
@@ -49,22 +49,25 @@ export type ToJudge =
       readonly format: WrittenFormat;
     }
   /** Request to check the current run against every consistency model. */
-  | { readonly kind: 'climb'; readonly copies: ReplicaConvergence; readonly scenario: Scenario };
+  | {
+      readonly kind: 'climb';
+      readonly convergence: ReplicaConvergence;
+      readonly scenario: Scenario;
+    };
 
 export interface JudgedHistory {
-  /** The history's index in the file, from 0. */
-  readonly place: number;
+  readonly indexInFile: number;
   readonly finding: HistoryFinding;
   readonly judged: JudgedRecord;
   readonly choices: CheckChoices;
   /** The data models (such as register) that support this history's operations. Empty if the user chose a model. */
-  readonly fits: readonly RecordedModel[];
+  readonly compatibleModels: readonly RecordedModel[];
 }
 
 export interface HistoryReport {
   /** Results per consistency model. Null unless the history is of registers, the only data type they apply to. */
-  readonly ladder: ExplainedModelReport | null;
-  readonly rules: readonly InvariantReport[];
+  readonly modelReport: ExplainedModelReport | null;
+  readonly invariants: readonly InvariantReport[];
 }
 
 export type CheckFailure = 'unreadable' | 'broke';
@@ -76,13 +79,13 @@ export type FromJudge =
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
       /**
-       * Progress from 0 to 1. `read` is the share of the file read so far; `explained` is the share of the current
+       * Progress from 0 to 1. `fractionRead` is the share of the file read so far; `explained` is the share of the current
        * history for which a valid order has been found.
        */
-      readonly read: number;
-      readonly explained: number;
+      readonly fractionRead: number;
+      readonly fractionExplained: number;
     }
-  | { readonly kind: 'promises'; readonly promises: HistoryReport }
+  | { readonly kind: 'promises'; readonly report: HistoryReport }
   | { readonly kind: 'done' }
   | { readonly kind: 'written'; readonly text: Blob }
   | { readonly kind: 'failed'; readonly why: CheckFailure; readonly detail: string };

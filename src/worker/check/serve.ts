@@ -15,7 +15,7 @@ export function serveJudge(ports: JudgePorts): (message: ToJudge) => void {
         void judgeFile(message, ports);
         return;
       case 'operations':
-        history = applyListDelta(history, message.news);
+        history = applyListDelta(history, message.delta);
         return;
       case 'write': {
         const { scenario, run, format } = message;
@@ -24,10 +24,10 @@ export function serveJudge(ports: JudgePorts): (message: ToJudge) => void {
         return;
       }
       case 'climb': {
-        const { copies, scenario } = message;
-        const ladder = explainedReportOfRun(history, scenario, copies);
-        const rules = invariantsOfRun({ history, scenario });
-        ports.post({ kind: 'promises', promises: { ladder, rules } });
+        const { convergence, scenario } = message;
+        const modelReport = explainedReportOfRun(history, scenario, convergence);
+        const invariants = invariantsOfRun({ history, scenario });
+        ports.post({ kind: 'promises', report: { modelReport, invariants } });
       }
     }
   };

@@ -19,14 +19,14 @@ import type {
 import { SliceReceiver } from '../shared/slice-delta.ts';
 import { Watchdog } from './watchdog.ts';
 
-const FREE: Cost = { ms: 0, operations: 0, until: 0 };
+const FREE: Cost = { replayMs: 0, operations: 0, until: 0 };
 
 interface Hosted {
   /** Unique per load, so that replies about a replaced run are ignored. */
   readonly runId: number;
   checkpoint: RunCheckpoint;
   /** True once a complete frame of this run has been shown. */
-  shown: boolean;
+  hasBeenShown: boolean;
   /** The scenario object as first received, reused in later checkpoints so that React does not re-render. */
   scenario: Scenario | undefined;
 }
@@ -37,28 +37,28 @@ export class EngineClient {
   listener: EngineListener;
   private current: Hosted | null = null;
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
-  private before: Hosted | null = null;
+  private previous: Hosted | null = null;
   private channel: WorkerChannel | null = null;
   /** Messages to the worker that are deferred until the next animation frame. Null when not deferring. */
   private unsent: Parameters<WorkerChannel['post']>[] | null = null;
-  private runs = 0;
-  private question = 0;
-  private answered = 0;
-  private frameAsked = false;
+  private lastRunId = 0;
+  private lastRequestId = 0;
+  private lastAnsweredId = 0;
+  private isFramePending = false;
   /** True if the user changed the viewed key or the open panels after the pending frame was requested. */
-  frameOvertaken = false;
+  isPendingFrameStale = false;
   private loading = false;
   private readonly watchdog = new Watchdog();
   /** The simulated time of the last frame before a worker died. */
   private diedAt: Micros = 0;
-  private spare: Float64Array | null = null;
+  private spareBuffer: Float64Array | null = null;
   /** Decodes delta-encoded run summaries. It must receive every summary, even for a run that has been replaced. */
-  private readonly slices = new SliceReceiver();
-  private feed = new FeedReceiver();
+  private readonly summaryReceiver = new SliceReceiver();
+  private eventLog = new FeedReceiver();
   /** Unanswered queries about the current run, resent if the worker is replaced. */
-  private readonly studies = new Map<RunQuery['kind'], RunQuery>();
+  private readonly pendingQueries = new Map<RunQuery['kind'], RunQuery>();
   /** Which panels are open. Resent for every new worker and run. */
-  watching = { feed: false, inside: false };
+  subscriptions = { eventLog: false, inspector: false };
   /** The service and key that the user chose to view, or null. Resent for every new worker and run. */
   focus: Scenario['shown'] | null = null;
 
@@ -77,11 +77,11 @@ export class EngineClient {
   }
 
   get previousCheckpoint(): RunCheckpoint | null {
-    return this.before?.checkpoint ?? null;
+    return this.previous?.checkpoint ?? null;
   }
 
   get isShown(): boolean {
-    return this.current?.shown === true;
+    return this.current?.hasBeenShown === true;
   }
 
   private get runId(): number {
@@ -90,44 +90,44 @@ export class EngineClient {
 
   /** True while an intervention, undo or redo awaits its reply. */
   get intervening(): boolean {
-    return this.question !== this.answered;
+    return this.lastRequestId !== this.lastAnsweredId;
   }
 
   /** True while a frame is pending or the run is loading. */
-  get asking(): boolean {
-    return this.frameAsked || this.loading;
+  get isAwaitingFrame(): boolean {
+    return this.isFramePending || this.loading;
   }
 
   load(checkpoint: RunCheckpoint): void {
-    this.studies.clear();
+    this.pendingQueries.clear();
     this.cost = FREE;
     if (!this.channel) {
       this.watchdog.recovered();
       this.connect();
     }
-    const { current, before } = this;
-    if (before?.checkpoint.run === checkpoint.run) {
+    const { current, previous } = this;
+    if (previous?.checkpoint.run === checkpoint.run) {
       // The user returned to the previous run before the new one finished loading, so resume the previous run.
       this.post({ type: 'drop', runId: this.runId });
-      this.before = null;
-      this.present(before, { type: 'resume', runId: before.runId });
+      this.previous = null;
+      this.makeCurrent(previous, { type: 'resume', runId: previous.runId });
       return;
     }
     // Keep the old run in the worker, so that returning to it is fast. Drop it instead if it was never shown, or if an
     // intervention on it is still pending.
     const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
-    if (retain) this.before = current;
-    this.send(checkpoint);
+    if (retain) this.previous = current;
+    this.postLoad(checkpoint);
   }
 
   /** Loads another checkpoint of the same run, reusing the simulation up to where the interventions differ. */
   reload(checkpoint: RunCheckpoint): void {
-    this.send(checkpoint, this.runId, this.current?.scenario);
+    this.postLoad(checkpoint, this.runId, this.current?.scenario);
   }
 
   /** Stops the worker from simulating ahead; it then simulates only for requested frames. */
-  rest(): void {
+  stopLookahead(): void {
     this.post({ type: 'rest', runId: this.runId });
   }
 
@@ -137,84 +137,91 @@ export class EngineClient {
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
-    this.dropBefore();
-    this.studies.clear();
+    this.dropPrevious();
+    this.pendingQueries.clear();
     this.reload(checkpoint);
-    if (isShown) this.hasShown();
-    else this.askFrame(checkpoint.playhead, true);
+    if (isShown) this.markShown();
+    else this.postFrameRequest(checkpoint.playhead, true);
   }
 
   /**
    * Requests the frame at `time`; returns false if another request is pending. If the simulation is behind, the worker
    * sends its latest frame instead, except for a seek (`sought`).
    */
-  ask(time: Micros, sought: boolean): boolean {
-    if (this.asking || this.intervening || !this.channel) return false;
-    this.askFrame(time, sought);
+  requestFrame(time: Micros, sought: boolean): boolean {
+    if (this.isAwaitingFrame || this.intervening || !this.channel) return false;
+    this.postFrameRequest(time, sought);
     return true;
   }
 
-  private askFrame(time: Micros, sought: boolean): void {
-    const { spare, runId } = this;
-    this.frameAsked = true;
-    this.frameOvertaken = false;
-    this.spare = null;
-    const transfer = spare?.buffer instanceof ArrayBuffer ? [spare.buffer] : [];
-    this.post({ type: 'frame', runId, time, sought, spare }, transfer);
+  private postFrameRequest(time: Micros, isSeek: boolean): void {
+    const { spareBuffer, runId } = this;
+    this.isFramePending = true;
+    this.isPendingFrameStale = false;
+    this.spareBuffer = null;
+    const transfer = spareBuffer?.buffer instanceof ArrayBuffer ? [spareBuffer.buffer] : [];
+    this.post({ type: 'frame', runId, time, isSeek, spareBuffer }, transfer);
   }
 
   intervene(time: Micros, requested: readonly UntimedIntervention[]): void {
     this.post({
       type: 'intervene',
       runId: this.runId,
-      question: ++this.question,
+      requestId: ++this.lastRequestId,
       time,
       interventions: requested,
     });
   }
 
   revise(type: 'undo' | 'redo' | 'repair-all', time: Micros): void {
-    this.post({ type, runId: this.runId, question: ++this.question, time });
+    this.post({ type, runId: this.runId, requestId: ++this.lastRequestId, time });
   }
 
   adopt(time: Micros, interventions: Run['interventions']): void {
-    this.post({ type: 'adopt', runId: this.runId, question: ++this.question, time, interventions });
+    this.post({
+      type: 'adopt',
+      runId: this.runId,
+      requestId: ++this.lastRequestId,
+      time,
+      interventions,
+    });
   }
 
-  keepBranches(branches: readonly Branch[]): void {
+  setBranches(branches: readonly Branch[]): void {
     if (!this.current) return;
     this.current.checkpoint = { ...this.current.checkpoint, branches };
     this.post({ type: 'branches', runId: this.runId, branches });
   }
 
-  study(study: RunQuery): void {
-    if (study.kind === 'no-step') this.studies.delete('step');
-    else this.studies.set(study.kind, study);
-    this.post({ type: 'study', runId: this.runId, study });
+  query(query: RunQuery): void {
+    if (query.kind === 'no-step') this.pendingQueries.delete('step');
+    else this.pendingQueries.set(query.kind, query);
+    this.post({ type: 'study', runId: this.runId, query });
   }
 
-  lookAt(shown: Scenario['shown'] | null): void {
-    this.focus = shown;
-    this.frameOvertaken = true;
-    this.post({ type: 'look-at', runId: this.runId, shown });
+  setFocus(focus: Scenario['shown'] | null): void {
+    this.focus = focus;
+    this.isPendingFrameStale = true;
+    this.post({ type: 'look-at', runId: this.runId, focus });
   }
 
-  attend(watching: { readonly feed: boolean; readonly inside: boolean }): void {
-    const before = this.watching;
-    this.watching = { ...watching };
-    this.frameOvertaken ||= (watching.feed && !before.feed) || (watching.inside && !before.inside);
-    if (before.feed !== watching.feed) this.postWatch(watching.feed);
-    if (before.inside !== watching.inside) this.postInspect(watching.inside);
+  setSubscriptions(watching: { readonly eventLog: boolean; readonly inspector: boolean }): void {
+    const before = this.subscriptions;
+    this.subscriptions = { ...watching };
+    this.isPendingFrameStale ||=
+      (watching.eventLog && !before.eventLog) || (watching.inspector && !before.inspector);
+    if (before.eventLog !== watching.eventLog) this.subscribeEventLog(watching.eventLog);
+    if (before.inspector !== watching.inspector) this.subscribeInspector(watching.inspector);
   }
 
   /** Call on every animation frame. Sends deferred messages, and replaces the worker if a reply is long overdue. */
-  watch(elapsedMs: number): void {
+  tick(elapsedMs: number): void {
     const { unsent } = this;
     this.unsent = null;
     for (const args of unsent ?? []) this.post(...args);
-    if (this.isShown) this.watchdog.ran(elapsedMs);
-    const isWaiting = this.asking || this.intervening;
-    if (isWaiting && this.watchdog.timesOut(elapsedMs, this.cost.operations)) this.replace();
+    if (this.isShown) this.watchdog.addUptime(elapsedMs);
+    const isWaiting = this.isAwaitingFrame || this.intervening;
+    if (isWaiting && this.watchdog.timesOut(elapsedMs, this.cost.operations)) this.replaceWorker();
   }
 
   close(): void {
@@ -222,18 +229,18 @@ export class EngineClient {
     this.channel = null;
   }
 
-  private hasShown(): void {
-    if (this.current) this.current.shown = true;
-    this.dropBefore();
+  private markShown(): void {
+    if (this.current) this.current.hasBeenShown = true;
+    this.dropPrevious();
   }
 
-  private dropBefore(): void {
-    if (this.before) this.post({ type: 'drop', runId: this.before.runId });
-    this.before = null;
+  private dropPrevious(): void {
+    if (this.previous) this.post({ type: 'drop', runId: this.previous.runId });
+    this.previous = null;
   }
 
   private connect(): void {
-    this.watchdog.started();
+    this.watchdog.onWorkerStarted();
     this.unsent = null;
     try {
       const channel = this.openChannel(
@@ -241,12 +248,12 @@ export class EngineClient {
           if (this.channel === channel) this.onMessage(message);
         },
         () => {
-          if (this.channel === channel) this.replace();
+          if (this.channel === channel) this.replaceWorker();
         },
       );
       this.channel = channel;
     } catch (error) {
-      this.listener.onTrouble('noWorker', String(error));
+      this.listener.onFatalError('noWorker', String(error));
     }
   }
 
@@ -255,58 +262,59 @@ export class EngineClient {
     else this.channel?.post(message, transfer);
   }
 
-  private postWatch(open: boolean): void {
-    this.feed = new FeedReceiver();
+  private subscribeEventLog(open: boolean): void {
+    this.eventLog = new FeedReceiver();
     this.post({ type: 'watch', runId: this.runId, open });
   }
 
-  private postInspect(open: boolean): void {
+  private subscribeInspector(open: boolean): void {
     this.post({ type: 'inspect', runId: this.runId, open });
   }
 
-  private send(checkpoint: RunCheckpoint, from?: RunId, scenario?: Scenario): void {
-    const runId = ++this.runs;
-    this.present(
-      { runId, checkpoint, shown: false, scenario },
+  private postLoad(checkpoint: RunCheckpoint, from?: RunId, scenario?: Scenario): void {
+    const runId = ++this.lastRunId;
+    this.makeCurrent(
+      { runId, checkpoint, hasBeenShown: false, scenario },
       { type: 'load', runId, checkpoint, from },
     );
   }
 
-  private present(hosted: Hosted, message: ToWorker): void {
+  private makeCurrent(hosted: Hosted, message: ToWorker): void {
     this.current = hosted;
     this.hasFailed = false;
-    this.answered = this.question;
-    this.frameAsked = false;
+    this.lastAnsweredId = this.lastRequestId;
+    this.isFramePending = false;
     this.loading = true;
     this.watchdog.restartTimeout();
     this.post(message);
-    if (this.focus) this.lookAt(this.focus);
-    if (this.watching.feed) this.postWatch(true);
-    if (this.watching.inside) this.postInspect(true);
+    if (this.focus) this.setFocus(this.focus);
+    if (this.subscriptions.eventLog) this.subscribeEventLog(true);
+    if (this.subscriptions.inspector) this.subscribeInspector(true);
   }
 
-  private replace(): void {
+  private replaceWorker(): void {
     this.channel?.close();
     this.channel = null;
-    this.spare = null;
+    this.spareBuffer = null;
     if (!this.watchdog.mayRestart()) {
-      this.listener.onTrouble('crashed', 'worker');
+      this.listener.onFatalError('crashed', 'worker');
       return;
     }
     this.connect();
     this.cost = FREE;
-    this.before = null;
+    this.previous = null;
     if (!this.current) return;
     this.diedAt = this.current.checkpoint.playhead;
-    this.send(this.current.checkpoint);
-    for (const study of this.studies.values()) this.study(study);
-    this.listener.onReplaced();
+    this.postLoad(this.current.checkpoint);
+    for (const query of this.pendingQueries.values()) this.query(query);
+    this.listener.onWorkerReplaced();
   }
 
   private onMessage(message: FromWorker): void {
     // Any message proves that the worker is alive. `fetching` (it is downloading code) extends the timeout.
-    this.watchdog.heard(message.type === 'fetching');
-    const slice = message.type === 'frame' && message.slice && this.slices.unpack(message.slice);
+    this.watchdog.onMessage(message.type === 'fetching');
+    const summary =
+      message.type === 'frame' && message.summary && this.summaryReceiver.unpack(message.summary);
     const { current } = this;
     if (!current || message.runId !== current.runId) return;
     switch (message.type) {
@@ -317,30 +325,30 @@ export class EngineClient {
       case 'frame':
         // A frame that arrives during a load may answer an outdated request, so ignore it.
         if (this.loading) return;
-        if (slice) this.listener.onSlice(slice);
+        if (summary) this.listener.onSummary(summary);
         this.onFrameMessage(current, message);
         return;
       case 'reached':
-        this.frameAsked = false;
+        this.isFramePending = false;
         this.cost = message.cost;
-        this.listener.onReached(message.time, message.metrics);
+        this.listener.onSeekProgress(message.time, message.metrics);
         return;
       case 'intervened':
-        if (message.question !== this.question) return;
-        this.answered = this.question;
+        if (message.requestId !== this.lastRequestId) return;
+        this.lastAnsweredId = this.lastRequestId;
         if (!message.result.refusal) current.checkpoint = message.result.checkpoint;
         this.listener.onIntervened(message.result);
         return;
       case 'found':
-        this.studies.delete(
-          message.found.kind === 'failed' ? message.found.of : message.found.kind,
+        this.pendingQueries.delete(
+          message.result.kind === 'failed' ? message.result.queryKind : message.result.kind,
         );
-        this.listener.onFound(message.found);
+        this.listener.onQueryResult(message.result);
         return;
       case 'trouble':
-        this.loading = this.frameAsked = false;
+        this.loading = this.isFramePending = false;
         this.hasFailed = true;
-        this.answered = this.question;
+        this.lastAnsweredId = this.lastRequestId;
         this.listener.onRunFailed(message.detail, message.why);
         return;
       case 'fetching':
@@ -348,19 +356,25 @@ export class EngineClient {
   }
 
   private onFrameMessage(current: Hosted, message: FromWorker & { type: 'frame' }): void {
-    this.frameAsked = false;
-    const frame = decodeFrame(message.block);
+    this.isFramePending = false;
+    const frame = decodeFrame(message.packedFrame);
     this.cost = message.cost;
     // A new worker has recovered once it is `AHEAD` past where the last one died, or past the playhead after a rewind.
-    const hasCaughtUp = message.outlook.until >= Math.min(this.diedAt, frame.time) + AHEAD;
+    const hasCaughtUp = message.lookahead.until >= Math.min(this.diedAt, frame.time) + AHEAD;
     if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();
-    this.spare = message.block;
-    const frontier = Math.max(current.checkpoint.frontier, frame.time);
-    current.checkpoint = { ...current.checkpoint, playhead: frame.time, frontier };
-    if (message.settled) this.hasShown();
+    this.spareBuffer = message.packedFrame;
+    const playedUntil = Math.max(current.checkpoint.playedUntil, frame.time);
+    current.checkpoint = { ...current.checkpoint, playhead: frame.time, playedUntil };
+    if (message.isUpToDate) this.markShown();
     // Pass on event log (`feed`) and inspector (`inside`) data only if the panel has not closed in the meantime.
-    if (message.feed && this.watching.feed) this.listener.onFeed(this.feed.unpack(message.feed));
-    if (message.inside && this.watching.inside) this.listener.onInside(message.inside);
-    this.listener.onFrame(frame, message.outlook, message.settled && !this.frameOvertaken);
+    if (message.eventLog && this.subscriptions.eventLog)
+      this.listener.onEventLog(this.eventLog.unpack(message.eventLog));
+    if (message.inspection && this.subscriptions.inspector)
+      this.listener.onInspection(message.inspection);
+    this.listener.onFrame(
+      frame,
+      message.lookahead,
+      message.isUpToDate && !this.isPendingFrameStale,
+    );
   }
 }

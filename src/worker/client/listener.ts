@@ -11,19 +11,19 @@ import type { Feed, ServiceInspection, RunSummary } from '../shared/slice-types.
 
 export interface EngineListener {
   readonly onLoaded: (scenario: Scenario) => void;
-  readonly onFrame: (frame: Frame, outlook: Outlook, settled: boolean) => void;
-  readonly onSlice: (slice: RunSummary) => void;
-  readonly onFeed: (feed: Feed) => void;
-  readonly onInside: (inside: ServiceInspection) => void;
+  readonly onFrame: (frame: Frame, lookahead: Outlook, settled: boolean) => void;
+  readonly onSummary: (summary: RunSummary) => void;
+  readonly onEventLog: (feed: Feed) => void;
+  readonly onInspection: (inside: ServiceInspection) => void;
   readonly onIntervened: (result: InterventionResult) => void;
   /** Reports progress while seeking: the simulation has reached `time`, but not yet the target. */
-  readonly onReached: (time: Micros, metrics?: Metrics) => void;
-  readonly onFound: (found: RunQueryResult) => void;
-  readonly onReplaced: () => void;
+  readonly onSeekProgress: (time: Micros, metrics?: Metrics) => void;
+  readonly onQueryResult: (found: RunQueryResult) => void;
+  readonly onWorkerReplaced: () => void;
   /** Called if the current run cannot be simulated further, or code that it needs failed to load. */
   readonly onRunFailed: (detail: string, why: RunFailure) => void;
   /** Called if workers are unavailable or keep crashing. */
-  readonly onTrouble: (kind: 'noWorker' | 'crashed', detail: string) => void;
+  readonly onFatalError: (kind: 'noWorker' | 'crashed', detail: string) => void;
 }
 
 const ignore = (): void => undefined;
@@ -31,13 +31,13 @@ const ignore = (): void => undefined;
 export const IGNORE_ALL: EngineListener = {
   onLoaded: ignore,
   onFrame: ignore,
-  onSlice: ignore,
-  onFeed: ignore,
-  onInside: ignore,
+  onSummary: ignore,
+  onEventLog: ignore,
+  onInspection: ignore,
   onIntervened: ignore,
-  onReached: ignore,
-  onFound: ignore,
-  onReplaced: ignore,
+  onSeekProgress: ignore,
+  onQueryResult: ignore,
+  onWorkerReplaced: ignore,
   onRunFailed: ignore,
-  onTrouble: ignore,
+  onFatalError: ignore,
 };

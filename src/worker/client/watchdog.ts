@@ -13,22 +13,22 @@ export class Watchdog {
   private silentMs = 0;
   private restarts = 0;
   /** How long this worker has been delivering frames, not counting the time spent loading the run. */
-  private shownMs = 0;
+  private uptimeMs = 0;
 
   get hasRunLong(): boolean {
-    return this.shownMs >= HEALTHY_MS;
+    return this.uptimeMs >= HEALTHY_MS;
   }
 
-  started(): void {
+  onWorkerStarted(): void {
     this.isLoadingCode = true;
-    this.shownMs = 0;
+    this.uptimeMs = 0;
   }
 
-  ran(elapsedMs: number): void {
-    this.shownMs += elapsedMs;
+  addUptime(elapsedMs: number): void {
+    this.uptimeMs += elapsedMs;
   }
 
-  heard(isLoadingCode: boolean): void {
+  onMessage(isLoadingCode: boolean): void {
     this.isLoadingCode = isLoadingCode;
     this.restartTimeout();
   }

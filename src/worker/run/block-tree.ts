@@ -21,9 +21,9 @@ export function blockTreeOf(
       const payers = writes.map(({ client }) => clients[client]!);
       blocks[block.id] = {
         ...block,
-        by: services[service]!.hosts[by] ?? '',
+        producer: services[service]!.hosts[by] ?? '',
         writes: writes.length,
-        phones: payers.flatMap(({ id, workload }) => (workload ? [] : id)),
+        userClients: payers.flatMap(({ id, workload }) => (workload ? [] : id)),
       };
     }
     return { host, tip: chain.at(-1)!.id, ...standing };

@@ -6,9 +6,10 @@ import type { RunSummary } from '../shared/slice-types.ts';
 export function congestionOf(simulation: Simulation): Pick<RunSummary, 'congestion'> {
   const { scenario, now } = simulation;
   const { rejections, ...clients } = simulation.congestion;
-  const refused = rejections.flatMap(({ count, lastAt }, host) =>
+  const queueRejections = rejections.flatMap(({ count, lastAt }, host) =>
     count > 0 ? [{ host: scenario.hosts[host]!.id, count, isRecent: now - lastAt < SECOND }] : [],
   );
-  const isShown = clients.rate + clients.waiting + clients.retrying.length + refused.length > 0;
-  return isShown ? { congestion: { ...clients, refused } } : {};
+  const isShown =
+    clients.rate + clients.waiting + clients.retrying.length + queueRejections.length > 0;
+  return isShown ? { congestion: { ...clients, queueRejections } } : {};
 }

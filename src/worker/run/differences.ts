@@ -48,19 +48,19 @@ export function differingOperations(
   return pairs
     .toSorted((a, b) => at(a) - at(b))
     .map(([a, b]) => ({
-      here: a,
-      there: b,
-      fates: [comparedOutcomeOf(a, here), comparedOutcomeOf(b, there)] as const,
+      current: a,
+      other: b,
+      outcomes: [comparedOutcomeOf(a, here), comparedOutcomeOf(b, there)] as const,
     }))
-    .filter(({ fates }) => fates[0] !== fates[1]);
+    .filter(({ outcomes }) => outcomes[0] !== outcomes[1]);
 }
 
 /** Compares two simulations, which must be at the same simulated time. */
 export function differences(here: Simulation, there: Simulation): Differences {
   return {
     operations: differingOperations(historyPrefixOf(here), historyPrefixOf(there)),
-    here: standingOf(here),
-    there: standingOf(there),
+    current: standingOf(here),
+    other: standingOf(there),
   };
 }
 
@@ -86,16 +86,16 @@ function isApart(simulation: Simulation): boolean {
   const sides = groupsIn(simulation, cut.length > 0 ? cut : healed, scenario, {
     ignoresStaleness: true,
   });
-  return sides.length > 1 && sides.some(({ statement }) => statement === 'answers-alone');
+  return sides.length > 1 && sides.some(({ ability }) => ability === 'answers-alone');
 }
 
 function standingOf(simulation: Simulation): ComparedRunState {
   const { anomalies, lostWrite } = countOutcomes(simulation).wholeRun;
   const key = shownKey(simulation.scenario);
   return {
-    contradictions: anomalies,
-    lost: lostWrite,
-    apart: isApart(simulation),
+    violationCount: anomalies,
+    lostWriteCount: lostWrite,
+    isDiverged: isApart(simulation),
     values: simulation.replicas.map(({ slot }) => simulation.held(slot, key)?.data ?? null),
   };
 }

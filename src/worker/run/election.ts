@@ -39,7 +39,7 @@ export function electionOf(simulation: Simulation): Election | null {
   const peersOf = peersAmong(simulation, hosts);
   const voters = simulation.deciders(service, key, hosts);
   const canWin = ({ host }: { host: string }): boolean => hasVoterMajority(voters, peersOf(host));
-  const need = Math.floor(votesOf(voters, hosts).of / 2) + 1;
+  const need = Math.floor(votesOf(voters, hosts).total / 2) + 1;
 
   const [leader] = live
     .map((one) => ({ ...one, ...simulation.facts(one.slot)! }))

@@ -13,7 +13,7 @@ let lastQuery = Promise.resolve();
 
 const hear = openMailbox({
   loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,
-  studies: (then) => {
+  loadQueryRunner: (then) => {
     const loading = import('./queries.ts').catch(() => null);
     lastQuery = lastQuery
       .then(() => loading)
@@ -22,7 +22,7 @@ const hear = openMailbox({
   },
   wallMs: () => performance.now(),
   post: (message, transfer) => self.postMessage(message, transfer),
-  later: createLater(),
+  defer: createLater(),
 });
 
 self.addEventListener('message', ({ data }: MessageEvent<ToWorker>) => hear(data));

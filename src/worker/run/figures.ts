@@ -44,8 +44,8 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
         sides.some((side) => side.id === id && side.name === name),
       ),
   );
-  const sides = (partition?.sides ?? []).flatMap(({ id, pattern }) =>
-    outcomes.sides.filter((side) => side.id === id).map((side) => ({ ...side, pattern })),
+  const sides = (partition?.sides ?? []).flatMap(({ id, sideColour }) =>
+    outcomes.sides.filter((side) => side.id === id).map((side) => ({ ...side, sideColour })),
   );
   return {
     time: simulation.now,
@@ -60,6 +60,9 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
 /** Like `metricsOf`, but computed directly from a simulation. `scenario` says which service and key to measure. */
 export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
   const measures = simulation.measures(measuredPart(scenario));
-  const sold = soldOf(scenario, () => simulation.history);
-  return metricsFrom({ ...measures, ...figuresOf(simulation, scenario, measures), sold }, measures);
+  const stockSales = soldOf(scenario, () => simulation.history);
+  return metricsFrom(
+    { ...measures, ...figuresOf(simulation, scenario, measures), stockSales },
+    measures,
+  );
 }

@@ -18,22 +18,22 @@ function shownKeyOf(
   return phone?.key ?? Object.keys(initial)[0];
 }
 
-function serviceSignsOf(simulation: Simulation, looked: Focus, flows: FlowsSeen | undefined) {
+function serviceSignsOf(simulation: Simulation, focus: Focus, flows: FlowsSeen | undefined) {
   const { scenario, replicas } = simulation;
   const ids = Object.keys(scenario.services);
   const signs = new Map<string, ServiceSign>();
   for (const { slot, host: index, service: at } of replicas) {
     const [host, service] = [scenario.hosts[index]!.id, ids[at]!];
-    const isWanted = looked.settings.hosts.includes(host)
-      ? looked.isFlow && service === looked.service
+    const isWanted = focus.settings.hosts.includes(host)
+      ? focus.isFlow && service === focus.service
       : !signs.has(host);
-    const key = isWanted ? shownKeyOf(scenario, service, looked.key) : undefined;
+    const key = isWanted ? shownKeyOf(scenario, service, focus.key) : undefined;
     if (key === undefined) continue;
     const settings = scenario.services[service]!;
-    const kept = isFlow(settings, key) ? 'unfinished' : valueKindOfKey(settings, key);
+    const valueKind = isFlow(settings, key) ? 'unfinished' : valueKindOfKey(settings, key);
     const value =
-      kept === 'unfinished' ? flows?.unfinished[slot] : simulation.held(slot, key)?.data;
-    signs.set(host, { service, key, kept, value: value ?? null });
+      valueKind === 'unfinished' ? flows?.unfinished[slot] : simulation.held(slot, key)?.data;
+    signs.set(host, { service, key, valueKind, value: value ?? null });
   }
   return signs.size > 0 && { serviceSigns: Object.fromEntries(signs) };
 }
@@ -50,9 +50,9 @@ function contributionsOf({ services }: Scenario, key: Key, asked: readonly Opera
   return Object.fromEntries(sums);
 }
 
-function lackingOf(simulation: Simulation, looked: Focus, asked: readonly OperationRecord[]) {
+function lackingOf(simulation: Simulation, focus: Focus, asked: readonly OperationRecord[]) {
   const { scenario, replicas, now } = simulation;
-  const { key, service, settings } = looked;
+  const { key, service, settings } = focus;
   const settled = asked.filter(({ finishedAt }) => now - finishedAt >= SECOND);
   const total = Object.values(contributionsOf(scenario, key, settled)).reduce((a, b) => a + b, 0);
   const all = Object.values(contributionsOf(scenario, key, asked)).reduce((a, b) => a + b, 0);
@@ -68,8 +68,8 @@ function lackingOf(simulation: Simulation, looked: Focus, asked: readonly Operat
   );
 }
 
-function belowZeroOf({ scenario, replicas }: Simulation, looked: Focus) {
-  const index = Object.keys(scenario.services).indexOf(looked.service);
+function belowZeroOf({ scenario, replicas }: Simulation, focus: Focus) {
+  const index = Object.keys(scenario.services).indexOf(focus.service);
   return Object.fromEntries(
     replicas.flatMap(({ service, host, state, protocol }) => {
       if (service !== index || !state) return [];
@@ -80,22 +80,23 @@ function belowZeroOf({ scenario, replicas }: Simulation, looked: Focus) {
 }
 
 /**
- * Computes what the map shows about each host, such as the writes that it lacks. `looked` identifies the displayed key,
+ * Computes what the map shows about each host, such as the writes that it lacks. `focus` identifies the displayed key,
  * and `asked` lists the operations on it.
  */
 export function holdingsOf(
   simulation: Simulation,
-  looked: Focus,
+  focus: Focus,
   asked: readonly OperationRecord[],
   flows: FlowsSeen | undefined,
 ): Holdings {
   return {
-    ...serviceSignsOf(simulation, looked, flows),
-    ...(looked.addsUp && {
-      contributions: contributionsOf(simulation.scenario, looked.key, asked),
+    ...serviceSignsOf(simulation, focus, flows),
+    ...(focus.isSumOfWrites && {
+      contributions: contributionsOf(simulation.scenario, focus.key, asked),
       // Report no missing writes for a sharded value: a shard is not expected to have other shards' writes.
-      lacking: shardsOf(simulation.scenario).length > 0 ? {} : lackingOf(simulation, looked, asked),
-      belowZero: belowZeroOf(simulation, looked),
+      missingAmountByHost:
+        shardsOf(simulation.scenario).length > 0 ? {} : lackingOf(simulation, focus, asked),
+      belowZero: belowZeroOf(simulation, focus),
     }),
   };
 }

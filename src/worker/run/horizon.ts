@@ -41,9 +41,9 @@ export class Horizon {
   private leadersSeenAt: Micros = 0;
   private seenOperations = 0;
   private readonly userOperationIds = new Set<OperationId>();
-  private readonly open = new Set<OperationId>();
+  private readonly pendingOperationIds = new Set<OperationId>();
   /** Send time by message id. A retransmitted message has a new send time and is recorded again. */
-  private readonly seenFlights = new Map<number, Micros>();
+  private readonly sentAtByMessage = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
   /** Forgets the events found beyond the simulation's current time, and resumes looking ahead from there. */
@@ -65,14 +65,14 @@ export class Horizon {
     this.findLeaders(simulation);
     this.seenOperations = 0;
     this.userOperationIds.clear();
-    this.open.clear();
-    this.seenFlights.clear();
+    this.pendingOperationIds.clear();
+    this.sentAtByMessage.clear();
     this.watchUntil = 0;
-    this.watch(simulation);
+    this.observe(simulation);
   }
 
   /** Records what happened since the last call. Call every few simulated milliseconds. */
-  watch(simulation: Simulation): void {
+  observe(simulation: Simulation): void {
     const { now } = simulation;
     if (now >= this.leadersSeenAt + LEADERS_EVERY && this.findLeaders(simulation)) {
       this.otherMoments.add(now);
@@ -81,11 +81,11 @@ export class Horizon {
     while ((this.requestTimes[this.nextRequest] ?? Infinity) <= now) this.nextRequest++;
     if (result !== this.nextRequest) this.findOperations(simulation);
     this.closeOperations(simulation);
-    if (this.open.size > 0) this.watchUntil = now + AFTERMATH;
+    if (this.pendingOperationIds.size > 0) this.watchUntil = now + AFTERMATH;
     if (now <= this.watchUntil) this.watchFlights(simulation);
   }
 
-  outlook(shown: Simulation, until: Micros): Outlook {
+  lookahead(shown: Simulation, until: Micros): Outlook {
     const userOps = userOperationMap(shown);
     const flights = userOps.size > 0 ? shown.flights(0) : [];
     return {
@@ -132,16 +132,16 @@ export class Horizon {
       const record = history[this.seenOperations];
       if (!record?.byHand) continue;
       this.userOperationIds.add(record.id);
-      this.open.add(record.id);
+      this.pendingOperationIds.add(record.id);
       this.userMoments.add(record.invokedAt);
     }
   }
 
   private closeOperations(simulation: Simulation): void {
-    for (const id of this.open) {
+    for (const id of this.pendingOperationIds) {
       const record = simulation.operation(id);
       if (!record || record.outcome === null) continue;
-      this.open.delete(id);
+      this.pendingOperationIds.delete(id);
       this.watchUntil = simulation.now + AFTERMATH;
       this.userMoments.add(record.finishedAt);
     }
@@ -149,9 +149,9 @@ export class Horizon {
 
   private watchFlights(simulation: Simulation): void {
     for (const flight of simulation.flights(0)) {
-      const isSeen = this.seenFlights.get(flight.id) === flight.sentAt;
+      const isSeen = this.sentAtByMessage.get(flight.id) === flight.sentAt;
       if (isSeen || !servesUserOperation(flight, this.userOperationIds)) continue;
-      this.seenFlights.set(flight.id, flight.sentAt);
+      this.sentAtByMessage.set(flight.id, flight.sentAt);
       this.userMoments.add(flight.sentAt);
       this.userMoments.add(flight.death?.at ?? flight.dueAt);
     }

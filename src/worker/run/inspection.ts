@@ -10,14 +10,14 @@ export function takeInspection(
   const focused = Object.keys(scenario.services).indexOf(focusOf(scenario).service);
   const replicas = simulation.replicas
     .filter(({ service }) => service === focused)
-    .map(({ slot, host, up, synced }) => ({
+    .map(({ slot, host, up, synced: syncedRecords }) => ({
       host: scenario.hosts[host]?.id ?? '',
       up,
-      synced,
-      inside: simulation.inside(slot) ?? null,
+      syncedRecords,
+      inspection: simulation.inside(slot) ?? null,
     }));
   const operations = new Map<OperationId, OperationRecord>();
-  for (const id of new Set(replicas.flatMap(({ inside }) => inside?.operations ?? []))) {
+  for (const id of new Set(replicas.flatMap(({ inspection }) => inspection?.operations ?? []))) {
     const record = simulation.operation(id);
     if (record) operations.set(id, record);
   }

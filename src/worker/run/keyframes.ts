@@ -28,9 +28,9 @@ const SPACING_MAX = 20_000;
 export class Keyframes {
   /** Keyframes in time order. The first is the run's start and is never dropped. */
   private keyframes: Keyframe[];
-  private eventMs = 0;
+  private msPerEvent = 0;
   private readonly total = { events: 0, ms: 0 };
-  private copyMs = 0;
+  private cloneMs = 0;
 
   constructor(beginning: Simulation) {
     this.keyframes = [
@@ -42,8 +42,8 @@ export class Keyframes {
     return this.keyframes.map((keyframe) => keyframe.time);
   }
 
-  measured(events: number, ms: number): void {
-    if (events > 0) this.eventMs += (ms / events - this.eventMs) * 0.2;
+  recordCost(events: number, ms: number): void {
+    if (events > 0) this.msPerEvent += (ms / events - this.msPerEvent) * 0.2;
     this.total.events += events;
     this.total.ms += ms;
   }
@@ -57,13 +57,13 @@ export class Keyframes {
    * Saves a snapshot of `simulation` if enough events have run since the last one. Takes the current wall-clock time as
    * `beforeMs`, and returns the wall-clock time when done.
    */
-  offer(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
+  saveIfDue(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
     const last = this.keyframes.at(-1);
     if (!last || simulation.now <= last.time) return beforeMs;
     if (simulation.events - last.events < this.spacing()) return beforeMs;
     const copy = simulation.clone();
     const afterMs = wallMs();
-    this.copyMs += (afterMs - beforeMs - this.copyMs) * 0.5;
+    this.cloneMs += (afterMs - beforeMs - this.cloneMs) * 0.5;
     this.keyframes.push({ time: simulation.now, events: simulation.events, simulation: copy });
     const most =
       MAX_KEYFRAMES -
@@ -73,7 +73,7 @@ export class Keyframes {
   }
 
   /** Returns the latest keyframe at or before `time`. Clone it before running it. */
-  before(time: Micros): Simulation {
+  latestAtOrBefore(time: Micros): Simulation {
     const found = this.keyframes.findLast((keyframe) => keyframe.time <= time) ?? this.keyframes[0];
     if (!found) throw new Error('the first keyframe is never dropped');
     return found.simulation;
@@ -86,8 +86,8 @@ export class Keyframes {
   }
 
   private spacing(): number {
-    if (this.eventMs <= 0) return SPACING_MAX;
-    const events = Math.max(REPLAY_MS, this.copyMs / CLONE_SHARE) / this.eventMs;
+    if (this.msPerEvent <= 0) return SPACING_MAX;
+    const events = Math.max(REPLAY_MS, this.cloneMs / CLONE_SHARE) / this.msPerEvent;
     // In a long run, space keyframes further apart, since closer ones would soon be discarded anyway.
     const longRunSpacing = (2 * (this.keyframes.at(-1)?.events ?? 0)) / MAX_KEYFRAMES;
     return Math.min(SPACING_MAX, Math.max(SPACING_MIN, longRunSpacing, Math.round(events)));

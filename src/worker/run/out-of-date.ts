@@ -34,12 +34,13 @@ function notMergedSince(
   known: Value,
 ): Micros | null {
   const byReplica = new Map<number, OperationRecord[]>();
-  for (const one of simulation.history) {
-    if (one.outcome !== 'ok' || one.op.f === 'read' || one.op.key !== key) continue;
-    if (one.service !== service || !one.reply) continue;
-    const before = byReplica.get(one.replica);
-    if (before) before.push(one);
-    else byReplica.set(one.replica, [one]);
+  for (const operation of simulation.history) {
+    if (operation.outcome !== 'ok' || operation.op.f === 'read' || operation.op.key !== key)
+      continue;
+    if (operation.service !== service || !operation.reply) continue;
+    const before = byReplica.get(operation.replica);
+    if (before) before.push(operation);
+    else byReplica.set(operation.replica, [operation]);
   }
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
@@ -74,9 +75,12 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
   if (missed.length === 0) return null;
   const own = new Set(chainOf(simulation, known, new Set([INITIAL])));
   return missed.reduce(
-    (first, one) =>
-      one.outcome === 'ok' && one.op.f !== 'read' && one.op.key === key && !own.has(one)
-        ? Math.min(first, one.finishedAt)
+    (first, operation) =>
+      operation.outcome === 'ok' &&
+      operation.op.f !== 'read' &&
+      operation.op.key === key &&
+      !own.has(operation)
+        ? Math.min(first, operation.finishedAt)
         : first,
     Infinity,
   );

@@ -8,20 +8,20 @@ export function paidFromOf(
   { service, key, settings, isRegister }: Focus,
   groups: readonly Group[],
   { periods }: Measures,
-): Pick<RunSummary, 'paidFrom'> {
+): Pick<RunSummary, 'startBalanceBySide'> {
   const since = periods.at(-1)?.since;
   if (groups.length < 2 || !isRegister || since === undefined) return {};
   const { operations } = simulation;
-  const paidFrom: Record<string, number> = {};
-  for (const { name, hosts, statement } of groups) {
-    if (statement === 'cannot-decide') continue;
-    const isOwn = (one: OperationRecord): boolean =>
-      one.op.key === key &&
-      one.op.f !== 'read' &&
-      one.outcome === 'ok' &&
-      one.service === service &&
-      one.finishedAt >= since &&
-      hosts.includes(settings.hosts[one.replica]!);
+  const startBalanceBySide: Record<string, number> = {};
+  for (const { name, hosts, ability } of groups) {
+    if (ability === 'cannot-decide') continue;
+    const isOwn = (operation: OperationRecord): boolean =>
+      operation.op.key === key &&
+      operation.op.f !== 'read' &&
+      operation.outcome === 'ok' &&
+      operation.service === service &&
+      operation.finishedAt >= since &&
+      hosts.includes(settings.hosts[operation.replica]!);
     let write: OperationRecord | undefined;
     for (let i = operations.length - 1; i >= 0; i--) {
       write = operations.at(i)!;
@@ -33,9 +33,9 @@ export function paidFromOf(
       write.op.f === 'update' &&
       write.op.change.kind === 'pay'
     ) {
-      paidFrom[name] = write.seen.data ?? 0;
+      startBalanceBySide[name] = write.seen.data ?? 0;
       write = simulation.operation(write.seen.id);
     }
   }
-  return { paidFrom };
+  return { startBalanceBySide };
 }

@@ -60,22 +60,22 @@ function progress(leg: Leg, now: Micros): number {
 function positionOf(
   flight: Flight,
   now: Micros,
-): Pick<FlightFrame, 'fibre' | 'client' | 'where' | 'heading'> | null {
+): Pick<FlightFrame, 'fibre' | 'client' | 'positionPerMille' | 'direction'> | null {
   const { death } = flight;
   const leg = legAt(flight.route, death?.at ?? now);
   if (!leg) return null;
   const done = progress(leg, death?.at ?? now);
   if (leg.fibre >= 0) {
     const onLeg = { fibre: leg.fibre, where: leg.forward ? done : 1000 - done };
-    const { fibre, where } = death && death.fibre >= 0 ? death : onLeg;
-    return { fibre, client: -1, where, heading: leg.forward ? 1 : -1 };
+    const { fibre, where: positionPerMille } = death && death.fibre >= 0 ? death : onLeg;
+    return { fibre, client: -1, positionPerMille, direction: leg.forward ? 1 : -1 };
   }
   const leaving = flight.from < 0;
   return {
     fibre: -1,
     client: -(leaving ? flight.from : flight.to) - 1,
-    where: leaving ? done : 1000 - done,
-    heading: leaving ? 1 : -1,
+    positionPerMille: leaving ? done : 1000 - done,
+    direction: leaving ? 1 : -1,
   };
 }
 
@@ -86,21 +86,21 @@ function flightFrame(
 ): FlightFrame | null {
   // A `sentAt` in the future means that the message was lost and awaits retransmission, so do not draw it yet.
   if (flight.sentAt > now) return null;
-  const weight = weightOf(flight, userOps);
+  const prominence = weightOf(flight, userOps);
   const { death } = flight;
-  if (death && weight === 'background' && now - death.at > BACKGROUND_CROSS_STAYS) return null;
+  if (death && prominence === 'background' && now - death.at > BACKGROUND_CROSS_STAYS) return null;
   const position = positionOf(flight, now);
   if (!position) return null;
   return {
     id: flight.id,
     messageClass: flight.messageClass,
     kind: messageKind(flight.kind),
-    weight,
+    prominence,
     from: flight.from,
     to: flight.to,
     ...position,
-    died: death !== null,
-    diedAt: death?.at ?? 0,
+    isDropped: death !== null,
+    droppedAt: death?.at ?? 0,
     serves: flight.serves,
     relayed: isRelayed(flight, replicas),
   };
@@ -164,9 +164,9 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
   const { hosts } = scenario;
   const { service, key, merges } = focusOf(scenario);
   const misses = merges ? missingMerged(simulation, scenario) : missingVersions(simulation, key);
-  const keepers = new Set(simulation.keepers(service, key));
+  const replicaHosts = new Set(simulation.keepers(service, key));
   return simulation.replicas.map(({ slot, host, up, paused }) => {
-    const isKeeper = keepers.has(hosts[host]!.id);
+    const isKeeper = replicaHosts.has(hosts[host]!.id);
     const value = isKeeper ? simulation.held(slot, key) : simulation.hinted(slot, key);
     const facts = simulation.facts(slot);
     return {

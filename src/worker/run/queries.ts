@@ -43,9 +43,10 @@ export class QueryRunner {
   /** At most one job per kind: a newer query replaces the previous one. */
   private readonly jobs = new Map<RunQuery['kind'], Job>();
   /** The branch last compared with this run. Its simulation is kept, as the next query probably concerns it too. */
-  private other: { readonly branch: number; readonly host: RunHost } | null = null;
+  private comparedBranch: { readonly branch: number; readonly host: RunHost } | null = null;
   /** Cached event times for the timeline's histogram, which is requested repeatedly during playback. */
-  private marked: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null = null;
+  private eventTimesCache: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null =
+    null;
   private readonly otherRuns = new OtherRunCache();
 
   constructor(host: RunHost, ports: HostPorts, report: Report) {
@@ -66,11 +67,11 @@ export class QueryRunner {
       let more = false;
       try {
         // Drop the job if an intervention has changed the run; the page will ask again.
-        more = job.run === run && this.goOn(job.work, budgetMs / this.jobs.size);
+        more = job.run === run && this.resumeJob(job.work, budgetMs / this.jobs.size);
       } catch (error) {
         // An error in the run being compared must not stop the run on screen.
-        this.other = null;
-        this.report({ kind: 'failed', of: kind, detail: String(error) });
+        this.comparedBranch = null;
+        this.report({ kind: 'failed', queryKind: kind, detail: String(error) });
       }
       if (!more) this.jobs.delete(kind);
     }
@@ -78,7 +79,7 @@ export class QueryRunner {
   }
 
   /** Runs a job for about `budgetMs`. Returns false if the job has finished, and true if it has more to do. */
-  private goOn(work: Work, budgetMs: number): boolean {
+  private resumeJob(work: Work, budgetMs: number): boolean {
     const until = this.ports.wallMs() + budgetMs;
     do {
       if (work.next().done === true) return false;
@@ -87,29 +88,34 @@ export class QueryRunner {
   }
 
   private *answer(query: Exclude<RunQuery, Of<'no-step'>>): Work {
-    if (query.kind === 'marks') this.mark(query);
-    else if (query.kind === 'readings') yield* this.read(query);
-    else if (query.kind === 'differ') yield* this.differ(query);
+    if (query.kind === 'marks') this.countEvents(query);
+    else if (query.kind === 'readings') yield* this.evaluateReadings(query);
+    else if (query.kind === 'differ') yield* this.compareBranch(query);
     else if (query.direction < 0) {
       const at = nextStep(stepsOf(this.host.ahead)[query.by], query.from, -1);
-      if (at === null) this.end(query, query.by === 'narrated' ? 0 : null);
-      else this.arrive(query, at, this.host.at(at));
-    } else yield* this.stepOn(query);
+      if (at === null) this.reportNoStep(query, query.by === 'narrated' ? 0 : null);
+      else this.reportStep(query, at, this.host.simulationAt(at));
+    } else yield* this.findStep(query);
   }
 
-  private mark({ kind, edges }: Of<'marks'>): void {
+  private countEvents({ kind, columnEdges }: Of<'marks'>): void {
     const { ahead, checkpoint } = this.host;
     // Discard the timeline's collected events if the run has changed or the simulation has gone back in time.
-    if (this.marked?.run !== checkpoint.run || ahead.now < this.marked.until) {
-      this.marked = { run: checkpoint.run, steps: new StepKeeper(), until: 0 };
+    if (this.eventTimesCache?.run !== checkpoint.run || ahead.now < this.eventTimesCache.until) {
+      this.eventTimesCache = { run: checkpoint.run, steps: new StepKeeper(), until: 0 };
     }
-    this.marked.until = ahead.now;
-    const steps = this.marked.steps.read(ahead);
-    const known = Math.min(ahead.now, checkpoint.frontier);
-    this.report({ kind, edges, known, counts: stepCounts(steps, edges, known) });
+    this.eventTimesCache.until = ahead.now;
+    const steps = this.eventTimesCache.steps.read(ahead);
+    const completeUntil = Math.min(ahead.now, checkpoint.playedUntil);
+    this.report({
+      kind,
+      columnEdges,
+      completeUntil,
+      counts: stepCounts(steps, columnEdges, completeUntil),
+    });
   }
 
-  private *read({ kind, time, readings }: Of<'readings'>): Work {
+  private *evaluateReadings({ kind, time, readings }: Of<'readings'>): Work {
     const { host } = this;
     const at = Math.min(time, host.ahead.now);
     const requests = readings.map((json) => JSON.parse(json) as Wanted);
@@ -118,9 +124,11 @@ export class QueryRunner {
     );
     // Lists are of the frame on screen. Scrolling asks for many, which must not cost a replay each.
     const needsReplay = requests.some((one) => !('requestsOf' in one));
-    const under = needsReplay ? yield* this.otherRuns.catchUp(ofValues, host.at(at)) : undefined;
+    const under = needsReplay
+      ? yield* this.otherRuns.catchUp(ofValues, host.simulationAt(at))
+      : undefined;
     const { displayed, focusedScenario } = host;
-    const simulation = needsReplay ? host.at(at) : displayed;
+    const simulation = needsReplay ? host.simulationAt(at) : displayed;
     const values: Record<string, number | null> = {};
     const cases: Record<string, CaseGroup[]> = {};
     const lists: Record<string, RequestList> = {};
@@ -138,44 +146,44 @@ export class QueryRunner {
     this.report({ kind, values, cases, requests: lists });
   }
 
-  private *stepOn(query: Of<'step'>): Work {
+  private *findStep(query: Of<'step'>): Work {
     const { by, from } = query;
     const { host } = this;
-    const end = host.checkpoint.frontier + SEARCHED;
+    const end = host.checkpoint.playedUntil + SEARCHED;
     const reader = new StepReader();
     const known = nextStep(reader.read(host.ahead)[by], from, 1);
     if (known !== null) {
-      this.arrive(query, known, host.at(known));
+      this.reportStep(query, known, host.simulationAt(known));
       return;
     }
-    const scout = host.ahead.clone();
-    while (scout.now < end) {
-      const before = scout.clone();
-      yield* this.bring(scout, Math.min(end, scout.now + LOOK_EVERY));
-      const at = nextStep(reader.read(scout)[by], from, 1);
+    const ahead = host.ahead.clone();
+    while (ahead.now < end) {
+      const before = ahead.clone();
+      yield* this.simulateTo(ahead, Math.min(end, ahead.now + LOOK_EVERY));
+      const at = nextStep(reader.read(ahead)[by], from, 1);
       if (at !== null) {
-        yield* this.bring(before, at);
-        this.arrive(query, at, before);
+        yield* this.simulateTo(before, at);
+        this.reportStep(query, at, before);
         return;
       }
     }
-    this.end(query, by === 'narrated' ? yield* this.rest(from, scout) : null);
+    this.reportNoStep(query, by === 'narrated' ? yield* this.settledTime(from, ahead) : null);
   }
 
   /**
-   * Returns the time at which the replicas reached the versions that they hold in `scout`, the look-ahead simulation.
+   * Returns the time at which the replicas reached the versions that they hold in `ahead`, the look-ahead simulation.
    * Finds it by replaying the run from time `from`.
    */
-  private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
-    const rests = this.host.at(from);
-    const last = versionsIn(scout);
-    while (rests.now < scout.now && versionsIn(rests) !== last) {
-      yield* this.bring(rests, Math.min(scout.now, rests.now + STRIDE));
+  private *settledTime(from: Micros, ahead: Simulation): Generator<undefined, Micros, undefined> {
+    const rests = this.host.simulationAt(from);
+    const last = versionsIn(ahead);
+    while (rests.now < ahead.now && versionsIn(rests) !== last) {
+      yield* this.simulateTo(rests, Math.min(ahead.now, rests.now + STRIDE));
     }
     return rests.now;
   }
 
-  private *bring(simulation: Simulation, time: Micros): Work {
+  private *simulateTo(simulation: Simulation, time: Micros): Work {
     while (simulation.now < time) {
       this.host.advance(simulation, Math.min(time, simulation.now + STRIDE));
       yield;
@@ -186,28 +194,34 @@ export class QueryRunner {
    * Answers a `step` query with the log lines of the event at time `at`. The simulation (`there`) must already have
    * reached that time.
    */
-  private arrive(query: Of<'step'>, at: Micros, there: Simulation): void {
-    const { kind, question, by, direction } = query;
+  private reportStep(query: Of<'step'>, at: Micros, there: Simulation): void {
+    const { kind, requestId, by, direction } = query;
     const lines = there.chronicle.filter(({ last }) => last === at);
-    this.report({ kind, question, by, direction, at, lines, end: null });
+    this.report({ kind, requestId, by, direction, at, lines, fallbackTime: null });
   }
 
   /** Reports that there is no next or previous event to step to. `end` is a time to jump to instead, or null. */
-  private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
-    this.report({ kind, question, by, direction, at: null, lines: [], end });
+  private reportNoStep(
+    { kind, requestId, by, direction }: Of<'step'>,
+    fallbackTime: Micros | null,
+  ): void {
+    this.report({ kind, requestId, by, direction, at: null, lines: [], fallbackTime });
   }
 
-  private *differ({ kind, branch, run, time }: Of<'differ'>): Work {
-    if (this.other?.branch !== branch) {
+  private *compareBranch({ kind, branch, run, time }: Of<'differ'>): Work {
+    if (this.comparedBranch?.branch !== branch) {
       const checkpoint = checkpointOf(run, time);
       // Always use the full engine, because the compared branch may need features that the Raft-only engine lacks.
-      this.other = { branch, host: new RunHost(checkpoint, { ...this.ports, createSimulation }) };
+      this.comparedBranch = {
+        branch,
+        host: new RunHost(checkpoint, { ...this.ports, createSimulation }),
+      };
     }
-    const { host } = this.other;
-    while (host.approach(time, HALT_MS) < time) yield;
+    const { host } = this.comparedBranch;
+    while (host.simulateTowards(time, HALT_MS) < time) yield;
     const { ahead } = this.host;
-    const here = time <= ahead.now ? this.host.at(time) : ahead.clone();
-    yield* this.bring(here, time);
-    this.report({ kind, branch, time, ...differences(here, host.at(time)) });
+    const here = time <= ahead.now ? this.host.simulationAt(time) : ahead.clone();
+    yield* this.simulateTo(here, time);
+    this.report({ kind, branch, time, ...differences(here, host.simulationAt(time)) });
   }
 }

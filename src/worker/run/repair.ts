@@ -15,18 +15,18 @@ export function repairedSidesOf(
   scenario: Scenario,
   { periods }: Measures,
   { window }: RunSummary['outcomes'],
-): Pick<RunSummary, 'repair'> {
+): Pick<RunSummary, 'recentRepair'> {
   const partition = periods.findLast(({ sides }) => sides.length > 1);
   const until = partition?.until ?? -Infinity;
   if (!partition || until < window.since || simulation.now > until + STAYS) return {};
   const { service, settings } = focusOf(scenario);
   const cut = partition.cut.map((fibre) => scenario.fibres[fibre]!.id);
   const lost = lostWritesIn(simulation, window, scopeOf(simulation, scenario).keySubset)
-    .filter((one) => one.service === service)
+    .filter((operation) => operation.service === service)
     .sort((a, b) => Number(b.byHand) - Number(a.byHand) || a.invokedAt - b.invokedAt);
   const sides = groupsIn(simulation, cut, scenario).map((group) => {
     const own = lost.filter(({ replica }) => group.hosts.includes(settings.hosts[replica]!));
-    return { ...group, lost: own.length, examples: own.slice(0, EXAMPLES) };
+    return { ...group, lostWriteCount: own.length, examples: own.slice(0, EXAMPLES) };
   });
-  return sides.length > 1 ? { repair: { cut, sides } } : {};
+  return sides.length > 1 ? { recentRepair: { cut, sides } } : {};
 }

@@ -1,6 +1,6 @@
 /**
  * Simulates one run, produces its animation frames and records the user's interventions. One simulation (`shown`) is
- * displayed, while a second (`scout`) runs ahead to save keyframes. Has no messaging or clock, so it also runs in Node.
+ * displayed, while a second (`aheadSimulation`) runs ahead to save keyframes. Has no messaging or clock, so it also runs in Node.
  */
 import {
   isSameExceptInterventions,
@@ -65,21 +65,21 @@ export class RunHost {
   private run: Run;
   branches: readonly Branch[];
   private undone: RunCheckpoint['undone'];
-  private frontier: Micros;
+  private playedUntil: Micros;
   /** The playhead time at which the current branch was first shown. */
-  private begunAt: Micros;
+  private branchShownAt: Micros;
   private playhead: Micros;
-  private shown: Simulation;
+  private displayedSimulation: Simulation;
   /** How many operation records the displayed simulation shares with the keyframe it was cloned from. */
-  private shared = 0;
-  private scout: Simulation;
+  private sharedOperationCount = 0;
+  private aheadSimulation: Simulation;
   private keyframes: Keyframes;
   private readonly horizon = new Horizon();
-  private readonly feed = new PanelSampler((simulation) => simulation.chronicle);
-  private readonly inside = new PanelSampler((simulation) =>
+  private readonly eventLog = new PanelSampler((simulation) => simulation.chronicle);
+  private readonly inspection = new PanelSampler((simulation) =>
     takeInspection(simulation, this.focusedScenario),
   );
-  private slices = new SliceThrottle();
+  private summaryThrottle = new SliceThrottle();
   /** The service and key that the user chose to view, or null to use the scenario's default. */
   private focus: Scenario['shown'] | null = null;
 
@@ -89,37 +89,37 @@ export class RunHost {
     this.run = checkpoint.run;
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
-    this.frontier = checkpoint.frontier;
-    this.begunAt = checkpoint.playhead;
+    this.playedUntil = checkpoint.playedUntil;
+    this.branchShownAt = checkpoint.playhead;
     this.playhead = checkpoint.playhead;
-    this.shown = ports.createSimulation({ ...checkpoint.run, interventions: [] });
-    this.keyframes = new Keyframes(this.shown);
-    this.scout = this.shown.clone();
+    this.displayedSimulation = ports.createSimulation({ ...checkpoint.run, interventions: [] });
+    this.keyframes = new Keyframes(this.displayedSimulation);
+    this.aheadSimulation = this.displayedSimulation.clone();
     this.restartHorizon();
   }
 
   get scenario(): Scenario {
-    return this.shown.scenario;
+    return this.displayedSimulation.scenario;
   }
 
   get checkpoint(): RunCheckpoint {
-    const { run, playhead, frontier, branches, undone } = this;
-    return { run, playhead, frontier, branches, undone };
+    const { run, playhead, playedUntil, branches, undone } = this;
+    return { run, playhead, playedUntil, branches, undone };
   }
 
   /** The look-ahead simulation. Read or clone it, but never run it. */
   get ahead(): Simulation {
-    return this.scout;
+    return this.aheadSimulation;
   }
 
   /** The simulation of the latest frame. Read or clone it, but never run it. */
   get displayed(): Simulation {
-    return this.shown;
+    return this.displayedSimulation;
   }
 
   get cost(): Cost {
-    const { events, operations, now } = this.scout;
-    return { ms: this.keyframes.costOf(events), operations: operations.length, until: now };
+    const { events, operations, now } = this.aheadSimulation;
+    return { replayMs: this.keyframes.costOf(events), operations: operations.length, until: now };
   }
 
   get focusedScenario(): Scenario {
@@ -127,8 +127,8 @@ export class RunHost {
   }
 
   /** Returns a separate simulation at `time`, without affecting the one shown. */
-  at(time: Micros): Simulation {
-    const simulation = this.keyframes.before(time).clone();
+  simulationAt(time: Micros): Simulation {
+    const simulation = this.keyframes.latestAtOrBefore(time).clone();
     this.advance(simulation, time);
     return simulation;
   }
@@ -142,66 +142,73 @@ export class RunHost {
   }
 
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
-  work(budgetMs: number): boolean {
+  simulateAhead(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // The urgent work is to simulate `SOON` past the playhead, and at least to the furthest time played (`frontier`).
-    const soon = Math.max(this.playhead + SOON, this.frontier);
+    // The urgent work is to simulate `SOON` past the playhead, and at least to the furthest time played (`playedUntil`).
+    const soon = Math.max(this.playhead + SOON, this.playedUntil);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
     let ms = begun;
-    while (this.scout.now < target) {
-      const hurried = this.scout.now < soon;
+    while (this.aheadSimulation.now < target) {
+      const hurried = this.aheadSimulation.now < soon;
       if (ms - begun >= (hurried ? budgetMs : budgetMs * BACKGROUND_SHARE)) return hurried;
-      ms = this.stride(target, ms);
+      ms = this.advanceOneStride(target, ms);
     }
     return false;
   }
 
   /** Moves the playhead to `time` and simulates towards it. Returns the time reached. */
-  approach(time: Micros, budgetMs: number): Micros {
+  simulateTowards(time: Micros, budgetMs: number): Micros {
     this.playhead = Math.max(0, Math.floor(time));
-    if (this.scout.now < this.playhead) this.work(budgetMs);
-    return this.scout.now;
+    if (this.aheadSimulation.now < this.playhead) this.simulateAhead(budgetMs);
+    return this.aheadSimulation.now;
   }
 
   /** Returns the frame at `time`, or at the latest simulated time if that is earlier. `spare` is a buffer to reuse. */
   frame(time: Micros, budgetMs: number, spare?: Float64Array): FrameAnswer {
-    const until = this.approach(time, budgetMs);
+    const until = this.simulateTowards(time, budgetMs);
     this.playhead = Math.min(this.playhead, until);
-    this.show(this.playhead);
-    this.frontier = Math.max(this.frontier, this.playhead);
-    const { feed, inside, shown, focusedScenario: sight } = this;
+    this.displayAt(this.playhead);
+    this.playedUntil = Math.max(this.playedUntil, this.playhead);
+    const { eventLog, inspection, displayedSimulation, focusedScenario } = this;
     return {
-      block: encodeFrame(takePicture(shown, sight), spare),
-      slice: this.slices.next(shown, this.run, this.ports.wallMs(), sight),
-      feed: feed.sample(shown, this.ports.wallMs),
-      inside: inside.sample(shown, this.ports.wallMs),
-      settled:
-        this.slices.settled(shown.now) && feed.settled(shown.now) && inside.settled(shown.now),
-      outlook: this.horizon.outlook(shown, this.scout.now),
+      packedFrame: encodeFrame(takePicture(displayedSimulation, focusedScenario), spare),
+      summary: this.summaryThrottle.next(
+        displayedSimulation,
+        this.run,
+        this.ports.wallMs(),
+        focusedScenario,
+      ),
+      eventLog: eventLog.sample(displayedSimulation, this.ports.wallMs),
+      inspection: inspection.sample(displayedSimulation, this.ports.wallMs),
+      isUpToDate:
+        this.summaryThrottle.isUpToDate(displayedSimulation.now) &&
+        eventLog.isUpToDate(displayedSimulation.now) &&
+        inspection.isUpToDate(displayedSimulation.now),
+      lookahead: this.horizon.lookahead(displayedSimulation, this.aheadSimulation.now),
     };
   }
 
-  lookAt(focus: Scenario['shown'] | null): void {
+  setFocus(focus: Scenario['shown'] | null): void {
     this.focus = focus;
-    this.slices.forget();
-    this.inside.forget();
+    this.summaryThrottle.invalidate();
+    this.inspection.invalidate();
   }
 
   /** Sets whether frames include the event log. */
-  watch(open: boolean): void {
-    this.feed.open(open);
+  subscribeEventLog(open: boolean): void {
+    this.eventLog.setOpen(open);
   }
 
   /** Sets whether frames include the replicas' internal state. */
-  inspect(open: boolean): void {
-    this.inside.open(open);
+  subscribeInspector(open: boolean): void {
+    this.inspection.setOpen(open);
   }
 
   resendAll(): void {
-    this.slices.forget();
-    this.feed.forget();
-    this.inside.forget();
+    this.summaryThrottle.invalidate();
+    this.eventLog.invalidate();
+    this.inspection.invalidate();
   }
 
   /** Applies interventions just after `time`, as one undo step. Intervening in the past forks the timeline. */
@@ -209,8 +216,8 @@ export class RunHost {
     const now = Math.floor(time);
     const at = now + 1;
     this.useEngineFor(requested);
-    this.show(now);
-    const changed = this.shown.clone();
+    this.displayAt(now);
+    const changed = this.displayedSimulation.clone();
     const made: Intervention[] = [];
     let refusal: InterventionRefusal | null = null;
     for (const untimed of requested) {
@@ -226,14 +233,14 @@ export class RunHost {
     this.undone = [];
     changed.runUntil(at);
     this.keyframes.dropAfter(now);
-    this.goOn(changed, at);
+    this.continueFrom(changed, at);
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
   /** Repairs all faults that are active in the simulation at `time`. */
   repairAll(time: Micros): InterventionResult {
-    this.show(Math.floor(time));
-    return this.intervene(time, ...repairInterventions(this.shown));
+    this.displayAt(Math.floor(time));
+    return this.intervene(time, ...repairInterventions(this.displayedSimulation));
   }
 
   /**
@@ -248,7 +255,7 @@ export class RunHost {
     this.leaveBranch(Math.floor(time));
     this.undone = [...this.undone, group];
     const requested = ended?.run.interventions ?? this.run.interventions.slice(0, -group.length);
-    return this.replayed(requested, first.at - 1, time, ended?.shownUntil);
+    return this.replaceInterventions(requested, first.at - 1, time, ended?.shownUntil);
   }
 
   /** Reapplies the last undone intervention at its original time. */
@@ -258,10 +265,10 @@ export class RunHost {
     if (!first) return this.refused({ kind: 'changes-nothing' });
     const same = first.at - 1;
     // Redo would discard whatever was played since the undo, so save that as a branch.
-    if (this.frontier > this.begunAt) this.leaveBranch(same);
+    if (this.playedUntil > this.branchShownAt) this.leaveBranch(same);
     this.undone = this.undone.slice(0, -1);
     const earlier = this.run.interventions.filter(({ at }) => at <= same);
-    return this.replayed([...earlier, ...group], same, time);
+    return this.replaceInterventions([...earlier, ...group], same, time);
   }
 
   /** Replaces the run's interventions, reusing the simulation up to the first difference. */
@@ -273,39 +280,41 @@ export class RunHost {
     this.run = { ...this.run, interventions: [...interventions] };
     this.undone = [];
     this.keyframes.dropAfter(same);
-    this.goOn(this.latest(same).clone(), now);
+    this.continueFrom(this.latestSimulationAt(same).clone(), now);
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
   /** True if `run` differs from the current run only in its interventions, and the loaded engine supports them. */
-  plays(run: Run): boolean {
-    if (!this.shown.whole && run.interventions.some(interventionNeedsFullEngine)) return false;
+  canReuseFor(run: Run): boolean {
+    if (!this.displayedSimulation.whole && run.interventions.some(interventionNeedsFullEngine))
+      return false;
     return isSameExceptInterventions(this.run, run);
   }
 
   /** Switches to `checkpoint`, reusing what was simulated up to the first intervention that differs. */
-  take(checkpoint: RunCheckpoint): void {
+  switchToCheckpoint(checkpoint: RunCheckpoint): void {
     const same = sameUntil(this.run.interventions, checkpoint.run.interventions);
     this.run = checkpoint.run;
     this.keyframes.dropAfter(same);
-    if (this.scout.now > same) this.goOn(this.latest(same).clone(), checkpoint.playhead);
+    if (this.aheadSimulation.now > same)
+      this.continueFrom(this.latestSimulationAt(same).clone(), checkpoint.playhead);
     else this.restartHorizon();
-    this.playhead = this.begunAt = checkpoint.playhead;
+    this.playhead = this.branchShownAt = checkpoint.playhead;
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
-    this.frontier = checkpoint.frontier;
+    this.playedUntil = checkpoint.playedUntil;
     // Treat the checkpoint as a newly loaded run: reset the summary throttle, the viewed key and the open panels.
-    this.slices = new SliceThrottle();
+    this.summaryThrottle = new SliceThrottle();
     this.focus = null;
-    this.watch(false);
-    this.inspect(false);
+    this.subscribeEventLog(false);
+    this.subscribeInspector(false);
   }
 
   /** Returns the latest available simulation at or before `time`. Clone it before running it. */
-  private latest(time: Micros): Simulation {
-    return [this.shown, this.scout].reduce(
+  private latestSimulationAt(time: Micros): Simulation {
+    return [this.displayedSimulation, this.aheadSimulation].reduce(
       (latest, one) => (one.now <= time && one.now > latest.now ? one : latest),
-      this.keyframes.before(time),
+      this.keyframes.latestAtOrBefore(time),
     );
   }
 
@@ -314,17 +323,17 @@ export class RunHost {
    * identical results.
    */
   private useEngineFor(interventions: readonly UntimedIntervention[]): void {
-    if (this.shown.whole || !interventions.some(interventionNeedsFullEngine)) return;
-    const { now } = this.shown;
-    this.shown = this.ports.createSimulation({ ...this.run, interventions: [] });
-    this.keyframes = new Keyframes(this.shown);
-    this.advance(this.shown, now);
-    this.scout = this.shown.clone();
+    if (this.displayedSimulation.whole || !interventions.some(interventionNeedsFullEngine)) return;
+    const { now } = this.displayedSimulation;
+    this.displayedSimulation = this.ports.createSimulation({ ...this.run, interventions: [] });
+    this.keyframes = new Keyframes(this.displayedSimulation);
+    this.advance(this.displayedSimulation, now);
+    this.aheadSimulation = this.displayedSimulation.clone();
     this.restartHorizon();
   }
 
   /** Replaces the run's interventions. Reuses the simulation up to time `same`, where the two lists diverge. */
-  private replayed(
+  private replaceInterventions(
     interventions: Run['interventions'],
     same: Micros,
     time: Micros,
@@ -334,39 +343,47 @@ export class RunHost {
     this.useEngineFor(interventions);
     this.run = { ...this.run, interventions };
     this.keyframes.dropAfter(same);
-    this.goOn(this.keyframes.before(Math.min(same, now)).clone(), now);
-    this.frontier = this.begunAt = Math.max(now, shownUntil);
+    this.continueFrom(this.keyframes.latestAtOrBefore(Math.min(same, now)).clone(), now);
+    this.playedUntil = this.branchShownAt = Math.max(now, shownUntil);
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
   /** Advances the look-ahead simulation by one `STRIDE` towards `target`. Returns the wall time afterwards. */
-  private stride(target: Micros, beforeMs: number): number {
-    const { keyframes, scout } = this;
+  private advanceOneStride(target: Micros, beforeMs: number): number {
+    const { keyframes, aheadSimulation } = this;
     const { wallMs } = this.ports;
-    const { events } = scout;
+    const { events } = aheadSimulation;
     const { playhead } = this;
-    const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
-    this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
+    const isAwaited =
+      aheadSimulation.now < playhead && playhead - this.displayedSimulation.now > WORTH_A_CLONE;
+    this.advance(
+      aheadSimulation,
+      Math.min(aheadSimulation.now + STRIDE, target, isAwaited ? playhead : Infinity),
+    );
     // The look-ahead simulation has caught up with the playhead. Display a clone rather than simulate twice.
-    if (isAwaited && scout.now === playhead) this.shown = scout.clone();
-    this.horizon.watch(scout);
+    if (isAwaited && aheadSimulation.now === playhead)
+      this.displayedSimulation = aheadSimulation.clone();
+    this.horizon.observe(aheadSimulation);
     const afterMs = wallMs();
-    keyframes.measured(scout.events - events, afterMs - beforeMs);
-    return keyframes.offer(scout, afterMs, wallMs);
+    keyframes.recordCost(aheadSimulation.events - events, afterMs - beforeMs);
+    return keyframes.saveIfDue(aheadSimulation, afterMs, wallMs);
   }
 
-  private goOn(simulation: Simulation, now: Micros): void {
-    this.shown = simulation;
+  private continueFrom(simulation: Simulation, now: Micros): void {
+    this.displayedSimulation = simulation;
     this.playhead = now;
-    this.frontier = now;
-    this.begunAt = now;
-    this.scout = simulation.clone();
+    this.playedUntil = now;
+    this.branchShownAt = now;
+    this.aheadSimulation = simulation.clone();
     this.restartHorizon();
     this.resendAll();
   }
 
   private restartHorizon(): void {
-    this.horizon.restart(this.scout, [...this.scenario.timeline, ...this.run.interventions]);
+    this.horizon.restart(this.aheadSimulation, [
+      ...this.scenario.timeline,
+      ...this.run.interventions,
+    ]);
   }
 
   private refused(refusal: InterventionRefusal): InterventionResult {
@@ -378,7 +395,7 @@ export class RunHost {
    * after `now`.
    */
   private fork(now: Micros, leftAt = now): void {
-    const ends = now < this.frontier || this.run.interventions.some(({ at }) => at > now);
+    const ends = now < this.playedUntil || this.run.interventions.some(({ at }) => at > now);
     if (ends) this.leaveBranch(leftAt);
   }
 
@@ -387,16 +404,17 @@ export class RunHost {
   }
 
   /** Brings the displayed simulation to `time`, from its current time or from a keyframe, whichever is nearer. */
-  private show(time: Micros): void {
-    const keyframe = this.keyframes.before(time);
-    const ahead = keyframe.now - this.shown.now;
+  private displayAt(time: Micros): void {
+    const keyframe = this.keyframes.latestAtOrBefore(time);
+    const ahead = keyframe.now - this.displayedSimulation.now;
     // Clones share the keyframe's history. Once the keyframe is far ahead, clone it again: replaying would store a
     // second copy of the same operations.
-    const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
-    if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
-      this.shown = keyframe.clone();
-      this.shared = keyframe.operations.length;
+    const isApart =
+      ahead > 0 && keyframe.operations.length > this.sharedOperationCount + WORTH_SHARING;
+    if (this.displayedSimulation.now > time || ahead > WORTH_A_CLONE || isApart) {
+      this.displayedSimulation = keyframe.clone();
+      this.sharedOperationCount = keyframe.operations.length;
     }
-    advanceSimulation(this.shown, this.run.interventions, time);
+    advanceSimulation(this.displayedSimulation, this.run.interventions, time);
   }
 }

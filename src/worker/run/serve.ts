@@ -19,9 +19,9 @@ export interface ServePorts {
   readonly wallMs: () => number;
   readonly post: (message: FromWorker, transfer: ArrayBuffer[]) => void;
   /** Schedules a callback to run after pending messages have been handled. */
-  readonly later: (work: () => void) => void;
+  readonly defer: (work: () => void) => void;
   /** Lazy-loads `QueryRunner` and passes it to `then`, or passes null if loading fails. */
-  readonly studies: (then: (kind: typeof QueryRunner | null) => void) => void;
+  readonly loadQueryRunner: (then: (kind: typeof QueryRunner | null) => void) => void;
 }
 
 /** How long, in real milliseconds, the worker simulates ahead of the playhead in one go. */
@@ -34,11 +34,11 @@ const PROGRESS_MS = 125;
 /** The worker's state for one run: its simulator (`host`) and the senders that stream updates to the page. */
 interface HostedRun {
   readonly host: RunHost;
-  isResting: boolean;
-  readonly slices: SliceSender;
-  readonly feed: FeedSender;
+  isLookaheadStopped: boolean;
+  readonly summarySender: SliceSender;
+  readonly eventLog: FeedSender;
   /** Answers the timeline's queries. Created when the first query arrives. */
-  scholar?: QueryRunner;
+  queryRunner?: QueryRunner;
   /** Wall-clock time when the current seek started or last reported progress. Undefined if not seeking. */
   progressMs?: number | undefined;
 }
@@ -53,24 +53,25 @@ function progressOf(hosted: HostedRun, nowMs: number): { metrics?: Metrics } {
 function answerFrame(
   { post, wallMs }: ServePorts,
   hosted: HostedRun,
-  { runId, time, sought, spare }: ToWorker & { type: 'frame' },
+  { runId, time, isSeek, spareBuffer }: ToWorker & { type: 'frame' },
 ): void {
   const { host } = hosted;
-  const reached = sought ? host.approach(time, FRAME_MS) : time;
+  const reached = isSeek ? host.simulateTowards(time, FRAME_MS) : time;
   const { cost } = host;
   if (reached < time) {
     post({ type: 'reached', runId, time: reached, cost, ...progressOf(hosted, wallMs()) }, []);
     return;
   }
   hosted.progressMs = undefined;
-  const frame = host.frame(time, FRAME_MS, spare ?? undefined);
-  const transfer = frame.block.buffer instanceof ArrayBuffer ? [frame.block.buffer] : [];
-  const slice = frame.slice && hosted.slices.pack(frame.slice, host.checkpoint.run);
-  const feed = frame.feed && hosted.feed.pack(frame.feed);
-  post({ type: 'frame', runId, ...frame, slice, feed, cost }, transfer);
+  const frame = host.frame(time, FRAME_MS, spareBuffer ?? undefined);
+  const transfer =
+    frame.packedFrame.buffer instanceof ArrayBuffer ? [frame.packedFrame.buffer] : [];
+  const summary = frame.summary && hosted.summarySender.pack(frame.summary, host.checkpoint.run);
+  const eventLog = frame.eventLog && hosted.eventLog.pack(frame.eventLog);
+  post({ type: 'frame', runId, ...frame, summary, eventLog, cost }, transfer);
 }
 
-type ChangeRequest = Extract<ToWorker, { readonly question: number }>;
+type ChangeRequest = Extract<ToWorker, { readonly requestId: number }>;
 
 function applyChange(host: RunHost, request: ChangeRequest): InterventionResult {
   if (request.type === 'intervene') return host.intervene(request.time, ...request.interventions);
@@ -82,14 +83,14 @@ function applyChange(host: RunHost, request: ChangeRequest): InterventionResult 
 function startQuery(
   ports: ServePorts,
   hosted: HostedRun,
-  { runId, study }: ToWorker & { type: 'study' },
+  { runId, query }: ToWorker & { type: 'study' },
   keepWorking: () => void,
 ): void {
-  ports.studies((Kind) => {
-    const tell = (found: RunQueryResult): void => ports.post({ type: 'found', runId, found }, []);
-    if (!Kind) return tell({ kind: 'failed', of: study.kind, detail: '' });
-    hosted.scholar ??= new Kind(hosted.host, ports, tell);
-    hosted.scholar.begin(study);
+  ports.loadQueryRunner((Kind) => {
+    const tell = (result: RunQueryResult): void => ports.post({ type: 'found', runId, result }, []);
+    if (!Kind) return tell({ kind: 'failed', queryKind: query.kind, detail: '' });
+    hosted.queryRunner ??= new Kind(hosted.host, ports, tell);
+    hosted.queryRunner.begin(query);
     keepWorking();
   });
 }
@@ -113,30 +114,31 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
   const keepWorking = (): void => {
     if (scheduled) return;
     scheduled = true;
-    ports.later(() => {
+    ports.defer(() => {
       scheduled = false;
       let more = false;
-      const working = [...runs.values()].filter(({ isResting }) => !isResting);
+      const working = [...runs.values()].filter(({ isLookaheadStopped }) => !isLookaheadStopped);
       const budget = SLICE_MS / Math.max(1, working.length);
-      for (const [runId, { host, isResting }] of runs) {
-        if (!isResting && attempt(runId, () => host.work(budget)) === true) more = true;
-        if (runs.get(runId)?.scholar?.work(budget)) more = true;
+      for (const [runId, { host, isLookaheadStopped }] of runs) {
+        if (!isLookaheadStopped && attempt(runId, () => host.simulateAhead(budget)) === true)
+          more = true;
+        if (runs.get(runId)?.queryRunner?.work(budget)) more = true;
       }
       if (more) keepWorking();
     });
   };
 
-  const present = (runId: RunId, host: RunHost, slices = new SliceSender()): void => {
-    runs.set(runId, { host, isResting: false, slices, feed: new FeedSender() });
+  const present = (runId: RunId, host: RunHost, summarySender = new SliceSender()): void => {
+    runs.set(runId, { host, isLookaheadStopped: false, summarySender, eventLog: new FeedSender() });
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };
 
   const load = ({ runId, checkpoint, from = runId }: ToWorker & { type: 'load' }): void => {
     const known = runs.get(from);
     runs.delete(from);
-    const reused = known?.host.plays(checkpoint.run) ? known.host : undefined;
-    reused?.take(checkpoint);
-    present(runId, reused ?? new RunHost(checkpoint, ports), known?.slices);
+    const reused = known?.host.canReuseFor(checkpoint.run) ? known.host : undefined;
+    reused?.switchToCheckpoint(checkpoint);
+    present(runId, reused ?? new RunHost(checkpoint, ports), known?.summarySender);
   };
 
   const answer = (hosted: HostedRun, message: ToWorker): void => {
@@ -145,19 +147,19 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       case 'frame':
         return answerFrame(ports, hosted, message);
       case 'watch':
-        hosted.feed.forget();
-        return host.watch(message.open);
+        hosted.eventLog.reset();
+        return host.subscribeEventLog(message.open);
       case 'look-at':
-        return host.lookAt(message.shown);
+        return host.setFocus(message.focus);
       case 'inspect':
-        return host.inspect(message.open);
+        return host.subscribeInspector(message.open);
       case 'intervene':
       case 'adopt':
       case 'undo':
       case 'redo':
       case 'repair-all': {
         const result = applyChange(host, message);
-        ports.post({ type: 'intervened', runId, question: message.question, result }, []);
+        ports.post({ type: 'intervened', runId, requestId: message.requestId, result }, []);
         return;
       }
       case 'branches':
@@ -166,7 +168,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       case 'study':
         return startQuery(ports, hosted, message, keepWorking);
       case 'rest':
-        hosted.isResting = true;
+        hosted.isLookaheadStopped = true;
         return;
       case 'resume':
         host.resendAll();

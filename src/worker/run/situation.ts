@@ -39,20 +39,23 @@ function isContended({ moments, now, operations }: Simulation, { settings }: Foc
   return timedOut > answered;
 }
 
-function overspentIn({ hands, scenario }: Simulation, { key }: Focus): Situation['overspent'] {
+function overspentIn(
+  { hands: userOperations, scenario }: Simulation,
+  { key }: Focus,
+): Situation['overspent'] {
   // A deposit in between would make the sum legitimate.
   if (
     scenario.clients.some(({ workload }) => workload?.blind === true || workload?.change === 'add')
   )
     return undefined;
-  let [paid, had] = [0, 0];
-  for (const { op, outcome, seen, invokedAt } of hands.toReversed()) {
+  let [sold, available] = [0, 0];
+  for (const { op, outcome, seen, invokedAt } of userOperations.toReversed()) {
     if (op.key !== key || op.f === 'read') continue;
     if (op.f !== 'update' || op.change.kind !== 'pay') break;
     if (outcome !== 'ok') continue;
-    paid += amountOf(op.change);
-    had = Math.max(had, seen?.data ?? Infinity);
-    if (paid > had) return { paid, had, since: invokedAt };
+    sold += amountOf(op.change);
+    available = Math.max(available, seen?.data ?? Infinity);
+    if (sold > available) return { sold, available, since: invokedAt };
   }
   return undefined;
 }
@@ -65,7 +68,7 @@ export function situationOf(
   const [election, overspent] = [electionOf(simulation), overspentIn(simulation, focus)];
   return {
     ...(election && { election }),
-    ...(groups.length > 1 && { sideValues: sideValuesOf(simulation, focus, groups) }),
+    ...(groups.length > 1 && { distinctValueCount: sideValuesOf(simulation, focus, groups) }),
     ...(isContended(simulation, focus) && { isContended: true }),
     ...(overspent && { overspent }),
   };

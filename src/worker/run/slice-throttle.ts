@@ -26,12 +26,12 @@ export class SliceThrottle {
   private sentMs = -Infinity;
   private frameAt: Micros = -1;
 
-  forget(): void {
+  invalidate(): void {
     this.key = '';
     this.checkedAt = -1;
   }
 
-  settled(now: Micros): boolean {
+  isUpToDate(now: Micros): boolean {
     return this.checkedAt === now;
   }
 
@@ -40,8 +40,8 @@ export class SliceThrottle {
     const { now } = shown;
     this.frameAt = now;
     if (checkedAt === now || wallMs - checkedMs < intervalFor(shown, scenario)) return null;
-    const slice = takeSlice(shown, run, scenario);
-    const nextKey = sliceKey(slice);
+    const summary = takeSlice(shown, run, scenario);
+    const nextKey = sliceKey(summary);
     this.checkedMs = wallMs;
     // Skip an unchanged summary unless a refresh is due. Never skip while paused (`frameAt === now`), so that the
     // displayed counts are exact.
@@ -49,6 +49,6 @@ export class SliceThrottle {
     this.checkedAt = now;
     this.key = nextKey;
     this.sentMs = wallMs;
-    return slice;
+    return summary;
   }
 }

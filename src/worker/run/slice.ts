@@ -55,24 +55,24 @@ function phoneOf(
     toldAt = record.finishedAt;
     latest = asOf(record);
   }
-  const last = own.findLast(({ op }) => op.key === key) ?? null;
-  const waits = own.some((record) => record.outcome === null && record !== last);
+  const lastOperation = own.findLast(({ op }) => op.key === key) ?? null;
+  const awaitsOtherKey = own.some((record) => record.outcome === null && record !== lastOperation);
   return {
     client: client.id,
     name: client.id,
     key,
     balance: known.data,
-    shown: simulation.show(client.service, key, known),
-    toldAt: initial === null && toldAt === 0 ? null : toldAt,
+    displayValue: simulation.show(client.service, key, known),
+    repliedAt: initial === null && toldAt === 0 ? null : toldAt,
     ...(latest !== undefined && { asOf: latest }),
-    last,
-    ...(waits && { waits }),
-    outOfDateBy: outOfDate(simulation, focus, known, toldAt),
+    lastOperation,
+    ...(awaitsOtherKey && { awaitsOtherKey }),
+    staleFor: outOfDate(simulation, focus, known, toldAt),
     session: simulation.session(index),
   };
 }
 
-function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
+function signsOf(simulation: Simulation, { key }: Focus): RunSummary['displayValues'] {
   const services = Object.keys(simulation.scenario.services);
   // Two services may use the same key for different data types, so format with each replica's own service.
   const signs = simulation.replicas.map(({ slot, service }) => {
@@ -88,17 +88,23 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
  */
 function looksOf(
   simulation: Simulation,
-  { service, key, isBoard, settings }: Focus,
-): Pick<RunSummary, 'looks'> {
+  { service, key, isDepartureBoard, settings }: Focus,
+): Pick<RunSummary, 'readStatuses'> {
   const isAged =
     settings.dynamo?.age === true ||
     settings.raft?.age === true ||
     settings.raft?.maxAge !== undefined;
-  if (!isBoard && !isAged) return {};
-  const looks = simulation
+  if (!isDepartureBoard && !isAged) return {};
+  const readStatuses = simulation
     .looks(service, key)
-    .map((look) => (look?.age === undefined ? look : { age: look.age - (look.age % SECOND) }));
-  return isBoard || looks.some((look) => look?.age !== undefined) ? { looks } : {};
+    .map((readStatus) =>
+      readStatus?.age === undefined
+        ? readStatus
+        : { age: readStatus.age - (readStatus.age % SECOND) },
+    );
+  return isDepartureBoard || readStatuses.some((readStatus) => readStatus?.age !== undefined)
+    ? { readStatuses }
+    : {};
 }
 
 function leaderOf(simulation: Simulation, { service }: Focus): string | null {
@@ -132,18 +138,19 @@ function cutSinceOf(run: Run, simulation: Simulation): Micros | null {
 }
 
 /** While a user's operation awaits a quorum, returns how many replies the coordinator has and needs. */
-function gatheringOf(simulation: Simulation): RunSummary['gathering'] {
+function gatheringOf(simulation: Simulation): RunSummary['quorumProgress'] {
   const open = simulation.hands.filter((record) => record.outcome === null);
   if (open.length === 0) return null;
-  let newest: { last: Micros; slot: number; have: number; of: number; need: number } | null = null;
+  let newest: { last: Micros; slot: number; have: number; total: number; need: number } | null =
+    null;
   for (const { last, slot, happening } of simulation.chronicle) {
     if (happening.kind !== 'gathering' || last < (newest?.last ?? 0)) continue;
-    newest = { last, slot, have: happening.have, of: happening.of, need: happening.need };
+    newest = { last, slot, have: happening.have, total: happening.of, need: happening.need };
   }
   if (!newest || open.every(({ invokedAt }) => newest.last < invokedAt)) return null;
-  const { slot, have, of, need } = newest;
+  const { slot, have, total, need } = newest;
   const host = simulation.scenario.hosts[simulation.replicas[slot]?.host ?? -1];
-  return host && have < need ? { host: host.id, have, of, need } : null;
+  return host && have < need ? { host: host.id, have, of: total, need } : null;
 }
 
 function interventionWarningsOf({
@@ -160,11 +167,13 @@ function interventionWarningsOf({
   return warning ? { interventionWarnings: { count: all.length, warning } } : {};
 }
 
-function skippedOf(simulation: Simulation): Pick<RunSummary, 'skipped'> {
+function skippedOf(simulation: Simulation): Pick<RunSummary, 'skippedRequests'> {
   // A request scheduled for this very instant may still be sent, so do not count it as skipped.
   const skipped = skippedIn(simulation).filter(({ at }) => at < simulation.now);
   const [first] = skipped;
-  return first ? { skipped: { count: skipped.length, client: first.client, at: first.at } } : {};
+  return first
+    ? { skippedRequests: { count: skipped.length, client: first.client, at: first.at } }
+    : {};
 }
 
 /** Maximum policy changes in a run summary, to bound its size if a policy oscillates. */
@@ -181,13 +190,13 @@ const VOLATILE_FIELDS = [
   'latencySeries',
   'marks',
   'compared',
-  'outOfDateBy',
+  'staleFor',
 ];
 
 /** Serialises a run summary to detect changes: two summaries with the same string look the same on screen. */
-export function sliceKey(slice: RunSummary): string {
-  const { operations, violations, lostWrites, series: _, ...rest } = slice;
-  const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
+export function sliceKey(summary: RunSummary): string {
+  const { operations, violations, lostWrites, series: _, ...rest } = summary;
+  const late = summary.phones.map(({ staleFor }) => staleFor !== null);
   // Comparing lengths is enough: an operation may finish without changing a length, but it changes `rest.meters`.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
@@ -213,7 +222,7 @@ export function takeSlice(
     agree,
     convergedAt,
     stuckSince,
-    formal,
+    formal: formalAvailability,
     freshness,
     epoch,
     periods: _periods,
@@ -221,12 +230,12 @@ export function takeSlice(
     underRule: _,
     ...measures
   } = measured;
-  const cuts: Record<string, number> = {};
+  const cutPositions: Record<string, number> = {};
   for (const [index, where] of simulation.cuts.entries()) {
     const fibre = scenario.fibres[index];
-    if (fibre && where >= 0) cuts[fibre.id] = where;
+    if (fibre && where >= 0) cutPositions[fibre.id] = where;
   }
-  const groups = groupsIn(simulation, Object.keys(cuts), scenario);
+  const groups = groupsIn(simulation, Object.keys(cutPositions), scenario);
   const operations = part ? simulation.history.filter(isAbout(focus)) : simulation.history;
   const flows = focus.isFlow || focus.isBehindFlows ? simulation.flows?.seen(service) : undefined;
   const figures = figuresOf(simulation, scenario, measured);
@@ -241,16 +250,16 @@ export function takeSlice(
     agree,
     convergedAt,
     stuckSince,
-    formal,
+    formalAvailability,
     freshness,
     epoch,
-    sold: soldOf(scenario, () => simulation.history),
-    cuts,
+    stockSales: soldOf(scenario, () => simulation.history),
+    cutPositions,
     cutSince: cutSinceOf(run, simulation),
-    signs: signsOf(simulation, focus),
+    displayValues: signsOf(simulation, focus),
     ...looksOf(simulation, focus),
     ...replicationOf(simulation, focus),
-    keepers: simulation.keepers(service, focus.key),
+    replicaHosts: simulation.keepers(service, focus.key),
     groups,
     ...refusingIn(simulation, scenario, groups),
     ...unansweredIn(simulation, focus),
@@ -262,7 +271,7 @@ export function takeSlice(
       policyChanges: simulation.policyChanges.slice(-POLICY_CHANGES),
     }),
     ...congestionOf(simulation),
-    switched: mode === mainService(scenario).mode ? null : mode,
+    switchedMode: mode === mainService(scenario).mode ? null : mode,
     phones: scenario.clients.flatMap((client, index) => {
       const key = phoneKeyOf(scenario, focus, client);
       return key === null ? [] : [phoneOf(simulation, client, index, { ...focus, key })];
@@ -272,8 +281,8 @@ export function takeSlice(
     ...blockTreeOf(simulation, service),
     ...situationOf(simulation, focus, groups),
     leader: leaderOf(simulation, focus),
-    meters: { ...measures, queues: simulation.queues },
-    gathering: gatheringOf(simulation),
+    meters: { ...measures, queueLengths: simulation.queues },
+    quorumProgress: gatheringOf(simulation),
     faults: simulation.faults,
   };
 }

@@ -15,11 +15,11 @@ function faultTimes(intervention: Intervention): readonly Micros[] {
 /** Collects the event times that the user can step to. Each `read` returns those not returned before. */
 export class StepReader {
   private since: Micros = -1;
-  private noted = 0;
-  private led = 0;
-  private found = 0;
+  private notesRead = 0;
+  private leaderChangesRead = 0;
+  private violationsRead = 0;
   /** Index of the first operation that may still be unfinished. */
-  private open = 0;
+  private firstPendingIndex = 0;
 
   read(simulation: Simulation): Steps {
     const { now, moments, history, run, scenario } = simulation;
@@ -27,30 +27,34 @@ export class StepReader {
     const { since } = this;
     const isNew = (at: Micros): boolean => at > since && at <= now;
     const fault = [...scenario.timeline, ...run.interventions].flatMap(faultTimes).filter(isNew);
-    const found = violations.slice(this.found);
-    const contradiction = found.map(({ time }) => time);
-    const operations = history.slice(this.open);
+    const violationsRead = violations.slice(this.violationsRead);
+    const contradiction = violationsRead.map(({ time }) => time);
+    const operations = history.slice(this.firstPendingIndex);
     const asked = operations.map(({ invokedAt }) => invokedAt).filter(isNew);
     const ended = operations.filter(({ outcome, finishedAt }) => outcome && isNew(finishedAt));
     const answers = ended.map(({ finishedAt }) => finishedAt);
-    const led = moments.led.slice(this.led);
+    const leaderChangesRead = moments.led.slice(this.leaderChangesRead);
     const noted: Micros[] = [];
-    for (; this.noted < moments.times.length; this.noted++)
-      noted.push(moments.times.at(this.noted)!);
+    for (; this.notesRead < moments.times.length; this.notesRead++)
+      noted.push(moments.times.at(this.notesRead)!);
     this.since = now;
-    this.led = moments.led.length;
-    this.found = violations.length;
-    while (history[this.open]?.outcome) this.open++;
-    const decision = [...answers, ...led];
+    this.leaderChangesRead = moments.led.length;
+    this.violationsRead = violations.length;
+    while (history[this.firstPendingIndex]?.outcome) this.firstPendingIndex++;
+    const decision = [...answers, ...leaderChangesRead];
     const event = [...noted, ...asked, ...answers, ...fault, ...contradiction];
     const byHand = run.interventions.map(({ at }) => at).filter(isNew);
     // Collect the times at which presenter view pauses. If there is background traffic, leave out its replies, or the
     // pauses would be too frequent.
     const isQuiet = (scenario.crowd?.size ?? 0) === 0;
     const narrated = [
-      ...ended.filter((one) => isQuiet || one.byHand).map(({ finishedAt }) => finishedAt),
+      ...ended
+        .filter((operation) => isQuiet || operation.byHand)
+        .map(({ finishedAt }) => finishedAt),
       ...fault,
-      ...found.filter(({ blame }) => isQuiet || history[blame]?.byHand).map(({ time }) => time),
+      ...violationsRead
+        .filter(({ blame }) => isQuiet || history[blame]?.byHand)
+        .map(({ time }) => time),
       ...byHand,
     ];
     return { event, decision, fault, contradiction, narrated };
@@ -72,9 +76,9 @@ export class StepKeeper {
 
   /** Returns the sorted event times for each kind of event. The arrays are reused: later calls append to them. */
   read(simulation: Simulation): Steps {
-    const news = this.reader.read(simulation);
+    const added = this.reader.read(simulation);
     for (const [stride, moments] of Object.entries(this.times))
-      for (const at of Float64Array.from(news[stride as Stride]).sort()) moments.push(at);
+      for (const at of Float64Array.from(added[stride as Stride]).sort()) moments.push(at);
     return this.times;
   }
 }

@@ -15,9 +15,10 @@ export function unansweredIn(
   if (faults.blocked.length + faults.held.length === 0) return {};
   const ended = settings.hosts.map((): OperationRecord[] => []);
   for (let i = operations.length - 1; i >= 0; i--) {
-    const one = operations.at(i)!;
-    if (one.invokedAt < now - RECENT) break;
-    if (one.service === service && one.outcome !== null) ended[one.replica]?.push(one);
+    const operation = operations.at(i)!;
+    if (operation.invokedAt < now - RECENT) break;
+    if (operation.service === service && operation.outcome !== null)
+      ended[operation.replica]?.push(operation);
   }
   const unanswered: Record<string, 'refuses' | 'timesOut'> = {};
   for (const [replica, host] of settings.hosts.entries()) {

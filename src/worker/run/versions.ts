@@ -7,7 +7,7 @@ import { agreesOnBlocks } from '../../engine/internal.ts';
 interface Known {
   from: number;
   /** The last acknowledged write to each key, among the operations scanned so far. */
-  readonly newest: Map<Key, OperationRecord>;
+  readonly lastWriteByKey: Map<Key, OperationRecord>;
 }
 
 /** Caches how far each simulation's history has been scanned, so that only new operations are processed. */
@@ -15,21 +15,22 @@ const knownOf = new WeakMap<Simulation, Known>();
 
 function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord | null {
   const { operations } = simulation;
-  const known = knownOf.get(simulation) ?? { from: 0, newest: new Map() };
+  const known = knownOf.get(simulation) ?? { from: 0, lastWriteByKey: new Map() };
   knownOf.set(simulation, known);
-  const newer = (one: OperationRecord, before: OperationRecord | undefined): boolean =>
-    one.outcome === 'ok' &&
-    one.op.f !== 'read' &&
-    (before === undefined || one.finishedIndex > before.finishedIndex);
+  const newer = (operation: OperationRecord, before: OperationRecord | undefined): boolean =>
+    operation.outcome === 'ok' &&
+    operation.op.f !== 'read' &&
+    (before === undefined || operation.finishedIndex > before.finishedIndex);
   let next = operations.at(known.from);
   while (next && next.outcome !== null) {
-    if (newer(next, known.newest.get(next.op.key))) known.newest.set(next.op.key, next);
+    if (newer(next, known.lastWriteByKey.get(next.op.key)))
+      known.lastWriteByKey.set(next.op.key, next);
     next = operations.at(++known.from);
   }
-  let newest = known.newest.get(key);
+  let newest = known.lastWriteByKey.get(key);
   for (let i = known.from; i < operations.length; i++) {
-    const one = operations.at(i)!;
-    if (one.op.key === key && newer(one, newest)) newest = one;
+    const operation = operations.at(i)!;
+    if (operation.op.key === key && newer(operation, newest)) newest = operation;
   }
   return newest ?? null;
 }

@@ -13,17 +13,19 @@ const MAX_BRANCHES = 64;
 
 /** Adds the current run to `branches`, or updates its entry. `leftAt` is the time the user left the run. */
 export function saveBranch(
-  { branches, run, frontier }: RunCheckpoint,
+  { branches, run, playedUntil }: RunCheckpoint,
   leftAt: Micros,
 ): RunCheckpoint['branches'] {
-  const shownUntil = Math.max(frontier, run.interventions.at(-1)?.at ?? 0);
-  const known = branches.findIndex((one) => one.leftAt === leftAt && isSameRun(one.run, run));
+  const shownUntil = Math.max(playedUntil, run.interventions.at(-1)?.at ?? 0);
+  const known = branches.findIndex(
+    (branch) => branch.leftAt === leftAt && isSameRun(branch.run, run),
+  );
   const before = branches[known];
   if (before) {
     const longer = { ...before, shownUntil: Math.max(before.shownUntil, shownUntil) };
     return branches.with(known, longer);
   }
-  const id = Math.max(0, ...branches.map((one) => one.id)) + 1;
+  const id = Math.max(0, ...branches.map((branch) => branch.id)) + 1;
   return [...branches.slice(1 - MAX_BRANCHES), { id, name: null, run, leftAt, shownUntil }];
 }
 
@@ -38,11 +40,11 @@ export function endedBy(
   // Ignore branches that were saved by an undo. They can be recognised by containing an undone intervention.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
-    (one) =>
-      one.leftAt === leftAt &&
-      isSameExceptInterventions(one.run, run) &&
-      sameUntil(interventions, one.run.interventions) >= leftAt &&
-      !one.run.interventions.some((intervention) =>
+    (branch) =>
+      branch.leftAt === leftAt &&
+      isSameExceptInterventions(branch.run, run) &&
+      sameUntil(interventions, branch.run.interventions) >= leftAt &&
+      !branch.run.interventions.some((intervention) =>
         undone.some((gone) => isSameRunPart(intervention, gone)),
       ),
   );

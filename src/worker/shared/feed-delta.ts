@@ -4,7 +4,7 @@ import type { Feed } from './slice-types.ts';
 
 export interface FeedDelta {
   /** Serial number of the oldest line retained. */
-  readonly from: number;
+  readonly firstSerial: number;
   readonly length: number;
   readonly changed: readonly LogEvent[];
 }
@@ -15,10 +15,10 @@ export class FeedSender {
   pack(lines: readonly LogEvent[]): FeedDelta {
     const changed = lines.filter((line) => this.sent.get(line.serial) !== line);
     this.sent = new Map(lines.map((line) => [line.serial, line]));
-    return { from: lines[0]?.serial ?? 0, length: lines.length, changed };
+    return { firstSerial: lines[0]?.serial ?? 0, length: lines.length, changed };
   }
 
-  forget(): void {
+  reset(): void {
     this.sent = new Map();
   }
 }
@@ -27,14 +27,14 @@ export class FeedSender {
 export class FeedReceiver {
   private lines = new Map<number, LogEvent>();
 
-  unpack({ from, length, changed }: FeedDelta): Feed {
-    const news = new Map(changed.map((line) => [line.serial, line]));
+  unpack({ firstSerial, length, changed }: FeedDelta): Feed {
+    const changedBySerial = new Map(changed.map((line) => [line.serial, line]));
     const lines: LogEvent[] = [];
-    for (let serial = from; serial < from + length; serial++) {
-      const line = news.get(serial) ?? this.lines.get(serial);
+    for (let serial = firstSerial; serial < firstSerial + length; serial++) {
+      const line = changedBySerial.get(serial) ?? this.lines.get(serial);
       if (line) lines.push(line);
     }
     this.lines = new Map(lines.map((line) => [line.serial, line]));
-    return { from, lines };
+    return { firstSerial, lines };
   }
 }

@@ -16,9 +16,9 @@ export interface Focus {
   readonly service: string;
   readonly key: Key;
   readonly settings: ServiceSettings;
-  readonly kept: StoredValueKind;
+  readonly valueKind: StoredValueKind;
   /** True if the key models a departure board. The UI then shows what a read returns, not the stored value. */
-  readonly isBoard: boolean;
+  readonly isDepartureBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
   /** True if the service stores no value itself, and instead runs multi-step transactions across other services. */
@@ -28,14 +28,14 @@ export interface Focus {
   /** True if another service, such as a card terminal, runs multi-step transactions on this key. */
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
-  readonly addsUp: boolean;
+  readonly isSumOfWrites: boolean;
   /** True if the value is checked for linearizability: it is neither a CRDT nor a log of changes. */
   readonly isRegister: boolean;
   /**
    * Selects the invariant to check. `moneyCreated`: no money is created. `reconciliation`: account balances agree with
    * what clients were told.
    */
-  readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
+  readonly invariant: 'moneyCreated' | 'reconciliation' | undefined;
   /**
    * True if other services (e.g. card terminals) approve payments on their own, and the displayed service reconciles
    * those payments later.
@@ -58,7 +58,7 @@ export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | n
   text: null,
 };
 
-const AUDITS: Readonly<Record<string, Focus['audit']>> = {
+const AUDITS: Readonly<Record<string, Focus['invariant']>> = {
   payments: 'moneyCreated',
   saga: 'moneyCreated',
   'two-phase': 'moneyCreated',
@@ -83,21 +83,21 @@ function focusFor(services: Scenario['services'], service: string, key: Key): Fo
   const isBehindFlows =
     key.startsWith(`${service}:`) &&
     !isFlow(settings, key) &&
-    Object.values(services).some((one) => isFlow(one, key));
+    Object.values(services).some((candidate) => isFlow(candidate, key));
   return {
     service,
     key,
     settings,
-    kept: valueKindOfKey(settings, key),
-    isBoard: kind === 'board',
+    valueKind: valueKindOfKey(settings, key),
+    isDepartureBoard: kind === 'board',
     merges: join !== 'last-writer',
     isFlow: isFlow(settings, key),
     isTransfer: flow?.request === 'pay-to' || TRANSFERS.test(kind ?? ''),
     isBehindFlows,
-    addsUp: SUMS.test(kind ?? ''),
+    isSumOfWrites: SUMS.test(kind ?? ''),
     hasFrontServices: isBehindFlows || kind === 'ledger' || kind === 'clearing',
     isRegister: join === 'last-writer' && !LOGGED.test(kind ?? ''),
-    audit: isBehindFlows ? 'reconciliation' : kind && AUDITS[kind],
+    invariant: isBehindFlows ? 'reconciliation' : kind && AUDITS[kind],
   };
 }
 
@@ -133,7 +133,7 @@ const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
       // Offer no keys of card terminals or payment orders. These only forward payments, so the UI shows them with the
       // service that receives the payments.
       const isFrontEnd = /terminal|orders/.test(keyGroupOf(settings, key)?.kind ?? '');
-      if (!isFrontEnd && !seen.has(option.kept)) seen.set(option.kept, option);
+      if (!isFrontEnd && !seen.has(option.valueKind)) seen.set(option.valueKind, option);
     }
     return [...seen.values()];
   });
@@ -161,7 +161,7 @@ export function shardsOf(scenario: Scenario): ServiceSettings[] {
  * (e.g. a count instead of rupees). In that case, returns the key being viewed.
  */
 export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
-  const { key, settings, kept: valueKind } = focus;
+  const { key, settings, valueKind } = focus;
   if (client.key === undefined || client.workload) return null;
   if (areAllWallets(scenario)) return client.key;
   if (!isAsked(focus, client.service, client.key)) return null;
@@ -174,7 +174,7 @@ export function isAbout(focus: Focus) {
     isAsked(focus, one.service, one.op.key) && has(one.op.key);
 }
 
-export function partOf({ service, settings, kept: valueKind, hasFrontServices }: Focus) {
+export function partOf({ service, settings, valueKind, hasFrontServices }: Focus) {
   // Cached per key, because this is called for every operation in a history.
   const known = new Map<Key, boolean>();
   const has = (key: Key): boolean => {

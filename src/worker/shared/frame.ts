@@ -79,7 +79,7 @@ export interface FlightFrame {
   readonly id: number;
   readonly messageClass: MessageClass;
   readonly kind: MessageKind;
-  readonly weight: Weight;
+  readonly prominence: Weight;
   /** Endpoints: a replica's index (slot), or -(c + 1) for client c. */
   readonly from: number;
   readonly to: number;
@@ -88,12 +88,12 @@ export interface FlightFrame {
   /** Index of the client whose access link the message is on, otherwise -1. */
   readonly client: number;
   /** Distance along the link in thousandths, measured from end `a`, or from the client on an access link. */
-  readonly where: number;
+  readonly positionPerMille: number;
   /** 1 if the message moves towards the link's end `b`, or from a client towards its site. Otherwise -1. */
-  readonly heading: 1 | -1;
-  readonly died: boolean;
+  readonly direction: 1 | -1;
+  readonly isDropped: boolean;
   /** Simulated time at which the message was dropped, or 0 if it was not. */
-  readonly diedAt: Micros;
+  readonly droppedAt: Micros;
   /** The client operation that the message serves, or 0 for background traffic. */
   readonly serves: OperationId;
   /** True for a client's request or reply that one replica forwards to another. */
@@ -143,15 +143,15 @@ export function encodeFrame(frame: Frame, spare?: Float64Array): Float64Array {
       KIND_INDEX.get(flight.kind)! * 256 +
       CLASSES.indexOf(flight.messageClass) * 32 +
       (flight.relayed ? 16 : 0) +
-      WEIGHTS.indexOf(flight.weight) * 4 +
-      (flight.heading === 1 ? 2 : 0) +
-      (flight.died ? 1 : 0);
+      WEIGHTS.indexOf(flight.prominence) * 4 +
+      (flight.direction === 1 ? 2 : 0) +
+      (flight.isDropped ? 1 : 0);
     block[i++] = flight.from;
     block[i++] = flight.to;
     block[i++] = flight.fibre;
     block[i++] = flight.client;
-    block[i++] = flight.where;
-    block[i++] = flight.diedAt;
+    block[i++] = flight.positionPerMille;
+    block[i++] = flight.droppedAt;
     block[i++] = flight.serves;
   }
   return block;
@@ -184,15 +184,15 @@ export function decodeFrame(block: Float64Array): Frame {
       id: at(i),
       messageClass: CLASSES[(packed >> 5) & 7] ?? 'request',
       kind: KINDS[packed >> 8] ?? 'other',
-      weight: WEIGHTS[(packed >> 2) & 3] ?? 'background',
-      heading: (packed & 2) === 2 ? 1 : -1,
-      died: (packed & 1) === 1,
+      prominence: WEIGHTS[(packed >> 2) & 3] ?? 'background',
+      direction: (packed & 2) === 2 ? 1 : -1,
+      isDropped: (packed & 1) === 1,
       from: at(i + 2),
       to: at(i + 3),
       fibre: at(i + 4),
       client: at(i + 5),
-      where: at(i + 6),
-      diedAt: at(i + 7),
+      positionPerMille: at(i + 6),
+      droppedAt: at(i + 7),
       serves: at(i + 8),
       relayed: (packed & 16) === 16,
     });

@@ -28,7 +28,7 @@ export const enabledBugs = ({ services }: Scenario): readonly string[] =>
 /** The quorum that a consistency level requires, such as 2 (`need`) of 3 (`of`) replicas. */
 export interface QuorumNeed {
   readonly need: number;
-  readonly of: number;
+  readonly total: number;
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
@@ -81,16 +81,16 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
   const { n = Infinity, perRegion } = service.dynamo ?? {};
   const hosts = storingHosts(scenario);
   const regions = [...regionsOf(scenario, { ...service, hosts: [...hosts] }).values()];
-  const spread = regions.reduce((sum, copies) => sum + copies, 0);
+  const spread = regions.reduce((sum, replicaCount) => sum + replicaCount, 0);
   const replicas = perRegion === undefined ? Math.min(n, hosts.length) : spread;
 
   const needOf = (level: ConsistencyLevelName | number): QuorumNeed => {
     if ((!isLocal(level) && level !== 'EACH_QUORUM') || regions.length === 1)
-      return { need: levelSize(level, replicas), of: replicas, where: 'anywhere' };
+      return { need: levelSize(level, replicas), total: replicas, where: 'anywhere' };
     // The quorum size can differ by region, so report the largest: that of the region with the most replicas.
-    const of = Math.max(...regions);
+    const total = Math.max(...regions);
     const where = isLocal(level) ? 'own-region' : 'every-region';
-    return { need: levelSize(level, of), of, where };
+    return { need: levelSize(level, total), total, where };
   };
   const standIns = quorum === 'sloppy' && replicas < hosts.length;
   return { write: needOf(write), read: needOf(read), standIns };
@@ -101,21 +101,26 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
  * uses whichever of the two voter sets gives `hosts` the smaller margin of votes.
  */
 export function votesOf(
-  deciders: Group['deciders'],
+  deciders: Group['voterSets'],
   hosts: readonly string[],
-): { readonly have: number; readonly of: number } {
+): { readonly have: number; readonly total: number } {
   return deciders
-    .map((group) => ({ have: group.filter((id) => hosts.includes(id)).length, of: group.length }))
-    .reduce((least, each) => (each.of - 2 * each.have > least.of - 2 * least.have ? each : least));
+    .map((group) => ({
+      have: group.filter((id) => hosts.includes(id)).length,
+      total: group.length,
+    }))
+    .reduce((least, each) =>
+      each.total - 2 * each.have > least.total - 2 * least.have ? each : least,
+    );
 }
 
-export function hasVoterMajority(deciders: Group['deciders'], hosts: readonly string[]): boolean {
-  const { have, of } = votesOf(deciders, hosts);
-  return have * 2 > of;
+export function hasVoterMajority(deciders: Group['voterSets'], hosts: readonly string[]): boolean {
+  const { have, total } = votesOf(deciders, hosts);
+  return have * 2 > total;
 }
 
 /** Summarizes what one side of a partition can do. `isAlone` is true if no other side can accept payments. */
-function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Group['statement'] {
+function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Group['ability'] {
   const [reads, pays] = [powers.map(({ read }) => read), powers.map(canPay)];
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
   if (pays.includes(true)) return 'none';
@@ -128,10 +133,10 @@ const canPay = ({ read, write }: ReadWriteAbility): boolean => read && write;
 
 interface Known {
   /** Hosts that hold a replica of the key. */
-  readonly keepers: readonly string[];
-  readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
+  readonly replicaHosts: readonly string[];
+  readonly voterSetsFor: (hosts: readonly string[]) => Group['voterSets'];
   /** Whether each host can serve reads and writes. Null if a majority alone decides that, as in Raft. */
-  readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
+  readonly abilitiesFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
 /** Returns whether each running replica on `hosts` can read and write. Null unless Raft serves reads locally. */
@@ -183,9 +188,9 @@ export function groupsIn(
   const focus = focusOf(scenario);
   const { service, key } = focus;
   return groupsOf(scenario, cut, simulation.mode(service), {
-    keepers: simulation.keepers(service, key),
-    decidersFor: (hosts) => simulation.deciders(service, key, hosts),
-    powersFor: (hosts) =>
+    replicaHosts: simulation.keepers(service, key),
+    voterSetsFor: (hosts) => simulation.deciders(service, key, hosts),
+    abilitiesFor: (hosts) =>
       ignoresStaleness
         ? simulation.powers(service, key, hosts)
         : withinStalenessBound(simulation, focus, hosts),
@@ -196,7 +201,7 @@ export function groupsIn(
 export function patternsOf<S extends Side>(
   scenario: Scenario,
   sides: readonly S[],
-): ReadonlyMap<S, Group['pattern']> {
+): ReadonlyMap<S, Group['sideColour']> {
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
@@ -220,32 +225,32 @@ export function groupsOf(
   const sides = sidesOf(scenario, cut);
   // True if the replicas' state is available (`known`) or the mode uses log-based consensus, and so has voters.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
-  const { keepers, decidersFor, powersFor } = known ?? {
-    keepers: service.hosts,
-    decidersFor: () => [(votes && service.raft?.members) || service.hosts],
-    powersFor: () => null,
+  const { replicaHosts, voterSetsFor, abilitiesFor } = known ?? {
+    replicaHosts: service.hosts,
+    voterSetsFor: () => [(votes && service.raft?.members) || service.hosts],
+    abilitiesFor: () => null,
   };
   // Omit the text on what each side can serve if there is no partition, or if a bug or sharding could make it wrong.
   const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
-  const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));
+  const powers = new Map(sides.map((side) => [side, silent ? null : abilitiesFor(side.hosts)]));
   const paying = sides.filter((side) => powers.get(side)?.some(canPay));
-  const stated = (side: Side, deciders: Group['deciders']): Group['statement'] => {
+  const stated = (side: Side, deciders: Group['voterSets']): Group['ability'] => {
     const here = powers.get(side);
     if (here) return here.length > 0 ? statementOf(here, paying.length === 1) : 'none';
     if (silent || !votes) return 'none';
     return hasVoterMajority(deciders, side.hosts) ? 'can-decide' : 'cannot-decide';
   };
-  return [...patterns].toReversed().map(([side, pattern]) => {
-    const deciders = decidersFor(side.hosts);
+  return [...patterns].toReversed().map(([side, sideColour]) => {
+    const voterSets = voterSetsFor(side.hosts);
     return {
       name: side.name,
       hosts: side.hosts,
-      pattern,
-      copies: side.hosts.filter((host) => keepers.includes(host)).length,
-      of: keepers.length,
-      deciders,
-      statement: stated(side, deciders),
+      sideColour,
+      replicaCount: side.hosts.filter((host) => replicaHosts.includes(host)).length,
+      totalReplicas: replicaHosts.length,
+      voterSets,
+      ability: stated(side, voterSets),
     };
   });
 }

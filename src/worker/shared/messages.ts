@@ -25,14 +25,14 @@ export interface RunCheckpoint {
   readonly run: Run;
   readonly playhead: Micros;
   /** The latest simulated time shown to the user so far. */
-  readonly frontier: Micros;
+  readonly playedUntil: Micros;
   readonly branches: readonly Branch[];
   /** Interventions removed by undo, newest last, grouped so that each group is redone together. */
   readonly undone: readonly (readonly Intervention[])[];
 }
 
 export function checkpointOf(run: Run, playhead: Micros): RunCheckpoint {
-  return { run, playhead, frontier: playhead, branches: [], undone: [] };
+  return { run, playhead, playedUntil: playhead, branches: [], undone: [] };
 }
 
 /** An intervention without its time. The time is filled in from the frame that the user acted on. */
@@ -49,17 +49,17 @@ type RunRequest =
   | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
   /**
    * Requests the frame at `time`. If the simulation has not got that far, the worker replies with its latest frame. For
-   * a seek (`sought`), it instead sends progress reports until the requested frame is ready.
+   * a seek (`isSeek`), it instead sends progress reports until the requested frame is ready.
    */
   | {
       readonly type: 'frame';
       readonly time: Micros;
-      readonly sought: boolean;
-      readonly spare: Float64Array | null;
+      readonly isSeek: boolean;
+      readonly spareBuffer: Float64Array | null;
     }
   | {
       readonly type: 'intervene';
-      readonly question: number;
+      readonly requestId: number;
       readonly time: Micros;
       /** Interventions applied at the same time and undone together. */
       readonly interventions: readonly UntimedIntervention[];
@@ -67,7 +67,7 @@ type RunRequest =
   | {
       /** `repair-all` repairs all faults active at `time`, as one undoable step. */
       readonly type: 'undo' | 'redo' | 'repair-all';
-      readonly question: number;
+      readonly requestId: number;
       readonly time: Micros;
     }
   /**
@@ -76,7 +76,7 @@ type RunRequest =
    */
   | {
       readonly type: 'adopt';
-      readonly question: number;
+      readonly requestId: number;
       readonly time: Micros;
       readonly interventions: readonly Intervention[];
     }
@@ -85,21 +85,21 @@ type RunRequest =
   /** Says whether the inspector is open. While it is, frames include the replicas' internal state. */
   | { readonly type: 'inspect'; readonly open: boolean }
   /** Sets the service and key that the UI displays. Does not change the run. */
-  | { readonly type: 'look-at'; readonly shown: Scenario['shown'] | null }
+  | { readonly type: 'look-at'; readonly focus: Scenario['shown'] | null }
   /** Replaces the list of branches, after one was renamed or removed. */
   | { readonly type: 'branches'; readonly branches: readonly Branch[] }
   /** Asks for data that the current frame does not contain. A newer query of the same kind replaces this one. */
-  | { readonly type: 'study'; readonly study: RunQuery }
+  | { readonly type: 'study'; readonly query: RunQuery }
   /** `rest` suspends the run's simulation but keeps its state, `resume` continues it, and `drop` discards the run. */
   | { readonly type: 'rest' | 'resume' | 'drop' };
 
 export type RunQuery =
-  /** Counts the events between consecutive `edges`, which must be ascending. */
-  | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
+  /** Counts the events between consecutive `columnEdges`, which must be ascending. */
+  | { readonly kind: 'marks'; readonly columnEdges: readonly Micros[] }
   /** Finds the next or previous event of a kind, starting at `from`. */
   | {
       readonly kind: 'step';
-      readonly question: number;
+      readonly requestId: number;
       readonly by: Stride;
       readonly from: Micros;
       readonly direction: 1 | -1;
@@ -116,9 +116,9 @@ export type RunQuery =
 
 export interface TimelineCounts {
   /** The times at the column boundaries: one more than there are counts. */
-  readonly edges: readonly Micros[];
+  readonly columnEdges: readonly Micros[];
   /** The counts are complete only up to this time; later events have not been played or simulated yet. */
-  readonly known: Micros;
+  readonly completeUntil: Micros;
   readonly counts: Readonly<Record<StepKind, readonly number[]>>;
 }
 
@@ -132,7 +132,7 @@ export interface Stepped {
    * The time that presenter view jumps to if no event was found (`at` is null). When stepping back, this is the run's
    * start. When stepping forward, it is the last change to a replica's value.
    */
-  readonly end: Micros | null;
+  readonly fallbackTime: Micros | null;
 }
 
 /** The current run (`here`) compared with a branch (`there`), both at `time`. */
@@ -143,7 +143,7 @@ export interface Comparison extends Differences {
 
 export type RunQueryResult =
   | ({ readonly kind: 'marks' } & TimelineCounts)
-  | ({ readonly kind: 'step'; readonly question: number } & Stepped)
+  | ({ readonly kind: 'step'; readonly requestId: number } & Stepped)
   | ({ readonly kind: 'differ' } & Comparison)
   | {
       readonly kind: 'readings';
@@ -152,7 +152,7 @@ export type RunQueryResult =
       readonly cases: Readonly<Record<string, readonly CaseGroup[]>>;
     }
   /** A query failed, e.g. because its code did not load or the run being compared threw an error. */
-  | { readonly kind: 'failed'; readonly of: RunQuery['kind']; readonly detail: string };
+  | { readonly kind: 'failed'; readonly queryKind: RunQuery['kind']; readonly detail: string };
 
 /** A summary of what is simulated ahead of the playhead. Used only to set the automatic playback speed. */
 export interface Outlook {
@@ -168,17 +168,17 @@ export interface Outlook {
 }
 
 export interface FrameAnswer {
-  readonly block: Float64Array;
-  readonly slice: RunSummary | null;
+  readonly packedFrame: Float64Array;
+  readonly summary: RunSummary | null;
   /**
-   * Data for the event log (`feed`) and the inspector (`inside`). Each is null unless its panel is open and the data
+   * Data for the event log (`feed`) and the inspector (`inspection`). Each is null unless its panel is open and the data
    * has changed.
    */
-  readonly feed: readonly LogEvent[] | null;
-  readonly inside: ServiceInspection | null;
+  readonly eventLog: readonly LogEvent[] | null;
+  readonly inspection: ServiceInspection | null;
   /** True if the last run summary and all open panels' data are up to date for this frame. */
-  readonly settled: boolean;
-  readonly outlook: Outlook;
+  readonly isUpToDate: boolean;
+  readonly lookahead: Outlook;
 }
 
 /** The result of an intervention, undo or redo. If `refusal` is set, nothing changed. */
@@ -192,7 +192,7 @@ export type RunFailure = 'broke' | 'notFetched';
 /** The estimated time and memory that another worker would need to simulate this run up to `until`. */
 export interface Cost {
   /** The estimated real time, in milliseconds, that another worker would need to simulate the run this far. */
-  readonly ms: number;
+  readonly replayMs: number;
   /** Number of operations in the history. Each takes about a kilobyte of memory. */
   readonly operations: number;
   readonly until: Micros;
@@ -202,11 +202,11 @@ export type FromWorker = { readonly runId: RunId } & RunReply;
 
 type RunReply =
   | { readonly type: 'loaded'; readonly scenario: Scenario }
-  | (Omit<FrameAnswer, 'slice' | 'feed'> & {
+  | (Omit<FrameAnswer, 'summary' | 'eventLog'> & {
       readonly type: 'frame';
       /** The changes to the run summary, or null if nothing changed. */
-      readonly slice: SliceDelta | null;
-      readonly feed: FeedDelta | null;
+      readonly summary: SliceDelta | null;
+      readonly eventLog: FeedDelta | null;
       readonly cost: Cost;
     })
   /** Progress of a seek whose frame is not ready yet: how far the run has been simulated. */
@@ -217,8 +217,8 @@ type RunReply =
       /** The run's metrics so far, sent several times a second during a long seek. */
       readonly metrics?: Metrics;
     }
-  | { readonly type: 'intervened'; readonly question: number; readonly result: InterventionResult }
-  | { readonly type: 'found'; readonly found: RunQueryResult }
+  | { readonly type: 'intervened'; readonly requestId: number; readonly result: InterventionResult }
+  | { readonly type: 'found'; readonly result: RunQueryResult }
   /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
   | { readonly type: 'fetching' }
   /** The worker cannot simulate this run. `detail` describes the error. */
@@ -229,25 +229,25 @@ export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';
 
 export interface OperationDifference {
   /** The operation in the current run, or null if it was invoked only in the compared branch. */
-  readonly here: OperationRecord | null;
-  readonly there: OperationRecord | null;
+  readonly current: OperationRecord | null;
+  readonly other: OperationRecord | null;
   /** The operation's outcome in each run. The two always differ. */
-  readonly fates: readonly [here: ComparedOutcome, there: ComparedOutcome];
+  readonly outcomes: readonly [here: ComparedOutcome, there: ComparedOutcome];
 }
 
 export interface ComparedRunState {
-  readonly contradictions: number;
-  readonly lost: number;
+  readonly violationCount: number;
+  readonly lostWriteCount: number;
   /** True if the replicas still disagree after a partition. More writes may be lost when they converge. */
-  readonly apart: boolean;
+  readonly isDiverged: boolean;
   /** The displayed key's value in rupees, by replica index. Null if the key is absent or the replica is down. */
   readonly values: readonly (number | null)[];
 }
 
 export interface Differences {
   readonly operations: readonly OperationDifference[];
-  readonly here: ComparedRunState;
-  readonly there: ComparedRunState;
+  readonly current: ComparedRunState;
+  readonly other: ComparedRunState;
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Group, RunSummary } from './slice-types.ts';
 import type { StockSales } from './sold.ts';
 
 export interface ShownSide extends NamedSide {
-  readonly pattern: Group['pattern'];
+  readonly sideColour: Group['sideColour'];
 }
 
 /** A period with unchanged network connectivity. More than one side means a partition. */
@@ -43,12 +43,12 @@ export function shownPeriods(scenario: Scenario, periods: Measures['periods']): 
     // Order the sides smallest first, as on the map.
     const sides = [...patternsOf(scenario, period.sides)]
       .toReversed()
-      .map(([side, pattern]) => ({ ...side, pattern }));
+      .map(([side, sideColour]) => ({ ...side, sideColour }));
     return { ...period, sides };
   });
 }
 
-type Source = Pick<RunSummary, keyof Figures | 'agree' | 'sold'>;
+type Source = Pick<RunSummary, keyof Figures | 'agree' | 'stockSales'>;
 type Meters = Pick<Measures, 'divergence' | 'samples' | 'belowZero'>;
 
 export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
@@ -61,15 +61,18 @@ export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   agree: source.agree,
   replicasBehind: meters.divergence.replicas,
   samples: meters.samples,
-  oversold: source.sold && source.sold.paid > source.sold.had ? source.sold : null,
+  oversold:
+    source.stockSales && source.stockSales.sold > source.stockSales.available
+      ? source.stockSales
+      : null,
   wentBelowZero: (meters.belowZero ?? 0) > 0,
 });
 
 const known = new WeakMap<RunSummary, Metrics>();
 
 /** Returns a run summary's metrics. Memoized, so that it can be used in a store selector. */
-export function metricsOf(slice: RunSummary): Metrics {
-  let metrics = known.get(slice);
-  if (!metrics) known.set(slice, (metrics = metricsFrom(slice, slice.meters)));
+export function metricsOf(summary: RunSummary): Metrics {
+  let metrics = known.get(summary);
+  if (!metrics) known.set(summary, (metrics = metricsFrom(summary, summary.meters)));
   return metrics;
 }

@@ -11,11 +11,11 @@ type Item = readonly [number, OperationRecord];
 
 export interface Packed {
   /** The number of `templates` that the receiver has already cached from earlier batches. */
-  readonly known: number;
+  readonly cachedTemplateCount: number;
   /** Shared record parts that are new in this batch. The receiver caches them; records refer to them by index. */
   readonly templates: readonly Part[];
   /** Values that only one record uses. `numbers` refers to the first as -1, the second as -2, and so on. */
-  readonly singles: readonly Part[];
+  readonly unsharedParts: readonly Part[];
   readonly numbers: Float64Array;
 }
 
@@ -45,17 +45,17 @@ export class Packer {
 
   pack(items: readonly Item[]): Packed {
     const { indices } = this;
-    const known = indices.size;
+    const cachedTemplateCount = indices.size;
     const templates: Part[] = [];
-    const singles: Part[] = [];
-    const single = (part: Part): number => -singles.push(part);
+    const unsharedParts: Part[] = [];
+    const single = (part: Part): number => -unsharedParts.push(part);
     const shared = (part: Part): number => {
       const name = JSON.stringify(part);
       const index = indices.get(name);
       if (index !== undefined) return index;
       if (indices.size === MOST_TEMPLATES) return single(part);
       indices.set(name, indices.size);
-      return known + templates.push(part) - 1;
+      return cachedTemplateCount + templates.push(part) - 1;
     };
     const numbers = new Float64Array(NUMBERS * items.length);
     let end = 0;
@@ -82,7 +82,7 @@ export class Packer {
       numbers[end++] = record.finishedIndex;
       numbers[end++] = record.finishedAt;
     }
-    return { known, templates, singles, numbers };
+    return { cachedTemplateCount, templates, unsharedParts, numbers };
   }
 }
 
@@ -90,9 +90,9 @@ export class Unpacker {
   private readonly templates: Part[] = [];
 
   /** Decodes one batch of operation records. Pass it all the batches of one `Packer`, in order. */
-  unpack({ known, templates: added, singles, numbers }: Packed): Item[] {
+  unpack({ cachedTemplateCount, templates: added, unsharedParts, numbers }: Packed): Item[] {
     const { templates } = this;
-    templates.length = known;
+    templates.length = cachedTemplateCount;
     for (const template of added) templates.push(template);
     let at = 0;
     const next = (): number => unboxed(numbers[at++]!);
@@ -103,7 +103,7 @@ export class Unpacker {
     const part = (): Part | undefined => {
       const index = maybe();
       if (index === undefined) return undefined;
-      return index < 0 ? singles[-1 - index] : templates[index];
+      return index < 0 ? unsharedParts[-1 - index] : templates[index];
     };
     // Operation records that saw the same version share one `Value` object.
     const values = new Map<number, Value>();

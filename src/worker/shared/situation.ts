@@ -18,9 +18,13 @@ export type Election =
 export interface Situation {
   readonly election?: Election;
   /** In a partition: how many different values of the displayed key its sides hold. */
-  readonly sideValues?: number;
+  readonly distinctValueCount?: number;
   /** Set while most Paxos requests time out, and proposers are losing rounds to each other. */
   readonly isContended?: true;
   /** The user's latest payments, if together they exceed every balance that they started from. */
-  readonly overspent?: { readonly paid: number; readonly had: number; readonly since: Micros };
+  readonly overspent?: {
+    readonly sold: number;
+    readonly available: number;
+    readonly since: Micros;
+  };
 }

@@ -63,11 +63,11 @@ export class SliceSender {
    * Encodes a run summary as a delta from the last one sent. Passing the same `run` object as last time signals that no
    * intervention has changed, which allows a faster comparison.
    */
-  pack(slice: RunSummary, run?: Run): SliceDelta {
+  pack(summary: RunSummary, run?: Run): SliceDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;
     this.run = run;
     const { sent } = this;
-    const { operations, violations, lostWrites, series, ...rest } = slice;
+    const { operations, violations, lostWrites, series, ...rest } = summary;
     this.sent = { operations, violations, lostWrites, series };
     const { length, changed } = listDelta(sent.operations, operations, isAlike);
     return {

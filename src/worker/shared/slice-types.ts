@@ -43,18 +43,17 @@ export interface Group {
   readonly name: string;
   readonly hosts: readonly string[];
   /** The side's colour: `--group-1` to `--group-3`. */
-  readonly pattern: 1 | 2 | 3;
-  /** The number of replicas on this side of the partition. The field `of` is the total across all sides. */
-  readonly copies: number;
-  readonly of: number;
+  readonly sideColour: 1 | 2 | 3;
+  readonly replicaCount: number;
+  readonly totalReplicas: number;
   /** The voters' host ids, as this side knows them: one list, or two during joint consensus. */
-  readonly deciders: readonly (readonly string[])[];
-  readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
+  readonly voterSets: readonly (readonly string[])[];
+  readonly ability: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
 export interface RepairedSide extends Group {
   /** How many of the window's lost writes this side had acknowledged. */
-  readonly lost: number;
+  readonly lostWriteCount: number;
   /** The first few of them, the user's own first. */
   readonly examples: readonly OperationRecord[];
 }
@@ -64,19 +63,19 @@ export interface Phone {
   readonly client: string;
   readonly name: string;
   readonly key: Key;
-  /** The last balance reported to the client, at simulated time `toldAt`. Null before any reply. */
+  /** The last balance reported to the client, at simulated time `repliedAt`. Null before any reply. */
   readonly balance: number | null;
   /** The last value reported to the client, if it is not a plain number (e.g. a list or text). Otherwise null. */
-  readonly shown: DisplayValue | null;
-  readonly toldAt: Micros | null;
+  readonly displayValue: DisplayValue | null;
+  readonly repliedAt: Micros | null;
   /** The time up to which the client's last value was known to be current. Absent if replies carry no age. */
   readonly asOf?: Micros;
   /** The client's last operation on its key. `outcome` is null while it is in progress. */
-  readonly last: OperationRecord | null;
+  readonly lastOperation: OperationRecord | null;
   /** True if the client is still waiting for a reply about a key other than `key`. */
-  readonly waits?: true;
+  readonly awaitsOtherKey?: true;
   /** How long the client's last known balance has been stale, in µs, or null. Only the simulator knows this. */
-  readonly outOfDateBy: Micros | null;
+  readonly staleFor: Micros | null;
   readonly session: SessionStatus;
 }
 
@@ -97,7 +96,7 @@ export type Meters = Omit<
   | 'seconds'
 > & {
   /** For each host, the number of inputs queued or being processed. */
-  readonly queues: readonly number[];
+  readonly queueLengths: readonly number[];
 };
 
 /** Everything that the UI shows about a run, except the map's animation frames. */
@@ -112,7 +111,7 @@ export interface RunSummary extends Situation, Holdings, Figures {
   readonly convergedAt: Micros | null;
   readonly stuckSince: Micros | null;
   /** Availability over the whole run, under each of three formal definitions: total, sticky and majority availability. */
-  readonly formal: Measures['formal'];
+  readonly formalAvailability: Measures['formal'];
   /** The reads of the last ten seconds, and how many of them were fresh. */
   readonly freshness: Measures['freshness'];
   /**
@@ -121,34 +120,37 @@ export interface RunSummary extends Situation, Holdings, Figures {
    */
   readonly epoch: Measures['epoch'];
   /** For a stock counter (a CRDT), the amounts sold and available. Otherwise null. */
-  readonly sold: StockSales | null;
+  readonly stockSales: StockSales | null;
   /** Maps the id of each cut link to where it was cut, in thousandths of the link's length. */
-  readonly cuts: Readonly<Record<string, number>>;
+  readonly cutPositions: Readonly<Record<string, number>>;
   /** The start of the current period with at least one link cut, or null if no link is cut now. */
   readonly cutSince: Micros | null;
   /**
    * Each replica's displayed value, for non-numeric data types. Null for numbers, which the UI reads from the animation
    * frame.
    */
-  readonly signs: readonly (DisplayValue | null)[] | null;
+  readonly displayValues: readonly (DisplayValue | null)[] | null;
   /**
    * For each replica, the age of the data that a read would return (in µs, rounded down to whole seconds), or null if
    * it would refuse the read. Present only if the map shows read results.
    */
-  readonly looks?: readonly (ReplicaReadStatus | null)[];
+  readonly readStatuses?: readonly (ReplicaReadStatus | null)[];
   /** Each host's role and replication lag. Set only if the service has non-voting replicas or had a forced failover. */
   readonly replication?: Readonly<Record<string, ReplicationRole>>;
   /** Hosts that hold a replica of the key being viewed. */
-  readonly keepers: readonly string[];
+  readonly replicaHosts: readonly string[];
   readonly groups: readonly Group[];
   /** For a while after a partition is repaired: the links that were cut, and its sides. */
-  readonly repair?: { readonly cut: readonly string[]; readonly sides: readonly RepairedSide[] };
+  readonly recentRepair?: {
+    readonly cut: readonly string[];
+    readonly sides: readonly RepairedSide[];
+  };
   /** For each host, which requests its replica must refuse because it cannot reach a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
   /** The hosts whose latest requests all went unanswered while messages are blocked or held, and how they ended. */
   readonly unanswered?: Readonly<Record<string, 'refuses' | 'timesOut'>>;
   /** For each side of a partition that has taken payments, the balance before them. */
-  readonly paidFrom?: Readonly<Record<string, number>>;
+  readonly startBalanceBySide?: Readonly<Record<string, number>>;
   /**
    * The latest changes made by adaptive policies. Set only if the displayed service has a policy, even a disabled one.
    */
@@ -156,17 +158,21 @@ export interface RunSummary extends Situation, Holdings, Figures {
   /** The interventions that did nothing or went wrong: the count, and the gravest or else the latest of them. */
   readonly interventionWarnings?: { readonly count: number; readonly warning: InterventionWarning };
   /** Requests skipped because their client was busy: the count, and the first one's client and time. */
-  readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
+  readonly skippedRequests?: {
+    readonly count: number;
+    readonly client: string;
+    readonly at: Micros;
+  };
   readonly congestion?: Omit<Simulation['congestion'], 'rejections'> & {
     /** Hosts whose full queues rejected requests. `isRecent` is true if one was rejected in the last second. */
-    readonly refused: readonly {
+    readonly queueRejections: readonly {
       readonly host: string;
       readonly count: number;
       readonly isRecent: boolean;
     }[];
   };
   /** The current mode if it was switched mid-run, otherwise null. */
-  readonly switched: Mode | null;
+  readonly switchedMode: Mode | null;
   readonly phones: readonly Phone[];
   /** Active faults other than cuts and crashes. */
   readonly faults: Faults;
@@ -176,7 +182,7 @@ export interface RunSummary extends Situation, Holdings, Figures {
   readonly leader: string | null;
   readonly meters: Meters;
   /** While a user's request waits for a quorum: how many replies the replica `host` has and needs. Otherwise null. */
-  readonly gathering: {
+  readonly quorumProgress: {
     readonly host: string;
     readonly have: number;
     readonly of: number;
@@ -196,7 +202,7 @@ export type ReplicationRole =
 /** The event log up to the playhead, oldest line first. Sent only while its panel is open. */
 export interface Feed {
   /** Serial number of the oldest retained line; earlier ones were discarded. */
-  readonly from: number;
+  readonly firstSerial: number;
   readonly lines: readonly LogEvent[];
 }
 
@@ -204,9 +210,9 @@ export interface InspectedReplica {
   readonly host: string;
   readonly up: boolean;
   /** Number of journal records synced to disk. */
-  readonly synced: number;
+  readonly syncedRecords: number;
   /** The replica's in-memory state. Null while it is down, when only its journal remains. */
-  readonly inside: ReplicaInspection | null;
+  readonly inspection: ReplicaInspection | null;
 }
 
 /** All replicas' state at one time. Sent only while the inspector is open. */
@@ -222,7 +228,7 @@ export interface ServiceSign {
   readonly service: string;
   readonly key: Key;
   /** The kind of value shown. With `unfinished`, the value is the number of transactions in progress. */
-  readonly kept: StoredValueKind | 'unfinished';
+  readonly valueKind: StoredValueKind | 'unfinished';
   /** Null while the host is down. */
   readonly value: number | null;
 }
@@ -232,7 +238,7 @@ export interface Holdings {
   /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
   /** For each host, the sum of the acknowledged writes that its counter lacks. Omits hosts less than 1 s behind. */
-  readonly lacking?: Readonly<Record<string, number>>;
+  readonly missingAmountByHost?: Readonly<Record<string, number>>;
   /** For each host, the keys whose value on that host is negative. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;
 }
@@ -242,10 +248,10 @@ export interface TreeBlock {
   readonly parent: number;
   readonly height: number;
   /** The host that mined or proposed this block. */
-  readonly by: string;
+  readonly producer: string;
   /** The number of writes in this block. `phones` lists the user-controlled clients that sent them. */
   readonly writes: number;
-  readonly phones: readonly string[];
+  readonly userClients: readonly string[];
 }
 
 export interface BlockTree {

@@ -6,7 +6,7 @@ import type { Endpoint, Micros } from '../../engine/index.ts';
 
 /** An event: its index in the global event order, and its time. */
 export interface Spot {
-  readonly place: number;
+  readonly eventIndex: number;
   readonly at: Micros;
 }
 
@@ -15,7 +15,7 @@ export interface CausalHop {
   readonly to: Endpoint;
   readonly sent: Spot;
   /** The delivery event, or null if the message was never delivered. */
-  readonly taken: Spot | null;
+  readonly delivered: Spot | null;
 }
 
 /**
@@ -27,31 +27,31 @@ export type Cone = ReadonlyMap<Endpoint, Spot>;
 export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
   const cone = new Map([[line, spot]]);
   const arrived = hops
-    .filter(({ taken }) => taken !== null && taken.place <= spot.place)
-    .toSorted((a, b) => b.taken!.place - a.taken!.place);
+    .filter(({ delivered }) => delivered !== null && delivered.eventIndex <= spot.eventIndex)
+    .toSorted((a, b) => b.delivered!.eventIndex - a.delivered!.eventIndex);
   // Go from the latest delivery to the earliest, so that one pass follows every chain of messages backwards.
   for (const hop of arrived) {
     if (!inPast(cone, hop)) continue;
     const known = cone.get(hop.from);
-    if (!known || known.place < hop.sent.place) cone.set(hop.from, hop.sent);
+    if (!known || known.eventIndex < hop.sent.eventIndex) cone.set(hop.from, hop.sent);
   }
   return cone;
 }
 
 export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
   const cone = new Map([[line, spot]]);
-  for (const hop of hops.toSorted((a, b) => a.sent.place - b.sent.place)) {
-    if (!hop.taken || !inFuture(cone, hop)) continue;
+  for (const hop of hops.toSorted((a, b) => a.sent.eventIndex - b.sent.eventIndex)) {
+    if (!hop.delivered || !inFuture(cone, hop)) continue;
     const known = cone.get(hop.to);
-    if (!known || known.place > hop.taken.place) cone.set(hop.to, hop.taken);
+    if (!known || known.eventIndex > hop.delivered.eventIndex) cone.set(hop.to, hop.delivered);
   }
   return cone;
 }
 
 /** True if the message could have influenced an event: it was delivered in that event's causal past (`cone`). */
-export const inPast = (cone: Cone, { to, taken }: CausalHop): boolean =>
-  taken !== null && taken.place <= (cone.get(to)?.place ?? -1);
+export const inPast = (cone: Cone, { to, delivered }: CausalHop): boolean =>
+  delivered !== null && delivered.eventIndex <= (cone.get(to)?.eventIndex ?? -1);
 
 /** True if the message was sent within `cone`, the causal future of an event. */
 export const inFuture = (cone: Cone, { from, sent }: CausalHop): boolean =>
-  sent.place >= (cone.get(from)?.place ?? Infinity);
+  sent.eventIndex >= (cone.get(from)?.eventIndex ?? Infinity);

@@ -26,7 +26,7 @@ export class DiagramBuilder {
   private simulation: Simulation;
   private keyframes: Keyframes;
   /** True if the message log overflowed, so that its oldest messages were dropped early. */
-  private crowded = false;
+  private hasOverflowed = false;
 
   constructor(run: Run, ports: DiagramBuilderPorts) {
     this.ports = ports;
@@ -36,7 +36,7 @@ export class DiagramBuilder {
   }
 
   /** Switches to `run`, reusing the simulation up to the first differing intervention. */
-  follow(run: Run): void {
+  switchToRun(run: Run): void {
     if (run === this.run) return;
     const same = sameUntil(this.run.interventions, run.interventions);
     const forked = isSameExceptInterventions(this.run, run);
@@ -46,14 +46,14 @@ export class DiagramBuilder {
       this.keyframes = new Keyframes(this.simulation);
     } else if (same < this.simulation.now) {
       this.keyframes.dropAfter(same);
-      this.goFrom(same);
+      this.restartFrom(same);
     }
   }
 
   /** Simulates towards the diagram's end (`until`) for about `budgetMs` of real time. Returns the time reached. */
-  approach({ until, span }: DiagramFilter, budgetMs: number): Micros {
+  simulateTowards({ until, span }: DiagramFilter, budgetMs: number): Micros {
     const { wallMs } = this.ports;
-    if (!this.holds(until, span)) this.goFrom(Math.max(0, until - REACH));
+    if (!this.logCovers(until, span)) this.restartFrom(Math.max(0, until - REACH));
     let ms = wallMs();
     const end = ms + budgetMs;
     while (this.simulation.now < until && ms < end) {
@@ -61,39 +61,39 @@ export class DiagramBuilder {
       const next = Math.min(this.simulation.now + STRIDE, until);
       advanceSimulation(this.simulation, this.run.interventions, next);
       const afterMs = wallMs();
-      this.keyframes.measured(this.simulation.events - events, afterMs - ms);
-      ms = this.keyframes.offer(this.simulation, afterMs, wallMs);
-      this.makeRoom();
+      this.keyframes.recordCost(this.simulation.events - events, afterMs - ms);
+      ms = this.keyframes.saveIfDue(this.simulation, afterMs, wallMs);
+      this.trimLog();
     }
     return Math.min(until, this.simulation.now);
   }
 
-  /** Builds the diagram. Call only after `approach` has reached the filter's `until`. */
-  look(filter: DiagramFilter): Diagram {
+  /** Builds the diagram. Call only after `simulateTowards` has reached the filter's `until`. */
+  build(filter: DiagramFilter): Diagram {
     return buildDiagram(this.log, this.simulation, filter);
   }
 
   /** True if the log reaches back far enough for a diagram that ends at `until`. */
-  private holds(until: Micros, span: Micros): boolean {
+  private logCovers(until: Micros, span: Micros): boolean {
     const { since } = this.log;
     if (until < since) return false;
-    return since <= Math.max(0, until - REACH) || (this.crowded && since <= until - 2 * span);
+    return since <= Math.max(0, until - REACH) || (this.hasOverflowed && since <= until - 2 * span);
   }
 
-  private makeRoom(): void {
+  private trimLog(): void {
     const { log, simulation } = this;
     // Trim the log to the diagram's look-back limit (`REACH`) only once it is 25% over, so that trimming is rare.
     if (simulation.now - log.since > 1.25 * REACH) log.discardBefore(simulation.now - REACH);
     while (log.size > MAX_LOGGED_MESSAGES) {
-      this.crowded = true;
+      this.hasOverflowed = true;
       log.discardBefore(log.since + Math.ceil((simulation.now - log.since) / 4));
     }
   }
 
-  private goFrom(time: Micros): void {
-    this.simulation = this.keyframes.before(time).clone();
+  private restartFrom(time: Micros): void {
+    this.simulation = this.keyframes.latestAtOrBefore(time).clone();
     this.log.begin(this.simulation);
-    this.crowded = false;
+    this.hasOverflowed = false;
   }
 
   private fresh(): Simulation {

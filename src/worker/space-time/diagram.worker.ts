@@ -12,7 +12,7 @@ const hear = serveDiagramWorker({
   createSimulation,
   wallMs: () => performance.now(),
   post: (message) => self.postMessage(message, []),
-  later: createLater(),
+  defer: createLater(),
 });
 
 self.addEventListener('message', ({ data }: MessageEvent<ToDiagramWorker>) => hear(data));

@@ -16,30 +16,30 @@ export interface Known {
   /** `passages` includes every message that was delivered or lost after this time. Earlier ones may be missing. */
   readonly since: Micros;
   /** Ordered by send time. */
-  readonly passages: readonly Passage[];
-  readonly passage: (id: number) => Passage | undefined;
+  readonly messages: readonly Passage[];
+  readonly messageById: (id: number) => Passage | undefined;
   readonly notes: readonly LoggedNote[];
   readonly operation: (id: OperationId) => OperationRecord | undefined;
   /** Returns the operations that these clients had invoked by `until`, in order. */
-  readonly askedBy: (clients: readonly number[]) => readonly OperationRecord[];
+  readonly invokedBy: (clients: readonly number[]) => readonly OperationRecord[];
 }
 
 export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): Known {
-  const passages: Passage[] = [];
+  const messages: Passage[] = [];
   for (const passage of log.passages) {
     if (passage.flight.sentAt > until) continue;
-    passages.push(passage.endedAt > until ? onItsWay(passage, until) : passage);
+    messages.push(passage.endedAt > until ? onItsWay(passage, until) : passage);
   }
   // Sort by send time, because retransmitted messages are out of order in the log.
-  passages.sort((a, b) => a.flight.sentAt - b.flight.sentAt);
+  messages.sort((a, b) => a.flight.sentAt - b.flight.sentAt);
   // Built lazily: only needed when a diagram item is selected.
   let byId: Map<number, Passage> | null = null;
   return {
     until,
     since: log.since,
-    passages,
-    passage: (id) => {
-      byId ??= new Map(passages.map((passage) => [passage.flight.id, passage]));
+    messages,
+    messageById: (id) => {
+      byId ??= new Map(messages.map((passage) => [passage.flight.id, passage]));
       return byId.get(id);
     },
     notes: log.notes.filter(({ time }) => time <= until),
@@ -47,7 +47,7 @@ export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): K
       const record = simulation.operation(id);
       return record && record.invokedAt <= until ? openUntil(record, until) : undefined;
     },
-    askedBy: (clients) =>
+    invokedBy: (clients) =>
       simulation.history
         .filter(({ client, invokedAt }) => clients.includes(client) && invokedAt <= until)
         .map((record) => openUntil(record, until)),
@@ -68,13 +68,13 @@ export function narrowed(
   };
   return {
     ...known,
-    passages: known.passages.filter(
+    messages: known.messages.filter(
       ({ flight }) => flight.service === service && !isOther(flight.serves),
     ),
     notes: known.notes.filter(
       ({ slot, note }) => replicas[slot]?.service === service && !operationsIn(note).some(isOther),
     ),
-    askedBy: (clients) => known.askedBy(clients).filter(concerns),
+    invokedBy: (clients) => known.invokedBy(clients).filter(concerns),
   };
 }
 

@@ -34,7 +34,10 @@ const TIMERS: Readonly<Record<NamedTimer, true>> = {
   gossip: true,
 };
 
-export function toDiagramMessage({ flight, endedAt }: Passage, lit: Lit = null): DiagramMessage {
+export function toDiagramMessage(
+  { flight, endedAt }: Passage,
+  highlight: Lit = null,
+): DiagramMessage {
   const { id, from, to, kind, serves, sentAt, dueAt, fate, death } = flight;
   const fields = {
     id,
@@ -50,8 +53,8 @@ export function toDiagramMessage({ flight, endedAt }: Passage, lit: Lit = null):
   return {
     ...fields,
     endedAt,
-    death: death && { why: death.why, fibre: death.fibre, at: death.at },
-    lit,
+    drop: death && { why: death.why, fibre: death.fibre, at: death.at },
+    highlight,
   };
 }
 
@@ -62,10 +65,10 @@ export function diagramMessageDetails(
 ): DiagramMessageDetails {
   const { flight } = passage;
   const chain = chainTo(known, passage);
-  const led = known.passages.filter(({ causedBy }) => causedBy === flight.id);
+  const led = known.messages.filter(({ causedBy }) => causedBy === flight.id);
   // The cast is safe, because payloads come only from protocols and clients.
   const payload = flight.payload as Payload;
-  const beginning = beginningOf(
+  const origin = beginningOf(
     flight.cause,
     [
       ...Object.keys(TIMERS),
@@ -76,7 +79,7 @@ export function diagramMessageDetails(
     slots,
   );
   const ids = new Set([
-    ...(beginning?.kind === 'attempt' ? [beginning.id] : []),
+    ...(origin?.kind === 'attempt' ? [origin.id] : []),
     ...[...chain, passage, ...led].map((each) => each.flight.serves),
     ...namedIn(payload),
   ]);
@@ -84,10 +87,10 @@ export function diagramMessageDetails(
     kind: 'message',
     message: toDiagramMessage(passage),
     payload,
-    beginning,
-    chain: chain.slice(-MAX_LISTED).map((each) => toDiagramMessage(each)),
-    earlier: flight.depth - Math.min(MAX_LISTED, chain.length),
-    led: led.slice(0, MAX_LISTED).map((each) => toDiagramMessage(each)),
+    origin,
+    causes: chain.slice(-MAX_LISTED).map((each) => toDiagramMessage(each)),
+    omittedCauseCount: flight.depth - Math.min(MAX_LISTED, chain.length),
+    effects: led.slice(0, MAX_LISTED).map((each) => toDiagramMessage(each)),
     operations: [...ids].flatMap((id) => (id === 0 ? [] : (known.operation(id) ?? []))),
   };
 }
@@ -96,7 +99,7 @@ export function diagramMessageDetails(
 function chainTo(known: Known, passage: Passage): Passage[] {
   const chain: Passage[] = [];
   for (let { causedBy } = passage; causedBy !== null;) {
-    const before = known.passage(causedBy);
+    const before = known.messageById(causedBy);
     if (!before) break;
     chain.push(before);
     ({ causedBy } = before);

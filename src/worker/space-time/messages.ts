@@ -37,17 +37,17 @@ export interface DiagramFilter {
   /** Simulated time that fits in the diagram's width, after idle periods are collapsed. */
   readonly span: Micros;
   /** The service and key being viewed. Undefined if the run has only one to view. */
-  readonly shown?: NonNullable<Scenario['shown']>;
+  readonly focus?: NonNullable<Scenario['shown']>;
   /** Indices of the clients that get their own row in the diagram. */
-  readonly people: readonly number[];
+  readonly clientIndices: readonly number[];
   readonly kinds: readonly MessageClass[];
   /** Shows only messages to or from this endpoint: a replica's index, or -(c + 1) for client c. Null shows all. */
-  readonly line: number | null;
+  readonly onlyEndpoint: number | null;
   /** Shows only this operation's messages; 0 shows all. */
-  readonly operation: OperationId;
+  readonly onlyOperation: OperationId;
   /** If true, the diagram hides repeated events and compresses the period in which they occur. */
-  readonly folded: boolean;
-  readonly chosen: DiagramSelection | null;
+  readonly hidesRepeats: boolean;
+  readonly selection: DiagramSelection | null;
 }
 
 /** Trace export formats: `json` for Perfetto, `log` for ShiViz. */
@@ -57,7 +57,7 @@ export type ToDiagramWorker =
   /** Sets the current run. Sent again after each intervention. */
   | { readonly kind: 'run'; readonly run: Run }
   /** Requests a diagram, replacing any unanswered request. */
-  | { readonly kind: 'look'; readonly sight: DiagramFilter }
+  | { readonly kind: 'look'; readonly filter: DiagramFilter }
   /** Requests a trace file for the interval between `from` and `until`. A Perfetto trace always starts at time 0. */
   | {
       readonly kind: 'write';
@@ -77,14 +77,14 @@ export interface DiagramMessage extends Pick<
 > {
   /** Time of delivery or drop; Infinity while in flight. */
   readonly endedAt: Micros;
-  readonly death: { readonly why: LossReason; readonly fibre: number; readonly at: Micros } | null;
-  readonly lit: Lit;
+  readonly drop: { readonly why: LossReason; readonly fibre: number; readonly at: Micros } | null;
+  readonly highlight: Lit;
 }
 
 /** The protocol events that one replica logged at one instant. */
 export interface DiagramNote extends NoteName {
   readonly lines: readonly LogEvent[];
-  readonly lit: Lit;
+  readonly highlight: Lit;
 }
 
 /**
@@ -92,9 +92,9 @@ export interface DiagramNote extends NoteName {
  * and `future` that of its first event in the causal future. Each is null if there is no such event.
  */
 export interface CausalRange {
-  readonly line: number;
-  readonly past: Micros | null;
-  readonly future: Micros | null;
+  readonly endpoint: number;
+  readonly pastUntil: Micros | null;
+  readonly futureFrom: Micros | null;
 }
 
 export type Payload =
@@ -111,12 +111,12 @@ export interface DiagramMessageDetails {
   readonly message: DiagramMessage;
   readonly payload: Payload;
   /** The request, timer or boot that began the chain of messages leading to this one. Null if unknown. */
-  readonly beginning: ChainOrigin | null;
-  /** The messages that caused this one, oldest first. `earlier` counts older causes that are left out. */
-  readonly chain: readonly DiagramMessage[];
-  readonly earlier: number;
+  readonly origin: ChainOrigin | null;
+  /** The messages that caused this one, oldest first. `omittedCauseCount` counts older causes that are left out. */
+  readonly causes: readonly DiagramMessage[];
+  readonly omittedCauseCount: number;
   /** The messages sent in response to this one's delivery. */
-  readonly led: readonly DiagramMessage[];
+  readonly effects: readonly DiagramMessage[];
   readonly operations: readonly OperationRecord[];
 }
 
@@ -138,18 +138,18 @@ export interface LeftOut {
 }
 
 export interface Diagram {
-  readonly sight: DiagramFilter;
+  readonly filter: DiagramFilter;
   readonly stretches: readonly DiagramStretch[];
   readonly messages: readonly DiagramMessage[];
   readonly notes: readonly DiagramNote[];
   readonly operations: readonly OperationRecord[];
-  readonly reaches: readonly CausalRange[];
+  readonly causalRanges: readonly CausalRange[];
   readonly details: MarkDetails | null;
   readonly leftOut: LeftOut;
 }
 
 export type FromDiagramWorker =
-  | { readonly kind: 'woven'; readonly woven: Diagram }
+  | { readonly kind: 'woven'; readonly diagram: Diagram }
   /** Progress report: the simulation has reached `time`, but not yet the requested time. */
   | { readonly kind: 'reached'; readonly time: Micros }
   | { readonly kind: 'written'; readonly text: Blob }

@@ -82,14 +82,14 @@ export interface NoteGroup extends NoteName {
 export const matchesNoteName = (name: NoteName, { time, slot }: LoggedNote): boolean =>
   name.time === time && name.slot === slot;
 
-function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boolean {
+function wanted({ slot, note }: LoggedNote, { onlyEndpoint, kinds }: DiagramFilter): boolean {
   // The cast is safe, because the kernel logs only the protocols' events here.
   const kind = KINDS[note.kind as keyof typeof KINDS];
-  return kinds.includes(kind) && (line === null || line === slot);
+  return kinds.includes(kind) && (onlyEndpoint === null || onlyEndpoint === slot);
 }
 
 /**
- * Returns the protocol events that match `filter`. `filter.folded` omits quick repeats of an event at one replica,
+ * Returns the protocol events that match `filter`. `filter.hidesRepeats` omits quick repeats of an event at one replica,
  * unless they concern a displayed client.
  */
 export function chooseNotes(
@@ -102,11 +102,11 @@ export function chooseNotes(
     if (!wanted(logged, filter)) continue;
     const { time, slot, note } = logged;
     const named = operationsIn(note);
-    if (filter.operation !== 0 && !named.includes(filter.operation)) continue;
+    if (filter.onlyOperation !== 0 && !named.includes(filter.onlyOperation)) continue;
     const alike = `${slot} ${note.kind}`;
     const again = time - (last.get(alike) ?? -Infinity) <= AGAIN_WITHIN;
     last.set(alike, time);
-    if (again && filter.folded && !named.some((id) => isOwn(filter, id))) continue;
+    if (again && filter.hidesRepeats && !named.some((id) => isOwn(filter, id))) continue;
     selected.push({ logged, line: lineOfNote(logged, operation) });
   }
   return selected;

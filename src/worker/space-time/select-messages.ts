@@ -22,35 +22,35 @@ type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 export interface MessageSelection {
   readonly drawn: readonly Passage[];
   /** For each known message, in order: `drawn`, or the reason why the diagram leaves it out. */
-  readonly answers: readonly Answer[];
+  readonly dispositions: readonly Answer[];
 }
 
-export function selectMessages({ passages }: Known, filter: DiagramFilter): MessageSelection {
-  const chosen = filter.chosen?.kind === 'message' ? filter.chosen.id : -1;
+export function selectMessages({ messages }: Known, filter: DiagramFilter): MessageSelection {
+  const chosen = filter.selection?.kind === 'message' ? filter.selection.id : -1;
   const repeats = new Repeats();
   const drawn: Passage[] = [];
-  const answers = passages.map((passage): Answer => {
+  const dispositions = messages.map((passage): Answer => {
     const { id, serves } = passage.flight;
     let answer = answerTo(passage, filter);
-    if (answer === 'drawn' && filter.folded) {
+    if (answer === 'drawn' && filter.hidesRepeats) {
       const again = repeats.has(passage, isOwn(filter, serves) ? serves : 0);
       if (again && id !== chosen) answer = 'folded';
     }
     if (answer === 'drawn') drawn.push(passage);
     return answer;
   });
-  return { drawn, answers };
+  return { drawn, dispositions };
 }
 
 /** Picks up to `MOST_DRAWN` of the latest messages that ended since `from`, and counts the rest by reason. */
 export function selectionSince(
-  { passages }: Known,
-  { drawn, answers }: MessageSelection,
+  { messages }: Known,
+  { drawn, dispositions }: MessageSelection,
   from: Micros,
 ): { readonly drawn: readonly Passage[]; readonly leftOut: LeftOut } {
   const leftOut = { people: 0, kinds: 0, folded: 0, many: 0 };
-  answers.forEach((answer, at) => {
-    if (answer === 'drawn' || answer === 'not-asked' || passages[at]!.endedAt < from) return;
+  dispositions.forEach((answer, at) => {
+    if (answer === 'drawn' || answer === 'not-asked' || messages[at]!.endedAt < from) return;
     leftOut[answer]++;
   });
   const all = drawn.filter(({ endedAt }) => endedAt >= from);
@@ -59,8 +59,8 @@ export function selectionSince(
 }
 
 /** True if the operation's client has its own row in the diagram. Background clients have none. */
-export const isOwn = ({ people }: DiagramFilter, operation: OperationId): boolean =>
-  operation !== 0 && people.includes(clientOf(operation));
+export const isOwn = ({ clientIndices }: DiagramFilter, operation: OperationId): boolean =>
+  operation !== 0 && clientIndices.includes(clientOf(operation));
 
 /** Detects messages that merely repeat the last one with the same sender, receiver and kind. */
 class Repeats {
@@ -86,11 +86,11 @@ const ENDS = 2 ** 20;
 
 function answerTo({ flight }: Passage, filter: DiagramFilter): Answer {
   const { from, to, serves } = flight;
-  const { line, operation, people, kinds } = filter;
-  if (line !== null && line !== from && line !== to) return 'not-asked';
-  if (operation !== 0 && operation !== serves) return 'not-asked';
+  const { onlyEndpoint, onlyOperation, clientIndices, kinds } = filter;
+  if (onlyEndpoint !== null && onlyEndpoint !== from && onlyEndpoint !== to) return 'not-asked';
+  if (onlyOperation !== 0 && onlyOperation !== serves) return 'not-asked';
   const client = from < 0 ? from : to;
-  if (client < 0 && !people.includes(-1 - client)) return 'people';
+  if (client < 0 && !clientIndices.includes(-1 - client)) return 'people';
   return kinds.includes(diagramClassOf(flight)) ? 'drawn' : 'kinds';
 }
 

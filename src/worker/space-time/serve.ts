@@ -8,7 +8,7 @@ import type { DiagramBuilderPorts } from './diagram-builder.ts';
 
 export interface DiagramWorkerPorts extends DiagramBuilderPorts {
   readonly post: (message: FromDiagramWorker) => void;
-  readonly later: (work: () => void) => void;
+  readonly defer: (work: () => void) => void;
 }
 
 /** Wall time that the worker simulates for before it yields to receive newer requests. */
@@ -57,22 +57,22 @@ export function serveDiagramWorker(ports: DiagramWorkerPorts): (message: ToDiagr
     working = false;
     if (!asked || !run) return;
     builder ??= new DiagramBuilder(run, ports);
-    builder.follow(run);
-    const time = builder.approach(asked, SLICE_MS);
+    builder.switchToRun(run);
+    const time = builder.simulateTowards(asked, SLICE_MS);
     if (time < asked.until) {
       ports.post({ kind: 'reached', time });
       goOn();
       return;
     }
-    const diagram = builder.look(asked);
+    const diagram = builder.build(asked);
     asked = null;
-    ports.post({ kind: 'woven', woven: diagram });
+    ports.post({ kind: 'woven', diagram });
   };
 
   const goOn = (): void => {
     if (working) return;
     working = true;
-    ports.later(() => attempt(work));
+    ports.defer(() => attempt(work));
   };
 
   return (message) => {
@@ -81,7 +81,7 @@ export function serveDiagramWorker(ports: DiagramWorkerPorts): (message: ToDiagr
         ({ run } = message);
         return;
       case 'look':
-        asked = message.sight;
+        asked = message.filter;
         goOn();
         return;
       case 'write':

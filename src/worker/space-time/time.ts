@@ -28,14 +28,14 @@ export function stretchesOf(
 ): DiagramStretch[] {
   const quiet = Math.floor(span * QUIET);
   const stretches: DiagramStretch[] = [];
-  let room = span;
+  let remaining = span;
   /** Prepends an interval to the result, trimming its start if the diagram has too little room. */
   const add = (from: Micros, to: Micros, width: Micros): void => {
-    if (to <= from || room <= 0) return;
-    // Multiply before dividing: `room / width` is inexact, and rounding could then lose a whole microsecond.
-    const begin = room < width ? to - Math.floor(((to - from) * room) / width) : from;
-    stretches.push({ from: begin, to, width: Math.min(width, room) });
-    room -= width;
+    if (to <= from || remaining <= 0) return;
+    // Multiply before dividing: `remaining / width` is inexact, and rounding could then lose a whole microsecond.
+    const begin = remaining < width ? to - Math.floor(((to - from) * remaining) / width) : from;
+    stretches.push({ from: begin, to, width: Math.min(width, remaining) });
+    remaining -= width;
   };
   let edge = until;
   const known = busy.filter(([from]) => from >= since);
@@ -43,7 +43,7 @@ export function stretchesOf(
     add(to, edge, Math.min(quiet, edge - to));
     add(from, to, to - from);
     edge = from;
-    if (room <= 0) break;
+    if (remaining <= 0) break;
   }
   // If the log reaches back to time 0, also draw the idle period before the first event.
   if (since === 0) add(0, edge, Math.min(quiet, edge));

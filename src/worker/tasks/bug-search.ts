@@ -14,10 +14,10 @@ const MAX_SHRINK_RUNS = 60;
 
 export interface BugSearchResult {
   readonly seed: number;
-  readonly promise: string;
+  readonly property: string;
   /** The failing run. One of its settings injects the bug, so it can also be replayed without the bug. */
   readonly run: Run;
-  readonly breach: SwarmViolation;
+  readonly violation: SwarmViolation;
 }
 
 interface BugSearchInput {
@@ -44,9 +44,9 @@ export function* searchForBug({
     }
     yield { kind: 'shrinking', runs };
     const run = shrinkFailure(caught, MAX_SHRINK_RUNS);
-    const { seed, promise } = caught;
-    const breach = locateViolation({ ...caught, run });
-    yield { kind: 'found', result: { seed, promise, breach, run: asSetting(run, bug) } };
+    const { seed, promise: property } = caught;
+    const violation = locateViolation({ ...caught, run });
+    yield { kind: 'found', result: { seed, property, violation, run: asSetting(run, bug) } };
     return;
   }
 }

@@ -27,7 +27,7 @@ export function createIncidentReporter(): (input: LiveIncidentInput) => Incident
   return ({ run, until, thresholds }) => {
     const added = watch && watch.simulation.now <= until && addedTo(watch, run);
     if (!watch || !added) watch = new Watch(run);
-    else for (const one of added) watch.simulation.replay(one);
+    else for (const intervention of added) watch.simulation.replay(intervention);
     return incidentOf(watch.runUntil(until), thresholds);
   };
 }

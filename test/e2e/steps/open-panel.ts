@@ -32,5 +32,5 @@ export async function openPanel(page: Page, panel: PanelId | null): Promise<void
 
 /** Dismisses the banner of a shared run, which hides controls. Works even before the banner has rendered. */
 export async function closeBanner(page: Page): Promise<void> {
-  expect(await page.evaluate(call, ['playSent', false] as const)).toBe(true);
+  expect(await page.evaluate(call, ['dismissSharedBanner', false] as const)).toBe(true);
 }

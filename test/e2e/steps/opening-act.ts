@@ -88,15 +88,15 @@ const expectBalance = (
 async function expectSideLabel(
   { visit }: OpeningContext,
   group: string,
-  copies: number,
+  replicaCount: number,
   statement: 'cannot-decide' | 'answers-alone' | null,
 ): Promise<void> {
   const { words } = visit;
   const chip = on.chip(visit, group);
   await expect(chip).toContainText(groupName(words, group));
   // On small screens the replica count in the side's label is shortened to "n/5".
-  const expectShown = chip.filter({ hasText: words.map.ofCopies({ copies, of: 5 }) });
-  await expect(expectShown.or(chip.filter({ hasText: `${copies}/5` }))).toBeVisible();
+  const expectShown = chip.filter({ hasText: words.map.ofCopies({ replicaCount, total: 5 }) });
+  await expect(expectShown.or(chip.filter({ hasText: `${replicaCount}/5` }))).toBeVisible();
   if (statement === null) {
     await expect(chip).not.toContainText(words.map.statements['cannot-decide']);
     await expect(chip).not.toContainText(words.map.statements['answers-alone']);
@@ -152,7 +152,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
   const { words, page } = visit;
   const place = placeName(words, 'nariman-point');
   await test.step('parted: the sides have two and three of the five replicas', async () => {
-    await expectCaption(context, words.opening.parted({ decide: 3, cannot: 2, of: 5 }));
+    await expectCaption(context, words.opening.parted({ decide: 3, cannot: 2, total: 5 }));
     for (const fibre of mumbai.fibres) {
       const cut = MUMBAI_CUTS[0]!.fibres.includes(fibre.id);
       await expect(on.cable(visit, fibre.id, cut)).toBeVisible();
@@ -161,8 +161,8 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expectSideLabel(context, 'north', 3, null);
     const groups = [SOUTH, NORTH].map((hosts) => ({
       places: hosts.map((host) => placeName(words, host)),
-      copies: hosts.length,
-      of: 5,
+      replicaCount: hosts.length,
+      total: 5,
     }));
     const aloud = words.live.cutOff({ cut: words.cuts['island-city'], groups });
     await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
@@ -185,7 +185,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
         .getByText(words.outcome.refusedBy({ place: called }))
         .filter({ visible: true }),
     ).toBeVisible();
-    await expect(on.counter(visit)).toContainText(words.map.gathered({ have: 2, of: 5 }));
+    await expect(on.counter(visit)).toContainText(words.map.gathered({ have: 2, total: 5 }));
     await expectSideLabel(context, 'south', 2, 'cannot-decide');
     await expectSideLabel(context, 'north', 3, null);
     await actions.saw?.('refused');
@@ -194,7 +194,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     // Check the consistency verdict first, because on a small screen the mode selector soon takes its place.
     await expect(on.verdict(visit)).toContainText(words.verdict.fits);
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 3 }));
-    const north = { side: words.inGroup.north, copies: 3, of: 5 };
+    const north = { side: words.inGroup.north, replicaCount: 3, total: 5 };
     await expectCaption(
       context,
       words.opening.decided({ name: personName(words, 'ravi'), amount: 300, ...north }),
@@ -230,9 +230,12 @@ async function answeredBeats(context: OpeningContext): Promise<void> {
   });
   await test.step('verdict: reports that 700 was paid from a balance of 500', async () => {
     await reach(context, (timeout) =>
-      expect(on.verdict(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }), {
-        timeout,
-      }),
+      expect(on.verdict(visit)).toContainText(
+        words.verdict.paidFrom({ sold: 700, available: 500 }),
+        {
+          timeout,
+        },
+      ),
     );
     await expect(on.verdict(visit)).toContainText(words.verdict.paidFromWhy({ had: 500, n: 2 }));
     await expect(
@@ -272,7 +275,9 @@ async function settledBeats(context: OpeningContext): Promise<void> {
     await expect(on.chip(visit, 'south')).toContainText(new RegExp(lost.join('|')));
     // Client Asha still shows the old balance of ₹100, because she has received no reply since her payment.
     await expectBalance(context, 'asha', 100);
-    await expect(on.verdict(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 500 }));
+    await expect(on.verdict(visit)).toContainText(
+      words.verdict.paidFrom({ sold: 700, available: 500 }),
+    );
     await actions.saw?.('settled');
     // The closing screen would cover the caption, so it opens only when the user presses Next.
     await expect(on.button(visit, words.buttons.next)).toBeVisible();

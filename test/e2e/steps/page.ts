@@ -69,9 +69,9 @@ export const sign = ({ page, words }: Visit, host: string, facts: SignFacts): Lo
       name: words.map.sign({
         place,
         value: (facts.refusing ? `${words.map.refuses}, ` : '') + rupees(facts.rupees),
-        leads: facts.leads ? words.map.leader : undefined,
+        leaderBadgeText: facts.leads ? words.map.leader : undefined,
         stale: facts.stale ?? false,
-        lamp: 'running',
+        statusLight: 'running',
       }),
       exact: true,
     });
@@ -128,10 +128,10 @@ export const verdict = ({ page, words }: Visit): Locator =>
 export const modeRadio = ({ page, words }: Visit, mode: Mode): Locator =>
   page
     .getByRole('group', { name: words.rule.ask })
-    .getByRole('radio', { name: new RegExp(`^${words.rules[mode].term}`) });
+    .getByRole('radio', { name: new RegExp(`^${words.rules[mode].technicalName}`) });
 
 export const modeRadioLabel = ({ page, words }: Visit, mode: Mode): Locator =>
-  page.locator('label', { hasText: words.rules[mode].name });
+  page.locator('label', { hasText: words.rules[mode].plainName });
 
 export const chip = ({ page }: On, group: string): Locator =>
   page.locator(`.map-chip[data-group="${group}"]`);

@@ -44,11 +44,18 @@ export async function rendered(page: Page, map = MAP): Promise<Rendered> {
     };
   }, map);
   const cables = drawn.cables.map(({ fibre, points }): CableCurve => {
-    const lengths = [0];
+    const cumulativeLengths = [0];
     for (let i = 1; i < points.length; i++) {
-      lengths.push(lengths[i - 1]! + distance(points[i - 1]!, points[i]!));
+      cumulativeLengths.push(cumulativeLengths[i - 1]! + distance(points[i - 1]!, points[i]!));
     }
-    return { fibre, a: '', b: '', points, lengths, length: lengths.at(-1) ?? 0 };
+    return {
+      fibre,
+      a: '',
+      b: '',
+      points,
+      cumulativeLengths,
+      length: cumulativeLengths.at(-1) ?? 0,
+    };
   });
   return { cables, nodes: Object.fromEntries(drawn.nodes.map(({ host, at }) => [host, at])) };
 }

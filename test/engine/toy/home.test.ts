@@ -42,8 +42,8 @@ test('with a custom protocol that keeps a single replica, a client cut off from 
   const answers = simulation.hands.map(({ outcome }) => outcome);
   expect(new Set(answers)).toEqual(new Set(['ok', 'unknown']));
   expect(simulation.keepers('main', 'wallet')).toHaveLength(1);
-  const copies = groupsIn(simulation, ISLAND).map((side) => side.copies);
-  expect(new Set(copies)).toEqual(new Set([0, 1]));
+  const replicaCount = groupsIn(simulation, ISLAND).map((side) => side.replicaCount);
+  expect(new Set(replicaCount)).toEqual(new Set([0, 1]));
 });
 
 test.each(['cp', 'tunable'] as const)(
@@ -67,8 +67,8 @@ test.each(['cp', 'tunable'] as const)(
 test('with a custom protocol, the UI receives each client’s balance', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
   const host = new RunHost(checkpointAt(run), { wallMs: () => 0, createSimulation: composed });
-  const { slice } = host.frame(ms(2000), Infinity);
-  expect(slice?.phones.map(({ client, balance }) => [client, balance])).toEqual([
+  const { summary } = host.frame(ms(2000), Infinity);
+  expect(summary?.phones.map(({ client, balance }) => [client, balance])).toEqual([
     ['asha', 500],
     ['ravi', 600],
   ]);

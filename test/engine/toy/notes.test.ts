@@ -63,16 +63,19 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
     let now = 0;
     const wallMs = (): number => (now += 1000);
     const host = new RunHost(checkpointAt(run), { wallMs, createSimulation: composed });
-    const before = host.frame(ms(500), Infinity).slice;
-    const after = host.frame(ms(4000), Infinity).slice;
+    const before = host.frame(ms(500), Infinity).summary;
+    const after = host.frame(ms(4000), Infinity).summary;
     const list = (...items: string[]) => ({ as: 'list', items });
-    expect(before?.signs).toEqual(Array.from({ length: 5 }, () => list('500', '100')));
-    expect(before?.phones.map(({ shown }) => shown)).toEqual([
+    expect(before?.displayValues).toEqual(Array.from({ length: 5 }, () => list('500', '100')));
+    expect(before?.phones.map(({ displayValue }) => displayValue)).toEqual([
       list('500', '100'),
       list('500', '100'),
     ]);
-    expect(after?.signs).toEqual(Array.from({ length: 5 }, () => list('500')));
-    expect(after?.phones.map(({ shown }) => shown)).toEqual([list('500'), list('500')]);
+    expect(after?.displayValues).toEqual(Array.from({ length: 5 }, () => list('500')));
+    expect(after?.phones.map(({ displayValue }) => displayValue)).toEqual([
+      list('500'),
+      list('500'),
+    ]);
   });
 });
 

@@ -16,15 +16,15 @@ function played(modes: readonly Mode[], seconds: number, changes: Partial<Run>):
   return modes.map((mode) => {
     const run = runOf({ mode, ...changes });
     const simulation = simulated(run, seconds * SECOND);
-    const slice = takeSlice(simulation, run);
+    const summary = takeSlice(simulation, run);
     return {
       run,
       scenario: simulation.scenario,
       mode,
-      slice,
+      summary,
       showWholeRun: false,
-      replaying: null,
-      trouble: null,
+      seekStatus: null,
+      fatalError: null,
     };
   });
 }
@@ -65,8 +65,8 @@ test('the comparison headline does not say “available on both sides” if only
 
 test('the comparison headline reports convergence instead of linearizability for CRDT data', async () => {
   const [likes] = played(['ap'], 5, { scenario: 'merging' });
-  const behind = { ...likes!, slice: { ...likes!.slice, agree: false } };
-  const converged = { ...likes!, slice: { ...likes!.slice, agree: true } };
+  const behind = { ...likes!, summary: { ...likes!.summary, agree: false } };
+  const converged = { ...likes!, summary: { ...likes!.summary, agree: true } };
   expect(await headline([behind, converged])).toContain('· Converged: AP #2 ·');
 });
 
@@ -74,8 +74,8 @@ test('there is no comparison headline until every run has results that can be co
   const systems = played(['cp', 'ap'], 4, { interventions: [pay(2 * SECOND, 'asha', 100)] });
   const [cp, ap] = systems as [System, System];
   expect(await headline(systems)).not.toBeNull();
-  expect(await headline([cp, { ...ap, slice: initialSummary(ap.scenario) }])).toBeNull();
-  expect(await headline([cp, { ...ap, replaying: 'blank' }])).toBeNull();
+  expect(await headline([cp, { ...ap, summary: initialSummary(ap.scenario) }])).toBeNull();
+  expect(await headline([cp, { ...ap, seekStatus: 'blank' }])).toBeNull();
   const scenario = structuredClone(cp.scenario);
   Object.values(scenario.services)[0]!.raft = { bug: 'vote-not-persisted' };
   expect(await headline([{ ...cp, scenario }, ap])).toBeNull();

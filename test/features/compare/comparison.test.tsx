@@ -28,7 +28,7 @@ async function openComparison(house: RenderedApp): Promise<void> {
   expect(screen.queryByText(mistakes.isRight)).toBeNull();
 }
 
-const system = (n: number, of = 3) => within(get.region(says.system({ n, of })));
+const system = (n: number, total = 3) => within(get.region(says.system({ n, total })));
 
 const bars = (n: number): Record<string, string> =>
   Object.fromEntries(
@@ -87,10 +87,10 @@ test('a comparison during a partition shows which mode is available, which is li
 test('the comparison view calls blind writes that lost a race overwritten, and their run linearizable', async () => {
   const house = await renderApp({ free: true });
   act(() => house.actions.showRun(runOf({ scenario: 'adaptive' }), 8_000_000));
-  house.until(({ scenario, slice }) => scenario.name === 'adaptive' && slice.time >= 8_000_000);
+  house.until(({ scenario, summary }) => scenario.name === 'adaptive' && summary.time >= 8_000_000);
   act(() => house.actions.play(false));
   await openComparison(house);
-  expect(house.state().slice.lostWrites).not.toEqual([]);
+  expect(house.state().summary.lostWrites).not.toEqual([]);
   const [verdict] = screen.getAllByRole('button', { name: /^Linearizable/ });
   expect(verdict!.closest('.lane-group')).toHaveTextContent(/others0\d+ overwritten/);
 });
@@ -100,12 +100,12 @@ test('a partition or payment that the user triggers applies to all compared runs
   press('1');
   house.until(({ playhead }) => playhead > 4_000_000);
   click('Asha: pay ₹400');
-  house.until(({ slice }) => slice.operations.length > 0);
+  house.until(({ summary }) => summary.operations.length > 0);
   click('Asha: pay ₹400');
   await screen.findByText(/^One payment at a time: Asha still waits in system 1/);
-  house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
+  house.until(({ summary }) => (summary.operations[0]?.outcome ?? null) !== null);
   click('Ravi: pay ₹300');
-  house.settleAfter(({ slice }) => (slice.operations[1]?.outcome ?? null) !== null);
+  house.settleAfter(({ summary }) => (summary.operations[1]?.outcome ?? null) !== null);
   press('0');
   act(() => house.actions.setSpeed(1));
   house.until(({ playhead }) => playhead > 12_000_000);
@@ -138,8 +138,8 @@ test('each compared run shows a progress bar while it catches up with the main r
 test('with background traffic, a comparison of three runs re-renders at most five times a second', async () => {
   let commits = 0;
   const house = await compared({ onCommit: () => void commits++ });
-  act(() => house.actions.refit('crowd.size', 12));
-  house.until(({ slice }) => slice.operations.length > 20);
+  act(() => house.actions.setScenarioField('crowd.size', 12));
+  house.until(({ summary }) => summary.operations.length > 20);
   commits = 0;
   const seconds = 8;
   for (let ms = 0; ms < seconds * 1000; ms += 20) act(() => house.theatre.frame(20));
@@ -181,7 +181,7 @@ async function tunedComparison() {
     { path: 'services.main.write', value: 1 },
     { path: 'services.main.read', value: 2 },
   ];
-  act(() => house.actions.tune(changes, 'tunable'));
+  act(() => house.actions.changeSettings(changes, 'tunable'));
   await openComparison(house);
   return house;
 }
@@ -233,15 +233,15 @@ test('in a side-by-side comparison, “Repair all” also heals a fault that onl
   const { run } = house.state();
   const { fibres } = house.state().scenario.cuts[0]!;
   const interventions = [{ kind: 'cut', at: 2_000_000, fibres } as const];
-  act(() => house.actions.compare([{ run: { ...run, interventions }, parked: [] }]));
+  act(() => house.actions.compare([{ run: { ...run, interventions }, savedTunableSettings: [] }]));
   await screen.findByRole('region', { name: says.title });
   house.settle();
-  expect(house.state().slice.cuts).toEqual({});
+  expect(house.state().summary.cutPositions).toEqual({});
   const repair = get.button(house.words.bar.repairAll);
   expect(repair).toBeEnabled();
   fireEvent.click(repair);
   house.settle();
-  expect(house.theatre.app.comparedApps()[0]?.store.getState().slice.cuts).toEqual({});
+  expect(house.theatre.app.comparedApps()[0]?.store.getState().summary.cutPositions).toEqual({});
   expect(repair).toBeDisabled();
 });
 
@@ -253,7 +253,7 @@ test('when a run is compared with a copy that lacks its partition, the page says
   const { run } = house.state();
   expect(run.interventions).not.toHaveLength(0);
   const uncut = { ...run, interventions: [] };
-  act(() => house.actions.compare([{ run: uncut, parked: [] }]));
+  act(() => house.actions.compare([{ run: uncut, savedTunableSettings: [] }]));
   await screen.findByText(/Only the interventions differ\.$/);
   system(1, 2).getByText('as it went');
   await system(2, 2).findByText(/^Without the cut/);
@@ -267,7 +267,7 @@ test('in presenter view, each caption names the compared run that it describes',
   };
   step('1');
   step('q');
-  house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
+  house.until(({ summary }) => (summary.operations[0]?.outcome ?? null) !== null);
   fireEvent.click(get.link('Teach'));
   fireEvent.click(await find.button('Start on the projector'));
   const leave = await find.button(room.leave);
@@ -277,7 +277,9 @@ test('in presenter view, each caption names the compared run that it describes',
   // At the end of the run, the caption previews what the next key press will do.
   await screen.findByText(/: Next: /);
   const { run } = house.state();
-  act(() => house.actions.compare([{ run: { ...run, interventions: [] }, parked: [] }]));
+  act(() =>
+    house.actions.compare([{ run: { ...run, interventions: [] }, savedTunableSettings: [] }]),
+  );
   house.settle();
   step('PageUp');
   screen.getByText(/^CP #1: Asha asks/);

@@ -21,7 +21,7 @@ it('reopening the scenario editor shows the settings and faults that the user ad
   click(en.run, panel);
   expect(house.theatre.app.work.list()).toMatchObject([{ text: JSON.stringify(built) }]);
   house.until(({ scenario }) => scenario.name === 'three-cities');
-  act(() => house.actions.tune([{ path: 'services.main.write', value: 2 }], 'tunable'));
+  act(() => house.actions.changeSettings([{ path: 'services.main.write', value: 2 }], 'tunable'));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
   act(() => house.actions.cut(['mumbai-delhi']));
   house.until(({ run }) => run.interventions.length === 1);
@@ -40,7 +40,7 @@ it('an unsaved draft in the scenario editor survives a page reload', async () =>
   const left = draft();
   house.theatre.app.save();
   const again = openAppHarness({ saved: house.theatre.saved });
-  again.until(({ replaying }) => replaying === null);
+  again.until(({ seekStatus }) => seekStatus === null);
   const editor = editorOf(again.app);
   expect(editor.store.getState().draft).toEqual(left);
   editor.undo();
@@ -113,7 +113,7 @@ it.each(['number', 'string'] as const)(
     act(() => editorOf(house.theatre.app).replace(draft));
     const panel = await openEditorPanel(house);
     expect(get.button(en.run, panel)).toBeDisabled();
-    const { unfold: open } = editorOf(house.theatre.app);
+    const { setExpanded: open } = editorOf(house.theatre.app);
     act(() => {
       for (const [list, items] of Object.entries(draft)) {
         open(list, true);

@@ -346,7 +346,7 @@ it('the editor does not mention wallets or rupees when a counter holds likes or 
   const fan = MERGING.clients.findIndex(({ id }) => id.startsWith('fan'));
   act(() => editor.edit(null, () => ({ ...MERGING, timeline: [] })));
   for (const path of ['services.likes', 'services.seats', `clients.${fan}`])
-    act(() => editor.goTo(path));
+    act(() => editor.revealField(path));
   expect(field('Likes at the start')).toHaveValue('0');
   expect(field('Seats at the start')).toHaveValue('90');
   expect(field('Likes at once, at most')).toHaveValue('1');

@@ -20,8 +20,8 @@ async function opened(): Promise<{ house: RenderedApp; panel: HTMLElement }> {
 }
 
 const faults = (house: RenderedApp): Faults => {
-  house.settleAfter(({ slice, run }) => slice.time > (run.interventions.at(-1)?.at ?? 0));
-  return house.state().slice.faults;
+  house.settleAfter(({ summary, run }) => summary.time > (run.interventions.at(-1)?.at ?? 0));
+  return house.state().summary.faults;
 };
 
 interface Case {
@@ -243,18 +243,18 @@ it('a share link encodes a run with many kinds of injected fault and replays to 
   }
   actions.play(false);
   house.settle();
-  const { slice, playhead } = house.state();
+  const { summary, playhead } = house.state();
   const decoded = decodeLink(actions.link({}).fragment);
   if (!decoded.ok) throw new Error(decoded.problem.kind);
   const { run } = decoded.value;
   expect(run.interventions).toMatchObject(interventions);
   const again = simulated(run, playhead);
-  expect(again.traceHash()).toBe(slice.traceHash);
+  expect(again.traceHash()).toBe(summary.traceHash);
 });
 
 it('the faults panel can transfer leadership and force a failover, and the mapâ€™s labels show the result', async () => {
   const { house, panel } = await opened();
-  const leader = () => house.state().slice.leader;
+  const leader = () => house.state().summary.leader;
   house.until(() => leader() !== null);
   const choose = (name: string) => fireEvent.click(get.radio(name, panel));
   const [name, host] = leader() === 'worli' ? ['Andheri', 'andheri'] : ['Worli', 'worli'];
@@ -265,10 +265,10 @@ it('the faults panel can transfer leadership and force a failover, and the mapâ€
   choose('Vashi');
   click('Force takeover', panel);
   await house.expectAnnounced('Takeover: Vashi becomes primary with the log that it has.');
-  house.settleAfter(({ slice }) => slice.replication?.[host]?.role === 'follower');
+  house.settleAfter(({ summary }) => summary.replication?.[host]?.role === 'follower');
   expect(leader()).toBe('vashi');
   const { signs } = mapModel(await loadWords('en'), house.state(), [], false);
-  const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.label;
+  const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.ariaLabel;
   // With five labels on the map, each replica's status is abbreviated.
   expect(labelOf('vashi')).toMatch(/, primary$/);
   expect(labelOf(host)).toMatch(/, lag [\d.]+ s/);

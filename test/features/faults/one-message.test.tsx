@@ -17,7 +17,7 @@ const request: FlightFilter = ({ messageClass, relayed }) => messageClass === 'r
 const passedOn: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && relayed;
 
 const flying = (theatre: AppHarness, which: FlightFilter): FlightFrame | undefined =>
-  theatre.app.frame()?.flights.find((one) => one.serves !== 0 && !one.died && which(one));
+  theatre.app.frame()?.flights.find((one) => one.serves !== 0 && !one.isDropped && which(one));
 
 async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> {
   const house = await renderApp({ free: true });
@@ -33,7 +33,7 @@ async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> 
 
 const goOn = (house: RenderedApp): void => {
   act(() => house.actions.play(true));
-  house.until(({ slice }) => slice.phones[0]!.last?.outcome != null);
+  house.until(({ summary }) => summary.phones[0]!.lastOperation?.outcome != null);
 };
 
 test('when the user drops a client’s request in the message list, the request’s outcome is unknown', async () => {
@@ -53,10 +53,10 @@ test('when the user drops a client’s request in the message list, the request�
   fireEvent.click(await find.button('Redo'));
   house.settle();
   goOn(house);
-  expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'unknown' });
-  const { run, slice } = house.state();
-  const again = simulated(run, slice.time);
-  expect(again.traceHash()).toBe(slice.traceHash);
+  expect(house.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'unknown' });
+  const { run, summary } = house.state();
+  const again = simulated(run, summary.time);
+  expect(again.traceHash()).toBe(summary.traceHash);
 });
 
 test('a message that the user holds back is listed under “Active faults” and can be released there', async () => {
@@ -67,7 +67,7 @@ test('a message that the user holds back is listed under “Active faults” and
   click('Held back: Asha’s request: Release it', now);
   await house.expectAnnounced('Released: Asha’s request.');
   goOn(house);
-  expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'ok' });
+  expect(house.state().summary.phones[0]!.lastOperation).toMatchObject({ outcome: 'ok' });
 });
 
 test('a duplicated payment request is applied only once', async () => {
@@ -75,7 +75,7 @@ test('a duplicated payment request is applied only once', async () => {
   click('Duplicate it', panel);
   await house.expectAnnounced('Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
   goOn(house);
-  expect(house.state().slice.phones[0]).toMatchObject({ balance: 200 });
+  expect(house.state().summary.phones[0]).toMatchObject({ balance: 200 });
 });
 
 async function onMap(
@@ -146,7 +146,7 @@ test('clicking a message on the map offers to drop, hold or duplicate it', async
   act(() => {
     app.actions.setMode('ap');
     app.actions.play(true);
-    theatre.until(({ slice }) => slice.faults.messages?.inVain.length === 1, 120_000);
+    theatre.until(({ summary }) => summary.faults.messages?.inVain.length === 1, 120_000);
   });
   expect(
     await screen.findByText(/^No effect in this mode: .*Asha’s request, forwarded/),

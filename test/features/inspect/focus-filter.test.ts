@@ -48,29 +48,31 @@ test('the event log filters by key when one service stores several keys', () => 
 
 test('the space-time diagram shows only the replicas and clients of the service being viewed', () => {
   const shown = focusedOn('seats', 'seats');
-  const people = diagramClients(shown);
-  expect(people.map((client) => shown.clients[client]!.service)).toEqual([
+  const clientIndices = diagramClients(shown);
+  expect(clientIndices.map((client) => shown.clients[client]!.service)).toEqual([
     'seats',
     'seats',
     'seats',
   ]);
   const own = slotsOf(shown, 'seats');
-  const { lines } = lifelinesOf(shown, [], people, { from: 0, to: SECOND });
-  expect(lines.flatMap(({ end, kind }) => (kind === 'copy' ? [end] : []))).toEqual(own);
+  const { lifelines } = lifelinesOf(shown, [], clientIndices, { from: 0, to: SECOND });
+  expect(lifelines.flatMap(({ endpoint, kind }) => (kind === 'copy' ? [endpoint] : []))).toEqual(
+    own,
+  );
   const builder = new DiagramBuilder(runOf({ scenario }), { createSimulation, wallMs: () => 0 });
   const filter = {
     until: 13 * SECOND,
     span: SECOND,
-    people,
-    line: null,
-    operation: 0,
-    folded: false,
+    clientIndices,
+    onlyEndpoint: null,
+    onlyOperation: 0,
+    hidesRepeats: false,
     kinds: ['copy', 'repair', 'beat'] as const,
-    chosen: null,
-    shown: shown.shown!,
+    selection: null,
+    focus: shown.shown!,
   };
-  while (builder.approach(filter, 1) < filter.until);
-  const { messages, notes } = builder.look(filter);
+  while (builder.simulateTowards(filter, 1) < filter.until);
+  const { messages, notes } = builder.build(filter);
   expect(messages.length).toBeGreaterThan(50);
   expect(messages.every(({ from, to }) => own.includes(from) && own.includes(to))).toBe(true);
   expect(notes.every(({ slot }) => own.includes(slot))).toBe(true);

@@ -30,7 +30,9 @@ async function afterPartition(): Promise<RenderedApp> {
     );
     house.actions.play(false);
   });
-  house.settleAfter(({ slice, replaying }) => replaying === null && slice.time === 26 * SECOND);
+  house.settleAfter(
+    ({ summary, seekStatus }) => seekStatus === null && summary.time === 26 * SECOND,
+  );
   await inspect(house, 'Requests');
   await listedRequests(house);
   return house;
@@ -74,28 +76,28 @@ test('arrow keys move between the tabs, and the drawer opens again where it was 
 test('each count lists as many requests as the dashboard has, also after a seek and in another mode', async () => {
   const house = await afterPartition();
   for (const figure of ['anomalies', 'staleRead', 'lostWrite', 'correct', 'requests'] as const) {
-    const n = house.state().slice.outcomes[figure];
+    const n = house.state().summary.outcomes[figure];
     click(house.words.outcomes.count[figure]({ n }), get.group('Show only'));
     await listedRequests(house);
     expect(total(), figure).toBe(n);
   }
   const all = total();
-  act(() => house.actions.look(10 * SECOND));
+  act(() => house.actions.seekAndPause(10 * SECOND));
   await house.eventually(() => expect(total()).toBeLessThan(all));
-  expect(total()).toBe(house.state().slice.outcomes.requests);
+  expect(total()).toBe(house.state().summary.outcomes.requests);
   expect(document.querySelectorAll('.request-lane .request-bar')).toHaveLength(total());
   expect(within(get.dialog('Inspect')).getByRole('figure')).toHaveTextContent(
     /cut, 2 s.*now, 10 s/,
   );
   fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
   await house.eventually(() => expect(grid()).toHaveTextContent('Refused'));
-  expect(total()).toBe(house.state().slice.outcomes.requests);
+  expect(total()).toBe(house.state().summary.outcomes.requests);
   expect(get.region('Headline figures')).toHaveTextContent('Linearizable');
 });
 
 test('the keyboard reaches both ends of a long list, of which few rows are drawn', async () => {
   const house = await afterPartition();
-  const { operations } = house.state().slice;
+  const { operations } = house.state().summary;
   for (const ids of [[], operations.map(({ id }) => id)]) {
     act(() => house.actions.openPanel('operations', ids));
     expect((await listedRequests(house)).length).toBeLessThan(30);

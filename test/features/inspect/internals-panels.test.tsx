@@ -14,14 +14,14 @@ const lines = (panel: HTMLElement): string[] => textsOf(within(panel).queryAllBy
 function crisis(house: RenderedApp): void {
   house.settle();
   press('1');
-  house.until(({ slice }) => slice.time > (slice.cutSince ?? Infinity) + 1_500_000);
+  house.until(({ summary }) => summary.time > (summary.cutSince ?? Infinity) + 1_500_000);
   press('q');
   house.untilAnswered(1);
   press('w');
   house.untilAnswered(2);
   // Waits until the last write has had time to replicate.
-  const [{ finishedAt } = { finishedAt: 0 }] = house.state().slice.operations.slice(-1);
-  house.until(({ slice }) => slice.time > finishedAt + 300_000);
+  const [{ finishedAt } = { finishedAt: 0 }] = house.state().summary.operations.slice(-1);
+  house.until(({ summary }) => summary.time > finishedAt + 300_000);
   press(' ');
   house.settle();
 }
@@ -89,13 +89,13 @@ describe('the event log panel', () => {
     const panel = await inspect(house, 'Messages');
     expect(get.dialog('Inspect').matches('[data-modeless]')).toBe(true);
     press('1');
-    house.settleAfter(({ slice }) => slice.groups.length === 2);
+    house.settleAfter(({ summary }) => summary.groups.length === 2);
     expect(lines(panel).some((line) => line.includes('Cut: '))).toBe(true);
     expect(document.querySelector('.side')).toHaveAttribute('inert');
     press('Escape', panel);
     house.settle();
     expect(screen.queryByRole('dialog')).toBeNull();
-    expect(house.state().feed).toBeNull();
+    expect(house.state().eventLog).toBeNull();
     expect(document.querySelector('.side')).not.toHaveAttribute('inert');
   });
 
@@ -105,7 +105,7 @@ describe('the event log panel', () => {
     fireEvent.pointerMove(within(panel).getByRole('list'), { pointerType: 'mouse' });
     const before = lines(panel);
     press('1');
-    house.settleAfter(({ slice }) => slice.groups.length === 2);
+    house.settleAfter(({ summary }) => summary.groups.length === 2);
     expect(lines(panel)).toEqual(before);
     click(/newer: show/, panel);
     expect(lines(panel).length).toBeGreaterThan(before.length);
@@ -188,7 +188,9 @@ describe('the “Model and limits” panel', () => {
     const settings = get.table(/Timeouts/, card);
     expect(get.row(/^W, the write quorum/, settings)).toHaveTextContent('QUORUM');
     expect(card).toHaveTextContent('The coordinator timestamps a write by its clock');
-    act(() => house.actions.tune([{ path: 'services.main.dynamo.stamp', value: 'client' }]));
+    act(() =>
+      house.actions.changeSettings([{ path: 'services.main.dynamo.stamp', value: 'client' }]),
+    );
     house.until(({ scenario }) => scenario.services['main']?.dynamo?.stamp === 'client');
     expect(card).toHaveTextContent('The client timestamps a write by its wall clock alone');
     expect(card).toHaveTextContent('A client has no clock of its own here');
@@ -238,7 +240,7 @@ describe('the “Model and limits” panel', () => {
       { path: 'services.main.raft.heartbeat', value: 60_000 },
       { path: 'asShipped', value: true },
     ];
-    act(() => house.actions.tune(set));
+    act(() => house.actions.changeSettings(set));
     house.until(({ scenario }) => scenario.services['main']?.raft?.reads === 'follower');
     const card = await openSettings('Model and limits');
     expect(card).toHaveTextContent('keeps them: “Election timeout; heartbeat”.');

@@ -8,9 +8,9 @@ import { findInspect, inspect, listedRequests } from './inspect.ts';
 
 async function openFocusedOn(service: string, key: string): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
-  act(() => house.actions.openStage('merging'));
-  house.until(({ slice, scenario }) => scenario.name === 'merging' && slice.traceHash !== '');
-  act(() => house.actions.lookAt({ service, key }));
+  act(() => house.actions.openScenario('merging'));
+  house.until(({ summary, scenario }) => scenario.name === 'merging' && summary.traceHash !== '');
+  act(() => house.actions.setFocus({ service, key }));
   return house;
 }
 
@@ -23,16 +23,16 @@ test('for a CRDT list, the panels report convergence instead of linearizability'
   const house = await openFocusedOn('shared', 'list');
   const does = (client: string, name: string, item: string): void => {
     const change: Change = { kind: 'act', name, fields: { item } };
-    const before = house.state().slice.operations.length;
+    const before = house.state().summary.operations.length;
     act(() => house.actions.change(client, change));
-    house.until(({ slice }) => slice.operations.length > before);
-    house.until(({ slice }) => slice.operations.every(({ outcome }) => outcome !== null));
+    house.until(({ summary }) => summary.operations.length > before);
+    house.until(({ summary }) => summary.operations.every(({ outcome }) => outcome !== null));
   };
-  house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
+  house.until(({ summary }) => summary.phones.some(({ client }) => client === 'meera'));
   does('meera', 'add', 'milk');
-  house.until(({ slice }) => slice.agree);
+  house.until(({ summary }) => summary.agree);
   does('kabir', 'remove', 'milk');
-  house.until(({ slice }) => slice.agree);
+  house.until(({ summary }) => summary.agree);
   act(() => house.actions.play(false));
   house.settle();
   expect(screen.getByText('added milk')).toBeVisible();
@@ -40,7 +40,7 @@ test('for a CRDT list, the panels report convergence instead of linearizability'
   const why = await panel(house, 'why');
   expect(await within(why).findByText('Meera added milk')).toBeVisible();
   expect(within(why).getByText('Kabir took milk off')).toBeVisible();
-  const { operations, meters } = house.state().slice;
+  const { operations, meters } = house.state().summary;
   expect(meters.compared).toBeGreaterThan(3);
   expect(why).toHaveTextContent(
     `held, all ${meters.compared} times two replicas could be compared`,
@@ -59,13 +59,13 @@ test('the dashboard, the “See why” panel and the metrics all report that sea
   const { actions } = house;
   act(() => actions.cut(['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru']));
   actions.setSpeed(10);
-  house.settleAfter(({ slice }) => slice.time > 15_000_000);
+  house.settleAfter(({ summary }) => summary.time > 15_000_000);
   await screen.findByText('270 seats promised, there were 90.');
   const board = screen.getByLabelText('Live metrics');
   expect(within(board).getByText('Oversold')).toHaveAttribute('data-grade', 'bad');
-  expect(house.state().slice.meters.belowZero).toBe(0);
+  expect(house.state().summary.meters.belowZero).toBe(0);
   act(() => actions.repairAll());
-  house.until(({ slice }) => slice.agree && slice.meters.belowZero !== 0);
+  house.until(({ summary }) => summary.agree && summary.meters.belowZero !== 0);
   act(() => actions.play(false));
   house.settle();
   expect(board).toHaveTextContent('270 seats promised, there were 90.');
@@ -75,9 +75,9 @@ test('the dashboard, the “See why” panel and the metrics all report that sea
     expect(dialog).toHaveTextContent('merged, the stock stood at −180');
   }
   act(() => actions.openPanel(null));
-  act(() => actions.lookAt({ service: 'likes', key: 'likes' }));
-  house.settleAfter(({ slice }) => slice.phones.some(({ client }) => client === 'sunita'));
-  expect(house.state().slice.meters.belowZero).toBe(0);
+  act(() => actions.setFocus({ service: 'likes', key: 'likes' }));
+  house.settleAfter(({ summary }) => summary.phones.some(({ client }) => client === 'sunita'));
+  expect(house.state().summary.meters.belowZero).toBe(0);
   expect(board).not.toHaveTextContent('promised');
   expect(board).toHaveTextContent('data that merges');
   click('See why', board);

@@ -11,10 +11,14 @@ import { findInspect, inspect, listedRequests } from './inspect.ts';
 
 const expectMatchesEngine = (house: RenderedApp): void => {
   house.settle();
-  const { slice, run } = house.state();
-  const simulation = simulated(run, slice.time);
+  const { summary, run } = house.state();
+  const simulation = simulated(run, summary.time);
   const { formal, freshness, epoch } = simulation.measures();
-  expect({ formal: slice.formal, freshness: slice.freshness, epoch: slice.epoch }).toEqual({
+  expect({
+    formal: summary.formalAvailability,
+    freshness: summary.freshness,
+    epoch: summary.epoch,
+  }).toEqual({
     formal,
     freshness,
     epoch,
@@ -109,7 +113,7 @@ describe('the Metrics panel', () => {
   it('shows the run’s latencies, and clicking one lists the operations at least that slow', async () => {
     const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
-    const { latency } = house.state().slice.meters;
+    const { latency } = house.state().summary.meters;
     const table = get.table('Latency', drawer);
     const payments = get.row(/^Write/, table);
     expect(payments).toHaveTextContent(`Write3${Math.round((latency.write.p50 ?? 0) / 1000)}`);
@@ -117,7 +121,7 @@ describe('the Metrics panel', () => {
     fireEvent.click(slowest!);
     const max = house
       .state()
-      .slice.operations.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok')
+      .summary.operations.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok')
       .filter((one) => one.finishedAt - one.invokedAt >= (latency.write.max ?? 0));
     expect(await listedRequests(house)).toHaveLength(max.length);
   });
@@ -136,7 +140,7 @@ describe('the Metrics panel', () => {
   it('reports message cost and convergence after a partition in AP mode', async () => {
     const house = await renderPlayed(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
-    const { traffic } = house.state().slice.meters;
+    const { traffic } = house.state().summary.meters;
     expect(drawer).toHaveTextContent(
       `${(traffic.sent / traffic.answered).toFixed(1)} of every kind`,
     );
@@ -153,7 +157,7 @@ describe('the Metrics panel', () => {
       ms(4200),
     );
     const drawer = await openNumbers(house);
-    const { divergence, hints } = house.state().slice.meters;
+    const { divergence, hints } = house.state().summary.meters;
     expect(drawer).toHaveTextContent(`${divergence.replicas} of 5 replicas are behind, on 1 key.`);
     expect(within(drawer).getAllByRole('button', { name: /^Inspect/ })).toHaveLength(hints.length);
     expect(drawer).toHaveTextContent(
@@ -221,7 +225,7 @@ describe('the Metrics panel', () => {
     const drawer = await openNumbers(house);
     actions.setSpeed(1);
     actions.play(true);
-    house.until(({ slice }) => slice.operations.length > 2500);
+    house.until(({ summary }) => summary.operations.length > 2500);
     const counted = (): number[] => {
       const table = get.table('Latency', drawer);
       return within(table)
@@ -232,7 +236,7 @@ describe('the Metrics panel', () => {
     expect(counted()[0]).toBeGreaterThan(500);
     act(() => actions.play(false));
     house.settle();
-    const { read, write } = house.state().slice.meters.latency;
+    const { read, write } = house.state().summary.meters.latency;
     expect(counted()).toEqual([read.count, write.count]);
   });
 

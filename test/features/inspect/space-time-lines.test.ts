@@ -11,8 +11,10 @@ const ALL = { from: 0, to: ms(10_000) };
 
 const linesBy = (acts: readonly Intervention[], span = ALL): LifelineLayout =>
   lifelinesOf(mumbai, acts, [0, 1], span);
-const namesOf = ({ lines }: LifelineLayout): string[] =>
-  lines.map(({ end }) => (end < 0 ? mumbai.clients[-1 - end]! : mumbai.hosts[end]!).id);
+const namesOf = ({ lifelines }: LifelineLayout): string[] =>
+  lifelines.map(
+    ({ endpoint }) => (endpoint < 0 ? mumbai.clients[-1 - endpoint]! : mumbai.hosts[endpoint]!).id,
+  );
 
 describe('lifelines in the space-time diagram', () => {
   test('the clients’ lifelines are outermost, with the replicas’ between them', () => {
@@ -24,11 +26,11 @@ describe('lifelines in the space-time diagram', () => {
   test('replicas are ordered so that a partition can be drawn as a single band between its two sides', () => {
     const cut = { kind: 'cut', at: ms(1000), fibres: SUBURBS } as const;
     const lines = linesBy([cut, { kind: 'heal', at: ms(3000), fibres: [SUBURBS[0]!] }]);
-    const [parting, ...others] = lines.partings;
+    const [parting, ...others] = lines.partitions;
     expect(others).toEqual([]);
     expect(parting).toMatchObject({ from: ms(1000), to: ms(3000) });
     const names = namesOf(lines);
-    const [above, below] = [names[parting!.above]!, names[parting!.above + 1]!];
+    const [above, below] = [names[parting!.rowAbove]!, names[parting!.rowAbove + 1]!];
     expect([above, below]).toContain('andheri');
   });
 
@@ -38,7 +40,7 @@ describe('lifelines in the space-time diagram', () => {
       { kind: 'cut', at: ms(2000), fibres: NAVI.filter((id) => !ISLAND.includes(id)) },
       { kind: 'heal', at: ms(4000), fibres: [...ISLAND, ...NAVI] },
     ]);
-    const spans = lines.partings.map(({ from, to }) => [from, to]);
+    const spans = lines.partitions.map(({ from, to }) => [from, to]);
     expect(spans.toSorted((a, b) => a[0]! - b[0]!)).toEqual([
       [ms(1000), ms(4000)],
       [ms(2000), ms(4000)],
@@ -50,8 +52,8 @@ describe('lifelines in the space-time diagram', () => {
       { kind: 'cut', at: ms(1000), fibres: ISLAND },
       { kind: 'heal', at: ms(2000), fibres: ISLAND },
     ];
-    expect(linesBy(acts, { from: ms(2500), to: ms(3000) }).partings).toEqual([]);
-    expect(linesBy(acts, { from: ms(1500), to: ms(3000) }).partings).toHaveLength(1);
+    expect(linesBy(acts, { from: ms(2500), to: ms(3000) }).partitions).toEqual([]);
+    expect(linesBy(acts, { from: ms(1500), to: ms(3000) }).partitions).toHaveLength(1);
   });
 
   test('a replica’s lifeline marks the periods when the replica was down or paused', () => {
@@ -60,18 +62,18 @@ describe('lifelines in the space-time diagram', () => {
       at: ms(at),
       host: 'bkc',
     });
-    const { absences } = linesBy([
+    const { outages } = linesBy([
       act('pause', 1000),
       act('crash', 2000),
       act('pause', 2500),
       act('restart', 3000),
       act('pause', 4000),
     ]);
-    const end = mumbai.services['main']!.hosts.indexOf('bkc');
-    expect(absences).toEqual([
-      { end, kind: 'paused', from: ms(1000), to: ms(2000) },
-      { end, kind: 'down', from: ms(2000), to: ms(3000) },
-      { end, kind: 'paused', from: ms(4000), to: null },
+    const endpoint = mumbai.services['main']!.hosts.indexOf('bkc');
+    expect(outages).toEqual([
+      { endpoint, kind: 'paused', from: ms(1000), to: ms(2000) },
+      { endpoint, kind: 'down', from: ms(2000), to: ms(3000) },
+      { endpoint, kind: 'paused', from: ms(4000), to: null },
     ]);
   });
 });

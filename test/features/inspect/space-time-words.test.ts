@@ -78,7 +78,7 @@ function sampleMessages(run: Run): DiagramMessageDetails[] {
   simulation.runUntil(ms(14_000));
   const known = logViewAt(log, simulation, simulation.now);
   const counts = new Map<string, number>();
-  return known.passages.flatMap((passage) => {
+  return known.messages.flatMap((passage) => {
     const { kind, fate, messageClass, death } = passage.flight;
     const key = [kind, fate, messageClass, death?.why].join('/');
     const count = (counts.get(key) ?? 0) + 1;
@@ -132,8 +132,8 @@ describe('message descriptions in the space-time diagram', async () => {
   const contexts = await Promise.all(
     LANGUAGE_CHOICES.map(async ({ id }): Promise<DiagramTextContext> => {
       const words = await loadWords(id);
-      const [inside, says] = await Promise.all([loadInside(id), loadSpaceTime(id)]);
-      return { words, inside, says, scenario, places: placesOf(words, scenario) };
+      const [inspectorText, text] = await Promise.all([loadInside(id), loadSpaceTime(id)]);
+      return { words, inspectorText, text, scenario, places: placesOf(words, scenario) };
     }),
   );
 
@@ -151,7 +151,7 @@ describe('message descriptions in the space-time diagram', async () => {
         expect(text).toMatch(/^\S.*[.?।]$/u);
         expect(text).not.toMatch(/undefined|NaN|\[object/);
         expect(fateText(context, each.message)).toMatch(/[.।]$/u);
-        expect(each.beginning).not.toBeNull();
+        expect(each.origin).not.toBeNull();
       }
     },
   );

@@ -8,8 +8,8 @@ const LAST = 9_000_000;
 function diagramState(until: number, end: number | null, chosen: number | null): DiagramStoreState {
   const selection = chosen && { kind: 'operation', operation: { invokedAt: chosen } };
   const stretches = [{ from: until - 1_000_000, to: until, width: 1_000_000 }];
-  const diagram = { stretches, details: selection, sight: { until, span: 1_000_000 } };
-  return { span: 1_000_000, end, woven: diagram } as unknown as DiagramStoreState;
+  const diagram = { stretches, details: selection, filter: { until, span: 1_000_000 } };
+  return { span: 1_000_000, end, diagram } as unknown as DiagramStoreState;
 }
 
 describe('zooming into the space-time diagram', () => {

@@ -27,7 +27,7 @@ interface Opened {
 async function opened(): Promise<Opened> {
   const house = await renderFreePlay();
   fireEvent.keyDown(document.body, { key: 'q' });
-  house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome !== null));
+  house.until(({ summary }) => summary.operations.some(({ outcome }) => outcome !== null));
   fireEvent.keyDown(document.body, { key: ' ' });
   house.settle();
   const harness = openDiagramHarness();
@@ -95,7 +95,7 @@ describe('the space-time diagram', () => {
       expect(panel).toHaveTextContent('Nothing was done since');
     }
     fireEvent.keyDown(document.body, { key: 'q' });
-    house.settleAfter(({ slice }) => slice.operations.at(-1)?.outcome !== null);
+    house.settleAfter(({ summary }) => summary.operations.at(-1)?.outcome !== null);
     await flushDiagram();
     expect(panel).not.toHaveTextContent('Nothing was done since');
   });
@@ -108,18 +108,18 @@ describe('the space-time diagram', () => {
     house.until(({ playhead }) => playhead > 45_000_000);
     fireEvent.keyDown(document.body, { key: 'w' });
     house.until(
-      ({ slice }) => slice.operations.length === 2 && slice.operations[1]!.outcome !== null,
+      ({ summary }) => summary.operations.length === 2 && summary.operations[1]!.outcome !== null,
     );
     fireEvent.keyDown(document.body, { key: ' ' });
     house.settle();
     await flushDiagram();
-    const { sight, operations } = store.getState().woven!;
+    const { filter, operations } = store.getState().diagram!;
     expect(operations).toHaveLength(2);
-    act(() => house.actions.look(40_000_000));
+    act(() => house.actions.seekAndPause(40_000_000));
     house.settle();
     await flushDiagram();
     expect(house.state().playhead).toBe(40_000_000);
-    expect(store.getState().woven).toMatchObject({ sight, operations });
+    expect(store.getState().diagram).toMatchObject({ filter, operations });
   });
 
   it('shows a tooltip for a hovered operation and selects it on click', async () => {
@@ -165,16 +165,16 @@ describe('the space-time diagram', () => {
     act(() => house.actions.setMode('ap'));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     fireEvent.keyDown(document.body, { key: '1' });
-    house.until(({ slice }) => slice.groups.length === 2);
+    house.until(({ summary }) => summary.groups.length === 2);
     // Space the two payments 100 ms apart, so that the violation's cause is the partition, not replication lag.
     fireEvent.keyDown(document.body, { key: 'q' });
-    house.until(({ playhead, slice }) =>
-      slice.operations.some(({ outcome, finishedAt }) =>
+    house.until(({ playhead, summary }) =>
+      summary.operations.some(({ outcome, finishedAt }) =>
         outcome === 'ok' ? playhead > finishedAt + 100_000 : false,
       ),
     );
     fireEvent.keyDown(document.body, { key: 'w' });
-    house.settleAfter(({ slice }) => slice.violations.length > 0);
+    house.settleAfter(({ summary }) => summary.violations.length > 0);
     diagramStoreOf(house.theatre.app, openDiagramHarness().open, () => 0);
     act(() => house.actions.openPanel('why'));
     fireEvent.click(await find.button('Show its messages'));
@@ -197,10 +197,10 @@ describe('the space-time diagram', () => {
   it('restarts its worker after a crash and gives up after the fourth crash', async () => {
     const { house, loom: harness } = await opened();
     const { store } = diagramStoreOf(house.theatre.app);
-    const { woven: before } = store.getState();
+    const { diagram: before } = store.getState();
     act(harness.kill);
-    await waitFor(() => expect(store.getState().woven).not.toBe(before));
-    expect(store.getState()).toMatchObject({ failed: false, woven: { sight: before?.sight } });
+    await waitFor(() => expect(store.getState().diagram).not.toBe(before));
+    expect(store.getState()).toMatchObject({ failed: false, diagram: { filter: before?.filter } });
     expect([harness.opened(), harness.closed()]).toEqual([2, 1]);
     for (let i = 0; i < 3; i++) act(harness.kill);
     expect(store.getState().failed).toBe(true);
@@ -214,6 +214,6 @@ describe('the space-time diagram', () => {
     // Late messages from the closed worker must not start a new one.
     await act(() => Promise.resolve());
     expect([harness.opened(), harness.closed()]).toEqual([1, 1]);
-    expect(diagramStoreOf(house.theatre.app).store.getState().woven).toBeNull();
+    expect(diagramStoreOf(house.theatre.app).store.getState().diagram).toBeNull();
   });
 });

@@ -15,7 +15,7 @@ async function crowd(violationCount: number): Promise<RenderedApp> {
   house.actions.openFile(JSON.stringify(run));
   house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
   house.actions.setSpeed(10);
-  house.playUntil(({ slice }) => slice.violations.length >= violationCount);
+  house.playUntil(({ summary }) => summary.violations.length >= violationCount);
   return house;
 }
 
@@ -29,7 +29,7 @@ async function seeWhy(
   house.actions.openFile(JSON.stringify(runOf({ mode, interventions })));
   house.until(({ run }) => run.mode === mode && run.interventions.length === interventions.length);
   house.actions.play(true);
-  house.settleAfter(({ slice }) => done(slice));
+  house.settleAfter(({ summary }) => done(summary));
   click(/^See why/);
   return findInspect();
 }
@@ -41,7 +41,7 @@ describe('the “See why” panel, which explains a run’s linearizability verd
   it('shows the proof and the cause of each anomaly that is chosen in Requests', async () => {
     const house = await crowd(3);
     const headlines = new Set<string>();
-    const { anomalies } = house.state().slice.outcomes;
+    const { anomalies } = house.state().summary.outcomes;
     for (let row = 1; row <= anomalies; row++) {
       act(() => house.actions.openRequests({ figure: 'anomalies' }));
       await listedRequests(house);

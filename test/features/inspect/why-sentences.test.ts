@@ -109,7 +109,7 @@ test('under AP with W = ALL, the caption says that payments are refused during a
       facts: null,
       rewinding: false,
       lock: 'none',
-      replaying: null,
+      seekStatus: null,
       mode: 'ap',
     } as const;
     return captionText(en, {
@@ -117,14 +117,14 @@ test('under AP with W = ALL, the caption says that payments are refused during a
       scenario,
       run,
       playhead: ms(2600),
-      slice: takeSlice(simulation, run),
+      summary: takeSlice(simulation, run),
     });
   };
-  expect(said([]).small).toBe(
+  expect(said([]).secondLine).toBe(
     'Network partition: South Mumbai is cut off. Every side answers alone.',
   );
   expect(said([{ path: 'services.main.write', value: 'ALL' }])).toMatchObject({
-    small: 'No side has a write quorum, so payments are refused. Reads are still answered.',
+    secondLine: 'No side has a write quorum, so payments are refused. Reads are still answered.',
   });
 });
 
@@ -133,17 +133,17 @@ test('the guided intro’s caption says whether its first payment was refused or
     const run = runOf({ ...changes, mode: changes.mode ?? 'cp' });
     const simulation = simulated(run, until);
     const { scenario } = simulation;
-    const slice = takeSlice(simulation, run);
-    const facts = updateOpeningFacts(NO_FACTS, 'first-rule', scenario, slice, []);
+    const summary = takeSlice(simulation, run);
+    const facts = updateOpeningFacts(NO_FACTS, 'first-rule', scenario, summary, []);
     const state = {
       openingStep: 'agree',
       asked: null,
       facts,
-      slice,
+      summary,
       scenario,
       rewinding: false,
       lock: 'none',
-      replaying: null,
+      seekStatus: null,
     } as const;
     return captionText(en, { ...state, mode: run.mode!, run, playhead: until }).main;
   };
@@ -171,11 +171,11 @@ test('after the guided intro, the caption reports each kind of fault and whether
       facts: null,
       rewinding: false,
       lock: 'none',
-      replaying: null,
+      seekStatus: null,
     } as const;
     const { scenario } = simulation;
-    const slice = takeSlice(simulation, run);
-    return captionText(en, { ...state, mode, scenario, run, playhead: until, slice }).small!;
+    const summary = takeSlice(simulation, run);
+    return captionText(en, { ...state, mode, scenario, run, playhead: until, summary }).secondLine!;
   };
   const crash = (host: string, at: number) => ({ kind: 'crash', host, at }) as const;
   const three = [crash('andheri', ms(1600)), crash('vashi', ms(1601)), crash('bkc', ms(1602))];

@@ -62,7 +62,7 @@ it('the experiments panel runs an experiment to completion and shows its results
   expect(screen.getByText('1 of 20 runs')).toBeVisible();
   expect(cells('EACH_QUORUM')).toEqual(['refused', 'refused']);
   expect(cells('LOCAL_QUORUM')).toEqual(['answered', 'answered']);
-  expect(screen.getByText(says.fit({ n: 8, of: 8, open: 0 }))).toBeVisible();
+  expect(screen.getByText(says.fit({ n: 8, total: 8, open: 0 }))).toBeVisible();
   act(bench.work);
   expect(screen.getByText('20 of 20 runs')).toBeVisible();
   expect(bench.closed()).toBe(1);
@@ -84,7 +84,7 @@ it('the experiments panel measures a quorum system with the user’s chosen N an
   expect(bench.closed()).toBe(2);
   act(() => house.actions.openPanel(null));
   expect(bench.closed()).toBe(3);
-  expect(laboratoryOf(house.theatre.app).store.getState().now).toBeNull();
+  expect(laboratoryOf(house.theatre.app).store.getState().runningId).toBeNull();
 });
 
 it('in a custom quorum experiment, reads are always fresh when R + W > N and often stale when R = W = 1', () => {

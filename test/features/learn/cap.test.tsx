@@ -24,7 +24,7 @@ describe('the UI’s explanation of CAP and the modes', () => {
 describe('the “See why” button that explains a client’s result', () => {
   it('explains that a payment’s outcome is unknown because it was forwarded before the leader was found unreachable', async () => {
     const house = await played('cp', [CUT, pay(ms(1605), 'asha', 400)]);
-    expect(house.state().slice.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
+    expect(house.state().summary.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
     const phone = get.region(/^Asha’s phone/);
     click('Pending: See why', phone);
     await listedRequests(house);

@@ -32,7 +32,7 @@ function open(term: Term) {
   const screen = createScreen();
   const example = ENTRIES[term][2]!;
   openExample({ app, screen, words: en, language: 'en' }, example, 'Watch.');
-  theatre.until(({ replaying }) => replaying === null);
+  theatre.until(({ seekStatus }) => seekStatus === null);
   if ('try' in example) theatre.until((state) => isScriptOver(state), 300_000);
   return { state: theatre.state(), progress: player.store.getState() };
 }

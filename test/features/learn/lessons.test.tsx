@@ -94,7 +94,7 @@ describe('a lesson’s prediction question', () => {
     await start(pending);
     act(() => app.actions.cut(['airoli']));
     expect(house.state().notice).toEqual({ key: 'told', parameters: { story: says.lesson.led } });
-    act(() => app.actions.startAgain());
+    act(() => app.actions.restart());
     house.settle();
     expect(house.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
@@ -215,7 +215,7 @@ describe('a lesson exercise', () => {
     click('₹100');
     const outcome = () => {
       house.settleAfter(({ playhead, stopAt }) => playhead === stopAt);
-      const { operations, verdict } = house.state().slice;
+      const { operations, verdict } = house.state().summary;
       return [verdict, ...operations.map(({ data, seen }) => data ?? seen?.data)];
     };
     expect(get.button(/If Asha does not/)).toHaveAttribute('aria-pressed', 'true');

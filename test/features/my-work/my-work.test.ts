@@ -101,7 +101,7 @@ test('a template starts a new topology, and undoing it returns to the earlier on
   call('first');
   editor.replace(citiesDraft());
   expect(titles(app.work)).toEqual(['first']);
-  editor.run();
+  editor.markAsRun();
   editor.undo();
   call('second');
   expect(titles(app.work)).toEqual(['second', 'three-cities']);
@@ -112,9 +112,9 @@ test('a template starts a new topology, and undoing it returns to the earlier on
 test('editing, running and editing again changes one item', () => {
   const { app, until } = openTab();
   editorOf(app).replace(citiesDraft());
-  editorOf(app).run();
+  editorOf(app).markAsRun();
   app.actions.openFile(draftText(citiesDraft()));
-  until(({ scenario, replaying }) => scenario.name === 'three-cities' && replaying === null);
+  until(({ scenario, seekStatus }) => scenario.name === 'three-cities' && seekStatus === null);
   app.actions.cut(['mumbai-delhi']);
   until(({ run }) => run.interventions.length === 1);
   editorOf(app).edit(null, (draft) => ({ ...draft, name: 'cut' }));

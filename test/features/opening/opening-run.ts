@@ -22,7 +22,7 @@ export function runWith(
 }
 
 export function checkpointAt(run: Run, playhead = 0): RunCheckpoint {
-  return { run, playhead, frontier: playhead, branches: [], undone: [] };
+  return { run, playhead, playedUntil: playhead, branches: [], undone: [] };
 }
 
 /** A `RunHost` at the start of `run`. By default its wall clock is frozen. */
@@ -36,4 +36,4 @@ export function clockOf(stepMs: number): () => number {
 }
 
 export const hashAt = (host: RunHost, time: number): number =>
-  decodeFrame(host.frame(time, Infinity).block).prefixHash;
+  decodeFrame(host.frame(time, Infinity).packedFrame).prefixHash;

@@ -84,7 +84,7 @@ describe('the guided intro', () => {
       expect(said.get('decided')).toContain('₹300');
       expect(said.get('rule')).toBe(opening.rule);
       expect(said.get('settled')).toContain('₹400');
-      expect(board()).toContain(verdict.paidFrom({ paid: 700, had: 500 }));
+      expect(board()).toContain(verdict.paidFrom({ sold: 700, available: 500 }));
       expect(new Set(said.values()).size).toBeGreaterThanOrEqual(10);
       const all = [...said.values(), (await screen.findByRole('dialog')).textContent].join(' ');
       const terms =

@@ -26,7 +26,7 @@ function signs(harness: AppHarness): (number | null)[] {
 }
 
 function balances(state: State): Record<string, number | null> {
-  return Object.fromEntries(state.slice.phones.map(({ client, balance }) => [client, balance]));
+  return Object.fromEntries(state.summary.phones.map(({ client, balance }) => [client, balance]));
 }
 
 function factsOf(state: State): OpeningFacts {
@@ -66,7 +66,7 @@ function playThrough(
 test('with reduced motion, every press of Next advances the guided intro, even if the worker is still catching up', () => {
   const harness = openAppHarness({ reducedMotion: true });
   const { proceed } = harness.app.actions;
-  harness.until(({ slice }) => slice.time > 0);
+  harness.until(({ summary }) => summary.time > 0);
   let presses = 0;
   while (harness.state().asked !== 'cut') {
     const { playhead, openingStep: before } = harness.state();
@@ -96,7 +96,7 @@ describe('the guided intro, played with its fixed random seed', () => {
     screen += harness.until(atStep('agree'));
     expect(signs(harness)).toEqual([600, 600, 600, 600, 600]);
     expect(balances(harness.state())).toEqual({ asha: 600, ravi: 600 });
-    expect(harness.state().slice.leader).toBe(OPENING_LEADER);
+    expect(harness.state().summary.leader).toBe(OPENING_LEADER);
 
     const agreeing = harness.until(asks('cut'));
     // The `agree` step should take about 6.5 s: two operations in slow motion, plus time to read the caption.
@@ -116,20 +116,20 @@ describe('the guided intro, played with its fixed random seed', () => {
     expect(harness.state().playhead).toBe(gate);
     actions.proceed();
     screen += harness.until(asks('pay'));
-    expect(Object.keys(harness.state().slice.cuts).sort()).toEqual([
+    expect(Object.keys(harness.state().summary.cutPositions).sort()).toEqual([
       'dadar-sion-rail',
       'harbour',
       'mahim-causeway',
     ]);
-    expect(harness.state().slice.groups).toMatchObject([
-      { name: 'south', copies: 2, of: 5, statement: 'cannot-decide' },
-      { name: 'north', copies: 3, of: 5, statement: 'can-decide' },
+    expect(harness.state().summary.groups).toMatchObject([
+      { name: 'south', replicaCount: 2, totalReplicas: 5, ability: 'cannot-decide' },
+      { name: 'north', replicaCount: 3, totalReplicas: 5, ability: 'can-decide' },
     ]);
 
     actions.pay('asha', 400);
     let gathered = 0;
     screen += harness.until((state) => {
-      gathered = Math.max(gathered, state.slice.gathering?.have ?? 0);
+      gathered = Math.max(gathered, state.summary.quorumProgress?.have ?? 0);
       return state.facts?.asha?.outcome === 'failed';
     });
     expect(gathered).toBe(2);
@@ -150,7 +150,7 @@ describe('the guided intro, played with its fixed random seed', () => {
       ravi: { amount: 300, outcome: 'ok', left: 200 },
       oneStory: true,
     });
-    expect(harness.state().slice.verdict).toBe('ok');
+    expect(harness.state().summary.verdict).toBe('ok');
     expect(balances(harness.state())).toEqual({ asha: 500, ravi: 200 });
     const interventions = harness.state().run.interventions;
     const sameMoment = harness.state().playhead;
@@ -170,8 +170,8 @@ describe('the guided intro, played with its fixed random seed', () => {
     const south = harness.state().scenario.hosts.map(({ id }) => SOUTH.includes(id));
     expect(values).toEqual(south.map((isSouth) => (isSouth ? 100 : 200)));
 
-    expect(harness.state().slice.verdict).toBe('violated');
-    expect(harness.state().slice.violations.length).toBe(1);
+    expect(harness.state().summary.verdict).toBe('violated');
+    expect(harness.state().summary.violations.length).toBe(1);
     expect(factsOf(harness.state()).contradiction).toMatchObject({
       kind: 'fork',
       key: 'wallet',
@@ -182,13 +182,13 @@ describe('the guided intro, played with its fixed random seed', () => {
     screen += harness.until(asks('repair'));
     actions.proceed();
     screen += harness.until(atStep('settled'));
-    expect(harness.state().slice.groups.length).toBe(1);
+    expect(harness.state().summary.groups.length).toBe(1);
     expect(signs(harness)).toEqual([200, 200, 200, 200, 200]);
     expect(factsOf(harness.state())).toMatchObject({
       settled: 200,
       lost: { client: 'asha', amount: 400 },
     });
-    expect(harness.state().slice.lostWrites).toMatchObject([{ cause: 'concurrent-lww' }]);
+    expect(harness.state().summary.lostWrites).toMatchObject([{ cause: 'concurrent-lww' }]);
     // Each client still displays the balance that it last saw, because it has not read since the replicas converged.
     expect(balances(harness.state())).toEqual({ asha: 100, ravi: 200 });
 
@@ -250,7 +250,7 @@ describe('user input during the guided intro', () => {
       harness.app.actions.cut(fibres);
       harness.frames(30);
       expect(harness.state()).toMatchObject({ asked: 'cut', notice: { key: 'otherStroke' } });
-      expect(harness.state().slice.cuts).toEqual({});
+      expect(harness.state().summary.cutPositions).toEqual({});
     }
   });
 
@@ -282,7 +282,7 @@ describe('user input during the guided intro', () => {
     playThrough(harness, asks('repair'));
     leaveAlone();
     expect(harness.state()).toMatchObject({ asked: 'repair', nudge: true });
-    expect(harness.state().slice.groups.length).toBe(2);
+    expect(harness.state().summary.groups.length).toBe(2);
     harness.app.actions.proceed();
     harness.until(asks('next'));
     leaveAlone();
@@ -295,7 +295,7 @@ describe('user input during the guided intro', () => {
     const harness = openAppHarness();
     const { app, state, until } = harness;
     const leaveAlone = (): void => harness.frames(1000);
-    app.store.setState({ led: true });
+    app.store.setState({ isPresenterPaced: true });
     until(asks('next'));
     leaveAlone();
     expect(state()).toMatchObject({ openingStep: 'hello', asked: 'next' });
@@ -316,13 +316,13 @@ describe('user input during the guided intro', () => {
   test('in presenter view, each press of Next advances one caption, and undo goes back one', () => {
     const harness = openAppHarness();
     const { app, state, until } = harness;
-    app.store.setState({ led: true });
+    app.store.setState({ isPresenterPaced: true });
     const shown = () => {
       until(({ asked }) => asked !== null);
       // Let the worker's pending updates arrive. The intro stays on its step, as it is waiting for a button press.
       harness.frames(40);
-      const { openingStep, asked, mode, playhead, slice } = state();
-      const cuts = Object.keys(slice.cuts).length;
+      const { openingStep, asked, mode, playhead, summary } = state();
+      const cuts = Object.keys(summary.cutPositions).length;
       return { openingStep, asked, mode, playhead, cuts, signs: signs(harness) };
     };
     const texts = [shown()];
@@ -353,10 +353,10 @@ describe('user input during the guided intro', () => {
     harness.until((state) => state.asked === 'rule' && state.mode === 'cp');
     settle();
     undo();
-    harness.until((state) => state.asked === 'pay' && state.slice.operations.length === 2);
+    harness.until((state) => state.asked === 'pay' && state.summary.operations.length === 2);
     settle();
     undo();
-    harness.until((state) => state.asked === 'cut' && state.slice.groups.length === 1);
+    harness.until((state) => state.asked === 'cut' && state.summary.groups.length === 1);
     expect(harness.state().canUndo).toBe(false);
     expect(playThrough(harness)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
   });
@@ -364,15 +364,15 @@ describe('user input during the guided intro', () => {
   test('the user can restart, pause and skip the guided intro', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('rule'));
-    harness.app.actions.startAgain();
+    harness.app.actions.restart();
     harness.until(asks('cut'));
-    expect(harness.state().slice.operations.length).toBe(2);
+    expect(harness.state().summary.operations.length).toBe(2);
     harness.app.actions.proceed();
     harness.app.actions.play(false);
     harness.frames(600);
     expect(harness.state().openingStep).toBe('parted');
     harness.app.actions.skipOpening();
-    harness.until((state) => state.openingStep === null && state.slice.operations.length === 0);
+    harness.until((state) => state.openingStep === null && state.summary.operations.length === 0);
     expect(harness.state()).toMatchObject({ mode: 'cp', playing: true });
   });
 });
@@ -384,20 +384,20 @@ test(`the guided intro shows a CP run without violations and an AP run with a do
   const harness = openAppHarness({ frameMs: 90 });
   const seeds = new Set<number>();
   for (let count = 0; count < SEEDS; count++) {
-    harness.app.actions.anotherSeed();
+    harness.app.actions.reseed();
     harness.frame();
     seeds.add(harness.state().run.seed);
     expect(playThrough(harness)).toEqual(BEATS);
     const facts = factsOf(harness.state());
-    const { slice } = harness.state();
-    expect(slice.verdict === 'violated').toBe(facts.contradiction !== null);
+    const { summary } = harness.state();
+    expect(summary.verdict === 'violated').toBe(facts.contradiction !== null);
     expect(facts.asha?.outcome).not.toBe('ok');
     expect(facts.oneStory).toBe(true);
     expect(facts.ashaAgain?.outcome).toBe('ok');
     expect(facts.raviAgain?.outcome).toBe('ok');
     expect(facts.contradiction).toMatchObject({ kind: 'fork', cause: { kind: 'cut' } });
     expect(facts.settled).toBe(signs(harness)[0]);
-    expect(facts.lost !== null).toBe(slice.lostWrites.length > 0);
+    expect(facts.lost !== null).toBe(summary.lostWrites.length > 0);
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
   expect(seeds.size).toBe(SEEDS);

@@ -15,9 +15,9 @@ it('the overload panel counts the requests refused for overload and lists them o
   house.actions.openFile(JSON.stringify(runOf({ mode: 'cp', settings })));
   house.until(({ run }) => run.settings.length === 2);
   house.playUntil(
-    ({ slice }) => slice.operations.filter(({ why }) => why === 'overload').length > 60,
+    ({ summary }) => summary.operations.filter(({ why }) => why === 'overload').length > 60,
   );
-  const { operations } = house.state().slice;
+  const { operations } = house.state().summary;
   const load = operations.filter(({ why }) => why === 'overload').length;
   const panel = await openSettings('Service time');
   expect(panel).toHaveTextContent(
@@ -25,7 +25,7 @@ it('the overload panel counts the requests refused for overload and lists them o
   );
   click('Show the refused ones', panel);
   await find.dialog('Inspect');
-  expect(house.state().listed).toHaveLength(load);
+  expect(house.state().listedOperationIds).toHaveLength(load);
 });
 
 it('the background traffic control shows the chosen level at once, before the run has been replayed with it', async () => {
@@ -40,7 +40,7 @@ it('the background traffic control shows the chosen level at once, before the ru
     expect(levels).toHaveDisplayValue(name);
     house.until(({ scenario }) => scenario.crowd?.size === size);
   }
-  act(() => house.actions.openStage('mumbai-island-cut'));
+  act(() => house.actions.openScenario('mumbai-island-cut'));
   house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
   expect(levels).toHaveDisplayValue('Scripted');
 });

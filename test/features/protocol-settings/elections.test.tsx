@@ -22,8 +22,8 @@ test('Raft’s election timeout and heartbeat can be set, and a link carries the
     electionTimeoutMax: ms(800),
     heartbeat: ms(100),
   });
-  house.until(({ slice }) => slice.leader !== null);
-  const { leader } = house.state().slice;
+  house.until(({ summary }) => summary.leader !== null);
+  const { leader } = house.state().summary;
   await house.openPanel('break', 'Faults');
   fireEvent.click(screen.getByRole('button', { name: 'Crash the leader' }));
   house.settle();

@@ -106,7 +106,7 @@ it('a bug injected into one run of a side-by-side comparison can be removed from
   const { run } = house.state();
   const bug = { path: 'services.main.dynamo.bug', value: 'lww-keeps-older' };
   const broken: Run = { ...run, mode: 'ap', settings: [bug] };
-  act(() => actions.compare([{ run: broken, parked: [] }]));
+  act(() => actions.compare([{ run: broken, savedTunableSettings: [] }]));
   house.settleAfter(({ comparedRuns }) => comparedRuns.length === 1);
   const banner = await screen.findByRole('complementary', { name: says.frame });
   expect(banner).toHaveTextContent(OLDER_WINS);
@@ -164,7 +164,7 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
   const n = workers.replies.length - 1;
   expect(workers.replies[n - 1]).toMatchObject({ result: { kind: 'shrinking', runs: n } });
   expect(screen.getByText(says.hunt.coming({ n, what: promise }))).toBeVisible();
-  house.until(({ playing, replaying }) => playing && replaying === null);
+  house.until(({ playing, seekStatus }) => playing && seekStatus === null);
   const begun = house.state().playhead;
   expect(findBanner()).toHaveTextContent(name);
   house.until(({ playing }) => !playing);
@@ -176,7 +176,7 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
   const [, host, entry] = / (place-\d) is leader, but does not have log entry (\d+) /.exec(
     announcement,
   )!;
-  expect(house.state()).toMatchObject({ panel: 'inspector', inspected: host });
+  expect(house.state()).toMatchObject({ panel: 'inspector', inspectedHost: host });
   expect(Number(entry)).toBeGreaterThan(0);
   const whole = { ...run, scenario: house.state().scenario };
   expect(firstViolatedProperty(whole, 'leader-completeness', playhead)).not.toBeNull();

@@ -14,7 +14,8 @@ const BEFORE = tunableOf(START, [])!;
 
 function runWith(id: string) {
   const preset = presetsFor(BEFORE).find((one) => one.id === id)!;
-  return tuned({ run: START, parked: [] }, presetChanges(BEFORE, preset), 'tunable').run;
+  return tuned({ run: START, savedTunableSettings: [] }, presetChanges(BEFORE, preset), 'tunable')
+    .run;
 }
 
 const CUT: Intervention = { kind: 'cut', at: ms(500), fibres: ISLAND };

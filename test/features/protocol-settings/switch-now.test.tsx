@@ -18,7 +18,7 @@ const switches = (house: RenderedApp): Intervention[] =>
 async function switchTo(house: RenderedApp, rule: string): Promise<void> {
   await openSettings(NOW);
   click(new RegExp(`^From now on: ${rule}`));
-  house.settleAfter(({ slice }) => slice.switched !== null);
+  house.settleAfter(({ summary }) => summary.switchedMode !== null);
 }
 
 const selectedMode = (): string | undefined =>
@@ -30,7 +30,7 @@ const selectedMode = (): string | undefined =>
 
 it('the user can switch from CP to AP in the middle of a run, and undo the switch', async () => {
   const house = await renderApp({ free: true });
-  house.until(({ slice }) => slice.time > 500_000);
+  house.until(({ summary }) => summary.time > 500_000);
   expect(selectedMode()).toMatch(/^CP/);
   await switchTo(house, 'AP');
   expect(switches(house)).toMatchObject([{ service: 'main', mode: 'ap' }]);
@@ -45,14 +45,14 @@ it('the user can switch from CP to AP in the middle of a run, and undo the switc
   house.settle();
   const undone = 'Undone: the mode switch. As if it never happened.';
   expect(await screen.findByText(undone)).toBeInTheDocument();
-  house.settleAfter(({ slice }) => slice.switched === null);
+  house.settleAfter(({ summary }) => summary.switchedMode === null);
   expect(switches(house)).toEqual([]);
   expect(selectedMode()).toMatch(/^CP/);
 });
 
 it('after a mid-run switch from CP to AP, “About this run” and the exports name the new mode', async () => {
   const house = await renderApp({ free: true });
-  house.until(({ slice }) => slice.time > 500_000);
+  house.until(({ summary }) => summary.time > 500_000);
   const { openPanel } = house.actions;
   act(() => openPanel('about'));
   await screen.findByText(/a Raft cluster runs in this page/);
@@ -61,14 +61,16 @@ it('after a mid-run switch from CP to AP, “About this run” and the exports n
   act(() => openPanel('about'));
   await screen.findByText(/a Dynamo-style cluster runs in this page/);
   const { words } = house;
-  const rule = totals({ words, meters, state: house.state() }).find(([name]) => name === 'rule');
+  const rule = totals({ words, metricsText: meters, state: house.state() }).find(
+    ([name]) => name === 'rule',
+  );
   expect(rule).toContain('ap');
   expect(below(words, house.state()).at(-1)?.text).toMatch(/^AP/);
 });
 
 it('the side-by-side view compares three different modes even if the run switched mode partway through', async () => {
   const house = await renderApp({ free: true });
-  house.until(({ slice }) => slice.time > 500_000);
+  house.until(({ summary }) => summary.time > 500_000);
   await switchTo(house, 'AP');
   click(house.words.bar.beside);
   await screen.findByRole('region', { name: lanes.title });
@@ -82,9 +84,11 @@ it('the side-by-side view compares three different modes even if the run switche
 
 it('choosing a consistency mode for the whole run removes mid-run mode switches', async () => {
   const house = await renderApp({ free: true });
-  house.until(({ slice }) => slice.time > 500_000);
+  house.until(({ summary }) => summary.time > 500_000);
   await switchTo(house, 'AP');
   fireEvent.click(get.radio(/^CP/));
-  house.until(({ run, slice }) => run.interventions.length === 0 && slice.switched === null);
+  house.until(
+    ({ run, summary }) => run.interventions.length === 0 && summary.switchedMode === null,
+  );
   expect(house.state().mode).toBe('cp');
 });

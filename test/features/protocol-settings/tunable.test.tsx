@@ -83,7 +83,9 @@ describe('the quorum settings panel', () => {
 
   it('choosing SERIAL for writes makes the quorum strict; reads use SERIAL only while writes do', async () => {
     const house = await renderApp({ free: true });
-    act(() => house.actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
+    act(() =>
+      house.actions.changeSettings([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'),
+    );
     house.settle();
     act(() => house.actions.openPanel('tunable'));
     const writes = await screen.findByRole('combobox', { name: 'Write quorum (W)' });
@@ -139,7 +141,7 @@ describe('the quorum settings panel', () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
-    act(() => house.actions.tune([{ path: 'asShipped', value: true }]));
+    act(() => house.actions.changeSettings([{ path: 'asShipped', value: true }]));
     expect(dialog).toHaveTextContent('The real system’s default. Ours: Every 2.0 s.');
     expect(numberOf('Write quorum (W)')).toHaveValue('QUORUM');
     fireEvent.click(get.radio(/^Every 2/, dialog));
@@ -149,7 +151,7 @@ describe('the quorum settings panel', () => {
 
   it('sets the replica count per region in a multi-region scenario', async () => {
     const house = await renderApp({ free: true });
-    act(() => house.actions.openStage('india'));
+    act(() => house.actions.openScenario('india'));
     house.until(({ scenario }) => scenario.name === 'india');
     await openTunable(house);
     const n = screen.getByRole('combobox', { name: 'Replicas per region' });
@@ -163,7 +165,7 @@ describe('the quorum settings panel', () => {
 
   it('has no menu of over eight entries on a map with regions, and still takes every count', async () => {
     const house = await renderApp({ free: true });
-    act(() => house.actions.openStage('india'));
+    act(() => house.actions.openScenario('india'));
     house.until(({ scenario }) => scenario.name === 'india');
     await openTunable(house);
     change(countOf('W'), '9');
@@ -237,13 +239,13 @@ describe('custom read and write quorums', () => {
     const house = await renderApp({ free: true });
     await openTunable(house);
     house.actions.cut(mumbai.cuts[0]!.fibres);
-    house.until(({ slice }) => slice.time > (slice.cutSince ?? Infinity) + 1_500_000);
+    house.until(({ summary }) => summary.time > (summary.cutSince ?? Infinity) + 1_500_000);
     house.actions.pay('asha', 400);
-    house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome === 'failed'));
+    house.until(({ summary }) => summary.operations.some(({ outcome }) => outcome === 'failed'));
     const { interventions } = house.state().run;
     change(countOf('W'), '2');
     change(countOf('R'), '2');
-    house.until(({ slice, rewinding }) => !rewinding && slice.operations[0]?.outcome === 'ok');
+    house.until(({ summary, rewinding }) => !rewinding && summary.operations[0]?.outcome === 'ok');
     expect(house.state().run.interventions).toEqual(interventions);
     house.theatre.app.save();
     const link = decodeLink(house.theatre.address.fragment);
@@ -274,9 +276,9 @@ describe('custom read and write quorums', () => {
       screen.getByText(/own numbers override this mode\. write 5 of 5, read 1 of 5/i),
     ).toBeVisible();
     act(() => house.actions.cut(mumbai.cuts[0]!.fibres));
-    house.settleAfter(({ slice }) => slice.groups.length === 2);
+    house.settleAfter(({ summary }) => summary.groups.length === 2);
     expect(screen.queryByText(/Every side answers alone/)).toBeNull();
-    expect(house.state().slice.groups.map(({ statement }) => statement)).toEqual([
+    expect(house.state().summary.groups.map(({ ability }) => ability)).toEqual([
       'only-checks',
       'only-checks',
     ]);
@@ -293,10 +295,10 @@ describe('custom read and write quorums', () => {
     fireEvent.click(link);
     house.until(({ playing, scenario }) => scenario.name === 'half-done-write' && playing);
     expect(house.state().panel).toBeNull();
-    expect(house.state().slice.operations).toEqual([]);
+    expect(house.state().summary.operations).toEqual([]);
     expect(screen.getByText(/^No partition, and read repair is asynchronous/)).toBeVisible();
-    house.until(({ slice }) => slice.violations.length > 0);
-    expect(house.state().slice.violations.map(({ kind }) => kind)).toEqual(['backwards']);
+    house.until(({ summary }) => summary.violations.length > 0);
+    expect(house.state().summary.violations.map(({ kind }) => kind)).toEqual(['backwards']);
     expect(get.region('Live metrics')).toHaveTextContent(
       'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
     );

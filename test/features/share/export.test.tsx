@@ -55,7 +55,7 @@ it('the totals exported as CSV match the numbers on the page', async () => {
   house.actions.openPanel('measures');
   const drawer = await findInspect();
   for (const [place, { id }] of house.state().scenario.sites.entries()) {
-    const { answered, closed } = house.state().slice.meters.byPlace[place]!;
+    const { answered, closed } = house.state().summary.meters.byPlace[place]!;
     if (closed > 0) expect(ratio(`answered.${id}`)).toBe(`${answered}/${closed}`);
   }
   const latency = get.table('Latency', drawer);
@@ -73,7 +73,7 @@ it('the totals exported as CSV match the numbers on the page', async () => {
   expect(value('latencyMs.read.count') + value('latencyMs.write.count') + value('declined')).toBe(
     value('messages.answers'),
   );
-  const { traffic, stale } = house.state().slice.meters;
+  const { traffic, stale } = house.state().summary.meters;
   expect(drawer).toHaveTextContent(`${value('messages.serving')} messages`);
   expect(value('messages')).toBe(traffic.sent);
   expect(value('stale')).toBe(stale.reads);
@@ -95,24 +95,24 @@ it('the per-second CSV export matches the charts’ data', async () => {
   expect(saves.filter(([, , asked]) => asked! > 0)).toEqual(
     house
       .state()
-      .slice.series.map(({ at, answered, closed }) => [at / 1_000_000, answered, closed]),
+      .summary.series.map(({ at, answered, closed }) => [at / 1_000_000, answered, closed]),
   );
 });
 
 it('in a side-by-side comparison, the CSV export includes every compared run', async () => {
   const house = await playConflictingRun();
   const { run } = house.state();
-  house.actions.compare([{ run: { ...run, mode: 'cp' }, parked: [] }]);
+  house.actions.compare([{ run: { ...run, mode: 'cp' }, savedTunableSettings: [] }]);
   await screen.findByRole('region', { name: 'Side by side' });
   house.settle();
   const [heads, ...rows] = readCsv(await saved('Save the totals'));
   expect(heads!.slice(0, 3)).toEqual(['system', 'name', 'value']);
   const contradictions = rows.filter(([, name]) => name === 'contradictions');
   expect(contradictions.map(([system, , value]) => [system, value])).toEqual([
-    ['1. AP', String(house.state().slice.violations.length)],
+    ['1. AP', String(house.state().summary.violations.length)],
     ['2. CP', '0'],
   ]);
-  expect(house.state().slice.violations.length).toBeGreaterThan(0);
+  expect(house.state().summary.violations.length).toBeGreaterThan(0);
   // Unlike the totals export, the per-second export has translated headers.
   const [names] = readCsv(await saved('Save second by second'));
   expect(names!.slice(0, 2)).toEqual(['System', 'When (s)']);

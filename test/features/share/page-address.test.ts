@@ -23,9 +23,9 @@ test.each([
   ['https://localhost.example/', null],
 ])(
   'share links use the page URL %s unchanged, and its network reach is classified as %s',
-  async (url, reach) => {
-    expect(await findPageAddress(url)).toEqual({ url, reach });
-    expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);
+  async (url, reachableFrom) => {
+    expect(await findPageAddress(url)).toEqual({ url, reachableFrom });
+    expect(answer).toHaveBeenCalledTimes(reachableFrom === 'loopback' ? 1 : 0);
   },
 );
 
@@ -33,7 +33,7 @@ test('for sharing, a loopback page URL is replaced by the server’s first netwo
   answer.mockResolvedValue(new Response('["http://192.0.2.7:81/","http://192.0.2.8:81/"]'));
   expect(await findPageAddress('http://localhost:81/')).toEqual({
     url: 'http://192.0.2.7:81/',
-    reach: 'network',
+    reachableFrom: 'network',
   });
 });
 
@@ -41,6 +41,6 @@ test.each(['<!doctype html>', '{}', '[7]', '["mailto:x"]'])(
   'share links keep the localhost URL if the server returns an invalid list of its network addresses: %s',
   async (text) => {
     answer.mockResolvedValue(new Response(text));
-    expect((await findPageAddress('http://localhost/')).reach).toBe('loopback');
+    expect((await findPageAddress('http://localhost/')).reachableFrom).toBe('loopback');
   },
 );

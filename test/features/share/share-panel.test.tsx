@@ -26,7 +26,7 @@ it('a run too large for a share link can be saved as a file and reopened unchang
   expect(house.state().notice).toBeNull();
   const file = await download(get.button('Save the run as a file', dialog));
 
-  actions.startAgain();
+  actions.restart();
   house.until((state) => state.run.interventions.length === 0);
   await actions.openTextFile(file);
   house.until((state) => state.run.interventions.length === 1);
@@ -45,7 +45,7 @@ function currentLink(): LinkContent {
 async function playing(): Promise<RenderedApp> {
   const house = await renderApp({ free: true });
   house.actions.setSpeed(1);
-  house.until(({ slice }) => slice.time > 5_000_000);
+  house.until(({ summary }) => summary.time > 5_000_000);
   return house;
 }
 
@@ -55,8 +55,8 @@ it('the Share panel encodes the chosen title, read-only lock, start time and lan
   const { playhead } = house.state();
   house.settle();
   expect(house.state()).toMatchObject({ playhead, playing: true });
-  const { slice } = house.state();
-  expect(currentLink()).toMatchObject({ playhead, prefixHash: slice.prefixHash, title: null });
+  const { summary } = house.state();
+  expect(currentLink()).toMatchObject({ playhead, prefixHash: summary.prefixHash, title: null });
 
   fireEvent.change(screen.getByRole('textbox', { name: 'Title, if you like' }), {
     target: { value: 'Who pays twice?' },
@@ -135,7 +135,7 @@ it('a share link omits other timeline branches by default, unless the user is co
   const { actions } = house;
   actions.cut(ISLAND);
   house.settle();
-  actions.look(3_000_000);
+  actions.seekAndPause(3_000_000);
   house.settle();
   actions.cut(['airoli']);
   house.settle();
@@ -155,7 +155,7 @@ it('a share link omits other timeline branches by default, unless the user is co
   expect(currentLink().branches).toHaveLength(1);
 
   act(() => actions.openPanel(null));
-  expect(house.state().timelineResults?.beside).toBeNull();
+  expect(house.state().timelineResults?.comparedBranchId).toBeNull();
 });
 
 function stubBrowserApis(

@@ -19,9 +19,15 @@ async function signsAt(name: string, seconds: number, language: Language = 'en')
   const run = runOf(TRAINS.runs[name]!);
   const simulation = simulated(run, seconds * SECOND);
   const { scenario } = simulation;
-  const slice = takeSlice(simulation, run);
+  const summary = takeSlice(simulation, run);
   const words = await wordsAbout(await loadWords(language), language, 'minutes');
-  const state = { ...initialState(NOTHING_SAVED, false), openingStep: null, scenario, run, slice };
+  const state = {
+    ...initialState(NOTHING_SAVED, false),
+    openingStep: null,
+    scenario,
+    run,
+    summary,
+  };
   const { replicas } = takePicture(simulation);
   const { signs } = mapModel(words, state, replicas, false);
   return Object.fromEntries(signs.map((sign) => [sign.host, sign]));
@@ -34,7 +40,7 @@ test.each(LANGUAGE_CHOICES)(
     const wait = { en: 'Wait', 'hi-Latn': 'Rukiye', hi: 'रुकिए' }[id];
     for (const sign of [borivali!, andheri!]) {
       expect(sign).toMatchObject({ value: wait, stale: false });
-      expect(sign.label).toContain(wait);
+      expect(sign.ariaLabel).toContain(wait);
     }
     expect(dadar!.value).toMatch(/^\d+\s(min|मिनट)$/);
     const repaired = await signsAt('cut-cp', 42, id);
@@ -48,7 +54,7 @@ test('during a partition, a departure board shows a stale value, and under bound
   expect(guess['borivali']).not.toHaveProperty('age');
   const old = await signsAt('cut-dark', 27);
   expect(old['borivali']!.age).toMatch(/^[67]\ss ago$/);
-  expect(old['borivali']!.label).toContain(old['borivali']!.age);
+  expect(old['borivali']!.ariaLabel).toContain(old['borivali']!.age);
   // More than 10 s into the partition, the value exceeds the staleness bound and is not shown.
   const dark = await signsAt('cut-dark', 32);
   expect(dark['borivali']!.value).toBe('Wait');
@@ -59,7 +65,7 @@ test('under bounded staleness, both sides of a partition answer locally until th
   const simulation = createSimulation(run);
   const statementsAt = (seconds: number) => {
     simulation.runUntil(seconds * SECOND);
-    return takeSlice(simulation, run).groups.map(({ statement }) => statement);
+    return takeSlice(simulation, run).groups.map(({ ability }) => ability);
   };
   expect(statementsAt(27)).toEqual(['answers-alone', 'answers-alone']);
   expect(statementsAt(32)).toEqual(['cannot-decide', 'cannot-decide']);

@@ -22,7 +22,7 @@ const measureNext = () =>
 
 const settled = (house: RenderedApp): void => {
   house.settle();
-  house.until(({ replaying }) => replaying === null);
+  house.until(({ seekStatus }) => seekStatus === null);
 };
 
 async function open(system: string, panel: string) {
@@ -38,7 +38,7 @@ it('disabling a scripted operator decision reruns the case study and updates the
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
   expect(panel.textContent).toMatch(/An hour of the story is 10\ss of the run/);
-  actions.look(60 * SECOND);
+  actions.seekAndPause(60 * SECOND);
   await house.eventually(() =>
     expect(panel.textContent).toMatch(/gave Andheri [34]\d more answers/),
   );
@@ -59,7 +59,7 @@ it('disabling a scripted operator decision reruns the case study and updates the
 it('rescheduling an operator decision in a scenario’s timeline replays the run with the new time', async () => {
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   const chosen = { path: 'strategy', value: 'stay' };
-  actions.tune([chosen]);
+  actions.changeSettings([chosen]);
   settled(house);
   const slider = (what: string) => within(panel).getByRole('slider', { name: `Time: ${what}` });
   const row = () => slider('Switch orders to AP').closest('li')!.textContent;
@@ -162,7 +162,7 @@ it('in a case study’s “Compare all” table, a result’s target can come fr
   };
   const house = await renderApp({ free: true });
   house.actions.openFile(JSON.stringify(file));
-  house.until((state) => state.scenario.name === 'mine' && state.replaying === null);
+  house.until((state) => state.scenario.name === 'mine' && state.seekStatus === null);
   fireEvent.click(await find.button('Compare all'));
   const table = await screen.findByRole('table');
   measureNext();

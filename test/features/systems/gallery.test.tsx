@@ -31,7 +31,7 @@ async function watch(house: RenderedApp, id: string, meanwhile?: () => Promise<v
   house.actions.setSpeed(1);
   house.settle();
   expect(screen.queryByRole('dialog')).toBeNull();
-  if (house.state().replaying !== null) await waitFor(() => expect(caption()).toBe(title));
+  if (house.state().seekStatus !== null) await waitFor(() => expect(caption()).toBe(title));
   house.until(({ playing }) => playing);
   await waitFor(() => expect(caption()).toBe(says.shown({ title, see })));
   await meanwhile?.();
@@ -91,19 +91,19 @@ it('a demo in the trains case study reports how many reads went unanswered on th
   const { run: before } = house.state();
   await show(house, 'guess');
   await screen.findByRole('slider');
-  const { slice, run, notice } = await show(house, 'wait');
+  const { summary, run, notice } = await show(house, 'wait');
   // The demo moves the playhead, but must not cover the map with the "viewing the past" notice.
   expect(notice).toBeNull();
-  expect(slice.cuts).toHaveProperty('dadar-andheri');
-  expect(slice.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'failed' }]);
+  expect(summary.cutPositions).toHaveProperty('dadar-andheri');
+  expect(summary.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'failed' }]);
   expect(caption()).toMatch(/^The minority side was unavailable: [1-9]\d* reads? /);
   expect(run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
   house.actions.undo();
-  house.settleAfter(({ mode, replaying }) => mode === 'ap' && replaying === null);
+  house.settleAfter(({ mode, seekStatus }) => mode === 'ap' && seekStatus === null);
   expect(house.state().notice).toMatchObject({ parameters: { kind: 'shown' } });
   house.actions.undo();
   house.settleAfter(({ run: now }) => now.interventions.length === 0);
-  expect(house.state()).toMatchObject({ run: before, slice: { cuts: {} } });
+  expect(house.state()).toMatchObject({ run: before, summary: { cutPositions: {} } });
   house.actions.redo();
   house.until(({ run: now }) => now.interventions.length === 2);
 });
@@ -133,17 +133,17 @@ it('when the user heals the network after a demo, the first undo reverts the hea
 
 it('in the trains case study’s AP demo, the minority side answers reads and the caption counts the stale ones', async () => {
   const house = await opened('trains');
-  const { slice, mode } = await show(house, 'guess');
+  const { summary, mode } = await show(house, 'guess');
   expect(mode).toBe('ap');
-  expect(slice.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'ok' }]);
-  expect(slice.phones.find(({ client }) => client === 'kabir')!.outOfDateBy).toBeGreaterThan(0);
+  expect(summary.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'ok' }]);
+  expect(summary.phones.find(({ client }) => client === 'kabir')!.staleFor).toBeGreaterThan(0);
   expect(caption()).toMatch(/^The minority side stayed available: .* [1-9]\d* of them stale\.$/);
 });
 
 it('in the bounded-staleness demo, a replica answers reads until its data may be too stale, then refuses them', async () => {
   const house = await opened('trains');
-  const { slice } = await show(house, 'say-how-old');
-  const [told, silent] = slice.operations.filter(({ byHand }) => byHand);
+  const { summary } = await show(house, 'say-how-old');
+  const [told, silent] = summary.operations.filter(({ byHand }) => byHand);
   expect(told).toMatchObject({ outcome: 'ok' });
   expect(told!.reply!.age).toBeGreaterThan(ms(4000));
   expect(silent).toMatchObject({ outcome: 'failed', reply: { why: 'too-old' } });
@@ -151,7 +151,7 @@ it('in the bounded-staleness demo, a replica answers reads until its data may be
   act(() => house.actions.play(true));
   expect(caption()).toMatch(/ A replica refuses once its data may be too stale\.$/);
   // For contrast, run the demo named "guess", which has no staleness bound. Its replies must not report an age.
-  const { slice: guessed } = await show(house, 'guess');
+  const { summary: guessed } = await show(house, 'guess');
   const last = guessed.operations.findLast(({ byHand }) => byHand);
   expect(last).toMatchObject({ outcome: 'ok' });
   expect(last!.reply).not.toHaveProperty('age');
@@ -160,12 +160,12 @@ it('in the bounded-staleness demo, a replica answers reads until its data may be
 it('in the trains case study, cutting off the control room makes its writes fail, while reads elsewhere succeed', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
-  const { slice, run, mode } = await show(house, 'control');
-  expect(Object.keys(slice.cuts)).toEqual(['mumbai-central-dadar']);
+  const { summary, run, mode } = await show(house, 'control');
+  expect(Object.keys(summary.cutPositions)).toEqual(['mumbai-central-dadar']);
   expect({ mode, settings: run.settings }).toEqual({ mode: 'cp', settings: [] });
-  expect(slice.operations.findLast(({ byHand }) => byHand)).toMatchObject({ outcome: 'ok' });
-  const since = slice.cutSince! + ms(1000);
-  const late = slice.operations.filter(({ invokedAt }) => invokedAt > since);
+  expect(summary.operations.findLast(({ byHand }) => byHand)).toMatchObject({ outcome: 'ok' });
+  const since = summary.cutSince! + ms(1000);
+  const late = summary.operations.filter(({ invokedAt }) => invokedAt > since);
   const announced = late.filter(({ op, outcome }) => op.f !== 'read' && outcome !== null);
   expect(announced.length).toBeGreaterThan(0);
   expect(announced.filter(({ outcome }) => outcome === 'ok')).toEqual([]);
@@ -179,9 +179,9 @@ it('in the trains case study, cutting off the control room makes its writes fail
 it('a demo’s caption reports a request’s outcome only after the reply has arrived', async () => {
   const house = await opened('trains');
   const refused = trains['try.wait.1'];
-  const byHand = () => house.state().slice.operations.find((one) => one.byHand);
+  const byHand = () => house.state().summary.operations.find((one) => one.byHand);
   await show(house, 'wait', async () => {
-    const { lookAt, setSpeed } = house.actions;
+    const { setFocus, setSpeed } = house.actions;
     const before = caption();
     // At the Auto speed, playback slows down while a user's request is in flight.
     setSpeed('auto');
@@ -190,7 +190,7 @@ it('a demo’s caption reports a request’s outcome only after the reply has ar
     expect(caption()).toBe(before);
     house.until(() => byHand()!.outcome !== null);
     await waitFor(() => expect(caption()).toBe(refused));
-    act(() => lookAt({ service: 'boards', key: 'platform' }));
+    act(() => setFocus({ service: 'boards', key: 'platform' }));
     expect(caption()).not.toBe(refused);
     setSpeed(1);
   });
@@ -199,9 +199,9 @@ it('a demo’s caption reports a request’s outcome only after the reply has ar
 it('in the seats demo, three clients buy the same seats, and the caption reports the overselling', async () => {
   const house = await opened('merging');
   await show(house, 'seats');
-  const { phones } = house.state().slice;
+  const { phones } = house.state().summary;
   expect(phones.map(({ client }) => client)).toEqual(['imran', 'priya', 'joseph']);
-  expect(phones.map(({ last }) => last?.outcome)).toEqual(['ok', 'ok', 'ok']);
+  expect(phones.map(({ lastOperation }) => lastOperation?.outcome)).toEqual(['ok', 'ok', 'ok']);
   expect(caption()).toMatch(/^Oversold: 90 seats, promised to 270 people; 180 have none\.$/);
 });
 

@@ -32,8 +32,8 @@ function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
   const { app } = theatre;
   onTestFinished(app.stop);
   app.actions.skipOpening();
-  app.actions.openStage(scenario.name);
-  theatre.until((now) => now.scenario.name === scenario.name && now.replaying === null);
+  app.actions.openScenario(scenario.name);
+  theatre.until((now) => now.scenario.name === scenario.name && now.seekStatus === null);
   const screen = createScreen();
   const captions = new Set<string>();
   app.store.subscribe(({ guided }) => guided?.caption && captions.add(guided.caption));
@@ -61,7 +61,7 @@ function whileLoading() {
   app.actions.skipOpening();
   app.actions.setMode('ap');
   theatre.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_000_000, 300_000);
-  app.actions.openStage('edge');
+  app.actions.openScenario('edge');
   // Stop halfway through loading: the mode has changed to CP, but the old scenario is still shown.
   theatre.until(({ mode }) => mode === 'cp');
   expect(theatre.state().scenario.name).toBe('mumbai');
@@ -73,8 +73,8 @@ describe('while a case study’s scenario is still loading', () => {
 
   it('the case study still opens if the user moves the playhead', () => {
     const theatre = whileLoading();
-    theatre.app.actions.look(2_500_000);
-    theatre.until(({ slice }) => slice.time === 2_500_000);
+    theatre.app.actions.seekAndPause(2_500_000);
+    theatre.until(({ summary }) => summary.time === 2_500_000);
     expect(theatre.state().scenario.name).toBe('edge');
   });
 
@@ -82,7 +82,7 @@ describe('while a case study’s scenario is still loading', () => {
     const theatre = whileLoading();
     const one = edge.tries!.find(({ id }) => id === 'page')!;
     playDemo({ app: theatre.app, screen: createScreen() }, one);
-    theatre.until(({ slice }) => slice.time >= one.from);
+    theatre.until(({ summary }) => summary.time >= one.from);
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });
 
@@ -101,9 +101,9 @@ describe('while a case study’s scenario is still loading', () => {
 it('in the Paytm demo with background clients, payments from two cities together overdraw one wallet', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'paytm')!;
   const one = system.tries!.find(({ id }) => id === 'crowd')!;
-  const { slice } = play(system, one, true);
-  expect(Object.keys(slice.contributions!).toSorted()).toEqual(['bengaluru', 'delhi']);
-  expect(slice.belowZero!['delhi']).toContain(one.view!.key);
+  const { summary } = play(system, one, true);
+  expect(Object.keys(summary.contributions!).toSorted()).toEqual(['bengaluru', 'delhi']);
+  expect(summary.belowZero!['delhi']).toContain(one.view!.key);
 });
 
 describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.name', (system) => {
@@ -116,9 +116,9 @@ describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.
     it.each(cases)(
       `the demo $id shows each of its captions and then a closing text${tag}`,
       async (one) => {
-        const { captions, run, playhead, playing, parked } = play(system, one);
+        const { captions, run, playhead, playing, savedTunableSettings } = play(system, one);
         expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));
-        expect({ playing, parked }).toEqual({ playing: false, parked: [] });
+        expect({ playing, parked: savedTunableSettings }).toEqual({ playing: false, parked: [] });
 
         const simulation = simulated(run, playhead);
         const text = await loadText(system.scenario.name, 'en');

@@ -26,7 +26,9 @@ function walk(house: RenderedApp): readonly string[] {
     house.settle();
     // If the key press started a payment, let it finish, because the next press would skip it.
     if (before.openingStep === null && house.state().playing)
-      house.until(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
+      house.until(({ summary }) =>
+        summary.phones.every(({ lastOperation }) => lastOperation?.outcome !== null),
+      );
     house.settle();
     if (said.at(-1) !== caption()) said.push(caption());
     const large = document.querySelector('.room-price')?.textContent ?? null;
@@ -79,12 +81,12 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
   it('starts the guided intro from the beginning when entered, even if the intro has already finished', async () => {
     const house = await renderApp();
     await enter(house);
-    expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
+    expect(house.state()).toMatchObject({ openingStep: 'hello', isPresenterPaced: true });
     walk(house);
     click('Stop presenting');
-    expect(house.state()).toMatchObject({ openingStep: 'end', led: false });
+    expect(house.state()).toMatchObject({ openingStep: 'end', isPresenterPaced: false });
     await enter(house);
-    expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
+    expect(house.state()).toMatchObject({ openingStep: 'hello', isPresenterPaced: true });
   });
 
   it('treats the arrow keys as Next and Back, unless the user has focused a control by keyboard', async () => {
@@ -156,7 +158,9 @@ it('in presenter view, PageDown steps through the guided intro and then through 
     }
     house.settleAfter(({ playing }) => !playing);
     await screen.findByText(EXPECTED_SUMMARIES[id]!);
-    expect(house.state().slice.operations.filter(({ byHand }) => byHand)).toHaveLength(moments - 1);
+    expect(house.state().summary.operations.filter(({ byHand }) => byHand)).toHaveLength(
+      moments - 1,
+    );
   }
   press('PageDown');
   await screen.findByText(/^Next: Likes and lists\./);
@@ -210,7 +214,7 @@ it('presenter view advances with the Next button and exits on browser Back', asy
   house.settle();
   expect(caption()).toMatch(/^Next: Asha pays/);
   fireEvent.click(next);
-  house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome === 'ok'));
+  house.until(({ summary }) => summary.operations.some(({ outcome }) => outcome === 'ok'));
   const back = (): void => {
     history.replaceState({}, '');
     fireEvent(window, new PopStateEvent('popstate'));
@@ -219,7 +223,7 @@ it('presenter view advances with the Next button and exits on browser Back', asy
   back();
   back();
   expect(screen.queryByRole('button', { name: 'Stop presenting' })).toBeNull();
-  expect(house.state().led).toBe(false);
+  expect(house.state().isPresenterPaced).toBe(false);
 });
 
 it('with a read-only run open, presenter view’s PageDown announces the guided intro, and a second press starts it', async () => {
@@ -236,7 +240,7 @@ it('with a read-only run open, presenter view’s PageDown announces the guided 
 
 it('starting the guided intro from presenter view closes a comparison', async () => {
   const house = await renderApp({ free: true });
-  house.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, parked: [] }]);
+  house.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, savedTunableSettings: [] }]);
   house.settle();
   await enter(house);
   walk(house);

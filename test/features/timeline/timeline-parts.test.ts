@@ -36,10 +36,10 @@ test('the timeline scale that collapses idle time is monotonic and invertible', 
       expect(places).toEqual(places.toSorted((a, b) => a - b));
       // Allows 10 µs of rounding error where the scale is most compressed.
       for (const at of acts) expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThan(10);
-      expect(scale.edges).toHaveLength(COLUMNS + 1);
+      expect(scale.columnEdges).toHaveLength(COLUMNS + 1);
       const none = { event: [], decision: [], fault: [], contradiction: [], narrated: [] };
-      const inside = happened.filter((at) => at < scale.edges.at(-1)!);
-      const { event } = stepCounts({ ...none, event: inside }, scale.edges, Infinity);
+      const inside = happened.filter((at) => at < scale.columnEdges.at(-1)!);
+      const { event } = stepCounts({ ...none, event: inside }, scale.columnEdges, Infinity);
       expect(event.reduce((sum, n) => sum + n, 0)).toBe(inside.length);
     }),
     { numRuns: 300 },
@@ -49,9 +49,9 @@ test('the timeline scale that collapses idle time is monotonic and invertible', 
 test('timeline branches with the same generated name are distinguished by a time suffix', () => {
   const scenario = builtIn('mumbai')!;
   const context = {
-    says,
-    feed: { words: en },
-    hand: { words: en, scenario },
+    text: says,
+    eventLogContext: { words: en },
+    faultContext: { words: en, scenario },
   } as TimelineTextContext;
   const cut = { kind: 'cut', at: ms(1000), fibres: ISLAND } as const;
   const run = runOf({ interventions: [cut, { kind: 'heal', at: ms(5000), fibres: ISLAND }] });
@@ -89,20 +89,20 @@ const paid = (client: number, invokedAt: number, amount: number): OperationRecor
 
 test('comparing two timeline branches pairs up payments with the same client and amount, even if their times differ', () => {
   const here = (at: number, amount = 300, client = 1): OperationDifference => ({
-    here: paid(client, at, amount),
-    there: null,
-    fates: ['declined', 'absent'],
+    current: paid(client, at, amount),
+    other: null,
+    outcomes: ['declined', 'absent'],
   });
   const there = (
     at: number,
-    fate: OperationDifference['fates'][1] = 'ok',
+    fate: OperationDifference['outcomes'][1] = 'ok',
   ): OperationDifference => ({
-    here: null,
-    there: paid(1, at, 300),
-    fates: ['absent', fate],
+    current: null,
+    other: paid(1, at, 300),
+    outcomes: ['absent', fate],
   });
   const [one] = paired([there(4), here(5)]);
-  expect(one).toMatchObject({ fates: ['declined', 'ok'] });
+  expect(one).toMatchObject({ outcomes: ['declined', 'ok'] });
   expect(sorted([there(4), here(5)]).succeeds).toEqual([one]);
   // The payment at time 5 is paired with the other branch's nearest payment, at time 4. The one at time 1 stays
   // unpaired.
@@ -113,10 +113,10 @@ test('comparing two timeline branches pairs up payments with the same client and
 });
 
 test('comparing two timeline branches distinguishes refused payments from payments that were acknowledged but lost', () => {
-  const fared = (...fates: OperationDifference['fates']): OperationDifference => ({
-    here: paid(1, 1, 300),
-    there: paid(1, 1, 300),
-    fates,
+  const fared = (...outcomes: OperationDifference['outcomes']): OperationDifference => ({
+    current: paid(1, 1, 300),
+    other: paid(1, 1, 300),
+    outcomes,
   });
   const list = {
     survives: fared('lost', 'ok'),

@@ -18,9 +18,9 @@ async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise
   await preload(loadCatalogues, language);
   house.until((state) => state.playhead > 1_500_000);
   house.actions.cut(ISLAND);
-  house.until((state) => state.slice.groups.length === 2);
+  house.until((state) => state.summary.groups.length === 2);
   house.actions.pay('ravi', 300);
-  house.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
+  house.until((state) => state.summary.phones[1]?.lastOperation?.outcome === 'ok');
   house.actions.play(false);
   house.settle();
   return house;
@@ -42,7 +42,7 @@ test('arrow, Home and End keys move the playhead without changing the run', asyn
   await user.keyboard('{End}');
   house.settle();
   expect(house.state().playhead).toBe(playhead);
-  expect(slider).toHaveAttribute('aria-valuetext', says.value({ at: playhead, of: playhead }));
+  expect(slider).toHaveAttribute('aria-valuetext', says.value({ at: playhead, total: playhead }));
   expect(house.state().run).toBe(run);
 });
 
@@ -94,7 +94,7 @@ test('cutting a link after rewinding shows a notice that a new timeline branch b
   const { actions } = house;
   await screen.findByRole('slider', { name: says.slider });
   const before = house.state().run.interventions[0]!.at - 100_000;
-  actions.look(before);
+  actions.seekAndPause(before);
   house.settle();
   actions.cut(['airoli']);
   house.settle();

@@ -31,9 +31,9 @@ export const TAKEN_WHOLE = 6;
 
 export interface Draft {
   readonly file: DecisionFile;
-  /** The last pasted table of round trips. `ticked` lists its selected sites. */
+  /** The last pasted table of round trips. `selectedSites` lists its selected sites. */
   readonly table: RoundTripTable | null;
-  readonly ticked: readonly string[];
+  readonly selectedSites: readonly string[];
   /** Why the last import (a table, file or share link) was rejected. A rejected import leaves `file` unchanged. */
   readonly problem: DecisionNote | Problem | null;
 }
@@ -57,7 +57,7 @@ export function createDraft() {
   const store = createStore<Draft>(() => ({
     file: DEFAULT_DECISION,
     table: null,
-    ticked: [],
+    selectedSites: [],
     problem: null,
   }));
   /** The assumptions that adding a witness replaced. They return with its removal, unless the user has changed them. */
@@ -69,8 +69,8 @@ export function createDraft() {
     );
   const edit = (change: Partial<DecisionFile>): void =>
     store.setState(({ file }) => ({ file: { ...file, ...change }, problem: null }));
-  const tick = (ticked: readonly string[], table = store.getState().table!): void =>
-    take(withTable(store.getState().file, table, ticked), { table, ticked });
+  const tick = (selectedSites: readonly string[], table = store.getState().table!): void =>
+    take(withTable(store.getState().file, table, selectedSites), { table, selectedSites });
   const read = (text: string): void => {
     if (text.length > LIMITS.text || isDecisionText(text)) return take(readDecisionFile(text));
     const table = readRoundTripTable(text);

@@ -18,7 +18,7 @@ export interface GridState {
   /** Results by consistency level and failure case; null until a cell's first run finishes. */
   readonly cells: readonly (readonly (CellSummary | null)[])[];
   /** The number of runs summarised in each table cell. Stays 0 until every cell has enough for a preliminary result. */
-  readonly runs: number;
+  readonly runsPerCell: number;
   readonly done: number;
   readonly status: RunsStatus;
 }
@@ -41,7 +41,7 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
   const store = createStore<GridState>(() => ({
     plan: null,
     cells: [],
-    runs: 0,
+    runsPerCell: 0,
     done: 0,
     status: 'stopped',
   }));
@@ -69,17 +69,17 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
     const least = Math.min(...figures.flat().map(unbroken));
     // Until all runs finish, summarise only the first few, so that the recommendation does not flicker.
     const isLooking = status === 'running' && least < seeds;
-    const runs = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
+    const runsPerCell = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
     const cells = figures.map((row) =>
       row.map((cell) => {
-        const count = runs || unbroken(cell);
+        const count = runsPerCell || unbroken(cell);
         if (count > 0 && summaries.get(cell)?.runs !== count)
           summaries.set(cell, summariseCell(cell.slice(0, count)));
         return summaries.get(cell) ?? null;
       }),
     );
     const done = figures.flat().reduce((sum, cell) => sum + cell.filter(Boolean).length, 0);
-    store.setState({ plan, cells, runs, done, status: least === seeds ? 'done' : status });
+    store.setState({ plan, cells, runsPerCell, done, status: least === seeds ? 'done' : status });
   };
 
   const stop = (): void => {

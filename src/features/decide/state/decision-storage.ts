@@ -73,25 +73,27 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
   };
   const last = resumedItem(app, 'decision');
   if (last) open(last);
-  draft.store.subscribe(({ file, table, ticked }, { file: before, ticked: tickedBefore }) => {
-    if (isOpening || file === before) return;
-    const content = decisionContent(file);
-    if (isReplaced(file, before))
-      return switchTo(app.work.list().find(({ text }) => text === content.text));
-    if (ticked === tickedBefore) holdsOnlyTable = false;
-    else if (table !== lastTable) {
-      // A table replaces every site and round trip, so it starts a new item.
-      if (!holdsOnlyTable) switchTo();
-      holdsOnlyTable = true;
-      lastTable = table;
-    }
-    const gone = before.sites.filter(({ id }) => indexOf(file, id) < 0);
-    removals.setState(({ all }) => ({
-      all: [...gone.map(({ id }) => ({ id, from: before })), ...all],
-    }));
-    document.save(content);
-    setResumed(app.storage, 'decision', document.id());
-  });
+  draft.store.subscribe(
+    ({ file, table, selectedSites }, { file: before, selectedSites: tickedBefore }) => {
+      if (isOpening || file === before) return;
+      const content = decisionContent(file);
+      if (isReplaced(file, before))
+        return switchTo(app.work.list().find(({ text }) => text === content.text));
+      if (selectedSites === tickedBefore) holdsOnlyTable = false;
+      else if (table !== lastTable) {
+        // A table replaces every site and round trip, so it starts a new item.
+        if (!holdsOnlyTable) switchTo();
+        holdsOnlyTable = true;
+        lastTable = table;
+      }
+      const gone = before.sites.filter(({ id }) => indexOf(file, id) < 0);
+      removals.setState(({ all }) => ({
+        all: [...gone.map(({ id }) => ({ id, from: before })), ...all],
+      }));
+      document.save(content);
+      setResumed(app.storage, 'decision', document.id());
+    },
+  );
   const bringBack = (site: RemovedSite): void => {
     const earlier = removals.getState().all.map(({ from }) => from);
     draft.edit(withSite(draft.store.getState().file, site, earlier));

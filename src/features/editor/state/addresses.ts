@@ -60,8 +60,8 @@ export function withCalls(draft: Scenario, now: (call: Call) => Call): Scenario 
     Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));
   const inGroup = (group: KeySettings): KeySettings =>
     group.flow ? { ...group, flow: { ...group.flow, calls: each(group.flow.calls, now) } } : group;
-  const services = each(draft.services, (one) =>
-    one.keys ? { ...one, keys: each(one.keys, inGroup) } : one,
+  const services = each(draft.services, (settings) =>
+    settings.keys ? { ...settings, keys: each(settings.keys, inGroup) } : settings,
   );
   return { ...draft, services };
 }

@@ -27,24 +27,24 @@ type RemovedCounts = Partial<Record<Listed, number>>;
 
 export interface Editing extends DraftRevision, Unfolded {
   /** Undo stack, newest last. */
-  readonly past: readonly DraftRevision[];
-  readonly future: readonly DraftRevision[];
+  readonly undoStack: readonly DraftRevision[];
+  readonly redoStack: readonly DraftRevision[];
   /** The field being typed in or the site being dragged. Consecutive changes to it are one undo step. */
-  readonly field: string | null;
+  readonly activeField: string | null;
   /** Counts the dependent items that were deleted along with the item that the user last removed. */
-  readonly took: RemovedCounts;
+  readonly removedDependents: RemovedCounts;
   /** The draft that was last run. If it is the current draft, there are no unsaved edits. */
-  readonly ran: Scenario | null;
+  readonly lastRunDraft: Scenario | null;
 }
 
-export interface Editor extends Omit<Unfolding, 'foldItems'> {
+export interface Editor extends Omit<Unfolding, 'collapseItems'> {
   readonly store: StoreApi<Editing>;
   /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
   /** Removes the item at path `item` by applying `change`, and counts what else was removed along with it. */
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
-  readonly leave: () => void;
+  readonly endUndoStep: () => void;
   /** Replaces the whole draft, as an undoable edit. Later edits are saved to `document`, or else to a new item. */
   readonly replace: (draft: Scenario, document?: WorkDocument) => void;
   /** Where the current draft is saved. */
@@ -54,15 +54,15 @@ export interface Editor extends Omit<Unfolding, 'foldItems'> {
   readonly undo: () => void;
   readonly redo: () => void;
   /** Marks the draft as having been run, so that it counts as unedited. */
-  readonly run: () => void;
+  readonly markAsRun: () => void;
 }
 
-export const editorProblems = ({ draft, strays }: DraftRevision): readonly Problem[] => [
+export const editorProblems = ({ draft, invalidNames }: DraftRevision): readonly Problem[] => [
   ...problemsOf(draft),
-  ...strays.flatMap((stray) => invalidNameProblem(draft, stray) ?? []),
+  ...invalidNames.flatMap((stray) => invalidNameProblem(draft, stray) ?? []),
 ];
 
-const pageOf = ({ draft, strays }: DraftRevision): DraftRevision => ({ draft, strays });
+const pageOf = ({ draft, invalidNames }: DraftRevision): DraftRevision => ({ draft, invalidNames });
 
 const syncReferences = (before: Scenario, after: Scenario): Scenario =>
   syncStrategyPaths(before, syncCutSides(before, after));
@@ -75,27 +75,31 @@ function countRemoved(item: string, before: Scenario, after: Scenario): RemovedC
   return Object.fromEntries(gone.filter(([, n]) => n > 0));
 }
 
-const withRevision = (now: Editing, page: DraftRevision, field: string | null = null): Editing => ({
+const withRevision = (
+  now: Editing,
+  page: DraftRevision,
+  activeField: string | null = null,
+): Editing => ({
   ...now,
   ...page,
-  field,
-  took: {},
-  unfolded: stillUnfolded(now.unfolded, now.draft, page.draft),
+  activeField,
+  removedDependents: {},
+  expandedPaths: stillUnfolded(now.expandedPaths, now.draft, page.draft),
 });
 
 /** Records an edit. Consecutive edits to the same field share one undo step. */
 function commit(now: Editing, field: string | null, page: DraftRevision): Editing {
-  if (page.draft === now.draft && page.strays === now.strays) return now;
-  const isSameEdit = field !== null && field === now.field;
-  const past = isSameEdit ? now.past : [...now.past, pageOf(now)].slice(-UNDO_MAX);
-  return { ...withRevision(now, page, field), past, future: [] };
+  if (page.draft === now.draft && page.invalidNames === now.invalidNames) return now;
+  const isSameEdit = field !== null && field === now.activeField;
+  const undoStack = isSameEdit ? now.undoStack : [...now.undoStack, pageOf(now)].slice(-UNDO_MAX);
+  return { ...withRevision(now, page, field), undoStack, redoStack: [] };
 }
 
-function renamed(now: DraftRevision, thing: DraftEntity, text: string): DraftRevision {
-  const others = now.strays.filter((stray) => !isSameEntity(stray.thing, thing));
-  const strays = others.length < now.strays.length ? others : now.strays;
-  if (text === thing.id) return { ...now, strays };
-  return applyValidNames({ ...now, strays: [...others, { thing, text }] });
+function renamed(now: DraftRevision, entity: DraftEntity, text: string): DraftRevision {
+  const others = now.invalidNames.filter((stray) => !isSameEntity(stray.entity, entity));
+  const invalidNames = others.length < now.invalidNames.length ? others : now.invalidNames;
+  if (text === entity.id) return { ...now, invalidNames };
+  return applyValidNames({ ...now, invalidNames: [...others, { entity, text }] });
 }
 
 /**
@@ -104,16 +108,16 @@ function renamed(now: DraftRevision, thing: DraftEntity, text: string): DraftRev
  */
 function saveEdits(app: App, store: StoreApi<Editing>): WeakMap<Scenario, WorkDocument> {
   const documents = new WeakMap([[store.getState().draft, app.work.open()]]);
-  store.subscribe(({ draft, ran }, before) => {
-    if (draft === before.draft && ran === before.ran) return;
+  store.subscribe(({ draft, lastRunDraft }, before) => {
+    if (draft === before.draft && lastRunDraft === before.lastRunDraft) return;
     const previous = documents.get(before.draft)!;
     const document = documents.get(draft) ?? previous;
     const isEdit =
       !documents.has(draft) ||
-      [before.past.at(-1)?.draft, before.future.at(-1)?.draft].includes(draft);
+      [before.undoStack.at(-1)?.draft, before.redoStack.at(-1)?.draft].includes(draft);
     documents.set(draft, document);
     if (isEdit && document === previous) document.save(scenarioContent(draft));
-    setResumed(app.storage, 'editor', draft === ran ? null : document.id());
+    setResumed(app.storage, 'editor', draft === lastRunDraft ? null : document.id());
   });
   return documents;
 }
@@ -121,26 +125,26 @@ function saveEdits(app: App, store: StoreApi<Editing>): WeakMap<Scenario, WorkDo
 function createEditor(app: App, running: Scenario): Editor {
   const store = createStore<Editing>(() => ({
     draft: running,
-    strays: [],
-    past: [],
-    future: [],
-    field: null,
-    took: {},
-    ran: running,
-    unfolded: new Set(['sites']),
-    wanted: null,
+    invalidNames: [],
+    undoStack: [],
+    redoStack: [],
+    activeField: null,
+    removedDependents: {},
+    lastRunDraft: running,
+    expandedPaths: new Set(['sites']),
+    pathToFocus: null,
   }));
   const documents = saveEdits(app, store);
-  const { foldItems, ...opens } = unfolding(store);
+  const { collapseItems, ...opens } = unfolding(store);
   const edit: Editor['edit'] = (field, change) =>
     store.setState((now) => {
       const draft = change(now.draft);
       if (draft === now.draft) return now;
-      const { strays } = now;
+      const { invalidNames } = now;
       return commit(
         now,
         field,
-        applyValidNames({ draft: syncReferences(now.draft, draft), strays }),
+        applyValidNames({ draft: syncReferences(now.draft, draft), invalidNames }),
       );
     });
   return {
@@ -150,38 +154,42 @@ function createEditor(app: App, running: Scenario): Editor {
     remove: (item, change) => {
       const { draft } = store.getState();
       edit(null, change);
-      store.setState((now) => ({ took: countRemoved(item, draft, now.draft) }));
+      store.setState((now) => ({ removedDependents: countRemoved(item, draft, now.draft) }));
     },
-    leave: () => store.setState({ field: null }),
+    endUndoStep: () => store.setState({ activeField: null }),
     document: () => documents.get(store.getState().draft)!,
     replace: (draft, document = app.work.open()) => {
       documents.set(draft, document);
-      store.setState((now) => commit(now, null, { draft, strays: [] }));
-      foldItems();
+      store.setState((now) => commit(now, null, { draft, invalidNames: [] }));
+      collapseItems();
     },
     rename: (thing, text) => {
       // Expanded sections are keyed by service name, so expand the section under its new name.
-      if (thing.what === 'service') opens.unfold(`services.${text}`, true);
+      if (thing.kind === 'service') opens.setExpanded(`services.${text}`, true);
       store.setState((now) => commit(now, null, renamed(pageOf(now), thing, text)));
     },
     undo: () =>
       store.setState((now) => {
-        const before = now.past.at(-1);
+        const before = now.undoStack.at(-1);
         if (!before) return now;
-        const future = [...now.future, pageOf(now)];
-        return { ...withRevision(now, before), past: now.past.slice(0, -1), future };
+        const redoStack = [...now.redoStack, pageOf(now)];
+        return { ...withRevision(now, before), undoStack: now.undoStack.slice(0, -1), redoStack };
       }),
     redo: () =>
       store.setState((now) => {
-        const next = now.future.at(-1);
+        const next = now.redoStack.at(-1);
         if (!next) return now;
-        const before = [...now.past, pageOf(now)];
-        return { ...withRevision(now, next), past: before, future: now.future.slice(0, -1) };
+        const before = [...now.undoStack, pageOf(now)];
+        return {
+          ...withRevision(now, next),
+          undoStack: before,
+          redoStack: now.redoStack.slice(0, -1),
+        };
       }),
-    run: () => {
+    markAsRun: () => {
       const { draft } = store.getState();
       documents.get(draft)!.save(scenarioContent(draft));
-      store.setState({ ran: draft });
+      store.setState({ lastRunDraft: draft });
     },
   };
 }
@@ -204,7 +212,7 @@ export function editorOf(app: App): Editor {
   const { run } = app.store.getState();
   const running = draftFromRun(run) ?? smallDraft();
   const editor = editors.get(app) ?? createEditor(app, running);
-  const markUnedited = () => editor.store.setState(({ draft }) => ({ ran: draft }));
+  const markUnedited = () => editor.store.setState(({ draft }) => ({ lastRunDraft: draft }));
   if (!editors.has(app)) {
     editors.set(app, editor);
     const edited = resumedItem(app, 'editor');
@@ -212,10 +220,10 @@ export function editorOf(app: App): Editor {
     if (item) editItem(app, item, editor);
     if (!edited) markUnedited();
   }
-  const { draft, ran } = editor.store.getState();
+  const { draft, lastRunDraft } = editor.store.getState();
   const id = editor.document().id();
   const item = app.work.list().find((one) => one.id === id);
-  if (draft !== ran || alike(draft, running) || (item && isPlayground(run))) return editor;
+  if (draft !== lastRunDraft || alike(draft, running) || (item && isPlayground(run))) return editor;
   const isSameItem = item && isRunOf(run, unfinishedDraft(item.text));
   editor.replace(running, isSameItem ? editor.document() : undefined);
   markUnedited();

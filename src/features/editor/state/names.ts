@@ -7,19 +7,19 @@ import { withServiceName, withWalletName } from './services.ts';
 
 /** A named item that others can refer to. Wallet names are scoped to their service. */
 export type DraftEntity =
-  | { readonly what: EntityKind | 'service'; readonly id: string }
-  | { readonly what: 'wallet'; readonly id: string; readonly service: string };
+  | { readonly kind: EntityKind | 'service'; readonly id: string }
+  | { readonly kind: 'wallet'; readonly id: string; readonly service: string };
 
 function namesOf(draft: Scenario, entity: DraftEntity): readonly string[] {
-  if (entity.what === 'service') return Object.keys(draft.services);
-  if (entity.what === 'wallet') return Object.keys(draft.services[entity.service]?.initial ?? {});
-  return draft[LISTS[entity.what]].map(({ id }) => id);
+  if (entity.kind === 'service') return Object.keys(draft.services);
+  if (entity.kind === 'wallet') return Object.keys(draft.services[entity.service]?.initial ?? {});
+  return draft[LISTS[entity.kind]].map(({ id }) => id);
 }
 
 export function namePath(draft: Scenario, entity: DraftEntity): string {
-  if (entity.what === 'service') return `services.${entity.id}.id`;
-  if (entity.what === 'wallet') return `services.${entity.service}.initial.${entity.id}.id`;
-  return `${LISTS[entity.what]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
+  if (entity.kind === 'service') return `services.${entity.id}.id`;
+  if (entity.kind === 'wallet') return `services.${entity.service}.initial.${entity.id}.id`;
+  return `${LISTS[entity.kind]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
 }
 
 /** Renames a site, along with the hosts, links, region and predefined partitions named after it. */
@@ -50,61 +50,58 @@ function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
 }
 
 export function withName(draft: Scenario, entity: DraftEntity, to: string): Scenario {
-  if (entity.what === 'site') return withPlaceName(draft, entity.id, to);
-  if (entity.what === 'service')
+  if (entity.kind === 'site') return withPlaceName(draft, entity.id, to);
+  if (entity.kind === 'service')
     return withServiceName(withRenamedInSystem(draft, 'service', entity.id, to), entity.id, to);
-  if (entity.what === 'wallet')
+  if (entity.kind === 'wallet')
     return withWalletName(
       withRenamedInSystem(draft, 'key', entity.id, to),
       entity.service,
       entity.id,
       to,
     );
-  return renameEntity(draft, entity.what, entity.id, to);
+  return renameEntity(draft, entity.kind, entity.id, to);
 }
 
 /** A typed name that is invalid or taken. The entity keeps its old name meanwhile. */
 export interface InvalidName {
-  readonly thing: DraftEntity;
+  readonly entity: DraftEntity;
   readonly text: string;
 }
 
 /** Revalidates a name that the editor rejected. Returns null if the name is now valid or the entity was deleted. */
-export function invalidNameProblem(
-  draft: Scenario,
-  { thing: entity, text }: InvalidName,
-): Problem | null {
+export function invalidNameProblem(draft: Scenario, { entity, text }: InvalidName): Problem | null {
   const names = namesOf(draft, entity);
   if (!names.includes(entity.id)) return null;
   const path = namePath(draft, entity);
   if (names.includes(text)) return { kind: 'duplicate', path, parameters: { id: text } };
-  const of = entity.what === 'wallet' ? 'key' : entity.what === 'service' ? 'word' : 'id';
+  const of = entity.kind === 'wallet' ? 'key' : entity.kind === 'service' ? 'word' : 'id';
   const problem = nameProblem(text, of);
   return problem && { ...problem, path };
 }
 
 export const isSameEntity = (a: DraftEntity, b: DraftEntity): boolean =>
-  a.what === b.what &&
+  a.kind === b.kind &&
   a.id === b.id &&
-  (a.what !== 'wallet' || b.what !== 'wallet' || a.service === b.service);
+  (a.kind !== 'wallet' || b.kind !== 'wallet' || a.service === b.service);
 
 /** One undo step: the draft, plus any typed names that are not valid yet. */
 export interface DraftRevision {
   readonly draft: Scenario;
-  readonly strays: readonly InvalidName[];
+  readonly invalidNames: readonly InvalidName[];
 }
 
 /**
  * Retries the renames that were rejected earlier, in case an edit has made them valid. Drops those whose item no longer
  * exists.
  */
-export function applyValidNames({ draft, strays }: DraftRevision): DraftRevision {
+export function applyValidNames({ draft, invalidNames }: DraftRevision): DraftRevision {
   let now = draft;
-  const left = strays.filter((invalid) => {
+  const left = invalidNames.filter((invalid) => {
     if (invalidNameProblem(now, invalid)) return true;
-    if (namesOf(now, invalid.thing).includes(invalid.thing.id))
-      now = withName(now, invalid.thing, invalid.text);
+    if (namesOf(now, invalid.entity).includes(invalid.entity.id))
+      now = withName(now, invalid.entity, invalid.text);
     return false;
   });
-  return { draft: now, strays: left };
+  return { draft: now, invalidNames: left };
 }

@@ -113,14 +113,17 @@ export function retargetRequest(
 }
 
 function fittedAct(
-  act: Extract<Intervention, { client: string }>,
+  intervention: Extract<Intervention, { client: string }>,
   service: ServiceSettings,
 ): Intervention[] {
-  if (act.kind === 'move') return service.hosts.includes(act.host) ? [act] : [];
-  if (act.kind === 'answer') return [act];
-  const { key: asked } = act.act;
+  if (intervention.kind === 'move')
+    return service.hosts.includes(intervention.host) ? [intervention] : [];
+  if (intervention.kind === 'answer') return [intervention];
+  const { key: asked } = intervention.act;
   const key = Object.hasOwn(service.initial, asked) ? asked : Object.keys(service.initial)[0];
-  return key === undefined ? [] : [{ ...act, act: retargetRequest(service, act.act, key) }];
+  return key === undefined
+    ? []
+    : [{ ...intervention, act: retargetRequest(service, intervention.act, key) }];
 }
 
 function fittedMembers(
@@ -132,11 +135,13 @@ function fittedMembers(
 }
 
 function fittedLeader(
-  { hosts: voters = [], ...act }: Extract<Intervention, { kind: 'takeover' | 'transfer' }>,
+  { hosts: voters = [], ...intervention }: Extract<Intervention, { kind: 'takeover' | 'transfer' }>,
   service: ServiceSettings,
 ): Intervention[] {
   const hosts = voters.filter((host) => service.hosts.includes(host));
-  return service.hosts.includes(act.host) ? [{ ...act, ...(hosts.length > 0 && { hosts }) }] : [];
+  return service.hosts.includes(intervention.host)
+    ? [{ ...intervention, ...(hosts.length > 0 && { hosts }) }]
+    : [];
 }
 
 function fittedCrowd(
@@ -163,14 +168,15 @@ export function withHosts(draft: Scenario, id: string, hosts: readonly string[])
 }
 
 export function withWalletName(draft: Scenario, id: string, from: string, to: string): Scenario {
-  const keepers = keepersOf(draft, id, from);
-  const paid = keepers.length > 1 ? withPayees(draft, (key) => (key === from ? to : key)) : draft;
+  const replicaHosts = keepersOf(draft, id, from);
+  const paid =
+    replicaHosts.length > 1 ? withPayees(draft, (key) => (key === from ? to : key)) : draft;
   const called = withCalls(paid, (call) =>
-    call.key === from && keepers.includes(call.service ?? from.split(':')[0]!)
+    call.key === from && replicaHosts.includes(call.service ?? from.split(':')[0]!)
       ? { ...call, key: to }
       : call,
   );
-  return keepers.reduce((next, one) => withKeyName(next, one, from, to), called);
+  return replicaHosts.reduce((next, one) => withKeyName(next, one, from, to), called);
 }
 
 function withKeyName(draft: Scenario, id: string, from: string, to: string): Scenario {

@@ -3,9 +3,9 @@ import type { Scenario } from '../../../engine/index.ts';
 import { LISTS } from '../../../app/editor/edits.ts';
 
 export interface Unfolded {
-  readonly unfolded: ReadonlySet<string>;
+  readonly expandedPaths: ReadonlySet<string>;
   /** Path of the field to focus once it is rendered. */
-  readonly wanted: string | null;
+  readonly pathToFocus: string | null;
 }
 
 /** Maps each top-level scenario field that has no editor section of its own to the section that shows it. */
@@ -52,42 +52,42 @@ export function stillUnfolded(
 }
 
 export interface Unfolding {
-  readonly unfold: (path: string, open: boolean) => void;
+  readonly setExpanded: (path: string, open: boolean) => void;
   /** Collapses the editor's list items but leaves their sections open. Called when another scenario is loaded. */
-  readonly foldItems: () => void;
+  readonly collapseItems: () => void;
   /** Expands the section and item that contain a field, and focuses the field. */
-  readonly goTo: (path: string) => void;
+  readonly revealField: (path: string) => void;
   /** Expands and focuses a newly added item, collapsing the others in its list. */
   readonly showNew: (item: string) => void;
-  readonly arrived: () => void;
+  readonly clearPathToFocus: () => void;
 }
 
 export function unfolding({ setState }: Pick<StoreApi<Unfolded>, 'setState'>): Unfolding {
   return {
-    unfold: (path, open) =>
+    setExpanded: (path, open) =>
       setState((now) => {
-        if (now.unfolded.has(path) === open) return now;
-        const next = new Set(now.unfolded);
+        if (now.expandedPaths.has(path) === open) return now;
+        const next = new Set(now.expandedPaths);
         if (open) next.add(path);
         else next.delete(path);
-        return { unfolded: next };
+        return { expandedPaths: next };
       }),
-    foldItems: () =>
-      setState(({ unfolded }) => ({
-        unfolded: new Set([...unfolded].filter((path) => !path.includes('.'))),
+    collapseItems: () =>
+      setState(({ expandedPaths }) => ({
+        expandedPaths: new Set([...expandedPaths].filter((path) => !path.includes('.'))),
       })),
-    goTo: (path) =>
-      setState(({ unfolded }) => {
+    revealField: (path) =>
+      setState(({ expandedPaths }) => {
         const [list, item] = path.split('.');
         const within = [sectionOf(path), ...(item === undefined ? [] : [`${list}.${item}`])];
-        return { wanted: path, unfolded: new Set([...unfolded, ...within]) };
+        return { pathToFocus: path, expandedPaths: new Set([...expandedPaths, ...within]) };
       }),
     showNew: (item) =>
-      setState(({ unfolded }) => {
+      setState(({ expandedPaths }) => {
         const list = sectionOf(item);
-        const others = [...unfolded].filter((path) => !path.startsWith(`${list}.`));
-        return { wanted: item, unfolded: new Set([...others, list, item]) };
+        const others = [...expandedPaths].filter((path) => !path.startsWith(`${list}.`));
+        return { pathToFocus: item, expandedPaths: new Set([...others, list, item]) };
       }),
-    arrived: () => setState({ wanted: null }),
+    clearPathToFocus: () => setState({ pathToFocus: null }),
   };
 }

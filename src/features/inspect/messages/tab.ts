@@ -15,7 +15,7 @@ export const messages: InspectTab = {
       onChoose: ({ app }) =>
         void import('./space-time/diagram-store.ts').then(
           ({ focusDiagramOn }) => focusDiagramOn(app, null),
-          app.actions.cannotOpen,
+          app.actions.reportPanelLoadFailure,
         ),
       load: async () => (await import('./space-time/space-time-view.tsx')).SpaceTimeView,
     },

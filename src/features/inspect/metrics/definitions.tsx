@@ -17,45 +17,45 @@ const FORMAL = ['total', 'sticky', 'majority'] as const;
 /** How far back the engine looks when it measures the freshness of reads, in microseconds. */
 const FRESHNESS_WINDOW = 10_000_000;
 
-export function Availabilities({ meters, slice }: MetricsSectionProps) {
+export function Availabilities({ metricsText, summary }: MetricsSectionProps) {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   const actions = useActions();
   const isWholeRun = useApp((state) => state.showWholeRun);
-  const { window, byPlace } = outcomesIn(slice, isWholeRun);
+  const { window, byPlace } = outcomesIn(summary, isWholeRun);
   const open = (place: number): void => actions.openRequests({ figure: 'availability', place });
   return (
     <>
-      <Heading term={meters.answeredTerm}>
-        {windowName(words, window, slice.time, isWholeRun)}
+      <Heading term={metricsText.answeredTerm}>
+        {windowName(words, window, summary.time, isWholeRun)}
       </Heading>
-      <p>{meters.answeredMeans}</p>
+      <p>{metricsText.answeredMeans}</p>
       {byPlace.map(
         ({ answered, closed }, place) =>
           closed > 0 && (
             <RowButton key={place} onClick={() => open(place)}>
-              {meters.row({
+              {metricsText.row({
                 place: placeName(words, scenario.sites[place]!.id),
                 answered,
-                of: closed,
+                total: closed,
               })}
             </RowButton>
           ),
       )}
-      <Heading>{meters.formal}</Heading>
+      <Heading>{metricsText.formal}</Heading>
       <dl>
         {FORMAL.map((definition) => {
-          const { answered, closed } = slice.formal[definition];
+          const { answered, closed } = summary.formalAvailability[definition];
           return (
             <Fragment key={definition}>
-              <dt>{meters.definitions[definition]}</dt>
+              <dt>{metricsText.definitions[definition]}</dt>
               <dd>
                 <OperationsLink
-                  n={closed}
-                  ids={() => markedIds(slice, definition)}
-                  otherwise={meters.notTried}
+                  count={closed}
+                  ids={() => markedIds(summary, definition)}
+                  fallback={metricsText.notTried}
                 >
-                  {meters.holds({ answered, of: closed })}
+                  {metricsText.holds({ answered, total: closed })}
                 </OperationsLink>
               </dd>
             </Fragment>
@@ -85,24 +85,24 @@ function blamedSince({ violations, epoch }: RunSummary): readonly number[] {
   return own.slice(own.length - epoch.violations).map(({ blame }) => blame);
 }
 
-export function FreshnessSection({ meters, slice }: MetricsSectionProps) {
-  const { freshness, epoch } = slice;
-  const sinceAgreed = meters.sinceAgreed({ ...epoch, contradictions: epoch.violations });
+export function FreshnessSection({ metricsText, summary }: MetricsSectionProps) {
+  const { freshness, epoch } = summary;
+  const sinceAgreed = metricsText.sinceAgreed({ ...epoch, contradictions: epoch.violations });
   return (
     <>
       {freshness.reads > 0 && (
         <p>
-          <OperationsLink n={freshness.reads} ids={() => idsOf(recentReads(slice))}>
-            {meters.fresh({ fresh: freshness.fresh, of: freshness.reads })}
+          <OperationsLink count={freshness.reads} ids={() => idsOf(recentReads(summary))}>
+            {metricsText.fresh({ fresh: freshness.fresh, total: freshness.reads })}
           </OperationsLink>
         </p>
       )}
       {epoch.since > 0 && (
         <p>
           <OperationsLink
-            n={epoch.violations}
-            ids={() => blamedSince(slice)}
-            otherwise={sinceAgreed}
+            count={epoch.violations}
+            ids={() => blamedSince(summary)}
+            fallback={sinceAgreed}
           >
             {sinceAgreed}
           </OperationsLink>

@@ -17,32 +17,32 @@ import { SecondsSection } from './seconds.tsx';
 import './metrics.css';
 
 export function MetricsView() {
-  const meters = usePanelChunk(loadMeters);
-  return meters && <Measures meters={meters} />;
+  const metricsText = usePanelChunk(loadMeters);
+  return metricsText && <Measures metricsText={metricsText} />;
 }
 
-function Measures({ meters }: { readonly meters: MeterMessages }) {
-  const { scenario, slice, run } = useThrottledRun();
-  const { operations, time, violations } = slice;
+function Measures({ metricsText }: { readonly metricsText: MeterMessages }) {
+  const { scenario, summary, run } = useThrottledRun();
+  const { operations, time, violations } = summary;
   const [read, setRead] = useState<number | null>(null);
   const shared = useMemo((): SharedChartState => {
     const columns = columnsOf(time);
     return {
-      meters,
+      metricsText,
       columns,
       bands: bandsOf(scenario, run, time),
       clashes: violations.map((violation) => violation.time),
       // `read` is the selected chart column. Clear it if the run no longer reaches that column, e.g. after a rewind.
-      read: read !== null && read < columns.begun ? read : null,
+      read: read !== null && read < columns.elapsedCount ? read : null,
       onRead: setRead,
       operations: closedByColumn(columns, operations),
     };
-  }, [meters, scenario, run, time, violations, operations, read]);
-  const part = { meters, slice };
+  }, [metricsText, scenario, run, time, violations, operations, read]);
+  const part = { metricsText, summary };
   return (
     <>
       <SecondsSection />
-      <p className="second">{meters.means}</p>
+      <p className="second">{metricsText.means}</p>
       <FocusNote />
       <PaymentsSection />
       <div className="metrics">
@@ -62,13 +62,13 @@ function Measures({ meters }: { readonly meters: MeterMessages }) {
         </div>
         <div>
           <AllServices />
-          <DivergenceChart shared={shared} samples={slice.meters.samples} />
+          <DivergenceChart shared={shared} samples={summary.meters.samples} />
         </div>
         <div>
           <MessagesSection {...part} />
         </div>
         <div>
-          <MessagesChart shared={shared} samples={slice.meters.samples} />
+          <MessagesChart shared={shared} samples={summary.meters.samples} />
         </div>
       </div>
     </>

@@ -14,46 +14,54 @@ import { markedIds } from '../marked.ts';
 import { idsOf } from './ids.ts';
 
 export interface MetricsSectionProps {
-  readonly meters: MeterMessages;
-  readonly slice: RunSummary;
+  readonly metricsText: MeterMessages;
+  readonly summary: RunSummary;
 }
 
-const tookOf = (one: OperationRecord): number => one.finishedAt - one.invokedAt;
+const tookOf = (operation: OperationRecord): number => operation.finishedAt - operation.invokedAt;
 
 /** The latency table. Clicking a value lists the operations that took at least that long. */
-export function LatencySection({ meters, slice }: MetricsSectionProps) {
+export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
   const found = (kind: 'read' | 'write', least: number): readonly number[] =>
     idsOf(
-      slice.operations.filter(
-        (one) =>
-          one.outcome === 'ok' &&
-          (one.op.f === 'read') === (kind === 'read') &&
-          tookOf(one) >= least,
+      summary.operations.filter(
+        (operation) =>
+          operation.outcome === 'ok' &&
+          (operation.op.f === 'read') === (kind === 'read') &&
+          tookOf(operation) >= least,
       ),
     );
   const cell = (kind: 'read' | 'write', least: number | null): ReactNode =>
     least === null ? (
-      meters.noneYet
+      metricsText.noneYet
     ) : (
-      <OperationsLink n={1} ids={() => found(kind, least)}>
+      <OperationsLink count={1} ids={() => found(kind, least)}>
         <span aria-hidden="true">{duration(least)}</span>
-        <span className="sr-only">{meters.slower({ kind: meters[NAMES[kind]], from: least })}</span>
+        <span className="sr-only">
+          {metricsText.slower({ kind: metricsText[NAMES[kind]], from: least })}
+        </span>
       </OperationsLink>
     );
-  const declined = slice.operations.filter(({ outcome }) => outcome === 'declined').length;
+  const declined = summary.operations.filter(({ outcome }) => outcome === 'declined').length;
   return (
     <>
-      <Heading term={meters.latencyTerm}>{meters.latency}</Heading>
+      <Heading term={metricsText.latencyTerm}>{metricsText.latency}</Heading>
       <RowTable
-        caption={meters.latencyTerm}
-        heads={[meters.kind, meters.through, meters.half, meters.most, meters.slowest]}
+        caption={metricsText.latencyTerm}
+        headers={[
+          metricsText.kind,
+          metricsText.through,
+          metricsText.half,
+          metricsText.most,
+          metricsText.slowest,
+        ]}
         rows={KINDS.map((kind) => {
-          const { count: n, p50, p99, max } = slice.meters.latency[kind];
+          const { count: n, p50, p99, max } = summary.meters.latency[kind];
           return {
             id: kind,
             cells: [
-              meters[NAMES[kind]],
-              <OperationsLink key="many" n={n} ids={() => found(kind, 0)} otherwise={count(0)}>
+              metricsText[NAMES[kind]],
+              <OperationsLink key="many" count={n} ids={() => found(kind, 0)} fallback={count(0)}>
                 {count(n)}
               </OperationsLink>,
               cell(kind, p50),
@@ -63,7 +71,7 @@ export function LatencySection({ meters, slice }: MetricsSectionProps) {
           };
         })}
       />
-      {declined > 0 && <p className="second">{meters.declinedToo({ n: declined })}</p>}
+      {declined > 0 && <p className="second">{metricsText.declinedToo({ n: declined })}</p>}
     </>
   );
 }
@@ -71,51 +79,51 @@ export function LatencySection({ meters, slice }: MetricsSectionProps) {
 const KINDS = ['read', 'write'] as const;
 const NAMES = { read: 'check', write: 'payment' } as const;
 
-export function Stale({ meters, slice }: MetricsSectionProps) {
-  const { reads, worstK, worstT } = slice.meters.stale;
+export function Stale({ metricsText, summary }: MetricsSectionProps) {
+  const { reads, worstK, worstT } = summary.meters.stale;
   return (
     <>
-      <Heading term={meters.staleTerm}>{meters.stale}</Heading>
+      <Heading term={metricsText.staleTerm}>{metricsText.stale}</Heading>
       <p>
         <OperationsLink
-          n={reads}
-          ids={() => markedIds(slice, 'stale')}
-          otherwise={meters.staleNone}
+          count={reads}
+          ids={() => markedIds(summary, 'stale')}
+          fallback={metricsText.staleNone}
         >
-          {meters.staleWorst({ behind: worstT, versions: worstK })}
+          {metricsText.staleWorst({ behind: worstT, versions: worstK })}
         </OperationsLink>
       </p>
     </>
   );
 }
 
-export function MessagesSection({ meters, slice }: MetricsSectionProps) {
-  const { sent, serving, answered } = slice.meters.traffic;
-  const ids = (): readonly number[] => idsOf(operationsWithReplies(slice.operations));
+export function MessagesSection({ metricsText, summary }: MetricsSectionProps) {
+  const { sent, serving, answered } = summary.meters.traffic;
+  const ids = (): readonly number[] => idsOf(operationsWithReplies(summary.operations));
   // The operations list shows one service and key at a time. If there are several, pass 0 to disable the link to it.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
-  const sentAll = meters.messagesAll({ n: sent, of: answered, each: each(sent) });
-  const sentForThem = meters.messagesServing({ n: serving, each: each(serving) });
+  const sentAll = metricsText.messagesAll({ n: sent, total: answered, each: each(sent) });
+  const sentForThem = metricsText.messagesServing({ n: serving, each: each(serving) });
   return (
     <>
-      <Heading>{meters.messages}</Heading>
+      <Heading>{metricsText.messages}</Heading>
       <AllServices />
       {answered === 0 ? (
-        <p>{meters.messagesNone}</p>
+        <p>{metricsText.messagesNone}</p>
       ) : (
         <>
           <p>
-            <OperationsLink n={listed} ids={ids} otherwise={sentAll}>
+            <OperationsLink count={listed} ids={ids} fallback={sentAll}>
               {sentAll}
             </OperationsLink>
           </p>
           <p>
-            <OperationsLink n={listed} ids={ids} otherwise={sentForThem}>
+            <OperationsLink count={listed} ids={ids} fallback={sentForThem}>
               {sentForThem}
             </OperationsLink>
           </p>
-          <p className="second">{meters.messagesRest}</p>
+          <p className="second">{metricsText.messagesRest}</p>
         </>
       )}
     </>

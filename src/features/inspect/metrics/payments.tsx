@@ -9,17 +9,23 @@ import type { FlowWords } from '../../../wording/flow-text.ts';
 import { useFlowWords } from '../../../wording/use-flows.ts';
 
 export function PaymentsSection() {
-  const speech = useFlowWords();
-  const flows = useApp(({ slice }) => slice.flows);
-  return speech && flows && <Counts speech={speech} flows={flows} />;
+  const flowContext = useFlowWords();
+  const flows = useApp(({ summary }) => summary.flows);
+  return flowContext && flows && <Counts flowContext={flowContext} flows={flows} />;
 }
 
-function Counts({ speech, flows }: { readonly speech: FlowWords; readonly flows: FlowsSeen }) {
+function Counts({
+  flowContext,
+  flows,
+}: {
+  readonly flowContext: FlowWords;
+  readonly flows: FlowsSeen;
+}) {
   const {
     words,
-    says: { panel },
-  } = speech;
-  const operations = useApp(({ slice }) => slice.operations);
+    text: { panel },
+  } = flowContext;
+  const operations = useApp(({ summary }) => summary.operations);
   const ended = operations.filter(({ op, outcome }) => op.f === 'update' && outcome !== null);
   const answered = ended.filter(isServed).length;
   const pending = usePending();
@@ -37,13 +43,13 @@ function Counts({ speech, flows }: { readonly speech: FlowWords; readonly flows:
       <FactTable
         caption={panel.all}
         facts={[
-          [panel.answered, words.meters.ratio({ answered, of: ended.length })],
+          [panel.answered, words.meters.ratio({ answered, total: ended.length })],
           ...counts.map(([label, n]) => [label, count(n)] as const),
         ]}
       />
       <RowTable
         caption={panel.links.join(', ')}
-        heads={panel.links}
+        headers={panel.links}
         rows={flows.links.map(({ caller, callee, overdue, breaker }) => ({
           id: `${caller} ${callee}`,
           cells: [placeName(words, hasOneCaller ? callee : caller), count(overdue), breaker ?? '—'],

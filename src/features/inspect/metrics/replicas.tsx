@@ -12,26 +12,30 @@ import { idsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 import { hostsOf, shownReplicaCount } from '../../../views/meters/displayed.ts';
 
-export function DivergenceSection({ meters, slice }: MetricsSectionProps) {
+export function DivergenceSection({ metricsText, summary }: MetricsSectionProps) {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   const hosts = hostsOf(scenario);
-  const { replicas, keys, differing } = slice.meters.divergence;
+  const { replicas, keys, differing } = summary.meters.divergence;
   const writes = (record: string): number[] =>
     idsOf(
-      slice.operations.filter(
+      summary.operations.filter(
         ({ op, outcome }) => op.f !== 'read' && op.key === record && outcome !== 'failed',
       ),
     );
   return (
     <>
-      <Heading term={meters.apartTerm}>{meters.apart}</Heading>
+      <Heading term={metricsText.apartTerm}>{metricsText.apart}</Heading>
       {keys === 0 ? (
-        <p>{meters.apartNone}</p>
+        <p>{metricsText.apartNone}</p>
       ) : (
         <>
           <p>
-            {meters.apartNow({ copies: replicas, of: shownReplicaCount(scenario), records: keys })}
+            {metricsText.apartNow({
+              replicaCount: replicas,
+              total: shownReplicaCount(scenario),
+              records: keys,
+            })}
           </p>
           <ul className="plain-list">
             {differing.map(({ service, key, slots }) => {
@@ -39,9 +43,12 @@ export function DivergenceSection({ meters, slice }: MetricsSectionProps) {
               const ids = writes(key);
               return (
                 <li key={`${service}/${key}`}>
-                  {meters.apartRow({ record: key, places: meters.list({ items: places }) })}{' '}
-                  <OperationsLink n={ids.length} ids={() => ids}>
-                    {meters.show({ n: ids.length })}
+                  {metricsText.apartRow({
+                    record: key,
+                    places: metricsText.list({ items: places }),
+                  })}{' '}
+                  <OperationsLink count={ids.length} ids={() => ids}>
+                    {metricsText.show({ n: ids.length })}
                   </OperationsLink>
                 </li>
               );
@@ -53,17 +60,17 @@ export function DivergenceSection({ meters, slice }: MetricsSectionProps) {
   );
 }
 
-export function HintsSection({ meters, slice }: MetricsSectionProps) {
+export function HintsSection({ metricsText, summary }: MetricsSectionProps) {
   const words = useMessages();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const hosts = hostsOf(scenario);
-  const { hints } = slice.meters;
+  const { hints } = summary.meters;
   return (
     <>
-      <Heading term={meters.hintsTerm}>{meters.hints}</Heading>
+      <Heading term={metricsText.hintsTerm}>{metricsText.hints}</Heading>
       {hints.length === 0 ? (
-        <p>{meters.hintsNone}</p>
+        <p>{metricsText.hintsNone}</p>
       ) : (
         <ul className="plain-list">
           {hints.map(({ holder, owner, count }) => {
@@ -72,14 +79,14 @@ export function HintsSection({ meters, slice }: MetricsSectionProps) {
             return (
               <li key={`${holder}/${owner}`}>
                 {holder === owner
-                  ? meters.hintOwn({ holder: place })
-                  : meters.hintRow({
+                  ? metricsText.hintOwn({ holder: place })
+                  : metricsText.hintRow({
                       holder: place,
                       owner: placeName(words, absent),
                       n: count,
                     })}{' '}
                 <NumberButton onClick={() => actions.inspect(holding)}>
-                  {meters.lookInside({ place })}
+                  {metricsText.lookInside({ place })}
                 </NumberButton>
               </li>
             );
@@ -91,22 +98,24 @@ export function HintsSection({ meters, slice }: MetricsSectionProps) {
 }
 
 export function ConvergenceSection(props: {
-  readonly meters: MeterMessages;
-  readonly slice: RunSummary;
+  readonly metricsText: MeterMessages;
+  readonly summary: RunSummary;
   readonly scenario: Scenario;
   readonly run: Run;
 }) {
-  const { meters, slice } = props;
+  const { metricsText, summary } = props;
   const actions = useActions();
-  const healed = convergenceAfterRepair(props.scenario, props.run, slice);
+  const healed = convergenceAfterRepair(props.scenario, props.run, summary);
   return (
     <>
-      <Heading term={meters.healedTerm}>{meters.healed}</Heading>
+      <Heading term={metricsText.healedTerm}>{metricsText.healed}</Heading>
       <AllServices />
       <p>
-        {healedText(meters, healed)}{' '}
+        {healedText(metricsText, healed)}{' '}
         {healed.kind === 'converged' && (
-          <NumberButton onClick={() => actions.look(healed.at)}>{meters.look}</NumberButton>
+          <NumberButton onClick={() => actions.seekAndPause(healed.at)}>
+            {metricsText.look}
+          </NumberButton>
         )}
       </p>
     </>
@@ -114,17 +123,17 @@ export function ConvergenceSection(props: {
 }
 
 function healedText(
-  meters: MeterMessages,
+  metricsText: MeterMessages,
   healed: ReturnType<typeof convergenceAfterRepair>,
 ): string {
   switch (healed.kind) {
     case 'apart':
-      return meters.stillCut;
+      return metricsText.stillCut;
     case 'no-repair':
-      return meters.noRepair;
+      return metricsText.noRepair;
     case 'not-yet':
-      return meters.notYet(healed);
+      return metricsText.notYet(healed);
     case 'converged':
-      return meters.converged(healed);
+      return metricsText.converged(healed);
   }
 }

@@ -64,20 +64,20 @@ export function SecondsSection() {
         <>
           <p className="second">{text.table.means}</p>
           <OtherModeSwitch label={text.compare} />
-          <Seconds says={text} />
+          <Seconds text={text} />
         </>
       )}
     </details>
   );
 }
 
-function Seconds({ says: text }: { readonly says: DashboardMessages }) {
+function Seconds({ text }: { readonly text: DashboardMessages }) {
   const words = useMessages();
-  const { look } = useActions();
-  const scenario = useApp((state) => (state.replayed ?? state).scenario);
-  const metrics = useApp((state) => state.replayed?.metrics ?? metricsOf(state.slice));
+  const { seekAndPause } = useActions();
+  const scenario = useApp((state) => (state.replayProgress ?? state).scenario);
+  const metrics = useApp((state) => state.replayProgress?.metrics ?? metricsOf(state.summary));
   const other = useApp((state) =>
-    state.showOtherMode && !state.replayed ? state.otherMode : null,
+    state.showOtherMode && !state.replayProgress ? state.otherMode : null,
   );
   const isWholeRun = useApp((state) => state.showWholeRun);
   const otherName = useModeName(other?.mode);
@@ -97,7 +97,7 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
     <div className="series">
       <RowTable
         caption={text.table.title}
-        heads={[
+        headers={[
           text.table.time,
           availability.term,
           focusOf(scenario).merges ? behindLabel(text, scenario) : consistency.runningTotal,
@@ -112,7 +112,7 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
               <NumberButton
                 key="seek"
                 title={text.table.seek}
-                onClick={() => look(Math.min(endOf(second) - 1, metrics.time))}
+                onClick={() => seekAndPause(Math.min(endOf(second) - 1, metrics.time))}
               >
                 {(second.at % SECOND === 0 ? wholeSeconds : exactMoment)(second.at)}
               </NumberButton>,

@@ -5,13 +5,13 @@ import { Stock } from '../why/proof/merged-run.tsx';
 import { Heading } from '../heading.tsx';
 
 export function OversoldSection() {
-  const isStock = useApp(({ slice }) => slice.sold !== null);
+  const isStock = useApp(({ summary }) => summary.stockSales !== null);
   const text = useLazy(isStock ? loadProof : null);
   if (!isStock || !text) return null;
   return (
     <>
       <Heading>{text.merged.stock}</Heading>
-      <Stock says={text} />
+      <Stock text={text} />
     </>
   );
 }

@@ -14,46 +14,48 @@ import '../../../kit/panel/inside.css';
 import './replicas.css';
 
 export function ReplicasView() {
-  const inside = usePanelChunk(loadInside);
-  return inside && <Replicas inside={inside} />;
+  const inspectorText = usePanelChunk(loadInside);
+  return inspectorText && <Replicas inspectorText={inspectorText} />;
 }
 
-function Replicas({ inside }: { readonly inside: InsideMessages }) {
+function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages }) {
   const words = useMessages();
   const [scenario, inspection, inspected] = useApp(
-    useShallow((state) => [state.scenario, state.inside, state.inspected]),
+    useShallow((state) => [state.scenario, state.inspection, state.inspectedHost]),
   );
   // Without a choice, begin with the leader, and stay with that replica if another is elected.
   const { app } = useShell();
   useEffect(() => {
-    const host = app.store.getState().slice.leader ?? scenario.hosts[0]?.id;
+    const host = app.store.getState().summary.leader ?? scenario.hosts[0]?.id;
     if (inspected === null && host !== undefined) app.actions.inspect(host);
   }, [app, inspected, scenario]);
   const places = useMemo(() => placesOf(words, scenario), [words, scenario]);
   const context = useMemo(
-    (): TextContext => ({ words, inside, scenario, places }),
-    [words, inside, scenario, places],
+    (): TextContext => ({ words, inspectorText, scenario, places }),
+    [words, inspectorText, scenario, places],
   );
   const replicas = inspection?.replicas ?? [];
-  const self = Math.max(
+  const selectedReplica = Math.max(
     0,
     replicas.findIndex(({ host }) => host === inspected),
   );
-  const seen = replicas[self];
+  const seen = replicas[selectedReplica];
   const place = places.nameOf(seen?.host ?? inspected);
   return (
     <>
-      <ReplicaPicker tongue={context} replicas={replicas} self={self} />
-      <h3 className="sr-only">{inside.inspector.title({ place })}</h3>
+      <ReplicaPicker textContext={context} replicas={replicas} selectedReplica={selectedReplica} />
+      <h3 className="sr-only">{inspectorText.inspector.title({ place })}</h3>
       {inspection && (
-        <p className="second inside-means">{inside.inspector.means({ at: inspection.time })}</p>
+        <p className="second inside-means">
+          {inspectorText.inspector.means({ at: inspection.time })}
+        </p>
       )}
       {inspection && seen && (
         <Parts
-          seen={{
-            tongue: context,
+          inspectorContext={{
+            textContext: context,
             inspection,
-            self,
+            selectedReplica,
             nameOf: (replica) => places.nameOf(replicas[replica]?.host ?? null),
           }}
           replica={seen}
@@ -64,22 +66,22 @@ function Replicas({ inside }: { readonly inside: InsideMessages }) {
 }
 
 function ReplicaPicker({
-  tongue: context,
+  textContext: context,
   replicas,
-  self,
+  selectedReplica,
 }: {
-  readonly tongue: TextContext;
+  readonly textContext: TextContext;
   readonly replicas: readonly InspectedReplica[];
-  readonly self: number;
+  readonly selectedReplica: number;
 }) {
   const actions = useActions();
   return (
     <fieldset className="inside-which">
-      <legend className="sr-only">{context.inside.inspector.which}</legend>
+      <legend className="sr-only">{context.inspectorText.inspector.which}</legend>
       {replicas.map(({ host }, index) => (
         <ToggleButton
           key={host}
-          aria-pressed={index === self}
+          aria-pressed={index === selectedReplica}
           onClick={() => actions.inspect(host)}
         >
           {context.places.nameOf(host)}
@@ -90,24 +92,29 @@ function ReplicaPicker({
 }
 
 function Parts({
-  seen,
+  inspectorContext,
   replica,
 }: {
-  readonly seen: InspectorContext;
+  readonly inspectorContext: InspectorContext;
   readonly replica: InspectedReplica;
 }) {
-  const { inside } = replica;
-  const { inspector } = seen.tongue.inside;
-  const running = seen.inspection.replicas.find((one) => one.inside)?.inside;
+  const { inspection } = replica;
+  const { inspector } = inspectorContext.textContext.inspectorText;
+  const running = inspectorContext.inspection.replicas.find((one) => one.inspection)?.inspection;
   const OnScreen = running && PROTOCOL_UI[running.protocol];
   return (
     <>
-      {!inside && (
+      {!inspection && (
         <p className="panel-lead">
-          {inspector.down({ place: seen.nameOf(seen.self), records: replica.synced })}
+          {inspector.down({
+            place: inspectorContext.nameOf(inspectorContext.selectedReplica),
+            records: replica.syncedRecords,
+          })}
         </p>
       )}
-      {OnScreen && <OnScreen.Parts seen={seen} inside={inside} />}
+      {OnScreen && (
+        <OnScreen.Inspector inspectorContext={inspectorContext} inspection={inspection} />
+      )}
     </>
   );
 }

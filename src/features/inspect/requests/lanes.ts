@@ -9,8 +9,7 @@ export interface Lane {
   readonly place: number;
   readonly side: number | undefined;
   readonly clients: readonly number[];
-  /** Indices into the requests. */
-  readonly bars: readonly number[];
+  readonly requestIndices: readonly number[];
 }
 
 /** Groups requests by client, and orders the lanes by side and site. A client that moved has a lane at each site. */
@@ -19,14 +18,14 @@ export function lanesOf(requests: readonly ListedRequest[]): Lane[] {
   const byHand = new Set(
     requests.filter(({ record }) => record?.byHand).map(({ client }) => client),
   );
-  const lanes = new Map<string, Lane & { clients: number[]; bars: number[] }>();
+  const lanes = new Map<string, Lane & { clients: number[]; requestIndices: number[] }>();
   for (const [index, { client, siteIndex, sideId }] of requests.entries()) {
     const key = [sideId, siteIndex, isCrowded && !byHand.has(client) ? '' : client].join();
     if (!lanes.has(key))
-      lanes.set(key, { key, place: siteIndex, side: sideId, clients: [], bars: [] });
-    const { clients, bars } = lanes.get(key)!;
+      lanes.set(key, { key, place: siteIndex, side: sideId, clients: [], requestIndices: [] });
+    const { clients, requestIndices } = lanes.get(key)!;
     if (!clients.includes(client)) clients.push(client);
-    bars.push(index);
+    requestIndices.push(index);
   }
   for (const { clients } of lanes.values()) clients.sort((a, b) => a - b);
   return [...lanes.values()].sort(

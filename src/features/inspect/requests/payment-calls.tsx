@@ -17,24 +17,26 @@ function approachOf({ table: { calls, request }, operation }: Trail, scenario: S
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);
   if (JSON.stringify(enabledBugs(scenario)).includes('gives-back-on-silence')) return 'hasty';
-  if (all.some(({ act }) => act === 'settle')) return 'twoPhase';
-  return all.some(({ act, of = '' }) => act === 'undo' && calls[of]?.act === 'give')
+  if (all.some(({ act: intervention }) => intervention === 'settle')) return 'twoPhase';
+  return all.some(
+    ({ act: intervention, of = '' }) => intervention === 'undo' && calls[of]?.act === 'give',
+  )
     ? 'saga'
     : 'retry';
 }
 
 /** Where a payment takes several calls between services: those of the payment that the map follows. */
 export function PaymentCalls() {
-  const speech = useFlowWords();
-  const hasFlows = useApp(({ slice }) => Boolean(slice.flows));
+  const flowContext = useFlowWords();
+  const hasFlows = useApp(({ summary }) => Boolean(summary.flows));
   const isAskedFor = useApp(({ panel }) => panel === 'payments');
   const trail = useTrail();
-  if (!speech || !hasFlows) return null;
+  if (!flowContext || !hasFlows) return null;
   const {
     panel: text,
     trail: { idle },
-  } = speech.says;
-  const approach = trail && approachOf(trail, speech.scenario);
+  } = flowContext.text;
+  const approach = trail && approachOf(trail, flowContext.scenario);
   return (
     <details className="payment-calls" open={isAskedFor}>
       <summary>{text.title}</summary>
@@ -43,34 +45,34 @@ export function PaymentCalls() {
           {text.pending} {approach && text[approach]}
         </p>,
       )}
-      {trail ? <Calls speech={speech} trail={trail} /> : <p>{idle}</p>}
+      {trail ? <Calls flowContext={flowContext} trail={trail} /> : <p>{idle}</p>}
     </details>
   );
 }
 
-function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: Trail }) {
+function Calls({ flowContext, trail }: { readonly flowContext: FlowWords; readonly trail: Trail }) {
   const now = useCoarseTime();
-  const { panel, trail: says } = speech.says;
+  const { panel, trail: text } = flowContext.text;
   const rows = trail.calls.map((call) => ({
     id: call.call,
     cells: [
-      `${placeName(speech.words, call.service)}: ${callName(speech, call)}`,
+      `${placeName(flowContext.words, call.service)}: ${callName(flowContext, call)}`,
       moment(call.askedAt),
       count(call.attempts),
       call.answer
         ? `${call.answer.yes ? panel.yes : panel.no}, ${moment(call.answer.at)}`
         : panel.noReply,
-      says.effects[effectOf(call)],
+      text.effects[effectOf(call)],
     ],
   }));
-  const { head, tail } = ticketOf(speech, trail);
+  const { headline, detail } = ticketOf(flowContext, trail);
   return (
     <>
-      <h3>{trailName(speech, trail)}</h3>
+      <h3>{trailName(flowContext, trail)}</h3>
       <p>
-        <b>{head}</b> {tail} {checksText(speech, trail, now)}
+        <b>{headline}</b> {detail} {checksText(flowContext, trail, now)}
       </p>
-      {rows.length > 0 && <RowTable caption={says.title} heads={panel.heads} rows={rows} />}
+      {rows.length > 0 && <RowTable caption={text.title} headers={panel.headers} rows={rows} />}
     </>
   );
 }

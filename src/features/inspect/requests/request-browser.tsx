@@ -50,7 +50,7 @@ export function RequestBrowser({
   };
   const explain = (): void => {
     if (!request || !canExplain(request)) return;
-    inspectStoreOf(app).setState({ explained: { run: app.store.getState().run, request } });
+    inspectStoreOf(app).setState({ explainedRequest: { run: app.store.getState().run, request } });
     app.actions.openPanel('why');
   };
   return (

@@ -37,7 +37,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
   const reachesNow = until === null && list.from + requests.length >= list.total;
   // The clock is read when the list changes, so that the bars are not laid out again in every frame.
   const { lanes, from, to, x, now } = useMemo(() => {
-    const time = reachesNow ? app.store.getState().slice.time : null;
+    const time = reachesNow ? app.store.getState().summary.time : null;
     const faultAt = kind === 'fault' && list.from === 0 ? since : Infinity;
     const start = Math.min(faultAt, ...requests.map(({ dueAt }) => dueAt));
     const end = Math.max(start + LEAST_SPAN, time ?? 0, ...requests.map(endOf));
@@ -50,12 +50,15 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
     };
   }, [app, requests, reachesNow, kind, since, list.from]);
   // Bars are too small for a finger, so a press takes the nearest in its lane.
-  const selectNearest = ({ bars }: Lane, { currentTarget, clientX, clientY }: MouseEvent): void => {
-    const nearest = least(bars.keys(), (at) => {
+  const selectNearest = (
+    { requestIndices }: Lane,
+    { currentTarget, clientX, clientY }: MouseEvent,
+  ): void => {
+    const nearest = least(requestIndices.keys(), (at) => {
       const { left, right, top, bottom } = currentTarget.children[at]!.getBoundingClientRect();
       return Math.hypot(Math.max(0, left - clientX, clientX - right), (top + bottom) / 2 - clientY);
     });
-    onSelect(list.from + bars[nearest!]!);
+    onSelect(list.from + requestIndices[nearest!]!);
   };
   return (
     <figure
@@ -116,7 +119,7 @@ const Bars = memo(function Bars({
   const leastWidth = LEAST_WIDTH[useBreakpoint('compact') ? 'compact' : 'wide'];
   // Other systems count seats or likes.
   const isMoney = words.outcome.sees({ sees: 1 }).includes('₹');
-  const bars = lane.bars.map((index) => {
+  const bars = lane.requestIndices.map((index) => {
     const request = requests[index]!;
     const { outcome, dueAt, op } = request;
     const isWrite = op.f !== 'read';

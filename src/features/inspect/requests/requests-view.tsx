@@ -31,10 +31,10 @@ export function RequestsView() {
 }
 
 function RequestsWithText({ text }: ViewProps) {
-  const figure = useApp((state) => state.figure);
-  const ids = useApp((state) => (state.figure ? NO_IDS : state.listed));
+  const requestFilter = useApp((state) => state.requestFilter);
+  const ids = useApp((state) => (state.requestFilter ? NO_IDS : state.listedOperationIds));
   const wholeRun = useApp((state) => state.showWholeRun);
-  const filter: RequestFilter = { figure: 'requests', wholeRun, ...figure };
+  const filter: RequestFilter = { figure: 'requests', wholeRun, ...requestFilter };
   const isNarrowed =
     ids.length > 0 ||
     filter.wholeRun !== wholeRun ||
@@ -59,7 +59,7 @@ function RequestsWithText({ text }: ViewProps) {
 function Counts({ text, chosen }: ViewProps & { readonly chosen: RequestFilter['figure'] }) {
   const words = useMessages();
   const { openRequests } = useActions();
-  const outcomes = useApp(({ slice, showWholeRun }) => outcomesIn(slice, showWholeRun));
+  const outcomes = useApp(({ summary, showWholeRun }) => outcomesIn(summary, showWholeRun));
   return (
     <fieldset className="request-counts" aria-label={text.requests.filter}>
       {COUNTS.filter(
@@ -123,9 +123,9 @@ function FilterName({ text, filter, ids, list }: FilterProps & { readonly list: 
   const words = useMessages();
   const { openRequests } = useActions();
   const scenario = useApp((state) => state.scenario);
-  const slice = useApp((state) => state.slice);
+  const summary = useApp((state) => state.summary);
   const { figure, wholeRun = false } = filter;
-  const side = slice.outcomes.sides.find(({ id }) => id === filter.side);
+  const side = summary.outcomes.sides.find(({ id }) => id === filter.side);
   const site = scenario.sites[filter.place ?? -1];
   const client = scenario.clients[filter.client ?? -1];
   const counted = figure === 'availability' || figure === 'latency' ? 'requests' : figure;
@@ -134,7 +134,7 @@ function FilterName({ text, filter, ids, list }: FilterProps & { readonly list: 
     side && sideName(words, scenario, [side.name]),
     site && placeName(words, site.id),
     client && personName(words, client.id),
-    ids.length === 0 && windowName(words, list.window, slice.time, wholeRun),
+    ids.length === 0 && windowName(words, list.window, summary.time, wholeRun),
   ];
   return (
     <p className="request-filter">

@@ -4,9 +4,9 @@ import { useApp } from '../../../kit/context.ts';
 /** The colour that each side of the window's partition has on the map, by its id. */
 export const useSideColours = (): Readonly<Record<number, string>> =>
   useApp(
-    useShallow(({ slice }) =>
+    useShallow(({ summary }) =>
       Object.fromEntries(
-        slice.outcomes.sides.map(({ id, pattern }) => [id, `var(--group-${pattern})`]),
+        summary.outcomes.sides.map(({ id, sideColour }) => [id, `var(--group-${sideColour})`]),
       ),
     ),
   );

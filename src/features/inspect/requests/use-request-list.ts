@@ -26,8 +26,8 @@ export function useRequestList(
       : { ...filter, from: wanted, limit: LIMIT };
   // During playback the store repeats the query by itself. While paused, each new frame must make it a new query.
   const frame = useApp(
-    useShallow(({ playing, slice, scenario }) =>
-      playing ? [] : [slice.time, slice.traceHash, scenario.shown],
+    useShallow(({ playing, summary, scenario }) =>
+      playing ? [] : [summary.time, summary.traceHash, scenario.shown],
     ),
   );
   const query = JSON.stringify({ requestsOf, frame });

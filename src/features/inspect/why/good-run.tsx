@@ -15,11 +15,11 @@ import './proof/good-run.css';
 /** Number of operations listed as a sample of a linearizable run's order. */
 const LISTED = 8;
 
-export function GoodRun({ says: { good: text } }: { readonly says: ProofMessages }) {
+export function GoodRun({ text: { good: text } }: { readonly text: ProofMessages }) {
   const words = useMessages();
   const [scenario, operations] = [
     useApp((state) => state.scenario),
-    useApp((state) => state.slice.operations),
+    useApp((state) => state.summary.operations),
   ];
   const evidence = useMemo(
     () => evidenceContext(words, scenario, operations),
@@ -35,16 +35,16 @@ export function GoodRun({ says: { good: text } }: { readonly says: ProofMessages
   const shown = order.slice(-LISTED);
   const had = shown.length === order.length ? order[0]?.seen?.data : null;
   const failed = own.filter(({ outcome }) => outcome === 'failed').length;
-  const told = new Set(order);
+  const ordered = new Set(order);
   const pending = own.filter(
-    (operation) => operation.outcome === 'unknown' && !told.has(operation),
+    (operation) => operation.outcome === 'unknown' && !ordered.has(operation),
   ).length;
   return (
     <>
       <p className="panel-lead">{linkTerms(text.lead)}</p>
       {had != null && <p>{text.began({ amount: had })}</p>}
       {shown.length < order.length && (
-        <p className="second">{text.latest({ n: shown.length, of: order.length })}</p>
+        <p className="second">{text.latest({ n: shown.length, total: order.length })}</p>
       )}
       <ol className="good-run">
         {shown.map((operation) => (
@@ -76,9 +76,9 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
   const { operations, verdict } = evidence.words;
   const name = clientName(evidence, operation);
   const amount = amountAsked(operation);
-  const told = balanceInReply(operation) ?? 0;
-  if (operation.outcome === 'declined') return verdict.steps.declined({ name, left: told });
-  if (operation.op.f === 'read') return verdict.steps.saw({ name, sees: told });
+  const balance = balanceInReply(operation) ?? 0;
+  if (operation.outcome === 'declined') return verdict.steps.declined({ name, left: balance });
+  if (operation.op.f === 'read') return verdict.steps.saw({ name, sees: balance });
   if (operation.op.f === 'update' && operation.op.change.kind === 'pay')
     return verdict.steps.paid({ name, amount });
   return `${name}: ${operation.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;

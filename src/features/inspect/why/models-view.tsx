@@ -18,8 +18,8 @@ export function ModelsView() {
 
 function CheckedRun() {
   const { app } = useShell();
-  const { says: text } = useHistoryCheck();
-  const slice = useApp((state) => state.slice);
+  const { text } = useHistoryCheck();
+  const summary = useApp((state) => state.summary);
   const [checked, setChecked] = useState<Judged | 'broke' | null>(null);
   useEffect(() => watchConsistency(app, (found) => setChecked(found ?? 'broke')), [app]);
   if (checked === 'broke') {
@@ -32,12 +32,14 @@ function CheckedRun() {
   }
   if (checked === null) return <CheckingModels />;
   // If there are no new operations since the check ran, its result still holds, so show the current time.
-  const at = slice.operations === checked.operations ? slice.time : checked.at;
-  const { ladder: report, rules } = checked.promises;
+  const at = summary.operations === checked.operations ? summary.time : checked.at;
+  const { modelReport: report, invariants } = checked.report;
   return (
     <>
-      {report && <ModelReportView ladder={report} run={checked.operations} at={at} />}
-      <InvariantResults rules={rules} run={checked.operations} />
+      {report && (
+        <ModelReportView modelReport={report} runOperations={checked.operations} at={at} />
+      )}
+      <InvariantResults invariants={invariants} runOperations={checked.operations} />
       <Sessions />
     </>
   );

@@ -36,7 +36,7 @@ import './proof-view.css';
 interface EvidenceProps {
   readonly evidence: EvidenceContext;
   readonly strings: ProofMessages;
-  readonly acts: readonly Intervention[];
+  readonly interventions: readonly Intervention[];
 }
 
 export function ProofView() {
@@ -52,12 +52,12 @@ function ProofWithText({ text }: ViewProps) {
 
 function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings'>) {
   const words = useMessages();
-  const { scenario, acts, operations, request, violation, lost } = useExplained();
+  const { scenario, acts: interventions, operations, request, violation, lost } = useExplained();
   const evidence = useMemo(
     () => evidenceContext(words, scenario, operations),
     [words, scenario, operations],
   );
-  const shared = { evidence, strings, acts };
+  const shared = { evidence, strings, interventions };
   const loss = lost && <LostWriteText {...shared} lost={lost} />;
   const isLossFirst = lost && !violation?.operations.includes(lost.version);
   return (
@@ -72,7 +72,7 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
       )}
       {isLossFirst && !request && loss}
       {violation && <Proof {...shared} text={text} violation={violation} />}
-      {!violation && !request && <GoodRun says={strings} />}
+      {!violation && !request && <GoodRun text={strings} />}
       {(!isLossFirst || request) && loss}
     </>
   );
@@ -80,7 +80,7 @@ function Explanation({ text, strings }: ViewProps & Pick<EvidenceProps, 'strings
 
 function OtherAnomalies({ text }: ViewProps) {
   const { app, words } = useShell();
-  const outcomes = useApp(({ slice, showWholeRun }) => outcomesIn(slice, showWholeRun));
+  const outcomes = useApp(({ summary, showWholeRun }) => outcomesIn(summary, showWholeRun));
   if (outcomes.anomalies < 2) return null;
   return (
     <p className="second proof-others">
@@ -98,7 +98,7 @@ function Proof({
   text,
   strings,
   evidence,
-  acts,
+  interventions,
   violation,
 }: ViewProps & EvidenceProps & { readonly violation: FoundViolation }) {
   const { app, screen } = useShell();
@@ -108,8 +108,8 @@ function Proof({
     app.actions.openPanel('space-time');
   };
   const proof = useMemo(
-    () => runProof(strings, evidence, violation, acts),
-    [strings, evidence, violation, acts],
+    () => runProof(strings, evidence, violation, interventions),
+    [strings, evidence, violation, interventions],
   );
   return linkTerms(
     <>
@@ -120,19 +120,19 @@ function Proof({
       <p>
         <b>{strings.cause.label}:</b> {proof.cause}
       </p>
-      <ProofPicture picture={proof.picture} label={strings.picture} />
-      {proof.must && (
+      <ProofPicture diagram={proof.diagram} label={strings.picture} />
+      {proof.orderSentences && (
         <ul className="proof-must">
           {(['after', 'before'] as const).map((half) => (
             <li key={half}>
-              <HalfMark half={half} />
-              <span>{proof.must?.[half]}</span>
+              <HalfMark relation={half} />
+              <span>{proof.orderSentences?.[half]}</span>
             </li>
           ))}
         </ul>
       )}
       {isSplitBrain(evidence, violation) && <p>{strings.cause.splitBrain}</p>}
-      {proof.fine !== null && <p>{proof.fine}</p>}
+      {proof.validResultsText !== null && <p>{proof.validResultsText}</p>}
       <Button className="proof-show" onClick={() => showMoment(app, screen, violation)}>
         {strings.show}
       </Button>{' '}
@@ -157,9 +157,9 @@ const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
  */
 function rolesOf(
   strings: ProofMessages,
-  { operations, must }: RunProof,
+  { operations, orderSentences }: RunProof,
 ): ReadonlyMap<number, OperationProofRole> {
-  if (!must) return new Map();
+  if (!orderSentences) return new Map();
   return new Map(
     operations.map(({ id }, place): [number, OperationProofRole] => [
       id,
@@ -173,11 +173,11 @@ function rolesOf(
 function LostWriteText({
   evidence,
   strings,
-  acts,
+  interventions,
   lost,
 }: EvidenceProps & { readonly lost: LostWrite }) {
   const repaired = useApp(({ playhead }) =>
-    acts.some(({ kind, at }) => kind === 'heal' && at <= playhead),
+    interventions.some(({ kind, at }) => kind === 'heal' && at <= playhead),
   );
   const writer = evidence.operations.get(lost.version);
   if (!writer) return null;

@@ -23,31 +23,31 @@ export interface RunConsistencyReport {
   /** The history that was checked. Proofs refer to operations by index into it. */
   readonly operations: readonly OperationRecord[];
   readonly at: Micros;
-  readonly promises: HistoryReport;
+  readonly report: HistoryReport;
 }
 
 /** The inputs of a consistency check. A recheck happens only when they change. */
 interface CheckInputs {
   readonly operations: readonly OperationRecord[];
-  readonly copies: ReplicaConvergence;
+  readonly convergence: ReplicaConvergence;
   readonly scenario: Scenario;
 }
 
 function checkInputs(app: App): CheckInputs {
   const state = app.store.getState();
-  const { slice, scenario } = state;
-  const { operations, time: now, cuts, faults } = slice;
+  const { summary, scenario } = state;
+  const { operations, time: now, cutPositions, faults } = summary;
   const replicas = app.frame()?.replicas ?? [];
   // Only the displayed service (`main`) can switch mode. Every other service's mode comes from the scenario.
   const { id: main } = mainServiceOf(scenario);
   const mode = (id: string): Mode =>
     id === main ? currentMode(state) : scenario.services[id]!.mode;
-  const snapshot = { now, scenario, mode, cuts: Object.values(cuts), faults, replicas };
-  return { operations, copies: convergenceStatusOf(snapshot, slice), scenario };
+  const snapshot = { now, scenario, mode, cuts: Object.values(cutPositions), faults, replicas };
+  return { operations, convergence: convergenceStatusOf(snapshot, summary), scenario };
 }
 
 const isSame = (a: CheckInputs, b: CheckInputs): boolean =>
-  a.operations === b.operations && JSON.stringify(a.copies) === JSON.stringify(b.copies);
+  a.operations === b.operations && JSON.stringify(a.convergence) === JSON.stringify(b.convergence);
 
 /** Calls `onReport` with each result, or with null if the worker fails. Returns a function that stops watching. */
 export function watchConsistency(
@@ -66,10 +66,10 @@ export function watchConsistency(
     busy = false;
     checkIfChanged();
   };
-  const startWorker = (died: () => void): ReturnType<CheckerSlot['take']> =>
-    slot.take((message) => {
+  const startWorker = (died: () => void): ReturnType<CheckerSlot['startWorker']> =>
+    slot.startWorker((message) => {
       if (message.kind !== 'promises' || !asked) return;
-      onReport({ operations: asked.operations, at, promises: message.promises });
+      onReport({ operations: asked.operations, at, report: message.report });
       const tookMs = performance.now() - askedMs;
       rest = setTimeout(goOn, Math.max(REST_MS, REST_TIMES * tookMs));
     }, died);
@@ -87,11 +87,11 @@ export function watchConsistency(
     busy = true;
     const known = asked?.operations ?? [];
     asked = now;
-    at = app.store.getState().slice.time;
+    at = app.store.getState().summary.time;
     const send = ask;
     void sendOperations(send, known, now.operations).then(() => {
       askedMs = performance.now();
-      send({ kind: 'climb', copies: now.copies, scenario: now.scenario });
+      send({ kind: 'climb', convergence: now.convergence, scenario: now.scenario });
     });
   };
   const unsubscribe = app.store.subscribe(checkIfChanged);
@@ -99,6 +99,6 @@ export function watchConsistency(
   return () => {
     unsubscribe();
     clearTimeout(rest);
-    slot.leave();
+    slot.stopWorker();
   };
 }

@@ -39,46 +39,51 @@ function useFocusIfRequested() {
 }
 
 export function Sessions() {
-  const meters = usePanelChunk(loadMeters);
-  return meters && <Phones meters={meters} />;
+  const metricsText = usePanelChunk(loadMeters);
+  return metricsText && <Phones metricsText={metricsText} />;
 }
 
-function Phones({ meters }: { readonly meters: MeterMessages }) {
+function Phones({ metricsText }: { readonly metricsText: MeterMessages }) {
   const words = useMessages();
-  const { scenario, slice } = useThrottledRun();
-  const { operations, phones } = slice;
-  const all = useMemo(
+  const { scenario, summary } = useThrottledRun();
+  const { operations, phones } = summary;
+  const evidence = useMemo(
     () => evidenceContext(words, scenario, operations),
     [words, scenario, operations],
   );
   const place = useFocusIfRequested();
   if (phones.length === 0) return null;
   return (
-    <section ref={place} tabIndex={-1} aria-label={meters.sessionsTerm}>
-      <Heading term={meters.sessionsTerm}>{meters.sessions}</Heading>
-      <p className="second">{meters.sessionsMean}</p>
+    <section ref={place} tabIndex={-1} aria-label={metricsText.sessionsTerm}>
+      <Heading term={metricsText.sessionsTerm}>{metricsText.sessions}</Heading>
+      <p className="second">{metricsText.sessionsMean}</p>
       {phones.map((phone) => (
-        <PhoneSession key={phone.client} all={all} meters={meters} phone={phone} />
+        <PhoneSession
+          key={phone.client}
+          evidence={evidence}
+          metricsText={metricsText}
+          phone={phone}
+        />
       ))}
     </section>
   );
 }
 
 function PhoneSession({
-  all,
-  meters,
+  evidence,
+  metricsText,
   phone,
 }: {
-  readonly all: EvidenceContext;
-  readonly meters: MeterMessages;
+  readonly evidence: EvidenceContext;
+  readonly metricsText: MeterMessages;
   readonly phone: Phone;
 }) {
   const words = useMessages();
   const who = personName(words, phone.client);
-  const answers = [...all.operations.values()].filter(
-    (one) =>
-      all.scenario.clients[one.client]?.id === phone.client &&
-      (one.outcome === 'ok' || one.outcome === 'declined'),
+  const answers = [...evidence.operations.values()].filter(
+    (operation) =>
+      evidence.scenario.clients[operation.client]?.id === phone.client &&
+      (operation.outcome === 'ok' || operation.outcome === 'declined'),
   );
   return (
     <div className="table-place sessions" data-client={phone.client}>
@@ -86,69 +91,76 @@ function PhoneSession({
         <caption>{who}</caption>
         <thead>
           <tr>
-            <th scope="col">{meters.guarantee}</th>
-            <th scope="col">{meters.standing}</th>
+            <th scope="col">{metricsText.guarantee}</th>
+            <th scope="col">{metricsText.standing}</th>
           </tr>
         </thead>
         <tbody>
           {DISPLAYED_GUARANTEES.map((guarantee) => {
             const status = phone.session[guarantee];
-            const { says: text, term } = meters.guarantees[guarantee];
+            const { says: text, term } = metricsText.guarantees[guarantee];
             return (
               <tr key={guarantee}>
                 <th scope="row">
                   {term} <small>({text})</small>
                 </th>
                 <td className={`standing standing-${sessionStatusOf(status)}`}>
-                  {standingText(meters, status)}
-                  <Evidence all={all} meters={meters} who={who} status={status} />
+                  {standingText(metricsText, status)}
+                  <Evidence
+                    evidence={evidence}
+                    metricsText={metricsText}
+                    who={who}
+                    status={status}
+                  />
                 </td>
               </tr>
             );
           })}
         </tbody>
       </table>
-      <OperationsLink n={answers.length} ids={() => answers.map(({ id }) => id)}>
-        {meters.answersOf({ who, n: answers.length })}
+      <OperationsLink count={answers.length} ids={() => answers.map(({ id }) => id)}>
+        {metricsText.answersOf({ who, n: answers.length })}
       </OperationsLink>
     </div>
   );
 }
 
-function standingText(meters: MeterMessages, status: Status): string {
+function standingText(metricsText: MeterMessages, status: Status): string {
   const { checked, undecided, violations } = status;
-  if (violations > 0) return meters.broken({ broken: violations, of: checked });
-  return checked === 0 ? meters.vacuous : meters.held({ held: checked - undecided, of: checked });
+  if (violations > 0) return metricsText.broken({ broken: violations, total: checked });
+  return checked === 0
+    ? metricsText.vacuous
+    : metricsText.held({ held: checked - undecided, total: checked });
 }
 
 function Evidence({
-  all,
-  meters,
+  evidence,
+  metricsText,
   who,
   status,
 }: {
-  readonly all: EvidenceContext;
-  readonly meters: MeterMessages;
+  readonly evidence: EvidenceContext;
+  readonly metricsText: MeterMessages;
   readonly who: string;
   readonly status: Status;
 }) {
   const { first } = status;
-  const blame = first && all.operations.get(first.blame);
+  const blame = first && evidence.operations.get(first.blame);
   if (!first || !blame) return null;
   const involved = [first.expected, first.via ?? first.expected, first.returned, first.blame];
-  const ids = [...new Set(involved)].filter((id) => all.operations.has(id));
-  const other = all.operations.get(first.via ?? first.expected);
+  const ids = [...new Set(involved)].filter((id) => evidence.operations.has(id));
+  const other = evidence.operations.get(first.via ?? first.expected);
   const shown = blame.seen?.data;
   return (
     <small>
-      {meters.evidence[first.guarantee]({
+      {metricsText.evidence[first.guarantee]({
         who,
         at: first.time,
-        shown: shown == null ? meters.nothing : all.words.outcome.sees({ sees: shown }),
-        other: other ? clientName(all, other) : who,
+        shown: shown == null ? metricsText.nothing : evidence.words.outcome.sees({ sees: shown }),
+        other: other ? clientName(evidence, other) : who,
       })}{' '}
-      <OperationsLink n={ids.length} ids={() => ids}>
-        {meters.show({ n: ids.length })}
+      <OperationsLink count={ids.length} ids={() => ids}>
+        {metricsText.show({ n: ids.length })}
       </OperationsLink>
     </small>
   );

@@ -22,7 +22,7 @@ export const why: InspectTab = {
       name: { en: 'Cases', 'hi-Latn': 'Cases', hi: 'मामले' },
       panels: ['cases', 'bill'],
       applies: (state, { system }) =>
-        !hasProof(state) || Boolean(system ?? focusOf(state.scenario).audit),
+        !hasProof(state) || Boolean(system ?? focusOf(state.scenario).invariant),
       load: async () => (await import('./cases/cases-view.tsx')).CasesView,
     },
     {

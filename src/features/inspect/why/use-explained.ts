@@ -26,29 +26,32 @@ function violationOf(
 
 /** What the proof is about: the request that the user chose, or else the example that the caption quotes. */
 export function useExplained() {
-  const chosen = useStore(inspectStoreOf(useShell().app), (state) => state.explained);
+  const chosen = useStore(inspectStoreOf(useShell().app), (state) => state.explainedRequest);
   const run = useApp((state) => state.run);
   const scenario = useApp((state) => state.scenario);
-  const slice = useApp((state) => state.slice);
+  const summary = useApp((state) => state.summary);
   const outcomes = outcomesIn(
-    slice,
+    summary,
     useApp((state) => state.showWholeRun),
   );
   const hasHappened = ({ lostWrite, record }: JudgedRequest) =>
-    (lostWrite?.at ?? record?.finishedAt ?? 0) <= slice.time;
+    (lostWrite?.at ?? record?.finishedAt ?? 0) <= summary.time;
   const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
-  const violation = request ? violationOf(slice, request) : leadingViolation(slice, outcomes);
+  const violation = request ? violationOf(summary, request) : leadingViolation(summary, outcomes);
   const lost = request
     ? request.lostWrite
     : (outcomes.example?.lostWrite ??
       (outcomes.lostWrite > 0
-        ? slice.lostWrites.find(({ version }) => violation?.operations.includes(version))
+        ? summary.lostWrites.find(({ version }) => violation?.operations.includes(version))
         : undefined));
   // Indexing a long history is slow, and the operations of a proof never change. So keep them while it is the same proof.
   const name = JSON.stringify([violation, lost]);
-  const latest = { name, scenario, run, violation, lost, operations: slice.operations };
+  const latest = { name, scenario, run, violation, lost, operations: summary.operations };
   const [held, hold] = useState(latest);
   if (held.name !== name || held.run !== run || held.scenario !== scenario) hold(latest);
-  const acts = useMemo(() => [...scenario.timeline, ...run.interventions], [scenario, run]);
-  return { ...held, acts, request };
+  const interventions = useMemo(
+    () => [...scenario.timeline, ...run.interventions],
+    [scenario, run],
+  );
+  return { ...held, acts: interventions, request };
 }

@@ -56,10 +56,10 @@ export const en = {
   measure: 'Measure it here',
   again: 'Measure it again',
   stop: 'Stop',
-  runs: (p: { n: number; of: number }) => `${count(p.n)} of ${count(p.of)} runs`,
+  runs: (p: { n: number; total: number }) => `${count(p.n)} of ${count(p.total)} runs`,
   broke: 'No runs can be made here. Reload the page, then try again.',
   source: 'Source',
-  heads: { what: 'What', paper: 'Paper', here: 'Here' },
+  headers: { what: 'What', paper: 'Paper', here: 'Here' },
   quorums: (p: { r: number; w: number }) => `R ${p.r}, W ${p.w}`,
   subjects: {
     readTime: (p: { share: string }) => `Read latency, ${p.share}`,
@@ -80,10 +80,10 @@ export const en = {
   between: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
   atLeast: (p: { from: string }) => `${p.from} or more`,
   /** Says how many results match the paper (`n`), and how many need more runs to be judged (`open`). */
-  fit: (p: { n: number; of: number; open: number }) =>
-    p.n === p.of
-      ? `All ${count(p.of)} numbers fit the paper’s.`
-      : `${count(p.n)} of ${count(p.of)} numbers fit the paper’s.${p.open > 0 ? ` For ${count(p.open)}, it takes more runs than these to tell.` : ''}`,
+  fit: (p: { n: number; total: number; open: number }) =>
+    p.n === p.total
+      ? `All ${count(p.total)} numbers fit the paper’s.`
+      : `${count(p.n)} of ${count(p.total)} numbers fit the paper’s.${p.open > 0 ? ` For ${count(p.open)}, it takes more runs than these to tell.` : ''}`,
   legend:
     'The line is the paper’s number, the grey band our tolerance, and the bar the 95 % confidence interval of our measurement.',
   own: {

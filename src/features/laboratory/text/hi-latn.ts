@@ -49,10 +49,10 @@ export const hiLatn: LaboratoryMessages = {
   measure: 'Yahin naapiye',
   again: 'Phir se naapiye',
   stop: 'Rokiye',
-  runs: (p) => `${count(p.of)} mein se ${count(p.n)} baar chalaya`,
+  runs: (p) => `${count(p.total)} mein se ${count(p.n)} baar chalaya`,
   broke: 'Yahan runs nahi chal sakte. Page reload karke phir koshish kijiye.',
   source: 'Source',
-  heads: { what: 'Kya', paper: 'Paper', here: 'Yahan' },
+  headers: { what: 'Kya', paper: 'Paper', here: 'Yahan' },
   quorums: (p) => `R ${p.r}, W ${p.w}`,
   subjects: {
     readTime: (p) => `Read latency, ${p.share}`,
@@ -71,9 +71,9 @@ export const hiLatn: LaboratoryMessages = {
   between: (p) => `${p.from} se ${p.to}`,
   atLeast: (p) => `${p.from} ya zyada`,
   fit: (p) =>
-    p.n === p.of
-      ? `Saare ${count(p.of)} numbers paper se mel khaate hain.`
-      : `${count(p.of)} mein se ${count(p.n)} numbers paper se mel khaate hain.${p.open > 0 ? ` ${count(p.open)} ke liye aur zyada baar chalana hoga.` : ''}`,
+    p.n === p.total
+      ? `Saare ${count(p.total)} numbers paper se mel khaate hain.`
+      : `${count(p.total)} mein se ${count(p.n)} numbers paper se mel khaate hain.${p.open > 0 ? ` ${count(p.open)} ke liye aur zyada baar chalana hoga.` : ''}`,
   legend:
     'Line paper ka number hai, grey patti hamari tolerance, aur bar hamare naap ka 95 % confidence interval.',
   own: {

@@ -49,10 +49,10 @@ export const hi: LaboratoryMessages = {
   measure: 'यहीं नापिए',
   again: 'फिर से नापिए',
   stop: 'रोकिए',
-  runs: (p) => `${count(p.of)} में से ${count(p.n)} बार चलाया`,
+  runs: (p) => `${count(p.total)} में से ${count(p.n)} बार चलाया`,
   broke: 'यहाँ रन नहीं चल सकते। पेज रीलोड करके फिर कोशिश कीजिए।',
   source: 'सोर्स',
-  heads: { what: 'क्या', paper: 'पेपर', here: 'यहाँ' },
+  headers: { what: 'क्या', paper: 'पेपर', here: 'यहाँ' },
   quorums: (p) => `R ${p.r}, W ${p.w}`,
   subjects: {
     readTime: (p) => `Read latency, ${p.share}`,
@@ -71,9 +71,9 @@ export const hi: LaboratoryMessages = {
   between: (p) => `${p.from} से ${p.to}`,
   atLeast: (p) => `${p.from} या ज़्यादा`,
   fit: (p) =>
-    p.n === p.of
-      ? `सारे ${count(p.of)} नंबर पेपर से मेल खाते हैं।`
-      : `${count(p.of)} में से ${count(p.n)} नंबर पेपर से मेल खाते हैं।${p.open > 0 ? ` ${count(p.open)} के लिए और ज़्यादा बार चलाना होगा।` : ''}`,
+    p.n === p.total
+      ? `सारे ${count(p.total)} नंबर पेपर से मेल खाते हैं।`
+      : `${count(p.total)} में से ${count(p.n)} नंबर पेपर से मेल खाते हैं।${p.open > 0 ? ` ${count(p.open)} के लिए और ज़्यादा बार चलाना होगा।` : ''}`,
   legend:
     'लाइन पेपर का नंबर है, ग्रे पट्टी हमारी tolerance, और दूसरी पट्टी हमारे नाप का 95 % confidence interval।',
   own: {

@@ -8,12 +8,12 @@ import { openExample } from './examples.ts';
 import './glossary.css';
 
 export interface EntryProps {
-  readonly says: GlossaryMessages;
+  readonly text: GlossaryMessages;
   readonly term: Term;
 }
 
 /** A glossary entry's heading. `data-term` stops the term from being auto-linked inside its own entry. */
-export function Name({ says: text, term }: EntryProps) {
+export function Name({ text, term }: EntryProps) {
   return (
     <>
       <dfn lang="en" data-term={term}>
@@ -24,7 +24,7 @@ export function Name({ says: text, term }: EntryProps) {
   );
 }
 
-export function GlossaryEntry({ says: text, term }: EntryProps) {
+export function GlossaryEntry({ text, term }: EntryProps) {
   const shell = useShell();
   const [name, [authors, title, year], example] = ENTRIES[term];
   const [, definition, watch] = text.entries[term];
@@ -46,7 +46,7 @@ export function GlossaryEntry({ says: text, term }: EntryProps) {
             aria-label={`${text.show}: ${name}`}
             onClick={() => {
               openExample(shell, example, watch);
-              shell.screen.setState({ term: null });
+              shell.screen.setState({ glossaryTerm: null });
             }}
           >
             {text.show}

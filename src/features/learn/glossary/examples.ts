@@ -17,11 +17,11 @@ export function openExample(shell: ShellContext, example: Example, watch: string
     playerOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
   } else if ('system' in example) {
     const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
-    app.actions.openStage(example.system);
+    app.actions.openScenario(example.system);
     // Start the scripted demo only after the worker has loaded the case study's run.
-    const stop = app.store.subscribe(({ run, scenario, replaying }) => {
+    const stop = app.store.subscribe(({ run, scenario, seekStatus }) => {
       const isWanted = run.scenario === example.system;
-      if (isWanted && (scenario.name !== example.system || replaying !== null)) return;
+      if (isWanted && (scenario.name !== example.system || seekStatus !== null)) return;
       stop();
       if (isWanted) playDemo(shell, one);
     });

@@ -12,27 +12,27 @@ import type { EntryProps } from './entry.tsx';
 
 export const loadTermDialog = async (language: Language) => ({
   TermDialog,
-  says: await loadGlossary(language),
+  text: await loadGlossary(language),
 });
 
-function TermDialog({ says: text, term }: EntryProps) {
+function TermDialog({ text, term }: EntryProps) {
   const { app, screen, words } = useShell();
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = `term-${term}`;
-  const onClose = (): void => screen.setState({ term: null });
+  const onClose = (): void => screen.setState({ glossaryTerm: null });
   const close = usePopup(dialog, { onClose });
   const onBack = useEffectEvent(close);
   useEffect(() => {
     // Stop all keys from reaching the page's shortcuts, a lesson or the panel underneath.
     const onKeyDown = (event: KeyboardEvent): void => event.stopPropagation();
     if (!dialog.current?.open) dialog.current?.showModal();
-    app.actions.holdFor(true);
+    app.actions.suspendPlayback(true);
     enterOverlay('term', { close: () => onBack() });
     addEventListener('keydown', onKeyDown, true);
     return () => {
       removeEventListener('keydown', onKeyDown, true);
       leaveOverlay('term');
-      app.actions.holdFor(false);
+      app.actions.suspendPlayback(false);
     };
   }, [app]);
   // Clicking a linked term opens another entry and removes the focused link, so focus the new heading.
@@ -50,13 +50,13 @@ function TermDialog({ says: text, term }: EntryProps) {
       <div key={term}>
         <header role="none">
           <h2 id={heading} tabIndex={-1}>
-            <Name says={text} term={term} />
+            <Name text={text} term={term} />
           </h2>
           <ToolButton aria-label={words.buttons.close} onClick={close}>
             <ToolIcon kind="close" />
           </ToolButton>
         </header>
-        <GlossaryEntry says={text} term={term} />
+        <GlossaryEntry text={text} term={term} />
         <LinkButton
           onClick={() => {
             app.actions.openPanel('glossary');

@@ -13,7 +13,7 @@ import {
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
-export function BetOptions({ tongue: context, progress, lesson, step }: StepProps) {
+export function BetOptions({ textContext: context, progress, lesson, step }: StepProps) {
   const player = usePlayer();
   const bet = step.bet!;
   return (
@@ -39,9 +39,9 @@ export function BetOptions({ tongue: context, progress, lesson, step }: StepProp
   );
 }
 
-export function BetResult({ tongue: context, progress, lesson, step }: StepProps) {
+export function BetResult({ textContext: context, progress, lesson, step }: StepProps) {
   const { store, actions } = useShell().app;
-  const { bet: text } = context.says;
+  const { bet: text } = context.text;
   const { options } = step.bet!;
   const { chosen, seeds } = progress;
   const marked = progress.marks[progress.step];
@@ -50,8 +50,8 @@ export function BetResult({ tongue: context, progress, lesson, step }: StepProps
   const own = chosen === null ? null : options[chosen]!;
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const seeWhy = (): void => {
-    const { violations, operations } = store.getState().slice;
-    const userOperations = operations.filter((one) => one.byHand).map(({ id }) => id);
+    const { violations, operations } = store.getState().summary;
+    const userOperations = operations.filter((operation) => operation.byHand).map(({ id }) => id);
     if (violations.length > 0) actions.openPanel('why');
     else if (userOperations.length > 0) actions.openPanel('operations', userOperations);
     else actions.openPanel('feed');
@@ -66,7 +66,7 @@ export function BetResult({ tongue: context, progress, lesson, step }: StepProps
       <p className="lesson-asked">{betQuestionText(context, lesson, step.bet!)}</p>
       {own && (
         <p className="lesson-own">
-          <Tick is={own === right ? 'met' : 'wrong'} />{' '}
+          <Tick status={own === right ? 'met' : 'wrong'} />{' '}
           {own === right
             ? `${text.right}.`
             : `${text.youSaid}: ${optionText(context, lesson, own)}`}

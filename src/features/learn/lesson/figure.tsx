@@ -16,7 +16,7 @@ type DrawingProps<As extends FigureData['as']> = LessonTextProps &
   Extract<FigureData, { as: As }> & { readonly runs: readonly (string | null)[] };
 
 export function StepFigureView({
-  tongue: context,
+  textContext: context,
   lesson,
   step,
   drawing,
@@ -30,9 +30,9 @@ export function StepFigureView({
           builtInLesson(lesson.id) === lesson,
         )}
       </figcaption>
-      {drawing.as === 'boxes' && <Boxes {...{ tongue: context, runs }} {...drawing} />}
-      {drawing.as === 'grid' && <Grid {...{ tongue: context, runs }} {...drawing} />}
-      {drawing.as === 'bars' && <Bars {...{ tongue: context, runs }} {...drawing} />}
+      {drawing.as === 'boxes' && <Boxes {...{ textContext: context, runs }} {...drawing} />}
+      {drawing.as === 'grid' && <Grid {...{ textContext: context, runs }} {...drawing} />}
+      {drawing.as === 'bars' && <Bars {...{ textContext: context, runs }} {...drawing} />}
     </figure>
   );
 }
@@ -40,11 +40,11 @@ export function StepFigureView({
 const LINKS = { next: '›', whole: '⇄', cut: '✕', out: '→', in: '←', plus: '+', equals: '=' };
 
 function Box({
-  tongue: context,
+  textContext: context,
   box: { is, of, value, note, link },
 }: LessonTextProps & { box: FigureBox }) {
   const { words } = context;
-  const { figures: messages } = context.says;
+  const { figures: messages } = context.text;
   const name = (is === 'payer' || is === 'reader' ? personName : shortPlaceName)(words, of);
   const text = (): string => {
     if (value === null) return is === 'replica' ? words.map.wait : '–';
@@ -70,8 +70,8 @@ function Box({
   );
 }
 
-function Boxes({ tongue: context, rows, runs }: DrawingProps<'boxes'>) {
-  const { figures: messages } = context.says;
+function Boxes({ textContext: context, rows, runs }: DrawingProps<'boxes'>) {
+  const { figures: messages } = context.text;
   const labelOf = ({ payment }: BoxRow, index: number) =>
     payment
       ? messages.payment({
@@ -90,7 +90,7 @@ function Boxes({ tongue: context, rows, runs }: DrawingProps<'boxes'>) {
         <Fragment key={index}>
           <span className="figure-row">{labelOf(row, index)}</span>
           {row.boxes.map((box, column) => (
-            <Box key={column} tongue={context} box={box} />
+            <Box key={column} textContext={context} box={box} />
           ))}
         </Fragment>
       ))}
@@ -107,9 +107,9 @@ function Boxes({ tongue: context, rows, runs }: DrawingProps<'boxes'>) {
   );
 }
 
-function Grid({ tongue: context, hosts, rows }: DrawingProps<'grid'>) {
+function Grid({ textContext: context, hosts, rows }: DrawingProps<'grid'>) {
   const { words } = context;
-  const { figures: messages } = context.says;
+  const { figures: messages } = context.text;
   const label = ({ client, did, value, hosts: own }: QuorumRow): string => {
     const name = personName(words, client);
     return did === 'reached'
@@ -153,8 +153,8 @@ function Grid({ tongue: context, hosts, rows }: DrawingProps<'grid'>) {
   );
 }
 
-function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
-  const { figures: messages } = context.says;
+function Bars({ textContext: context, rows, runs }: DrawingProps<'bars'>) {
+  const { figures: messages } = context.text;
   const longest = Math.max(1, ...rows.map(({ p50 }) => p50));
   return (
     <>
@@ -182,13 +182,13 @@ function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
  * A note shown while a client or replica holds a stale value. It explains that there is no violation until a read
  * returns that value.
  */
-export function StaleNote({ tongue: context }: LessonTextProps) {
+export function StaleNote({ textContext: context }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;
   const isUnread = useApp(
-    ({ slice }) =>
-      slice.wholeRun.anomalies === 0 &&
-      (isBehind || slice.phones.some(({ outOfDateBy }) => outOfDateBy !== null)),
+    ({ summary }) =>
+      summary.wholeRun.anomalies === 0 &&
+      (isBehind || summary.phones.some(({ staleFor }) => staleFor !== null)),
   );
-  return isUnread && <p className="lesson-stale">{linkTerms(context.says.figures.unread)}</p>;
+  return isUnread && <p className="lesson-stale">{linkTerms(context.text.figures.unread)}</p>;
 }

@@ -25,7 +25,7 @@ function mainButtonOf(
   progress: LessonProgress,
   scenario: Scenario,
 ): MainButton {
-  const { says: text, words } = context;
+  const { text, words } = context;
   const { lesson, phase, chosen } = progress;
   const step = stepOf(progress);
   if (!lesson || !step || progress.unplayable) return { label: text.lesson.leave };
@@ -56,7 +56,7 @@ export function LessonBar() {
   });
   useSubject(context && lesson && `${titleOf(context, lesson)} (${progress.step + 1})`);
   if (!context) return <footer className="bar" />;
-  const { words, says: text } = context;
+  const { words, text } = context;
   const parts = [...new Set(scenes.map(({ part }) => part))];
   const part = scenes[progress.step]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
@@ -84,8 +84,8 @@ export function LessonBar() {
               {text.lesson.parts[part]}
               {task > 0 && tasks.length > 1 && ` ${task}`} ·{' '}
               {stop < 0
-                ? text.lesson.where({ n: parts.indexOf(part) + 1, of: parts.length })
-                : text.lesson.where({ n: stop + 1, of: stops.length })}
+                ? text.lesson.where({ n: parts.indexOf(part) + 1, total: parts.length })
+                : text.lesson.where({ n: stop + 1, total: stops.length })}
             </span>
           </button>
           {(isFree || phase === 'playing') && <PlayTool />}
@@ -113,8 +113,8 @@ function TaskTools({
   words: LessonTextContext['words'];
 }) {
   const actions = useActions();
-  const isBroken = useApp(({ slice }) => anyBroken(slice));
-  const isChanged = useApp(({ changes }) => changes.done.length > 0);
+  const isBroken = useApp(({ summary }) => anyBroken(summary));
+  const isChanged = useApp(({ undoHistory }) => undoHistory.done.length > 0);
   const may = stepOf(progress)?.exercise?.may;
   return (
     <>

@@ -35,16 +35,16 @@ export function LessonCorner() {
   const code = useLazy(isForPairs ? loadCode : null);
   return (
     <div className="corner lesson-corner" data-map-overlay="">
-      {isForPairs && context && code && createElement(code, { tongue: context })}
+      {isForPairs && context && code && createElement(code, { textContext: context })}
       {context && (
         <button
           type="button"
           className="chip skip"
-          aria-label={context.says.lesson.leave}
+          aria-label={context.text.lesson.leave}
           onClick={() => player.leave()}
         >
           <ToolIcon kind="close" />
-          <span className="only-wide">{context.says.lesson.leave}</span>
+          <span className="only-wide">{context.text.lesson.leave}</span>
         </button>
       )}
     </div>
@@ -59,10 +59,10 @@ export function Column() {
   useLessonKeys();
   usePhones(progress);
   useBetSettled(progress);
-  useLessonLockNotice(context?.says.lesson.led);
+  useLessonLockNotice(context?.text.lesson.led);
   if (!context) return null;
-  if (unplayable) return <Refusal tongue={context} unplayable={unplayable} />;
-  return lesson && step && <Step {...{ tongue: context, progress, lesson, step }} />;
+  if (unplayable) return <Refusal textContext={context} unplayable={unplayable} />;
+  return lesson && step && <Step {...{ textContext: context, progress, lesson, step }} />;
 }
 
 /**
@@ -97,8 +97,8 @@ function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
 }
 
 function Step(props: StepProps) {
-  const { tongue: context, progress, lesson, step } = props;
-  const { says: text } = context;
+  const { textContext: context, progress, lesson, step } = props;
+  const { text } = context;
   const scenario = useApp((state) => state.scenario);
   const marked = progress.marks[progress.step];
   const below = belowOf(props);
@@ -139,7 +139,9 @@ function Step(props: StepProps) {
         )}
       </div>
       {drawing && <StepFigureView {...props} drawing={drawing} />}
-      {progress.phase === 'over' && !step.exercise && !isSaid && <StaleNote tongue={context} />}
+      {progress.phase === 'over' && !step.exercise && !isSaid && (
+        <StaleNote textContext={context} />
+      )}
       {below === 'bet' && <BetOptions key={progress.visit} {...props} />}
       {below === 'task' && <LessonTask key={progress.visit} {...props} />}
       {below === 'desk' && <ReplyExercise key={progress.visit} {...props} />}
@@ -148,10 +150,10 @@ function Step(props: StepProps) {
 }
 
 function Refusal({
-  tongue: context,
+  textContext: context,
   unplayable,
 }: LessonTextProps & { readonly unplayable: Unplayable }) {
-  const { lesson: text } = context.says;
+  const { lesson: text } = context.text;
   const problems = useLazy(loadProblems);
   const why = (): string | null => {
     if (unplayable.kind === 'failed') return text.failed;
@@ -175,17 +177,19 @@ function Refusal({
 
 function usePhones({ lesson, step }: LessonProgress): void {
   const { screen } = useShell();
-  const clients = useApp(useShallow((state) => state.slice.phones.map(({ client }) => client)));
+  const clients = useApp(useShallow((state) => state.summary.phones.map(({ client }) => client)));
   useEffect(() => {
     const asked = (lesson?.steps.slice(0, step + 1) ?? [])
-      .flatMap(({ acts = [] }) => acts)
-      .flatMap((act) => (act.kind === 'invoke' ? [act] : []));
+      .flatMap(({ acts: interventions = [] }) => interventions)
+      .flatMap((intervention) => (intervention.kind === 'invoke' ? [intervention] : []));
     const amounts = asked.flatMap(({ client, act }) =>
       act.kind === 'change' && act.change.kind === 'pay' ? [[client, act.change.amount]] : [],
     );
-    const used = clients.filter((client) => asked.some((act) => act.client === client));
+    const used = clients.filter((client) =>
+      asked.some((intervention) => intervention.client === client),
+    );
     const [first = '', second = ''] = clients.length > 2 ? used : [];
-    screen.setState({ amounts: Object.fromEntries(amounts), cards: [first, second] });
+    screen.setState({ amountByClient: Object.fromEntries(amounts), shownClients: [first, second] });
   }, [screen, lesson, step, clients]);
 }
 

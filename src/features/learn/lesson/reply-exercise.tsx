@@ -14,8 +14,11 @@ import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
 /** In the CAP proof exercise, says whether an execution violates consistency, availability or both. */
-function lostIn({ oneStory, refused }: ProofWorld, { words, says }: StepProps['tongue']): string {
-  const messages = says.desk;
+function lostIn(
+  { oneStory, refused }: ProofWorld,
+  { words, text }: StepProps['textContext'],
+): string {
+  const messages = text.desk;
   const names = refused.map((id) => personName(words, id));
   const lost = [
     ...(oneStory ? [] : [messages.lostC]),
@@ -24,8 +27,8 @@ function lostIn({ oneStory, refused }: ProofWorld, { words, says }: StepProps['t
   return lost.join(' ') || messages.sound;
 }
 
-export function ReplyExercise({ tongue, progress }: StepProps) {
-  const { words, says: all } = tongue;
+export function ReplyExercise({ textContext, progress }: StepProps) {
+  const { words, text: all } = textContext;
   const { desk: messages } = all;
   const player = usePlayer();
   const entry = useEntry<HTMLDivElement>();
@@ -92,9 +95,9 @@ export function ReplyExercise({ tongue, progress }: StepProps) {
                 onClick={() => player.answer(position, world?.pays)}
               >
                 <b>
-                  <Tick is={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
+                  <Tick status={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
                 </b>{' '}
-                {world && lostIn(world, tongue)}
+                {world && lostIn(world, textContext)}
                 {world && (
                   <small> {world === progress.world ? messages.onMap : messages.showIt}</small>
                 )}
@@ -104,7 +107,7 @@ export function ReplyExercise({ tongue, progress }: StepProps) {
         </div>
         <p className="lesson-seeds">
           {exercise
-            ? messages.tried({ n: progress.tried.length, of: judged.length })
+            ? messages.tried({ n: progress.tried.length, total: judged.length })
             : all.bet.marking}{' '}
           {isOver && !judged.some((one) => one.worlds.every(isSound)) && <b>{messages.none}</b>}
         </p>

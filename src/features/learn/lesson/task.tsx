@@ -21,8 +21,8 @@ const HINT_AFTER_MS = 60_000;
 const WORTH_TRYING = 5;
 
 export function LessonTask(props: StepProps) {
-  const { tongue: context, progress, lesson, step } = props;
-  const { task: text } = context.says;
+  const { textContext: context, progress, lesson, step } = props;
+  const { task: text } = context.text;
   const player = usePlayer();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
@@ -44,7 +44,7 @@ export function LessonTask(props: StepProps) {
           <GoalLine key={index} {...props} condition={condition} />
         ))}
         {maxInterventions !== undefined && (
-          <li>{text.hands({ n: progress.live?.conduct.hands ?? 0, of: maxInterventions })}</li>
+          <li>{text.hands({ n: progress.live?.conduct.hands ?? 0, total: maxInterventions })}</li>
         )}
       </ul>
       <TaskStatus {...props} />
@@ -102,18 +102,18 @@ export function LessonTask(props: StepProps) {
 }
 
 function GoalLine({
-  tongue: context,
+  textContext: context,
   progress,
   condition,
 }: StepProps & { readonly condition: Condition }) {
-  const { task: text } = context.says;
+  const { task: text } = context.text;
   const [name] = condition;
   const readings = progress.live?.readings ?? progress.marks[progress.step]?.readings;
   const value = readings?.[name] ?? null;
   const met = readings !== undefined && isMet(condition, readings);
   return (
     <li>
-      <Tick is={met ? 'met' : 'open'} label={met ? text.met : text.open} />
+      <Tick status={met ? 'met' : 'open'} label={met ? text.met : text.open} />
       <span>
         {readingName(context, name)}:{' '}
         <b>{value === null ? '–' : readingValueText(context, name, value)}</b>{' '}
@@ -123,8 +123,8 @@ function GoalLine({
   );
 }
 
-function TaskStatus({ tongue: context, progress }: StepProps) {
-  const { task: text, lesson } = context.says;
+function TaskStatus({ textContext: context, progress }: StepProps) {
+  const { task: text, lesson } = context.text;
   const actions = useActions();
   const { solution, live, cells } = progress;
   const foul = live?.conduct.foul;
@@ -146,13 +146,13 @@ function TaskStatus({ tongue: context, progress }: StepProps) {
 }
 
 function Choice({
-  tongue: context,
+  textContext: context,
   lesson,
   dimension,
 }: StepProps & { readonly dimension: Dimension }) {
   const actions = useActions();
   const { path, values, say } = dimension;
-  const now = useApp(({ run }) => run.settings.findLast((one) => one.path === path)?.value);
+  const now = useApp(({ run }) => run.settings.findLast((setting) => setting.path === path)?.value);
   const name = lessonTextOf(context, lesson, say) ?? say;
   return (
     <fieldset className="lesson-choice" aria-label={name}>
@@ -162,7 +162,7 @@ function Choice({
           key={value}
           type="button"
           aria-pressed={value === now}
-          onClick={() => actions.tune([{ path, value }])}
+          onClick={() => actions.changeSettings([{ path, value }])}
         >
           {lessonTextOf(context, lesson, String(value)) ?? value}
         </button>

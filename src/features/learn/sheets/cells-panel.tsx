@@ -27,7 +27,7 @@ export function CellsPanel() {
   const { lesson, cells } = progress;
   if (!lesson || !hasSpace) return <NoLesson />;
   if (!context) return null;
-  const { task: text } = context.says;
+  const { task: text } = context.text;
   const labelOf = (key: SettingsOutcome['settings'][number]['value']): string =>
     lessonTextOf(context, lesson, String(key)) ?? String(key);
   const nameOf = ({ settings }: SettingsOutcome): string =>
@@ -59,7 +59,7 @@ export function CellsPanel() {
             data-solves={cell.solves}
             onClick={() => {
               actions.openPanel(null);
-              actions.tune(cell.settings);
+              actions.changeSettings(cell.settings);
             }}
           >
             {nameOf(cell)}{' '}
@@ -67,7 +67,7 @@ export function CellsPanel() {
               {goal.map((condition, index) => (
                 <Tick
                   key={index}
-                  is={isMet(condition, cell.readings) ? 'met' : 'wrong'}
+                  status={isMet(condition, cell.readings) ? 'met' : 'wrong'}
                   label={readingText(context, condition[0], cell.readings)}
                 />
               ))}

@@ -6,5 +6,5 @@ import '../../../views/share/share.css';
 /** A lesson's share link. Renders nothing if the lesson is too large for a link (`fragment` is empty). */
 export function LessonLink(props: { readonly fragment: string; readonly title: string }) {
   const text = useLazy(loadShare);
-  return text && props.fragment !== '' && <ShareLink says={text} {...props} />;
+  return text && props.fragment !== '' && <ShareLink text={text} {...props} />;
 }

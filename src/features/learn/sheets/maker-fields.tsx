@@ -1,17 +1,23 @@
 import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../engine/index.ts';
-import { LESSON_GOALS_MAX, choicesOf, subjectsOf, type MadeLesson, type LessonSourceRun } from '../state/maker.ts';
+import {
+  LESSON_GOALS_MAX,
+  choicesOf,
+  subjectsOf,
+  type MadeLesson,
+  type LessonSourceRun,
+} from '../state/maker.ts';
 import { readingName, readingValueText } from '../../../views/lessons/lesson-text.ts';
 import { Checkbox, Select, type Option } from '../../../kit/inputs.tsx';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { NumberField } from '../../../kit/number-field.tsx';
 
 export interface LessonMakerProps extends LessonTextProps {
-  readonly material: LessonSourceRun;
+  readonly sourceRun: LessonSourceRun;
   readonly draft: LessonDraft;
-  readonly change: (news: Partial<LessonDraft>) => void;
+  readonly onChange: (update: Partial<LessonDraft>) => void;
   /** The lesson last built from the draft, or null if none yet. */
-  readonly made: MadeLesson | null;
+  readonly builtLesson: MadeLesson | null;
 }
 
 interface Field {
@@ -45,27 +51,27 @@ function ChoiceField({ label, ...select }: Field & { readonly options: readonly 
 
 /** A select for a metric. An empty string in `names` is the "none" option. */
 export function ReadingField({
-  tongue: context,
+  textContext: context,
   names,
   ...field
 }: LessonTextProps & Field & { readonly names: readonly string[] }) {
   const nameOf = (name: string): string =>
-    name === '' ? context.says.maker.noNumber : readingName(context, name);
+    name === '' ? context.text.maker.noNumber : readingName(context, name);
   return <ChoiceField {...field} options={names.map((name) => [name, nameOf(name)])} />;
 }
 
 export function MakerTask(props: LessonMakerProps) {
-  const { tongue: context, material, draft, change } = props;
-  const { maker: messages } = context.says;
+  const { textContext: context, sourceRun, draft, onChange } = props;
+  const { maker: messages } = context.text;
   const { task } = draft;
-  const names = subjectsOf(material, 0);
+  const names = subjectsOf(sourceRun, 0);
   // The exercise's default goal: the learner's run must match the author's run on the metric named `reading`.
   const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
   return (
     <div className="maker-act">
       <Checkbox
         checked={task !== null}
-        onChange={() => change({ task: task ? null : { say: '', goals: [goalOf(names[0]!)] } })}
+        onChange={() => onChange({ task: task ? null : { say: '', goals: [goalOf(names[0]!)] } })}
       >
         <b>{messages.task}</b>
       </Checkbox>
@@ -75,21 +81,21 @@ export function MakerTask(props: LessonMakerProps) {
           <MakerTextField
             label={messages.taskSays}
             value={task.say}
-            onChange={(say) => change({ task: { ...task, say } })}
+            onChange={(say) => onChange({ task: { ...task, say } })}
           />
           {[...task.goals, null].slice(0, LESSON_GOALS_MAX).map((goal, index) => {
             const put = (...next: DraftGoal[]): void =>
-              change({ task: { ...task, goals: task.goals.toSpliced(index, 1, ...next) } });
+              onChange({ task: { ...task, goals: task.goals.toSpliced(index, 1, ...next) } });
             return (
               <fieldset key={index} aria-label={messages.number({ n: index + 1 })}>
                 <ReadingField
-                  tongue={context}
+                  textContext={context}
                   label={messages.number({ n: index + 1 })}
                   names={index === 0 ? names : ['', ...names]}
                   value={goal?.reading ?? ''}
                   onChange={(reading) => (reading === '' ? put() : put(goalOf(reading)))}
                 />
-                {goal && <Wanted {...props} goal={goal} put={put} />}
+                {goal && <Wanted {...props} goal={goal} onGoalChange={put} />}
               </fieldset>
             );
           })}
@@ -100,15 +106,15 @@ export function MakerTask(props: LessonMakerProps) {
 }
 
 function Wanted({
-  tongue: context,
-  made,
+  textContext: context,
+  builtLesson,
   goal,
-  put,
-}: LessonMakerProps & { goal: DraftGoal; put: (goal: DraftGoal) => void }) {
-  const { maker: messages } = context.says;
+  onGoalChange,
+}: LessonMakerProps & { goal: DraftGoal; onGoalChange: (goal: DraftGoal) => void }) {
+  const { maker: messages } = context.text;
   const { reading } = goal;
-  const now = made?.now[reading];
-  if (now === undefined) return <p className="second">{context.says.bet.marking}</p>;
+  const now = builtLesson?.authorReadings[reading];
+  if (now === undefined) return <p className="second">{context.text.bet.marking}</p>;
   const to = goal.to === undefined ? now : goal.to;
   const format = (value: ReadingValue): string => readingValueText(context, reading, value);
   const choices = choicesOf(reading);
@@ -119,7 +125,7 @@ function Wanted({
           label={messages.compare}
           options={[...new Set([...choices, now])].map((one) => [JSON.stringify(one), format(one)])}
           value={JSON.stringify(to)}
-          onChange={(value) => put({ ...goal, to: JSON.parse(value) as ReadingValue })}
+          onChange={(value) => onGoalChange({ ...goal, to: JSON.parse(value) as ReadingValue })}
         />
       ) : (
         <div className="maker-pair">
@@ -127,7 +133,7 @@ function Wanted({
             label={messages.compare}
             options={Object.entries(messages.compares)}
             value={goal.is}
-            onChange={(is) => put({ ...goal, is: is as DraftGoal['is'] })}
+            onChange={(is) => onGoalChange({ ...goal, is: is as DraftGoal['is'] })}
           />
           <label className="field">
             {messages.value}
@@ -135,8 +141,8 @@ function Wanted({
               value={typeof to === 'number' ? to : null}
               inputMode="text"
               revertsOnBlur
-              onChange={(value) => put({ ...goal, to: value })}
-              onEmpty={() => put({ ...goal, to: null })}
+              onChange={(value) => onGoalChange({ ...goal, to: value })}
+              onEmpty={() => onGoalChange({ ...goal, to: null })}
             />
           </label>
         </div>

@@ -15,17 +15,17 @@ const CUTS = 3;
 const PHONES = 2;
 
 interface Props extends LessonTextProps {
-  readonly material: LessonSourceRun;
-  readonly onChange: (material: LessonSourceRun) => void;
+  readonly sourceRun: LessonSourceRun;
+  readonly onChange: (sourceRun: LessonSourceRun) => void;
 }
 
-export function MakerInterventions({ tongue: context, material, onChange }: Props) {
-  const { maker: text } = context.says;
+export function MakerInterventions({ textContext: context, sourceRun, onChange }: Props) {
+  const { maker: text } = context.text;
   const { app, screen } = useShell();
-  const { run, scenario, playhead } = material;
-  const broken = Object.keys(useApp(({ slice }) => slice.cuts));
-  const phones = useApp(({ slice }) => slice.phones).slice(0, PHONES);
-  const { key, kept: valueKind, isFlow, addsUp } = focusOf(scenario);
+  const { run, scenario, playhead } = sourceRun;
+  const broken = Object.keys(useApp(({ summary }) => summary.cutPositions));
+  const phones = useApp(({ summary }) => summary.phones).slice(0, PHONES);
+  const { key, valueKind, isFlow, isSumOfWrites } = focusOf(scenario);
   const suggestions: LessonIntervention[] = [
     ...scenario.cuts
       .filter(({ oneWay }) => !oneWay)
@@ -33,7 +33,7 @@ export function MakerInterventions({ tongue: context, material, onChange }: Prop
       .map(({ fibres }) => ({ kind: 'cut' as const, fibres })),
     ...phones.flatMap(({ client }, index): LessonIntervention[] => {
       const check = { kind: 'invoke', client, act: { kind: 'check', key } } as const;
-      if (valueKind !== 'rupees' || isFlow || addsUp || isReadOnlyClient(app, client))
+      if (valueKind !== 'rupees' || isFlow || isSumOfWrites || isReadOnlyClient(app, client))
         return [check];
       const amount = offeredAmount(app, screen.getState(), client, index);
       return [{ ...check, act: { kind: 'change', key, change: { kind: 'pay', amount } } }, check];
@@ -49,7 +49,7 @@ export function MakerInterventions({ tongue: context, material, onChange }: Prop
     const next = { scenario, run: { ...run, interventions }, playhead: until };
     app.actions.showRun(next.run, until);
     app.actions.openPanel('maker');
-    if (interventions.length > 0) demoOf(app, last ? material : next).save(next);
+    if (interventions.length > 0) demoOf(app, last ? sourceRun : next).save(next);
     onChange(next);
   };
   return (
@@ -66,7 +66,7 @@ export function MakerInterventions({ tongue: context, material, onChange }: Prop
       ))}
       {last && (
         <LinkButton
-          onClick={() => show(run.interventions.slice(0, -last.acts.length), last.at - 1)}
+          onClick={() => show(run.interventions.slice(0, -last.interventions.length), last.at - 1)}
         >
           {text.removeLast}
         </LinkButton>

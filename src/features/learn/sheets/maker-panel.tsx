@@ -26,87 +26,95 @@ import '../../../views/lessons/learn.css';
 export function MakerPanel() {
   const context = useLessonTextContext();
   const { store } = useShell().app;
-  const { holdFor } = useActions();
+  const { suspendPlayback } = useActions();
   // Snapshot the run when the panel opens; the lesson is built from the snapshot.
-  const [material, setMaterial] = useState<LessonSourceRun>(() => store.getState());
+  const [sourceRun, setMaterial] = useState<LessonSourceRun>(() => store.getState());
   const isLesson = useApp((state) => state.lesson !== null);
   useEffect(() => {
-    holdFor(true);
-    return () => holdFor(false);
-  }, [holdFor]);
+    suspendPlayback(true);
+    return () => suspendPlayback(false);
+  }, [suspendPlayback]);
   if (!context) return null;
-  const { maker: text } = context.says;
-  const isEmpty = material.run.interventions.length === 0;
+  const { maker: text } = context.text;
+  const isEmpty = sourceRun.run.interventions.length === 0;
   return (
     <Panel title={text.title}>
       {(isLesson || isEmpty) && <p>{isLesson ? text.inLesson : text.empty}</p>}
       {!isLesson && (
-        <MakerInterventions tongue={context} material={material} onChange={setMaterial} />
+        <MakerInterventions textContext={context} sourceRun={sourceRun} onChange={setMaterial} />
       )}
-      {!isLesson && !isEmpty && <Form tongue={context} material={material} />}
+      {!isLesson && !isEmpty && <Form textContext={context} sourceRun={sourceRun} />}
     </Panel>
   );
 }
 
 function Form({
-  tongue: context,
-  material,
-}: LessonTextProps & { readonly material: LessonSourceRun }) {
-  const { maker: text } = context.says;
+  textContext: context,
+  sourceRun,
+}: LessonTextProps & { readonly sourceRun: LessonSourceRun }) {
+  const { maker: text } = context.text;
   const { app } = useShell();
   const { open } = usePlayer();
   const { language } = context;
-  const demo = demoOf(app, material);
+  const demo = demoOf(app, sourceRun);
   const draft = useStore(demo.store);
-  const [last, setLast] = useState<{ of: LessonDraft; made: MadeLesson | null } | null>(null);
+  const [last, setLast] = useState<{ draft: LessonDraft; builtLesson: MadeLesson | null } | null>(
+    null,
+  );
   useEffect(() => {
     let isWanted = true;
-    void makeLesson(open, material, draft, language)
+    void makeLesson(open, sourceRun, draft, language)
       .catch(() => null)
-      .then((made) => isWanted && setLast({ of: draft, made }));
+      .then((builtLesson) => isWanted && setLast({ draft, builtLesson }));
     return () => {
       isWanted = false;
     };
-  }, [open, material, draft, language]);
-  const change = (fields: Partial<LessonDraft>): void => demo.save(material, fields);
-  const makerProps = { tongue: context, material, draft, change, made: last?.made ?? null };
+  }, [open, sourceRun, draft, language]);
+  const onChange = (fields: Partial<LessonDraft>): void => demo.save(sourceRun, fields);
+  const makerProps = {
+    textContext: context,
+    sourceRun,
+    draft,
+    onChange,
+    builtLesson: last?.builtLesson ?? null,
+  };
   return (
     <>
       <MakerTextField
         label={text.name}
         value={draft.title}
-        onChange={(title) => change({ title })}
+        onChange={(title) => onChange({ title })}
       />
       <p className="second">{text.lead}</p>
-      {interventionGroups(material.run).map((group, index) => (
-        <StepFields key={group.at} {...makerProps} hand={group} number={index + 1} />
+      {interventionGroups(sourceRun.run).map((group, index) => (
+        <StepFields key={group.at} {...makerProps} group={group} number={index + 1} />
       ))}
       <MakerTask {...makerProps} />
       <MakerTextField
         label={text.closing}
         value={draft.closing}
-        onChange={(closing) => change({ closing })}
+        onChange={(closing) => onChange({ closing })}
       />
       <h3>{text.share}</h3>
-      <div aria-busy={last?.of !== draft}>
-        {last && <Outcome tongue={context} made={last.made} />}
+      <div aria-busy={last?.draft !== draft}>
+        {last && <Outcome textContext={context} builtLesson={last.builtLesson} />}
       </div>
     </>
   );
 }
 
 function StepFields(
-  props: LessonMakerProps & { readonly hand: InterventionGroup; readonly number: number },
+  props: LessonMakerProps & { readonly group: InterventionGroup; readonly number: number },
 ) {
-  const { tongue: context, material, draft, change, made, hand: group, number } = props;
-  const { maker: text } = context.says;
+  const { textContext: context, sourceRun, draft, onChange, builtLesson, group, number } = props;
+  const { maker: text } = context.text;
   const { at } = group;
   const written = draft.acts[at] ?? { say: '', bet: null };
-  const write = (news: Partial<typeof written>): void =>
-    change({ acts: { ...draft.acts, [at]: { ...written, ...news } } });
+  const write = (update: Partial<typeof written>): void =>
+    onChange({ acts: { ...draft.acts, [at]: { ...written, ...update } } });
   const { bet } = written;
-  const name = `${number}. ${group.acts.map((act) => lessonActionText(context, material.scenario, act)).join(' · ')}`;
-  const subjects = subjectsOf(material, at);
+  const name = `${number}. ${group.interventions.map((intervention) => lessonActionText(context, sourceRun.scenario, intervention)).join(' · ')}`;
+  const subjects = subjectsOf(sourceRun, at);
   return (
     <section className="maker-act" aria-label={name}>
       <h3>{name}</h3>
@@ -126,7 +134,7 @@ function StepFields(
       {bet && (
         <div className="maker-inner">
           <ReadingField
-            tongue={context}
+            textContext={context}
             label={text.about}
             names={subjects}
             value={bet.reading}
@@ -138,7 +146,7 @@ function StepFields(
             onChange={(ask) => write({ bet: { ...bet, ask } })}
           />
           <p className="second">{text.options}</p>
-          {made?.options[at]?.map(({ condition, id, isRight }) => {
+          {builtLesson?.options[at]?.map(({ condition, id, isRight }) => {
             const option = wantedText(context, condition);
             return (
               <div key={id}>
@@ -164,15 +172,17 @@ function StepFields(
 }
 
 function Outcome({
-  tongue: context,
-  made,
-}: LessonTextProps & { readonly made: MadeLesson | null }) {
-  const { maker: text, lesson } = context.says;
-  const problems = useLazy(made?.lesson.ok === false ? loadProblems : null);
-  if (!made) return <p role="alert">{lesson.failed}</p>;
-  if (made.task !== 'sound') return <p role="alert">{text[made.task]}</p>;
-  if (made.lesson.ok) return <Ready tongue={context} lesson={made.lesson.value} />;
-  const { problem } = made.lesson;
+  textContext: context,
+  builtLesson,
+}: LessonTextProps & { readonly builtLesson: MadeLesson | null }) {
+  const { maker: text, lesson } = context.text;
+  const problems = useLazy(builtLesson?.lesson.ok === false ? loadProblems : null);
+  if (!builtLesson) return <p role="alert">{lesson.failed}</p>;
+  if (builtLesson.exerciseStatus !== 'sound')
+    return <p role="alert">{text[builtLesson.exerciseStatus]}</p>;
+  if (builtLesson.lesson.ok)
+    return <Ready textContext={context} lesson={builtLesson.lesson.value} />;
+  const { problem } = builtLesson.lesson;
   return (
     <p role="alert">
       {problem.kind === 'too-large'
@@ -182,8 +192,8 @@ function Outcome({
   );
 }
 
-function Ready({ tongue: context, lesson }: LessonTextProps & { readonly lesson: Lesson }) {
-  const { maker: text } = context.says;
+function Ready({ textContext: context, lesson }: LessonTextProps & { readonly lesson: Lesson }) {
+  const { maker: text } = context.text;
   const player = usePlayer();
   const fragment = fragmentOf({ lesson, step: 0 });
   const save = (): void =>

@@ -16,7 +16,7 @@ export function PartsPanel() {
   const { lesson, scenes, step: here, talk, marks, solution } = useProgress();
   if (!lesson) return <NoLesson />;
   if (!context) return null;
-  const { lesson: text, menu } = context.says;
+  const { lesson: text, menu } = context.text;
   const title = titleOf(context, lesson);
   const link = <LessonLink title={title} fragment={fragmentOf({ lesson, step: here }, solution)} />;
   // Hide the captions of steps that follow the next prediction question, since they would reveal its answer.
@@ -59,7 +59,7 @@ export function PartsPanel() {
         <b>{context.words.bar.inspect}</b>
       </RowButton>
       <RowButton onClick={() => actions.openPanel('teach')}>
-        <b>{context.says.handout.print}</b>
+        <b>{context.text.handout.print}</b>
       </RowButton>
       <RowButton onClick={() => actions.openPanel('learn')}>
         <b>{menu.all}</b>

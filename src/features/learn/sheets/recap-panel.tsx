@@ -13,7 +13,7 @@ export function RecapPanel() {
   const player = usePlayer();
   const actions = useActions();
   if (!context) return null;
-  const { recap: text, lesson } = context.says;
+  const { recap: text, lesson } = context.text;
   return (
     <Panel title={text.title}>
       <div className="learn-card">

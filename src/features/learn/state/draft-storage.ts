@@ -47,7 +47,7 @@ const sortedJson = (value: unknown): string =>
 /** True if saving this run over the demo would lose none of its steps. */
 const continues = (run: Run, { recording }: Pick<Demo, 'recording'>): boolean =>
   (recording?.run.interventions ?? []).every(
-    (one, at) => sortedJson(one) === sortedJson(run.interventions[at]),
+    (intervention, at) => sortedJson(intervention) === sortedJson(run.interventions[at]),
   );
 
 export function readDemo(text: string): Demo | null {

@@ -37,7 +37,7 @@ export type LessonSourceRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
 /** Interventions that share a timestamp. */
 export interface InterventionGroup {
   readonly at: Micros;
-  readonly acts: readonly Intervention[];
+  readonly interventions: readonly Intervention[];
 }
 
 interface PredictionOption {
@@ -51,8 +51,8 @@ export interface MadeLesson {
   /** Answer options, keyed by the time of the intervention that the question is about. */
   readonly options: Readonly<Record<Micros, readonly PredictionOption[]>>;
   /** The values of the exercise's goal metrics in the lesson author's own run. */
-  readonly now: LessonReadings;
-  readonly task: 'sound' | 'unsolved' | 'solvedAtStart' | 'nothing';
+  readonly authorReadings: LessonReadings;
+  readonly exerciseStatus: 'sound' | 'unsolved' | 'solvedAtStart' | 'nothing';
 }
 
 export const LESSON_GOALS_MAX = 3;
@@ -77,7 +77,7 @@ const LONGEST_WAIT: Micros = 4_000_000;
 export const interventionGroups = ({ interventions }: Run): readonly InterventionGroup[] =>
   [...new Set(interventions.map(({ at }) => at))].map((at) => ({
     at,
-    acts: interventions.filter((act) => act.at === at),
+    interventions: interventions.filter((intervention) => intervention.at === at),
   }));
 
 /**
@@ -85,12 +85,12 @@ export const interventionGroups = ({ interventions }: Run): readonly Interventio
  * followed by the run's metrics.
  */
 export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
-  const asked = run.interventions.flatMap((act) =>
-    act.kind === 'invoke' && act.at >= from
-      ? [`${act.client}.${act.act.kind === 'check' ? 'sees' : 'says'}`]
+  const asked = run.interventions.flatMap((intervention) =>
+    intervention.kind === 'invoke' && intervention.at >= from
+      ? [`${intervention.client}.${intervention.act.kind === 'check' ? 'sees' : 'says'}`]
       : [],
   );
-  const { service, settings, kept: valueKind } = focusOf(scenario);
+  const { service, settings, valueKind } = focusOf(scenario);
   const ofPhones =
     valueKind === 'rupees' ? ['says', 'sees', 'told', 'taken', 'waitedMs'] : ['says', 'sees'];
   const phones = scenario.clients.filter((one) => one.service === service && one.key !== undefined);
@@ -123,8 +123,10 @@ function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
   const first = run.interventions.find(({ kind }) => kind === 'cut');
   const cuts = (first ? scenario.cuts : []).map(({ fibres }) => ({
     ...run,
-    interventions: run.interventions.map((act) =>
-      act === first ? ({ kind: 'cut', at: act.at, fibres } as const) : act,
+    interventions: run.interventions.map((intervention) =>
+      intervention === first
+        ? ({ kind: 'cut', at: intervention.at, fibres } as const)
+        : intervention,
     ),
   }));
   return [run, ...modeRuns, ...cuts];
@@ -153,7 +155,7 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly P
 interface Stretch {
   readonly from: Micros;
   readonly until: Micros;
-  readonly hands: readonly InterventionGroup[];
+  readonly interventionGroups: readonly InterventionGroup[];
 }
 
 /** Splits the run into lesson steps, starting a new one at each intervention with a caption or question. */
@@ -166,8 +168,10 @@ function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly 
     const next = firsts[index + 1]?.at ?? RUN_END + 1;
     const own = groups.filter((group) => group.at >= at && group.at < next);
     const last = own.at(-1)!;
-    const wait = last.acts.every(({ kind }) => kind === 'invoke') ? SHORTEST_END : LONGEST_WAIT;
-    return { from: at - 1, until: Math.min(next - 1, last.at + wait), hands: own };
+    const wait = last.interventions.every(({ kind }) => kind === 'invoke')
+      ? SHORTEST_END
+      : LONGEST_WAIT;
+    return { from: at - 1, until: Math.min(next - 1, last.at + wait), interventionGroups: own };
   });
 }
 
@@ -179,25 +183,25 @@ const measured = new WeakMap<LessonSourceRun, Map<string, Promise<readonly Lesso
  */
 function read(
   open: OpenTaskWorker,
-  material: LessonSourceRun,
+  sourceRun: LessonSourceRun,
   name: string,
   sittings: readonly RunMoment[],
 ) {
-  const known = measured.get(material) ?? new Map<string, Promise<readonly LessonReadings[]>>();
+  const known = measured.get(sourceRun) ?? new Map<string, Promise<readonly LessonReadings[]>>();
   const key = [name, ...sittings.map(({ until }) => until)].join();
   const readings = known.get(key) ?? readingsOf(open, [name], sittings);
-  measured.set(material, known.set(key, readings));
+  measured.set(sourceRun, known.set(key, readings));
   return readings;
 }
 
 /** Builds a lesson from a run and the author's draft. The promise rejects if the lesson's runs cannot be simulated. */
 export async function makeLesson(
   open: OpenTaskWorker,
-  material: LessonSourceRun,
+  sourceRun: LessonSourceRun,
   draft: LessonDraft,
   language: Language,
 ): Promise<MadeLesson> {
-  const { run, scenario, playhead } = material;
+  const { run, scenario, playhead } = sourceRun;
   const { service, key } = focusOf(scenario);
   const shown = { service, key };
   const words: Record<string, string> = {};
@@ -207,28 +211,28 @@ export async function makeLesson(
     return { [field]: name };
   };
   textField('title', draft.title, 'title');
-  const stretches = stretchesOf(material, draft);
+  const stretches = stretchesOf(sourceRun, draft);
   const starts = stretches[0]!.from;
   const options: Record<Micros, readonly PredictionOption[]> = {};
   const steps: LessonStep[] = [];
-  for (const { from, until, hands: groups } of stretches) {
+  for (const { from, until, interventionGroups: groups } of stretches) {
     const { say, bet } = draft.acts[from + 1] ?? {};
-    const acts = groups
-      .flatMap((group) => group.acts)
-      .map(({ at, ...act }) => ({ after: at - from - 1, ...act }));
+    const interventions = groups
+      .flatMap((group) => group.interventions)
+      .map(({ at, ...intervention }) => ({ after: at - from - 1, ...intervention }));
     const step = {
       ...textField('say', say),
       starts: from,
       gate: 'hand',
-      acts,
+      acts: interventions,
       plays: until - from,
     } as const;
     if (!bet) {
       steps.push(step);
       continue;
     }
-    const sittings = variantsOf(material).map((one) => ({ run: one, until, shown }));
-    const values = (await read(open, material, bet.reading, sittings)).map(
+    const sittings = variantsOf(sourceRun).map((one) => ({ run: one, until, shown }));
+    const values = (await read(open, sourceRun, bet.reading, sittings)).map(
       (one) => one[bet.reading] ?? null,
     );
     const offered = (options[from + 1] = optionsOf(bet.reading, values));
@@ -243,7 +247,7 @@ export async function makeLesson(
     { run: { ...run, interventions: [] }, until: starts, shown },
   ];
   const goals = draft.task?.goals ?? [];
-  const both = await Promise.all(goals.map(({ reading }) => read(open, material, reading, ends)));
+  const both = await Promise.all(goals.map(({ reading }) => read(open, sourceRun, reading, ends)));
   const [now, atStart] = [0, 1].map((end): LessonReadings =>
     Object.assign({}, ...both.map((one) => one[end])),
   );
@@ -268,5 +272,5 @@ export async function makeLesson(
   const standing = allMet(goal, atStart!) ? 'solvedAtStart' : 'sound';
   const reached = allMet(goal, now!) ? standing : 'unsolved';
   const task = goal.some(([, , to]) => to === null) ? 'nothing' : reached;
-  return { lesson, options, now: now!, task: draft.task ? task : 'sound' };
+  return { lesson, options, authorReadings: now!, exerciseStatus: draft.task ? task : 'sound' };
 }

@@ -36,8 +36,14 @@ export class Director {
   start(seed: number): void {
     this.opening = startOpening();
     this.pressed = false;
-    this.session.load(blankRun(OPENING_SCENARIO, seed), CURTAIN, { keep: false });
-    const afresh = { playing: true, panel: null, notice: null, parked: [], sent: null };
+    this.session.load(blankRun(OPENING_SCENARIO, seed), CURTAIN, { savesBranch: false });
+    const afresh = {
+      playing: true,
+      panel: null,
+      notice: null,
+      savedTunableSettings: [],
+      sharedRun: null,
+    };
     this.store.setState({ ...afresh, ...UNSHARED_RUN_STATE });
     this.publish();
   }
@@ -56,14 +62,14 @@ export class Director {
 
   limits(): Limits {
     const { opening } = this;
-    if (!opening) return { gate: Infinity, hold: false };
+    if (!opening) return { stopAt: Infinity, isSuspended: false };
     const { reducedMotion, panel } = this.store.getState();
-    return { gate: opening.gate, hold: reducedMotion || panel !== null };
+    return { stopAt: opening.gate, isSuspended: reducedMotion || panel !== null };
   }
 
   /** Advances the guided intro; call once per animation frame. The intro waits while a panel is open. */
   tick(elapsedMs: number): void {
-    const { playing, panel, slice } = this.store.getState();
+    const { playing, panel, summary } = this.store.getState();
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
@@ -76,7 +82,7 @@ export class Director {
       kind: 'tick',
       elapsedMs,
       playhead: this.session.playhead,
-      slice: this.session.settled ? slice : null,
+      summary: this.session.isUpToDate ? summary : null,
       signs: this.session.frame?.replicas.map((replica) => replica.value) ?? [],
     });
   }
@@ -90,11 +96,11 @@ export class Director {
     }
     // If the user is viewing an earlier time, a button press just returns playback to the present.
     if (event.kind !== 'reread' && leaveMoment(this.store, this.session)) return;
-    const { scenario, reducedMotion, led } = this.store.getState();
+    const { scenario, reducedMotion, isPresenterPaced } = this.store.getState();
     const { opening, effects } = reduceOpening(this.opening, event, {
       scenario,
       reducedMotion,
-      led,
+      led: isPresenterPaced,
       playhead: this.session.playhead,
     });
     this.opening = event.kind === 'tick' ? opening : { ...opening, idleMs: 0 };
@@ -103,42 +109,50 @@ export class Director {
   }
 
   private applyEffect(effect: OpeningEffect, opening: Opening): void {
-    const { run, slice, reducedMotion } = this.store.getState();
+    const { run, summary, reducedMotion } = this.store.getState();
     const rewindMs = reducedMotion ? 0 : REWIND_MS;
     switch (effect.kind) {
       case 'intervene':
         this.session.intervene([effect.intervention]);
         return;
       case 'repair-all':
-        this.session.intervene([{ kind: 'heal', fibres: Object.keys(slice.cuts) }]);
+        this.session.intervene([{ kind: 'heal', fibres: Object.keys(summary.cutPositions) }]);
         return;
       case 'replay':
-        this.session.load({ ...run, mode: effect.mode }, effect.from, { keep: true, rewindMs });
+        this.session.load({ ...run, mode: effect.mode }, effect.from, {
+          savesBranch: true,
+          rewindMs,
+        });
         return;
       case 'go-back': {
         const { mode, ...rest } = run;
         const back: Run = {
           ...(effect.rule === 'first' || mode === undefined ? rest : { ...rest, mode }),
-          interventions: run.interventions.filter((act) => act.at <= effect.to),
+          interventions: run.interventions.filter((intervention) => intervention.at <= effect.to),
         };
-        this.session.load(back, effect.to, { keep: true });
+        this.session.load(back, effect.to, { savesBranch: true });
         return;
       }
       case 'hop':
-        this.session.hop(opening.gate);
+        this.session.jumpToNextEvent(opening.gate);
         return;
       case 'notice':
-        this.session.say(effect.notice);
+        this.session.showNotice(effect.notice);
     }
   }
 
   private publish(): void {
     const { opening } = this;
     if (!opening) return;
-    const { openingStep, asked, facts, nudge, canUndo, reducedMotion, led } = this.store.getState();
+    const { openingStep, asked, facts, nudge, canUndo, reducedMotion, isPresenterPaced } =
+      this.store.getState();
     const next = {
       openingStep: currentOpeningStep(opening).id,
-      asked: openingPrompt(opening, { playhead: this.session.playhead, reducedMotion, led }),
+      asked: openingPrompt(opening, {
+        playhead: this.session.playhead,
+        reducedMotion,
+        led: isPresenterPaced,
+      }),
       facts: opening.facts,
       nudge: nudgeOf(opening),
       canUndo: opening.passed.length > 0,

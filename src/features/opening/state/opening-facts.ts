@@ -48,21 +48,21 @@ function operationFact(
 
 function manualOperations(
   scenario: Scenario,
-  slice: RunSummary,
+  summary: RunSummary,
   client: string,
 ): OperationRecord[] {
   const index = scenario.clients.findIndex(({ id }) => id === client);
-  return slice.operations.filter((record) => record.byHand && record.client === index);
+  return summary.operations.filter((record) => record.byHand && record.client === index);
 }
 
-function groupOf(slice: RunSummary, host: string | null): string | null {
-  if (host === null || slice.groups.length < 2) return null;
-  return slice.groups.find((group) => group.hosts.includes(host))?.name ?? null;
+function groupOf(summary: RunSummary, host: string | null): string | null {
+  if (host === null || summary.groups.length < 2) return null;
+  return summary.groups.find((group) => group.hosts.includes(host))?.name ?? null;
 }
 
 /** Id of the scenario's predefined partition whose links are exactly those cut now, or null. */
-function namedCut(scenario: Scenario, slice: RunSummary): string | null {
-  const cut = Object.keys(slice.cuts).sort().join();
+function namedCut(scenario: Scenario, summary: RunSummary): string | null {
+  const cut = Object.keys(summary.cutPositions).sort().join();
   return scenario.cuts.find(({ fibres }) => [...fibres].sort().join() === cut)?.id ?? null;
 }
 
@@ -81,36 +81,36 @@ export function updateOpeningFacts(
   facts: OpeningFacts,
   part: OpeningPart,
   scenario: Scenario,
-  slice: RunSummary,
+  summary: RunSummary,
   signs: readonly (number | null)[],
 ): OpeningFacts {
-  const asha = manualOperations(scenario, slice, 'asha');
-  const ravi = manualOperations(scenario, slice, 'ravi');
+  const asha = manualOperations(scenario, summary, 'asha');
+  const ravi = manualOperations(scenario, summary, 'ravi');
   const fact = (record: OperationRecord | undefined): OperationFact | null =>
     operationFact(scenario, record);
   if (part === 'first-rule') {
-    const leader = facts.check?.outcome ? facts.leader : slice.leader;
+    const leader = facts.check?.outcome ? facts.leader : summary.leader;
     return {
       ...facts,
       leader,
-      leaderGroup: groupOf(slice, leader) ?? facts.leaderGroup,
-      cut: namedCut(scenario, slice) ?? facts.cut,
+      leaderGroup: groupOf(summary, leader) ?? facts.leaderGroup,
+      cut: namedCut(scenario, summary) ?? facts.cut,
       first: fact(asha[0]),
       check: fact(ravi[0]),
       asha: fact(asha[1]),
       ravi: fact(ravi[1]),
-      oneStory: slice.verdict === 'ok',
+      oneStory: summary.verdict === 'ok',
     };
   }
-  const contradiction = slice.violations[0] ?? null;
-  const lost = slice.lostWrites[0];
-  const lostRecord = lost && slice.operations.find(({ id }) => id === lost.version);
+  const contradiction = summary.violations[0] ?? null;
+  const lost = summary.lostWrites[0];
+  const lostRecord = lost && summary.operations.find(({ id }) => id === lost.version);
   return {
     ...facts,
     ashaAgain: fact(asha[1]),
     raviAgain: fact(ravi[1]),
     contradiction,
-    settled: slice.agree && slice.groups.length < 2 ? commonValue(signs) : null,
+    settled: summary.agree && summary.groups.length < 2 ? commonValue(signs) : null,
     lost: fact(lostRecord),
   };
 }

@@ -19,7 +19,7 @@ export interface OpeningScriptStep {
   /** The user action that ends the step, or null if the step ends by itself. */
   readonly asked: OpeningPrompt | null;
   /** A scripted intervention applied at the start of the step. */
-  readonly act?: UntimedIntervention;
+  readonly intervention?: UntimedIntervention;
   /**
    * How much simulated time this step plays. 'same-moment' means replaying the run in another mode, up to the point
    * already reached.
@@ -28,7 +28,7 @@ export interface OpeningScriptStep {
   /** How many ms the caption stays up once `until` holds. If Infinity, it stays until a button is pressed. */
   readonly reads: number;
   /** An extra condition for ending this step, checked once its simulated duration (`plays`) has elapsed. */
-  readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
+  readonly until?: (facts: OpeningFacts, summary: RunSummary) => boolean;
 }
 
 const isOver = (fact: OpeningFacts['first']): boolean => fact !== null && fact.outcome !== null;
@@ -46,12 +46,12 @@ export const ASHA_PAYS: UntimedIntervention = pay('asha', ASHA_AMOUNT);
 export const OPENING_STEPS: readonly OpeningScriptStep[] = [
   { id: 'hello', asked: null, plays: 0, reads: 900 },
   // Start with a payment, so that the map is animated while the user reads the first sentence.
-  { id: 'hello', asked: null, act: pay('asha', FIRST_AMOUNT), plays: ms(40), reads: 0 },
+  { id: 'hello', asked: null, intervention: pay('asha', FIRST_AMOUNT), plays: ms(40), reads: 0 },
   { id: 'agree', asked: null, plays: ms(210), reads: 0, until: ({ first }) => isOver(first) },
   {
     id: 'agree',
     asked: null,
-    act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
+    intervention: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
     plays: ms(150),
     // Keep the reading time short, since the user has already seen the first part of this caption.
     reads: 1500,
@@ -63,7 +63,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     asked: null,
     plays: ms(1000),
     reads: 500,
-    until: (_, slice) => slice.groups.length > 1,
+    until: (_, summary) => summary.groups.length > 1,
   },
   { id: 'ask', asked: 'pay', plays: 0, reads: 0 },
   { id: 'refused', asked: null, plays: ms(100), reads: 0, until: ({ asha }) => isOver(asha) },
@@ -72,7 +72,7 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
   {
     id: 'refused',
     asked: null,
-    act: pay('ravi', RAVI_AMOUNT),
+    intervention: pay('ravi', RAVI_AMOUNT),
     plays: ms(300),
     reads: Infinity,
     until: ({ ravi }) => isOver(ravi),

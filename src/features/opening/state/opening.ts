@@ -54,7 +54,7 @@ export type OpeningEvent =
       readonly elapsedMs: number;
       readonly playhead: Micros;
       /** The latest summary of the run, or null if that summary is not up to date with the playhead. */
-      readonly slice: RunSummary | null;
+      readonly summary: RunSummary | null;
       /** The replicas' displayed values at the playhead. */
       readonly signs: readonly (number | null)[];
     }
@@ -147,8 +147,8 @@ export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): bo
   const [small, large] = groups;
   if (!small || !large || groups.length > 2) return false;
   return (
-    small.copies * 2 < small.of &&
-    small.copies === 2 &&
+    small.replicaCount * 2 < small.totalReplicas &&
+    small.replicaCount === 2 &&
     small.hosts.includes(host('asha')) &&
     large.hosts.includes(host('ravi'))
   );
@@ -165,11 +165,11 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningTransi
     idleMs: 0,
     extensions: 0,
     // The simulated time at which this step stops. If the step intervenes, allow 1 µs for that to take effect.
-    gate: stage.act ? gate + 1 : gate,
+    gate: stage.intervention ? gate + 1 : gate,
   };
   return {
     opening: next,
-    effects: stage.act ? [{ kind: 'intervene', intervention: stage.act }] : [],
+    effects: stage.intervention ? [{ kind: 'intervene', intervention: stage.intervention }] : [],
   };
 }
 
@@ -277,14 +277,14 @@ function tick(
   context: OpeningContext,
 ): OpeningTransition {
   const stage = currentOpeningStep(opening);
-  const facts = event.slice
-    ? updateOpeningFacts(opening.facts, opening.part, context.scenario, event.slice, event.signs)
+  const facts = event.summary
+    ? updateOpeningFacts(opening.facts, opening.part, context.scenario, event.summary, event.signs)
     : opening.facts;
   // Start the caption's reading timer only once the results that it describes are known.
   const complete =
     opening.screenMs > 0 ||
     !stage.until ||
-    (event.slice !== null && stage.until(facts, event.slice));
+    (event.summary !== null && stage.until(facts, event.summary));
   const now: Opening = {
     ...opening,
     facts,
@@ -292,8 +292,8 @@ function tick(
     idleMs: opening.idleMs + event.elapsedMs,
   };
   if (stage.asked) return { opening: now, effects: [] };
-  if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
-  if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
+  if (event.playhead < now.gate || !event.summary) return { opening: now, effects: [] };
+  if (stage.until && !stage.until(facts, event.summary) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
     // With reduced motion, each press of Next advances an unfinished step by one network hop. A press is signalled by
     // setting `screenMs` to Infinity.
@@ -305,7 +305,8 @@ function tick(
   // A step's caption stays up for `stage.reads` ms. In presenter view or with reduced motion, it stays until the user
   // presses a button, which sets `screenMs` to Infinity.
   const led = context.led && stage.reads > 0;
-  const still = context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.act);
+  const still =
+    context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.intervention);
   const read = now.screenMs >= (still || led ? Infinity : stage.reads);
   if (!read) return { opening: now, effects: [] };
   return enter(led ? withCheckpoint(now, event.playhead) : now, now.stage + 1, event.playhead);

@@ -40,7 +40,7 @@ function Measured({
   return (
     <div className="operate" data-view={view}>
       {stored.failed && <p role="alert">{text.failed}</p>}
-      <View w={wording} operate={operate} state={{ ...stored, ...resultsFor(run, stored) }} />
+      <View wording={wording} operate={operate} state={{ ...stored, ...resultsFor(run, stored) }} />
     </div>
   );
 }

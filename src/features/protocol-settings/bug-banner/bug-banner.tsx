@@ -25,7 +25,7 @@ export function BugBanner() {
   const disableBugs = () => {
     for (const { store, actions } of apps) {
       const changes = disableBugsChanges(store.getState().run);
-      if (changes.length > 0) actions.tune(changes);
+      if (changes.length > 0) actions.changeSettings(changes);
     }
     // The clicked button disappears with the banner, so move the focus to the control bar's first button.
     document.querySelector<HTMLElement>('.bar button')?.focus({ preventScroll: true });

@@ -47,8 +47,8 @@ function Choice<Field extends ModeField>(props: {
 
 export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
-  const { values, agreement } = tuner.tunable;
-  const idle = values.quorum === 'sloppy' && !agreement.standIns;
+  const { values, quorumAnalysis } = tuner.tunable;
+  const idle = values.quorum === 'sloppy' && !quorumAnalysis.standIns;
   const serial = isSerial(values.write);
   return (
     <>

@@ -11,14 +11,14 @@ const upTo = (most: number): number[] => Array.from({ length: most }, (_, index)
 /** N, R and W. A quorum is either a number of replicas or a consistency level. */
 export function QuorumFields({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
-  const { agreement, key } = tuner.tunable;
-  const { count, most, where } = agreement.kept;
+  const { quorumAnalysis, key } = tuner.tunable;
+  const { count, most, where } = quorumAnalysis.kept;
   return (
     <>
       <div className="quorum-fields">
         <label className="field">
           {text.kept[where]}
-          <ReplicaCount count={count} max={most} onChange={tuner.keep} />
+          <ReplicaCount count={count} max={most} onChange={tuner.setReplicationFactor} />
         </label>
         <Quorum tuner={tuner} field="read" />
         <Quorum tuner={tuner} field="write" />
@@ -66,9 +66,9 @@ function ReplicaCount({
 
 function Quorum({ tuner, field }: { readonly tuner: Tuner; readonly field: 'read' | 'write' }) {
   const text = useTunableWords();
-  const { agreement, values, levels } = tuner.tunable;
+  const { quorumAnalysis, values, levels } = tuner.tunable;
   const value = values[field];
-  const max = agreement.copies.length;
+  const max = quorumAnalysis.copies.length;
   // TWO and THREE give way to the regional levels, because the numbers 2 and 3 mean the same.
   const offered =
     levels.length > MAX_MENU_ENTRIES

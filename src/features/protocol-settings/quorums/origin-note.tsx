@@ -14,7 +14,7 @@ export function OriginNote({
   const text = useTunableWords();
   const origin = tunable.origin[field];
   if (origin === 'rule') return null;
-  const own = quorumSettingText(text, field, tunable.own);
+  const modeDefaults = quorumSettingText(text, field, tunable.modeDefaults);
   const sentences = { hand: text.byHand, service: text.byService, shipped: text.asShipped };
-  return <p className="origin second">{sentences[origin]({ own })}</p>;
+  return <p className="origin second">{sentences[origin]({ own: modeDefaults })}</p>;
 }

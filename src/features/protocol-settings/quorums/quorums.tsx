@@ -23,19 +23,19 @@ export function Quorums() {
   const text = useTunableWords();
   const tuner = useTuner();
   const adapts = useApp(({ scenario }) => hasPolicy(focusOf(scenario).settings));
-  if (tuner === null || !hasLevels(tuner.tunable.rule)) {
+  if (tuner === null || !hasLevels(tuner.tunable.editedMode)) {
     return <p>{text.locked}</p>;
   }
-  const { agreement, values } = tuner.tunable;
+  const { quorumAnalysis, values } = tuner.tunable;
   const serial = isSerial(values.write) ? values.write : null;
   return linkTerms(
     <div className="tunable">
       <OtherModeNote tuner={tuner} />
       <QuorumFields tuner={tuner} />
-      <QuorumReplicaTiles copies={agreement.copies} />
+      <QuorumReplicaTiles replicas={quorumAnalysis.copies} />
       <p className="quorum-overlap" aria-live="polite">
         {serial && !isSerial(values.read) && `${text.serial.writes[serial]} `}
-        {isSerial(values.read) ? text.serial[values.read] : quorumOverlapText(text, agreement)}
+        {isSerial(values.read) ? text.serial[values.read] : quorumOverlapText(text, quorumAnalysis)}
       </p>
       {adapts && <p className="not-yet">{text.policy}</p>}
 
@@ -45,10 +45,10 @@ export function Quorums() {
       {serial ? (
         <p className="not-yet">{text.serial.rounds}</p>
       ) : (
-        <CounterexampleLink shares={agreement.shared > 0} />
+        <CounterexampleLink quorumsOverlap={quorumAnalysis.shared > 0} />
       )}
       <QuorumPresets tuner={tuner} />
-      <WhileCut agreement={agreement} />
+      <WhileCut quorumAnalysis={quorumAnalysis} />
       <AdvancedSettings tuner={tuner} />
     </div>,
   );
@@ -57,12 +57,14 @@ export function Quorums() {
 function OtherModeNote({ tuner: { tunable } }: { readonly tuner: Tuner }) {
   const words = useMessages();
   const text = useTunableWords();
-  if (tunable.mode === tunable.rule) return null;
-  return <p className="tunable-other">{text.notOn({ rule: words.rules[tunable.mode].term })}</p>;
+  if (tunable.mode === tunable.editedMode) return null;
+  return (
+    <p className="tunable-other">{text.notOn({ mode: words.rules[tunable.mode].technicalName })}</p>
+  );
 }
 
 /** Links to a run showing that overlapping quorums do not guarantee linearizability. */
-function CounterexampleLink({ shares }: { readonly shares: boolean }) {
+function CounterexampleLink({ quorumsOverlap }: { readonly quorumsOverlap: boolean }) {
   const text = useTunableWords();
   const actions = useActions();
   const here = useApp(({ scenario }) => scenario.name === HALF_DONE_WRITE_NAME);
@@ -76,7 +78,7 @@ function CounterexampleLink({ shares }: { readonly shares: boolean }) {
   };
   return (
     <p className="not-yet">
-      {shares ? text.notYet : text.notEven}{' '}
+      {quorumsOverlap ? text.notYet : text.notEven}{' '}
       <a href={`#${HALF_DONE_WRITE}`} onClick={follow}>
         {text.seeRun}
       </a>{' '}
@@ -85,10 +87,10 @@ function CounterexampleLink({ shares }: { readonly shares: boolean }) {
   );
 }
 
-function WhileCut({ agreement }: { readonly agreement: QuorumAnalysis }) {
+function WhileCut({ quorumAnalysis }: { readonly quorumAnalysis: QuorumAnalysis }) {
   const words = useMessages();
   const text = useTunableWords();
-  const { cuts, copies, write, read } = agreement;
+  const { cuts, copies: replicas, write, read } = quorumAnalysis;
   return (
     <>
       <h3>
@@ -99,12 +101,12 @@ function WhileCut({ agreement }: { readonly agreement: QuorumAnalysis }) {
       ) : (
         <ul className="cut-lines">
           {cuts.map((cut) => (
-            <li key={cut.id}>{cutText(words, text, cut, copies.length)}</li>
+            <li key={cut.id}>{cutText(words, text, cut, replicas.length)}</li>
           ))}
         </ul>
       )}
       <p className="second">
-        {text.payNeedsBoth} {allowsSplitBrain(agreement) && text.storiesPart}
+        {text.payNeedsBoth} {allowsSplitBrain(quorumAnalysis) && text.storiesPart}
       </p>
     </>
   );
@@ -113,8 +115,11 @@ function WhileCut({ agreement }: { readonly agreement: QuorumAnalysis }) {
 /** Less common settings, collapsed so that the read and write quorums and their effects come first. */
 function AdvancedSettings({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
-  const { origin, patience, copiesByHand } = tuner.tunable;
-  const untouched = !patience.byHand && !copiesByHand && !Object.values(origin).includes('hand');
+  const { origin, clientTimeouts, isReplicaCountSetByUser } = tuner.tunable;
+  const untouched =
+    !clientTimeouts.isSetByUser &&
+    !isReplicaCountSetByUser &&
+    !Object.values(origin).includes('hand');
   return (
     <>
       <details className="tunable-rest">

@@ -28,13 +28,13 @@ function CoverMark({ cover }: { readonly cover: Cover }) {
   );
 }
 
-export function QuorumReplicaTiles({ copies }: { readonly copies: readonly QuorumReplica[] }) {
+export function QuorumReplicaTiles({ replicas }: { readonly replicas: readonly QuorumReplica[] }) {
   const words = useMessages();
   const text = useTunableWords();
   return (
     <>
-      <ul className="copies" aria-label={text.boxes} data-many={copies.length > 5 || undefined}>
-        {copies.map((replica) => {
+      <ul className="copies" aria-label={text.boxes} data-many={replicas.length > 5 || undefined}>
+        {replicas.map((replica) => {
           const cover = coverOf(replica);
           return (
             <li key={replica.host} className="copy" data-cover={cover}>

@@ -15,13 +15,13 @@ import { cutName, groupName, nameOrId, placeName } from '../../../i18n/names.ts'
 export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalysis): string {
   const write = text.waits(agreement.write);
   const read = text.asks(agreement.read);
-  const { shared, sharedAtHome, standIns, copies } = agreement;
+  const { shared, sharedAtHome, standIns, copies: replicas } = agreement;
   if (sharedAtHome === 0) return text.misses({ write, read });
   if (standIns) return text.standInsMiss({ write, read });
   if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
   // The overlap cannot exceed the smaller quorum. If it equals that size, the text drops the words "at least".
   const all = Math.min(agreement.write.need, agreement.read.need);
-  const extent = shared === copies.length ? 'every' : shared === all ? 'just' : 'atLeast';
+  const extent = shared === replicas.length ? 'every' : shared === all ? 'just' : 'atLeast';
   return text.shares({ write, read, shared, extent });
 }
 
@@ -32,7 +32,12 @@ const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
 function sideName(
   words: Messages,
   text: TunableMessages,
-  { side, part, of, all }: { side: SideAbility; part: HostGroupAbility; of: number; all: boolean },
+  {
+    side,
+    part,
+    total,
+    all,
+  }: { side: SideAbility; part: HostGroupAbility; total: number; all: boolean },
 ): string {
   if (side.parts.length > 1) {
     return list(
@@ -40,9 +45,9 @@ function sideName(
       words.and,
     );
   }
-  const { copies, standIns } = side;
+  const { copies: replicaCount, standIns } = side;
   const name = all ? text.others : groupName(words, side.name);
-  return text.side({ side: name, copies, of, standIns });
+  return text.side({ side: name, replicaCount, total, standIns });
 }
 
 /** An unnamed partition side is described by listing up to this many sites. With more, it is called "the others". */
@@ -60,7 +65,7 @@ export function cutText(
   words: Messages,
   text: TunableMessages,
   cut: CutAbility,
-  of: number,
+  total: number,
 ): string {
   // Some partitions have their own opening phrase, e.g. "If the island city is cut off".
   const opening = Object.hasOwn(text.ifCut, cut.id)
@@ -75,7 +80,7 @@ export function cutText(
       const can = canOf(part);
       alike.set(can, [
         ...(alike.get(can) ?? []),
-        sideName(words, text, { side, part, of, all: side === others }),
+        sideName(words, text, { side, part, total, all: side === others }),
       ]);
       if (side.parts.length > 1 && part.hosts.length > 1) plural = plural.add(can);
     }

@@ -11,18 +11,18 @@ import { createTaskRunner } from '../../../worker/tasks/client.ts';
 
 interface BugSearchState {
   /** The injected bug being searched for, or null if idle. */
-  readonly mistake: InjectedBugName | null;
+  readonly bug: InjectedBugName | null;
   readonly runs: number;
   /** True once a failing run is found and is being shrunk. */
-  readonly broken: boolean;
+  readonly isShrinking: boolean;
   /** Why the last search failed: 'none' if no run violated the property, 'broke' on an error. */
-  readonly failed: 'none' | 'broke' | null;
+  readonly failure: 'none' | 'broke' | null;
 }
 
-/** Notices shown when a failing run is found (`coming`) and when playback reaches the violation (`now`). */
+/** Notices shown when a failing run is found (`beforeViolation`) and when playback reaches the violation (`atViolation`). */
 interface BugSearchText {
-  readonly coming: (runs: number, promise: string) => string;
-  readonly now: (caught: BugSearchResult) => string;
+  readonly beforeViolation: (runs: number, property: string) => string;
+  readonly atViolation: (caught: BugSearchResult) => string;
 }
 
 export interface BugSearch {
@@ -31,7 +31,7 @@ export interface BugSearch {
   readonly stop: () => void;
 }
 
-const NOTHING: BugSearchState = { mistake: null, runs: 0, broken: false, failed: null };
+const NOTHING: BugSearchState = { bug: null, runs: 0, isShrinking: false, failure: null };
 
 /** Playback starts this long before the violation, so that the user first sees the healthy state. */
 const BEFORE: Micros = 2_000_000;
@@ -42,16 +42,16 @@ const isOf = ({ seed, settings }: Run, { run }: BugSearchResult): boolean =>
 /** Pauses playback at the violation found by the bug search, unless another run is opened first. */
 function holdAt(app: App, caught: BugSearchResult, story: string): void {
   let shown = false;
-  const stop = app.store.subscribe(({ run, playhead, replaying }) => {
+  const stop = app.store.subscribe(({ run, playhead, seekStatus }) => {
     const here = isOf(run, caught);
     if (here && !shown) shown = true;
     else if (shown && !here) stop();
-    if (!here || replaying !== null || playhead < caught.breach.at) return;
+    if (!here || seekStatus !== null || playhead < caught.violation.at) return;
     stop();
     app.actions.play(false);
     // If the bug left a replica without a committed log entry, open that replica in the inspector to show its log.
-    if (caught.breach.evidence?.kind === 'lacks-committed')
-      app.actions.inspect(caught.breach.evidence.host);
+    if (caught.violation.evidence?.kind === 'lacks-committed')
+      app.actions.inspect(caught.violation.evidence.host);
     app.store.setState({ notice: { key: 'told', parameters: { story } } });
   });
 }
@@ -66,29 +66,36 @@ export function createBugSearch(app: App, runner = createTaskRunner()): BugSearc
     store.setState({ ...NOTHING, ...state });
   };
 
-  const show = (caught: BugSearchResult, runs: number, { coming, now }: BugSearchText): void => {
-    const link = encodeLink({ run: caught.run, playhead: Math.max(0, caught.breach.at - BEFORE) });
+  const show = (
+    caught: BugSearchResult,
+    runs: number,
+    { beforeViolation, atViolation }: BugSearchText,
+  ): void => {
+    const link = encodeLink({
+      run: caught.run,
+      playhead: Math.max(0, caught.violation.at - BEFORE),
+    });
     if (!link.ok) {
-      end({ failed: 'broke' });
+      end({ failure: 'broke' });
       return;
     }
     end({});
-    app.actions.openLink(link.value, coming(runs, caught.promise));
-    holdAt(app, caught, now(caught));
+    app.actions.openLink(link.value, beforeViolation(runs, caught.property));
+    holdAt(app, caught, atViolation(caught));
   };
 
   const begin = (bug: InjectedBugName, text: BugSearchText): void => {
-    end({ mistake: bug });
+    end({ bug });
     runner.start('bugSearch', [{ bugName: bug, firstSeed: next.get(bug) ?? 1 }], {
       onResult: (progress) => {
         if (progress.kind === 'found') {
           next.set(bug, progress.result.seed + 1);
           show(progress.result, store.getState().runs, text);
-        } else store.setState({ runs: progress.runs, broken: progress.kind === 'shrinking' });
+        } else store.setState({ runs: progress.runs, isShrinking: progress.kind === 'shrinking' });
       },
       // Showing a failing run stops the search, so it only finishes if there is none.
-      onDone: () => end({ failed: 'none' }),
-      onError: () => end({ failed: 'broke' }),
+      onDone: () => end({ failure: 'none' }),
+      onError: () => end({ failure: 'broke' }),
     });
   };
 

@@ -9,8 +9,8 @@ export const en = {
     workMeans:
       'When messages come faster than a replica handles them, they wait in its queue of 32. A request that finds the queue full is refused at once: that is overload.',
     soFar: 'So far',
-    overload: (p: { n: number; of: number }) =>
-      `${count(p.n)} of ${plural(p.of, 'request', 'requests')} refused for overload.`,
+    overload: (p: { n: number; total: number }) =>
+      `${count(p.n)} of ${plural(p.total, 'request', 'requests')} refused for overload.`,
     waiting: (p: { place: string; n: number }) =>
       `The longest queue is at ${p.place}: ${plural(p.n, 'message', 'messages')}.`,
     noQueue: 'All queues are empty.',

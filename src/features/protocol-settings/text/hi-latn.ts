@@ -11,7 +11,7 @@ export const hiLatn: CityMessages = {
       'Agar messages replica ki raftaar se tez aayein, toh woh 32 ki queue mein wait karte hain. Queue bhari ho, toh request turant mana ho jaati hai: yahi overload hai.',
     soFar: 'Ab tak',
     overload: (p) =>
-      `${plural(p.of, 'request')} mein se ${count(p.n)} overload ki wajah se mana hui.`,
+      `${plural(p.total, 'request')} mein se ${count(p.n)} overload ki wajah se mana hui.`,
     waiting: (p) => `Sabse lambi queue ${p.place} par hai: ${plural(p.n, 'message')}.`,
     noQueue: 'Saari queues khaali hain.',
     show: 'Mana hui requests dikhaiye',

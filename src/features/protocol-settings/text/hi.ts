@@ -10,7 +10,7 @@ export const hi: CityMessages = {
     workMeans:
       'अगर मैसेज replica की रफ़्तार से तेज़ आएँ, तो वे 32 की queue में इंतज़ार करते हैं। Queue भरी हो, तो रिक्वेस्ट तुरंत मना हो जाती है: यही overload है।',
     soFar: 'अब तक',
-    overload: (p) => `${count(p.of)} में से ${count(p.n)} रिक्वेस्ट overload की वजह से मना हुईं।`,
+    overload: (p) => `${count(p.total)} में से ${count(p.n)} रिक्वेस्ट overload की वजह से मना हुईं।`,
     waiting: (p) => `सबसे लंबी queue ${p.place} पर है: ${count(p.n)} मैसेज।`,
     noQueue: 'सारी queue ख़ाली हैं।',
     show: 'मना हुई रिक्वेस्ट दिखाइए',

@@ -16,7 +16,7 @@ import type { MetricsExportSource } from './metrics.ts';
 import { headingOf, pngPicture, svgPicture } from './picture.ts';
 
 interface ExportOptionsProps {
-  readonly says: ShareMessages;
+  readonly text: ShareMessages;
   readonly open: boolean;
 }
 
@@ -26,8 +26,8 @@ function useSaving() {
   const [failed, setFailed] = useState(false);
   const save = (ending: string, make: () => Promise<Blob | readonly Blob[]>) => () => {
     setFailed(false);
-    const { scenario, slice } = app.store.getState();
-    const end = `at-${exactSeconds(slice.time)}s.${ending}`;
+    const { scenario, summary } = app.store.getState();
+    const end = `at-${exactSeconds(summary.time)}s.${ending}`;
     make()
       .then((content) => {
         if (content instanceof File) saveFile(content.name, content);
@@ -39,10 +39,10 @@ function useSaving() {
   return { save, failed };
 }
 
-export function ExportOptions({ says: text, open }: ExportOptionsProps) {
+export function ExportOptions({ text, open }: ExportOptionsProps) {
   const { keep } = text;
   const { app, words, language } = useShell();
-  const at = useApp((state) => state.slice.time);
+  const at = useApp((state) => state.summary.time);
   const { save, failed } = useSaving();
   const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
   const svg = async () => {
@@ -57,10 +57,10 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
     heading: string,
     tableOf: (source: MetricsExportSource) => Table,
   ): Promise<Blob> => {
-    const meters = await loadMeters(language);
+    const metricsText = await loadMeters(language);
     const tables = states().map((state, i) => ({
       of: headingOf(words, state, i),
-      table: tableOf({ words, meters, state }),
+      table: tableOf({ words, metricsText, state }),
     }));
     return new Blob([csvOf(mergeTables(heading, tables))], { type: 'text/csv;charset=utf-8' });
   };
@@ -77,7 +77,7 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
         <b>{keep.title}</b>
       </summary>
       {failed && <p role="alert">{keep.failed}</p>}
-      <ExportGroup title={keep.picture} means={keep.pictureMeans}>
+      <ExportGroup title={keep.picture} description={keep.pictureMeans}>
         <QuietButton onClick={save('png', async () => pngPicture(await svg()))}>
           {keep.png}
         </QuietButton>
@@ -87,7 +87,7 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
           {keep.svg}
         </QuietButton>
       </ExportGroup>
-      <ExportGroup title={keep.numbers} means={keep.numbersMean({ at })}>
+      <ExportGroup title={keep.numbers} description={keep.numbersMean({ at })}>
         <QuietButton onClick={save('csv', () => table('system', totals))}>
           {keep.totals}
         </QuietButton>
@@ -99,10 +99,10 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
           {keep.bySecond}
         </QuietButton>
       </ExportGroup>
-      <ExportGroup title={keep.run} means={keep.runMeans}>
+      <ExportGroup title={keep.run} description={keep.runMeans}>
         <QuietButton onClick={save('json', run)}>{keep.file}</QuietButton>
       </ExportGroup>
-      <ExportGroup title={keep.history} means={keep.historyMeans}>
+      <ExportGroup title={keep.history} description={keep.historyMeans}>
         {(['jsonl', 'edn'] as const).map((format) => (
           <QuietButton key={format} onClick={save(format, () => runFile(app, format))}>
             {keep[format]}
@@ -115,13 +115,13 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
 
 function ExportGroup(props: {
   readonly title: string;
-  readonly means: string;
+  readonly description: string;
   readonly children: ReactNode;
 }) {
   return (
     <section>
       <h3>{props.title}</h3>
-      <small>{props.means}</small>
+      <small>{props.description}</small>
       <div className="panel-buttons">{props.children}</div>
     </section>
   );

@@ -18,10 +18,10 @@ export async function embeddedFontsStyle(families: string): Promise<string> {
     if (url === undefined || !families.includes(family)) return '';
     const response = await fetch(new URL(url, parentStyleSheet?.href ?? location.href));
     const data = inBase64(new Uint8Array(await response.arrayBuffer()));
-    const kept = ['font-weight', 'unicode-range'].map(
+    const descriptors = ['font-weight', 'unicode-range'].map(
       (name) => `${name}:${style.getPropertyValue(name)};`,
     );
-    return `@font-face{font-family:'${family}';${kept.join('')}src:url(data:font/woff2;base64,${data})}`;
+    return `@font-face{font-family:'${family}';${descriptors.join('')}src:url(data:font/woff2;base64,${data})}`;
   });
   const rules = (await Promise.all(embedded)).join('');
   return rules === '' ? '' : `<style>${rules}</style>`;

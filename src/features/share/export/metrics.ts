@@ -25,8 +25,8 @@ import { DISPLAYED_GUARANTEES, shownReplicaCount } from '../../../views/meters/d
 
 export interface MetricsExportSource {
   readonly words: Messages;
-  readonly meters: MeterMessages;
-  readonly state: Pick<State, 'scenario' | 'run' | 'mode' | 'slice'>;
+  readonly metricsText: MeterMessages;
+  readonly state: Pick<State, 'scenario' | 'run' | 'mode' | 'summary'>;
 }
 
 type Row = readonly [name: string, value: CsvCell, of: CsvCell, unit: string, means: string];
@@ -48,27 +48,27 @@ export function totals(source: MetricsExportSource): Table {
 }
 
 function runRows({ words, state }: MetricsExportSource): readonly Row[] {
-  const { scenario, run, slice } = state;
+  const { scenario, run, summary } = state;
   const mode = currentMode(state);
   const { writes, reads } = levelsInForce(scenario, mode);
   const text = modeWithLevelsText(words, scenario, mode);
   return [
     ['scenario', scenario.name, null, '', ''],
     ['rule', mode, null, '', text],
-    ['rule.write', writes.need, writes.of, '', text],
-    ['rule.read', reads.need, reads.of, '', text],
+    ['rule.write', writes.need, writes.total, '', text],
+    ['rule.read', reads.need, reads.total, '', text],
     ['seed', run.seed, null, '', ''],
-    ['simulatedMs', inMs(slice.time), null, 'ms', ''],
-    ['traceHash', slice.traceHash, null, '', ''],
+    ['simulatedMs', inMs(summary.time), null, 'ms', ''],
+    ['traceHash', summary.traceHash, null, '', ''],
   ];
 }
 
 /** The rows are named after the fields of `simulate --json`. */
-function outcomeRows({ words, state: { slice } }: MetricsExportSource): readonly Row[] {
+function outcomeRows({ words, state: { summary } }: MetricsExportSource): readonly Row[] {
   const paths = { run: 'outcomes', fault: 'outcomes.latestFault', named: 'outcomes.named' };
   const windows = [
-    slice.wholeRun,
-    ...(slice.outcomes.window.kind === 'run' ? [] : [slice.outcomes]),
+    summary.wholeRun,
+    ...(summary.outcomes.window.kind === 'run' ? [] : [summary.outcomes]),
   ];
   return windows.flatMap(({ window, requests, ...counts }) =>
     REQUEST_OUTCOMES.map((outcome): Row => [
@@ -76,17 +76,17 @@ function outcomeRows({ words, state: { slice } }: MetricsExportSource): readonly
       counts[outcome],
       requests,
       '',
-      `${windowName(words, window, slice.time, true)}: ${words.outcomes.count[outcome]({ n: counts[outcome] })}`,
+      `${windowName(words, window, summary.time, true)}: ${words.outcomes.count[outcome]({ n: counts[outcome] })}`,
     ]),
   );
 }
 
-function meterRows({ words, meters, state }: MetricsExportSource): readonly Row[] {
-  const { slice } = state;
+function meterRows({ words, metricsText, state }: MetricsExportSource): readonly Row[] {
+  const { summary } = state;
   const { answered, sinceStart } = words.meters;
-  const since = slice.cutSince === null ? sinceStart : meters.sinceCut;
-  const { formal, freshness, epoch, violations } = slice;
-  const answers = operationsWithReplies(slice.operations).length;
+  const since = summary.cutSince === null ? sinceStart : metricsText.sinceCut;
+  const { formalAvailability, freshness, epoch, violations } = summary;
+  const answers = operationsWithReplies(summary.operations).length;
   return [
     ...answeredRows(words, state).map((row): Row => [
       `answered.${row.id}`,
@@ -97,85 +97,113 @@ function meterRows({ words, meters, state }: MetricsExportSource): readonly Row[
     ]),
     ...(['total', 'sticky', 'majority'] as const).map((definition): Row => [
       `available.${definition}`,
-      formal[definition].answered,
-      formal[definition].closed,
+      formalAvailability[definition].answered,
+      formalAvailability[definition].closed,
       '',
-      meters.definitions[definition],
+      metricsText.definitions[definition],
     ]),
-    ['contradicting', violatingOperationIds(state).length, answers, '', meters.inViolations],
-    ['contradictions', violations.length, null, '', meters.charts.contradiction],
+    ['contradicting', violatingOperationIds(state).length, answers, '', metricsText.inViolations],
+    ['contradictions', violations.length, null, '', metricsText.charts.contradiction],
     [
       'contradictions.sinceAgreed',
       epoch.violations,
       null,
       '',
-      meters.sinceAgreed({ ...epoch, contradictions: epoch.violations }),
+      metricsText.sinceAgreed({ ...epoch, contradictions: epoch.violations }),
     ],
     [
       'fresh',
       freshness.fresh,
       freshness.reads,
       '',
-      meters.fresh({ ...freshness, of: freshness.reads }),
+      metricsText.fresh({ ...freshness, total: freshness.reads }),
     ],
   ];
 }
 
-function latencyRows({ meters, state: { slice } }: MetricsExportSource): readonly Row[] {
-  const kinds = { read: meters.check, write: meters.payment };
+function latencyRows({ metricsText, state: { summary } }: MetricsExportSource): readonly Row[] {
+  const kinds = { read: metricsText.check, write: metricsText.payment };
   return (['read', 'write'] as const).flatMap((kind): Row[] => {
-    const { count, p50, p99, max } = slice.meters.latency[kind];
-    const means = (what: string): string => `${meters.latencyTerm}: ${kinds[kind]}, ${what}`;
+    const { count, p50, p99, max } = summary.meters.latency[kind];
+    const means = (what: string): string => `${metricsText.latencyTerm}: ${kinds[kind]}, ${what}`;
     return [
-      [`latencyMs.${kind}.count`, count, null, '', means(meters.through)],
-      [`latencyMs.${kind}.p50`, inMs(p50), null, 'ms', means(meters.half)],
-      [`latencyMs.${kind}.p99`, inMs(p99), null, 'ms', means(meters.most)],
-      [`latencyMs.${kind}.max`, inMs(max), null, 'ms', means(meters.slowest)],
+      [`latencyMs.${kind}.count`, count, null, '', means(metricsText.through)],
+      [`latencyMs.${kind}.p50`, inMs(p50), null, 'ms', means(metricsText.half)],
+      [`latencyMs.${kind}.p99`, inMs(p99), null, 'ms', means(metricsText.most)],
+      [`latencyMs.${kind}.max`, inMs(max), null, 'ms', means(metricsText.slowest)],
     ];
   });
 }
 
 function replicaRows({
   words,
-  meters,
-  state: { scenario, run, slice },
+  metricsText,
+  state: { scenario, run, summary },
 }: MetricsExportSource): readonly Row[] {
-  const { stale, divergence, hints, traffic } = slice.meters;
-  const copies = shownReplicaCount(scenario);
-  const unit = focusOf(scenario).kept === 'rupees' ? 'INR' : '';
-  const healed = convergenceAfterRepair(scenario, run, slice);
-  const lost = slice.lostWrites.flatMap(({ version }) =>
-    slice.operations.filter(({ id }) => id === version),
+  const { stale, divergence, hints, traffic } = summary.meters;
+  const replicaCount = shownReplicaCount(scenario);
+  const unit = focusOf(scenario).valueKind === 'rupees' ? 'INR' : '';
+  const healed = convergenceAfterRepair(scenario, run, summary);
+  const lost = summary.lostWrites.flatMap(({ version }) =>
+    summary.operations.filter(({ id }) => id === version),
   );
-  const amount = lost.reduce((sum, one) => sum + amountAsked(one), 0);
+  const amount = lost.reduce((sum, operation) => sum + amountAsked(operation), 0);
   // Count declined payments separately: they are answered, but are neither reads nor successful writes.
-  const declined = slice.operations.filter(({ outcome }) => outcome === 'declined').length;
-  const { charts } = meters;
+  const declined = summary.operations.filter(({ outcome }) => outcome === 'declined').length;
+  const { charts } = metricsText;
   return [
-    ['stale', stale.reads, null, '', meters.staleTerm],
-    ['stale.worstMs', inMs(stale.worstT), null, 'ms', `${meters.staleTerm}: ${meters.old}`],
-    ['stale.worstVersions', stale.worstK, null, '', `${meters.staleTerm}: ${meters.versions}`],
-    ['apart.copies', divergence.replicas, copies, '', `${meters.apartTerm}: ${charts.copies}`],
-    ['apart.records', divergence.keys, null, '', `${meters.apartTerm}: ${charts.records}`],
-    ['hints', hints.reduce((sum, { count }) => sum + count, 0), null, '', meters.hintsTerm],
+    ['stale', stale.reads, null, '', metricsText.staleTerm],
+    [
+      'stale.worstMs',
+      inMs(stale.worstT),
+      null,
+      'ms',
+      `${metricsText.staleTerm}: ${metricsText.old}`,
+    ],
+    [
+      'stale.worstVersions',
+      stale.worstK,
+      null,
+      '',
+      `${metricsText.staleTerm}: ${metricsText.versions}`,
+    ],
+    [
+      'apart.copies',
+      divergence.replicas,
+      replicaCount,
+      '',
+      `${metricsText.apartTerm}: ${charts.copies}`,
+    ],
+    ['apart.records', divergence.keys, null, '', `${metricsText.apartTerm}: ${charts.records}`],
+    ['hints', hints.reduce((sum, { count }) => sum + count, 0), null, '', metricsText.hintsTerm],
     [
       'convergedAfterMs',
       healed.kind === 'converged' ? inMs(healed.took) : null,
       null,
       'ms',
-      meters.healedTerm,
+      metricsText.healedTerm,
     ],
-    ['lost', lost.length, null, '', meters.lostTerm],
-    ['lost.amount', amount, null, unit, meters.lostTerm],
+    ['lost', lost.length, null, '', metricsText.lostTerm],
+    ['lost.amount', amount, null, unit, metricsText.lostTerm],
     ['declined', declined, null, '', words.outcome.declined],
-    ['messages', traffic.sent, null, '', `${meters.messages}: ${charts.sent}`],
-    ['messages.serving', traffic.serving, null, '', `${meters.messages}: ${charts.serving}`],
-    ['messages.answers', traffic.answered, null, '', `${meters.messages}: ${meters.many}`],
+    ['messages', traffic.sent, null, '', `${metricsText.messages}: ${charts.sent}`],
+    ['messages.serving', traffic.serving, null, '', `${metricsText.messages}: ${charts.serving}`],
+    [
+      'messages.answers',
+      traffic.answered,
+      null,
+      '',
+      `${metricsText.messages}: ${metricsText.many}`,
+    ],
   ];
 }
 
-function sessionRows({ words, meters, state: { slice } }: MetricsExportSource): readonly Row[] {
-  return slice.phones.flatMap(({ client, session }) =>
+function sessionRows({
+  words,
+  metricsText,
+  state: { summary },
+}: MetricsExportSource): readonly Row[] {
+  return summary.phones.flatMap(({ client, session }) =>
     DISPLAYED_GUARANTEES.map((guarantee): Row => {
       const { checked, undecided, violations } = session[guarantee];
       return [
@@ -183,7 +211,7 @@ function sessionRows({ words, meters, state: { slice } }: MetricsExportSource): 
         checked - undecided - violations,
         checked,
         '',
-        `${personName(words, client)}: ${meters.guarantees[guarantee].term}`,
+        `${personName(words, client)}: ${metricsText.guarantees[guarantee].term}`,
       ];
     }),
   );
@@ -191,18 +219,18 @@ function sessionRows({ words, meters, state: { slice } }: MetricsExportSource): 
 
 /** The charts' data, one row per chart column: one second, or several in a long run. */
 export function bySecond(
-  { words, meters, state }: MetricsExportSource,
+  { words, metricsText, state }: MetricsExportSource,
   text: ShareMessages,
 ): Table {
-  const { scenario, slice } = state;
-  const { operations } = slice;
-  const { samples } = slice.meters;
-  const { charts } = meters;
-  const columns = columnsOf(slice.time);
-  const seconds = columns.step / 1_000_000;
+  const { scenario, summary } = state;
+  const { operations } = summary;
+  const { samples } = summary.meters;
+  const { charts } = metricsText;
+  const columns = columnsOf(summary.time);
+  const seconds = columns.columnDuration / 1_000_000;
   const strips = stripsOf(
     columns,
-    answeredRows(words, { scenario, slice: { ...slice, cutSince: null } }),
+    answeredRows(words, { scenario, summary: { ...summary, cutSince: null } }),
   );
   const { half, most } = latencySeries(columns, operations);
   const { behind, keys } = divergenceSeries(columns, samples);
@@ -222,7 +250,7 @@ export function bySecond(
   ];
   return [
     [`${charts.when} (s)`, ...series.map(({ head }) => head)],
-    ...Array.from({ length: columns.begun }, (_, column) => [
+    ...Array.from({ length: columns.elapsedCount }, (_, column) => [
       column * seconds,
       ...series.map(({ values }) => values[column] ?? null),
     ]),

@@ -38,10 +38,10 @@ export function wrapImageText({ text, size, weight }: TextBlock, width: number):
 }
 
 /** Lays out paragraphs downwards from `top`. Returns their markup and bottom edge. */
-function block(said: readonly TextBlock[], top: number, width: number) {
+function block(text: readonly TextBlock[], top: number, width: number) {
   let y = top + MARGIN / 2;
   let markup = '';
-  for (const one of said) {
+  for (const one of text) {
     for (const line of wrapImageText(one, width - 2 * MARGIN)) {
       y += one.size * LINE;
       markup +=
@@ -52,7 +52,7 @@ function block(said: readonly TextBlock[], top: number, width: number) {
   return { markup, bottom: Math.ceil(y + MARGIN / 2) };
 }
 
-const said = (broken: string | null): readonly TextBlock[] =>
+const wording = (broken: string | null): readonly TextBlock[] =>
   broken === null ? [] : [{ text: broken, size: 16, weight: 700 }];
 
 export const headingOf = (words: Messages, state: State, index: number): string =>
@@ -60,8 +60,8 @@ export const headingOf = (words: Messages, state: State, index: number): string 
 
 /** Returns the image's caption. It is worded as for a read-only run, so that it never tells the reader to click. */
 function captionOf(words: Messages, state: State): string {
-  const { main, small } = captionText(words, { ...state, lock: 'play' });
-  return small === null ? main : `${main} ${small}`;
+  const { main, secondLine } = captionText(words, { ...state, lock: 'play' });
+  return secondLine === null ? main : `${main} ${secondLine}`;
 }
 
 function above(words: Messages, state: State, heading: string | null): readonly TextBlock[] {
@@ -75,16 +75,16 @@ function above(words: Messages, state: State, heading: string | null): readonly 
 }
 
 /** The dashboard's figures and example, for the window on screen. */
-function figures(words: Messages, { scenario, slice, showWholeRun }: State): TextBlock[] {
-  const outcomes = outcomesIn(slice, showWholeRun);
+function figures(words: Messages, { scenario, summary, showWholeRun }: State): TextBlock[] {
+  const outcomes = outcomesIn(summary, showWholeRun);
   const { sides, example, availability } = outcomes;
   const { answered } = words.outcomes;
-  const { text: verdict } = gradedVerdict(words, scenario, metricsOf(slice), outcomes);
+  const { text: verdict } = gradedVerdict(words, scenario, metricsOf(summary), outcomes);
   const shares = sides.map(
     (side) => `${sideName(words, scenario, [side.name])}: ${answered(side)}`,
   );
   const counts = [
-    windowName(words, outcomes.window, slice.time, showWholeRun),
+    windowName(words, outcomes.window, summary.time, showWholeRun),
     ...(sides.length === 0 && availability.closed > 0 ? [answered(availability)] : shares),
     ...availabilityNotes(words, outcomes),
   ];
@@ -100,8 +100,8 @@ function figures(words: Messages, { scenario, slice, showWholeRun }: State): Tex
 }
 
 export function below(words: Messages, state: State): readonly TextBlock[] {
-  const { scenario, slice } = state;
-  const phones = slice.phones.flatMap(({ name, balance }) =>
+  const { scenario, summary } = state;
+  const phones = summary.phones.flatMap(({ name, balance }) =>
     balance === null ? [] : [`${personName(words, name)}: ${rupees(balance)}`],
   );
   return [
@@ -110,7 +110,7 @@ export function below(words: Messages, state: State): readonly TextBlock[] {
     {
       text: [
         modeWithLevelsText(words, scenario, currentMode(state)),
-        moment(slice.time),
+        moment(summary.time),
         words.app.name,
       ].join(' · '),
       size: 14,
@@ -187,7 +187,7 @@ function besideEachOther(
 ) {
   const heads = systems.map(({ state, broken }, i) => {
     const heading = systems.length > 1 ? headingOf(words, state, i) : null;
-    return block([...said(broken), ...above(words, state, heading)], top, maps[i]!.width);
+    return block([...wording(broken), ...above(words, state, heading)], top, maps[i]!.width);
   });
   const mapTop = Math.max(...heads.map(({ bottom }) => bottom));
   const feet = systems.map(({ state }, i) =>
@@ -208,7 +208,7 @@ export async function svgPicture(words: Messages, systems: readonly Pictured[]):
   const mapElements = [...document.querySelectorAll<HTMLElement>('.map-stage')];
   const probe = mapElements[0]?.querySelector<HTMLElement>('.map-probe');
   if (!probe || mapElements.length < systems.length) throw new Error('no map');
-  const { page, ink, font } = readPalette(probe);
+  const { background, ink, font } = readPalette(probe);
   const maps = await Promise.all(systems.map((_, i) => mapOf(mapElements[i]!, font)));
   const width = maps.reduce((sum, map) => sum + map.width + GAP, -GAP);
   const { state } = systems[0]!;
@@ -223,7 +223,7 @@ export async function svgPicture(words: Messages, systems: readonly Pictured[]):
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${bottom}"` +
     ` viewBox="0 0 ${width} ${bottom}" font-family="${families}" fill="${ink}">` +
     `<title>${escaped(title)}</title>${fonts}` +
-    `<rect width="${width}" height="${bottom}" fill="${page}"/>${lead?.markup ?? ''}${markup}` +
+    `<rect width="${width}" height="${bottom}" fill="${background}"/>${lead?.markup ?? ''}${markup}` +
     `${isBroken ? striped(width, bottom) : ''}</svg>`
   );
 }

@@ -59,11 +59,11 @@ function inlineStyle(copy: Element, style: CSSStyleDeclaration): boolean {
     if (shown > 0 && shown < 1) copy.setAttribute(`${part}-opacity`, String(shown));
     seen ||= shown > 0;
   }
-  const looks =
+  const styles =
     copy.localName === 'text' || copy.localName === 'tspan'
       ? { ...STROKE_DEFAULTS, ...TYPE }
       : STROKE_DEFAULTS;
-  for (const [name, usual] of Object.entries(looks)) {
+  for (const [name, usual] of Object.entries(styles)) {
     const value = plain(style.getPropertyValue(name));
     if (value === '' || value === usual) copy.removeAttribute(name);
     else copy.setAttribute(name, value);
@@ -80,9 +80,9 @@ function inlineStyles(shown: Element, copy: Element, defined = false): boolean {
   }
   // Keep definitions even if they are invisible themselves, because other elements reference them.
   const inside = defined || ['defs', 'clipPath', 'pattern', 'mask'].includes(copy.localName);
-  const copies = [...copy.children];
+  const clonedChildren = [...copy.children];
   for (const [i, child] of [...shown.children].entries()) {
-    const twin = copies[i]!;
+    const twin = clonedChildren[i]!;
     if (!inlineStyles(child, twin, inside)) twin.remove();
   }
   if (style.opacity !== '1' && style.opacity !== '') copy.setAttribute('opacity', style.opacity);

@@ -29,7 +29,7 @@ function SharedLinkBanner() {
   const embedded = useApp((state) => state.embedded);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
   const shipped = useApp(({ run }) => isAsShipped(run));
-  const sent = useApp((state) => state.sent ?? null);
+  const sent = useApp((state) => state.sharedRun ?? null);
   if (!text) return null;
   const hasLine = title !== null || locked || embedded || shipped;
   return (
@@ -44,7 +44,11 @@ function SharedLinkBanner() {
           )}
           {/* In an embed, show only a play button: `SharedRunIntro` would cover the playback controls. */}
           {sent && embedded && (
-            <button type="button" className="link" onClick={() => app.actions.playSent(true)}>
+            <button
+              type="button"
+              className="link"
+              onClick={() => app.actions.dismissSharedBanner(true)}
+            >
               {text.play}
             </button>
           )}
@@ -62,7 +66,7 @@ function SharedLinkBanner() {
                   type="button"
                   className="link"
                   onClick={() =>
-                    void compareModes(app, system?.record).catch(app.actions.cannotOpen)
+                    void compareModes(app, system?.record).catch(app.actions.reportPanelLoadFailure)
                   }
                 >
                   {text.compare}
@@ -90,7 +94,7 @@ function SharedLinkBanner() {
           {embedded && <PageTools />}
         </div>
       )}
-      {sent && !embedded && <SharedRunIntro run={sent} says={text} />}
+      {sent && !embedded && <SharedRunIntro run={sent} text={text} />}
     </aside>
   );
 }

@@ -4,21 +4,28 @@ import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useActions, useApp, useMessages } from '../../../kit/context.ts';
 
-export function SharedRunIntro(props: { readonly run: Run; readonly says: ShareMessages['lent'] }) {
-  const { run, says: text } = props;
+export function SharedRunIntro(props: { readonly run: Run; readonly text: ShareMessages['lent'] }) {
+  const { run, text } = props;
   const words = useMessages();
-  const { playSent } = useActions();
+  const { dismissSharedBanner } = useActions();
   const scenario = useApp((state) => state.scenario);
   const interventions = [...scenario.timeline, ...run.interventions];
   const payments = interventions.filter(
     (intervention) => intervention.kind === 'invoke' && intervention.act.kind === 'change',
   ).length;
   const cut = interventions.some(({ kind }) => kind === 'cut');
-  const copies = mainService(scenario).hosts.length;
+  const replicaCount = mainService(scenario).hosts.length;
   return (
     <div className="lent-sent">
-      <p>{text.sent({ copies, payments, cut, services: Object.keys(scenario.services).length })}</p>
-      <button type="button" className="button lent-play" onClick={() => playSent(true)}>
+      <p>
+        {text.sent({
+          replicaCount,
+          payments,
+          cut,
+          services: Object.keys(scenario.services).length,
+        })}
+      </p>
+      <button type="button" className="button lent-play" onClick={() => dismissSharedBanner(true)}>
         <ToolIcon kind="play" />
         {text.play}
       </button>
@@ -26,7 +33,7 @@ export function SharedRunIntro(props: { readonly run: Run; readonly says: ShareM
         type="button"
         className="tool"
         aria-label={words.buttons.dismiss}
-        onClick={() => playSent(false)}
+        onClick={() => dismissSharedBanner(false)}
       >
         <ToolIcon kind="close" />
       </button>

@@ -23,52 +23,52 @@ import { useEnding } from '../../../views/systems/use-said.ts';
 import './decisions.css';
 
 export function DecisionsPanel() {
-  const says = usePanelChunk(loadDecisions);
-  const hands = usePanelChunk(loadFaultMessages);
+  const text = usePanelChunk(loadDecisions);
+  const faultText = usePanelChunk(loadFaultMessages);
   const shell = useShell();
-  const { tune, look } = useActions();
+  const { changeSettings, seekAndPause } = useActions();
   const run = useApp((state) => state.run);
   const scenario = useApp((state) => state.scenario);
   const decisions = useMemo(() => decisionsOf(run), [run]);
   const seen = useSeen(decisions);
   const ending = useEnding();
-  if (!says || !hands) return null;
+  if (!text || !faultText) return null;
   const clock = shell.system?.record.clock;
-  const hand = faultTextContext(shell.words, hands, scenario);
+  const faultContext = faultTextContext(shell.words, faultText, scenario);
   const reset = resetDecisions(run);
   return (
-    <Panel title={says.title}>
+    <Panel title={text.title}>
       <p className="decisions-lead">
-        {decisions.length > 0 ? says.lead : says.none}{' '}
+        {decisions.length > 0 ? text.lead : text.none}{' '}
         {clock &&
-          says.clock({
+          text.clock({
             hour: clock.hour % 1_000_000 === 0 ? wholeSeconds(clock.hour) : duration(clock.hour),
           })}
       </p>
       <div className="decisions-ending">
         <p>{ending !== null && linkTerms(ending)}</p>
-        <LinkButton onClick={() => look(scenario.duration)}>
-          {says.toEnd({ time: storyTime(clock, scenario.duration) })}
+        <LinkButton onClick={() => seekAndPause(scenario.duration)}>
+          {text.toEnd({ time: storyTime(clock, scenario.duration) })}
         </LinkButton>
         <LinkButton
           aria-disabled={reset.length === 0}
-          onClick={() => reset.length > 0 && tune(reset)}
+          onClick={() => reset.length > 0 && changeSettings(reset)}
         >
-          {says.reset}
+          {text.reset}
         </LinkButton>
       </div>
       <ol className="plain-list decisions">
         {decisions.map((decision) => (
           <Row
             key={decision.id}
-            says={says}
+            text={text}
             decision={decision}
             what={
               systemMessage(shell, `decision.${decision.id}`) ??
-              capital(interventionPhrase({ hand }, decision))
+              capital(interventionPhrase({ faultContext }, decision))
             }
             seen={seen(decision)}
-            onChange={(to) => tune([changeDecision(run, decision.id, to)])}
+            onChange={(to) => changeSettings([changeDecision(run, decision.id, to)])}
           />
         ))}
       </ol>
@@ -99,13 +99,13 @@ function useSeen(decisions: readonly Decision[]): (decision: Decision) => string
 }
 
 function Row(props: {
-  readonly says: DecisionMessages;
+  readonly text: DecisionMessages;
   readonly decision: Decision;
   readonly what: string;
   readonly seen: string | undefined;
   readonly onChange: (to: { at: Micros } | { off: boolean }) => void;
 }) {
-  const { says, decision, what, seen, onChange } = props;
+  const { text, decision, what, seen, onChange } = props;
   const { at, by, off = false } = decision;
   const shell = useShell();
   const clock = shell.system?.record.clock;
@@ -131,15 +131,15 @@ function Row(props: {
         <b>{systemMessage(shell, `by.${by}`) ?? by}:</b> {what}
       </span>
       <QuietButton
-        aria-label={`${off ? says.restore : says.takeBack}: ${what}`}
+        aria-label={`${off ? text.restore : text.takeBack}: ${what}`}
         onClick={() => onChange({ off: !off })}
       >
-        {off ? says.restore : says.takeBack}
+        {off ? text.restore : text.takeBack}
       </QuietButton>
       <input
         ref={slider}
         type="range"
-        aria-label={`${says.time}: ${what}`}
+        aria-label={`${text.time}: ${what}`}
         aria-valuetext={time}
         disabled={off}
         min={0}

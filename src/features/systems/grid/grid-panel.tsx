@@ -16,12 +16,12 @@ import { Grid, GridProgress } from '../../../views/grid/grid.tsx';
 import type { Cell } from '../../../views/grid/grid.tsx';
 
 export function GridPanel() {
-  const says = usePanelChunk(loadGrid);
+  const text = usePanelChunk(loadGrid);
   const record = useShell().system?.base?.record;
   return (
-    says && (
-      <Panel title={says.title}>
-        {record?.grid ? <SystemGrid says={says} record={record} grid={record.grid} /> : says.none}
+    text && (
+      <Panel title={text.title}>
+        {record?.grid ? <SystemGrid text={text} record={record} grid={record.grid} /> : text.none}
       </Panel>
     )
   );
@@ -31,11 +31,11 @@ const mustOf = ({ scoreboard }: SystemRecord, name: string) =>
   scoreboard?.find(({ reading }) => reading === name)?.must;
 
 function SystemGrid(props: {
-  readonly says: GridMessages;
+  readonly text: GridMessages;
   readonly record: SystemRecord;
   readonly grid: NonNullable<SystemRecord['grid']>;
 }) {
-  const { says, record, grid } = props;
+  const { text, record, grid } = props;
   const { rows, columns, cell: names, at = record.scenario.duration } = grid;
   const shell = useShell();
   const { actions } = shell.app;
@@ -87,17 +87,17 @@ function SystemGrid(props: {
   return (
     <>
       <GridProgress
-        says={says}
+        text={text}
         done={results.length}
-        of={samples.length}
+        total={samples.length}
         running={status === 'running'}
         onStop={stop}
         onStart={start}
       />
-      {status === 'failed' && <p role="alert">{says.broke}</p>}
+      {status === 'failed' && <p role="alert">{text.broke}</p>}
       <Grid
-        says={says}
-        caption={says.lead({ seed, at: moment(at) })}
+        text={text}
+        caption={text.lead({ seed, at: moment(at) })}
         rows={rows.map(rowName)}
         columns={columns.map((id) => systemMessage(shell, `variant.${id}`) ?? id)}
         labels={names.map((name) => systemMessage(shell, `reading.${name}`) ?? name)}

@@ -33,6 +33,6 @@ export function gridRun(
     ...whole,
     scenario: base.scenario,
     ...(mode && { mode }),
-    settings: [...whole.settings, ...own.filter((one) => one !== ofMode)],
+    settings: [...whole.settings, ...own.filter((setting) => setting !== ofMode)],
   };
 }

@@ -18,7 +18,7 @@ import { panelTitle } from '../../../kit/registry.ts';
 import './systems.css';
 
 interface Props {
-  readonly says: GalleryMessages;
+  readonly text: GalleryMessages;
 }
 
 /**
@@ -31,21 +31,21 @@ function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const now = shell.app.store.getState();
   const choices = choicesInView(record, scenario);
   const run = { ...now.run, settings: [] };
-  const slice = { ...now.slice, switched: null };
-  const option = optionInForce(choices, { run, scenario, mode, slice });
-  return option ? labelOf(shell, choices, option).name : shell.words.rules[mode].term;
+  const summary = { ...now.summary, switchedMode: null };
+  const option = optionInForce(choices, { run, scenario, mode, summary });
+  return option ? labelOf(shell, choices, option).name : shell.words.rules[mode].technicalName;
 }
 
 export function SystemPanel() {
-  const says = usePanelChunk(loadGallery);
+  const text = usePanelChunk(loadGallery);
   const words = useMessages();
   const shell = useShell();
   const { system } = shell;
   const { openPanel } = useActions();
-  const isRoom = useScreen(({ room }) => room);
+  const isRoom = useScreen(({ isPresenterView }) => isPresenterView);
   // On a small screen the map has no demo controls, so list the demos first in this panel.
   const areDemosFirst = useBreakpoint('compact');
-  if (!says) return null;
+  if (!text) return null;
   const toRoom = () => {
     openPanel(null);
     enterPresenterView(shell);
@@ -53,16 +53,16 @@ export function SystemPanel() {
   const { tries = [], endings } = system?.record ?? {};
   const demos = tries.length > 0 && (
     <>
-      <h3>{says.tries}</h3>
+      <h3>{text.tries}</h3>
       <ol className="plain-list system-tries">
         {tries.map((one) => (
-          <TryRow key={one.id} says={says} one={one} />
+          <TryRow key={one.id} text={text} one={one} />
         ))}
       </ol>
     </>
   );
   return (
-    <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
+    <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? text.title}>
       {areDemosFirst && demos}
       <p>{system?.text['summary'] ?? system?.text['about']}</p>
       {system?.text['why'] && (
@@ -72,7 +72,7 @@ export function SystemPanel() {
       )}
       <p className="system-ways">
         <button type="button" className="link" onClick={() => openPanel('systems')}>
-          {says.all}
+          {text.all}
         </button>
         {system?.base?.record.grid && (
           <button type="button" className="link" onClick={() => openPanel('grid')}>
@@ -85,18 +85,18 @@ export function SystemPanel() {
           </button>
         )}
       </p>
-      {endings && <SoFar says={says} />}
+      {endings && <SoFar text={text} />}
       {!areDemosFirst && demos}
-      <OftenSaid says={says} />
+      <OftenSaid text={text} />
     </Panel>
   );
 }
 
-function SoFar({ says }: Props) {
+function SoFar({ text }: Props) {
   const ending = useEnding();
   return (
     <>
-      <h3>{says.soFar}</h3>
+      <h3>{text.soFar}</h3>
       <p className="panel-lead system-end">{ending !== null && linkTerms(ending)}</p>
     </>
   );
@@ -107,7 +107,7 @@ function Sentence({ name }: { readonly name: string }) {
   return text !== null && linkTerms(text);
 }
 
-function TryRow({ says, one }: Props & { readonly one: Try }) {
+function TryRow({ text, one }: Props & { readonly one: Try }) {
   const shell = useShell();
   const title = tryTitle(shell.system?.text, one.id);
   return (
@@ -121,27 +121,27 @@ function TryRow({ says, one }: Props & { readonly one: Try }) {
       <button
         type="button"
         className="button quiet"
-        aria-label={says.showThis({ title })}
+        aria-label={text.showThis({ title })}
         onClick={() => playDemo(shell, one)}
       >
-        {says.show}
+        {text.show}
       </button>
     </li>
   );
 }
 
 /** A table of common claims about the case study (`said.N` texts) beside the simulated results (`measured.N`). */
-function OftenSaid({ says }: Props) {
+function OftenSaid({ text }: Props) {
   const keys = Object.keys(useShell().system?.text ?? {}).filter((key) => key.startsWith('said.'));
   if (keys.length === 0) return null;
   return (
     <details className="system-often">
-      <summary>{`${says.episode} / ${says.measured}`}</summary>
+      <summary>{`${text.episode} / ${text.measured}`}</summary>
       <table>
         <thead>
           <tr>
-            <th scope="col">{says.episode}</th>
-            <th scope="col">{says.measured}</th>
+            <th scope="col">{text.episode}</th>
+            <th scope="col">{text.measured}</th>
           </tr>
         </thead>
         <tbody>

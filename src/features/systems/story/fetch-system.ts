@@ -21,7 +21,9 @@ export async function fetchSystem({
     preload(loadFlows, language),
     import('../../../i18n/datatypes/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(
-        BUILT_IN_SYSTEMS.map(({ scenario }) => wordsAbout(words, language, focusOf(scenario).kept)),
+        BUILT_IN_SYSTEMS.map(({ scenario }) =>
+          wordsAbout(words, language, focusOf(scenario).valueKind),
+        ),
       ),
     ),
   ]);

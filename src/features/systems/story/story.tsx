@@ -16,35 +16,35 @@ export function StoryCard() {
   const shell = useShell();
   const system = shell.system?.hasStory === false ? undefined : shell.system;
   const { openPanel } = useActions();
-  const says = useLazy(loadGallery);
+  const text = useLazy(loadGallery);
   const id = useApp(({ scenario }) => scenario.name);
   const open = useApp(({ panel }) => panel === 'system');
   const isLesson = useApp(({ lesson }) => lesson !== null);
-  const isRoom = useScreen(({ room }) => room);
-  const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
+  const isRoom = useScreen(({ isPresenterView }) => isPresenterView);
+  const name = system ? (system.text['name'] ?? id) : text?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
   // The `key` stops these links from remounting, and losing focus, when the case study finishes loading.
   const links = <StoryLinks key="links" />;
-  if (!says || !system) return <section>{links}</section>;
+  if (!text || !system) return <section>{links}</section>;
   const { tries = [] } = system.record;
   return (
-    <section className="system-story" aria-label={says.tries}>
+    <section className="system-story" aria-label={text.tries}>
       <button
         type="button"
         className="story-name"
-        aria-label={says.ofSystem({ name: name! })}
+        aria-label={text.ofSystem({ name: name! })}
         aria-expanded={open}
         onClick={() => openPanel(open ? null : 'system')}
       >
         <span className="only-wide">{name}</span>
-        <span className="only-phone">{says.tries}</span>
+        <span className="only-phone">{text.tries}</span>
         <ToolIcon kind="down" />
       </button>
       {/* Hide the demo controls in presenter view, which has its own shortcut and caption for demos. */}
       {!isRoom && tries.length > 0 && (
         <>
-          <CurrentTry key={id} says={says} tries={tries} />
-          <TryCaption says={says} tries={tries} />
+          <CurrentTry key={id} text={text} tries={tries} />
+          <TryCaption text={text} tries={tries} />
         </>
       )}
       {links}
@@ -53,11 +53,11 @@ export function StoryCard() {
 }
 
 interface Props {
-  readonly says: GalleryMessages;
+  readonly text: GalleryMessages;
   readonly tries: readonly Try[];
 }
 
-function CurrentTry({ says, tries }: Props) {
+function CurrentTry({ text, tries }: Props) {
   const shell = useShell();
   const shown = useApp((state) => tries.findIndex(({ id }) => id === demoIdOf(state)));
   const isPlaying = useApp(isDemoPlaying);
@@ -75,10 +75,10 @@ function CurrentTry({ says, tries }: Props) {
       <button
         type="button"
         className="button story-show"
-        aria-label={canSkip ? says.skip : says.showThis({ title })}
+        aria-label={canSkip ? text.skip : text.showThis({ title })}
         onClick={() => (canSkip ? shell.app.player.next() : playDemo(shell, one))}
       >
-        <span className="only-wide">{canSkip ? says.skip : says.show}</span>
+        <span className="only-wide">{canSkip ? text.skip : text.show}</span>
         <span className="only-phone" aria-hidden="true">
           »
         </span>
@@ -87,10 +87,10 @@ function CurrentTry({ says, tries }: Props) {
         <button
           type="button"
           className="button quiet story-next"
-          aria-label={says.nextTry}
+          aria-label={text.nextTry}
           onClick={() => choose({ chosen: (chosen + 1) % tries.length, followed })}
         >
-          {says.another}
+          {text.another}
         </button>
       )}
     </div>
@@ -98,17 +98,17 @@ function CurrentTry({ says, tries }: Props) {
 }
 
 /** Shows a scripted demo's text in the main caption. When the demo ends, adds a button for the next demo. */
-export function TryCaption({ says, tries }: Props) {
+export function TryCaption({ text, tries }: Props) {
   const { app, screen, system } = useShell();
   const { next: label } = useMessages().buttons;
-  const said = useSaid();
+  const caption = useSaid();
   const ended = useApp((state) => (isScriptOver(state) ? demoIdOf(state) : null));
   useEffect(() => {
-    if (said === null) return undefined;
-    screen.setState({ captionOverride: said });
+    if (caption === null) return undefined;
+    screen.setState({ captionOverride: caption });
     return () => screen.setState({ captionOverride: null });
-  }, [screen, said]);
-  const isEnding = ended !== null && said !== null;
+  }, [screen, caption]);
+  const isEnding = ended !== null && caption !== null;
   useEffect(() => {
     if (!isEnding) return undefined;
     const next = tries[tries.findIndex(({ id }) => id === ended) + 1];
@@ -118,9 +118,9 @@ export function TryCaption({ says, tries }: Props) {
       if (next) playDemo({ app, screen }, next);
       else app.actions.openPanel('systems');
     };
-    const name = `${label}: ${next ? tryTitle(system?.text, next.id) : says.all}`;
+    const name = `${label}: ${next ? tryTitle(system?.text, next.id) : text.all}`;
     screen.setState({ captionButton: { label, name, press } });
     return () => screen.setState({ captionButton: null });
-  }, [app, screen, system, says, label, tries, ended, isEnding]);
+  }, [app, screen, system, text, label, tries, ended, isEnding]);
   return null;
 }

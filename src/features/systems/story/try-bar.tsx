@@ -8,23 +8,23 @@ import { isDemoPlaying } from '../../../app/player/guided.ts';
 
 export function TryBar() {
   const { app, system } = useShell();
-  const says = useLazy(loadGallery);
-  const isRoom = useScreen(({ room }) => room);
+  const text = useLazy(loadGallery);
+  const isRoom = useScreen(({ isPresenterView }) => isPresenterView);
   const isPlaying = useApp(isDemoPlaying);
   const next = useScreen(({ captionButton }) => captionButton);
   // Hide this bar in presenter view, which has its own keyboard shortcut and caption for demos.
-  if (!says || isRoom) return null;
+  if (!text || isRoom) return null;
   return (
     <>
-      <TryCaption says={says} tries={system?.record.tries ?? []} />
+      <TryCaption text={text} tries={system?.record.tries ?? []} />
       {(isPlaying || next) && (
         <button
           type="button"
           className="button lanes-try"
-          aria-label={isPlaying ? says.skip : next?.name}
+          aria-label={isPlaying ? text.skip : next?.name}
           onClick={() => (isPlaying ? app.player.next() : next?.press())}
         >
-          {isPlaying ? says.skip : next?.label}
+          {isPlaying ? text.skip : next?.label}
         </button>
       )}
     </>

@@ -21,13 +21,13 @@ const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex], [role=but
 
 function setBlanked(app: App, blank: boolean): void {
   page.toggleAttribute('data-blanked', blank);
-  app.actions.holdFor(blank);
+  app.actions.suspendPlayback(blank);
 }
 
 /** Restarts the run and shows a notice with Undo, in case the presenter pressed the key by accident. */
 async function startAgain({ store, actions }: App): Promise<void> {
   const { openingStep, lock, language } = store.getState();
-  actions.startAgain();
+  actions.restart();
   const { again } = await loadPresenterMessages(language);
   // Offer Undo, except in the guided intro or a read-only shared run, where a restart loses none of the user's work.
   const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
@@ -48,7 +48,7 @@ function scrollOpenDialog(
   const before = text?.scrollTop;
   text?.scrollBy({ top: direction * text.clientHeight * 0.8, behavior: 'instant' });
   if (text?.scrollTop !== before) return true;
-  if (entry) screen.setState({ term: null });
+  if (entry) screen.setState({ glossaryTerm: null });
   else actions.openPanel(null);
   return true;
 }
@@ -59,7 +59,7 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
   const isBlank = (): boolean => page.hasAttribute('data-blanked');
   const keyActions: Readonly<Record<string, () => void>> = {
     b: () => setBlanked(app, true),
-    r: () => void startAgain(app).catch(app.actions.cannotOpen),
+    r: () => void startAgain(app).catch(app.actions.reportPanelLoadFailure),
     Escape: leave,
   };
   const actionOf = (key: string): (() => void) | undefined => {
@@ -75,7 +75,8 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
     if (on(TYPES)) return true;
     if (key.startsWith('Arrow')) return on(HAS_ARROWS) && !on('[data-pointed]');
     if (key.startsWith('Page')) return false;
-    if (key === 'Escape') return screen.getState().drawing || panel !== null || on('.term-dialog');
+    if (key === 'Escape')
+      return screen.getState().isDrawingCut || panel !== null || on('.term-dialog');
     return !singleKeys || on('dialog:not(.end-card), .page');
   };
   const onKeyDown = (event: KeyboardEvent): void => {

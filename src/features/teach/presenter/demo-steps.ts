@@ -45,7 +45,7 @@ export function remainingDemoSteps(
   screen: Screen,
 ): readonly DemoStep[] {
   const state = app.store.getState();
-  const { slice, scenario, run, comparedRuns, lock } = state;
+  const { summary, scenario, run, comparedRuns, lock } = state;
   const opening: DemoStep = { kind: 'story' };
   if (lock !== 'none') return [opening];
   if (state.openingStep !== null) return [afterThis(state)];
@@ -54,32 +54,32 @@ export function remainingDemoSteps(
       ...(system.record.tries ?? []).map(({ id }): DemoStep => ({ kind: 'try', id })),
       afterThis(state),
     ];
-  const isCut = slice.groups.length > 1;
+  const isCut = summary.groups.length > 1;
   const wasCut = run.interventions.some(({ kind }) => kind === 'cut');
-  const since = isCut ? (slice.cutSince ?? 0) : 0;
-  const asked = slice.operations.filter(({ byHand, invokedAt }) => byHand && invokedAt >= since);
+  const since = isCut ? (summary.cutSince ?? 0) : 0;
+  const asked = summary.operations.filter(({ byHand, invokedAt }) => byHand && invokedAt >= since);
   const payments = asked.filter(({ op }) => op.f !== 'read');
-  const pays = shownPhones(screen, slice.phones).flatMap(({ client }, i): readonly DemoStep[] => {
-    const looks = isReadOnlyClient(app, client);
-    const done = (looks ? asked : payments).some(
-      (one) => scenario.clients[one.client]?.id === client,
+  const pays = shownPhones(screen, summary.phones).flatMap(({ client }, i): readonly DemoStep[] => {
+    const onlyReads = isReadOnlyClient(app, client);
+    const done = (onlyReads ? asked : payments).some(
+      (operation) => scenario.clients[operation.client]?.id === client,
     );
     if (done) return [];
-    if (looks) return [{ kind: 'look', client }];
-    const isMoney = focusOf(scenario).kept === 'rupees';
+    if (onlyReads) return [{ kind: 'look', client }];
+    const isMoney = focusOf(scenario).valueKind === 'rupees';
     const amount = isCut || !isMoney ? offeredAmount(app, screen, client, i) : FIRST_AMOUNT;
     return [{ kind: 'pay', client, amount }];
   });
-  const broken: readonly DemoStep[] = anyBroken(slice) ? [{ kind: 'repair' }] : [];
+  const broken: readonly DemoStep[] = anyBroken(summary) ? [{ kind: 'repair' }] : [];
   // Add a step that switches between CP and AP, unless runs are being compared side by side.
   const mode = MODES.find(
     (each) => (currentMode(state) === OPENING_SECOND_MODE) !== (each === OPENING_SECOND_MODE),
   );
-  const rule: readonly DemoStep[] =
+  const modeSteps: readonly DemoStep[] =
     comparedRuns.length > 0 || !mode ? [] : [{ kind: 'rule', mode }];
-  if (isCut) return [...pays, ...rule, ...broken, opening];
+  if (isCut) return [...pays, ...modeSteps, ...broken, opening];
   if (wasCut) return [...broken, opening];
-  const first = payments.length === 0 ? pays.slice(0, 1) : rule;
+  const first = payments.length === 0 ? pays.slice(0, 1) : modeSteps;
   const cuts = scenario.cuts
     .filter(({ oneWay }) => !oneWay)
     .slice(0, 1)
@@ -99,7 +99,7 @@ export function demoStepText(
     case 'look':
       return next.look({ who: personName(words, step.client) });
     case 'rule':
-      return next.rule({ rule: words.rules[step.mode].term });
+      return next.rule({ mode: words.rules[step.mode].technicalName });
     case 'cut':
       return next.cut({ cut: cutName(words, step.cut.id) });
     case 'try':
@@ -125,7 +125,7 @@ export function performDemoStep(
       actions.pay(step.client, step.amount);
       return;
     case 'look':
-      actions.check(step.client);
+      actions.read(step.client);
       return;
     case 'rule':
       actions.setMode(step.mode);
@@ -144,7 +144,7 @@ export function performDemoStep(
       return;
     }
     case 'system':
-      actions.openStage(step.name);
+      actions.openScenario(step.name);
       return;
     case 'story':
       actions.startOpening();

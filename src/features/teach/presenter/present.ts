@@ -36,7 +36,7 @@ export function startPresenterView(
 ): void {
   const { app, screen } = shell;
   if (page.hasAttribute('data-room')) return;
-  const leave = (): void => screen.setState({ room: false });
+  const leave = (): void => screen.setState({ isPresenterView: false });
   const onFullscreen = (): void => {
     if (document.fullscreenElement === null) leave();
   };
@@ -52,16 +52,16 @@ export function startPresenterView(
   // Force the light theme, because projectors render dark colours as grey.
   page.dataset['theme'] = 'light';
   page.setAttribute('data-room', '');
-  screen.setState({ room: true });
+  screen.setState({ isPresenterView: true });
   // If the guided intro has ended, restart it for the audience.
   if (app.store.getState().openingStep === 'end') app.actions.startOpening();
-  const unwatch = screen.subscribe(({ room }) => {
-    if (room) return;
+  const unwatch = screen.subscribe(({ isPresenterView }) => {
+    if (isPresenterView) return;
     unwatch();
     for (const end of undo) end();
     page.removeAttribute('data-room');
     page.dataset['theme'] = app.store.getState().theme;
-    app.store.setState({ led: false });
+    app.store.setState({ isPresenterPaced: false });
     if (!sound) app.actions.setSound(false);
     if (document.fullscreenElement) void document.exitFullscreen();
   });

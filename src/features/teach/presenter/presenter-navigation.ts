@@ -48,20 +48,20 @@ export function nextDemoStep(
 
 /** The median write latencies under CP and AP. Null unless both are known. */
 export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
-  const now = state.slice.meters.latency.write.p50;
+  const now = state.summary.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
   // `took` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
-    ? { right: now, quick: took.micros, wasCut: false }
-    : { right: took.micros, quick: now, wasCut: false };
+    ? { cpLatency: now, apLatency: took.micros, wasPartitioned: false }
+    : { cpLatency: took.micros, apLatency: now, wasPartitioned: false };
 }
 
 /** The median write latency so far. Null if there were no writes, or if a link was cut during the run. */
 const uncutWriteLatency = (state: State): Micros | null =>
-  wasCut(state) ? null : state.slice.meters.latency.write.p50;
+  wasCut(state) ? null : state.summary.meters.latency.write.p50;
 
 function showNext(shell: PresenterShell): void {
   const { app, screen } = shell;
@@ -93,8 +93,8 @@ export function goOn(shell: PresenterShell): void {
     else presenterStore.setState({ offered: true });
     return;
   }
-  if (state.moment !== null) {
-    actions.leaveMoment();
+  if (state.violationMoment !== null) {
+    actions.leaveViolationMoment();
     return;
   }
   if (isDemoPlaying(state)) return shell.app.player.next();
@@ -132,9 +132,9 @@ export function watchRun({ app: { store, actions } }: PresenterShell): () => voi
   noteDemo(store.getState());
   return store.subscribe((now, before) => {
     if (now.guided !== before.guided) noteDemo(now);
-    const stepped = now.timelineResults?.stepped;
-    if (stepped && stepped !== before.timelineResults?.stepped) {
-      const isEnd = stepped.at === null && stepped.direction > 0;
+    const lastStep = now.timelineResults?.lastStep;
+    if (lastStep && lastStep !== before.timelineResults?.lastStep) {
+      const isEnd = lastStep.at === null && lastStep.direction > 0;
       presenterStore.setState({ offered: isEnd });
       // Close any open panel, so that it does not hide the caption that says what comes next.
       if (isEnd && now.panel !== null) actions.openPanel(null);

@@ -24,8 +24,8 @@ export function PresenterView() {
   useEffect(() => presenterStore.setState({ system }), [system]);
   return (
     <>
-      {text && catalogues && <StepCaption {...{ says: text, catalogues }} />}
-      {text && <Price says={text} />}
+      {text && catalogues && <StepCaption {...{ text, catalogues }} />}
+      {text && <Price text={text} />}
       {text && (
         <>
           {/* Phones have no keyboard or presentation remote, so show a Back button. */}
@@ -36,7 +36,7 @@ export function PresenterView() {
           <button
             type="button"
             className="tool room-tool room-leave"
-            onClick={() => shell.screen.setState({ room: false })}
+            onClick={() => shell.screen.setState({ isPresenterView: false })}
           >
             <ToolIcon kind="close" />
             <span>{text.leave}</span>
@@ -53,12 +53,12 @@ export function PresenterView() {
   );
 }
 
-function StepCaption(props: { readonly says: PresenterMessages; readonly catalogues: Catalogues }) {
-  const { says: text, catalogues } = props;
+function StepCaption(props: { readonly text: PresenterMessages; readonly catalogues: Catalogues }) {
+  const { text, catalogues } = props;
   const { screen } = useShell();
   const context = useCreateTimelineText(catalogues);
   const none = { before: text.begins, after: '' };
-  const stepped = useStepText({ ...context, says: { ...context.says, none } });
+  const stepped = useStepText({ ...context, text: { ...context.text, none } });
   const guideCaption = useGuideCaption(text);
   const caption = guideCaption ?? stepped;
   useEffect(() => {
@@ -70,7 +70,7 @@ function StepCaption(props: { readonly says: PresenterMessages; readonly catalog
 }
 
 /** Compares CP and AP latency on a healthy network. `aria-hidden`, because the caption says the same. */
-function Price({ says: text }: { readonly says: PresenterMessages }) {
+function Price({ text }: { readonly text: PresenterMessages }) {
   const shown = useStore(presenterStore);
   const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));
   return (
@@ -87,14 +87,14 @@ function useGuideCaption(text: PresenterMessages): string | null {
   const shell = useShell();
   const shown = useStore(presenterStore);
   const screen = useScreen((state) => state);
-  const said = useSaid();
+  const caption = useSaid();
   const texts = useLazy(loadTexts);
   return useApp(
     useShallow((state) => {
       if (state.openingStep !== null && state.openingStep !== 'end') return null;
       if (shown.offered)
         return texts && demoStepText(shell, text, texts, nextDemoStep(shell, screen, shown));
-      if (state.openingStep !== null || said !== null) return said;
+      if (state.openingStep !== null || caption !== null) return caption;
       const price = priceOf(state, shown);
       return price && text.dailyPrice(price);
     }),

@@ -8,7 +8,7 @@ export function enterPresenterView(shell: PresenterShell, entered?: () => void):
   const { sound } = store.getState();
   actions.setSound(true);
   // Set at once, or the guided intro would advance by itself while the code loads.
-  store.setState({ led: true });
+  store.setState({ isPresenterPaced: true });
   // Request full screen now, during the user gesture. Presenter view works even if it is refused.
   document.documentElement.requestFullscreen?.().catch(() => undefined);
   import('./present.ts').then(
@@ -17,8 +17,8 @@ export function enterPresenterView(shell: PresenterShell, entered?: () => void):
       entered?.();
     },
     () => {
-      store.setState({ led: false });
-      actions.cannotOpen();
+      store.setState({ isPresenterPaced: false });
+      actions.reportPanelLoadFailure();
     },
   );
 }
@@ -46,7 +46,7 @@ export function enterPresenterOnPageDown(shell: PresenterShell): () => void {
     if (key !== 'PageDown' || event.defaultPrevented) return;
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
     const { embedded, page } = shell.app.store.getState();
-    if (shell.screen.getState().room || embedded || page !== null) return;
+    if (shell.screen.getState().isPresenterView || embedded || page !== null) return;
     const typed = 'input, textarea, select, dialog:not(.end-card)';
     if (target instanceof Element && target.closest(typed)) return;
     if (!isScrollable(target)) enterPresenterView(shell);

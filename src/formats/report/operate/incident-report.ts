@@ -36,7 +36,7 @@ function findingsOf(w: Wording, incident: Incident): string[] {
   const stalled = [...new Set(stalls.map(({ site }) => site))];
   const longest = Math.max(0, ...stalls.map(({ since, until }) => until - since));
   const lines = [
-    unansweredOrInconsistent > 0 && report.wrong({ n: unansweredOrInconsistent, of: requests }),
+    unansweredOrInconsistent > 0 && report.wrong({ n: unansweredOrInconsistent, total: requests }),
     longest > 0 && report.outage({ where: namesOf(w, 'place', stalled), time: duration(longest) }),
     ...splitBrainLines(w, incident),
     incident.splitBrains.length > 0 &&
@@ -68,13 +68,13 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
   const { report, classes } = w.messages;
   const { countsByClass: sizes, causes } = incident;
   const [largest] = INCIDENT_CLASSES.toSorted((a, b) => sizes[b] - sizes[a]);
-  const { name, means } = classes[largest!];
+  const { name, means: description } = classes[largest!];
   const [headline, ...findings] = findingsOf(w, incident);
   return el(
     'div.lead',
     el('p', el('strong', headline)),
     findings.map((line) => el('p', line)),
-    causes.length > 0 && el('p', report.mostly({ kind: name, means })),
+    causes.length > 0 && el('p', report.mostly({ kind: name, description })),
     windowLines(w, incident),
     guaranteeLines(w, incident).map((line) => el('p', line)),
   );
@@ -272,7 +272,7 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
         el(
           'div.columns.dense',
           hasImpact(incident) && impactOf(w, incident),
-          section(kpis.title, table(kpis.heads, kpiRows)),
+          section(kpis.title, table(kpis.headers, kpiRows)),
         ),
         incident.events.length + incident.alerts.length + incident.unansweredOrInconsistent > 0 &&
           timelineOf(w, incident),

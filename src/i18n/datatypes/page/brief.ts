@@ -13,9 +13,9 @@ export const briefly =
       const more = items.length > 1 ? ` +${items.length - 1}` : '';
       return `${beginning(items.at(-1)!, FITS)}${more}`;
     }
-    const said = text.split(/(?<=[.!?।])\s+/u);
+    const sentences = text.split(/(?<=[.!?।])\s+/u);
     // If the text has several sentences, show only the first word of each of the last two.
-    if (said.length > 1) return said.slice(-2).map(firstWord).join(' ');
+    if (sentences.length > 1) return sentences.slice(-2).map(firstWord).join(' ');
     const parts = text.split(/\s+/u);
     while (parts.length > 1 && parts.join(' ').length > FITS) parts.shift();
     return `…${beginning(parts.join(' '), FITS)}`;

@@ -9,19 +9,19 @@ import type { Partly } from './partly.ts';
 import type { Terms } from './terms.ts';
 
 interface Brief {
-  readonly sign: (n: number) => string;
+  readonly mapLabel: (n: number) => string;
   /** The label of the button that writes the amount `n`. */
-  readonly button: (n: number) => string;
-  readonly which: string;
+  readonly buttonLabel: (n: number) => string;
+  readonly amountPrompt: string;
   /** The verb phrase that completes the hint "Cut a cable, or let someone …". */
-  readonly let: string;
+  readonly hintClause: string;
 }
 
-const announce = (sign: Brief['sign']): Brief => ({
-  sign,
-  button: (n) => `Announce ${sign(n)}`,
-  which: 'What to announce',
-  let: 'look up',
+const announce = (mapLabel: Brief['mapLabel']): Brief => ({
+  mapLabel,
+  buttonLabel: (n) => `Announce ${mapLabel(n)}`,
+  amountPrompt: 'What to announce',
+  hintClause: 'look up',
 });
 
 const BRIEF: Readonly<Record<ValueKind, Brief>> = {
@@ -30,123 +30,140 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
   platform: announce((n) => (n === 0 ? '—' : `PF\u00a0${count(n)}`)),
   board: announce(count),
   likes: {
-    sign: (n) => `♥\u00a0${count(n)}`,
-    button: (n) => (n === 1 ? 'Like' : `Like ${count(n)} times`),
-    which: 'How many likes',
-    let: 'like it',
+    mapLabel: (n) => `♥\u00a0${count(n)}`,
+    buttonLabel: (n) => (n === 1 ? 'Like' : `Like ${count(n)} times`),
+    amountPrompt: 'How many likes',
+    hintClause: 'like it',
   },
   seats: {
-    sign: (n) => plural(n, 'seat', 'seats'),
-    button: (n) => `Book ${count(n)}`,
-    which: 'How many seats',
-    let: 'book a seat',
+    mapLabel: (n) => plural(n, 'seat', 'seats'),
+    buttonLabel: (n) => `Book ${count(n)}`,
+    amountPrompt: 'How many seats',
+    hintClause: 'book a seat',
   },
   pieces: {
-    sign: (n) => plural(n, 'piece', 'pieces'),
-    button: (n) => `Buy ${count(n)}`,
-    which: 'How many pieces',
-    let: 'buy one',
+    mapLabel: (n) => plural(n, 'piece', 'pieces'),
+    buttonLabel: (n) => `Buy ${count(n)}`,
+    amountPrompt: 'How many pieces',
+    hintClause: 'buy one',
   },
-  count: { sign: count, button: (n) => `Add ${count(n)}`, which: 'How many', let: 'add one' },
+  count: {
+    mapLabel: count,
+    buttonLabel: (n) => `Add ${count(n)}`,
+    amountPrompt: 'How many',
+    hintClause: 'add one',
+  },
   list: {
-    sign: (n) => (n === 0 ? 'empty' : valueNouns.list.sum(n)),
-    button: () => 'Change',
-    which: 'What',
-    let: 'change the list',
+    mapLabel: (n) => (n === 0 ? 'empty' : valueNouns.list.formatAmount(n)),
+    buttonLabel: () => 'Change',
+    amountPrompt: 'What',
+    hintClause: 'change the list',
   },
   text: {
-    sign: (n) => (n === 0 ? 'empty' : valueNouns.text.sum(n)),
-    button: () => 'Write',
-    which: 'What',
-    let: 'write',
+    mapLabel: (n) => (n === 0 ? 'empty' : valueNouns.text.formatAmount(n)),
+    buttonLabel: () => 'Write',
+    amountPrompt: 'What',
+    hintClause: 'write',
   },
 };
 
 export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const isBare = name === 'board' || name === 'count';
-  const it = { ...valueNouns[name], ...terms, ...(isBare && terms.sign && { sum: terms.sign }) };
-  const { sum, one, many } = it;
+  const it = {
+    ...valueNouns[name],
+    ...terms,
+    ...(isBare && terms.mapLabel && { formatAmount: terms.mapLabel }),
+  };
+  const { formatAmount, changeSingular, changePlural } = it;
   const adds = name === 'likes' || name === 'count';
-  const { sign, button, which, let: lets, read = 'Look up' } = { ...BRIEF[name], ...terms };
+  const {
+    mapLabel,
+    buttonLabel,
+    amountPrompt,
+    hintClause: lets,
+    read = 'Look up',
+  } = { ...BRIEF[name], ...terms };
   // A button's accessible name must contain its visible text, where minutes and platforms are abbreviated.
-  const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
+  const asShown = name === 'minutes' || name === 'platform' ? mapLabel : formatAmount;
   return {
     map: {
       brief: briefly('differ'),
-      request: (p) => button(p.amount).toLowerCase(),
+      request: (p) => buttonLabel(p.amount).toLowerCase(),
       check: 'what is it now?',
-      answer: (p) => sign(p.amount),
+      answer: (p) => mapLabel(p.amount),
     },
     free: {
       act: `Cut a cable, or let someone ${lets}.`,
-      tunableChecks: `No side has a write quorum, so ${many} are refused. Reads are still answered.`,
+      tunableChecks: `No side has a write quorum, so ${changePlural} are refused. Reads are still answered.`,
     },
-    buttons: { payAmount: (p) => button(p.amount) },
+    buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
-      payLabel: (p) => `${p.name}: ${button(p.amount)}`,
+      payLabel: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
       check: read,
       checkLabel: (p) => `${p.name}: ${read}`,
-      amount: which,
+      amount: amountPrompt,
       behindBalance: (p) =>
         `${p.name} was told ${asShown(p.balance)}. Show the operations behind it.`,
     },
     outcome: {
-      paying: (p) => `${button(p.amount)} …`,
+      paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'Looking up …',
       paid: 'Done',
-      left: (p) => `now ${sum(p.left)}`,
+      left: (p) => `now ${formatAmount(p.left)}`,
       checked: 'Looked up',
-      sees: (p) => (name === 'platform' && p.sees === 0 ? 'not yet' : sign(p.sees)),
+      sees: (p) => (name === 'platform' && p.sees === 0 ? 'not yet' : mapLabel(p.sees)),
       failedPay: 'nothing was changed',
       onlyLeft: (p) =>
-        p.asked <= p.left ? 'not so many to sell here' : `only ${sum(p.left)} left`,
+        p.asked <= p.left ? 'not so many to sell here' : `only ${formatAmount(p.left)} left`,
     },
     verdict: {
-      notKnownWhy: (p) => `${plural(p.pending, one, many)} still pending`,
+      notKnownWhy: (p) => `${plural(p.pending, changeSingular, changePlural)} still pending`,
       paidFrom: (p) =>
         adds
-          ? `${name === 'likes' ? `${count(p.paid)} people liked it` : `${count(p.paid)} were added`}, and the count went up by 1.`
-          : `${sum(p.paid)} promised, there ${p.had === 1 ? 'was' : 'were'} ${count(p.had)}.`,
+          ? `${name === 'likes' ? `${count(p.sold)} people liked it` : `${count(p.sold)} were added`}, and the count went up by 1.`
+          : `${formatAmount(p.sold)} promised, there ${p.available === 1 ? 'was' : 'were'} ${count(p.available)}.`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'Both' : `All ${p.n}`} ${many} started from the same ${sum(p.had)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order explains that.`,
+        `${p.n === 2 ? 'Both' : `All ${p.n}`} ${changePlural} started from the same ${formatAmount(p.had)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order explains that.`,
       several: (p) =>
-        `${inWords(p.n)} ${many} started from the same ${sum(p.had)}; all were told yes.`,
+        `${inWords(p.n)} ${changePlural} started from the same ${formatAmount(p.had)}; all were told yes.`,
       double: (p) =>
-        `${p.a} and ${p.b} both started from the same ${sum(p.had)}; both were told yes.`,
-      doubleSame: (p) => `${p.a} started twice from the same ${sum(p.had)}; both were told yes.`,
+        `${p.a} and ${p.b} both started from the same ${formatAmount(p.had)}; both were told yes.`,
+      doubleSame: (p) =>
+        `${p.a} started twice from the same ${formatAmount(p.had)}; both were told yes.`,
       stale: (p) =>
-        `${p.b} was told ${sum(p.shown)}, ${duration(p.after)} after ${p.a} had made it ${sum(p.made)}.`,
-      backwards: (p) => `${p.b} was told ${sum(p.saw)}, later the older ${sum(p.later)}.`,
+        `${p.b} was told ${formatAmount(p.shown)}, ${duration(p.after)} after ${p.a} had made it ${formatAmount(p.made)}.`,
+      backwards: (p) =>
+        `${p.b} was told ${formatAmount(p.saw)}, later the older ${formatAmount(p.later)}.`,
       backwardsTwo: (p) =>
-        `${p.b} was told ${sum(p.later)} after ${p.a} had been told ${sum(p.saw)}.`,
+        `${p.b} was told ${formatAmount(p.later)} after ${p.a} had been told ${formatAmount(p.saw)}.`,
       own: (p) => `${p.a} wrote, then read: the write was missing.`,
       lost: (p) =>
-        `${it.whose({ who: p.a, amount: p.amount })} (${sum(p.amount)}) was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
-      thinAir: (p) => `${p.b} was told ${sum(p.shown)}, which nobody had ever written.`,
+        `${it.changeByAuthor({ who: p.a, amount: p.amount })} (${formatAmount(p.amount)}) was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
+      thinAir: (p) => `${p.b} was told ${formatAmount(p.shown)}, which nobody had ever written.`,
       steps: {
-        paid: (p) => `${p.name}: ${button(p.amount)}`,
-        saw: (p) => `${p.name} was told ${sum(p.sees)}`,
-        declined: (p) => `${p.name} found only ${sum(p.left)}`,
+        paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
+        saw: (p) => `${p.name} was told ${formatAmount(p.sees)}`,
+        declined: (p) => `${p.name} found only ${formatAmount(p.left)}`,
       },
     },
     operations: {
-      pay: (p) => it.to('pay', p.amount),
-      add: (p) => it.to('add', p.amount),
-      write: (p) => it.to('write', p.amount),
+      pay: (p) => it.infinitive('pay', p.amount),
+      add: (p) => it.infinitive('add', p.amount),
+      write: (p) => it.infinitive('write', p.amount),
       check: 'read',
-      saw: (p) => `started from ${sum(p.saw)}`,
+      saw: (p) => `started from ${formatAmount(p.saw)}`,
     },
     notices: { busy: 'One thing at a time: this phone still waits for its answer.' },
     undone: {
       check: (p) => `${p.who}’s read`,
-      amount: (p) => it.whose(p),
+      amount: (p) => it.changeByAuthor(p),
     },
   };
 }
 
 /** Text overrides for AP mode with bounded staleness. It may refuse reads, so it cannot be named "Always answer". */
 export const darkening: Partly<Messages> = {
-  rules: { ap: { name: 'Bounded staleness' } },
+  rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apAll: (p) => `${isCutOff(p.cut)} Every side answers until its replicas are too stale.`,
     apParts: (p) => `Network partition: ${p.parts} sides. Each answers until it is too stale.`,

@@ -8,18 +8,18 @@ import type { Partly } from './partly.ts';
 import type { Terms } from './terms.ts';
 
 interface Brief {
-  readonly sign: (n: number) => string;
-  readonly button: (n: number) => string;
-  readonly which: string;
+  readonly mapLabel: (n: number) => string;
+  readonly buttonLabel: (n: number) => string;
+  readonly amountPrompt: string;
   /** The clause that completes the hint "Ek cable kaatiye, ya" ("Cut a cable, or"). */
-  readonly let: string;
+  readonly hintClause: string;
 }
 
-const announce = (sign: Brief['sign']): Brief => ({
-  sign,
-  button: (n) => `Announce ${sign(n)}`,
-  which: 'Kya announce karna hai',
-  let: 'kisi ke liye board dekhiye',
+const announce = (mapLabel: Brief['mapLabel']): Brief => ({
+  mapLabel,
+  buttonLabel: (n) => `Announce ${mapLabel(n)}`,
+  amountPrompt: 'Kya announce karna hai',
+  hintClause: 'kisi ke liye board dekhiye',
 });
 
 const BRIEF: Readonly<Record<ValueKind, Brief>> = {
@@ -28,126 +28,140 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
   platform: announce((n) => (n === 0 ? '—' : `PF\u00a0${count(n)}`)),
   board: announce(count),
   likes: {
-    sign: (n) => `♥\u00a0${count(n)}`,
-    button: (n) => (n === 1 ? 'Like' : `${count(n)} likes`),
-    which: 'Kitne likes',
-    let: 'kisi ki taraf se like kijiye',
+    mapLabel: (n) => `♥\u00a0${count(n)}`,
+    buttonLabel: (n) => (n === 1 ? 'Like' : `${count(n)} likes`),
+    amountPrompt: 'Kitne likes',
+    hintClause: 'kisi ki taraf se like kijiye',
   },
   seats: {
-    sign: (n) => plural(n, 'seat'),
-    button: (n) => `Book ${count(n)}`,
-    which: 'Kitni seats',
-    let: 'kisi ki seat book kijiye',
+    mapLabel: (n) => plural(n, 'seat'),
+    buttonLabel: (n) => `Book ${count(n)}`,
+    amountPrompt: 'Kitni seats',
+    hintClause: 'kisi ki seat book kijiye',
   },
   pieces: {
-    sign: (n) => plural(n, 'piece'),
-    button: (n) => `Buy ${count(n)}`,
-    which: 'Kitne pieces',
-    let: 'kisi ke phone se order kijiye',
+    mapLabel: (n) => plural(n, 'piece'),
+    buttonLabel: (n) => `Buy ${count(n)}`,
+    amountPrompt: 'Kitne pieces',
+    hintClause: 'kisi ke phone se order kijiye',
   },
   count: {
-    sign: count,
-    button: (n) => `Add ${count(n)}`,
-    which: 'Kitna',
-    let: 'kisi se ek judwaiye',
+    mapLabel: count,
+    buttonLabel: (n) => `Add ${count(n)}`,
+    amountPrompt: 'Kitna',
+    hintClause: 'kisi se ek judwaiye',
   },
   list: {
-    sign: (n) => (n === 0 ? 'khaali' : valueNouns.list.sum(n)),
-    button: () => 'Badaliye',
-    which: 'Kya',
-    let: 'list mein badlaav kijiye',
+    mapLabel: (n) => (n === 0 ? 'khaali' : valueNouns.list.formatAmount(n)),
+    buttonLabel: () => 'Badaliye',
+    amountPrompt: 'Kya',
+    hintClause: 'list mein badlaav kijiye',
   },
   text: {
-    sign: (n) => (n === 0 ? 'khaali' : valueNouns.text.sum(n)),
-    button: () => 'Likhiye',
-    which: 'Kya',
-    let: 'page par likhiye',
+    mapLabel: (n) => (n === 0 ? 'khaali' : valueNouns.text.formatAmount(n)),
+    buttonLabel: () => 'Likhiye',
+    amountPrompt: 'Kya',
+    hintClause: 'page par likhiye',
   },
 };
 
 export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const isBare = name === 'board' || name === 'count';
-  const it = { ...valueNouns[name], ...terms, ...(isBare && terms.sign && { sum: terms.sign }) };
+  const it = {
+    ...valueNouns[name],
+    ...terms,
+    ...(isBare && terms.mapLabel && { formatAmount: terms.mapLabel }),
+  };
   const adds = name === 'likes' || name === 'count';
-  const { sum, one, many } = it;
-  const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
+  const { formatAmount, changeSingular, changePlural } = it;
+  const {
+    mapLabel,
+    buttonLabel,
+    amountPrompt,
+    hintClause: lets,
+    read = 'Dekhiye',
+  } = { ...BRIEF[name], ...terms };
   // The button shows minutes and platforms abbreviated, so its accessible name must abbreviate them too.
-  const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
+  const asShown = name === 'minutes' || name === 'platform' ? mapLabel : formatAmount;
   return {
     map: {
       brief: briefly('alag'),
-      request: (p) => button(p.amount).toLowerCase(),
+      request: (p) => buttonLabel(p.amount).toLowerCase(),
       check: 'abhi kya hai?',
-      answer: (p) => sign(p.amount),
+      answer: (p) => mapLabel(p.amount),
     },
     free: {
       act: `Ek cable kaatiye, ya ${lets}.`,
-      tunableChecks: `Write quorum kisi taraf nahi, isliye har ${one} mana. Reads phir bhi chalte hain.`,
+      tunableChecks: `Write quorum kisi taraf nahi, isliye har ${changeSingular} mana. Reads phir bhi chalte hain.`,
     },
-    buttons: { payAmount: (p) => button(p.amount) },
+    buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
-      payLabel: (p) => `${p.name}: ${button(p.amount)}`,
+      payLabel: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
       check: read,
       checkLabel: (p) => `${p.name}: ${read}`,
-      amount: which,
+      amount: amountPrompt,
       behindBalance: (p) =>
         `${p.name} ko ${asShown(p.balance)} bataya gaya. Iske peeche ke operations dikhaiye.`,
     },
     outcome: {
-      paying: (p) => `${button(p.amount)} …`,
+      paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'Poocha …',
       paid: 'Ho gaya',
-      left: (p) => `ab ${sum(p.left)}`,
+      left: (p) => `ab ${formatAmount(p.left)}`,
       checked: 'Dekha',
-      sees: (p) => (name === 'platform' && p.sees === 0 ? 'abhi nahi' : sign(p.sees)),
+      sees: (p) => (name === 'platform' && p.sees === 0 ? 'abhi nahi' : mapLabel(p.sees)),
       failedPay: 'kuch nahi badla',
-      onlyLeft: (p) => (p.asked <= p.left ? 'yahan itni seats nahi' : `sirf ${sum(p.left)}`),
+      onlyLeft: (p) =>
+        p.asked <= p.left ? 'yahan itni seats nahi' : `sirf ${formatAmount(p.left)}`,
     },
     verdict: {
-      notKnownWhy: (p) => `${plural(p.pending, one, many)} abhi pending`,
+      notKnownWhy: (p) => `${plural(p.pending, changeSingular, changePlural)} abhi pending`,
       paidFrom: (p) =>
         adds
-          ? `${name === 'likes' ? `${count(p.paid)} logon ne like kiya` : `${count(p.paid)} jode gaye`}, count 1 hi badha.`
-          : `${sum(p.paid)} biki, jabki sirf ${count(p.had)} thi.`,
+          ? `${name === 'likes' ? `${count(p.sold)} logon ne like kiya` : `${count(p.sold)} jode gaye`}, count 1 hi badha.`
+          : `${formatAmount(p.sold)} biki, jabki sirf ${count(p.available)} thi.`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} ${many} ek hi value se shuru hue (${sum(p.had)}), aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
-      several: (p) => `${p.n} ${many} ek hi value se shuru hue (${sum(p.had)}); sabko haan mili.`,
+        `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} ${changePlural} ek hi value se shuru hue (${formatAmount(p.had)}), aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
+      several: (p) =>
+        `${p.n} ${changePlural} ek hi value se shuru hue (${formatAmount(p.had)}); sabko haan mili.`,
       double: (p) =>
-        `${p.a} aur ${p.b}, dono ek hi value se aage badhe (${sum(p.had)}); dono ko haan mili.`,
-      doubleSame: (p) => `${p.a} ko ek hi value se (${sum(p.had)}) do baar haan mili.`,
+        `${p.a} aur ${p.b}, dono ek hi value se aage badhe (${formatAmount(p.had)}); dono ko haan mili.`,
+      doubleSame: (p) => `${p.a} ko ek hi value se (${formatAmount(p.had)}) do baar haan mili.`,
       stale: (p) =>
-        `${p.b} ko bataya gaya: ${sum(p.shown)}. ${duration(p.after)} pehle ${p.a} ne usko ${sum(p.made)} kar diya tha.`,
-      backwards: (p) => `${p.b} ko bataya gaya: ${sum(p.saw)}, baad mein purana: ${sum(p.later)}.`,
+        `${p.b} ko bataya gaya: ${formatAmount(p.shown)}. ${duration(p.after)} pehle ${p.a} ne usko ${formatAmount(p.made)} kar diya tha.`,
+      backwards: (p) =>
+        `${p.b} ko bataya gaya: ${formatAmount(p.saw)}, baad mein purana: ${formatAmount(p.later)}.`,
       backwardsTwo: (p) =>
-        `${p.a} ko ${sum(p.saw)} bataya gaya, uske baad ${p.b} ko purana: ${sum(p.later)}.`,
+        `${p.a} ko ${formatAmount(p.saw)} bataya gaya, uske baad ${p.b} ko purana: ${formatAmount(p.later)}.`,
       own: (p) => `${p.a} ne write kiya, phir read: apna hi write nahi dikha.`,
       lost: (p) =>
-        `${p.a} ka ${it.deed('write', p.amount)} confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica par nahi hai.`,
-      thinAir: (p) => `${p.b} ko ${sum(p.shown)} bataya gaya, jo kisi ne kabhi likha hi nahi.`,
+        `${p.a} ka ${it.changeName('write', p.amount)} confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica par nahi hai.`,
+      thinAir: (p) =>
+        `${p.b} ko ${formatAmount(p.shown)} bataya gaya, jo kisi ne kabhi likha hi nahi.`,
       steps: {
-        paid: (p) => `${p.name}: ${button(p.amount)}`,
-        saw: (p) => `${p.name} ko bataya gaya: ${sum(p.sees)}`,
-        declined: (p) => `${p.name} ke liye sirf ${sum(p.left)}`,
+        paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
+        saw: (p) => `${p.name} ko bataya gaya: ${formatAmount(p.sees)}`,
+        declined: (p) => `${p.name} ke liye sirf ${formatAmount(p.left)}`,
       },
     },
     operations: {
-      pay: (p) => it.deed('pay', p.amount),
-      add: (p) => it.deed('add', p.amount),
-      write: (p) => it.deed('write', p.amount),
+      pay: (p) => it.changeName('pay', p.amount),
+      add: (p) => it.changeName('add', p.amount),
+      write: (p) => it.changeName('write', p.amount),
       check: 'read',
-      saw: (p) => `${sum(p.saw)} se shuru`,
+      saw: (p) => `${formatAmount(p.saw)} se shuru`,
     },
     notices: { busy: 'Ek baar mein ek kaam: yeh phone abhi jawab ka intezaar kar raha hai.' },
     undone: {
       check: (p) => `${p.who} ka read`,
-      amount: (p) => `${p.who} ka ${it.deed('write', p.amount)}`,
+      amount: (p) => `${p.who} ka ${it.changeName('write', p.amount)}`,
     },
   };
 }
 
 /** Text overrides for AP with bounded staleness, where the usual name "Always answer" would be false. */
 export const darkening: Partly<Messages> = {
-  rules: { ap: { name: 'Bounded staleness' } },
+  rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apAll: (p) => `${isApart(p.cut)} Agar replica zyada stale na ho, toh jawab deta hai.`,
     apParts: (p) =>

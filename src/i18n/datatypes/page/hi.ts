@@ -8,18 +8,18 @@ import type { Partly } from './partly.ts';
 import type { Terms } from './terms.ts';
 
 interface Brief {
-  readonly sign: (n: number) => string;
-  readonly button: (n: number) => string;
-  readonly which: string;
+  readonly mapLabel: (n: number) => string;
+  readonly buttonLabel: (n: number) => string;
+  readonly amountPrompt: string;
   /** The clause that completes the Hindi prompt "एक केबल काटिए, या" ("Cut a cable, or") by suggesting another action. */
-  readonly let: string;
+  readonly hintClause: string;
 }
 
-const announce = (sign: Brief['sign']): Brief => ({
-  sign,
-  button: (n) => `${sign(n)} अनाउंस`,
-  which: 'क्या अनाउंस करना है',
-  let: 'किसी के लिए बोर्ड देखिए',
+const announce = (mapLabel: Brief['mapLabel']): Brief => ({
+  mapLabel,
+  buttonLabel: (n) => `${mapLabel(n)} अनाउंस`,
+  amountPrompt: 'क्या अनाउंस करना है',
+  hintClause: 'किसी के लिए बोर्ड देखिए',
 });
 
 const BRIEF: Readonly<Record<ValueKind, Brief>> = {
@@ -28,124 +28,137 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
   platform: announce((n) => (n === 0 ? '—' : `PF\u00a0${count(n)}`)),
   board: announce(count),
   likes: {
-    sign: (n) => `♥\u00a0${count(n)}`,
-    button: (n) => (n === 1 ? 'लाइक' : `${count(n)} लाइक`),
-    which: 'कितने लाइक',
-    let: 'किसी की तरफ़ से लाइक कीजिए',
+    mapLabel: (n) => `♥\u00a0${count(n)}`,
+    buttonLabel: (n) => (n === 1 ? 'लाइक' : `${count(n)} लाइक`),
+    amountPrompt: 'कितने लाइक',
+    hintClause: 'किसी की तरफ़ से लाइक कीजिए',
   },
   seats: {
-    sign: (n) => plural(n, 'सीट', 'सीटें'),
-    button: (n) => `${count(n)} बुक`,
-    which: 'कितनी सीटें',
-    let: 'किसी की सीट बुक कीजिए',
+    mapLabel: (n) => plural(n, 'सीट', 'सीटें'),
+    buttonLabel: (n) => `${count(n)} बुक`,
+    amountPrompt: 'कितनी सीटें',
+    hintClause: 'किसी की सीट बुक कीजिए',
   },
   pieces: {
-    sign: (n) => `${count(n)} पीस`,
-    button: (n) => `${count(n)} ख़रीदें`,
-    which: 'कितने पीस',
-    let: 'किसी के फ़ोन से ऑर्डर कीजिए',
+    mapLabel: (n) => `${count(n)} पीस`,
+    buttonLabel: (n) => `${count(n)} ख़रीदें`,
+    amountPrompt: 'कितने पीस',
+    hintClause: 'किसी के फ़ोन से ऑर्डर कीजिए',
   },
   count: {
-    sign: count,
-    button: (n) => `${count(n)} जोड़िए`,
-    which: 'कितना',
-    let: 'किसी से एक जुड़वाइए',
+    mapLabel: count,
+    buttonLabel: (n) => `${count(n)} जोड़िए`,
+    amountPrompt: 'कितना',
+    hintClause: 'किसी से एक जुड़वाइए',
   },
   list: {
-    sign: (n) => (n === 0 ? 'ख़ाली' : valueNouns.list.sum(n)),
-    button: () => 'बदलिए',
-    which: 'क्या',
-    let: 'लिस्ट में बदलाव कीजिए',
+    mapLabel: (n) => (n === 0 ? 'ख़ाली' : valueNouns.list.formatAmount(n)),
+    buttonLabel: () => 'बदलिए',
+    amountPrompt: 'क्या',
+    hintClause: 'लिस्ट में बदलाव कीजिए',
   },
   text: {
-    sign: (n) => (n === 0 ? 'ख़ाली' : valueNouns.text.sum(n)),
-    button: () => 'लिखिए',
-    which: 'क्या',
-    let: 'पेज पर लिखिए',
+    mapLabel: (n) => (n === 0 ? 'ख़ाली' : valueNouns.text.formatAmount(n)),
+    buttonLabel: () => 'लिखिए',
+    amountPrompt: 'क्या',
+    hintClause: 'पेज पर लिखिए',
   },
 };
 
 export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const isBare = name === 'board' || name === 'count';
-  const it = { ...valueNouns[name], ...terms, ...(isBare && terms.sign && { sum: terms.sign }) };
+  const it = {
+    ...valueNouns[name],
+    ...terms,
+    ...(isBare && terms.mapLabel && { formatAmount: terms.mapLabel }),
+  };
   const adds = name === 'likes' || name === 'count';
-  const { sum, one } = it;
-  const { sign, button, which, let: lets, read = 'देखिए' } = { ...BRIEF[name], ...terms };
+  const { formatAmount, changeSingular } = it;
+  const {
+    mapLabel,
+    buttonLabel,
+    amountPrompt,
+    hintClause: lets,
+    read = 'देखिए',
+  } = { ...BRIEF[name], ...terms };
   // Buttons abbreviate minutes and platform numbers, so their accessible names must do the same.
-  const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
+  const asShown = name === 'minutes' || name === 'platform' ? mapLabel : formatAmount;
   return {
     map: {
       brief: briefly('अलग'),
-      request: (p) => button(p.amount),
+      request: (p) => buttonLabel(p.amount),
       check: 'अभी क्या है?',
-      answer: (p) => sign(p.amount),
+      answer: (p) => mapLabel(p.amount),
     },
     free: {
       act: `एक केबल काटिए, या ${lets}।`,
-      tunableChecks: `Write quorum किसी तरफ़ नहीं, इसलिए हर ${one} मना। Read फिर भी चलते हैं।`,
+      tunableChecks: `Write quorum किसी तरफ़ नहीं, इसलिए हर ${changeSingular} मना। Read फिर भी चलते हैं।`,
     },
-    buttons: { payAmount: (p) => button(p.amount) },
+    buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
-      payLabel: (p) => `${p.name}: ${button(p.amount)}`,
+      payLabel: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
       check: read,
       checkLabel: (p) => `${p.name}: ${read}`,
-      amount: which,
+      amount: amountPrompt,
       behindBalance: (p) => `${p.name} को ${asShown(p.balance)} बताया गया। इसके पीछे के ऑपरेशन दिखाइए।`,
     },
     outcome: {
-      paying: (p) => `${button(p.amount)} …`,
+      paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'पूछा …',
       paid: 'हो गया',
-      left: (p) => `अब ${sum(p.left)}`,
+      left: (p) => `अब ${formatAmount(p.left)}`,
       checked: 'देखा',
-      sees: (p) => (name === 'platform' && p.sees === 0 ? 'अभी नहीं' : sign(p.sees)),
+      sees: (p) => (name === 'platform' && p.sees === 0 ? 'अभी नहीं' : mapLabel(p.sees)),
       failedPay: 'कुछ नहीं बदला',
-      onlyLeft: (p) => (p.asked <= p.left ? 'यहाँ इतनी सीटें नहीं' : `सिर्फ़ ${sum(p.left)}`),
+      onlyLeft: (p) => (p.asked <= p.left ? 'यहाँ इतनी सीटें नहीं' : `सिर्फ़ ${formatAmount(p.left)}`),
     },
     verdict: {
-      notKnownWhy: (p) => `${count(p.pending)} ${one} अभी पेंडिंग`,
+      notKnownWhy: (p) => `${count(p.pending)} ${changeSingular} अभी पेंडिंग`,
       paidFrom: (p) =>
         adds
-          ? `${name === 'likes' ? `${count(p.paid)} लोगों ने लाइक किया` : `${count(p.paid)} जोड़े गए`}, गिनती 1 ही बढ़ी।`
-          : `${sum(p.paid)} बिकीं, जबकि सिर्फ़ ${count(p.had)} थीं।`,
+          ? `${name === 'likes' ? `${count(p.sold)} लोगों ने लाइक किया` : `${count(p.sold)} जोड़े गए`}, गिनती 1 ही बढ़ी।`
+          : `${formatAmount(p.sold)} बिकीं, जबकि सिर्फ़ ${count(p.available)} थीं।`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'दोनों' : `सारे ${p.n}`} ${one} एक ही वैल्यू से शुरू हुए (${sum(p.had)}), और ${p.n === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
-      several: (p) => `${p.n} ${one} एक ही वैल्यू से शुरू हुए (${sum(p.had)}); सबको हाँ मिली।`,
-      double: (p) => `${p.a} और ${p.b}, दोनों एक ही वैल्यू से आगे बढ़े (${sum(p.had)}); दोनों को हाँ मिली।`,
-      doubleSame: (p) => `${p.a} को एक ही वैल्यू से (${sum(p.had)}) दो बार हाँ मिली।`,
+        `${p.n === 2 ? 'दोनों' : `सारे ${p.n}`} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.had)}), और ${p.n === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
+      several: (p) =>
+        `${p.n} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.had)}); सबको हाँ मिली।`,
+      double: (p) =>
+        `${p.a} और ${p.b}, दोनों एक ही वैल्यू से आगे बढ़े (${formatAmount(p.had)}); दोनों को हाँ मिली।`,
+      doubleSame: (p) => `${p.a} को एक ही वैल्यू से (${formatAmount(p.had)}) दो बार हाँ मिली।`,
       stale: (p) =>
-        `${p.b} को बताया गया: ${sum(p.shown)}। ${duration(p.after)} पहले ${p.a} ने उसे ${sum(p.made)} कर दिया था।`,
-      backwards: (p) => `${p.b} को बताया गया: ${sum(p.saw)}, बाद में पुराना: ${sum(p.later)}।`,
+        `${p.b} को बताया गया: ${formatAmount(p.shown)}। ${duration(p.after)} पहले ${p.a} ने उसे ${formatAmount(p.made)} कर दिया था।`,
+      backwards: (p) =>
+        `${p.b} को बताया गया: ${formatAmount(p.saw)}, बाद में पुराना: ${formatAmount(p.later)}।`,
       backwardsTwo: (p) =>
-        `${p.a} को ${sum(p.saw)} बताया गया, उसके बाद ${p.b} को पुराना: ${sum(p.later)}।`,
+        `${p.a} को ${formatAmount(p.saw)} बताया गया, उसके बाद ${p.b} को पुराना: ${formatAmount(p.later)}।`,
       own: (p) => `${p.a} ने write किया, फिर read: अपना ही write नहीं दिखा।`,
       lost: (p) =>
-        `${p.a} का ${it.deed('write', p.amount)} कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica पर नहीं है।`,
-      thinAir: (p) => `${p.b} को ${sum(p.shown)} बताया गया, जो किसी ने कभी लिखा ही नहीं।`,
+        `${p.a} का ${it.changeName('write', p.amount)} कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica पर नहीं है।`,
+      thinAir: (p) => `${p.b} को ${formatAmount(p.shown)} बताया गया, जो किसी ने कभी लिखा ही नहीं।`,
       steps: {
-        paid: (p) => `${p.name}: ${button(p.amount)}`,
-        saw: (p) => `${p.name} को बताया गया: ${sum(p.sees)}`,
-        declined: (p) => `${p.name} के लिए सिर्फ़ ${sum(p.left)}`,
+        paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
+        saw: (p) => `${p.name} को बताया गया: ${formatAmount(p.sees)}`,
+        declined: (p) => `${p.name} के लिए सिर्फ़ ${formatAmount(p.left)}`,
       },
     },
     operations: {
-      pay: (p) => it.deed('pay', p.amount),
-      add: (p) => it.deed('add', p.amount),
-      write: (p) => it.deed('write', p.amount),
+      pay: (p) => it.changeName('pay', p.amount),
+      add: (p) => it.changeName('add', p.amount),
+      write: (p) => it.changeName('write', p.amount),
       check: 'read',
-      saw: (p) => `${sum(p.saw)} से शुरू`,
+      saw: (p) => `${formatAmount(p.saw)} से शुरू`,
     },
     notices: { busy: 'एक बार में एक काम: यह फ़ोन अभी जवाब का इंतज़ार कर रहा है।' },
     undone: {
       check: (p) => `${p.who} का read`,
-      amount: (p) => `${p.who} का ${it.deed('write', p.amount)}`,
+      amount: (p) => `${p.who} का ${it.changeName('write', p.amount)}`,
     },
   };
 }
 
 /** Text overrides for AP with bounded staleness, which may refuse and so cannot be named "Always answer". */
 export const darkening: Partly<Messages> = {
-  rules: { ap: { name: 'Bounded staleness' } },
+  rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
     apAll: (p) => `${isApart(p.cut)} अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
     apParts: (p) =>

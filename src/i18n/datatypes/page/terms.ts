@@ -19,10 +19,10 @@ const counted =
 
 export function termsOf({ value, write, read, noun, format }: TermTemplates) {
   return {
-    ...(value && { sign: counted(value, format) }),
-    ...(write && { button: counted(write) }),
+    ...(value && { mapLabel: counted(value, format) }),
+    ...(write && { buttonLabel: counted(write) }),
     ...(read && { read }),
-    ...(noun && { one: counted(noun)(1), many: counted(noun)(2) }),
+    ...(noun && { changeSingular: counted(noun)(1), changePlural: counted(noun)(2) }),
   };
 }
 

@@ -84,13 +84,13 @@ export const blocks = {
     votes: 'Votes of this round',
     voter: 'From',
     blocks: 'Newest blocks',
-    heads: ['Height', 'Made by', 'Requests'],
+    headers: ['Height', 'Made by', 'Requests'],
     more: (p: { n: number }) => `${p.n} more`,
   },
   modelCard: {
     nakamoto: {
-      follows: 'Nakamoto, “Bitcoin: A Peer-to-Peer Electronic Cash System” (2008), section 5.',
-      executed: [
+      reference: 'Nakamoto, “Bitcoin: A Peer-to-Peer Electronic Cash System” (2008), section 5.',
+      simulated: [
         'Each replica finds blocks at random, exponentially distributed times, and fills them with the payments that are valid on its chain',
         'The longest chain wins; of two as long, the one seen first. Payments of discarded blocks wait for a block again',
         'A payment is answered once its block has enough confirmations; a read at once, from the confirmed blocks',
@@ -103,9 +103,9 @@ export const blocks = {
       confirmations: 'Confirmations',
     },
     tendermint: {
-      follows:
+      reference:
         'Buchman, Kwon and Milosevic, “The latest gossip on BFT consensus” (2018), Algorithm 1.',
-      executed: [
+      simulated: [
         'Propose, prevote, precommit: each vote needs more than two thirds of all replicas, 2f + 1 of 3f + 1',
         'Locks, and rounds with the next proposer and longer timeouts. Votes and locks are synced to disk before they are sent',
         'Gossip at each heartbeat replaces lost votes. Reads go into a block like payments',

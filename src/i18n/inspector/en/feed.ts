@@ -24,7 +24,7 @@ interface Others extends At {
   readonly others: string;
 }
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   lostCause,
   means:
     'Newest first, up to the moment on screen. Press a line to go there. Looking changes nothing.',
@@ -49,14 +49,17 @@ const written = (it: ValueNounsEn) => ({
     verdicts: 'Verdicts',
   },
   whose: {
-    pay: (p: { name: string; amount: number }) => `${p.name}’s ${it.named('pay', p.amount)}`,
+    pay: (p: { name: string; amount: number }) =>
+      `${p.name}’s ${nouns.changeName('pay', p.amount)}`,
     check: (p: { name: string }) => `${p.name}’s read`,
-    add: (p: { name: string; amount: number }) => `${p.name}’s ${it.named('add', p.amount)}`,
-    write: (p: { name: string; amount: number }) => `${p.name}’s ${it.named('write', p.amount)}`,
+    add: (p: { name: string; amount: number }) =>
+      `${p.name}’s ${nouns.changeName('add', p.amount)}`,
+    write: (p: { name: string; amount: number }) =>
+      `${p.name}’s ${nouns.changeName('write', p.amount)}`,
     crowd: 'background clients’ requests',
     noOp: 'the no-op of its term',
     brought: 'a replica’s value from the previous mode',
-    initial: it === money ? 'the opening balance' : 'the initial value',
+    initial: nouns === money ? 'the opening balance' : 'the initial value',
     unnamed: 'a request',
   },
   says: {
@@ -64,8 +67,8 @@ const written = (it: ValueNounsEn) => ({
       `${p.places} ${p.many ? 'hear no leader and start' : 'hears no leader and starts'} a PreVote.`,
     'became-candidate': (p: At & { term: number }) =>
       `${p.place} becomes a candidate and requests votes (term ${p.term}).`,
-    'became-leader': (p: At & { term: number; votes: number; of: number }) =>
-      `${p.place} is elected leader with ${p.votes} of ${p.of} votes (term ${p.term}).`,
+    'became-leader': (p: At & { term: number; votes: number; total: number }) =>
+      `${p.place} is elected leader with ${p.votes} of ${p.total} votes (term ${p.term}).`,
     'stepped-down': {
       'higher-term': (p: At) => `${p.place} steps down as leader: a higher term has begun.`,
       'lost-majority': (p: At) => `${p.place} steps down as leader: it no longer hears a majority.`,
@@ -132,8 +135,8 @@ const written = (it: ValueNounsEn) => ({
       `Local read: ${p.place} answers ${p.what} from log entry ${p.index} and asks nobody, so it may be stale.`,
     forwarded: (p: About & { other: string }) =>
       `${p.place} forwards ${p.what} to the leader, ${p.other}.`,
-    gathering: (p: At & { have: number; of: number; need: number }) =>
-      `${p.place} knows no leader and probes the replicas: it reaches ${p.have} of ${p.of}, and a majority is ${p.need}.`,
+    gathering: (p: At & { have: number; total: number; need: number }) =>
+      `${p.place} knows no leader and probes the replicas: it reaches ${p.have} of ${p.total}, and a majority is ${p.need}.`,
     refused: {
       noLeader: (p: About) => `${p.place} refuses ${p.what}: it found no leader.`,
       other: (p: About) => `${p.place} refuses ${p.what}.`,
@@ -218,7 +221,7 @@ const written = (it: ValueNounsEn) => ({
     },
     cut: (p: { cables: string }) => `Cut: ${p.cables}.`,
     healed: (p: { cables: string }) => `Repaired: ${p.cables}.`,
-    switched: (p: { rule: string }) => `The mode changes to ${p.rule}.`,
+    switched: (p: { mode: string }) => `The mode changes to ${p.mode}.`,
     died: {
       cut: (p: { message: string; cables: string }) =>
         `${p.message} was lost at a cut cable: ${p.cables}.`,
@@ -260,14 +263,15 @@ const written = (it: ValueNounsEn) => ({
     restarted: (p: At) => `${p.place} restarts and recovers from its disk.`,
     invoked: {
       pay: (p: At & { name: string; amount: number }) =>
-        `${p.name} asks ${p.place} to ${it.to('pay', p.amount)}.`,
-      check: (p: At & { name: string }) => `${p.name} asks ${p.place} for ${it.state}.`,
+        `${p.name} asks ${p.place} to ${nouns.infinitive('pay', p.amount)}.`,
+      check: (p: At & { name: string }) => `${p.name} asks ${p.place} for ${nouns.valueNoun}.`,
       add: (p: At & { name: string; amount: number }) =>
-        `${p.name} asks ${p.place} to ${it.to('add', p.amount)}.`,
+        `${p.name} asks ${p.place} to ${nouns.infinitive('add', p.amount)}.`,
       write: (p: At & { name: string; amount: number }) =>
-        `${p.name} asks ${p.place} to ${it === money ? `set ${it.sum(p.amount)}` : it.to('write', p.amount)}.`,
-      crowdPays: (p: At) => `Clients ask ${p.place} to ${it.crowd}.`,
-      crowdChecks: (p: At) => `Clients ask ${p.place} for ${it === money ? 'balances' : it.state}.`,
+        `${p.name} asks ${p.place} to ${nouns === money ? `set ${nouns.formatAmount(p.amount)}` : nouns.infinitive('write', p.amount)}.`,
+      crowdPays: (p: At) => `Clients ask ${p.place} to ${nouns.writeVerb}.`,
+      crowdChecks: (p: At) =>
+        `Clients ask ${p.place} for ${nouns === money ? 'balances' : nouns.valueNoun}.`,
     },
     answered: {
       told: (p: { name: string; told: string }) => `${p.name} is told: ${p.told}.`,
@@ -277,7 +281,7 @@ const written = (it: ValueNounsEn) => ({
       crowdNothing: (p: At) => `Clients’ requests at ${p.place} time out.`,
     },
     'write-lost': (p: { name: string; amount: number; cause: string }) =>
-      `Lost write: ${it.whose({ who: p.name, amount: p.amount })} was confirmed, and no replica has it. ${p.cause}`,
+      `Lost write: ${nouns.changeByAuthor({ who: p.name, amount: p.amount })} was confirmed, and no replica has it. ${p.cause}`,
     reunited: 'All replicas have converged.',
   },
 });

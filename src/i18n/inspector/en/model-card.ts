@@ -3,8 +3,8 @@ import { count } from '../../format.ts';
 export const modelCard = {
   lead: 'Each replica runs the protocol itself, message by message, in this page. Nothing below is a recording, and nothing is drawn that did not happen in the run.',
   scenario: 'Scenario',
-  service: (p: { id: string; protocol: string; copies: number }) =>
-    `Service “${p.id}”: ${p.protocol}, ${count(p.copies)} replicas`,
+  service: (p: { id: string; protocol: string; replicaCount: number }) =>
+    `Service “${p.id}”: ${p.protocol}, ${count(p.replicaCount)} replicas`,
   executed: 'Implemented',
   follows: 'Sources',
   leftOut: 'Left out or simplified',

@@ -59,13 +59,13 @@ export const blocks: BlockWords = {
     votes: 'Is round ke votes',
     voter: 'Kisne diya',
     blocks: 'Sabse naye blocks',
-    heads: ['Height', 'Kisne banaya', 'Requests'],
+    headers: ['Height', 'Kisne banaya', 'Requests'],
     more: (p) => `${p.n} aur`,
   },
   modelCard: {
     nakamoto: {
-      follows: 'Nakamoto ka Bitcoin paper (2008), section 5.',
-      executed: [
+      reference: 'Nakamoto ka Bitcoin paper (2008), section 5.',
+      simulated: [
         'Har replica ko random time par (exponential distribution) block milta hai, aur woh usmein apni chain par valid payments bharta hai',
         'Sabse lambi chain jeetti hai; barabar hon toh jo pehle dikhi. Hataye gaye blocks ke payments phir se block ka wait karte hain',
         'Payment ka jawab tab milta hai jab uske block ko kaafi confirmations mil jaayein; read ka turant, confirmed blocks se',
@@ -78,9 +78,9 @@ export const blocks: BlockWords = {
       confirmations: 'Confirmations',
     },
     tendermint: {
-      follows:
+      reference:
         'Buchman, Kwon aur Milosevic ka Tendermint paper (2018, arXiv:1807.04938), Algorithm 1.',
-      executed: [
+      simulated: [
         'Propose, prevote, precommit: har voting mein saare replicas ke do-tihai se zyada votes chahiye, yaani 3f + 1 mein se 2f + 1',
         'Locks, aur agle proposer aur lambe timeouts wale rounds. Votes aur locks bhejne se pehle disk par likhe jaate hain',
         'Khoye hue votes har heartbeat par gossip se dobara aate hain. Reads bhi payments ki tarah block mein jaate hain',

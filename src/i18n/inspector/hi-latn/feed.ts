@@ -5,7 +5,7 @@ import { valueNouns, money } from '../../datatypes/hi-latn.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): FeedWords => ({
+const written = (nouns: ValueNounsHi): FeedWords => ({
   lostCause,
   means:
     'Sabse naya upar, screen wale pal tak. Us pal par jaane ke liye line dabaiye. Dekhne se kuch nahi badalta.',
@@ -30,18 +30,18 @@ const written = (it: ValueNounsHi): FeedWords => ({
   },
   whose: {
     pay: (p) =>
-      `${p.name} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}`,
+      `${p.name} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
     check: (p) => `${p.name} ka read`,
     add: (p) =>
-      `${p.name} ka ${it === money ? `${it.sum(p.amount)} ka deposit` : it.deed('add', p.amount)}`,
+      `${p.name} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
     write: (p) =>
-      it === money
-        ? `${p.name} ki ${it.sum(p.amount)} ki entry`
-        : `${p.name} ka ${it.deed('write', p.amount)}`,
+      nouns === money
+        ? `${p.name} ki ${nouns.formatAmount(p.amount)} ki entry`
+        : `${p.name} ka ${nouns.changeName('write', p.amount)}`,
     crowd: 'background clients ki requests',
     noOp: 'apne term ki no-op entry',
     brought: 'ek replica ki pichhle mode wali value',
-    initial: `shuruaati ${it.state}`,
+    initial: `shuruaati ${nouns.valueNoun}`,
     unnamed: 'ek request',
   },
   says: {
@@ -49,7 +49,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       `${p.places} ko leader se koi khabar nahi mili, isliye PreVote shuru hua.`,
     'became-candidate': (p) => `${p.place} candidate bankar votes maangta hai (term ${p.term}).`,
     'became-leader': (p) =>
-      `${p.place} ${p.of} mein se ${plural(p.votes, 'vote')} paakar leader bana (term ${p.term}).`,
+      `${p.place} ${p.total} mein se ${plural(p.votes, 'vote')} paakar leader bana (term ${p.term}).`,
     'stepped-down': {
       'higher-term': (p) => `${p.place} ab leader nahi: naya term shuru ho gaya.`,
       'lost-majority': (p) => `${p.place} ab leader nahi: majority se contact toot gaya.`,
@@ -112,7 +112,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       `Local read: ${p.place} kisi se pooche bina, log entry ${p.index} se jawab deta hai: ${p.what}. Jawab stale ho sakta hai.`,
     forwarded: (p) => `${p.place} apne leader, ${p.other}, ko bhejta hai: ${p.what}.`,
     gathering: (p) =>
-      `${p.place} ko leader ka pata nahi, isliye sabse poochta hai: ${p.of} mein se ${p.have} replicas tak pahunch hai, majority ke liye ${p.need} chahiye.`,
+      `${p.place} ko leader ka pata nahi, isliye sabse poochta hai: ${p.total} mein se ${p.have} replicas tak pahunch hai, majority ke liye ${p.need} chahiye.`,
     refused: {
       noLeader: (p) => `${p.place} ne mana kiya: ${p.what}. Koi leader nahi mila.`,
       other: (p) => `${p.place} ne mana kiya: ${p.what}.`,
@@ -191,7 +191,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       returns: 'service ki apni settings par lautta hai',
     },
     healed: (p) => `Cable repair hui: ${p.cables}.`,
-    switched: (p) => `Mode badalkar ${p.rule} hua.`,
+    switched: (p) => `Mode badalkar ${p.mode} hua.`,
     died: {
       cut: (p) => `${p.message}: kati cable par gum (${p.cables}).`,
       loss: (p) => `${p.message}: raaste mein gum.`,
@@ -230,16 +230,16 @@ const written = (it: ValueNounsHi): FeedWords => ({
     restarted: (p) => `${p.place} restart hua; data disk se recover hua.`,
     invoked: {
       pay: (p) =>
-        `${p.name} ki request, ${p.place} par: ${it === money ? `${it.sum(p.amount)} pay` : it.deed('pay', p.amount)}.`,
+        `${p.name} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} pay` : nouns.changeName('pay', p.amount)}.`,
       check: (p) =>
-        `${p.name} ka read, ${p.place} par: ${it === money ? 'balance kitna' : 'abhi kya'} hai?`,
+        `${p.name} ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
       add: (p) =>
-        `${p.name} ki request, ${p.place} par: ${it === money ? `${it.sum(p.amount)} deposit` : it.deed('add', p.amount)}.`,
+        `${p.name} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} deposit` : nouns.changeName('add', p.amount)}.`,
       write: (p) =>
-        `${p.name} ki request, ${p.place} par: ${it === money ? `${it.sum(p.amount)} write` : it.deed('write', p.amount)}.`,
-      crowdPays: (p) => `Clients ki requests, ${p.place} par: ${it.one}.`,
+        `${p.name} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}.`,
+      crowdPays: (p) => `Clients ki requests, ${p.place} par: ${nouns.changeSingular}.`,
       crowdChecks: (p) =>
-        `Clients ka read, ${p.place} par: ${it === money ? 'balance kitna' : 'abhi kya'} hai?`,
+        `Clients ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
     },
     answered: {
       told: (p) => `${p.name} ko bataya gaya: ${p.told}.`,
@@ -248,7 +248,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       crowdNothing: (p) => `${p.place} ke clients ki requests timeout hui.`,
     },
     'write-lost': (p) =>
-      `Lost write: ${p.name} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)} confirm hua tha, par ab kisi replica ke paas nahi hai. ${p.cause}`,
+      `Lost write: ${p.name} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)} confirm hua tha, par ab kisi replica ke paas nahi hai. ${p.cause}`,
     reunited: 'Saare replicas converge ho gaye.',
   },
 });

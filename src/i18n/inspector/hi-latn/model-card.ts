@@ -4,7 +4,7 @@ import type { ModelCardWords } from '../en/model-card.ts';
 export const modelCard: ModelCardWords = {
   lead: 'Har replica isi page mein khud protocol chalata hai, ek-ek message karke. Neeche kuch bhi recording nahi hai, aur jo run mein nahi hua woh dikhaya nahi jaata.',
   scenario: 'Scenario',
-  service: (p) => `Service “${p.id}”: ${p.protocol}, ${count(p.copies)} replicas`,
+  service: (p) => `Service “${p.id}”: ${p.protocol}, ${count(p.replicaCount)} replicas`,
   executed: 'Kya implement kiya hai',
   follows: 'Sources',
   leftOut: 'Kya chhoda ya saral kiya',

@@ -54,13 +54,13 @@ export const blocks: BlockWords = {
     votes: 'इस round के वोट',
     voter: 'किसने दिया',
     blocks: 'सबसे नए block',
-    heads: ['Height और hash', 'किसने बनाया', 'रिक्वेस्ट'],
+    headers: ['Height और hash', 'किसने बनाया', 'रिक्वेस्ट'],
     more: (p) => `${p.n} और`,
   },
   modelCard: {
     nakamoto: {
-      follows: 'Nakamoto, “Bitcoin: A Peer-to-Peer Electronic Cash System” (2008), खंड 5।',
-      executed: [
+      reference: 'Nakamoto, “Bitcoin: A Peer-to-Peer Electronic Cash System” (2008), खंड 5।',
+      simulated: [
         'हर replica को रैंडम समय पर (exponential distribution) block मिलता है, और वह उसमें अपनी chain पर मान्य पेमेंट भरता है',
         'सबसे लंबी chain जीतती है; बराबर हों तो जो पहले दिखी। हटाए गए block के पेमेंट फिर से block का इंतज़ार करते हैं',
         'पेमेंट का जवाब तब मिलता है जब उसके block को काफ़ी confirmation मिल जाएँ; read का तुरंत, कन्फ़र्म block से',
@@ -73,9 +73,9 @@ export const blocks: BlockWords = {
       confirmations: 'ज़रूरी confirmation',
     },
     tendermint: {
-      follows:
+      reference:
         'Buchman, Kwon और Milosevic, “The latest gossip on BFT consensus” (2018), Algorithm 1।',
-      executed: [
+      simulated: [
         'Propose, prevote, precommit: हर वोटिंग में सारे replica के दो-तिहाई से ज़्यादा वोट चाहिए, यानी 3f + 1 में से 2f + 1',
         'Lock, और अगले proposer और लंबे timeout वाले round। वोट और lock भेजने से पहले डिस्क पर लिखे जाते हैं',
         'खोए हुए वोट हर heartbeat पर gossip से दोबारा आते हैं। Read भी पेमेंट की तरह block में जाते हैं',

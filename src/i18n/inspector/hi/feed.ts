@@ -5,7 +5,7 @@ import { valueNouns, money } from '../../datatypes/hi.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): FeedWords => ({
+const written = (nouns: ValueNounsHi): FeedWords => ({
   lostCause,
   means: 'सबसे नया ऊपर, स्क्रीन वाले पल तक। उस पल पर जाने के लिए लाइन दबाइए। देखने से कुछ नहीं बदलता।',
   onScreen: 'स्क्रीन पर',
@@ -28,24 +28,24 @@ const written = (it: ValueNounsHi): FeedWords => ({
     verdicts: 'फ़ैसले',
   },
   whose: {
-    pay: (p) => `${p.name} का ${it.deed('pay', p.amount)}`,
+    pay: (p) => `${p.name} का ${nouns.changeName('pay', p.amount)}`,
     check: (p) => `${p.name} का read`,
-    add: (p) => `${p.name} का ${it.deed('add', p.amount)}`,
+    add: (p) => `${p.name} का ${nouns.changeName('add', p.amount)}`,
     write: (p) =>
-      it === money
-        ? `${p.name} की ${it.sum(p.amount)} की entry`
-        : `${p.name} का ${it.deed('write', p.amount)}`,
+      nouns === money
+        ? `${p.name} की ${nouns.formatAmount(p.amount)} की entry`
+        : `${p.name} का ${nouns.changeName('write', p.amount)}`,
     crowd: 'बैकग्राउंड क्लाइंट की रिक्वेस्ट',
     noOp: 'अपने term की no-op entry',
     brought: 'एक replica की पिछले mode वाली वैल्यू',
-    initial: `शुरुआती ${it.state}`,
+    initial: `शुरुआती ${nouns.valueNoun}`,
     unnamed: 'एक रिक्वेस्ट',
   },
   says: {
     'became-pre-candidate': (p) => `${p.places} को leader से कोई ख़बर नहीं मिली, इसलिए PreVote शुरू हुआ।`,
     'became-candidate': (p) => `${p.place} candidate बनकर वोट माँगता है (term ${p.term})।`,
     'became-leader': (p) =>
-      `${p.place} ${p.of} में से ${p.votes} वोट पाकर leader बना (term ${p.term})।`,
+      `${p.place} ${p.total} में से ${p.votes} वोट पाकर leader बना (term ${p.term})।`,
     'stepped-down': {
       'higher-term': (p) => `${p.place} अब leader नहीं: नया term शुरू हो गया।`,
       'lost-majority': (p) => `${p.place} अब leader नहीं: majority से संपर्क टूट गया।`,
@@ -105,7 +105,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       `Local read: ${p.place} किसी से पूछे बिना, log entry ${p.index} से जवाब देता है: ${p.what}। जवाब stale हो सकता है।`,
     forwarded: (p) => `${p.place} अपने leader, ${p.other}, को भेजता है: ${p.what}।`,
     gathering: (p) =>
-      `${p.place} को leader का पता नहीं, इसलिए सबसे पूछता है: ${p.of} में से ${p.have} replica तक पहुँच है, majority के लिए ${p.need} चाहिए।`,
+      `${p.place} को leader का पता नहीं, इसलिए सबसे पूछता है: ${p.total} में से ${p.have} replica तक पहुँच है, majority के लिए ${p.need} चाहिए।`,
     refused: {
       noLeader: (p) => `${p.place} ने मना किया: ${p.what}। कोई leader नहीं मिला।`,
       other: (p) => `${p.place} ने मना किया: ${p.what}।`,
@@ -182,7 +182,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       returns: 'सर्विस की अपनी सेटिंग पर लौटता है',
     },
     healed: (p) => `केबल रिपेयर हुई: ${p.cables}।`,
-    switched: (p) => `Mode बदलकर ${p.rule} हुआ।`,
+    switched: (p) => `Mode बदलकर ${p.mode} हुआ।`,
     died: {
       cut: (p) => `${p.message}: कटी केबल पर गुम (${p.cables})।`,
       loss: (p) => `${p.message}: रास्ते में गुम।`,
@@ -220,15 +220,15 @@ const written = (it: ValueNounsHi): FeedWords => ({
         : `${p.place} fsync से पहले क्रैश हुआ। जो नए रिकॉर्ड डिस्क तक नहीं पहुँचे: ${count(p.lost)}।`,
     restarted: (p) => `${p.place} फिर चालू हुआ; डेटा डिस्क से रिकवर हुआ।`,
     invoked: {
-      pay: (p) => `${p.name} की रिक्वेस्ट, ${p.place} पर: ${it.deed('pay', p.amount)}।`,
+      pay: (p) => `${p.name} की रिक्वेस्ट, ${p.place} पर: ${nouns.changeName('pay', p.amount)}।`,
       check: (p) =>
-        `${p.name} का read, ${p.place} पर: ${it === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
-      add: (p) => `${p.name} की रिक्वेस्ट, ${p.place} पर: ${it.deed('add', p.amount)}।`,
+        `${p.name} का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
+      add: (p) => `${p.name} की रिक्वेस्ट, ${p.place} पर: ${nouns.changeName('add', p.amount)}।`,
       write: (p) =>
-        `${p.name} की रिक्वेस्ट, ${p.place} पर: ${it === money ? `${it.sum(p.amount)} लिखना` : it.deed('write', p.amount)}।`,
-      crowdPays: (p) => `क्लाइंट की रिक्वेस्ट, ${p.place} पर: ${it.one}।`,
+        `${p.name} की रिक्वेस्ट, ${p.place} पर: ${nouns === money ? `${nouns.formatAmount(p.amount)} लिखना` : nouns.changeName('write', p.amount)}।`,
+      crowdPays: (p) => `क्लाइंट की रिक्वेस्ट, ${p.place} पर: ${nouns.changeSingular}।`,
       crowdChecks: (p) =>
-        `क्लाइंट का read, ${p.place} पर: ${it === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
+        `क्लाइंट का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
     },
     answered: {
       told: (p) => `${p.name} को बताया गया: ${p.told}।`,
@@ -237,7 +237,7 @@ const written = (it: ValueNounsHi): FeedWords => ({
       crowdNothing: (p) => `${p.place} के क्लाइंट की रिक्वेस्ट timeout हुईं।`,
     },
     'write-lost': (p) =>
-      `Lost write: ${p.name} का ${it.deed('pay', p.amount)} कन्फ़र्म हुआ था, पर अब किसी replica के पास नहीं है। ${p.cause}`,
+      `Lost write: ${p.name} का ${nouns.changeName('pay', p.amount)} कन्फ़र्म हुआ था, पर अब किसी replica के पास नहीं है। ${p.cause}`,
     reunited: 'सारे replica converge हो गए।',
   },
 });

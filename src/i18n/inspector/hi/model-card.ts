@@ -4,7 +4,7 @@ import type { ModelCardWords } from '../en/model-card.ts';
 export const modelCard: ModelCardWords = {
   lead: 'हर replica इसी पेज में ख़ुद प्रोटोकॉल चलाता है, एक-एक मैसेज करके। नीचे कुछ भी रिकॉर्डिंग नहीं है, और जो रन में नहीं हुआ वह दिखाया नहीं जाता।',
   scenario: 'सिनेरियो',
-  service: (p) => `सर्विस “${p.id}”: ${p.protocol}, ${count(p.copies)} replica`,
+  service: (p) => `सर्विस “${p.id}”: ${p.protocol}, ${count(p.replicaCount)} replica`,
   executed: 'क्या लागू किया है',
   follows: 'स्रोत',
   leftOut: 'क्या छोड़ा या सरल किया',

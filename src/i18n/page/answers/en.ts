@@ -68,8 +68,8 @@ export const en = {
       `${plural(p.pending, 'payment', 'payments')} still pending`,
     checked: (p: { answers: number }) => `${plural(p.answers, 'answer', 'answers')} checked`,
     contradicts: 'Violation: no single order explains this.',
-    paidFrom: (p: { paid: number; had: number }) =>
-      `${rupees(p.paid)} was paid from ${rupees(p.had)}.`,
+    paidFrom: (p: { sold: number; available: number }) =>
+      `${rupees(p.sold)} was paid from ${rupees(p.available)}.`,
     paidFromWhy: (p: { had: number; n: number }) =>
       `${p.n === 2 ? 'Both' : `All ${p.n}`} payments started from the same ${rupees(p.had)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order of payments explains that.`,
     several: (p: { n: number; had: number }) =>
@@ -107,10 +107,11 @@ export const en = {
   meters: {
     answered: 'Availability',
     sinceStart: 'since the start',
-    ratio: (p: { answered: number; of: number }) => `${count(p.answered)}/${count(p.of)}`,
+    ratio: (p: { answered: number; total: number }) => `${count(p.answered)}/${count(p.total)}`,
   },
   operations: {
-    earlier: (p: { n: number; of: number }) => `Show ${count(p.n)} of ${count(p.of)} earlier ones`,
+    earlier: (p: { n: number; total: number }) =>
+      `Show ${count(p.n)} of ${count(p.total)} earlier ones`,
     who: 'Who',
     asked: 'Asked',
     got: 'Was told',

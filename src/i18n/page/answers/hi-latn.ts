@@ -58,7 +58,7 @@ export const hiLatn: AnswerMessages = {
     notKnownWhy: (p) => `${plural(p.pending, 'payment')} abhi pending`,
     checked: (p) => `${count(p.answers)} jawab jaanche`,
     contradicts: 'Violation: yeh jawab mel nahi khaate.',
-    paidFrom: (p) => `Kul ${rupees(p.had)}, kharch hue ${rupees(p.paid)}.`,
+    paidFrom: (p) => `Kul ${rupees(p.available)}, kharch hue ${rupees(p.sold)}.`,
     paidFromWhy: (p) =>
       `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} payments usi ${rupees(p.had)} se shuru hue, aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
     several: (p) => `${p.n} payments usi ${rupees(p.had)} se shuru hue; sabko haan mili.`,
@@ -91,10 +91,10 @@ export const hiLatn: AnswerMessages = {
   meters: {
     answered: 'Availability',
     sinceStart: 'shuru se',
-    ratio: (p) => `${count(p.answered)}/${count(p.of)}`,
+    ratio: (p) => `${count(p.answered)}/${count(p.total)}`,
   },
   operations: {
-    earlier: (p) => `Pehle ke ${count(p.of)} mein se ${count(p.n)} aur dikhaiye`,
+    earlier: (p) => `Pehle ke ${count(p.total)} mein se ${count(p.n)} aur dikhaiye`,
     who: 'Kaun',
     asked: 'Kya poocha',
     got: 'Kya jawab mila',

@@ -55,7 +55,7 @@ export const hi: AnswerMessages = {
     notKnownWhy: (p) => `${count(p.pending)} पेमेंट अभी पेंडिंग`,
     checked: (p) => `${count(p.answers)} जवाब जाँचे`,
     contradicts: 'Violation: ये जवाब मेल नहीं खाते।',
-    paidFrom: (p) => `थे ${rupees(p.had)}, ख़र्च हुए ${rupees(p.paid)}।`,
+    paidFrom: (p) => `थे ${rupees(p.available)}, ख़र्च हुए ${rupees(p.sold)}।`,
     paidFromWhy: (p) =>
       `${p.n === 2 ? 'दोनों' : `सारे ${p.n}`} पेमेंट उसी ${rupees(p.had)} से शुरू हुए, और ${p.n === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
     several: (p) => `${p.n} पेमेंट उसी ${rupees(p.had)} से शुरू हुए; सबको हाँ मिली।`,
@@ -87,10 +87,10 @@ export const hi: AnswerMessages = {
   meters: {
     answered: 'Availability',
     sinceStart: 'शुरू से',
-    ratio: (p) => `${count(p.answered)}/${count(p.of)}`,
+    ratio: (p) => `${count(p.answered)}/${count(p.total)}`,
   },
   operations: {
-    earlier: (p) => `पहले के ${count(p.of)} में से ${count(p.n)} और दिखाइए`,
+    earlier: (p) => `पहले के ${count(p.total)} में से ${count(p.n)} और दिखाइए`,
     who: 'कौन',
     asked: 'क्या पूछा',
     got: 'क्या जवाब मिला',

@@ -66,7 +66,7 @@ export const en = {
   },
   undone: {
     other: 'the last action',
-    rule: (p: { rule: string }) => `the mode “${p.rule}”`,
+    rule: (p: { mode: string }) => `the mode “${p.mode}”`,
     numbers: 'the change of settings',
     traffic: 'the change of traffic',
     mistake: 'the injected bug',

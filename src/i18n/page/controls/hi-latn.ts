@@ -69,7 +69,7 @@ export const hiLatn: ControlMessages = {
   },
   undone: {
     other: 'pichhla kaam',
-    rule: (p) => `mode “${p.rule}”`,
+    rule: (p) => `mode “${p.mode}”`,
     numbers: 'settings ka badlaav',
     traffic: 'traffic ka badlaav',
     mistake: 'injected bug',

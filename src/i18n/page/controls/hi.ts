@@ -64,7 +64,7 @@ export const hi: ControlMessages = {
   },
   undone: {
     other: 'पिछला काम',
-    rule: (p) => `mode “${p.rule}” का चुनाव`,
+    rule: (p) => `mode “${p.mode}” का चुनाव`,
     numbers: 'सेटिंग का बदलाव',
     traffic: 'ट्रैफ़िक का बदलाव',
     mistake: 'injected bug का लगना',

@@ -18,12 +18,12 @@ export const en = {
       names: string;
       many: boolean;
       works: number;
-      of: number;
+      total: number;
       /** True if only some of the replicas can vote. `works` and `of` then count only the voting replicas. */
       voting: boolean;
       tooFew: boolean;
     }) =>
-      `${p.names} ${p.many ? 'are' : 'is'} out of action: ${p.works} of ${p.of} replicas${p.voting ? ' with a vote' : ''} work${p.tooFew ? ', too few to decide' : ''}.`,
+      `${p.names} ${p.many ? 'are' : 'is'} out of action: ${p.works} of ${p.total} replicas${p.voting ? ' with a vote' : ''} work${p.tooFew ? ', too few to decide' : ''}.`,
     notAllHear: 'Not every replica hears every other.',
     rough: 'No cable is cut, but some are slow or lose messages.',
     rerouted: (p: { cables: number }) => `${cablesCut(p.cables)}: messages go the long way round.`,
@@ -68,13 +68,13 @@ export const en = {
   live: {
     cutOff: (p: {
       cut: string;
-      groups: readonly { places: readonly string[]; copies: number; of: number }[];
+      groups: readonly { places: readonly string[]; replicaCount: number; total: number }[];
     }) =>
       [
         `${p.cut} cut off.`,
         ...p.groups.map(
           (g, i) =>
-            `${list(g.places, 'and')}, ${g.copies} of ${g.of}${i === 0 ? ' replicas' : ''}.`,
+            `${list(g.places, 'and')}, ${g.replicaCount} of ${g.total}${i === 0 ? ' replicas' : ''}.`,
         ),
       ].join(' '),
     cutRerouted: (p: { cables: number }) =>

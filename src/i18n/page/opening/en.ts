@@ -15,10 +15,10 @@ export const en = {
     agreeRefused: (p: { payer: string }) => `${p.payer}’s payment was refused. Nothing was paid.`,
     cut: 'Now cut South Mumbai off. Drag across the three glowing cables.',
     severed: 'Nothing crosses: a network partition.',
-    parted: (p: { decide: number; cannot: number; of: number }) =>
-      `Nothing crosses: a network partition. ${inWords(p.decide)} of ${inWords(p.of).toLowerCase()}, a majority, can still decide. ${inWords(p.cannot)} cannot.`,
-    partedNobody: (p: { of: number }) =>
-      `Nothing crosses: a network partition. No side has a majority of the ${inWords(p.of).toLowerCase()}, so none can decide.`,
+    parted: (p: { decide: number; cannot: number; total: number }) =>
+      `Nothing crosses: a network partition. ${inWords(p.decide)} of ${inWords(p.total).toLowerCase()}, a majority, can still decide. ${inWords(p.cannot)} cannot.`,
+    partedNobody: (p: { total: number }) =>
+      `Nothing crosses: a network partition. No side has a majority of the ${inWords(p.total).toLowerCase()}, so none can decide.`,
     partedLeaderLost: 'The leader is in the minority. The majority elects a new one.',
     ask: 'Asha is in the south. Let her pay.',
     refused: (p: { place: string }) =>
@@ -27,8 +27,14 @@ export const en = {
     refusedPending: (p: { place: string }) =>
       `No answer: ${p.place} reached no majority in time, and will not guess.`,
     engineersCp: '(This mode is CP: refuse rather than be wrong.)',
-    decided: (p: { name: string; amount: number; side: string; copies: number; of: number }) =>
-      `${p.name}’s ${rupees(p.amount)} is paid: ${p.side} has ${inWords(p.copies).toLowerCase()} of ${inWords(p.of).toLowerCase()} replicas, a majority.`,
+    decided: (p: {
+      name: string;
+      amount: number;
+      side: string;
+      replicaCount: number;
+      total: number;
+    }) =>
+      `${p.name}’s ${rupees(p.amount)} is paid: ${p.side} has ${inWords(p.replicaCount).toLowerCase()} of ${inWords(p.total).toLowerCase()} replicas, a majority.`,
     engineersAp: '(This mode is AP: always answer.)',
     rule: 'Same partition, same taps. What if it always answered?',
     replay: 'Same network. Only the mode changed.',

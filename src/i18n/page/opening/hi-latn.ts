@@ -15,9 +15,9 @@ export const hiLatn: OpeningMessages = {
     cut: 'South Mumbai ko alag kijiye. Teenon chamakti cables ke upar se ungli kheenchiye.',
     severed: 'Network kat gaya: yeh partition hai.',
     parted: (p) =>
-      `Network kat gaya: yeh partition hai. ${inWords(p.of)} mein se ${inWords(p.decide).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.cannot).toLowerCase()} nahi.`,
+      `Network kat gaya: yeh partition hai. ${inWords(p.total)} mein se ${inWords(p.decide).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.cannot).toLowerCase()} nahi.`,
     partedNobody: (p) =>
-      `Network kat gaya: yeh partition hai. ${inWords(p.of)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
+      `Network kat gaya: yeh partition hai. ${inWords(p.total)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
     partedLeaderLost: 'Leader minority mein reh gaya. Majority naya leader chunegi.',
     ask: 'Ab south mein Asha ke phone se payment kijiye.',
     refused: (p) => `${p.place} ko majority nahi mili, isliye usne payment se mana kar diya.`,
@@ -25,7 +25,7 @@ export const hiLatn: OpeningMessages = {
     refusedPending: (p) => `Jawab nahi aaya: ${p.place} ko time par majority nahi mili.`,
     engineersCp: '(Yeh CP mode hai: sahi jawab, warna mana.)',
     decided: (p) =>
-      `${p.name} ka ${rupees(p.amount)} ka payment ho gaya: ${p.side} mein ${p.of} mein se ${p.copies} replicas hain, yaani majority.`,
+      `${p.name} ka ${rupees(p.amount)} ka payment ho gaya: ${p.side} mein ${p.total} mein se ${p.replicaCount} replicas hain, yaani majority.`,
     engineersAp: '(Yeh AP mode hai: jawab zaroor.)',
     rule: 'Wahi partition, wahi taps. Agar database hamesha jawab de, toh kya hoga?',
     replay: 'Network wahi hai. Sirf mode badla hai.',

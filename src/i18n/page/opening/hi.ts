@@ -15,9 +15,9 @@ export const hi: OpeningMessages = {
     cut: 'अब साउथ मुंबई को अलग कीजिए। तीनों चमकती केबलों के ऊपर से उँगली खींचिए।',
     severed: 'नेटवर्क कट गया: यह partition है।',
     parted: (p) =>
-      `नेटवर्क कट गया: यह partition है। ${inWords(p.of)} में से ${inWords(p.decide)} (majority) फ़ैसला ले सकते हैं, बाक़ी ${inWords(p.cannot)} नहीं।`,
+      `नेटवर्क कट गया: यह partition है। ${inWords(p.total)} में से ${inWords(p.decide)} (majority) फ़ैसला ले सकते हैं, बाक़ी ${inWords(p.cannot)} नहीं।`,
     partedNobody: (p) =>
-      `नेटवर्क कट गया: यह partition है। ${inWords(p.of)} की majority किसी तरफ़ नहीं, इसलिए कोई फ़ैसला नहीं ले सकता।`,
+      `नेटवर्क कट गया: यह partition है। ${inWords(p.total)} की majority किसी तरफ़ नहीं, इसलिए कोई फ़ैसला नहीं ले सकता।`,
     partedLeaderLost: 'Leader छोटे हिस्से में रह गया। Majority नया leader चुनेगी।',
     ask: 'अब साउथ में आशा के फ़ोन से पेमेंट कीजिए।',
     refused: (p) => `${p.place} को majority नहीं मिली, इसलिए उसने पेमेंट से मना कर दिया।`,
@@ -25,7 +25,7 @@ export const hi: OpeningMessages = {
     refusedPending: (p) => `जवाब नहीं आया: ${p.place} को समय पर majority नहीं मिली।`,
     engineersCp: '(यह CP mode है: सही जवाब, वरना मना।)',
     decided: (p) =>
-      `${p.name} का ${rupees(p.amount)} का पेमेंट हो गया: ${p.side} में ${p.of} में से ${p.copies} replica हैं, यानी majority।`,
+      `${p.name} का ${rupees(p.amount)} का पेमेंट हो गया: ${p.side} में ${p.total} में से ${p.replicaCount} replica हैं, यानी majority।`,
     engineersAp: '(यह AP mode है: जवाब ज़रूर।)',
     rule: 'वही partition, वही टैप। अगर डेटाबेस हमेशा जवाब दे, तो क्या होगा?',
     replay: 'नेटवर्क वही है। सिर्फ़ mode बदला है।',

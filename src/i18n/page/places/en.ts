@@ -171,10 +171,11 @@ export const en = {
       upToDate: 'up to date',
       down: 'down',
     },
-    ofCopies: (p: { copies: number; of: number }) => `${p.copies} of ${p.of} replicas`,
+    ofCopies: (p: { replicaCount: number; total: number }) =>
+      `${p.replicaCount} of ${p.total} replicas`,
     /** Shown instead of "n of m replicas" when only some of the replicas are Raft voters. */
-    ofVotes: (p: { have: number; of: number }) => `${p.have} of ${p.of} votes`,
-    gathered: (p: { have: number; of: number }) => `${p.have} of ${p.of}`,
+    ofVotes: (p: { have: number; total: number }) => `${p.have} of ${p.total} votes`,
+    gathered: (p: { have: number; total: number }) => `${p.have} of ${p.total}`,
     statements: {
       none: '',
       'can-decide': 'has a quorum',
@@ -201,11 +202,11 @@ export const en = {
     sign: (p: {
       place: string;
       value: string;
-      leads: string | undefined;
+      leaderBadgeText: string | undefined;
       stale: boolean;
-      lamp: keyof typeof LAMPS;
+      statusLight: keyof typeof LAMPS;
     }) =>
-      `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
+      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.statusLight]}`,
     legend: 'Legend',
     faults: 'Faults',
     clients: (p: {
@@ -224,8 +225,8 @@ export const en = {
     /** Shown on the map instead of a train departure board's value while the board's replica refuses reads. */
     wait: 'Wait',
     noCopy: 'no replica',
-    city: (p: { place: string; copies: number; tellings: string }) =>
-      `${p.place}, ${plural(p.copies, 'replica', 'replicas')}. ${p.tellings}`,
+    city: (p: { place: string; replicaCount: number; tellings: string }) =>
+      `${p.place}, ${plural(p.replicaCount, 'replica', 'replicas')}. ${p.tellings}`,
     cable: (p: { name: string; a: string; b: string; cut: boolean }) =>
       `${p.name}, ${p.a} to ${p.b}${p.cut ? ', cut. Repair it' : '. Cut it'}`,
     person: (p: { name: string; place: string }) => `${p.name}, at ${p.place}`,

@@ -103,9 +103,9 @@ export const hiLatn: PlaceMessages = {
       upToDate: 'peeche nahi hai',
       down: 'band hai',
     },
-    ofCopies: (p) => `${p.of} mein se ${plural(p.copies, 'replica')}`,
-    ofVotes: (p) => `${p.of} mein se ${plural(p.have, 'vote')}`,
-    gathered: (p) => `${p.of} mein se ${p.have}`,
+    ofCopies: (p) => `${p.total} mein se ${plural(p.replicaCount, 'replica')}`,
+    ofVotes: (p) => `${p.total} mein se ${plural(p.have, 'vote')}`,
+    gathered: (p) => `${p.total} mein se ${p.have}`,
     statements: {
       none: '',
       'can-decide': 'quorum yahan hai',
@@ -128,7 +128,7 @@ export const hiLatn: PlaceMessages = {
       'answers-alone': 'akele jawab',
     },
     sign: (p) =>
-      `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
+      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.statusLight]}`,
     legend: 'Legend',
     faults: 'Faults',
     clients: (p) =>
@@ -140,7 +140,7 @@ export const hiLatn: PlaceMessages = {
     brief: (p) => p.items.join(' '),
     wait: 'Rukiye',
     noCopy: 'replica nahi',
-    city: (p) => `${p.place}, ${plural(p.copies, 'replica')}. ${p.tellings}`,
+    city: (p) => `${p.place}, ${plural(p.replicaCount, 'replica')}. ${p.tellings}`,
     cable: (p) => `${p.name}, ${p.a} se ${p.b}${p.cut ? ', kati hui. Repair kijiye' : '. Kaatiye'}`,
     person: (p) => `${p.name}, ${p.place} par`,
     stillJoined: (p) => `${plural(p.cables, 'cable')} · ${p.by} se abhi bhi jude`,

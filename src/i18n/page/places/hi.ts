@@ -171,9 +171,9 @@ export const hi: PlaceMessages = {
       upToDate: 'पीछे नहीं है',
       down: 'बंद है',
     },
-    ofCopies: (p) => `${p.of} में से ${p.copies} replica`,
-    ofVotes: (p) => `${p.of} में से ${p.have} वोट`,
-    gathered: (p) => `${p.of} में से ${p.have}`,
+    ofCopies: (p) => `${p.total} में से ${p.replicaCount} replica`,
+    ofVotes: (p) => `${p.total} में से ${p.have} वोट`,
+    gathered: (p) => `${p.total} में से ${p.have}`,
     statements: {
       none: '',
       'can-decide': 'quorum यहाँ है',
@@ -196,7 +196,7 @@ export const hi: PlaceMessages = {
       'answers-alone': 'अकेले जवाब',
     },
     sign: (p) =>
-      `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
+      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.statusLight]}`,
     legend: 'निशान',
     faults: 'गड़बड़ियाँ',
     clients: (p) =>
@@ -208,7 +208,7 @@ export const hi: PlaceMessages = {
     brief: (p) => p.items.join(' '),
     wait: 'रुकिए',
     noCopy: 'replica नहीं',
-    city: (p) => `${p.place}, ${p.copies} replica। ${p.tellings}`,
+    city: (p) => `${p.place}, ${p.replicaCount} replica। ${p.tellings}`,
     cable: (p) => `${p.name}, ${p.a} से ${p.b}${p.cut ? ', कटी हुई। रिपेयर कीजिए' : '। काटिए'}`,
     person: (p) => `${p.name}, ${p.place} पर`,
     stillJoined: (p) => `${count(p.cables)} केबल · ${p.by} से अभी भी जुड़े`,

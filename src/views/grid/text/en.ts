@@ -10,7 +10,7 @@ export const en = {
   stop: 'Stop',
   resume: 'Continue',
   done: 'Done',
-  runs: ({ n, of }: { n: number; of: number }) => `${n} of ${of} runs`,
+  runs: ({ n, total }: { n: number; total: number }) => `${n} of ${total} runs`,
   broke: 'The measuring broke off. Press Continue to try again.',
 };
 

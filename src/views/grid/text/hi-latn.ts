@@ -12,6 +12,6 @@ export const hiLatn: GridMessages = {
   stop: 'Rokiye',
   resume: 'Jaari rakhiye',
   done: 'Ho gaya',
-  runs: ({ n, of }) => `${of} mein se ${n} run`,
+  runs: ({ n, total }) => `${total} mein se ${n} run`,
   broke: 'Naapna beech mein ruk gaya. Phir koshish ke liye “Jaari rakhiye” dabaiye.',
 };

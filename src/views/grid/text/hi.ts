@@ -12,6 +12,6 @@ export const hi: GridMessages = {
   stop: 'रोकिए',
   resume: 'जारी रखिए',
   done: 'हो गया',
-  runs: ({ n, of }) => `${of} में से ${n} रन`,
+  runs: ({ n, total }) => `${total} में से ${n} रन`,
   broke: 'नापना बीच में रुक गया। फिर कोशिश के लिए “जारी रखिए” दबाइए।',
 };

@@ -2,4 +2,4 @@ import type { ProtocolUi } from '../protocol.ts';
 import { DynamoParts } from './inspector.tsx';
 import { dynamoModel } from './model.ts';
 
-export const onScreen: ProtocolUi = { ...dynamoModel, Parts: DynamoParts };
+export const onScreen: ProtocolUi = { ...dynamoModel, Inspector: DynamoParts };

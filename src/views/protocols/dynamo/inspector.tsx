@@ -18,36 +18,38 @@ const COMPARED = 8;
 const dynamoOf = (inside: ReplicaInspection | null | undefined): DynamoInspection | null =>
   inside?.protocol === 'dynamo' ? (inside as DynamoInspection) : null;
 
-export function DynamoParts({ seen, inside: shown }: PartsProps) {
+export function DynamoParts({ inspectorContext, inspection: shown }: PartsProps) {
   const inside = dynamoOf(shown);
   const money = useMoney();
   return (
     <>
-      {inside && <Acceptors seen={seen} inside={inside} money={money} />}
-      {inside && <Proposers seen={seen} inside={inside} />}
-      {inside && <Versions seen={seen} inside={inside} />}
-      {inside && <Hints seen={seen} inside={inside} />}
-      <AllReplicas seen={seen} />
-      {inside && <Peers seen={seen} inside={inside} />}
+      {inside && (
+        <Acceptors inspectorContext={inspectorContext} inspection={inside} formatValue={money} />
+      )}
+      {inside && <Proposers inspectorContext={inspectorContext} inspection={inside} />}
+      {inside && <Versions inspectorContext={inspectorContext} inspection={inside} />}
+      {inside && <Hints inspectorContext={inspectorContext} inspection={inside} />}
+      <AllReplicas inspectorContext={inspectorContext} />
+      {inside && <Peers inspectorContext={inspectorContext} inspection={inside} />}
     </>
   );
 }
 
 /** Formats a version's timestamp and the replica that assigned it, e.g. "2.902 s, Andheri". */
 function stampText(
-  { tongue: context, nameOf }: InspectorContext,
+  { textContext: context, nameOf }: InspectorContext,
   { stamp: [time, replica] }: InspectedVersion,
 ): string {
-  if (replica < 0) return context.inside.inspector.start;
+  if (replica < 0) return context.inspectorText.inspector.start;
   return `${fineMoment(time)}, ${nameOf(replica)}`;
 }
 
 function writerText(
-  { tongue: context, inspection }: InspectorContext,
+  { textContext: context, inspection }: InspectorContext,
   { id }: InspectedVersion,
 ): string {
   const record = inspection.operations.get(id);
-  return record ? operationName(context, record) : context.inside.inspector.start;
+  return record ? operationName(context, record) : context.inspectorText.inspector.start;
 }
 
 function useMoney(): (data: number | null) => string {
@@ -55,23 +57,23 @@ function useMoney(): (data: number | null) => string {
   return (data) => (data === null ? words.outcome.absent : words.outcome.sees({ sees: data }));
 }
 
-function Versions({ seen, inside }: DynamoProps) {
-  const { inspector } = seen.tongue.inside;
+function Versions({ inspectorContext, inspection }: DynamoProps) {
+  const { inspector } = inspectorContext.textContext.inspectorText;
   const money = useMoney();
-  const { versions, keys } = inside;
+  const { versions, keys } = inspection;
   return (
     <>
       <TitledTable
         caption={inspector.versions}
-        means={inspector.versionsMean}
-        heads={[inspector.record, inspector.value, inspector.writtenBy, inspector.stamp]}
+        description={inspector.versionsMean}
+        headers={[inspector.record, inspector.value, inspector.writtenBy, inspector.stamp]}
         rows={versions.map((version) => ({
           id: version.key,
           cells: [
             version.key,
             <b key="value">{money(version.data)}</b>,
-            writerText(seen, version),
-            stampText(seen, version),
+            writerText(inspectorContext, version),
+            stampText(inspectorContext, version),
           ],
         }))}
       />
@@ -82,10 +84,10 @@ function Versions({ seen, inside }: DynamoProps) {
   );
 }
 
-function Hints({ seen, inside }: DynamoProps) {
-  const { inspector } = seen.tongue.inside;
+function Hints({ inspectorContext, inspection }: DynamoProps) {
+  const { inspector } = inspectorContext.textContext.inspectorText;
   const money = useMoney();
-  const { hints, hintCount } = inside;
+  const { hints, hintCount } = inspection;
   return (
     <>
       <h3>{inspector.hints}</h3>
@@ -94,10 +96,15 @@ function Hints({ seen, inside }: DynamoProps) {
       ) : (
         <RowTable
           caption={inspector.hints}
-          heads={[inspector.keptFor, inspector.record, inspector.value, inspector.since]}
+          headers={[inspector.keptFor, inspector.record, inspector.value, inspector.since]}
           rows={hints.map((hint) => ({
             id: `${hint.owner} ${hint.id}`,
-            cells: [seen.nameOf(hint.owner), hint.key, money(hint.data), fineMoment(hint.storedAt)],
+            cells: [
+              inspectorContext.nameOf(hint.owner),
+              hint.key,
+              money(hint.data),
+              fineMoment(hint.storedAt),
+            ],
           }))}
         />
       )}
@@ -108,22 +115,26 @@ function Hints({ seen, inside }: DynamoProps) {
   );
 }
 
-function AllReplicas({ seen }: { readonly seen: InspectorContext }) {
-  const { inspector } = seen.tongue.inside;
+function AllReplicas({ inspectorContext }: { readonly inspectorContext: InspectorContext }) {
+  const { inspector } = inspectorContext.textContext.inspectorText;
   const money = useMoney();
-  const { replicas } = seen.inspection;
-  const insides = replicas.map(({ inside }) => dynamoOf(inside));
+  const { replicas } = inspectorContext.inspection;
+  const insides = replicas.map(({ inspection }) => dynamoOf(inspection));
   const keys = [...new Set(insides.flatMap((one) => one?.versions.map(({ key }) => key) ?? []))];
   const compared = keys.slice(0, COMPARED);
   return (
     <>
       <TitledTable
         caption={inspector.copies}
-        heads={[inspector.which, ...compared]}
+        headers={[inspector.which, ...compared]}
         rows={insides.map((inside, replica) => ({
           id: replica,
           cells: [
-            replica === seen.self ? <b key="name">{seen.nameOf(replica)}</b> : seen.nameOf(replica),
+            replica === inspectorContext.selectedReplica ? (
+              <b key="name">{inspectorContext.nameOf(replica)}</b>
+            ) : (
+              inspectorContext.nameOf(replica)
+            ),
             ...compared.map((key) => {
               if (!inside) return inspector.believes.down;
               const version = inside.versions.find((one) => one.key === key);
@@ -139,26 +150,26 @@ function AllReplicas({ seen }: { readonly seen: InspectorContext }) {
   );
 }
 
-function Peers({ seen, inside }: DynamoProps) {
-  const { inspector } = seen.tongue.inside;
-  const { replicas } = seen.inspection;
-  const rows = inside.roots.map(({ peer, root }) => {
-    const other = dynamoOf(replicas[peer]?.inside);
-    const theirs = other?.roots.find((one) => one.peer === seen.self);
+function Peers({ inspectorContext, inspection }: DynamoProps) {
+  const { inspector } = inspectorContext.textContext.inspectorText;
+  const { replicas } = inspectorContext.inspection;
+  const rows = inspection.roots.map(({ peer, root }) => {
+    const other = dynamoOf(replicas[peer]?.inspection);
+    const theirs = other?.roots.find((one) => one.peer === inspectorContext.selectedReplica);
     const same = theirs === undefined ? 'unknown' : theirs.root === root ? 'same' : 'different';
-    const belief = inside.suspected.includes(peer) ? 'down' : 'alive';
+    const belief = inspection.suspected.includes(peer) ? 'down' : 'alive';
     return { peer, same, belief } as const;
   });
   return (
     <>
       <TitledTable
         caption={inspector.compare}
-        means={inspector.compareMeans}
-        heads={[inspector.other, inspector.belief, inspector.root]}
+        description={inspector.compareMeans}
+        headers={[inspector.other, inspector.belief, inspector.root]}
         rows={rows.map(({ peer, same, belief }) => ({
           id: peer,
           cells: [
-            seen.nameOf(peer),
+            inspectorContext.nameOf(peer),
             <span key="belief" className={`inside-mark inside-${belief}`}>
               {inspector.believes[belief]}
             </span>,
@@ -170,7 +181,9 @@ function Peers({ seen, inside }: DynamoProps) {
       />
       <FactTable
         caption={inspector.state}
-        facts={[[inspector.journal, replicas[seen.self]?.synced ?? 0]]}
+        facts={[
+          [inspector.journal, replicas[inspectorContext.selectedReplica]?.syncedRecords ?? 0],
+        ]}
       />
     </>
   );

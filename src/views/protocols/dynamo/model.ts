@@ -13,8 +13,8 @@ function dynamoRuns(
   const { readRepair, hintedHandoff, antiEntropyInterval, quorum, stamp } = config;
   const trees = antiEntropyInterval > 0;
   return {
-    follows: words.follows,
-    executed: [
+    reference: words.follows,
+    simulated: [
       executed.ring,
       executed.coordinator[config.membersCoordinate ? 'member' : 'any'],
       ...(config.readFanout === 'quorum' ? [executed.nearest] : []),
@@ -38,13 +38,13 @@ function dynamoRuns(
 
 /** Lists the features simulated for Dynamo with Paxos, which uses ballots as timestamps. Only plain reads repair. */
 function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
-  const { follows, executed, leftOut, leftOutWhen } = modelCard.dynamo;
+  const { follows: reference, executed, leftOut, leftOutWhen } = modelCard.dynamo;
   const text = paxos.modelCard;
   const { hintedHandoff, readRepair } = config;
   const trees = config.antiEntropyInterval > 0;
   return {
-    follows,
-    executed: [
+    reference,
+    simulated: [
       executed.ring,
       executed.coordinator[config.membersCoordinate ? 'member' : 'any'],
       text.rounds,
@@ -105,18 +105,18 @@ function speculative(
   return retry === 0 ? off : duration(retry);
 }
 
-export const dynamoModel: Omit<ProtocolUi, 'Parts'> = {
-  whatRuns: (words, model) => {
+export const dynamoModel: Omit<ProtocolUi, 'Inspector'> = {
+  simulatedFeatures: (words, model) => {
     const config = model.config as DynamoConfig;
     return isSerial(config.write)
       ? paxosRuns(words, config)
       : dynamoRuns(words.modelCard.dynamo, config);
   },
   facts: dynamoFacts,
-  values: ({ asShipped: { values }, modelCard }, { model, copies }, whose) => {
+  describeDefaults: ({ asShipped: { values }, modelCard }, { model, quorums }, whose) => {
     const config = model.config as DynamoConfig;
     return {
-      ...(copies && { copies: values.copies(copies) }),
+      ...(quorums && { copies: values.copies(quorums) }),
       coordinator: values.coordinator[config.membersCoordinate ? 'member' : 'any'],
       fanout: values.fanout[config.readFanout],
       detector: duration(config.suspectAfter),

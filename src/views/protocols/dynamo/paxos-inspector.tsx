@@ -8,27 +8,29 @@ import type { InspectorContext } from '../inspector-context.ts';
 const ROUND_NAMES = { prepare: 'Prepare', read: 'Read', propose: 'Propose', commit: 'Commit' };
 
 export interface DynamoProps {
-  readonly seen: InspectorContext;
-  readonly inside: DynamoInspection;
+  readonly inspectorContext: InspectorContext;
+  readonly inspection: DynamoInspection;
 }
 
 export function Acceptors({
-  seen,
-  inside: { acceptors, acceptorCount },
-  money,
-}: DynamoProps & { readonly money: (data: number | null) => string }) {
-  const { inspector, paxos } = seen.tongue.inside;
+  inspectorContext,
+  inspection: { acceptors, acceptorCount },
+  formatValue,
+}: DynamoProps & { readonly formatValue: (data: number | null) => string }) {
+  const { inspector, paxos } = inspectorContext.textContext.inspectorText;
   const text = paxos.inspector;
   if (acceptors.length === 0) return null;
   const rows = acceptors.map(({ key, promised, accepted, committed }) => {
     const state = inspector.states[committed ? 'committed' : 'uncommitted'];
-    const proposal = accepted?.version ? `${money(accepted.version.data)}, ${state}` : text.empty;
+    const proposal = accepted?.version
+      ? `${formatValue(accepted.version.data)}, ${state}`
+      : text.empty;
     return {
       id: key,
       cells: [
         key,
-        <b key="promised">{ballotText(promised, seen.nameOf)}</b>,
-        accepted ? ballotText(accepted.ballot, seen.nameOf) : text.none,
+        <b key="promised">{ballotText(promised, inspectorContext.nameOf)}</b>,
+        accepted ? ballotText(accepted.ballot, inspectorContext.nameOf) : text.none,
         accepted ? proposal : text.none,
       ],
     };
@@ -37,8 +39,8 @@ export function Acceptors({
     <>
       <TitledTable
         caption={text.acceptor}
-        means={text.acceptorMeans}
-        heads={[inspector.record, text.promised, text.accepted, text.proposal]}
+        description={text.acceptorMeans}
+        headers={[inspector.record, text.promised, text.accepted, text.proposal]}
         rows={rows}
       />
       {acceptorCount > rows.length && (
@@ -48,16 +50,16 @@ export function Acceptors({
   );
 }
 
-export function Proposers({ seen, inside: { proposers } }: DynamoProps) {
-  const { feed, paxos } = seen.tongue.inside;
+export function Proposers({ inspectorContext, inspection: { proposers } }: DynamoProps) {
+  const { feed, paxos } = inspectorContext.textContext.inspectorText;
   const text = paxos.inspector;
   if (proposers.length === 0) return null;
   const rows = proposers.map(({ operation, ballot, round, have, need }) => {
-    const record = seen.inspection.operations.get(operation);
+    const record = inspectorContext.inspection.operations.get(operation);
     return {
       id: operation,
       cells: [
-        record ? operationName(seen.tongue, record) : feed.whose.unnamed,
+        record ? operationName(inspectorContext.textContext, record) : feed.whose.unnamed,
         ballotNumber(ballot),
         round === 'back-off'
           ? text.backOff
@@ -68,7 +70,7 @@ export function Proposers({ seen, inside: { proposers } }: DynamoProps) {
   return (
     <TitledTable
       caption={text.proposer}
-      heads={[text.request, text.ballot, text.round]}
+      headers={[text.request, text.ballot, text.round]}
       rows={rows}
     />
   );

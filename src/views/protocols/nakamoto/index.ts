@@ -4,8 +4,8 @@ import type { ProtocolUi } from '../protocol.ts';
 import { NakamotoParts } from './inspector.tsx';
 
 export const onScreen: ProtocolUi = {
-  Parts: NakamotoParts,
-  whatRuns: ({ blocks }) => blocks.modelCard.nakamoto,
+  Inspector: NakamotoParts,
+  simulatedFeatures: ({ blocks }) => blocks.modelCard.nakamoto,
   facts: ({ blocks, modelCard }, { config }) => {
     const { blockInterval, confirmations, heartbeat } = config as NakamotoConfig;
     const text = blocks.modelCard.nakamoto;
@@ -15,5 +15,5 @@ export const onScreen: ProtocolUi = {
       [modelCard.dynamo.settings.heartbeat, duration(heartbeat)],
     ];
   },
-  values: () => ({}),
+  describeDefaults: () => ({}),
 };

@@ -3,10 +3,10 @@ import { FactTable } from '../../../kit/facts.tsx';
 import { BlockTable } from '../block-table.tsx';
 import type { PartsProps } from '../protocol.ts';
 
-export function NakamotoParts({ seen, inside: shown }: PartsProps) {
+export function NakamotoParts({ inspectorContext, inspection: shown }: PartsProps) {
   if (shown?.protocol !== 'nakamoto') return null;
   const inside = shown as NakamotoInspection;
-  const { blocks, inspector } = seen.tongue.inside;
+  const { blocks, inspector } = inspectorContext.textContext.inspectorText;
   const text = blocks.inspector;
   const height = inside.blocks[0]?.height ?? 0;
   return (
@@ -19,7 +19,7 @@ export function NakamotoParts({ seen, inside: shown }: PartsProps) {
           [text.stale, inside.stale],
         ]}
       />
-      <BlockTable seen={seen} inside={inside} />
+      <BlockTable inspectorContext={inspectorContext} inspection={inside} />
     </>
   );
 }

@@ -2,4 +2,4 @@ import type { ProtocolUi } from '../protocol.ts';
 import { RaftParts } from './inspector.tsx';
 import { raftModel } from './model.ts';
 
-export const onScreen: ProtocolUi = { ...raftModel, Parts: RaftParts };
+export const onScreen: ProtocolUi = { ...raftModel, Inspector: RaftParts };

@@ -18,10 +18,10 @@ const STATES: readonly CellState[] = ['committed', 'uncommitted', 'conflicting',
 const raftOf = (inside: ReplicaInspection | null | undefined): RaftInspection | null =>
   inside?.protocol === 'raft' ? (inside as RaftInspection) : null;
 
-export function RaftParts({ seen, inside: shown }: PartsProps) {
-  const { inspector } = seen.tongue.inside;
+export function RaftParts({ inspectorContext, inspection: shown }: PartsProps) {
+  const { inspector } = inspectorContext.textContext.inspectorText;
   const inside = raftOf(shown);
-  const logs = seen.inspection.replicas.map((replica) => raftOf(replica.inside));
+  const logs = inspectorContext.inspection.replicas.map((replica) => raftOf(replica.inspection));
   const last = lastColumn(logs);
   // How many entries the user has paged back from the end of the log. At 0 the view follows new entries.
   const [back, setBack] = useState(0);
@@ -38,14 +38,19 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
       )}
       <LogsHead
         title={inside ? inspector.entries : inspector.logs}
-        seen={seen}
-        older={from > first ? () => setBack(last - to + COLUMNS) : null}
-        newer={to < last ? () => setBack(Math.max(0, last - to - COLUMNS)) : null}
+        inspectorContext={inspectorContext}
+        onOlder={from > first ? () => setBack(last - to + COLUMNS) : null}
+        onNewer={to < last ? () => setBack(Math.max(0, last - to - COLUMNS)) : null}
       />
-      {inside && <Entries seen={seen} cells={rows[seen.self] ?? []} />}
+      {inside && (
+        <Entries
+          inspectorContext={inspectorContext}
+          cells={rows[inspectorContext.selectedReplica] ?? []}
+        />
+      )}
       {inside && <h3>{inspector.logs}</h3>}
       <p className="second">{inspector.logsMean}</p>
-      <Logs seen={seen} rows={rows} from={from} />
+      <Logs inspectorContext={inspectorContext} rows={rows} from={from} />
       <ul className="logs-legend">
         {STATES.map((state) => (
           <li key={state}>
@@ -54,14 +59,16 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
         ))}
       </ul>
       {inside && <h3>{inspector.state}</h3>}
-      {inside && <FactTable caption={inspector.state} facts={stateFacts(seen, inside)} />}
+      {inside && (
+        <FactTable caption={inspector.state} facts={stateFacts(inspectorContext, inside)} />
+      )}
       {inside && inside.match.length > 0 && (
         <TitledTable
           caption={inspector.match}
-          heads={[inspector.follower, inspector.upTo]}
+          headers={[inspector.follower, inspector.upTo]}
           rows={inside.match.map(({ replica, index }) => ({
             id: replica,
-            cells: [seen.nameOf(replica), index],
+            cells: [inspectorContext.nameOf(replica), index],
           }))}
         />
       )}
@@ -71,24 +78,24 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
 
 /** Heading with buttons to page through the logs. A null callback disables its button. */
 function LogsHead({
-  seen,
+  inspectorContext,
   title,
-  older,
-  newer,
+  onOlder,
+  onNewer,
 }: {
-  readonly seen: InspectorContext;
+  readonly inspectorContext: InspectorContext;
   readonly title: string;
-  readonly older: (() => void) | null;
-  readonly newer: (() => void) | null;
+  readonly onOlder: (() => void) | null;
+  readonly onNewer: (() => void) | null;
 }) {
-  const { inspector } = seen.tongue.inside;
+  const { inspector } = inspectorContext.textContext.inspectorText;
   return (
     <div className="logs-head">
       <h3>{title}</h3>
       <ToolButton
         aria-label={inspector.older}
-        disabled={older === null}
-        onClick={older ?? undefined}
+        disabled={onOlder === null}
+        onClick={onOlder ?? undefined}
       >
         <span className="logs-older">
           <ToolIcon kind="onward" />
@@ -96,8 +103,8 @@ function LogsHead({
       </ToolButton>
       <ToolButton
         aria-label={inspector.newer}
-        disabled={newer === null}
-        onClick={newer ?? undefined}
+        disabled={onNewer === null}
+        onClick={onNewer ?? undefined}
       >
         <ToolIcon kind="onward" />
       </ToolButton>
@@ -106,13 +113,13 @@ function LogsHead({
 }
 
 function stateFacts(
-  { tongue: context, self, nameOf, inspection }: InspectorContext,
+  { textContext: context, selectedReplica, nameOf, inspection }: InspectorContext,
   inside: RaftInspection,
 ): Fact[] {
-  const { inspector } = context.inside;
+  const { inspector } = context.inspectorText;
   const who = (replica: number | null): string => {
     if (replica === null) return inspector.nobody;
-    return replica === self ? inspector.itself : nameOf(replica);
+    return replica === selectedReplica ? inspector.itself : nameOf(replica);
   };
   return [
     [inspector.votedFor, who(inside.votedFor)],
@@ -123,30 +130,30 @@ function stateFacts(
     [inspector.commitIndex, inside.commitIndex],
     [inspector.lastApplied, inside.lastApplied],
     [inspector.lastIndex, inside.lastIndex],
-    [inspector.journal, inspection.replicas[self]?.synced ?? 0],
+    [inspector.journal, inspection.replicas[selectedReplica]?.syncedRecords ?? 0],
   ];
 }
 
 function entryName(
-  { tongue: context, inspection }: InspectorContext,
+  { textContext: context, inspection }: InspectorContext,
   entry: InspectedEntry,
 ): string {
-  const { inspector, feed } = context.inside;
+  const { inspector, feed } = context.inspectorText;
   if (entry.kind !== 'command') return inspector.kinds[entry.kind];
   const record = inspection.operations.get(entry.id);
   return record ? operationName(context, record) : feed.whose.unnamed;
 }
 
 function Logs({
-  seen,
+  inspectorContext,
   rows,
   from,
 }: {
-  readonly seen: InspectorContext;
+  readonly inspectorContext: InspectorContext;
   readonly rows: readonly (readonly LogCell[] | null)[];
   readonly from: number;
 }) {
-  const { inspector } = seen.tongue.inside;
+  const { inspector } = inspectorContext.textContext.inspectorText;
   const columns = rows.find((row) => row !== null)?.length ?? 0;
   return (
     <table className="logs">
@@ -166,14 +173,19 @@ function Logs({
       </thead>
       <tbody>
         {rows.map((row, replica) => (
-          <tr key={replica} className={replica === seen.self ? 'logs-self' : undefined}>
-            <th scope="row">{seen.nameOf(replica)}</th>
+          <tr
+            key={replica}
+            className={replica === inspectorContext.selectedReplica ? 'logs-self' : undefined}
+          >
+            <th scope="row">{inspectorContext.nameOf(replica)}</th>
             {row === null ? (
               <td colSpan={columns} className="logs-down">
-                {seen.tongue.inside.inspector.believes.down}
+                {inspectorContext.textContext.inspectorText.inspector.believes.down}
               </td>
             ) : (
-              row.map((cell) => <Cell key={cell.index} seen={seen} cell={cell} />)
+              row.map((cell) => (
+                <Cell key={cell.index} inspectorContext={inspectorContext} cell={cell} />
+              ))
             )}
           </tr>
         ))}
@@ -182,8 +194,14 @@ function Logs({
   );
 }
 
-function Cell({ seen, cell }: { readonly seen: InspectorContext; readonly cell: LogCell }) {
-  const { inspector } = seen.tongue.inside;
+function Cell({
+  inspectorContext,
+  cell,
+}: {
+  readonly inspectorContext: InspectorContext;
+  readonly cell: LogCell;
+}) {
+  const { inspector } = inspectorContext.textContext.inspectorText;
   const { entry } = cell;
   const state = inspector.states[cell.state];
   return (
@@ -192,33 +210,35 @@ function Cell({ seen, cell }: { readonly seen: InspectorContext; readonly cell: 
         {entry?.term}
       </span>
       <span className="sr-only">
-        {entry ? inspector.cell({ what: entryName(seen, entry), term: entry.term, state }) : state}
+        {entry
+          ? inspector.cell({ what: entryName(inspectorContext, entry), term: entry.term, state })
+          : state}
       </span>
     </td>
   );
 }
 
 function Entries({
-  seen,
+  inspectorContext,
   cells,
 }: {
-  readonly seen: InspectorContext;
+  readonly inspectorContext: InspectorContext;
   readonly cells: readonly LogCell[];
 }) {
-  const { inspector } = seen.tongue.inside;
+  const { inspector } = inspectorContext.textContext.inspectorText;
   const held = cells.filter(({ entry }) => entry !== null).toReversed();
   if (held.length === 0) return null;
   return (
     <RowTable
       caption={inspector.entries}
-      heads={[inspector.entry, inspector.term, inspector.what]}
+      headers={[inspector.entry, inspector.term, inspector.what]}
       rows={held.map(({ index, entry, state }) => ({
         id: index,
         cells: [
           index,
           entry?.term,
           <span key="what">
-            {entry && entryName(seen, entry)} <small>{inspector.states[state]}</small>
+            {entry && entryName(inspectorContext, entry)} <small>{inspector.states[state]}</small>
           </span>,
         ],
       }))}

@@ -10,8 +10,8 @@ function raftRuns(
 ): SimulatedFeatures {
   const { executed, leftOut, leftOutWhen } = words;
   return {
-    follows: words.follows,
-    executed: [
+    reference: words.follows,
+    simulated: [
       executed.elections,
       ...(preVote ? [executed.preVote] : []),
       ...(checkQuorum ? [executed.checkQuorum] : []),
@@ -43,10 +43,10 @@ function raftFacts(card: InsideMessages['modelCard'], config: RaftConfig): Fact[
   ];
 }
 
-export const raftModel: Omit<ProtocolUi, 'Parts'> = {
-  whatRuns: ({ modelCard }, { config }) => raftRuns(modelCard.raft, config as RaftConfig),
+export const raftModel: Omit<ProtocolUi, 'Inspector'> = {
+  simulatedFeatures: ({ modelCard }, { config }) => raftRuns(modelCard.raft, config as RaftConfig),
   facts: ({ modelCard }, { config }) => raftFacts(modelCard, config as RaftConfig),
-  values: ({ asShipped: { values } }, { model }, whose) => {
+  describeDefaults: ({ asShipped: { values } }, { model }, whose) => {
     const {
       electionTimeoutMin: min,
       electionTimeoutMax: max,

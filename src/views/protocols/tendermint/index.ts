@@ -4,8 +4,8 @@ import type { ProtocolUi } from '../protocol.ts';
 import { TendermintParts } from './inspector.tsx';
 
 export const onScreen: ProtocolUi = {
-  Parts: TendermintParts,
-  whatRuns: ({ blocks }) => blocks.modelCard.tendermint,
+  Inspector: TendermintParts,
+  simulatedFeatures: ({ blocks }) => blocks.modelCard.tendermint,
   facts: ({ blocks, modelCard }, { config }) => {
     const { timeout, timeoutDelta, heartbeat } = config as TendermintConfig;
     const text = blocks.modelCard.tendermint;
@@ -15,5 +15,5 @@ export const onScreen: ProtocolUi = {
       [modelCard.dynamo.settings.heartbeat, duration(heartbeat)],
     ];
   },
-  values: () => ({}),
+  describeDefaults: () => ({}),
 };

@@ -6,10 +6,10 @@ import type { PartsProps } from '../protocol.ts';
 
 const STEPS = ['prevote', 'precommit'];
 
-export function TendermintParts({ seen, inside: shown }: PartsProps) {
+export function TendermintParts({ inspectorContext, inspection: shown }: PartsProps) {
   if (shown?.protocol !== 'tendermint') return null;
   const inside = shown as TendermintInspection;
-  const { blocks, inspector } = seen.tongue.inside;
+  const { blocks, inspector } = inspectorContext.textContext.inspectorText;
   const text = blocks.inspector;
   const inRound = (held: TendermintInspection['locked']): string =>
     held ? text.inRound({ hash: shortHash(held.block.id), round: held.round }) : text.none;
@@ -27,7 +27,7 @@ export function TendermintParts({ seen, inside: shown }: PartsProps) {
       <FactTable
         caption={inspector.state}
         facts={[
-          [text.proposer, seen.nameOf(inside.proposer)],
+          [text.proposer, inspectorContext.nameOf(inside.proposer)],
           [text.locked, inRound(inside.locked)],
           [text.valid, inRound(inside.valid)],
           [text.mempool, inside.mempool],
@@ -36,13 +36,13 @@ export function TendermintParts({ seen, inside: shown }: PartsProps) {
       <h3>{text.votes}</h3>
       <RowTable
         caption={text.votes}
-        heads={[text.voter, ...STEPS]}
-        rows={seen.inspection.replicas.map((_, id) => ({
+        headers={[text.voter, ...STEPS]}
+        rows={inspectorContext.inspection.replicas.map((_, id) => ({
           id,
-          cells: [seen.nameOf(id), ...STEPS.map((step) => votesOf(id, step))],
+          cells: [inspectorContext.nameOf(id), ...STEPS.map((step) => votesOf(id, step))],
         }))}
       />
-      <BlockTable seen={seen} inside={inside} />
+      <BlockTable inspectorContext={inspectorContext} inspection={inside} />
     </>
   );
 }

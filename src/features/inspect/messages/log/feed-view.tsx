@@ -20,22 +20,22 @@ import { loadInside } from '../../../../i18n/inspector/load.ts';
 import { usePanelChunk } from '../../../../kit/lazy.ts';
 import './feed.css';
 
-const EMPTY: Feed = { from: 0, lines: [] };
+const EMPTY: Feed = { firstSerial: 0, lines: [] };
 
 export function LogView() {
-  const inside = usePanelChunk(loadInside);
-  return inside && <Log inside={inside} />;
+  const inspectorText = usePanelChunk(loadInside);
+  return inspectorText && <Log inspectorText={inspectorText} />;
 }
 
-function Log({ inside }: { readonly inside: InsideMessages }) {
+function Log({ inspectorText }: { readonly inspectorText: InsideMessages }) {
   const words = useMessages();
   const [scenario, feed, playing] = useApp(
-    useShallow((state) => [state.scenario, state.feed ?? EMPTY, state.playing]),
+    useShallow((state) => [state.scenario, state.eventLog ?? EMPTY, state.playing]),
   );
   const places = useMemo(() => placesOf(words, scenario), [words, scenario]);
   const context = useMemo(
-    (): TextContext => ({ words, inside, scenario, places }),
-    [words, inside, scenario, places],
+    (): TextContext => ({ words, inspectorText, scenario, places }),
+    [words, inspectorText, scenario, places],
   );
   const [kinds, setKinds] = useState<ReadonlySet<FeedKind>>(new Set());
   const [host, setHost] = useState('');
@@ -56,12 +56,22 @@ function Log({ inside }: { readonly inside: InsideMessages }) {
   const release = () => setHeld(null);
   return (
     <>
-      <p className="second feed-means">{linkTerms(inside.feed.means)}</p>
+      <p className="second feed-means">{linkTerms(inspectorText.feed.means)}</p>
       <FocusNote />
-      <Filters tongue={context} kinds={kinds} onKinds={setKinds} host={host} onHost={setHost} />
-      <OnScreen tongue={context} newer={newer} onRelease={release} />
+      <Filters
+        textContext={context}
+        kinds={kinds}
+        onKinds={setKinds}
+        host={host}
+        onHost={setHost}
+      />
+      <OnScreen textContext={context} newerCount={newer} onRelease={release} />
       {lines.length === 0 && (
-        <p>{shown.lines.flatMap(about).length === 0 ? inside.feed.none : inside.feed.noneOf}</p>
+        <p>
+          {shown.lines.flatMap(about).length === 0
+            ? inspectorText.feed.none
+            : inspectorText.feed.noneOf}
+        </p>
       )}
       {/* The list itself is not interactive; these handlers only freeze it while a line is hovered or focused. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
@@ -73,25 +83,25 @@ function Log({ inside }: { readonly inside: InsideMessages }) {
         onBlur={release}
       >
         {lines.map((line) => (
-          <Line key={line.serial} line={line} tongue={context} onLook={release} />
+          <Line key={line.serial} line={line} textContext={context} onSeek={release} />
         ))}
       </ol>
-      {shown.from > 0 && (
-        <p className="second">{inside.feed.letGo({ kept: shown.lines.length })}</p>
+      {shown.firstSerial > 0 && (
+        <p className="second">{inspectorText.feed.letGo({ kept: shown.lines.length })}</p>
       )}
     </>
   );
 }
 
 function Filters(props: {
-  readonly tongue: TextContext;
+  readonly textContext: TextContext;
   readonly kinds: ReadonlySet<FeedKind>;
   readonly onKinds: (kinds: ReadonlySet<FeedKind>) => void;
   readonly host: string;
   readonly onHost: (host: string) => void;
 }) {
-  const { kinds, tongue: context } = props;
-  const { feed } = context.inside;
+  const { kinds, textContext: context } = props;
+  const { feed } = context.inspectorText;
   const places = context.scenario.hosts.map(({ id }) => [id, context.places.nameOf(id)] as const);
   const toggle = (kind: FeedKind) => {
     const next = new Set(kinds);
@@ -120,25 +130,29 @@ function Filters(props: {
 }
 
 function OnScreen({
-  tongue: context,
-  newer,
+  textContext: context,
+  newerCount,
   onRelease,
 }: {
-  readonly tongue: TextContext;
-  readonly newer: number;
+  readonly textContext: TextContext;
+  readonly newerCount: number;
   readonly onRelease: () => void;
 }) {
   const actions = useActions();
-  const [playhead, cameFrom] = useApp(useShallow((state) => [state.playhead, state.cameFrom]));
-  const { feed } = context.inside;
+  const [playhead, cameFrom] = useApp(
+    useShallow((state) => [state.playhead, state.playheadBeforeRewind]),
+  );
+  const { feed } = context.inspectorText;
   return (
     <div className="feed-now">
       <span>
         {feed.onScreen} <b>{fineMoment(playhead)}</b>
       </span>
-      {newer > 0 && <LinkButton onClick={onRelease}>{feed.newer({ n: newer })}</LinkButton>}
+      {newerCount > 0 && (
+        <LinkButton onClick={onRelease}>{feed.newer({ n: newerCount })}</LinkButton>
+      )}
       {cameFrom !== null && cameFrom > playhead && (
-        <LinkButton onClick={() => actions.look(cameFrom)}>
+        <LinkButton onClick={() => actions.seekAndPause(cameFrom)}>
           {feed.backTo({ at: cameFrom })}
         </LinkButton>
       )}
@@ -149,15 +163,15 @@ function OnScreen({
 /** Memoised: unchanged events keep their identity, so only new lines are rendered. */
 const Line = memo(function FeedLine({
   line,
-  tongue: context,
-  onLook,
+  textContext: context,
+  onSeek,
 }: {
   readonly line: LogEvent;
-  readonly tongue: TextContext;
-  readonly onLook: () => void;
+  readonly textContext: TextContext;
+  readonly onSeek: () => void;
 }) {
   const actions = useActions();
-  const { feed } = context.inside;
+  const { feed } = context.inspectorText;
   const kind = feedKindOf(line);
   const repeats = repeatsOf(line);
   return (
@@ -165,8 +179,8 @@ const Line = memo(function FeedLine({
       <button
         type="button"
         onClick={() => {
-          actions.look(line.first);
-          onLook();
+          actions.seekAndPause(line.first);
+          onSeek();
         }}
       >
         <span className="feed-time">{fineMoment(line.first)}</span>

@@ -12,40 +12,43 @@ const FINE = 10_000;
 const MUCH = 3;
 
 interface PlayheadTag {
-  /** `x` is the playhead's position; `from` and `wide` are its label's left edge and width. */
+  /** `x` is the playhead's position; `from` and `labelWidth` are its label's left edge and width. */
   readonly x: number;
-  readonly from: number;
-  readonly wide: number;
+  readonly labelLeft: number;
+  readonly labelWidth: number;
   readonly text: string;
 }
 
 export function nowTag(
-  { scale, letter, woven: diagram }: DiagramLayout,
+  { scale, fontSizePx, diagram }: DiagramLayout,
   playhead: number,
 ): PlayheadTag | null {
   const x = scale.x(playhead);
-  if (playhead >= diagram.sight.until || x < scale.left) return null;
+  if (playhead >= diagram.filter.until || x < scale.left) return null;
   const text = exactMoment(playhead);
-  const wide = textWidth(text, SIZE * letter) + 0.7 * letter;
-  const from = Math.min(scale.right - wide, Math.max(scale.left, x - wide / 2));
-  return { x, from, wide, text };
+  const labelWidth = textWidth(text, SIZE * fontSizePx) + 0.7 * fontSizePx;
+  const labelLeft = Math.min(scale.right - labelWidth, Math.max(scale.left, x - labelWidth / 2));
+  return { x, labelLeft, labelWidth, text };
 }
 
 export function Ticks({
-  picture: { scale, rows, letter },
-  now,
-}: Pick<DiagramLayerProps, 'picture'> & { readonly now: PlayheadTag | null }) {
-  const format = scale.step < FINE ? fineMoment : exactMoment;
+  layout: { scale, rows, fontSizePx },
+  playheadTag,
+}: Pick<DiagramLayerProps, 'layout'> & { readonly playheadTag: PlayheadTag | null }) {
+  const format = scale.tickInterval < FINE ? fineMoment : exactMoment;
   return (
-    <g className="st-axis" style={{ fontSize: SIZE * letter }}>
+    <g className="st-axis" style={{ fontSize: SIZE * fontSizePx }}>
       {scale.ticks.map(({ x, time }) => {
-        const half = textWidth(format(time), SIZE * letter, 400) / 2 + 0.3 * letter;
-        const isFree = !now || x + half < now.from || x - half > now.from + now.wide;
+        const half = textWidth(format(time), SIZE * fontSizePx, 400) / 2 + 0.3 * fontSizePx;
+        const isFree =
+          !playheadTag ||
+          x + half < playheadTag.labelLeft ||
+          x - half > playheadTag.labelLeft + playheadTag.labelWidth;
         return (
           <g key={time}>
-            <path d={`M${x} 0V${rows.axis + 4}`} />
+            <path d={`M${x} 0V${rows.axisY + 4}`} />
             {isFree && (
-              <text x={x} y={rows.axis + 1.25 * letter} textAnchor="middle">
+              <text x={x} y={rows.axisY + 1.25 * fontSizePx} textAnchor="middle">
                 {format(time)}
               </text>
             )}
@@ -57,23 +60,23 @@ export function Ticks({
 }
 
 export function Silences({
-  picture: { scale, rows, letter, woven: diagram },
-  tongue: context,
+  layout: { scale, rows, fontSizePx, diagram },
+  textContext: context,
 }: DiagramLayerProps) {
-  const perMicro = (scale.right - scale.left) / diagram.sight.span;
-  const wideOf = (lasts: number): number =>
-    textWidth(context.says.quiet({ lasts }), SIZE * letter, 400);
+  const perMicro = (scale.right - scale.left) / diagram.filter.span;
+  const wideOf = (duration: number): number =>
+    textWidth(context.text.quiet({ duration }), SIZE * fontSizePx, 400);
   return (
-    <g className="st-axis" style={{ fontSize: SIZE * letter }}>
-      {scale.folds.map(({ x1, x2, lasts }) => (
+    <g className="st-axis" style={{ fontSize: SIZE * fontSizePx }}>
+      {scale.collapsedGaps.map(({ x1, x2, duration }) => (
         <g key={x1} className="st-fold">
-          <rect x={x1} width={x2 - x1} height={rows.axis} />
-          {lasts * perMicro > MUCH * (x2 - x1) && <path d={zigzag((x1 + x2) / 2, rows.axis)} />}
+          <rect x={x1} width={x2 - x1} height={rows.axisY} />
+          {duration * perMicro > MUCH * (x2 - x1) && <path d={zigzag((x1 + x2) / 2, rows.axisY)} />}
         </g>
       ))}
-      {silencesOf(scale, wideOf, letter).map(({ x, lasts }) => (
-        <text key={x} x={x} y={rows.axis - 0.2 * letter}>
-          {context.says.quiet({ lasts })}
+      {silencesOf(scale, wideOf, fontSizePx).map(({ x, duration }) => (
+        <text key={x} x={x} y={rows.axisY - 0.2 * fontSizePx}>
+          {context.text.quiet({ duration })}
         </text>
       ))}
     </g>
@@ -87,15 +90,25 @@ const zigzag = (x: number, height: number): string => {
 
 /** Draws the playhead and dims everything after it. Its label sits on the axis, where it covers no other text. */
 export function Now({
-  picture: { scale, rows, letter },
-  now: { x, from, wide, text },
-}: Pick<DiagramLayerProps, 'picture'> & { readonly now: PlayheadTag }) {
+  layout: { scale, rows, fontSizePx },
+  playheadTag: { x, labelLeft, labelWidth, text },
+}: Pick<DiagramLayerProps, 'layout'> & { readonly playheadTag: PlayheadTag }) {
   return (
     <g className="st-now">
-      <rect className="st-later" x={x} width={scale.right - x} height={rows.axis} />
-      <path d={`M${x} 0V${rows.axis + 0.3 * letter}`} />
-      <rect x={from} y={rows.axis + 0.3 * letter} width={wide} height={1.3 * letter} rx={3} />
-      <text x={from + 0.35 * letter} y={rows.axis + 1.25 * letter} fontSize={SIZE * letter}>
+      <rect className="st-later" x={x} width={scale.right - x} height={rows.axisY} />
+      <path d={`M${x} 0V${rows.axisY + 0.3 * fontSizePx}`} />
+      <rect
+        x={labelLeft}
+        y={rows.axisY + 0.3 * fontSizePx}
+        width={labelWidth}
+        height={1.3 * fontSizePx}
+        rx={3}
+      />
+      <text
+        x={labelLeft + 0.35 * fontSizePx}
+        y={rows.axisY + 1.25 * fontSizePx}
+        fontSize={SIZE * fontSizePx}
+      >
         {text}
       </text>
     </g>

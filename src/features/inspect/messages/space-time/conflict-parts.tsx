@@ -14,8 +14,8 @@ import { endName } from './text-context.ts';
 import type { DiagramTextContext } from './text-context.ts';
 
 interface ConflictProps {
-  readonly picture: DiagramLayout;
-  readonly clashes: readonly DiagramConflict[];
+  readonly layout: DiagramLayout;
+  readonly conflicts: readonly DiagramConflict[];
 }
 
 /** In the space-time diagram, the gap in em between a conflicting operation's bar and the outline that highlights it. */
@@ -27,10 +27,10 @@ const placedIn = (
 ): DiagramLayout['operations'] =>
   operations.filter(({ record }) => pair.some(({ id }) => id === record.id));
 
-export function Rings({ picture, clashes }: ConflictProps) {
-  const { letter } = picture;
-  const [ring, thick] = [RING * letter, BAR * letter];
-  const ringed = new Set(clashes.flatMap((clash) => placedIn(picture, clash)));
+export function Rings({ layout, conflicts }: ConflictProps) {
+  const { fontSizePx } = layout;
+  const [ring, thick] = [RING * fontSizePx, BAR * fontSizePx];
+  const ringed = new Set(conflicts.flatMap((clash) => placedIn(layout, clash)));
   return [...ringed].map(({ record, x1, x2, y }) => (
     <rect
       key={record.id}
@@ -44,13 +44,13 @@ export function Rings({ picture, clashes }: ConflictProps) {
   ));
 }
 
-export function Forks({ picture, clashes }: ConflictProps) {
-  const { letter, width, rows, scale } = picture;
-  const low = (BAR / 2 + RING) * letter;
-  return clashes.map((clash, i) => {
-    const handle = width - (0.4 + CONFLICT_GUTTER * i) * letter;
-    const prongs = placedIn(picture, clash).map(({ x1, x2, y }) => {
-      const from = Math.max(scale.left, (x1 + Math.max(x2, x1 + BAR * letter)) / 2);
+export function Forks({ layout, conflicts }: ConflictProps) {
+  const { fontSizePx, width, rows, scale } = layout;
+  const low = (BAR / 2 + RING) * fontSizePx;
+  return conflicts.map((clash, i) => {
+    const handle = width - (0.4 + CONFLICT_GUTTER * i) * fontSizePx;
+    const prongs = placedIn(layout, clash).map(({ x1, x2, y }) => {
+      const from = Math.max(scale.left, (x1 + Math.max(x2, x1 + BAR * fontSizePx)) / 2);
       return `M${from} ${y + low}H${handle}V${rows.height}`;
     });
     const path = prongs.join('');
@@ -59,21 +59,21 @@ export function Forks({ picture, clashes }: ConflictProps) {
 }
 
 export function ConflictCaptions({
-  tongue: context,
-  clashes,
+  textContext: context,
+  conflicts,
 }: {
-  readonly tongue: DiagramTextContext;
-  readonly clashes: readonly DiagramConflict[];
+  readonly textContext: DiagramTextContext;
+  readonly conflicts: readonly DiagramConflict[];
 }) {
-  if (clashes.length === 0) return null;
+  if (conflicts.length === 0) return null;
   return (
     <div className="st-clash-words">
-      {clashes.map(({ pair: [a, b], untold: undelivered }) => (
+      {conflicts.map(({ pair: [a, b], undelivered }) => (
         <p key={`${a.id} ${b.id}`}>
           <b>
-            {context.says.clash({ a: operationName(context, a), b: operationName(context, b) })}
+            {context.text.clash({ a: operationName(context, a), b: operationName(context, b) })}
           </b>{' '}
-          {undelivered && context.says.unheard({ place: endName(context, undelivered.to) })}
+          {undelivered && context.text.unheard({ place: endName(context, undelivered.toSlot) })}
         </p>
       ))}
     </div>
@@ -82,47 +82,51 @@ export function ConflictCaptions({
 
 interface Plate {
   readonly x: number;
-  readonly wide: number;
+  readonly width: number;
   readonly text: string;
 }
 
 /** Places a label beside a message's end where it covers no other message. Null if there is no such place. */
 export function endPlate(
-  { picture: { letter, scale, messages }, tongue: context }: DiagramLayerProps,
-  { slant, sent }: UndeliveredPath,
+  { layout: { fontSizePx, scale, messages }, textContext: context }: DiagramLayerProps,
+  { arrow, sent }: UndeliveredPath,
 ): Plate | null {
-  const text = context.says[sent ? 'neverArrived' : 'neverSent'];
-  const wide = textWidth(text, 0.82 * letter) + 0.7 * letter;
-  const crossed = messages.flatMap((message) => crossingOf(message.slant, slant.y2) ?? []);
+  const text = context.text[sent ? 'neverArrived' : 'neverSent'];
+  const width = textWidth(text, 0.82 * fontSizePx) + 0.7 * fontSizePx;
+  const crossed = messages.flatMap((message) => crossingOf(message.arrow, arrow.y2) ?? []);
   const isFree = (x: number): boolean =>
-    x >= scale.left && x + wide <= scale.right && crossed.every((at) => at < x || at > x + wide);
-  const gap = 0.6 * letter;
-  const x = [slant.x2 + gap, slant.x2 - gap - wide].find(isFree);
-  return x === undefined ? null : { x, wide, text };
+    x >= scale.left && x + width <= scale.right && crossed.every((at) => at < x || at > x + width);
+  const gap = 0.6 * fontSizePx;
+  const x = [arrow.x2 + gap, arrow.x2 - gap - width].find(isFree);
+  return x === undefined ? null : { x, width, text };
 }
 
 /** Draws each lost or unsent message that caused a violation, up to where it stopped. */
 export function UndeliveredMessages(
-  props: DiagramLayerProps & { readonly ended: readonly UndeliveredPath[] },
+  props: DiagramLayerProps & { readonly undelivered: readonly UndeliveredPath[] },
 ) {
-  const { letter } = props.picture;
-  return props.ended.map((each) => {
-    const { slant, sent } = each;
+  const { fontSizePx } = props.layout;
+  return props.undelivered.map((each) => {
+    const { arrow, sent } = each;
     const plate = endPlate(props, each);
     return (
-      <g key={`${slant.x2} ${slant.y2}`} className="st-untold" data-sent={sent || undefined}>
-        <path d={slantPath(slant).line} />
+      <g key={`${arrow.x2} ${arrow.y2}`} className="st-untold" data-sent={sent || undefined}>
+        <path d={slantPath(arrow).linePath} />
         {plate && (
           <>
             <rect
               className="st-plate"
               x={plate.x}
-              y={slant.y2 - 0.65 * letter}
-              width={plate.wide}
-              height={1.3 * letter}
+              y={arrow.y2 - 0.65 * fontSizePx}
+              width={plate.width}
+              height={1.3 * fontSizePx}
               rx={3}
             />
-            <text x={plate.x + 0.35 * letter} y={slant.y2 + 0.3 * letter} fontSize={0.82 * letter}>
+            <text
+              x={plate.x + 0.35 * fontSizePx}
+              y={arrow.y2 + 0.3 * fontSizePx}
+              fontSize={0.82 * fontSizePx}
+            >
               {plate.text}
             </text>
           </>

@@ -9,16 +9,15 @@ import type { DiagramLayout } from './marks.ts';
 export interface DiagramConflict {
   /** Two conflicting operations. The second returned a result that ignores the first. */
   readonly pair: readonly [OperationRecord, OperationRecord];
-  readonly untold: Undelivered | null;
+  readonly undelivered: Undelivered | null;
 }
 
 /** A write that one replica never received from another. */
 interface Undelivered {
   /** Id of the message that did not arrive. Null if the sender knew of the partition and sent none. */
-  readonly flight: number | null;
-  /** `from` and `to` are replica indices (slots). */
-  readonly from: number;
-  readonly to: number;
+  readonly messageId: number | null;
+  readonly fromSlot: number;
+  readonly toSlot: number;
   /** The time at which to draw the message: the recorded time of the violation's cause, or the write's end if earlier. */
   readonly at: Micros;
 }
@@ -31,7 +30,7 @@ const MAX_CONFLICTS = 3;
 
 export function diagramConflicts(
   violations: readonly FoundViolation[],
-  { sight: filter, stretches, operations }: Diagram,
+  { filter, stretches, operations }: Diagram,
 ): readonly DiagramConflict[] {
   const from = stretches[0]?.from ?? 0;
   const visibleOperation = (id: number | undefined): OperationRecord | undefined =>
@@ -44,7 +43,7 @@ export function diagramConflicts(
     );
     if (violation.time > filter.until || !first || !second) continue;
     const key = [first.id, second.id].toSorted((a, b) => a - b).join();
-    found.set(key, { pair: [first, second], untold: undeliveredOf(violation, operations) });
+    found.set(key, { pair: [first, second], undelivered: undeliveredOf(violation, operations) });
   }
   return [...found.values()].slice(-MAX_CONFLICTS);
 }
@@ -53,42 +52,44 @@ function undeliveredOf(
   { cause, time }: FoundViolation,
   operations: readonly OperationRecord[],
 ): Undelivered | null {
-  const { kind, flight = null, replica: to, at = time } = cause;
-  const from = cause.holder ?? cause.sender;
+  const { kind, flight: messageId = null, replica: toSlot, at = time } = cause;
+  const fromSlot = cause.holder ?? cause.sender;
   const write = operations.find(({ id }) => id === cause.missed);
   // Draw an undelivered message only if it was sent and lost, or if a partition prevented it from being sent.
-  if (kind === 'lag' || (flight === null && kind !== 'cut')) return null;
-  if (from === undefined || to === undefined || !write) return null;
-  return { flight, from, to, at: Math.min(write.finishedAt, at) };
+  if (kind === 'lag' || (messageId === null && kind !== 'cut')) return null;
+  if (fromSlot === undefined || toSlot === undefined || !write) return null;
+  return { messageId, fromSlot, toSlot, at: Math.min(write.finishedAt, at) };
 }
 
 export interface UndeliveredPath {
-  readonly slant: Slant;
+  readonly arrow: Slant;
   readonly sent: boolean;
 }
 
 export function undeliveredPaths(
   picture: DiagramLayout,
-  clashes: readonly DiagramConflict[],
+  conflicts: readonly DiagramConflict[],
 ): readonly UndeliveredPath[] {
   const found = new Map<string, UndeliveredPath>();
-  for (const { untold: undelivered } of clashes) {
+  for (const { undelivered } of conflicts) {
     const ended = undelivered && endOf(picture, undelivered);
-    if (ended) found.set(Object.values(ended.slant).join(), ended);
+    if (ended) found.set(Object.values(ended.arrow).join(), ended);
   }
   return [...found.values()];
 }
 
 function endOf(
-  { messages, scale, lines, rows, yOf }: DiagramLayout,
-  { flight, from, to, at }: Undelivered,
+  { messages, scale, lifelineLayout, rows, yOf }: DiagramLayout,
+  { messageId, fromSlot, toSlot, at }: Undelivered,
 ): UndeliveredPath | null {
-  if (flight !== null) {
-    const placed = messages.find(({ message }) => message.id === flight);
-    return placed?.slant.end === 'dies' ? { slant: placed.slant, sent: true } : null;
+  if (messageId !== null) {
+    const placed = messages.find(({ message }) => message.id === messageId);
+    return placed?.arrow.end === 'dies' ? { arrow: placed.arrow, sent: true } : null;
   }
-  const [x, y1, y2] = [scale.x(at), yOf(from), yOf(to)];
+  const [x, y1, y2] = [scale.x(at), yOf(fromSlot), yOf(toSlot)];
   if (y1 === null || y2 === null || y1 === y2 || x < scale.left) return null;
-  const end = cutBetween(lines, rows, { from, to }, at) ?? y2 - Math.sign(y2 - y1) * BEFORE_LINE;
-  return { slant: { x1: x, y1, x2: x, y2: end, end: 'dies' }, sent: false };
+  const end =
+    cutBetween(lifelineLayout, rows, { from: fromSlot, to: toSlot }, at) ??
+    y2 - Math.sign(y2 - y1) * BEFORE_LINE;
+  return { arrow: { x1: x, y1, x2: x, y2: end, end: 'dies' }, sent: false };
 }

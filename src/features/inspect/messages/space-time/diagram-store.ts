@@ -34,18 +34,18 @@ export interface DiagramSettings {
   /** End time of the diagram, or null to follow the playhead. */
   readonly end: Micros | null;
   readonly kinds: readonly MessageClass[];
-  readonly line: number | null;
-  readonly operation: OperationId;
-  readonly folded: boolean;
-  readonly chosen: DiagramSelection | null;
+  readonly onlyEndpoint: number | null;
+  readonly onlyOperation: OperationId;
+  readonly hidesRepeats: boolean;
+  readonly selection: DiagramSelection | null;
   /** Clients that get a lifeline in addition to the default ones. */
-  readonly guests: readonly number[];
+  readonly extraClients: readonly number[];
 }
 
 export interface DiagramStoreState extends DiagramSettings {
-  readonly woven: Diagram | null;
+  readonly diagram: Diagram | null;
   /** How far the worker has simulated towards the requested diagram; null when done. */
-  readonly reached: Micros | null;
+  readonly simulatedUntil: Micros | null;
   readonly failed: boolean;
 }
 
@@ -69,11 +69,11 @@ const FRESH: DiagramSettings = {
   span: SPAN,
   end: null,
   kinds: KINDS,
-  line: null,
-  operation: 0,
-  folded: true,
-  chosen: null,
-  guests: [],
+  onlyEndpoint: null,
+  onlyOperation: 0,
+  hidesRepeats: true,
+  selection: null,
+  extraClients: [],
 };
 
 /** The clients that get a row in the space-time diagram: all of them if they fit, otherwise those the user controls. */
@@ -89,11 +89,12 @@ export function diagramClients(scenario: Scenario): readonly number[] {
   return shown.slice(0, most).map(({ index }) => index);
 }
 
-type Shown = Pick<State, 'playhead' | 'frontier'>;
-type Now = Shown & Pick<State, 'run' | 'scenario' | 'slice'>;
+type Shown = Pick<State, 'playhead' | 'playedUntil'>;
+type Now = Shown & Pick<State, 'run' | 'scenario' | 'summary'>;
 
 /** The latest time that the diagram may show, which is the furthest point played so far. */
-export const shownUntil = ({ playhead, frontier }: Shown): Micros => Math.max(playhead, frontier);
+export const shownUntil = ({ playhead, playedUntil }: Shown): Micros =>
+  Math.max(playhead, playedUntil);
 
 /** How far the diagram extends past the last activity, so that the activity's effects are visible. */
 const LINGERS: Micros = 1_000_000;
@@ -102,23 +103,23 @@ const LINGERS: Micros = 1_000_000;
  * If the run has been idle for a while, returns a time just after its last activity, at which to end the diagram.
  * Otherwise returns null.
  */
-export function lastScene({ playhead, run, scenario, slice }: Now): Micros | null {
-  const asked = slice.operations.at(-1);
+export function lastScene({ playhead, run, scenario, summary }: Now): Micros | null {
+  const asked = summary.operations.at(-1);
   if (asked?.outcome === null) return null;
-  const acts = [...scenario.timeline, ...run.interventions].map(({ at }) => at);
-  const last = [...acts, asked?.finishedAt ?? 0]
+  const interventions = [...scenario.timeline, ...run.interventions].map(({ at }) => at);
+  const last = [...interventions, asked?.finishedAt ?? 0]
     .filter((at) => at <= playhead)
     .reduce((latest, at) => Math.max(latest, at), 0);
   return playhead - last > REACH / 2 ? last + LINGERS : null;
 }
 
 /** The time at which the space-time diagram ends. Seeking to a time already in the diagram does not change it. */
-function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
+function endOf({ end, diagram }: DiagramStoreState, now: Now): Micros {
   const { playhead } = now;
   const last = shownUntil(now);
   if (end !== null) return Math.min(end, last);
-  const from = woven?.stretches[0]?.from ?? Infinity;
-  const before = woven?.sight.until ?? 0;
+  const from = diagram?.stretches[0]?.from ?? Infinity;
+  const before = diagram?.filter.until ?? 0;
   if (from <= playhead && playhead <= before && before <= last) return before;
   return lastScene(now) ?? playhead;
 }
@@ -138,18 +139,17 @@ class DiagramRequester {
   private readonly openChannel: OpenDiagramWorker;
   private readonly wallMs: () => number;
   /** The channel to the diagram's worker. Null at first and after a crash; the next request then starts a new worker. */
-  private line: DiagramChannel | null = null;
-  private deaths = 0;
+  private channel: DiagramChannel | null = null;
+  private crashCount = 0;
   private run: Run | null = null;
   /** True if the settings changed while a request was in flight, so another request must follow at once. */
-  private urgent = false;
-  /** The in-flight request, as JSON. */
-  private asked: string | null = null;
-  private answered: string | null = null;
-  private askedMs = 0;
-  private restsUntilMs = 0;
-  private resting: ReturnType<typeof setTimeout> | undefined;
-  private silence: ReturnType<typeof setTimeout> | undefined;
+  private hasNewSettings = false;
+  private pendingRequestJson: string | null = null;
+  private answeredRequestJson: string | null = null;
+  private requestedAtMs = 0;
+  private throttledUntilMs = 0;
+  private throttleTimer: ReturnType<typeof setTimeout> | undefined;
+  private watchdogTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     app: App,
@@ -164,100 +164,102 @@ class DiagramRequester {
   }
 
   close(): void {
-    clearTimeout(this.resting);
-    clearTimeout(this.silence);
-    this.line?.close();
-    this.line = null;
+    clearTimeout(this.throttleTimer);
+    clearTimeout(this.watchdogTimer);
+    this.channel?.close();
+    this.channel = null;
   }
 
   private connect(): DiagramChannel {
     const line = this.openChannel(
       (message) => {
-        if (this.line === line) this.onMessage(message);
+        if (this.channel === line) this.onMessage(message);
       },
       () => {
-        if (this.line === line) this.restartWorker();
+        if (this.channel === line) this.restartWorker();
       },
     );
     return line;
   }
 
   private restartWorker(): void {
-    clearTimeout(this.silence);
-    this.deaths += 1;
-    this.line?.close();
-    this.line = this.run = this.asked = this.answered = null;
-    if (this.deaths > MOST_DEATHS) this.store.setState({ failed: true, reached: null });
-    else this.ask();
+    clearTimeout(this.watchdogTimer);
+    this.crashCount += 1;
+    this.channel?.close();
+    this.channel = this.run = this.pendingRequestJson = this.answeredRequestJson = null;
+    if (this.crashCount > MOST_DEATHS) this.store.setState({ failed: true, simulatedUntil: null });
+    else this.requestDiagram();
   }
 
   private armWatchdog(): void {
-    clearTimeout(this.silence);
-    this.silence = setTimeout(() => this.restartWorker(), SILENCE_MS);
+    clearTimeout(this.watchdogTimer);
+    this.watchdogTimer = setTimeout(() => this.restartWorker(), SILENCE_MS);
   }
 
   /**
    * Refreshes the diagram as the run advances. To spare the CPU, waits twice as long as the last refresh took, up to
    * `REST_MAX_MS`.
    */
-  follow(): void {
-    if (this.asked !== null || this.resting !== undefined) return;
-    const wait = this.restsUntilMs - this.wallMs();
-    if (wait <= 0) this.ask();
-    else this.resting = setTimeout(() => this.ask(), wait);
+  refreshThrottled(): void {
+    if (this.pendingRequestJson !== null || this.throttleTimer !== undefined) return;
+    const wait = this.throttledUntilMs - this.wallMs();
+    if (wait <= 0) this.requestDiagram();
+    else this.throttleTimer = setTimeout(() => this.requestDiagram(), wait);
   }
 
-  ask(): void {
-    clearTimeout(this.resting);
-    this.resting = undefined;
-    this.urgent = this.asked !== null;
-    if (this.urgent || this.deaths > MOST_DEATHS) return;
-    this.line ??= this.connect();
+  requestDiagram(): void {
+    clearTimeout(this.throttleTimer);
+    this.throttleTimer = undefined;
+    this.hasNewSettings = this.pendingRequestJson !== null;
+    if (this.hasNewSettings || this.crashCount > MOST_DEATHS) return;
+    this.channel ??= this.connect();
     const state = this.app.store.getState();
     const diagramState = this.store.getState();
-    const { span, kinds, line, operation, folded, chosen } = diagramState;
+    const { span, kinds, onlyEndpoint, onlyOperation, hidesRepeats, selection } = diagramState;
     const until = endOf(diagramState, state);
-    const people = [...new Set([...diagramClients(state.scenario), ...diagramState.guests])];
+    const clientIndices = [
+      ...new Set([...diagramClients(state.scenario), ...diagramState.extraClients]),
+    ];
     const { service, key } = focusOf(state.scenario);
     const isOneOfSeveral = focusOptions(state.scenario).length > 1;
     const filter: DiagramFilter = {
       until,
       span,
-      people,
+      clientIndices,
       kinds,
-      line,
-      operation,
-      folded,
-      chosen,
-      ...(isOneOfSeveral && { shown: { service, key } }),
+      onlyEndpoint,
+      onlyOperation,
+      hidesRepeats,
+      selection,
+      ...(isOneOfSeveral && { focus: { service, key } }),
     };
     const question = JSON.stringify(filter);
     if (state.run !== this.run) {
       this.run = state.run;
-      this.line.ask({ kind: 'run', run: state.run });
-    } else if (question === this.answered) return;
-    this.asked = question;
-    this.askedMs = this.wallMs();
-    this.line.ask({ kind: 'look', sight: filter });
+      this.channel.ask({ kind: 'run', run: state.run });
+    } else if (question === this.answeredRequestJson) return;
+    this.pendingRequestJson = question;
+    this.requestedAtMs = this.wallMs();
+    this.channel.ask({ kind: 'look', filter });
     this.armWatchdog();
   }
 
   private onMessage(message: FromDiagramWorker): void {
     if (message.kind === 'reached') {
       this.armWatchdog();
-      this.store.setState({ reached: message.time });
+      this.store.setState({ simulatedUntil: message.time });
       return;
     }
     if (message.kind === 'written') return;
-    clearTimeout(this.silence);
-    this.answered = this.asked;
-    this.asked = null;
+    clearTimeout(this.watchdogTimer);
+    this.answeredRequestJson = this.pendingRequestJson;
+    this.pendingRequestJson = null;
     const now = this.wallMs();
-    this.restsUntilMs = now + Math.min(REST_MAX_MS, 2 * (now - this.askedMs));
-    if (message.kind === 'failed') this.store.setState({ failed: true, reached: null });
-    else this.store.setState({ woven: message.woven, reached: null, failed: false });
-    if (this.urgent) this.ask();
-    else this.follow();
+    this.throttledUntilMs = now + Math.min(REST_MAX_MS, 2 * (now - this.requestedAtMs));
+    if (message.kind === 'failed') this.store.setState({ failed: true, simulatedUntil: null });
+    else this.store.setState({ diagram: message.diagram, simulatedUntil: null, failed: false });
+    if (this.hasNewSettings) this.requestDiagram();
+    else this.refreshThrottled();
   }
 }
 
@@ -268,8 +270,8 @@ function createDiagramStore(
 ): DiagramStore {
   const store = createStore<DiagramStoreState>(() => ({
     ...FRESH,
-    woven: null,
-    reached: null,
+    diagram: null,
+    simulatedUntil: null,
     failed: false,
   }));
   let requester: DiagramRequester | null = null;
@@ -282,21 +284,22 @@ function createDiagramStore(
         const isSame = now.scenario.shown === before.scenario.shown;
         if (!hasSameScenario(now.run, before.run) || !isSame) {
           // The scenario or the displayed key changed, so the old selection is invalid.
-          store.setState({ ...FRESH, woven: null });
+          store.setState({ ...FRESH, diagram: null });
         }
-        if (now.playhead !== before.playhead || now.run !== before.run || !isSame) mine.follow();
+        if (now.playhead !== before.playhead || now.run !== before.run || !isSame)
+          mine.refreshThrottled();
       });
-      mine.ask();
+      mine.requestDiagram();
       return () => {
         leave();
         mine.close();
         if (requester === mine) requester = null;
-        store.setState({ woven: null, reached: null, failed: false });
+        store.setState({ diagram: null, simulatedUntil: null, failed: false });
       };
     },
     set: (settings) => {
       store.setState(settings);
-      requester?.ask();
+      requester?.requestDiagram();
     },
   };
 }
@@ -308,15 +311,15 @@ const AFTERWARDS: Micros = 100_000;
 export function focusDiagramOn(app: App, violation: FoundViolation | null): void {
   const { set } = diagramStoreOf(app);
   if (!violation) {
-    set({ end: null, guests: [] });
+    set({ end: null, extraClients: [] });
     return;
   }
   const { blame, operations, time } = violation;
   const involved = app.store
     .getState()
-    .slice.operations.filter(({ id }) => operations.includes(id));
-  const guests = [...new Set(involved.map(({ client }) => client))];
-  set({ chosen: { kind: 'operation', id: blame }, end: time + AFTERWARDS, guests });
+    .summary.operations.filter(({ id }) => operations.includes(id));
+  const extraClients = [...new Set(involved.map(({ client }) => client))];
+  set({ selection: { kind: 'operation', id: blame }, end: time + AFTERWARDS, extraClients });
 }
 
 export const diagramStoreOf = perApp(createDiagramStore);

@@ -25,13 +25,13 @@ export function DiagramSvg(
   props: DiagramLayerProps & {
     readonly faults: readonly FaultStrip[];
     readonly playhead: number;
-    readonly clashes: readonly DiagramConflict[];
+    readonly conflicts: readonly DiagramConflict[];
   },
 ) {
-  const { picture, clashes, playhead } = props;
-  const ended = undeliveredPaths(picture, clashes);
-  const now = nowTag(picture, playhead);
-  const { width, rows, scale, letter } = picture;
+  const { layout, conflicts, playhead } = props;
+  const ended = undeliveredPaths(layout, conflicts);
+  const now = nowTag(layout, playhead);
+  const { width, rows, scale, fontSizePx } = layout;
   const clip = { x: scale.left, y: 0, width: width - scale.left, height: rows.height };
   return (
     <svg width={width} height={rows.height} aria-hidden="true" focusable="false">
@@ -51,30 +51,30 @@ export function DiagramSvg(
       </defs>
       <g clipPath="url(#space-time-plot)">
         <g className="st-glides">
-          <Ticks picture={picture} now={now} />
+          <Ticks layout={layout} playheadTag={now} />
           <Silences {...props} />
-          <PartitionBands {...props} ended={ended} />
+          <PartitionBands {...props} undelivered={ended} />
           <Faults {...props} />
         </g>
-        <LineRows picture={picture} />
+        <LineRows layout={layout} />
         <g className="st-glides">
           <Absences {...props} />
-          <CausalRanges picture={picture} />
-          <Messages messages={picture.messages} dimmed={picture.woven.sight.chosen !== null} />
-          <Notes picture={picture} />
-          <UndeliveredMessages {...props} ended={ended} />
-          <Rings picture={picture} clashes={clashes} />
-          <OperationBars picture={picture} />
+          <CausalRanges layout={layout} />
+          <Messages messages={layout.messages} dimmed={layout.diagram.filter.selection !== null} />
+          <Notes layout={layout} />
+          <UndeliveredMessages {...props} undelivered={ended} />
+          <Rings layout={layout} conflicts={conflicts} />
+          <OperationBars layout={layout} />
         </g>
-        {now && <Now picture={picture} now={now} />}
-        <Forks picture={picture} clashes={clashes} />
+        {now && <Now layout={layout} playheadTag={now} />}
+        <Forks layout={layout} conflicts={conflicts} />
         <g className="st-glides">
           <OperationBarLabels {...props} />
         </g>
       </g>
-      <Names picture={picture} />
-      <g className="st-axis" style={{ fontSize: 0.82 * letter }}>
-        <path d={`M${scale.left} ${rows.axis}H${scale.right}`} />
+      <Names layout={layout} />
+      <g className="st-axis" style={{ fontSize: 0.82 * fontSizePx }}>
+        <path d={`M${scale.left} ${rows.axisY}H${scale.right}`} />
       </g>
     </svg>
   );
@@ -85,45 +85,51 @@ const offscreenLeft = ({ left, right }: TimeScale): number => left - (right - le
 
 /** Draws each partition as a hatched band between the rows that it separates. */
 function PartitionBands({
-  picture,
-  tongue: context,
-  ended,
-}: DiagramLayerProps & { readonly ended: readonly UndeliveredPath[] }) {
-  const { lines, rows, scale, letter, woven: diagram } = picture;
-  return lines.partings.map(({ above, from, to }) => {
-    const [top, bottom] = [rows.rows[above]!.y, rows.rows[above + 1]!.y];
+  layout,
+  textContext: context,
+  undelivered,
+}: DiagramLayerProps & { readonly undelivered: readonly UndeliveredPath[] }) {
+  const { lifelineLayout, rows, scale, fontSizePx, diagram } = layout;
+  return lifelineLayout.partitions.map(({ rowAbove, from, to }) => {
+    const [top, bottom] = [rows.rows[rowAbove]!.y, rows.rows[rowAbove + 1]!.y];
     const x1 = Math.max(offscreenLeft(scale), scale.x(from));
-    const x2 = scale.x(to ?? diagram.sight.until);
-    const text = context.says.cut;
-    const wide = textWidth(text, 0.82 * letter) + 0.7 * letter;
-    const [y, height] = [top + 0.3 * letter, bottom - top - 0.6 * letter];
+    const x2 = scale.x(to ?? diagram.filter.until);
+    const text = context.text.cut;
+    const wide = textWidth(text, 0.82 * fontSizePx) + 0.7 * fontSizePx;
+    const [y, height] = [top + 0.3 * fontSizePx, bottom - top - 0.6 * fontSizePx];
     const middle = (top + bottom) / 2;
-    const died = picture.messages.flatMap(({ slant }) =>
-      slant.end === 'dies' && slant.y2 > top && slant.y2 < bottom ? [slant.x2] : [],
+    const died = layout.messages.flatMap(({ arrow }) =>
+      arrow.end === 'dies' && arrow.y2 > top && arrow.y2 < bottom ? [arrow.x2] : [],
     );
-    const plates = ended.flatMap((each) => {
-      const plate = endPlate({ picture, tongue: context }, each);
-      const covered = plate ? [0, 0.5, 1].map((part) => plate.x + part * plate.wide) : [];
-      return [...covered, each.slant.x2];
+    const plates = undelivered.flatMap((each) => {
+      const plate = endPlate({ layout, textContext: context }, each);
+      const covered = plate ? [0, 0.5, 1].map((part) => plate.x + part * plate.width) : [];
+      return [...covered, each.arrow.x2];
     });
-    const at = freePlace(Math.max(scale.left, x1) + 0.5 * letter, x2 - wide - 0.5 * letter, wide, [
-      ...died,
-      ...plates,
-    ]);
+    const at = freePlace(
+      Math.max(scale.left, x1) + 0.5 * fontSizePx,
+      x2 - wide - 0.5 * fontSizePx,
+      wide,
+      [...died, ...plates],
+    );
     return (
-      <g key={`${above} ${from}`} className="st-cut">
+      <g key={`${rowAbove} ${from}`} className="st-cut">
         <rect x={x1} y={y} width={Math.max(0, x2 - x1)} height={height} />
         {at !== null && (
           <>
             <rect
               className="st-plate"
               x={at}
-              y={middle - 0.65 * letter}
+              y={middle - 0.65 * fontSizePx}
               width={wide}
-              height={1.3 * letter}
+              height={1.3 * fontSizePx}
               rx={3}
             />
-            <text x={at + 0.35 * letter} y={middle + 0.3 * letter} fontSize={0.82 * letter}>
+            <text
+              x={at + 0.35 * fontSizePx}
+              y={middle + 0.3 * fontSizePx}
+              fontSize={0.82 * fontSizePx}
+            >
               {text}
             </text>
           </>
@@ -134,12 +140,12 @@ function PartitionBands({
 }
 
 function Faults({
-  picture,
+  layout,
   faults,
 }: DiagramLayerProps & { readonly faults: readonly FaultStrip[] }) {
-  const { scale, letter } = picture;
+  const { scale, fontSizePx } = layout;
   return faults.map(({ name, spans }, strip) => {
-    const y = (0.2 + 1.4 * strip) * letter;
+    const y = (0.2 + 1.4 * strip) * fontSizePx;
     const first = Math.max(scale.left, scale.x(spans[0]?.from ?? 0));
     return (
       <g key={name} className="st-fault">
@@ -149,10 +155,10 @@ function Faults({
             x={scale.x(from)}
             y={y}
             width={Math.max(2, scale.x(to) - scale.x(from))}
-            height={1.15 * letter}
+            height={1.15 * fontSizePx}
           />
         ))}
-        <text x={first + 0.4 * letter} y={y + 0.88 * letter} fontSize={0.82 * letter}>
+        <text x={first + 0.4 * fontSizePx} y={y + 0.88 * fontSizePx} fontSize={0.82 * fontSizePx}>
           {name}
         </text>
       </g>
@@ -160,52 +166,50 @@ function Faults({
   });
 }
 
-function LineRows({ picture: { rows, scale } }: Pick<DiagramLayerProps, 'picture'>) {
+function LineRows({ layout: { rows, scale } }: Pick<DiagramLayerProps, 'layout'>) {
   return rows.rows.map(({ y, kind }) => (
     <path key={y} className={`st-line st-${kind}`} d={`M${scale.left} ${y}H${scale.right}`} />
   ));
 }
 
-function Absences({ picture, tongue: context }: DiagramLayerProps) {
-  const { lines, scale, letter, woven: diagram, yOf } = picture;
-  return lines.absences.map(({ end, kind, from, to }) => {
-    const y = yOf(end);
+function Absences({ layout, textContext: context }: DiagramLayerProps) {
+  const { lifelineLayout, scale, fontSizePx, diagram, yOf } = layout;
+  return lifelineLayout.outages.map(({ endpoint, kind, from, to }) => {
+    const y = yOf(endpoint);
     if (y === null) return null;
     const [x1, x2] = [
       Math.max(offscreenLeft(scale), scale.x(from)),
-      scale.x(to ?? diagram.sight.until),
+      scale.x(to ?? diagram.filter.until),
     ];
     return (
-      <g key={`${end} ${from}`} className={`st-absent st-${kind}`}>
+      <g key={`${endpoint} ${from}`} className={`st-absent st-${kind}`}>
         <path className="st-gap" d={`M${x1} ${y}H${x2}`} />
         <path className="st-dashes" d={`M${x1} ${y}H${x2}`} />
         <text
-          x={Math.max(scale.left, x1) + 0.4 * letter}
-          y={y - 0.4 * letter}
-          fontSize={0.82 * letter}
+          x={Math.max(scale.left, x1) + 0.4 * fontSizePx}
+          y={y - 0.4 * fontSizePx}
+          fontSize={0.82 * fontSizePx}
         >
-          {context.says[kind]}
+          {context.text[kind]}
         </text>
       </g>
     );
   });
 }
 
-function CausalRanges({
-  picture: { woven: diagram, scale, yOf },
-}: Pick<DiagramLayerProps, 'picture'>) {
-  return diagram.reaches.map(({ line, past, future }) => {
-    const y = yOf(line);
+function CausalRanges({ layout: { diagram, scale, yOf } }: Pick<DiagramLayerProps, 'layout'>) {
+  return diagram.causalRanges.map(({ endpoint, pastUntil, futureFrom }) => {
+    const y = yOf(endpoint);
     if (y === null) return null;
     return (
-      <g key={line}>
-        {past !== null && scale.x(past) > scale.left && (
-          <path className="st-past" d={`M${offscreenLeft(scale)} ${y}H${scale.x(past)}`} />
+      <g key={endpoint}>
+        {pastUntil !== null && scale.x(pastUntil) > scale.left && (
+          <path className="st-past" d={`M${offscreenLeft(scale)} ${y}H${scale.x(pastUntil)}`} />
         )}
-        {future !== null && (
+        {futureFrom !== null && (
           <path
             className="st-future"
-            d={`M${Math.max(offscreenLeft(scale), scale.x(future))} ${y}H${scale.right}`}
+            d={`M${Math.max(offscreenLeft(scale), scale.x(futureFrom))} ${y}H${scale.right}`}
           />
         )}
       </g>
@@ -215,10 +219,10 @@ function CausalRanges({
 
 interface Batch {
   readonly kind: MessageClass;
-  readonly lit: Lit;
-  readonly own: boolean;
-  line: string;
-  head: string;
+  readonly highlight: Lit;
+  readonly isUserMessage: boolean;
+  linePath: string;
+  arrowheadPath: string;
 }
 
 /** Draws messages of the same style as one SVG path, so that hundreds cost no more than a few. */
@@ -231,36 +235,49 @@ const Messages = memo(function Messages({
 }) {
   const batches = useMemo(() => {
     const found = new Map<string, Batch>();
-    for (const { message, slant } of messages) {
-      const { messageClass: kind, lit, serves } = message;
-      const own = serves !== 0;
-      const key = `${kind} ${lit} ${own}`;
-      const batch = found.get(key) ?? { kind, lit, own, line: '', head: '' };
-      const { line, head } = slantPath(slant);
-      batch.line += line;
-      batch.head += head;
+    for (const { message, arrow } of messages) {
+      const { messageClass: kind, highlight, serves } = message;
+      const isUserMessage = serves !== 0;
+      const key = `${kind} ${highlight} ${isUserMessage}`;
+      const batch = found.get(key) ?? {
+        kind,
+        highlight,
+        isUserMessage,
+        linePath: '',
+        arrowheadPath: '',
+      };
+      const { linePath, arrowheadPath } = slantPath(arrow);
+      batch.linePath += linePath;
+      batch.arrowheadPath += arrowheadPath;
       found.set(key, batch);
     }
     const order: readonly Lit[] = [null, 'future', 'past', 'own'];
-    return [...found].toSorted(([, a], [, b]) => order.indexOf(a.lit) - order.indexOf(b.lit));
+    return [...found].toSorted(
+      ([, a], [, b]) => order.indexOf(a.highlight) - order.indexOf(b.highlight),
+    );
   }, [messages]);
   return (
     <g className="st-messages" data-dimmed={dimmed || undefined}>
-      {batches.map(([key, { kind, lit, own, line, head }]) => (
-        <g key={key} data-kind={kind} data-lit={lit ?? undefined} data-own={own || undefined}>
-          {lit === 'own' && <path className="st-sheath" d={line} />}
-          <path className="st-way" d={line} />
-          <path className="st-head" d={head} />
+      {batches.map(([key, { kind, highlight, isUserMessage, linePath, arrowheadPath }]) => (
+        <g
+          key={key}
+          data-kind={kind}
+          data-lit={highlight ?? undefined}
+          data-own={isUserMessage || undefined}
+        >
+          {highlight === 'own' && <path className="st-sheath" d={linePath} />}
+          <path className="st-way" d={linePath} />
+          <path className="st-head" d={arrowheadPath} />
         </g>
       ))}
     </g>
   );
 });
 
-function Notes({ picture }: Pick<DiagramLayerProps, 'picture'>) {
-  const { notes, letter, woven: diagram } = picture;
-  const r = 0.3 * letter;
-  const dimmed = diagram.sight.chosen !== null;
+function Notes({ layout }: Pick<DiagramLayerProps, 'layout'>) {
+  const { notes, fontSizePx, diagram } = layout;
+  const r = 0.3 * fontSizePx;
+  const dimmed = diagram.filter.selection !== null;
   return (
     <g className="st-notes" data-dimmed={dimmed || undefined}>
       {notes.map(({ note, x, y }) => {
@@ -269,13 +286,13 @@ function Notes({ picture }: Pick<DiagramLayerProps, 'picture'>) {
           <path
             key={key}
             className="st-flag"
-            data-lit={note.lit ?? undefined}
-            d={`M${x} ${y}v${-1.1 * letter}l${0.8 * letter} ${0.3 * letter}l${-0.8 * letter} ${0.3 * letter}`}
+            data-lit={note.highlight ?? undefined}
+            d={`M${x} ${y}v${-1.1 * fontSizePx}l${0.8 * fontSizePx} ${0.3 * fontSizePx}l${-0.8 * fontSizePx} ${0.3 * fontSizePx}`}
           />
         ) : (
           <path
             key={key}
-            data-lit={note.lit ?? undefined}
+            data-lit={note.highlight ?? undefined}
             d={`M${x} ${y - r}l${r} ${r}l${-r} ${r}l${-r} ${-r}z`}
           />
         );
@@ -285,18 +302,18 @@ function Notes({ picture }: Pick<DiagramLayerProps, 'picture'>) {
 }
 
 function Names({
-  picture: { names, rows, letter, scale, lines },
-}: Pick<DiagramLayerProps, 'picture'>) {
-  return names.map((name, i) => {
+  layout: { rowNames, rows, fontSizePx, scale, lifelineLayout },
+}: Pick<DiagramLayerProps, 'layout'>) {
+  return rowNames.map((name, i) => {
     const { y, kind } = rows.rows[i]!;
-    const size = 0.9 * letter;
-    const fits = Math.min(size, (size * (scale.left - 0.6 * letter)) / textWidth(name, size));
+    const size = 0.9 * fontSizePx;
+    const fits = Math.min(size, (size * (scale.left - 0.6 * fontSizePx)) / textWidth(name, size));
     return (
       <text
-        key={lines.lines[i]!.end}
+        key={lifelineLayout.lifelines[i]!.endpoint}
         className={`st-name st-${kind}`}
         x={0}
-        y={y + 0.32 * letter}
+        y={y + 0.32 * fontSizePx}
         fontSize={fits}
       >
         {name}

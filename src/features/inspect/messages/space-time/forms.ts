@@ -9,11 +9,11 @@ export function operationForms(
   record: OperationRecord,
 ): readonly string[] {
   const host = context.scenario.clients[record.client]?.host ?? '';
-  const { head } = ticketText(context.words, record, host);
+  const { headline } = ticketText(context.words, record, host);
   const balance = balanceInReply(record);
   const amount =
     record.op.f !== 'read' ? rupees(amountAsked(record)) : balance === null ? '' : rupees(balance);
-  // Append the amount to the status text (`head`). A pending operation's status already includes the amount.
-  const long = record.outcome === null || amount === '' ? head : `${head} ${amount}`;
-  return [long, amount, head].filter((form) => form !== '');
+  // Append the amount to the status text (`headline`). A pending operation's status already includes the amount.
+  const long = record.outcome === null || amount === '' ? headline : `${headline} ${amount}`;
+  return [long, amount, headline].filter((form) => form !== '');
 }

@@ -16,29 +16,29 @@ interface Under {
 }
 
 export function Hover({
-  place,
-  picture,
+  containerRef,
+  layout,
   marks,
 }: {
-  readonly place: RefObject<HTMLElement | null>;
-  readonly picture: DiagramLayout;
+  readonly containerRef: RefObject<HTMLElement | null>;
+  readonly layout: DiagramLayout;
   readonly marks: readonly DiagramMark[];
 }) {
   const [under, setUnder] = useState<Under | null>(null);
   useEffect(() => {
-    const element = place.current;
+    const element = containerRef.current;
     if (!element) return undefined;
     const leave = (): void => setUnder(null);
     const move = (event: PointerEvent): void => {
       if (event.pointerType !== 'mouse' || event.buttons > 0) return leave();
       const box = element.getBoundingClientRect();
       const [x, y] = [event.clientX - box.left, event.clientY - box.top];
-      const chosen = markAt(picture, x, y, REACH);
+      const chosen = markAt(layout, x, y, REACH);
       const key = chosen && selectionKey(chosen);
       const mark =
-        key === null ? undefined : marks.find((each) => selectionKey(each.chosen) === key);
+        key === null ? undefined : marks.find((each) => selectionKey(each.selection) === key);
       if (key === null || !mark) return leave();
-      setUnder((before) => (before?.key === key ? before : { key, x, y, text: mark.say() }));
+      setUnder((before) => (before?.key === key ? before : { key, x, y, text: mark.describe() }));
     };
     element.addEventListener('pointermove', move);
     element.addEventListener('pointerleave', leave);
@@ -46,21 +46,21 @@ export function Hover({
       element.removeEventListener('pointermove', move);
       element.removeEventListener('pointerleave', leave);
     };
-  }, [place, picture, marks]);
-  return under && <Tooltip under={under} picture={picture} />;
+  }, [containerRef, layout, marks]);
+  return under && <Tooltip under={under} layout={layout} />;
 }
 
 /** Opens towards the middle of the diagram. */
 function Tooltip({
   under: { x, y, text },
-  picture,
+  layout,
 }: {
   readonly under: Under;
-  readonly picture: DiagramLayout;
+  readonly layout: DiagramLayout;
 }) {
   const tooltip = useRef<HTMLParagraphElement>(null);
-  const isLeft = x > picture.width / 2;
-  const side = y > picture.rows.height / 2 ? 'top' : 'bottom';
+  const isLeft = x > layout.width / 2;
+  const side = y > layout.rows.height / 2 ? 'top' : 'bottom';
   usePlacement(
     tooltip,
     { x: isLeft ? x - POINTER_GAP : x + POINTER_GAP, y, width: 0, height: 0 },

@@ -9,7 +9,7 @@ import { slotsOf } from '../../../../wording/slots.ts';
 
 interface Lifeline {
   /** Whose lifeline this is: a replica's index, or -(c + 1) for the client with index c. */
-  readonly end: number;
+  readonly endpoint: number;
   readonly kind: 'person' | 'copy';
 }
 
@@ -20,18 +20,18 @@ interface LifelineSpan {
 }
 
 interface PartitionSpan extends LifelineSpan {
-  readonly above: number;
+  readonly rowAbove: number;
 }
 
 interface Absence extends LifelineSpan {
-  readonly end: number;
+  readonly endpoint: number;
   readonly kind: 'down' | 'paused';
 }
 
 export interface LifelineLayout {
-  readonly lines: readonly Lifeline[];
-  readonly partings: readonly PartitionSpan[];
-  readonly absences: readonly Absence[];
+  readonly lifelines: readonly Lifeline[];
+  readonly partitions: readonly PartitionSpan[];
+  readonly outages: readonly Absence[];
 }
 
 /** An interval during which the partition does not change. `sideOf` maps each host to its side. */
@@ -94,21 +94,21 @@ export function lifelinesOf(
     replicas.findIndex(({ host }) => host === scenario.clients[client]?.host);
   const half = replicas.length / 2;
   const persons = people.toSorted((a, b) => asks(a) - asks(b) || a - b);
-  const line = (client: number): Lifeline => ({ end: -1 - client, kind: 'person' });
+  const line = (client: number): Lifeline => ({ endpoint: -1 - client, kind: 'person' });
   const above = persons.filter((client) => asks(client) < half).map(line);
   const below = persons.filter((client) => asks(client) >= half).map(line);
-  const lines = [
+  const lifelines = [
     ...above,
-    ...replicas.map(({ slot }): Lifeline => ({ end: slot, kind: 'copy' })),
+    ...replicas.map(({ slot }): Lifeline => ({ endpoint: slot, kind: 'copy' })),
     ...below,
   ];
-  const partings = replicas.slice(1).flatMap(({ host }, i) => {
+  const partitions = replicas.slice(1).flatMap(({ host }, i) => {
     const before = replicas[i]!.host;
     return joined(sides.filter((each) => each.sideOf.get(host) !== each.sideOf.get(before))).map(
-      (span) => ({ ...span, above: above.length + i }),
+      (span) => ({ ...span, rowAbove: above.length + i }),
     );
   });
-  return { lines, partings, absences: absencesOf(hosts, slots, ordered, from, until) };
+  return { lifelines, partitions, outages: absencesOf(hosts, slots, ordered, from, until) };
 }
 
 /** Merges adjacent intervals, so that an unrelated link cut does not split one partition period in two. */
@@ -141,11 +141,11 @@ function absencesOf(
 ): Absence[] {
   const found: Absence[] = [];
   hosts.forEach((host, own) => {
-    const end = slots[own]!;
+    const endpoint = slots[own]!;
     let presence: Presence = 'up';
     let since: Micros = 0;
     const close = (to: Micros | null): void => {
-      if (presence !== 'up') found.push({ end, kind: presence, from: since, to });
+      if (presence !== 'up') found.push({ endpoint, kind: presence, from: since, to });
     };
     for (const intervention of interventions) {
       if (intervention.at > until || !('host' in intervention) || intervention.host !== host)

@@ -19,14 +19,14 @@ import type { DiagramTextContext } from './text-context.ts';
 
 export interface PlacedMessage {
   readonly message: DiagramMessage;
-  readonly slant: Slant;
+  readonly arrow: Slant;
 }
 interface PlacedOperation {
   readonly record: OperationRecord;
   readonly x1: number;
   readonly x2: number;
   readonly y: number;
-  readonly open: boolean;
+  readonly isPending: boolean;
 }
 interface PlacedNote {
   readonly note: DiagramNote;
@@ -35,14 +35,13 @@ interface PlacedNote {
 }
 
 export interface DiagramLayout {
-  readonly woven: Diagram;
-  readonly lines: LifelineLayout;
+  readonly diagram: Diagram;
+  readonly lifelineLayout: LifelineLayout;
   readonly scale: TimeScale;
   readonly rows: DiagramRows;
-  /** Font size in pixels. */
-  readonly letter: number;
+  readonly fontSizePx: number;
   readonly width: number;
-  readonly names: readonly string[];
+  readonly rowNames: readonly string[];
   readonly messages: readonly PlacedMessage[];
   readonly operations: readonly PlacedOperation[];
   readonly notes: readonly PlacedNote[];
@@ -52,7 +51,7 @@ export interface DiagramLayout {
 export interface DiagramSize {
   readonly width: number;
   readonly height: number;
-  readonly letter: number;
+  readonly fontSizePx: number;
 }
 
 /** Width in em reserved at the diagram's right edge for each line that joins two conflicting replies. */
@@ -66,56 +65,61 @@ const DROPPED_IN_TRANSIT: ReadonlySet<string> = new Set(['cut', 'loss', 'resent'
 
 export function layoutDiagram(
   diagram: Diagram,
-  lines: LifelineLayout,
-  names: readonly string[],
-  { width, height, letter }: DiagramSize,
-  { lanes, clashes }: { readonly lanes: number; readonly clashes: number },
+  lifelineLayout: LifelineLayout,
+  rowNames: readonly string[],
+  { width, height, fontSizePx }: DiagramSize,
+  {
+    faultLaneCount,
+    conflictCount,
+  }: { readonly faultLaneCount: number; readonly conflictCount: number },
 ): DiagramLayout {
-  const widest = Math.max(...names.map((name) => textWidth(name, 0.9 * letter)));
-  const left = Math.min(MAX_NAME_FRACTION * width, widest + letter);
-  const { stretches, sight } = diagram;
+  const widest = Math.max(...rowNames.map((name) => textWidth(name, 0.9 * fontSizePx)));
+  const left = Math.min(MAX_NAME_FRACTION * width, widest + fontSizePx);
+  const { stretches, filter } = diagram;
   const edges = {
     left,
-    right: width - (0.7 + CONFLICT_GUTTER * clashes) * letter,
-    label: 5.6 * letter,
+    right: width - (0.7 + CONFLICT_GUTTER * conflictCount) * fontSizePx,
+    label: 5.6 * fontSizePx,
   };
-  const scale = timeScale(stretches, sight.span, edges);
+  const scale = timeScale(stretches, filter.span, edges);
   const rows = layoutDiagramRows(
-    lines.lines.map(({ kind }) => kind),
-    letter,
+    lifelineLayout.lifelines.map(({ kind }) => kind),
+    fontSizePx,
     height,
-    lanes,
+    faultLaneCount,
   );
-  const heights = new Map(lines.lines.map(({ end }, i) => [end, rows.rows[i]!.y]));
+  const heights = new Map(
+    lifelineLayout.lifelines.map(({ endpoint }, i) => [endpoint, rows.rows[i]!.y]),
+  );
   const yOf = (end: number): number | null => heights.get(end) ?? null;
   const messages = diagram.messages.flatMap((message) => {
     const [y1, y2] = [yOf(message.from), yOf(message.to)];
     if (y1 === null || y2 === null) return [];
-    const { death } = message;
-    const refused = death !== null && !DROPPED_IN_TRANSIT.has(death.why);
-    const cutY = death?.why === 'cut' ? cutBetween(lines, rows, message, death.at) : null;
-    const slant = slantOf({ ...message, refused }, scale, [y1, y2, cutY], sight.until);
-    return [{ message, slant }];
+    const { drop } = message;
+    const isDroppedAtReceiver = drop !== null && !DROPPED_IN_TRANSIT.has(drop.why);
+    const cutY = drop?.why === 'cut' ? cutBetween(lifelineLayout, rows, message, drop.at) : null;
+    const arrow = slantOf({ ...message, isDroppedAtReceiver }, scale, [y1, y2, cutY], filter.until);
+    return [{ message, arrow }];
   });
   const operations = diagram.operations.flatMap((record) => {
     const y = yOf(-1 - record.client);
     if (y === null) return [];
-    const open = record.outcome === null || record.finishedAt > sight.until;
-    const x2 = scale.x(open ? sight.until : record.finishedAt);
-    return [{ record, x1: scale.x(record.invokedAt), x2, y, open }];
+    const isPending = record.outcome === null || record.finishedAt > filter.until;
+    const x2 = scale.x(isPending ? filter.until : record.finishedAt);
+    return [{ record, x1: scale.x(record.invokedAt), x2, y, isPending }];
   });
   const notes = diagram.notes.flatMap((note) => {
     const y = yOf(note.slot);
     return y === null ? [] : [{ note, x: scale.x(note.time), y }];
   });
   return {
-    woven: diagram,
-    lines,
+    diagram,
+    lifelineLayout,
     scale,
     rows,
-    letter,
+    fontSizePx,
     width,
-    names,
+    rowNames,
     messages,
     operations,
     notes,
@@ -128,26 +132,27 @@ export function layoutDiagram(
  * is none.
  */
 export function cutBetween(
-  { lines, partings }: LifelineLayout,
+  { lifelines, partitions }: LifelineLayout,
   { rows }: DiagramRows,
   { from, to }: Pick<DiagramMessage, 'from' | 'to'>,
   at: number,
 ): number | null {
-  const [a, b] = [from, to].map((end) => lines.findIndex((line) => line.end === end));
+  const [a, b] = [from, to].map((end) => lifelines.findIndex((line) => line.endpoint === end));
   const [first, last] = [Math.min(a!, b!), Math.max(a!, b!)];
-  const met = partings.filter(
-    (cut) => cut.above >= first && cut.above < last && cut.from <= at && at <= (cut.to ?? Infinity),
+  const met = partitions.filter(
+    (cut) =>
+      cut.rowAbove >= first && cut.rowAbove < last && cut.from <= at && at <= (cut.to ?? Infinity),
   );
-  const nearest = met.toSorted((one, other) => one.above - other.above).at(a! < b! ? 0 : -1);
+  const nearest = met.toSorted((one, other) => one.rowAbove - other.rowAbove).at(a! < b! ? 0 : -1);
   if (!nearest) return null;
-  return (rows[nearest.above]!.y + rows[nearest.above + 1]!.y) / 2;
+  return (rows[nearest.rowAbove]!.y + rows[nearest.rowAbove + 1]!.y) / 2;
 }
 
 export interface DiagramMark {
-  readonly chosen: DiagramSelection;
+  readonly selection: DiagramSelection;
   readonly at: number;
   /** Builds the item's description on demand, since a diagram has hundreds of items. */
-  readonly say: () => string;
+  readonly describe: () => string;
 }
 
 export const selectionKey = (chosen: DiagramSelection): string =>
@@ -167,8 +172,8 @@ export const noteText = (context: DiagramTextContext, { lines }: DiagramNote): s
 /** Describes an operation and its result, e.g. "Asha's payment of ₹400: Paid". */
 export function operationResultText(context: DiagramTextContext, record: OperationRecord): string {
   const host = context.scenario.clients[record.client]?.host ?? '';
-  const { head, tail } = ticketText(context.words, record, host);
-  return `${operationName(context, record)}: ${[head, tail].filter(Boolean).join(', ')}`;
+  const { headline, detail } = ticketText(context.words, record, host);
+  return `${operationName(context, record)}: ${[headline, detail].filter(Boolean).join(', ')}`;
 }
 
 /** All operations, messages and replica events in time order, for keyboard navigation and the table view. */
@@ -179,25 +184,26 @@ export function diagramMarks(
   const operations = byId(diagram.operations);
   const marks: DiagramMark[] = [
     ...diagram.operations.map((record) => ({
-      chosen: { kind: 'operation', id: record.id } as const,
+      selection: { kind: 'operation', id: record.id } as const,
       at: record.invokedAt,
-      say: () => `${operationResultText(context, record)}.`,
+      describe: () => `${operationResultText(context, record)}.`,
     })),
     ...diagram.messages.map((message) => ({
-      chosen: { kind: 'message', id: message.id } as const,
+      selection: { kind: 'message', id: message.id } as const,
       at: message.sentAt,
-      say: () => `${lineText(context, operations, message)} (${shortFate(context, message)})`,
+      describe: () => `${lineText(context, operations, message)} (${shortFate(context, message)})`,
     })),
     ...diagram.notes.map((note) => ({
-      chosen: noteSelection(note),
+      selection: noteSelection(note),
       at: note.time,
-      say: () => noteText(context, note),
+      describe: () => noteText(context, note),
     })),
   ];
   return marks.toSorted((a, b) => a.at - b.at);
 }
 
-export const markText = ({ at, say }: DiagramMark): string => `${fineMoment(at)}: ${say()}`;
+export const markText = ({ at, describe }: DiagramMark): string =>
+  `${fineMoment(at)}: ${describe()}`;
 
 /** The diagram item nearest to (x, y) within `reach` pixels, or null. Ties go to replica events, then operations. */
 export function markAt(
@@ -206,29 +212,35 @@ export function markAt(
   y: number,
   reach: number,
 ): DiagramSelection | null {
-  const { letter } = picture;
-  const found: { chosen: DiagramSelection; far: number }[] = [];
+  const { fontSizePx } = picture;
+  const found: { selection: DiagramSelection; distance: number }[] = [];
   for (const { note, x: at, y: line } of picture.notes) {
-    found.push({ chosen: noteSelection(note), far: Math.hypot(x - at, y - line) });
+    found.push({ selection: noteSelection(note), distance: Math.hypot(x - at, y - line) });
   }
   for (const { record, x1, x2, y: line } of picture.operations) {
     const outside = Math.max(0, x1 - x, x - x2);
     // The hit area includes the label above the bar.
-    const above = Math.max(0, line - 1.6 * letter - y, y - line - 0.4 * letter);
-    found.push({ chosen: { kind: 'operation', id: record.id }, far: Math.hypot(outside, above) });
+    const above = Math.max(0, line - 1.6 * fontSizePx - y, y - line - 0.4 * fontSizePx);
+    found.push({
+      selection: { kind: 'operation', id: record.id },
+      distance: Math.hypot(outside, above),
+    });
   }
-  for (const { message, slant } of picture.messages) {
-    found.push({ chosen: { kind: 'message', id: message.id }, far: distanceTo(slant, x, y) });
+  for (const { message, arrow } of picture.messages) {
+    found.push({
+      selection: { kind: 'message', id: message.id },
+      distance: distanceTo(arrow, x, y),
+    });
   }
-  const nearest = found.toSorted((a, b) => a.far - b.far)[0];
-  return nearest && nearest.far <= reach ? nearest.chosen : null;
+  const nearest = found.toSorted((a, b) => a.distance - b.distance)[0];
+  return nearest && nearest.distance <= reach ? nearest.selection : null;
 }
 
 const NARROW = 480;
 
 export const diagramRowNames = (
   context: DiagramTextContext,
-  { lines }: LifelineLayout,
+  { lifelines }: LifelineLayout,
   width: number,
 ): readonly string[] =>
-  lines.map(({ end }) => (width < NARROW ? shortEndName : endName)(context, end));
+  lifelines.map(({ endpoint }) => (width < NARROW ? shortEndName : endName)(context, endpoint));

@@ -25,14 +25,14 @@ export function shortText(
   operations: OperationsById,
   message: DiagramMessage,
 ): string {
-  const { says: text } = context.inside.feed;
+  const { says: text } = context.inspectorText.feed;
   const { messageClass, serves } = message;
   if (serves === 0) return text.background[messageClass];
   return text.messages[messageClass]({ what: operationNameById(context, operations, serves) });
 }
 
 export const endsText = (context: DiagramTextContext, { from, to }: DiagramMessage): string =>
-  context.says.between({ from: endName(context, from), to: endName(context, to) });
+  context.text.between({ from: endName(context, from), to: endName(context, to) });
 
 /** One-line summary, e.g. "BKC to Worli: A copy of Asha's payment of ₹400". */
 export const lineText = (
@@ -41,16 +41,13 @@ export const lineText = (
   message: DiagramMessage,
 ): string => `${endsText(context, message)}: ${shortText(context, operations, message)}`;
 
-export function shortFate(
-  { says: text }: DiagramTextContext,
-  { fate, death }: DiagramMessage,
-): string {
-  return text.shortFate[fate === 'died' ? (death?.why ?? 'loss') : fate];
+export function shortFate({ text }: DiagramTextContext, { fate, drop }: DiagramMessage): string {
+  return text.shortFate[fate === 'died' ? (drop?.why ?? 'loss') : fate];
 }
 
 export function fateText(context: DiagramTextContext, message: DiagramMessage): string {
-  const { fate } = context.says;
-  const { sentAt, dueAt, endedAt: at, death } = message;
+  const { fate } = context.text;
+  const { sentAt, dueAt, endedAt: at, drop } = message;
   const to = endName(context, message.to);
   switch (message.fate) {
     case 'flying':
@@ -60,12 +57,12 @@ export function fateText(context: DiagramTextContext, message: DiagramMessage): 
     case 'delivered':
       return fate.delivered({ at, took: at - sentAt });
     case 'died': {
-      if (!death) return '';
+      if (!drop) return '';
       const { words, scenario } = context;
       const cable = words.theFibre({
-        fibre: fibreName(words, scenario.fibres[death.fibre]?.id ?? ''),
+        fibre: fibreName(words, scenario.fibres[drop.fibre]?.id ?? ''),
       });
-      return fate[death.why]({ at, to, cable });
+      return fate[drop.why]({ at, to, cable });
     }
   }
 }
@@ -75,74 +72,93 @@ export function contentsText(context: DiagramTextContext, details: DiagramMessag
   const parts = new PayloadDescriber(context, message, byId(details.operations));
   if ('reply' in payload) return parts.reply(payload);
   if ('client' in payload) return parts.request(payload);
-  return parts.between(payload);
+  return parts.replicaMessage(payload);
 }
 
 class PayloadDescriber {
-  private readonly tongue: DiagramTextContext;
+  private readonly textContext: DiagramTextContext;
   private readonly message: DiagramMessage;
   private readonly operations: OperationsById;
-  private readonly ends: { readonly from: string; readonly to: string };
+  private readonly endpointNames: { readonly from: string; readonly to: string };
 
   constructor(context: DiagramTextContext, message: DiagramMessage, operations: OperationsById) {
-    this.tongue = context;
+    this.textContext = context;
     this.message = message;
     this.operations = operations;
-    this.ends = { from: endName(context, message.from), to: endName(context, message.to) };
+    this.endpointNames = { from: endName(context, message.from), to: endName(context, message.to) };
   }
 
   request({ id }: Request): string {
-    return this.tongue.says.says.request({ ...this.ends, what: this.what(id) });
+    return this.textContext.text.says.request({
+      ...this.endpointNames,
+      what: this.operationName(id),
+    });
   }
 
   reply({ id, reply }: ReplyMessage): string {
-    const { says: text, words, places } = this.tongue;
+    const { text, words, places } = this.textContext;
     const record = this.operations.get(id);
-    if (!record || reply.outcome === 'unknown') return text.says.replyUnknown(this.ends);
+    if (!record || reply.outcome === 'unknown') return text.says.replyUnknown(this.endpointNames);
     // Use the outcome in the reply, not in the client's record: the client may have timed out before the reply came.
     const answered: OperationRecord = { ...record, ...reply };
-    const { head, tail } = ticketText(words, answered, places.hostAt(this.message.from) ?? '');
-    const details = [head, tail].filter((part) => part !== '').join(', ');
-    return text.says.reply({ ...this.ends, told: details });
+    const { headline, detail } = ticketText(
+      words,
+      answered,
+      places.hostAt(this.message.from) ?? '',
+    );
+    const details = [headline, detail].filter((part) => part !== '').join(', ');
+    return text.says.reply({ ...this.endpointNames, told: details });
   }
 
-  between(
+  replicaMessage(
     message: RaftMessage | DynamoMessage | HealthCheck | NakamotoMessage | TendermintMessage,
   ): string {
-    const { ends } = this;
-    const { says: text } = this.tongue.says;
-    const { messages: blocks } = this.tongue.inside.blocks;
+    const { endpointNames } = this;
+    const { says: text } = this.textContext.text;
+    const { messages: blocks } = this.textContext.inspectorText.blocks;
     switch (message.kind) {
       case 'health-check':
-        return text.healthCheck(ends);
+        return text.healthCheck(endpointNames);
       case 'request-vote':
-        return text.vote({ ...ends, term: message.term });
+        return text.vote({ ...endpointNames, term: message.term });
       case 'request-vote-reply':
-        return text.voted({ ...ends, ...message });
+        return text.voted({ ...endpointNames, ...message });
       case 'pre-vote':
-        return message.round > 0 ? text.canYouHear(ends) : text.preVote(ends);
+        return message.round > 0 ? text.canYouHear(endpointNames) : text.preVote(endpointNames);
       case 'pre-vote-reply':
-        return message.round > 0 ? text.hearYou(ends) : text.preVoted({ ...ends, ...message });
+        return message.round > 0
+          ? text.hearYou(endpointNames)
+          : text.preVoted({ ...endpointNames, ...message });
       case 'append-entries':
         return this.entries(message);
       case 'append-entries-reply': {
         const { index, refused } = message;
-        return refused ? text.notAppended({ ...ends, index }) : text.appended({ ...ends, index });
+        return refused
+          ? text.notAppended({ ...endpointNames, index })
+          : text.appended({ ...endpointNames, index });
       }
       case 'install-snapshot':
-        return text.snapshot({ ...ends, index: message.snapshot.index });
+        return text.snapshot({ ...endpointNames, index: message.snapshot.index });
       case 'forward':
-        return text.forward({ ...ends, what: this.what(message.request.id) });
+        return text.forward({ ...endpointNames, what: this.operationName(message.request.id) });
       case 'forward-reply': {
         const { outcome } = message.reply;
-        return text.forwardReply({ ...ends, what: this.what(message.id), ok: outcome === 'ok' });
+        return text.forwardReply({
+          ...endpointNames,
+          what: this.operationName(message.id),
+          ok: outcome === 'ok',
+        });
       }
       case 'read-index':
-        return text.readIndex({ ...ends, what: this.what(message.id), index: message.index });
+        return text.readIndex({
+          ...endpointNames,
+          what: this.operationName(message.id),
+          index: message.index,
+        });
       case 'timeout-now':
-        return text.timeoutNow(ends);
+        return text.timeoutNow(endpointNames);
       case 'not-leader':
-        return text.notLeader({ ...ends, what: this.what(message.id) });
+        return text.notLeader({ ...endpointNames, what: this.operationName(message.id) });
       case 'heartbeat':
       case 'pass-on':
       case 'pass-back':
@@ -168,24 +184,31 @@ class PayloadDescriber {
       case 'paxos-commit-ack':
         return this.paxos(message);
       case 'transaction':
-        return blocks.transaction({ ...ends, what: this.what(message.request.id) });
+        return blocks.transaction({
+          ...endpointNames,
+          what: this.operationName(message.request.id),
+        });
       case 'blocks':
         return blocks.blocks({
-          ...ends,
+          ...endpointNames,
           first: message.blocks[0]!.height,
           last: message.blocks.at(-1)!.height,
         });
       case 'tip':
       case 'gossip':
-        return blocks[message.kind]({ ...ends, height: message.height });
+        return blocks[message.kind]({ ...endpointNames, height: message.height });
       case 'get-blocks':
       case 'commit':
-        return blocks[message.kind](ends);
+        return blocks[message.kind](endpointNames);
       case 'proposal':
-        return blocks.proposal({ ...ends, ...message, hash: shortHash(message.block.id) });
+        return blocks.proposal({ ...endpointNames, ...message, hash: shortHash(message.block.id) });
       case 'prevote':
       case 'precommit':
-        return blocks[message.kind]({ ...ends, ...message, hash: shortHash(message.value) });
+        return blocks[message.kind]({
+          ...endpointNames,
+          ...message,
+          hash: shortHash(message.value),
+        });
     }
   }
 
@@ -195,31 +218,35 @@ class PayloadDescriber {
     prevLogIndex,
     leaderCommit,
   }: RaftMessage & { kind: 'append-entries' }): string {
-    const { says: text } = this.tongue.says;
-    if (entries.length === 0) return text.beat({ ...this.ends, term, committed: leaderCommit });
+    const { says: text } = this.textContext.text;
+    if (entries.length === 0)
+      return text.beat({ ...this.endpointNames, term, committed: leaderCommit });
     const names = entries.map((entry) =>
-      entry.kind === 'command' ? this.what(entry.request.id) : text.entries[entry.kind],
+      entry.kind === 'command' ? this.operationName(entry.request.id) : text.entries[entry.kind],
     );
-    const whats = list([...new Set(names)], this.tongue.words.and);
+    const whats = list([...new Set(names)], this.textContext.words.and);
     const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
-    return text.append({ ...this.ends, whats, first, last, term });
+    return text.append({ ...this.endpointNames, whats, first, last, term });
   }
 
   private paxos(message: PaxosMessage): string {
-    const { places, inside } = this.tongue;
-    const { messages: text, emptyProposal } = inside.paxos;
+    const { places, inspectorText } = this.textContext;
+    const { messages: text, emptyProposal } = inspectorText.paxos;
     const nameOf = (replica: number) => places.nameOf(places.hostOf(this.message.to, replica));
     const ballot = ballotNumber(message.ballot);
-    const sent = { ...this.ends, what: this.what(message.operation), ballot };
+    const sent = { ...this.endpointNames, what: this.operationName(message.operation), ballot };
     switch (message.kind) {
       case 'paxos-reject':
         return text[message.kind]({ ...sent, higher: ballotText(message.promised, nameOf) });
       case 'paxos-read-reply':
-        return text[message.kind]({ ...sent, version: this.what(message.version.value.id) });
+        return text[message.kind]({
+          ...sent,
+          version: this.operationName(message.version.value.id),
+        });
       case 'paxos-propose':
       case 'paxos-commit': {
         const { version } = message.proposal;
-        const name = version ? this.what(version.value.id) : emptyProposal;
+        const name = version ? this.operationName(version.value.id) : emptyProposal;
         return text[message.kind]({ ...sent, version: name });
       }
       case 'paxos-prepare':
@@ -232,61 +259,65 @@ class PayloadDescriber {
   }
 
   private dynamo(message: Exclude<DynamoMessage, PaxosMessage>): string {
-    const { ends, tongue: context } = this;
-    const { says: text } = context.says;
+    const { endpointNames, textContext: context } = this;
+    const { says: text } = context.text;
     switch (message.kind) {
       case 'heartbeat':
-        return text.alive(ends);
+        return text.alive(endpointNames);
       case 'pass-on':
-        return text.passOn({ ...ends, what: this.what(message.request.id) });
+        return text.passOn({ ...endpointNames, what: this.operationName(message.request.id) });
       case 'pass-back': {
         const { outcome } = message.reply;
-        return text.forwardReply({ ...ends, what: this.what(message.id), ok: outcome === 'ok' });
+        return text.forwardReply({
+          ...endpointNames,
+          what: this.operationName(message.id),
+          ok: outcome === 'ok',
+        });
       }
       case 'read-request':
-        return text.readRequest({ ...ends, what: this.what(message.operation) });
+        return text.readRequest({ ...endpointNames, what: this.operationName(message.operation) });
       case 'read-reply':
-        return text.readReply({ ...ends, ...this.version(message) });
+        return text.readReply({ ...endpointNames, ...this.version(message) });
       case 'copy': {
         const owner = context.places.hostOf(this.message.to, message.owner);
         const version = this.version(message);
         return owner === context.places.hostAt(this.message.to)
-          ? text.copy({ ...ends, ...version })
-          : text.hint({ ...ends, ...version, owner: context.places.nameOf(owner) });
+          ? text.copy({ ...endpointNames, ...version })
+          : text.hint({ ...endpointNames, ...version, owner: context.places.nameOf(owner) });
       }
       case 'copy-ack':
-        return text.copied({ ...ends, what: this.what(message.operation) });
+        return text.copied({ ...endpointNames, what: this.operationName(message.operation) });
       case 'read-repair':
-        return text.repair({ ...ends, ...this.version(message) });
+        return text.repair({ ...endpointNames, ...this.version(message) });
       case 'read-repair-ack':
-        return text.repaired(ends);
+        return text.repaired(endpointNames);
       case 'handoff':
-        return text.handoff({ ...ends, whats: this.whats(message.versions) });
+        return text.handoff({ ...endpointNames, whats: this.operationNames(message.versions) });
       case 'handoff-ack':
         return text.handedOff({
-          ...ends,
+          ...endpointNames,
           whats: operationNamesByIds(context, this.operations, message.ids),
         });
       case 'merkle':
-        return text.compare(ends);
+        return text.compare(endpointNames);
       case 'merkle-versions':
-        return text.exchange({ ...ends, whats: this.whats(message.versions) });
+        return text.exchange({ ...endpointNames, whats: this.operationNames(message.versions) });
     }
   }
 
-  private what(id: number): string {
-    return operationNameById(this.tongue, this.operations, id);
+  private operationName(id: number): string {
+    return operationNameById(this.textContext, this.operations, id);
   }
 
-  private whats(versions: readonly { readonly value: { readonly id: number } }[]): string {
+  private operationNames(versions: readonly { readonly value: { readonly id: number } }[]): string {
     const ids = versions.map(({ value }) => value.id);
-    return operationNamesByIds(this.tongue, this.operations, ids);
+    return operationNamesByIds(this.textContext, this.operations, ids);
   }
 
   private version({ version }: DynamoMessage & { kind: 'read-reply' | 'copy' | 'read-repair' }): {
     readonly value: number | null;
     readonly version: string;
   } {
-    return { value: version.value.data, version: this.what(version.value.id) };
+    return { value: version.value.data, version: this.operationName(version.value.id) };
   }
 }

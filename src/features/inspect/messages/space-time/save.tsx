@@ -21,9 +21,9 @@ function idNames({
 
 const FORMATS = ['json', 'log'] as const satisfies readonly TraceFormat[];
 
-export function Save({ tongue: context, woven: diagram }: DiagramProps) {
+export function Save({ textContext: context, diagram }: DiagramProps) {
   const { app } = useShell();
-  const { save } = context.says;
+  const { save } = context.text;
   const [writing, setWriting] = useState(false);
   const [failed, setFailed] = useState(false);
   const write = (format: TraceFormat) => (): void => {

@@ -18,8 +18,8 @@ import { byId, endName, operationNameById } from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
 
 interface Props {
-  readonly tongue: DiagramTextContext;
-  readonly weave: DiagramStore;
+  readonly textContext: DiagramTextContext;
+  readonly diagramStore: DiagramStore;
 }
 
 /** One-sentence summary of the selected diagram item, announced whenever the selection changes. */
@@ -35,14 +35,14 @@ function leadText(context: DiagramTextContext, details: MarkDetails): string {
 }
 
 export function SelectedMarkDetails({
-  woven: diagram,
+  diagram,
   ...props
-}: Props & { readonly woven: Diagram | null }) {
+}: Props & { readonly diagram: Diagram | null }) {
   const lead = useRef<HTMLParagraphElement>(null);
   const details = diagram?.details ?? null;
-  const key = diagram?.sight.chosen ? selectionKey(diagram.sight.chosen) : null;
+  const key = diagram?.filter.selection ? selectionKey(diagram.filter.selection) : null;
   // Remember the initial selection, so that only later ones scroll the details into view.
-  const [initialSelection] = useState(() => props.weave.store.getState().chosen);
+  const [initialSelection] = useState(() => props.diagramStore.store.getState().selection);
   const before = useRef(initialSelection && selectionKey(initialSelection));
   // On small screens the details are below the diagram, so scroll to them when an item is selected.
   const isHere = diagram !== null;
@@ -56,15 +56,15 @@ export function SelectedMarkDetails({
   return (
     <section className="st-told">
       <p className="panel-lead" aria-live="polite" ref={lead}>
-        {details && leadText(props.tongue, details)}
+        {details && leadText(props.textContext, details)}
       </p>
-      {details && <Details {...props} told={details} />}
+      {details && <Details {...props} details={details} />}
     </section>
   );
 }
 
-function Details({ told: details, ...props }: Props & { readonly told: MarkDetails }) {
-  if (details.kind === 'message') return <MessagePart {...props} told={details} />;
+function Details({ details, ...props }: Props & { readonly details: MarkDetails }) {
+  if (details.kind === 'message') return <MessagePart {...props} details={details} />;
   const [at, operation] =
     details.kind === 'operation'
       ? [details.operation.invokedAt, details.operation.id]
@@ -72,34 +72,34 @@ function Details({ told: details, ...props }: Props & { readonly told: MarkDetai
   return (
     <>
       <Buttons {...props} at={at} operation={operation} />
-      <Legend tongue={props.tongue} />
+      <Legend textContext={props.textContext} />
     </>
   );
 }
 
 function MessagePart({
-  told: details,
-  tongue: context,
-  weave: diagramStore,
-}: Props & { readonly told: DiagramMessageDetails }) {
-  const { says: strings } = context;
-  const { message, chain, earlier, led } = details;
+  details,
+  textContext: context,
+  diagramStore,
+}: Props & { readonly details: DiagramMessageDetails }) {
+  const { text: strings } = context;
+  const { message, causes, omittedCauseCount, effects } = details;
   const operations = byId(details.operations);
-  const links = { tongue: context, weave: diagramStore, operations };
+  const links = { textContext: context, diagramStore, operations };
   return (
     <>
       <p>{fateText(context, message)}</p>
       <Buttons
-        tongue={context}
-        weave={diagramStore}
+        textContext={context}
+        diagramStore={diagramStore}
         at={message.sentAt}
         operation={message.serves}
       />
       <h3>{strings.why}</h3>
       <ol className="st-chain">
         <li>{rootCauseText(context, details, operations)}</li>
-        {earlier > 0 && <li>{strings.began.earlier({ n: earlier })}</li>}
-        {chain.map((link) => (
+        {omittedCauseCount > 0 && <li>{strings.began.earlier({ n: omittedCauseCount })}</li>}
+        {causes.map((link) => (
           <Link key={link.id} {...links} message={link} />
         ))}
         <li aria-current="true">
@@ -108,21 +108,21 @@ function MessagePart({
         </li>
       </ol>
       <h3>{strings.led}</h3>
-      {led.length === 0 ? (
+      {effects.length === 0 ? (
         <p className="second">{strings.ledNone}</p>
       ) : (
         <ul className="st-chain">
-          {led.map((link) => (
+          {effects.map((link) => (
             <Link key={link.id} {...links} message={link} />
           ))}
         </ul>
       )}
-      <Legend tongue={context} />
+      <Legend textContext={context} />
     </>
   );
 }
 
-function Legend({ tongue: { says: strings } }: Pick<Props, 'tongue'>) {
+function Legend({ textContext: { text: strings } }: Pick<Props, 'textContext'>) {
   return (
     <p className="second">
       {strings.legend} <span className="st-term">({strings.term})</span>
@@ -131,20 +131,22 @@ function Legend({ tongue: { says: strings } }: Pick<Props, 'tongue'>) {
 }
 
 function Buttons({
-  tongue: { says: strings },
-  weave: diagramStore,
+  textContext: { text: strings },
+  diagramStore,
   at,
-  operation,
+  operation: onlyOperation,
 }: Props & { readonly at: number; readonly operation: number }) {
   const actions = useActions();
-  const only = diagramStore.store.getState().operation === operation;
+  const only = diagramStore.store.getState().onlyOperation === onlyOperation;
   return (
     <div className="panel-buttons">
-      <Button onClick={() => actions.look(at)}>{strings.go}</Button>
-      {operation !== 0 && !only && (
-        <QuietButton onClick={() => diagramStore.set({ operation })}>{strings.only}</QuietButton>
+      <Button onClick={() => actions.seekAndPause(at)}>{strings.go}</Button>
+      {onlyOperation !== 0 && !only && (
+        <QuietButton onClick={() => diagramStore.set({ onlyOperation })}>
+          {strings.only}
+        </QuietButton>
       )}
-      <QuietButton onClick={() => diagramStore.set({ chosen: null })}>
+      <QuietButton onClick={() => diagramStore.set({ selection: null })}>
         {strings.release}
       </QuietButton>
     </div>
@@ -153,14 +155,14 @@ function Buttons({
 
 function Link({
   message,
-  tongue: context,
-  weave: diagramStore,
+  textContext: context,
+  diagramStore,
   operations,
 }: Props & { readonly message: DiagramMessage; readonly operations: OperationsById }): ReactNode {
-  const chosen: DiagramSelection = { kind: 'message', id: message.id };
+  const selection: DiagramSelection = { kind: 'message', id: message.id };
   return (
     <li>
-      <button type="button" className="st-link" onClick={() => diagramStore.set({ chosen })}>
+      <button type="button" className="st-link" onClick={() => diagramStore.set({ selection })}>
         <b>{endsText(context, message)}</b>{' '}
         <span className="st-time">{fineMoment(message.sentAt)}</span>
         <small>{shortText(context, operations, message)}</small>
@@ -174,27 +176,25 @@ function rootCauseText(
   details: DiagramMessageDetails,
   operations: OperationsById,
 ): string {
-  const { began } = context.says;
-  const { beginning } = details;
-  if (!beginning) return began.unknown;
-  switch (beginning.kind) {
+  const { began } = context.text;
+  const { origin } = details;
+  if (!origin) return began.unknown;
+  switch (origin.kind) {
     case 'boot':
-      return began.boot({ place: endName(context, beginning.slot) });
+      return began.boot({ place: endName(context, origin.slot) });
     case 'timer': {
-      const [name] = beginning.timer.split('/');
+      const [name] = origin.timer.split('/');
       const text = began.timers[name as keyof typeof began.timers];
-      return text({ place: endName(context, beginning.slot) });
+      return text({ place: endName(context, origin.slot) });
     }
     case 'attempt': {
-      const record = operations.get(beginning.id);
-      if (!record) return operationNameById(context, operations, beginning.id);
+      const record = operations.get(origin.id);
+      if (!record) return operationNameById(context, operations, origin.id);
       const who = personName(context.words, context.scenario.clients[record.client]?.id ?? '');
-      const what = operationNameById(context, operations, beginning.id);
+      const what = operationNameById(context, operations, origin.id);
       const started = began[record.byHand ? 'hand' : 'workload'];
       const text = started({ who, what, at: record.invokedAt });
-      return beginning.attempt === 0
-        ? text
-        : `${text} ${began.again({ n: beginning.attempt + 1 })}`;
+      return origin.attempt === 0 ? text : `${text} ${began.again({ n: origin.attempt + 1 })}`;
     }
   }
 }

@@ -26,8 +26,8 @@ import type { ControlProps, DiagramProps, DiagramTextContext } from './text-cont
 import './space-time.css';
 
 const loadWords = async (language: Language) => {
-  const [inside, text] = await Promise.all([loadInside(language), loadSpaceTime(language)]);
-  return { inside, says: text };
+  const [inspectorText, text] = await Promise.all([loadInside(language), loadSpaceTime(language)]);
+  return { inside: inspectorText, text };
 };
 
 export function SpaceTimeView() {
@@ -35,7 +35,7 @@ export function SpaceTimeView() {
   return loaded && <SpaceTime {...loaded} />;
 }
 
-function SpaceTime({ inside, says: text }: Awaited<ReturnType<typeof loadWords>>) {
+function SpaceTime({ inside: inspectorText, text }: Awaited<ReturnType<typeof loadWords>>) {
   const words = useMessages();
   const { app } = useShell();
   const scenario = useApp((state) => state.scenario);
@@ -43,17 +43,17 @@ function SpaceTime({ inside, says: text }: Awaited<ReturnType<typeof loadWords>>
   useEffect(() => diagramStore.open(), [diagramStore]);
   const [diagram, reached, failed] = useStore(
     diagramStore.store,
-    useShallow((state) => [state.woven, state.reached, state.failed]),
+    useShallow((state) => [state.diagram, state.simulatedUntil, state.failed]),
   );
   const context = useMemo(
     (): DiagramTextContext => ({
       words,
-      inside,
-      says: text,
+      inspectorText,
+      text,
       scenario,
       places: placesOf(words, scenario),
     }),
-    [words, inside, text, scenario],
+    [words, inspectorText, text, scenario],
   );
   const [wide, setWide] = useState(false);
   const enlarge = (large: boolean): void => {
@@ -67,7 +67,7 @@ function SpaceTime({ inside, says: text }: Awaited<ReturnType<typeof loadWords>>
       <div className="st-main">
         <p className="second st-means">{linkTerms(text.means)}</p>
         <FocusNote />
-        <Tools tongue={context} weave={diagramStore} wide={wide} onWide={enlarge}>
+        <Tools textContext={context} diagramStore={diagramStore} isWide={wide} onWide={enlarge}>
           <ToggleButton aria-pressed={asTable} onClick={() => setAsTable(!asTable)}>
             {text.table}
           </ToggleButton>
@@ -75,30 +75,39 @@ function SpaceTime({ inside, says: text }: Awaited<ReturnType<typeof loadWords>>
         {failed && <p role="alert">{text.failed}</p>}
         {reached !== null && <p className="second">{text.reading({ at: reached })}</p>}
         {diagram && !asTable && (
-          <DiagramViewport tongue={context} weave={diagramStore} woven={diagram} wide={wide} />
+          <DiagramViewport
+            textContext={context}
+            diagramStore={diagramStore}
+            diagram={diagram}
+            isWide={wide}
+          />
         )}
-        {diagram && asTable && <MarkTable tongue={context} weave={diagramStore} woven={diagram} />}
-        {diagram && <IdleHint tongue={context} weave={diagramStore} woven={diagram} />}
-        {diagram && <LeftOutLine tongue={context} woven={diagram} />}
+        {diagram && asTable && (
+          <MarkTable textContext={context} diagramStore={diagramStore} diagram={diagram} />
+        )}
+        {diagram && (
+          <IdleHint textContext={context} diagramStore={diagramStore} diagram={diagram} />
+        )}
+        {diagram && <LeftOutLine textContext={context} diagram={diagram} />}
       </div>
       <div className="st-aside">
-        <SelectedMarkDetails tongue={context} weave={diagramStore} woven={diagram} />
-        <Filters tongue={context} weave={diagramStore} />
-        {diagram && <Save tongue={context} woven={diagram} />}
+        <SelectedMarkDetails textContext={context} diagramStore={diagramStore} diagram={diagram} />
+        <Filters textContext={context} diagramStore={diagramStore} />
+        {diagram && <Save textContext={context} diagram={diagram} />}
       </div>
     </div>
   );
 }
 
 function Tools(props: {
-  readonly tongue: DiagramTextContext;
-  readonly weave: DiagramStore;
-  readonly wide: boolean;
+  readonly textContext: DiagramTextContext;
+  readonly diagramStore: DiagramStore;
+  readonly isWide: boolean;
   readonly onWide: (wide: boolean) => void;
   readonly children: ReactNode;
 }) {
-  const { says: text } = props.tongue;
-  const { weave: diagramStore, wide } = props;
+  const { text } = props.textContext;
+  const { diagramStore, isWide } = props;
   const [span, end] = useStore(
     diagramStore.store,
     useShallow((state) => [state.span, state.end]),
@@ -123,7 +132,7 @@ function Tools(props: {
       <ToggleButton aria-pressed={end === null} onClick={() => diagramStore.set({ end: null })}>
         {text.follow}
       </ToggleButton>
-      <ToggleButton aria-pressed={wide} onClick={() => props.onWide(!wide)}>
+      <ToggleButton aria-pressed={isWide} onClick={() => props.onWide(!isWide)}>
         {text.wide}
       </ToggleButton>
       {props.children}
@@ -133,20 +142,28 @@ function Tools(props: {
 
 const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'];
 
-function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
-  const { says: text, scenario } = context;
+function Filters({ textContext: context, diagramStore }: ControlProps) {
+  const { text, scenario } = context;
   const [kinds, line, folded, operation] = useStore(
     diagramStore.store,
-    useShallow((state) => [state.kinds, state.line, state.folded, state.operation]),
+    useShallow((state) => [
+      state.kinds,
+      state.onlyEndpoint,
+      state.hidesRepeats,
+      state.onlyOperation,
+    ]),
   );
-  const people = useStore(diagramStore.store, (state) => state.woven?.sight.people);
+  const clientIndices = useStore(
+    diagramStore.store,
+    (state) => state.diagram?.filter.clientIndices,
+  );
   const toggle = (kind: MessageClass) => {
     const next = kinds.includes(kind) ? kinds.filter((one) => one !== kind) : [...kinds, kind];
     diagramStore.set({ kinds: KINDS.filter((one) => next.includes(one)) });
   };
   const ends = [
     ...slotsOf(scenario, focusOf(scenario).service),
-    ...(people ?? []).map((client) => -1 - client),
+    ...(clientIndices ?? []).map((client) => -1 - client),
   ];
   return (
     <fieldset className="st-filters">
@@ -156,7 +173,10 @@ function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
           {text.kinds[kind]}
         </ToggleButton>
       ))}
-      <ToggleButton aria-pressed={folded} onClick={() => diagramStore.set({ folded: !folded })}>
+      <ToggleButton
+        aria-pressed={folded}
+        onClick={() => diagramStore.set({ hidesRepeats: !folded })}
+      >
         {text.fold}
       </ToggleButton>
       <label>
@@ -167,11 +187,13 @@ function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
             ['', text.everybody],
             ...ends.map((end) => [end, endName(context, end)] as const),
           ]}
-          onChange={(end) => diagramStore.set({ line: end === '' ? null : end })}
+          onChange={(end) => diagramStore.set({ onlyEndpoint: end === '' ? null : end })}
         />
       </label>
       {operation !== 0 && (
-        <QuietButton onClick={() => diagramStore.set({ operation: 0 })}>{text.whole}</QuietButton>
+        <QuietButton onClick={() => diagramStore.set({ onlyOperation: 0 })}>
+          {text.whole}
+        </QuietButton>
       )}
     </fieldset>
   );
@@ -179,14 +201,14 @@ function Filters({ tongue: context, weave: diagramStore }: ControlProps) {
 
 /** Shows a "no new events" hint when the diagram follows playback but has nothing new to draw. */
 function IdleHint(props: ControlProps & DiagramProps) {
-  const { until } = props.woven.sight;
-  const follows = useStore(props.weave.store, ({ end }) => end === null);
+  const { until } = props.diagram.filter;
+  const follows = useStore(props.diagramStore.store, ({ end }) => end === null);
   const still = useApp((state) => lastScene(state) === until);
-  return follows && still && <p className="second">{props.tongue.says.since}</p>;
+  return follows && still && <p className="second">{props.textContext.text.since}</p>;
 }
 
-function LeftOutLine({ tongue: context, woven: diagram }: DiagramProps) {
-  const { leftOut: text } = context.says;
+function LeftOutLine({ textContext: context, diagram }: DiagramProps) {
+  const { leftOut: text } = context.text;
   const { leftOut } = diagram;
   const kinds = ['people', 'kinds', 'folded', 'many'] as const;
   const sentences = kinds.flatMap((kind) =>

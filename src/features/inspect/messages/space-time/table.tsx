@@ -8,11 +8,11 @@ import type { ControlProps, DiagramProps } from './text-context.ts';
 const PAGE = 50;
 
 export function MarkTable(props: ControlProps & DiagramProps) {
-  const { tongue: context, weave: diagramStore, woven: diagram } = props;
-  const { says: text } = context;
+  const { textContext: context, diagramStore, diagram } = props;
+  const { text } = context;
   const marks = useMemo(() => diagramMarks(context, diagram).toReversed(), [context, diagram]);
   const [shown, setShown] = useState(PAGE);
-  const now = diagram.sight.chosen && selectionKey(diagram.sight.chosen);
+  const now = diagram.filter.selection && selectionKey(diagram.filter.selection);
   if (marks.length === 0) return <p>{text.empty}</p>;
   return (
     <div className="table-place">
@@ -20,22 +20,22 @@ export function MarkTable(props: ControlProps & DiagramProps) {
         <caption className="sr-only">{text.label}</caption>
         <thead>
           <tr>
-            <th scope="col">{text.heads.when}</th>
-            <th scope="col">{text.heads.what}</th>
+            <th scope="col">{text.headers.when}</th>
+            <th scope="col">{text.headers.what}</th>
           </tr>
         </thead>
         <tbody>
-          {marks.slice(0, shown).map(({ at, say, chosen }) => (
-            <tr key={selectionKey(chosen)}>
+          {marks.slice(0, shown).map(({ at, describe, selection }) => (
+            <tr key={selectionKey(selection)}>
               <th scope="row">{fineMoment(at)}</th>
               <td>
                 <button
                   type="button"
                   className="st-link"
-                  aria-pressed={selectionKey(chosen) === now}
-                  onClick={() => diagramStore.set({ chosen })}
+                  aria-pressed={selectionKey(selection) === now}
+                  onClick={() => diagramStore.set({ selection })}
                 >
-                  {say()}
+                  {describe()}
                 </button>
               </td>
             </tr>

@@ -7,7 +7,7 @@ import { operationName } from '../../../../wording/parts.ts';
 import type { TextContext as Feed } from '../../../../wording/parts.ts';
 
 export interface DiagramTextContext extends Feed {
-  readonly says: SpaceTimeMessages;
+  readonly text: SpaceTimeMessages;
 }
 
 /** The display name of a message's endpoint. `end` is a replica's index, or -(c + 1) for client c. */
@@ -41,7 +41,7 @@ export function operationNameById(
 ): string {
   const record = operations.get(id);
   if (record) return operationName(context, record);
-  const { whose } = context.inside.feed;
+  const { whose } = context.inspectorText.feed;
   return id === 0 ? whose.initial : whose.unnamed;
 }
 
@@ -51,15 +51,15 @@ export function operationNamesByIds(
   ids: readonly number[],
 ): string {
   const names = [...new Set(ids.map((id) => operationNameById(context, operations, id)))];
-  return names.length === 0 ? context.says.says.nothing : list(names, context.words.and);
+  return names.length === 0 ? context.text.says.nothing : list(names, context.words.and);
 }
 
 export interface ControlProps {
-  readonly tongue: DiagramTextContext;
-  readonly weave: DiagramStore;
+  readonly textContext: DiagramTextContext;
+  readonly diagramStore: DiagramStore;
 }
 
 export interface DiagramProps {
-  readonly tongue: DiagramTextContext;
-  readonly woven: Diagram;
+  readonly textContext: DiagramTextContext;
+  readonly diagram: Diagram;
 }

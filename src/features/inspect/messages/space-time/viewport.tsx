@@ -32,36 +32,36 @@ const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
 const REACH = { fine: 14, coarse: 26 } as const;
 
 /** The visible part of the space-time diagram. Its props include the diagram's store and the diagram to draw. */
-export function DiagramViewport(props: ControlProps & DiagramProps & { readonly wide: boolean }) {
-  const { tongue: context, weave: diagramStore, woven: diagram } = props;
-  const { says: text } = context;
+export function DiagramViewport(props: ControlProps & DiagramProps & { readonly isWide: boolean }) {
+  const { textContext: context, diagramStore, diagram } = props;
+  const { text } = context;
   const place = useRef<HTMLDivElement>(null);
-  const size = useMeasured(place, props.wide ? measureEnlarged : measureDiagram, PHONE);
-  const [run, violations] = useApp(useShallow((state) => [state.run, state.slice.violations]));
+  const size = useMeasured(place, props.isWide ? measureEnlarged : measureDiagram, PHONE);
+  const [run, violations] = useApp(useShallow((state) => [state.run, state.summary.violations]));
   // During playback the diagram lags slightly behind the playhead, so clamp the playhead to the diagram's end.
   const playhead = useApp((state) =>
-    state.playhead < diagram.sight.until ? state.playhead : diagram.sight.until,
+    state.playhead < diagram.filter.until ? state.playhead : diagram.filter.until,
   );
   const { scenario } = context;
-  const clashes = useMemo(() => diagramConflicts(violations, diagram), [violations, diagram]);
+  const conflicts = useMemo(() => diagramConflicts(violations, diagram), [violations, diagram]);
   const { picture, faults } = useMemo(() => {
     const interventions = [...scenario.timeline, ...run.interventions];
-    const { until, people } = diagram.sight;
+    const { until, clientIndices } = diagram.filter;
     const span = { from: diagram.stretches[0]?.from ?? 0, to: until };
-    const lines = lifelinesOf(scenario, interventions, people, span);
+    const lines = lifelinesOf(scenario, interventions, clientIndices, span);
     const bands = bandsOf(scenario, run, until).filter(({ to }) => to >= span.from);
     const onTop = ON_TOP.flatMap((kind): FaultStrip[] => {
       const spans = bands.filter((band) => band.kind === kind);
       return spans.length === 0 ? [] : [{ name: text.faults[kind], spans }];
     });
     const names = diagramRowNames(context, lines, size.width);
-    const beside = { lanes: onTop.length, clashes: clashes.length };
+    const beside = { faultLaneCount: onTop.length, conflictCount: conflicts.length };
     return { picture: layoutDiagram(diagram, lines, names, size, beside), faults: onTop };
-  }, [scenario, run, diagram, size, context, text, clashes.length]);
+  }, [scenario, run, diagram, size, context, text, conflicts.length]);
   const marks = useMemo(() => diagramMarks(context, diagram), [context, diagram]);
   useGlide(place, picture);
   const { onZoom, onDrag } = useDiagramPanZoom(diagramStore, picture);
-  const choose = (chosen: DiagramSelection | null): void => diagramStore.set({ chosen });
+  const choose = (selection: DiagramSelection | null): void => diagramStore.set({ selection });
   useGestures(place, {
     onPress: (x, y, coarse) => choose(markAt(picture, x, y, coarse ? REACH.coarse : REACH.fine)),
     onDrag,
@@ -71,32 +71,32 @@ export function DiagramViewport(props: ControlProps & DiagramProps & { readonly 
     <div className="st-stage">
       <div className="st-place" ref={place} style={{ height: picture.rows.height }}>
         <DiagramSvg
-          picture={picture}
-          tongue={context}
+          layout={picture}
+          textContext={context}
           faults={faults}
           playhead={playhead}
-          clashes={clashes}
+          conflicts={conflicts}
         />
-        <Hover place={place} picture={picture} marks={marks} />
+        <Hover containerRef={place} layout={picture} marks={marks} />
       </div>
-      <MarkSlider tongue={context} woven={diagram} marks={marks} onChoose={choose} />
-      <ConflictCaptions tongue={context} clashes={clashes} />
+      <MarkSlider textContext={context} diagram={diagram} marks={marks} onChoose={choose} />
+      <ConflictCaptions textContext={context} conflicts={conflicts} />
     </div>
   );
 }
 
 /** Range input that steps through the diagram's items by keyboard and announces the selected one. */
 function MarkSlider({
-  tongue: context,
-  woven: diagram,
+  textContext: context,
+  diagram,
   marks,
   onChoose,
 }: DiagramProps & {
   readonly marks: readonly DiagramMark[];
   readonly onChoose: (chosen: DiagramSelection) => void;
 }) {
-  const now = diagram.sight.chosen && selectionKey(diagram.sight.chosen);
-  const at = marks.findIndex(({ chosen }) => selectionKey(chosen) === now);
+  const now = diagram.filter.selection && selectionKey(diagram.filter.selection);
+  const at = marks.findIndex(({ selection }) => selectionKey(selection) === now);
   const last = Math.max(0, marks.length - 1);
   const mark = marks[at];
   return (
@@ -106,12 +106,12 @@ function MarkSlider({
       min={0}
       max={last}
       value={at < 0 ? last : at}
-      aria-label={context.says.label}
-      aria-valuetext={mark ? markText(mark) : context.says.marks({ n: marks.length })}
+      aria-label={context.text.label}
+      aria-valuetext={mark ? markText(mark) : context.text.marks({ n: marks.length })}
       disabled={marks.length === 0}
       onChange={(event) => {
         const next = marks[Number(event.target.value)];
-        if (next) onChoose(next.chosen);
+        if (next) onChoose(next.selection);
       }}
     />
   );
@@ -130,21 +130,21 @@ export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLa
       ),
     onDrag: (by: number): void => {
       if (!picture) return;
-      const { scale, woven: diagram } = picture;
-      const { sight } = diagram;
+      const { scale, diagram } = picture;
+      const { filter } = diagram;
       const { end }: DiagramStoreState = diagramStore.store.getState();
       // Several drag events may arrive before a redraw, so pan from the last requested view, not the drawn one.
-      const ahead = end === null ? 0 : end - sight.until;
-      const perPixel = sight.span / (scale.right - scale.left);
-      const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(sight.until + ahead);
+      const ahead = end === null ? 0 : end - filter.until;
+      const perPixel = filter.span / (scale.right - scale.left);
+      const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(filter.until + ahead);
       const to = from - by;
       const beyond = Math.max(0, to - scale.right) * perPixel;
-      setEnd(beyond > 0 ? sight.until + beyond : scale.time(to));
+      setEnd(beyond > 0 ? filter.until + beyond : scale.time(to));
     },
   };
 }
 
-const PHONE: DiagramSize = { width: 340, height: 0, letter: 13 };
+const PHONE: DiagramSize = { width: 340, height: 0, fontSizePx: 13 };
 /** Height of the enlarged diagram, as a fraction of the window height. */
 const ENLARGED_HEIGHT = 0.6;
 
@@ -160,10 +160,10 @@ const GLIDE_MS = 200;
 function useGlide(place: RefObject<HTMLElement | null>, picture: DiagramLayout): void {
   const before = useRef(picture);
   useLayoutEffect(() => {
-    const { scale, woven: diagram } = before.current;
+    const { scale, diagram } = before.current;
     before.current = picture;
-    const { until, span } = diagram.sight;
-    const now = picture.woven.sight;
+    const { until, span } = diagram.filter;
+    const now = picture.diagram.filter;
     const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
     if (still || now.span !== span || now.until <= until || scale.right !== picture.scale.right)
       return;

@@ -24,14 +24,14 @@ export function zoomDiagramWindow(
   by: number,
   last: number,
 ): Pick<DiagramSettings, 'span' | 'end'> {
-  const { span, end, woven: diagram } = state;
+  const { span, end, diagram } = state;
   const next = Math.round(Math.min(SPAN_MAX, Math.max(SPAN_MIN, span / by)));
   if (end === null || !diagram) return { span: next, end };
-  const { stretches, sight, details } = diagram;
-  const scale = timeScale(stretches, sight.span, { left: 0, right: 1, label: 1 });
+  const { stretches, filter, details } = diagram;
+  const scale = timeScale(stretches, filter.span, { left: 0, right: 1, label: 1 });
   const chosen = details ? scale.x(momentOf(details)) : MIDDLE;
   const anchor = chosen >= 0 && chosen <= 1 ? chosen : MIDDLE;
-  const right = anchor + ((1 - anchor) * next) / sight.span;
-  const until = right <= 1 ? scale.time(right) : sight.until + (right - 1) * sight.span;
+  const right = anchor + ((1 - anchor) * next) / filter.span;
+  const until = right <= 1 ? scale.time(right) : filter.until + (right - 1) * filter.span;
   return { span: next, end: until >= last ? null : Math.round(until) };
 }

@@ -9,7 +9,7 @@ interface ChartProps {
 }
 
 export function DivergenceChart({ shared, samples }: ChartProps) {
-  const { charts } = shared.meters;
+  const { charts } = shared.metricsText;
   const { behind, keys } = divergenceSeries(shared.columns, samples);
   return (
     <ChartFrame
@@ -26,7 +26,7 @@ export function DivergenceChart({ shared, samples }: ChartProps) {
 }
 
 export function MessagesChart({ shared, samples }: ChartProps) {
-  const { charts } = shared.meters;
+  const { charts } = shared.metricsText;
   const { sent, serving, died } = messagesOf(shared.columns, samples);
   return (
     <ChartFrame

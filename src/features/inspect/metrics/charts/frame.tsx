@@ -17,7 +17,7 @@ import type { Plot } from './plot.ts';
 import './charts.css';
 
 export interface SharedChartState {
-  readonly meters: MeterMessages;
+  readonly metricsText: MeterMessages;
   readonly columns: Columns;
   readonly bands: readonly Band[];
   readonly clashes: readonly number[];
@@ -49,32 +49,34 @@ const LINE_STYLES = [
 
 /** A column's values as text, for both the table and the chart's accessible value. */
 function cellsOf(
-  { shared: { meters, columns }, series }: ChartFrameProps,
+  { shared: { metricsText, columns }, series }: ChartFrameProps,
   column: number,
 ): string[] {
   const missing =
-    columns.now < (column + 1) * columns.step ? meters.charts.notYet : meters.charts.none;
+    columns.now < (column + 1) * columns.columnDuration
+      ? metricsText.charts.notYet
+      : metricsText.charts.none;
   return series.map(({ values }) => {
     const value = values[column] ?? null;
     return value === null ? missing : count(value);
   });
 }
 
-function spanText({ meters, columns }: SharedChartState, column: number): string {
-  const from = (column * columns.step) / 1_000_000;
-  return meters.charts.span({ from, to: from + columns.step / 1_000_000 });
+function spanText({ metricsText, columns }: SharedChartState, column: number): string {
+  const from = (column * columns.columnDuration) / 1_000_000;
+  return metricsText.charts.span({ from, to: from + columns.columnDuration / 1_000_000 });
 }
 
-function faultsIn({ meters, columns, bands }: SharedChartState, column: number): string {
-  const [from, to] = [column * columns.step, (column + 1) * columns.step];
+function faultsIn({ metricsText, columns, bands }: SharedChartState, column: number): string {
+  const [from, to] = [column * columns.columnDuration, (column + 1) * columns.columnDuration];
   const kinds = bands.filter((band) => band.from < to && band.to > from).map(({ kind }) => kind);
-  const names = [...new Set(kinds)].map((kind) => meters.charts.bands[kind]);
-  return names.length === 0 ? meters.charts.whole : meters.list({ items: names });
+  const names = [...new Set(kinds)].map((kind) => metricsText.charts.bands[kind]);
+  return names.length === 0 ? metricsText.charts.whole : metricsText.list({ items: names });
 }
 
 export function ChartFrame(props: ChartFrameProps) {
   const { shared, title } = props;
-  const { charts } = shared.meters;
+  const { charts } = shared.metricsText;
   const [asTable, setAsTable] = useState(false);
   return (
     <ChartFigure
@@ -96,12 +98,12 @@ export function ChartFrame(props: ChartFrameProps) {
 
 function TableView(props: ChartFrameProps) {
   const { shared, title, series } = props;
-  const { charts } = shared.meters;
+  const { charts } = shared.metricsText;
   return (
     <RowTable
       caption={title}
-      heads={[charts.when, ...series.map(({ name }) => name), charts.faults]}
-      rows={Array.from({ length: shared.columns.begun }, (_, column) => ({
+      headers={[charts.when, ...series.map(({ name }) => name), charts.faults]}
+      rows={Array.from({ length: shared.columns.elapsedCount }, (_, column) => ({
         id: column,
         cells: [spanText(shared, column), ...cellsOf(props, column), faultsIn(shared, column)],
       }))}
@@ -111,7 +113,7 @@ function TableView(props: ChartFrameProps) {
 
 function PlotView(props: ChartFrameProps) {
   const { shared, title, series, hasWholeValues } = props;
-  const { meters, columns } = shared;
+  const { metricsText, columns } = shared;
   const place = useRef<HTMLDivElement>(null);
   const width = useChartWidth(place);
   const kinds = new Set(shared.bands.map(({ kind }) => kind)).size;
@@ -130,18 +132,18 @@ function PlotView(props: ChartFrameProps) {
   }));
   const violations = violationLayoutOf(shared, plotOf(columns, options, 0));
   const plot = plotOf(columns, options, kinds + violations.lanes);
-  const column = Math.min(shared.read ?? columns.begun - 1, columns.begun - 1);
+  const column = Math.min(shared.read ?? columns.elapsedCount - 1, columns.elapsedCount - 1);
   const values = cellsOf(props, column).map((value, i) =>
-    meters.charts.named({ name: series[i]!.name, value }),
+    metricsText.charts.named({ name: series[i]!.name, value }),
   );
   const faults = faultsIn(shared, column);
   const readout = [
     spanText(shared, column),
     ...values,
-    ...(faults === meters.charts.whole ? [] : [faults]),
+    ...(faults === metricsText.charts.whole ? [] : [faults]),
   ];
   const closed = shared.operations[column] ?? [];
-  const last = columns.begun - 1;
+  const last = columns.elapsedCount - 1;
   return (
     <>
       <div className="chart-place" ref={place} style={{ height: plot.height }}>
@@ -181,11 +183,13 @@ function PlotView(props: ChartFrameProps) {
       <p className="chart-foot">{props.foot}</p>
       <p className="chart-says">
         <b>{readout[0]}</b> {readout.slice(1).join(' · ')}{' '}
-        <OperationsLink n={closed.length} ids={() => idsOf(closed)}>
-          {meters.show({ n: closed.length })}
+        <OperationsLink count={closed.length} ids={() => idsOf(closed)}>
+          {metricsText.show({ n: closed.length })}
         </OperationsLink>{' '}
         {shared.read !== null && (
-          <NumberButton onClick={() => shared.onRead(null)}>{meters.charts.newest}</NumberButton>
+          <NumberButton onClick={() => shared.onRead(null)}>
+            {metricsText.charts.newest}
+          </NumberButton>
         )}
       </p>
     </>
@@ -194,7 +198,7 @@ function PlotView(props: ChartFrameProps) {
 
 /** Draws faults as full-height grey bands, with a labelled row for each kind of fault to tell them apart. */
 function Bands({ shared, plot }: { readonly shared: SharedChartState; readonly plot: Plot }) {
-  const { bands } = shared.meters.charts;
+  const { bands } = shared.metricsText.charts;
   return faultStripRows(plot, shared.bands, (kind) => bands[kind]).map((row) => (
     <g key={row.name}>
       {row.bars.map((bar) => (
@@ -228,16 +232,16 @@ interface ViolationLayout {
 }
 
 function violationLayoutOf(
-  { clashes: violations, meters }: SharedChartState,
+  { clashes: violations, metricsText }: SharedChartState,
   plot: Plot,
 ): ViolationLayout {
   const at = [...new Set(violations.map((time) => Math.round(plot.xOfTime(time) / 6) * 6))];
   const [first, last] = [at[0] ?? 0, at.at(-1) ?? 0];
-  const room = widthOf(meters.charts.contradiction) + 12;
-  if (last + room < plot.width) {
+  const labelWidth = widthOf(metricsText.charts.contradiction) + 12;
+  if (last + labelWidth < plot.width) {
     return { at, label: { x: last + 9, anchor: 'start' }, lanes: at.length === 0 ? 0 : 1 };
   }
-  return first - room > plot.left
+  return first - labelWidth > plot.left
     ? { at, label: { x: first - 9, anchor: 'end' }, lanes: 1 }
     : { at, label: { x: plot.left, anchor: 'start' }, lanes: 2 };
 }
@@ -260,7 +264,7 @@ function ViolationMarks({
         <path key={x} d={`M${x - 3},${y - 4}l6,8m0,-8l-6,8`} />
       ))}
       <text x={label.x} y={stripRowY(row) + 11} textAnchor={label.anchor}>
-        {shared.meters.charts.contradiction}
+        {shared.metricsText.charts.contradiction}
       </text>
     </g>
   );

@@ -9,8 +9,8 @@ const ROW_HEIGHT = 18;
 export type Plot = ReturnType<typeof plotOf>;
 
 /** In seconds, the unit of the x axis. */
-export const middleOf = ({ step }: Columns, column: number): number =>
-  ((column + 0.5) * step) / SECOND;
+export const middleOf = ({ columnDuration }: Columns, column: number): number =>
+  ((column + 0.5) * columnDuration) / SECOND;
 
 /** The layout of a chart over a run's columns, below `rows` rows of faults and violations. */
 export function plotOf(
@@ -18,11 +18,11 @@ export function plotOf(
   options: Omit<LinearLayoutOptions, 'xMax' | 'headroom'>,
   rows: number,
 ) {
-  const xMax = (columns.drawn * columns.step) / SECOND;
+  const xMax = (columns.drawnCount * columns.columnDuration) / SECOND;
   const layout = linearLayout({ ...options, xMax, headroom: rows * ROW_HEIGHT });
   return {
     ...layout,
-    columnWidth: (layout.right - layout.left) / columns.drawn,
+    columnWidth: (layout.right - layout.left) / columns.drawnCount,
     xOfTime: (time: number): number => layout.x.scale(time / SECOND),
     xOfColumn: (column: number): number => layout.x.scale(middleOf(columns, column)),
   };
@@ -46,16 +46,16 @@ export function faultStripRows(
   return [...new Set(bands.map(({ kind }) => kind))].map((kind, row) => {
     const bars = bands
       .filter((band) => band.kind === kind)
-      .map(({ from, to, open }) => {
+      .map(({ from, to, isActive }) => {
         const x = plot.xOfTime(from);
-        return { x, width: Math.max(3, plot.xOfTime(to) - x), open };
+        return { x, width: Math.max(3, plot.xOfTime(to) - x), open: isActive };
       });
     const name = nameOf(kind);
     const first = bars[0]!;
-    const room = widthOf(name) + 8;
-    const after = first.x + (first.width > room ? 5 : first.width + 5);
+    const labelWidth = widthOf(name) + 8;
+    const after = first.x + (first.width > labelWidth ? 5 : first.width + 5);
     const label =
-      after + room <= plot.right + 30
+      after + labelWidth <= plot.right + 30
         ? ({ x: after, anchor: 'start' } as const)
         : ({ x: first.x - 5, anchor: 'end' } as const);
     return { y: stripRowY(row), name, bars, label };

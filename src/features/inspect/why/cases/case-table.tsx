@@ -12,7 +12,7 @@ import { LinkButton } from '../../../../kit/buttons.tsx';
 const FEW = 4;
 
 interface Printing {
-  readonly says: ControlMessages['cases'];
+  readonly text: ControlMessages['cases'];
   /** Formats the amount in a row. Null if the rows have no amounts. */
   readonly format: ((amount: number) => string) | null;
 }
@@ -21,13 +21,13 @@ const total = (all: readonly { readonly amount: number }[]): number =>
   all.reduce((sum, { amount }) => sum + amount, 0);
 
 export function CaseTable(props: {
-  readonly says: Printing['says'];
+  readonly text: Printing['text'];
   readonly reading: NamedReading;
   readonly title: string;
   readonly groups: readonly CaseGroup[];
 }) {
-  const { says, reading, title, groups } = props;
-  const isMoney = useApp(({ scenario }) => focusOf(scenario).kept === 'rupees');
+  const { text, reading, title, groups } = props;
+  const isMoney = useApp(({ scenario }) => focusOf(scenario).valueKind === 'rupees');
   const isAmount =
     reading.unit === 'rupees' || ('measure' in reading && reading.measure === 'stored');
   const hasAmounts = isAmount || (isMoney && groups.some(({ amount }) => amount !== 0));
@@ -38,17 +38,17 @@ export function CaseTable(props: {
       <caption className="sr-only">{title}</caption>
       <thead>
         <tr>
-          <th scope="col">{says.heads.what}</th>
-          <th scope="col">{says.heads.amount}</th>
+          <th scope="col">{text.headers.what}</th>
+          <th scope="col">{text.headers.amount}</th>
         </tr>
       </thead>
       {groups.map((group) => (
-        <Group key={group.kind} says={says} format={format} group={group} />
+        <Group key={group.kind} text={text} format={format} group={group} />
       ))}
       <tfoot>
         <tr>
           <th scope="row">
-            {says.sum}
+            {text.sum}
             {format && ` (${count(all)})`}
           </th>
           <td>{format ? format(total(groups)) : count(all)}</td>
@@ -58,7 +58,7 @@ export function CaseTable(props: {
   );
 }
 
-function Group({ says, format, group }: Printing & { readonly group: CaseGroup }) {
+function Group({ text, format, group }: Printing & { readonly group: CaseGroup }) {
   const [isOpen, setOpen] = useState(false);
   const { kind, listed } = group;
   const shown = isOpen ? listed : listed.slice(0, FEW);
@@ -68,14 +68,14 @@ function Group({ says, format, group }: Printing & { readonly group: CaseGroup }
       {kind && (
         <tr className="cases-kind">
           <th scope="rowgroup" colSpan={2}>
-            {says.kinds[kind]} ({count(group.count)})
+            {text.kinds[kind]} ({count(group.count)})
           </th>
         </tr>
       )}
       {shown.map((one) => (
         <tr key={`${one.key} ${one.operations[0]?.id}`}>
           <td>
-            <Lines says={says} format={format} one={one} />
+            <Lines text={text} format={format} item={one} />
           </td>
           <td>{format ? format(one.amount) : 1}</td>
         </tr>
@@ -83,9 +83,9 @@ function Group({ says, format, group }: Printing & { readonly group: CaseGroup }
       {listed.length > FEW && (
         <tr>
           <td>
-            {isOpen && rest > 0 && <span>{says.unlisted({ n: rest })} </span>}
+            {isOpen && rest > 0 && <span>{text.unlisted({ n: rest })} </span>}
             <LinkButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-              {isOpen ? says.fewer : says.more({ n: listed.length - FEW, of: rest })}
+              {isOpen ? text.fewer : text.more({ n: listed.length - FEW, total: rest })}
             </LinkButton>
           </td>
           <td>{rest > 0 && (format ? format(group.amount - total(shown)) : count(rest))}</td>
@@ -95,10 +95,10 @@ function Group({ says, format, group }: Printing & { readonly group: CaseGroup }
   );
 }
 
-function Lines({ says, format, one }: Printing & { readonly one: Case }) {
+function Lines({ text, format, item }: Printing & { readonly item: Case }) {
   const words = useMessages();
-  const { look, lookAt, play } = useActions();
-  const { key, operations, before, postedAt } = one;
+  const { seekAndPause, setFocus, play } = useActions();
+  const { key, operations, before, postedAt } = item;
   // The service that stores this key, skipping those that only forward payments (`isFlow`).
   const service = useApp(
     ({ scenario }) =>
@@ -112,28 +112,28 @@ function Lines({ says, format, one }: Printing & { readonly one: Case }) {
         <span key={id}>
           {personName(words, client)}, {placeName(words, site)},{' '}
           <LinkButton
-            title={says.seek}
+            title={text.seek}
             onClick={() => {
               play(false);
-              look(at);
+              seekAndPause(at);
             }}
           >
             {moment(at)}
           </LinkButton>
-          : {format && amount !== 0 ? format(amount) : says[isRead ? 'read' : 'write']}
-          {outcome !== null && outcome !== 'ok' && `, ${says.outcomes[outcome]}`}{' '}
+          : {format && amount !== 0 ? format(amount) : text[isRead ? 'read' : 'write']}
+          {outcome !== null && outcome !== 'ok' && `, ${text.outcomes[outcome]}`}{' '}
         </span>
       ))}
-      {before !== undefined && <span>{says.before({ amount: before })} </span>}
-      {postedAt !== undefined && <span>{says.postedAt({ at: postedAt })} </span>}
+      {before !== undefined && <span>{text.before({ amount: before })} </span>}
+      {postedAt !== undefined && <span>{text.postedAt({ at: postedAt })} </span>}
       {service === undefined ? (
         <small>{key}</small>
       ) : (
         <LinkButton
           className="cases-key"
-          aria-label={says.show({ key })}
-          title={says.show({ key })}
-          onClick={() => lookAt({ service, key })}
+          aria-label={text.show({ key })}
+          title={text.show({ key })}
+          onClick={() => setFocus({ service, key })}
         >
           {key}
         </LinkButton>

@@ -23,10 +23,10 @@ const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading.kind === undefined;
 
 export function CasesView() {
-  const says = usePanelChunk(loadControls)?.cases;
+  const text = usePanelChunk(loadControls)?.cases;
   const shell = useShell();
-  const { rows, readings, labelOf } = useScoreboard(says);
-  const chosen = useScreen(({ cases }) => cases);
+  const { rows, readings, labelOf } = useScoreboard(text);
+  const chosen = useScreen(({ casesMetric }) => casesMetric);
   const row =
     rows.find(({ reading }) => reading === chosen) ??
     rows.find(({ related }) => related?.includes(chosen ?? '')) ??
@@ -38,8 +38,8 @@ export function CasesView() {
   const reading = readings[name];
   const groups = useCases(reading);
   const gloss = useSystemText(`reading.${name}.gloss`);
-  if (!says) return null;
-  const show = (cases: string): void => shell.screen.setState({ cases });
+  if (!text) return null;
+  const show = (casesMetric: string): void => shell.screen.setState({ casesMetric });
   const system = shell.system?.record.scenario.name ?? '';
   const setPrice = (price: number): void =>
     shell.screen.setState(({ prices }) => ({
@@ -53,59 +53,59 @@ export function CasesView() {
   );
   return linkTerms(
     <>
-      <h3>{reading ? `${says.title}: ${labelOf(name)}` : says.title}</h3>
+      <h3>{reading ? `${text.title}: ${labelOf(name)}` : text.title}</h3>
       {reading ? (
         <div className="cases">
-          <fieldset className="cases-readings" aria-label={says.reading}>
+          <fieldset className="cases-readings" aria-label={text.reading}>
             {rows.map((one) => chip(one.reading))}
           </fieldset>
           {groups && groups.length > 0 && (
             <CaseTable
               key={name}
-              says={says}
+              text={text}
               reading={reading}
               title={labelOf(name)}
               groups={groups}
             />
           )}
           {groups?.length === 0 && (
-            <p className="panel-lead">{values?.[name] ? says.notItemised : says.none}</p>
+            <p className="panel-lead">{values?.[name] ? text.notItemised : text.none}</p>
           )}
           <p>{gloss}</p>
           {reading.price !== undefined && (
             <Price
               key={`${name} price`}
-              says={says}
+              text={text}
               price={reading.price}
               onChange={setPrice}
               n={values?.[name] ?? 0}
             />
           )}
           {names.length > 1 && (
-            <fieldset className="cases-readings" aria-label={says.related}>
+            <fieldset className="cases-readings" aria-label={text.related}>
               {names.slice(1).map(chip)}
             </fieldset>
           )}
         </div>
       ) : (
-        <p>{says.nothing}</p>
+        <p>{text.nothing}</p>
       )}
     </>,
   );
 }
 
 function Price(props: {
-  readonly says: ControlMessages['cases'];
+  readonly text: ControlMessages['cases'];
   readonly price: number;
   readonly onChange: (price: number) => void;
   readonly n: number;
 }) {
-  const { says, price, n, onChange } = props;
+  const { text, price, n, onChange } = props;
   const id = useId();
   const [isValid, setValid] = useState(true);
   return (
     <p className="cases-price">
-      <label htmlFor={id}>{says.rate}</label>
+      <label htmlFor={id}>{text.rate}</label>
       <NumberField
         id={id}
         min={0}
@@ -119,7 +119,7 @@ function Price(props: {
         onInvalid={() => setValid(false)}
       />
       <output htmlFor={id} aria-live="off">
-        {isValid ? `${count(n)} × ₹${price} = ${rupees(Math.round(n * price))}` : says.badRate}
+        {isValid ? `${count(n)} × ₹${price} = ${rupees(Math.round(n * price))}` : text.badRate}
       </output>
     </p>
   );

@@ -17,8 +17,8 @@ const changes = ({ op, outcome }: OperationRecord): boolean =>
   op.f !== 'read' && outcome !== 'declined';
 
 /** The version that an operation read: `INITIAL` if it found no value, null for a blind write. */
-const sawOf = (one: OperationRecord): number | null =>
-  one.seen?.id ?? (changes(one) ? null : INITIAL);
+const sawOf = (operation: OperationRecord): number | null =>
+  operation.seen?.id ?? (changes(operation) ? null : INITIAL);
 
 /**
  * Returns a linearization of a wallet's operations, omitting unanswered ones whose effect nobody saw. `operations` must
@@ -32,16 +32,17 @@ export function linearizationOf(
   const writers = new Map<number, OperationRecord>();
   /** Maps each version to the operations that saw it: reads first, then the update that replaced it. */
   const followers = new Map<number, OperationRecord[]>();
-  for (const one of operations) {
-    if (!answers.has(one) && !(one.outcome !== 'failed' && seen.has(one.id))) continue;
-    if (changes(one)) writers.set(one.id, one);
-    const saw = sawOf(one);
+  for (const operation of operations) {
+    if (!answers.has(operation) && !(operation.outcome !== 'failed' && seen.has(operation.id)))
+      continue;
+    if (changes(operation)) writers.set(operation.id, operation);
+    const saw = sawOf(operation);
     if (saw === null) continue;
     const others = followers.get(saw) ?? [];
     const last = others.at(-1);
     followers.set(
       saw,
-      last && changes(last) ? [...others.slice(0, -1), one, last] : [...others, one],
+      last && changes(last) ? [...others.slice(0, -1), operation, last] : [...others, operation],
     );
   }
   const chainFrom = (root: number): Chain => {
@@ -49,11 +50,13 @@ export function linearizationOf(
     const chain = writer ? [writer] : [];
     for (let at: number | undefined = root; at !== undefined;) {
       const here: readonly OperationRecord[] = followers.get(at) ?? [];
-      for (const one of here) chain.push(one);
+      for (const operation of here) chain.push(operation);
       const last = here.at(-1);
       at = last && changes(last) ? last.id : undefined;
     }
-    const end = Math.min(...chain.flatMap((one) => (answers.has(one) ? one.finishedIndex : [])));
+    const end = Math.min(
+      ...chain.flatMap((operation) => (answers.has(operation) ? operation.finishedIndex : [])),
+    );
     const beginning = Math.max(...chain.map(({ invokedIndex }) => invokedIndex));
     return { operations: chain, at: root === INITIAL ? -1 : Math.min(end, beginning) };
   };

@@ -21,48 +21,48 @@ const LISTED = 8;
 
 export function MergedRun() {
   const strings = usePanelChunk(loadProof);
-  return strings && <MergedVerdict says={strings} />;
+  return strings && <MergedVerdict text={strings} />;
 }
 
-function MergedVerdict({ says: strings }: { readonly says: ProofMessages }) {
-  const slice = useApp((state) => state.slice);
+function MergedVerdict({ text: strings }: { readonly text: ProofMessages }) {
+  const summary = useApp((state) => state.summary);
   const { merged } = strings;
-  const { unlike, compared = 0, lost = 0 } = slice.meters;
-  const confirmed = slice.operations.filter(
+  const { unlike, compared = 0, lost = 0 } = summary.meters;
+  const confirmed = summary.operations.filter(
     ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
   );
   const n = confirmed.length;
   return (
     <>
-      <Stock says={strings} />
+      <Stock text={strings} />
       <p>{merged.lead}</p>
       <ul>
         <li>{unlike ? merged.unlike(unlike) : merged.alike({ n: compared })}</li>
         <li>{lost > 0 ? merged.lost({ n, lost }) : merged.kept({ n })}</li>
       </ul>
-      <Latest says={strings} />
+      <Latest text={strings} />
     </>
   );
 }
 
-export function Stock({ says: strings }: { readonly says: ProofMessages }) {
+export function Stock({ text: strings }: { readonly text: ProofMessages }) {
   const words = useMessages();
-  const slice = useApp((state) => state.slice);
-  const { sold } = slice;
-  if (!sold) return null;
+  const summary = useApp((state) => state.summary);
+  const { stockSales } = summary;
+  if (!stockSales) return null;
   const { merged } = strings;
-  const { belowZero: below = 0 } = slice.meters;
-  if (sold.paid <= sold.had) return <p>{merged.enough(sold)}</p>;
+  const { belowZero: below = 0 } = summary.meters;
+  if (stockSales.sold <= stockSales.available) return <p>{merged.enough(stockSales)}</p>;
   return (
     <>
-      <p className="panel-lead">{words.verdict.paidFrom(sold)}</p>
+      <p className="panel-lead">{words.verdict.paidFrom(stockSales)}</p>
       <p>{below > 0 ? merged.worst({ below }) : merged.unaware}</p>
     </>
   );
 }
 
 interface Line {
-  readonly one: OperationRecord;
+  readonly operation: OperationRecord;
   readonly text: string;
 }
 
@@ -75,36 +75,36 @@ function linesOf(
   const { steps } = evidence.words.verdict;
   const lines: Line[] = [];
   const typing = new Map<number, { readonly at: number; readonly what: string }>();
-  for (const one of answers.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
-    const who = clientName(evidence, one);
-    const own = one.outcome === 'ok' ? contentEditOf(one) : null;
-    const before = typing.get(one.client);
+  for (const operation of answers.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
+    const who = clientName(evidence, operation);
+    const own = operation.outcome === 'ok' ? contentEditOf(operation) : null;
+    const before = typing.get(operation.client);
     if (own?.f === 'write') {
       const what = (before?.what ?? '') + own.what;
       const at = before?.at ?? lines.length;
-      typing.set(one.client, { at, what });
-      lines[at] = { one, text: acts.write.did({ who, what: what.trim() }) };
+      typing.set(operation.client, { at, what });
+      lines[at] = { operation, text: acts.write.did({ who, what: what.trim() }) };
       continue;
     }
-    typing.delete(one.client);
-    const balance = balanceInReply(one) ?? 0;
+    typing.delete(operation.client);
+    const balance = balanceInReply(operation) ?? 0;
     const text = own
       ? acts[own.f].did({ who, what: own.what })
-      : one.outcome === 'declined'
+      : operation.outcome === 'declined'
         ? steps.declined({ name: who, left: balance })
-        : one.op.f === 'read'
+        : operation.op.f === 'read'
           ? steps.saw({ name: who, sees: balance })
-          : steps.paid({ name: who, amount: amountAsked(one) });
-    lines.push({ one, text });
+          : steps.paid({ name: who, amount: amountAsked(operation) });
+    lines.push({ operation, text });
   }
   return lines;
 }
 
-function Latest({ says: strings }: { readonly says: ProofMessages }) {
+function Latest({ text: strings }: { readonly text: ProofMessages }) {
   const words = useMessages();
   const [scenario, operations] = [
     useApp((state) => state.scenario),
-    useApp((state) => state.slice.operations),
+    useApp((state) => state.summary.operations),
   ];
   const lines = useMemo(
     () =>
@@ -120,12 +120,14 @@ function Latest({ says: strings }: { readonly says: ProofMessages }) {
     <>
       <h3>{strings.merged.latest}</h3>
       <ol className="good-run">
-        {lines.map(({ one, text }) => (
-          <li key={one.id}>
-            <OutcomeMark kind={operationMarkKind(one)} />
+        {lines.map(({ operation, text }) => (
+          <li key={operation.id}>
+            <OutcomeMark kind={operationMarkKind(operation)} />
             <span>
               <b>{text}</b>
-              <small>{words.operations.at({ from: one.invokedAt, to: one.finishedAt })}</small>
+              <small>
+                {words.operations.at({ from: operation.invokedAt, to: operation.finishedAt })}
+              </small>
             </span>
           </li>
         ))}

@@ -16,17 +16,19 @@ export function operationLabeler(
   evidence: EvidenceContext,
   operations: readonly OperationRecord[],
 ): OperationLabeler {
-  return (one) => {
-    const f = kindOf(one);
-    const alike = operations.filter((other) => other.client === one.client && kindOf(other) === f);
-    const same = alike.filter((other) => amountAsked(other) === amountAsked(one));
+  return (operation) => {
+    const f = kindOf(operation);
+    const alike = operations.filter(
+      (other) => other.client === operation.client && kindOf(other) === f,
+    );
+    const same = alike.filter((other) => amountAsked(other) === amountAsked(operation));
     const pays = f !== 'check';
     return {
-      who: clientName(evidence, one),
+      who: clientName(evidence, operation),
       f,
       brief: false,
-      amount: alike.length > 1 && pays ? amountAsked(one) : null,
-      at: same.length > 1 && (alike.length > 1 || !pays) ? one.invokedAt : null,
+      amount: alike.length > 1 && pays ? amountAsked(operation) : null,
+      at: same.length > 1 && (alike.length > 1 || !pays) ? operation.invokedAt : null,
     };
   };
 }

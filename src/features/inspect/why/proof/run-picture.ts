@@ -13,40 +13,33 @@ import { noteOf, proofRoles, buildProofDiagram } from '../../../../views/proof/p
 import type { ProofDiagramModel } from '../../../../views/proof/picture.ts';
 
 export function runPicture(drawn: {
-  readonly says: ProofMessages;
-  readonly all: EvidenceContext;
-  readonly acts: readonly Intervention[];
+  readonly text: ProofMessages;
+  readonly evidence: EvidenceContext;
+  readonly interventions: readonly Intervention[];
   readonly violation: FoundViolation;
   readonly operations: readonly OperationRecord[];
-  readonly contradiction: OrderCycle | null;
+  readonly cycle: OrderCycle | null;
 }): ProofDiagramModel {
-  const {
-    says: strings,
-    all: evidence,
-    acts: interventions,
-    violation,
-    operations,
-    contradiction,
-  } = drawn;
+  const { text: strings, evidence, interventions, violation, operations, cycle } = drawn;
   const blame = operations.findIndex(({ id }) => id === violation.blame);
-  const { partOf, arrows } = proofRoles(contradiction, blame);
+  const { roleOf, arrows } = proofRoles(cycle, blame);
   const cut = cutAround(evidence, violation, interventions);
   const at = positionsOf(operations, cut ? [cut.from, cut.to] : []);
   const last = operations[blame];
   return buildProofDiagram(
-    operations.map((one, place) => ({
-      who: clientName(evidence, one),
+    operations.map((operation, place) => ({
+      who: clientName(evidence, operation),
       bar: {
-        text: barText(strings, one),
-        note: noteOf(strings, partOf(place)),
-        call: at(one.invokedAt, one.invokedIndex),
-        end: answered(one) ? at(one.finishedAt, one.finishedIndex) : Infinity,
-        part: partOf(place),
+        text: barText(strings, operation),
+        note: noteOf(strings, roleOf(place)),
+        start: at(operation.invokedAt, operation.invokedIndex),
+        end: answered(operation) ? at(operation.finishedAt, operation.finishedIndex) : Infinity,
+        role: roleOf(place),
       },
     })),
     arrows,
     {
-      since: last
+      marker: last
         ? {
             at: at(last.finishedAt, last.finishedIndex),
             text: strings.since({ at: violation.time }),
@@ -60,12 +53,12 @@ export function runPicture(drawn: {
 const answered = ({ outcome }: OperationRecord): boolean =>
   outcome !== null && outcome !== 'unknown';
 
-function barText({ bar }: ProofMessages, one: OperationRecord): string {
-  const amount = amountAsked(one);
-  const left = balanceInReply(one);
-  if (one.op.f === 'read') return left === null ? bar.nothing : bar.check({ sees: left });
-  const f = one.op.f === 'update' ? changeVerb(one.op.change) : 'write';
-  switch (one.outcome) {
+function barText({ bar }: ProofMessages, operation: OperationRecord): string {
+  const amount = amountAsked(operation);
+  const left = balanceInReply(operation);
+  if (operation.op.f === 'read') return left === null ? bar.nothing : bar.check({ sees: left });
+  const f = operation.op.f === 'update' ? changeVerb(operation.op.change) : 'write';
+  switch (operation.outcome) {
     case 'ok':
       return bar[f]({ amount, left: left ?? 0 });
     case 'declined':
@@ -87,9 +80,9 @@ function positionsOf(
   moments: readonly number[],
 ): (time: number, index?: number) => number {
   const key = (time: number, index: number): string => `${time} ${index}`;
-  const events = operations.flatMap((one) => [
-    [one.invokedAt, one.invokedIndex] as const,
-    ...(answered(one) ? [[one.finishedAt, one.finishedIndex] as const] : []),
+  const events = operations.flatMap((operation) => [
+    [operation.invokedAt, operation.invokedIndex] as const,
+    ...(answered(operation) ? [[operation.finishedAt, operation.finishedIndex] as const] : []),
   ]);
   const order = [...moments.filter(Number.isFinite).map((time) => [time, -1] as const), ...events]
     .toSorted(([a, i], [b, j]) => a - b || i - j)

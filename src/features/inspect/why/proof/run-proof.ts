@@ -21,16 +21,16 @@ export interface RunProof {
   readonly headline: string;
   /** A sentence on what the conflicting payments have in common. Null unless more than two payments conflict. */
   readonly detail: string | null;
-  readonly picture: ProofDiagramModel;
+  readonly diagram: ProofDiagramModel;
   /** The operations in the diagram, starting with the one that got the wrong reply. */
   readonly operations: readonly OperationRecord[];
   /**
    * The two sentences that state the contradiction: the operation "must come after" another, "yet before it". Null if
    * the violation is not about the order of operations.
    */
-  readonly must: { readonly after: string; readonly before: string } | null;
+  readonly orderSentences: { readonly after: string; readonly before: string } | null;
   readonly cause: string;
-  readonly fine: string | null;
+  readonly validResultsText: string | null;
 }
 
 /** Explains a violation in a simulated run. `interventions` must include both scripted and user-injected faults. */
@@ -40,41 +40,39 @@ export function runProof(
   violation: FoundViolation,
   interventions: readonly Intervention[],
 ): RunProof {
-  const { told: simplified, operations, contradiction } = simplify(evidence, violation);
+  const { violation: simplified, operations, cycle } = simplify(evidence, violation);
   const { headline, detail } = violationText(evidence, simplified);
   const isCrowded = rivalsAmong(evidence.operations.values(), [simplified]).length > 2;
   return {
     headline,
     detail: isCrowded ? detail : null,
     operations,
-    must: contradiction && mustText(text, evidence, operations, contradiction),
+    orderSentences: cycle && mustText(text, evidence, operations, cycle),
     cause: causeText(text, evidence, violation, interventions),
-    fine: validReplyText(text, evidence, simplified),
-    picture: runPicture({
-      says: text,
-      all: evidence,
-      acts: interventions,
+    validResultsText: validReplyText(text, evidence, simplified),
+    diagram: runPicture({
+      text,
+      evidence,
+      interventions,
       violation,
       operations,
-      contradiction,
+      cycle,
     }),
   };
 }
 
 interface SimplifiedViolation {
   /** The violation to show. A generic `kind` is replaced by a specific one, such as a stale read, if the proof allows. */
-  readonly told: FoundViolation;
+  readonly violation: FoundViolation;
   readonly operations: readonly OperationRecord[];
-  readonly contradiction: OrderCycle | null;
+  readonly cycle: OrderCycle | null;
 }
 
 function simplify(evidence: EvidenceContext, violation: FoundViolation): SimplifiedViolation {
-  const { operations: ids, contradiction } = explained(evidence, violation);
+  const { operations: ids, contradiction: cycle } = explained(evidence, violation);
   const operations = ids.flatMap((id) => evidence.operations.get(id) ?? []);
-  const simplified = contradiction
-    ? reclassify(violation, operations, contradiction.before)
-    : violation;
-  return { told: simplified, operations, contradiction };
+  const simplified = cycle ? reclassify(violation, operations, cycle.before) : violation;
+  return { violation: simplified, operations, cycle };
 }
 
 /**
@@ -85,7 +83,7 @@ function explained({ operations }: EvidenceContext, violation: FoundViolation): 
   const { reader, missed } = violation.cause;
   const misled = operations.get(reader ?? -1);
   const direct = [misled, operations.get(missed ?? -1), operations.get(misled?.seen?.id ?? -1)];
-  const members = [...new Set(direct.filter((one) => one !== undefined))];
+  const members = [...new Set(direct.filter((operation) => operation !== undefined))];
   const found = misled ? explainAmong(members, misled.id) : null;
   return found ?? explainViolation(violation, (id) => operations.get(id));
 }
@@ -119,7 +117,7 @@ function mustText(
   evidence: EvidenceContext,
   operations: readonly OperationRecord[],
   { after, before }: OrderCycle,
-): NonNullable<RunProof['must']> {
+): NonNullable<RunProof['orderSentences']> {
   const name = operationLabeler(evidence, operations);
   const [a, b] = [operations[0]!, operations[1]!];
   // With just two operations by different clients, each can be labelled by its client's name alone.
@@ -127,7 +125,7 @@ function mustText(
     [...after, ...before].flatMap(({ from, to, reader = from }) => [from, to, reader]),
   );
   const brief = involved.size === 2 && a.client !== b.client;
-  const briefly: OperationLabeler = (one) => ({ ...name(one), brief });
+  const briefly: OperationLabeler = (operation) => ({ ...name(operation), brief });
   const reasons = (steps: readonly Because[]): string[] =>
     steps.map((step) => reason(text, briefly, operations, step));
   return {

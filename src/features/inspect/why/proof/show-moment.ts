@@ -10,20 +10,20 @@ export function showMoment(
   screen: StoreApi<Screen>,
   violation: FoundViolation,
 ): void {
-  const { playing, slice, moment } = store.getState();
+  const { playing, summary, violationMoment } = store.getState();
   const { missed, reader, at = violation.time } = violation.cause;
-  actions.look(at);
+  actions.seekAndPause(at);
   // Zoom out to the whole map, so that the message whose loss caused the violation is in view.
-  screen.setState({ view: WHOLE });
+  screen.setState({ mapView: WHOLE });
   store.setState({
     panel: null,
     notice: null,
-    moment: {
+    violationMoment: {
       violation,
       at,
       // Keep the missed write and the operation that missed it: seeking back may remove them from the history.
-      operations: slice.operations.filter(({ id }) => id === missed || id === reader),
-      resume: moment?.resume ?? playing,
+      operations: summary.operations.filter(({ id }) => id === missed || id === reader),
+      resumesPlayback: violationMoment?.resumesPlayback ?? playing,
     },
   });
 }

@@ -193,8 +193,8 @@ const synonyms: Readonly<Partial<Record<Term, string>>> = { lww: 'lost writes' }
 export const en = {
   synonyms,
   filter: 'Find a term',
-  found: (p: { n: number; of: number }): string =>
-    p.n === 0 ? 'No entry has that. Try a shorter word.' : `${p.n} of ${p.of} entries`,
+  found: (p: { n: number; total: number }): string =>
+    p.n === 0 ? 'No entry has that. Try a shorter word.' : `${p.n} of ${p.total} entries`,
   source: 'Source:',
   watch: 'In the run:',
   show: 'Show it',

@@ -15,8 +15,8 @@ export const en = {
     mistakes: 'Injected bugs',
     model: 'Model and limits',
   },
-  notOn: (p: { rule: string }) =>
-    `The mode now is ${p.rule}. Change a number here and the same requests and cuts are replayed in Tunable mode.`,
+  notOn: (p: { mode: string }) =>
+    `The mode now is ${p.mode}. Change a number here and the same requests and cuts are replayed in Tunable mode.`,
   locked:
     'This system’s mode is fixed: it always uses a majority quorum, so R and W cannot be set.',
   elections: {
@@ -117,10 +117,10 @@ export const en = {
   cutLine: (p: { ifCut: string; clauses: string }) => `${p.ifCut}: ${p.clauses}.`,
   others: 'everybody else',
   goesRound: 'messages are rerouted, so there is no partition',
-  side: (p: { side: string; copies: number; of: number; standIns: number }) =>
+  side: (p: { side: string; replicaCount: number; total: number; standIns: number }) =>
     p.standIns === 0
-      ? `${p.side} (${p.copies} of ${p.of})`
-      : `${p.side} (${p.copies} of ${p.of}, ${plural(p.standIns, 'fallback', 'fallbacks')})`,
+      ? `${p.side} (${p.replicaCount} of ${p.total})`
+      : `${p.side} (${p.replicaCount} of ${p.total}, ${plural(p.standIns, 'fallback', 'fallbacks')})`,
   can: (p: { who: string; can: Can; many: boolean; again: boolean }) =>
     `${p.who} can ${p.can === 'both' && p.again ? 'do both' : { both: 'write and read', read: 'read, but not write', write: 'write, but not read', neither: 'neither write nor read' }[p.can]}`,
   payNeedsBoth: 'A payment reads, then writes: it needs both quorums.',

@@ -18,7 +18,7 @@ export const hiLatn: TunableMessages = {
     model: 'Model ki limits',
   },
   notOn: (p) =>
-    `Abhi mode ${p.rule} hai. Agar yahan koi number badlenge, toh wahi requests aur cuts Tunable mode mein phir chalenge.`,
+    `Abhi mode ${p.mode} hai. Agar yahan koi number badlenge, toh wahi requests aur cuts Tunable mode mein phir chalenge.`,
   locked:
     'Is system ka mode tay hai: yeh hamesha majority quorum se chalta hai, isliye R aur W nahi badal sakte.',
   elections: {
@@ -119,8 +119,8 @@ export const hiLatn: TunableMessages = {
   goesRound: 'messages doosre raaste se jaate hain, isliye partition nahi hota',
   side: (p) =>
     p.standIns === 0
-      ? `${p.side} (${p.of} mein se ${p.copies})`
-      : `${p.side} (${p.of} mein se ${p.copies}, aur ${plural(p.standIns, 'fallback')})`,
+      ? `${p.side} (${p.total} mein se ${p.replicaCount})`
+      : `${p.side} (${p.total} mein se ${p.replicaCount}, aur ${plural(p.standIns, 'fallback')})`,
   can: (p) => {
     const verb = p.many ? 'sakte hain' : 'sakta hai';
     if (p.can === 'neither') return `${p.who} na write kar ${verb}, na read`;

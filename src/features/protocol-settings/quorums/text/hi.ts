@@ -16,7 +16,7 @@ export const hi: TunableMessages = {
     model: 'मॉडल की सीमाएँ',
   },
   notOn: (p) =>
-    `अभी mode ${p.rule} है। अगर यहाँ कोई नंबर बदलेंगे, तो वही रिक्वेस्ट और कट Tunable mode में फिर चलेंगे।`,
+    `अभी mode ${p.mode} है। अगर यहाँ कोई नंबर बदलेंगे, तो वही रिक्वेस्ट और कट Tunable mode में फिर चलेंगे।`,
   locked: 'इस सिस्टम का mode तय है: यह हमेशा majority quorum से चलता है, इसलिए R और W नहीं बदल सकते।',
   elections: {
     lead: 'Election timeout छोटा हो तो नया leader जल्दी मिलता है, पर धीमे leader को भी बंद समझा जा सकता है। Heartbeat को इससे काफ़ी कम रखिए।',
@@ -115,8 +115,8 @@ export const hi: TunableMessages = {
   goesRound: 'मैसेज दूसरे रास्ते से जाते हैं, इसलिए partition नहीं होता',
   side: (p) =>
     p.standIns === 0
-      ? `${p.side} (${p.of} में से ${p.copies})`
-      : `${p.side} (${p.of} में से ${p.copies}, और ${p.standIns} fallback)`,
+      ? `${p.side} (${p.total} में से ${p.replicaCount})`
+      : `${p.side} (${p.total} में से ${p.replicaCount}, और ${p.standIns} fallback)`,
   can: (p) => {
     const verb = p.many ? 'सकते हैं' : 'सकता है';
     if (p.can === 'neither') return `${p.who} न write कर ${verb}, न read`;

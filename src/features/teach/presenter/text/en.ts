@@ -3,21 +3,22 @@ import { valueNouns } from '../../../../i18n/datatypes/en.ts';
 import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../../i18n/datatypes/en.ts';
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   leave: 'Stop presenting',
   again: 'Started again.',
   begins: 'It begins here.',
   next: {
     cut: (p: { cut: string }) => `Next cut: ${p.cut}.`,
-    pay: (p: { who: string; amount: number }) => `Next: ${p.who} ${it.does(it.usual, p.amount)}.`,
+    pay: (p: { who: string; amount: number }) =>
+      `Next: ${p.who} ${nouns.presentTense(nouns.usualChange, p.amount)}.`,
     look: (p: { who: string }) => `Next: ${p.who} looks.`,
-    rule: (p: { rule: string }) => `Next: the same taps, under “${p.rule}”.`,
+    rule: (p: { mode: string }) => `Next: the same taps, under “${p.mode}”.`,
     try: (p: { title: string }) => `Next: ${p.title}.`,
     system: (p: { name: string; about: string }) => `Next: ${p.name}. ${p.about}`,
     repair: 'Next: everything is repaired.',
     story: 'Next: the whole story, from its beginning.',
   },
-  dailyPrice: dailyPriceOf(it),
+  dailyPrice: dailyPriceOf(nouns),
 });
 
 export type PresenterMessages = ReturnType<typeof written>;

@@ -4,22 +4,22 @@ import { valueNouns, money } from '../../../../i18n/datatypes/hi-latn.ts';
 import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../i18n/datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): PresenterMessages => ({
+const written = (nouns: ValueNounsHi): PresenterMessages => ({
   leave: 'Bahar',
   again: 'Phir se shuru.',
   begins: 'Shuruaat yahin se hai.',
   next: {
     cut: (p) => `Ab cut: ${p.cut}.`,
     pay: (p) =>
-      `Ab ${p.who} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}.`,
+      `Ab ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}.`,
     look: (p) => `Ab ${p.who} ka sawaal.`,
-    rule: (p) => `Ab wahi taps, mode “${p.rule}”.`,
+    rule: (p) => `Ab wahi taps, mode “${p.mode}”.`,
     try: (p) => `Ab: ${p.title}.`,
     system: (p) => `Ab: ${p.name}. ${p.about}`,
     repair: 'Ab sab kuch repair.',
     story: 'Ab poori kahani, shuru se.',
   },
-  dailyPrice: dailyPriceOf(it),
+  dailyPrice: dailyPriceOf(nouns),
 });
 
 export const about = (name: ValueKind): PresenterMessages => written(valueNouns[name]);

@@ -4,21 +4,21 @@ import { valueNouns } from '../../../../i18n/datatypes/hi.ts';
 import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../i18n/datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): PresenterMessages => ({
+const written = (nouns: ValueNounsHi): PresenterMessages => ({
   leave: 'बाहर',
   again: 'फिर से शुरू।',
   begins: 'शुरुआत यहीं से है।',
   next: {
     cut: (p) => `अब कट: ${p.cut}।`,
-    pay: (p) => `अब ${p.who} का ${it.deed('pay', p.amount)}।`,
+    pay: (p) => `अब ${p.who} का ${nouns.changeName('pay', p.amount)}।`,
     look: (p) => `अब ${p.who} का सवाल।`,
-    rule: (p) => `अब वही टैप, mode “${p.rule}”।`,
+    rule: (p) => `अब वही टैप, mode “${p.mode}”।`,
     try: (p) => `अब: ${p.title}।`,
     system: (p) => `अब: ${p.name}। ${p.about}`,
     repair: 'अब सब कुछ रिपेयर।',
     story: 'अब पूरी कहानी, शुरू से।',
   },
-  dailyPrice: dailyPriceOf(it),
+  dailyPrice: dailyPriceOf(nouns),
 });
 
 export const about = (name: ValueKind): PresenterMessages => written(valueNouns[name]);

@@ -20,7 +20,7 @@ interface At {
   readonly place: string;
 }
 
-const written = (it: ValueNounsEn) => ({
+const written = (nouns: ValueNounsEn) => ({
   means:
     'Time runs to the right. Each slanted line is a message: press one to see why it was sent.',
   label: 'Space-time diagram',
@@ -58,7 +58,7 @@ const written = (it: ValueNounsEn) => ({
   },
   down: 'down',
   paused: 'paused',
-  quiet: (p: { lasts: number }) => `${duration(p.lasts)} skipped`,
+  quiet: (p: { duration: number }) => `${duration(p.duration)} skipped`,
   empty: 'Nothing of this was sent so far.',
   /** Shown during playback when nothing new has happened, so the diagram still shows earlier events. */
   since: 'Nothing was done since: this is what happened last.',
@@ -72,7 +72,7 @@ const written = (it: ValueNounsEn) => ({
   },
   marks: (p: { n: number }) => `${count(p.n)} marks. The arrow keys go from one to the next.`,
   between: (p: Ends) => `${p.from} to ${p.to}`,
-  heads: { when: 'When', what: 'What' },
+  headers: { when: 'When', what: 'What' },
   more: (p: { n: number }) => `Show ${count(p.n)} more`,
   go: 'Go to this moment',
   only: 'Only what belongs to it',
@@ -204,14 +204,14 @@ const written = (it: ValueNounsEn) => ({
     readReply: (p: Version) =>
       p.value === null
         ? `${p.from} tells ${p.to} that it holds nothing.`
-        : `${p.from} tells ${p.to} that it holds ${it.sum(p.value)}, written by ${p.version}.`,
+        : `${p.from} tells ${p.to} that it holds ${nouns.formatAmount(p.value)}, written by ${p.version}.`,
     copy: (p: Version) =>
-      `${p.from} replicates a write to ${p.to}: ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
+      `${p.from} replicates a write to ${p.to}: ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
     hint: (p: Version & { owner: string }) =>
-      `${p.from} leaves a hint with ${p.to} for ${p.owner}, which does not answer: ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
+      `${p.from} leaves a hint with ${p.to} for ${p.owner}, which does not answer: ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
     copied: (p: About) => `${p.from} acknowledges to ${p.to} that it has stored ${p.what}.`,
     repair: (p: Version) =>
-      `Read repair: ${p.from} saw that ${p.to} is stale, and sends it ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
+      `Read repair: ${p.from} saw that ${p.to} is stale, and sends it ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
     repaired: (p: Ends) => `${p.from} acknowledges the read repair to ${p.to}.`,
     handoff: (p: Ends & { whats: string }) =>
       `Hinted handoff: ${p.from} delivers to ${p.to} the hints it kept for it: ${p.whats}.`,

@@ -4,7 +4,7 @@ import { valueNouns } from '../../../../../i18n/datatypes/hi-latn.ts';
 import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../../i18n/datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): SpaceTimeMessages => ({
+const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   means:
     'Time daayein chalta hai. Har tirchhi line ek message hai: dabaiye, dikhega kyun bheja gaya.',
   label: 'Space-time diagram',
@@ -40,7 +40,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
   },
   down: 'band',
   paused: 'ruka hua',
-  quiet: (p) => `${duration(p.lasts)} chhode`,
+  quiet: (p) => `${duration(p.duration)} chhode`,
   empty: 'Aisa ab tak kuch nahi bheja gaya.',
   since: 'Iske baad kisi ne kuch nahi kiya: aakhir mein yahi hua tha.',
   reading: (p) => `Run phir se chal raha hai, ${fineMoment(p.at)} tak pahuncha`,
@@ -53,7 +53,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
   },
   marks: (p) => `${count(p.n)} nishaan. Arrow keys se ek se doosre par jaiye.`,
   between: (p) => `${p.from} se ${p.to}`,
-  heads: { when: 'Kab', what: 'Kya' },
+  headers: { when: 'Kab', what: 'Kya' },
   more: (p) => `${count(p.n)} aur dikhaiye`,
   go: 'Is pal par jaiye',
   only: 'Sirf isse juda hua',
@@ -175,14 +175,14 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
     readReply: (p) =>
       p.value === null
         ? `${p.from} ${p.to} ko batata hai ki uske paas kuch nahi.`
-        : `${p.from} ${p.to} ko batata hai ki uske paas ${it.sum(p.value)} hai: ${p.version}.`,
+        : `${p.from} ${p.to} ko batata hai ki uske paas ${nouns.formatAmount(p.value)} hai: ${p.version}.`,
     copy: (p) =>
-      `${p.from} ${p.to} ko write replicate karta hai, ${it.sum(p.value ?? 0)}: ${p.version}.`,
+      `${p.from} ${p.to} ko write replicate karta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
     hint: (p) =>
-      `${p.owner} jawab nahi deta, isliye ${p.from} uske liye ${p.to} ke paas hint chhodta hai, ${it.sum(p.value ?? 0)}: ${p.version}.`,
+      `${p.owner} jawab nahi deta, isliye ${p.from} uske liye ${p.to} ke paas hint chhodta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
     copied: (p) => `${p.from} ${p.to} ko ack bhejta hai ki write rakh liya: ${p.what}.`,
     repair: (p) =>
-      `Read repair: ${p.from} ne dekha ki ${p.to} stale hai, isliye usko nayi value bhejta hai, ${it.sum(p.value ?? 0)}: ${p.version}.`,
+      `Read repair: ${p.from} ne dekha ki ${p.to} stale hai, isliye usko nayi value bhejta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
     repaired: (p) => `${p.from} ${p.to} ko read repair ka ack bhejta hai.`,
     handoff: (p) =>
       `Hinted handoff: ${p.from} ${p.to} ko uske liye rakhe hints saunpta hai: ${p.whats}.`,

@@ -4,7 +4,7 @@ import { valueNouns } from '../../../../../i18n/datatypes/hi.ts';
 import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../../i18n/datatypes/hi.ts';
 
-const written = (it: ValueNounsHi): SpaceTimeMessages => ({
+const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   means: 'समय दाईं ओर चलता है। हर तिरछी लाइन एक मैसेज है: दबाइए, दिखेगा क्यों भेजा गया।',
   label: 'Space-time diagram',
   farther: 'ज़्यादा समय दिखाइए',
@@ -39,7 +39,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
   },
   down: 'बंद',
   paused: 'रुका हुआ',
-  quiet: (p) => `${duration(p.lasts)} छोड़े`,
+  quiet: (p) => `${duration(p.duration)} छोड़े`,
   empty: 'ऐसा अब तक कुछ नहीं भेजा गया।',
   since: 'इसके बाद किसी ने कुछ नहीं किया: आख़िर में यही हुआ था।',
   reading: (p) => `रन फिर से चल रहा है, ${fineMoment(p.at)} तक पहुँचा`,
@@ -52,7 +52,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
   },
   marks: (p) => `${count(p.n)} निशान। ऐरो बटन से एक से दूसरे पर जाइए।`,
   between: (p) => `${p.from} से ${p.to}`,
-  heads: { when: 'कब', what: 'क्या' },
+  headers: { when: 'कब', what: 'क्या' },
   more: (p) => `${count(p.n)} और दिखाइए`,
   go: 'इस पल पर जाइए',
   only: 'सिर्फ़ इससे जुड़ा हुआ',
@@ -161,14 +161,14 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
     readReply: (p) =>
       p.value === null
         ? `${p.from} ${p.to} को बताता है कि उसके पास कुछ नहीं।`
-        : `${p.from} ${p.to} को बताता है कि उसके पास ${it.sum(p.value)} है: ${p.version}।`,
+        : `${p.from} ${p.to} को बताता है कि उसके पास ${nouns.formatAmount(p.value)} है: ${p.version}।`,
     copy: (p) =>
-      `${p.from} ${p.to} को write replicate करता है, ${it.sum(p.value ?? 0)}: ${p.version}।`,
+      `${p.from} ${p.to} को write replicate करता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
     hint: (p) =>
-      `${p.owner} जवाब नहीं देता, इसलिए ${p.from} उसके लिए ${p.to} के पास hint छोड़ता है, ${it.sum(p.value ?? 0)}: ${p.version}।`,
+      `${p.owner} जवाब नहीं देता, इसलिए ${p.from} उसके लिए ${p.to} के पास hint छोड़ता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
     copied: (p) => `${p.from} ${p.to} को ack भेजता है कि write रख लिया: ${p.what}।`,
     repair: (p) =>
-      `Read repair: ${p.from} ने देखा कि ${p.to} stale है, इसलिए उसे नई वैल्यू भेजता है, ${it.sum(p.value ?? 0)}: ${p.version}।`,
+      `Read repair: ${p.from} ने देखा कि ${p.to} stale है, इसलिए उसे नई वैल्यू भेजता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
     repaired: (p) => `${p.from} ${p.to} को read repair का ack भेजता है।`,
     handoff: (p) => `Hinted handoff: ${p.from} ${p.to} को उसके लिए रखे hint सौंपता है: ${p.whats}।`,
     handedOff: (p) => `${p.from} को hint मिल गए, अब ${p.to} उन्हें हटा सकता है: ${p.whats}।`,

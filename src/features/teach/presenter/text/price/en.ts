@@ -2,12 +2,12 @@
 import { duration } from '../../../../../i18n/format.ts';
 import type { ValueNouns } from '../../../../../i18n/datatypes/record.ts';
 
-/** Payment latency in microseconds under CP (`right`) and under AP (`quick`). */
+/** Payment latency in microseconds under CP (`cpLatency`) and under AP (`apLatency`). */
 export interface DailyPrice {
-  readonly right: number;
-  readonly quick: number;
+  readonly cpLatency: number;
+  readonly apLatency: number;
   /** True if the network was partitioned earlier but has healed. */
-  readonly wasCut: boolean;
+  readonly wasPartitioned: boolean;
 }
 
 /** Formats the second of two durations in a sentence, omitting its unit if `first` has the same unit. */
@@ -17,9 +17,9 @@ function after(first: string, micros: number): string {
 }
 
 export const dailyPriceOf =
-  ({ one }: Pick<ValueNouns, 'one'>) =>
-  ({ right, quick, wasCut }: DailyPrice): string => {
-    const slow = duration(right);
-    const today = wasCut ? 'The partition is over.' : 'No partition.';
-    return `${today} CP still costs latency: ${slow} per ${one}, against ${after(slow, quick)} for AP.`;
+  ({ changeSingular }: Pick<ValueNouns, 'changeSingular'>) =>
+  ({ cpLatency, apLatency, wasPartitioned }: DailyPrice): string => {
+    const slow = duration(cpLatency);
+    const today = wasPartitioned ? 'The partition is over.' : 'No partition.';
+    return `${today} CP still costs latency: ${slow} per ${changeSingular}, against ${after(slow, apLatency)} for AP.`;
   };

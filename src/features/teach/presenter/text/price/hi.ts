@@ -3,8 +3,8 @@ import type { ValueNouns } from '../../../../../i18n/datatypes/record.ts';
 import type { DailyPrice } from './en.ts';
 
 export const dailyPriceOf =
-  ({ one }: Pick<ValueNouns, 'one'>) =>
-  ({ right, quick, wasCut }: DailyPrice): string => {
-    const today = wasCut ? 'अब partition नहीं।' : 'कोई partition नहीं।';
-    return `${today} फिर भी हर ${one} की latency CP में ${duration(right)} है, AP में ${duration(quick)}।`;
+  ({ changeSingular }: Pick<ValueNouns, 'changeSingular'>) =>
+  ({ cpLatency, apLatency, wasPartitioned }: DailyPrice): string => {
+    const today = wasPartitioned ? 'अब partition नहीं।' : 'कोई partition नहीं।';
+    return `${today} फिर भी हर ${changeSingular} की latency CP में ${duration(cpLatency)} है, AP में ${duration(apLatency)}।`;
   };
