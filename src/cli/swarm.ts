@@ -82,13 +82,19 @@ export async function swarm(
   const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
   const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);
   const modes = protocol ? modesOf(protocol) : aimed.modes;
-  const only = injectBug ? bug.promise : undefined;
-  const request = { profile: { ...aimed, modes }, from, runs, only, links: true };
+  const onlyProperty = injectBug ? bug.promise : undefined;
+  const request = {
+    profile: { ...aimed, modes },
+    from,
+    runs,
+    onlyProperty,
+    linksFirstFailure: true,
+  };
   const result = await swarmOf(request, injectBug && !values.all);
   return {
     text: json ? `${JSON.stringify(result)}\n` : formatResult(result, words),
-    code: result.firstFailure ? 1 : 0,
-    complaint: null,
+    exitCode: result.firstFailure ? 1 : 0,
+    stderr: null,
   };
 }
 
@@ -98,15 +104,15 @@ interface Listed {
   readonly text: string;
 }
 
-const bugs = ({ mistakes }: CliWords) =>
-  BUGS.map(({ name, protocol, promise }) => ({
+const bugs = ({ bugs: mistakes }: CliWords) =>
+  BUGS.map(({ name, protocol, promise: property }) => ({
     name,
     protocol,
-    promise,
+    promise: property,
     text: mistakes.list[name].text,
   }));
 
-const properties = ({ mistakes: messages }: CliWords) =>
+const properties = ({ bugs: messages }: CliWords) =>
   SWARM_PROPERTIES.map(({ name, protocol, kind }) => ({
     name,
     protocol,
@@ -122,7 +128,7 @@ function listed(items: readonly Listed[], json: boolean): string {
     .join('');
 }
 
-function formatResult(result: SwarmResult, { swarm: messages, mistakes }: CliWords): string {
+function formatResult(result: SwarmResult, { swarm: messages, bugs: mistakes }: CliWords): string {
   const { runs, safetyViolations, livenessFailures, wallMs, firstFailure } = result;
   const lines = [
     messages.result({
@@ -133,9 +139,12 @@ function formatResult(result: SwarmResult, { swarm: messages, mistakes }: CliWor
     }),
   ];
   if (firstFailure) {
-    const { seed, promise, link } = firstFailure;
-    const text = mistakes.promises[promise as keyof typeof mistakes.promises];
-    lines.push(messages.first({ seed: String(seed), promise, text }), link ?? messages.noLink);
+    const { seed, promise: property, link } = firstFailure;
+    const text = mistakes.promises[property as keyof typeof mistakes.promises];
+    lines.push(
+      messages.first({ seed: String(seed), promise: property, text }),
+      link ?? messages.noLink,
+    );
   }
   return `${lines.join('\n')}\n`;
 }

@@ -14,14 +14,14 @@ const usualReadings = ({ service }: Focus) =>
     moneyCreated: { measure: 'moneyCreated', unit: 'rupees' },
   }) as const satisfies Readings;
 
-const USUAL_ROWS: Readonly<Record<NonNullable<Focus['audit']>, ScoreboardRow>> = {
+const USUAL_ROWS: Readonly<Record<NonNullable<Focus['invariant']>, ScoreboardRow>> = {
   reconciliation: { reading: 'reconciliation' },
   moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
 };
 
 /** `including` adds that reading's column, which may be of another chapter. */
 export function useScoreboard(
-  says: ControlMessages['cases'] | undefined,
+  text: ControlMessages['cases'] | undefined,
   including?: string | null,
 ): {
   readonly rows: readonly ScoreboardRow[];
@@ -40,11 +40,11 @@ export function useScoreboard(
     const labelOf = (name: string): string => systemMessage(shell, `reading.${name}`) ?? name;
     return { rows, readings: record.readings, labelOf };
   }
-  const looked = focusOf(scenario);
-  const { audit } = looked;
+  const focus = focusOf(scenario);
+  const { invariant } = focus;
   return {
-    rows: audit ? [USUAL_ROWS[audit]] : [],
-    readings: usualReadings(looked),
-    labelOf: (name) => (audit && says?.[audit]) ?? name,
+    rows: invariant ? [USUAL_ROWS[invariant]] : [],
+    readings: usualReadings(focus),
+    labelOf: (name) => (invariant && text?.[invariant]) ?? name,
   };
 }

@@ -34,6 +34,6 @@ export function playableRun(
     ...whole,
     scenario: base.scenario,
     ...(mode && { mode }),
-    settings: [...whole.settings, ...own.filter((one) => one !== ofMode)],
+    settings: [...whole.settings, ...own.filter((setting) => setting !== ofMode)],
   };
 }

@@ -15,11 +15,11 @@ const MAX_SYSTEMS = 3;
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
 
 export function ComparisonHeader(props: {
-  readonly says: CompareMessages;
-  readonly differ: ComparedDifferences;
+  readonly text: CompareMessages;
+  readonly differences: ComparedDifferences;
   readonly children: ReactNode;
 }) {
-  const { says: text, differ, children } = props;
+  const { text, differences, children } = props;
   const actions = useActions();
   const shell = useShell();
   const { app } = shell;
@@ -28,8 +28,8 @@ export function ComparisonHeader(props: {
   const stepCaption = useScreen((state) => state.captionOverride);
   // Captions describe the first compared run only, so they are prefixed with its name.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
-  // Name a winner only if the runs differ in configuration but have the same interventions (`hands`) and seed.
-  const comparable = differ.systems && !differ.hands && !differ.seeds;
+  // Name a winner only if the runs differ in configuration but have the same interventions (`interventions`) and seed.
+  const comparable = differences.systems && !differences.interventions && !differences.seeds;
   const headline = useEverySystem((apps) =>
     comparable ? headlineOf(shell, text, statesOf(apps)) : null,
   );
@@ -46,7 +46,7 @@ export function ComparisonHeader(props: {
     <header className="lanes-head">
       <h1 id="lanes-title">{text.title}</h1>
       <p className="lanes-lead" data-headline={isHeadline ? '' : undefined}>
-        {caption ?? headline ?? text.means(differ)}
+        {caption ?? headline ?? text.means(differences)}
       </p>
       {children}
       {comparedRuns.length + 1 < MAX_SYSTEMS && (

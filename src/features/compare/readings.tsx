@@ -12,7 +12,7 @@ import './readings.css';
 export function RunReadings({ of }: { readonly of: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);
-  const says = words?.scoreboard;
+  const text = words?.scoreboard;
   const { rows, readings, labelOf } = useScoreboard(words?.cases);
   const measured = useReadings(
     [
@@ -25,9 +25,9 @@ export function RunReadings({ of }: { readonly of: string }) {
   const [last, setLast] = useState(measured);
   if (measured && JSON.stringify(measured) !== JSON.stringify(last)) setLast(measured);
   const values = measured ?? last;
-  if (!says || rows.length === 0) return null;
+  if (!text || rows.length === 0) return null;
   return (
-    <ul className="run-readings" aria-busy={measured === null} aria-label={`${says.label}: ${of}`}>
+    <ul className="run-readings" aria-busy={measured === null} aria-label={`${text.label}: ${of}`}>
       {rows.map(({ reading, must }) => {
         const value = values?.[reading] ?? null;
         const grade = must && value !== null ? (isMet(must, values!) ? 'good' : 'bad') : undefined;
@@ -39,7 +39,7 @@ export function RunReadings({ of }: { readonly of: string }) {
               data-grade={grade}
               title={label}
               onClick={() => {
-                screen.setState({ cases: reading });
+                screen.setState({ casesMetric: reading });
                 app.actions.openPanel('cases');
               }}
             >
@@ -48,7 +48,7 @@ export function RunReadings({ of }: { readonly of: string }) {
                 {grade && <GradeMark grade={grade} />}
                 {formatReading(readings[reading]!, value)}
               </b>
-              {grade && <span className="sr-only">, {says[grade]}</span>}
+              {grade && <span className="sr-only">, {text[grade]}</span>}
             </button>
           </li>
         );

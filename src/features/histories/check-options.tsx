@@ -12,34 +12,36 @@ export function CheckOptions({
   readonly history: JudgedHistory;
 }) {
   const {
-    judge,
-    says: { options: text },
+    historyCheck,
+    text: { options: text },
   } = useHistoryCheck();
-  const [init, setInit] = useState(choices.init ?? '');
+  const [init, setInit] = useState(choices.initialValue ?? '');
   const checked = judged.kind === 'history' ? judged : null;
   const needsInit =
-    judged.kind === 'broken' ? judged.problem.kind === 'no-beginning' : Boolean(checked?.assumed);
+    judged.kind === 'broken'
+      ? judged.problem.kind === 'no-beginning'
+      : Boolean(checked?.inferredInitial);
   return (
     <>
       {checked?.isolation && (
         <label className="field judge-model">
           {text.promised}
           <Select
-            value={choices.promised ?? 'strict-serializable'}
+            value={choices.claimedIsolation ?? 'strict-serializable'}
             options={ISOLATION_MODELS.map((model) => [model, model])}
-            onChange={(promised) => judge.recheck({ promised })}
+            onChange={(claimedIsolation) => historyCheck.recheck({ claimedIsolation })}
           />
         </label>
       )}
-      {checked?.why === 'guessed' && (
-        <QuietButton onClick={() => judge.judgeAs('kv-append')}>{text.confirm}</QuietButton>
+      {checked?.unknownBecause === 'guessed' && (
+        <QuietButton onClick={() => historyCheck.checkAs('kv-append')}>{text.confirm}</QuietButton>
       )}
-      {(needsInit || choices.init !== undefined) && (
+      {(needsInit || choices.initialValue !== undefined) && (
         <form
           className="judge-init"
           onSubmit={(event) => {
             event.preventDefault();
-            judge.recheck({ init: init.trim() });
+            historyCheck.recheck({ initialValue: init.trim() });
           }}
         >
           <label className="field judge-model">

@@ -18,7 +18,7 @@ type Incidents = readonly (Incident | null | undefined)[];
 export interface OperateState {
   readonly thresholds: Thresholds;
   readonly targets: Targets;
-  readonly showsTruth: boolean;
+  readonly showsInjectedFaults: boolean;
   /** The displayed run and its incident report. */
   readonly live: { readonly run: Run; readonly incident: Incident } | null;
   readonly running: 'advice' | 'battery' | 'break' | null;
@@ -51,7 +51,9 @@ const isSameSystem = (a: Run, b: Run): boolean =>
 export function resultsFor(run: Run, { battery, search }: OperateState) {
   const [tested, searched] = [
     battery ? [battery.run, ...(battery.plan?.cases ?? []).map((one) => one.run)] : [],
-    search ? [search.run, ...search.goals.flatMap(({ found }) => found?.run ?? [])] : [],
+    search
+      ? [search.run, ...search.goals.flatMap(({ counterexample }) => counterexample?.run ?? [])]
+      : [],
   ];
   const has = (runs: readonly Run[], one?: Run): boolean =>
     one !== undefined && runs.some((other) => isSameSystem(other, one));
@@ -76,14 +78,14 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
   const runner = createTaskRunner({ keepAlive: true });
   let rest: ReturnType<typeof setTimeout> | undefined;
   const askIfChanged = (): void => {
-    const { run, slice, replaying } = app.store.getState();
+    const { run, summary, seekStatus } = app.store.getState();
     const { thresholds } = store.getState();
     const isSame =
-      asked?.run === run && asked.until === slice.time && asked.thresholds === thresholds;
-    if (isBusy || isSame || replaying !== null) return;
+      asked?.run === run && asked.until === summary.time && asked.thresholds === thresholds;
+    if (isBusy || isSame || seekStatus !== null) return;
     isBusy = true;
-    asked = { run, until: slice.time, thresholds, ms: performance.now() };
-    runner.start('liveIncident', [{ run, until: slice.time, thresholds }], {
+    asked = { run, until: summary.time, thresholds, ms: performance.now() };
+    runner.start('liveIncident', [{ run, until: summary.time, thresholds }], {
       onResult: (incident) => store.setState({ live: { run, incident } }),
       onDone: scheduleRefresh,
       onError: () => {
@@ -119,7 +121,7 @@ function createOperate(app: App) {
   const store = createStore<OperateState>(() => ({
     thresholds: THRESHOLDS,
     targets: TARGETS.fintech,
-    showsTruth: false,
+    showsInjectedFaults: false,
     live: null,
     running: null,
     failed: false,
@@ -176,9 +178,13 @@ function createOperate(app: App) {
 
   function searchForBreaks(): void {
     const { run } = app.store.getState();
-    const goals = GOALS.map((): BreakProgress => ({ tried: 0, found: null, isOver: false }));
+    const goals = GOALS.map((): BreakProgress => ({
+      runsTried: 0,
+      counterexample: null,
+      isOver: false,
+    }));
     const show = () => store.setState({ search: { run, goals: [...goals] } });
-    const questions = GOALS.map((goal) => ({ run, goal, runs: BREAK_RUNS }));
+    const questions = GOALS.map((goal) => ({ run, goal, maxRuns: BREAK_RUNS }));
     show();
     store.setState({ running: 'break', failed: false });
     runner.start('break', questions, {

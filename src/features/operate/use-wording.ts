@@ -7,7 +7,7 @@ import { useApp, useShell } from '../../kit/context.ts';
 import { systemMessage } from '../../kit/controls.ts';
 import { placesOf } from '../../wording/places.ts';
 
-export function useWording(says: OperateMessages): Wording {
+export function useWording(messages: OperateMessages): Wording {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
   return useMemo(() => {
@@ -16,12 +16,12 @@ export function useWording(says: OperateMessages): Wording {
       place: nameOf,
       link: (id: string) => fibreName(words, id),
       person: (id: string) => personName(words, id),
-      mode: (id: string) => words.rules[MODES.find((mode) => mode === id)!].term,
+      mode: (id: string) => words.rules[MODES.find((mode) => mode === id)!].technicalName,
       strategy: (id: string) =>
         [`choice.${id}`, ...(system?.record.sliders ?? []).map((one) => `slider.${one.id}.${id}`)]
           .flatMap((key) => systemMessage({ system }, key) ?? [])
           .at(0) ?? id,
     };
-    return { says, name: (kind, id) => names[kind](id) };
-  }, [says, words, system, scenario]);
+    return { messages, name: (kind, id) => names[kind](id) };
+  }, [messages, words, system, scenario]);
 }

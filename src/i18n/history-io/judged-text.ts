@@ -10,10 +10,10 @@ export interface JudgedHistoryLike {
     readonly verdict: Verdict;
     readonly firstBad: number | null;
   };
-  readonly promised?: readonly string[];
-  readonly why: keyof RecordMessages['judged']['unknown'] | null;
+  readonly requestedModels?: readonly string[];
+  readonly unknownBecause: keyof RecordMessages['judged']['unknown'] | null;
   /** The violation's line number. Available only if the file has one event per line; otherwise null. */
-  readonly badLine: number | null;
+  readonly violationLine: number | null;
 }
 
 export const isEventualModelName = (model: string): boolean => model.startsWith('eventual-');
@@ -27,28 +27,28 @@ function propertyOf(model: string): string {
 }
 
 export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): string {
-  const { judgement, why, badLine } = judged;
+  const { judgement, unknownBecause, violationLine } = judged;
   const say = words.judged;
-  if (why !== null) return say.unknown[why];
-  if (judged.promised && judgement.verdict !== 'unknown')
-    return say.promised[judgement.verdict]({ models: judged.promised.join(', ') });
+  if (unknownBecause !== null) return say.unknown[unknownBecause];
+  if (judged.requestedModels && judgement.verdict !== 'unknown')
+    return say.promised[judgement.verdict]({ models: judged.requestedModels.join(', ') });
   if (judgement.model === 'unchecked') return say.unchecked;
   if (isEventualModelName(judgement.model)) {
     const { firstBad } = judgement;
     return firstBad === null
       ? say.converged
-      : say.diverged({ at: placeText(words, firstBad, badLine) });
+      : say.diverged({ at: placeText(words, firstBad, violationLine) });
   }
   const property = propertyOf(judgement.model);
   if (judgement.verdict === 'ok')
     return judgement.model === 'causal' ? say.causal : say.ok({ property });
   if (judgement.firstBad === null) return say.violatedSomewhere({ property });
-  return say.violated({ property, at: placeText(words, judgement.firstBad, badLine) });
+  return say.violated({ property, at: placeText(words, judgement.firstBad, violationLine) });
 }
 
 export function placeText(words: RecordMessages, event: number, line: number | null): string {
-  const said = words.event({ event: String(event) });
-  return line === null ? said : `${said} (${words.line({ line: String(line) })})`;
+  const eventText = words.event({ event: String(event) });
+  return line === null ? eventText : `${eventText} (${words.line({ line: String(line) })})`;
 }
 
 export function levelsText(
@@ -77,7 +77,7 @@ export function isolationSentences(
       const [, kind = name, counted = ''] = /^(.*?)(-process|-realtime)?$/.exec(name) ?? [];
       const means = say.anomalies[kind as keyof typeof say.anomalies];
       const order = say.counted[counted as keyof typeof say.counted];
-      return say.anomaly({ name, means: `${means}${order}`, n: count(n) });
+      return say.anomaly({ name, description: `${means}${order}`, n: count(n) });
     }),
     ...(holds === undefined ? [] : [holdsText(say, holds, isUnproven)]),
   ];
@@ -92,7 +92,7 @@ function holdsText(say: Says, holds: keyof Says['isolation'] | null, isUnproven 
   if (!holds || !next) return say.holdsNone;
   return say[isUnproven ? 'holdsUnproven' : 'holds']({
     model: say.isolation[holds],
-    means: say.isolationMeans[holds],
+    description: say.isolationMeans[holds],
     next: say.isolation[next],
     nextMeans: say.isolationMeans[next],
   });

@@ -47,7 +47,7 @@ export const hi: OperateMessages = {
     withStalled: (p) => `डेडलाइन के बाद तक अटकी ${count(p.n)} को बिना जवाब गिना है`,
     withDown: (p) => `बंद replica को गईं ${count(p.n)} भी गिनी हैं`,
     title: 'KPI',
-    heads: ['KPI', 'नापा गया', 'लक्ष्य'],
+    headers: ['KPI', 'नापा गया', 'लक्ष्य'],
     preset: 'लक्ष्य (माने हुए)',
     presets: { fintech: 'फ़िनटेक', 'e-commerce': 'ई-कॉमर्स', social: 'सोशल', own: 'मेरे अपने' },
     met: 'पूरा हुआ',
@@ -66,7 +66,7 @@ export const hi: OperateMessages = {
   },
   report: {
     title: 'घटना की रिपोर्ट',
-    subtitle: (p) => `${p.system} · ${p.setup} · seed ${p.seed} · शुरू के ${p.at}`,
+    subtitle: (p) => `${p.system} · ${p.setupName} · seed ${p.seed} · शुरू के ${p.at}`,
     asOf: (p) => `${p.at} तक का हाल।`,
     trails: 'रिपोर्ट ताज़ा आँकड़ों से थोड़ा पीछे चलती है। रोकने पर बराबर हो जाती है।',
     print: 'प्रिंट कीजिए या PDF बनाइए',
@@ -80,9 +80,9 @@ export const hi: OperateMessages = {
     recoveryPoint: (p) => `खोए हुए write ${p.time} के दौरान हुए थे (RPO)।`,
     noRequests: 'अभी कोई रिक्वेस्ट पूरी नहीं हुई है।',
     fine: (p) => `${count(p.n)} में से किसी रिक्वेस्ट में गड़बड़ नहीं हुई।`,
-    wrong: (p) => `${count(p.of)} में से ${count(p.n)} रिक्वेस्ट में गड़बड़ हुई।`,
+    wrong: (p) => `${count(p.total)} में से ${count(p.n)} रिक्वेस्ट में गड़बड़ हुई।`,
     harm: (p) => `${count(p.unanswered)} बिना जवाब, ${count(p.inconsistent)} inconsistent`,
-    mostly: (p) => `सबसे बड़ी वजह “${p.kind}” है। ${p.means}`,
+    mostly: (p) => `सबसे बड़ी वजह “${p.kind}” है। ${p.description}`,
     broken: (p) => `यह गारंटी टूटी: ${p.names}।`,
     notPromised: (p) => `यह नहीं निभा, और यह mode इसका वादा भी नहीं करता: ${p.names}।`,
     audited: (p) =>
@@ -246,7 +246,7 @@ export const hi: OperateMessages = {
       'no-quorum': 'दूसरी तरफ़ अपना quorum नहीं बनता, इसलिए split brain हो ही नहीं सकता था।',
       'idle-minority': 'कटे हुए हिस्से को कोई रिक्वेस्ट नहीं गई, इसलिए वह गलत जवाब दे ही नहीं सकता था।',
     },
-    progress: (p) => `${count(p.of)} में से ${count(p.n)} बार चलाया`,
+    progress: (p) => `${count(p.total)} में से ${count(p.n)} बार चलाया`,
   },
   checklist: {
     title: 'प्रोडक्शन के लिए तैयार?',

@@ -17,7 +17,7 @@ import './track.css';
 
 interface Props {
   readonly track: TrackSettings;
-  readonly says: TrackMessages;
+  readonly text: TrackMessages;
   readonly journey: Journey;
 }
 
@@ -35,12 +35,15 @@ function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout 
   );
   if (!from || !to) return null;
   const point = (metres: number) => lerpPoint(from, to, metres / (journey.length || 1));
-  const [rider, dot] = [point(journey.at), journey.dot && point(journey.dot.at)];
+  const [rider, dot] = [
+    point(journey.position),
+    journey.lastRead && point(journey.lastRead.position),
+  ];
   return (
     <g aria-hidden="true" pointerEvents="none">
       <path className="track-route" d={pathOf([from, to])} />
-      <g transform={`translate(${rider.x} ${rider.y}) scale(${layout.unit / 16})`}>{RIDER}</g>
-      {dot && <circle className="track-map-dot" cx={dot.x} cy={dot.y} r={0.25 * layout.unit} />}
+      <g transform={`translate(${rider.x} ${rider.y}) scale(${layout.unitPx / 16})`}>{RIDER}</g>
+      {dot && <circle className="track-map-dot" cx={dot.x} cy={dot.y} r={0.25 * layout.unitPx} />}
     </g>
   );
 }
@@ -66,22 +69,24 @@ function Row(props: {
 }
 
 function TrackPhones(props: Props) {
-  const { track, says, journey } = props;
-  const { dot, isRefused, sent, key } = journey;
+  const { track, text, journey } = props;
+  const { lastRead, isRefused, sinceLastWrite, key } = journey;
   const words = useMessages();
   const { intervene } = useActions();
   const name = personName(words, track.watcher);
   return (
     <>
       <Row client={track.client} badge={RIDER_ICON}>
-        <div className="row-result">{sent === null ? says.notSent : says.sent({ age: sent })}</div>
+        <div className="row-result">
+          {sinceLastWrite === null ? text.notSent : text.sent({ age: sinceLastWrite })}
+        </div>
       </Row>
 
       <Row client={track.watcher} badge={<i className="track-dot" />}>
-        <div className="row-result" data-old={dot && dot.age >= STALE_AFTER ? '' : undefined}>
+        <div className="row-result" data-old={lastRead && lastRead.age >= STALE_AFTER ? '' : undefined}>
           {isRefused && <OutcomeMark kind="failed" />}
-          {dot && <span className="only-wide">{says.position}:</span>}
-          <b>{dot ? says.old({ age: dot.age }) : says.none}</b>
+          {lastRead && <span className="only-wide">{text.position}:</span>}
+          <b>{lastRead ? text.old({ age: lastRead.age }) : text.none}</b>
         </div>
         <div className="phone-acts">
           <button

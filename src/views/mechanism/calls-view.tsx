@@ -52,7 +52,7 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
   const { text, words, scenario } = labels;
   const flowText = useFlowWords();
   const trail = useTrail();
-  const now = useApp(({ slice }) => slice.time);
+  const now = useApp(({ summary }) => summary.time);
   if (!flowText) return null;
   const longest = longestFlowIn(scenario);
   const steps = trailSteps(flowText, trail, longest && (trail?.table ?? longest), now);

@@ -44,11 +44,11 @@ function rangesOf(
 
 export function ChainView({ labels }: { readonly labels: Labels }) {
   const { text, scenario } = labels;
-  const slice = useApp((state) => state.slice);
-  if (!slice.blockTree) return null;
+  const summary = useApp((state) => state.summary);
+  if (!summary.blockTree) return null;
   const { trunk, lanes } = blockLanes(
-    slice.blockTree,
-    slice,
+    summary.blockTree,
+    summary,
     (host) => -latitudeOf(scenario, host),
   );
   const followed = lanes.filter(({ isDiscarded }) => !isDiscarded);
@@ -56,7 +56,7 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
     const { blocks, isDiscarded, tally, hosts, height } = lane;
     // `lostWrites` does not say which fork a write was on, so the fork's own writes bound the count.
     const undone = Math.min(
-      slice.lostWrites.length,
+      summary.lostWrites.length,
       blocks.reduce((sum, { writes }) => sum + writes, 0),
     );
     return {

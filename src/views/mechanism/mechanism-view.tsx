@@ -66,8 +66,8 @@ export function MechanismView(props: {
 }) {
   const { words } = useShell();
   const scenario = useApp((state) => state.scenario);
-  const hasBlocks = useApp(({ slice }) => slice.blockTree !== undefined);
-  const hasFlows = useApp(({ slice }) => slice.flows !== undefined);
+  const hasBlocks = useApp(({ summary }) => summary.blockTree !== undefined);
+  const hasFlows = useApp(({ summary }) => summary.flows !== undefined);
   const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
   const labels = { words, text: props.text, scenario, custom: useCustomText(mechanism) };
   // Blocks and calls are in the run's summary already, because the map shows them too.

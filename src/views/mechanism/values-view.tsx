@@ -69,7 +69,7 @@ function Side({
     !isOnly(stale, 'stale') && text.stale(stale),
     !isOnly(unanswered, 'refused', 'timedOut') && text.unanswered(unanswered),
   ].filter(Boolean);
-  const isSum = focusOf(scenario).addsUp && change !== 0;
+  const isSum = focusOf(scenario).isSumOfWrites && change !== 0;
   return (
     <li style={{ '--side': colour } as CSSProperties}>
       <p>
@@ -115,7 +115,7 @@ function Fan({
 function Branches({ labels, snapshot }: Props) {
   const { values } = labels.text;
   const { before, merged, until, totalBefore, sides: all } = snapshot.partition!;
-  const periods = useApp(({ slice }) => slice.periods);
+  const periods = useApp(({ summary }) => summary.periods);
   const onMap = periods.findLast(({ sides }) => sides.length > 1)?.sides;
   const sides = all.slice(0, MAX_SIDES);
   const colours = sides.map(
@@ -129,7 +129,7 @@ function Branches({ labels, snapshot }: Props) {
         <small>{values.before} </small>
         <Value
           labels={labels}
-          value={focusOf(labels.scenario).addsUp ? { data: totalBefore, display: null } : before}
+          value={focusOf(labels.scenario).isSumOfWrites ? { data: totalBefore, display: null } : before}
         />
       </p>
       <Fan colours={colours} state="split" />
@@ -172,7 +172,7 @@ export function ValuesView({
     <Frame
       labels={labels}
       title={partition ? text.values.title : text.values.together}
-      summary={focusOf(scenario).addsUp && <Sum labels={labels} snapshot={snapshot} />}
+      summary={focusOf(scenario).isSumOfWrites && <Sum labels={labels} snapshot={snapshot} />}
     >
       {partition ? (
         <Branches labels={labels} snapshot={snapshot} />

@@ -19,7 +19,7 @@ export function HeadlineFigures() {
   const words = useMessages();
   const labels = usePanelChunk(loadDashboard);
   const scenario = useApp((state) => state.scenario);
-  const metrics = useApp((state) => metricsOf(state.slice));
+  const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
   const outcomes = outcomesIn(metrics, isWholeRun);
   const { availability, sides, anomalies, overdue, latency } = outcomes;
@@ -37,7 +37,7 @@ export function HeadlineFigures() {
         {sides.toReversed().map((side, index) => (
           <span key={side.id}>
             {index > 0 && ' · '}
-            <b style={{ color: `var(--group-${side.pattern})` }}>
+            <b style={{ color: `var(--group-${side.sideColour})` }}>
               {sideName(words, scenario, [side.name])}
             </b>{' '}
             {labels.availability.of(side)}

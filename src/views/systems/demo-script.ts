@@ -30,12 +30,12 @@ export const momentsOf = ({ steps, end }: DemoPlan): DemoMoment[] => [...steps, 
 /** Pauses at a step, or at the ending if `index` is past the last. */
 export function seekStep({ player, actions }: App, plan: DemoPlan, index: number): void {
   player.goTo(index);
-  actions.look(momentsOf(plan)[index]!.at);
+  actions.seekAndPause(momentsOf(plan)[index]!.at);
 }
 
 export function seekTime({ player, actions }: App, plan: DemoPlan, time: Micros): void {
   player.goTo(momentsOf(plan).findIndex(({ at }) => at >= time));
-  actions.look(time);
+  actions.seekAndPause(time);
 }
 
 export function demoScript(

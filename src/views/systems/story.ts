@@ -101,7 +101,7 @@ class Story {
 
   /** Opens a built-in system, and plays one of its demos as soon as its page is there. */
   openDemo(system: string, demoId: string): void {
-    this.app.actions.openStage(system);
+    this.app.actions.openScenario(system);
     this.close();
     this.requested = { system, demoId };
   }
@@ -168,7 +168,7 @@ class Story {
 
   private showQuestion(first: Try): void {
     const { actions } = this.app;
-    actions.look(SCENARIO_OPENS_AT);
+    actions.seekAndPause(SCENARIO_OPENS_AT);
     if (first.view) actions.lookAt(first.view);
     this.store.setState({ isAtQuestion: true });
     this.withPlan(first);

@@ -8,7 +8,10 @@ import type { Figures, Metrics } from '../shared/metrics.ts';
 import { soldOf } from '../shared/sold.ts';
 
 /** The engine goes on counting only while it is given the same `part` object. */
-const parts = new WeakMap<Scenario['services'], { name: string; part: OutcomeScope['part'] }>();
+const parts = new WeakMap<
+  Scenario['services'],
+  { name: string; part: OutcomeScope['keySubset'] }
+>();
 
 export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScope {
   const { services, shown } = scenario;
@@ -17,8 +20,8 @@ export function scopeOf(simulation: Simulation, scenario: Scenario): OutcomeScop
   if (parts.get(services)?.name !== name)
     parts.set(services, { name, part: measuredPart(scenario) });
   return {
-    part: parts.get(services)!.part,
-    named: shown?.window ?? simulation.scenario.shown?.window,
+    keySubset: parts.get(services)!.part,
+    namedWindow: shown?.window ?? simulation.scenario.shown?.window,
   };
 }
 
@@ -41,8 +44,8 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
         sides.some((side) => side.id === id && side.name === name),
       ),
   );
-  const sides = (partition?.sides ?? []).flatMap(({ id, pattern }) =>
-    outcomes.sides.filter((side) => side.id === id).map((side) => ({ ...side, pattern })),
+  const sides = (partition?.sides ?? []).flatMap(({ id, sideColour }) =>
+    outcomes.sides.filter((side) => side.id === id).map((side) => ({ ...side, sideColour })),
   );
   return {
     time: simulation.now,
@@ -57,6 +60,9 @@ export function figuresOf(simulation: Simulation, scenario: Scenario, measures: 
 /** Like `metricsOf`, but computed directly from a simulation. `scenario` says which service and key to measure. */
 export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
   const measures = simulation.measures(measuredPart(scenario));
-  const sold = soldOf(scenario, () => simulation.history);
-  return metricsFrom({ ...measures, ...figuresOf(simulation, scenario, measures), sold }, measures);
+  const stockSales = soldOf(scenario, () => simulation.history);
+  return metricsFrom(
+    { ...measures, ...figuresOf(simulation, scenario, measures), stockSales },
+    measures,
+  );
 }

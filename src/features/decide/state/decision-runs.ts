@@ -18,7 +18,7 @@ export interface GridState {
   /** Results by consistency level and failure case; null until a cell's first run finishes. */
   readonly cells: readonly (readonly (CellSummary | null)[])[];
   /** The number of runs summarised in each table cell. Stays 0 until every cell has enough for a preliminary result. */
-  readonly runs: number;
+  readonly runsPerCell: number;
   readonly done: number;
   readonly status: RunsStatus;
 }
@@ -41,7 +41,7 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
   const store = createStore<GridState>(() => ({
     plan: null,
     cells: [],
-    runs: 0,
+    runsPerCell: 0,
     done: 0,
     status: 'stopped',
   }));
@@ -51,13 +51,13 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const recall = ({ rows }: GridPlan): Seeds[][] =>
-    rows.map(({ run, failures }) => {
+    rows.map(({ run, interventionsByColumn }) => {
       const key = JSON.stringify(run);
       const row = remembered.get(key) ?? new Map<string, Seeds>();
       remembered.delete(key);
       remembered.set(key, row);
       if (remembered.size > ROWS_REMEMBERED) remembered.delete(remembered.keys().next().value!);
-      return failures.map((failure) => {
+      return interventionsByColumn.map((failure) => {
         const name = JSON.stringify(failure);
         return row.get(name) ?? row.set(name, []).get(name)!;
       });
@@ -69,17 +69,17 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
     const least = Math.min(...figures.flat().map(unbroken));
     // Until all runs finish, summarise only the first few, so that the recommendation does not flicker.
     const isLooking = status === 'running' && least < seeds;
-    const runs = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
+    const runsPerCell = isLooking ? (least < FIRST_LOOK_RUNS ? 0 : FIRST_LOOK_RUNS) : least;
     const cells = figures.map((row) =>
       row.map((cell) => {
-        const count = runs || unbroken(cell);
+        const count = runsPerCell || unbroken(cell);
         if (count > 0 && summaries.get(cell)?.runs !== count)
           summaries.set(cell, summariseCell(cell.slice(0, count)));
         return summaries.get(cell) ?? null;
       }),
     );
     const done = figures.flat().reduce((sum, cell) => sum + cell.filter(Boolean).length, 0);
-    store.setState({ plan, cells, runs, done, status: least === seeds ? 'done' : status });
+    store.setState({ plan, cells, runsPerCell, done, status: least === seeds ? 'done' : status });
   };
 
   const stop = (): void => {
@@ -90,13 +90,13 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
   const measure = (plan: GridPlan): void => {
     figures = recall(plan);
     const work = Array.from({ length: seeds }, (_, i) =>
-      plan.rows.flatMap(({ run, failures }, row) => {
-        const missing = failures.flatMap((__, column) =>
+      plan.rows.flatMap(({ run, interventionsByColumn }, row) => {
+        const missing = interventionsByColumn.flatMap((__, column) =>
           figures[row]![column]![i] ? [] : [column],
         );
         const task = gridTask(
           plan,
-          { run, failures: missing.map((column) => failures[column]!) },
+          { run, interventionsByColumn: missing.map((column) => interventionsByColumn[column]!) },
           i + 1,
         );
         return missing.length > 0

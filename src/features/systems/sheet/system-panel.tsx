@@ -15,7 +15,7 @@ import { useEnding } from '../use-ending.ts';
 import './systems.css';
 
 interface Props {
-  readonly says: GalleryMessages;
+  readonly text: GalleryMessages;
 }
 
 /**
@@ -28,26 +28,26 @@ function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const now = shell.app.store.getState();
   const choices = choicesInView(record, scenario);
   const run = { ...now.run, settings: [] };
-  const slice = { ...now.slice, switched: null };
-  const option = optionInForce(choices, { run, scenario, mode, slice });
-  return option ? labelOf(shell, choices, option).name : shell.words.rules[mode].term;
+  const summary = { ...now.summary, switchedMode: null };
+  const option = optionInForce(choices, { run, scenario, mode, summary });
+  return option ? labelOf(shell, choices, option).name : shell.words.rules[mode].technicalName;
 }
 
 export function SystemPanel() {
-  const says = usePanelChunk(loadGallery);
+  const text = usePanelChunk(loadGallery);
   const words = useMessages();
   const shell = useShell();
   const { system } = shell;
   const { openPanel } = useActions();
-  const isRoom = useScreen(({ room }) => room);
-  if (!says) return null;
+  const isRoom = useScreen(({ isPresenterView }) => isPresenterView);
+  if (!text) return null;
   const toRoom = () => {
     openPanel(null);
     enterPresenterView(shell);
   };
   const endings = system?.record.endings;
   return (
-    <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
+    <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? text.title}>
       <p>{system?.text['summary'] ?? system?.text['about']}</p>
       {system?.text['why'] && (
         <p className="second">
@@ -56,7 +56,7 @@ export function SystemPanel() {
       )}
       <p className="system-ways">
         <button type="button" className="link" onClick={() => openPanel('systems')}>
-          {says.all}
+          {text.all}
         </button>
         {!isRoom && (
           <button type="button" className="link" onClick={toRoom}>
@@ -64,17 +64,17 @@ export function SystemPanel() {
           </button>
         )}
       </p>
-      {endings && <SoFar says={says} />}
-      <OftenSaid says={says} />
+      {endings && <SoFar text={text} />}
+      <OftenSaid text={text} />
     </Panel>
   );
 }
 
-function SoFar({ says }: Props) {
+function SoFar({ text }: Props) {
   const ending = useEnding();
   return (
     <>
-      <h3>{says.soFar}</h3>
+      <h3>{text.soFar}</h3>
       <p className="panel-lead system-end">{ending !== null && linkTerms(ending)}</p>
     </>
   );
@@ -86,17 +86,17 @@ function Sentence({ name }: { readonly name: string }) {
 }
 
 /** A table of common claims about the case study (`said.N` texts) beside the simulated results (`measured.N`). */
-function OftenSaid({ says }: Props) {
+function OftenSaid({ text }: Props) {
   const keys = Object.keys(useShell().system?.text ?? {}).filter((key) => key.startsWith('said.'));
   if (keys.length === 0) return null;
   return (
     <details className="system-often">
-      <summary>{`${says.episode} / ${says.measured}`}</summary>
+      <summary>{`${text.episode} / ${text.measured}`}</summary>
       <table>
         <thead>
           <tr>
-            <th scope="col">{says.episode}</th>
-            <th scope="col">{says.measured}</th>
+            <th scope="col">{text.episode}</th>
+            <th scope="col">{text.measured}</th>
           </tr>
         </thead>
         <tbody>

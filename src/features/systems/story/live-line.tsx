@@ -39,13 +39,13 @@ function Figures({ text }: StoryProps) {
   const labels = useLazy(loadDashboard);
   const { message } = useStory();
   const scenario = useApp((state) => state.scenario);
-  const metrics = useApp((state) => metricsOf(state.slice));
+  const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
   const outcomes = outcomesIn(metrics, isWholeRun);
   const verdict = useVerdict(scenario, metrics, outcomes);
   const [broken] = useBrokenInvariants() ?? [];
   // A request counts only once its last try ends, so the share would hide those who are being turned away.
-  const retrying = useApp(({ slice }) => slice.congestion?.retrying.length ?? 0);
+  const retrying = useApp(({ summary }) => summary.congestion?.retrying.length ?? 0);
   if (!labels) return null;
   const { availability, overdue, firstTry } = outcomes;
   const grade = outcomeGrade(outcomes);

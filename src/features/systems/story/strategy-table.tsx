@@ -116,7 +116,7 @@ function CurrentCells({ text, columns, isPartial = false }: Props) {
   const [last, setLast] = useState(measured);
   if (measured && measured !== last) setLast(measured);
   const openCases = (reading: string): void => {
-    screen.setState({ cases: reading });
+    screen.setState({ casesMetric: reading });
     app.actions.openPanel('cases');
   };
   return columns.map((column) => (

@@ -21,7 +21,7 @@ export function SystemStage({ text }: StoryProps) {
   const { story, source, system, demo, isFree } = useStory();
   const { column } = useMessages().app;
   const isCovered = useApp(({ panel }) => isModeless(panel));
-  const isPresenterView = useScreen(({ room }) => room);
+  const isPresenterView = useScreen(({ isPresenterView }) => isPresenterView);
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
   const service = useApp(({ scenario }) => scenario.shown?.service);
   useLayoutEffect(() => story.open(opened!), [story, opened, isOutdated]);

@@ -22,7 +22,7 @@ export function useLiveRows(
     const runner = createTaskRunner({ maxWorkers: 1, keepAlive: true });
     let [isBusy, measuredAt] = [false, -1];
     const measure = (): void => {
-      const at = store.getState().slice.time;
+      const at = store.getState().summary.time;
       if (isBusy || at === measuredAt) return;
       [isBusy, measuredAt] = [true, at];
       runner.start('liveRows', [{ ...input, at }], {

@@ -35,16 +35,16 @@ export function useStory() {
 export function useProgress() {
   const { current, system } = useStory();
   const progress = useApp(
-    useShallow(({ guided, slice }) => {
+    useShallow(({ guided, summary }) => {
       if (!current || !guided) return { step: -1, isAtEnd: false, isOver: false };
       const { steps, end } = current.plan;
       const { index, phase, prompt } = guided;
       const reached =
-        steps[index] && (phase === 'done' || slice.time === steps[index].at) ? index : index - 1;
+        steps[index] && (phase === 'done' || summary.time === steps[index].at) ? index : index - 1;
       const step = Math.min(reached, steps.length - 1);
       return {
         step,
-        isAtEnd: step === steps.length - 1 && slice.time === end.at,
+        isAtEnd: step === steps.length - 1 && summary.time === end.at,
         isOver: prompt === 'exit',
       };
     }),
