@@ -3,7 +3,15 @@ import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import { replicaLanes } from './round-trips.ts';
 import type { ReplicaLane } from './round-trips.ts';
-import { findingsOf, hostOf, isUnanswered, regionOf, select, shownRequest } from './source.ts';
+import {
+  findingsOf,
+  hostOf,
+  isUnanswered,
+  latestPartitionOf,
+  regionOf,
+  select,
+  shownRequest,
+} from './source.ts';
 import type { ShownRequest, Source } from './source.ts';
 import { MAX_ROWS } from './types.ts';
 import type { LanesMechanism } from './types.ts';
@@ -15,6 +23,10 @@ export interface RequestLane {
   /** Of all the requests that the lane stands for. */
   readonly unanswered: number;
   readonly stale: number;
+  /** Stale reads, lost writes and other violations. */
+  readonly anomalies: number;
+  /** True if the request went to the smaller side of a partition that still lasts. */
+  readonly isCutOff: boolean;
   readonly replicas: readonly ReplicaLane[];
 }
 
@@ -50,7 +62,11 @@ export function lanesOf(source: Source, mechanism: LanesMechanism): LanesSnapsho
   const { simulation } = source;
   const isTraced = mechanism.by === 'replica';
   const most = isTraced ? MAX_TRACED : MAX_ROWS;
-  const { isStale } = findingsOf(simulation);
+  const { isStale, isLost, isViolation } = findingsOf(simulation);
+  const partition = latestPartitionOf(simulation);
+  const cutOff = (partition?.until === null ? partition.sides : []).flatMap(({ hosts }) =>
+    2 * hosts.length <= simulation.scenario.hosts.length ? hosts : [],
+  );
   // A background request stays for a second, so that it can be read.
   const second = simulation.now - (simulation.now % SECOND);
   const lanes = groupsOf(source, mechanism, most)
@@ -64,6 +80,8 @@ export function lanesOf(source: Source, mechanism: LanesMechanism): LanesSnapsho
         request: latest ? shownRequest(simulation, latest) : null,
         unanswered: requests.filter(isUnanswered).length,
         stale: requests.filter(isStale).length,
+        anomalies: requests.filter((one) => isStale(one) || isLost(one) || isViolation(one)).length,
+        isCutOff: !!latest && cutOff.includes(hostOf(simulation, latest)),
         replicas: isTraced && latest ? replicaLanes(source, latest) : [],
       };
     });

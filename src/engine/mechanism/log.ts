@@ -142,15 +142,32 @@ function compared(holders: readonly Holder[], surviving: readonly OperationRecor
   const main = logs.toSorted(
     (a, b) => b.branch - a.branch || b.writes.length - a.writes.length,
   )[0]!;
+  const held = logs.map(({ writes }) => new Set(writes));
+  const isEverywhere = (write: OperationRecord) => held.every((writes) => writes.has(write));
   const onMain = new Set(main.writes);
+  const everywhere = main.writes.filter(isEverywhere);
   return logs.map((log) => {
     const isApart = log.side !== main.side || log.branch !== main.branch;
     return {
       ...log,
-      common: log.writes.filter((write) => !isApart || onMain.has(write)),
+      everywhere: everywhere.length,
+      // A log with holes is drawn as if they were at its end.
+      common: [
+        ...everywhere,
+        ...log.writes.filter((write) => !isEverywhere(write) && (!isApart || onMain.has(write))),
+      ],
       rival: log.writes.filter((write) => isApart && !onMain.has(write)),
     };
   });
+}
+
+/** The host that confirmed a write, which is the leader if the request was forwarded. */
+function confirmerOf({ simulation }: Source, write: OperationRecord): string {
+  const [only, ...others] = write.reply?.answeredBy ?? [];
+  return hostOf(
+    simulation,
+    only === undefined || others.length > 0 ? write : { ...write, replica: only },
+  );
 }
 
 export function logOf(source: Source, mechanism: LogMechanism): LogSnapshot {
@@ -200,7 +217,7 @@ export function logOf(source: Source, mechanism: LogMechanism): LogSnapshot {
   });
   if (lost.length > 0 && !loser) {
     rows.push({
-      places: [...new Set(lost.map((write) => hostOf(simulation, write)))],
+      places: [...new Set(lost.map((write) => confirmerOf(source, write)))],
       role: 'discarded',
       isCutOff: false,
       ranges: rangesOf(fork!, { lost: lost.length }),
@@ -214,7 +231,7 @@ export function logOf(source: Source, mechanism: LogMechanism): LogSnapshot {
     rows,
     fork,
     confirmed: confirmed.length,
-    everywhere: surviving.filter((write) => logs.every(({ has }) => has(write))).length,
+    everywhere: logs[0]!.everywhere,
     lost: lost.length,
   };
 }

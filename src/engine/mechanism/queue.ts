@@ -36,7 +36,7 @@ export interface QueueSnapshot {
   readonly load: {
     readonly requests: number;
     readonly statusChecks: number;
-    /** From the start until now, in equal stretches of time. */
+    /** From the first request until now, in equal stretches of time. */
     readonly bars: readonly { answered: number; unanswered: number }[];
   } | null;
   /** For seats or pieces: what each service had and has confirmed as sold. */
@@ -60,12 +60,15 @@ function stockOf(source: Source, { service = source.service }: QueueMechanism) {
   });
 }
 
-function loadOf({ simulation }: Source, requests: readonly OperationRecord[], from: Micros) {
+function loadOf({ simulation }: Source, requests: readonly OperationRecord[]) {
   const { now, flows } = simulation;
-  const since = Math.min(from, now);
+  const since = requests[0]?.invokedAt ?? now;
   const barLength =
     SECOND * 2 ** Math.max(-2, Math.ceil(Math.log2((now - since + 1) / SECOND / LOAD_BARS)));
-  const bars = Array.from({ length: LOAD_BARS }, () => ({ answered: 0, unanswered: 0 }));
+  const bars = Array.from({ length: 1 + Math.floor((now - since) / barLength) }, () => ({
+    answered: 0,
+    unanswered: 0,
+  }));
   for (const one of requests) {
     const bar = bars[Math.floor((one.invokedAt - since) / barLength)]!;
     if (one.outcome) bar[isUnanswered(one) ? 'unanswered' : 'answered']++;
@@ -111,7 +114,7 @@ export function queueOf(source: Source, mechanism: QueueMechanism): QueueSnapsho
   );
   const asksOnce =
     crowd.length > 0 &&
-    crowd.every(({ start, end = Infinity, gapMin }) => end - start <= gapMin) &&
+    crowd.every(({ start, end = Infinity, gapMin, rush }) => !rush && end - start <= gapMin) &&
     scenario.services[source.service]!.retry?.id !== 'new';
   const counts = { ...NO_REQUESTS, waitingRoom: queued.length };
   for (const one of requests) counts[placeOf(one)]++;
@@ -129,7 +132,7 @@ export function queueOf(source: Source, mechanism: QueueMechanism): QueueSnapsho
     }),
     admissionRate: congestion.rate,
     retried: requests.filter(({ id }) => simulation.firstTry(id) === id).length,
-    load: asksOnce ? null : loadOf(source, requests, from),
+    load: asksOnce ? null : loadOf(source, requests),
     stock: stockOf(source, mechanism),
   };
 }

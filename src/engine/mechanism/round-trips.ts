@@ -69,9 +69,12 @@ export function replicaLanes(source: Source, record: OperationRecord): ReplicaLa
   const sent = messages.filter(({ from }) => from === coordinator);
   const decidedAt =
     sent.find((one) => one.to < 0 || (isReply(one) && one.to !== coordinator))?.sentAt ?? Infinity;
-  const questions = sent.filter((one) => one.to >= 0 && !isReply(one) && one.sentAt <= decidedAt);
-  // What is sent along with the answer is not waited for.
-  const lastRound = questions.findLast(({ sentAt }) => sentAt < decidedAt)?.kind;
+  const outgoing = sent.filter((one) => one.to >= 0 && !isReply(one));
+  const lastRound = outgoing.findLast(({ sentAt }) => sentAt < decidedAt)?.kind;
+  // Copies that leave with the answer are drawn as late. A repeat of the last round only announces the commit.
+  const questions = outgoing.filter(
+    ({ sentAt, kind }) => sentAt < decidedAt || (sentAt === decidedAt && kind !== lastRound),
+  );
   const tripOf = (question: Flight): RoundTrip => {
     const reply = messages.find(
       (one) =>

@@ -63,10 +63,15 @@ export const shownValue = (
   content: Content,
 ): ShownValue => ({ data: content.data, display: simulation.show(service, key, content) });
 
+const violationsOf = ({ foundViolations }: Simulation['requests']['measurer']) =>
+  new Set(Array.from({ length: foundViolations.length }, (_, at) => foundViolations.at(at)!.blame));
+
 /** What the checkers have found so far. */
 export function findingsOf({ requests: { lostWrites, measurer } }: Simulation) {
+  let blamed: ReadonlySet<OperationId> | undefined;
   const lost = new Set(lostWrites.map(({ version }) => version));
   return {
+    isViolation: ({ id }: OperationRecord): boolean => (blamed ??= violationsOf(measurer)).has(id),
     isLost: ({ id }: OperationRecord): boolean => lost.has(id),
     isStale: ({ id }: OperationRecord): boolean => Boolean(measurer.staleness(id)),
   };

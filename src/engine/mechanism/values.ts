@@ -1,4 +1,6 @@
 /** One key's value before the latest partition, on each of its sides, and after the repair. */
+import { calleeOf } from '../datatypes/flow/record.ts';
+import { flowStateOf, payeeOf } from '../money/flow-state.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { amountOf } from '../model.ts';
 import type { Micros, Value } from '../model.ts';
@@ -11,7 +13,6 @@ import {
   isUnanswered,
   latestPartitionOf,
   replicasOf,
-  select,
   shownRequest,
   shownValue,
 } from './source.ts';
@@ -29,6 +30,8 @@ export interface ValueSide {
   readonly lost: number;
   readonly stale: number;
   readonly unanswered: number;
+  /** True if its latest request went unanswered. */
+  readonly isUnavailable: boolean;
   /** The latest request from a phone. */
   readonly request: ShownRequest | null;
 }
@@ -78,12 +81,12 @@ const areEqual = (source: Source, values: Iterable<Value>): boolean =>
 /** Under steady writes replicas are never quite equal, so this asks whether the partition's differences are gone. */
 function hasMerged(source: Source, apart: Held, now: Held): boolean {
   const { simulation, service, key } = source;
-  const unchanged = [...now].flatMap(([host, value]) =>
-    apart.get(host)?.id === value.id ? value : [],
-  );
-  const lacksAny = (value: Value) =>
-    [...apart.values()].some((old) => simulation.lacks(service, key, value, old));
-  return areEqual(source, unchanged) && ![...now.values()].some(lacksAny);
+  if (simulation.requests.measurer.world.merges?.(service, key))
+    return [...now.values()].every((value) =>
+      [...apart.values()].every((old) => !simulation.lacks(service, key, value, old)),
+    );
+  const unchanged = [...now].filter(([host, { id }]) => apart.get(host)?.id === id);
+  return new Set(unchanged.map(([, { id }]) => id)).size <= 1;
 }
 
 function partitionOf(
@@ -116,8 +119,7 @@ function partitionOf(
     ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
   );
   const { isLost, isStale } = findingsOf(simulation);
-  const isMerged =
-    until !== null && (areEqual(source, now.values()) || hasMerged(source, apart, now));
+  const isMerged = until !== null && hasMerged(source, apart, now);
   return {
     since,
     until,
@@ -136,16 +138,38 @@ function partitionOf(
         lost: own.filter(isLost).length,
         stale: own.filter(isStale).length,
         unanswered: own.filter(isUnanswered).length,
-        request: latest ? shownRequest(simulation, latest) : null,
+        isUnavailable: own
+          .filter(({ outcome }) => outcome)
+          .slice(-1)
+          .some(isUnanswered),
+        request: latest ? { ...shownRequest(simulation, latest), service } : null,
       };
     }),
   };
 }
 
+/** The requests that use the key. One that reaches it through a flow, such as a checkout, stands for its call. */
+function requestsOn({ simulation, service, key }: Source): OperationRecord[] {
+  const { tableOf } = flowStateOf(simulation);
+  return simulation.history.flatMap((record): OperationRecord | never[] => {
+    const { op } = record;
+    const table = tableOf(record.service, op.key);
+    if (!table || op.f !== 'update')
+      return record.service === service && op.key === key ? record : [];
+    const call = Object.values(table.calls).find((one) => {
+      const callee = calleeOf(one, op.key, payeeOf(record));
+      return one.of === undefined && callee.service === service && callee.key === key;
+    });
+    if (!call) return [];
+    const kind = call.act === 'give' || call.act === 'hold-to-give' ? 'add' : 'pay';
+    const asked = op.change.kind === 'act' ? Number(op.change.fields['amount']) : op.change.amount;
+    return { ...record, op: { f: 'update', key, change: { kind, amount: call.amount ?? asked } } };
+  });
+}
+
 export function valuesOf(source: Source, { hosts }: ValuesMechanism): ValuesSnapshot {
   const { simulation, service, key } = source;
-  // A key that names its service is also written through other services, such as card terminals.
-  const requests = select(source, { key, service: key.startsWith(`${service}:`) ? '*' : service });
+  const requests = requestsOn(source);
   const now = heldIn(simulation, source);
   const initial = simulation.begins(service, key).data ?? 0;
   return {

@@ -31,10 +31,7 @@ export const en = {
   },
   trail: {
     title: 'What the phone cannot see',
-    titleShort: 'Unseen by the phone',
     idle: 'Pay from a phone to see its calls.',
-    notArrived: 'It has not arrived.',
-    notBegun: 'Refused: no call was made.',
     acts: {
       take: 'debit',
       give: 'credit',
@@ -59,7 +56,6 @@ export const en = {
     replyLost: 'no reply',
     attempts: (n: number) => plural(n, 'attempt', 'attempts'),
     retry: (wait: number) => `retry in ${wholeSeconds(wait)}`,
-    open: 'All calls',
   },
   caption: {
     stage: (stage: string, calls: string) => `Stage “${stage}”: ${calls}.`,
@@ -89,22 +85,11 @@ export const en = {
     lacks: (amount: string) => `${amount} missing`,
     refused: (n: number) => `${count(n)} refused`,
     notDebited: (amount: number) => `${rupees(amount)} not debited`,
-    confirmed: 'Confirmed writes',
     overdue: (n: number) => `${plural(n, 'call', 'calls')} unanswered`,
     overdueShort: (n: number) => `${count(n)} unanswered`,
     inFlight: (amount: number) => `${rupees(amount)} in flight`,
     missing: (amount: number) => `${rupees(amount)} missing`,
     surplus: (amount: number) => `${rupees(amount)} from nowhere`,
-    requests: 'payments/s',
-    checks: 'status checks/s',
-    pending: 'Pending',
-    load: 'Load',
-  },
-  room: {
-    name: 'Waiting room',
-    waiting: (n: string) => `${n} waiting`,
-    rate: (n: string) => `lets in ${n}/s`,
-    scale: (n: string) => `1 figure = ${n}`,
   },
   panel: {
     title: 'Where the money is',

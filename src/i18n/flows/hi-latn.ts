@@ -32,10 +32,7 @@ export const hiLatn: FlowMessages = {
   },
   trail: {
     title: 'Jo phone ko nahi dikhta',
-    titleShort: 'Phone se chhupa hua',
     idle: 'Phone se pay kijiye, uski calls yahan dikhengi.',
-    notArrived: 'Payment abhi pahuncha nahi.',
-    notBegun: 'Mana kar diya: koi call nahi gayi.',
     acts: {
       take: 'debit',
       give: 'credit',
@@ -60,7 +57,6 @@ export const hiLatn: FlowMessages = {
     replyLost: 'jawab nahi aaya',
     attempts: (n) => `${count(n)} baar bheja`,
     retry: (wait) => `retry ${seconds(wait, 'sec')} mein`,
-    open: 'Saari calls',
   },
   caption: {
     stage: (stage, calls) => `Stage “${stage}”: ${calls}.`,
@@ -88,22 +84,11 @@ export const hiLatn: FlowMessages = {
     lacks: (amount) => `${amount} ki khabar nahi`,
     refused: (n) => `${count(n)} ko mana`,
     notDebited: (amount) => `${rupees(amount)} kate nahi`,
-    confirmed: 'Confirmed writes',
     overdue: (n) => `${count(n)} call bina jawab`,
     overdueShort: (n) => `${count(n)} bina jawab`,
     inFlight: (amount) => `${rupees(amount)} raaste mein`,
     missing: (amount) => `${rupees(amount)} gayab`,
     surplus: (amount) => `${rupees(amount)} hawa se bane`,
-    requests: 'payments/s',
-    checks: 'status checks/s',
-    pending: 'Pending',
-    load: 'Load',
-  },
-  room: {
-    name: 'Waiting room',
-    waiting: (n) => `${n} line mein`,
-    rate: (n) => `${n}/s andar`,
-    scale: (n) => `1 figure = ${n}`,
   },
   panel: {
     title: 'Paisa kahan hai',

@@ -32,10 +32,7 @@ export const hi: FlowMessages = {
   },
   trail: {
     title: 'जो फ़ोन को नहीं दिखता',
-    titleShort: 'फ़ोन से छिपा हुआ',
     idle: 'फ़ोन से पेमेंट कीजिए, उसकी कॉल यहाँ दिखेंगी।',
-    notArrived: 'पेमेंट अभी पहुँचा नहीं।',
-    notBegun: 'मना कर दिया: कोई कॉल नहीं गई।',
     acts: {
       take: 'डेबिट',
       give: 'क्रेडिट',
@@ -60,7 +57,6 @@ export const hi: FlowMessages = {
     replyLost: 'जवाब नहीं आया',
     attempts: (n) => `${count(n)} बार भेजा`,
     retry: (wait) => `retry ${seconds(wait)} में`,
-    open: 'सारी कॉल',
   },
   caption: {
     stage: (stage, calls) => `चरण “${stage}”: ${calls}।`,
@@ -88,22 +84,11 @@ export const hi: FlowMessages = {
     lacks: (amount) => `${amount} की ख़बर नहीं`,
     refused: (n) => `${count(n)} को मना`,
     notDebited: (amount) => `${rupees(amount)} कटे नहीं`,
-    confirmed: 'कन्फ़र्म writes',
     overdue: (n) => `${count(n)} कॉल बिना जवाब`,
     overdueShort: (n) => `${count(n)} बिना जवाब`,
     inFlight: (amount) => `${rupees(amount)} रास्ते में`,
     missing: (amount) => `${rupees(amount)} ग़ायब`,
     surplus: (amount) => `${rupees(amount)} हवा से बने`,
-    requests: 'पेमेंट/s',
-    checks: 'status checks/s',
-    pending: 'पेंडिंग',
-    load: 'लोड',
-  },
-  room: {
-    name: 'वेटिंग रूम',
-    waiting: (n) => `${n} क़तार में`,
-    rate: (n) => `${n}/s अंदर`,
-    scale: (n) => `1 निशान = ${n}`,
   },
   panel: {
     title: 'पैसा कहाँ है',

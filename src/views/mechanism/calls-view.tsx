@@ -1,7 +1,7 @@
 /** The lanes view where clients ask a flow: the phone's lane, and one for each call with its commit or compensation. */
 import type { Micros } from '../../engine/index.ts';
 import type { Trail } from '../../engine/internal.ts';
-import { shortTime } from '../../i18n/format.ts';
+import { rupees, shortTime } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
 import type { MarkKind } from '../../kit/icons/icons.tsx';
@@ -48,11 +48,22 @@ function timingOf({ operation, calls, heard, lateReply }: Trail, now: Micros) {
   };
 }
 
+function Money({ labels, inFlight }: { readonly labels: Labels; readonly inFlight: number }) {
+  const { balanced, notCredited, notDebited } = labels.text.lanes;
+  if (inFlight === 0) return balanced;
+  return (
+    <b data-tone={inFlight > 0 ? 'wait' : 'bad'}>
+      {(inFlight > 0 ? notCredited : notDebited)(rupees(Math.abs(inFlight)))}
+    </b>
+  );
+}
+
 export function CallsView({ labels }: { readonly labels: Labels }) {
   const { text, words, scenario } = labels;
   const flowText = useFlowWords();
   const trail = useTrail();
   const now = useApp(({ slice }) => slice.time);
+  const inFlight = useApp(({ slice }) => slice.flows?.inFlight ?? null);
   if (!flowText) return null;
   const longest = longestFlowIn(scenario);
   const steps = trailSteps(flowText, trail, longest && (trail?.table ?? longest), now);
@@ -60,7 +71,12 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
   const timing = trail && timingOf(trail, now);
   const ticket = trail && ticketOf(flowText, trail);
   return (
-    <Frame labels={labels} title={text.lanes.call} legend={text.lanes.callKey}>
+    <Frame
+      labels={labels}
+      title={text.lanes.call}
+      legend={text.lanes.callKey}
+      summary={inFlight !== null && <Money labels={labels} inFlight={inFlight} />}
+    >
       {!trail && steps.length === 0 && <p className="mechanism-empty">{text.lanes.none}</p>}
       <ul
         className="mechanism-rows lanes-view lanes-calls"

@@ -1,11 +1,12 @@
 /** The log view where replicas agree on blocks: a row for each fork. */
-import type { Scenario } from '../../engine/index.ts';
+
 import type { LogRange } from '../../engine/internal.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
 import { cityIn } from '../../wording/sides.ts';
 import { blockLanes } from './block-lanes.ts';
 import type { Lane } from './block-lanes.ts';
+import { latitudeOf } from './labels.ts';
 import type { Labels } from './labels.ts';
 import { Logs } from './log-view.tsx';
 import type { DrawnLog } from './log-view.tsx';
@@ -20,11 +21,6 @@ function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: Lane): stri
   const isPart = scenario.hosts.filter(({ site }) => cityOf(site) === cities[0]).length > 1;
   const places = hosts.length === 1 && isPart && !isDiscarded ? hosts : [...new Set(cities)];
   return places.map((place) => placeName(words, place)).join(', ');
-}
-
-function latitudeOf({ hosts, sites }: Scenario, host: string): number {
-  const site = hosts.find(({ id }) => id === host)?.site;
-  return sites.find(({ id }) => id === site)?.lat ?? 0;
 }
 
 function rangesOf(

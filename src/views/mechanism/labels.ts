@@ -13,6 +13,8 @@ export interface Labels {
   readonly scenario: Scenario;
   /** A system's own wording of a label, with its readings filled in. */
   readonly custom: (name: string) => string | undefined;
+  /** What a system calls one write of the key on display, and several. */
+  readonly noun: readonly string[] | undefined;
 }
 
 export type Tone = 'plain' | 'active' | 'ok' | 'wait' | 'bad';
@@ -21,7 +23,7 @@ export const RESULT_TONES: Readonly<Record<ShownRequest['result'], Tone>> = {
   waiting: 'active',
   ok: 'ok',
   declined: 'plain',
-  stale: 'bad',
+  stale: 'wait',
   lost: 'bad',
   refused: 'bad',
   timedOut: 'bad',
@@ -37,10 +39,12 @@ export function valueText({ words, text }: Labels, value: ShownValue | null): st
 }
 
 export function actionText(
-  { words, text: { request }, scenario }: Labels,
+  { words, text: { request }, scenario, custom }: Labels,
   { client, op, service }: ShownRequest,
 ): string {
   const name = personName(words, client);
+  const own = custom(op.f === 'read' ? 'read' : 'write');
+  if (own !== undefined) return own.replace('#', () => name);
   if (op.f !== 'update') return op.f === 'read' ? request.reads(name) : request.writes(name);
   const { change } = op;
   if (change.kind === 'act') {
@@ -66,5 +70,11 @@ export function resultText(labels: Labels, request: ShownRequest): string {
   if (op.f !== 'read') return labels.custom(result) ?? results[result];
   const seen = seenText(labels, request);
   if (result === 'ok') return seen ?? answered;
-  return seen ? `${seen}, ${results[result]}` : results[result];
+  return result === 'stale' ? `${seen ?? answered}, ${results.stale}` : results[result];
+}
+
+/** Rows run from north to south, as on the map. */
+export function latitudeOf({ hosts, sites }: Scenario, host: string): number {
+  const site = hosts.find(({ id }) => id === host)?.site;
+  return sites.find(({ id }) => id === site)?.lat ?? 0;
 }

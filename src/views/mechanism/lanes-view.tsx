@@ -42,15 +42,15 @@ export function LanesView(props: {
   const { lanes } = props.snapshot;
   const { lanes: text } = labels.text;
   const by = mechanism.by === 'replica' ? 'replica' : 'request';
-  // A request that gets no answer would squeeze all the others, so it runs off the axis.
+  // A request that times out would squeeze all the others, so it runs off the axis.
   const longest = Math.max(
     0,
     ...lanes.map(({ request }) =>
-      !request || ['timedOut', 'refused'].includes(request.result) ? 0 : request.latency,
+      !request || request.result === 'timedOut' ? 0 : request.latency,
     ),
   );
   const least = mechanism.span ?? LEAST_SPAN;
-  const span = longest <= least ? least : roundUp(longest);
+  const span = longest <= least ? least : roundUp(longest, [1, 1.5, 2, 3, 5, 10]);
   return (
     <Frame labels={labels} title={text[by]} legend={text[`${by}Key`]}>
       {lanes.length === 0 && <p className="mechanism-empty">{text.none}</p>}
@@ -81,13 +81,17 @@ export function LanesView(props: {
 
 function Request({ labels, lane, span }: LaneProps) {
   const { text, words } = labels;
-  const { name, request, unanswered, stale } = lane;
-  const totals = [unanswered > 0 && text.unanswered(unanswered), stale > 0 && text.stale(stale)];
+  const { name, request, unanswered, stale, anomalies, isCutOff } = lane;
+  const totals = [
+    unanswered > 0 && text.unanswered(unanswered),
+    anomalies > stale ? text.anomalies(anomalies) : stale > 0 && text.stale(stale),
+  ];
   return (
     <li>
       <RowName
         name={nameOf(labels, lane)}
-        detail={name === null ? placeName(words, request!.host) : ''}
+        detail={name === null ? placeName(words, request!.host) : isCutOff ? text.cutOff : ''}
+        isPlain={name === null}
       />
       <span className="lanes-track">
         {request && (
@@ -103,7 +107,11 @@ function Request({ labels, lane, span }: LaneProps) {
         ) : (
           text.lanes.none
         )}
-        {name !== null && <small>{totals.filter(Boolean).join(', ')}</small>}
+        {name !== null && (
+          <small data-tone={anomalies > stale ? 'bad' : undefined}>
+            {totals.filter(Boolean).join(', ')}
+          </small>
+        )}
       </span>
     </li>
   );

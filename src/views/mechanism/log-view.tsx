@@ -13,6 +13,9 @@ export interface DrawnLog extends Pick<LogRow, 'ranges' | 'authors'> {
   readonly status: ReactNode;
 }
 
+/** A log of so few entries leaves its width to the words beside it. */
+const SHORT_LOG = 3;
+
 export function Logs(props: {
   readonly labels: Labels;
   readonly rows: readonly DrawnLog[];
@@ -25,7 +28,8 @@ export function Logs(props: {
   const most = Math.max(6, Math.floor(width / letter / 4.4));
   const edges = rows.flatMap(({ ranges }) => ranges.flatMap(({ from, to }) => [from, to]));
   const columns = logColumns([...edges, fork ?? 0], most);
-  const count = Math.max(most, columns.length);
+  const isShort = columns.length <= SHORT_LOG;
+  const count = isShort ? SHORT_LOG : Math.max(most, columns.length);
   const style = {
     '--columns': count,
     '--fork': columns.filter(({ to }) => to <= (fork ?? 0)).length / count,
@@ -35,6 +39,7 @@ export function Logs(props: {
       className="mechanism-rows log-view"
       ref={ref}
       style={style}
+      data-short={isShort || undefined}
       data-fork={fork === null ? undefined : ''}
       data-dense={rows.length > 3 || undefined}
     >
@@ -42,7 +47,9 @@ export function Logs(props: {
         <li key={row}>
           {name}
           <span className="log-entries" aria-hidden="true">
-            {row === 0 && fork !== null && <em>{text.log.fork(fork)}</em>}
+            {row === 0 && fork !== null && (
+              <em>{fork > 0 ? text.log.fork(fork) : text.log.forkAtStart}</em>
+            )}
             {columns.length === 0 && <small>{text.log.empty}</small>}
             {columns.map(({ from, to }) => {
               const state = ranges.find((range) => range.from <= from && to <= range.to)?.state;
@@ -81,7 +88,7 @@ function Status({
   const [tone, words] = {
     lost: ['bad', text.lost(length)],
     rival: ['wait', text.log.rival(length)],
-    missing: ['wait', text.log.missing(length)],
+    missing: ['wait', text.log[row.role === 'service' ? 'missing' : 'behind'](length)],
     new: hasFork ? ['active', text.log.added(length)] : has,
     shared: has,
     unconfirmed: has,
@@ -116,7 +123,7 @@ export function LogView({
       row.places.length > 2
         ? ''
         : row.places.map((id) => custom(`row.${id}`) ?? placeName(words, id)).join(', ');
-    const role = custom(row.role) ?? text.log.roles[row.role];
+    const role = custom(row.role) ?? (row.role === 'service' ? '' : text.log.roles[row.role]);
     return {
       ...row,
       name:
@@ -130,7 +137,7 @@ export function LogView({
   });
   const partly = confirmed - everywhere - lost;
   const terms = [
-    text.log.everywhere(everywhere),
+    everywhere > 0 && text.log.everywhere(everywhere),
     partly > 0 && text.log.notEverywhere(partly),
     text.lost(lost),
   ];
@@ -140,9 +147,11 @@ export function LogView({
       title={text.log.title}
       legend={text.log.key}
       summary={
-        <>
-          <b>{text.log.confirmed(confirmed)}</b> = {terms.filter(Boolean).join(' + ')}
-        </>
+        confirmed > 0 && (
+          <>
+            <b>{text.log.confirmed(confirmed)}</b> = {terms.filter(Boolean).join(' + ')}
+          </>
+        )
       }
     >
       <Logs labels={labels} rows={rows} fork={fork} />

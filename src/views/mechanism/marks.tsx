@@ -7,6 +7,7 @@ const circle = 'm.18 .5a.32 .32 0 1 0 .64 0a.32 .32 0 1 0-.64 0';
 const square = 'm.16 .16h.68v.68h-.68z';
 const SHAPES = {
   ring: circle,
+  trace: circle,
   dot: circle,
   box: square,
   tile: square,
@@ -20,7 +21,7 @@ export interface MarkStyle {
 }
 
 const sizeOf = (element: HTMLElement) =>
-  element.clientHeight > 0
+  element.clientHeight > 0 && element.clientWidth > 0
     ? {
         width: element.clientWidth,
         height: element.clientHeight,
@@ -28,20 +29,38 @@ const sizeOf = (element: HTMLElement) =>
       }
     : null;
 
+/** The usual distance between marks, in em. They move closer when they do not fit. */
+const PITCH = 0.85;
+
+function packedColumns(total: number, width: number, height: number, pitch: number): number {
+  let columns = Math.max(1, Math.ceil(width / pitch));
+  while ((Math.ceil(total / columns) * width) / columns > height) columns++;
+  return columns;
+}
+
+const evenColumns = (total: number, aspect: number): number =>
+  Math.max(1, Math.ceil(total / Math.max(1, Math.round(Math.sqrt(total / aspect)))));
+
 export function Marks(props: {
   readonly groups: readonly (MarkStyle & { readonly count: number })[];
-  /** The largest distance between marks, in em. They move closer when they do not fit. */
-  readonly pitch?: number;
+  /** Spreads the marks evenly over the whole block. */
+  readonly fills?: boolean;
 }) {
-  const { groups, pitch = 0.85 } = props;
+  const { groups, fills } = props;
   const ref = useRef<HTMLDivElement>(null);
   const { width, height, em } = useMeasured(ref, sizeOf, { width: 200, height: 60, em: 15 });
   const ends = groups.map((_, at) =>
     groups.slice(0, at + 1).reduce((sum, { count }) => sum + count, 0),
   );
-  let columns = Math.max(1, Math.ceil(width / (pitch * em)));
-  while ((Math.ceil((ends.at(-1) ?? 0) / columns) * width) / columns > height) columns++;
-  const corner = (at: number) => `M${at % columns} ${Math.floor(at / columns)}`;
+  const total = ends.at(-1) ?? 0;
+  const columns = fills
+    ? evenColumns(total, width / height)
+    : packedColumns(total, width, height, PITCH * em);
+  const rows = Math.max(1, Math.ceil(total / columns));
+  const size = Math.min(width / columns, height / rows, 2 * PITCH * em);
+  const [across, down] = fills ? [width / columns / size, height / rows / size] : [1, 1];
+  const corner = (at: number) =>
+    `M${((at % columns) + 0.5) * across - 0.5} ${(Math.floor(at / columns) + 0.5) * down - 0.5}`;
   return (
     <div className="mechanism-marks" ref={ref} aria-hidden="true">
       <svg>
@@ -50,7 +69,7 @@ export function Marks(props: {
             key={group}
             data-shape={shape}
             data-tone={tone}
-            transform={`scale(${width / columns})`}
+            transform={`scale(${size})`}
             d={Array.from(
               { length: count },
               (_, at) => corner(ends[group]! - count + at) + SHAPES[shape],

@@ -64,12 +64,14 @@ export function MechanismView(props: {
   readonly text: MechanismMessages;
   readonly mechanism: Mechanism | undefined;
 }) {
-  const { words } = useShell();
+  const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
   const hasBlocks = useApp(({ slice }) => slice.blockTree !== undefined);
   const hasFlows = useApp(({ slice }) => slice.flows !== undefined);
   const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
-  const labels = { words, text: props.text, scenario, custom: useCustomText(mechanism) };
+  const { service, key } = focusOf(scenario);
+  const noun = system?.text[`noun.${service}.${key}`]?.split('|');
+  const labels = { words, noun, text: props.text, scenario, custom: useCustomText(mechanism) };
   // Blocks and calls are in the run's summary already, because the map shows them too.
   if (mechanism.view === 'log' && hasBlocks) return <ChainView labels={labels} />;
   if (

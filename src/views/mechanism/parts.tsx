@@ -80,8 +80,8 @@ export function Bar(props: {
   );
 }
 
-/** The least of 1, 2, 5, 10, 20 and so on that is not below `value`. */
-export function roundUp(value: number): number {
+/** Rounds up to one of `steps` times a power of ten. */
+export function roundUp(value: number, steps = [1, 2, 5, 10]): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, value)));
-  return power * [1, 2, 5, 10].find((step) => step * power >= value)!;
+  return power * steps.find((step) => step * power >= value)!;
 }

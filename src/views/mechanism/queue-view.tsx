@@ -30,6 +30,7 @@ const TURNED_AWAY: readonly QueuePlace[] = [
   'timedOut',
   'pending',
 ];
+const LEAST_BARS = 16;
 const MAX_MARKS = 300;
 
 interface Props {
@@ -67,16 +68,21 @@ export function QueueView({ labels, snapshot }: Props) {
   const groups = (places: readonly QueuePlace[]) =>
     places.map((place) => ({ ...STYLES[place], count: Math.ceil(counts[place] / scale) }));
   const hasRoom = admissionRate + counts.waitingRoom > 0;
+  const departed = {
+    shape: 'trace',
+    tone: 'plain',
+    count: Math.ceil((total - counts.notAsked - counts.waitingRoom) / scale),
+  } as const;
   const away = occupied(hasStock ? [...TURNED_AWAY, 'declined'] : TURNED_AWAY);
   const answered: QueuePlace[] = ['ok', ...occupied(['declined', 'stale', 'late'])];
   return (
     <Frame
       labels={labels}
       title={load ? queue.requests(total) : queue.people(total)}
-      legend={load || scale > 1 ? queue.scale(scale) : queue.onePerson}
+      legend={scale > 1 ? queue.scale(scale) : load ? queue.oneRequest : queue.onePerson}
       summary={[
         admissionRate > 0 && queue.admits(admissionRate),
-        retried > 0 && `${count(retried)} ${queue.retried}`,
+        !load && `${count(retried)} ${queue.retried}`,
       ]
         .filter(Boolean)
         .join(' · ')}
@@ -84,9 +90,10 @@ export function QueueView({ labels, snapshot }: Props) {
       <div className="queue-view">
         <div>
           {load ? <Load labels={labels} load={load} /> : <p>{named(['notAsked'])}</p>}
-          {counts.notAsked > 0 && <Marks groups={groups(['notAsked'])} />}
           {hasRoom && <p>{named(['waitingRoom'])}</p>}
-          {hasRoom && <Marks groups={groups(['waitingRoom'])} />}
+          {!load && <Marks groups={[...groups(['waitingRoom', 'notAsked']), departed]} />}
+
+          {hasRoom && load && <Marks groups={groups(['waitingRoom'])} />}
         </div>
         <div>
           <p>
@@ -94,7 +101,10 @@ export function QueueView({ labels, snapshot }: Props) {
             {isFull && <strong>{queue.full}</strong>}
           </p>
           <div className="queue-line" data-full={isFull || undefined}>
-            <Marks groups={groups(['waiting'])} pitch={isFull ? 1.6 : 0.85} />
+            <Marks
+              groups={[{ ...STYLES.waiting, count: Math.min(MAX_MARKS, counts.waiting) }]}
+              fills={isFull}
+            />
           </div>
           <p className="queue-away">{named(away.length > 0 ? away : ['refused'])}</p>
           <Marks groups={groups(away)} />
@@ -139,7 +149,7 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
                 </small>
               )}
               <Marks
-                pitch={1.7}
+                fills
                 groups={[
                   { ...STYLES.ok, count: taken },
                   { shape: 'box', tone: 'plain', count: Math.ceil(size / scale) - taken },
@@ -156,10 +166,7 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
               {custom('oversold') ?? text.queue.oversold}
             </Count>
           </p>
-          <Marks
-            pitch={1.2}
-            groups={[{ shape: 'tile', tone: 'bad', count: Math.ceil(oversold / scale) }]}
-          />
+          <Marks groups={[{ shape: 'tile', tone: 'bad', count: Math.ceil(oversold / scale) }]} />
         </>
       )}
     </div>
@@ -177,7 +184,7 @@ function Load({
   const { queue } = labels.text;
   const { bars } = load;
   const up = Math.max(1, ...bars.map(({ answered }) => answered));
-  const down = Math.max(up / 2, ...bars.map(({ unanswered }) => unanswered));
+  const down = Math.max(up / 8, ...bars.map(({ unanswered }) => unanswered));
   const path = (heights: readonly number[]) =>
     heights.map((height, at) => `M${at} 0v${height}h.8V0z`).join('');
   return (
@@ -191,10 +198,13 @@ function Load({
         )}
       </p>
       <div className="queue-load" aria-hidden="true">
-        <svg viewBox={`0 ${-up} ${bars.length} ${up + down}`} preserveAspectRatio="none">
+        <svg
+          viewBox={`0 ${-up} ${Math.max(LEAST_BARS, bars.length)} ${up + down}`}
+          preserveAspectRatio="none"
+        >
           <path data-tone="ok" d={path(bars.map(({ answered }) => -answered))} />
           <path data-tone="bad" d={path(bars.map(({ unanswered }) => unanswered))} />
-          <line x2={bars.length} />
+          <line x2="100%" />
         </svg>
         <small>
           <span data-tone="bad">

@@ -1,11 +1,11 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { ShownValue, ValueSide, ValuesSnapshot } from '../../engine/internal.ts';
-import { count, rupees } from '../../i18n/format.ts';
+import { count, plural, rupees } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
 import { sideName } from '../../wording/sides.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
-import { valueText } from './labels.ts';
+import { latitudeOf, valueText } from './labels.ts';
 import type { Labels } from './labels.ts';
 import { Frame, RequestNote, RowName } from './parts.tsx';
 import './values.css';
@@ -30,10 +30,18 @@ function Value({ labels, value }: { readonly labels: Labels; readonly value: Sho
   );
 }
 
+/** The value before the partition. For a CRDT that includes confirmed writes that were still on their way. */
+function startOf({ scenario }: Labels, { partition, initial }: ValuesSnapshot): number {
+  if (!partition) return initial;
+  return focusOf(scenario).merges ? partition.totalBefore : (partition.before?.data ?? initial);
+}
+
 /** What the confirmed writes add up to, and whether the replicas hold that. */
-function Sum({ labels, snapshot: { partition, initial, total, agree, replicas } }: Props) {
+function Sum({ labels, snapshot }: Props) {
+  const { partition, initial, agree, replicas } = snapshot;
   const { values } = labels.text;
-  const start = partition?.totalBefore ?? initial;
+  const start = startOf(labels, snapshot);
+  const total = start + snapshot.total - (partition?.totalBefore ?? initial);
   const changes = partition?.sides.map(({ change }) => change) ?? [total - initial];
   const later = changes.reduce((rest, change) => rest - change, total - start);
   const terms = changes.filter(Boolean).map((change) => signed(labels, change));
@@ -50,16 +58,14 @@ function Sum({ labels, snapshot: { partition, initial, total, agree, replicas } 
   );
 }
 
-function Side({
-  labels,
-  side,
-  colour,
-}: {
+function Side(props: {
   readonly labels: Labels;
   readonly side: ValueSide;
+  readonly start: number;
   readonly colour: string;
 }) {
-  const { words, text, scenario } = labels;
+  const { labels, side, start, colour } = props;
+  const { words, text, scenario, noun } = labels;
   const { request, change, writes, lost, stale, unanswered } = side;
   // A phone's request speaks for itself, unless there were others like it.
   const isOnly = (n: number, ...results: string[]) =>
@@ -70,14 +76,20 @@ function Side({
     !isOnly(unanswered, 'refused', 'timedOut') && text.unanswered(unanswered),
   ].filter(Boolean);
   const isSum = focusOf(scenario).addsUp && change !== 0;
+  const unapplied = isSum ? Math.sign(change) * (start + change - (side.value?.data ?? NaN)) : 0;
+  const written = noun ? plural(writes, noun[0]!, noun.at(-1)) : text.values.writes(writes);
   return (
-    <li style={{ '--side': colour } as CSSProperties}>
+    <li
+      data-unavailable={side.isUnavailable || undefined}
+      style={{ '--side': colour } as CSSProperties}
+    >
       <p>
         <b>{sideName(words, scenario, [side.name])}</b>{' '}
-        <span>{isSum ? signed(labels, change) : text.values.writes(writes)}</span>{' '}
+        <span>{isSum ? signed(labels, change) : written}</span>{' '}
       </p>
       <small>
         {request && <RequestNote labels={labels} request={request} />}
+        {unapplied > 0 && <span>{text.values.unapplied(amountText(labels, unapplied))} </span>}
         {problems.length > 0 && <b data-tone="bad">{problems.join(', ')} </b>}
       </small>
       <Value labels={labels} value={side.value} />
@@ -114,9 +126,10 @@ function Fan({
 
 function Branches({ labels, snapshot }: Props) {
   const { values } = labels.text;
-  const { before, merged, until, totalBefore, sides: all } = snapshot.partition!;
+  const { before, merged, until, sides: all } = snapshot.partition!;
   const periods = useApp(({ slice }) => slice.periods);
   const onMap = periods.findLast(({ sides }) => sides.length > 1)?.sides;
+  const start = startOf(labels, snapshot);
   const sides = all.slice(0, MAX_SIDES);
   const colours = sides.map(
     ({ name }, at) =>
@@ -129,13 +142,13 @@ function Branches({ labels, snapshot }: Props) {
         <small>{values.before} </small>
         <Value
           labels={labels}
-          value={focusOf(labels.scenario).addsUp ? { data: totalBefore, display: null } : before}
+          value={focusOf(labels.scenario).addsUp ? { data: start, display: null } : before}
         />
       </p>
       <Fan colours={colours} state="split" />
       <ul>
         {sides.map((side, at) => (
-          <Side key={side.name} labels={labels} side={side} colour={colours[at]!} />
+          <Side key={side.name} labels={labels} side={side} start={start} colour={colours[at]!} />
         ))}
       </ul>
       <Fan colours={colours} state={until === null ? 'apart' : merged ? 'merged' : 'merging'} />
@@ -161,13 +174,19 @@ function Branches({ labels, snapshot }: Props) {
   );
 }
 
-export function ValuesView({
-  labels,
-  snapshot,
-  children,
-}: Props & { readonly children?: ReactNode }) {
+export function ValuesView(props: Props & { readonly children?: ReactNode }) {
+  const { labels, children } = props;
   const { words, text, scenario } = labels;
-  const { partition, replicas } = snapshot;
+  const { partition, replicas } = props.snapshot;
+  const north = ({ hosts }: ValueSide) =>
+    Math.max(...hosts.map((host) => latitudeOf(scenario, host)));
+  const snapshot = {
+    ...props.snapshot,
+    partition: partition && {
+      ...partition,
+      sides: partition.sides.toSorted((a, b) => north(b) - north(a)),
+    },
+  };
   return (
     <Frame
       labels={labels}

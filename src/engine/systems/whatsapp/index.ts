@@ -7,7 +7,7 @@ import { STORY } from './story.ts';
 export const WHATSAPP: SystemRecord = {
   scenario: whatsapp,
   teaches: 'staleness',
-  mechanism: { view: 'log', key: 'posts-asha', hosts: ['mumbai', 'delhi', 'guwahati'] },
+  mechanism: { view: 'log', key: 'posts-asha', hosts: ['mumbai', 'kolkata', 'guwahati'] },
   variants: VARIANTS,
   readings: READINGS,
   claims: CLAIMS,

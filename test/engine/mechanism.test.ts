@@ -1,0 +1,222 @@
+import { describe, expect, it } from 'vitest';
+import type { Intervention, Run } from '../../src/engine/index.ts';
+import { MechanismReader, builtInSystem, evaluate } from '../../src/engine/internal.ts';
+import type { Mechanism, MechanismSnapshot } from '../../src/engine/internal.ts';
+import { judgeSystem } from '../../src/engine/systems/schema.ts';
+import { focusOf } from '../../src/worker/shared/focus.ts';
+import { ISLAND, SECOND, check, ms, partition, pay, simulated } from './runs.ts';
+
+const under = (
+  scenario: string,
+  strategy: string,
+  ...interventions: Intervention[]
+): Partial<Run> => ({
+  scenario,
+  settings: [{ path: 'strategy', value: strategy }],
+  interventions,
+});
+const firstCut = (system: string) => builtInSystem(system)!.scenario.cuts[0]!.fibres;
+
+/** Follows a run with one reader, forwards and backwards, as the worker does. */
+function watch<M extends Mechanism>(run: Partial<Run>, mechanism: M) {
+  let simulation = simulated(run, 0);
+  let replays = 0;
+  const reader = new MechanismReader({
+    at(time) {
+      replays++;
+      return simulated(run, time);
+    },
+    advance: (one, time) => one.runUntil(time),
+  });
+  return (time: number) => {
+    if (time < simulation.now) simulation = simulated(run, 0);
+    simulation.runUntil(time);
+    const snapshot = reader.read(simulation, { ...focusOf(simulation.scenario), mechanism });
+    const reading = (name: string) =>
+      evaluate(builtInSystem(simulation.scenario.name)!.readings[name]!, simulation).value;
+    return {
+      ...(snapshot as Extract<MechanismSnapshot, { view: M['view'] }>),
+      simulation,
+      replays,
+      reading,
+    };
+  };
+}
+
+describe('the queue', () => {
+  it.each(['plain', 'room', 'split', 'later'])(
+    'has each of 240 people in one place, and agrees with the readings (%s)',
+    (strategy) => {
+      const at = watch(under('irctc', strategy), { view: 'queue', service: '*' });
+      for (const time of [4000, 5400, 6200, 8000]) {
+        const { counts, stock, retried, reading, simulation } = at(ms(time));
+        expect(Object.values(counts).reduce((a, b) => a + b)).toBe(240);
+        expect(stock.map(({ size }) => size)).toEqual(
+          strategy === 'split' ? [15, 15, 15, 15] : [60],
+        );
+        expect(stock.reduce((sum, { sold }) => sum + sold, 0)).toBe(reading('confirmed'));
+        expect([counts.declined, retried]).toEqual([reading('sold-out'), reading('retried')]);
+        expect(counts.waitingRoom).toBe(simulation.congestion.waiting);
+      }
+    },
+  );
+
+  it('is full only while requests are turned away', () => {
+    const at = watch(under('irctc', 'plain'), { view: 'queue' });
+    expect([4, 6, 20].map((seconds) => at(seconds * SECOND).isFull)).toEqual([false, true, false]);
+  });
+
+  it('charts every settled request of a steady load in at most 32 bars', () => {
+    const { load, counts, simulation } = watch(
+      { scenario: 'trains' },
+      { view: 'queue' },
+    )(20 * SECOND);
+    expect(load!.bars.length).toBeLessThanOrEqual(32);
+    expect(
+      load!.bars.reduce((sum, bar) => sum + bar.answered + bar.unanswered, counts.waiting),
+    ).toBe(simulation.history.length);
+  });
+});
+
+describe('the logs', () => {
+  const crash: Intervention = { kind: 'crash', at: ms(5500), host: 'mumbai' };
+
+  it('lose at a failover exactly the writes that the follower lacked', () => {
+    const at = watch(under('bank', 'async', crash), { view: 'log' });
+    const lacked = at(6 * SECOND).rows[1]!.ranges.at(-1)!;
+    expect(lacked.state).toBe('missing');
+    const { rows, fork, lost, reading } = at(16 * SECOND);
+    expect(rows.map(({ role }) => role)).toEqual(['down', 'leader']);
+    expect(rows[0]!.ranges.at(-1)).toEqual({ ...lacked, state: 'lost' });
+    expect(rows[1]!.ranges.at(-1)).toMatchObject({ state: 'new', from: lacked.from });
+    expect([fork, lost]).toEqual([lacked.from, reading('lost')]);
+  });
+
+  it('do not fork under synchronous replication', () => {
+    const { fork, lost } = watch(under('bank', 'sync', crash), { view: 'log' })(16 * SECOND);
+    expect([fork, lost]).toEqual([null, 0]);
+  });
+
+  it('fork in a partition under AP, and give the discarded write a row after the repair', () => {
+    const interventions = [
+      ...partition(ISLAND, SECOND, 5 * SECOND),
+      pay(3 * SECOND, 'asha', 400),
+      pay(4 * SECOND, 'ravi', 300),
+    ].toSorted((a, b) => a.at - b.at);
+    const at = watch({ mode: 'ap', interventions }, { view: 'log', hosts: ['worli', 'andheri'] });
+    expect(at(ms(4900))).toMatchObject({
+      fork: 0,
+      rows: [{ authors: [{ client: 'asha' }] }, { authors: [{ client: 'ravi' }] }],
+    });
+    expect(at(15 * SECOND).rows[2]).toMatchObject({
+      role: 'discarded',
+      authors: [{ client: 'asha' }],
+    });
+  });
+});
+
+describe('the lanes', () => {
+  const byReplica = { view: 'lanes', by: 'replica', manual: true } as const;
+  const hostsIn = (state: string, { lanes }: Extract<MechanismSnapshot, { view: 'lanes' }>) =>
+    lanes[0]!.replicas.filter((one) => one.state === state).map(({ host }) => host);
+
+  it.each([
+    ['one', 1],
+    ['local-quorum', 2],
+    ['quorum', 5],
+    ['serial', 5],
+    ['all', 9],
+  ])('at the level %s wait for %i of nine replicas', (level, needed) => {
+    const at = watch(under('cassandra-india', level, pay(SECOND, 'meera', 100)), byReplica);
+    expect(hostsIn('answered', at(2 * SECOND))).toHaveLength(needed);
+  });
+
+  it('under Raft wait for a majority', () => {
+    const at = watch({ mode: 'cp', interventions: [pay(2 * SECOND, 'asha', 100)] }, byReplica);
+    expect(hostsIn('answered', at(3 * SECOND))).toHaveLength(3);
+  });
+
+  it('mark the replicas behind a cut', () => {
+    const cut: Intervention = { kind: 'cut', at: ms(500), fibres: firstCut('cassandra-india') };
+    const at = watch(
+      under('cassandra-india', 'quorum', cut, pay(3 * SECOND, 'meera', 100)),
+      byReplica,
+    );
+    expect(hostsIn('unreachable', at(4 * SECOND))).toEqual(['delhi-1', 'delhi-2', 'delhi-3']);
+  });
+
+  it('replay a request once, and show nothing of its future after a seek back', () => {
+    const at = watch(under('cassandra-india', 'quorum', pay(SECOND, 'meera', 100)), byReplica);
+    const early = at(ms(1020));
+    expect(hostsIn('waiting', early)).not.toEqual([]);
+    at(2 * SECOND);
+    expect(at(ms(1020))).toMatchObject({ lanes: early.lanes, replays: 1 });
+  });
+
+  it('show the latest request of each filter', () => {
+    const interventions = [
+      partition(ISLAND, SECOND, 9 * SECOND)[0]!,
+      check(4 * SECOND, 'asha'),
+      check(4 * SECOND, 'ravi'),
+    ];
+    const lanes = ['asha', 'ravi'].map((client) => ({ id: client, client }));
+    expect(
+      watch({ mode: 'cp', interventions }, { view: 'lanes', lanes })(8 * SECOND).lanes,
+    ).toMatchObject([
+      { name: 'asha', isCutOff: true, unanswered: 1, request: { result: 'refused' } },
+      { name: 'ravi', isCutOff: false, unanswered: 0, request: { result: 'ok' } },
+    ]);
+  });
+});
+
+describe('the values', () => {
+  const [cut, heal] = partition(firstCut('paytm'), 2 * SECOND, 6 * SECOND);
+  const interventions = [cut!, pay(4 * SECOND, 'divya', 200), pay(5 * SECOND, 'kabir', 200), heal!];
+
+  it.each([
+    ['a CRDT', { scenario: 'paytm', interventions }, -100, 0],
+    ['last write wins', under('paytm', 'later-wins', ...interventions), 100, 1],
+  ])(
+    'of %s merge only once the sides have exchanged them, although both show ₹100',
+    (_, run, data, lost) => {
+      const at = watch(run, { view: 'values' });
+      const side = { value: { data: 100 }, change: -200 };
+      expect(at(SECOND).partition).toBeNull();
+      expect(at(6 * SECOND).partition).toMatchObject({
+        before: { data: 300 },
+        sides: [side, side],
+        merged: null,
+      });
+      expect(at(11 * SECOND)).toMatchObject({
+        total: -100,
+        replays: 2,
+        partition: { sides: [side, { ...side, lost }], merged: { data } },
+      });
+    },
+  );
+
+  it('count the sales that reach a stock through a flow', () => {
+    const { initial, total, reading } = watch(
+      { scenario: 'flipkart' },
+      { view: 'values' },
+    )(20 * SECOND);
+    expect(total).toBeLessThan(initial);
+    expect(initial - total).toBe(reading('sold'));
+  });
+});
+
+it.each([
+  [{ view: 'pie' }, 'view'],
+  [{ view: 'queue', hosts: ['dadar'] }, 'hosts'],
+  [{ view: 'queue', service: 'bords' }, 'service'],
+  [{ view: 'log', hosts: ['dadar', 'pune'] }, 'hosts.1'],
+  [{ view: 'lanes', lanes: [{ id: 'a', client: 'nobody' }] }, 'lanes.0.client'],
+  [{ view: 'lanes', lanes: [{ id: 'a' }, { id: 'a' }] }, 'lanes.1.id'],
+])('a system with the mechanism %j is refused at %s', (mechanism, field) => {
+  const { problems } = judgeSystem({
+    version: 1,
+    scenario: builtInSystem('trains')!.scenario,
+    mechanism,
+  });
+  expect(problems.map(({ path }) => path)).toEqual([`mechanism.${field}`]);
+});
