@@ -20,7 +20,9 @@ const APART = [
 ];
 
 /** UI tests that mock modules or globals, or need an untouched browser history. */
-const DOM_APART = ['test/**/{decisions,inspect,overload,released-views}.test.tsx'];
+const DOM_APART = [
+  'test/**/{decisions,demos,inspect,overload,presenter,released-views,story}.test.tsx',
+];
 
 const config: ViteUserConfig = {
   base: './',

@@ -194,7 +194,12 @@ export class TimeMachine {
       if (this.state.timelineResults?.readings) this.patch({ readings: null });
       return;
     }
-    const query = this.subscriptions.dueQuery(state);
+    // Until a seek ends, the worker would answer for the earlier time that it has reached.
+    if (this.ports.session.busy) return this.subscriptions.invalidate();
+    const { summary, speed, guided } = state;
+    // A script's pace is slow enough for the readings to follow every picture.
+    const playing = state.playing && guided === null;
+    const query = this.subscriptions.dueQuery({ playhead: summary.time, playing, speed });
     if (query) this.ports.session.client.query(query);
   }
 

@@ -4,6 +4,7 @@ import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { placeName } from '../i18n/names.ts';
+import { shardsOf } from '../app/run/focus.ts';
 import { currentMode, isVoted } from '../app/run/main-service.ts';
 import { isPlayground } from '../app/state/destinations.ts';
 import { enabledBugs, mainService, votesOf } from '../worker/shared/groups.ts';
@@ -101,6 +102,7 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   if (!isVoted(currentMode(state))) return quorumCaption(words, state, cut, parts);
   if (mainService(scenario).raft?.reads === 'local')
     return [headline.partition, free.localReads({ cut })];
+  if (shardsOf(scenario).length > 0) return [headline.partition, free.sharded({ cut })];
   const decides = decidingSide(state);
   if (!decides) return [headline.nobody, free.cpNobody];
   const others = summary.groups.filter((group) => group !== decides).map(({ name }) => name);

@@ -3,6 +3,8 @@ import { resolveScenario } from '../../src/engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
   TOPICS,
+  allColumns,
+  judgeSystem,
   endingOf,
   loadText,
   readingsInTemplate,
@@ -14,7 +16,7 @@ import { runOf } from './runs.ts';
 
 function missingIn(system: SystemRecord, text: SystemText): string[] {
   const { scenario, tries = [], views = [], grid } = system;
-  const scoreboard = [system, ...views].flatMap((one) => one.scoreboard ?? []);
+  const scoreboard = allColumns(system);
   const choices = [system, ...views].flatMap((one) => one.choices ?? []);
   const endings = [system, ...tries].flatMap((one) => one.endings ?? []);
   const steps = tries.flatMap((one) => one.steps);
@@ -34,7 +36,11 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
       [
         'name',
         'about',
-        ...tries.flatMap(({ id }) => [`try.${id}`, `try.${id}.see`]),
+        ...tries.flatMap(({ id }) => [
+          `try.${id}`,
+          `try.${id}.${'question' in text ? 'rule' : 'see'}`,
+        ]),
+        ...(system.chapters?.[1] ? system.chapters.map(({ id }) => `chapter.${id}`) : []),
         ...[...steps, ...endings].flatMap(({ say }) => say ?? []),
         ...after('said.').map((n) => `measured.${n}`),
         ...scoreboard.map(({ reading }) => `reading.${reading}`),
@@ -109,9 +115,16 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in case study $scenario.name', (syste
     expect(missingIn(system, await loadText(name, 'en'))).toEqual([]);
   });
 
-  test('lists the steps of each demo in time order', () => {
-    const times = (system.tries ?? []).map(({ steps }) => steps.map(({ after }) => after));
-    expect(times).toEqual(times.map((one) => one.toSorted((a, b) => a - b)));
+  test('passes the checks of a system file', () => {
+    expect(judgeSystem({ version: 1, ...system }, false).problems).toEqual([]);
+  });
+
+  test('ends a demo that has a rule on at most two numbers', async () => {
+    const text = await loadText(name, 'en');
+    const endings = (system.tries ?? [])
+      .filter(({ id }) => `try.${id}.rule` in text)
+      .flatMap((demo) => demo.endings ?? []);
+    expect(endings.filter(({ say }) => readingsInTemplate(text[say]!).length > 2)).toEqual([]);
   });
 });
 

@@ -7,6 +7,8 @@ import { attachKeys } from '../../src/shell/keys/attach-keys.ts';
 import { enterPresenterOnPageDown } from '../../src/features/teach/presenter/presenter.ts';
 import { fetchPanels } from '../../src/shell/preload.ts';
 import { AppShell } from '../../src/shell/app-shell.tsx';
+import { loadSystem } from '../../src/kit/load-system.ts';
+import { storyOf } from '../../src/views/systems/story.ts';
 import { createScreen } from '../../src/kit/screen.ts';
 import type { Language } from '../../src/engine/internal.ts';
 import { isPage } from '../../src/app/state/destinations.ts';
@@ -46,13 +48,28 @@ export async function renderFreePlay(options: Options = {}): Promise<RenderedApp
   return house;
 }
 
+/** Opens a scenario in free play. For a system that is its "Try it yourself". */
 export async function renderStage(
+  stage: Run['scenario'],
+  options: Options = {},
+): Promise<RenderedApp> {
+  const house = await renderOpened(stage, options);
+  act(() => storyOf(house.shell).tryYourself());
+  return house;
+}
+
+/** Opens a scenario, and waits for its system's page if it has one. */
+export async function renderOpened(
   stage: Run['scenario'],
   options: Options = {},
 ): Promise<RenderedApp> {
   const house = await renderApp({ free: true, ...options });
   house.actions.openScenario(stage);
   house.untilScenario(typeof stage === 'string' ? stage : stage.name);
+  if ((await loadSystem(stage, house.language)).system) {
+    await waitFor(() => expect(document.querySelector('.story-column')).not.toBeNull());
+    house.settle();
+  }
   return house;
 }
 
@@ -98,6 +115,7 @@ export async function renderApp(options: Options = {}) {
       for (let i = 0; i < 20; i++) theatre.frame();
     });
   return {
+    shell,
     theatre,
     actions,
     words,

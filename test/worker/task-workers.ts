@@ -39,3 +39,16 @@ export function fakeTaskWorkers(ignored: readonly string[] = []) {
 /** Rechecking an answer with other seeds costs twenty runs, so it is left out unless `withSeeds` is set. */
 export const fakeLessonWorkers = (withSeeds = false) =>
   fakeTaskWorkers(withSeeds ? [] : ['lessonSeeds']);
+
+/** A worker that answers by itself, once the caller has returned. */
+export const openEagerWorker: OpenTaskWorker = (...listeners) => {
+  const workers = fakeTaskWorkers();
+  const { send, close } = workers.open(...listeners);
+  return {
+    send(request) {
+      send(request);
+      queueMicrotask(workers.work);
+    },
+    close,
+  };
+};

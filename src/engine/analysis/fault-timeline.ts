@@ -158,7 +158,7 @@ export class FaultTimeline {
   /** The latest partition's last sides, and since when the network was split. `until` is null while it still is. */
   latestSplit(now: Micros): (Partition & { since: Micros; until: Micros | null }) | null {
     const past = lasting(
-      this.stretches.filter(({ since }) => since <= now),
+      this.faultPeriods.filter(({ since }) => since <= now),
       now,
     );
     const last = past.findLastIndex(({ partition }) => partition);

@@ -31,7 +31,7 @@ const MAX_TRIPS = 8;
 function messagesOf({ simulation, replay, cached }: Source, record: OperationRecord): Flight[] {
   const { id, invokedAt, finishedAt, outcome } = record;
   const { past, flights, causes } = cached(`messages ${id}`, () => ({
-    past: replay.at(invokedAt),
+    past: replay.simulationAt(invokedAt),
     flights: new Map<number, Flight>(),
     causes: new Set<number>(),
   }));

@@ -12,7 +12,7 @@ import type { MechanismFilter } from './types.ts';
 /** Access to earlier moments of the run. */
 export interface Replay {
   /** A separate simulation at `time`. */
-  at(time: Micros): Simulation;
+  simulationAt(time: Micros): Simulation;
   advance(simulation: Simulation, time: Micros): void;
 }
 

@@ -104,7 +104,7 @@ function partitionOf(
   const { since, until } = partition;
   const heldBefore = (time: Micros) =>
     cached(`held ${service} ${key} ${time}`, () =>
-      heldIn(replay.at(Math.max(0, time - 1)), source),
+      heldIn(replay.simulationAt(Math.max(0, time - 1)), source),
     );
   const apart = until === null ? now : heldBefore(until);
   const writtenAt = ({ id }: Value) => simulation.operation(id)?.invokedAt ?? 0;

@@ -87,7 +87,7 @@ class DemoPlanner {
     this.advance(this.now + (isTimed ? TIMED_DEMO_TAIL : 0));
     this.markCaptions();
     while (this.due.length > 0 && this.now < LIMITS.played) this.advance(this.now + POLL.least);
-    const last = this.moment([], readingsForEndings(system, demo, text));
+    const last = this.moment([], this.endingReadings);
     const end = { ...last, textKeys: missed < 0 ? endingOf(system, demo, last.values) : [] };
     const { interventions } = this.simulation.run;
     const runs = new Map([...this.moments, end].map(({ run }) => [run, { ...run, interventions }]));
@@ -101,10 +101,10 @@ class DemoPlanner {
 
   private get simulation(): Simulation {
     if (!this.current) {
-      const { system, demo, text } = this.input;
+      const { system, demo } = this.input;
       const names = [
         ...this.columns,
-        ...readingsForEndings(system, demo, text),
+        ...this.endingReadings,
         ...this.quotedBy(`try.${demo.id}.see`),
         ...demo.steps.flatMap(({ when = [], say = '' }) => [
           ...readingsIn(when),
@@ -115,6 +115,17 @@ class DemoPlanner {
     }
     this.current.runUntil(this.now);
     return this.current;
+  }
+
+  private get endingReadings(): string[] {
+    const { system, demo, text } = this.input;
+    // The system's endings may quote other runs, which are costly, so skip them if one of the demo's always applies.
+    const fallback = demo.endings?.some((ending) => !ending.if) ? {} : system;
+    return [
+      ...readingsForEndings(fallback, demo, text),
+      ...this.quotedBy(`try.${demo.id}.rule`),
+      ...this.quotedBy('answer'),
+    ];
   }
 
   private quotedBy(key: string): string[] {

@@ -1,4 +1,4 @@
-import type { RunSummary } from '../../worker/shared/summary-types.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 import type { BlockMessages } from '../../i18n/blocks/en.ts';
 import type { DataTag } from './data-tags.ts';
@@ -11,7 +11,7 @@ export function blockTags(
   isSmall: boolean,
 ): DataTag[] {
   return signs.flatMap((sign): DataTag[] => {
-    const hosts = (sign.copies ?? [sign]).map(({ host }) => host);
+    const hosts = (sign.replicas ?? [sign]).map(({ host }) => host);
     const here = blockTree?.replicas.filter(({ host }) => hosts.includes(host)) ?? [];
     const replica = here.find(({ isByzantine }) => isByzantine) ?? here[0];
     if (!blockTree || !replica) return [];

@@ -98,12 +98,17 @@ export function mapModel(
 
 /** Leaves out the shards that hold nothing and that no client uses under the current strategy. */
 function withoutIdleShards(all: readonly SignModel[], scenario: Scenario): readonly SignModel[] {
-  const { service, key, addsUp } = focusOf(scenario);
+  const { service, key, isSumOfWrites } = focusOf(scenario);
   const services = Object.entries(scenario.services);
-  const used = services.filter(([id, { initial }]) => id === service || initial[key] !== 0 || scenario.clients.some((client) => client.service === id));
-  if (!addsUp || used.length === services.length) return all;
+  const used = services.filter(
+    ([id, { initial }]) =>
+      id === service ||
+      initial[key] !== 0 ||
+      scenario.clients.some((client) => client.service === id),
+  );
+  if (!isSumOfWrites || used.length === services.length) return all;
   const busy = used.flatMap(([, { hosts }]) => hosts);
-  return all.filter((sign) => (sign.copies ?? [sign]).some(({ host }) => busy.includes(host)));
+  return all.filter((sign) => (sign.replicas ?? [sign]).some(({ host }) => busy.includes(host)));
 }
 
 /** Maximum number of value labels for one service on a phone or in presenter view. More would overlap. */

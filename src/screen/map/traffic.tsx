@@ -13,7 +13,14 @@ import type { SignModel } from '../../map/render/map-model.ts';
 import { buttonCentre, tagSpot } from '../../map/render/tags.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
-import { ClientMarks, QueueTag, TextTag, queueSize, textTagSize } from '../../map/components/map-crowd.tsx';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
+import {
+  ClientMarks,
+  QueueTag,
+  TextTag,
+  queueSize,
+  textTagSize,
+} from '../../map/components/map-crowd.tsx';
 import type { TrafficProps } from '../../map/components/map-stage.tsx';
 import { AS_IMAGE } from '../../map/components/roles.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
@@ -152,6 +159,7 @@ export function MapTraffic(props: TrafficProps) {
   const hasMarks = useApp(({ run }) => trafficOf(run) !== 'light') || layout.zoom > 1;
   // In a story the counts are in the mechanism view and the table.
   const isStory = useScreen(({ storyClients }) => storyClients !== null);
+  const isCompact = useBreakpoint('compact');
   const queues = useQueues(signs);
   const blocks = useBlocks();
   // Draw no request queues on a small, crowded map. `dataTags` shows the long queues as text instead.
@@ -162,7 +170,7 @@ export function MapTraffic(props: TrafficProps) {
     ...(flowContext ? dataTags(flowContext, summary, signs, isSmall) : []).filter(
       ({ text }) => !isStory || !/\d/.test(text),
     ),
-    ...(isStory ? [] : blocks?.blockTags(blocks.text, summary, signs, isSmall) ?? []),
+    ...(isStory ? [] : (blocks?.blockTags(blocks.text, summary, signs, isSmall) ?? [])),
   ].map((tag) => ({
     ...tag,
     host:
@@ -207,7 +215,7 @@ export function MapTraffic(props: TrafficProps) {
         });
         return (
           <g key={node} className="map-clients" data-node={node} {...AS_IMAGE} aria-label={label}>
-            {hasMarks && (
+            {hasMarks && !(isStory && isCompact) && (
               <ClientMarks spots={spots.get(node) ?? []} outcomes={outcomes} radius={radius} />
             )}
           </g>

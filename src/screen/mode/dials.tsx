@@ -33,8 +33,8 @@ export function Dials({
     <div className="dials">
       {(record.views?.length ?? 0) > 1 && <ViewSelect record={record} />}
       {sliders.map((slider) => (
-        <label key={slider.slider}>
-          {systemMessage(shell, `slider.${slider.slider}`) ?? slider.slider}
+        <label key={slider.sliderId}>
+          {systemMessage(shell, `slider.${slider.sliderId}`) ?? slider.sliderId}
           {slider.ordered ? <Range control={slider} /> : <OptionSelect control={slider} />}
         </label>
       ))}
@@ -93,7 +93,7 @@ function Range({ control }: { readonly control: Control }) {
 function ViewSelect({ record }: { readonly record: SystemRecord }) {
   const { views = [] } = record;
   const shell = useShell();
-  const { lookAt } = useActions();
+  const { setFocus } = useActions();
   const label = useLazy(loadControls)?.views;
   const scenario = useApp((state) => state.scenario);
   const view = viewIn(record, scenario);
@@ -110,7 +110,7 @@ function ViewSelect({ record }: { readonly record: SystemRecord }) {
         value={view && !isOtherKey ? views.indexOf(view) : -1}
         onChange={({ target }) => {
           const { service, key } = views[Number(target.value)]!;
-          lookAt({ service, key });
+          setFocus({ service, key });
         }}
       >
         {(isOtherKey || !view) && (

@@ -63,7 +63,7 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
   const flowText = useFlowWords();
   const trail = useTrail();
   const now = useApp(({ summary }) => summary.time);
-  const inFlight = useApp(({ slice }) => slice.flows?.inFlight ?? null);
+  const inFlight = useApp(({ summary }) => summary.flows?.inFlight ?? null);
   if (!flowText) return null;
   const longest = longestFlowIn(scenario);
   const steps = trailSteps(flowText, trail, longest && (trail?.table ?? longest), now);
@@ -94,7 +94,8 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
             </span>
             <span className="mechanism-status">
               <span>
-                {text.lanes.phone}: <b data-tone={TONES[ticket.mark ?? 'sent']}>{ticket.head}</b>
+                {text.lanes.phone}:{' '}
+                <b data-tone={TONES[ticket.mark ?? 'sent']}>{ticket.headline}</b>
                 {trail.lateReply === null && ` · ${shortTime(timing.waited)}`}
               </span>
             </span>

@@ -58,7 +58,7 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
     return {
       ranges: rangesOf(lane, lane === followed[0]),
       authors: [...(isDiscarded ? [] : trunk), ...blocks].flatMap((block) =>
-        block.phones.map((client) => ({ position: block.height, client })),
+        block.userClients.map((client) => ({ position: block.height, client })),
       ),
       name: isDiscarded ? (
         <RowName name={text.log.roles.discarded} detail={nameOf(labels, lane)} isPlain />

@@ -15,15 +15,15 @@ const SECONDS_SHOWN = 60;
 export function CloseUp({ track }: { readonly track: TrackSettings }) {
   const words = useMessages();
   const text = useLazy(loadTrack);
-  const { at, dot, isRefused } = useJourney(track);
+  const { position: at, lastRead: dot, isRefused } = useJourney(track);
   if (!text) return null;
   const shown = (track.speed / 3.6) * SECONDS_SHOWN;
   const share = (metres: number): number => Math.max(0, 1 - (at - metres) / shown);
   const post = 10 ** Math.floor(Math.log10(shown / 2));
   const name = personName(words, track.watcher);
-  const wentBack = dot !== null && dot.furthest > dot.at;
+  const wentBack = dot !== null && dot.furthest > dot.position;
   const style = {
-    '--dot': dot ? share(dot.at) : 0.5,
+    '--dot': dot ? share(dot.position) : 0.5,
     '--furthest': share(dot?.furthest ?? at),
     '--post': post / shown,
     '--passed': (at % post) / shown,
@@ -38,11 +38,11 @@ export function CloseUp({ track }: { readonly track: TrackSettings }) {
     >
       <p className="track-above">
         {wentBack ? (
-          <b className="track-alert">{text.back({ length: dot.furthest - dot.at })}</b>
+          <b className="track-alert">{text.back({ length: dot.furthest - dot.position })}</b>
         ) : (
           <small aria-hidden="true">{text.closeUp}</small>
         )}
-        {dot && <b className="track-metres">{text.behind({ length: at - dot.at })}</b>}
+        {dot && <b className="track-metres">{text.behind({ length: at - dot.position })}</b>}
       </p>
       <div className="track-road" aria-hidden="true">
         {dot && <i className="track-gap" />}

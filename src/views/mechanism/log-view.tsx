@@ -24,8 +24,8 @@ export function Logs(props: {
   const { labels, rows, fork } = props;
   const { words, text } = labels;
   const ref = useRef<HTMLUListElement>(null);
-  const { width, letter } = useMeasured(ref, widthAndFontSize, { width: 720, letter: 15 });
-  const most = Math.max(6, Math.floor(width / letter / 4.4));
+  const { width, fontSizePx } = useMeasured(ref, widthAndFontSize, { width: 720, fontSizePx: 15 });
+  const most = Math.max(6, Math.floor(width / fontSizePx / 4.4));
   const edges = rows.flatMap(({ ranges }) => ranges.flatMap(({ from, to }) => [from, to]));
   const columns = logColumns([...edges, fork ?? 0], most);
   const isShort = columns.length <= SHORT_LOG;

@@ -18,7 +18,7 @@ interface Props {
 }
 
 const amountText = ({ scenario }: Labels, amount: number): string =>
-  (focusOf(scenario).kept === 'rupees' ? rupees : count)(amount);
+  (focusOf(scenario).valueKind === 'rupees' ? rupees : count)(amount);
 const signed = (labels: Labels, amount: number): string =>
   `${amount < 0 ? '−' : '+'}\u00a0${amountText(labels, Math.abs(amount))}`;
 
@@ -133,7 +133,7 @@ function Branches({ labels, snapshot }: Props) {
   const sides = all.slice(0, MAX_SIDES);
   const colours = sides.map(
     ({ name }, at) =>
-      `var(--group-${onMap?.find((side) => side.name === name)?.pattern ?? at + 1})`,
+      `var(--group-${onMap?.find((side) => side.name === name)?.sideColour ?? at + 1})`,
   );
   const isNegative = (merged?.data ?? 0) < 0;
   return (

@@ -59,7 +59,7 @@ export function demoScript(
       pauseMs: index < plan.steps.length ? READING_MS : 0,
       onEnter() {
         if (!isSameRun(store.getState().run, run)) actions.openRun(run, from);
-        if (at > from) actions.setSpeed(speedOver(at - from, speed));
+        actions.setSpeed(at > from ? speedOver(at - from, speed) : 1);
       },
       onDone() {
         if (at === plan.end.at) hooks.onWatched();
@@ -84,7 +84,7 @@ export function demoScript(
       if (prompt === 'exit' && now.playing && !before.playing) return player.goTo(0);
       // Inspect and the arrow keys move the playhead too.
       const isInStep = playhead >= (moments[index - 1]?.at ?? 0) && playhead <= at;
-      if (isInStep || playhead === before.playhead || now.moment !== null) return;
+      if (isInStep || playhead === before.playhead || now.violationMoment !== null) return;
       if (playhead > plan.end.at) player.stop();
       else seekTime(app, plan, playhead);
     },

@@ -72,7 +72,7 @@ class Story {
 
   /** Call when the system, its prices or the seed may have changed. A run that nobody has touched opens at the question. */
   open({ record, base, text }: OpenSystem): void {
-    const { run, lock, playhead, playing, sent, guided } = this.app.store.getState();
+    const { run, lock, playhead, playing, sharedRun, guided } = this.app.store.getState();
     const whole = base?.record ?? record;
     const prices = this.screen.getState().prices?.[whole.scenario.name] ?? {};
     const system = { ...whole, readings: withPrices(whole.readings, prices) };
@@ -89,7 +89,7 @@ class Story {
       run.mode === undefined &&
       run.settings.length + run.interventions.length === 0 &&
       source.scenario === run.scenario;
-    if (isUntouched && (playhead <= SCENARIO_OPENS_AT || (playing && !sent)))
+    if (isUntouched && (playhead <= SCENARIO_OPENS_AT || (playing && !sharedRun)))
       this.showQuestion(first);
     else if (!playing) this.resume(source);
     const { requested } = this;
@@ -169,7 +169,7 @@ class Story {
   private showQuestion(first: Try): void {
     const { actions } = this.app;
     actions.seekAndPause(SCENARIO_OPENS_AT);
-    if (first.view) actions.lookAt(first.view);
+    if (first.view) actions.setFocus(first.view);
     this.store.setState({ isAtQuestion: true });
     this.withPlan(first);
   }
@@ -207,15 +207,15 @@ class Story {
         store.setState(({ watched }) => ({ watched: new Map(watched).set(demo.id, plan) })),
       onExit() {
         store.setState({ current: null });
-        screen.setState({ look: null });
+        screen.setState({ highlightedHost: null });
       },
     };
     if (!isSameRun(app.store.getState().run, run)) app.actions.openRun(run, demo.from);
     const { system } = store.getState().source!;
     const view = demo.view ?? system.scenario.shown ?? system.views?.[0];
-    if (view) app.actions.lookAt({ service: view.service, key: view.key });
+    if (view) app.actions.setFocus({ service: view.service, key: view.key });
     const [first = '', second = ''] = actorsOf(demo);
-    screen.setState({ look: demo.host ?? null, cards: [first, second] });
+    screen.setState({ highlightedHost: demo.host ?? null, shownClients: [first, second] });
     store.setState({ current: planned, latest: demo, pending: null, isAtQuestion: false });
     app.player.play(demoScript(app, planned, hooks));
     const next = demoAfter(system, demo);
@@ -238,7 +238,7 @@ class Story {
       },
       onError: () => {
         this.planning = null;
-        if (this.store.getState().pending) this.app.actions.cannotOpen();
+        if (this.store.getState().pending) this.app.actions.reportPanelLoadFailure();
         this.store.setState({ pending: null });
       },
     });

@@ -6,6 +6,8 @@ import type { SystemStory, Try, TryStep } from '../story.ts';
 import { BERTHS, TEN_O_CLOCK } from './scenario.ts';
 
 export const STORY_READINGS: Readings = {
+  'delhi-copy': { measure: 'stored', service: 'train', host: 'delhi-1', unit: 'count' },
+  'merged-copies': { measure: 'stored', service: 'train', unit: 'count' },
   'in-room': { measure: 'waiting', unit: 'count' },
   'mumbai-confirmed': { measure: 'ok', site: 'mumbai', unit: 'count' },
   'mumbai-retrying': { measure: 'open', site: 'mumbai', retried: true, unit: 'count' },
@@ -46,7 +48,7 @@ export const STORY: SystemStory = {
       'later',
       'later',
       on('try.later.2', ['sold-twice', '>=', 1]),
-      on('try.later.3', ALL_ANSWERED),
+      on('try.later.3', ALL_ANSWERED, ['delhi-copy', 'is', 'merged-copies']),
     ),
     rush('quota', 'split', on('try.quota.2', SOLD_OUT), on('try.quota.3', ALL_ANSWERED)),
     rush(

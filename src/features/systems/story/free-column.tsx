@@ -55,7 +55,7 @@ function ChoiceTable({ text, choices }: StoryProps & { readonly choices: Control
   const columns = useColumns();
   const chosen = useOptionInForce(choices);
   const run = useApp((state) => state.run);
-  const parked = useApp((state) => state.parked);
+  const savedTunableSettings = useApp((state) => state.savedTunableSettings);
   const scenario = useApp((state) => state.scenario);
   const others = useMemo(
     () =>
@@ -64,13 +64,13 @@ function ChoiceTable({ text, choices }: StoryProps & { readonly choices: Control
         .map((option) => ({
           option,
           ...tuned(
-            { run, parked },
+            { run, savedTunableSettings },
             ...changesTo(choices, option, { run, scenario }),
             scenario.shown,
           ),
         }))
         .filter((other) => resolveScenario(other.run).ok),
-    [choices, chosen, run, parked, scenario],
+    [choices, chosen, run, savedTunableSettings, scenario],
   );
   const measured = useLiveRows(
     others.map((other) => other.run),

@@ -42,7 +42,11 @@ function Figures({ text }: StoryProps) {
   const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
   const outcomes = outcomesIn(metrics, isWholeRun);
-  const verdict = useVerdict(scenario, metrics, outcomes);
+  const checked = useVerdict(scenario, metrics, outcomes);
+  const verdict =
+    outcomes.requests === 0 && checked.grade === 'good'
+      ? ({ grade: 'none', text: '–' } as const)
+      : checked;
   const [broken] = useBrokenInvariants() ?? [];
   // A request counts only once its last try ends, so the share would hide those who are being turned away.
   const retrying = useApp(({ summary }) => summary.congestion?.retrying.length ?? 0);
@@ -61,12 +65,16 @@ function Figures({ text }: StoryProps) {
     <span className="story-figures">
       <span>
         {labels.availability.term}{' '}
-        {retrying > 0 ? <b data-grade="partial">{text.retrying({ n: retrying })}</b> : <b data-grade={grade === 'good' ? 'none' : grade}>{availabilityText(availability)}</b>}{' '}
+        {retrying > 0 ? (
+          <b data-grade="partial">{text.retrying({ n: retrying })}</b>
+        ) : (
+          <b data-grade={grade === 'good' ? 'none' : grade}>{availabilityText(availability)}</b>
+        )}{' '}
       </span>
       <span>
         {labels.consistency.term}{' '}
         <b data-grade={verdict.grade}>
-          <GradeMark grade={verdict.grade} /> {outcomes.requests === 0 ? '–' : verdict.text}
+          <GradeMark grade={verdict.grade} /> {verdict.text}
         </b>{' '}
       </span>
       <small>

@@ -33,6 +33,8 @@ export const en = {
     cpOneSide: (p: { cut: string; without: string }) =>
       `${partition(p.cut)} ${noMajority(p.without)} and must refuse.`,
     cpCutOff: (p: { cut: string }) => `${partition(p.cut)} That side must refuse.`,
+    sharded: (p: { cut: string }) =>
+      `${partition(p.cut)} Each side serves the shards that it holds.`,
     cpNobody: 'Network partition. No side has a majority, so every side must refuse.',
     apAll: (p: { cut: string }) => `${partition(p.cut)} Every side answers alone.`,
     apParts: (p: { parts: number }) =>

@@ -28,6 +28,7 @@ export const hiLatn: ModeMessages = {
     stranded: (p) => `${p.names} baaki se alag. Wahan se kisi replica tak pahunch nahi.`,
     cpOneSide: (p) => `${partition(p.cut)} ${p.without} ke paas majority nahi, isliye wahan mana.`,
     cpCutOff: (p) => `${partition(p.cut)} Wahan mana karna padta hai.`,
+    sharded: (p) => `${partition(p.cut)} Har taraf apne hisse ke data se jawab milta hai.`,
     cpNobody: 'Network partition. Majority kisi taraf nahi, isliye har taraf mana.',
     apAll: (p) => `${partition(p.cut)} Har taraf apna-apna jawab milta hai.`,
     apParts: (p) => `Network partition: ${p.parts} hisse. Har hissa akele jawab deta hai.`,

@@ -26,6 +26,7 @@ export const hi: ModeMessages = {
     stranded: (p) => `${p.names} बाक़ी से अलग। वहाँ से किसी replica तक पहुँच नहीं।`,
     cpOneSide: (p) => `${partition(p.cut)} ${p.without} के पास majority नहीं, इसलिए वहाँ मना।`,
     cpCutOff: (p) => `${partition(p.cut)} वहाँ मना करना पड़ता है।`,
+    sharded: (p) => `${partition(p.cut)} हर तरफ़ अपने हिस्से के डेटा से जवाब मिलता है।`,
     cpNobody: 'Network partition: majority किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।',
     apAll: (p) => `${partition(p.cut)} हर तरफ़ अपना-अपना जवाब मिलता है।`,
     apParts: (p) => `Network partition: ${p.parts} हिस्से। हर हिस्सा अकेले जवाब देता है।`,

@@ -1,0 +1,127 @@
+/**
+ * Steps through the built-in systems' demos on the page. Captions come from a demo's plan, and are compared with what
+ * the run on screen measures. `-t "system irctc:"` selects a system; `PROVE=1` takes five seeds.
+ */
+import { act } from '@testing-library/react';
+import { describe, expect, it, vi } from 'vitest';
+import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  chapterOf,
+  invariantsOf,
+  isMet,
+  loadText,
+  readingsInTemplate,
+  readingsOfColumns,
+} from '../../../src/engine/internal.ts';
+import type { DemoMoment, SystemRecord, SystemText, Try } from '../../../src/engine/internal.ts';
+import { filled, formatReading } from '../../../src/i18n/readings.ts';
+import { renderOpened } from '../../shell/render-app.tsx';
+import type { RenderedApp } from '../../shell/render-app.tsx';
+import { clickStep, skipToEnd, startDemo, textAt } from './story-page.ts';
+
+vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
+  openTaskWorker: (await import('../../worker/task-workers.ts')).openEagerWorker,
+}));
+
+/** `npm test` takes the first demo of one system for each mechanism view. */
+const EVERYDAY = new Set(['irctc', 'bank', 'upi', 'trains']);
+const SEEDS = process.env['PROVE'] ? [OPENING_SEED, 1, 2, 3, 4] : [OPENING_SEED];
+
+/** Each demo's ending under the page's own seed, in one file for each system. */
+const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.ts', {
+  eager: true,
+  import: 'endings',
+});
+const fileOf = ({ scenario }: SystemRecord): string => `./endings/${scenario.name}.ts`;
+
+async function measureOnScreen(
+  house: RenderedApp,
+  { readings }: SystemRecord,
+  names: readonly string[],
+) {
+  const request = {
+    kind: 'readings',
+    readings: names.map((name) => JSON.stringify(readings[name])),
+  } as const;
+  const measured = () =>
+    request.readings.map((json) => house.state().timelineResults?.readings?.[json]);
+  house.actions.requestTimeline({ ...request, isSubscribed: true });
+  await house.eventually(() => expect(measured()).not.toContain(undefined));
+  const values = Object.fromEntries(
+    measured().map((value, index) => [names[index]!, value ?? null]),
+  );
+  house.actions.requestTimeline({ ...request, isSubscribed: false });
+  return values;
+}
+
+/** Checks the table and the live line, and returns the moment's sentences as the run on screen would fill them. */
+async function checkMoment(
+  house: RenderedApp,
+  { system, text, demo }: { system: SystemRecord; text: SystemText; demo: Try },
+  moment: DemoMoment,
+): Promise<string> {
+  const { columns } = chapterOf(system, demo.id)!;
+  const invariants = invariantsOf(system);
+  const template = moment.textKeys.map((key) => text[key]).join(' ');
+  const values = await measureOnScreen(house, system, [
+    ...readingsInTemplate(template),
+    ...readingsOfColumns([...columns, ...invariants]),
+  ]);
+  await house.eventually(() => {
+    expect(textAt('.strategy-table [aria-current] td b')).toEqual(
+      columns.map(({ reading }) =>
+        formatReading(system.readings[reading]!, moment.values[reading] ?? null),
+      ),
+    );
+    expect(textAt('.story-live').join()).toContain('Consistency');
+  });
+  const isBroken =
+    house.state().summary.breaksInvariant ||
+    invariants.some(({ reading, must }) => values[reading] !== null && !isMet(must!, values));
+  const green = textAt(
+    '.story-figures [data-grade=good], [data-row=consistency] [data-grade=good]',
+  );
+  expect(isBroken ? green : []).toEqual([]);
+  expect(readingsInTemplate(template).filter((name) => values[name] === null)).toEqual([]);
+  return filled(template, system.readings, values);
+}
+
+it('every file in `endings/` is named after a built-in system', () => {
+  expect(BUILT_IN_SYSTEMS.map(fileOf)).toEqual(expect.arrayContaining(Object.keys(ENDINGS)));
+});
+
+for (const system of BUILT_IN_SYSTEMS)
+  describe(`system ${system.scenario.name}:`, () => {
+    const { scenario, tries: demos = [] } = system;
+    const expected = ENDINGS[fileOf(system)] ?? {};
+
+    it('`endings/` lists exactly its demos', () => {
+      expect(Object.keys(expected).toSorted()).toEqual(demos.map(({ id }) => id).toSorted());
+    });
+
+    for (const demo of demos)
+      it.each(SEEDS)(
+        `every step of ${demo.id} fires, and agrees with the screen (seed %i)${demo === demos[0] && EVERYDAY.has(scenario.name) ? '' : ' @ci'}`,
+        async (seed) => {
+          const context = { system, demo, text: await loadText(scenario.name, 'en') };
+          const house = await renderOpened(scenario.name);
+          if (seed !== OPENING_SEED)
+            act(() => house.actions.openRun({ ...house.state().run, seed }, 0));
+          const { steps, end, missedStep } = await startDemo(house, demo.id);
+          expect({ missedStep, seed: house.state().run.seed }).toEqual({ missedStep: null, seed });
+          expect(
+            steps.flatMap(({ textKeys }) => textKeys).filter((key) => key !== `try.${demo.id}.see`),
+          ).toEqual(demo.steps.flatMap(({ say }) => say ?? []));
+          for (const [index, step] of steps.entries()) {
+            clickStep(house, index);
+            const caption = await checkMoment(house, context, step);
+            expect(textAt('[aria-current=step] .story-caption')).toEqual([caption]);
+          }
+          skipToEnd(house);
+          const ending = await checkMoment(house, context, end);
+          expect(textAt('.story-conclusion')[0]).toContain(ending);
+          expect(ending).toMatch(seed === OPENING_SEED ? expected[demo.id]! : /./);
+        },
+      );
+  });
