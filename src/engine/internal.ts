@@ -56,11 +56,19 @@ export { endingOf, readingsForEndings } from './systems/story.ts';
 export type { Action, Try } from './systems/story.ts';
 export { TOPICS } from './systems/system.ts';
 export type { Claim, SystemRecord, Topic } from './systems/system.ts';
-export { evaluate, isObserved, isOfOtherRun, measurementsIn, pickReadings, sharedRuns } from './reading/evaluate.ts';
+export {
+  evaluate,
+  isObserved,
+  isOfOtherRun,
+  measurementsIn,
+  pickReadings,
+  sharedRuns,
+} from './reading/evaluate.ts';
 export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsInTemplate, textIn } from './systems/text.ts';
 export type { Language, SystemText } from './systems/text.ts';
+export { mechanismTextKeys, mechanismTextPrefix } from './mechanism/text-keys.ts';
 export { MechanismReader } from './mechanism/reader.ts';
 export type { MechanismQuery, MechanismSnapshot } from './mechanism/reader.ts';
 export type { LanesSnapshot, RequestLane } from './mechanism/lanes.ts';

@@ -5,6 +5,7 @@ import type { ReplicaView } from '../kernel/ports.ts';
 import { branchOf } from '../measure/branches.ts';
 import { flowStateOf } from '../money/flow-state.ts';
 import {
+  answererOf,
   findingsOf,
   hostOf,
   hostsToShow,
@@ -161,15 +162,6 @@ function compared(holders: readonly Holder[], surviving: readonly OperationRecor
   });
 }
 
-/** The host that confirmed a write, which is the leader if the request was forwarded. */
-function confirmerOf({ simulation }: Source, write: OperationRecord): string {
-  const [only, ...others] = write.reply?.answeredBy ?? [];
-  return hostOf(
-    simulation,
-    only === undefined || others.length > 0 ? write : { ...write, replica: only },
-  );
-}
-
 export function logOf(source: Source, mechanism: LogMechanism): LogSnapshot {
   const { simulation } = source;
   const requests = select(source, mechanism);
@@ -217,7 +209,7 @@ export function logOf(source: Source, mechanism: LogMechanism): LogSnapshot {
   });
   if (lost.length > 0 && !loser) {
     rows.push({
-      places: [...new Set(lost.map((write) => confirmerOf(source, write)))],
+      places: [...new Set(lost.map((write) => answererOf(simulation, write)))],
       role: 'discarded',
       isCutOff: false,
       ranges: rangesOf(fork!, { lost: lost.length }),

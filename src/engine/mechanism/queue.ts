@@ -63,8 +63,8 @@ function stockOf(source: Source, { service = source.service }: QueueMechanism) {
 function loadOf({ simulation }: Source, requests: readonly OperationRecord[]) {
   const { now, flows } = simulation;
   const since = requests[0]?.invokedAt ?? now;
-  const barLength =
-    SECOND * 2 ** Math.max(-2, Math.ceil(Math.log2((now - since + 1) / SECOND / LOAD_BARS)));
+  let barLength = SECOND / 4;
+  while (barLength * LOAD_BARS <= now - since) barLength *= 2;
   const bars = Array.from({ length: 1 + Math.floor((now - since) / barLength) }, () => ({
     answered: 0,
     unanswered: 0,

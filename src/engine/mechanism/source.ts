@@ -36,6 +36,7 @@ export interface ShownRequest {
   readonly client: string;
   readonly service: string;
   readonly host: string;
+  readonly answeredBy: string;
   readonly op: Operation;
   readonly result: 'waiting' | 'ok' | 'declined' | 'stale' | 'lost' | 'refused' | 'timedOut';
   readonly why: Why | undefined;
@@ -55,6 +56,15 @@ export const isConfirmedWrite = ({ op, outcome }: OperationRecord): boolean =>
 
 export const hostOf = ({ scenario }: Simulation, { service, replica }: OperationRecord): string =>
   scenario.services[service]!.hosts[replica]!;
+
+/** The host that answered a request, which is the leader if it was forwarded. */
+export function answererOf(simulation: Simulation, record: OperationRecord): string {
+  const [only, ...others] = record.reply?.answeredBy ?? [];
+  return hostOf(
+    simulation,
+    only === undefined || others.length > 0 ? record : { ...record, replica: only },
+  );
+}
 
 export const shownValue = (
   simulation: Simulation,
@@ -88,6 +98,7 @@ export function shownRequest(simulation: Simulation, record: OperationRecord): S
     client: simulation.scenario.clients[record.client]!.id,
     service,
     host: hostOf(simulation, record),
+    answeredBy: answererOf(simulation, record),
     op,
     result: isLost(record) ? 'lost' : isStale(record) ? 'stale' : answer,
     why,

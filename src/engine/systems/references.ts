@@ -4,7 +4,7 @@ import { fieldConflict, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
-import type { Mechanism } from '../mechanism/types.ts';
+import { mechanismProblems } from '../mechanism/schema.ts';
 import { MODES } from '../protocol/modes.ts';
 import { OUTCOMES } from '../reading/conditions.ts';
 import type { Condition } from '../reading/conditions.ts';
@@ -90,23 +90,6 @@ function* trackProblems(track: TrackSettings, { sites, clients }: Scenario): Fou
   yield* unique([track.fromSite, track.toSite], () => 'track.toSite');
 }
 
-function* mechanismProblems(system: SystemRecord, scenarios: readonly Scenario[]): Found {
-  const ids = idsIn(scenarios);
-  function* check(mechanism: Mechanism | undefined, path: string): Found {
-    if (!mechanism) return;
-    yield checkNames(mechanism, ids, path);
-    const { hosts, lanes } = { hosts: [], lanes: [], ...mechanism };
-    for (const [i, host] of hosts.entries())
-      yield among('host', host, ids.get('host')!, `${path}.hosts.${i}`);
-    for (const [i, lane] of lanes.entries()) yield checkNames(lane, ids, `${path}.lanes.${i}`);
-    yield* unique(hosts, (i) => `${path}.hosts.${i}`);
-    yield* unique(idsOf(lanes), (i) => `${path}.lanes.${i}.id`);
-  }
-  yield* check(system.mechanism, 'mechanism');
-  for (const [i, demo] of (system.tries ?? []).entries())
-    yield* check(demo.mechanism, `tries.${i}.mechanism`);
-}
-
 class Checker {
   private readonly system: SystemRecord;
   private readonly resolver: SetupResolver;
@@ -147,7 +130,7 @@ class Checker {
     yield* this.endings(endings, 'endings');
     yield* this.readings();
     yield* this.grid();
-    yield* mechanismProblems(this.system, this.scenarios);
+    yield* mechanismProblems(this.system, idsIn(this.scenarios));
     if (this.system.track) yield* trackProblems(this.system.track, plain.value);
     if (preview) yield this.setup(preview, 'preview');
     yield* this.claims();

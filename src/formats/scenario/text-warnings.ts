@@ -1,7 +1,14 @@
 /** Warnings about a case study file's text: unused keys, and `$name` placeholders that are never filled in. */
 import { MODES } from '../../engine/index.ts';
 import type { Run, Scenario } from '../../engine/index.ts';
-import { KINDS, expandCrowd, isSystem, systemOf, valueKindOfKey } from '../../engine/internal.ts';
+import {
+  KINDS,
+  expandCrowd,
+  isSystem,
+  mechanismTextKeys,
+  systemOf,
+  valueKindOfKey,
+} from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import type { ParsedJson } from './json.ts';
 import { adjustableFields } from './unused-fields.ts';
@@ -54,6 +61,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
 function keysOfRecord(record: SystemRecord): string[] {
   const { tries = [], views = [], variants, claims, readings } = record;
   const sliders = [record, ...views].flatMap((one) => one.sliders ?? []);
+  const places = [...idsOf(record.scenario.hosts), ...Object.keys(record.scenario.services)];
   const sayings = [
     ...tries.flatMap(({ steps }) => steps),
     ...[record, ...tries].flatMap(({ endings = [] }) => endings),
@@ -62,6 +70,9 @@ function keysOfRecord(record: SystemRecord): string[] {
     ...sayings.flatMap(({ say }) => say ?? []),
     ...keysOf('try', idsOf(tries), 'see', 'gloss', 'next', 'rule'),
     ...keysOf('chapter', idsOf(record.chapters), 'question'),
+    ...[record, ...(record.tries ?? [])].flatMap(({ mechanism }) =>
+      mechanism ? mechanismTextKeys(mechanism, places) : [],
+    ),
     ...keysOf('slider', idsOf(sliders)),
     ...sliders.flatMap(({ id, steps }) => keysOf(`slider.${id}`, idsOf(steps), 'gloss')),
     ...keysOf('variant', Object.keys(variants)),

@@ -401,6 +401,7 @@ export const systemDescriptions = {
   sliders: 'Settings with a few named steps, which combine with any choice.',
   chapters: 'Groups of demos that share a table, each with up to three readings as its columns.',
   clock: 'The time of day in the story: how much of the run one of its hours is.',
+  mechanism: 'The view under the map: a queue, a log for each replica, request lanes, or values.',
   track: 'A client that travels between two sites and writes the time, and one that watches it.',
   tries: 'Demonstrations that the page plays by itself.',
   endings: 'The first whose conditions hold sums up the run.',

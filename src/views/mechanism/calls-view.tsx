@@ -115,7 +115,7 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
                 {own.map(({ id, name, mark, state, details }) => (
                   <span key={id}>
                     {name}: <b data-tone={mark ? TONES[mark] : 'plain'}>{state}</b>
-                    {details.map((detail) => `, ${detail}`)}{' '}
+                    {id === own.at(-1)!.id && details.map((detail) => `, ${detail}`)}{' '}
                   </span>
                 ))}
               </span>

@@ -18,7 +18,7 @@ const TRIP_TONES = {
   waiting: 'active',
   unreachable: 'bad',
 } as const;
-const STATES = ['answered', 'waiting', 'late', 'unreachable', 'notAsked'] as const;
+
 /** In µs. */
 const LEAST_SPAN = 50_000;
 
@@ -146,10 +146,10 @@ function Quorum({ labels, lane, span }: LaneProps) {
   const { request, replicas } = lane;
   if (!request) return <p className="mechanism-empty">{text.lanes.none}</p>;
   const seen = request.op.f !== 'read' && seenText(labels, request);
-  const terms = STATES.flatMap((state) => {
-    const { length } = replicas.filter((one) => one.state === state);
-    return length > 0 ? `${length} ${text.lanes.states[state]}` : [];
-  });
+  const counted = (state: ReplicaLane['state']) =>
+    replicas.filter((one) => one.state === state).length;
+  const unreachable = counted('unreachable');
+  const isAnswered = !['waiting', 'refused', 'timedOut'].includes(request.result);
   return (
     <div
       className="lanes-quorum"
@@ -177,7 +177,15 @@ function Quorum({ labels, lane, span }: LaneProps) {
         </div>
       ))}
       <small>
-        <b>{text.lanes.replicas(replicas.length)}</b> = {terms.join(' + ')}
+        {(isAnswered || counted('answered') > 0 || unreachable === 0) && (
+          <b>
+            {text.lanes[isAnswered ? 'waitedFor' : 'heard'](
+              counted('answered'),
+              replicas.length,
+            )}{' '}
+          </b>
+        )}
+        {unreachable > 0 && <span data-tone="bad">{text.lanes.unreachable(unreachable)}</span>}
       </small>
     </div>
   );

@@ -15,6 +15,7 @@ export interface DrawnLog extends Pick<LogRow, 'ranges' | 'authors'> {
 
 /** A log of so few entries leaves its width to the words beside it. */
 const SHORT_LOG = 3;
+const LEAST_COLUMNS = 6;
 
 export function Logs(props: {
   readonly labels: Labels;
@@ -25,14 +26,21 @@ export function Logs(props: {
   const { words, text } = labels;
   const ref = useRef<HTMLUListElement>(null);
   const { width, letter } = useMeasured(ref, widthAndFontSize, { width: 720, letter: 15 });
-  const most = Math.max(6, Math.floor(width / letter / 4.4));
+  const most = Math.max(LEAST_COLUMNS, Math.floor(width / letter / 4.4));
   const edges = rows.flatMap(({ ranges }) => ranges.flatMap(({ from, to }) => [from, to]));
-  const columns = logColumns([...edges, fork ?? 0], most);
-  const isShort = columns.length <= SHORT_LOG;
-  const count = isShort ? SHORT_LOG : Math.max(most, columns.length);
+  const end = Math.max(0, ...edges);
+  const isShort = end <= SHORT_LOG;
+  // A narrow row would be mostly ellipses, so there each range is one bar with its length.
+  const hasBars = most === LEAST_COLUMNS && end > most;
+  const columns = logColumns([...edges, fork ?? 0], hasBars ? 0 : most);
+  const widths = hasBars
+    ? columns.map(({ from, to }) => 1 + (3 * (to - from)) / end)
+    : Array.from({ length: isShort ? SHORT_LOG : Math.max(most, columns.length) }, () => 1);
+  const lineAt = (position: number) => 1 + columns.filter(({ to }) => to <= position).length;
+  const widthOf = (count: number) => widths.slice(0, count).reduce((sum, one) => sum + one, 0);
   const style = {
-    '--columns': count,
-    '--fork': columns.filter(({ to }) => to <= (fork ?? 0)).length / count,
+    '--columns': widths.map((one) => `minmax(0, ${one}fr)`).join(' '),
+    '--fork': widthOf(lineAt(fork ?? 0) - 1) / widthOf(widths.length),
   } as CSSProperties;
   return (
     <ul
@@ -51,14 +59,18 @@ export function Logs(props: {
               <em>{fork > 0 ? text.log.fork(fork) : text.log.forkAtStart}</em>
             )}
             {columns.length === 0 && <small>{text.log.empty}</small>}
-            {columns.map(({ from, to }) => {
+            {(hasBars ? ranges : columns).map(({ from, to }) => {
               const state = ranges.find((range) => range.from <= from && to <= range.to)?.state;
               const names = authors
                 .filter(({ position }) => from < position && position <= to)
                 .map(({ client }) => personName(words, client));
               return (
-                <i key={to} data-state={state}>
-                  {state && (to - from > 1 ? '…' : state !== 'missing' && to)}
+                <i
+                  key={to}
+                  data-state={state}
+                  style={{ gridColumn: `${lineAt(from)} / ${lineAt(to)}` }}
+                >
+                  {state && (hasBars ? to - from : to - from > 1 ? '…' : state !== 'missing' && to)}
                   {names.length > 0 && <small>{[...new Set(names)].join(', ')}</small>}
                 </i>
               );
@@ -120,7 +132,7 @@ export function LogView({
   const { fork, confirmed, everywhere, lost } = snapshot;
   const rows = snapshot.rows.map((row): DrawnLog => {
     const places =
-      row.places.length > 2
+      row.places.length > 1
         ? ''
         : row.places.map((id) => custom(`row.${id}`) ?? placeName(words, id)).join(', ');
     const role = custom(row.role) ?? (row.role === 'service' ? '' : text.log.roles[row.role]);

@@ -38,8 +38,12 @@ function packedColumns(total: number, width: number, height: number, pitch: numb
   return columns;
 }
 
-const evenColumns = (total: number, aspect: number): number =>
-  Math.max(1, Math.ceil(total / Math.max(1, Math.round(Math.sqrt(total / aspect)))));
+/** Prefers a number of rows that leaves no gap in the last. */
+function evenColumns(total: number, aspect: number): number {
+  const ideal = Math.max(1, Math.sqrt(total / aspect));
+  const rows = [Math.round(ideal), Math.floor(ideal), Math.ceil(ideal)];
+  return Math.max(1, Math.ceil(total / (rows.find((one) => total % one === 0) ?? rows[0]!)));
+}
 
 export function Marks(props: {
   readonly groups: readonly (MarkStyle & { readonly count: number })[];

@@ -1,5 +1,5 @@
 /** Asks the worker for a mechanism's snapshot at the playhead, and draws it with the view that it names. */
-import { readingsInTemplate } from '../../engine/internal.ts';
+import { mechanismTextPrefix, readingsInTemplate } from '../../engine/internal.ts';
 import type { Mechanism } from '../../engine/internal.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { filled, useReadings, useWanted } from '../../kit/system.ts';
@@ -16,9 +16,9 @@ import { QueueView } from './queue-view.tsx';
 import type { MechanismMessages } from './text/en.ts';
 import { ValuesView } from './values-view.tsx';
 
-function useCustomText({ id }: Mechanism): Labels['custom'] {
+function useCustomText(mechanism: Mechanism): Labels['custom'] {
   const { system } = useShell();
-  const prefix = id === undefined ? 'mechanism.' : `mechanism.${id}.`;
+  const prefix = mechanismTextPrefix(mechanism);
   const templates = new Map(
     Object.entries(system?.text ?? {}).filter(([key]) => key.startsWith(prefix)),
   );

@@ -1,5 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { ShownRequest } from '../../engine/internal.ts';
+import { placeName } from '../../i18n/names.ts';
 import { RESULT_TONES, actionText, resultText } from './labels.ts';
 import type { Labels, Tone } from './labels.ts';
 
@@ -48,7 +49,11 @@ export function RequestNote({
   return (
     <span>
       {actionText(labels, request)}:{' '}
-      <b data-tone={RESULT_TONES[request.result]}>{resultText(labels, request)}</b>{' '}
+      <b data-tone={RESULT_TONES[request.result]}>{resultText(labels, request)}</b>
+      {request.op.f === 'read' &&
+        request.result === 'ok' &&
+        request.answeredBy !== request.host &&
+        `, ${labels.text.request.from(placeName(labels.words, request.answeredBy))}`}{' '}
     </span>
   );
 }

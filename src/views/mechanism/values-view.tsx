@@ -77,15 +77,20 @@ function Side(props: {
   ].filter(Boolean);
   const isSum = focusOf(scenario).addsUp && change !== 0;
   const unapplied = isSum ? Math.sign(change) * (start + change - (side.value?.data ?? NaN)) : 0;
+  const isNamed =
+    request !== null &&
+    request.op.f !== 'read' &&
+    writes === (['ok', 'lost'].includes(request.result) ? 1 : 0);
   const written = noun ? plural(writes, noun[0]!, noun.at(-1)) : text.values.writes(writes);
   return (
     <li
+      data-named={isNamed || undefined}
       data-unavailable={side.isUnavailable || undefined}
       style={{ '--side': colour } as CSSProperties}
     >
       <p>
         <b>{sideName(words, scenario, [side.name])}</b>{' '}
-        <span>{isSum ? signed(labels, change) : written}</span>{' '}
+        {!isNamed && <span>{isSum ? signed(labels, change) : written}</span>}{' '}
       </p>
       <small>
         {request && <RequestNote labels={labels} request={request} />}

@@ -10,6 +10,7 @@ export const en = {
     writes: (name: string) => `${name} writes`,
     answered: 'answered',
     saw: (value: string) => `saw ${value}`,
+    from: (place: string) => `from ${place}`,
     tooOld: 'refused: data too old',
     results: {
       waiting: 'waiting',
@@ -100,13 +101,9 @@ export const en = {
     notCredited: (amount: string) => `${amount} debited, and not credited`,
     notDebited: (amount: string) => `${amount} credited, and debited from nobody`,
     replicas: (n: number) => plural(n, 'replica'),
-    states: {
-      answered: 'answered',
-      late: 'not waited for',
-      waiting: 'awaited',
-      unreachable: 'cut off',
-      notAsked: 'not asked',
-    },
+    waitedFor: (n: number, of: number) => `waited for ${n} of ${of} replicas`,
+    heard: (n: number, of: number) => `${n} of ${of} replicas answered`,
+    unreachable: (n: number) => `${count(n)} cut off`,
   },
   values: {
     title: 'The value on each side',
@@ -121,7 +118,7 @@ export const en = {
     writes: (n: number) => plural(n, 'write'),
     confirmed: 'Confirmed',
     since: 'after the repair',
-    held: (value: string) => `but the replicas hold ${value}`,
+    held: (value: string) => `but ${value} stored`,
     unapplied: (amount: string) => `${amount} not counted here`,
     belowZero: 'below zero',
     moreSides: (n: number) => `${plural(n, 'more side')} not drawn`,

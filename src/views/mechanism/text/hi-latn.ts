@@ -11,6 +11,7 @@ export const hiLatn: MechanismMessages = {
     writes: (name) => `${name} ka write`,
     answered: 'jawab mila',
     saw: (value) => `${value} dikha`,
+    from: (place) => `${place} se`,
     tooOld: 'mana: data bahut purana',
     results: {
       waiting: 'intezaar',
@@ -100,13 +101,9 @@ export const hiLatn: MechanismMessages = {
     notCredited: (amount) => `${amount} kate, par jama nahi hue`,
     notDebited: (amount) => `${amount} jama hue, par kisi ke kate nahi`,
     replicas: (n) => plural(n, 'replica'),
-    states: {
-      answered: 'ka jawab aaya',
-      late: 'ke liye nahi ruke',
-      waiting: 'ka intezaar',
-      unreachable: 'kate hue',
-      notAsked: 'se nahi poochha',
-    },
+    waitedFor: (n, of) => `${of} mein se ${n} replicas ke liye ruke`,
+    heard: (n, of) => `${of} mein se ${n} replicas ka jawab aaya`,
+    unreachable: (n) => plural(n, 'kata hua', 'kate hue'),
   },
   values: {
     title: 'Har side ki value',
@@ -121,7 +118,7 @@ export const hiLatn: MechanismMessages = {
     writes: (n) => plural(n, 'write'),
     confirmed: 'Confirm hua',
     since: 'repair ke baad',
-    held: (value) => `par replicas mein ${value} hai`,
+    held: (value) => `par darj ${value}`,
     unapplied: (amount) => `${amount} yahan gine nahi gaye`,
     belowZero: 'zero se neeche',
     moreSides: (n) => `${count(n)} aur side yahan nahi dikhti`,

@@ -1,0 +1,39 @@
+import type { Mechanism } from './types.ts';
+
+const OF_REQUESTS = ['read', 'write', 'waiting', 'ok', 'declined', 'lost', 'refused', 'timedOut'];
+const LABELS: Readonly<Record<Mechanism['view'], readonly string[]>> = {
+  queue: [
+    'notAsked',
+    'waitingRoom',
+    'waiting',
+    'retrying',
+    'refused',
+    'breaker',
+    'timedOut',
+    'pending',
+    'late',
+    'ok',
+    'stale',
+    'declined',
+    'sold',
+    'oversold',
+    'rate',
+  ],
+  log: [...OF_REQUESTS, 'leader', 'follower', 'replica', 'down', 'discarded'],
+  lanes: OF_REQUESTS,
+  values: [...OF_REQUESTS, 'belowZero'],
+};
+
+export const mechanismTextPrefix = ({ id }: Mechanism): string =>
+  id === undefined ? 'mechanism.' : `mechanism.${id}.`;
+
+/** The keys of a system's text that this view can show. `places` are the ids that a log's row can have. */
+export const mechanismTextKeys = (mechanism: Mechanism, places: readonly string[]): string[] =>
+  [
+    'title',
+    'legend',
+    'summary',
+    ...LABELS[mechanism.view],
+    ...(mechanism.view === 'log' ? places.map((id) => `row.${id}`) : []),
+    ...(mechanism.view === 'lanes' ? (mechanism.lanes ?? []).map(({ id }) => `lane.${id}`) : []),
+  ].map((name) => mechanismTextPrefix(mechanism) + name);
