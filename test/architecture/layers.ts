@@ -113,13 +113,13 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'engine/swarm/*.ts',
   ],
 
-  'map/atlas/': ['topojson-client'],
+  'map/atlas/': [],
   'i18n/': ENGINE,
   'formats/report/': [...ENGINE, 'i18n/'],
   'formats/link/': [...ENGINE, 'fflate'],
   'formats/history/': [...ENGINE, 'jsonc-parser'],
   'formats/scenario/': [...ENGINE, 'jsonc-parser', 'd3-dsv'],
-  'map/render/': ['map/atlas/', 'd3', 'topojson-client'],
+  'map/render/': ['map/atlas/', 'd3'],
   ...ordered(
     'worker',
     ['base', 'shared', 'run', 'check', 'tasks', 'space-time'],
