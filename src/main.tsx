@@ -16,13 +16,15 @@ import { watchForNewerBuild } from './shell/newer-build.ts';
 import { retryStylesheets } from './shell/stylesheets.ts';
 import { installFeatures } from './kit/registry.ts';
 import { FEATURES } from './shell/features.ts';
+import { openingScript } from './features/opening/script.ts';
+import { inOpening } from './app/player/guided.ts';
 
 const container = document.getElementById('root');
 if (!container) throw new Error('the page has no #root');
 
 retryStylesheets();
 installFeatures(FEATURES);
-const app = createBrowserApp();
+const app = createBrowserApp(openingScript);
 const screen = createScreen();
 const root = createRoot(container);
 const page = document.documentElement;
@@ -90,8 +92,9 @@ for (const touch of ['pointerdown', 'keydown']) {
  * Preloads the rest of the app without waiting for a click or key press. Preloading starts once a run has loaded, but
  * not while the guided intro is playing by itself.
  */
-const stopWatching = app.store.subscribe(({ openingStep, asked, summary, embedded }) => {
-  const isPlaying = openingStep !== null && (asked === null || asked === 'next');
+const stopWatching = app.store.subscribe((state) => {
+  const { summary, embedded } = state;
+  const isPlaying = inOpening(state) && state.guided?.phase !== 'waiting';
   // Do not preload when embedded in another site, where the visitor may never use the app.
   if (embedded || summary.traceHash === '' || isPlaying) return;
   stopWatching();

@@ -30,7 +30,7 @@ const everyFrame: AppPorts['everyFrame'] = (tick) => {
 };
 
 /** Creates the app without starting it. */
-export function createBrowserApp(): App {
+export function createBrowserApp(openingScript?: AppPorts['openingScript']): App {
   const motionQuery = window.matchMedia('(prefers-reduced-motion: reduce)');
   const lazyFeatures = lazyModule(() => import('./lazy-features.ts'));
   syncHistoryEntry();
@@ -38,6 +38,7 @@ export function createBrowserApp(): App {
   const embedded = new URLSearchParams(search).has('embed');
   const app: App = createApp({
     openChannel: openWorker,
+    openingScript,
     storage: browserStorage('localStorage'),
     tabStorage: browserStorage('sessionStorage'),
     everyFrame,

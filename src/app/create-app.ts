@@ -7,14 +7,13 @@ import { InterventionController } from './interventions.ts';
 import type { App } from './state/app.ts';
 import { LinkRestore } from './link-restore.ts';
 import { preferenceActions } from './preferences.ts';
-import { Director } from '../features/opening/state/director.ts';
 import type { OpenResult } from './persistence/documents.ts';
 import { firstState, freshStart } from './fresh.ts';
 import { withLockGuard } from './guarded.ts';
 import { followPage } from './routes/follow-page.ts';
 import { wantsWholeRun } from './follow-window.ts';
 import { IdlePause } from './idle-pause.ts';
-import { freshCheckpoint } from './run/initial.ts';
+import { freshCheckpoint, UNSHARED_RUN_STATE } from './run/initial.ts';
 import { Autosave } from './autosave.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import { FeatureLoader } from './feature-loader.ts';
@@ -31,9 +30,16 @@ import { lazyTimeline } from './lazy-timeline.ts';
 import { chooseTraffic } from './traffic-choice.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 import { Player } from './player/player.ts';
+import {
+  inOpening,
+  isScriptOver,
+  currentLessonPlace,
+  isInputLocked,
+  lessonPlaceholder,
+} from './player/guided.ts';
 
 const SAVE_EVERY_MS = 3000;
-const IN_ADDRESS = ['run', 'comparedRuns', 'playing', 'lesson'] as const;
+const IN_ADDRESS = ['run', 'comparedRuns', 'playing'] as const;
 
 class Application implements App {
   readonly store: StoreApi<State>;
@@ -43,7 +49,6 @@ class Application implements App {
   readonly work: App['work'];
   private readonly ports: AppPorts;
   private readonly session: RunSession;
-  private readonly director: Director;
   private readonly replays: Replays;
   private readonly interventions: InterventionController;
   private readonly idle: IdlePause;
@@ -82,8 +87,7 @@ class Application implements App {
       },
       onFallback: (): void => {
         this.linkRestore.reset();
-        this.player.stop();
-        this.director.leave();
+        this.leaveScript();
       },
     };
     this.session = new RunSession(this.store, ports.openChannel, reports, freshCheckpoint());
@@ -94,11 +98,11 @@ class Application implements App {
     );
     this.linkRestore = new LinkRestore(this.store, this.session, this.features.getIfLoaded);
     this.player = new Player(this, this.session, () => this.replays.mustQueue);
-    this.director = new Director(this.store, this.session);
     this.replays = new Replays({
       store: this.store,
       session: this.session,
-      director: this.director,
+      player: this.player,
+      restartOpening: (seed) => this.playOpening(seed),
       comparisons: () => this.comparisons,
       withFeatures: (then) => this.features.whenLoaded(then),
       prefetch: () =>
@@ -108,14 +112,14 @@ class Application implements App {
     this.interventions = new InterventionController({
       store: this.store,
       session: this.session,
-      director: this.director,
+      player: this.player,
       replays: this.replays,
       comparisons: () => this.comparisons,
     });
     this.idle = new IdlePause(this.store);
     this.actions = withLockGuard(
       this.idle.watch(this.makeActions()),
-      () => this.state.lock !== 'none' || this.state.stopAt !== null,
+      () => this.state.lock !== 'none' || isInputLocked(this.state),
       () => this.session.showNotice({ key: 'locked', parameters: {} }),
     );
     this.store.subscribe((now, before) => {
@@ -123,6 +127,7 @@ class Application implements App {
         this.session.setSubscriptions(now);
       // A reload restores the state from the URL, so request an immediate save when a field kept in the URL changes.
       if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.hasUnsavedChanges = true;
+      if (currentLessonPlace(now) !== currentLessonPlace(before)) this.hasUnsavedChanges = true;
       const showWholeRun = wantsWholeRun(now, before);
       if (showWholeRun !== now.showWholeRun) this.patch({ showWholeRun });
     });
@@ -159,7 +164,7 @@ class Application implements App {
     } else if (playground) this.freePlay(playground);
     else if (!this.openingSeen && !embedded && !panel) {
       const { notice } = this.state;
-      this.director.start(OPENING_SEED);
+      this.playOpening(OPENING_SEED);
       // Starting the guided intro clears all notices, so restore any notice about an invalid share link.
       this.patch({ notice });
     } else {
@@ -185,18 +190,17 @@ class Application implements App {
     // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
     if (this.replays.prefetch?.yieldsToPaint() || elapsedMs > GAP_MS) return;
     const limits = {
-      ...(this.director.playing ? this.director : this.player).limits(),
+      ...this.player.limits(),
       ...this.comparisons?.limits(),
     };
     const isSuspended = limits.isSuspended || this.isDrawingCut || this.state.page !== null;
     this.session.tick(elapsedMs, { ...limits, isSuspended });
     this.comparisons?.tick(elapsedMs);
-    if (!this.isDrawingCut) this.director.tick(elapsedMs);
     if (!this.isDrawingCut) this.player.tick(elapsedMs);
     this.linkRestore.check();
     this.replays.tick(elapsedMs);
     if (this.state.page === null) this.idle.tick(elapsedMs);
-    if (this.state.openingStep === 'end') this.openingSeen = true;
+    if (inOpening(this.state) && isScriptOver(this.state)) this.openingSeen = true;
     this.sinceSaveMs += elapsedMs;
     // When paused, delay saving until the run's trace hash is known, because the URL includes it.
     const isDue = this.hasUnsavedChanges && (this.state.playing || this.session.isUpToDate);
@@ -222,7 +226,7 @@ class Application implements App {
     this.hasUnsavedChanges = !this.state.playing && !this.session.isUpToDate;
     const fragmentOf = (features: LazyFeatures): string =>
       this.createShareLink(features, {}).fragment;
-    this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
+    this.autosave.save(this.state, this.openingSeen, inOpening(this.state) ? null : fragmentOf);
   };
 
   private createShareLink(
@@ -262,13 +266,13 @@ class Application implements App {
   }
 
   private openLinkValue(link: LinkContent): void {
-    const savesBranch = !this.director.playing;
-    this.player.stop();
-    this.director.leave();
+    const savesBranch = !inOpening(this.state);
+    this.leaveScript();
     this.restoreMotion();
     this.replays.reset();
     const { title, lock, lesson } = link;
-    this.patch({ playing: false, panel: null, title, lock, lesson, sharedRun: null });
+    this.patch({ playing: false, panel: null, title, lock, sharedRun: null });
+    if (lesson) this.player.play(lessonPlaceholder(lesson));
     // Use the current engine revision, even if another revision created the share link.
     const run = { ...link.run, engineRevision: ENGINE_REVISION };
     this.linkRestore.expect(link, run);
@@ -284,10 +288,9 @@ class Application implements App {
   }
 
   private freePlay(scenario = OPENING_SCENARIO, carried: Partial<Run> = {}): void {
-    const savesBranch = !this.director.playing;
+    const savesBranch = !inOpening(this.state);
     this.openingSeen = true;
-    this.player.stop();
-    this.director.leave();
+    this.leaveScript();
     this.restoreMotion();
     this.replays.reset();
     this.linkRestore.reset();
@@ -312,19 +315,21 @@ class Application implements App {
   }
 
   private startOpening(reducedMotion: boolean): void {
-    this.player.stop();
     this.patch({ reducedMotion });
     this.replays.reset();
-    this.director.start(OPENING_SEED);
+    this.playOpening(OPENING_SEED);
   }
 
-  private proceed(): void {
-    if (this.state.asked === 'doors') this.freePlay();
-    else {
-      // The user may have paused the guided intro, so resume playback too.
-      this.patch({ playing: true, notice: null });
-      this.director.event({ kind: 'proceed' });
-    }
+  private playOpening(seed: number): void {
+    const script = this.ports.openingScript?.(seed);
+    if (!script) return this.freePlay();
+    this.player.play({ ...script, onEnd: () => this.freePlay() });
+    this.patch({ panel: null, notice: null, sharedRun: null, ...UNSHARED_RUN_STATE });
+  }
+
+  private leaveScript(): void {
+    this.player.stop();
+    this.patch(UNSHARED_RUN_STATE);
   }
 
   private compare({ ComparisonRuns, isRunnable }: LazyFeatures, wanted: readonly Switched[]): void {
@@ -343,7 +348,7 @@ class Application implements App {
       ...this.interventions.actions,
       ...preferenceActions({
         setPreferences: (choice) => this.setPreferences(choice),
-        onTextChanged: () => this.director.event({ kind: 'reread' }),
+        onTextChanged: () => this.player.restartIfUntouched(),
         setReducedMotion: (reducedMotion) => {
           this.reducedMotion = reducedMotion;
           this.patch({ reducedMotion });
@@ -374,11 +379,11 @@ class Application implements App {
         chooseTraffic(level, this.state.run, this.replays, this.ports.tabStorage),
       play: (playing) => {
         // If the guided intro has rewound to show a violation, Play first returns to the time before the rewind.
-        const resumesOpening = playing && this.director.playing;
+        const resumesOpening = playing && inOpening(this.state);
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },
       step: (direction) => {
-        if (!this.director.playing) stepBy(this.store, this.session, direction);
+        if (!inOpening(this.state)) stepBy(this.store, this.session, direction);
       },
       seekAndPause: (time) => this.session.seekAndPause(time),
       requestTimeline: lazyTimeline(this.store, this.session, this.replays),
@@ -386,11 +391,10 @@ class Application implements App {
       inspect: (inspectedHost) => this.patch({ panel: 'inspector', inspectedHost }),
       setSpeed: (factor) => this.session.setSpeed(factor),
       suspendPlayback: (drawing) => void (this.isDrawingCut = drawing),
-      proceed: () => this.proceed(),
+      proceed: () => this.player.next(),
       skipOpening: () => this.freePlay(),
       startOpening: () => this.startOpening(this.reducedMotion),
-      // Restarts the guided intro in reduced-motion mode, where it advances one step at a time.
-      learnOpening: () => this.startOpening(true),
+      startOpeningHopByHop: () => this.startOpening(true),
       reseed: () => this.replays.reseed(),
       openPanel: (panel, operations) => {
         const show = (): void =>

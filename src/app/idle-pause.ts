@@ -2,6 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Actions, State } from './state/state.ts';
 import { CHANGING } from './guarded.ts';
+import { inOpening, inLesson } from './player/guided.ts';
 
 export const IDLE_PAUSE_MS = 180_000;
 
@@ -41,10 +42,11 @@ export class IdlePause {
   }
 
   tick(elapsedMs: number): void {
-    const { playing, openingStep, lesson, isPresenterPaced } = this.store.getState();
+    const state = this.store.getState();
+    const { playing, isPresenterPaced } = state;
     if (this.paused && playing) this.resume();
     // Do not pause an idle page during the guided intro, in a lesson or in presenter view.
-    const unattended = playing && openingStep === null && lesson === null && !isPresenterPaced;
+    const unattended = playing && !inOpening(state) && !inLesson(state) && !isPresenterPaced;
     this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
     if (this.idleMs < IDLE_PAUSE_MS) return;
     this.paused = true;

@@ -1,6 +1,7 @@
 /** Shows a notice when playback passes an intervention that did nothing or went wrong. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { State } from './state/state.ts';
+import { inLesson } from './player/guided.ts';
 
 export class InterventionNotices {
   private readonly store: StoreApi<State>;
@@ -15,11 +16,11 @@ export class InterventionNotices {
   }
 
   check(): void {
-    const { summary, notice, lesson } = this.store.getState();
+    const { summary, notice, guided } = this.store.getState();
     const { count = 0, warning } = summary.interventionWarnings ?? {};
     // Seeking back lowers the count.
     this.reportedCount = Math.min(this.reportedCount, count);
-    if (!warning || count === this.reportedCount || lesson) return;
+    if (!warning || count === this.reportedCount || inLesson({ guided })) return;
     if (notice && notice.key !== 'intervention') return;
     this.reportedCount = count;
     const parameters = { ...warning, hosts: JSON.stringify(warning.hosts), others: count - 1 };

@@ -5,18 +5,19 @@ import type { UntimedIntervention } from '../worker/shared/messages.ts';
 import { lastUndoGroup } from '../worker/shared/undo-group.ts';
 import { CHANGES, isWaiting, focusOf } from './run/focus.ts';
 import { stormy } from './run/fault-status.ts';
-import type { Director } from '../features/opening/state/director.ts';
 import { nothingNotice } from './run/intervention-notices.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import type { Replays } from './replays.ts';
 import type { RunSession } from './run/session.ts';
 import type { State } from './state/state.ts';
 import type { SubmittedIntervention } from './run/result-notices.ts';
+import type { Player } from './player/player.ts';
+import { isScriptOver, isInputPrompted } from './player/guided.ts';
 
 interface Parts {
   readonly store: StoreApi<State>;
   readonly session: RunSession;
-  readonly director: Director;
+  readonly player: Player;
   readonly replays: Replays;
   /** The compared runs, or null if none were ever opened. */
   readonly comparisons: () => ComparisonRuns | null;
@@ -90,12 +91,9 @@ export class InterventionController {
   }
 
   readonly pay = (client: string, amount: number): void => {
-    const { director } = this.ports;
     const { valueKind, isBehindFlows } = focusOf(this.state.scenario);
     const kind = isBehindFlows ? 'pay' : CHANGES[valueKind];
-    if (!director.playing) {
-      if (kind) this.change(client, { kind, amount });
-    } else if (client === 'asha') director.event({ kind: 'pay' });
+    if (kind) this.change(client, { kind, amount });
   };
 
   readonly change = (client: string, change: Asked | Replacement): void => {
@@ -121,8 +119,7 @@ export class InterventionController {
   readonly intervene = (intervention: UntimedIntervention): void => this.submit([intervention]);
 
   private submit(interventions: readonly UntimedIntervention[]): void {
-    if (this.ports.director.playing) return;
-
+    if (this.ports.player.intercept(interventions[0]!)) return;
     if (!this.mayActNow(() => this.submit(interventions))) return;
     // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
     this.patch({ notice: null, sharedRun: null });
@@ -132,7 +129,7 @@ export class InterventionController {
 
   /** Sends all the requests at one instant or, if one of their clients is busy, none. */
   private invoke(...requests: readonly Request[]): void {
-    if (this.ports.director.playing || requests.length === 0) return;
+    if (!requests[0] || this.ports.player.intercept({ kind: 'invoke', ...requests[0] })) return;
     for (const { client } of requests) {
       const phone = this.state.summary.phones.find((candidate) => candidate.client === client);
       const systems = this.ports.comparisons()?.runsAwaitingReply(client) ?? '';
@@ -154,25 +151,16 @@ export class InterventionController {
     if (fibres.length === 0) return;
     // A run can hold only integers, so round the cut's position to thousandths of the link's length.
     const at = where?.length === fibres.length ? { where: where.map(perMille) } : {};
-    if (this.ports.director.playing) {
-      this.patch({ notice: null });
-      this.ports.director.event({ kind: 'cut', fibres, ...at });
-      return;
-    }
     this.intervene({ kind: 'cut', fibres: [...fibres], ...at });
   };
 
   readonly heal = (fibres: readonly string[]): void => {
-    if (this.ports.director.playing) this.ports.director.event({ kind: 'repair' });
-    else if (fibres.length > 0) this.intervene({ kind: 'heal', fibres: [...fibres] });
+    if (fibres.length > 0) this.intervene({ kind: 'heal', fibres: [...fibres] });
   };
 
   /** Repairs all faults as a single undo step. */
   readonly repairAll = (): void => {
-    if (this.ports.director.playing) {
-      this.ports.director.event({ kind: 'repair' });
-      return;
-    }
+    if (this.ports.player.intercept({ kind: 'repair' })) return;
     if (!this.mayActNow(this.repairAll)) return;
     this.patch({ notice: null });
     if (this.ports.session.repairAll()) this.pending = this.pendingOf(null);
@@ -205,10 +193,11 @@ export class InterventionController {
   }
 
   readonly undo = (): void => {
-    // Ignore Undo while the guided intro's closing screen is showing, except in presenter view (`isPresenterPaced`).
-    if (this.state.openingStep === 'end' && !this.state.isPresenterPaced) return;
-    const { director, session, replays } = this.ports;
-    if (director.playing) director.event({ kind: 'undo' });
+    const { player, session, replays } = this.ports;
+    if (isInputPrompted(this.state)) {
+      // Only a presenter may go back from the closing card.
+      if (this.state.isPresenterPaced || !isScriptOver(this.state)) player.back();
+    }
     // If the worker is busy, queue the undo. But if it is loading a new run, undo at once, which cancels the load.
     else if (replays.mustQueue && !session.outgoingRun) replays.enqueue(() => this.undo());
     else if (this.state.canUndo) replays.undo(() => this.undoIntervention());
@@ -224,14 +213,15 @@ export class InterventionController {
   }
 
   readonly redo = (): void => {
-    const { director, session, replays } = this.ports;
-    if (replays.mustQueue && !director.playing) {
+    const { session, replays } = this.ports;
+    if (isInputPrompted(this.state)) return;
+    if (replays.mustQueue) {
       // Defer the redo, because the preceding undo may still be in flight.
       replays.enqueue(() => this.redo());
       return;
     }
     const { canRedo, notice } = this.state;
-    if (director.playing || !canRedo) return;
+    if (!canRedo) return;
     replays.redo(() => session.redo());
     if (notice?.key === 'undone') this.patch({ notice: null });
   };

@@ -5,6 +5,7 @@ import type { App } from './state/app.ts';
 import { playgroundOf } from './state/destinations.ts';
 import type { Playground } from './state/destinations.ts';
 import type { State } from './state/state.ts';
+import { inLesson } from './player/guided.ts';
 
 /**
  * Returns what carries over when the user switches maps in free play: the mode and the background traffic settings. N,
@@ -28,7 +29,7 @@ export function playgroundOpener(
   return () => {
     const state = store.getState();
     const { scenario } = state.run;
-    const isOwnTopology = typeof scenario !== 'string' && !scenario.system && state.lesson === null;
+    const isOwnTopology = typeof scenario !== 'string' && !scenario.system && !inLesson(state);
     // A topology of the user's own runs in the playground, so the way back from a page leads to it.
     if (isOwnTopology && state.page !== null && !wanted) return actions.openPanel(null);
     // The free-play map now on screen, if any. A read-only shared run does not count, as the user cannot change it.

@@ -5,8 +5,11 @@ import type { Playground } from './state/destinations.ts';
 import type { ListableStorage, Storage } from './state/storage.ts';
 import type { State } from './state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
+import type { Script } from './player/script.ts';
 
 export interface AppPorts {
+  /** Without it, a first visit starts in the playground. */
+  readonly openingScript?: ((seed: number) => Script) | undefined;
   readonly openChannel: OpenChannel;
   /** Storage shared by all tabs. */
   readonly storage: ListableStorage;

@@ -1,22 +1,24 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Mode } from '../engine/index.ts';
 import type { RunChange, UndoStep, RunVersion } from './state/changes.ts';
-import type { Director } from '../features/opening/state/director.ts';
 import { UNSHARED_RUN_STATE } from './run/initial.ts';
 import type { ModePrefetcher } from './compare/prefetch.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
-import { OPENING_SECOND_MODE, currentMode } from './run/main-service.ts';
+import { currentMode } from './run/main-service.ts';
 import { CURTAIN } from './run/first-run.ts';
 import { REWIND_MS } from './run/pacing.ts';
 import type { LoadOptions } from './run/session-ports.ts';
 import type { RunSession } from './run/session.ts';
 import type { State, SettingChange as Setting, Switched } from './state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
+import type { Player } from './player/player.ts';
+import { inOpening, isInputPrompted } from './player/guided.ts';
 
 export interface ReplayPorts {
   readonly store: StoreApi<State>;
   readonly session: RunSession;
-  readonly director: Director;
+  readonly player: Player;
+  readonly restartOpening: (seed: number) => void;
   /** The compared runs, or null if none were ever opened. */
   readonly comparisons: () => ComparisonRuns | null;
   readonly withFeatures: (then: (features: LazyFeatures) => void) => void;
@@ -63,7 +65,7 @@ export class Replays {
   whenFeaturesLoad(then: (features: LazyFeatures) => void): void {
     const { runGeneration } = this;
     this.ports.withFeatures((features) => {
-      if (runGeneration === this.runGeneration && !this.ports.director.playing) then(features);
+      if (runGeneration === this.runGeneration && !isInputPrompted(this.state)) then(features);
     });
   }
 
@@ -87,11 +89,8 @@ export class Replays {
   }
 
   setMode(mode: Mode): void {
-    const { director, session } = this.ports;
-    if (director.playing) {
-      if (mode === OPENING_SECOND_MODE) director.event({ kind: 'rule' });
-      return;
-    }
+    const { player, session } = this.ports;
+    if (player.intercept({ kind: 'mode', mode })) return;
     this.whenFeaturesLoad(({ switched }) => {
       const { run, savedTunableSettings, scenario } = this.state;
       if (session.intervening) this.enqueue(() => this.setMode(mode));
@@ -158,8 +157,8 @@ export class Replays {
    * interrupted, so that rapid changes stay responsive.
    */
   changeSettings(changes: readonly Setting[], mode?: Mode, rewind = true): void {
-    const { director, session } = this.ports;
-    if (director.playing) return;
+    const { session } = this.ports;
+    if (isInputPrompted(this.state)) return;
     this.whenFeaturesLoad(({ tuned, isRunnable }) => {
       if (session.intervening) {
         this.enqueue(() => this.changeSettings(changes, mode, rewind));
@@ -201,6 +200,7 @@ export class Replays {
   private applyUndoStep({ to, changes: undoHistory, change }: UndoStep): void {
     const { store, session, save } = this.ports;
     // When switching runs, clear what a share link or lesson set for the old run, such as its title.
+    if (change.kind === 'run') this.ports.player.stop();
     const own = change.kind === 'run' ? UNSHARED_RUN_STATE : {};
     store.setState({
       savedTunableSettings: to.savedTunableSettings,
@@ -237,7 +237,7 @@ export class Replays {
   }
 
   restart(): void {
-    const { run, savedTunableSettings, openingStep, lock } = this.state;
+    const { run, savedTunableSettings, lock } = this.state;
     const { store, session } = this.ports;
     store.setState({ notice: null });
     if (lock !== 'none') {
@@ -246,7 +246,7 @@ export class Replays {
       store.setState({ playing: true });
       return;
     }
-    if (openingStep !== null) this.ports.director.start(run.seed);
+    if (inOpening(this.state)) this.ports.restartOpening(run.seed);
     else
       this.replaceRun(
         'start',
@@ -256,11 +256,11 @@ export class Replays {
   }
 
   reseed(): void {
-    const { director, session } = this.ports;
+    const { session } = this.ports;
     const { run, savedTunableSettings, playhead, playedUntil } = this.version();
     // Use the next seed rather than a random one, so that it is easy to say and to retype.
     const seed = (run.seed % 0x7fffffff) + 1;
-    if (director.playing) director.start(seed);
+    if (inOpening(this.state)) this.ports.restartOpening(seed);
     else
       this.replaceRun('seed', { run: { ...run, seed }, savedTunableSettings }, playhead, {
         playedUntil,

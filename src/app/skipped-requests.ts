@@ -1,6 +1,7 @@
 /** Shows a notice when playback passes a request that was never sent because its client was busy. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { State } from './state/state.ts';
+import { inLesson } from './player/guided.ts';
 
 export class SkippedRequests {
   private readonly store: StoreApi<State>;
@@ -24,12 +25,12 @@ export class SkippedRequests {
 
   check(): void {
     if (this.reportedCount === null) return;
-    const { summary, notice, lesson } = this.store.getState();
+    const { summary, notice, guided } = this.store.getState();
     const { skippedRequests } = summary;
     const count = skippedRequests?.count ?? 0;
     // Seeking back or switching runs can reduce the skipped count, so lower `reportedCount` to match.
     this.reportedCount = Math.min(this.reportedCount, count);
-    if (!skippedRequests || count === this.reportedCount || lesson) return;
+    if (!skippedRequests || count === this.reportedCount || inLesson({ guided })) return;
     if (notice && notice.key !== 'skipped') return;
     this.reportedCount = count;
     this.store.setState({ notice: { key: 'skipped', parameters: skippedRequests } });

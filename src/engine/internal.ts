@@ -1,5 +1,7 @@
 /** Engine exports for the UI and the CLI that, unlike index.ts, may change in any release. */
 export { COMMON_READINGS, FAILOVER_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
+export { lessonPayment, lessonRead } from './lesson/library/builders.ts';
+export { DOUBLE_SPEND } from './lesson/library/double-spend.ts';
 export { otherRun } from './reading/other-run.ts';
 export type { ReadingValues } from './reading/conditions.ts';
 export { ISOLATION_MODELS } from './checker/isolation-models.ts';

@@ -11,6 +11,7 @@ import { press } from './offered.ts';
 import { shownPhones } from './screen.ts';
 import type { Screen } from './screen.ts';
 import { featureShortcuts } from './registry.ts';
+import { promptOf } from '../app/player/guided.ts';
 
 interface KeyContext {
   readonly app: App;
@@ -64,10 +65,10 @@ const pays =
   (index: number): KeyHandler =>
   ({ app, screen }) => {
     const { store, actions } = app;
-    const { asked, summary } = store.getState();
+    const { guided, summary } = store.getState();
     const shown = screen.getState();
     const phone = shownPhones(shown, summary.phones)[index];
-    if (asked === 'pay' && index === 0) actions.proceed();
+    if (guided?.prompt === 'pay' && index === 0) actions.proceed();
     else if (phone) press(app, shown, phone.client, index);
   };
 
@@ -78,7 +79,7 @@ const steps =
 
 function nextMode({ app: { store, actions } }: KeyContext): void {
   const state = store.getState();
-  if (state.asked === 'rule') actions.proceed();
+  if (promptOf(state) === 'mode') actions.proceed();
   else actions.setMode(MODES[(MODES.indexOf(currentMode(state)) + 1) % MODES.length] ?? 'cp');
 }
 

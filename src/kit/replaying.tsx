@@ -1,5 +1,6 @@
 import { useShallow } from 'zustand/shallow';
 import { useActions, useApp, useMessages } from './context.ts';
+import { inOpening } from '../app/player/guided.ts';
 import './replay.css';
 
 export function Replaying() {
@@ -7,7 +8,7 @@ export function Replaying() {
   const actions = useActions();
   const [replaying, reached, to] = useApp(
     useShallow((state) => [
-      state.openingStep === null && state.simulatedUntil > 0 ? state.seekStatus : null,
+      !inOpening(state) && state.simulatedUntil > 0 ? state.seekStatus : null,
       state.simulatedUntil,
       state.playhead,
     ]),

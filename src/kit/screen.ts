@@ -43,13 +43,6 @@ export interface Screen {
     readonly name: string;
     readonly press: () => void;
   } | null;
-  /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
-  readonly leader?: ((direction: 1 | -1) => void) | undefined;
-  /**
-   * False while a lesson's current or next step has an unanswered prediction question. The map must not reveal the
-   * answer during that time.
-   */
-  readonly betSettled: boolean;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly pendingStormDuration: number | null;
   readonly subject: string | null;
@@ -84,7 +77,6 @@ export function createScreen(): StoreApi<Screen> {
     faultSelection: { part: 'copy', host: null, fibre: null },
     highlightedHost: null,
     captionButton: null,
-    betSettled: false,
     pendingStormDuration: null,
     subject: null,
     glossaryTerm: null,

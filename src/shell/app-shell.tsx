@@ -1,8 +1,7 @@
-import { createElement, useCallback, useEffect, useState } from 'react';
+import { createElement, useCallback, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useShallow } from 'zustand/shallow';
-import { Bar } from '../screen/bar/bar.tsx';
+import { Bar, FreeBar } from '../screen/bar/bar.tsx';
 import { Caption } from '../screen/caption/caption.tsx';
 import { DashboardPlace } from '../screen/dashboard/dashboard-place.tsx';
 import { loadComparisonView } from '../features/compare/load-comparison.ts';
@@ -31,8 +30,10 @@ import { OPENING_SCENARIO } from '../app/run/first-run.ts';
 import { focusOf } from '../app/run/focus.ts';
 import { isAsShipped } from '../engine/index.ts';
 import { isModeless } from '../app/state/panels.ts';
-import type { OpeningStepId, State } from '../app/state/state.ts';
 import { AppAlerts } from './alerts.tsx';
+import { EndPlace } from '../features/opening/end-place.tsx';
+import { OpeningBar } from '../features/opening/opening-bar.tsx';
+import { inOpening, inLesson, layoutStepOf, isRevealed } from '../app/player/guided.ts';
 import './shell.css';
 import './live-column.css';
 import './landscape.css';
@@ -107,36 +108,20 @@ function SharedLinkSlot() {
   return hasLine && !failed && <div className="lent-awaited" />;
 }
 
-const loadEnd: Load<ComponentType> = async () =>
-  (await import('../features/opening/end-card.tsx')).EndCard;
+const loadPresenterView: Load<ComponentType> = async () =>
+  (await import('../features/teach/presenter/presenter-view.tsx')).PresenterView;
 
-/**
- * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro just ends
- * without it.
- */
-function EndPlace() {
-  const actions = useActions();
-  const beat = useApp((state) => state.openingStep);
-  const [isMissing, setMissing] = useState(false);
-  const near = beat === 'repair' || beat === 'settled' || beat === 'end';
-  const EndCard = useLazy(
-    near ? loadEnd : null,
-    useCallback(() => setMissing(true), []),
-  );
-  const isStuck = isMissing && !EndCard && beat === 'end';
-  useEffect(() => {
-    if (isStuck) actions.skipOpening();
-  }, [isStuck, actions]);
-  return EndCard && createElement(EndCard);
+function PresenterPlace() {
+  const isPresenterView = useScreen((state) => state.isPresenterView);
+  const view = useLazy(isPresenterView ? loadPresenterView : null);
+  return isPresenterView && view && createElement(view);
 }
 
 const loadPlate: Load<ComponentType> = async () =>
   (await import('../features/systems/story/story.tsx')).StoryCard;
 
 function SystemPlace() {
-  const wanted = useApp(
-    ({ openingStep, run }) => openingStep === null && run.scenario !== OPENING_SCENARIO,
-  );
+  const wanted = useApp((state) => !inOpening(state) && state.run.scenario !== OPENING_SCENARIO);
   const Plate = useLazy(wanted ? loadPlate : null);
   return <div className="system-place">{wanted && Plate && createElement(Plate)}</div>;
 }
@@ -148,7 +133,7 @@ const loadScoreboard: Load<ComponentType> = async () =>
 function ScoreboardPlace() {
   const { system } = useShell();
   const wanted = useApp(
-    ({ lesson, scenario }) => lesson === null && Boolean(system ?? focusOf(scenario).invariant),
+    (state) => !inLesson(state) && Boolean(system ?? focusOf(state.scenario).invariant),
   );
   const Scoreboard = useLazy(wanted ? loadScoreboard : null);
   return wanted && Scoreboard && createElement(Scoreboard);
@@ -159,7 +144,7 @@ const loadLesson = () => import('../features/learn/lesson/lesson.tsx');
 /** Lazy-loads the open lesson's components. `awaited` is true while they load. */
 function useLesson() {
   const { reportPanelLoadFailure } = useActions();
-  const learning = useApp((state) => state.lesson !== null);
+  const learning = useApp(inLesson);
   const [failed, setFailed] = useState(false);
   const fail = useCallback(() => {
     setFailed(true);
@@ -169,35 +154,15 @@ function useLesson() {
   return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
 }
 
-const BEFORE_VERDICT: readonly (OpeningStepId | null)[] = [
-  'hello',
-  'agree',
-  'cut',
-  'parted',
-  'ask',
-];
-const BEFORE_MODE_CHOICE: readonly (OpeningStepId | null)[] = [...BEFORE_VERDICT, 'refused'];
-
-/** Whether the guided intro has revealed the mode selector (`rule`) and the linearizability result (`verdict`) yet. */
-function revealedParts({ openingStep, facts }: State): {
-  readonly rule: boolean;
-  readonly verdict: boolean;
-} {
-  const answered = openingStep !== 'refused' || (facts?.ravi?.outcome ?? null) !== null;
-  return {
-    rule: !BEFORE_MODE_CHOICE.includes(openingStep),
-    verdict: !BEFORE_VERDICT.includes(openingStep) && answered,
-  };
-}
-
 function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: boolean }) {
   const words = useMessages();
   const { isPrerendering, isTextLoading, system } = useShell();
-  const beat = useApp((state) => state.openingStep);
+  const stepId = useApp(layoutStepOf);
   const rewinding = useApp((state) => state.rewinding);
   // While a non-modal panel covers the side column, nothing in that column may take focus.
   const covered = useApp(({ panel }) => isModeless(panel));
-  const revealed = useApp(useShallow(revealedParts));
+  const showsMode = useApp((state) => isRevealed(state, 'mode'));
+  const showsVerdict = useApp((state) => isRevealed(state, 'verdict'));
   const seekStatus = useApp((state) => state.seekStatus);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
   const beside = useLazy(
@@ -205,7 +170,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
     useActions().reportPanelLoadFailure,
   );
   const { lesson, awaited } = useLesson();
-  const isLive = beat === null;
+  const isLive = !useApp(inOpening);
   const place = (
     <div className="map">
       {map}
@@ -223,8 +188,8 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
     <main
       className="stage"
       hidden={hidden}
-      data-opening={beat === null ? undefined : ''}
-      data-beat={beat ?? 'free'}
+      data-opening={isLive ? undefined : ''}
+      data-step={stepId}
       data-live={isLive ? '' : undefined}
       data-playground={isLive && !system && !lesson ? '' : undefined}
       data-awaited={awaited ? '' : undefined}
@@ -240,13 +205,13 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
           <section className="side" aria-label={words.app.column} inert={covered}>
             <Top />
             {lesson ? <lesson.Column /> : <Caption />}
-            <div className={revealed.rule ? 'part-rule' : 'part-rule later'}>
+            <div className={showsMode ? 'part-rule' : 'part-rule later'}>
               <ModeRow />
             </div>
             {isLive && <DashboardPlace />}
             <Phones />
             {!isLive && (
-              <div className={revealed.verdict ? 'part-verdict' : 'part-verdict later'}>
+              <div className={showsVerdict ? 'part-verdict' : 'part-verdict later'}>
                 <VerdictPlace />
               </div>
             )}
@@ -254,7 +219,14 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
         </>
       )}
       {!hidden && <Toast />}
-      {lesson ? <lesson.LessonBar /> : <Bar />}
+      {lesson ? (
+        <lesson.LessonBar />
+      ) : (
+        <Bar>
+          {isLive ? <FreeBar /> : <OpeningBar />}
+          <PresenterPlace />
+        </Bar>
+      )}
       {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}
       {isPrerendering === true && place}
     </main>

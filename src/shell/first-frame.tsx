@@ -15,6 +15,9 @@ import { sharePaths } from './shared-paths.ts';
 import { createWorkLibrary } from '../app/my-work/library.ts';
 import { installFeatures } from '../kit/registry.ts';
 import { FEATURES } from './features.ts';
+import { OPENING_SEED } from '../app/run/first-run.ts';
+import { openingScript } from '../features/opening/script.ts';
+import { guidedAt } from '../app/player/guided.ts';
 
 /**
  * The sizes at which the map is prerendered, for viewports of 1280x720, 1440x900, 390x844 and 360x640. shell.css shows
@@ -28,7 +31,10 @@ const STILLS = [
 ] as const;
 
 function stillShell(): ShellContext {
-  const state: State = { ...initialState(NOTHING_SAVED, false), openingStep: 'hello' };
+  const state: State = {
+    ...initialState(NOTHING_SAVED, false),
+    guided: guidedAt(openingScript(OPENING_SEED), 0),
+  };
   const app: App = {
     store: createStore<State>(() => state),
     // Prerendering needs no actions. Clicks made before the script loads are applied later by early-presses.ts.

@@ -18,6 +18,7 @@ import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { installFeatures } from '../../src/kit/registry.ts';
 import { FEATURES } from '../../src/shell/features.ts';
+import { openingScript } from '../../src/features/opening/script.ts';
 
 installFeatures(FEATURES);
 
@@ -132,6 +133,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   };
 
   const ports: AppPorts = {
+    openingScript,
     openChannel,
     storage: storageIn(saved),
     tabStorage: storageIn(tab),

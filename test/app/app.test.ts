@@ -197,7 +197,7 @@ describe('opening a run from a share link, a file or the autosave', () => {
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });
     receiver.until((state) => state.summary.time > 0 && state.summary.time === state.playhead);
-    expect(receiver.state()).toMatchObject({ openingStep: null, playing: false });
+    expect(receiver.state()).toMatchObject({ guided: null, playing: false });
     expect(receiver.state().run).toEqual(sender.state().run);
     expect(receiver.state().summary.traceHash).toBe(sender.state().summary.traceHash);
   });
@@ -295,7 +295,7 @@ describe('opening a run from a share link, a file or the autosave', () => {
     before.app.stop();
     const after = openAppHarness({ saved: before.saved });
     after.until((state) => state.summary.time > 0 && state.summary.time === state.playhead);
-    expect(after.state()).toMatchObject({ language: 'hi', openingStep: null });
+    expect(after.state()).toMatchObject({ language: 'hi', guided: null });
     expect(after.state().run).toEqual(before.state().run);
     expect(after.state().summary.traceHash).toBe(before.state().summary.traceHash);
     expect(before.address.fragment).toBe(before.app.actions.link({}).fragment);

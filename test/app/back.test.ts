@@ -33,7 +33,7 @@ vi.mock('../../src/app/create-app.ts', () => ({
     // Starts a new entry in the browser's history, as the real app does when the user opens another case study.
     turn: () => address.pushEntry?.(),
     store: {
-      getState: () => ({ ...stateNow(), openingStep: null }),
+      getState: () => ({ ...stateNow(), guided: null }),
       subscribe: (listener: (typeof listeners)[0]) => listeners.push(listener),
     },
     actions: {

@@ -11,6 +11,7 @@ import { metricsOf } from '../../src/worker/shared/metrics.ts';
 import { ms, runOf, simulated, ISLAND } from '../engine/runs.ts';
 import { openAppHarness, isShown, fragmentOf } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
+import { lessonPlaceholder } from '../../src/app/player/guided.ts';
 
 const AT = ms(5000);
 const LAPTOP = { hardwareConcurrency: 2 };
@@ -208,7 +209,10 @@ describe('the chart line that shows the same run under another consistency mode'
       'comparing runs side by side',
       ({ app }) => app.actions.compare([{ run: { ...RUN, mode: 'ap' }, savedTunableSettings: [] }]),
     ],
-    ['in a lesson', ({ app }) => app.store.setState({ lesson: { of: 'sunny', step: 0, talk: 0 } })],
+    [
+      'in a lesson',
+      ({ app }) => app.player.play(lessonPlaceholder({ of: 'sunny', step: 0, talk: 0 })),
+    ],
     ['in the guided intro', ({ app }) => app.actions.startOpening()],
     ['in the UPI case study', ({ app }) => app.actions.openScenario('upi')],
     ['in the Paytm case study', ({ app }) => app.actions.openScenario('paytm')],

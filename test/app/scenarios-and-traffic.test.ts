@@ -15,7 +15,7 @@ describe('opening another scenario', () => {
     const harness = freshPlay();
     india(harness);
     const { state, app, until } = harness;
-    expect(state()).toMatchObject({ playing: true, panel: null, openingStep: null });
+    expect(state()).toMatchObject({ playing: true, panel: null, guided: null });
     expect(state().summary.phones.map(({ client }) => client)).toEqual([
       'meera',
       'kabir',

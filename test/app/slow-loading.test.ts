@@ -55,7 +55,7 @@ test('starting the guided intro cancels a mode change that is waiting for lazy-l
   harness.app.actions.startOpening();
   await slow.come();
   harness.frames(60);
-  expect(harness.state()).toMatchObject({ openingStep: 'hello', mode: 'cp' });
+  expect(harness.state()).toMatchObject({ guided: { step: { id: 'hello' } }, mode: 'cp' });
 });
 
 test('a saved run that loads late does not replace what the user started meanwhile', async () => {
@@ -68,7 +68,7 @@ test('a saved run that loads late does not replace what the user started meanwhi
   harness.frames(20);
   await slow.come();
   harness.frames(20);
-  expect(harness.state()).toMatchObject({ openingStep: 'hello', seekStatus: null });
+  expect(harness.state()).toMatchObject({ guided: { step: { id: 'hello' } }, seekStatus: null });
 });
 
 test('an intervention before any run has loaded is ignored safely', () => {

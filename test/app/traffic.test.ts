@@ -10,6 +10,7 @@ import { tuned } from '../../src/app/run/tuning.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 import { simulated } from '../engine/runs.ts';
+import { stepIdOf } from './guided.ts';
 
 const LIGHT = [{ path: 'traffic', value: 'light' }];
 
@@ -37,7 +38,7 @@ describe('the default background traffic of a newly opened scenario', () => {
 
   it('no traffic is added to the guided intro or to a scenario with scripted clients', () => {
     const { app, state, until } = openAppHarness({ traffic: true });
-    until(({ openingStep }) => openingStep === 'agree');
+    until((state) => stepIdOf(state) === 'agree');
     expect(state().run.settings).toEqual([]);
     app.actions.openScenario('mumbai-island-cut');
     until(({ scenario }) => scenario.name === 'mumbai-island-cut');

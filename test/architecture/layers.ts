@@ -130,8 +130,11 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ...ordered(
     'app',
     ['state', 'run', 'player', 'compare', 'persistence', 'my-work', 'jobs', 'lesson', 'editor'],
-    APP,
+    // The state holds a script, and the app its player.
+    [...APP, 'app/player/script.ts', 'app/player/guided.ts'],
   ),
+  'app/state/app.ts': [...APP, 'app/state/', 'app/player/player.ts'],
+  'app/player/script.ts': [...APP, 'app/state/', 'i18n/en.ts'],
   'app/': APP,
   'kit/': [...UI, '@floating-ui/dom'],
   'wording/': [...UI, 'kit/'],

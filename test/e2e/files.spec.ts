@@ -129,7 +129,7 @@ test('the app works without errors when storage access is denied @prove', async 
   await expectHash(page, replayed(run, 6_000_000).traceHash());
   await page.goto('about:blank');
   await page.goto('./');
-  await expect(page.locator('main.stage')).toHaveAttribute('data-beat', /hello|agree/);
+  await expect(page.locator('main.stage')).toHaveAttribute('data-step', /hello|agree/);
   await page.getByRole('button', { name: 'Skip' }).click();
   await waitForFreePlay(page);
   await payOnce(page);

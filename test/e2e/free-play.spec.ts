@@ -363,7 +363,7 @@ test('rapid clicks on Next in the guided intro do not also press the button that
     await expect(cut).toBeVisible({ timeout: 100 });
   }).toPass({ intervals: [0] });
   for (let i = 0; i < 3; i++) await hurry();
-  await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'cut');
+  await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'cut');
   await expectCut(visit, []);
   await cut.click();
   await expectCut(visit, ISLAND);

@@ -79,7 +79,7 @@ test('the Laboratory panel runs its experiments as simulations in the browser an
   await page.getByLabel(lab.own.write).selectOption('2');
   await expect(atOnce).toContainText('100.0\u00a0%');
   await on.goTo({ page }, 'playground');
-  await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'free');
+  await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'free');
 });
 
 test('the browser’s Back button closes the open panel without pausing the run @touch-only @prove', async ({

@@ -192,7 +192,7 @@ test('an invalid share link on a first visit shows an error and starts the guide
 }) => {
   await page.goto(`./#${good.slice(0, 30)}`);
   await expect(toast(page)).toContainText('damaged or cut short');
-  await expect(page.locator('main.stage')).toHaveAttribute('data-beat', /hello|agree|cut/);
+  await expect(page.locator('main.stage')).toHaveAttribute('data-step', /hello|agree|cut/);
 });
 
 test('a share link pasted into My work loads its run @prove', async ({ page }) => {

@@ -66,7 +66,7 @@ test.describe('on a 360x640 touch screen', () => {
     const visit = await on.visit(page);
     await fastForwardTo(page, 'ask');
     await page.keyboard.press('Enter');
-    await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'refused');
+    await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'refused');
     await expect(on.verdict(visit)).toBeVisible();
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 2 }));
   });

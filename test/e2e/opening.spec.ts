@@ -250,7 +250,7 @@ test.describe('the language menu on a phone', () => {
     page,
   }) => {
     const visit = await on.visit(page);
-    await expect(page.locator('.stage')).toHaveAttribute('data-beat', 'cut', { timeout: 40_000 });
+    await expect(page.locator('.stage')).toHaveAttribute('data-step', 'cut', { timeout: 40_000 });
     const menu = page.locator('summary');
     await menu.click();
     await on.button(visit, 'Hinglish').click();
@@ -264,7 +264,7 @@ test.describe('the language menu on a phone', () => {
     await expect(open(page)).toHaveCount(1);
     await draw(await finger(page), await lineAcross(page, ISLAND));
     await expect(open(page)).toHaveCount(0);
-    await expect(page.locator('.stage')).not.toHaveAttribute('data-beat', 'cut');
+    await expect(page.locator('.stage')).not.toHaveAttribute('data-step', 'cut');
   });
 });
 

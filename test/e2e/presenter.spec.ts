@@ -20,11 +20,11 @@ test('in presenter view, the guided intro’s last steps never advance without a
   const stage = page.locator('main.stage');
   await fastForwardTo(page, 'repair');
   await page.clock.runFor(10_000);
-  await expect(stage).toHaveAttribute('data-beat', 'repair');
+  await expect(stage).toHaveAttribute('data-step', 'repair');
   await on.button({ page }, words.buttons.repairCables).click();
   await expect(on.button({ page }, words.buttons.next)).toBeVisible();
   await page.clock.runFor(10_000);
-  await expect(stage).toHaveAttribute('data-beat', 'settled');
+  await expect(stage).toHaveAttribute('data-step', 'settled');
   await on.button({ page }, words.buttons.next).click();
   await expect(on.panel({ page })).toContainText(words.opening.end);
 });
@@ -39,19 +39,19 @@ test('a presentation remote steps forward and back through the guided intro', as
   // Entering presenter view restarts the guided intro from its first step.
   const stage = page.locator('main.stage');
   await expect(page.getByRole('button', { name: words.buttons.next, exact: true })).toBeVisible();
-  await expect(stage).toHaveAttribute('data-beat', 'hello');
+  await expect(stage).toHaveAttribute('data-step', 'hello');
   await page.keyboard.press('PageDown');
-  await expect(stage).toHaveAttribute('data-beat', 'agree');
+  await expect(stage).toHaveAttribute('data-step', 'agree');
   await fastForwardTo(page, 'end');
   await page.keyboard.press('PageUp');
-  await expect(stage).toHaveAttribute('data-beat', 'settled');
+  await expect(stage).toHaveAttribute('data-step', 'settled');
   await fastForwardTo(page, 'end');
   await page.keyboard.press('PageDown');
   await page.keyboard.press('PageUp');
-  await expect(stage).toHaveAttribute('data-beat', 'settled');
+  await expect(stage).toHaveAttribute('data-step', 'settled');
   await fastForwardTo(page, 'end');
   await page.getByRole('button', { name: words.doors.free, exact: true }).click();
-  await expect(stage).toHaveAttribute('data-beat', 'free');
+  await expect(stage).toHaveAttribute('data-step', 'free');
   await expect(page.locator('.phone-row .mark-paid')).toHaveCount(0);
 });
 
@@ -161,7 +161,7 @@ for (const [name, begin] of Object.entries(BEGINNINGS)) {
     const stage = page.locator('main.stage');
     await expect(async () => {
       await page.keyboard.press('PageDown');
-      await expect(stage).toHaveAttribute('data-beat', 'end', { timeout: 700 });
+      await expect(stage).toHaveAttribute('data-step', 'end', { timeout: 700 });
     }).toPass({ timeout: 200_000, intervals: [0] });
     await expect(presenterView(page)).toHaveCount(1);
     await expect(on.panel({ page })).toContainText(words.opening.end);
@@ -178,7 +178,7 @@ test('the browser’s Back button exits presenter view without leaving the page 
   await page.goBack();
   await expect(presenterView(page)).toHaveCount(0);
   expect(new URL(page.url()).pathname).toBe(new URL(before).pathname);
-  await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'free');
+  await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'free');
 });
 
 for (const viewport of [

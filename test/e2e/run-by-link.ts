@@ -49,7 +49,7 @@ export async function reloadFreePlay(page: Page): Promise<void> {
 /** Waits for the playground and its run to load. Call this before opening a panel, since loading closes panels. */
 export async function waitForFreePlay(page: Page): Promise<void> {
   const stage = page.locator('main.stage');
-  await expect(stage).toHaveAttribute('data-beat', 'free');
+  await expect(stage).toHaveAttribute('data-step', 'free');
   await expect(stage).not.toHaveAttribute('data-blank');
 }
 

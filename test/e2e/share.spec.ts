@@ -163,7 +163,7 @@ test('the app, embedded in an iframe, fits widths from 360 to 1000 px and links 
   const whole = context.waitForEvent('page');
   await banner.getByRole('link', { name: 'Open the whole page' }).click();
   const opened = await whole;
-  await expect(opened.locator('main.stage')).toHaveAttribute('data-beat', 'free');
+  await expect(opened.locator('main.stage')).toHaveAttribute('data-step', 'free');
   expect(opened.url()).toMatch(/\/#1\./);
   await expect(opened.getByRole('complementary')).toContainText('Two "truths" & one wallet');
 });

@@ -203,7 +203,7 @@ test('the guided intro resets the map’s zoom when it prompts the user to cut t
   await page.mouse.move(box.x + 300, box.y + 300);
   await page.mouse.wheel(0, -300);
   await expect(whole(visit)).toBeVisible();
-  await expect(stage).toHaveAttribute('data-beat', 'cut');
+  await expect(stage).toHaveAttribute('data-step', 'cut');
   await expect(whole(visit)).toHaveCount(0);
 
   await page.mouse.wheel(0, -200);
@@ -211,6 +211,6 @@ test('the guided intro resets the map’s zoom when it prompts the user to cut t
   await page.keyboard.press('Home');
   await expect(whole(visit)).toHaveCount(0);
   await draw(mouse(page), await lineAcross(page, ISLAND));
-  await expect(stage).toHaveAttribute('data-beat', 'parted');
+  await expect(stage).toHaveAttribute('data-step', 'parted');
   await expectCut(visit, ISLAND);
 });

@@ -3,8 +3,6 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import type { SignModel } from '../../src/map/render/map-model.ts';
 import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
-import { CLOSED, isBetSettled } from '../../src/app/lesson/progress.ts';
-import type { LessonProgress } from '../../src/app/lesson/progress.ts';
 import { builtInLesson } from '../../src/app/lesson/talks.ts';
 import { initialState } from '../../src/app/run/initial.ts';
 import type { App } from '../../src/app/state/app.ts';
@@ -24,6 +22,11 @@ import { takeSlice } from '../../src/worker/run/slice.ts';
 import { createStore } from 'zustand/vanilla';
 import { find, get, press } from '../shell/user.ts';
 import { simulated } from '../shell/runs.ts';
+import { scenesOf } from '../../src/engine/index.ts';
+import { compileLessonStep } from '../../src/app/lesson/lesson-steps.ts';
+import type { Guided } from '../../src/app/player/script.ts';
+import { openingAt } from '../app/guided.ts';
+import { guidedAt } from '../../src/app/player/guided.ts';
 
 const CUT: Intervention = {
   kind: 'cut',
@@ -48,7 +51,7 @@ function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State
   const summary = takeSlice(simulation, run);
   const state: State = {
     ...initial,
-    openingStep: null,
+    guided: null,
     run,
     scenario: simulation.scenario,
     summary,
@@ -120,13 +123,10 @@ describe('on the map, a replica', () => {
     ]);
   });
 
-  test.each([
-    { openingStep: 'ask' },
-    { openingStep: 'refused', facts: null },
-    { awaitsPrediction: true },
-  ])(
-    'is not marked as refusing requests while the user is being asked to predict the outcome (app state: %j)',
-    (bet) => {
+  test.each(['ask', 'refused'])(
+    'is not marked as refusing requests while the user is being asked to predict the outcome (step %s)',
+    (id) => {
+      const bet = { guided: openingAt(id) };
       const at = appAt('cp', { interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
       expect(modelOf(at, bet).sideLabels.map(({ statement }) => statement)).toEqual([null, null]);
@@ -137,17 +137,18 @@ describe('on the map, a replica', () => {
 test('in a lesson, the map marks replicas as unavailable only after the user has predicted the outcome', async () => {
   const lesson = builtInLesson('pending')!;
   const step = lesson.steps.findIndex(({ bet }) => bet);
-  const place = { lesson, step } as unknown as State['lesson'];
-  const shell = await show(appAt('cp', { interventions: [CUT] }, 5e6, { lesson: place }));
-  const markedAt = (progress: Partial<LessonProgress>): number => {
-    act(() =>
-      shell.screen.setState({ betSettled: isBetSettled({ ...CLOSED, lesson, ...progress }) }),
-    );
+  const shell = await show(appAt('cp', { interventions: [CUT] }, 5e6));
+  const steps = scenesOf(lesson).map((scene, index) =>
+    compileLessonStep({ lesson, step: index }, scene, 0),
+  );
+  const markedAt = (index: number, progress: Partial<Guided>): number => {
+    const guided = guidedAt({ kind: 'lesson', id: lesson.id, input: 'locked', steps }, index);
+    act(() => shell.app.store.setState({ guided: { ...guided, ...progress } }));
     return screen.queryAllByRole('button', { name: /Refuses/ }).length;
   };
-  expect(markedAt({ step: step - 1, phase: 'over' })).toBe(0);
-  expect(markedAt({ step, phase: 'waiting' })).toBe(0);
-  expect(markedAt({ step, phase: 'playing' })).toBe(2);
+  expect(markedAt(step - 1, { phase: 'done', prompt: 'next' })).toBe(0);
+  expect(markedAt(step, { phase: 'waiting' })).toBe(0);
+  expect(markedAt(step, { phase: 'playing', prompt: null })).toBe(2);
 });
 
 test('the map labels the leader with its current term', async () => {

@@ -6,6 +6,8 @@ import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, click, find, get, press, textsOf } from '../shell/user.ts';
 import { simulated } from '../shell/runs.ts';
 import { findInspect, listedRequests } from '../features/inspect/inspect.ts';
+import { stepIdOf } from '../app/guided.ts';
+import { promptOf } from '../../src/app/player/guided.ts';
 
 const openAbout = ({ theatre }: RenderedApp): void =>
   act(() => theatre.app.actions.openPanel('about'));
@@ -324,7 +326,7 @@ describe('the guided intro’s closing screen', () => {
       await screen.findByRole('dialog');
       click(door);
       house.settle();
-      expect(house.state().openingStep).toBeNull();
+      expect(stepIdOf(house.state())).toBeNull();
       await then(house);
     },
   );
@@ -337,13 +339,13 @@ describe('the guided intro’s closing screen', () => {
     fireEvent.click(await find.button('Start on the projector'));
     const leave = await find.button('Stop presenting');
     expect(house.state()).toMatchObject({
-      openingStep: 'hello',
+      guided: { step: { id: 'hello' } },
       isPresenterPaced: true,
       sound: true,
     });
     fireEvent.click(leave);
     expect(house.state()).toMatchObject({
-      openingStep: 'hello',
+      guided: { step: { id: 'hello' } },
       isPresenterPaced: false,
       sound: false,
     });
@@ -355,12 +357,12 @@ describe('the guided intro’s closing screen', () => {
     await screen.findByRole('dialog');
     click('Learn it step by step');
     fireEvent.click(await screen.findByText('The introduction, one press at a time'));
-    house.until(({ asked }) => asked === 'next');
+    house.until((state) => promptOf(state) === 'next');
     expect(house.state().reducedMotion).toBe(true);
     expect(get.button('Next')).toBeVisible();
-    const { playhead, openingStep } = house.state();
+    const { playhead, guided } = house.state();
     house.settle();
-    expect(house.state()).toMatchObject({ playhead, openingStep });
+    expect(house.state()).toMatchObject({ playhead, guided: { index: guided!.index } });
     // Wait for two rounds of lazy loading: the event-describing code, then its translations.
     for (let i = 0; i < 2; i++) await act(() => vi.dynamicImportSettled());
     const headlines = new Set<string>();
@@ -370,7 +372,7 @@ describe('the guided intro’s closing screen', () => {
       headlines.add(document.querySelector('.caption')!.textContent);
     }
     expect(house.state().playhead).toBeGreaterThan(playhead);
-    expect(house.state().asked).not.toBe('doors');
+    expect(promptOf(house.state())).not.toBe('exit');
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
     // Stepping through the guided intro turns animation off. Skipping the intro must turn it back on.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
@@ -385,16 +387,16 @@ it('the guided intro’s closing screen offers neither Pause nor Undo', async ()
   for (const name of ['Pause', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull();
   press('u');
   house.settle();
-  expect(house.state().openingStep).toBe('end');
+  expect(stepIdOf(house.state())).toBe('end');
 });
 
 it('in the guided intro, when the user cuts the wrong network link, a notice offers “Cut it for me”', async () => {
   const house = await renderApp();
-  house.until(({ asked }) => asked === 'cut');
+  house.until((state) => promptOf(state) === 'cut');
   act(() => house.actions.cut(['harbour']));
   const toast = screen.getByText(/leaves South Mumbai joined/).parentElement!;
   click('Cut it for me', toast);
-  house.until(({ openingStep }) => openingStep === 'parted');
+  house.until((state) => stepIdOf(state) === 'parted');
   expect(house.state().notice).toBeNull();
 });
 
@@ -411,6 +413,6 @@ describe('the first screen of the app', () => {
     const [skip] = screen.getAllByRole('button', { name: 'स्किप' });
     if (skip) fireEvent.click(skip);
     house.settle();
-    expect(house.state().openingStep).toBeNull();
+    expect(stepIdOf(house.state())).toBeNull();
   });
 });

@@ -30,7 +30,7 @@ function pageAfter(...interventions: Intervention[]) {
   const first = initialState(NOTHING_SAVED, false);
   const state = {
     ...first,
-    openingStep: null,
+    guided: null,
     scenario: edge,
     run,
     mode: 'cp',

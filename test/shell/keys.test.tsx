@@ -4,6 +4,8 @@ import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { renderApp, renderFreePlay } from './render-app.tsx';
 import { get } from './user.ts';
+import { stepIdOf } from '../app/guided.ts';
+import { promptOf } from '../../src/app/player/guided.ts';
 
 const button = (name: string | RegExp): HTMLElement => screen.getAllByRole('button', { name })[0]!;
 
@@ -35,25 +37,25 @@ describe('keyboard shortcuts', () => {
 
   it('Enter advances the guided intro regardless of which button was last clicked', async () => {
     const house = await renderApp();
-    house.until(({ asked }) => asked === 'cut');
+    house.until((state) => promptOf(state) === 'cut');
     const user = userEvent.setup();
     await user.click(button('Cut it for me'));
-    house.until(({ asked }) => asked === 'pay');
+    house.until((state) => promptOf(state) === 'pay');
     await user.click(button('Undo'));
-    house.settleAfter(({ asked }) => asked === 'cut');
+    house.settleAfter((state) => promptOf(state) === 'cut');
     await user.keyboard('{Enter}');
-    house.until(({ openingStep }) => openingStep === 'parted');
+    house.until((state) => stepIdOf(state) === 'parted');
     await user.click(button('English'));
-    house.until(({ asked }) => asked === 'pay');
+    house.until((state) => promptOf(state) === 'pay');
     await user.keyboard('{Enter}');
-    house.until(({ openingStep }) => openingStep === 'refused');
+    house.until((state) => stepIdOf(state) === 'refused');
   });
 
   it('an auto-repeated Enter does not advance the guided intro', async () => {
     const house = await renderApp();
-    house.until(({ asked }) => asked === 'cut');
+    house.until((state) => promptOf(state) === 'cut');
     fireEvent.keyDown(document.body, { key: 'Enter', repeat: true });
-    expect(house.state().asked).toBe('cut');
+    expect(promptOf(house.state())).toBe('cut');
   });
 });
 

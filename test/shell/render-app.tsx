@@ -16,6 +16,7 @@ import type { Micros, Run } from '../../src/engine/index.ts';
 import { openAppHarness } from '../app/app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../app/app-harness.ts';
 import { click, find } from './user.ts';
+import { promptOf } from '../../src/app/player/guided.ts';
 
 export type RenderedApp = Awaited<ReturnType<typeof renderApp>>;
 
@@ -30,8 +31,8 @@ type Options = AppHarnessOptions & {
 
 export function playThrough(house: RenderedApp): void {
   house.until((state) => {
-    if (state.asked !== null && state.asked !== 'doors') house.theatre.app.actions.proceed();
-    return state.asked === 'doors';
+    if (promptOf(state) !== null && promptOf(state) !== 'exit') house.theatre.app.actions.proceed();
+    return promptOf(state) === 'exit';
   });
 }
 

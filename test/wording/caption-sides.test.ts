@@ -21,6 +21,7 @@ import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { runOf, simulated } from '../engine/runs.ts';
+import { openingAt } from '../app/guided.ts';
 
 type Place = readonly [id: string, lon: number, lat: number, region?: string];
 
@@ -58,15 +59,7 @@ function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly
   const { mode } = scenario.services['main']!;
   const summary = takeSlice(simulation, run);
   const first = initialState(NOTHING_SAVED, false);
-  const state: State = {
-    ...first,
-    openingStep: null,
-    scenario,
-    run,
-    mode,
-    summary,
-    playhead: 1000,
-  };
+  const state: State = { ...first, guided: null, scenario, run, mode, summary, playhead: 1000 };
   const { main, secondLine } = captionText(en, state);
   return { state, says: secondLine ?? main };
 }
@@ -121,7 +114,7 @@ test.each([en, hiLatn, hi])(
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
     for (const { widestStatement } of mapModel(
       words,
-      { ...state, openingStep: 'parted' },
+      { ...state, guided: openingAt('parted') },
       [],
       false,
     ).sideLabels) {

@@ -23,7 +23,7 @@ const BROKEN: readonly UntimedIntervention[] = [
 function freePlay(): AppHarness {
   const harness = openAppHarness();
   harness.app.actions.skipOpening();
-  harness.until(({ openingStep, seekStatus }) => openingStep === null && seekStatus === null);
+  harness.until(({ guided, seekStatus }) => guided === null && seekStatus === null);
   harness.app.actions.play(false);
   return harness;
 }

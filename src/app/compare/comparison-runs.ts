@@ -12,6 +12,7 @@ import type { Limits } from '../run/session-ports.ts';
 import type { Actions, State, Switched } from '../state/state.ts';
 import { isWaiting } from '../run/focus.ts';
 import { switched, tuned } from '../run/tuning.ts';
+import { inOpening } from '../player/guided.ts';
 
 export interface ComparisonRunsPorts {
   readonly mainApp: App;
@@ -54,7 +55,7 @@ export class ComparisonRuns {
     const { mainApp } = this.ports;
     const here = mainApp.store.getState();
     const { engineRevision } = here.run;
-    const wanted = (here.openingStep === null ? systems : [])
+    const wanted = (!inOpening(here) ? systems : [])
       .filter(({ run }) => hasSameScenario(run, here.run))
       .slice(0, COMPARED_MAX)
       .map(({ run, savedTunableSettings }) => ({
@@ -155,7 +156,7 @@ export class ComparisonRuns {
   }
 
   private onMainStateChange(now: State, before: State): void {
-    if (now.openingStep !== null || !hasSameScenario(now.run, before.run)) {
+    if (inOpening(now) || !hasSameScenario(now.run, before.run)) {
       this.show([]);
       return;
     }

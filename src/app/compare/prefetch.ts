@@ -15,6 +15,7 @@ import { Alternatives } from './alternatives.ts';
 import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
 import type { Device } from './power-budget.ts';
+import { inOpening, inLesson } from '../player/guided.ts';
 
 /** Other modes are prefetched only if a replay takes at least this long, or if the dashboard charts them. */
 const WORTH_MS = 200;
@@ -26,15 +27,15 @@ const PAINT_FRAMES = 2;
 const RETRY_MS = 10_000;
 
 /** True if one run is on screen, with no guided intro and no fatal error. Only then are other modes prefetched. */
-const isOneRun = ({ openingStep, comparedRuns, fatalError }: State): boolean =>
-  openingStep === null && comparedRuns.length === 0 && fatalError === null;
+const isOneRun = ({ guided, comparedRuns, fatalError }: State): boolean =>
+  !inOpening({ guided }) && comparedRuns.length === 0 && fatalError === null;
 
 /**
  * True if the dashboard also charts the run in another mode, for comparison. False during a lesson, where the chart
  * would give away the answer.
  */
 const isDrawn = (state: State): boolean =>
-  state.showOtherMode && state.lesson === null && isOneRun(state);
+  state.showOtherMode && !inLesson(state) && isOneRun(state);
 
 /**
  * True if the user is likely to switch consistency mode, which makes it worth simulating the other modes in advance. If

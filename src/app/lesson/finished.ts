@@ -1,7 +1,7 @@
 import type { Lesson } from '../../engine/index.ts';
 import type { Storage } from '../state/storage.ts';
-import type { LessonProgress } from './progress.ts';
 import { NUMBERED } from './talks.ts';
+import type { Stop } from './talks.ts';
 
 /** One storage key per lesson, so that two tabs never overwrite each other's progress. */
 const keyOf = ({ id }: Lesson): string => `cap-local-finished-${id}`;
@@ -16,8 +16,8 @@ export class Finished {
   }
 
   /** Marks the lesson finished on its last step. A classroom presentation (`talk`) does not count, as it skips steps. */
-  record({ lesson, step, talk }: LessonProgress): void {
-    if (!lesson || !NUMBERED.includes(lesson) || talk > 0 || lesson.steps[step + 1]) return;
+  record({ lesson, step }: Stop, talk: number): void {
+    if (!NUMBERED.includes(lesson) || talk > 0 || lesson.steps[step + 1]) return;
     this.inMemory.add(lesson);
     try {
       this.storage.setItem(keyOf(lesson), '1');

@@ -2,7 +2,7 @@ import { parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, Parsed } from '../../engine/index.ts';
 import { readJson } from '../../formats/scenario/json.ts';
 import { encodeLink } from '../../formats/link/link.ts';
-import { lessonPlaceOf } from './player.ts';
+import { lessonPlaceOf } from './lesson-steps.ts';
 import type { Attempt } from './progress.ts';
 import type { Stop } from './talks.ts';
 

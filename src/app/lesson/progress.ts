@@ -12,12 +12,7 @@ import type {
   Scene,
   ProofWorld,
 } from '../../engine/index.ts';
-
-/**
- * The phase of a lesson step. 'waiting': the user must act or predict the outcome. 'over': the step has finished
- * playing, and the user can attempt its exercise, if any.
- */
-export type Phase = 'waiting' | 'playing' | 'over';
+import type { Guided } from '../player/script.ts';
 
 export type Unplayable =
   | { readonly kind: 'unfit'; readonly problem: Problem }
@@ -27,9 +22,6 @@ export type Unplayable =
 
 /** The learner's progress within one visit to a lesson step. */
 export interface Attempt {
-  readonly phase: Phase;
-  /** Index of the option that the user predicted, or null. */
-  readonly chosen: number | null;
   readonly seeds: { readonly same: number; readonly runs: number } | null;
   /** The latest metrics of the learner's run (`readings`), and whether it follows the exercise's rules (`conduct`). */
   readonly live: { readonly readings: LessonReadings; readonly conduct: ExerciseConduct } | null;
@@ -43,22 +35,26 @@ export interface Attempt {
   readonly world: ProofWorld | null;
 }
 
-export interface LessonProgress extends Attempt {
+export interface Grading extends Attempt {
   /** Null if no lesson is open or the opened one is invalid. */
   readonly lesson: Lesson | null;
   readonly scenes: readonly Scene[];
   readonly step: number;
   /** The length in minutes of the classroom presentation in progress, or 0 if there is none. */
   readonly talk: number;
-  readonly visit: number;
   /** Grading results of the steps simulated so far, in order. */
   readonly marks: readonly StepResult[];
   readonly unplayable: Unplayable | null;
 }
 
+export type LessonProgress = Grading & Pick<Guided, 'phase' | 'chosenOption' | 'visit'>;
+
+export function progressOf(grading: Grading, guided: Guided | null): LessonProgress {
+  const { phase = 'waiting', chosenOption = null, visit = 0 } = guided ?? {};
+  return { ...grading, phase, chosenOption, visit };
+}
+
 export const UNTRIED: Attempt = {
-  phase: 'waiting',
-  chosen: null,
   seeds: null,
   live: null,
   solution: null,
@@ -67,28 +63,17 @@ export const UNTRIED: Attempt = {
   world: null,
 };
 
-export const CLOSED: LessonProgress = {
+export const CLOSED: Grading = {
   ...UNTRIED,
   lesson: null,
   scenes: [],
   step: 0,
   talk: 0,
-  visit: 0,
   marks: [],
   unplayable: null,
 };
 
-export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined =>
-  lesson?.steps[step];
-
-/**
- * True if showing results now would not spoil a quiz question. False while this step's question is unanswered, or if
- * this step has no question but the next one does.
- */
-export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
-  if (lesson?.steps[step]?.bet) return phase !== 'waiting';
-  return lesson?.steps[step + 1]?.bet === undefined;
-}
+export const stepOf = ({ lesson, step }: Grading): LessonStep | undefined => lesson?.steps[step];
 
 export const isSpaceTried = (progress: LessonProgress): boolean =>
   progress.cells?.length === settingCombinations(stepOf(progress)?.exercise?.space ?? []).length;

@@ -6,29 +6,29 @@ import type { App } from '../state/app.ts';
 import type { State } from '../state/state.ts';
 import type { Attempt } from './progress.ts';
 
-interface Match {
+interface RefereeOptions {
   readonly app: App;
-  readonly open: OpenTaskWorker;
+  readonly openWorker: OpenTaskWorker;
   readonly exercise: Exercise;
   readonly scene: Scene;
-  readonly tell: (update: Pick<Attempt, 'live' | 'solution'>) => void;
-  readonly failed: () => void;
+  readonly onJudged: (result: Pick<Attempt, 'live' | 'solution'>) => void;
+  readonly onError: () => void;
 }
 
 /** Repeatedly checks the user's run against the exercise's goal, until the returned function is called. */
 export function referee({
   app: { store },
-  open,
+  openWorker,
   exercise,
   scene,
-  tell,
-  failed,
-}: Match): () => void {
+  onJudged,
+  onError,
+}: RefereeOptions): () => void {
   let asked: Pick<State, 'run' | 'playhead'> | null = null;
   let isWaiting = false;
   let solution: Attempt['solution'] = null;
   const names = readingsFor(exercise);
-  const runner = createTaskRunner({ openWorker: open, keepAlive: true });
+  const runner = createTaskRunner({ openWorker, keepAlive: true });
   const checkGoal = (): void => {
     const { run, playhead } = store.getState();
     if (isWaiting || (asked?.run === run && asked.playhead === playhead)) return;
@@ -43,13 +43,13 @@ export function referee({
         const solves =
           playhead >= scene.until && !conduct.foul && isReached(exercise.goal, readings);
         if (solution?.run !== run) solution = solves ? { run, playhead } : null;
-        tell({ live: { readings, conduct }, solution });
+        onJudged({ live: { readings, conduct }, solution });
       },
       onDone: () => {
         isWaiting = false;
         checkGoal();
       },
-      onError: failed,
+      onError,
     });
   };
   const unsubscribe = store.subscribe(checkGoal);

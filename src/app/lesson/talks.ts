@@ -56,3 +56,18 @@ export const stopsOf = (talk: number): readonly Stop[] => talkRows(talk).flatMap
  */
 export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'cap' =>
   talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'cap';
+
+export const indexOfStop = (stops: readonly Stop[], { lesson, step }: Stop): number =>
+  stops.findIndex((stop) => stop.lesson === lesson && stop.step === step);
+
+/** The next (1) or previous (-1) step, which may be in another lesson. */
+export function stopBeside(stop: Stop, talk: number, direction: 1 | -1): Stop | null {
+  const { lesson, step } = stop;
+  const stops = stopsOf(talk);
+  const here = indexOfStop(stops, stop);
+  if (here >= 0) return stops[here + direction] ?? null;
+  if (lesson.steps[step + direction]) return { lesson, step: step + direction };
+  if (closingPanel(lesson, talk) === 'recap') return null;
+  const next = direction > 0 && NUMBERED.includes(lesson) && NUMBERED[NUMBERED.indexOf(lesson) + 1];
+  return next ? { lesson: next, step: 0 } : null;
+}

@@ -6,6 +6,7 @@ import { BRANCHES_MAX } from '../../formats/link/others.ts';
 import { otherBranches } from '../run/branch-tree.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import type { Branch, ShareLinkOptions, ShareLinkResult, Start, State } from '../state/state.ts';
+import { currentLessonPlace } from '../player/guided.ts';
 
 export { TEXT_MAX as TITLE_MAX } from '../../formats/link/values.ts';
 
@@ -70,7 +71,7 @@ export function offerOf(
     lock: choice.lock ?? state.lock,
     compare: state.comparedRuns,
     shown: chosenFocus(state),
-    lesson: state.lesson,
+    lesson: currentLessonPlace(state),
   };
   const { playedUntil } = state;
   const branches = choice.branches === false ? [] : otherBranches(run, playedUntil, state.branches);

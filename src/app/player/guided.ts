@@ -9,6 +9,10 @@ export const inLesson = ({ guided }: PlayerState): boolean => guided?.script.kin
 export const promptOf = ({ guided }: PlayerState): Prompt | null => guided?.prompt ?? null;
 export const isScriptOver = (state: PlayerState): boolean => promptOf(state) === 'exit';
 
+/** The stage's `data-step`. Only the opening changes the layout from step to step. */
+export const layoutStepOf = (state: PlayerState): string =>
+  inOpening(state) ? state.guided!.step.id : 'free';
+
 /** The demo that is playing or showing its ending. */
 export const demoIdOf = ({ guided }: PlayerState): string | null =>
   guided?.script.kind === 'demo' ? guided.script.id : null;
@@ -24,6 +28,19 @@ export const isInputPrompted = ({ guided }: PlayerState): boolean =>
 
 export const isInputLocked = ({ guided }: PlayerState): boolean =>
   guided?.script.input === 'locked' && guided.stopAt !== null;
+
+/** Until the opening first asks for something, it plays without any lazy-loaded code. */
+export const isBeforeFirstPrompt = ({ guided }: PlayerState): boolean =>
+  guided?.script.kind === 'opening' &&
+  guided.index < guided.script.steps.findIndex(({ prompt }) => prompt);
+
+/** The amount that the prompt asks this client to pay. */
+export function promptedAmount({ guided }: PlayerState, client: string): number | null {
+  const action = guided?.prompt === 'pay' ? guided.step.actions?.[0] : undefined;
+  if (action?.kind !== 'invoke' || action.client !== client || action.act.kind !== 'change')
+    return null;
+  return action.act.change.kind === 'pay' ? action.act.change.amount : null;
+}
 
 const IN_FREE_PLAY: readonly Control[] = ['mode', 'verdict', 'refusals'];
 
@@ -54,3 +71,11 @@ export function guidedAt(script: Script, index: number): Guided {
     stopAt: step.start?.at ?? null,
   };
 }
+
+/** Holds the place of a lesson that is not loaded yet, or cannot be played. */
+export const lessonPlaceholder = (lessonPlace: LessonPlace): Script => ({
+  kind: 'lesson',
+  id: 'placeholder',
+  input: 'locked',
+  steps: [{ id: 'placeholder', prompt: 'answer', lessonPlace }],
+});

@@ -74,6 +74,11 @@ export class Player {
     this.enter(guidedAt(guided.script, index), false);
   }
 
+  restartStep(): void {
+    const { guided } = this.state;
+    if (guided) this.goTo(guided.index);
+  }
+
   /** The main button and the clicker: does what the prompt asks, hurries a step that plays, or goes on. */
   next(): void {
     const { guided } = this.state;
@@ -105,7 +110,8 @@ export class Player {
     if (guided?.script.input !== 'prompted') return false;
     if (!this.takesInput() || guided.phase !== 'waiting') return true;
     const accepted = guided.step.accept?.(action, scenario);
-    if (accepted && 'key' in accepted) this.app.store.setState({ notice: accepted });
+    if (accepted === true) this.answerPrompt(guided, guided.step.actions);
+    else if (accepted && 'key' in accepted) this.app.store.setState({ notice: accepted });
     else if (accepted) this.answerPrompt(guided, accepted);
     return true;
   }

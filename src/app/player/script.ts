@@ -4,6 +4,7 @@ import type { Action, ReadingValues } from '../../engine/internal.ts';
 import type { LessonPlace } from '../../formats/link/link.ts';
 import type { Notice, State } from '../state/state.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
+import type { Messages } from '../../i18n/en.ts';
 
 export type StepAction =
   | Action
@@ -19,6 +20,7 @@ export type Control =
   | 'mode'
   | 'verdict'
   | 'refusals'
+  /** The count at a replica that reached no quorum, from the script's `missedQuorum.*` readings. */
   | 'missedQuorum'
   | 'convergence';
 
@@ -49,8 +51,11 @@ export interface Step {
   readonly keepsRun?: () => boolean;
   /** The step waits for this before it acts. */
   readonly prompt?: Prompt;
-  /** Judges what the user did at the prompt: the actions to perform for it, or why it will not do. */
-  readonly accept?: (action: Action, scenario: Scenario) => readonly StepAction[] | Notice | null;
+  /** Judges what the user did at the prompt. True performs `actions`, a list replaces them, and a notice refuses. */
+  readonly accept?: (
+    action: Action,
+    scenario: Scenario,
+  ) => boolean | readonly StepAction[] | Notice;
   readonly actions?: readonly StepAction[];
   /** Without it, the step is done as soon as it has acted. */
   readonly until?: StepEnd;
@@ -72,6 +77,14 @@ export interface Step {
   readonly onDone?: StepHook;
 }
 
+export interface CaptionText {
+  readonly main: string;
+  /** Smaller text on the same line as `main`. */
+  readonly aside: string | null;
+  /** Smaller text, shown on a line of its own. */
+  readonly secondLine: string | null;
+}
+
 export interface Script {
   /** Says which feature draws the script. The player does not read it. */
   readonly kind: 'opening' | 'lesson' | 'demo';
@@ -84,6 +97,12 @@ export interface Script {
   readonly input: 'free' | 'locked' | 'prompted';
   /** The readings that conditions name, at the playhead. Null while they are being measured. */
   readonly read?: (state: State, frame: Frame, previous: ReadingValues) => ReadingValues | null;
+  /** Words the caption for the main column and for exported pictures. */
+  readonly captionText?: (
+    words: Messages,
+    guided: Guided,
+    run: Pick<State, 'scenario' | 'summary'>,
+  ) => CaptionText;
   readonly onStateChange?: (now: State, before: State) => void;
   /** Called on going past the last step (1) or back from the first (-1). */
   readonly onEnd?: (direction: 1 | -1) => void;

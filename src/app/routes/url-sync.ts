@@ -3,6 +3,7 @@ import { pageIn, playgroundIn, addressOf } from '../state/destinations.ts';
 import type { AppPorts } from '../ports.ts';
 import { syncHistoryEntry, replaceEntryUrl, pushRunEntry, visitPage } from './browser-history.ts';
 import type { PanelId } from '../state/panels.ts';
+import { inOpening } from '../player/guided.ts';
 
 const fragmentNow = (): string => location.hash.slice(1);
 
@@ -29,7 +30,7 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     },
     pushEntry: () => {
       app().save();
-      const opening = app().store.getState().openingStep !== null;
+      const opening = inOpening(app().store.getState());
       // Add a history entry only if Back could restore the current run from it. That holds for the guided intro, and
       // for any run that fits in the URL fragment.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);

@@ -1,5 +1,4 @@
 import type { Micros } from '../../engine/index.ts';
-import type { OpeningStepId } from '../state/state.ts';
 
 /** The guided intro's seed, chosen so that host `bkc` is the first leader and no request fails before the partition. */
 export const OPENING_SEED = 7;
@@ -11,7 +10,3 @@ export const OPENING_LEADER = 'bkc';
 export const CURTAIN: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
-
-/** True for the guided intro's first two steps, the only ones that can be shown without lazy-loaded code. */
-export const isPrelude = (openingStep: OpeningStepId | null): boolean =>
-  openingStep === 'hello' || openingStep === 'agree';

@@ -122,12 +122,10 @@ export function initialSummary(scenario: Scenario): RunSummary {
   };
 }
 
-/** State values for a run that the user started, rather than opened from a share link or a lesson. */
+/** State values for a run that the user started, rather than opened from a share link. */
 export const UNSHARED_RUN_STATE = {
   title: null,
   lock: 'none',
-  lesson: null,
-  stopAt: null,
 } as const;
 
 export function initialState(
@@ -150,10 +148,6 @@ export function initialState(
     scenario,
     mode: mainService(scenario).mode,
     guided: null,
-    openingStep: null,
-    asked: null,
-    facts: null,
-    nudge: false,
     playing: true,
     playhead: 0,
     speed: STANDING.speed,

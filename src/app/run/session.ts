@@ -27,6 +27,7 @@ import type { Notice, State } from '../state/state.ts';
 import { checkpointState } from './checkpoint-state.ts';
 import { closedBy, watchedBy } from './watched.ts';
 import type { PendingSeek } from './pending-seek.ts';
+import { inLesson } from '../player/guided.ts';
 
 /** Interval between periodic store updates: just over 200 ms, to stay under five per second. */
 const COMMIT_MS = 215;
@@ -321,21 +322,20 @@ export class RunSession {
     this.store.setState({ seekStatus: this.view.isFrameOutdated ? 'bound' : 'slow' });
   }
 
-  private advance({ stopAt: asked, isSuspended, mergeLookahead }: Limits): void {
-    const { playing, scenario, stopAt, lesson } = this.store.getState();
-    const gate = stopAt ?? asked;
-    // Playback speed depends on the upcoming events (`lookahead`), so wait until the worker has sent them.
-    if (!playing || isSuspended || this.view.seek || !this.view.lookahead || this.time >= gate)
+  private advance({ stopAt, isSuspended, mergeLookahead }: Limits): void {
+    const { playing, scenario } = this.store.getState();
+    // Playback speed depends on the upcoming events (`outlook`), so wait until the worker has sent them.
+    if (!playing || isSuspended || this.view.seek || !this.view.lookahead || this.time >= stopAt)
       return;
     const moved = this.pacing.advance({
       playhead: this.playhead,
       scenario,
       interventions: this.checkpoint?.run.interventions ?? [],
       lookahead: mergeLookahead?.(this.view.lookahead) ?? this.view.lookahead,
-      inLesson: lesson !== null,
+      inLesson: inLesson(this.store.getState()),
       inPlayground: playgroundOf(this.store.getState()) !== null,
     });
-    this.time = Math.min(gate, RUN_END, this.time + moved);
+    this.time = Math.min(stopAt, RUN_END, this.time + moved);
     if (this.time < RUN_END) return;
     this.store.setState({ playing: false });
     this.showFinishedNotice();

@@ -1,5 +1,6 @@
 import { descriptorOf, panelIds } from './panels.ts';
 import type { PanelId, State } from './state.ts';
+import { inOpening, inLesson } from '../player/guided.ts';
 
 /** The maps available for free play, each with the URL query parameter that starts a fresh run on it. */
 export const PLAYGROUNDS = { mumbai: 'playground', india: 'india' } as const;
@@ -36,8 +37,8 @@ export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
 /** The current free-play scenario. Null in the guided intro, a lesson, a case study or a custom scenario. */
-export function playgroundOf({ run, openingStep, lesson }: State): Playground | null {
-  return isPlayground(run) && openingStep === null && lesson === null
+export function playgroundOf({ run, guided }: State): Playground | null {
+  return isPlayground(run) && !inOpening({ guided }) && !inLesson({ guided })
     ? (run.scenario as Playground)
     : null;
 }

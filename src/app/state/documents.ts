@@ -1,5 +1,5 @@
 import type { Micros, Run } from '../../engine/index.ts';
-import type { LessonPlace, Lock } from '../../formats/link/link.ts';
+import type { Lock } from '../../formats/link/link.ts';
 import type { PanelId } from './panels.ts';
 
 export type { LessonPlace } from '../../formats/link/link.ts';
@@ -36,9 +36,6 @@ export interface DocumentState {
   readonly lock: Lock;
   /** The run opened from a shared link, while its banner is showing. */
   readonly sharedRun?: Run | null;
-  readonly lesson: LessonPlace | null;
-  /** The time at which the current lesson step stops playback. While it is set, the user cannot intervene. */
-  readonly stopAt: Micros | null;
   readonly embedded: boolean;
 }
 

@@ -1,7 +1,7 @@
 /** The app's state: the user's choices and the latest run summary. Simulation and per-frame data stay out of it. */
 import type { Preferences, PreferenceActions } from './preferences.ts';
 import type { DocumentActions, DocumentState } from './documents.ts';
-import type { OpeningActions, OpeningState } from './opening.ts';
+import type { GuidedActions } from './guided.ts';
 import type { PageActions, PageState } from './page.ts';
 import type { RunActions, RunState } from './run.ts';
 import type { TimeActions, TimeState } from './time.ts';
@@ -9,7 +9,6 @@ import type { PlayerState } from '../../app/player/script.ts';
 
 export type * from './preferences.ts';
 export type * from './documents.ts';
-export type * from './opening.ts';
 export type * from './page.ts';
 export type * from './run.ts';
 export type * from './time.ts';
@@ -27,14 +26,8 @@ export type {
 export type { Metrics, ShownSide } from '../../worker/shared/metrics.ts';
 
 export interface State
-  extends Preferences, RunState, TimeState, OpeningState, PlayerState, PageState, DocumentState {}
+  extends Preferences, RunState, TimeState, PlayerState, PageState, DocumentState {}
 
 /** All user actions. They are properties rather than methods, so they can be passed unbound. */
 export interface Actions
-  extends
-    PreferenceActions,
-    RunActions,
-    TimeActions,
-    OpeningActions,
-    PageActions,
-    DocumentActions {}
+  extends PreferenceActions, RunActions, TimeActions, GuidedActions, PageActions, DocumentActions {}

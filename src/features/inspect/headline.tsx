@@ -6,6 +6,7 @@ import { ModeRow } from '../../screen/mode/mode.tsx';
 import { windowName } from '../../wording/outcomes.ts';
 import { outcomesIn } from '../../worker/shared/metrics.ts';
 import { HeadlineFigures } from '../../views/meters/headline-figures.tsx';
+import { inOpening, inLesson } from '../../app/player/guided.ts';
 
 export function Headline() {
   const words = useMessages();
@@ -13,10 +14,8 @@ export function Headline() {
     windowName(words, outcomesIn(summary, showWholeRun).window, summary.time, showWholeRun),
   );
   // The opening has no figures yet, and side by side each run keeps its own in view.
-  const hasFigures = useApp(
-    (state) => state.openingStep === null && state.comparedRuns.length === 0,
-  );
-  const isLesson = useApp((state) => state.lesson !== null);
+  const hasFigures = useApp((state) => !inOpening(state) && state.comparedRuns.length === 0);
+  const isLesson = useApp(inLesson);
   return (
     <div className="inspect-head">
       <h2>

@@ -5,6 +5,7 @@ import { useApp, useShell } from '../../kit/context.ts';
 import { inspectStoreOf } from './state.ts';
 import type { InspectTab, InspectView } from '../../kit/feature.ts';
 import { inspectTabs } from '../../kit/registry.ts';
+import { inOpening } from '../../app/player/guided.ts';
 
 /** The tabs and views on offer, and which of them the open panel's id stands for. */
 export function useViews() {
@@ -14,7 +15,7 @@ export function useViews() {
   const { openPanel } = shell.app.actions;
   const store = inspectStoreOf(shell.app);
   const panel = useApp((state) => state.panel);
-  const isOpening = useApp((state) => state.openingStep !== null);
+  const isOpening = useApp(inOpening);
   const offered = useApp(
     useShallow((state) => allViews.filter(({ applies }) => applies?.(state, shell) ?? true)),
   );

@@ -8,7 +8,7 @@ import { linkTerms } from '../../kit/terms.tsx';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { openSystem } from '../../views/systems/open-system.ts';
 import { SystemLinks } from './system-links.tsx';
-import { useLessonTextContext, usePlayer } from '../../views/lessons/kit.ts';
+import { useLessonTextContext, useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
@@ -74,7 +74,7 @@ function Question({
 }: LessonTextProps & { readonly questionId: QuestionId }) {
   const { interview: text } = context.text;
   const { app } = useShell();
-  const player = usePlayer();
+  const lessons = useLessons();
   // Seconds left on the question's timer. Null before it starts; at 0 the model answer is shown.
   const [left, setLeft] = useState<number | null>(null);
   useEffect(() => {
@@ -87,7 +87,7 @@ function Question({
   const [id, say] = 'system' in demo ? [demo.system] : demo;
   const lesson = builtInLesson(id);
   const show = (): void => {
-    if (lesson) player.start({ lesson, step: lesson.steps.findIndex((one) => one.say === say) });
+    if (lesson) lessons.start({ lesson, step: lesson.steps.findIndex((one) => one.say === say) });
     else openSystem(app, id);
   };
   return (

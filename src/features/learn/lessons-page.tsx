@@ -13,36 +13,36 @@ import { lessonTextOf, titleOf } from '../../views/lessons/lesson-text.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 import { FileButton } from '../../kit/inputs.tsx';
 import { CardButton, PageSection } from '../../kit/page.tsx';
-import { useLessonTextContext, usePlayer } from '../../views/lessons/kit.ts';
+import { useLessonTextContext, useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
 import { Tick } from './sheets/tick.tsx';
 
 export function LessonsPage() {
   const context = useLessonTextContext();
-  const player = usePlayer();
+  const lessons = useLessons();
   const actions = useActions();
   if (!context) return null;
   const { menu } = context.text;
-  const unfinished = (lessons: readonly Lesson[]) =>
-    lessons.filter((one) => !player.finished.has(one));
-  const tally = (lessons: readonly Lesson[]): string | undefined => {
-    const n = lessons.length - unfinished(lessons).length;
-    return n > 0 ? menu.finishedOf({ n, total: lessons.length }) : undefined;
+  const unfinished = (group: readonly Lesson[]) =>
+    group.filter((one) => !lessons.finished.has(one));
+  const tally = (group: readonly Lesson[]): string | undefined => {
+    const n = group.length - unfinished(group).length;
+    return n > 0 ? menu.finishedOf({ n, total: group.length }) : undefined;
   };
-  const cards = (lessons: readonly Lesson[]) => (
+  const cards = (group: readonly Lesson[]) => (
     <div className="page-cards">
-      {lessons.map((lesson) => (
+      {group.map((lesson) => (
         <CardButton
           key={lesson.id}
           title={
             <>
-              {player.finished.has(lesson) && <Tick status="met" label={menu.finished} />}{' '}
+              {lessons.finished.has(lesson) && <Tick status="met" label={menu.finished} />}{' '}
               <span className="lesson-number">{NUMBERED.indexOf(lesson) + 1}</span>{' '}
               {titleOf(context, lesson)}
             </>
           }
           hint={lessonTextOf(context, lesson, 'aim') ?? ''}
-          onPress={() => player.start({ lesson, step: 0 })}
+          onPress={() => lessons.start({ lesson, step: 0 })}
         />
       ))}
     </div>
@@ -59,7 +59,7 @@ export function LessonsPage() {
       <CoreTerms label={menu.coreTerms} />
       <PageSection title={menu.basics} hint={tally(BEGINNER_PATH) ?? menu.startMeans}>
         <div className="panel-buttons lessons-start">
-          <Button onClick={() => player.start({ lesson: next, step: 0 })}>{menu.start}</Button>
+          <Button onClick={() => lessons.start({ lesson: next, step: 0 })}>{menu.start}</Button>
         </div>
         {cards(BEGINNER_PATH)}
       </PageSection>
@@ -70,7 +70,7 @@ export function LessonsPage() {
       <PageSection title={menu.opening}>
         <div className="panel-buttons learn-buttons">
           <QuietButton onClick={inNewEntry(actions.startOpening)}>{menu.replay}</QuietButton>
-          <QuietButton onClick={inNewEntry(actions.learnOpening)}>{menu.hops}</QuietButton>
+          <QuietButton onClick={inNewEntry(actions.startOpeningHopByHop)}>{menu.hops}</QuietButton>
         </div>
       </PageSection>
     </LearnPage>
@@ -80,7 +80,7 @@ export function LessonsPage() {
 function LessonFile({ textContext: context }: LessonTextProps) {
   const { menu } = context.text;
   const { store } = useShell().app;
-  const player = usePlayer();
+  const lessons = useLessons();
   const [problem, setProblem] = useState<Problem | null>(null);
   const problems = useLazy(problem && loadProblems);
   const open = async (file: File): Promise<void> => {
@@ -90,7 +90,7 @@ function LessonFile({ textContext: context }: LessonTextProps) {
       return;
     }
     const read = readLessonText(text);
-    if (read.ok) player.start({ lesson: read.value, step: 0 });
+    if (read.ok) lessons.start({ lesson: read.value, step: 0 });
     else setProblem(read.problem);
   };
   return (

@@ -2,10 +2,11 @@ import { useEffect, useRef } from 'react';
 import { DrawnText } from '../../kit/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
 import { linkTerms } from '../../kit/terms.tsx';
+import { inOpening, isScriptOver } from '../../app/player/guided.ts';
 import './end-card.css';
 
 export function EndCard() {
-  const shown = useApp((state) => state.openingStep === 'end' && state.violationMoment === null);
+  const shown = useApp((state) => inOpening(state) && isScriptOver(state) && state.violationMoment === null);
   return shown ? <Card /> : null;
 }
 

@@ -14,6 +14,7 @@ import { SystemSettings } from './system-settings.tsx';
 import { Timeouts } from './timeouts.tsx';
 import { TunableWords } from './words.ts';
 import { WithPinnedFigures } from '../../views/meters/pinned-figures.tsx';
+import { inOpening } from '../../app/player/guided.ts';
 import './sheet.css';
 
 /** The keys are released panel ids. */
@@ -34,7 +35,7 @@ export function ProtocolSettings() {
   const id = useId();
   const panel = useApp((state) => state.panel);
   const scenario = useApp((state) => state.scenario);
-  const isOpening = useApp((state) => state.openingStep !== null);
+  const isOpening = useApp(inOpening);
   if (!text) return null;
   const hasSliders = system !== undefined && slidersOf(system.record, scenario).length > 0;
   // The opening is scripted, so there is nothing to set in it.

@@ -10,6 +10,7 @@ import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import { PROTOCOL_UI } from '../../views/protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { Button } from '../../kit/buttons.tsx';
+import { inOpening } from '../../app/player/guided.ts';
 
 export function UpstreamDefaultsSection({
   inspectorText,
@@ -20,7 +21,7 @@ export function UpstreamDefaultsSection({
   const actions = useActions();
   const run = useApp((state) => state.run);
   // The guided intro's run cannot be changed, so the button is hidden during the intro.
-  const opening = useApp((state) => state.openingStep !== null);
+  const opening = useApp(inOpening);
   const beside = useMemo(() => compareDefaults(run), [run]);
   const on = isAsShipped(run);
   // Hide this section for blockchain protocols, as there are no real-world defaults to compare them with.

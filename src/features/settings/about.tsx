@@ -4,7 +4,7 @@ import { enabledBugs } from '../../app/run/fault-status.ts';
 import { needsFaultNotice } from '../../app/run/intervention-notices.ts';
 import type { VisibleInterventionKind } from '../../app/run/intervention-notices.ts';
 import { currentMode } from '../../app/run/main-service.ts';
-import { OPENING_SCENARIO, OPENING_SEED } from '../opening/state/opening.ts';
+import { OPENING_SCENARIO, OPENING_SEED } from '../../app/run/first-run.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { PanelMessages } from '../../i18n/panels/en.ts';
 import { loadFaultMessages } from '../../i18n/faults/load.ts';

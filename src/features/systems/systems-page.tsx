@@ -11,6 +11,7 @@ import { loadTexts } from '../../kit/load-system.ts';
 import type { Texts } from '../../kit/load-system.ts';
 import { openSystem } from '../../views/systems/open-system.ts';
 import { PICTURES } from './pictures.tsx';
+import { inOpening } from '../../app/player/guided.ts';
 import './gallery.css';
 
 const GROUPS = TOPICS.map((topic) => ({
@@ -91,7 +92,7 @@ function SystemCard(props: {
   const { name, text } = props;
   const { name: title, about } = props.systems[name]!;
   const { app } = useShell();
-  const isOpen = useApp(({ openingStep, run }) => openingStep === null && run.scenario === name);
+  const isOpen = useApp(({ guided, run }) => !inOpening({ guided }) && run.scenario === name);
   const note = isOpen ? text.here : name === GROUPS[0]?.names[0] && text.start;
   return (
     <button

@@ -17,7 +17,7 @@ import {
 import { findPageAddress } from '../../views/share/page-address.ts';
 import { QR_MAX_LENGTH, qrDataUrl } from '../../views/share/share-qr.tsx';
 import { HandoutBack } from './handout-back.tsx';
-import { usePlayer } from '../../views/lessons/kit.ts';
+import { useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
 import { PaperMap } from './paper-map.tsx';
 import './handout.css';
@@ -46,7 +46,7 @@ export function Handout(
 ) {
   const { textContext: context, talkMinutes, stops, asked } = props;
   const { handout: messages } = context.text;
-  const { open } = usePlayer();
+  const { openWorker } = useLessons().grader;
   const [ready, setReady] = useState<{
     asked: typeof asked;
     marks: Marks | null;
@@ -55,7 +55,7 @@ export function Handout(
   const bets = stops.filter((stop) => stepAt(stop).bet);
   const marked = useEffectEvent(async (): Promise<Marks | null> => {
     const lessons = [...new Set(bets.map(({ lesson }) => lesson))];
-    return lessons.length > 0 ? gradeLessons(open, lessons).catch(() => null) : new Map();
+    return lessons.length > 0 ? gradeLessons(openWorker, lessons).catch(() => null) : new Map();
   });
   useEffect(() => {
     const marks = asked.forTeacher ? marked() : Promise.resolve(null);

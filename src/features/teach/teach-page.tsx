@@ -6,7 +6,7 @@ import { TALKS, stopsOf } from '../../app/lesson/talks.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { Radio } from '../../kit/inputs.tsx';
-import { useLessonTextContext, usePlayer, useProgress } from '../../views/lessons/kit.ts';
+import { useLessonTextContext, useLessons, useProgress } from '../../views/lessons/kit.ts';
 import { enterPresenterView } from './presenter/presenter.ts';
 import { usePageAddress } from '../../views/share/page-address.ts';
 import { ReachNote } from '../../views/share/reach-note.tsx';
@@ -14,6 +14,7 @@ import { titleOf } from '../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../views/lessons/lesson-text.ts';
 import { Handout, Sheet } from './handout.tsx';
 import { panelTitle } from '../../kit/registry.ts';
+import { inOpening } from '../../app/player/guided.ts';
 import '../../views/lessons/learn.css';
 import './teach.css';
 
@@ -27,10 +28,10 @@ export function TeachPage() {
   const context = useLessonTextContext();
   const shell = useShell();
   const { actions } = shell.app;
-  const player = usePlayer();
+  const lessons = useLessons();
   const { lesson, talk } = useProgress();
   const runTitle = useRunTitle();
-  const isOpening = useApp(({ openingStep }) => openingStep !== null);
+  const isOpening = useApp(inOpening);
   const [subject, setSubject] = useState<Subject>(
     isOpening ? 'opening' : (lesson && talk) || 'current',
   );
@@ -51,12 +52,11 @@ export function TeachPage() {
   const present = (): void => {
     const isTalk = typeof subject === 'number';
     actions.dismissNotice();
-    if (isTalk) player.start(stopsOf(subject)[0]!, subject);
+    if (isTalk) lessons.start(stopsOf(subject)[0]!, subject);
     else if (subject === 'opening') {
       actions.pushHistoryEntry();
       actions.startOpening();
-    } else if (lesson) player.start({ lesson, step: 0 });
-    else actions.openPanel(null);
+    } else actions.openPanel(null);
     enterPresenterView(shell, () => isTalk && actions.openPanel('intro'));
   };
   const makeLesson = (): void => {

@@ -1,15 +1,10 @@
 import { createElement } from 'react';
-import type { ComponentType } from 'react';
-import { useShallow } from 'zustand/shallow';
+import type { ComponentType, ReactNode } from 'react';
 import { anyBroken, hostsDown } from '../../app/run/fault-status.ts';
 import type { App } from '../../app/state/app.ts';
-import { ASHA_AMOUNT } from '../../features/opening/state/opening-steps.ts';
-import { isHopByHop } from '../../app/run/watched.ts';
 import { panelOf } from '../../app/state/panels.ts';
-import type { State } from '../../app/state/state.ts';
-import type { Messages } from '../../i18n/en.ts';
 import { factor } from '../../i18n/format.ts';
-import { ModeIcon, ToolIcon, type ToolKind } from '../../kit/icons/icons.tsx';
+import { ToolIcon, type ToolKind } from '../../kit/icons/icons.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
@@ -20,32 +15,17 @@ import { PageTools } from '../navigation/page-tools.tsx';
 import { BothPay } from '../phones/both-pay.tsx';
 import { AmountFields } from '../phones/phone-buttons.tsx';
 import { TrafficChoice } from './traffic.tsx';
+import { inOpening, promptOf } from '../../app/player/guided.ts';
 import './bar.css';
 
 /** The timeline scrubber is lazy-loaded because the guided intro does not show it. */
 const loadScrubber: Load<ComponentType> = async () => (await import('./scrubber.tsx')).Scrubber;
 
-const loadPresenterView: Load<ComponentType> = async () =>
-  (await import('../../features/teach/presenter/presenter-view.tsx')).PresenterView;
-
-const loadHops: Load<ComponentType> = async () =>
-  (await import('../caption/hop-caption.tsx')).HopCaption;
-
-/** Lazy-loads the questions that ask the user to predict an outcome in the guided intro. */
-const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
-
-export function Bar() {
+export function Bar({ children }: { readonly children: ReactNode }) {
   const words = useMessages();
-  const opening = useApp((state) => state.openingStep !== null);
-  const isPresenterView = useScreen((state) => state.isPresenterView);
-  const view = useLazy(isPresenterView ? loadPresenterView : null);
-  const hopByHop = useApp(isHopByHop);
-  const hops = useLazy(hopByHop ? loadHops : null);
   return (
     <footer className="bar" aria-label={words.bar.label}>
-      {opening ? <OpeningBar /> : <FreeBar />}
-      {hopByHop && hops && createElement(hops)}
-      {isPresenterView && view && createElement(view)}
+      {children}
     </footer>
   );
 }
@@ -86,71 +66,6 @@ export function PlayTool({ className }: { readonly className?: string }) {
   );
 }
 
-function promptLabel(words: Messages, asked: State['asked']): string | null {
-  switch (asked) {
-    case 'cut':
-      return words.buttons.cutForMe;
-    case 'pay':
-      return words.buttons.payAmount({ amount: ASHA_AMOUNT });
-    case 'rule':
-      return words.rules.ap.plainName;
-    case 'repair':
-      return words.buttons.repairCables;
-    case 'next':
-      return words.buttons.next;
-    case 'doors':
-    case null:
-      return null;
-  }
-}
-
-function OpeningBar() {
-  const words = useMessages();
-  const actions = useActions();
-  const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
-  const label = promptLabel(words, asked);
-  // These prompts point to a control outside this bar, so the bar shows a button for them only on phones.
-  const elsewhere = asked === 'pay' || asked === 'rule';
-  const over = asked === 'doors';
-  const isPresenterView = useScreen((state) => state.isPresenterView);
-  const bet = useLazy(canUndo && !isPresenterView ? loadBet : null);
-  return (
-    <>
-      {!over && (
-        <>
-          <PlayTool className={label === null ? 'opening-play' : 'opening-play only-wide'} />
-          <SpeedChip className="only-wide" />
-          <Tool
-            icon="undo"
-            label={words.bar.undo}
-            className="only-wide"
-            disabled={!canUndo}
-            onClick={actions.undo}
-          />
-        </>
-      )}
-      <Tool icon="again" label={words.bar.again} className="only-wide" onClick={actions.restart} />
-      {!isPresenterView && bet && createElement(bet)}
-      {label !== null && (
-        // `key` remounts the button, so that a press begun under one prompt cannot trigger the next prompt's action.
-        <button
-          key={asked}
-          type="button"
-          className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
-          onClick={({ detail }) => {
-            // Ignore the second click of a double click, since the first may have changed this button's action.
-            // Repeated clicks on Next are allowed.
-            if (asked === 'next' || detail < 2) actions.proceed();
-          }}
-        >
-          {asked === 'rule' && <ModeIcon mode="ap" />}
-          {label}
-        </button>
-      )}
-    </>
-  );
-}
-
 /** True if any of the runs on screen has a fault. */
 const isBroken = (apps: readonly App[]): boolean =>
   apps.some(({ store, frame }) => {
@@ -158,7 +73,7 @@ const isBroken = (apps: readonly App[]): boolean =>
     return anyBroken(summary) || hostsDown(scenario, frame()?.replicas ?? []).length > 0;
   });
 
-function FreeBar() {
+export function FreeBar() {
   const words = useMessages();
   const actions = useActions();
   const scrubber = useLazy(loadScrubber);
@@ -238,12 +153,12 @@ function InspectTool() {
   );
 }
 
-function SpeedChip({ className = '' }: { readonly className?: string }) {
+export function SpeedChip({ className = '' }: { readonly className?: string }) {
   const words = useMessages();
   const actions = useActions();
   const speed = useApp((state) => state.speed);
   // Time is stopped while the guided intro waits for the user, so show "waiting" instead of a speed.
-  const waiting = useApp((state) => state.asked !== null);
+  const waiting = useApp((state) => inOpening(state) && promptOf(state) !== null);
   const now = speed.auto && speed.factor < 1 ? words.speed.slowMotion : factor(speed.factor);
   return (
     <button

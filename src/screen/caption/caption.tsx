@@ -6,6 +6,7 @@ import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { linkTerms } from '../../kit/terms.tsx';
 import { captionText, plainCaption } from '../../wording/caption-text.ts';
 import { useFlowCaption } from './use-flow-caption.ts';
+import { inOpening } from '../../app/player/guided.ts';
 import './caption.css';
 
 /** Characters that fit on one line as a headline, and on two lines as a sentence. */
@@ -26,7 +27,7 @@ export function Caption() {
       return customText ? plainCaption(customText) : captionText(words, state);
     }),
   );
-  const opening = useApp((state) => state.openingStep !== null);
+  const opening = useApp(inOpening);
   // Outside the guided intro there is no room for a third line of caption, so a long caption gets a smaller font.
   const long = !opening && text.main.length > LONG;
   return (

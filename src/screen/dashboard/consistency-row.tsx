@@ -14,6 +14,7 @@ import { RowChart } from './chart.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import type { Counted, DashboardView, ViewProps } from './view.ts';
+import { inLesson } from '../../app/player/guided.ts';
 
 /** Lowest allowed maximum for the y axis, so that a single anomaly does not fill the chart. */
 const LEAST_MAX = 4;
@@ -66,7 +67,7 @@ export function ConsistencyRow({ view }: ViewProps) {
   const { grade, text } = gradedVerdict(words, scenario, metrics, outcomes);
   const example = anomalies === 1 && outcomes.example;
   const seeWhy = useSeeWhy(metrics);
-  const isLesson = useApp((state) => state.lesson !== null);
+  const isLesson = useApp(inLesson);
   // Where no checker applies, a zero would suggest that the run had passed.
   const isCounted = isRegister || anomalies > 0;
   const pointsOf = (run: Counted) =>

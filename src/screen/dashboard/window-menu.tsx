@@ -6,6 +6,7 @@ import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { windowName } from '../../wording/outcomes.ts';
 import { LatencyRow } from './latency-row.tsx';
 import type { ViewProps } from './view.ts';
+import { inLesson } from '../../app/player/guided.ts';
 
 /** Names the window that all rows count, and opens the dashboard's options. */
 export function WindowMenu({ view }: ViewProps) {
@@ -15,7 +16,7 @@ export function WindowMenu({ view }: ViewProps) {
     app: { actions },
   } = useShell();
   const isWholeRun = useApp((state) => state.showWholeRun);
-  const isLesson = useApp((state) => state.lesson !== null);
+  const isLesson = useApp(inLesson);
   const isCompact = useBreakpoint('compact');
   return (
     <Dropdown

@@ -7,6 +7,7 @@ import type { FrameSource } from '../../map/components/use-painter.ts';
 import type { useFlowWords } from '../../wording/use-flows.ts';
 import { SAMPLED_FROM, dotsOf } from './dots.ts';
 import { MessageSample } from './message-sample.ts';
+import { inOpening } from '../../app/player/guided.ts';
 
 /** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
 const userOperationsById = (
@@ -32,7 +33,7 @@ export function createFrameSource(
   return () => {
     const frame = app.frame();
     if (!frame) return null;
-    const { scenario, summary, speed, openingStep, playing } = app.store.getState();
+    const { scenario, summary, speed, guided, playing } = app.store.getState();
     const { factor: playbackSpeed } = speed;
     const isSampled = playbackSpeed >= SAMPLED_FROM;
     // Playing time, not wall time, so that the sample stands still with the run.
@@ -57,7 +58,7 @@ export function createFrameSource(
     // Whether to label messages with their type. True when paused, or in slow motion if the map is not busy with
     // multi-step payments or per-host sums. Always false in the guided intro.
     const showsMessageNames =
-      openingStep === null &&
+      !inOpening({ guided }) &&
       (!playing || (!isSampled && !summary.flows && !summary.contributions));
     if (!isSampled) sample.clear();
     const sampled = isSampled

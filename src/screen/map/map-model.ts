@@ -3,8 +3,8 @@ import { agreesOnBlocks } from '../../engine/internal.ts';
 import type { ReplicaFrame } from '../../app/state/app.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';
-import { OPENING_LEADER } from '../../features/opening/state/opening.ts';
-import type { OpeningStepId, State } from '../../app/state/state.ts';
+import { OPENING_LEADER } from '../../app/run/first-run.ts';
+import type { State } from '../../app/state/state.ts';
 import type { PreviewGroup } from '../../map/render/groups.ts';
 import type {
   CableModel,
@@ -28,14 +28,12 @@ import { slotsOf } from '../../wording/slots.ts';
 import { whereIs } from '../../wording/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
 import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
+import { inOpening, promptOf, isBeforeFirstPrompt, isRevealed } from '../../app/player/guided.ts';
 
 export type MapState = Pick<
   State,
-  'scenario' | 'summary' | 'openingStep' | 'asked' | 'facts' | 'notice' | 'mode' | 'seekStatus'
-> & {
-  /** True while a lesson waits for the user's prediction. The map must then not reveal which replicas refuse requests. */
-  readonly awaitsPrediction?: boolean;
-};
+  'scenario' | 'summary' | 'guided' | 'notice' | 'mode' | 'seekStatus'
+>;
 
 /** Maximum number of client pins; more would cover the map. */
 const MAX_PINS = 8;
@@ -83,7 +81,7 @@ export function mapModel(
       };
     }),
     sideLabels: sideLabels(words, state, coloured, {
-      isSilent: !showsRefusals(state),
+      isSilent: !isRevealed(state, 'refusals'),
       waits: waitsForQuorum(state),
     }),
     ...(recentRepair && { repairedLinks: recentRepair.cut }),
@@ -114,14 +112,6 @@ function fewEnough(
 /** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
 const SIGN_ROOM = '0'.repeat(6);
 
-/** Intro steps in which the map hides which replicas refuse requests, as that would spoil the quiz. */
-const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
-
-function showsRefusals({ openingStep, facts, awaitsPrediction }: MapState): boolean {
-  if (openingStep === 'refused') return (facts?.asha?.outcome ?? null) !== null;
-  return !awaitsPrediction && !UNTIL_THE_BET.includes(openingStep);
-}
-
 /** Without a quorum, a BFT replica keeps requests in its mempool instead of refusing them. */
 const waitsForQuorum = ({ scenario }: MapState): boolean =>
   agreesOnBlocks(focusOf(scenario).settings.mode);
@@ -144,8 +134,8 @@ function refusalAt(state: MapState, host: string, slot: number) {
   const { readStatuses, refusing, unanswered } = state.summary;
   const isTooStale =
     (dynamo?.darkAfter ?? raft?.maxAge) !== undefined && readStatuses?.[slot] === null;
-  const lacks = showsRefusals(state) ? refusing?.[host] : undefined;
-  const fails = showsRefusals(state) && !lacks ? unanswered?.[host] : undefined;
+  const lacks = isRevealed(state, 'refusals') ? refusing?.[host] : undefined;
+  const fails = isRevealed(state, 'refusals') && !lacks ? unanswered?.[host] : undefined;
   return {
     refuses: isTooStale || fails ? 'all' : lacks,
     word: fails ?? 'refuses',
@@ -160,10 +150,10 @@ function signs(
   short: boolean,
   far: SignedAtlas['offMapDistancesKm'] = {},
 ): SignModel[] {
-  const { scenario, openingStep, summary } = state;
+  const { scenario, summary } = state;
   // Omit the Raft term during the guided intro, which has not explained terms.
   const leadsIn = (term: number) =>
-    openingStep === null ? words.map.leaderIn({ term }) : words.map.leader;
+    !inOpening(state) ? words.map.leaderIn({ term }) : words.map.leader;
   const { service, settings, key } = focusOf(scenario);
   const initial = settings.initial[key] ?? null;
   const slots = slotsOf(scenario, service);
@@ -188,7 +178,7 @@ function signs(
     const statusLight = isOtherDown ? 'crashed' : lampOf(replica, refuses);
     const isLeader = replica
       ? replica.up && replica.role === 'leader'
-      : openingStep === 'hello' && host.id === OPENING_LEADER;
+      : isBeforeFirstPrompt(state) && host.id === OPENING_LEADER;
     const {
       isDark,
       said: text,
@@ -209,7 +199,7 @@ function signs(
       !waitsForQuorum(state);
     // A minority's replicas stand for election again and again in vain, so only a narrated election is marked.
     const isCandidate =
-      openingStep === null &&
+      !inOpening(state) &&
       !isLeader &&
       statusLight === 'running' &&
       summary.election?.host === host.id &&
@@ -294,7 +284,7 @@ function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][numbe
   const where = state.summary.cutPositions[fibre.id];
   const island = state.scenario.cuts[0]?.fibres ?? [];
   const asked =
-    (state.asked === 'cut' && island.includes(fibre.id)) || state.notice?.fibre === fibre.id;
+    (promptOf(state) === 'cut' && island.includes(fibre.id)) || state.notice?.fibre === fibre.id;
   const name = fibreName(words, fibre.id);
   return {
     fibre: fibre.id,
@@ -328,15 +318,16 @@ function unnamedPlaces(
   });
 }
 
-function counter(
-  words: Messages,
-  { summary, openingStep, facts }: MapState,
-): MapModel['quorumCounter'] {
-  const stopped =
-    (openingStep === 'refused' || openingStep === 'rule') && facts?.asha?.gathered
-      ? { host: facts.asha.host, ...facts.asha.gathered }
-      : null;
-  const now = summary.quorumProgress ?? stopped;
+function missedQuorum(state: MapState) {
+  if (!isRevealed(state, 'missedQuorum')) return null;
+  const read = (name: string) => state.guided?.readings[`missedQuorum.${name}`];
+  const have = read('reached');
+  if (typeof have !== 'number') return null;
+  return { host: String(read('host')), have, of: Number(read('replicas')) };
+}
+
+function counter(words: Messages, state: MapState): MapModel['quorumCounter'] {
+  const now = state.summary.quorumProgress ?? missedQuorum(state);
   if (!now) return null;
   const { host, have, of: total } = now;
   return { host, have, of: total, text: words.map.gathered({ have, total }) };

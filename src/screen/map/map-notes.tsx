@@ -5,6 +5,7 @@ import type { Language } from '../../i18n/load.ts';
 import { useActions, useApp, useMessages, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { isInputLocked } from '../../app/player/guided.ts';
 import './map-notes.css';
 
 async function loadLegend(language: Language) {
@@ -14,7 +15,7 @@ async function loadLegend(language: Language) {
 
 function FaultsButton() {
   const { app, mainApp = app, words } = useShell();
-  const mayAct = useApp(({ lock, stopAt }) => lock === 'none' && stopAt === null);
+  const mayAct = useApp((state) => state.lock === 'none' && !isInputLocked(state));
   return (
     mayAct && (
       <button

@@ -26,6 +26,7 @@ import type { LoadedFaultLayers } from './use-fault-layers.ts';
 import { sideName } from '../../wording/sides.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
 import { useReplicas } from '../../wording/use-replicas.ts';
+import { inOpening, promptOf, layoutStepOf } from '../../app/player/guided.ts';
 
 const loadHighlight = async () =>
   (await import('../../map/components/look-here.tsx')).highlightSign;
@@ -68,14 +69,11 @@ const WIDE_VIEWPORT = { width: 760, height: 616 };
 /** Selects only the state that the map needs, so that most store updates do not re-render the map. */
 function useMapState() {
   const steady = useMemo(() => stableMapSummary(), []);
-  const betSettled = useScreen((all) => all.betSettled);
   return useApp(
     useShallow((all) => ({
       scenario: all.scenario,
       summary: steady(all.summary),
-      openingStep: all.openingStep,
-      asked: all.asked,
-      facts: all.facts,
+      guided: all.guided,
       notice: all.notice,
       mode: all.mode,
       rewinding: all.rewinding,
@@ -83,7 +81,6 @@ function useMapState() {
       reducedMotion: all.reducedMotion,
       theme: all.theme,
       panel: all.panel,
-      awaitsPrediction: all.lesson !== null && !betSettled,
     })),
   );
 }
@@ -98,7 +95,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const isPresenterView = useScreen((all) => all.isPresenterView);
   useEffect(() => autoResetZoom(app, screen), [app, screen]);
   const replicas = useReplicas(app);
-  const { isPhoneLayout, reserved } = useMapSurroundings(place, state.openingStep);
+  const { isPhoneLayout, reserved } = useMapSurroundings(place, layoutStepOf(state));
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
   const hasPolicy = useApp(hasPolicyChart);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
@@ -148,8 +145,8 @@ export function LiveMap({ of }: { readonly of?: string }) {
         // The map rereads its colours when this changes. Presenter view (`room`) forces light colours.
         theme={`${state.theme} ${isPresenterView}`}
         reducedMotion={state.reducedMotion}
-        canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}
-        showsCutHint={state.asked === 'cut'}
+        canDraw={(!inOpening(state) || promptOf(state) === 'cut') && !state.rewinding}
+        showsCutHint={promptOf(state) === 'cut'}
         frameSource={frameSource}
         Traffic={traffic?.MapTraffic}
         reserved={reserved}
@@ -171,8 +168,8 @@ export function LiveMap({ of }: { readonly of?: string }) {
       />
       {hasPolicy && policy && <policy.RecentPolicy />}
       <OpenWaitingRoom />
-      {state.openingStep === null && <SignsNote />}
-      {state.openingStep === null && <MapTools />}
+      {!inOpening(state) && <SignsNote />}
+      {!inOpening(state) && <MapTools />}
     </div>
   );
   return (

@@ -10,6 +10,7 @@ import { votesOf } from '../../worker/shared/groups.ts';
 import type { RepairedSide } from '../../worker/shared/slice-types.ts';
 import { amountAsked } from '../../wording/phone-text.ts';
 import { sideName } from '../../wording/sides.ts';
+import { inOpening } from '../../app/player/guided.ts';
 
 /** True if the map shows a balance that clients read and pay from directly. */
 export function isWallet(scenario: Scenario): boolean {
@@ -112,7 +113,7 @@ function lossOf(
  */
 export function sideLabels(
   words: Messages,
-  { scenario, summary, openingStep }: Pick<State, 'scenario' | 'summary' | 'openingStep'>,
+  { scenario, summary, guided }: Pick<State, 'scenario' | 'summary' | 'guided'>,
   signs: readonly SignModel[],
   { isSilent, waits }: { readonly isSilent: boolean; readonly waits: boolean },
 ): ChipModel[] {
@@ -140,7 +141,7 @@ export function sideLabels(
   return summary.groups.map((group) => {
     const live = liveOn(signs, group, summary);
     // The opening's story is about who answers, so its labels keep to that.
-    const wallets = wallet && openingStep === null ? live : [];
+    const wallets = wallet && !inOpening({ guided }) ? live : [];
     // A side's statement counts its crashed replicas too, so the side may be unable to answer after all.
     const isDown = group.hosts.every((id) =>
       signs.some(

@@ -7,6 +7,7 @@ import type { MapStageProps } from '../../map/components/map-stage.tsx';
 import type { FaultSelection, Screen } from '../../kit/screen.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
 import { hostAt } from '../../wording/client-location.ts';
+import { inOpening } from '../../app/player/guided.ts';
 
 type Taps = Required<
   Pick<
@@ -25,7 +26,7 @@ export function tapsOn(props: {
   readonly app: App;
   readonly screen: StoreApi<Screen>;
   readonly words: Messages;
-  readonly state: Pick<State, 'openingStep' | 'panel' | 'summary' | 'notice' | 'scenario'>;
+  readonly state: Pick<State, 'guided' | 'panel' | 'summary' | 'notice' | 'scenario'>;
   /** Null until the code that draws and injects faults on the map has been lazy-loaded. */
   readonly faultLayers: LoadedFaultLayers | null;
   readonly loadFaultLayers: () => void;
@@ -33,7 +34,7 @@ export function tapsOn(props: {
   const { screen, words, faultLayers } = props;
   const { actions } = props.app;
   const { panel, summary, notice } = props.state;
-  const free = props.state.openingStep === null;
+  const free = !inOpening(props.state);
   const aimAt = (aim: Partial<FaultSelection>): void =>
     screen.setState((now) => ({ faultSelection: { ...now.faultSelection, ...aim } }));
   const reach = (): void => {

@@ -5,6 +5,7 @@ import { useFaultKit } from '../../views/faults/use-fault-kit.ts';
 import type { FaultKit } from '../../views/faults/use-fault-kit.ts';
 import { dotsOf } from './dots.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
+import { inOpening } from '../../app/player/guided.ts';
 
 const NO_OPERATIONS: Parameters<typeof dotsOf>[0]['operations'] = new Map();
 
@@ -31,7 +32,7 @@ const isTouchable = ({ playing, summary }: Pick<State, 'summary' | 'playing'>): 
  * and `loadFaultLayers` starts or retries the load.
  */
 export function useFaultLayers(
-  state: Pick<State, 'scenario' | 'summary' | 'panel' | 'openingStep'>,
+  state: Pick<State, 'scenario' | 'summary' | 'panel' | 'guided'>,
   replicas: readonly ReplicaFrame[],
   onHold: (held: boolean) => void,
   /** True if several runs are shown side by side. Each map then labels the faults that only its run has. */
@@ -40,7 +41,7 @@ export function useFaultLayers(
   const { app, words, screen } = useShell();
   const [reached, setReached] = useState(0);
   const pendingStormDuration = useScreen((all) => all.pendingStormDuration);
-  const free = state.openingStep === null;
+  const free = !inOpening(state);
   // Subscribe to the store for this value, because the `state` argument can be out of date.
   const touchable = useApp(isTouchable);
   const wanted =

@@ -1,6 +1,5 @@
 import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
-import type { OpeningStepId } from '../../app/state/state.ts';
 import type { Rect } from '../../map/render/geometry.ts';
 import { kindFor } from '../../map/render/layout.ts';
 import { fontScaleOf } from '../../map/components/use-viewport-size.ts';
@@ -17,11 +16,11 @@ const NOTHING: MapSurroundings = { isPhoneLayout: false, reserved: [] };
 /** Measures the elements around the map, and repeats that on each resize and each step of the guided intro. */
 export function useMapSurroundings(
   map: RefObject<HTMLElement | null>,
-  openingStep: OpeningStepId | null,
+  layoutStep: string,
 ): MapSurroundings {
   const [measures, setMeasures] = useState(NOTHING);
   useLayoutEffect(() => {
-    const stage = map.current?.closest(`.stage[data-beat='${openingStep ?? 'free'}']`);
+    const stage = map.current?.closest(`.stage[data-step='${layoutStep}']`);
     const area = map.current;
     if (!stage || !area) return;
     const measure = (): void => {
@@ -63,6 +62,6 @@ export function useMapSurroundings(
       observer.disconnect();
       changes.disconnect();
     };
-  }, [map, openingStep]);
+  }, [map, layoutStep]);
   return measures;
 }

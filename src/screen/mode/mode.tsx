@@ -18,6 +18,7 @@ import type { Load } from '../../kit/lazy.ts';
 import { levelsInForce } from '../../wording/caption-text.ts';
 import type { PanelId } from '../../app/state/panels.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { inOpening, promptOf } from '../../app/player/guided.ts';
 import './mode.css';
 
 const loadFocusSelector: Load<ComponentType> = async () =>
@@ -28,7 +29,7 @@ const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
 
 /** Shows the open case study's own options (settings presets), or else the three modes: CP, AP and Tunable. */
 export function ModeRow() {
-  const opening = useApp((state) => state.openingStep !== null);
+  const opening = useApp(inOpening);
   const record = useShell().system?.record;
   const ChoiceRow = useLazy(record ? loadChoiceRow : null);
   if (record && ChoiceRow) return createElement(ChoiceRow, { record });
@@ -106,7 +107,7 @@ function Toggle({ modes }: { readonly modes: readonly Mode[] }) {
   const actions = useActions();
   const name = useId();
   const mode = useApp(currentMode);
-  const calling = useApp((state) => state.asked === 'rule');
+  const calling = useApp((state) => promptOf(state) === 'mode');
   const choose = (next: Mode) => {
     if (calling && next === OPENING_SECOND_MODE) actions.proceed();
     else actions.setMode(next);

@@ -3,6 +3,7 @@ import { playgroundOf } from '../../app/state/destinations.ts';
 import { useApp, useScreen, useMessages, useShell } from '../../kit/context.ts';
 import { findPage } from '../../kit/registry.ts';
 import type { PanelId } from '../../app/state/panels.ts';
+import { inOpening, inLesson } from '../../app/player/guided.ts';
 
 /** The title and hint of a page, or else of the playground. */
 export function useDestinationText(id: PanelId) {
@@ -17,11 +18,11 @@ export function useDestinationText(id: PanelId) {
 /** The entry of the header to which the screen belongs. */
 export function useDestination(): PanelId {
   const page = useApp((state) => state.page);
-  const learning = useApp(({ lesson }) => lesson !== null);
+  const learning = useApp(inLesson);
   const system = useApp((state) => {
     const { scenario } = state.run;
     const isSystem = typeof scenario === 'string' || scenario.system !== undefined;
-    return state.openingStep === null && isSystem && !playgroundOf(state);
+    return !inOpening(state) && isSystem && !playgroundOf(state);
   });
   if (page) return findPage(page)?.parent ?? page;
   return learning ? 'learn' : system ? 'systems' : 'playground';
@@ -32,7 +33,7 @@ export function useTitle(): void {
   const { app, navigation: text } = useMessages();
   const destination = useDestination();
   const page = useApp((state) => state.page);
-  const opening = useApp(({ openingStep }) => openingStep !== null);
+  const opening = useApp(inOpening);
   const map = useApp(playgroundOf);
   const subject = useScreen((state) => state.subject);
   const section = useDestinationText(page ?? destination).title;

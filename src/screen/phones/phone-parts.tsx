@@ -9,6 +9,7 @@ import { displayValueText, signText } from '../../kit/value-text.ts';
 import { ticketText } from '../../wording/phone-text.ts';
 import type { Ticket } from '../../wording/phone-text.ts';
 import { askedHost, whereIs } from '../../wording/client-location.ts';
+import { inLesson } from '../../app/player/guided.ts';
 
 export interface PhoneProps {
   readonly phone: PhoneState;
@@ -42,7 +43,7 @@ export function useCards(): boolean {
   const { system, valueKind = 'rupees' } = useShell();
   const isCompact = useBreakpoint('compact');
   // A lesson's bar has no menu in which to choose the amounts.
-  const needsRows = useApp((state) => hasFlows(state) || (isCompact && state.lesson !== null));
+  const needsRows = useApp((state) => hasFlows(state) || (isCompact && inLesson(state)));
   return !system && valueKind === 'rupees' && !needsRows;
 }
 

@@ -1,5 +1,4 @@
 import { useEffect } from 'react';
-import { ASHA_AMOUNT } from '../../features/opening/state/opening.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { OutcomeMark } from '../../kit/icons/icons.tsx';
 import { shownPhones } from '../../kit/screen.ts';
@@ -9,6 +8,7 @@ import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';
 import { ValueAge, ClientBadge, Balance, useCards, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import { FlowRow, PhoneRow } from './phone-row.tsx';
+import { inOpening, promptedAmount } from '../../app/player/guided.ts';
 import './phones.css';
 import './phones-narrow.css';
 import './phone-row.css';
@@ -16,7 +16,7 @@ import './phone-cards.css';
 
 export function Phones() {
   const phones = useApp((state) => state.summary.phones);
-  const opening = useApp((state) => state.openingStep !== null);
+  const opening = useApp(inOpening);
   const screen = useScreen((state) => state);
   const isFlow = useApp(hasFlows);
   const cards = useCards();
@@ -57,10 +57,11 @@ function FlowPhones() {
   );
 }
 
-function PhoneCard({ phone, index }: PhoneProps) {
+function PhoneCard({ phone }: PhoneProps) {
   const words = useMessages();
   const actions = useActions();
-  const asked = useApp((state) => state.asked === 'pay' && index === 0);
+  const amount = useApp((state) => promptedAmount(state, phone.client));
+  const isPrompted = amount !== null;
   const { name, place, style, seconds, ticket, label } = usePhone(phone);
   return (
     <section className="phone" style={style} data-client={phone.client} aria-label={label}>
@@ -74,18 +75,18 @@ function PhoneCard({ phone, index }: PhoneProps) {
         <ValueAge repliedAt={phone.repliedAt} seconds={seconds} />
       </div>
       <div className="phone-result">
-        {asked && (
+        {isPrompted && (
           <button
             type="button"
             className="button call only-wide"
             onClick={() => actions.proceed()}
-            aria-label={words.phone.payLabel({ name, amount: ASHA_AMOUNT })}
+            aria-label={words.phone.payLabel({ name, amount })}
           >
-            {words.buttons.payAmount({ amount: ASHA_AMOUNT })}
+            {words.buttons.payAmount({ amount })}
           </button>
         )}
         {ticket && (
-          <output className={asked ? 'ticket only-phone' : 'ticket'}>
+          <output className={isPrompted ? 'ticket only-phone' : 'ticket'}>
             <span className="ticket-stub">
               <OutcomeMark kind={ticket.mark} />
             </span>

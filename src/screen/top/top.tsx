@@ -3,6 +3,7 @@ import { DrawnText } from '../../kit/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { EarlyPress, LanguageChips } from '../../kit/language-chips.tsx';
 import { usePopup } from '../../kit/popup/use-popup.ts';
+import { inOpening, isRevealed } from '../../app/player/guided.ts';
 import './top.css';
 
 export function SkipButton() {
@@ -25,7 +26,7 @@ export function SkipButton() {
 
 /** Presenter view has no header, so this shows the language picker and Skip button during the guided intro. */
 export function Top() {
-  const opening = useApp((state) => state.openingStep !== null);
+  const opening = useApp(inOpening);
   const isPresenterView = useScreen((state) => state.isPresenterView);
   if (!opening || !isPresenterView) return null;
   return (
@@ -38,7 +39,7 @@ export function Top() {
 
 /** Language buttons on the map in the intro's first step. Shown only on phones, whose header has no room for them. */
 export function LanguageCorner() {
-  const first = useApp((state) => state.openingStep === 'hello');
+  const first = useApp((state) => isRevealed(state, 'languages'));
   if (!first) return null;
   return (
     <div className="corner only-phone" data-map-overlay="">

@@ -1,9 +1,9 @@
 /** Lazy-loads the box that shows the linearizability result. The guided intro's first steps do not need it. */
 import { useCallback } from 'react';
 import { lazyModule } from '../../app/lazy-module.ts';
-import { isPrelude } from '../../app/run/first-run.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useLazyMapPart } from '../../map/components/lazy-parts.tsx';
+import { layoutStepOf, isBeforeFirstPrompt } from '../../app/player/guided.ts';
 import './verdict.css';
 
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
@@ -11,7 +11,7 @@ export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 export function VerdictPlace() {
   // Falsy until the linearizability result is needed. Then it is the guided intro's step id, so that a failed load is
   // retried whenever the step changes.
-  const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
+  const wanted = useApp((state) => !isBeforeFirstPrompt(state) && layoutStepOf(state));
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.
   const reportLoadFailure = useCallback(

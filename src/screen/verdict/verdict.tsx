@@ -15,6 +15,7 @@ import {
   violationText,
 } from '../../wording/evidence.ts';
 import type { EvidenceContext } from '../../wording/evidence.ts';
+import { isRevealed } from '../../app/player/guided.ts';
 
 const STEPS_SHOWN = 3;
 
@@ -79,11 +80,11 @@ function Checked({ operations }: { readonly operations: readonly OperationRecord
 function ViolationDetail({ detail }: { readonly detail: string }) {
   const { verdict: messages } = useMessages();
   const actions = useActions();
-  const [openingStep, { agree, convergedAt, violations }] = useApp(
-    useShallow((state) => [state.openingStep, state.summary]),
+  const [showsConvergence, { agree, convergedAt, violations }] = useApp(
+    useShallow((state) => [isRevealed(state, 'convergence'), state.summary]),
   );
   const first = violations[0];
-  if (!first || (openingStep !== 'settled' && openingStep !== 'end')) return detail;
+  if (!first || !showsConvergence) return detail;
   const agreed =
     convergedAt === null ? messages.nowAgreeShort : messages.nowAgree({ since: convergedAt });
   return (

@@ -5,11 +5,12 @@ import { LanguageMenu, SkipButton } from '../../screen/top/top.tsx';
 import { Destinations } from '../../screen/navigation/destinations.tsx';
 import { PageTools } from '../../screen/navigation/page-tools.tsx';
 import { useTitle } from '../../screen/navigation/use-destination.ts';
+import { inOpening } from '../../app/player/guided.ts';
 import './header.css';
 
 export function Header() {
   const words = useMessages();
-  const opening = useApp((state) => state.openingStep !== null);
+  const opening = useApp(inOpening);
   const embedded = useApp((state) => state.embedded);
   const isPresenterView = useScreen((state) => state.isPresenterView);
   useTitle();

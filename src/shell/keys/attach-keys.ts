@@ -5,6 +5,7 @@ import type { State } from '../../app/state/state.ts';
 import { isPanelKey, runShortcut } from '../../kit/commands.ts';
 import type { Screen } from '../../kit/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
+import { inOpening } from '../../app/player/guided.ts';
 
 /** True once a run is shown. Until then, a key press would act on a placeholder that is about to be replaced. */
 const hasRun = ({ summary, seekStatus }: State): boolean =>
@@ -74,10 +75,10 @@ function handleKey(
   target: Element | null,
   own: (kinds: string) => boolean,
 ): boolean {
-  const { openingStep, panel, page } = app.store.getState();
+  const { guided, panel, page } = app.store.getState();
   if (event.key === 'Enter') {
     // Enter advances the guided intro, but not on key repeat or while a panel is open.
-    if (event.repeat || openingStep === null || panel !== null || target?.closest('dialog'))
+    if (event.repeat || !inOpening({ guided }) || panel !== null || target?.closest('dialog'))
       return false;
     if (own('button, a, input, select, summary, [tabindex]')) return false;
     app.actions.proceed();

@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { playerOf } from '../../app/lesson/player.ts';
-import type { Player } from '../../app/lesson/player.ts';
+import { lessonsOf } from '../../app/lesson/lessons.ts';
 import type { LessonProgress } from '../../app/lesson/progress.ts';
 import { loadLearn } from './text/load.ts';
-import { useShell } from '../../kit/context.ts';
+import { useShell, useApp } from '../../kit/context.ts';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import type { LessonTextContext } from './lesson-text.ts';
+import { progressOf } from '../../app/lesson/progress.ts';
 
 export interface LessonTextProps {
   readonly textContext: LessonTextContext;
@@ -19,5 +19,10 @@ export function useLessonTextContext(): LessonTextContext | null {
   return useMemo(() => text && { words, text, language }, [words, text, language]);
 }
 
-export const usePlayer = (): Player => playerOf(useShell().app);
-export const useProgress = (): LessonProgress => useStore(usePlayer().store);
+export const useLessons = () => lessonsOf(useShell().app);
+
+export function useProgress(): LessonProgress {
+  const grading = useStore(useLessons().grader.store);
+  const guided = useApp((state) => state.guided);
+  return useMemo(() => progressOf(grading, guided), [grading, guided]);
+}

@@ -1,7 +1,9 @@
 import type { App } from '../../app/state/app.ts';
+import { inOpening, inLesson } from '../../app/player/guided.ts';
 
 export function openSystem({ store, actions }: App, name: string): void {
-  const { run, openingStep, lesson } = store.getState();
-  if (run.scenario !== name || openingStep !== null || lesson !== null) actions.openScenario(name);
+  const { run, guided } = store.getState();
+  if (run.scenario !== name || inOpening({ guided }) || inLesson({ guided }))
+    actions.openScenario(name);
   actions.openPanel(null);
 }

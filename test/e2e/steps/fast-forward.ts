@@ -1,8 +1,10 @@
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
-import { OPENING_STEPS } from '../../../src/features/opening/state/opening-steps.ts';
+import { openingScript } from '../../../src/features/opening/script.ts';
 
-export const BEATS: readonly string[] = [...new Set(OPENING_STEPS.map(({ id: beat }) => beat))];
+export const BEATS: readonly string[] = [
+  ...new Set(openingScript(1).steps.map(({ id: beat }) => beat)),
+];
 
 /**
  * Presses Enter until the guided intro reaches step `beat`. The step check and the key press happen atomically, so it
@@ -12,7 +14,7 @@ export async function fastForwardTo(page: Page, beat: string): Promise<void> {
   await expect(async () => {
     const now = await page.evaluate(
       ([beats, wanted]) => {
-        const shown = document.querySelector('main.stage')?.getAttribute('data-beat') ?? '';
+        const shown = document.querySelector('main.stage')?.getAttribute('data-step') ?? '';
         if (beats.indexOf(shown) < beats.indexOf(wanted)) {
           document.body.dispatchEvent(
             new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),

@@ -6,7 +6,6 @@ import type {
   Run,
   Simulation,
 } from '../../../src/engine/index.ts';
-import { updateOpeningFacts, NO_FACTS } from '../../../src/features/opening/state/opening-facts.ts';
 import { captionText } from '../../../src/wording/caption-text.ts';
 import { takeSlice } from '../../../src/worker/run/slice.ts';
 import { whyText } from '../../../src/views/operations/operations.tsx';
@@ -24,6 +23,8 @@ import {
   violationProofs,
 } from '../../shell/runs.ts';
 import type { ProofCatalogues } from '../../shell/runs.ts';
+import { openingReadings } from '../../../src/features/opening/readings.ts';
+import { openingCaption } from '../../../src/features/opening/captions.ts';
 
 const explanationOf = ({ words, says }: ProofCatalogues, one: OperationRecord, host: string) =>
   whyText(words, says, one, host);
@@ -104,9 +105,7 @@ test('under AP with W = ALL, the caption says that payments are refused during a
     const simulation = simulated(run, ms(2600));
     const { scenario } = simulation;
     const state = {
-      openingStep: null,
-      asked: null,
-      facts: null,
+      guided: null,
       rewinding: false,
       lock: 'none',
       seekStatus: null,
@@ -134,18 +133,8 @@ test('the guided intro’s caption says whether its first payment was refused or
     const simulation = simulated(run, until);
     const { scenario } = simulation;
     const summary = takeSlice(simulation, run);
-    const facts = updateOpeningFacts(NO_FACTS, 'first-rule', scenario, summary, []);
-    const state = {
-      openingStep: 'agree',
-      asked: null,
-      facts,
-      summary,
-      scenario,
-      rewinding: false,
-      lock: 'none',
-      seekStatus: null,
-    } as const;
-    return captionText(en, { ...state, mode: run.mode!, run, playhead: until }).main;
+    const readings = openingReadings({ scenario, summary }, { replicas: [] }, {});
+    return openingCaption(en, { caption: 'agree', readings }, { scenario, summary }).main;
   };
   const first = pay(ms(20), 'asha', 100);
   expect(said({ interventions: [first] }, ms(100))).toBe(
@@ -166,9 +155,7 @@ test('after the guided intro, the caption reports each kind of fault and whether
     const run = runOf({ mode, interventions: [...acts] });
     const simulation = simulated(run, until);
     const state = {
-      openingStep: null,
-      asked: null,
-      facts: null,
+      guided: null,
       rewinding: false,
       lock: 'none',
       seekStatus: null,

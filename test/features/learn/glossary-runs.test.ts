@@ -8,7 +8,7 @@ import {
   type RaftInspection,
   type Simulation,
 } from '../../../src/engine/index.ts';
-import { playerOf } from '../../../src/app/lesson/player.ts';
+import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
 import { enabledBugs } from '../../../src/app/run/fault-status.ts';
 import { secondsToMicros } from '../../../src/features/learn/glossary/small-runs.ts';
 import { createScreen } from '../../../src/kit/screen.ts';
@@ -20,13 +20,14 @@ import { openAppHarness } from '../../app/app-harness.ts';
 import { simulated } from '../../shell/runs.ts';
 import { fakeLessonWorkers } from '../../worker/task-workers.ts';
 import { isScriptOver } from '../../../src/app/player/guided.ts';
+import { progressOf } from '../../../src/app/lesson/progress.ts';
 
 /** Opens a glossary term's example run. A scripted demo is played to the end, so that all its interventions apply. */
 function open(term: Term) {
   const theatre = openAppHarness({ frameMs: 200 });
   const { app } = theatre;
   onTestFinished(app.stop);
-  const player = playerOf(app, fakeLessonWorkers().open);
+  const lessons = lessonsOf(app, fakeLessonWorkers().open);
   app.actions.skipOpening();
   theatre.frame();
   const screen = createScreen();
@@ -34,7 +35,10 @@ function open(term: Term) {
   openExample({ app, screen, words: en, language: 'en' }, example, 'Watch.');
   theatre.until(({ seekStatus }) => seekStatus === null);
   if ('try' in example) theatre.until((state) => isScriptOver(state), 300_000);
-  return { state: theatre.state(), progress: player.store.getState() };
+  return {
+    state: theatre.state(),
+    progress: progressOf(lessons.grader.store.getState(), app.store.getState().guided),
+  };
 }
 
 function shownBy({ state, progress: { lesson, step } }: ReturnType<typeof open>) {

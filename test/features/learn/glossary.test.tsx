@@ -2,7 +2,7 @@ import { act, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
 import { LESSONS, mumbai } from '../../../src/engine/index.ts';
-import { playerOf } from '../../../src/app/lesson/player.ts';
+import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
 import type { Language } from '../../../src/engine/internal.ts';
 import { ENTRIES } from '../../../src/features/learn/glossary/entries.ts';
@@ -19,7 +19,7 @@ async function openPage(language: Language = 'en') {
   const house = await renderApp({
     free: true,
     language,
-    prepare: ({ app }) => void playerOf(app, fakeLessonWorkers().open),
+    prepare: ({ app }) => void lessonsOf(app, fakeLessonWorkers().open),
   });
   const { app } = house.theatre;
   /** Runs `action`, then waits for the lazy imports and worker messages that it triggers. */
@@ -30,7 +30,7 @@ async function openPage(language: Language = 'en') {
     await act(() => vi.dynamicImportSettled());
   };
   await run(() => undefined);
-  return { house, app, run, player: playerOf(app) };
+  return { house, app, run, lessons: lessonsOf(app) };
 }
 
 const linksIn = (root: ParentNode): string[] =>
@@ -151,7 +151,7 @@ describe('a glossary term in the UI', () => {
   });
 
   it('does not advance a lesson when clicked', async () => {
-    const { run, player } = await openPage();
+    const { run, lessons } = await openPage();
     const { lessons } = await loadLearn('en');
     // Finds a lesson step that contains a glossary term and does not advance simulated time.
     const [stop] = LESSONS.flatMap((lesson) =>
@@ -163,21 +163,21 @@ describe('a glossary term in the UI', () => {
           : [{ lesson, step }];
       }),
     );
-    await run(() => player.start(stop!));
+    await run(() => lessons.start(stop!));
     const link = document.querySelector<HTMLElement>('.lesson-caption a[href]')!;
     await userEvent.click(link);
     await entry(/./);
     await userEvent.keyboard('{Enter}{Escape}');
-    expect(player.store.getState().step).toBe(stop!.step);
+    expect(lessons.grader.store.getState().step).toBe(stop!.step);
     await userEvent.keyboard('{Enter}');
-    expect(player.store.getState().step).toBe(stop!.step + 1);
+    expect(lessons.grader.store.getState().step).toBe(stop!.step + 1);
   });
 
   it('does not link to the glossary when it appears in a user-authored lesson', async () => {
-    const { run, player } = await openPage();
+    const { run, lessons } = await openPage();
     const words = { en: { own: 'Each replica has a quorum.' } };
     const lesson = { ...builtInLesson('refuse')!, id: 'own', steps: [{ say: 'own' }], words };
-    await run(() => player.start({ lesson, step: 0 }));
+    await run(() => lessons.start({ lesson, step: 0 }));
     expect(document.querySelector('.lesson-caption')!.innerHTML).toBe(words.en.own);
   });
 

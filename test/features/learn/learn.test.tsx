@@ -39,8 +39,11 @@ describe('the beginner’s sequence of lessons', () => {
   });
 
   it.each([
-    ['Try the interview questions', { panel: 'interview', lesson: { of: 'likes' } }],
-    [/^Next lesson/, { panel: null, lesson: { of: 'boards', step: 0 } }],
+    [
+      'Try the interview questions',
+      { panel: 'interview', guided: { step: { lessonPlace: { of: 'likes' } } } },
+    ],
+    [/^Next lesson/, { panel: null, guided: { step: { lessonPlace: { of: 'boards', step: 0 } } } }],
   ])(
     'ends with a recap whose buttons lead on to the next lesson or to interview practice: %s',
     async (name, then) => {
@@ -70,7 +73,7 @@ describe('a short URL of the form #<lesson id>-<step number>', () => {
     '#%s is rejected because no such lesson step exists',
     async (fragment) => {
       const { house } = await renderLessonApp({ fragment });
-      expect(house.state()).toMatchObject({ lesson: null, notice: { key: 'link' } });
+      expect(house.state()).toMatchObject({ guided: null, notice: { key: 'link' } });
     },
   );
 });

@@ -81,7 +81,7 @@ describe('a lesson’s prediction question', () => {
     expect(get.button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
     expect(house.state().run.interventions).toHaveLength(3);
     press('Enter');
-    house.until(() => now().phase === 'over');
+    house.until(() => now().phase === 'done');
     await settle();
     expect(house.state()).toMatchObject({ playhead: ms(2500), playing: false });
     expect(said()).toMatch(
@@ -99,7 +99,7 @@ describe('a lesson’s prediction question', () => {
     expect(house.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
     await find.button('Side by side');
-    expect(house.state()).toMatchObject({ lesson: null, stopAt: null });
+    expect(house.state()).toMatchObject({ guided: null });
   });
 });
 
@@ -214,7 +214,7 @@ describe('a lesson exercise', () => {
     click('Paid');
     click('₹100');
     const outcome = () => {
-      house.settleAfter(({ playhead, stopAt }) => playhead === stopAt);
+      house.settleAfter(({ playhead, guided }) => playhead === guided?.stopAt);
       const { operations, verdict } = house.state().summary;
       return [verdict, ...operations.map(({ data, seen }) => data ?? seen?.data)];
     };
@@ -265,7 +265,7 @@ describe('a share link to a lesson step', () => {
     const { house } = await renderLessonApp({ fragment: link.ok ? link.value : '' });
     await screen.findByText(/no lesson called “later”/);
     fireEvent.click(lessonMainButton());
-    expect(house.state().lesson).toBeNull();
+    expect(house.state().guided).toBeNull();
   });
 
   it('shows a warning with the measured values if the lesson’s caption contradicts the result of its run', async () => {
@@ -380,6 +380,18 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order',
   const linked = [...card.querySelectorAll('.learn-chose button')];
   const named = Object.keys((await loadLearn('en')).card.chose);
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
+});
+
+it('an open lesson is presented from its current step', async () => {
+  const { house, now, settle, start } = await renderLessonApp();
+  await start(pending, 2);
+  act(() => house.actions.openPanel('teach'));
+  fireEvent.click(await find.button('Start on the projector'));
+  await settle();
+  await settle();
+  expect(now()).toMatchObject({ lesson: pending, step: 2 });
+  press('PageUp');
+  expect(now().step).toBe(1);
 });
 
 it('a practice interview question opens a case study that illustrates its answer', async () => {

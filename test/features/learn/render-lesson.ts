@@ -1,11 +1,12 @@
 import { act, fireEvent } from '@testing-library/react';
 import { vi } from 'vitest';
 import type { Lesson } from '../../../src/engine/index.ts';
-import { playerOf } from '../../../src/app/lesson/player.ts';
+import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
 import type { Language } from '../../../src/engine/internal.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import { fakeLessonWorkers } from '../../worker/task-workers.ts';
+import { progressOf } from '../../../src/app/lesson/progress.ts';
 
 export const lessonMainButton = () => document.querySelector<HTMLElement>('.lesson-on')!;
 
@@ -17,11 +18,11 @@ export async function renderLessonApp(
   const house = await renderApp({
     ...rest,
     free: options.fragment === undefined,
-    prepare: ({ app }) => void playerOf(app, open),
+    prepare: ({ app }) => void lessonsOf(app, open),
   });
   const { app } = house.theatre;
-  const player = playerOf(app);
-  const now = () => player.store.getState();
+  const lessons = lessonsOf(app);
+  const now = () => progressOf(lessons.grader.store.getState(), app.store.getState().guided);
   const settle = async () => {
     await act(() => vi.dynamicImportSettled());
     house.settle();
@@ -36,10 +37,10 @@ export async function renderLessonApp(
     act(work);
   };
   const start = async (lesson: Lesson, step = 0, talk = 0) => {
-    act(() => player.start({ lesson, step }, talk));
+    act(() => lessons.start({ lesson, step }, talk));
     await settle();
   };
   await settle();
   await settle();
-  return { house, app, player, now, settle, skip, start, says: await loadLearn(house.language) };
+  return { house, app, lessons, now, settle, skip, start, says: await loadLearn(house.language) };
 }

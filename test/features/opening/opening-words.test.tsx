@@ -1,11 +1,13 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Language } from '../../../src/engine/internal.ts';
-import type { OpeningStepId, State } from '../../../src/app/state/state.ts';
+import type { State } from '../../../src/app/state/state.ts';
 import { captionText } from '../../../src/wording/caption-text.ts';
 import { renderApp } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { get, textsOf } from '../../shell/user.ts';
+import { stepIdOf } from '../../app/guided.ts';
+import { promptOf } from '../../../src/app/player/guided.ts';
 
 const caption = () =>
   (document.querySelector('.caption')?.textContent ?? '').replaceAll('\u00a0₹', ' ₹');
@@ -15,26 +17,26 @@ const board = () => document.querySelector('.board')?.textContent ?? '';
  * Returns the last caption of each guided intro step. The extra key 'decided' holds the caption shown once client
  * Ravi's payment succeeds.
  */
-function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
-  const said = new Map<OpeningStepId | 'decided', string>();
+function captions(house: RenderedApp): Map<string, string> {
+  const said = new Map<string, string>();
   const note = (state: State): void => {
-    if (!state.openingStep) return;
+    if (!stepIdOf(state)) return;
     const { main, aside } = captionText(house.words, state);
-    const decided = state.openingStep === 'refused' && state.facts?.ravi?.outcome === 'ok';
-    said.set(decided ? 'decided' : state.openingStep, aside === null ? main : `${main} ${aside}`);
+    const decided = stepIdOf(state) === 'refused' && state.guided?.readings['ravi.says'] === 'ok';
+    said.set(decided ? 'decided' : stepIdOf(state)!, aside === null ? main : `${main} ${aside}`);
   };
   for (;;) {
     house.until((state) => {
       note(state);
-      return state.asked !== null;
+      return promptOf(state) !== null;
     });
     expect(caption()).toContain([...said.values()].at(-1));
-    const { asked } = house.state();
-    if (asked === 'doors') return said;
+    const prompt = promptOf(house.state());
+    if (prompt === 'exit') return said;
     house.actions.proceed();
     house.until((state) => {
       note(state);
-      return state.asked !== asked;
+      return promptOf(state) !== prompt;
     });
   }
 }
@@ -103,8 +105,8 @@ describe('the guided intro', () => {
   it('in CP mode, shows a refused payment as failed and leaves it out of the list of operations', async () => {
     const house = await renderApp();
     house.until((state) => {
-      if (state.asked !== null && state.openingStep !== 'rule') house.actions.proceed();
-      return state.openingStep === 'rule';
+      if (promptOf(state) !== null && stepIdOf(state) !== 'rule') house.actions.proceed();
+      return stepIdOf(state) === 'rule';
     });
     house.settle();
     const asha = get.region(/Asha’s phone/);
@@ -116,13 +118,13 @@ describe('the guided intro', () => {
 
   it('waits for the user at each action and each key sentence', async () => {
     const house = await renderApp();
-    const labels: Partial<Record<OpeningStepId, string>> = {};
+    const labels: Partial<Record<string, string>> = {};
     house.until((state) => {
-      if (state.openingStep && state.asked !== null && state.asked !== 'doors') {
-        labels[state.openingStep] ??= 'seen';
+      if (stepIdOf(state) && promptOf(state) !== null && promptOf(state) !== 'exit') {
+        labels[stepIdOf(state)!] ??= 'seen';
         house.actions.proceed();
       }
-      return state.asked === 'doors';
+      return promptOf(state) === 'exit';
     });
     expect(Object.keys(labels)).toEqual([
       'cut',
@@ -139,10 +141,10 @@ describe('the guided intro', () => {
 describe('the guided intro’s questions that ask the user to predict an outcome', () => {
   it('the user can answer each question during playback, and is then shown the actual outcome', async () => {
     const house = await renderApp({});
-    const goOn = (to: OpeningStepId): void => {
-      while (house.state().openingStep !== to) {
-        house.until(({ asked, openingStep }) => asked !== null || openingStep === to);
-        if (house.state().openingStep !== to) act(() => house.actions.proceed());
+    const goOn = (to: string): void => {
+      while (stepIdOf(house.state()) !== to) {
+        house.until((state) => promptOf(state) !== null || stepIdOf(state) === to);
+        if (stepIdOf(house.state()) !== to) act(() => house.actions.proceed());
       }
     };
     const bet = async (question: string, name: string) => {
@@ -151,12 +153,12 @@ describe('the guided intro’s questions that ask the user to predict an outcome
     };
     goOn('refused');
     await bet('Will it be paid?', 'Yes');
-    house.until(({ facts }) => Boolean(facts?.asha?.outcome));
+    house.until(({ guided }) => guided?.readings['asha.says'] === 'failed');
     await screen.findByText('You said: Yes. The run says: No.');
     expect(screen.queryByRole('group', { name: 'Will it be paid?' })).toBeNull();
-    const facts = house.state().facts!;
-    const asha = { ...facts.asha!, outcome: 'unknown' } as const;
-    act(() => house.theatre.app.store.setState({ facts: { ...facts, asha } }));
+    const guided = house.state().guided!;
+    const readings = { ...guided.readings, 'asha.says': 'unknown' };
+    act(() => house.theatre.app.store.setState({ guided: { ...guided, readings } }));
     expect(screen.queryByText(/The run says/)).toBeNull();
     goOn('verdict');
     await bet('Left in the end?', '₹200');

@@ -1,12 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { OPENING_LEADER, OPENING_SEED } from '../../../src/app/run/first-run.ts';
-import type { OpeningStepId, OpeningFacts, State } from '../../../src/app/state/state.ts';
+import type { State } from '../../../src/app/state/state.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../../app/app-harness.ts';
 import { simulated } from '../../engine/runs.ts';
+import type { Prompt } from '../../../src/app/player/script.ts';
+import { LessonEvaluator } from '../../../src/engine/lesson/walk.ts';
+import { readingOf } from '../../../src/engine/lesson/reading-names.ts';
+import { stepIdOf } from '../../app/guided.ts';
+import { promptOf, isScriptOver } from '../../../src/app/player/guided.ts';
 
 const SOUTH = ['nariman-point', 'worli'];
-const BEATS: OpeningStepId[] = [
+const STEP_IDS: string[] = [
   'hello',
   'agree',
   'cut',
@@ -29,34 +34,38 @@ function balances(state: State): Record<string, number | null> {
   return Object.fromEntries(state.summary.phones.map(({ client, balance }) => [client, balance]));
 }
 
-function factsOf(state: State): OpeningFacts {
-  if (!state.facts) throw new Error('no opening on stage');
-  return state.facts;
-}
+const readingsOf = ({ guided }: State) => guided!.readings;
+
+const paymentsOf = ({ summary }: State) => summary.operations.filter(({ op }) => op.f === 'update');
+
+const leaderSideOf = (state: State) =>
+  state.summary.groups.find(({ hosts }) =>
+    hosts.includes(String(readingsOf(state)['leaderBeforeCut'])),
+  )?.name;
 
 const asks =
-  (what: State['asked']) =>
+  (what: Prompt) =>
   (state: State): boolean =>
-    state.asked === what;
+    promptOf(state) === what;
 const atStep =
-  (name: OpeningStepId) =>
+  (name: string) =>
   (state: State): boolean =>
-    state.openingStep === name;
+    stepIdOf(state) === name;
 
 /** Plays the guided intro until `stop`, confirming every prompt. Returns the steps seen. */
 function playThrough(
   harness: AppHarness,
-  stop: (state: State) => boolean = asks('doors'),
-): OpeningStepId[] {
-  const seen: OpeningStepId[] = [];
+  stop: (state: State) => boolean = asks('exit'),
+): string[] {
+  const seen: string[] = [];
   const see = (state: State): void => {
-    if (state.openingStep && seen.at(-1) !== state.openingStep) seen.push(state.openingStep);
+    if (stepIdOf(state) && seen.at(-1) !== stepIdOf(state)) seen.push(stepIdOf(state)!);
   };
   see(harness.state());
   const unsubscribe = harness.app.store.subscribe(see);
   harness.until((state) => {
     if (stop(state)) return true;
-    if (state.asked && state.asked !== 'doors') harness.app.actions.proceed();
+    if (promptOf(state) && promptOf(state) !== 'exit') harness.app.actions.proceed();
     return false;
   }, 120_000);
   unsubscribe();
@@ -68,12 +77,13 @@ test('with reduced motion, every press of Next advances the guided intro, even i
   const { proceed } = harness.app.actions;
   harness.until(({ summary }) => summary.time > 0);
   let presses = 0;
-  while (harness.state().asked !== 'cut') {
-    const { playhead, openingStep: before } = harness.state();
+  while (promptOf(harness.state()) !== 'cut') {
+    const { playhead } = harness.state();
+    const before = stepIdOf(harness.state());
     proceed();
     presses++;
     // Presses again as soon as the last press has any effect, while the worker is still catching up.
-    harness.until((state) => state.playhead > playhead || state.openingStep !== before, 5000);
+    harness.until((state) => state.playhead > playhead || stepIdOf(state) !== before, 5000);
   }
   expect(presses).toBeGreaterThan(5);
 });
@@ -84,15 +94,18 @@ describe('the guided intro, played with its fixed random seed', () => {
     const { actions } = harness.app;
     let screen = 0;
     /** A key sentence stays, however long the user takes, until Next is pressed. */
-    const readOn = (openingStep: OpeningStepId): void => {
+    const readOn = (id: string): void => {
       screen += harness.until(asks('next'));
       harness.frames(500);
-      expect(harness.state()).toMatchObject({ openingStep, asked: 'next' });
+      expect(harness.state()).toMatchObject({ guided: { step: { id }, prompt: 'next' } });
       actions.proceed();
-      screen += harness.until(({ asked }) => asked !== 'next');
+      screen += harness.until((state) => promptOf(state) !== 'next');
     };
 
-    expect(harness.state()).toMatchObject({ openingStep: 'hello', asked: null, mode: 'cp' });
+    expect(harness.state()).toMatchObject({
+      guided: { step: { id: 'hello' }, prompt: null },
+      mode: 'cp',
+    });
     screen += harness.until(atStep('agree'));
     expect(signs(harness)).toEqual([600, 600, 600, 600, 600]);
     expect(balances(harness.state())).toEqual({ asha: 600, ravi: 600 });
@@ -105,10 +118,10 @@ describe('the guided intro, played with its fixed random seed', () => {
     screen += agreeing;
     expect(signs(harness)).toEqual([500, 500, 500, 500, 500]);
     expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
-    expect(factsOf(harness.state())).toMatchObject({
-      leader: 'bkc',
-      first: { client: 'asha', amount: 100, outcome: 'ok', left: 500 },
-      check: { client: 'ravi', outcome: 'ok', left: 500 },
+    expect(readingsOf(harness.state())).toMatchObject({
+      leaderBeforeCut: 'bkc',
+      'asha.says': 'ok',
+      'ravi.sees': 500,
     });
 
     const gate = harness.state().playhead;
@@ -130,26 +143,26 @@ describe('the guided intro, played with its fixed random seed', () => {
     let gathered = 0;
     screen += harness.until((state) => {
       gathered = Math.max(gathered, state.summary.quorumProgress?.have ?? 0);
-      return state.facts?.asha?.outcome === 'failed';
+      return readingsOf(state)['asha.says'] === 'failed';
     });
     expect(gathered).toBe(2);
-    expect(factsOf(harness.state()).asha).toMatchObject({
-      amount: 400,
+    expect(paymentsOf(harness.state())[1]).toMatchObject({
+      op: { change: { amount: 400 } },
       outcome: 'failed',
       why: 'no-leader',
-      host: 'nariman-point',
-      gathered: { have: 2, of: 5, need: 3 },
+      reply: { gathered: { have: 2, of: 5, need: 3 } },
+    });
+    expect(readingsOf(harness.state())).toMatchObject({
+      'missedQuorum.host': 'nariman-point',
+      'missedQuorum.reached': 2,
     });
     expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
 
     readOn('refused');
-    expect(factsOf(harness.state()).ravi?.outcome ?? null).toBeNull();
+    expect(readingsOf(harness.state())['ravi.says']).toBeNull();
     readOn('refused');
-    screen += harness.until(asks('rule'));
-    expect(factsOf(harness.state())).toMatchObject({
-      ravi: { amount: 300, outcome: 'ok', left: 200 },
-      oneStory: true,
-    });
+    screen += harness.until(asks('mode'));
+    expect(paymentsOf(harness.state())[2]).toMatchObject({ outcome: 'ok', data: 200 });
     expect(harness.state().summary.verdict).toBe('ok');
     expect(balances(harness.state())).toEqual({ asha: 500, ravi: 200 });
     const interventions = harness.state().run.interventions;
@@ -157,14 +170,13 @@ describe('the guided intro, played with its fixed random seed', () => {
 
     actions.setMode('ap');
     harness.frame();
-    expect(harness.state()).toMatchObject({ openingStep: 'replay', rewinding: true });
+    expect(harness.state()).toMatchObject({ guided: { step: { id: 'replay' } }, rewinding: true });
     screen += harness.until(atStep('verdict'));
     expect(harness.state()).toMatchObject({ mode: 'ap', playhead: sameMoment });
     expect(harness.state().run.interventions).toEqual(interventions);
-    expect(factsOf(harness.state())).toMatchObject({
-      ashaAgain: { amount: 400, outcome: 'ok', left: 100 },
-      raviAgain: { amount: 300, outcome: 'ok', left: 200 },
-    });
+    expect(paymentsOf(harness.state())).toMatchObject(
+      [500, 100, 200].map((data) => ({ outcome: 'ok', data })),
+    );
     expect(balances(harness.state())).toEqual({ asha: 100, ravi: 200 });
     const values = signs(harness);
     const south = harness.state().scenario.hosts.map(({ id }) => SOUTH.includes(id));
@@ -172,7 +184,7 @@ describe('the guided intro, played with its fixed random seed', () => {
 
     expect(harness.state().summary.verdict).toBe('violated');
     expect(harness.state().summary.violations.length).toBe(1);
-    expect(factsOf(harness.state()).contradiction).toMatchObject({
+    expect(harness.state().summary.violations[0]).toMatchObject({
       kind: 'fork',
       key: 'wallet',
       cause: { kind: 'cut' },
@@ -184,9 +196,10 @@ describe('the guided intro, played with its fixed random seed', () => {
     screen += harness.until(atStep('settled'));
     expect(harness.state().summary.groups.length).toBe(1);
     expect(signs(harness)).toEqual([200, 200, 200, 200, 200]);
-    expect(factsOf(harness.state())).toMatchObject({
-      settled: 200,
-      lost: { client: 'asha', amount: 400 },
+    expect(readingsOf(harness.state())).toMatchObject({
+      agreedBalance: 200,
+      'lostWrite.client': 'asha',
+      'lostWrite.amount': 400,
     });
     expect(harness.state().summary.lostWrites).toMatchObject([{ cause: 'concurrent-lww' }]);
     // Each client still displays the balance that it last saw, because it has not read since the replicas converged.
@@ -194,15 +207,13 @@ describe('the guided intro, played with its fixed random seed', () => {
 
     screen += harness.until(asks('next'));
     actions.proceed();
-    screen += harness.until(asks('doors'));
+    screen += harness.until(asks('exit'));
     // The whole intro must take under a minute, allowing the user 1.5 s for each of three actions.
     expect(screen).toBeLessThan(60_000 - 3 * 1500);
     actions.proceed();
     harness.frame();
     expect(harness.state()).toMatchObject({
-      openingStep: null,
-      asked: null,
-      facts: null,
+      guided: null,
       mode: 'cp',
     });
     expect(harness.state().run.interventions).toEqual([]);
@@ -216,7 +227,7 @@ describe('the guided intro, played with its fixed random seed', () => {
       { reducedMotion: true },
     ].map((options: AppHarnessOptions) => {
       const harness = openAppHarness(options);
-      expect(playThrough(harness)).toEqual(BEATS);
+      expect(playThrough(harness)).toEqual(STEP_IDS);
       const { run, playhead } = harness.state();
       const simulation = simulated(run, playhead);
       expect(harness.app.frame()?.prefixHash).toBe(simulation.prefixHash());
@@ -249,7 +260,10 @@ describe('user input during the guided intro', () => {
       harness.app.actions.dismissNotice();
       harness.app.actions.cut(fibres);
       harness.frames(30);
-      expect(harness.state()).toMatchObject({ asked: 'cut', notice: { key: 'otherStroke' } });
+      expect(harness.state()).toMatchObject({
+        guided: { prompt: 'cut' },
+        notice: { key: 'otherStroke' },
+      });
       expect(harness.state().summary.cutPositions).toEqual({});
     }
   });
@@ -260,35 +274,32 @@ describe('user input during the guided intro', () => {
     // The cut separates the Nariman Point and Vashi sites from the other three, which puts client Asha in the minority.
     harness.app.actions.cut(['coast-road', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli']);
     harness.until(atStep('parted'));
-    playThrough(harness, asks('rule'));
-    const facts = factsOf(harness.state());
-    expect(facts.cut).toBeNull();
-    expect(facts.leaderGroup).toBe('worli+bkc+andheri');
-    expect(facts.asha?.outcome).not.toBe('ok');
-    expect(facts.ravi).toMatchObject({ outcome: 'ok', left: 200 });
-    expect(facts.oneStory).toBe(true);
+    playThrough(harness, asks('mode'));
+    const [, asha, ravi] = paymentsOf(harness.state());
+    expect(leaderSideOf(harness.state())).toBe('worli+bkc+andheri');
+    expect(asha?.outcome).not.toBe('ok');
+    expect(ravi).toMatchObject({ outcome: 'ok', data: 200 });
+    expect(harness.state().summary.verdict).toBe('ok');
   });
 
-  test('after 8 s without input, the intro repeats its prompt instead of advancing', () => {
+  test('without input, a prompt stays instead of advancing', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
-    harness.until((state) => state.nudge, 8100);
     harness.frames(3000);
-    expect(harness.state()).toMatchObject({ openingStep: 'cut', nudge: true });
+    expect(harness.state()).toMatchObject({ guided: { step: { id: 'cut' } } });
     harness.app.actions.proceed();
     harness.frame();
-    expect(harness.state().nudge).toBe(false);
     const leaveAlone = (): void => harness.frames(3000);
     playThrough(harness, asks('repair'));
     leaveAlone();
-    expect(harness.state()).toMatchObject({ asked: 'repair', nudge: true });
+    expect(harness.state()).toMatchObject({ guided: { prompt: 'repair' } });
     expect(harness.state().summary.groups.length).toBe(2);
     harness.app.actions.proceed();
     harness.until(asks('next'));
     leaveAlone();
-    expect(harness.state()).toMatchObject({ openingStep: 'settled', asked: 'next' });
+    expect(harness.state()).toMatchObject({ guided: { step: { id: 'settled' }, prompt: 'next' } });
     harness.app.actions.proceed();
-    harness.until(asks('doors'));
+    harness.until(asks('exit'));
   });
 
   test('in presenter view nothing advances automatically', () => {
@@ -298,19 +309,19 @@ describe('user input during the guided intro', () => {
     app.store.setState({ isPresenterPaced: true });
     until(asks('next'));
     leaveAlone();
-    expect(state()).toMatchObject({ openingStep: 'hello', asked: 'next' });
+    expect(state()).toMatchObject({ guided: { step: { id: 'hello' }, prompt: 'next' } });
     playThrough(harness, asks('repair'));
     leaveAlone();
-    expect(state()).toMatchObject({ openingStep: 'repair', asked: 'repair' });
+    expect(state()).toMatchObject({ guided: { step: { id: 'repair' }, prompt: 'repair' } });
     app.actions.proceed();
     until(asks('next'));
     leaveAlone();
-    expect(state().openingStep).toBe('settled');
+    expect(stepIdOf(state())).toBe('settled');
     app.actions.proceed();
-    until(asks('doors'));
+    until(asks('exit'));
     app.actions.undo();
     until(asks('next'));
-    expect(state().openingStep).toBe('settled');
+    expect(stepIdOf(state())).toBe('settled');
   });
 
   test('in presenter view, each press of Next advances one caption, and undo goes back one', () => {
@@ -318,20 +329,27 @@ describe('user input during the guided intro', () => {
     const { app, state, until } = harness;
     app.store.setState({ isPresenterPaced: true });
     const shown = () => {
-      until(({ asked }) => asked !== null);
+      until((state) => promptOf(state) !== null);
       // Let the worker's pending updates arrive. The intro stays on its step, as it is waiting for a button press.
       harness.frames(40);
-      const { openingStep, asked, mode, playhead, summary } = state();
+      const { guided, mode, playhead, summary } = state();
       const cuts = Object.keys(summary.cutPositions).length;
-      return { openingStep, asked, mode, playhead, cuts, signs: signs(harness) };
+      return {
+        id: guided?.step.id,
+        prompt: guided?.prompt,
+        mode,
+        playhead,
+        cuts,
+        signs: signs(harness),
+      };
     };
     const texts = [shown()];
-    while (state().asked !== 'doors') {
+    while (promptOf(state()) !== 'exit') {
       app.actions.proceed();
       harness.frame();
       texts.push(shown());
     }
-    expect(texts.map((text) => text.openingStep).join(' ')).toBe(
+    expect(texts.map((text) => text.id).join(' ')).toBe(
       'hello agree cut parted ask refused refused rule replay verdict repair settled end',
     );
     for (const text of texts.slice(0, -1).toReversed()) {
@@ -344,37 +362,52 @@ describe('user input during the guided intro', () => {
 
   test('undo returns to the previous prompt', () => {
     const harness = openAppHarness();
-    playThrough(harness, asks('rule'));
+    playThrough(harness, asks('mode'));
     const { undo, proceed } = harness.app.actions;
     const settle = (): void => harness.frames(30);
     proceed();
     harness.until(atStep('verdict'));
     undo();
-    harness.until((state) => state.asked === 'rule' && state.mode === 'cp');
+    harness.until((state) => promptOf(state) === 'mode' && state.mode === 'cp');
     settle();
     undo();
-    harness.until((state) => state.asked === 'pay' && state.summary.operations.length === 2);
+    harness.until((state) => promptOf(state) === 'pay' && state.summary.operations.length === 2);
     settle();
     undo();
-    harness.until((state) => state.asked === 'cut' && state.summary.groups.length === 1);
+    harness.until((state) => promptOf(state) === 'cut' && state.summary.groups.length === 1);
     expect(harness.state().canUndo).toBe(false);
-    expect(playThrough(harness)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
+    expect(playThrough(harness)).toEqual(STEP_IDS.summary(STEP_IDS.indexOf('cut')));
   });
 
   test('the user can restart, pause and skip the guided intro', () => {
     const harness = openAppHarness();
-    playThrough(harness, asks('rule'));
+    playThrough(harness, asks('mode'));
     harness.app.actions.restart();
     harness.until(asks('cut'));
     expect(harness.state().summary.operations.length).toBe(2);
     harness.app.actions.proceed();
     harness.app.actions.play(false);
     harness.frames(600);
-    expect(harness.state().openingStep).toBe('parted');
+    expect(stepIdOf(harness.state())).toBe('parted');
     harness.app.actions.skipOpening();
-    harness.until((state) => state.openingStep === null && state.summary.operations.length === 0);
+    harness.until((state) => stepIdOf(state) === null && state.summary.operations.length === 0);
     expect(harness.state()).toMatchObject({ mode: 'cp', playing: true });
   });
+});
+
+test('wherever the opening waits, the readings that lessons also name have the engine’s values', () => {
+  const harness = openAppHarness({ frameMs: 90 });
+  const evaluator = new LessonEvaluator();
+  let compared = 0;
+  playThrough(harness, (state) => {
+    if (promptOf(state) === null) return false;
+    const names = Object.keys(readingsOf(state)).filter((name) => readingOf(name));
+    const moment = { run: state.run, until: state.guided!.stopAt!, shown: null };
+    expect(readingsOf(state)).toMatchObject(evaluator.read(names, moment, null));
+    compared += names.length;
+    return isScriptOver(state);
+  });
+  expect(compared).toBe(9 * 5);
 });
 
 const SEEDS = process.env['PROVE'] ? 50 : 12;
@@ -387,18 +420,22 @@ test(`the guided intro shows a CP run without violations and an AP run with a do
     harness.app.actions.reseed();
     harness.frame();
     seeds.add(harness.state().run.seed);
-    expect(playThrough(harness)).toEqual(BEATS);
-    const facts = factsOf(harness.state());
+    const stepsInCp = playThrough(harness, asks('mode'));
+    const inCp = harness.state();
+    expect(readingsOf(inCp)['asha.says']).not.toBe('ok');
+    expect(inCp.summary.verdict).toBe('ok');
+    if (leaderSideOf(inCp) === 'north' && readingsOf(inCp)['ravi.says'] === 'ok') exact++;
+    expect([...stepsInCp, ...playThrough(harness).slice(1)]).toEqual(STEP_IDS);
+    const readings = readingsOf(harness.state());
     const { summary } = harness.state();
-    expect(summary.verdict === 'violated').toBe(facts.contradiction !== null);
-    expect(facts.asha?.outcome).not.toBe('ok');
-    expect(facts.oneStory).toBe(true);
-    expect(facts.ashaAgain?.outcome).toBe('ok');
-    expect(facts.raviAgain?.outcome).toBe('ok');
-    expect(facts.contradiction).toMatchObject({ kind: 'fork', cause: { kind: 'cut' } });
-    expect(facts.settled).toBe(signs(harness)[0]);
-    expect(facts.lost !== null).toBe(summary.lostWrites.length > 0);
-    if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
+    expect(summary.verdict).toBe('violated');
+    expect(summary.violations[0]).toMatchObject({ kind: 'fork', cause: { kind: 'cut' } });
+    expect(readings).toMatchObject({
+      'asha.says': 'ok',
+      'ravi.says': 'ok',
+      agreedBalance: signs(harness)[0],
+    });
+    expect(readings['lostWrite.client'] !== null).toBe(summary.lostWrites.length > 0);
   }
   expect(seeds.size).toBe(SEEDS);
   // `exact` counts the seeds in which client Ravi is on the leader's side of the partition and his CP payment succeeds.

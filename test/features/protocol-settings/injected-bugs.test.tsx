@@ -133,11 +133,9 @@ it('starting the guided intro clears injected bugs', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, CHARGED_TWICE));
   house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
-  for (const begin of ['startOpening', 'learnOpening'] as const) {
+  for (const begin of ['startOpening', 'startOpeningHopByHop'] as const) {
     act(() => house.actions[begin]());
-    house.until(
-      ({ openingStep, scenario }) => openingStep !== null && !scenario.services['main']?.raft?.bug,
-    );
+    house.until(({ guided, scenario }) => guided !== null && !scenario.services['main']?.raft?.bug);
     expect(settings(house)).toEqual([]);
     expect(findBanner()).toBeNull();
   }

@@ -21,13 +21,7 @@ async function signsAt(name: string, seconds: number, language: Language = 'en')
   const { scenario } = simulation;
   const summary = takeSlice(simulation, run);
   const words = await wordsAbout(await loadWords(language), language, 'minutes');
-  const state = {
-    ...initialState(NOTHING_SAVED, false),
-    openingStep: null,
-    scenario,
-    run,
-    summary,
-  };
+  const state = { ...initialState(NOTHING_SAVED, false), guided: null, scenario, run, summary };
   const { replicas } = takePicture(simulation);
   const { signs } = mapModel(words, state, replicas, false);
   return Object.fromEntries(signs.map((sign) => [sign.host, sign]));

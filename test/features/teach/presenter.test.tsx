@@ -4,6 +4,7 @@ import { builtInSystem, loadText } from '../../../src/engine/internal.ts';
 import { renderApp, renderStage } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { click, find, get, press } from '../../shell/user.ts';
+import { stepIdOf } from '../../app/guided.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 
@@ -19,13 +20,13 @@ const caption = (): string => document.querySelector('p.caption')?.textContent ?
 /** Presses PageDown until the guided intro ends. Returns the captions shown, omitting consecutive duplicates. */
 function walk(house: RenderedApp): readonly string[] {
   const said: string[] = [];
-  for (let presses = 0; house.state().openingStep !== 'end'; presses++) {
+  for (let presses = 0; stepIdOf(house.state()) !== 'end'; presses++) {
     expect(presses, said.join('\n')).toBeLessThan(150);
     const before = house.state();
     press('PageDown');
     house.settle();
     // If the key press started a payment, let it finish, because the next press would skip it.
-    if (before.openingStep === null && house.state().playing)
+    if (stepIdOf(before) === null && house.state().playing)
       house.until(({ summary }) =>
         summary.phones.every(({ lastOperation }) => lastOperation?.outcome !== null),
       );
@@ -81,12 +82,12 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
   it('starts the guided intro from the beginning when entered, even if the intro has already finished', async () => {
     const house = await renderApp();
     await enter(house);
-    expect(house.state()).toMatchObject({ openingStep: 'hello', isPresenterPaced: true });
+    expect(house.state()).toMatchObject({ guided: { step: { id: 'hello' } }, isPresenterPaced: true });
     walk(house);
     click('Stop presenting');
-    expect(house.state()).toMatchObject({ openingStep: 'end', isPresenterPaced: false });
+    expect(house.state()).toMatchObject({ guided: { step: { id: 'end' } }, isPresenterPaced: false });
     await enter(house);
-    expect(house.state()).toMatchObject({ openingStep: 'hello', isPresenterPaced: true });
+    expect(house.state()).toMatchObject({ guided: { step: { id: 'hello' } }, isPresenterPaced: true });
   });
 
   it('treats the arrow keys as Next and Back, unless the user has focused a control by keyboard', async () => {
@@ -135,7 +136,7 @@ it('in presenter view, PageDown steps through the guided intro and then through 
   press('PageDown');
   await screen.findByText(/^Next: Station boards\./);
   // After the guided intro, the first PageDown only names the next case study; the second one opens it.
-  expect(house.state().openingStep).toBe('end');
+  expect(stepIdOf(house.state())).toBe('end');
   press('PageDown');
   house.untilScenario('trains');
   const text = await loadText('trains', 'en');
@@ -235,7 +236,7 @@ it('with a read-only run open, presenter view’s PageDown announces the guided 
   expect(caption()).toMatch(/^Next: the whole story/);
   press('PageDown');
   house.settle();
-  expect(house.state()).toMatchObject({ openingStep: 'hello', lock: 'none' });
+  expect(house.state()).toMatchObject({ guided: { step: { id: 'hello' } }, lock: 'none' });
 });
 
 it('starting the guided intro from presenter view closes a comparison', async () => {
@@ -244,5 +245,5 @@ it('starting the guided intro from presenter view closes a comparison', async ()
   house.settle();
   await enter(house);
   walk(house);
-  expect(house.state()).toMatchObject({ openingStep: 'end', comparedRuns: [] });
+  expect(house.state()).toMatchObject({ guided: { step: { id: 'end' } }, comparedRuns: [] });
 });

@@ -12,6 +12,7 @@ import {
   lessonPayment,
   unanswered,
 } from './builders.ts';
+import { DOUBLE_SPEND } from './double-spend.ts';
 
 const ANDHERI = ['western-line', 'airoli'];
 const NAVI = ['harbour', 'sion-panvel-bridge', 'airoli'];
@@ -218,7 +219,7 @@ export const introLesson: Lesson = {
     {
       say: 'southOff',
       gate: 'hand',
-      acts: [at(0, cut(ISLAND))],
+      acts: [at(0, cut(DOUBLE_SPEND.cutFibres))],
       plays: ms(1200),
       bet: {
         ask: 'whoCanPay',
@@ -232,22 +233,26 @@ export const introLesson: Lesson = {
     {
       say: 'shePays',
       gate: 'hand',
-      acts: [at(0, lessonPayment('asha', 400)), at(100, lessonPayment('ravi', 300))],
+      acts: [at(0, DOUBLE_SPEND.minorityPays), at(100, DOUBLE_SPEND.majorityPays)],
       plays: ms(400),
       figure: REACH,
       bet: {
         ask: 'isPaid',
         options: [
           { say: 'yes', if: [paid('asha')], reply: 'notGuessed' },
-          { say: 'no', if: [unanswered('asha')], why: 'notGuessed' },
+          { say: 'no', if: [DOUBLE_SPEND.minorityRefused], why: 'notGuessed' },
         ],
       },
     },
-    { say: 'otherRule', run: { mode: 'ap' }, holds: [paid('asha'), paid('ravi')] },
+    {
+      say: 'otherRule',
+      run: { mode: DOUBLE_SPEND.secondMode },
+      holds: [paid('asha'), paid('ravi')],
+    },
     {
       say: 'repaired',
       gate: 'hand',
-      acts: [at(0, heal(ISLAND))],
+      acts: [at(0, heal(DOUBLE_SPEND.cutFibres))],
       plays: ms(3000),
       figure: LAST_WRITE,
       bet: {

@@ -31,6 +31,7 @@ import { requestFinding } from '../request-text.ts';
 import type { ViewProps } from '../view-props.ts';
 import { useExplained } from './use-explained.ts';
 import { loadInspect } from '../text/load.ts';
+import { inOpening } from '../../../app/player/guided.ts';
 import './proof-view.css';
 
 interface EvidenceProps {
@@ -102,7 +103,7 @@ function Proof({
   violation,
 }: ViewProps & EvidenceProps & { readonly violation: FoundViolation }) {
   const { app, screen } = useShell();
-  const isOpening = useApp((state) => state.openingStep !== null);
+  const isOpening = useApp(inOpening);
   const showMessages = (): void => {
     focusDiagramOn(app, violation);
     app.actions.openPanel('space-time');

@@ -1,5 +1,5 @@
 import { builtInSystem } from '../../../engine/internal.ts';
-import { playerOf } from '../../../app/lesson/player.ts';
+import { lessonsOf } from '../../../app/lesson/lessons.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { openSmallRun, type SmallRun } from './small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
@@ -14,7 +14,7 @@ export type Example =
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {
-    playerOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
+    lessonsOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
   } else if ('system' in example) {
     const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
     app.actions.openScenario(example.system);

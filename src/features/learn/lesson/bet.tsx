@@ -2,7 +2,6 @@ import { readingsIn } from '../../../engine/index.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { useShell } from '../../../kit/context.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
-import { usePlayer } from '../../../views/lessons/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
 import {
   betQuestionText,
@@ -14,7 +13,7 @@ import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
 export function BetOptions({ textContext: context, progress, lesson, step }: StepProps) {
-  const player = usePlayer();
+  const { player } = useShell().app;
   const bet = step.bet!;
   return (
     <fieldset
@@ -28,7 +27,7 @@ export function BetOptions({ textContext: context, progress, lesson, step }: Ste
           <button
             key={index}
             type="button"
-            aria-pressed={progress.chosen === index}
+            aria-pressed={progress.chosenOption === index}
             onClick={() => player.choose(index)}
           >
             <b>{index + 1}</b> <span>{optionText(context, lesson, option)}</span>
@@ -43,11 +42,11 @@ export function BetResult({ textContext: context, progress, lesson, step }: Step
   const { store, actions } = useShell().app;
   const { bet: text } = context.text;
   const { options } = step.bet!;
-  const { chosen, seeds } = progress;
+  const { chosenOption, seeds } = progress;
   const marked = progress.marks[progress.step];
   const right = options[marked?.right[0] ?? -1];
   if (!marked || !right) return <p className="lesson-caption">{text.marking}</p>;
-  const own = chosen === null ? null : options[chosen]!;
+  const own = chosenOption === null ? null : options[chosenOption]!;
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const seeWhy = (): void => {
     const { violations, operations } = store.getState().summary;

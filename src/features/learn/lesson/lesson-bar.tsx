@@ -1,17 +1,17 @@
 import { useEffect, useRef } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
-import type { Player } from '../../../app/lesson/player.ts';
 import { isDone, stepOf } from '../../../app/lesson/progress.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
-import { builtInLesson, closingPanel, stopsOf } from '../../../app/lesson/talks.ts';
+import { builtInLesson, closingPanel, stopsOf, stopBeside } from '../../../app/lesson/talks.ts';
 import { anyBroken } from '../../../app/run/fault-status.ts';
-import { useActions, useApp } from '../../../kit/context.ts';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useSubject } from '../../../kit/use-subject.ts';
-import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import { useLessonTextContext, useProgress } from '../../../views/lessons/kit.ts';
 import { gateText, titleOf } from '../../../views/lessons/lesson-text.ts';
 import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
 import { PlayTool, Tool } from '../../../screen/bar/bar.tsx';
+import { isInputLocked } from '../../../app/player/guided.ts';
 
 interface MainButton {
   readonly label: string;
@@ -21,21 +21,20 @@ interface MainButton {
 
 function mainButtonOf(
   context: LessonTextContext,
-  player: Player,
   progress: LessonProgress,
   scenario: Scenario,
 ): MainButton {
   const { text, words } = context;
-  const { lesson, phase, chosen } = progress;
+  const { lesson, phase, chosenOption } = progress;
   const step = stepOf(progress);
   if (!lesson || !step || progress.unplayable) return { label: text.lesson.leave };
   if (phase === 'playing') return { label: text.lesson.skip, skips: true };
   if (phase === 'waiting') {
-    if (step.bet && chosen === null) return { label: text.bet.justShow, skips: true };
+    if (step.bet && chosenOption === null) return { label: text.bet.justShow, skips: true };
     return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
   }
   if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skips: true };
-  const next = player.beside(1);
+  const next = stopBeside({ lesson, step: progress.step }, progress.talk, 1);
   if (next) return { label: next.lesson === lesson ? words.buttons.next : text.lesson.next };
   if (closingPanel(lesson, progress.talk) === 'recap') return { label: text.recap.title };
   return { label: builtInLesson(lesson.id) === lesson ? text.lesson.toCard : text.lesson.finish };
@@ -43,11 +42,11 @@ function mainButtonOf(
 
 export function LessonBar() {
   const context = useLessonTextContext();
-  const player = usePlayer();
+  const { player } = useShell().app;
   const progress = useProgress();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const isFree = useApp((state) => state.stopAt === null);
+  const isFree = !useApp(isInputLocked);
   const button = useRef<HTMLButtonElement>(null);
   const { lesson, scenes, phase } = progress;
   // If focus is lost, e.g. because the lesson moved on or a panel closed, focus the main button.
@@ -66,7 +65,7 @@ export function LessonBar() {
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
   // Split the title at the colon; narrow screens show only the first part.
   const [term, gloss] = lesson ? titleOf(context, lesson).split(/(?=: )(.*)/s) : [];
-  const { label, skips } = mainButtonOf(context, player, progress, scenario);
+  const { label, skips } = mainButtonOf(context, progress, scenario);
   return (
     <footer className="bar lesson-bar" aria-label={words.bar.label} data-free={isFree}>
       {lesson && part && (
@@ -97,7 +96,7 @@ export function LessonBar() {
         type="button"
         className={skips ? 'button quiet lesson-on' : 'button lesson-on'}
         // The first click of a double click may turn this button into Skip; the second must not trigger that.
-        onClick={({ detail }) => (detail < 2 || !skips) && player.on()}
+        onClick={({ detail }) => (detail < 2 || !skips) && player.next()}
       >
         {label}
       </button>

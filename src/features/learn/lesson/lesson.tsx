@@ -1,8 +1,8 @@
-import { createElement, useEffect, useLayoutEffect } from 'react';
+import { createElement, useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
 import { allMet, readingsIn } from '../../../engine/index.ts';
-import { isBetSettled, stepOf } from '../../../app/lesson/progress.ts';
+import { stepOf } from '../../../app/lesson/progress.ts';
 import type { LessonProgress, Unplayable } from '../../../app/lesson/progress.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';
@@ -11,7 +11,7 @@ import { useApp, useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
-import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import { useLessonTextContext, useLessons, useProgress } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { readingText, stepText, lessonTextOf } from '../../../views/lessons/lesson-text.ts';
 import { BetOptions, BetResult } from './bet.tsx';
@@ -20,6 +20,7 @@ import { StepFigureView, StaleNote } from './figure.tsx';
 import type { StepProps } from './step.ts';
 import { LessonTask } from './task.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
+import { isInputLocked } from '../../../app/player/guided.ts';
 import './lesson.css';
 
 export { LessonBar } from './lesson-bar.tsx';
@@ -28,7 +29,7 @@ const loadCode = async () => (await import('./task-code.tsx')).TaskCode;
 
 export function LessonCorner() {
   const context = useLessonTextContext();
-  const player = usePlayer();
+  const lessons = useLessons();
   const progress = useProgress();
   const exercise = stepOf(progress)?.exercise;
   const isForPairs = progress.talk > 0 && exercise !== undefined && !exercise.answers;
@@ -41,7 +42,7 @@ export function LessonCorner() {
           type="button"
           className="chip skip"
           aria-label={context.text.lesson.leave}
-          onClick={() => player.leave()}
+          onClick={() => lessons.leave()}
         >
           <ToolIcon kind="close" />
           <span className="only-wide">{context.text.lesson.leave}</span>
@@ -58,30 +59,16 @@ export function Column() {
   const step = stepOf(progress);
   useLessonKeys();
   usePhones(progress);
-  useBetSettled(progress);
   useLessonLockNotice(context?.text.lesson.led);
   if (!context) return null;
   if (unplayable) return <Refusal textContext={context} unplayable={unplayable} />;
   return lesson && step && <Step {...{ textContext: context, progress, lesson, step }} />;
 }
 
-/**
- * Tells the map whether the learner has answered the lesson's prediction question. Until then the map must not mark
- * replicas that refuse requests, as that could give away the answer.
- */
-function useBetSettled(progress: LessonProgress): void {
-  const { screen } = useShell();
-  const betSettled = isBetSettled(progress);
-  useLayoutEffect(() => {
-    screen.setState({ betSettled });
-    return () => screen.setState({ betSettled: false });
-  }, [screen, betSettled]);
-}
-
 /** The kind of content shown below the lesson's caption, so that the stylesheet can make space for it. */
 function belowOf({ step, progress: { phase } }: StepProps) {
   if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
-  if (!step.exercise || phase !== 'over') return 'nothing';
+  if (!step.exercise || phase !== 'done') return 'nothing';
   return step.exercise.answers ? 'desk' : 'task';
 }
 
@@ -108,8 +95,8 @@ function Step(props: StepProps) {
     lessonTextOf(context, lesson, note?.say) ??
     stepText(context, { lesson, step, scenario }, marked?.readings ?? null);
   const isSaid = progress.scenes[progress.step]?.part === 'say';
-  const isUntrue = progress.phase === 'over' && marked?.holds === false;
-  const drawing = progress.phase === 'over' ? marked?.drawing : null;
+  const isUntrue = progress.phase === 'done' && marked?.holds === false;
+  const drawing = progress.phase === 'done' ? marked?.drawing : null;
   return (
     <div
       className="lesson"
@@ -139,7 +126,7 @@ function Step(props: StepProps) {
         )}
       </div>
       {drawing && <StepFigureView {...props} drawing={drawing} />}
-      {progress.phase === 'over' && !step.exercise && !isSaid && (
+      {progress.phase === 'done' && !step.exercise && !isSaid && (
         <StaleNote textContext={context} />
       )}
       {below === 'bet' && <BetOptions key={progress.visit} {...props} />}
@@ -198,8 +185,8 @@ function useLessonLockNotice(message: string | undefined): void {
   const { store } = useShell().app;
   useEffect(
     () =>
-      store.subscribe(({ notice, stopAt }) => {
-        if (message !== undefined && stopAt !== null && notice?.key === 'locked')
+      store.subscribe((state) => {
+        if (message !== undefined && isInputLocked(state) && state.notice?.key === 'locked')
           store.setState({ notice: { key: 'told', parameters: { story: message } } });
       }),
     [store, message],

@@ -8,7 +8,7 @@ import { isSound } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../../kit/context.ts';
-import { usePlayer } from '../../../views/lessons/kit.ts';
+import { useLessons } from '../../../views/lessons/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
@@ -30,7 +30,7 @@ function lostIn(
 export function ReplyExercise({ textContext, progress }: StepProps) {
   const { words, text: all } = textContext;
   const { desk: messages } = all;
-  const player = usePlayer();
+  const { grader } = useLessons();
   const entry = useEntry<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
   // The learner's picks so far. Once both replies are picked, they are stored in the lesson's progress.
@@ -49,7 +49,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
   const give = (answer: Partial<ProofReplies>): void => {
     const next = { ...given, ...answer };
     setBegun(next);
-    if (positionOf(next) >= 0) player.answer(positionOf(next));
+    if (positionOf(next) >= 0) grader.tryProofAnswer(positionOf(next));
   };
   const row = <Field extends keyof ProofReplies>(
     field: Field,
@@ -92,7 +92,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
                 type="button"
                 disabled={!world}
                 aria-pressed={world === progress.world}
-                onClick={() => player.answer(position, world?.pays)}
+                onClick={() => grader.tryProofAnswer(position, world?.pays)}
               >
                 <b>
                   <Tick status={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}

@@ -2,8 +2,7 @@ import { useEffect, useState } from 'react';
 import type { Condition, Dimension } from '../../../engine/index.ts';
 import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
 import { isSpaceTried } from '../../../app/lesson/progress.ts';
-import { useActions, useApp } from '../../../kit/context.ts';
-import { usePlayer } from '../../../views/lessons/kit.ts';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
 import { Tick } from '../sheets/tick.tsx';
 import {
   lessonActionText,
@@ -23,7 +22,7 @@ const WORTH_TRYING = 5;
 export function LessonTask(props: StepProps) {
   const { textContext: context, progress, lesson, step } = props;
   const { task: text } = context.text;
-  const player = usePlayer();
+  const { player } = useShell().app;
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const { goal, hint, hands: maxInterventions, offers = [], space = [] } = step.exercise!;
@@ -76,7 +75,7 @@ export function LessonTask(props: StepProps) {
             {text.hint}
           </button>
         )}
-        <button type="button" className="link" onClick={() => player.again()}>
+        <button type="button" className="link" onClick={() => player.restartStep()}>
           {text.again}
         </button>
         <button

@@ -1,36 +1,34 @@
-/** Lesson shortcuts: Enter presses the main button, a digit picks an answer, and a presentation remote changes step. */
+/** Lesson shortcuts: Enter presses the main button, and a digit picks an answer. */
 import { useEffect } from 'react';
 import { stepOf } from '../../../app/lesson/progress.ts';
 import { useShell } from '../../../kit/context.ts';
-import { usePlayer } from '../../../views/lessons/kit.ts';
+import { useLessons } from '../../../views/lessons/kit.ts';
 
 /** Elements that handle Enter themselves. */
 const CONTROLS = 'button, a, input, select, summary, [role=button], [tabindex="0"]';
 
 export function useLessonKeys(): void {
-  const { app, screen } = useShell();
-  const player = usePlayer();
+  const { app } = useShell();
+  const { grader } = useLessons();
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
-      const { panel, singleKeys } = app.store.getState();
+      const { panel, singleKeys, guided } = app.store.getState();
       const { key, target, repeat } = event;
       if (panel !== null || repeat || event.ctrlKey || event.metaKey || event.altKey) return;
-      const progress = player.store.getState();
-      const isBet = stepOf(progress)?.bet !== undefined && progress.phase === 'waiting';
+      const bet = guided?.prompt === 'answer' && stepOf(grader.store.getState())?.bet;
       const on = (kinds: string): boolean => target instanceof Element && !!target.closest(kinds);
-      if (isBet && singleKeys && /^[1-9]$/.test(key)) player.choose(Number(key) - 1);
+      if (bet && singleKeys && /^[1-9]$/.test(key)) {
+        const option = Number(key) - 1;
+        if (bet.options[option]) app.player.choose(option);
+      }
       // Enter on the already selected option also advances the lesson.
       else if (key === 'Enter' && (!on(CONTROLS) || on('.lesson-options [aria-pressed=true]')))
-        player.on();
+        app.player.next();
       else return;
       event.preventDefault();
     };
     // Use the capture phase to run before the global shortcuts, which use digits to cut links.
     document.addEventListener('keydown', onKeyDown, true);
-    screen.setState({ leader: (direction) => (direction > 0 ? player.on() : player.back()) });
-    return () => {
-      document.removeEventListener('keydown', onKeyDown, true);
-      screen.setState({ leader: undefined });
-    };
-  }, [app, screen, player]);
+    return () => document.removeEventListener('keydown', onKeyDown, true);
+  }, [app, grader]);
 }

@@ -10,20 +10,20 @@ import {
   lessonTextOf,
   wantedText,
 } from '../../../views/lessons/lesson-text.ts';
-import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import { useLessonTextContext, useLessons, useProgress } from '../../../views/lessons/kit.ts';
 import { NoLesson } from './no-lesson.ts';
 import { Tick } from './tick.tsx';
 
 export function CellsPanel() {
   const context = useLessonTextContext();
-  const player = usePlayer();
+  const { grader } = useLessons();
   const actions = useActions();
   const progress = useProgress();
   const { goal = [], space = [] } = stepOf(progress)?.exercise ?? {};
   const hasSpace = space.length > 0;
   useEffect(() => {
-    if (hasSpace) player.trySpace();
-  }, [player, hasSpace]);
+    if (hasSpace) grader.tryAllSettings();
+  }, [grader, hasSpace]);
   const { lesson, cells } = progress;
   if (!lesson || !hasSpace) return <NoLesson />;
   if (!context) return null;

@@ -14,13 +14,14 @@ import { saveFile } from '../../../kit/save-file.ts';
 import { lessonActionText, titleOf, wantedText } from '../../../views/lessons/lesson-text.ts';
 import { QuietButton } from '../../../kit/buttons.tsx';
 import { Checkbox } from '../../../kit/inputs.tsx';
-import { useLessonTextContext, usePlayer } from '../../../views/lessons/kit.ts';
+import { useLessonTextContext, useLessons } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { MakerInterventions } from './maker-interventions.tsx';
 import { MakerTask, ReadingField, MakerTextField } from './maker-fields.tsx';
 import type { LessonMakerProps } from './maker-fields.tsx';
 import { demoOf } from '../state/draft-storage.ts';
+import { inLesson } from '../../../app/player/guided.ts';
 import '../../../views/lessons/learn.css';
 
 export function MakerPanel() {
@@ -29,7 +30,7 @@ export function MakerPanel() {
   const { suspendPlayback } = useActions();
   // Snapshot the run when the panel opens; the lesson is built from the snapshot.
   const [sourceRun, setMaterial] = useState<LessonSourceRun>(() => store.getState());
-  const isLesson = useApp((state) => state.lesson !== null);
+  const isLesson = useApp(inLesson);
   useEffect(() => {
     suspendPlayback(true);
     return () => suspendPlayback(false);
@@ -54,7 +55,7 @@ function Form({
 }: LessonTextProps & { readonly sourceRun: LessonSourceRun }) {
   const { maker: text } = context.text;
   const { app } = useShell();
-  const { open } = usePlayer();
+  const { openWorker } = useLessons().grader;
   const { language } = context;
   const demo = demoOf(app, sourceRun);
   const draft = useStore(demo.store);
@@ -63,13 +64,13 @@ function Form({
   );
   useEffect(() => {
     let isWanted = true;
-    void makeLesson(open, sourceRun, draft, language)
+    void makeLesson(openWorker, sourceRun, draft, language)
       .catch(() => null)
       .then((builtLesson) => isWanted && setLast({ draft, builtLesson }));
     return () => {
       isWanted = false;
     };
-  }, [open, sourceRun, draft, language]);
+  }, [openWorker, sourceRun, draft, language]);
   const onChange = (fields: Partial<LessonDraft>): void => demo.save(sourceRun, fields);
   const makerProps = {
     textContext: context,
@@ -194,7 +195,7 @@ function Outcome({
 
 function Ready({ textContext: context, lesson }: LessonTextProps & { readonly lesson: Lesson }) {
   const { maker: text } = context.text;
-  const player = usePlayer();
+  const lessons = useLessons();
   const fragment = fragmentOf({ lesson, step: 0 });
   const save = (): void =>
     saveFile(
@@ -206,7 +207,7 @@ function Ready({ textContext: context, lesson }: LessonTextProps & { readonly le
       {fragment === '' && <p>{text.tooLong}</p>}
       <LessonLink fragment={fragment} title={titleOf(context, lesson)} />
       <div className="panel-buttons learn-buttons">
-        <QuietButton onClick={() => player.tryOut(lesson)}>{text.tryIt}</QuietButton>
+        <QuietButton onClick={() => lessons.preview(lesson)}>{text.tryIt}</QuietButton>
         <QuietButton onClick={save}>{text.save}</QuietButton>
       </div>
     </>

@@ -4,13 +4,13 @@ import { useActions, useApp } from '../../../kit/context.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { stepText, titleOf } from '../../../views/lessons/lesson-text.ts';
 import { RowButton } from '../../../kit/buttons.tsx';
-import { useLessonTextContext, usePlayer, useProgress } from '../../../views/lessons/kit.ts';
+import { useLessonTextContext, useLessons, useProgress } from '../../../views/lessons/kit.ts';
 import { LessonLink } from './lesson-link.tsx';
 import { NoLesson } from './no-lesson.ts';
 
 export function PartsPanel() {
   const context = useLessonTextContext();
-  const player = usePlayer();
+  const lessons = useLessons();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const { lesson, scenes, step: here, talk, marks, solution } = useProgress();
@@ -40,7 +40,7 @@ export function PartsPanel() {
             <RowButton
               className="learn-step"
               aria-current={index === here ? 'step' : undefined}
-              onClick={() => player.start({ lesson, step: index }, talk)}
+              onClick={() => lessons.start({ lesson, step: index }, talk)}
             >
               {isRevealed(index) || step.exercise
                 ? stepText(context, { lesson, step, scenario }, marks[index]?.readings ?? null)
@@ -67,7 +67,7 @@ export function PartsPanel() {
       <RowButton
         onClick={() => {
           actions.openPanel(null);
-          player.leave();
+          lessons.leave();
         }}
       >
         <b>{text.leave}</b>

@@ -4,13 +4,13 @@ import { Panel } from '../../../kit/panel/panel.tsx';
 import { titleOf } from '../../../views/lessons/lesson-text.ts';
 import { Button, QuietButton } from '../../../kit/buttons.tsx';
 import { TermList } from '../../../views/lessons/definitions.tsx';
-import { useLessonTextContext, usePlayer } from '../../../views/lessons/kit.ts';
+import { useLessonTextContext, useLessons } from '../../../views/lessons/kit.ts';
 
 const NEXT = NUMBERED[BEGINNER_PATH.length]!;
 
 export function RecapPanel() {
   const context = useLessonTextContext();
-  const player = usePlayer();
+  const lessons = useLessons();
   const actions = useActions();
   if (!context) return null;
   const { recap: text, lesson } = context.text;
@@ -22,7 +22,7 @@ export function RecapPanel() {
       </div>
       <div className="panel-buttons learn-buttons learn-onward">
         <Button onClick={() => actions.openPanel('interview')}>{text.interview}</Button>
-        <QuietButton onClick={() => player.start({ lesson: NEXT, step: 0 })}>
+        <QuietButton onClick={() => lessons.start({ lesson: NEXT, step: 0 })}>
           {lesson.next}: {titleOf(context, NEXT)}
         </QuietButton>
       </div>

@@ -9,7 +9,7 @@ import { useSubject } from '../../../kit/use-subject.ts';
 import { tryTitle, useSaid } from '../../../views/systems/use-said.ts';
 import { playDemo } from '../../../views/systems/demo-script.ts';
 import { StoryLinks } from './story-links.tsx';
-import { isScriptOver, demoIdOf, isDemoPlaying } from '../../../app/player/guided.ts';
+import { isScriptOver, demoIdOf, isDemoPlaying, inLesson } from '../../../app/player/guided.ts';
 import './story.css';
 
 export function StoryCard() {
@@ -19,7 +19,7 @@ export function StoryCard() {
   const text = useLazy(loadGallery);
   const id = useApp(({ scenario }) => scenario.name);
   const open = useApp(({ panel }) => panel === 'system');
-  const isLesson = useApp(({ lesson }) => lesson !== null);
+  const isLesson = useApp(inLesson);
   const isRoom = useScreen(({ isPresenterView }) => isPresenterView);
   const name = system ? (system.text['name'] ?? id) : text?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));

@@ -2,7 +2,8 @@
 import type { App } from '../../../app/state/app.ts';
 import { loadPresenterMessages } from './text/load.ts';
 import type { ShellContext } from '../../../kit/context.ts';
-import { goBack, goOn } from './presenter-navigation.ts';
+import { pressBack, pressNext } from './presenter-navigation.ts';
+import { inOpening } from '../../../app/player/guided.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 
@@ -26,11 +27,11 @@ function setBlanked(app: App, blank: boolean): void {
 
 /** Restarts the run and shows a notice with Undo, in case the presenter pressed the key by accident. */
 async function startAgain({ store, actions }: App): Promise<void> {
-  const { openingStep, lock, language } = store.getState();
+  const { guided, lock, language } = store.getState();
   actions.restart();
   const { again } = await loadPresenterMessages(language);
   // Offer Undo, except in the guided intro or a read-only shared run, where a restart loses none of the user's work.
-  const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
+  const undo = !inOpening({ guided }) && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }
 
@@ -63,10 +64,8 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
     Escape: leave,
   };
   const actionOf = (key: string): (() => void) | undefined => {
-    const { leader } = screen.getState();
-    if (ON.has(key)) return () => scrollOpenDialog(shell, 1) || (leader ? leader(1) : goOn(shell));
-    if (BACK.has(key))
-      return () => scrollOpenDialog(shell, -1) || (leader ? leader(-1) : goBack(shell));
+    if (ON.has(key)) return () => scrollOpenDialog(shell, 1) || pressNext(shell);
+    if (BACK.has(key)) return () => scrollOpenDialog(shell, -1) || pressBack(shell);
     return keyActions[key.length === 1 ? key.toLowerCase() : key];
   };
   const isTaken = ({ target, key }: KeyboardEvent): boolean => {

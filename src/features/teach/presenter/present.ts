@@ -3,6 +3,7 @@ import * as back from '../../../kit/back.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { listenToClicker } from './clicker.ts';
 import { watchRun } from './presenter-navigation.ts';
+import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
 import './presenter.css';
 import './presenter-column.css';
 import './presenter-narrow.css';
@@ -54,7 +55,8 @@ export function startPresenterView(
   page.setAttribute('data-room', '');
   screen.setState({ isPresenterView: true });
   // If the guided intro has ended, restart it for the audience.
-  if (app.store.getState().openingStep === 'end') app.actions.startOpening();
+  const state = app.store.getState();
+  if (inOpening(state) && isScriptOver(state)) app.actions.startOpening();
   const unwatch = screen.subscribe(({ isPresenterView }) => {
     if (isPresenterView) return;
     unwatch();

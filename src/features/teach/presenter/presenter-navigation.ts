@@ -1,6 +1,6 @@
 /**
- * Handles the Next key in presenter view. It steps through the guided intro, a run's events or a scripted demo. Each
- * demo step takes two presses: one announces it, the other performs it.
+ * Next and Back in presenter view. They go to the player while a script plays. In free play they step through the
+ * run's events, and then Next announces a suggestion, which a second press carries out.
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../app/run/fault-status.ts';
@@ -10,18 +10,24 @@ import type { State } from '../../../app/state/state.ts';
 import type { DailyPrice } from './text/price/en.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import type { Screen } from '../../../kit/screen.ts';
-import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';
-import type { DemoStep } from './demo-steps.ts';
-import { demoIdOf, isDemoPlaying } from '../../../app/player/guided.ts';
+import { followSuggestion, suggestionsFor } from './suggestions.ts';
+import type { Suggestion } from './suggestions.ts';
+import {
+  demoIdOf,
+  isDemoPlaying,
+  inOpening,
+  inLesson,
+  isScriptOver,
+} from '../../../app/player/guided.ts';
 
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 
 interface PresenterState {
   /** The current case study, stored here because the key handler outlives the React context that created it. */
   readonly system?: ShellContext['system'];
-  /** True once the presenter view has announced the next demo step. Another key press performs it. */
+  /** True once the presenter view has announced the next suggestion. Another key press performs it. */
   readonly offered: boolean;
-  /** The demo steps already performed, so that a step that had no effect is not offered again. */
+  /** The suggestions already performed, so that a step that had no effect is not offered again. */
   readonly shown: readonly string[];
   /** The previous mode's median write latency, kept for comparison. `voted` is true if that mode was CP. */
   readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
@@ -31,17 +37,17 @@ const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
 
 export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
 
-const nameOf = (step: DemoStep, { run, scenario }: State): string =>
+const nameOf = (step: Suggestion, { run, scenario }: State): string =>
   step.kind === 'try'
     ? `try ${scenario.name} ${step.id}`
     : `${step.kind} ${'client' in step ? step.client : ''} ${run.interventions.length}`;
 
-export function nextDemoStep(
+export function nextSuggestion(
   { app }: PresenterShell,
   screen: Screen,
   { shown, system }: PresenterState,
-): DemoStep {
-  const steps = remainingDemoSteps({ app, system }, screen);
+): Suggestion {
+  const steps = suggestionsFor({ app, system }, screen);
   const state = app.store.getState();
   return steps.find((step) => !shown.includes(nameOf(step, state))) ?? steps.at(-1)!;
 }
@@ -66,43 +72,34 @@ const uncutWriteLatency = (state: State): Micros | null =>
 function showNext(shell: PresenterShell): void {
   const { app, screen } = shell;
   const state = app.store.getState();
-  const step = nextDemoStep(shell, screen.getState(), presenterStore.getState());
+  const step = nextSuggestion(shell, screen.getState(), presenterStore.getState());
   const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
   presenterStore.setState(({ shown }) => ({
     offered: false,
-    // Opening another case study (a `system` step) resets the list of demo steps already shown.
+    // Opening another case study (a `system` step) resets the list of suggestions already shown.
     shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
     took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
   }));
-  performDemoStep({ ...shell, system: presenterStore.getState().system }, step);
+  followSuggestion({ ...shell, system: presenterStore.getState().system }, step);
 }
 
 /** True if background clients send requests forever, so that the run's events never run out. */
 const isEndless = ({ scenario }: State): boolean =>
   scenario.clients.some(({ workload }) => workload !== undefined);
 
-export function goOn(shell: PresenterShell): void {
+export function pressNext(shell: PresenterShell): void {
   const { store, actions } = shell.app;
   const state = store.getState();
   const isAnnounced =
     presenterStore.getState().offered && shell.screen.getState().captionOverride !== null;
-  if (state.openingStep !== null) {
-    if (state.asked !== 'doors') actions.proceed();
-    // On the intro's closing screen, the first press announces the next demo step and the second performs it.
-    else if (isAnnounced) showNext(shell);
-    else presenterStore.setState({ offered: true });
-    return;
-  }
-  if (state.violationMoment !== null) {
-    actions.leaveViolationMoment();
-    return;
-  }
-  if (isDemoPlaying(state)) return shell.app.player.next();
-  // Perform the next demo step only once its caption is on screen. The caption is lazy-loaded and may appear late.
+  if (state.violationMoment !== null && !inLesson(state)) return actions.leaveViolationMoment();
+  if (state.guided && !isScriptOver(state)) return actions.proceed();
+  // Perform the next suggestion only once its caption is on screen. The caption is lazy-loaded and may appear late.
   if (isAnnounced) {
     showNext(shell);
     return;
   }
+  if (inOpening(state)) return presenterStore.setState({ offered: true });
   presenterStore.setState({ took: null });
   // Pause at each step, so that its caption can be read.
   actions.play(false);
@@ -110,12 +107,9 @@ export function goOn(shell: PresenterShell): void {
   else actions.requestTimeline({ kind: 'step', by: 'narrated', direction: 1 });
 }
 
-export function goBack({ app: { store, actions } }: PresenterShell): void {
+export function pressBack({ app: { player, actions } }: PresenterShell): void {
   presenterStore.setState({ offered: false, took: null });
-  if (store.getState().openingStep !== null) {
-    actions.undo();
-    return;
-  }
+  if (player.back()) return;
   actions.play(false);
   actions.requestTimeline({ kind: 'step', by: 'narrated', direction: -1 });
 }
@@ -140,7 +134,7 @@ export function watchRun({ app: { store, actions } }: PresenterShell): () => voi
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // After an undo or restart, clear the list of demo steps already shown, unless a demo is still playing.
+    // After an undo or restart, clear the list of suggestions already shown, unless a demo is still playing.
     if (now.run.interventions.length < before.run.interventions.length && !isDemoPlaying(now))
       presenterStore.setState({ shown: [] });
   });

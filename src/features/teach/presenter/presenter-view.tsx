@@ -9,17 +9,24 @@ import { useLazy } from '../../../kit/lazy.ts';
 import { loadTexts } from '../../../kit/load-system.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit.ts';
 import type { Catalogues } from '../../../wording/time-kit.ts';
-import { goBack, goOn, presenterStore, nextDemoStep, priceOf } from './presenter-navigation.ts';
-import { demoStepText } from './demo-steps.ts';
+import {
+  pressBack,
+  pressNext,
+  presenterStore,
+  nextSuggestion,
+  priceOf,
+} from './presenter-navigation.ts';
+import { suggestionText } from './suggestions.ts';
 import { useSaid } from '../../../views/systems/use-said.ts';
 import { useStepText } from '../../../views/timeline/use-step-text.ts';
+import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
 
 export function PresenterView() {
   const shell = useShell();
   const words = useMessages();
   const text = useLazy(loadPresenterMessages);
   const catalogues = useLazy(loadCatalogues);
-  const free = useApp((state) => state.openingStep === null);
+  const free = !useApp(inOpening);
   const { system } = shell;
   useEffect(() => presenterStore.setState({ system }), [system]);
   return (
@@ -29,7 +36,11 @@ export function PresenterView() {
       {text && (
         <>
           {/* Phones have no keyboard or presentation remote, so show a Back button. */}
-          <button type="button" className="tool room-tool only-phone" onClick={() => goBack(shell)}>
+          <button
+            type="button"
+            className="tool room-tool only-phone"
+            onClick={() => pressBack(shell)}
+          >
             <ToolIcon kind="undo" />
             <span>{words.buttons.back}</span>
           </button>
@@ -45,7 +56,7 @@ export function PresenterView() {
       )}
       {/* Hide this button during the guided intro, which has its own Next button. */}
       {free && text && (
-        <button type="button" className="button room-next" onClick={() => goOn(shell)}>
+        <button type="button" className="button room-next" onClick={() => pressNext(shell)}>
           {words.buttons.next}
         </button>
       )}
@@ -91,10 +102,10 @@ function useGuideCaption(text: PresenterMessages): string | null {
   const texts = useLazy(loadTexts);
   return useApp(
     useShallow((state) => {
-      if (state.openingStep !== null && state.openingStep !== 'end') return null;
+      if (inOpening(state) && !isScriptOver(state)) return null;
       if (shown.offered)
-        return texts && demoStepText(shell, text, texts, nextDemoStep(shell, screen, shown));
-      if (state.openingStep !== null || caption !== null) return caption;
+        return texts && suggestionText(shell, text, texts, nextSuggestion(shell, screen, shown));
+      if (inOpening(state) || caption !== null) return caption;
       const price = priceOf(state, shown);
       return price && text.dailyPrice(price);
     }),

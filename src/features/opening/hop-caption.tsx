@@ -10,6 +10,7 @@ import { sentenceOf } from '../../wording/sentence.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { captionText } from '../../wording/caption-text.ts';
+import { promptOf } from '../../app/player/guided.ts';
 
 /** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */
 const SKIP_DELAY_MS = 250;
@@ -58,7 +59,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
     useShallow((state) => [
       state.playhead,
       captionText(words, state).main,
-      state.asked === 'next' && state.panel === null,
+      promptOf(state) === 'next' && state.panel === null,
       state.summary.time === state.playhead,
     ]),
   );

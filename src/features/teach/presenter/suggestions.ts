@@ -1,5 +1,5 @@
 /**
- * Decides which demo step comes next in presenter view. The order is: a payment and a partition in each mode, a repair,
+ * Decides which suggestion comes next in presenter view. The order is: a payment and a partition in each mode, a repair,
  * the guided intro, then the case studies.
  */
 import { anyBroken } from '../../../app/run/fault-status.ts';
@@ -17,8 +17,9 @@ import { shownPhones, type Screen } from '../../../kit/screen.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { tryTitle } from '../../../views/systems/use-said.ts';
 import { playDemo } from '../../../views/systems/demo-script.ts';
+import { inOpening } from '../../../app/player/guided.ts';
 
-export type DemoStep =
+export type Suggestion =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }
   | { readonly kind: 'look'; readonly client: string }
   | { readonly kind: 'rule'; readonly mode: Mode }
@@ -35,23 +36,23 @@ const FIRST_AMOUNT = 100;
 const systemOf = ({ scenario }: State) =>
   BUILT_IN_SYSTEMS.findIndex((system) => system.scenario.name === scenario.name);
 
-function afterThis(state: State): DemoStep {
-  const next = BUILT_IN_SYSTEMS[state.openingStep === null ? systemOf(state) + 1 : 0];
+function afterThis(state: State): Suggestion {
+  const next = BUILT_IN_SYSTEMS[!inOpening(state) ? systemOf(state) + 1 : 0];
   return next ? { kind: 'system', name: next.scenario.name } : { kind: 'story' };
 }
 
-export function remainingDemoSteps(
+export function suggestionsFor(
   { app, system }: Pick<ShellContext, 'app' | 'system'>,
   screen: Screen,
-): readonly DemoStep[] {
+): readonly Suggestion[] {
   const state = app.store.getState();
   const { summary, scenario, run, comparedRuns, lock } = state;
-  const opening: DemoStep = { kind: 'story' };
+  const opening: Suggestion = { kind: 'story' };
   if (lock !== 'none') return [opening];
-  if (state.openingStep !== null) return [afterThis(state)];
+  if (inOpening(state)) return [afterThis(state)];
   if (system && system.hasStory !== false)
     return [
-      ...(system.record.tries ?? []).map(({ id }): DemoStep => ({ kind: 'try', id })),
+      ...(system.record.tries ?? []).map(({ id }): Suggestion => ({ kind: 'try', id })),
       afterThis(state),
     ];
   const isCut = summary.groups.length > 1;
@@ -59,7 +60,7 @@ export function remainingDemoSteps(
   const since = isCut ? (summary.cutSince ?? 0) : 0;
   const asked = summary.operations.filter(({ byHand, invokedAt }) => byHand && invokedAt >= since);
   const payments = asked.filter(({ op }) => op.f !== 'read');
-  const pays = shownPhones(screen, summary.phones).flatMap(({ client }, i): readonly DemoStep[] => {
+  const pays = shownPhones(screen, summary.phones).flatMap(({ client }, i): readonly Suggestion[] => {
     const onlyReads = isReadOnlyClient(app, client);
     const done = (onlyReads ? asked : payments).some(
       (operation) => scenario.clients[operation.client]?.id === client,
@@ -70,12 +71,12 @@ export function remainingDemoSteps(
     const amount = isCut || !isMoney ? offeredAmount(app, screen, client, i) : FIRST_AMOUNT;
     return [{ kind: 'pay', client, amount }];
   });
-  const broken: readonly DemoStep[] = anyBroken(summary) ? [{ kind: 'repair' }] : [];
+  const broken: readonly Suggestion[] = anyBroken(summary) ? [{ kind: 'repair' }] : [];
   // Add a step that switches between CP and AP, unless runs are being compared side by side.
   const mode = MODES.find(
     (each) => (currentMode(state) === OPENING_SECOND_MODE) !== (each === OPENING_SECOND_MODE),
   );
-  const modeSteps: readonly DemoStep[] =
+  const modeSteps: readonly Suggestion[] =
     comparedRuns.length > 0 || !mode ? [] : [{ kind: 'rule', mode }];
   if (isCut) return [...pays, ...modeSteps, ...broken, opening];
   if (wasCut) return [...broken, opening];
@@ -83,15 +84,15 @@ export function remainingDemoSteps(
   const cuts = scenario.cuts
     .filter(({ oneWay }) => !oneWay)
     .slice(0, 1)
-    .map((cut): DemoStep => ({ kind: 'cut', cut }));
+    .map((cut): Suggestion => ({ kind: 'cut', cut }));
   return [...first, ...broken, ...cuts, opening];
 }
 
-export function demoStepText(
+export function suggestionText(
   { words, system }: Pick<ShellContext, 'words' | 'system'>,
   { next }: PresenterMessages,
   texts: Texts,
-  step: DemoStep,
+  step: Suggestion,
 ): string {
   switch (step.kind) {
     case 'pay':
@@ -114,10 +115,10 @@ export function demoStepText(
   }
 }
 
-/** Performs a demo step through the normal user actions. Resumes playback after a cut or repair. */
-export function performDemoStep(
+/** Performs a suggestion through the normal user actions. Resumes playback after a cut or repair. */
+export function followSuggestion(
   shell: Pick<ShellContext, 'app' | 'screen' | 'system'>,
-  step: DemoStep,
+  step: Suggestion,
 ): void {
   const { actions } = shell.app;
   switch (step.kind) {

@@ -1,0 +1,190 @@
+/** Opens lessons and talks: hands their steps to the player, and has the grader follow. */
+import { isAlike, isSameRun, parseLesson, scenesOf } from '../../engine/index.ts';
+import type { Lesson, LessonStep, Parsed } from '../../engine/index.ts';
+import type { OpenTaskWorker } from '../../engine/internal.ts';
+import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
+import type { Script, Step } from '../player/script.ts';
+import { OPENING_SCENARIO } from '../run/first-run.ts';
+import type { App } from '../state/app.ts';
+import { perApp } from '../state/per-app.ts';
+import type { LessonPlace, State } from '../state/state.ts';
+import { Finished } from './finished.ts';
+import { Grader } from './grader.ts';
+import { compileLessonStep, isRemark } from './lesson-steps.ts';
+import { builtInLesson, closingPanel, indexOfStop, stopBeside, stopsOf } from './talks.ts';
+import type { Stop } from './talks.ts';
+import { inLesson, currentLessonPlace, lessonPlaceholder } from '../player/guided.ts';
+
+function lessonAt({ of }: LessonPlace): Parsed<Lesson> {
+  if (typeof of !== 'string') return parseLesson(of);
+  const value = builtInLesson(of);
+  const parameters = { what: 'lesson', id: of.slice(0, 40) };
+  const problem = { kind: 'unknown-reference', path: 'lesson', parameters } as const;
+  return value ? { ok: true, value } : { ok: false, problem };
+}
+
+/** True if the lesson step needs playback. False for an exercise that allows nothing but a mode change. */
+const needsTime = ({ exercise }: LessonStep): boolean =>
+  exercise?.may?.some((free) => free !== 'rule') ?? true;
+
+/** A step that the talk leaves out is played alone, so that the talk takes over again at its next step. */
+function stopsAround(stop: Stop, talk: number): readonly Stop[] {
+  const { lesson } = stop;
+  if (talk === 0) return lesson.steps.map((_, step) => ({ lesson, step }));
+  return indexOfStop(stopsOf(talk), stop) < 0 ? [stop] : stopsOf(talk);
+}
+
+class Lessons {
+  readonly grader: Grader;
+  readonly finished: Finished;
+  private readonly app: App;
+  private script: Script | null = null;
+  private beforePreview: Pick<State, 'run' | 'playhead'> | null = null;
+
+  constructor(app: App, openWorker: OpenTaskWorker) {
+    this.app = app;
+    this.grader = new Grader(app, openWorker, () => this.showRefusal());
+    this.finished = new Finished(app.storage);
+    // A link sets its lesson first and then its run, so wait for both.
+    const follow = (): void => queueMicrotask(() => this.openLinkedLesson());
+    app.store.subscribe((now, before) => now.guided?.script !== before.guided?.script && follow());
+    follow();
+  }
+
+  /** Adds a history entry, so that the browser's Back returns to the previous screen. */
+  start(stop: Stop, talk = 0): void {
+    const { store, actions } = this.app;
+    if (inLesson(store.getState())) actions.pushHistoryEntry();
+    else actions.openScenario(OPENING_SCENARIO);
+    actions.openPanel(null);
+    this.open(stop, talk);
+  }
+
+  /** Plays a lesson that the user is writing. Leaving it returns to their run and the lesson maker. */
+  preview(lesson: Lesson): void {
+    const { run, playhead } = this.app.store.getState();
+    this.start({ lesson, step: 0 });
+    this.beforePreview = { run, playhead };
+  }
+
+  leave(): void {
+    const { beforePreview } = this;
+    const { store, actions, player } = this.app;
+    actions.pushHistoryEntry();
+    player.stop();
+    store.setState({ notice: null, playheadBeforeRewind: null });
+    if (!beforePreview) return;
+    actions.showRun(beforePreview.run, beforePreview.playhead);
+    actions.openPanel('maker');
+  }
+
+  private open(stop: Stop, talk: number, keepRun = false): void {
+    if (stop.lesson !== this.grader.store.getState().lesson) this.beforePreview = null;
+    const stops = stopsAround(stop, talk);
+    this.script = {
+      kind: 'lesson',
+      id: talk > 0 ? `talk-${talk}` : stop.lesson.id,
+      input: 'locked',
+      steps: stops.map((each) => this.gradedStep(each, talk)),
+      onStateChange: (now, before) => this.keepToScene(now, before),
+      onEnd: (direction) => this.goBeyond(stops.at(direction > 0 ? -1 : 0)!, talk, direction),
+      onExit: this.onExit,
+    };
+    this.app.player.play(this.script, indexOfStop(stops, stop), keepRun);
+  }
+
+  private readonly onExit = (successor: Script | null): void => {
+    if (successor === this.script) return;
+    this.beforePreview = null;
+    this.grader.close();
+  };
+
+  private gradedStep(stop: Stop, talk: number): Step {
+    const { store, actions } = this.app;
+    const written = stop.lesson.steps[stop.step]!;
+    const scene = scenesOf(stop.lesson)[stop.step]!;
+    const step = compileLessonStep(stop, scene, talk);
+    return {
+      ...step,
+      keepsRun: () => this.commentsOnRun(stop),
+      onEnter: ({ keptRun }) => {
+        this.grader.beginAttempt(stop, talk);
+        store.setState({ notice: null, sharedRun: null });
+        if (!scene.shown) return undefined;
+        const { window, ...focus } = scene.shown;
+        if (!keptRun || written.exercise || window) actions.setFocus(scene.shown);
+        // The key stays on screen after the lesson, but its window must not.
+        return window && (() => actions.setFocus(focus));
+      },
+      onDone: ({ keptRun }) => {
+        this.finished.record(stop, talk);
+        if (step.isExercise && !keptRun && needsTime(written)) store.setState({ playing: true });
+        this.grader.judgeAttempt();
+      },
+    };
+  }
+
+  /** A remark is about what is on screen if it follows the learner's solution, or a step that the talk leaves out. */
+  private commentsOnRun(next: Stop): boolean {
+    const { lesson, step, solution } = this.grader.store.getState();
+    const written = next.lesson.steps[next.step]!;
+    const isOffScript = solution !== null || next.step > step + 1;
+    return next.lesson === lesson && isOffScript && isRemark(written) && !written.holds;
+  }
+
+  private goBeyond(edge: Stop, talk: number, direction: 1 | -1): void {
+    const { actions, player } = this.app;
+    const next = stopBeside(edge, talk, direction);
+    if (next) {
+      actions.pushHistoryEntry();
+      this.open(next, talk, direction > 0 && this.commentsOnRun(next));
+    } else if (direction < 0 && talk > 0) actions.openPanel('intro');
+    else if (direction < 0) player.restartStep();
+    else if (builtInLesson(edge.lesson.id) === edge.lesson)
+      actions.openPanel(closingPanel(edge.lesson, talk));
+    else this.leave();
+  }
+
+  /** The timeline and side by side stay within reach, and could show something that the caption is not about. */
+  private keepToScene(now: State, before: State): void {
+    const { actions, player } = this.app;
+    const { step, stopAt } = now.guided!;
+    if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
+      actions.compare([]);
+    if (stopAt === null) return;
+    const run = this.grader.store.getState().world?.run ?? step.start!.run!;
+    if (now.run !== before.run && !isSameRun(now.run, run)) player.restartStep();
+    else if (now.playhead > stopAt && now.playhead !== before.playhead)
+      actions.seekAndPause(stopAt);
+  }
+
+  private openLinkedLesson(): void {
+    const { guided, run, playhead } = this.app.store.getState();
+    const place = guided?.step.lessonPlace;
+    if (!place || guided.script === this.script) return;
+    const parsed = lessonAt(place);
+    if (!parsed.ok) return this.grader.refuse({ kind: 'unfit', problem: parsed.problem });
+    const lesson = parsed.value;
+    const step = Math.min(place.step, lesson.steps.length - 1);
+    const scene = scenesOf(lesson)[step]!;
+    const { exercise } = lesson.steps[step]!;
+    const isChanged = playhead > scene.until || !isAlike(run, scene.run);
+    this.open({ lesson, step }, place.talk, !!exercise && !exercise.answers && isChanged);
+    if (exercise?.answers) this.grader.linkedAnswer = run;
+  }
+
+  private showRefusal(): void {
+    const { store, player } = this.app;
+    this.script = {
+      ...lessonPlaceholder(currentLessonPlace(store.getState())!),
+      onEnd: (direction) => direction > 0 && this.leave(),
+      onExit: this.onExit,
+    };
+    player.play(this.script);
+    store.setState({ playing: false, sharedRun: null });
+  }
+}
+
+export const lessonsOf = perApp(
+  (app, openWorker: OpenTaskWorker = openTaskWorker) => new Lessons(app, openWorker),
+);

@@ -1,0 +1,80 @@
+/** The guided intro's two optional prediction questions, graded against the run's actual result. */
+import type { Messages } from '../../i18n/en.ts';
+import { rupees } from '../../i18n/format.ts';
+import { useApp, useMessages, useShell } from '../../kit/context.ts';
+import { OutcomeMark } from '../../kit/icons/icons.tsx';
+import { allMet } from '../../engine/index.ts';
+import { DOUBLE_SPEND } from '../../engine/internal.ts';
+import { numberIn } from './readings.ts';
+import type { Guided } from '../../app/player/script.ts';
+import './opening-bet.css';
+
+type Option = boolean | number;
+
+interface Bet {
+  readonly question: 'paid' | 'left';
+  readonly isOpen: boolean;
+  readonly options: readonly Option[];
+  /** Null until the run has produced it. */
+  readonly correct: Option | null;
+}
+
+function betAt({ step, caption, readings }: Guided): Bet | null {
+  if (step.question === 'paid') {
+    const isOpen = !allMet([DOUBLE_SPEND.minorityRefused], readings);
+    // A payment that timed out may have happened, so neither answer is right.
+    const correct = readings['asha.says'] === 'failed' ? false : null;
+    return { question: 'paid', isOpen, options: [true, false], correct };
+  }
+  const balance = numberIn(readings, 'ravi.sees');
+  if (step.question !== 'left' || balance === null) return null;
+  const { asha, ravi } = DOUBLE_SPEND.amounts;
+  return {
+    question: 'left',
+    isOpen: caption !== 'repairing' && caption !== 'settled',
+    options: [balance - asha - ravi, balance - asha, balance - ravi],
+    correct: step.id === 'settled' ? numberIn(readings, 'agreedBalance') : null,
+  };
+}
+
+const optionText = ({ bets }: Messages, option: Option): string =>
+  typeof option === 'number' ? rupees(option) : option ? bets.yes : bets.no;
+
+export function OpeningBet() {
+  const words = useMessages();
+  const { player } = useShell().app;
+  const guided = useApp((state) => state.guided);
+  const bet = guided && betAt(guided);
+  if (!bet) return null;
+  const { question, isOpen, options, correct } = bet;
+  const chosen = options[guided.chosenOption ?? -1] ?? null;
+  const isMarked = chosen !== null && correct !== null;
+  return (
+    <>
+      <output className="opening-mark">
+        {isMarked && <OutcomeMark kind={chosen === correct ? 'paid' : 'failed'} />}
+        {isMarked &&
+          words.bets[chosen === correct ? 'right' : 'wrong']({
+            said: optionText(words, chosen),
+            right: optionText(words, correct),
+          })}
+      </output>
+      {isOpen && (
+        <fieldset className="opening-bet" aria-label={words.bets[question]}>
+          <b aria-hidden="true">{words.bets[question]}</b>
+          {options.map((option, index) => (
+            <button
+              key={String(option)}
+              type="button"
+              aria-pressed={option === chosen}
+              // Ignore the second click of a double click: it was aimed at the button previously in this spot.
+              onClick={({ detail }) => detail < 2 && player.choose(index)}
+            >
+              {optionText(words, option)}
+            </button>
+          ))}
+        </fieldset>
+      )}
+    </>
+  );
+}

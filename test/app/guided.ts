@@ -1,0 +1,15 @@
+import type { Guided } from '../../src/app/player/script.ts';
+import type { State } from '../../src/app/state/state.ts';
+import { openingScript } from '../../src/features/opening/script.ts';
+import { guidedAt } from '../../src/app/player/guided.ts';
+
+export const stepIdOf = ({ guided }: State): string | null => guided?.step.id ?? null;
+
+/** The opening on entering the first step with this id. */
+export function openingAt(id: string): Guided {
+  const script = openingScript(1);
+  return guidedAt(
+    script,
+    script.steps.findIndex((step) => step.id === id),
+  );
+}
