@@ -97,9 +97,8 @@ async function nextMode(visit: Visit, user: UserDriver, mode: 'ap' | 'tunable'):
 
 async function chooseOne(user: UserDriver, letter: 'R' | 'W'): Promise<void> {
   const choice = quorum(user, letter);
-  // A native select's popup cannot be clicked from a test, so use `selectOption`.
-  if (user.way === 'keyboard') await choice.press('Home');
-  else await choice.selectOption('1');
+  if (user.way === 'keyboard') await choice.press('1');
+  else await choice.fill('1');
   await expect(choice).toHaveValue('1');
 }
 

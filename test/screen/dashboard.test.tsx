@@ -386,8 +386,11 @@ test('in CP mode, unticking “Same run under AP” hides the dashboard’s comp
 test('in Tunable mode, the user can set N, R and W, and the page shows whether the quorums overlap', async () => {
   const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
   const choose = (letter: string, value: number): void => {
-    const select = screen.getByRole('combobox', { name: new RegExp(`\\(${letter}\\)$`) });
-    change(select, String(value));
+    const field =
+      letter === 'N'
+        ? screen.getByRole('combobox', { name: 'Replicas (N)' })
+        : screen.getByRole('spinbutton', { name: `${letter} as a number of replicas` });
+    change(field, String(value));
     house.settle();
     waitForPlayhead(house);
   };

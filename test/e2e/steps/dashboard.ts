@@ -27,8 +27,8 @@ export const consistency = (on: On): Locator => row(on, 'consistency').locator('
 
 export const finding = (on: On): Locator => dashboard(on).locator('.live-finding');
 
-export const quorum = ({ page }: On, letter: 'N' | 'R' | 'W'): Locator =>
-  page.getByRole('combobox', { name: new RegExp(`\\(${letter}\\)$`) });
+export const quorum = ({ page }: On, letter: 'R' | 'W'): Locator =>
+  page.getByRole('spinbutton', { name: new RegExp(`^${letter}[ ,]`) });
 
 /** Locates the button that shows whether quorums overlap and opens the quorum settings. */
 export const overlap = ({ page }: On): Locator =>
