@@ -8,6 +8,8 @@ import {
 import type { Micros, Run, Scenario } from '../engine/index.ts';
 import { systemOf, COMMON_READINGS, FAILOVER_READINGS } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
+import { RUN_ALIASES } from '../formats/scenario/alias-tables.ts';
+import { AliasResolver } from '../formats/scenario/aliases.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { choice } from './options.ts';
 import type { SimulateOptions } from './options.ts';
@@ -27,7 +29,13 @@ export interface ChosenRun {
 }
 
 export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
-  const source = sourceRun(what, words);
+  const loaded = sourceRun(what, words);
+  const resolver = new AliasResolver(RUN_ALIASES);
+  const { settings } = resolver.resolve({ settings: options.settings }) as Pick<Run, 'settings'>;
+  const source: Source = {
+    ...loaded,
+    asWritten: (problem) => resolver.asWritten(loaded.asWritten(problem)),
+  };
   const { mode, ...given } = source.run;
   // Precedence of the consistency mode: `--mode`, then the `--strategy` preset, then the loaded run's own mode.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
@@ -39,14 +47,16 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
       ...given.settings,
       ...(options.strategy === null ? [] : [{ path: STRATEGY, value: options.strategy }]),
       ...(options.asShipped ? [{ path: AS_SHIPPED, value: true }] : []),
-      ...options.settings,
+      ...settings,
     ],
   };
   const run = withPlainTimes(resolveScenario(typed).ok ? typed : (respelledRun(typed) as Run));
   const scenario = resolveScenario(run);
   if (!scenario.ok) {
     const { problem } = scenario;
-    throw new UsageError(`${source.locationOf(run, problem.path)}${problemLine(words, problem)}`);
+    throw new UsageError(
+      `${source.locationOf(run, problem.path)}${problemLine(words, source.asWritten(problem))}`,
+    );
   }
   // A saved run may extend past the scenario's duration; simulate up to the saved time.
   const end = options.until ?? Math.max(scenario.value.duration, source.savedPlayhead);

@@ -1,6 +1,7 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { LIMITS, TIME_TEXT, scenarioSchema } from '../engine/index.ts';
 import { DEFAULTED_FIELDS } from '../engine/internal.ts';
+import { SCENARIO_ALIASES } from '../formats/scenario/alias-tables.ts';
 import {
   schemaDescriptions,
   schemaMeans,
@@ -8,6 +9,7 @@ import {
   schemaTitle,
   schemaTitles,
 } from '../i18n/cli/schema.ts';
+import { withAliases } from './schema-aliases.ts';
 
 type Node = Record<string, unknown>;
 /** The generated JSON Schema names the recursive latency definition `0`. It is renamed to `latency`. */
@@ -23,7 +25,7 @@ export function scenarioJsonSchema(): string {
     ignoreActions: ['check', 'finite'],
   }) as Node;
   const latency = ($defs as Record<string, Node>)[LATENCY.numbered]!;
-  const whole = annotated(root, '');
+  const whole = withAliases(annotated(root, ''), SCENARIO_ALIASES);
   const described = {
     $schema,
     title: schemaTitle,

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
+import type { AsWritten } from '../formats/scenario/aliases.ts';
 import { decoded } from '../formats/scenario/decode.ts';
 import { TOO_LONG } from '../formats/scenario/json.ts';
 import { BYTES_MAX, firstRun, lineOfField, readRunFile } from '../formats/scenario/run-file.ts';
@@ -27,10 +28,16 @@ export interface Source {
   readonly savedPlayhead: Micros;
   /** Returns the location prefix ("my.json, line 31: ") of the field at `path`; empty if not in a file. */
   readonly locationOf: (run: Run, path: string) => string;
+  readonly asWritten: AsWritten;
 }
 
 export function sourceRun(what: string, words: CliWords): Source {
-  const nowhere = { savedPlayhead: 0, warnings: [], locationOf: () => '' };
+  const nowhere: Omit<Source, 'run'> = {
+    savedPlayhead: 0,
+    warnings: [],
+    locationOf: () => '',
+    asWritten: (problem) => problem,
+  };
   // Prefer an exact built-in name, then an existing file, then a built-in name in another letter case.
   const name = builtIn(what) || !existsSync(what) ? builtInName(what) : undefined;
   if (name !== undefined) return { run: firstRun(name), ...nowhere };
@@ -86,11 +93,14 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
     savedPlayhead: playhead ?? endOfInterventions(run),
     warnings: [
       ...revisionWarnings(file, words).map(unplaced),
-      ...[...duplicateFieldWarnings(json), ...textWarnings(run, json)].map((warning) => ({
-        text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
-        location: `${place({ line: json.lineOf(warning.path) })}: `,
-      })),
+      ...[...duplicateFieldWarnings(json), ...textWarnings(run, json).map(json.asWritten)].map(
+        (warning) => ({
+          text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
+          location: `${place({ line: json.lineOf(warning.path) })}: `,
+        }),
+      ),
     ],
+    asWritten: json.asWritten,
     locationOf: (now, field) => {
       const line = lineOfField(file, now, field);
       return line === null ? '' : `${place({ line })}: `;

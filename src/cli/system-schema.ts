@@ -3,7 +3,9 @@ import { toJsonSchema } from '@valibot/to-json-schema';
 import { TIME_TEXT } from '../engine/index.ts';
 import { ownScenario, systemSchema } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
+import { SYSTEM_ALIASES } from '../formats/scenario/alias-tables.ts';
 import { systemDescriptions, systemMeans, systemTitle } from '../i18n/cli/schema.ts';
+import { withAliases } from './schema-aliases.ts';
 import { scenarioJsonSchema } from './schema.ts';
 
 type Schema = Parameters<typeof toJsonSchema>[0];
@@ -114,5 +116,5 @@ export function systemJsonSchema(): string {
     properties: { $schema: { type: 'string' }, ...Object.fromEntries(fields) },
     $defs: definitions,
   };
-  return `${JSON.stringify(described)}\n`;
+  return `${JSON.stringify(withAliases(described, SYSTEM_ALIASES))}\n`;
 }

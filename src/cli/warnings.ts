@@ -30,10 +30,13 @@ export function warningsOf(
   const scenarioWarnings = scenarioWarningsIn(run);
   // Give a line number only if the scenario file causes the warning, not if a command-line option does.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
-  const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
-    text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
-    location: own.has(warning.path) ? source.locationOf(run, warning.path) : '',
-  }));
+  const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => {
+    const written = source.asWritten(warning);
+    return {
+      text: `${written.path}: ${forTerminal(fileWarningText(words.problems, written))}`,
+      location: own.has(warning.path) ? source.locationOf(run, warning.path) : '',
+    };
+  });
   const more = scenarioWarnings.length - listed.length;
   const others = [
     ...(more > 0 ? [words.warnings.more({ n: String(more) })] : []),

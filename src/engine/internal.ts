@@ -119,3 +119,4 @@ export type { OutcomeScope, ReportedOutcomes, RunOutcomes } from './analysis/out
 export { listRequests } from './analysis/request-list.ts';
 export type { ListedRequest, RequestList, RequestQuery } from './analysis/request-list.ts';
 export { breaches } from './measure/invariants.ts';
+export { folded } from './validation/spelling.ts';

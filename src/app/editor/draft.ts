@@ -16,7 +16,8 @@ import {
 } from '../../engine/internal.ts';
 import { scenarioWarnings } from '../../formats/scenario/warnings.ts';
 import type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
-import { readJson } from '../../formats/scenario/json.ts';
+import { SCENARIO_ALIASES } from '../../formats/scenario/alias-tables.ts';
+import { readWithAliases } from '../../formats/scenario/aliases.ts';
 import { firstRun } from '../../formats/scenario/run-file.ts';
 import { systemText } from '../../formats/scenario/system-file.ts';
 import { encodeLink } from '../../formats/link/link.ts';
@@ -81,11 +82,12 @@ export type ReadDraft =
 
 /** Parses a saved draft, allowing validation errors. Returns null if the text is not a draft. */
 export function unfinishedDraft(text: string): Scenario | null {
-  const read = text.length > LIMITS.text ? null : readJson(text);
-  if (!read?.ok) return null;
+  if (text.length > LIMITS.text) return null;
+  const read = readWithAliases(text, SCENARIO_ALIASES, (value) => ({ ok: true, value }));
+  if (!read.ok) return null;
   // An emptied number field (NaN) is saved as null, which a scenario never contains otherwise.
   const filled = (_: string, value: unknown): unknown => value ?? Number.NaN;
-  return unfinishedScenario(JSON.parse(JSON.stringify(read.value.value), filled));
+  return unfinishedScenario(JSON.parse(JSON.stringify(read.value), filled));
 }
 
 /** Reads a file as a draft: a valid or unfinished scenario, or a saved run with its interventions. */

@@ -1,6 +1,7 @@
 import { parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, Parsed } from '../../engine/index.ts';
-import { readJson } from '../../formats/scenario/json.ts';
+import { LESSON_ALIASES } from '../../formats/scenario/alias-tables.ts';
+import { readWithAliases } from '../../formats/scenario/aliases.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import { lessonPlaceOf } from './lesson-steps.ts';
 import type { Attempt } from './progress.ts';
@@ -18,6 +19,5 @@ export function fragmentOf({ lesson, step }: Stop, tried: Attempt['solution'] = 
 
 /** Parses a lesson file. Comments and trailing commas are allowed, as in scenario files. */
 export function readLessonText(text: string): Parsed<Lesson> {
-  const json = readJson(text);
-  return json.ok ? parseLesson(json.value.value) : json;
+  return readWithAliases(text, LESSON_ALIASES, parseLesson);
 }

@@ -119,7 +119,7 @@ function asLink(file: RunFile): OpenResult {
     const { problem } = scenario;
     const line = lineOfField(file, run, problem.path);
     const parameters = { ...problem.parameters, ...(line !== null && { line }) };
-    return refusal('file', { ...problem, parameters }, json.value);
+    return refusal('file', json.asWritten({ ...problem, parameters }), json.value);
   }
   const last = run.interventions.reduce(
     (end, intervention) => Math.max(end, intervention.at),
@@ -145,7 +145,7 @@ function asLink(file: RunFile): OpenResult {
       return { ...warning, parameters: { ...warning.parameters, ...(line !== null && { line }) } };
     }),
     ...(written.ok ? scenarioWarnings(written.value) : []),
-  ];
+  ].map(json.asWritten);
   if (!first) return { ok: true, link };
   const parameters = { ...first.parameters, kind: first.kind, others: others.length };
   return { ok: true, link, warning: { key: 'file', parameters } };

@@ -34,7 +34,7 @@ export const isOverlong = (data: object): boolean =>
 const spaced = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
 /** Normalizes text for matching. NFKC converts the full-width letters and digits of East Asian keyboards to ASCII. */
-const folded = (text: string): string => spaced(text.normalize('NFKC')).toLowerCase();
+export const folded = (text: string): string => spaced(text.normalize('NFKC')).toLowerCase();
 
 /** Returns a lookup that finds a choice exactly or, if unambiguous, ignoring case and spacing. */
 export function matcher<T>(choices: Iterable<T>): (text: string) => T | undefined {

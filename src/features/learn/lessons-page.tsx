@@ -99,7 +99,7 @@ function LessonFile({ textContext: context }: LessonTextProps) {
       <p role="alert">
         {problem &&
           problems &&
-          `${menu.notALesson} ${problemText(problems, { ...problem, field: problem.path })}`}
+          `${menu.notALesson} ${problemText(problems, { ...problem, field: problem.path })} (${problems.line({ line: String(problem.parameters['line']) })})`}
       </p>
     </>
   );

@@ -8,9 +8,11 @@ import {
 } from '../../engine/internal.ts';
 import { cityNamed, foldedName, parseDecisionFile, sumBy } from '../../engine/internal.ts';
 import type { DecisionInput, DecisionFile } from '../../engine/internal.ts';
+import { DECISION_ALIASES } from './alias-tables.ts';
+import { readWithAliases } from './aliases.ts';
 import { failed } from './decision-notes.ts';
 import type { DecisionNote, Noted } from './decision-notes.ts';
-import { readJson, TOO_LONG } from './json.ts';
+import { TOO_LONG } from './json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
 import { withResidency } from './residency.ts';
@@ -48,15 +50,7 @@ export const isDecisionText = (text: string): boolean =>
 
 export function readDecisionFile(text: string): Noted<DecisionFile> {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
-  const json = readJson(text);
-  if (!json.ok) return json;
-  const file = parseDecisionFile(json.value.value);
-  if (file.ok) return file;
-  const line = json.value.lineOf(file.problem.path);
-  return {
-    ok: false,
-    problem: { ...file.problem, parameters: { ...file.problem.parameters, line } },
-  };
+  return readWithAliases(text, DECISION_ALIASES, parseDecisionFile);
 }
 
 /** Serializes the file as JSON, with one line per data centre and per row of round trips. */

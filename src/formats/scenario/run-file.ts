@@ -23,6 +23,9 @@ import {
   scenarioCarrying,
   withoutVariant,
 } from '../../engine/internal.ts';
+import { RUN_ALIASES, SCENARIO_ALIASES, aliasesOfSystem } from './alias-tables.ts';
+import { located, resolveAliases } from './aliases.ts';
+import type { Aliases, ResolvedJson } from './aliases.ts';
 import { readJson, TOO_LONG } from './json.ts';
 import type { ParsedJson } from './json.ts';
 import { overlongList } from './overlong.ts';
@@ -32,7 +35,7 @@ export interface RunFile {
   /** The playhead position when the run was saved, or null if the file has none. */
   readonly playhead: Micros | null;
   /** The file's JSON, with spellings normalized. */
-  readonly json: ParsedJson;
+  readonly json: ResolvedJson;
   /** Set if the run was migrated from an earlier engine revision. */
   readonly migrated?: true;
 }
@@ -55,7 +58,8 @@ export function readRunFile(text: string): ReadRunFile {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
   const overlong = overlongList(text);
   if (overlong) return { ok: false, problem: overlong };
-  const read = readJson(text);
+  const written = readJson(text);
+  const read = written.ok ? resolveAliases(written.value, aliasesOf(written.value)) : written;
   if (!read.ok) return read;
   // Drop `$schema`, which only code editors use.
   const whole = without('$schema', read.value.value);
@@ -76,15 +80,17 @@ export function readRunFile(text: string): ReadRunFile {
   return refusal(json, [run.problem, ...others]);
 }
 
-function refusal(json: ParsedJson, problems: readonly Problem[]): ReadRunFile {
-  const [problem, ...otherProblems] = problems.map((one) => ({
-    ...one,
-    parameters: { ...one.parameters, line: json.lineOf(one.path) },
-  }));
+function aliasesOf(json: ParsedJson): Aliases {
+  if (isSystem(json.value)) return aliasesOfSystem(json.value as object);
+  return isRun(json) ? RUN_ALIASES : SCENARIO_ALIASES;
+}
+
+function refusal(json: ResolvedJson, problems: readonly Problem[]): ReadRunFile {
+  const [problem, ...otherProblems] = problems.map((one) => located(json, one));
   return { ok: false, problem: problem!, otherProblems, data: json.value };
 }
 
-function readSystem(json: ParsedJson): ReadRunFile {
+function readSystem(json: ResolvedJson): ReadRunFile {
   const { system, problems } = judgeSystem(json.value);
   if (!system) return refusal(json, problems);
   return { ok: true, file: { run: firstRun(scenarioCarrying(system)), playhead: null, json } };
@@ -116,7 +122,7 @@ export const firstRun = (scenario: Run['scenario']): Run => ({
 });
 
 /** Parses the file strictly. If that fails, normalizes its spellings and tries again. */
-function parseLeniently(written: ParsedJson) {
+function parseLeniently(written: ResolvedJson) {
   const parse = (json: ParsedJson) =>
     isRun(json) ? parseRun(migratedRun(json.value)) : freshRun(json);
   const run = parse(written);

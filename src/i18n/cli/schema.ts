@@ -155,7 +155,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   diskStallsLeader:
     'Whether a leader sends nothing while an fsync has taken longer than a heartbeat.',
   requestTimeout:
-    'How long a request waits for a leader, unless its client gives up sooner. Default 0: it is refused after gather.',
+    'How long a request waits for a leader, unless its client gives up sooner. Default 0: it is refused after leaderSearchTimeout.',
   snapshotAfter:
     'How many entries a replica applies before a snapshot replaces the older half of its log. Default 100,000.',
   reads:
@@ -389,7 +389,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
 
 export const systemTitle = 'CAP Local system, version 1';
 export const systemMeans =
-  'A scenario with its readings, claims, controls, tries and text. Only version and scenario are required. References are checked when the file is opened.';
+  'A scenario with its readings, claims, controls, demos and text. Only version and scenario are required. References are checked when the file is opened.';
 export const systemDescriptions = {
   version: 'The version of the format.',
   scenario: 'The topology, services, clients and strategies.',

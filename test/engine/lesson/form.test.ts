@@ -13,6 +13,7 @@ import type { Condition, Intervention, Lesson, Run } from '../../../src/engine/i
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { fragmentOf, readLessonText } from '../../../src/app/lesson/links.ts';
 import { ISLAND, ms, pay, runOf } from '../runs.ts';
+import { READING_ALIASES } from '../../../src/formats/scenario/alias-tables.ts';
 import { EXAMPLE, PAGE, lessonOf } from './example.ts';
 
 const example = lessonOf(EXAMPLE);
@@ -26,7 +27,9 @@ describe('the lesson documentation', () => {
 
   test('names every metric that a lesson can use', () => {
     expect(
-      Object.keys(LESSON_READINGS).filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE)),
+      Object.keys(LESSON_READINGS)
+        .map((kind) => [...READING_ALIASES].find(([, name]) => name === kind)?.[0] ?? kind)
+        .filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE)),
     ).toEqual([]);
   });
 });
@@ -60,44 +63,44 @@ describe('lesson validation', () => {
     ['"version": 1', '"version": 2', 'wrong-type', 'version'],
     ['"mumbai"', '"pune"', 'unknown-reference', 'steps.0.scenario'],
     ['"mumbai"', '{ "version": 1 }', 'missing', 'run.scenario.name'],
-    ['"gate": "hand"', '"right": 1', 'unknown-field', 'steps.0.right'],
-    ['"kind": "cut"', '"kind": "snip"', 'wrong-type', 'steps.0.acts.1.kind'],
+    ['"gate": "press"', '"right": 1', 'unknown-field', 'steps.0.right'],
+    ['"kind": "cut"', '"kind": "snip"', 'wrong-type', 'steps.0.interventions.1.kind'],
     ['"harbour"', '"tunnel"', 'unknown-reference', 'steps.0.interventions.1.fibres.2'],
-    ['"15 ms",', '"2 s",', 'contradicts', 'steps.0.acts.1.after'],
-    ['"plays": "1.5 s"', '"plays": "600 s"', 'out-of-range', 'steps.0.plays'],
-    ['"asha.says"', '"meera.says"', 'unknown-reference', 'steps.1'],
-    ['"asha.says"', '"asha.constructor"', 'unknown-reference', 'steps.1'],
+    ['"15 ms",', '"2 s",', 'contradicts', 'steps.0.interventions.1.after'],
+    ['"duration": "1.5 s"', '"duration": "600 s"', 'out-of-range', 'steps.0.duration'],
+    ['"asha.outcome"', '"meera.outcome"', 'unknown-reference', 'steps.1'],
+    ['"asha.outcome"', '"asha.constructor"', 'unknown-reference', 'steps.1'],
     ['"unknown"', '"pending"', 'unknown-reference', 'steps.1'],
-    ['"say": "afterwards"', '"say": "toString"', 'unknown-reference', 'steps.4'],
-    ['"say": "afterwards"', '"starts": 0', 'contradicts', 'steps.4.starts'],
-    ['"say": "afterwards"', '"gate": "hand"', 'missing', 'steps.4.acts'],
+    ['"caption": "afterwards"', '"caption": "toString"', 'unknown-reference', 'steps.4'],
+    ['"caption": "afterwards"', '"startsAt": 0', 'contradicts', 'steps.4.startsAt'],
+    ['"caption": "afterwards"', '"gate": "press"', 'missing', 'steps.4.interventions'],
     [
-      '"say": "afterwards"',
+      '"caption": "afterwards"',
       '"shown": { "service": "main", "key": "cart" }',
       'unknown-reference',
       'steps.4.shown',
     ],
     [
-      '"hands": 4',
-      '"space": [{ "say": "tap", "path": "services.main.read", "values": [9] }]',
+      '"maxInterventions": 4',
+      '"settings": [{ "label": "tap", "path": "services.main.read", "values": [9] }]',
       'too-many-copies',
       'steps.3.services.main.read',
     ],
-    ['"heal"]', '"repair"]', 'out-of-range', 'steps.3.exercise.may'],
+    ['"heal"]', '"repair"]', 'out-of-range', 'steps.3.exercise.allowed'],
     [
-      '"hands": 4',
-      '"offers": [{ "kind": "crash", "host": "bkc" }]',
+      '"maxInterventions": 4',
+      '"buttons": [{ "kind": "crash", "host": "bkc" }]',
       'contradicts',
-      'steps.3.exercise.offers.0',
+      'steps.3.exercise.buttons.0',
     ],
-    ['"is", "unknown"', '"in", ["pending"]', 'wrong-type', 'steps.1.holds.0'],
+    ['"is", "unknown"', '"in", ["pending"]', 'wrong-type', 'steps.1.assertions.0'],
     [
-      '"say": "afterwards"',
-      '"again": true, "exercise": { "goal": [["lost", "is", 1]], "answers": true }',
+      '"caption": "afterwards"',
+      '"restart": true, "exercise": { "goal": [["lost", "is", 1]], "capProof": true }',
       'missing',
-      'steps.4.acts',
+      'steps.4.interventions',
     ],
-    ['"Pending"', JSON.stringify('x'.repeat(241)), 'too-large', 'words.en.title'],
+    ['"Pending"', JSON.stringify('x'.repeat(241)), 'too-large', 'text.en.title'],
   ])(
     'an error in a lesson file names the invalid field (%s replaced by %s)',
     (from, to, kind, path) => {

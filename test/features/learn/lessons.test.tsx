@@ -244,10 +244,13 @@ describe('a share link to a lesson step', () => {
 
   it.each([
     [
-      EXAMPLE.replace(/"is", 400\]\],\s+"reply"/, '"is", 1]], "reply"'),
+      EXAMPLE.replace(/"is", 400\]\],\s+"feedback"/, '"is", 1]], "feedback"'),
       /Step 3: exactly one .* 0\. .*Ravi sees: ₹400/,
     ],
-    [EXAMPLE.replace(/"is", 600\]\],\s+"reply"/, '">=", 1]], "reply"'), /Right in this run: 2/],
+    [
+      EXAMPLE.replace(/"is", 600\]\],\s+"feedback"/, '">=", 1]], "feedback"'),
+      /Right in this run: 2/,
+    ],
   ])(
     'shows an error if a multiple-choice question in the lesson has no correct option, or more than one',
     async (text, why) => {
