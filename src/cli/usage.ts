@@ -6,9 +6,9 @@ import { problemText } from '../i18n/problems.ts';
 export class UsageError extends Error {
   readonly furtherMessages: readonly string[];
 
-  constructor(first: string | undefined, others: readonly string[] = []) {
+  constructor(first: string | undefined, furtherMessages: readonly string[] = []) {
     super(first);
-    this.furtherMessages = others;
+    this.furtherMessages = furtherMessages;
   }
 }
 

@@ -11,7 +11,7 @@ export interface HistoryWorkload {
   readonly eventCount: number;
   readonly seed?: number;
   readonly clientCount?: number;
-  /** The number of keys in use at once. A key is retired once its write count reaches `writes`. */
+  /** The number of keys in use at once. A key is retired once its write count reaches `writesPerKey`. */
   readonly activeKeyCount?: number;
   readonly writesPerKey?: number;
   /** Operations per thousand that get no reply. About half of those take no effect. */

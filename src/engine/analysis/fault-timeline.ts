@@ -22,7 +22,7 @@ export interface Partition {
 }
 
 /** A stretch of the run in which the same faults are in force. */
-interface Stretch {
+interface FaultPeriod {
   readonly since: Micros;
   readonly until: Micros;
   readonly faultKinds: readonly WindowFault[];
@@ -107,7 +107,7 @@ function partitionOf(
 }
 
 export class FaultTimeline {
-  private readonly faultPeriods: readonly Stretch[];
+  private readonly faultPeriods: readonly FaultPeriod[];
   private readonly downtimesByHost: readonly (readonly FaultSpan[])[];
 
   constructor(scenario: Scenario, world: World, interventions: readonly Intervention[]) {
@@ -164,7 +164,7 @@ export class FaultTimeline {
   }
 }
 
-function lasting(stretches: readonly Stretch[], now: Micros): readonly Stretch[] {
+function lasting(stretches: readonly FaultPeriod[], now: Micros): readonly FaultPeriod[] {
   const long = stretches.filter(({ since, until }) => until > now || until - since >= INSTANT);
   return long.length > 0 ? long : stretches;
 }

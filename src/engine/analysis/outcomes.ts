@@ -40,11 +40,11 @@ export class OutcomeCounter {
   private run: Run;
   private eventsCounted: number;
 
-  constructor({ scenario, run, now, events, requests }: Simulation, part?: KeySubset) {
+  constructor({ scenario, run, now, events, requests }: Simulation, keySubset?: KeySubset) {
     this.run = run;
     this.eventsCounted = events;
-    this.keySubset = part;
-    this.includesRequest = (request) => !part || isInSubset(part, request);
+    this.keySubset = keySubset;
+    this.includesRequest = (request) => !keySubset || isInSubset(keySubset, request);
     this.faults = new FaultTimeline(scenario, requests.measurer.world, run.interventions);
     this.judge = new RequestJudge({ ...requests, now, wasDown: this.faults.wasDown });
     this.wholeRun = new WindowTally(this.judge, this.includesRequest);

@@ -105,7 +105,7 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
   };
 }
 
-interface Configured {
+interface KeyPlacement {
   readonly config: DynamoConfig;
   readonly preferenceList: PreferenceList;
   readonly hosts: readonly string[];
@@ -152,7 +152,7 @@ function levelRequirementOf(
 }
 
 function quorumReplicasOf(
-  { config, preferenceList, hosts }: Configured,
+  { config, preferenceList, hosts }: KeyPlacement,
   write: Requirement,
   read: Requirement,
 ) {
@@ -169,7 +169,7 @@ function quorumReplicasOf(
 }
 
 function sideAbility(
-  { config, preferenceList, hosts }: Configured,
+  { config, preferenceList, hosts }: KeyPlacement,
   name: string,
   joined: readonly string[],
 ): SideAbility {

@@ -91,8 +91,8 @@ class Versions {
   >();
 
   /** `unwritten` is the id returned for values that were never written. */
-  constructor(init: unknown, unwritten: OperationId) {
-    this.initialState = init;
+  constructor(initialState: unknown, unwritten: OperationId) {
+    this.initialState = initialState;
     this.unwrittenVersionId = unwritten;
   }
 

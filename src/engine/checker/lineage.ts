@@ -7,7 +7,7 @@ import { ByOperation } from '../history/by-operation.ts';
 import { INITIAL } from '../model.ts';
 import type { VersionId } from '../model.ts';
 
-export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
+export type VersionRelation = 'same' | 'ancestor' | 'descendant' | 'none';
 
 /**
  * A node in the version ancestry tree. It is immutable, because cloned checkers share nodes. A root's `parent` and
@@ -78,7 +78,7 @@ export class Lineage {
   }
 
   /** How `a` is related to `b`, as far as is known. The initial version is an ancestor of all others. */
-  relationOf(a: VersionId, b: VersionId): Kinship {
+  relationOf(a: VersionId, b: VersionId): VersionRelation {
     if (a === b) return 'same';
     if (a === INITIAL) return 'ancestor';
     if (b === INITIAL) return 'descendant';

@@ -14,8 +14,8 @@ export class LinearizabilityChecker {
   private readonly startsMidRun: boolean;
 
   /** Set `midway` if the checker starts mid-run, at a mode switch, and so has not seen the earlier operations. */
-  constructor(midway = false) {
-    this.startsMidRun = midway;
+  constructor(startsMidRun = false) {
+    this.startsMidRun = startsMidRun;
   }
 
   /** Processes the next event. Returns the violation that the event makes certain, or null. */

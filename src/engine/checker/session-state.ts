@@ -120,12 +120,12 @@ export class SessionState {
   /** Version vector: how many of each client's reads and writes are in this session's causal past. */
   causalPast: number[] = [];
   readonly guarantees: Readonly<Record<Guarantee, GuaranteeState>>;
-  /** The per-guarantee states in `duties` as an array, because every read iterates over them. */
+  /** The per-guarantee states in `guarantees` as an array, because every read iterates over them. */
   readonly guaranteeList: readonly GuaranteeState[];
 
-  constructor(duties = perGuarantee((guarantee) => new GuaranteeState(guarantee))) {
-    this.guarantees = duties;
-    this.guaranteeList = SESSION_GUARANTEES.map((guarantee) => duties[guarantee]);
+  constructor(guarantees = perGuarantee((guarantee) => new GuaranteeState(guarantee))) {
+    this.guarantees = guarantees;
+    this.guaranteeList = SESSION_GUARANTEES.map((guarantee) => guarantees[guarantee]);
   }
 
   status(guarantee: Guarantee): SessionStatus[Guarantee] {

@@ -14,7 +14,7 @@ export interface RecordedTransaction {
   /** `info` means that the outcome and the read results are unknown. */
   readonly type: 'ok' | 'fail' | 'info';
   readonly microOperations: readonly MicroOperation[];
-  /** Event indices of invocation and completion. `end` is Infinity if the outcome is unknown. */
+  /** Event indices of invocation and completion. `completeIndex` is Infinity if the outcome is unknown. */
   readonly invokeIndex: number;
   readonly completeIndex: number;
 }

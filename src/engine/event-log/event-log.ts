@@ -33,7 +33,7 @@ interface Entry {
   readonly policy: LogPolicy;
   /** The ids of this entry's operations, with 0 for each background one. Empty if the user issued none of them. */
   readonly manualOperations: readonly OperationId[];
-  /** `happening` is this entry's latest event; `events` is the operation history's length when it occurred. */
+  /** `event` is this entry's latest event; `historyLength` is the operation history's length when it occurred. */
   event: Happening;
   historyLength: number;
   /** The operation's record, for `invoked` and `answered` events. */
@@ -236,7 +236,7 @@ export class EventLog implements Observer {
     return NOTHING;
   }
 
-  /** Returns a recent log entry that `happening` duplicates, or null. The caller may mutate that entry. */
+  /** Returns a recent log entry that `event` duplicates, or null. The caller may mutate that entry. */
   private findRepeatedEntry(
     now: Micros,
     topic: number,

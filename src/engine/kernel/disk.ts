@@ -22,10 +22,11 @@ export class Disk {
   /** Number of records that the running sync covers, for each replica on the host. */
   private recordsInSync: number[] = [];
 
-  constructor(host: number, delay: Delay | null) {
+  constructor(host: number, syncLatency: Delay | null) {
     this.host = host;
-    this.syncLatency = delay;
-    this.isInstant = delay === null || (delay.kind === 'constant' && delay.micros === 0);
+    this.syncLatency = syncLatency;
+    this.isInstant =
+      syncLatency === null || (syncLatency.kind === 'constant' && syncLatency.micros === 0);
   }
 
   /** True if appended records become durable at once. */

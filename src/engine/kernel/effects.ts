@@ -53,10 +53,10 @@ export class Effects implements Out<ProtocolTypes> {
   /** Bit mask of the replicas that were sent a message while handling this input. Replica i uses bit i % 16. */
   private recipientMask = 0;
 
-  constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
+  constructor(host: HostPort, recordsNotes: boolean, calls: Calls | undefined) {
     this.host = host;
     this.calls = calls;
-    this.recordsNotes = noted;
+    this.recordsNotes = recordsNotes;
   }
 
   /**

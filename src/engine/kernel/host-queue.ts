@@ -5,7 +5,7 @@
 import type { Micros } from '../model.ts';
 import type { Transit } from './transit.ts';
 
-interface Waiting {
+interface QueuedInput {
   readonly transit: Transit;
   readonly serviceTime: Micros;
   readonly isRequest: boolean;
@@ -18,7 +18,7 @@ export interface Rejections {
 
 export const NO_REJECTIONS: Rejections = { count: 0, lastAt: 0 };
 
-/** The limit on all queued inputs when the configured limit (`bound`) applies only to client requests. */
+/** The limit on all queued inputs when the configured limit (`capacity`) applies only to client requests. */
 const INPUTS_MAX = 10_000;
 
 export class HostQueue {
@@ -26,15 +26,15 @@ export class HostQueue {
   private readonly capacity: number;
   private readonly limitsOnlyRequests: boolean;
   rejections = NO_REJECTIONS;
-  private waiting: Waiting[] = [];
+  private waiting: QueuedInput[] = [];
   /** Number of requests in `waiting`, excluding one that is being processed. */
   private waitingRequestCount = 0;
   /** Time at which the input being processed finishes; Infinity if the host is idle. */
   private busyUntil: Micros = Infinity;
 
-  constructor(bound: number, countsRequests = false) {
-    this.capacity = bound;
-    this.limitsOnlyRequests = countsRequests;
+  constructor(capacity: number, limitsOnlyRequests = false) {
+    this.capacity = capacity;
+    this.limitsOnlyRequests = limitsOnlyRequests;
   }
 
   /** Number of inputs in the queue, including the one being processed. */

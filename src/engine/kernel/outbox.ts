@@ -12,10 +12,10 @@ export class Outbox {
   private readonly transport: Transport;
   private readonly replicas: readonly Replica[];
 
-  constructor(core: Core, transport: Transport, all: readonly Replica[]) {
+  constructor(core: Core, transport: Transport, replicas: readonly Replica[]) {
     this.core = core;
     this.transport = transport;
-    this.replicas = all;
+    this.replicas = replicas;
   }
 
   /** Sends a message or reply. The journal records it depends on must already be synced. */

@@ -12,9 +12,9 @@ export class Pairs {
   /** Number of active faults, for a fast path when there are none. */
   private activeFaultCount = 0;
 
-  constructor(hosts: number, original?: Pairs) {
-    this.hostCount = hosts;
-    this.faults = original?.faults.slice() ?? new Uint8Array(hosts * hosts);
+  constructor(hostCount: number, original?: Pairs) {
+    this.hostCount = hostCount;
+    this.faults = original?.faults.slice() ?? new Uint8Array(hostCount * hostCount);
     this.activeFaultCount = original?.activeFaultCount ?? 0;
   }
 

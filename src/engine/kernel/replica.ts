@@ -15,7 +15,7 @@ import type { KernelSpec, ModeTransition } from './spec.ts';
 import type { Reason, Transit } from './transit.ts';
 
 /** A journal record awaiting a disk sync. Once it is on disk, the protocol is notified with a `synced` input. */
-interface Announced {
+interface SyncToReport {
   readonly record: JournalRecord;
   /** The record's position among all records ever appended, so truncating the journal does not change it. */
   readonly number: number;
@@ -48,7 +48,7 @@ export class Replica implements ReplicaView {
   held: Transit[] = [];
   /** Outgoing messages wait until this many journal records, including truncated ones, are on disk. */
   gate = 0;
-  private syncsToReport: readonly Announced[] = [];
+  private syncsToReport: readonly SyncToReport[] = [];
   boots = 0;
   paused = false;
   /** Time of the next sync of a periodic commit log; Infinity if none is planned. */
@@ -142,7 +142,7 @@ export class Replica implements ReplicaView {
   }
 
   /** Removes the newly synced records from `syncsToReport`. Returns the newest, to report to the protocol. */
-  takeAnnounced(): Announced | undefined {
+  takeAnnounced(): SyncToReport | undefined {
     if (this.syncsToReport.length === 0) return undefined;
     const latest = this.syncsToReport.findLast(({ number }) => number <= this.onDisk);
     if (latest)

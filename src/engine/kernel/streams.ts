@@ -34,7 +34,7 @@ export interface StreamPort {
 
 /**
  * Head-of-line blocking on one connection: the messages in `blockedMessages` have arrived, but wait for earlier ones in
- * `missing`. Both hold indices into the in-flight list.
+ * `missingMessages`. Both hold indices into the in-flight list.
  */
 interface Gaps {
   readonly missingMessages: readonly number[];

@@ -62,8 +62,8 @@ export class Trace {
   private readonly stringHashCache: Map<string, number>;
   private readonly kindHashCache: { kind: string; hash: number }[] = [];
 
-  constructor(texts = new Map<string, number>()) {
-    this.stringHashCache = texts;
+  constructor(stringHashCache = new Map<string, number>()) {
+    this.stringHashCache = stringHashCache;
   }
 
   event(time: Micros, kind: number, entity: number): void {

@@ -32,18 +32,18 @@ export class Transport implements StreamPort {
 
   constructor(
     core: Core,
-    access: readonly AccessSpec[],
-    sites: readonly number[],
+    accessLinks: readonly AccessSpec[],
+    replicaSites: readonly number[],
     network: Network,
     streams: StreamsFor | null,
     original?: Transport,
   ) {
     this.core = core;
-    this.accessLinks = access;
-    this.replicaSites = sites;
+    this.accessLinks = accessLinks;
+    this.replicaSites = replicaSites;
     this.network = network;
     this.inFlight = original?.inFlight.clone() ?? new InFlight();
-    this.clientSites = original?.clientSites.slice() ?? access.map(({ site }) => site);
+    this.clientSites = original?.clientSites.slice() ?? accessLinks.map(({ site }) => site);
     this.streams = original?.streams?.clone(core, this) ?? streams?.(core, this) ?? null;
     if (!original) return;
     this.sent = original.sent;

@@ -17,7 +17,7 @@ export interface QuorumSystem {
   readonly replicationFactor: number;
   readonly readQuorum: number;
   readonly writeQuorum: number;
-  /** One-way latency between coordinator and replica. `classes` overrides it by message class. */
+  /** One-way latency between coordinator and replica. `latencyByClass` overrides it by message class. */
   readonly latency: LatencySpec;
   readonly latencyByClass?: ClassLatencies;
   readonly fanout: 'all' | 'random-quorum';

@@ -53,7 +53,7 @@ interface Candidate {
   readonly dueAt: Micros;
 }
 
-interface Miss {
+interface MissedWrite {
   readonly reader: OperationRecord;
   readonly write: OperationRecord;
   readonly history: History;
@@ -80,12 +80,12 @@ export class Causes {
 
   constructor(
     world: World,
-    eras = new CutIntervals(world),
+    cutIntervals = new CutIntervals(world),
     faultIntervals = new FaultIntervals(),
     leases = new Leases(world),
   ) {
     this.world = world;
-    this.cutIntervals = eras;
+    this.cutIntervals = cutIntervals;
     this.faultIntervals = faultIntervals;
     this.leases = leases;
     this.outages = world.slots.map(() => []);
@@ -200,7 +200,7 @@ export class Causes {
     return this.world.services.find(({ name }) => name === service);
   }
 
-  private causeOfMiss(miss: Miss): ViolationCause {
+  private causeOfMiss(miss: MissedWrite): ViolationCause {
     const { reader, write } = miss;
     const slots = this.serviceOf(reader)?.slots ?? [];
     const answering = reader.reply?.answeredBy.length ? reader.reply.answeredBy : [reader.replica];
@@ -221,7 +221,7 @@ export class Causes {
     return this.answerTimes.get(reader.id) ?? reader.finishedAt;
   }
 
-  private causeAt(miss: Miss, slot: Slot): Candidate {
+  private causeAt(miss: MissedWrite, slot: Slot): Candidate {
     const { reader, write, propagation } = miss;
     const answeredAt = this.answeredAt(reader);
     const towards = propagation
@@ -294,7 +294,7 @@ export class Causes {
    * missed write began, the cause is clock skew.
    */
   private causeOfOverwrite(
-    miss: Miss,
+    miss: MissedWrite,
     slot: Slot,
     by: VersionId | null,
     carrier?: Carrier,
@@ -333,7 +333,7 @@ export class Causes {
     return this.origins.get(write.id) ?? presumed;
   }
 
-  private causeOfUnsent(miss: Miss, slot: Slot): ViolationCause {
+  private causeOfUnsent(miss: MissedWrite, slot: Slot): ViolationCause {
     const { reader, write } = miss;
     const origin = this.originOf(write);
     if (origin?.slot !== slot || !origin.storesKey) return this.outOfReach(miss, slot);
@@ -345,7 +345,7 @@ export class Causes {
     return this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null);
   }
 
-  private outOfReach({ reader, write, propagation }: Miss, slot: Slot): ViolationCause {
+  private outOfReach({ reader, write, propagation }: MissedWrite, slot: Slot): ViolationCause {
     const origin = this.originOf(write);
     if (!origin) return { kind: 'lag' };
     const answeredAt = this.answeredAt(reader);

@@ -14,9 +14,9 @@ export class CutIntervals {
   private readonly world: World;
   private intervals: readonly CutInterval[];
 
-  constructor(world: World, list: readonly CutInterval[] = []) {
+  constructor(world: World, intervals: readonly CutInterval[] = []) {
     this.world = world;
-    this.intervals = list;
+    this.intervals = intervals;
   }
 
   began(since: Micros, componentOfSite: readonly number[], cut: ReadonlySet<number>): void {

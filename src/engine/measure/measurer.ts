@@ -55,7 +55,7 @@ export class Measurer implements Observer {
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missedWrites: MissedWrites | null;
   /**
-   * Equals `missed` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is null
+   * Equals `missedWrites` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is null
    * until then, to avoid the cost of tracking.
    */
   private activeMissedWrites: MissedWrites | null;
@@ -74,13 +74,13 @@ export class Measurer implements Observer {
 
   constructor(
     world: World,
-    missed: MissedWrites | null,
+    missedWrites: MissedWrites | null,
     crdtMeter: CrdtConsistencyMeter | null = null,
   ) {
     this.world = world;
     this.replicasByService = new Map(world.services.map(({ name, slots }) => [name, slots]));
-    this.missedWrites = missed;
-    this.activeMissedWrites = missed?.isConcerned ? missed : null;
+    this.missedWrites = missedWrites;
+    this.activeMissedWrites = missedWrites?.isConcerned ? missedWrites : null;
     this.crdtMeter = crdtMeter;
     this.sessions = this.batched(new SessionChecker((a, b) => this.compareVersions(a, b)));
     this.convergence = new Convergence(world);

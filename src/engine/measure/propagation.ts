@@ -5,7 +5,7 @@ import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
 import type { Micros, VersionId } from '../model.ts';
 
 /** What became of a message. `beaten` means that it arrived, but the replica kept another version. */
-type CarrierFate = 'flying' | 'arrived' | 'beaten' | LossReason;
+type CarrierStatus = 'flying' | 'arrived' | 'beaten' | LossReason;
 
 /** A message's wait at its destination, caused by a `hold` fault or a paused host. */
 export interface Wait {
@@ -20,7 +20,7 @@ export interface Carrier {
   readonly sentAt: Micros;
   /** Scheduled arrival time, even if the message was dropped. */
   readonly scheduledArrival: Micros;
-  status: CarrierFate;
+  status: CarrierStatus;
   at: Micros;
   /** Index of the link on which the message was dropped, or -1. */
   droppedOnLink: number;
@@ -29,13 +29,13 @@ export interface Carrier {
 }
 
 /** The messages that carry one version between replicas. */
-interface Carried {
+interface VersionCarriers {
   /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
   readonly ownerToken: object;
   readonly carriers: Carrier[];
 }
 
-/** A `Carried` record packed into integers, at a tenth of the size. Used only if all its messages arrived on time. */
+/** A `VersionCarriers` record packed into integers, at a tenth of the size. Used only if all its messages arrived on time. */
 type Packed = readonly number[];
 /**
  * Flag bit in a packed message record: set if the record includes the message's id and send time. Otherwise the id is
@@ -99,7 +99,7 @@ function unpack(numbers: Packed): Carrier[] {
 const REPEATS = 3;
 
 export class Propagation {
-  private carriers = new ByOperation<Carried | Packed>();
+  private carriers = new ByOperation<VersionCarriers | Packed>();
   private ownerToken = {};
   /** Time of the latest random packet loss, keyed by "from/to". */
   private lastPacketLossAt = new Map<string, Micros>();
@@ -166,7 +166,7 @@ export class Propagation {
     return latestOf(this.writable(version).carriers, id);
   }
 
-  private writable(version: VersionId): Carried {
+  private writable(version: VersionId): VersionCarriers {
     const { ownerToken } = this;
     const known = this.carriers.get(version);
     if (known && 'ownerToken' in known && known.ownerToken === ownerToken) return known;

@@ -21,11 +21,11 @@ export class SessionRounds {
   constructor(
     checker: SessionChecker,
     stamps: Stamps | undefined,
-    broken: (record: OperationRecord) => void,
+    onViolation: (record: OperationRecord) => void,
   ) {
     this.checker = checker;
     this.stamps = stamps;
-    this.onViolation = broken;
+    this.onViolation = onViolation;
     // The checker reads the current timestamps, so check the buffered operations before any timestamp changes.
     if (stamps) stamps.beforeChange = () => this.flush();
   }

@@ -17,9 +17,9 @@ export class Stamps {
   /** Number of protocol switches so far. Timestamps set after a switch are newer than all earlier ones. */
   private switchCount: number;
 
-  constructor(stamps = new ByOperation<Stamp | null>(), eras = 0) {
+  constructor(stamps = new ByOperation<Stamp | null>(), switchCount = 0) {
     this.stamps = stamps;
-    this.switchCount = eras;
+    this.switchCount = switchCount;
   }
 
   beginAnew(): void {

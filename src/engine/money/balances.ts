@@ -25,7 +25,10 @@ export interface Booked {
   readonly batch?: Micros;
 }
 
-const FATES: Readonly<Record<string, Booked['fate']>> = { done: 'taken', queued: 'open' };
+const POSTING_STATUSES: Readonly<Record<string, Booked['fate']>> = {
+  done: 'taken',
+  queued: 'open',
+};
 
 export interface AccountBook {
   readonly paymentMethod: PaymentMethod;
@@ -84,7 +87,7 @@ function bookedIn(method: PaymentMethod, content: Content): AccountBook['posting
   return new Map(
     postings.map(({ id, fate: status, ...more }): [OperationId, Booked] => [
       parentOperation(id),
-      { ...more, fate: FATES[status] ?? 'refused' },
+      { ...more, fate: POSTING_STATUSES[status] ?? 'refused' },
     ]),
   );
 }

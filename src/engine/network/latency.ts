@@ -55,14 +55,14 @@ export class LinkLatencies {
   private readonly siteCount: number;
   private readonly paths: ReadonlyMap<number, Path>;
 
-  constructor(sites: number, fibres: readonly FibreSpec[], paths: readonly PathSpec[]) {
+  constructor(siteCount: number, fibres: readonly FibreSpec[], paths: readonly PathSpec[]) {
     this.fibres = fibres;
-    this.siteCount = sites;
+    this.siteCount = siteCount;
     const open = fibres.map(({ a, b }, index) => ({ a, b, cost: costOf(fibres[index]!) }));
     this.paths = new Map(
       paths.map((path) => {
-        const place = path.from * sites + path.to;
-        const expectedLatency = distances(sites, open, path.to)[path.from]!;
+        const place = path.from * siteCount + path.to;
+        const expectedLatency = distances(siteCount, open, path.to)[path.from]!;
         return [place, { ...path, expectedLatency, randomKey: -1 - place }];
       }),
     );

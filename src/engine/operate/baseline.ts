@@ -20,8 +20,8 @@ export class Baseline {
   private faultFreeRun: Simulation | null = null;
   private p99 = { at: -1, byOrigin: new Map<string, Micros>() };
 
-  constructor(watched: Simulation, end?: Micros) {
-    this.observedRun = watched;
+  constructor(observedRun: Simulation, end?: Micros) {
+    this.observedRun = observedRun;
     this.end = end;
     this.longestDeadline = Math.max(0, ...watched.scenario.clients.map(({ deadline }) => deadline));
   }

@@ -10,12 +10,12 @@ import type { Connectivity } from './connectivity.ts';
  * had not yet noticed. `misdirected`: its receiver was down or cut off. `full`: the queue was full. `contended`:
  * another Paxos proposer came first.
  */
-export type Mishap = 'lost' | 'rerouted' | 'misdirected' | 'full' | 'contended';
+export type MessageFault = 'lost' | 'rerouted' | 'misdirected' | 'full' | 'contended';
 
 export interface RequestEvidence {
   /** The last time at which a message for this request was in flight, or a replica answered the request. */
   activeUntil: Micros;
-  readonly messageFaults: Set<Mishap>;
+  readonly messageFaults: Set<MessageFault>;
   /** Calls to other services: the calling replica, and the one called. */
   readonly calls: (readonly [from: Slot, to: Slot])[];
 }
@@ -23,7 +23,7 @@ export interface RequestEvidence {
 export class Evidence implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
-  /** The times of each kind of `Mishap`, such as a lost message or heartbeat, per service and in order. */
+  /** The times of each kind of `MessageFault`, such as a lost message or heartbeat, per service and in order. */
   private readonly messageFaultTimes = new Map<string, Micros[]>();
 
   constructor(connectivity: Connectivity) {
@@ -43,8 +43,8 @@ export class Evidence implements Observer {
   }
 
   /** True if any message of the service had this problem between `from` and `to`. */
-  hadMessageFault(service: number, mishap: Mishap, from: Micros, to: Micros): boolean {
-    const times = this.messageFaultTimes.get(`${service} ${mishap}`) ?? [];
+  hadMessageFault(service: number, messageFault: MessageFault, from: Micros, to: Micros): boolean {
+    const times = this.messageFaultTimes.get(`${service} ${messageFault}`) ?? [];
     return (times[lastAtOrBefore(times, to, (time) => time)] ?? -Infinity) >= from;
   }
 
@@ -88,10 +88,10 @@ export class Evidence implements Observer {
     if (note.kind === 'paxos-lost') this.forRequest(note.operation!).messageFaults.add('contended');
   }
 
-  private record(at: Micros, { serves, service }: Flight, mishap: Mishap): void {
-    if (serves > 0) this.forRequest(serves).messageFaults.add(mishap);
-    const times = this.messageFaultTimes.get(`${service} ${mishap}`) ?? [];
+  private record(at: Micros, { serves, service }: Flight, messageFault: MessageFault): void {
+    if (serves > 0) this.forRequest(serves).messageFaults.add(messageFault);
+    const times = this.messageFaultTimes.get(`${service} ${messageFault}`) ?? [];
     if (at > (times.at(-1) ?? -1)) times.push(at);
-    this.messageFaultTimes.set(`${service} ${mishap}`, times);
+    this.messageFaultTimes.set(`${service} ${messageFault}`, times);
   }
 }

@@ -24,7 +24,7 @@ import type { Kpis, Thresholds } from './targets.ts';
 import { Watch } from './watch.ts';
 
 /**
- * A period in which host `observer` suspected that the hosts listed in `of` had failed. An empty list means that `observer` lost
+ * A period in which host `observer` suspected that the hosts listed in `suspectedHosts` had failed. An empty list means that `observer` lost
  * its majority and stepped down as leader.
  */
 export interface HostSuspicion {

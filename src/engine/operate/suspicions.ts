@@ -36,7 +36,7 @@ export class Suspicions implements Observer {
   private readonly replicas: () => readonly ReplicaView[];
   /** The leader that each replica last followed. The entry is removed once the replica suspects that leader. */
   private readonly lastLeaderOf = new Map<Slot, Slot>();
-  /** `heard[receiver][sender]` is the send time of the latest message that showed the sender to be alive. */
+  /** `lastHeardAt[receiver][sender]` is the send time of the latest message that showed the sender to be alive. */
   private readonly lastHeardAt: Micros[][];
 
   constructor(connectivity: Connectivity, replicas: () => readonly ReplicaView[]) {

@@ -7,11 +7,11 @@ import type { Key, Micros, OperationId } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { UnansweredReason } from './classes.ts';
 import type { Connectivity, Epoch } from './connectivity.ts';
-import type { Evidence, Mishap } from './evidence.ts';
+import type { Evidence, MessageFault } from './evidence.ts';
 import type { Suspicions } from './suspicions.ts';
 import { TICK } from './targets.ts';
 
-interface Watched {
+interface RunObservers {
   readonly simulation: Simulation;
   readonly connectivity: Connectivity;
   readonly evidence: Evidence;
@@ -31,7 +31,7 @@ type Attempt = Pick<
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: Attempt): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
-function slotOf({ connectivity }: Watched, { service, replica }: Attempt): Slot {
+function slotOf({ connectivity }: RunObservers, { service, replica }: Attempt): Slot {
   return connectivity.world.services.find(({ name }) => name === service)!.slots[replica]!;
 }
 
@@ -40,7 +40,7 @@ function slotOf({ connectivity }: Watched, { service, replica }: Attempt): Slot 
  * cut off from neither.
  */
 function lackOf(
-  { simulation, connectivity }: Watched,
+  { simulation, connectivity }: RunObservers,
   epoch: Epoch,
   slot: Slot,
   key: Key,
@@ -62,7 +62,7 @@ function lackOf(
 }
 
 /** Blames an unanswered request on a crash or network fault, e.g. an unreachable quorum. Null if none fits. */
-export function whyOutOfReach(watched: Watched, record: Attempt): UnansweredReason | null {
+export function whyOutOfReach(watched: RunObservers, record: Attempt): UnansweredReason | null {
   const { connectivity, evidence } = watched;
   const { services, slots } = connectivity.world;
   const { op, reply, place } = record;
@@ -97,7 +97,7 @@ export function whyOutOfReach(watched: Watched, record: Attempt): UnansweredReas
 
 /** The same for one moment of a wait. The calls of operation `id` show which other services the request needs. */
 export function whyOutOfReachAt(
-  watched: Watched,
+  watched: RunObservers,
   request: AnyRequest,
   time: Micros,
   id: OperationId = 'id' in request ? request.id : 0,
@@ -116,7 +116,7 @@ export function whyOutOfReachAt(
 
 /** Why a request was never sent: what held up `blocking`, its client's previous operation, when it was due. */
 export function whySkipped(
-  watched: Watched,
+  watched: RunObservers,
   request: UnsentRequest,
   blocking: OperationId,
 ): UnansweredReason {
@@ -133,7 +133,7 @@ const QUEUE_SHARE = 0.1;
 const AFTER_LOSS = 2_000_000;
 
 /** Why a request went unanswered although everything that it needed was reachable. */
-export function whyWithinReach(watched: Watched, record: OperationRecord): UnansweredReason {
+export function whyWithinReach(watched: RunObservers, record: OperationRecord): UnansweredReason {
   const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
   const { messageFaults, calls, activeUntil } = evidence.forRequest(record.id);
@@ -143,8 +143,8 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
   const slot = slotOf(watched, record);
   const involved = [slot, ...calls.map(([, callee]) => callee)];
   const services = [...new Set(involved.map((one) => connectivity.world.slots[one]!.service))];
-  const befell = (mishap: Mishap, since = from): boolean =>
-    services.some((service) => evidence.hadMessageFault(service, mishap, since, to));
+  const befell = (messageFault: MessageFault, since = from): boolean =>
+    services.some((service) => evidence.hadMessageFault(service, messageFault, since, to));
   const ticks = watched.ticks.slice(Math.floor(from / TICK), Math.ceil(to / TICK) + 1);
   const epochs = connectivity.during(from, to);
   const isLeaderless = (service: number): boolean => {
@@ -152,16 +152,16 @@ export function whyWithinReach(watched: Watched, record: OperationRecord): Unans
     const elects = slots.some((one) => (simulation.facts(one)?.role ?? 'member') !== 'member');
     return elects && epochs.some(({ leaders }) => !leaders.some((one) => slots.includes(one)));
   };
-  const isQueued = ({ queueDelayByService }: Watched['ticks'][number]): boolean =>
+  const isQueued = ({ queueDelayByService }: RunObservers['ticks'][number]): boolean =>
     services.some((service) => queueDelayByService[service]! > QUEUE_SHARE * (to - from));
   const isElecting = services.some(isLeaderless);
   const isWhole = epochs.every((epoch) =>
     epoch.isLiveByReplica.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // True if dropped messages (of kind `mishap`) can explain the failure: some were dropped during or just before the
+  // True if dropped messages (of kind `messageFault`) can explain the failure: some were dropped during or just before the
   // request. An election while a replica was unreachable takes precedence as the cause.
-  const dropped = (mishap: Mishap): boolean =>
-    befell(mishap, from - AFTER_LOSS) && (isWhole || !isElecting);
+  const dropped = (messageFault: MessageFault): boolean =>
+    befell(messageFault, from - AFTER_LOSS) && (isWhole || !isElecting);
   if (dropped('full')) return 'queue-full';
   if (why === 'timed-out' && ticks.some(isQueued)) return 'queue-long';
   if (dropped('lost')) return 'messages-lost';

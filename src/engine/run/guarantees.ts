@@ -25,7 +25,7 @@ import type {
 } from '../scenario/types.ts';
 
 /** A run up to time `now`, with its resolved scenario. */
-interface Played {
+interface RunSoFar {
   readonly run: Run;
   readonly scenario: Scenario;
   readonly now: Micros;
@@ -33,7 +33,7 @@ interface Played {
 }
 
 /** Every consistency mode that the service has run in up to `now`. */
-function modesOfService({ run, scenario, now }: Played, service: string): readonly Mode[] {
+function modesOfService({ run, scenario, now }: RunSoFar, service: string): readonly Mode[] {
   const switches = [...scenario.timeline, ...run.interventions].filter(
     (act) => act.kind === 'switch' && act.service === service && act.at <= now,
   );
@@ -43,7 +43,7 @@ function modesOfService({ run, scenario, now }: Played, service: string): readon
 }
 
 /** True if the run still has all the settings of the preset `strategy`, i.e. none was overridden later. */
-function isInForce(played: Played, written: Scenario, strategy: string): boolean {
+function isInForce(played: RunSoFar, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;
   const alone = writtenScenario({ ...modeless, settings: [{ path: STRATEGY, value: strategy }] });
@@ -91,7 +91,12 @@ const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
   );
 
 /** True if the run changed the settings or mode of service `id` so that invariant `name` is no longer guaranteed. */
-function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
+function isUndermined(
+  name: InvariantName,
+  before: Scenario,
+  played: RunSoFar,
+  id: string,
+): boolean {
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
   if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
@@ -111,10 +116,10 @@ const SURVIVE_ROLLBACK: ReadonlySet<InvariantName> = new Set([
 ]);
 
 /** True if a forced failover (by the user, the scenario's timeline or a policy) has forked any Raft replica's log. */
-export const wasTakenOver = ({ replicas = [] }: Pick<Played, 'replicas'>): boolean =>
+export const wasTakenOver = ({ replicas = [] }: Pick<RunSoFar, 'replicas'>): boolean =>
   replicas.some((replica) => replica.protocol.wanted && branchOf(replica) > 0);
 
-export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Played): boolean {
+export function isPromised({ name, promisedIn }: ScenarioInvariant, played: RunSoFar): boolean {
   const { run, scenario } = played;
   const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
   const ids = Object.keys(scenario.services);

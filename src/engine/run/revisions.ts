@@ -9,7 +9,7 @@ import { resolveService, resolveServiceInMode } from '../scenario/presets.ts';
 import type { ResolvedService } from '../scenario/presets.ts';
 import type { Intervention, KeySettings, Scenario } from '../scenario/types.ts';
 
-interface Played {
+interface ReplayedRun {
   readonly scenario: Scenario;
   /** The scenario's timeline and the user's interventions. */
   readonly interventions: readonly Intervention[];
@@ -20,7 +20,7 @@ interface Played {
 /** Returns a function that tests whether a run is affected by the engine bug fix called `name`. */
 const corrected =
   (name: string) =>
-  ({ scenario, services }: Played): boolean =>
+  ({ scenario, services }: ReplayedRun): boolean =>
     services.some((service) =>
       protocolNamed(fullEngineParts, service.protocol).corrected?.[name]?.(
         protocolSetup(service, scenario),
@@ -28,14 +28,14 @@ const corrected =
       ),
     );
 
-const logged = ({ services }: Played): readonly ResolvedService[] =>
+const logged = ({ services }: ReplayedRun): readonly ResolvedService[] =>
   services.filter(({ protocol }) => protocolNamed(fullEngineParts, protocol).agreesBy === 'log');
 
-const hasDisks = ({ scenario, interventions }: Played): boolean =>
+const hasDisks = ({ scenario, interventions }: ReplayedRun): boolean =>
   scenario.hosts.some(({ disk }) => disk !== undefined) ||
   interventions.some((act) => act.kind === 'set' && act.path.endsWith('.disk'));
 
-const retriesWithSameId = ({ scenario, services }: Played): boolean =>
+const retriesWithSameId = ({ scenario, services }: ReplayedRun): boolean =>
   scenario.clients.some(({ retries = 0 }) => retries > 0) ||
   services.some(({ settings }) => settings.retry?.id === 'same');
 
@@ -43,10 +43,10 @@ const keysOf = ({ settings }: ResolvedService): readonly KeySettings[] =>
   Object.values(settings.keys ?? {});
 const hasKeys =
   (holds: (keys: KeySettings) => boolean) =>
-  ({ services }: Played): boolean =>
+  ({ services }: ReplayedRun): boolean =>
     services.flatMap(keysOf).some(holds);
 
-const merging = (played: Played): readonly ResolvedService[] =>
+const merging = (played: ReplayedRun): readonly ResolvedService[] =>
   played.services.filter(
     (service) => !logged(played).includes(service) && mergesAny(service.settings),
   );
@@ -55,7 +55,10 @@ const merging = (played: Played): readonly ResolvedService[] =>
 const GUARANTEED_ENTRIES = 500;
 
 /** True if the run might bring a key to its size limit. Each character of text counts as one change. */
-function mayFill({ scenario, interventions }: Played, { id, settings }: ResolvedService): boolean {
+function mayFill(
+  { scenario, interventions }: ReplayedRun,
+  { id, settings }: ResolvedService,
+): boolean {
   const kindOf = fullEngineParts.kindsOf(settings);
   const asked = new Map<string, number>();
   const count = (key: string, more: number) => asked.set(key, (asked.get(key) ?? 0) + more);
@@ -74,7 +77,7 @@ function mayFill({ scenario, interventions }: Played, { id, settings }: Resolved
   return [...asked].some(([key, most]) => most > GUARANTEED_ENTRIES && isSized(kindOf(key)));
 }
 
-function isRead({ scenario, interventions }: Played, { id }: ResolvedService): boolean {
+function isRead({ scenario, interventions }: ReplayedRun, { id }: ResolvedService): boolean {
   const scripted = new Set(
     interventions.flatMap((act) =>
       act.kind === 'invoke' && act.act.kind === 'check' ? act.client : [],
@@ -88,7 +91,7 @@ function isRead({ scenario, interventions }: Played, { id }: ResolvedService): b
 }
 
 function mayHaveSoleVoter(
-  { interventions }: Played,
+  { interventions }: ReplayedRun,
   { id, hosts, settings }: ResolvedService,
 ): boolean {
   const byOperator = interventions.flatMap((act) => {
@@ -222,7 +225,7 @@ const DIFFERENCES = {
   },
 } as const satisfies Record<
   string,
-  { readonly sinceRevision: number; readonly affects: (played: Played) => boolean }
+  { readonly sinceRevision: number; readonly affects: (played: ReplayedRun) => boolean }
 >;
 
 export type EngineDifference = keyof typeof DIFFERENCES;

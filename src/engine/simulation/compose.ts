@@ -49,7 +49,7 @@ import type { SimulationOptions } from './options.ts';
 import { drawsOf, buildTopology } from './topology.ts';
 import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
 
-class Composed implements Simulation {
+class ComposedSimulation implements Simulation {
   readonly scenario: Scenario;
   private readonly kernel: Kernel;
   private readonly parts: EngineParts;
@@ -295,7 +295,7 @@ class Composed implements Simulation {
   }
 
   clone(): Simulation {
-    return new Composed(this.currentRun, this.scenario, this.kernel.clone(), this.parts);
+    return new ComposedSimulation(this.currentRun, this.scenario, this.kernel.clone(), this.parts);
   }
 
   get whole(): boolean {
@@ -393,7 +393,7 @@ export function composeSimulation(
     ...(options.recorder && { onRandomDraw: options.recorder }),
     ...(options.trace && { trace: options.trace }),
   });
-  const simulation = new Composed(run, scenario, kernel, parts);
+  const simulation = new ComposedSimulation(run, scenario, kernel, parts);
   kernel.clients.setAdmissionRate(0, scenario.waitingRoom?.rate ?? 0, kernel);
   kernel.start();
   return simulation;

@@ -5,7 +5,7 @@ import type { Dice } from './dice.ts';
 import { DEFAULT_FAULT_WEIGHTS } from './profile.ts';
 import type { FaultKind, Profile, FaultWeights } from './profile.ts';
 
-export interface Breakable {
+export interface FaultTargets {
   readonly fibres: readonly string[];
   readonly hosts: readonly string[];
 }
@@ -25,7 +25,7 @@ function drawKind(dice: Dice, weights: FaultWeights): FaultKind | null {
 }
 
 /** Crashes one host, or all as in a power failure. Often restarts them before peers can notice. */
-function drawCrash(dice: Dice, { hosts }: Breakable, at: number): Intervention[] {
+function drawCrash(dice: Dice, { hosts }: FaultTargets, at: number): Intervention[] {
   const down = dice.chance(20) ? hosts : [dice.oneOf(hosts)];
   const back = at + dice.between(1, dice.oneOf([10, 50, 700])) * MS;
   const soon = dice.chance(60);
@@ -38,7 +38,7 @@ function drawCrash(dice: Dice, { hosts }: Breakable, at: number): Intervention[]
 /** Randomly either injects or repairs a fault of this kind, so that faults come and go throughout the run. */
 function drawFault(
   dice: Dice,
-  { fibres, hosts }: Breakable,
+  { fibres, hosts }: FaultTargets,
   kind: FaultKind,
   at: number,
 ): Intervention {
@@ -72,7 +72,7 @@ function drawFault(
 
 export function drawFaults(
   dice: Dice,
-  breakable: Breakable,
+  breakable: FaultTargets,
   profile: Profile,
   end: number,
 ): Intervention[] {
@@ -208,7 +208,7 @@ export function drawCrdtEdits(
 }
 
 /** Repairs every fault except clock skew. The system must recover even with skewed clocks. */
-export function repairOf({ fibres, hosts }: Breakable, at: number): Intervention[] {
+export function repairOf({ fibres, hosts }: FaultTargets, at: number): Intervention[] {
   const pairs = pairsOf(hosts);
   const reset = (path: string): Intervention => ({ kind: 'set', at, path, value: 0 });
   return [

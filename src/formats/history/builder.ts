@@ -53,7 +53,7 @@ export interface BuiltHistory {
   readonly warnings: readonly RecordWarning[];
 }
 
-interface Open {
+interface PendingInvocation {
   readonly event: RecordedEvent;
   readonly line: number;
 }
@@ -71,7 +71,7 @@ export class HistoryBuilder {
   readonly warnings = new Warnings();
   private events: RecordedEvent[] = [];
   readonly lineNumbers: number[] = [];
-  private readonly pendingByProcess = new Map<number | string, Open>();
+  private readonly pendingByProcess = new Map<number | string, PendingInvocation>();
   /** Maps each process whose last operation has an unknown outcome (`info`) to that event's line number. */
   private readonly crashLineByProcess = new Map<number | string, number>();
   private hasKeys = false;
@@ -137,7 +137,11 @@ export class HistoryBuilder {
     }
   }
 
-  private addInvocation(event: RecordedEvent, line: number, open: Open | undefined): void {
+  private addInvocation(
+    event: RecordedEvent,
+    line: number,
+    open: PendingInvocation | undefined,
+  ): void {
     const since = open?.line ?? this.crashLineByProcess.get(event.process);
     if (since !== undefined) {
       const process = inputExcerpt(event.process);
@@ -146,7 +150,11 @@ export class HistoryBuilder {
     this.pendingByProcess.set(event.process, { event, line });
   }
 
-  private addCompletion(event: RecordedEvent, line: number, open: Open | undefined): void {
+  private addCompletion(
+    event: RecordedEvent,
+    line: number,
+    open: PendingInvocation | undefined,
+  ): void {
     if (!open) throw completesNothing(event, line);
     if (open.event.f !== event.f || open.event.key !== event.key) {
       const parameters = {

@@ -4,7 +4,7 @@
  */
 import type { Flight, Intervention, Micros, NoteRecord, Simulation } from '../../engine/index.ts';
 import { RunLog } from './run-log.ts';
-import type { Passage } from './run-log.ts';
+import type { LoggedMessage } from './run-log.ts';
 
 export interface TraceEvent {
   readonly name: string;
@@ -28,7 +28,7 @@ const PROCESS = { clients: 1, messages: 2, replicas: 3, cables: 4, faults: 5 } a
 /** Display names of clients and hosts by id. Unlisted ones are shown by id. */
 export type TraceNames = Readonly<Record<string, string>>;
 
-interface Band {
+interface FaultSpan {
   readonly name: string;
   readonly from: Micros;
   readonly to: Micros;
@@ -38,7 +38,7 @@ export class ChromeTrace {
   private readonly names: TraceNames;
   /** Pass this observer when creating the simulation, so that it sees the first message. */
   readonly log = new RunLog();
-  private readonly faultSpans: Band[] = [];
+  private readonly faultSpans: FaultSpan[] = [];
   private readonly activeFaultStarts = new Map<string, Micros>();
 
   constructor(names: TraceNames = {}) {
@@ -68,12 +68,12 @@ export class ChromeTrace {
     const { names } = this;
     const { now } = simulation;
     const nameOf = namerOf(simulation, names);
-    const passages = [...this.log.passages];
+    const loggedMessages = [...this.log.loggedMessages];
     return [
       ...titles(simulation, names),
       ...operations(simulation),
-      ...passages.flatMap((passage) => message(now, nameOf, passage)),
-      ...arrows(now, nameOf, passages),
+      ...loggedMessages.flatMap((loggedMessage) => message(now, nameOf, loggedMessage)),
+      ...arrows(now, nameOf, loggedMessages),
       ...notes(this.log.notes),
       ...bandEvents(simulation, this.faultSpans),
     ];
@@ -169,7 +169,11 @@ function namerOf(simulation: Simulation, names: TraceNames): Namer {
   return ({ kind, from, to }) => `${kind}: ${nameOf(from)} to ${nameOf(to)}`;
 }
 
-function message(now: Micros, nameOf: Namer, { flight, endedAt, causedBy }: Passage): TraceEvent[] {
+function message(
+  now: Micros,
+  nameOf: Namer,
+  { flight, endedAt, causedBy }: LoggedMessage,
+): TraceEvent[] {
   const { id, sentAt, serves, fate: status, death } = flight;
   // Skip a lost message that is still waiting to be resent. Its `sentAt` is the time of that future resend.
   if (sentAt > now) return [];
@@ -182,7 +186,11 @@ function message(now: Micros, nameOf: Namer, { flight, endedAt, causedBy }: Pass
 }
 
 /** Flow arrows from send to delivery. Omits heartbeats, which would hide all other messages. */
-function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): TraceEvent[] {
+function arrows(
+  now: Micros,
+  nameOf: Namer,
+  loggedMessages: readonly LoggedMessage[],
+): TraceEvent[] {
   const steps = new Map<string, TraceEvent>();
   const stepAt = (end: Flight['from'], ts: Micros): Pick<TraceEvent, 'pid' | 'tid' | 'ts'> => {
     const at =
@@ -194,7 +202,7 @@ function arrows(now: Micros, nameOf: Namer, passages: readonly Passage[]): Trace
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };
-  const drawn = passages.flatMap(({ flight, endedAt }): TraceEvent[] => {
+  const drawn = loggedMessages.flatMap(({ flight, endedAt }): TraceEvent[] => {
     const { id, from, to, sentAt, fate: status, messageClass } = flight;
     if (status !== 'delivered' || messageClass === 'beat' || endedAt > now) return [];
     const same = { name: nameOf(flight), cat: 'arrow', id };
@@ -218,7 +226,7 @@ function notes(noted: readonly NoteRecord[]): TraceEvent[] {
   }));
 }
 
-function bandEvents({ scenario }: Simulation, bands: readonly Band[]): TraceEvent[] {
+function bandEvents({ scenario }: Simulation, bands: readonly FaultSpan[]): TraceEvent[] {
   const names = [...new Set(bands.map(({ name }) => name))];
   const fibres = new Set(scenario.fibres.map(({ id }) => `cut: ${id}`));
   const pidOf = (name: string): number => PROCESS[fibres.has(name) ? 'cables' : 'faults'];

@@ -10,14 +10,14 @@ import type { Edn } from './edn.ts';
 import { isModel } from './models.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 import { broken, buildRecord } from './record.ts';
-import type { Notation, ReadOptions, ReadRecord } from './record.ts';
+import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
 
 interface Header extends Partial<HistoryMetadata> {
   /** Expected event count, for detecting a file truncated between two events. */
   readonly events?: unknown;
 }
 
-interface Current {
+interface OpenHistory {
   readonly builder: HistoryBuilder;
   readonly line: number;
   /** The history's opening bracket, or null if its events are not in a list. */
@@ -27,10 +27,10 @@ interface Current {
   firstError: ReadRecord | null;
 }
 
-export class EdnHistories implements Notation {
+export class EdnHistories implements HistoryParser {
   private readonly options: ReadOptions;
   private readonly text = new EdnText();
-  private current: Current | null = null;
+  private current: OpenHistory | null = null;
   private historyCount = 0;
   /** Set at the end of input, or after a syntax error, from which parsing cannot recover. */
   private isFinished = false;
@@ -96,7 +96,7 @@ export class EdnHistories implements Notation {
     return true;
   }
 
-  private begin(openingBracket: string | null): Current {
+  private begin(openingBracket: string | null): OpenHistory {
     const header = this.text.comments.splice(0).map(headerOf);
     this.current = {
       builder: new HistoryBuilder(),

@@ -58,7 +58,7 @@ export class EdnText {
   private text = '';
   private at = 0;
   private ended = false;
-  /** Line number of `text[counted]`. */
+  /** Line number of `text[linesCountedTo]`. */
   private line: number;
   private linesCountedTo = 0;
   /**

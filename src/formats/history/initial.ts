@@ -41,7 +41,7 @@ export function initialCandidates(
   if (model === 'bank') return [{ key: null, values: firstBalances(events) }];
   if (!OWN.has(model)) return [{ key: null, values: [EMPTY_STATE[model] ?? null] }];
   if (events.length === 0) return [{ key: null, values: [null] }];
-  const origins = new Origins();
+  const origins = new ValueOrigins();
   for (const event of events) {
     const { type, f, key } = event;
     if (type === 'invoke' && f !== 'read') origins.recordWrite(key, madeBy(event));
@@ -83,7 +83,7 @@ type KeysByValue = Map<string, Set<string | null>>;
  * Tracks which keys each value was written to, and detects reads of a value not yet written to that key. Events must be
  * supplied in history order.
  */
-class Origins {
+class ValueOrigins {
   private readonly writtenKeysByValue: KeysByValue = new Map();
   private readonly readBeforeWritten: KeysByValue = new Map();
   /** Values that a read returned before any write of them to any key, such as a shared initial value of 0. */
@@ -246,7 +246,7 @@ type Steps = readonly (readonly [f: string, key: string | number, value: unknown
 
 /** Infers each register's initial value: one that a transaction read before any transaction wrote it. */
 function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
-  const origins = new Origins();
+  const origins = new ValueOrigins();
   const table = new Map<string, unknown>();
   for (const { type, value } of events) {
     // `fail` and `info` events may carry an error instead of the transaction's reads and writes.

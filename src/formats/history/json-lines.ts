@@ -13,7 +13,7 @@ import { isModel, MODELS } from './models.ts';
 import { isPorcupine, PorcupineHistory } from './porcupine.ts';
 import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 import { broken, buildRecord } from './record.ts';
-import type { Notation, ReadOptions, ReadRecord } from './record.ts';
+import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
 import { sessionsOf } from './transactions.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -24,7 +24,7 @@ const MOST_SPREAD = 16_000_000;
 /** Matches a blank line, a comment or a Markdown code fence. */
 const REMARK = /^\s*(?:$|\/\/|#|```|~~~)/;
 
-export class JsonLines implements Notation {
+export class JsonLines implements HistoryParser {
   private readonly options: ReadOptions;
   private readonly lines = new LineSplitter(RECORD_LIMITS.line);
   private line = 0;

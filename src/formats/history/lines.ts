@@ -4,8 +4,8 @@ export class LineSplitter {
   private tooLong = false;
   private isSplit = false;
 
-  constructor(limit: number) {
-    this.maxLineLength = limit;
+  constructor(maxLineLength: number) {
+    this.maxLineLength = maxLineLength;
   }
 
   /** Returns the newly completed lines, with null for each line that is too long. */

@@ -9,7 +9,7 @@ import { RECORD_LIMITS } from './limits.ts';
 import { LineSplitter } from './lines.ts';
 import { RecordError, inputExcerpt } from './problem.ts';
 import { broken, buildRecord } from './record.ts';
-import type { Notation, ReadOptions, ReadRecord } from './record.ts';
+import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
 
 const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+(.*))?$/;
 /** Matches lines that look like Jepsen events, even if malformed. */
@@ -21,7 +21,7 @@ const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
 const PORCUPINES = /^INFO\s+jepsen\.util - /;
 const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
 
-export class LogLines implements Notation {
+export class LogLines implements HistoryParser {
   private readonly options: ReadOptions;
   private readonly lines = new LineSplitter(RECORD_LIMITS.event);
   private readonly builder = new HistoryBuilder();

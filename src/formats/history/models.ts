@@ -17,24 +17,24 @@ export type ValueShape =
   | 'transfer'
   | 'balances';
 
-interface Carries {
+interface ValueShapes {
   /** Shape of the invocation's value. Ignored for reads. */
   readonly invocationShape: ValueShape;
   /** The shape that the `value` of the operation's `ok` (completion) event must have. */
   readonly completionShape: ValueShape;
 }
 
-const READ: Carries = { invocationShape: 'anything', completionShape: 'anything' };
+const READ: ValueShapes = { invocationShape: 'anything', completionShape: 'anything' };
 const carries = (
   invocationShape: ValueShape,
   completionShape: ValueShape = 'anything',
-): Carries => ({
+): ValueShapes => ({
   invocationShape,
   completionShape,
 });
 const CAS = { read: READ, write: READ, cas: carries('pair') };
 
-export const OPERATIONS: Readonly<Record<RecordedModel, Readonly<Record<string, Carries>>>> = {
+export const OPERATIONS: Readonly<Record<RecordedModel, Readonly<Record<string, ValueShapes>>>> = {
   register: { read: READ, write: READ },
   'update-register': { ...CAS, update: carries('anything', 'pair') },
   'cas-register': CAS,

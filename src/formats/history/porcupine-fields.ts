@@ -120,7 +120,7 @@ export const STATUS_FIELDS: readonly string[] = [...FLAGS.keys()];
 /** If status fields disagree, the status listed first here wins. The most cautious status comes first. */
 const CAUTION: readonly Status[] = ['unknown', 'absent', 'mismatch', 'fail'];
 
-interface Stated {
+interface StatusField {
   readonly text: string;
   /** The parsed status; null if the field's value is not recognized. */
   readonly status: Status | null;
@@ -129,7 +129,7 @@ interface Stated {
   readonly isError: boolean;
 }
 
-function statedBy(name: string, value: unknown, reads: boolean): readonly Stated[] {
+function statedBy(name: string, value: unknown, reads: boolean): readonly StatusField[] {
   const flag = FLAGS.get(name);
   if (!flag || value === null) return [];
   const text = inputExcerpt(value);
@@ -150,7 +150,7 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Stated
 
 /** Derives an operation's outcome from all its status fields. An unrecognized status makes the outcome unknown. */
 function outcomeOf(
-  stated: readonly Stated[],
+  stated: readonly StatusField[],
   reads: boolean,
   { line, warnings }: PorcupinePlace,
 ): Pick<Answer, 'status' | 'alternativeStatus'> {

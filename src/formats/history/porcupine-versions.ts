@@ -12,7 +12,7 @@ export interface Exchange {
   readonly line: number;
 }
 
-export interface Translated {
+export interface TranslatedOperation {
   readonly f: string;
   readonly invokedValue: unknown;
   /** `info` means the outcome is unknown. */
@@ -23,7 +23,7 @@ export interface Translated {
 const nameOf = (...parts: readonly unknown[]): string => JSON.stringify(parts);
 
 /** Translates versioned gets and puts to compare-and-set operations. `exchanges` must be in call order. */
-export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Translated[] {
+export function asCompareAndSet(exchanges: readonly Exchange[]): readonly TranslatedOperation[] {
   const puts = exchanges.filter(({ request }) => !isRead(request));
   const gets = exchanges.filter(({ request, answer }) => isRead(request) && answer.status === 'ok');
   const made = (status: Answer['status']) =>
@@ -41,7 +41,7 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
   const stateAt = (key: unknown, version: number): unknown =>
     version === 0 ? null : [values.get(nameOf(key, version)) ?? null, version];
 
-  return exchanges.map((exchange): Translated => {
+  return exchanges.map((exchange): TranslatedOperation => {
     const { request, answer, line } = exchange;
     if (isRead(request)) return readOf(exchange);
     const { f, key, version = 0 } = request;
@@ -76,7 +76,7 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
   });
 }
 
-function readOf({ answer: { status, value, version }, line }: Exchange): Translated {
+function readOf({ answer: { status, value, version }, line }: Exchange): TranslatedOperation {
   const read = { f: 'read', invokedValue: null, returnedValue: null };
   if (status === 'mismatch') throw new RecordError('unsuited-status', line);
   if (status === 'unknown' || status === 'fail') return { ...read, type: 'fail' };

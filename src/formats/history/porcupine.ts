@@ -15,7 +15,7 @@ import {
 } from './porcupine-fields.ts';
 import type { Answer, PorcupineFields, PorcupineRequest } from './porcupine-fields.ts';
 import { asCompareAndSet } from './porcupine-versions.ts';
-import type { Exchange, Translated } from './porcupine-versions.ts';
+import type { Exchange, TranslatedOperation } from './porcupine-versions.ts';
 import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 
 export function isPorcupine(value: unknown): boolean {
@@ -176,7 +176,7 @@ export class PorcupineHistory {
 }
 
 /** Translates a Porcupine request and its answer into an operation on a key-value store without version numbers. */
-function asWritten({ request, answer: { status, value }, line }: Exchange): Translated {
+function asWritten({ request, answer: { status, value }, line }: Exchange): TranslatedOperation {
   const { f } = request;
   const reads = isRead(request);
   if (status === 'mismatch' || (status === 'absent' && !reads)) {

@@ -4,7 +4,7 @@ import { JsonLines } from './json-lines.ts';
 import { LogLines } from './log-lines.ts';
 import { RecordError } from './problem.ts';
 import { broken } from './record.ts';
-import type { Notation, ReadOptions, ReadRecord, RecordFormat } from './record.ts';
+import type { HistoryParser, ReadOptions, ReadRecord, RecordFormat } from './record.ts';
 
 const NOTATIONS = { jsonl: JsonLines, edn: EdnHistories, log: LogLines } as const;
 /** How many characters to buffer before detecting the format. Large, because a file may start with comments. */
@@ -12,7 +12,7 @@ const BEGINNING = 4096;
 
 export class RecordReader {
   private readonly options: ReadOptions;
-  private parser: Notation | null = null;
+  private parser: HistoryParser | null = null;
   private bufferedPrefix = '';
 
   constructor(options: ReadOptions) {
@@ -48,12 +48,12 @@ export class RecordReader {
 /** Leading Markdown code fences and comments, which format detection skips. */
 const REMARKS = /^(?:\s*(?:```|~~~|\/\/|#\s)[^\r\n]*[\r\n]+)+/;
 
-class Unfenced implements Notation {
-  private readonly parser: Notation;
+class Unfenced implements HistoryParser {
+  private readonly parser: HistoryParser;
   private partialLine = '';
 
-  constructor(notation: Notation) {
-    this.parser = notation;
+  constructor(parser: HistoryParser) {
+    this.parser = parser;
   }
 
   push(text: string): ReadRecord[] {

@@ -32,7 +32,7 @@ export interface ReadOptions {
   readonly init?: unknown;
 }
 
-export interface Notation {
+export interface HistoryParser {
   push(text: string): ReadRecord[];
   end(): ReadRecord[];
 }

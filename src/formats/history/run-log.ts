@@ -2,7 +2,7 @@
 import { followedBy, madeBy } from '../../engine/index.ts';
 import type { Flight, Micros, NoteRecord, Observer, Simulation } from '../../engine/index.ts';
 
-export interface Passage {
+export interface LoggedMessage {
   readonly flight: Flight;
   /** Sequence number of the send among all logged events. */
   readonly sendOrder: number;
@@ -24,24 +24,24 @@ export interface LoggedNote extends NoteRecord {
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 /** True if the message reached its receiver, even if the receiver was down or overloaded and rejected it. */
-export const reached = ({ flight: { fate: status, death } }: Passage): boolean =>
+export const reached = ({ flight: { fate: status, death } }: LoggedMessage): boolean =>
   status === 'delivered' || death?.why === 'down' || death?.why === 'overload';
 
 /** Logs a run's messages and events. Do not run a clone of a logged simulation: it writes to the same log. */
 export class RunLog implements Observer {
-  private readonly passagesById = new Map<number, Mutable<Passage>>();
+  private readonly messagesById = new Map<number, Mutable<LoggedMessage>>();
   /** For each replica state transition (by id), the id of the message that triggered it. */
   private readonly triggerOfStep = new Map<string, number>();
   private loggedNotes: LoggedNote[] = [];
   private nextOrder = 0;
   /** The latest message delivered to a replica. Cleared once the replica has processed it. */
-  private unprocessedDelivery: Mutable<Passage> | null = null;
+  private unprocessedDelivery: Mutable<LoggedMessage> | null = null;
   /** The time when logging began. Messages delivered or lost before then are not in the log. */
   since: Micros = 0;
 
   /** Clears the log and seeds it with the simulation's in-flight messages. */
   begin(simulation: Simulation): void {
-    this.passagesById.clear();
+    this.messagesById.clear();
     this.triggerOfStep.clear();
     this.loggedNotes = [];
     this.nextOrder = 0;
@@ -56,7 +56,7 @@ export class RunLog implements Observer {
 
   sent(flight: Flight): void {
     const causedBy = this.triggerOfStep.get(madeBy(flight)) ?? null;
-    this.passagesById.set(flight.id, {
+    this.messagesById.set(flight.id, {
       flight,
       sendOrder: this.nextOrder++,
       endOrder: Infinity,
@@ -67,14 +67,14 @@ export class RunLog implements Observer {
   }
 
   delivered(flight: Flight): void {
-    const passage = this.end(flight, flight.dueAt);
+    const loggedMessage = this.end(flight, flight.dueAt);
     // A replica may process the message later than it arrives. Keep it so that `stepped` can log that later time.
-    this.unprocessedDelivery = flight.to >= 0 ? passage : null;
+    this.unprocessedDelivery = flight.to >= 0 ? loggedMessage : null;
   }
 
   waiting(now: Micros, flight: Flight): void {
-    const passage = this.passagesById.get(flight.id);
-    if (passage) passage.waitsSince = Math.min(passage.waitsSince, now);
+    const loggedMessage = this.messagesById.get(flight.id);
+    if (loggedMessage) loggedMessage.waitsSince = Math.min(loggedMessage.waitsSince, now);
   }
 
   died(flight: Flight): void {
@@ -83,9 +83,9 @@ export class RunLog implements Observer {
 
   /** Logs a lost transmission (`packet`) of a `message` that will be retransmitted. */
   resent(packet: Flight, message: Flight): void {
-    const passage = this.passagesById.get(message.id);
-    if (!passage) return;
-    this.passagesById.set(packet.id, { ...passage, flight: packet });
+    const loggedMessage = this.messagesById.get(message.id);
+    if (!loggedMessage) return;
+    this.messagesById.set(packet.id, { ...loggedMessage, flight: packet });
     this.end(packet, packet.death!.at);
   }
 
@@ -99,16 +99,16 @@ export class RunLog implements Observer {
   }
 
   get size(): number {
-    return this.passagesById.size;
+    return this.messagesById.size;
   }
 
   /** Messages in send order. A lost transmission attempt has its own entry, added when the loss is detected. */
-  get passages(): Iterable<Passage> {
-    return this.passagesById.values();
+  get loggedMessages(): Iterable<LoggedMessage> {
+    return this.messagesById.values();
   }
 
-  passage(id: number): Passage | undefined {
-    return this.passagesById.get(id);
+  loggedMessage(id: number): LoggedMessage | undefined {
+    return this.messagesById.get(id);
   }
 
   get notes(): readonly LoggedNote[] {
@@ -119,19 +119,19 @@ export class RunLog implements Observer {
     if (time <= this.since) return;
     this.since = time;
     this.loggedNotes = this.loggedNotes.filter((note) => note.time >= time);
-    for (const [id, { endedAt, flight }] of this.passagesById) {
+    for (const [id, { endedAt, flight }] of this.messagesById) {
       if (endedAt >= time) continue;
-      this.passagesById.delete(id);
+      this.messagesById.delete(id);
       this.triggerOfStep.delete(followedBy(flight));
     }
   }
 
-  private end(flight: Flight, at: Micros): Mutable<Passage> | null {
-    const passage = this.passagesById.get(flight.id);
-    if (!passage) return null;
-    passage.endOrder = this.nextOrder++;
-    passage.endedAt = at;
-    if (reached(passage)) this.triggerOfStep.set(followedBy(flight), flight.id);
-    return passage;
+  private end(flight: Flight, at: Micros): Mutable<LoggedMessage> | null {
+    const loggedMessage = this.messagesById.get(flight.id);
+    if (!loggedMessage) return null;
+    loggedMessage.endOrder = this.nextOrder++;
+    loggedMessage.endedAt = at;
+    if (reached(loggedMessage)) this.triggerOfStep.set(followedBy(flight), flight.id);
+    return loggedMessage;
   }
 }

@@ -65,16 +65,16 @@ function eventsOf(log: RunLog, nameOf: (line: number) => string): readonly Logge
     line: slot,
     text: note.kind,
   }));
-  for (const passage of log.passages) {
-    const { id, from, to, kind, sentAt, death } = passage.flight;
+  for (const loggedMessage of log.loggedMessages) {
+    const { id, from, to, kind, sentAt, death } = loggedMessage.flight;
     // Omit the send of a message that was already in flight when the log began.
     if (sentAt >= log.since) {
       const text = `${kind} to ${nameOf(to)}${death ? `, died: ${death.why}` : ''}`;
-      events.push({ order: passage.sendOrder, line: from, text, sentMessageId: id });
+      events.push({ order: loggedMessage.sendOrder, line: from, text, sentMessageId: id });
     }
-    if (!reached(passage) || passage.endedAt === Infinity) continue;
+    if (!reached(loggedMessage) || loggedMessage.endedAt === Infinity) continue;
     events.push({
-      order: passage.endOrder,
+      order: loggedMessage.endOrder,
       line: to,
       text: `${kind} from ${nameOf(from)}`,
       receivedMessageId: id,

@@ -8,7 +8,7 @@ import type { Node, NodeType } from 'jsonc-parser';
 export const STRING = String.raw`"[^"\\\r\n]*(?:\\.[^"\\\r\n]*)*"?`;
 const TOKEN = new RegExp(String.raw`${STRING}|[{}[\]]|[^\s,:{}[\]"]+`, 'g');
 
-interface Growing extends Node {
+interface OpenNode extends Node {
   readonly children: Node[];
 }
 
@@ -29,14 +29,14 @@ function leaf(token: string, offset: number): Node {
 /** Parses strict JSON into a syntax tree, or returns null. Nodes have offsets but no lengths or parents. */
 export function strictTree(text: string): Node | null {
   if (!isStrict(text)) return null;
-  const top: Growing = { type: 'array', offset: 0, length: 0, children: [] };
+  const top: OpenNode = { type: 'array', offset: 0, length: 0, children: [] };
   const open = [top];
   for (const { 0: token, index: offset } of text.matchAll(TOKEN)) {
     const parent = open.at(-1)!;
     if (token === '}' || token === ']') {
       open.pop();
     } else if (parent.type === 'object') {
-      const property: Growing = {
+      const property: OpenNode = {
         type: 'property',
         offset,
         length: 0,
@@ -47,7 +47,7 @@ export function strictTree(text: string): Node | null {
     } else {
       if (parent.type === 'property') open.pop();
       const type = token === '{' ? 'object' : token === '[' ? 'array' : null;
-      const group: Growing | null = type && { type, offset, length: 0, children: [] };
+      const group: OpenNode | null = type && { type, offset, length: 0, children: [] };
       parent.children.push(group ?? leaf(token, offset));
       if (group) open.push(group);
     }

@@ -1,7 +1,7 @@
 import { lineOfNote } from '../../engine/index.ts';
 import type { Micros, OperationRecord, Simulation } from '../../engine/index.ts';
 import { reached } from '../../formats/history/run-log.ts';
-import type { Passage, RunLog } from '../../formats/history/run-log.ts';
+import type { LoggedMessage, RunLog } from '../../formats/history/run-log.ts';
 import { selectMessages, selectionSince } from './select-messages.ts';
 import { futureOf, inFuture, inPast, pastOf } from './cone.ts';
 import type { Cone, CausalHop, Spot } from './cone.ts';
@@ -42,8 +42,8 @@ export function buildDiagram(log: RunLog, simulation: Simulation, filter: Diagra
   return {
     filter,
     stretches,
-    messages: drawn.map((passage) =>
-      toDiagramMessage(passage, cones ? cones.highlightOf(passage) : null),
+    messages: drawn.map((loggedMessage) =>
+      toDiagramMessage(loggedMessage, cones ? cones.highlightOf(loggedMessage) : null),
     ),
     notes: momentsOf(loggedNotes, from).map(({ order, ...moment }) => ({
       ...moment,
@@ -65,7 +65,11 @@ function operationsOf({ invokedBy }: Known, filter: DiagramFilter): OperationRec
   );
 }
 
-function busyTimes(drawn: readonly Passage[], moments: readonly Micros[], until: Micros): Busy[] {
+function busyTimes(
+  drawn: readonly LoggedMessage[],
+  moments: readonly Micros[],
+  until: Micros,
+): Busy[] {
   const ways = drawn.map(({ flight: { sentAt, dueAt }, endedAt }): Busy => {
     // A message counts as activity only until it is due to arrive. Time spent waiting at a paused replica is idle.
     return [sentAt, Math.min(endedAt, Math.max(sentAt, dueAt), until)];
@@ -74,20 +78,23 @@ function busyTimes(drawn: readonly Passage[], moments: readonly Micros[], until:
   return [...ways, ...known.map((at): Busy => [at, at])];
 }
 
-const hopOf = (passage: Passage): CausalHop => ({
-  from: passage.flight.from,
-  to: passage.flight.to,
-  sent: sentSpot(passage),
-  delivered: reached(passage) ? takenSpot(passage) : null,
+const hopOf = (loggedMessage: LoggedMessage): CausalHop => ({
+  from: loggedMessage.flight.from,
+  to: loggedMessage.flight.to,
+  sent: sentSpot(loggedMessage),
+  delivered: reached(loggedMessage) ? takenSpot(loggedMessage) : null,
 });
-const sentSpot = ({ sendOrder, flight }: Passage): Spot => ({
+const sentSpot = ({ sendOrder, flight }: LoggedMessage): Spot => ({
   eventIndex: sendOrder,
   at: flight.sentAt,
 });
-const takenSpot = ({ endOrder, endedAt }: Passage): Spot => ({ eventIndex: endOrder, at: endedAt });
+const takenSpot = ({ endOrder, endedAt }: LoggedMessage): Spot => ({
+  eventIndex: endOrder,
+  at: endedAt,
+});
 
 interface Cones {
-  readonly highlightOf: (passage: Passage) => Lit;
+  readonly highlightOf: (loggedMessage: LoggedMessage) => Lit;
   /** Whether an event is in the selection's causal past or future. `line` is its row, `place` its index. */
   readonly highlightAt: (line: number, place: number) => Lit;
   readonly causalRanges: readonly CausalRange[];
@@ -102,9 +109,9 @@ function conesOf(known: Known, chosen: DiagramSelection): Cones | null {
   const future: Cone = ends.last ? futureOf(hops, ends.last.endpoint, ends.last.spot) : new Map();
   const lines = new Set([...past.keys(), ...future.keys()]);
   return {
-    highlightOf: (passage) => {
-      if (ends.selectedMessageIds.has(passage.flight.id)) return 'own';
-      const hop = hopOf(passage);
+    highlightOf: (loggedMessage) => {
+      if (ends.selectedMessageIds.has(loggedMessage.flight.id)) return 'own';
+      const hop = hopOf(loggedMessage);
       if (inPast(past, hop)) return 'past';
       return inFuture(future, hop) ? 'future' : null;
     },
@@ -136,17 +143,17 @@ interface Ends {
 function endsOf(known: Known, chosen: DiagramSelection): Ends | null {
   switch (chosen.kind) {
     case 'message': {
-      const passage = known.messageById(chosen.id);
-      if (!passage) return null;
+      const loggedMessage = known.messageById(chosen.id);
+      if (!loggedMessage) return null;
       const selectedMessageIds = new Set([chosen.id]);
-      for (let { causedBy } = passage; causedBy !== null;) {
+      for (let { causedBy } = loggedMessage; causedBy !== null;) {
         selectedMessageIds.add(causedBy);
         causedBy = known.messageById(causedBy)?.causedBy ?? null;
       }
-      const { from, to } = passage.flight;
+      const { from, to } = loggedMessage.flight;
       return {
-        first: { endpoint: from, spot: sentSpot(passage) },
-        last: reached(passage) ? { endpoint: to, spot: takenSpot(passage) } : null,
+        first: { endpoint: from, spot: sentSpot(loggedMessage) },
+        last: reached(loggedMessage) ? { endpoint: to, spot: takenSpot(loggedMessage) } : null,
         selectedMessageIds,
       };
     }
@@ -172,8 +179,8 @@ function endsOf(known: Known, chosen: DiagramSelection): Ends | null {
 function detailsOf(known: Known, slots: number, chosen: DiagramSelection): MarkDetails | null {
   switch (chosen.kind) {
     case 'message': {
-      const passage = known.messageById(chosen.id);
-      return passage ? diagramMessageDetails(known, slots, passage) : null;
+      const loggedMessage = known.messageById(chosen.id);
+      return loggedMessage ? diagramMessageDetails(known, slots, loggedMessage) : null;
     }
     case 'operation': {
       const operation = known.operation(chosen.id);

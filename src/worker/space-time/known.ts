@@ -8,16 +8,16 @@ import type {
   Simulation,
 } from '../../engine/index.ts';
 import { operationsIn } from '../../engine/index.ts';
-import type { LoggedNote, Passage, RunLog } from '../../formats/history/run-log.ts';
+import type { LoggedNote, LoggedMessage, RunLog } from '../../formats/history/run-log.ts';
 import { isAbout, focusOf } from '../shared/focus.ts';
 
 export interface Known {
   readonly until: Micros;
-  /** `passages` includes every message that was delivered or lost after this time. Earlier ones may be missing. */
+  /** `loggedMessages` includes every message that was delivered or lost after this time. Earlier ones may be missing. */
   readonly since: Micros;
   /** Ordered by send time. */
-  readonly messages: readonly Passage[];
-  readonly messageById: (id: number) => Passage | undefined;
+  readonly messages: readonly LoggedMessage[];
+  readonly messageById: (id: number) => LoggedMessage | undefined;
   readonly notes: readonly LoggedNote[];
   readonly operation: (id: OperationId) => OperationRecord | undefined;
   /** Returns the operations that these clients had invoked by `until`, in order. */
@@ -25,21 +25,21 @@ export interface Known {
 }
 
 export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): Known {
-  const messages: Passage[] = [];
-  for (const passage of log.passages) {
-    if (passage.flight.sentAt > until) continue;
-    messages.push(passage.endedAt > until ? onItsWay(passage, until) : passage);
+  const messages: LoggedMessage[] = [];
+  for (const loggedMessage of log.loggedMessages) {
+    if (loggedMessage.flight.sentAt > until) continue;
+    messages.push(loggedMessage.endedAt > until ? onItsWay(loggedMessage, until) : loggedMessage);
   }
   // Sort by send time, because retransmitted messages are out of order in the log.
   messages.sort((a, b) => a.flight.sentAt - b.flight.sentAt);
   // Built lazily: only needed when a diagram item is selected.
-  let byId: Map<number, Passage> | null = null;
+  let byId: Map<number, LoggedMessage> | null = null;
   return {
     until,
     since: log.since,
     messages,
     messageById: (id) => {
-      byId ??= new Map(messages.map((passage) => [passage.flight.id, passage]));
+      byId ??= new Map(messages.map((loggedMessage) => [loggedMessage.flight.id, loggedMessage]));
       return byId.get(id);
     },
     notes: log.notes.filter(({ time }) => time <= until),
@@ -78,9 +78,9 @@ export function narrowed(
   };
 }
 
-function onItsWay(passage: Passage, until: Micros): Passage {
+function onItsWay(loggedMessage: LoggedMessage, until: Micros): LoggedMessage {
   // Copy field by field: a `Flight` has getters, which spreading would miss.
-  const { flight: now } = passage;
+  const { flight: now } = loggedMessage;
   const known: Flight = {
     id: now.id,
     service: now.service,
@@ -96,10 +96,10 @@ function onItsWay(passage: Passage, until: Micros): Passage {
     route: now.route,
     dueAt: now.dueAt,
     payload: now.payload,
-    fate: passage.waitsSince <= until ? 'waiting' : 'flying',
+    fate: loggedMessage.waitsSince <= until ? 'waiting' : 'flying',
     death: null,
   };
-  return { ...passage, flight: known, endOrder: Infinity, endedAt: Infinity };
+  return { ...loggedMessage, flight: known, endOrder: Infinity, endedAt: Infinity };
 }
 
 function openUntil(record: OperationRecord, until: Micros): OperationRecord {

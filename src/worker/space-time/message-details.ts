@@ -1,7 +1,7 @@
 import { beginningOf } from '../../engine/index.ts';
 import type { DynamoTimer, OperationId, RaftTimer } from '../../engine/index.ts';
 import type { NakamotoTimer, PolicyTimer, TendermintTimer } from '../../engine/internal.ts';
-import type { Passage } from '../../formats/history/run-log.ts';
+import type { LoggedMessage } from '../../formats/history/run-log.ts';
 import { diagramClassOf } from './select-messages.ts';
 import type { Known } from './known.ts';
 import type { Lit, Payload, DiagramMessageDetails, DiagramMessage } from './messages.ts';
@@ -35,7 +35,7 @@ const TIMERS: Readonly<Record<NamedTimer, true>> = {
 };
 
 export function toDiagramMessage(
-  { flight, endedAt }: Passage,
+  { flight, endedAt }: LoggedMessage,
   highlight: Lit = null,
 ): DiagramMessage {
   const { id, from, to, kind, serves, sentAt, dueAt, fate, death } = flight;
@@ -61,10 +61,10 @@ export function toDiagramMessage(
 export function diagramMessageDetails(
   known: Known,
   slots: number,
-  passage: Passage,
+  loggedMessage: LoggedMessage,
 ): DiagramMessageDetails {
-  const { flight } = passage;
-  const chain = chainTo(known, passage);
+  const { flight } = loggedMessage;
+  const chain = chainTo(known, loggedMessage);
   const led = known.messages.filter(({ causedBy }) => causedBy === flight.id);
   // The cast is safe, because payloads come only from protocols and clients.
   const payload = flight.payload as Payload;
@@ -80,12 +80,12 @@ export function diagramMessageDetails(
   );
   const ids = new Set([
     ...(origin?.kind === 'attempt' ? [origin.id] : []),
-    ...[...chain, passage, ...led].map((each) => each.flight.serves),
+    ...[...chain, loggedMessage, ...led].map((each) => each.flight.serves),
     ...namedIn(payload),
   ]);
   return {
     kind: 'message',
-    message: toDiagramMessage(passage),
+    message: toDiagramMessage(loggedMessage),
     payload,
     origin,
     causes: chain.slice(-MAX_LISTED).map((each) => toDiagramMessage(each)),
@@ -96,9 +96,9 @@ export function diagramMessageDetails(
 }
 
 /** Returns the known messages that caused this one, oldest first. */
-function chainTo(known: Known, passage: Passage): Passage[] {
-  const chain: Passage[] = [];
-  for (let { causedBy } = passage; causedBy !== null;) {
+function chainTo(known: Known, loggedMessage: LoggedMessage): LoggedMessage[] {
+  const chain: LoggedMessage[] = [];
+  for (let { causedBy } = loggedMessage; causedBy !== null;) {
     const before = known.messageById(causedBy);
     if (!before) break;
     chain.push(before);

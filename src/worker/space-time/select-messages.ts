@@ -1,7 +1,7 @@
 /** Selects the messages that the space-time diagram draws, and counts those omitted. */
 import { clientOf } from '../../engine/index.ts';
 import type { Flight, MessageClass, Micros, OperationId } from '../../engine/index.ts';
-import type { Passage } from '../../formats/history/run-log.ts';
+import type { LoggedMessage } from '../../formats/history/run-log.ts';
 import type { Known } from './known.ts';
 import type { LeftOut, DiagramFilter } from './messages.ts';
 
@@ -20,7 +20,7 @@ export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
 type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
 
 export interface MessageSelection {
-  readonly drawn: readonly Passage[];
+  readonly drawn: readonly LoggedMessage[];
   /** For each known message, in order: `drawn`, or the reason why the diagram leaves it out. */
   readonly dispositions: readonly Answer[];
 }
@@ -28,15 +28,15 @@ export interface MessageSelection {
 export function selectMessages({ messages }: Known, filter: DiagramFilter): MessageSelection {
   const chosen = filter.selection?.kind === 'message' ? filter.selection.id : -1;
   const repeats = new Repeats();
-  const drawn: Passage[] = [];
-  const dispositions = messages.map((passage): Answer => {
-    const { id, serves } = passage.flight;
-    let answer = answerTo(passage, filter);
+  const drawn: LoggedMessage[] = [];
+  const dispositions = messages.map((loggedMessage): Answer => {
+    const { id, serves } = loggedMessage.flight;
+    let answer = answerTo(loggedMessage, filter);
     if (answer === 'drawn' && filter.hidesRepeats) {
-      const again = repeats.has(passage, isOwn(filter, serves) ? serves : 0);
+      const again = repeats.has(loggedMessage, isOwn(filter, serves) ? serves : 0);
       if (again && id !== chosen) answer = 'folded';
     }
-    if (answer === 'drawn') drawn.push(passage);
+    if (answer === 'drawn') drawn.push(loggedMessage);
     return answer;
   });
   return { drawn, dispositions };
@@ -47,7 +47,7 @@ export function selectionSince(
   { messages }: Known,
   { drawn, dispositions }: MessageSelection,
   from: Micros,
-): { readonly drawn: readonly Passage[]; readonly leftOut: LeftOut } {
+): { readonly drawn: readonly LoggedMessage[]; readonly leftOut: LeftOut } {
   const leftOut = { people: 0, kinds: 0, folded: 0, many: 0 };
   dispositions.forEach((answer, at) => {
     if (answer === 'drawn' || answer === 'not-asked' || messages[at]!.endedAt < from) return;
@@ -64,27 +64,27 @@ export const isOwn = ({ clientIndices }: DiagramFilter, operation: OperationId):
 
 /** Detects messages that merely repeat the last one with the same sender, receiver and kind. */
 class Repeats {
-  private readonly last = new Map<string, Map<number, Passage>>();
+  private readonly last = new Map<string, Map<number, LoggedMessage>>();
 
   /**
    * Records a message and returns true if it repeats an earlier one. If `own` is an operation id rather than 0, the
    * message is compared only with that operation's messages.
    */
-  has(passage: Passage, own: OperationId): boolean {
-    const { from, to, kind } = passage.flight;
+  has(loggedMessage: LoggedMessage, own: OperationId): boolean {
+    const { from, to, kind } = loggedMessage.flight;
     const alike = own === 0 ? kind : `${kind} ${own}`;
-    const known = this.last.get(alike) ?? new Map<number, Passage>();
+    const known = this.last.get(alike) ?? new Map<number, LoggedMessage>();
     this.last.set(alike, known);
     const ends = from * ENDS + to;
     const before = known.get(ends);
-    known.set(ends, passage);
-    return before !== undefined && isRepeat(passage, before, own !== 0);
+    known.set(ends, loggedMessage);
+    return before !== undefined && isRepeat(loggedMessage, before, own !== 0);
   }
 }
 /** Exceeds any endpoint number, so that a pair of endpoints packs into one key. */
 const ENDS = 2 ** 20;
 
-function answerTo({ flight }: Passage, filter: DiagramFilter): Answer {
+function answerTo({ flight }: LoggedMessage, filter: DiagramFilter): Answer {
   const { from, to, serves } = flight;
   const { onlyEndpoint, onlyOperation, clientIndices, kinds } = filter;
   if (onlyEndpoint !== null && onlyEndpoint !== from && onlyEndpoint !== to) return 'not-asked';
@@ -98,7 +98,11 @@ function answerTo({ flight }: Passage, filter: DiagramFilter): Answer {
  * True if a message repeats the previous one (`before`) and can be left out of the diagram. Heartbeats are never left
  * out, because a user who turns them on wants to see them all.
  */
-function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean): boolean {
+function isRepeat(
+  { flight }: LoggedMessage,
+  { flight: before }: LoggedMessage,
+  own: boolean,
+): boolean {
   if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
     return false;
   const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;

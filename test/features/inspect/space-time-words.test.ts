@@ -78,12 +78,14 @@ function sampleMessages(run: Run): DiagramMessageDetails[] {
   simulation.runUntil(ms(14_000));
   const known = logViewAt(log, simulation, simulation.now);
   const counts = new Map<string, number>();
-  return known.messages.flatMap((passage) => {
-    const { kind, fate, messageClass, death } = passage.flight;
+  return known.messages.flatMap((loggedMessage) => {
+    const { kind, fate, messageClass, death } = loggedMessage.flight;
     const key = [kind, fate, messageClass, death?.why].join('/');
     const count = (counts.get(key) ?? 0) + 1;
     counts.set(key, count);
-    return count > 4 ? [] : [diagramMessageDetails(known, simulation.replicas.length, passage)];
+    return count > 4
+      ? []
+      : [diagramMessageDetails(known, simulation.replicas.length, loggedMessage)];
   });
 }
 

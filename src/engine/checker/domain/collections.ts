@@ -17,7 +17,7 @@ export interface SetJudged extends InvariantJudgement<SetBreach> {
 
 interface Element {
   readonly id: string;
-  /** `of` is the element's value as JSON. `key` is the key of the set that contains the element. */
+  /** `valueJson` is the element's value as JSON. `key` is the key of the set that contains the element. */
   readonly valueJson: string;
   readonly key: string | null;
   /** `firstSeenIndex` is the index of the first event that showed this element was in the set; `firstSeenBy` is its operation. */

@@ -20,9 +20,9 @@ export class CollectionMachine<State> implements Machine {
   private readonly operations: RecordedOperation[] = [];
   private readonly requiredValuesById: unknown[] = [];
   private readonly requiredValueIds = new Numbering();
-  /** Memoized results of `step` and `wants`, by state and action. */
+  /** Memoized results of `step` and `requiredValues`, by state and action. */
   private readonly transitions: Map<number, number>[] = [new Map()];
-  private readonly wantsByState: Map<number, readonly number[]>[] = [new Map()];
+  private readonly requiredValuesByState: Map<number, readonly number[]>[] = [new Map()];
 
   constructor(object: Sequential<State>, operations: readonly RecordedOperation[]) {
     this.specification = object;
@@ -58,7 +58,7 @@ export class CollectionMachine<State> implements Machine {
       this.storedCharacters += text.length + MORE_CHARACTERS;
       this.states.push(after!);
       this.transitions.push(new Map());
-      this.wantsByState.push(new Map());
+      this.requiredValuesByState.push(new Map());
     }
     this.transitions[state]!.set(action, nextState);
     return nextState;
@@ -69,7 +69,7 @@ export class CollectionMachine<State> implements Machine {
   }
 
   requiredValues(state: number, action: number): readonly number[] {
-    const known = this.wantsByState[state]!.get(action);
+    const known = this.requiredValuesByState[state]!.get(action);
     if (known) return known;
     const wants =
       this.specification.requiredValues?.(this.states[state]!, this.operations[action]!) ?? [];
@@ -78,7 +78,7 @@ export class CollectionMachine<State> implements Machine {
       this.requiredValuesById[number] = want;
       return number;
     });
-    this.wantsByState[state]!.set(action, numbers);
+    this.requiredValuesByState[state]!.set(action, numbers);
     return numbers;
   }
 

@@ -8,7 +8,7 @@ import { accessesOf, initialUnder, isSameRecordedValue } from './sources.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/** Operation `by` read the value of `key` written by operation `of` (null: the initial value). */
+/** Operation `reader` read the value of `key` written by operation `writer` (null: the initial value). */
 interface Observation {
   readonly reader: number;
   readonly key: string;

@@ -106,7 +106,7 @@ export class LinearizabilityJudge {
         if (explained !== false) continue;
         this.verdict = 'violated';
         culprit = object;
-        bad = yield* this.findFirstBad(object, pending.search, until);
+        bad = yield* this.findFirstViolation(object, pending.search, until);
         // Event `bad` reveals a violation. From now on, look only for violations that come before it.
         until = bad - 1;
         left.push(...pendingObjects.slice(at + 1));
@@ -124,7 +124,7 @@ export class LinearizabilityJudge {
    * Binary-searches for the first event that makes the history of `object` non-linearizable. The lower bound and the
    * first guess come from `failed`, the search that found no linearization.
    */
-  private *findFirstBad(
+  private *findFirstViolation(
     object: JudgedObject,
     failed: IncrementalSearch,
     until: number,

@@ -8,13 +8,13 @@ import type { IncrementalSearch } from './incremental-search.ts';
 
 const NOBODY = -1;
 /** Inspecting this many transactions is charged to the budget as one search step. */
-const LOOKS_A_STEP = 10;
+const NODES_PER_STEP = 10;
 
 /** The budget of a search among this many transactions. */
 export const stepsFor = (transactions: number): number => 100_000 + 20 * transactions;
 
 /** A sorted list of transactions that can quickly find the first one not yet placed in the serial order. */
-class Waiting {
+class UnplacedTransactions {
   readonly transactions: number[] = [];
   private from = 0;
 
@@ -35,13 +35,13 @@ class Waiting {
 interface Register {
   /** This register's versions whose writers are already in the serial order, starting with the initial version. */
   readonly versions: Version[];
-  readonly writers: Waiting;
+  readonly writers: UnplacedTransactions;
 }
 
 interface Version {
   readonly register: Register;
   readonly writer: number;
-  readonly readers: Waiting;
+  readonly readers: UnplacedTransactions;
   /** The latest invocation index among the transactions that read this version. */
   lastReadInvokeIndex: number;
 }
@@ -50,10 +50,10 @@ interface Version {
 type Choice = readonly [first: number, second: number];
 
 /**
- * A constraint that a transaction must come after at least one of the transactions in `on`. It applies only while the
+ * A constraint that a transaction must come after at least one of the transactions in `blockers`. It applies only while the
  * search's assumptions in `causingChoices` hold.
  */
-interface Wait {
+interface OrderConstraint {
   readonly blockers: readonly number[];
   readonly causingChoices: readonly Choice[];
 }
@@ -65,10 +65,10 @@ interface Node {
   readonly reads: Version[];
   readonly writes: Version[];
   /** Ordering constraints learned from dead ends that the search hit after picking this transaction. */
-  readonly learnedConstraints: Wait[];
+  readonly learnedConstraints: OrderConstraint[];
 }
 
-const always = (on: number): Wait => ({ blockers: [on], causingChoices: [] });
+const always = (on: number): OrderConstraint => ({ blockers: [on], causingChoices: [] });
 
 export class SerialOrder implements IncrementalSearch {
   furthestEventIndex = -1;
@@ -82,14 +82,14 @@ export class SerialOrder implements IncrementalSearch {
   private nodesExamined = 0;
 
   /** If `isTimed`, the order must also respect real time. */
-  constructor(units: readonly SerialUnit[], isTimed: boolean) {
+  constructor(units: readonly SerialUnit[], respectsRealTime: boolean) {
     this.nodes = nodesOf(units);
-    this.respectsRealTime = isTimed;
+    this.respectsRealTime = respectsRealTime;
     this.isPlaced = new Uint8Array(units.length);
   }
 
   get steps(): number {
-    return Math.ceil(this.nodesExamined / LOOKS_A_STEP);
+    return Math.ceil(this.nodesExamined / NODES_PER_STEP);
   }
 
   /** The order found, as each transaction's invocation index. */
@@ -119,8 +119,11 @@ export class SerialOrder implements IncrementalSearch {
    * Finds a transaction that can come next in the serial order. Tries `start`, then the transactions that it waits for.
    * If all are blocked, returns the constraint that blocks each one.
    */
-  private readyFrom(start: number, isTimed: boolean): number | ReadonlyMap<number, Wait> {
-    const waits = new Map<number, Wait>();
+  private readyFrom(
+    start: number,
+    isTimed: boolean,
+  ): number | ReadonlyMap<number, OrderConstraint> {
+    const waits = new Map<number, OrderConstraint>();
     const open = [start];
     for (let at = open.pop(); at !== undefined; at = open.pop()) {
       if (waits.has(at)) continue;
@@ -132,7 +135,7 @@ export class SerialOrder implements IncrementalSearch {
     return waits;
   }
 
-  private waitOf(at: number, isTimed: boolean): Wait | null {
+  private waitOf(at: number, isTimed: boolean): OrderConstraint | null {
     const { nodes, isPlaced } = this;
     const { invokeIndex, sessionPredecessor, reads, writes, learnedConstraints } = nodes[at]!;
     this.nodesExamined += 1 + learnedConstraints.length;
@@ -155,7 +158,7 @@ export class SerialOrder implements IncrementalSearch {
         ? always(reader)
         : { blockers: [reader], causingChoices: [[writer, at]] };
     }
-    const holds = ({ blockers, causingChoices }: Wait): boolean =>
+    const holds = ({ blockers, causingChoices }: OrderConstraint): boolean =>
       blockers.every((other) => isPlaced[other] === 0) &&
       causingChoices.every(([first, second]) => isPlaced[first] === 1 && isPlaced[second] === 0);
     return learnedConstraints.find(holds) ?? null;
@@ -165,7 +168,7 @@ export class SerialOrder implements IncrementalSearch {
    * Handles a dead end: learns a constraint from the ordering choices that caused it, and backtracks to the latest of
    * those choices. Returns false if no choice caused it.
    */
-  private learnFromDeadEnd(waits: ReadonlyMap<number, Wait>): boolean {
+  private learnFromDeadEnd(waits: ReadonlyMap<number, OrderConstraint>): boolean {
     // Find the deadlock: the last transaction in `waits`, and all that it waits for, directly or indirectly.
     const stuck = new Set([...waits.keys()].slice(-1));
     const choices = new Map<number, Choice>();
@@ -189,7 +192,7 @@ export class SerialOrder implements IncrementalSearch {
   }
 
   private appendToOrder(at: number): void {
-    this.nodesExamined += LOOKS_A_STEP;
+    this.nodesExamined += NODES_PER_STEP;
     this.isPlaced[at] = 1;
     this.order.push(at);
     for (const version of this.nodes[at]!.writes) version.register.versions.push(version);
@@ -216,12 +219,17 @@ function nodesOf(units: readonly SerialUnit[]): readonly Node[] {
   const placeOf = (unit: SerialUnit | null): number => (unit ? places.get(unit)! : NOBODY);
   const registers = new Map<string, Register>();
   const version = (register: Register, writer: number): Version => {
-    return { register, writer, readers: new Waiting(), lastReadInvokeIndex: -Infinity };
+    return {
+      register,
+      writer,
+      readers: new UnplacedTransactions(),
+      lastReadInvokeIndex: -Infinity,
+    };
   };
   const registerOf = (key: string): Register => {
     let register = registers.get(key);
     if (!register) {
-      registers.set(key, (register = { versions: [], writers: new Waiting() }));
+      registers.set(key, (register = { versions: [], writers: new UnplacedTransactions() }));
       register.versions.push(version(register, NOBODY));
     }
     return register;

@@ -30,16 +30,16 @@ export class HistorySubset {
 
   constructor(
     model: RecordedModel,
-    known: Operations,
-    sources: Links,
-    members: readonly number[],
-    chained = isChained(model, known),
+    allOperations: Operations,
+    readsFrom: Links,
+    operationIndexes: readonly number[],
+    chained = isChained(model, allOperations),
   ) {
     this.chained = chained;
     this.model = model;
-    this.allOperations = known;
-    this.readsFrom = sources;
-    this.operationIndexes = members;
+    this.allOperations = allOperations;
+    this.readsFrom = readsFrom;
+    this.operationIndexes = operationIndexes;
   }
 
   get operations(): Operations {

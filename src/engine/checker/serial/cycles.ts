@@ -2,7 +2,7 @@ import { KIND } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
 /**
- * The pattern of cycle to search for: `first` and `otherEdgesMask` are bit masks of the edge kinds allowed for the first edge and
+ * The pattern of cycle to search for: `firstEdgeMask` and `otherEdgesMask` are bit masks of the edge kinds allowed for the first edge and
  * for the others. `forbidsAdjacentRw` forbids two rw edges in a row.
  */
 export interface CycleShape {

@@ -56,16 +56,16 @@ class IntList {
 }
 
 export class DependencyGraph {
-  /** The number of transactions. They are nodes 0 to `transactions - 1`; all other nodes are auxiliary. */
+  /** The number of transactions. They are nodes 0 to `transactionCount - 1`; all other nodes are auxiliary. */
   readonly transactionCount: number;
   private nodeCount: number;
   private readonly from = new IntList();
   private readonly to = new IntList();
   private readonly kind = new IntList();
 
-  constructor(transactions: number) {
-    this.transactionCount = transactions;
-    this.nodeCount = transactions;
+  constructor(transactionCount: number) {
+    this.transactionCount = transactionCount;
+    this.nodeCount = transactionCount;
   }
 
   addAuxiliaryNode(): number {
@@ -146,23 +146,24 @@ export interface CycleFilter {
 export class BuiltDependencyGraph {
   readonly transactionCount: number;
   readonly nodeCount: number;
-  /** Offset of each node's first edge in `edgeTargets` and `kinds` (compressed sparse rows). */
+  /** Offset of each node's first edge in `edgeTargets` and `edgeKinds` (compressed sparse rows). */
   readonly edgeOffsets: Int32Array;
   readonly edgeTargets: Int32Array;
   readonly edgeKinds: Uint8Array;
 
   constructor(
-    transactions: number,
-    nodes: number,
+    transactionCount: number,
+    nodeCount: number,
     from: Int32Array,
     to: Int32Array,
     kind: Int32Array,
   ) {
-    this.transactionCount = transactions;
-    this.nodeCount = nodes;
-    this.edgeOffsets = new Int32Array(nodes + 1);
+    this.transactionCount = transactionCount;
+    this.nodeCount = nodeCount;
+    this.edgeOffsets = new Int32Array(nodeCount + 1);
     for (const node of from) this.edgeOffsets[node + 1]!++;
-    for (let node = 0; node < nodes; node++) this.edgeOffsets[node + 1]! += this.edgeOffsets[node]!;
+    for (let node = 0; node < nodeCount; node++)
+      this.edgeOffsets[node + 1]! += this.edgeOffsets[node]!;
     const next = this.edgeOffsets.slice();
     this.edgeTargets = new Int32Array(from.length);
     this.edgeKinds = new Uint8Array(from.length);
@@ -189,7 +190,7 @@ export class BuiltDependencyGraph {
   }
 
   /**
-   * Tarjan's strongly connected components (1972). `knots` lists the components that contain a cycle. `rank` gives each
+   * Tarjan's strongly connected components (1972). `cyclicComponents` lists the components that contain a cycle. `rank` gives each
    * node's position in reverse topological order.
    */
   components(search: CycleFilter): {

@@ -22,7 +22,7 @@ export interface Anomaly {
   readonly edges: readonly JudgedEdge[];
 }
 
-export interface Isolated {
+export interface IsolationResult {
   /** Non-cycle anomalies first, then cycles by length and, at equal length, by severity. */
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level that no anomaly rules out; null if none. */
@@ -66,7 +66,7 @@ export function isolationOf(
   transactions: readonly RecordedTransaction[],
   records: Records,
   isTimed = true,
-): Isolated {
+): IsolationResult {
   const dependencies = dependenciesOf(transactions, records, isTimed);
   let holds: Isolation | null = isTimed ? 'strict-serializable' : 'strong-session-serializable';
   const isCyclic = hasCycle(dependencies);

@@ -34,7 +34,7 @@ interface List {
   readonly readerLengthPairs: number[];
 }
 
-interface Own {
+interface OwnAccesses {
   readonly read: readonly unknown[] | null;
   readonly appended: unknown[];
 }
@@ -49,9 +49,9 @@ export class Lists {
   private readonly initialState: unknown;
   private readonly lists = new Map<string, List>();
 
-  constructor(transactions: readonly RecordedTransaction[], init: unknown) {
+  constructor(transactions: readonly RecordedTransaction[], initialState: unknown) {
     this.transactions = transactions;
-    this.initialState = init;
+    this.initialState = initialState;
     this.isCommitted = Uint8Array.from(transactions, ({ type }) => (type === 'ok' ? 1 : 0));
     transactions.forEach((_, by) => this.noteAppends(by));
     transactions.forEach(({ type }, by) => type === 'ok' && this.noteReads(by));
@@ -103,7 +103,7 @@ export class Lists {
   }
 
   private noteReads(by: number): void {
-    const known = new Map<string, Own>();
+    const known = new Map<string, OwnAccesses>();
     for (const { f, key, value } of this.transactions[by]!.microOperations) {
       let own = known.get(key);
       if (!own) known.set(key, (own = { read: null, appended: [] }));

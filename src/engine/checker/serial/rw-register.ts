@@ -42,9 +42,9 @@ export class RwRegisters {
   private readonly initialState: unknown;
   private readonly registers = new Map<string, Register>();
 
-  constructor(transactions: readonly RecordedTransaction[], init: unknown) {
+  constructor(transactions: readonly RecordedTransaction[], initialState: unknown) {
     this.transactions = transactions;
-    this.initialState = init;
+    this.initialState = initialState;
     this.isCommitted = Uint8Array.from(transactions, ({ type }) => (type === 'ok' ? 1 : 0));
     transactions.forEach((_, by) => this.noteWrites(by));
     transactions.forEach(({ type }, by) => type === 'ok' && this.noteReads(by));

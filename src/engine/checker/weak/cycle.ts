@@ -25,17 +25,17 @@ const TRIES = 64;
 export class Graph {
   private readonly nodeCount: number;
   private readonly edges: readonly OrderEdge[];
-  /** `edgesByNode` holds indexes into `edges`, grouped by node. `first` is where each node's group starts. */
+  /** `edgesByNode` holds indexes into `edges`, grouped by node. `edgeOffsets` is where each node's group starts. */
   private readonly edgeOffsets: Int32Array;
   private readonly edgesByNode: Int32Array;
 
-  constructor(size: number, edges: readonly OrderEdge[]) {
-    this.nodeCount = size;
+  constructor(nodeCount: number, edges: readonly OrderEdge[]) {
+    this.nodeCount = nodeCount;
     this.edges = edges;
-    this.edgeOffsets = new Int32Array(size + 1);
+    this.edgeOffsets = new Int32Array(nodeCount + 1);
     this.edgesByNode = new Int32Array(edges.length);
     for (const { from } of edges) this.edgeOffsets[from + 1]!++;
-    for (let i = 0; i < size; i++) this.edgeOffsets[i + 1]! += this.edgeOffsets[i]!;
+    for (let i = 0; i < nodeCount; i++) this.edgeOffsets[i + 1]! += this.edgeOffsets[i]!;
     const next = this.edgeOffsets.slice();
     edges.forEach(({ from }, i) => (this.edgesByNode[next[from]!++] = i));
   }

@@ -30,7 +30,7 @@ export interface InvalidRead {
   readonly writer: number | null;
 }
 
-/** The transactions of one session (`chain`) that write a given key, in order. */
+/** The transactions of one session (`session`) that write a given key, in order. */
 export interface Writes {
   readonly session: number;
   readonly writers: number[];

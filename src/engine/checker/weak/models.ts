@@ -46,9 +46,9 @@ export class WeakModels {
   private readonly parts: readonly Part[];
   private readonly stepBudget: number;
 
-  constructor(transactions: readonly WeakModelTransaction[], budget = SEARCH_BUDGET) {
+  constructor(transactions: readonly WeakModelTransaction[], stepBudget = SEARCH_BUDGET) {
     this.transactions = transactions;
-    this.stepBudget = budget;
+    this.stepBudget = stepBudget;
     this.parts = independentPartsOf(transactions).map((positions) => {
       const own = positions.map((position) => transactions[position]!);
       const dependencies = new SessionDependencies(own);

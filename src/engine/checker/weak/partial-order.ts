@@ -53,7 +53,7 @@ export class PartialOrder {
 }
 
 /**
- * Chains of totally ordered nodes. `chain[node]` is a node's chain (-1 for none), and `place[node]` is its index in
+ * Chains of totally ordered nodes. `sessionOf[node]` is a node's chain (-1 for none), and `positionInSession[node]` is its index in
  * that chain.
  */
 export interface SessionChains {

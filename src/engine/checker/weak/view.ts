@@ -5,7 +5,7 @@
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains, PartialOrder } from './partial-order.ts';
 
-interface Added {
+interface AddedEdge {
   readonly edge: OrderEdge;
   /** A vector clock: for each session, how many of its transactions must precede `edge.to` because of this edge. */
   readonly clock: Int32Array;
@@ -16,10 +16,10 @@ export class SessionView {
   hasCycle = false;
   private readonly causalOrder: PartialOrder;
   private readonly chains: SessionChains;
-  private readonly addedEdges: Added[] = [];
+  private readonly addedEdges: AddedEdge[] = [];
 
-  constructor(shared: PartialOrder, chains: SessionChains) {
-    this.causalOrder = shared;
+  constructor(causalOrder: PartialOrder, chains: SessionChains) {
+    this.causalOrder = causalOrder;
     this.chains = chains;
   }
 
@@ -56,7 +56,7 @@ export class SessionView {
   }
 
   /** Propagates the vector clock of `newEdge` to the added edges reachable from it. Sets `hasCycle` on a cycle. */
-  private propagate(newEdge: Added): void {
+  private propagate(newEdge: AddedEdge): void {
     const waiting = [newEdge];
     for (const next of waiting) {
       const { to } = next.edge;
@@ -69,7 +69,7 @@ export class SessionView {
     }
   }
 
-  private reaches({ edge }: Added, by: number): boolean {
+  private reaches({ edge }: AddedEdge, by: number): boolean {
     return edge.to === by || this.causalOrder.precedes(edge.to, by);
   }
 }

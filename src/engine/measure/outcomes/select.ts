@@ -45,12 +45,12 @@ export class RequestSelection {
     judge: RequestJudge,
     window: OutcomeWindow,
     figure: Figure,
-    has: (request: AnyRequest) => boolean,
+    includesRequest: (request: AnyRequest) => boolean,
   ) {
     this.judge = judge;
     this.window = window;
     this.figure = figure;
-    this.includesRequest = has;
+    this.includesRequest = includesRequest;
     this.lostWritesProcessed = judge.source.lostWrites.length;
   }
 

@@ -32,13 +32,17 @@ export class WindowTally {
   private isNonLinearizable = false;
   private exampleAnomaly: { readonly record: OperationRecord; readonly rank: number } | null = null;
 
-  constructor(judge: RequestJudge, has: (request: AnyRequest) => boolean, since: Micros = 0) {
+  constructor(
+    judge: RequestJudge,
+    includesRequest: (request: AnyRequest) => boolean,
+    since: Micros = 0,
+  ) {
     const { history } = judge.source;
     let from = history.length;
     while (from > 0 && history.at(from - 1)!.invokedAt >= since) from--;
     this.cursor = new RequestCursor(from);
     this.judge = judge;
-    this.includesRequest = has;
+    this.includesRequest = includesRequest;
   }
 
   /** `window` must be that of the previous call, except that it may have ended since. */

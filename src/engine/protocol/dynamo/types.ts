@@ -274,7 +274,7 @@ export type Coordination =
   | {
       readonly kind: 'reading';
       readonly request: Request;
-      /** When the read started: `startedAtWallClock` on this replica's wall clock, and `since` on its monotonic clock. */
+      /** When the read started: `startedAtWallClock` on this replica's wall clock, and `startedAt` on its monotonic clock. */
       readonly startedAtWallClock: Micros;
       readonly startedAt: Micros;
       readonly askedReplicas: readonly ReplicaId[];
@@ -306,7 +306,7 @@ export type Coordination =
 /** Round-trip measurements for one peer, from heartbeats. Immutable. */
 export interface PeerRoute {
   /**
-   * `sentAt` is when the peer sent its last heartbeat, by its own clock, or null if none has arrived. `heardAt` is the
+   * `heartbeatSentAt` is when the peer sent its last heartbeat, by its own clock, or null if none has arrived. `heardAt` is the
    * arrival time by the local clock.
    */
   readonly heartbeatSentAt: Micros | null;

@@ -19,14 +19,14 @@ export interface Rule {
 
 export interface PolicyConfig {
   readonly evaluationInterval: Micros;
-  /** Length of the window over which load and late replies are averaged, in evaluation intervals (`every`). */
+  /** Length of the window over which load and late replies are averaged, in evaluation intervals (`evaluationInterval`). */
   readonly windowIntervals: number;
   readonly minTimeBetweenChanges: Micros;
   readonly lateAfter: Micros;
   readonly peers: readonly ReplicaId[];
   readonly rules: readonly Rule[];
   /** Interval between health checks. Infinity if no policy rule tests for unresponsive peers (`silent`). */
-  readonly healthCheckEvery: Micros;
+  readonly healthCheckInterval: Micros;
   readonly tracksLateReplies: boolean;
 }
 
@@ -83,7 +83,7 @@ export function policyConfig(
     lateAfter,
     peers,
     rules,
-    healthCheckEvery: healthCheckInterval(policy),
+    healthCheckInterval: healthCheckInterval(policy),
     tracksLateReplies: rules.some(({ minLateShare }) => minLateShare !== undefined),
   };
 }

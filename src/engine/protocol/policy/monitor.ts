@@ -5,7 +5,7 @@ import type { PolicyConfig, Rule } from './config.ts';
 import type { Signals } from './notes.ts';
 
 /**
- * Counters for one interval between rule evaluations. `timely` and `late` count peers' replies; an overdue reply counts
+ * Counters for one interval between rule evaluations. `timelyReplies` and `lateReplies` count peers' replies; an overdue reply counts
  * as late.
  */
 interface Interval {

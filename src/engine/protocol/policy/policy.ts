@@ -54,7 +54,7 @@ function withHealthChecks(inner: Protocol<ProtocolTypes>): Protocol<ProtocolType
 function sendHealthChecks({ contacted }: PolicyState, config: PolicyConfig, out: Effects): void {
   for (const peer of config.peers) if (!contacted.has(peer)) out.send(peer, HEALTH_CHECK);
   contacted.clear();
-  out.setTimer('health-check', config.healthCheckEvery, config.healthCheckEvery);
+  out.setTimer('health-check', config.healthCheckInterval, config.healthCheckInterval);
 }
 
 /** Evaluates the policy rules. Returns true if the active rule changed. */
@@ -113,8 +113,8 @@ export function createPolicyWrapper(
   };
 
   const monitored = (policy: PolicyState, now: Micros, out: Effects): Effects => {
-    const { tracksLateReplies, healthCheckEvery } = configs[policy.self]!;
-    if (!tracksLateReplies && healthCheckEvery === Infinity) return out;
+    const { tracksLateReplies, healthCheckInterval } = configs[policy.self]!;
+    if (!tracksLateReplies && healthCheckInterval === Infinity) return out;
     const effects = delegateOut(out);
     effects.send = (to, message) => {
       policy.contacted.add(to);
@@ -132,10 +132,10 @@ export function createPolicyWrapper(
     let passed = input;
     if (input.kind === 'started') {
       policy.monitor = startMonitor(hosts.length, steady);
-      const { evaluationInterval, healthCheckEvery } = config;
+      const { evaluationInterval, healthCheckInterval } = config;
       out.setTimer('policy', evaluationInterval, evaluationInterval);
-      if (healthCheckEvery < Infinity)
-        out.setTimer('health-check', healthCheckEvery, healthCheckEvery);
+      if (healthCheckInterval < Infinity)
+        out.setTimer('health-check', healthCheckInterval, healthCheckInterval);
     } else if (input.kind === 'deliver') {
       const { from, message } = input;
       policy.monitor.heardAt[from] = steady;

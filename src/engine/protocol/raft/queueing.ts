@@ -15,7 +15,7 @@ import type {
 import { delegateOut } from '../delegate-out.ts';
 import type { RaftState, RaftTypes } from './state.ts';
 
-interface Open {
+interface PendingRequest {
   readonly request: Request;
   readonly deadline: Micros;
   /** Set while a refused request waits to be retried. Holds the refusal, plus the term and leader when it was refused. */
@@ -27,7 +27,7 @@ interface Open {
 }
 
 interface QueueingState extends RaftState {
-  readonly pendingRequests: Map<OperationId, Open>;
+  readonly pendingRequests: Map<OperationId, PendingRequest>;
 }
 
 function armTimer({ pendingRequests }: QueueingState, now: Micros, out: Out<RaftTypes>): void {

@@ -40,7 +40,7 @@ export function useRequestList(
     const isPart = ids.length > LIMIT;
     setLatest({
       answer,
-      list: isPart ? { ...answer, total: ids.length, from: firstId, latestByHand: -1 } : answer,
+      list: isPart ? { ...answer, total: ids.length, from: firstId, latestManualOperation: -1 } : answer,
     });
   }
   return latest.list;
