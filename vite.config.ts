@@ -102,9 +102,9 @@ export default defineConfig(({ mode }) =>
   mode === SINGLE
     ? mergeConfig(config, {
         ...singleConfig,
-        plugins: [singleFile(), contentPolicy({ alone: true })],
+        plugins: [singleFile(), contentPolicy({ isSingleFile: true })],
       })
     : mergeConfig(config, {
-        plugins: [offline(), contentPolicy({ alone: false }), workerPolicy(), networkFile()],
+        plugins: [offline(), contentPolicy({ isSingleFile: false }), workerPolicy(), networkFile()],
       }),
 );

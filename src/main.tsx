@@ -90,7 +90,7 @@ for (const touch of ['pointerdown', 'keydown']) {
 }
 /**
  * Preloads the rest of the app without waiting for a click or key press. Preloading starts once a run has loaded, but
- * not while the guided intro is playing by itself.
+ * not while the opening is playing by itself.
  */
 const stopWatching = app.store.subscribe((state) => {
   const { summary, embedded } = state;

@@ -65,7 +65,7 @@ export class Autosave {
     return opened?.ok ? opened.link : null;
   }
 
-  /** Saves the session. `fragmentOf` encodes the run as a URL fragment; pass null during the guided intro. */
+  /** Saves the session. `fragmentOf` encodes the run as a URL fragment; pass null during the opening. */
   save(
     state: State,
     openingSeen: boolean,

@@ -53,7 +53,7 @@ class Application implements App {
   private readonly interventions: InterventionController;
   private readonly idle: IdlePause;
   private openingSeen: boolean;
-  /** The OS's reduced-motion preference. The guided intro may temporarily override it in the store. */
+  /** The OS's reduced-motion preference. The opening may temporarily override it in the store. */
   private reducedMotion: boolean;
   private isDrawingCut = false;
   /** True once a run has been chosen, from saved state, a share link or a user action. */
@@ -165,7 +165,7 @@ class Application implements App {
     else if (!this.openingSeen && !embedded && !panel) {
       const { notice } = this.state;
       this.playOpening(OPENING_SEED);
-      // Starting the guided intro clears all notices, so restore any notice about an invalid share link.
+      // Starting the opening clears all notices, so restore any notice about an invalid share link.
       this.patch({ notice });
     } else {
       const left = features && this.autosave.lastSession(features);
@@ -309,7 +309,7 @@ class Application implements App {
     this.freePlay(scenario, carried);
   };
 
-  /** Resets `reducedMotion` to the system's preference, after the step-by-step guided intro has forced it on. */
+  /** Resets `reducedMotion` to the system's preference, after the step-by-step opening has forced it on. */
   private restoreMotion(): void {
     this.patch({ reducedMotion: this.reducedMotion });
   }
@@ -378,7 +378,7 @@ class Application implements App {
       setTraffic: (level) =>
         chooseTraffic(level, this.state.run, this.replays, this.ports.tabStorage),
       play: (playing) => {
-        // If the guided intro has rewound to show a violation, Play first returns to the time before the rewind.
+        // If the opening has rewound to show a violation, Play first returns to the time before the rewind.
         const resumesOpening = playing && inOpening(this.state);
         if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },

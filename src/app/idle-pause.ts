@@ -45,7 +45,7 @@ export class IdlePause {
     const state = this.store.getState();
     const { playing, isPresenterPaced } = state;
     if (this.paused && playing) this.resume();
-    // Do not pause an idle page during the guided intro, in a lesson or in presenter view.
+    // Do not pause an idle page during the opening, in a lesson or in presenter view.
     const unattended = playing && !inOpening(state) && !inLesson(state) && !isPresenterPaced;
     this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
     if (this.idleMs < IDLE_PAUSE_MS) return;

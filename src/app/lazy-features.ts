@@ -1,4 +1,4 @@
-/** Lazy-loaded features that the guided intro does not need: share links, files, settings and validation. */
+/** Lazy-loaded features that the opening does not need: share links, files, settings and validation. */
 import { LIMITS, resolveScenario } from '../engine/index.ts';
 import type { Run } from '../engine/index.ts';
 

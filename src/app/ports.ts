@@ -28,9 +28,9 @@ export interface AppPorts {
   readonly languages?: readonly string[];
   /** True after a reload, when the URL holds the user's own run rather than a shared link. */
   readonly reloaded?: boolean;
-  /** True if the app is embedded in another page. It then skips the guided intro. */
+  /** True if the app is embedded in another page. It then skips the opening. */
   readonly embedded: boolean;
-  /** The panel that the URL asks to open. The guided intro is then skipped. */
+  /** The panel that the URL asks to open. The opening is then skipped. */
   readonly panel?: State['panel'];
   /** The map on which the URL asks to start a new run. Ignored if the URL also holds a run. */
   readonly playground?: Playground | null;

@@ -61,7 +61,7 @@ export class Replays {
     this.queuedChanges.push(change);
   }
 
-  /** Runs `then` once the lazy features load, unless the run was replaced meanwhile or the guided intro is playing. */
+  /** Runs `then` once the lazy features load, unless the run was replaced meanwhile or the opening is playing. */
   whenFeaturesLoad(then: (features: LazyFeatures) => void): void {
     const { runGeneration } = this;
     this.ports.withFeatures((features) => {

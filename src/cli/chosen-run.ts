@@ -37,7 +37,7 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
     asWritten: (problem) => resolver.asWritten(loaded.asWritten(problem)),
   };
   const { mode, ...given } = source.run;
-  // Precedence of the consistency mode: `--mode`, then the `--strategy` preset, then the loaded run's own mode.
+  // Precedence of the consistency mode: `--mode`, then `--strategy`, then the loaded run's own mode.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
     ...given,

@@ -29,7 +29,9 @@ const urlOf = (address: string, port: number): string =>
 export const ownUrl = (bound: AddressInfo): string =>
   urlOf(listensEverywhere(bound) ? '127.0.0.1' : bound.address, bound.port);
 
-/** URLs at which other devices can reach this server, best candidate first. Empty unless it listens on all interfaces. */
+/**
+ * URLs at which other devices can reach this server, best candidate first. Empty unless it listens on all interfaces.
+ */
 export function networkAddresses(bound: AddressInfo, interfaces: Interfaces): NetworkAddress[] {
   if (!listensEverywhere(bound)) return [];
   return Object.entries(interfaces)

@@ -14,7 +14,7 @@ export interface SimulateOptions {
   /** A built-in scenario's name, a file, a share link or just its URL fragment. Null with --list or --help. */
   readonly source: string | null;
   readonly mode: Mode | null;
-  /** Name of one of the scenario's alternative configurations; null if none was chosen. */
+  /** Name of one of the scenario's strategies; null if none was chosen. */
   readonly strategy: string | null;
   readonly settings: Run['settings'];
   /** Use the default settings of the real systems (such as etcd or Cassandra) instead of the simulator's. */

@@ -1,4 +1,4 @@
-/** `schema --system`: converts the validation schema of case study ("system") files to JSON Schema. */
+/** `schema --system`: converts the validation schema of system files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { TIME_TEXT } from '../engine/index.ts';
 import { ownScenario, systemSchema } from '../engine/internal.ts';
@@ -62,7 +62,7 @@ function innerScenario(): Node {
   };
 }
 
-/** The field of a try or a reading that has a default. Only the engine checks that a product or ratio has its unit. */
+/** The field of a demo or a reading that has a default. Only the engine checks that a product or ratio has its unit. */
 function defaultedIn(fields: object): string | null {
   if ('steps' in fields) return 'from';
   return 'measure' in fields || 'op' in fields ? 'unit' : null;

@@ -1,4 +1,4 @@
-/** Simulates a case study with many seeds on all cores. The result does not depend on thread scheduling. */
+/** Simulates a system with many seeds on all cores. The result does not depend on thread scheduling. */
 import { borneOut } from '../engine/index.ts';
 import type { Borne } from '../engine/index.ts';
 import { distinct } from '../engine/internal.ts';
@@ -15,7 +15,7 @@ export async function claimsOf(
   from: number,
   runs: number,
 ): Promise<EvaluatedClaim[]> {
-  // Copy only the data: a built-in case study also holds a function, which cannot be sent to a worker.
+  // Copy only the data: a built-in system also holds a function, which cannot be sent to a worker.
   const system = { scenario, variants, readings, claims };
   const setups = distinct(claims);
   const seeds = Array.from({ length: runs }, (_, index) => from + index);

@@ -32,7 +32,7 @@ const OPTIONS = {
 
 const RUNS = 20;
 
-/** One printed row: a claim that a case study makes about a metric, and the measured result. */
+/** One printed row: a claim that a system makes about a metric, and the measured result. */
 interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
   /** Claimed range for the mean of 100 or more runs, if the claim has one. */
   readonly meanRange?: Claim['mean'];
@@ -41,7 +41,7 @@ interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
   readonly says: string;
 }
 
-/** Runs the `systems` command, which measures the case studies. Exits with 1 if a result is out of its expected range. */
+/** Runs the `systems` command, which measures the systems. Exits with 1 if a result is out of its expected range. */
 export async function systems(
   argv: readonly string[],
   invocation = NPM_RUN,
@@ -111,7 +111,7 @@ export async function systems(
   };
 }
 
-/** Builds the default label for a case study's claim: the metric's name, then the configuration in brackets. */
+/** Builds the default label for a system's claim: the metric's name, then the configuration in brackets. */
 function labelOf(
   { reading, strategy, variant }: SystemRecord['claims'][number],
   text: SystemText,

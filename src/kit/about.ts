@@ -30,7 +30,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
     app.store,
     useShallow(({ scenario }) => {
       const { valueKind, settings, service, key } = focusOf(scenario);
-      // The stored values are timestamps if a client of this service writes timestamps. Also check the settings presets
+      // The stored values are timestamps if a client of this service writes timestamps. Also check the strategies
       // (`strategies`), since a side-by-side run may use one that turns this on.
       const isTime =
         scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
@@ -60,7 +60,7 @@ export function useFocusedShell(shell: ShellContext): ShellContext {
   useEffect(() => {
     if (storedKind === 'rupees') return undefined;
     let wanted = true;
-    // If the case study's values are timestamps in milliseconds, show them as times of day.
+    // If the system's values are timestamps in milliseconds, show them as times of day.
     const asTime = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     const format = tracked ? (n: number) => kilometresAt(tracked, n) : asTime;
     void import('../i18n/datatypes/page/index.ts')

@@ -25,10 +25,7 @@ async function recordOf({ run, language }: State): Promise<SystemRecord | undefi
   return (await loadSystem(run.scenario, language)).system?.record;
 }
 
-/**
- * Compares the run side by side with other modes or settings presets. `known` is the run's case study, if already
- * loaded.
- */
+/** Compares the run side by side with other modes or strategies. `known` is the run's system, if already loaded. */
 export async function compareModes(app: App, known?: SystemRecord): Promise<void> {
   const state = app.store.getState();
   const { scenario } = state.run;

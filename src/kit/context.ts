@@ -16,14 +16,14 @@ export interface ShellContext {
   readonly runIndex?: number;
   /** The main run's `App`. Set in a side-by-side comparison, when `app` belongs to one of the other runs. */
   readonly mainApp?: App;
-  /** The case study that the run belongs to, with its text in the current language. */
+  /** The system that the run belongs to, with its text in the current language. */
   readonly system?:
     | {
         readonly record: ShownRecord;
         readonly text: SystemText;
-        /** For a run that is a variant of a case study: the original case study and scenario. */
+        /** For a run that is a variant of a system: the original system and scenario. */
         readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
-        /** False if the case study's scripted demos do not work with this run's custom scenario. */
+        /** False if the system's demos do not work with this run's custom scenario. */
         readonly hasStory?: boolean;
       }
     | undefined;

@@ -68,7 +68,7 @@ export function useComparedChoices(): Control {
   return useMemo(() => comparedChoices(record, scenario), [record, scenario]);
 }
 
-/** The mode's name as shown on its button. A case study may rename a mode, e.g. from CP to "Raft". */
+/** The mode's name as shown on its button. A system may rename a mode, e.g. from CP to "Raft". */
 export function useModeName(mode: Mode | undefined): string | undefined {
   const shell = useShell();
   const choices = useComparedChoices();

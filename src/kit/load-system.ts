@@ -1,4 +1,4 @@
-/** Finds the case study that a scenario belongs to. Loaded on demand, because it imports every built-in case study. */
+/** Finds the system that a scenario belongs to. Loaded on demand, because it imports every built-in system. */
 import type { Run } from '../engine/index.ts';
 import {
   BUILT_IN_SYSTEMS,
@@ -14,7 +14,7 @@ import { loadGallery } from '../i18n/gallery/load.ts';
 import type { Notice } from '../app/state/state.ts';
 import type { ShellContext } from './context.ts';
 
-/** When invalid parts of a case study are left out, the warning names at most this many of them. */
+/** When invalid parts of a system are left out, the warning names at most this many of them. */
 const MOST_LISTED = 5;
 
 function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSystem>): Notice | null {
@@ -28,7 +28,7 @@ function omissionNotice({ problem, omitted }: ReturnType<typeof readCarriedSyste
   };
 }
 
-/** Loads the scenario's case study. `notice` says which of its parts were unusable, and why. */
+/** Loads the scenario's system. `notice` says which of its parts were unusable, and why. */
 export async function loadSystem(
   scenario: Run['scenario'],
   language: ShellContext['language'],
@@ -40,7 +40,7 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = withoutVariant(scenario);
-  // Report problems only in the base case study. A variant of it may leave parts out on purpose.
+  // Report problems only in the base system. A variant of it may leave parts out on purpose.
   const ofBase = baseScenario === scenario ? own : readCarriedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const system = {

@@ -6,7 +6,7 @@ import type { ShellContext } from './context.ts';
 
 export function useNames(shell: ShellContext): ShellContext {
   const { app, system, words } = shell;
-  // Load display names, so that the UI never shows raw ids. The guided intro's scenario does not need them.
+  // Load display names, so that the UI never shows raw ids. The opening's scenario does not need them.
   const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Default scoreboard metrics for the displayed data type, used if the case study defines none. */
+/** Default scoreboard metrics for the displayed data type, used if the system defines none. */
 import type { Readings, ScoreboardRow } from '../engine/internal.ts';
 import { viewIn } from '../app/run/choices.ts';
 import { focusOf } from '../app/run/focus.ts';

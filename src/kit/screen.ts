@@ -14,9 +14,9 @@ export interface FaultSelection {
 export interface Screen {
   /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
   readonly amountByClient: Readonly<Record<string, number>>;
-  /** The views that the user can pick from in a case study. Each shows one key of one service. */
+  /** The views that the user can pick from in a system. Each shows one key of one service. */
   readonly views?: readonly View[] | undefined;
-  /** Prices edited by the user, keyed by case study name and then by metric name. */
+  /** Prices edited by the user, keyed by system name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** Client id -> index of the predefined money transfer that the client's pay button makes. */
   readonly transferIndexByClient?: Readonly<Record<string, number>>;
@@ -35,7 +35,7 @@ export interface Screen {
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly isDrawingCut: boolean;
   readonly faultSelection: FaultSelection;
-  /** The host whose value label on the map is highlighted during a scripted demo. */
+  /** The host whose value label on the map is highlighted during a demo. */
   readonly highlightedHost: string | null;
   /** A button shown beside the caption; `name` is its accessible name. */
   readonly captionButton: {
@@ -49,7 +49,7 @@ export interface Screen {
   readonly glossaryTerm: Term | null;
   /** Name of the metric whose operations the `casesMetric` panel lists. Null selects the panel's default view. */
   readonly casesMetric: string | null;
-  /** The open case study's keyboard handlers, by key. They override the app's single-key shortcuts. */
+  /** The open system's keyboard handlers, by key. They override the app's single-key shortcuts. */
   readonly keyHandlers: Readonly<Record<string, () => void>>;
 }
 

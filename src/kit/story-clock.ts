@@ -4,7 +4,7 @@ import { moment } from '../i18n/format.ts';
 
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
-/** Formats a time on the case study's fictional clock, such as "05:30", or in seconds if it has no such clock. */
+/** Formats a time on the system's fictional clock, such as "05:30", or in seconds if it has no such clock. */
 export function storyTime(clock: SystemRecord['clock'], time: Micros): string {
   if (!clock) return moment(time);
   const minutes = Math.floor((time * 60) / clock.hour);

@@ -41,7 +41,7 @@ export function useCases(reading: NamedReading | undefined): readonly CaseGroup[
 
 /**
  * Returns the named metrics at the playhead, or null until all are measured. Their definitions come from `among` if
- * given, or else from the case study.
+ * given, or else from the system.
  */
 export function useReadings(
   names: readonly string[],
@@ -64,7 +64,7 @@ export function useReadings(
 }
 
 /**
- * The case study's text for `key`, with its metrics filled in. Null if there is no such text, or until the metrics are
+ * The system's text for `key`, with its metrics filled in. Null if there is no such text, or until the metrics are
  * measured.
  */
 export function useSystemText(key: string | undefined): string | null {

@@ -14,6 +14,6 @@ export function trackLength(track: TrackSettings, { sites }: Scenario): number {
 export const trackPosition = (track: TrackSettings, scenario: Scenario, ms: number): number =>
   Math.min(trackLength(track, scenario), (track.start ?? 0) + (track.speed * ms) / 3600);
 
-/** Formats the kilometres that the case study's moving client has covered at time `ms`. */
+/** Formats the kilometres that the system's moving client has covered at time `ms`. */
 export const kilometresAt = ({ track, scenario }: SystemRecord, ms: number): string =>
   (trackPosition(track!, scenario, ms) / 1000).toFixed(2);

@@ -8,7 +8,7 @@ import type { ShellContext } from './context.ts';
 import { withPrices } from './prices.ts';
 
 /**
- * True if the scenario may need the case study UI to be loaded. A custom scenario that declares data types (`keys`) may
+ * True if the scenario may need the system UI to be loaded. A custom scenario that declares data types (`keys`) may
  * need it too.
  */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
@@ -42,7 +42,7 @@ export function useWithSystem(shell: ShellContext): ShellContext {
   }, [app, scenario, language]);
   const current = loaded && isSameRunPart(loaded.scenario, now) ? loaded : undefined;
   const found = current?.system;
-  // If parts of the case study are unusable, tell the user once per scenario, after any other notice has closed.
+  // If parts of the system are unusable, tell the user once per scenario, after any other notice has closed.
   const reported = useRef<Run['scenario']>(undefined);
   const isWaiting = useStore(app.store, ({ notice }) => !!current?.notice && notice !== null);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Prerenders the guided intro's first frame at build time, using the app's own components. */
+/** Prerenders the opening's first frame at build time, using the app's own components. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../app/state/app.ts';

@@ -4,7 +4,7 @@ import type { Messages } from '../i18n/en.ts';
 import { homeName, placeName } from '../i18n/names.ts';
 import { livesAsDrawn } from './map-choice.ts';
 
-/** Names a client's home: a neighbourhood for the guided intro's clients, otherwise the site's name. */
+/** Names a client's home: a neighbourhood for the opening's clients, otherwise the site's name. */
 export const homeOf = (words: Messages, client: ClientSettings): string =>
   livesAsDrawn(client) ? homeName(words, client.id, client.site) : placeName(words, client.site);
 

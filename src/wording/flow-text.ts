@@ -15,7 +15,7 @@ import { fillInSettings } from './setting-text.ts';
 export interface FlowWords {
   readonly words: Messages;
   readonly text: FlowMessages;
-  /** The case study's own texts; empty if the scenario is not a case study. */
+  /** The system's own texts; empty if the scenario is not a system. */
   readonly systemText: SystemText;
   readonly scenario: Scenario;
 }
@@ -36,7 +36,7 @@ export function ownerOf(
 const payerOf = ({ words, scenario }: FlowWords, { operation }: Trail): string =>
   personName(words, scenario.clients[operation.client]?.id ?? '');
 
-/** Returns the case study's text for `key`, with `$payer`, `$payee`, `$source`, `$target` and `$amount` filled in. */
+/** Returns the system's text for `key`, with `$payer`, `$payee`, `$source`, `$target` and `$amount` filled in. */
 function sentence(flowContext: FlowWords, key: string, trail: Trail): string | undefined {
   const { operation, to = operation.op.key, amount } = trail;
   const serviceOf = (address: Key) => placeName(flowContext.words, address.split(':')[0]!);

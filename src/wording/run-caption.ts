@@ -1,4 +1,4 @@
-/** The caption outside the guided intro: what is wrong with the system now or, if nothing is, what came of it. */
+/** The caption outside the opening: what is wrong with the system now or, if nothing is, what came of it. */
 import { agreesOnBlocks, isSerial, raftTiming } from '../engine/internal.ts';
 import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';

@@ -45,7 +45,7 @@ export interface AppHarnessOptions {
   readonly tab?: Map<string, string>;
   readonly fragment?: string;
   /**
-   * If true, runs outside the guided intro start with light background traffic, as they do for real visitors. Off by
+   * If true, runs outside the opening start with light background traffic, as they do for real visitors. Off by
    * default.
    */
   readonly traffic?: boolean;
@@ -200,7 +200,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   };
 }
 
-/** Skips the guided intro and plays until a leader has been elected. */
+/** Skips the opening and plays until a leader has been elected. */
 export function freePlay(options: AppHarnessOptions = {}): AppHarness {
   const harness = openAppHarness(options);
   harness.app.actions.skipOpening();
@@ -208,7 +208,7 @@ export function freePlay(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-/** Opens the app with reduced motion and skips the guided intro. Stops the app when the test ends. */
+/** Opens the app with reduced motion and skips the opening. Stops the app when the test ends. */
 export function freshPlay(): AppHarness {
   const harness = openAppHarness({ reducedMotion: true });
   onTestFinished(() => harness.app.stop());

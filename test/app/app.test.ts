@@ -4,7 +4,7 @@ import { ISLAND, simulated, runOf } from '../engine/runs.ts';
 import { openAppHarness, freePlay, fragmentOf, linkOf } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-/** Replays the guided intro's actions outside the intro: a partition, a refused payment and a successful one. */
+/** Replays the opening's actions outside the opening: a partition, a refused payment and a successful one. */
 function afterCrisis(): AppHarness {
   const harness = freePlay();
   const { actions } = harness.app;
@@ -20,7 +20,7 @@ function afterCrisis(): AppHarness {
   return harness;
 }
 
-describe('user actions outside the guided intro', () => {
+describe('user actions outside the opening', () => {
   test.each([1, 2, 3])(
     'three network links cut in quick succession are recorded in order (frames before the third cut: %i)',
     (frames) => {
@@ -192,7 +192,7 @@ describe('playback speed and stepping', () => {
 });
 
 describe('opening a run from a share link, a file or the autosave', () => {
-  test('a share link opens paused at the sender’s playback position and skips the guided intro', () => {
+  test('a share link opens paused at the sender’s playback position and skips the opening', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });

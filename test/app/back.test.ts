@@ -27,10 +27,12 @@ function change(next: Partial<typeof page>): void {
 }
 const OPENING = 'opening';
 
-vi.mock('../../src/app/lazy-module.ts', () => ({ lazyModule: () => ({ getIfLoaded: () => ({}) }) }));
+vi.mock('../../src/app/lazy-module.ts', () => ({
+  lazyModule: () => ({ getIfLoaded: () => ({}) }),
+}));
 vi.mock('../../src/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
-    // Starts a new entry in the browser's history, as the real app does when the user opens another case study.
+    // Starts a new entry in the browser's history, as the real app does when the user opens another system.
     turn: () => address.pushEntry?.(),
     store: {
       getState: () => ({ ...stateNow(), guided: null }),
@@ -166,7 +168,7 @@ test('the browser’s Back closes nested panels one at a time, and Forward reope
   expect([at, page.panel]).toEqual([0, null]);
 });
 
-test('the browser’s Back button leaves a case study for the gallery and restores the previous run', async () => {
+test('the browser’s Back button leaves a system for the gallery and restores the previous run', async () => {
   const { play, open, turn } = await load();
   play('first');
   const close = open('systems');
@@ -235,7 +237,7 @@ test('after a reload with a panel open, the browser’s Back does not rewind the
   expect(location.hash).toBe('#2');
 });
 
-test('the guided intro keeps playing when the panel from which it was started closes', async () => {
+test('the opening keeps playing when the panel from which it was started closes', async () => {
   const { play, open } = await load();
   play('1');
   const close = open();

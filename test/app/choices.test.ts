@@ -80,14 +80,14 @@ it.each([
   ['trains', { strategy: 'guess' }, 'ap'],
   ['trains', { strategy: 'say-how-old' }, 'say-how-old'],
 ] as const)(
-  'a case study’s controls reflect the run’s settings (case study %s, settings %j, selected options: %s)',
+  'a system’s controls reflect the run’s settings (system %s, settings %j, selected options: %s)',
   (name, settings, expected) => {
     const record = recordOf(name);
     expect(chosen(record, runOf(record, settings)).join(' ')).toBe(expected);
   },
 );
 
-it('a case study’s slider shows no selection if none of its positions matches the run’s settings', () => {
+it('a system’s slider shows no selection if none of its positions matches the run’s settings', () => {
   const record = recordOf('upi');
   const run = runOf(record, {
     'services.switch.checks.first': 7000,
@@ -102,7 +102,7 @@ for (const [tag, cases] of byTier(
   ([name]) => ['trains', 'paytm', 'bank'].includes(name),
 ))
   it.each(cases)(
-    `in the case study %s, choosing an option in one control never changes the other controls${tag}`,
+    `in the system %s, choosing an option in one control never changes the other controls${tag}`,
     (_, record) => {
       for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
         const view = { service, key };
@@ -121,7 +121,7 @@ for (const [tag, cases] of byTier(
     },
   );
 
-it('after a settings preset is selected, moving one slider leaves the other sliders at the preset’s values', () => {
+it('after a strategy is selected, moving one slider leaves the other sliders at the preset’s values', () => {
   const record = recordOf('upi');
   const run = runOf(record, { strategy: 'storm-breaker' });
   const breaker = slidersOf(record, record.scenario).find(
@@ -135,7 +135,7 @@ it('after a settings preset is selected, moving one slider leaves the other slid
     ]);
 });
 
-it('changing a case study’s settings with a slider keeps the selected consistency mode', () => {
+it('changing a system’s settings with a slider keeps the selected consistency mode', () => {
   const whatif = recordOf('whatif');
   const steps = Object.keys(whatif.scenario.strategies!).map((id) => ({
     id,
@@ -149,7 +149,7 @@ it('changing a case study’s settings with a slider keeps the selected consiste
   }
 });
 
-it('the user can select both CP mode and escrow (per-replica shares of the stock) in a case study', () => {
+it('the user can select both CP mode and escrow (per-replica shares of the stock) in a system', () => {
   const record = recordOf('merging');
   const view = { service: 'seats', key: 'seats' };
   const [modes, escrow] = controlsOf(record, runOf(record, {}), view);
@@ -171,7 +171,7 @@ for (const [tag, cases] of byTier(
   ([name]) => !name.startsWith('upi'),
 ))
   it.each(cases)(
-    `a renamed copy of a case study keeps the original’s UI controls (case study %s, preset %s)${tag}`,
+    `a renamed copy of a system keeps the original’s UI controls (system %s, preset %s)${tag}`,
     (name, strategy, expected) => {
       const original = recordOf(name).scenario;
       const written = writtenScenario(runOf(recordOf(name), { strategy }));

@@ -107,7 +107,7 @@ describe('the chart line that shows the same run under another consistency mode'
     },
   );
 
-  test('appears after the guided intro, but not during it', () => {
+  test('appears after the opening, but not during it', () => {
     const harness = openAppHarness({ device: LAPTOP });
     harness.frames(40);
     expect(harness.state().otherMode).toBeNull();
@@ -213,9 +213,9 @@ describe('the chart line that shows the same run under another consistency mode'
       'in a lesson',
       ({ app }) => app.player.play(lessonPlaceholder({ of: 'sunny', step: 0, talk: 0 })),
     ],
-    ['in the guided intro', ({ app }) => app.actions.startOpening()],
-    ['in the UPI case study', ({ app }) => app.actions.openScenario('upi')],
-    ['in the Paytm case study', ({ app }) => app.actions.openScenario('paytm')],
+    ['in the opening', ({ app }) => app.actions.startOpening()],
+    ['in the UPI system', ({ app }) => app.actions.openScenario('upi')],
+    ['in the Paytm system', ({ app }) => app.actions.openScenario('paytm')],
   ])('the line is hidden while the user is %s', (_, enter) => {
     const harness = open();
     harness.frames(40);

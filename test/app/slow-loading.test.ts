@@ -48,7 +48,7 @@ test('a mode chosen before its code has loaded is applied later, without losing 
   expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
 });
 
-test('starting the guided intro cancels a mode change that is waiting for lazy-loaded code', async () => {
+test('starting the opening cancels a mode change that is waiting for lazy-loaded code', async () => {
   const slow = delayedFeatures();
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');

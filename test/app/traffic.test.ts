@@ -36,7 +36,7 @@ describe('the default background traffic of a newly opened scenario', () => {
     expect(state().scenario.crowd?.size).toBe(15);
   });
 
-  it('no traffic is added to the guided intro or to a scenario with scripted clients', () => {
+  it('no traffic is added to the opening or to a scenario with scripted clients', () => {
     const { app, state, until } = openAppHarness({ traffic: true });
     until((state) => stepIdOf(state) === 'agree');
     expect(state().run.settings).toEqual([]);

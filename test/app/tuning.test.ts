@@ -42,7 +42,7 @@ describe('a change of quorum settings', () => {
     }
   });
 
-  it('the change is ignored during the guided intro', () => {
+  it('the change is ignored during the opening', () => {
     const { app, state } = openAppHarness();
     onTestFinished(() => app.stop());
     app.actions.changeSettings([{ path: WRITE, value: 1 }], 'tunable');

@@ -5,7 +5,7 @@ import { SOURCE_FILES, isCatalogue } from './texts.ts';
 
 const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
 
-/** Strings that equal a case study's name by coincidence, so the test allows them. Format: "<file> <string>". */
+/** Strings that equal a system's name by coincidence, so the test allows them. Format: "<file> <string>". */
 const HOMONYMS = new Set(['features/histories/model-choice.tsx merging']);
 
 interface Node {
@@ -33,7 +33,7 @@ function offencesIn(file: string, code: string): string[] {
     const node = value as Node;
     const { left, right, callee } = node as Record<string, Node>;
     const text = textOf(node);
-    // A property such as `{ system: 'upi' }` is allowed: it only links to a case study.
+    // A property such as `{ system: 'upi' }` is allowed: it only links to a system.
     const isLink = parent?.type === 'Property' && source(parent['key']) === 'system';
     const isCompared = (a: Node, b: Node): boolean => NAME.test(source(a)) && isText(b);
     if (typeof text === 'string' && /engine\/systems\//.test(text)) found.push(`imports ${text}`);
@@ -57,7 +57,7 @@ function offencesIn(file: string, code: string): string[] {
   return found;
 }
 
-test('no UI, store or worker file has code specific to one case study', () => {
+test('no UI, store or worker file has code specific to one system', () => {
   const files = SOURCE_FILES.filter(
     ([file]) =>
       /^(app|features|kit|map\/components|screen|shell|views|wording|worker)\//.test(file) &&
@@ -82,7 +82,7 @@ test.each([
   "const WALLET = 'paytm';",
   'const PAGES = { trains: Boards };',
   "const PAGES = { 'upi-evening': Payments };",
-])('the check that forbids code specific to one case study rejects this line: %s', (code) => {
+])('the check that forbids code specific to one system rejects this line: %s', (code) => {
   expect(offencesIn('screen/planted.ts', code)).not.toEqual([]);
 });
 
@@ -91,6 +91,6 @@ test.each([
   'const isSame = scenario.name === before.scenario.name;',
   "const isBuiltIn = typeof run.scenario === 'string';",
   "const example = { system: 'upi', try: 'pending' };",
-])('the check that forbids code specific to one case study accepts this line: %s', (code) => {
+])('the check that forbids code specific to one system accepts this line: %s', (code) => {
   expect(offencesIn('screen/planted.ts', code)).toEqual([]);
 });

@@ -12,7 +12,7 @@ import { byTier, oneIn } from '../tiers.ts';
 
 const { folder } = scratchFolder();
 
-/** Longer run times for the case studies in which no request succeeds within the default 5 s. */
+/** Longer run times for the systems in which no request succeeds within the default 5 s. */
 const UNTIL: Readonly<Record<string, string>> = { irctc: '7s', ledgers: '70s' };
 
 async function reportUntil(until: string, source: string): Promise<RunReport> {
@@ -25,7 +25,7 @@ for (const [tag, cases] of byTier(
   oneIn(8),
 ))
   test.each(cases)(
-    `the case study $scenario.name gives the same run from its name, an exported file or a share link${tag}`,
+    `the system $scenario.name gives the same run from its name, an exported file or a share link${tag}`,
     async ({ scenario, readings }) => {
       const reportOf = (source: string) => reportUntil(UNTIL[scenario.name] ?? '5s', source);
       const report = await reportOf(scenario.name.toUpperCase());

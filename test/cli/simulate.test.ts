@@ -130,7 +130,7 @@ describe('the `simulate` command with a single run', () => {
     expect(stdout).toMatch(/^defaults +as etcd.* but its own services\.main\.dynamo\.stamp$/m);
   });
 
-  test('--strategy applies a named preset of settings and includes it in the share link', async () => {
+  test('--strategy applies a strategy and includes it in the share link', async () => {
     const trains = ['simulate', 'trains', '--until', '30s'];
     const waiting = await commandJson<RunReport>(...trains, '--strategy', 'wait');
     const guessing = await commandJson<RunReport>(...trains, '--strategy', 'guess');
@@ -314,7 +314,7 @@ test('two CLI commands started concurrently in a fresh clone both succeed and sh
 });
 
 describe('the named metrics (`readings`) in the output of `simulate`', () => {
-  test('a report includes the common metrics and those of its case study, keyed by name', async () => {
+  test('a report includes the common metrics and those of its system, keyed by name', async () => {
     const { readings, availability, latencyMs, consistency } = await commandJson<RunReport>(
       'simulate',
       'trains',

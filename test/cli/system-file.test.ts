@@ -37,7 +37,7 @@ function edited(changes: Record<string, unknown>): string {
 
 for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(6)))
   test.each(cases)(
-    `the case study $scenario.name survives a round trip through a file, and through a share link, unchanged${tag}`,
+    `the system $scenario.name survives a round trip through a file, and through a share link, unchanged${tag}`,
     async (system) => {
       const { name } = system.scenario;
       const [en, hinglish, hi] = await Promise.all(
@@ -57,7 +57,7 @@ for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(6)))
     },
   );
 
-test('the published case study schema equals the output of `schema --system`', async () => {
+test('the published system schema equals the output of `schema --system`', async () => {
   expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
   for (const path of ['tries.0.steps.0.action.kind', 'readings.reads.measure', 'scenario.duration'])
     expect(validate(JSON.parse(edited({ [path]: 'wrong' }))), path).toBe(false);
@@ -78,14 +78,14 @@ test.each([
   },
 );
 
-test('--print includes a case study’s text in the selected language, or in all three languages', async () => {
+test('--print includes a system’s text in the selected language, or in all three languages', async () => {
   const languages = async (...more: string[]) =>
     Object.keys(JSON.parse((await command(['systems', 'trains', '--print', ...more])).stdout).text);
   expect(await languages('--lang', 'hi')).toEqual(['hi']);
   expect(await languages('--all-languages')).toEqual(['en', 'hi-Latn', 'hi']);
 });
 
-test('reports all unknown names in a case study file at once, each with its line and the valid choices', () => {
+test('reports all unknown names in a system file at once, each with its line and the valid choices', () => {
   const text = edited({ 'tries.0.host': 'pune', 'text.en': { ...TEXT, 'end.mixed': '{runs}' } });
   const lineOf = (part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
   const hosts = TRAINS.scenario.hosts.map(({ id }) => id).join(', ');
@@ -97,13 +97,13 @@ test('reports all unknown names in a case study file at once, each with its line
   });
 });
 
-test('markup, bidi control characters and the key `__proto__` in a case study file are treated as plain text', () => {
+test('markup, bidi control characters and the key `__proto__` in a system file are treated as plain text', () => {
   const name = '<img src=x onerror=alert(1)> \u200fمرحبا';
   const text = edited({ 'text.en.name': name }).replace('"en": {', '"en": { "__proto__": "x",');
   expect(readSystemFile(text)).toMatchObject({ text: { en: { name } } });
 });
 
-test('when a case study file uses comments, units and mixed case, it parses the same as the canonical file', () => {
+test('when a system file uses comments, units and mixed case, it parses the same as the canonical file', () => {
   const typed = edited({ 'readings.north-ok.from': '20.5 s', 'readings.north-ok.measure': 'OK' });
   const read = readSystemFile(`// Mine\n${typed.replace('"claims"', '"Claims"')}`);
   expect(read).toMatchObject({
@@ -201,7 +201,7 @@ test.each<[string, string, Record<string, unknown>]>([
     { 'variants.cut.settings': [{ path: 'clients', value: 1 }] },
   ],
 ])(
-  'the error for an invalid case study file includes a line number (error %s, field %s)',
+  'the error for an invalid system file includes a line number (error %s, field %s)',
   (kind, path, changes) => {
     expect(readSystemFile(edited(changes))).toMatchObject({
       problem: { kind, path, parameters: { line: expect.any(Number) } },
@@ -209,7 +209,7 @@ test.each<[string, string, Record<string, unknown>]>([
   },
 );
 
-test('when a built-in case study is printed to a file, that file yields the same measurements @ci', async () => {
+test('when a built-in system is printed to a file, that file yields the same measurements @ci', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
   const rows = async (what: string) =>
     (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({
@@ -219,7 +219,7 @@ test('when a built-in case study is printed to a file, that file yields the same
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('the `systems` command exits with 1 if a custom metric in a case study file is outside its expected range', async () => {
+test('the `systems` command exits with 1 if a custom metric in a system file is outside its expected range', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
   const { readings, link } = await commandJson<RunReport>('simulate', path);
@@ -231,7 +231,7 @@ test('the `systems` command exits with 1 if a custom metric in a case study file
 });
 
 test.each(['systems', 'simulate'])(
-  'the `%s` command reports the line of an error in a case study file and exits with 2',
+  'the `%s` command reports the line of an error in a system file and exits with 2',
   async (name) => {
     const text = edited(named({ ...OK, site: 'pune' }));
     const line = text.split('\n').findIndex((one) => one.includes('pune')) + 1;

@@ -5,7 +5,7 @@ import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test('the `systems` command prints the expected range and the measured value for each claim of a case study', async () => {
+test('the `systems` command prints the expected range and the measured value for each claim of a system', async () => {
   const { code, stdout } = await command(['systems', 'trains', '--runs', '2', '--json']);
   const rows = JSON.parse(stdout) as readonly { readonly id: string; readonly holds: boolean }[];
   expect(rows.find(({ id }) => id === 'cut-cp-north-answered')).toMatchObject({
@@ -20,7 +20,7 @@ test('the `systems` command prints the expected range and the measured value for
   expect(code).toBe(rows.every(({ holds }) => holds) ? 0 : 1);
 });
 
-test('the `systems` command rejects an unknown case study and lists the valid ones', async () => {
+test('the `systems` command rejects an unknown system and lists the valid ones', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name).join(', ');
   expect(stderr).toBe(`systems is one of ${names}, not "trams".\n`);

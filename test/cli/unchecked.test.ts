@@ -72,7 +72,7 @@ test('concurrent CRDT sales beyond the stock are reported as overselling, not as
   expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 1000, expected: 900 });
 });
 
-test('payments that one service makes from another’s accounts are not reported as overselling (Paytm case study)', () => {
+test('payments that one service makes from another’s accounts are not reported as overselling (Paytm system)', () => {
   const { simulation } = reported('paytm', [], {}, 40_000);
   expect(simulation.history.some(({ service }) => service.startsWith('orders'))).toBe(true);
   expect(domainOfRun(simulation).overselling!.first).toBeNull();

@@ -17,7 +17,7 @@ const LANGUAGES = process.env['PROVE']
 
 for (const [language, tag] of LANGUAGES) {
   test(
-    `the axe accessibility check finds no violation in any step of the guided intro: ${language} @prove`,
+    `the axe accessibility check finds no violation in any step of the opening: ${language} @prove`,
     { tag },
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -119,7 +119,7 @@ const PENDING: Run = runOf('cp', {
   ],
 });
 
-/** A run of the Paytm case study in which Kabir has paid by every payment method and the partition never heals. */
+/** A run of the Paytm system in which Kabir has paid by every payment method and the partition never heals. */
 const BILLED: Run = runOf('ap', {
   scenario: 'paytm',
   interventions: [
@@ -192,7 +192,7 @@ test.describe('layout at every screen and font size', () => {
   test.setTimeout(900_000);
 
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-    test(`every step of the guided intro fits: ${language} @prove`, async ({ page }) => {
+    test(`every step of the opening fits: ${language} @prove`, async ({ page }) => {
       await presetLanguage(page, language, false);
       await page.goto('./');
       const found: string[] = [];
@@ -204,7 +204,7 @@ test.describe('layout at every screen and font size', () => {
     });
 
     for (const { scenario, scoreboard } of BUILT_IN_SYSTEMS) {
-      test(`the case study ${scenario.name} and its panel fit on the screen, in ${language} @prove`, async ({
+      test(`the system ${scenario.name} and its panel fit on the screen, in ${language} @prove`, async ({
         page,
       }) => {
         await presetLanguage(page, language, false);
@@ -256,7 +256,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`each payment method of the Paytm case study fits, with and without the Reconciliation panel: ${language} @prove`, async ({
+    test(`each payment method of the Paytm system fits, with and without the Reconciliation panel: ${language} @prove`, async ({
       page,
     }) => {
       await presetLanguage(page, language, false);

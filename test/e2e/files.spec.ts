@@ -39,7 +39,7 @@ async function payOnce(page: Page): Promise<void> {
   await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('₹');
 }
 
-test('the guided intro and the playground request only the app’s own files', async ({
+test('the opening and the playground request only the app’s own files', async ({
   page,
   baseURL,
 }) => {

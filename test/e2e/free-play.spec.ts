@@ -103,7 +103,7 @@ async function crisis(visit: Visit): Promise<void> {
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
 
-test('after the guided intro is skipped, the page shows only the main playground controls @touch @prove', async ({
+test('after the opening is skipped, the page shows only the main playground controls @touch @prove', async ({
   page,
 }) => {
   const visit = await on.freePlay(page);
@@ -344,7 +344,7 @@ test('the About panel shows the seed, trace hash and user actions, and can rerun
   expect(eight.acts).toEqual(seven.acts);
 });
 
-test('rapid clicks on Next in the guided intro do not also press the button that appears in its place @prove', async ({
+test('rapid clicks on Next in the opening do not also press the button that appears in its place @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);

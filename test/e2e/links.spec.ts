@@ -187,7 +187,7 @@ test('an invalid share link shows a specific error and leaves the current run un
   expect(errors).toEqual([]);
 });
 
-test('an invalid share link on a first visit shows an error and starts the guided intro', async ({
+test('an invalid share link on a first visit shows an error and starts the opening', async ({
   page,
 }) => {
   await page.goto(`./#${good.slice(0, 30)}`);

@@ -60,7 +60,7 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(menu).toHaveCount(0);
   });
 
-  test('the guided intro shows the consistency check’s result once the user has paid @prove', async ({
+  test('the opening shows the consistency check’s result once the user has paid @prove', async ({
     page,
   }) => {
     const visit = await on.visit(page);

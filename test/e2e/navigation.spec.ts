@@ -44,18 +44,18 @@ for (const [language, width, height] of [
 ] as const) {
   const { navigation, bar, buttons } = CATALOGUES[language];
   const names = Object.assign(pageTitles(language), navigation);
-  /** How to reach each screen. All but the guided intro start from the playground. */
+  /** How to reach each screen. All but the opening start from the playground. */
   const places: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
-    'the guided intro': (page) => expect(on.button({ page }, buttons.skip)).toBeVisible(),
+    'the opening': (page) => expect(on.button({ page }, buttons.skip)).toBeVisible(),
     'the playground': waitForFreePlay,
-    'the case study gallery': (page) => on.goTo({ page }, 'systems'),
+    'the system gallery': (page) => on.goTo({ page }, 'systems'),
     'the lesson list': (page) => on.goTo({ page }, 'learn'),
     'a lesson': async (page) => {
       await on.goTo({ page }, 'learn');
       await startLesson(page);
       await expect(page.locator('.lesson-caption')).toBeVisible();
     },
-    'a case study': async (page) => {
+    'a system': async (page) => {
       await on.goTo({ page }, 'systems');
       await openTrains(page, language);
       await titled(page, TRAINS[language].name, names.systems);
@@ -69,11 +69,11 @@ for (const [language, width, height] of [
   };
 
   for (const [place, reach] of Object.entries(places)) {
-    test(`the header leads to the playground, case studies or lessons (from ${place}, ${language}, ${width} px) @prove`, async ({
+    test(`the header leads to the playground, systems or lessons (from ${place}, ${language}, ${width} px) @prove`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
-      await presetLanguage(page, language, place !== 'the guided intro');
+      await presetLanguage(page, language, place !== 'the opening');
       await page.goto('./');
       await reach(page);
       await expect(page).not.toHaveTitle(words.app.name);
@@ -135,9 +135,7 @@ test('reload, Back and Forward work for every page when hosted under a sub-path'
   }
 });
 
-test('the browser’s Back button returns from a case study to the gallery @prove', async ({
-  page,
-}) => {
+test('the browser’s Back button returns from a system to the gallery @prove', async ({ page }) => {
   await page.goto('./');
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
   await go(page, nav.playground);

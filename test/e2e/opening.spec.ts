@@ -56,7 +56,7 @@ const byKeyboard = ({ page }: Visit): OpeningActions => {
 /** Replaces the non-breaking spaces before amounts, so that page text matches the message catalogue. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-/** Adds a `next` action, because with reduced motion the guided intro advances only when Next is pressed. */
+/** Adds a `next` action, because with reduced motion the opening advances only when Next is pressed. */
 const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
   ...actions,
   next: async (unless) => {
@@ -64,7 +64,7 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
     const said = await on.caption(visit).innerText();
     if (unless !== null && plain(said).includes(unless)) return;
     if (!(await next.isVisible())) return;
-    // The intro may advance by itself just before the click lands. Block the click in that case, or it would skip a
+    // The opening may advance by itself just before the click lands. Block the click in that case, or it would skip a
     // step.
     const guard = await visit.page.evaluateHandle((sentence) => {
       const controller = new AbortController();
@@ -80,7 +80,7 @@ const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
   },
 });
 
-test.describe('the guided intro with animations on', () => {
+test.describe('the opening with animations on', () => {
   test('plays to the closing screen by mouse', async ({ page }) => {
     const visit = await on.visit(page);
     await playOpening(visit, byMouse(visit));
@@ -103,7 +103,7 @@ test.describe('the guided intro with animations on', () => {
 
 for (const { id, name } of LANGUAGE_CHOICES) {
   if (EVERY)
-    test(`with reduced motion, the guided intro plays to its end by mouse: ${name}`, async ({
+    test(`with reduced motion, the opening plays to its end by mouse: ${name}`, async ({
       page,
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -112,14 +112,14 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 
   if (EVERY || id === 'hi-Latn')
-    test(`with reduced motion, the guided intro plays to its end by keyboard: ${name} @prove`, async ({
+    test(`with reduced motion, the opening plays to its end by keyboard: ${name} @prove`, async ({
       page,
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const visit = await on.visit(page, id);
       await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
       const actions = byKeyboard(visit);
-      // Check the caption and press Enter in one browser task, so that the intro cannot advance in between.
+      // Check the caption and press Enter in one browser task, so that the opening cannot advance in between.
       const next = (unless: string | null) =>
         page.evaluate(
           ([label, sentence]) => {
@@ -139,7 +139,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 
   if (EVERY || id === 'hi')
-    test(`with reduced motion, the guided intro plays to its end by touch: ${name} @touch-only @prove`, async ({
+    test(`with reduced motion, the opening plays to its end by touch: ${name} @touch-only @prove`, async ({
       page,
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -148,7 +148,7 @@ for (const { id, name } of LANGUAGE_CHOICES) {
     });
 }
 
-test('with reduced motion, every press of Next in the guided intro shows a new caption @prove', async ({
+test('with reduced motion, every press of Next in the opening shows a new caption @prove', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -162,7 +162,7 @@ test('with reduced motion, every press of Next in the guided intro shows a new c
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // Keep the intro short: captioning every network message would double the number of captions.
+  // Keep the opening short: captioning every network message would double the number of captions.
   expect(all.length).toBeLessThan(13);
 });
 

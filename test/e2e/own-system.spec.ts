@@ -7,7 +7,7 @@ const FILE = readFileSync(
 );
 const LABEL = '<b>Refused</b>';
 
-test('an imported case study file shows its own text, even if it has a built-in case study’s name', async ({
+test('an imported system file shows its own text, even if it has a built-in system’s name', async ({
   page,
 }) => {
   await page.goto('./?playground');

@@ -12,7 +12,7 @@ import { boxOf } from './steps/elements.ts';
 const words = CATALOGUES.en;
 const presenterView = (page: Page): Locator => page.locator('html[data-room]');
 
-test('in presenter view, the guided intro’s last steps never advance without a key press @prove', async ({
+test('in presenter view, the opening’s last steps never advance without a key press @prove', async ({
   page,
 }) => {
   await page.clock.install();
@@ -29,14 +29,14 @@ test('in presenter view, the guided intro’s last steps never advance without a
   await expect(on.panel({ page })).toContainText(words.opening.end);
 });
 
-test('a presentation remote steps forward and back through the guided intro', async ({ page }) => {
+test('a presentation remote steps forward and back through the opening', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await on.visit(page);
   await fastForwardTo(page, 'end');
   await page.getByRole('button', { name: words.doors.room, exact: true }).click();
   await on.button({ page }, 'Start on the projector').click();
   await expect(page.locator('html[data-room]')).toHaveAttribute('data-theme', 'light');
-  // Entering presenter view restarts the guided intro from its first step.
+  // Entering presenter view restarts the opening from its first step.
   const stage = page.locator('main.stage');
   await expect(page.getByRole('button', { name: words.buttons.next, exact: true })).toBeVisible();
   await expect(stage).toHaveAttribute('data-step', 'hello');
@@ -55,7 +55,7 @@ test('a presentation remote steps forward and back through the guided intro', as
   await expect(page.locator('.phone-row .mark-paid')).toHaveCount(0);
 });
 
-test('outside the guided intro, a presentation remote steps forward and back through the run’s events @prove', async ({
+test('outside the opening, a presentation remote steps forward and back through the run’s events @prove', async ({
   page,
 }) => {
   await on.freePlay(page);
@@ -153,7 +153,7 @@ const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [name, begin] of Object.entries(BEGINNINGS)) {
-  test(`starting from ${name}, pressing only PageDown reaches the end of the guided intro @prove`, async ({
+  test(`starting from ${name}, pressing only PageDown reaches the end of the opening @prove`, async ({
     page,
   }) => {
     test.setTimeout(240_000);

@@ -1,4 +1,4 @@
-/** Plays every scripted demo of every case study to its end, at laptop and phone size. */
+/** Plays every demo of every system to its end, at laptop and phone size. */
 import type { Page } from '@playwright/test';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import type { SystemText } from '../../src/engine/internal.ts';
@@ -75,9 +75,9 @@ const pattern = (template: string): string =>
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
-  // All case studies share one UI, so `npm test` checks just one.
+  // All systems share one UI, so `npm test` checks just one.
   const tag = scenario.name === 'trains' ? '' : ' @prove';
-  test(`case study ${scenario.name}: each demo plays to its end without anything covering the dashboard${tag}`, async ({
+  test(`system ${scenario.name}: each demo plays to its end without anything covering the dashboard${tag}`, async ({
     page,
   }) => {
     test.slow();
@@ -120,14 +120,14 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
   });
 }
 
-test('on a phone, one button opens a case study’s list of demos, and the browser’s Back button closes it @touch @prove', async ({
+test('on a phone, one button opens a system’s list of demos, and the browser’s Back button closes it @touch @prove', async ({
   page,
 }) => {
   const { text } = await import('../../src/engine/systems/trains/text/en.ts');
   await page.setViewportSize(PHONE);
   const fetched = page.waitForResponse(/\/system-panel-[^/]*\.js/);
   await page.goto('./?systems');
-  // A case study's code is prefetched while the gallery is open.
+  // A system's code is prefetched while the gallery is open.
   await fetched;
   await on.rowOf({ page }, text.name).click();
   const opener = on.button({ page }, says.ofSystem(text));

@@ -110,7 +110,7 @@ test('jumping to a violation’s cause and back works by keyboard @prove', async
   await expect(whyButton(visit)).toBeVisible();
 });
 
-test('pressing Next after jumping to a violation’s cause resumes the guided intro @touch @prove', async ({
+test('pressing Next after jumping to a violation’s cause resumes the opening @touch @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);

@@ -193,7 +193,7 @@ test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', asyn
   await expect(whole(visit)).toHaveCount(0);
 });
 
-test('the guided intro resets the map’s zoom when it prompts the user to cut the links @prove', async ({
+test('the opening resets the map’s zoom when it prompts the user to cut the links @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);

@@ -48,7 +48,7 @@ const played = (scenario: Partial<Scenario>, until: number, acts: Intervention[]
 
 const everywhere = (items: readonly string[]) => HOSTS.map(() => items);
 
-test('in the CRDT case study, the scripted list and text edits all succeed and converge after the partition heals', () => {
+test('in the CRDT system, the scripted list and text edits all succeed and converge after the partition heals', () => {
   const simulation = played({}, ms(44_000), []);
   expect(simulation.hands.every(({ outcome }) => outcome === 'ok')).toBe(true);
   expect(shown(simulation, 'list')).toEqual(everywhere(['diyas', 'lamps']));

@@ -18,7 +18,7 @@ const merging = builtIn('merging')!;
 
 const set = (path: string, value: Setting['value']): Setting => ({ path, value });
 
-/** A scenario whose settings presets (`strategies`) refer to every kind of id: hosts, clients and so on. */
+/** A scenario whose strategies refer to every kind of id: hosts, clients and so on. */
 const NAMED: Scenario = {
   ...merging,
   name: 'named',
@@ -56,7 +56,7 @@ function chosen(scenario: Scenario, name: string): Scenario {
 
 type Edit = (scenario: Scenario) => Scenario;
 
-/** Edits that each rename one service, key, or other id that a settings preset mentions. */
+/** Edits that each rename one service, key, or other id that a strategy mentions. */
 function renamings(scenario: Scenario): [string, Edit][] {
   const said = JSON.stringify(scenario.strategies);
   const things = (['site', 'fibre', 'host', 'client'] as const).flatMap((what) =>
@@ -75,7 +75,7 @@ function renamings(scenario: Scenario): [string, Edit][] {
 }
 
 test.each([trains, NAMED].map((scenario) => [scenario.name, scenario] as const))(
-  'renaming an id commutes with applying a settings preset (scenario: %s)',
+  'renaming an id commutes with applying a strategy (scenario: %s)',
   (_, scenario) => {
     for (const [what, edit] of renamings(scenario)) {
       for (const name of Object.keys(scenario.strategies!))

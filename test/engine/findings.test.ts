@@ -113,7 +113,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
   );
 
   test.each(['saga', 'two-phase', 'growing'])(
-    'a payment above the balance is declined and moves no money, with the settings preset “%s”',
+    'a payment above the balance is declined and moves no money, with the strategy “%s”',
     (flow) => {
       const { answers, report } = reported(
         'upi',

@@ -145,8 +145,8 @@ describe('the window', () => {
     const { outcomes, simulation } = at(12, 'ap', [...CUT, ...BOTH_PAY], { settings: LIGHT });
     expect(outcomes.anomalies).toBeGreaterThan(5);
     expect(outcomes.example?.record).toMatchObject({ byHand: true, op: { f: 'update' } });
-    const { requests, latestManualOperation } = listRequests(simulation, { figure: 'anomalies' });
-    expect(requests[latestManualOperation]).toMatchObject(outcomes.example!);
+    const { requests, latestManualIndex } = listRequests(simulation, { figure: 'anomalies' });
+    expect(requests[latestManualIndex]).toMatchObject(outcomes.example!);
   });
 
   test('can be named by the scenario, unless it would end before it begins', () => {

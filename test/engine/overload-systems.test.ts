@@ -1,4 +1,4 @@
-/** Extra checks of the overload case studies `irctc` and `big-billion-days`. */
+/** Extra checks of the overload systems `irctc` and `big-billion-days`. */
 import { describe, expect, test } from 'vitest';
 import { simulationFor, valuesOf } from '../../src/engine/reading/evaluate.ts';
 import type { Intervention, Setting } from '../../src/engine/scenario/types.ts';
@@ -26,7 +26,7 @@ function measured(
   return { run, values: valuesOf(system.readings, run) as Record<string, number> };
 }
 
-describe('the IRCTC case study: railway ticket booking under overload', () => {
+describe('the IRCTC system: railway ticket booking under overload', () => {
   const under = (value: string): Setting[] => [{ path: 'strategy', value }];
 
   test('the same burst of booking requests arrives under every overload-handling strategy', () => {
@@ -58,7 +58,7 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
     seeds.map((seed) => measured(IRCTC, ms(35_000), under(strategy), seed, faults(seed)).values);
 
   test.each(['plain', 'room', 'split'])(
-    'no train berth is sold twice under random crashes and link cuts (settings preset %s)',
+    'no train berth is sold twice under random crashes and link cuts (strategy %s)',
     (strategy) => {
       for (const values of afterFaults(strategy)) {
         expect(values['confirmed']).toBeGreaterThan(0);
@@ -76,7 +76,7 @@ describe('the IRCTC case study: railway ticket booking under overload', () => {
   });
 });
 
-describe('the `big-billion-days` case study of an overloaded online sale', () => {
+describe('the `big-billion-days` system of an overloaded online sale', () => {
   // Each row: an operator decision, the minute to postpone it to, the minute to measure at, and the metric that
   // postponing should lower.
   const DECISIONS = [

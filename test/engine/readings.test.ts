@@ -195,7 +195,7 @@ describe('consistency metrics', () => {
     expect(versions(moment + 1)).toBe(1);
   });
 
-  test('a metric can report what the run would have measured with another settings preset and the same seed', () => {
+  test('a metric can report what the run would have measured with another strategy and the same seed', () => {
     const hash = run.traceHash();
     const other = at(45, runOf(TRAINS, { variant: 'cut', strategy: 'wait' }, 2));
     const refused = other.history.filter(({ outcome }) => /failed|unknown/.test(outcome ?? ''));

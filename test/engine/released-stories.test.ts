@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
-it('the public API lists five case studies, and each reports finite measurements', () => {
+it('the public API lists five systems, and each reports finite measurements', () => {
   expect(SYSTEMS.map(({ scenario, picture }) => `${scenario.name} ${picture}`)).toEqual([
     'trains cut-cp',
     'merging merge',
@@ -19,7 +19,7 @@ it('the public API lists five case studies, and each reports finite measurements
   }
 });
 
-it('the public API returns a case study’s demo in the format of earlier releases', () => {
+it('the public API returns a system’s demo in the format of earlier releases', () => {
   expect(SYSTEMS[0]!.tries[1]).toEqual({
     id: 'guess',
     from: 5_000_000,
@@ -37,7 +37,7 @@ it('the public API returns a case study’s demo in the format of earlier releas
   });
 });
 
-/** Runs the scripted demo `id` until 3 s after its last step and returns the case study's measurements. */
+/** Runs the demo `id` until 3 s after its last step and returns the system's measurements. */
 function shown({ scenario, tries, told }: (typeof SYSTEMS)[number], id: string, seed = 7) {
   const { from, steps } = tries.find((one) => one.id === id)!;
   const fibres = scenario.cuts[0]!.fibres;

@@ -1,4 +1,4 @@
-/** Checks that the exported case studies report the same summary numbers as in an earlier release. */
+/** Checks that the exported systems report the same summary numbers as in an earlier release. */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 
@@ -130,7 +130,7 @@ test.each([
     },
   ],
 ])(
-  'case study %s gives the same summary figures as an earlier release (run %s, at %i s)',
+  'system %s gives the same summary figures as an earlier release (run %s, at %i s)',
   (name, run, seconds, numbers) => {
     const { runs, told } = SYSTEMS.find(({ scenario }) => scenario.name === name)!;
     const simulation = createSimulation(

@@ -1,4 +1,4 @@
-/** Runs two case studies' sagas under random faults, checking only stored values and client replies. */
+/** Runs two systems' sagas under random faults, checking only stored values and client replies. */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, Simulation } from '../../src/engine/index.ts';
 import { parentOperation } from '../../src/engine/model.ts';
@@ -131,7 +131,7 @@ describe.each([
       'no-key': 'loyalty points do not match meals',
     },
   },
-])('the saga of the $name case study under random crashes and partitions', (one) => {
+])('the saga of the $name system under random crashes and partitions', (one) => {
   const { scenario, disagreements, delivered, wrong } = one;
 
   function settled(seed: number, strategy?: string): Simulation {

@@ -232,7 +232,7 @@ describe('scenario times written with a unit, such as “15 ms”', () => {
           for (const [name, part] of Object.entries(value)) again(part, [...path, name]);
           return;
         }
-        // Skip the settings presets (`strategies`): their values are parsed only when a preset is chosen.
+        // Skip the strategies: their values are parsed only when a strategy is chosen.
         if (typeof value !== 'number' || path[0] === 'strategies') return;
         const draft = structuredClone(scenario) as unknown;
         const parent = path

@@ -396,7 +396,7 @@ describe('resolving a run’s mode and settings', () => {
 
 const services = (run: Run) => resolveServices(resolved(run));
 
-describe('the shortcut that builds the guided intro’s scenario without schema validation', () => {
+describe('the shortcut that builds the opening’s scenario without schema validation', () => {
   const modes: readonly (Mode | undefined)[] = [undefined, 'cp', 'ap', 'tunable'];
   test.each(modes)('gives the same scenario as resolving it with validation (mode: %s)', (mode) => {
     const plain = runOf({ scenario: mumbai.name, ...(mode && { mode }) });

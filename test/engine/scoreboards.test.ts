@@ -52,7 +52,7 @@ it('the `money-created` metric equals the increase in the sum of all bank balanc
   expect(group!.listed).toHaveLength(CASES_MAX);
 });
 
-it('a case study’s metrics count money in transit and pending payments during a partition', () => {
+it('a system’s metrics count money in transit and pending payments during a partition', () => {
   const { run, value, cases, casesAmount, count } = play('upi-evening', { strategy: 'storm' }, 98);
   const missing = 3 * 5000 + 240 * 10_000 - sum(balances(run, 'bank-'));
   // Allow a difference of one payment (up to ₹1,000), because a follower may not have applied the latest one yet.
@@ -69,7 +69,7 @@ it('a case study’s metrics count money in transit and pending payments during 
   expect(cases('other-banks-answered')).toMatchObject([{ kind: 'unanswered', count: unanswered }]);
 });
 
-it('the Paytm case study’s metrics for overdrafts and lost debits match the wallets’ balances', () => {
+it('the Paytm system’s metrics for overdrafts and lost debits match the wallets’ balances', () => {
   const merged = play('paytm', { variant: 'wallet' }, 60);
   const overdrawn = -sum(balances(merged.run, 'wallet').filter((balance) => balance < 0));
   expect(overdrawn).toBeGreaterThan(100);
@@ -107,7 +107,7 @@ it('the metrics for declined card sales and unposted bank transfers equal the am
   expect([value('cards-declined-later'), owed('terminals-', 'cards')]).toEqual([300, 300]);
 });
 
-it('the case studies’ metrics for refused reads and sold seats match the operation history', () => {
+it('the systems’ metrics for refused reads and sold seats match the operation history', () => {
   const trains = play('trains', { variant: 'cut', strategy: 'wait' }, 45);
   const refused = trains.count((one) => one.op.f === 'read' && isUnanswered(one));
   expect(refused).toBeGreaterThan(40);

@@ -39,7 +39,7 @@ test('a run’s own mode and settings override those of its preset', () => {
   expect(boardsOf(shipped).dynamo).toMatchObject({ age: true, darkAfter: 10_000_000 });
 });
 
-test('every strategy (named preset of settings) of the trains scenario is valid', () => {
+test('every strategy of the trains scenario is valid', () => {
   for (const name of Object.keys(trains.strategies!))
     expect(writtenScenario(runWith([choose(name)])).ok).toBe(true);
 });

@@ -86,10 +86,10 @@ const placeholdersOf = (text: SystemText) =>
     ]),
   );
 
-describe.each(BUILT_IN_SYSTEMS)('the built-in case study $scenario.name', (system) => {
+describe.each(BUILT_IN_SYSTEMS)('the built-in system $scenario.name', (system) => {
   const { name } = system.scenario;
 
-  test('the case study is plain JSON: it is unchanged by a round trip through JSON.stringify', () => {
+  test('the system is plain JSON: it is unchanged by a round trip through JSON.stringify', () => {
     expect(JSON.parse(JSON.stringify(system))).toStrictEqual(system);
   });
 
@@ -105,7 +105,7 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in case study $scenario.name', (syste
     },
   );
 
-  test('the case study refers to nothing that is undefined, such as a missing text or metric', async () => {
+  test('the system refers to nothing that is undefined, such as a missing text or metric', async () => {
     expect(missingIn(system, await loadText(name, 'en'))).toEqual([]);
   });
 
@@ -115,7 +115,7 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in case study $scenario.name', (syste
   });
 });
 
-test('validating a case study reports references to hosts, keys, metrics and texts that do not exist', async () => {
+test('validating a system reports references to hosts, keys, metrics and texts that do not exist', async () => {
   const planted: Try = {
     id: 'wait',
     from: 0,
@@ -136,7 +136,7 @@ test('validating a case study reports references to hosts, keys, metrics and tex
   ]);
 });
 
-describe('the message shown at the end of a case study’s run', () => {
+describe('the message shown at the end of a system’s run', () => {
   const endings = [
     { if: [['n', '>=', 2]], say: 'many', continues: true },
     { if: [['n', '>=', 1]], say: 'some' },
@@ -158,7 +158,7 @@ describe('the message shown at the end of a case study’s run', () => {
     expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
   });
 
-  test('a demo’s own closing message replaces the case study’s default one, but only if its condition holds', () => {
+  test('a demo’s own closing message replaces the system’s default one, but only if its condition holds', () => {
     expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);
     expect(endingOf({ endings }, tried, { n: 0 })).toEqual(['none']);
     expect(endingOf({}, tried, { n: 0 })).toEqual([]);

@@ -15,14 +15,14 @@ test('a metric may miss its expected range in 3 of 100 runs, but must always mat
   expect(borneOut({ range: [0, 4] }, [3, 3, 9]).holds).toBe(false);
 });
 
-test('a case study’s claim about a metric’s mean is checked only if there are at least 100 runs', () => {
+test('a system’s claim about a metric’s mean is checked only if there are at least 100 runs', () => {
   const claim = { range: [0, 5], mean: [1, 2] } as const;
   expect(borneOut(claim, [0, 0]).holds).toBe(true);
   expect(borneOut(claim, Array<number>(100).fill(0)).holds).toBe(false);
   expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
 });
 
-/** For slow case studies, the names of the runs of their main claims. `.ci/run` tests every run. */
+/** For slow systems, the names of the runs of their main claims. `.ci/run` tests every run. */
 const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   merging: ['merge', 'shared-out'],
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
@@ -47,7 +47,7 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
+describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
   const { scenario, claims, preview = {} } = system;
 
   test('the settings for each of its expected results, and for its preview, yield a valid scenario', () => {
@@ -73,7 +73,7 @@ describe.each(BUILT_IN_SYSTEMS)('the $scenario.name case study', (system) => {
     );
 });
 
-test('a case study’s expected result fails its check if the fault that it depends on never occurs', () => {
+test('a system’s expected result fails its check if the fault that it depends on never occurs', () => {
   // The fault is triggered by a two-phase commit prepare. Removing `strategy` turns two-phase commit off.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
@@ -84,7 +84,7 @@ test.each([
   ['trains', 'cut-ap'],
   ['upi', 'two-phase'],
 ])(
-  'the deprecated `SYSTEMS` export gives the same metrics as `BUILT_IN_SYSTEMS` (case study %s, run %s)',
+  'the deprecated `SYSTEMS` export gives the same metrics as `BUILT_IN_SYSTEMS` (system %s, run %s)',
   (name, run) => {
     const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
     const [{ runs, claims, unmeasured }, system] = [

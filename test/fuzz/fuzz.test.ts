@@ -57,7 +57,7 @@ async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly Shar
 
 /** Work limit per input, counted as function calls plus code blocks entered. A valid scenario takes about 10,000. */
 const WORK_MAX = 500_000;
-/** A higher work limit for case study files, since each variant and settings preset builds its own scenario. */
+/** A higher work limit for system files, since each variant and strategy builds its own scenario. */
 const SYSTEM_WORK_MAX = 10_000_000;
 /** Limit on the total heap growth, in bytes, while parsing the fuzzed inputs. */
 const GROWN_MAX = 20_000_000;

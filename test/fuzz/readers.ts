@@ -137,8 +137,8 @@ const SYSTEMS = await Promise.all(
 );
 
 /**
- * Fuzzes the case study parser. Each corrupted input is read twice: as a file, where any error rejects it, and as part
- * of a share link, where invalid parts are dropped.
+ * Fuzzes the system parser. Each corrupted input is read twice: as a file, where any error rejects it, and as part of a
+ * share link, where invalid parts are dropped.
  */
 const systems: Reader = {
   damaged: (dice) => {

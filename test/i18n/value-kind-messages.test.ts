@@ -17,7 +17,9 @@ import type { Language } from '../../src/i18n/load.ts';
 const MONEY =
   /₹|rupee|\bpa(?:y|ys|id|ying|yments?)\b|balance|wallet|deposit|paise|पेमेंट|बैलेंस|वॉलेट|डिपॉज़िट|पैसे/iu;
 
-/** Keys of messages that always mention money: the wallet of the intro and the playground, and payments between banks. */
+/**
+ * Keys of messages that always mention money: the wallet of the opening and the playground, and payments between banks.
+ */
 const OF_MONEY =
   /^page\.(?:opening|bets|doors|bar\.bothPay)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
 

@@ -283,7 +283,7 @@ test.each([
         : side('South', south, 'tay nahi kar sakta', 'mana karta hai', true),
       side('North', ['bkc', 'andheri', 'vashi'], ...words, alone),
     ];
-    // The corner of the map that the language and Skip buttons cover during the guided intro.
+    // The corner of the map that the language and Skip buttons cover during the opening.
     const corner: Rect = { x: 250, y: height - 56, width: 110, height: 56 };
     const reserved = alone ? [] : [corner];
     const placed = placeChips(layout, chips, reserved);

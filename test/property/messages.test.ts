@@ -165,7 +165,7 @@ const PARAMETERS = {
   values: 'cp, ap',
   editor: 'x',
   others: '2',
-  // Sample values for the placeholders in the messages that summarise a case study's results.
+  // Sample values for the placeholders in the messages that summarise a system's results.
   likes: 8100,
   lost: 0,
   seats: 90,
@@ -297,7 +297,7 @@ describe('the translation catalogues', () => {
     }
   });
 
-  it('the guided intro is translated into Hindi and Hinglish', () => {
+  it('the opening is translated into Hindi and Hinglish', () => {
     const english = new Map(of('en').map(([path, , text]) => [path, text]));
     for (const id of ['hi-Latn', 'hi'] as const) {
       const beats = of(id).filter(([path]) =>

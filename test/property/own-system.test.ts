@@ -36,7 +36,7 @@ const RUN = runIn(openText(FILE));
 const RECORD = recordIn(openText(FILE))!;
 const DRAFT = draftFromRun(RUN)!;
 
-test('a case study is unchanged after it is saved and reopened as a run file, an editor draft or a share link', () => {
+test('a system is unchanged after it is saved and reopened as a run file, an editor draft or a share link', () => {
   expect(openText(FILE)).not.toHaveProperty('warning');
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
   expect(recordIn(openText(runFileText(RUN, 1)))).toEqual(RECORD);
@@ -44,7 +44,7 @@ test('a case study is unchanged after it is saved and reopened as a run file, an
   expect(recordIn(openFragment(draftLink(DRAFT)))).toEqual(RECORD);
 });
 
-test('the case study data embedded in a scenario does not affect the simulation', () => {
+test('the system data embedded in a scenario does not affect the simulation', () => {
   const { system: _, ...plain } = RUN.scenario as Scenario;
   const [carrying, bare] = [RUN, firstRun(plain)].map((run) =>
     simulated(run, 5_000_000).traceHash(),
@@ -53,14 +53,14 @@ test('the case study data embedded in a scenario does not affect the simulation'
   expect(resolveScenario(RUN)).not.toHaveProperty('value.system');
 });
 
-test('a case study file is not treated as a built-in case study just because it has the same name', () => {
+test('a system file is not treated as a built-in system just because it has the same name', () => {
   const opened = openText(FILE.replace('"cricket"', '"trains"'));
   expect(recordIn(opened)?.text).toEqual(RECORD.text);
   expect(systemOf(runIn(opened).scenario)?.builtIn).toBeUndefined();
   expect(systemOf({ ...RECORD.scenario, name: 'trains' })).toBeUndefined();
 });
 
-test('a saved run with invalid case study data is rejected, naming the field', () => {
+test('a saved run with invalid system data is rejected, naming the field', () => {
   expect(
     openText(runFileText(RUN).replace('"reading":"stale-reads"', '"reading":"x"')),
   ).toMatchObject({
@@ -68,7 +68,7 @@ test('a saved run with invalid case study data is rejected, naming the field', (
   });
 });
 
-test('if a case study has no text in the requested language, its text in another language is used', () => {
+test('if a system has no text in the requested language, its text in another language is used', () => {
   const texts = { hi: { name: 'स्कोर', about: 'क्या?' }, 'hi-Latn': { name: 'Score' } };
   expect(textIn(texts, 'en')).toEqual({ name: 'Score', about: 'क्या?' });
   expect(textIn(texts, 'hi')).toEqual(texts.hi);
@@ -79,7 +79,7 @@ test.each([
   { kind: 'client', id: 'kabir' },
   { kind: 'service', id: 'boards' },
   { kind: 'wallet', id: 'runs', service: 'boards' },
-] as const)('a case study’s scripted demos are updated when a $what is renamed', (thing) => {
+] as const)('a system’s demos are updated when a $what is renamed', (thing) => {
   const draft = withName(DRAFT, thing, 'other');
   expect(reducedIn(draft)).toEqual([]);
   const { tries } = recordIn(openText(draftText(draft)))!;
@@ -91,7 +91,7 @@ test.each([
   ['a file', DRAFT],
   ['a built-in example', draftFromRun(firstRun('trains'))!],
 ])(
-  'deleting a client from a case study opened from %s removes only the scripted demos that need that client',
+  'deleting a client from a system opened from %s removes only the demos that need that client',
   (_, whole) => {
     expect(reducedIn(whole)).toEqual([]);
     const draft = removeEntity(whole, 'client', 'kabir');
@@ -102,7 +102,7 @@ test.each([
   },
 );
 
-test('when a case study has too much text for a share link, it is rejected with an error that names the size limit', () => {
+test('when a system has too much text for a share link, it is rejected with an error that names the size limit', () => {
   const noise = (from: number): string =>
     Array.from({ length: 50 }, (_, i) =>
       Math.sin(from + i)
@@ -121,7 +121,7 @@ test.each([
   ['"stage.payed": "Done"', 'unused-text', 'stage.payed'],
   ['"stage.paid": "$payer paid $payeee"', 'unknown-name', '$payeee'],
 ])(
-  'a case study file with a misspelt name in its texts opens with a warning that gives the line number: %s',
+  'a system file with a misspelt name in its texts opens with a warning that gives the line number: %s',
   (entry, kind, name) => {
     const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
     const line = file.split('\n').indexOf(`${entry},`) + 1;
@@ -133,7 +133,7 @@ test.each([
 
 for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(8)))
   test.each(cases)(
-    `every text entry of the case study $scenario.name is used${tag}`,
+    `every text entry of the system $scenario.name is used${tag}`,
     async (record) => {
       const text = { en: await loadText(record.scenario.name, 'en') };
       const opened = openText(systemText({ ...record, text }));
@@ -141,7 +141,7 @@ for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(8)))
     },
   );
 
-test('a share link to a modified version of a case study still contains the original scenario', () => {
+test('a share link to a modified version of a system still contains the original scenario', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
   const cell = gridRun(record, RUN, 'wait', 'whole');
   const opened = openText(runFileText(cell));

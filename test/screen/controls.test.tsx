@@ -41,7 +41,7 @@ function payOnBothSides(house: RenderedApp): void {
   advance(house, 1);
 }
 
-it('in the wallet case study, clicking the overdrawn amount opens a list of the payments that caused it', async () => {
+it('in the wallet system, clicking the overdrawn amount opens a list of the payments that caused it', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -88,7 +88,7 @@ it('after payments on both sides of a partition, the dashboard reports an overdr
   await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
 
-it('in the wallet case study, the M key selects the next way of handling conflicts', async () => {
+it('in the wallet system, the M key selects the next way of handling conflicts', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
   payOnBothSides(house);
@@ -136,7 +136,7 @@ it('the amounts in the Reconciliation panel add up to the total in its last row'
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('in the UPI payments case study, the injected bug “Refund on timeout” creates ₹300 out of nothing', async () => {
+it('in the UPI payments system, the injected bug “Refund on timeout” creates ₹300 out of nothing', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -166,7 +166,7 @@ it('in the UPI payments case study, the injected bug “Refund on timeout” cre
   });
 });
 
-it('the user can change a case study’s setting and compare its options side by side', async () => {
+it('the user can change a system’s setting and compare its options side by side', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   await user.click(get.button('Protocol settings'));
@@ -183,7 +183,7 @@ it('the user can change a case study’s setting and compare its options side by
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
 });
 
-it('the trains case study shows N, R and W only in Tunable mode', async () => {
+it('the trains system shows N, R and W only in Tunable mode', async () => {
   const user = userEvent.setup();
   const house = await openSystem('trains');
   for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
@@ -220,7 +220,7 @@ it('the page for a custom wallet scenario shows a mode selector and the amount o
   expect(get.radio(/^AP/)).toBeChecked();
 });
 
-it('a renamed copy of a case study’s scenario keeps the case study’s controls', async () => {
+it('a renamed copy of a system’s scenario keeps the system’s controls', async () => {
   const house = await openSystem({ ...builtInSystem('upi')!.scenario, name: 'mine' });
   await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }));
   await house.eventually(() => expect(get.radio(/^2PC/)).toBeChecked());
@@ -239,7 +239,7 @@ it('the network delay slider can be set to “No delay”', async () => {
   expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
 });
 
-it('a case study’s total cost is the number of refused requests times a unit cost that the user enters', async () => {
+it('a system’s total cost is the number of refused requests times a unit cost that the user enters', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / });
   expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(

@@ -12,7 +12,7 @@ async function openSystem(name: string): Promise<RenderedApp> {
   return house;
 }
 
-test('the trains case study’s buttons say “Look up” and “Announce” instead of using payment wording', async () => {
+test('the trains system’s buttons say “Look up” and “Announce” instead of using payment wording', async () => {
   const house = await openSystem('trains');
   const announce = await find.button(/^Announcer: Announce 11/);
   expect(get.button('Kabir: Look up')).toBeVisible();

@@ -21,7 +21,7 @@ async function open(system: string, seconds: number) {
   return { house, eventually: house.eventually };
 }
 
-it('the train booking case study compares four ways to handle overload, and only AP sells a berth twice', async () => {
+it('the train booking system compares four ways to handle overload, and only AP sells a berth twice', async () => {
   await open('irctc', 0);
   fireEvent.click(await find.button('Compare all'));
   const table = within(await screen.findByRole('table'));
@@ -46,10 +46,10 @@ it('the train booking case study compares four ways to handle overload, and only
   expect(cells).toEqual(rows.flatMap((row) => [row, row]));
 });
 
-it('the train booking case study lets the user pick three of its four overload strategies to compare @ci', async () => {
+it('the train booking system lets the user pick three of its four overload strategies to compare @ci', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
-  // Wait for the case study to load, so that "Side by side" compares its overload strategies, not CP and AP.
+  // Wait for the system to load, so that "Side by side" compares its overload strategies, not CP and AP.
   await find.button('Compare all');
   await user.click(await find.button('Side by side'));
   // Use `querySelector`: Testing Library's role and label queries are too slow to poll with three runs on screen.
@@ -86,7 +86,7 @@ it('the train booking case study lets the user pick three of its four overload s
   }
 });
 
-it('in the online sale case study, rescheduling or removing the waiting room (admission control) updates the payment counts', async () => {
+it('in the online sale system, rescheduling or removing the waiting room (admission control) updates the payment counts', async () => {
   const { house, eventually } = await open('big-billion-days', 38);
   fireEvent.click(await find.button('Decisions'));
   const panel = await find.dialog('Decisions');

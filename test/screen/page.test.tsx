@@ -12,7 +12,7 @@ import { promptOf } from '../../src/app/player/guided.ts';
 const openAbout = ({ theatre }: RenderedApp): void =>
   act(() => theatre.app.actions.openPanel('about'));
 
-describe('the app outside the guided intro', () => {
+describe('the app outside the opening', () => {
   it('single-key shortcuts can partition the network and make payments', async () => {
     const house = await renderFreePlay();
     press('1');
@@ -298,7 +298,7 @@ it.each([true, false])(
   },
 );
 
-describe('the guided intro’s closing screen', () => {
+describe('the opening’s closing screen', () => {
   it.each(['en', 'hi-Latn', 'hi'] as const)(
     'defines consistency, availability and partition tolerance in the language %s',
     async (language) => {
@@ -319,7 +319,7 @@ describe('the guided intro’s closing screen', () => {
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
     ['Test my own system', () => expect(find.page('Build a topology')).resolves.toBeVisible()],
   ])(
-    'a button that opens another part of the app also ends the intro: “%s”',
+    'a button that opens another part of the app also ends the opening: “%s”',
     async (door, then) => {
       const house = await renderApp();
       playThrough(house);
@@ -331,7 +331,7 @@ describe('the guided intro’s closing screen', () => {
     },
   );
 
-  it('the “Show it to a room” button leads to Teach, which restarts the guided intro in presenter view', async () => {
+  it('the “Show it to a room” button leads to Teach, which restarts the opening in presenter view', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -351,7 +351,7 @@ describe('the guided intro’s closing screen', () => {
     });
   });
 
-  it('“Learn it step by step” replays the guided intro, one step per press of Enter', async () => {
+  it('“Learn it step by step” replays the opening, one step per press of Enter', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -374,14 +374,14 @@ describe('the guided intro’s closing screen', () => {
     expect(house.state().playhead).toBeGreaterThan(playhead);
     expect(promptOf(house.state())).not.toBe('exit');
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
-    // Stepping through the guided intro turns animation off. Skipping the intro must turn it back on.
+    // Stepping through the opening turns animation off. Skipping the opening must turn it back on.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();
     expect(house.state().reducedMotion).toBe(false);
   });
 });
 
-it('the guided intro’s closing screen offers neither Pause nor Undo', async () => {
+it('the opening’s closing screen offers neither Pause nor Undo', async () => {
   const house = await renderApp();
   playThrough(house);
   for (const name of ['Pause', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull();
@@ -390,7 +390,7 @@ it('the guided intro’s closing screen offers neither Pause nor Undo', async ()
   expect(stepIdOf(house.state())).toBe('end');
 });
 
-it('in the guided intro, when the user cuts the wrong network link, a notice offers “Cut it for me”', async () => {
+it('in the opening, when the user cuts the wrong network link, a notice offers “Cut it for me”', async () => {
   const house = await renderApp();
   house.until((state) => promptOf(state) === 'cut');
   act(() => house.actions.cut(['harbour']));
@@ -401,7 +401,7 @@ it('in the guided intro, when the user cuts the wrong network link, a notice off
 });
 
 describe('the first screen of the app', () => {
-  it('offers three languages and a Skip button that ends the guided intro', async () => {
+  it('offers three languages and a Skip button that ends the opening', async () => {
     const house = await renderApp({ language: 'hi' });
     for (const name of ['English', 'Hinglish', 'हिन्दी']) {
       // Without CSS, all three language pickers are rendered: header row, header menu and mobile map.

@@ -35,7 +35,7 @@ describe('keyboard shortcuts', () => {
     expect(house.state().playing).toBe(false);
   });
 
-  it('Enter advances the guided intro regardless of which button was last clicked', async () => {
+  it('Enter advances the opening regardless of which button was last clicked', async () => {
     const house = await renderApp();
     house.until((state) => promptOf(state) === 'cut');
     const user = userEvent.setup();
@@ -51,7 +51,7 @@ describe('keyboard shortcuts', () => {
     house.until((state) => stepIdOf(state) === 'refused');
   });
 
-  it('an auto-repeated Enter does not advance the guided intro', async () => {
+  it('an auto-repeated Enter does not advance the opening', async () => {
     const house = await renderApp();
     house.until((state) => promptOf(state) === 'cut');
     fireEvent.keyDown(document.body, { key: 'Enter', repeat: true });

@@ -40,7 +40,7 @@ export function openMenu({ words }: RenderedApp): void {
   click(words.bar.settings);
 }
 
-/** Renders the app in free play (without the guided intro) and waits for the worker's first messages. */
+/** Renders the app in free play (without the opening) and waits for the worker's first messages. */
 export async function renderFreePlay(options: Options = {}): Promise<RenderedApp> {
   const house = await renderApp({ free: true, ...options });
   house.settle();

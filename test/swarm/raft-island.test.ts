@@ -1,4 +1,4 @@
-/** Checks the guided intro's claims over many seeds: Raft's minority side refuses and its majority commits. */
+/** Checks the opening's claims over many seeds: Raft's minority side refuses and its majority commits. */
 import { expect, test } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
@@ -45,7 +45,7 @@ test.each(SEEDS)(
     const [leader = -1, ...others] = leaders(simulation);
     expect({ leader: leader >= 0, others }).toEqual({ leader: true, others: [] });
 
-    // Before the partition, one client's payment must be visible to the other client, as the guided intro shows.
+    // Before the partition, one client's payment must be visible to the other client, as the opening shows.
     const first = simulation.clone();
     expect(pay(first, 'asha', 100)).toMatchObject({ outcome: 'ok', data: 500 });
     expect(check(first, 'ravi')).toMatchObject({ outcome: 'ok', seen: { data: 500 } });
@@ -56,7 +56,7 @@ test.each(SEEDS)(
     simulation.runUntil(NOTICED_AT);
     expect(leaders(simulation).filter((slot) => SOUTH.includes(slot))).toEqual([]);
 
-    // Reproduces the guided intro's `refused` step: a payment fails because only 2 of the 5 replicas are reachable.
+    // Reproduces the opening's `refused` step: a payment fails because only 2 of the 5 replicas are reachable.
     simulation.runUntil(CUT_AT + 2000 * MS);
     const refused = pay(simulation, 'asha', 400);
     expect(refused).toMatchObject({

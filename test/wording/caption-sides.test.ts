@@ -109,7 +109,7 @@ describe('how the map’s caption names the sides of a partition', () => {
 });
 
 test.each([en, hiLatn, hi])(
-  'in the guided intro, the label on each side of a partition is wide enough for every status text (language %#)',
+  'in the opening, the label on each side of a partition is wide enough for every status text (language %#)',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
     for (const { widestStatement } of mapModel(

@@ -19,7 +19,7 @@ import {
 } from '../shell/runs.ts';
 import type { ProofCatalogues } from '../shell/runs.ts';
 
-/** The guided intro's run in AP mode: during a partition, two clients pay ₹400 and ₹300 from a shared balance of ₹500. */
+/** The opening's run in AP mode: during a partition, two clients pay ₹400 and ₹300 from a shared balance of ₹500. */
 const openingRun: Run = runOf({
   mode: 'ap',
   interventions: [
@@ -32,7 +32,7 @@ const openingRun: Run = runOf({
 });
 const opening = simulated(openingRun, ms(3000));
 
-describe('the text that explains the double spend in the guided intro', () => {
+describe('the text that explains the double spend in the opening', () => {
   test('states the amount overspent and names the partition as the cause', () => {
     const [said, ...more] = violationProofs(opening);
     expect(more).toEqual([]);

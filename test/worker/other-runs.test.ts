@@ -62,7 +62,7 @@ it('a metric can be limited to recent operations (`last`) and multiplied by a co
 });
 
 it.each(whatif.grid!.columns)(
-  'a cell in a case study’s results grid opens the run for its row and column (column %s)',
+  'a cell in a system’s results grid opens the run for its row and column (column %s)',
   (variant) => {
     const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
     expect(run.scenario).toBe('whatif');
@@ -74,7 +74,7 @@ it.each(whatif.grid!.columns)(
 );
 
 it.each([whatif, monsoon])(
-  'in the case study $scenario.name, removing the clients that have no workload does not change the trace hash',
+  'in the system $scenario.name, removing the clients that have no workload does not change the trace hash',
   (system) => {
     const clients = system.scenario.clients.filter(({ workload }) => workload);
     expect(clients.length).toBeLessThan(system.scenario.clients.length);

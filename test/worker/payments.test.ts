@@ -5,7 +5,7 @@ import { hostOf } from '../features/opening/opening-run.ts';
 
 const ADDRESS = 'bank-mumbai:meera';
 
-test('in the UPI payments case study, only the replicas of the payment coordinator service display a list of payments', () => {
+test('in the UPI payments system, only the replicas of the payment coordinator service display a list of payments', () => {
   const fields = { to: 'bank-bengaluru:divya', amount: 300 };
   const change = { kind: 'act', name: 'pay-to', fields } as const;
   const act = { kind: 'change', key: ADDRESS, change } as const;

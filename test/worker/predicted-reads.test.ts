@@ -23,7 +23,7 @@ const isLook = ({ op, outcome, invokedAt }: OperationRecord): boolean =>
   TURNS.every((turn) => invokedAt + PATIENCE < turn || invokedAt >= turn + PATIENCE);
 
 test.each(['cut-cp', 'cut-dark'])(
-  'in the trains case study, the predicted success and staleness of each read match the actual read (run %s)',
+  'in the trains system, the predicted success and staleness of each read match the actual read (run %s)',
   (name) => {
     const run = runOf(name);
     const over = simulated(run, 60 * SECOND);

@@ -26,7 +26,7 @@ const PAINT_FRAMES = 2;
 /** The delay before trying again to prefetch a run, after the code that it needs failed to download. */
 const RETRY_MS = 10_000;
 
-/** True if one run is on screen, with no guided intro and no fatal error. Only then are other modes prefetched. */
+/** True if one run is on screen, with no opening and no fatal error. Only then are other modes prefetched. */
 const isOneRun = ({ guided, comparedRuns, fatalError }: State): boolean =>
   !inOpening({ guided }) && comparedRuns.length === 0 && fatalError === null;
 

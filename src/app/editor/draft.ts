@@ -45,7 +45,7 @@ function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
   return isSystem && system ? { system } : {};
 }
 
-/** The case study's fields that lost entries when the user deleted something that those entries referred to. */
+/** The system's fields that lost entries when the user deleted something that those entries referred to. */
 export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {

@@ -1,4 +1,4 @@
-/** Updates a draft's settings presets (`strategies`) when an entity such as a host is renamed or removed. */
+/** Updates a draft's strategies when an entity such as a host is renamed or removed. */
 import { MODES } from '../../engine/index.ts';
 import type { Scenario, Setting } from '../../engine/index.ts';
 import { KEYED_BY_HOST } from './service-hosts.ts';

@@ -210,7 +210,7 @@ function replaced(
 
 const BEGINNING = 4096;
 
-/** Handles a file dropped on the page: opens a scenario, case study or run, and checks anything else as a history. */
+/** Handles a file dropped on the page: opens a scenario, system or run, and checks anything else as a history. */
 export async function openDroppedFile(app: App, file: File): Promise<void> {
   const beginning = /\.json[c5]?$/i.test(file.name)
     ? decoded(new Uint8Array(await file.slice(0, BEGINNING).arrayBuffer()))

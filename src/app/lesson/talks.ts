@@ -7,7 +7,7 @@ export const TALKS = [10, 20, 45] as const;
 export const builtInLesson = (id: string): Lesson | undefined =>
   LESSONS.find((lesson) => lesson.id === id);
 
-/** The lessons listed for self-study. Excludes the lesson `story`, a copy of the guided intro for classroom use. */
+/** The lessons listed for self-study. Excludes the lesson `story`, a copy of the opening for classroom use. */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
 /** The “Start here” lessons, which end with a recap. */

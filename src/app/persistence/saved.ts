@@ -1,4 +1,6 @@
-/** State persisted in local storage: preferences, whether the intro was seen, and the run. Invalid data is ignored. */
+/**
+ * State persisted in local storage: preferences, whether the opening was seen, and the run. Invalid data is ignored.
+ */
 import type { Micros } from '../../engine/index.ts';
 import type { Language } from '../../engine/internal.ts';
 import type { State, Theme, TrafficLevel } from '../state/state.ts';

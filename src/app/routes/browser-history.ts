@@ -5,7 +5,7 @@
 interface Entry {
   readonly visit?: number;
   readonly run?: number;
-  /** True if the guided intro, which has no URL of its own, was playing at this entry. */
+  /** True if the opening, which has no URL of its own, was playing at this entry. */
   readonly opening?: boolean;
   /** The number of open overlays that survive page navigation, such as presenter view. */
   readonly lasting?: number;
@@ -24,7 +24,7 @@ function nextNumber(): number {
 
 /**
  * Call after browser navigation to find out what changed. 'link' means a new history entry, such as a pasted share
- * link. 'opening' means a return to the guided intro.
+ * link. 'opening' means a return to the opening.
  */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;
@@ -55,7 +55,7 @@ export function visitPage(address: string): void {
   push(address, run === undefined ? {} : { run });
 }
 
-/** Sets the current history entry's URL to a share link, and marks the entry as outside the guided intro. */
+/** Sets the current history entry's URL to a share link, and marks the entry as outside the opening. */
 export function replaceEntryUrl(address: string): void {
   history.replaceState({ ...entry(), opening: false }, '', address);
 }

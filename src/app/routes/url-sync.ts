@@ -31,7 +31,7 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     pushEntry: () => {
       app().save();
       const opening = inOpening(app().store.getState());
-      // Add a history entry only if Back could restore the current run from it. That holds for the guided intro, and
+      // Add a history entry only if Back could restore the current run from it. That holds for the opening, and
       // for any run that fits in the URL fragment.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },

@@ -1,4 +1,4 @@
-/** Maps a case study's option buttons and sliders to run settings, and infers the active option from those settings. */
+/** Maps a system's option buttons and sliders to run settings, and infers the active option from those settings. */
 import { MODES, STRATEGY, isSameRunPart } from '../../engine/index.ts';
 import type { Mode, Scenario, Setting } from '../../engine/index.ts';
 import { valueAt } from '../../engine/internal.ts';
@@ -9,14 +9,14 @@ import { currentMode } from './main-service.ts';
 
 export interface ControlOption {
   readonly id: string;
-  /** The settings that this option applies, including those of its named preset (`strategy`). */
+  /** The settings that this option applies, including those of its named strategy. */
   readonly settings: readonly Setting[];
   readonly strategy?: string;
   /** The mode that this option selects for the displayed service, if any. */
   readonly mode?: Mode;
 }
 
-/** A multiple-choice control in a case study: a slider, or a row of buttons that select a mode or preset. */
+/** A multiple-choice control in a system: a slider, or a row of buttons that select a mode or preset. */
 export interface Control {
   /** The slider's id, or null if this control is the row of mode or preset buttons. */
   readonly sliderId: string | null;
@@ -27,7 +27,7 @@ export interface Control {
   readonly original?: Scenario | undefined;
 }
 
-/** A case study as the app shows it. `original` is the built-in scenario that it derives from, if any. */
+/** A system as the app shows it. `original` is the built-in scenario that it derives from, if any. */
 export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
 
 export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'summary'>;
@@ -69,8 +69,8 @@ export const choicesInView = (record: SystemRecord, scenario: Scenario): Control
   choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
 /**
- * The options to compare side by side: those listed for the displayed key, else for the case study, else every
- * consistency mode.
+ * The options to compare side by side: those listed for the displayed key, else for the system, else every consistency
+ * mode.
  */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
@@ -167,7 +167,7 @@ export function changesTo(
   // The settings of the preset that this option selects. Undefined if the scenario has no such preset.
   const implied = strategyIn(scenario, option.strategy ?? '');
   const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
-  // Settings from the previously selected preset that are unrelated to this control, and so must be kept.
+  // Settings from the previously selected strategy that are unrelated to this control, and so must be kept.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );

@@ -1,9 +1,9 @@
 import type { Micros } from '../../engine/index.ts';
 
-/** The guided intro's seed, chosen so that host `bkc` is the first leader and no request fails before the partition. */
+/** The opening's seed, chosen so that host `bkc` is the first leader and no request fails before the partition. */
 export const OPENING_SEED = 7;
 
-/** The Raft leader when the guided intro starts. It is a constant so that the prerendered first frame can show it. */
+/** The Raft leader when the opening starts. It is a constant so that the prerendered first frame can show it. */
 export const OPENING_LEADER = 'bkc';
 
 /** Simulated time at which playback starts. The first second is spent electing a leader. */

@@ -21,7 +21,7 @@ export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
   };
 }
 
-/** The guided intro's run, with no faults, at the time when a leader has been elected. */
+/** The opening's run, with no faults, at the time when a leader has been elected. */
 export function freshCheckpoint(): RunCheckpoint {
   const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
   return { run, playhead: CURTAIN, playedUntil: CURTAIN, branches: [], undone: [] };
@@ -132,7 +132,7 @@ export function initialState(
   saved: Omit<Preferences, 'reducedMotion' | 'isPresenterPaced'>,
   reducedMotion: boolean,
 ): State {
-  // Start with the guided intro's scenario, the only built-in one that is not lazy-loaded.
+  // Start with the opening's scenario, the only built-in one that is not lazy-loaded.
   const scenario = mumbai;
   return {
     language: saved.language,

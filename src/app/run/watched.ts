@@ -1,7 +1,7 @@
 import type { State } from '../state/state.ts';
 import { isInputPrompted } from '../player/guided.ts';
 
-/** True if the guided intro advances one network hop per button press, as it does with reduced motion. */
+/** True if the opening advances one network hop per button press, as it does with reduced motion. */
 export const isHopByHop = (state: State): boolean => isInputPrompted(state) && state.reducedMotion;
 
 interface Watched {

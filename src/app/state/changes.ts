@@ -18,7 +18,7 @@ export interface RunVersion {
 export interface RunChange {
   /**
    * What changed. `rule`: the consistency mode. `numbers`: another setting. `start`: the run was restarted. `run`: it
-   * was replaced. `shown`: a scripted demo played.
+   * was replaced. `shown`: a demo played.
    */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run' | 'shown';
   readonly before: RunVersion;

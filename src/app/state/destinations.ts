@@ -36,7 +36,7 @@ export const playgroundIn = (search: string): Playground | null => namedIn(searc
 export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
-/** The current free-play scenario. Null in the guided intro, a lesson, a case study or a custom scenario. */
+/** The current free-play scenario. Null in the opening, a lesson, a system or a custom scenario. */
 export function playgroundOf({ run, guided }: State): Playground | null {
   return isPlayground(run) && !inOpening({ guided }) && !inLesson({ guided })
     ? (run.scenario as Playground)

@@ -10,13 +10,13 @@ export interface Preferences {
   readonly singleKeys: boolean;
   /** If true, the dashboard's charts also show the same run under another consistency mode. */
   readonly showOtherMode: boolean;
-  /** True in presenter view, where the guided intro advances only on the presenter's key press. */
+  /** True in presenter view, where the opening advances only on the presenter's key press. */
   readonly isPresenterPaced: boolean;
 }
 
 export interface PreferenceActions {
   readonly setLanguage: (language: Language) => void;
-  /** Call when the UI text changes, e.g. to another language. The guided intro may then start over. */
+  /** Call when the UI text changes, e.g. to another language. The opening may then start over. */
   readonly onTextChanged: () => void;
   readonly setTheme: (theme: Theme) => void;
   readonly setSound: (on: boolean) => void;

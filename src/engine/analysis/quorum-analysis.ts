@@ -57,7 +57,9 @@ export interface CutAbility {
 
 interface ReplicationFactor {
   readonly count: number;
-  /** The maximum replication factor: the host count or, if the factor is per region, the smallest region's host count. */
+  /**
+   * The maximum replication factor: the host count or, if the factor is per region, the smallest region's host count.
+   */
   readonly most: number;
   readonly where: 'anywhere' | 'every-region';
 }

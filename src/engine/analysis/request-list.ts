@@ -31,7 +31,7 @@ export interface RequestList {
   readonly from: number;
   readonly requests: readonly ListedRequest[];
   /** The position of the user's own latest request, or -1. */
-  readonly latestManualOperation: number;
+  readonly latestManualIndex: number;
 }
 
 /** The latest selection of each run, so that scrolling and playing do not read the whole history again. */
@@ -73,7 +73,7 @@ export function listRequests(
       sideId: sideOf(one),
       staleness: isSent(one) ? measurer.staleness(one.id) : undefined,
     })),
-    latestManualOperation: history.hasManualOperations
+    latestManualIndex: history.hasManualOperations
       ? found.findLastIndex((one) => isSent(one) && one.byHand)
       : -1,
   };

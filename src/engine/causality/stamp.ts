@@ -1,4 +1,6 @@
-/** Last-writer-wins timestamps: the greater (clock reading, replica id) wins, so all replicas break ties the same way. */
+/**
+ * Last-writer-wins timestamps: the greater (clock reading, replica id) wins, so all replicas break ties the same way.
+ */
 import type { HeldVersion, Key } from '../model.ts';
 
 /** [clock reading in microseconds, id of the replica that made the stamp]. */

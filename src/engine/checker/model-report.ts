@@ -283,7 +283,9 @@ class HistoryReplay {
     return { verdict: 'ok', proof: null, operations: [] };
   }
 
-  /** Checks the session guarantees. Set `hold` if they are already known to hold and only the read counts are needed. */
+  /**
+   * Checks the session guarantees. Set `hold` if they are already known to hold and only the read counts are needed.
+   */
   checkSessions(
     models: WeakModels,
     hold: boolean,

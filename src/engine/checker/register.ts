@@ -399,7 +399,9 @@ export class RegisterChecker {
     this.blocks.delete(block.id);
   }
 
-  /** Discards the versions in a chain (`block`) that are known to have been overwritten before event index `horizon`. */
+  /**
+   * Discards the versions in a chain (`block`) that are known to have been overwritten before event index `horizon`.
+   */
   private dropOverwrittenPrefix(block: Block, horizon: number): void {
     let earliest = this.clusters.get(block.tail);
     while (earliest && earliest.firstCompletionIndex >= horizon) {

@@ -43,7 +43,10 @@ export const LONG_AGO = -1;
 const ROW = 128;
 const ROWS = 4;
 
-/** Builds the proof that `version` overwrote an older version. `firstCompletedOp` is the first operation that saw `version`. */
+/**
+ * Builds the proof that `version` overwrote an older version. `firstCompletedOp` is the first operation that saw
+ * `version`.
+ */
 export const supersededBy = ({
   version,
   firstCompletedOp,
@@ -60,7 +63,9 @@ export class RetiredVersions {
   private currentBatch: RetiredVersion[] = [];
   /** Full batches of retired versions. They are immutable, so clones share them. */
   private fullBatches: readonly (readonly RetiredVersion[])[] = [];
-  /** For each client, the highest version id that has been evicted from `fullBatches`. Immutable, so clones share it. */
+  /**
+   * For each client, the highest version id that has been evicted from `fullBatches`. Immutable, so clones share it.
+   */
   private highestEvictedByClient: ReadonlyMap<ClientId, VersionId> = new Map();
 
   /**

@@ -42,7 +42,10 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   firstCompletionIndex: number;
-  /** The block's first operation to complete. It completed at event index `firstCompletionIndex`, and read or wrote `firstCompletedVersion`. */
+  /**
+   * The block's first operation to complete. It completed at event index `firstCompletionIndex`, and read or wrote
+   * `firstCompletedVersion`.
+   */
   firstCompletedOp: OperationId;
   firstCompletedVersion: VersionId;
   isFirstCompletedRead: boolean;

@@ -128,8 +128,8 @@ export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
 /** Measurement of availability and latency starts here, once elections and failure detection have finished. */
 export const SETTLED_AT = 8 * SECOND;
 /**
- * When the machines of a lost data centre die. Its links fail first, at the start of the failure. If both failed at once,
- * only the writes in flight would be at risk, and a sample of the traffic would seldom have one.
+ * When the machines of a lost data centre die. Its links fail first, at the start of the failure. If both failed at
+ * once, only the writes in flight would be at risk, and a sample of the traffic would seldom have one.
  */
 export const DESTROYED_AT = 8 * SECOND;
 /** The share of its reads, and of its writes, that a city must get to count as served. */

@@ -194,8 +194,8 @@ function figuresOf(
 }
 
 /**
- * A run goes on after its failure so that the replicas converge. That is quick if messages were only delayed, and a lost
- * data centre never comes back.
+ * A run goes on after its failure so that the replicas converge. That is quick if messages were only delayed, and a
+ * lost data centre never comes back.
  */
 function endOf(failure: readonly Intervention[]): Micros {
   if (failure.some(({ kind }) => kind === 'crash')) return FAILURE_SPAN.to;

@@ -12,11 +12,13 @@ export interface Standing {
   /** Why it was ruled out, or null. `site-loss`: it can lose writes with a data centre, and another level cannot. */
   readonly ruledOutBecause: 'breaks' | 'not-guaranteed' | 'site-loss' | Standing['shortfall'];
   /**
-   * Why it cannot serve the traffic even with no failure, safe or not. `too-slow`: over half of some city's reads, or of
-   * its writes, miss the deadline. `hot-keys`: a key gets requests faster than Paxos finishes them.
+   * Why it cannot serve the traffic even with no failure, safe or not. `too-slow`: over half of some city's reads, or
+   * of its writes, miss the deadline. `hot-keys`: a key gets requests faster than Paxos finishes them.
    */
   readonly shortfall: 'too-slow' | 'hot-keys' | 'over-capacity' | null;
-  /** The number of runs simulated with this consistency level. `lostWrites` and `doubledWrites` are totals over them. */
+  /**
+   * The number of runs simulated with this consistency level. `lostWrites` and `doubledWrites` are totals over them.
+   */
   readonly runs: number;
   readonly lostWrites: number;
   readonly doubledWrites: number;

@@ -17,7 +17,10 @@ const RATE_MIN = 3;
 const GROWTH_MAX = 4;
 const KEYS_MAX = 1000;
 
-/** The clients of one data centre. A client sends one request at a time, so `meanRequestInterval` must exceed the request deadline. */
+/**
+ * The clients of one data centre. A client sends one request at a time, so `meanRequestInterval` must exceed the
+ * request deadline.
+ */
 export interface Traffic {
   readonly clientCount: number;
   readonly meanRequestInterval: Micros;

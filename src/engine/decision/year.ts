@@ -7,7 +7,9 @@ import type { CellSummary, GridPlan } from './grid.ts';
 
 export const TROUBLES: readonly TroubleKind[] = ['off', 'apart', 'slow', 'storm', 'lost'];
 
-/** The hours a year of each column. A kind's columns share its hours equally, and the rest of the year has no failure. */
+/**
+ * The hours a year of each column. A kind's columns share its hours equally, and the rest of the year has no failure.
+ */
 export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.hours): number[] {
   const each = Object.fromEntries(
     TROUBLES.map((kind) => [kind, hours[kind] / columns.filter((one) => one.kind === kind).length]),

@@ -36,7 +36,9 @@ export interface RecordedEvent {
   /** The operation's name: read, write, update, cas, get, put, append, acquire, release, txn, transfer, add, ... */
   readonly f: string;
   readonly value: unknown;
-  /** The key of the independent object (such as a register) that the event concerns; null if the history has only one. */
+  /**
+   * The key of the independent object (such as a register) that the event concerns; null if the history has only one.
+   */
   readonly key: string | null;
   /** A read made after the system was given time to settle (Jepsen's `:final? true`). */
   readonly isFinal?: true;

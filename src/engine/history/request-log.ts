@@ -17,7 +17,7 @@ export interface UnsentRequest {
 export class RequestLog {
   /** Requests that were due while their client was still waiting for another. */
   readonly skipped: ChunkedList<UnsentRequest>;
-  /** When each operation that passed through the admission queue entered it. */
+  /** When each operation that passed through the waiting room entered it. */
   readonly queuedAt: ByOperation<Micros>;
   /** Operations that were sent more than once, or that repeat an earlier one under a new id. */
   readonly retried: ByOperation<true>;

@@ -61,7 +61,9 @@ export class HostQueue {
     return this.waiting.length === 1 ? this.startNext(now) : Infinity;
   }
 
-  /** Dequeues the input that finishes at `now`, or returns null if none does. `nextAt` is when the next one finishes. */
+  /**
+   * Dequeues the input that finishes at `now`, or returns null if none does. `nextAt` is when the next one finishes.
+   */
   finishCurrent(now: Micros): { readonly done: Transit; readonly nextAt: Micros } | null {
     const [first] = this.waiting;
     if (this.busyUntil !== now || !first) return null;

@@ -94,7 +94,7 @@ export interface ClientPort {
   /** True if the client is not waiting for this operation: it has ended or never began. */
   isOver(id: OperationId): boolean;
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void;
-  /** Sets how many requests per second the waiting room (an admission queue) lets through; 0 means no limit. */
+  /** Sets how many requests per second the waiting room lets through; 0 means no limit. */
   setAdmissionRate(now: Micros, rate: number, out: ClientOut): void;
   /** Applies a `move` intervention: the client moves to site `to.place` and sends its requests to `to.replica`. */
   move(

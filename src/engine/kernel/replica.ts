@@ -161,7 +161,9 @@ export class Replica implements ReplicaView {
     return this.syncInterval === 0 || this.gate > this.onDisk || this.lazySyncDue;
   }
 
-  /** Schedules a periodic disk sync and returns its time. Returns null if none is needed or one is already scheduled. */
+  /**
+   * Schedules a periodic disk sync and returns its time. Returns null if none is needed or one is already scheduled.
+   */
   planLazySync(now: Micros): Micros | null {
     if (!this.unsynced || this.lazySyncAt < Infinity) return null;
     this.lazySyncAt = now + this.syncInterval;

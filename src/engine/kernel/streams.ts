@@ -42,7 +42,9 @@ interface Gaps {
 }
 const NONE: Gaps = { missingMessages: [], blockedMessages: [] };
 
-/** Upper bound on the number of clients plus replicas, so that a sender and a receiver can be packed into one number. */
+/**
+ * Upper bound on the number of clients plus replicas, so that a sender and a receiver can be packed into one number.
+ */
 const ENDS = 2 ** 20;
 const connectionOf = ({ from, to }: Transit): number => from * ENDS + to;
 

@@ -49,7 +49,9 @@ export function runExperiment(
   return sample;
 }
 
-/** Estimates each quantity from the samples so far. `deviations` sets the confidence interval, in standard deviations. */
+/**
+ * Estimates each quantity from the samples so far. `deviations` sets the confidence interval, in standard deviations.
+ */
 export function estimateRows(
   { published }: { readonly published: readonly ExperimentRow[] },
   samples: readonly ExperimentSample[],

@@ -96,7 +96,9 @@ const SHORT_FORMS = {
 
 const isShortForm = (kind: ReadingKind): kind is keyof typeof SHORT_FORMS => kind in SHORT_FORMS;
 
-/** Evaluates a lesson metric. Milliseconds are rounded to the nearest whole number, and percentages are rounded down. */
+/**
+ * Evaluates a lesson metric. Milliseconds are rounded to the nearest whole number, and percentages are rounded down.
+ */
 function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): number | null {
   const { value } = evaluate(SHORT_FORMS[kind](seen, id), seen.simulation);
   const { unit } = LESSON_READINGS[kind];

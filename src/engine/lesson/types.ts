@@ -1,4 +1,6 @@
-/** The lesson format: a run, steps and texts. Correct answers to predictions are not stored, but found by simulation. */
+/**
+ * The lesson format: a run, steps and texts. Correct answers to predictions are not stored, but found by simulation.
+ */
 import type { Micros } from '../model.ts';
 import type { Condition, ReadingValue, ReadingValues } from '../reading/conditions.ts';
 import type { Intervention, ShownData, Run } from '../scenario/types.ts';
@@ -54,7 +56,9 @@ export interface Exercise {
   /** Interventions for which the exercise shows a button, so that the learner can apply them with one click. */
   readonly offers?: readonly LessonIntervention[];
   readonly space?: readonly Dimension[];
-  /** True for the CAP proof exercise, where the learner picks the replies of two partitioned replicas (cap-proof.ts). */
+  /**
+   * True for the CAP proof exercise, where the learner picks the replies of two partitioned replicas (cap-proof.ts).
+   */
   readonly answers?: true;
 }
 

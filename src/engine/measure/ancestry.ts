@@ -7,8 +7,8 @@ import { appended, INITIAL } from '../model.ts';
 import type { ClientId, Key, VersionId } from '../model.ts';
 
 /**
- * A version in the ancestry graph, shared between simulation clones. Its only mutable field, `lastSearchId`, is the id of the
- * last search that visited it.
+ * A version in the ancestry graph, shared between simulation clones. Its only mutable field, `lastSearchId`, is the id
+ * of the last search that visited it.
  */
 interface VersionNode {
   readonly parents: readonly VersionId[];

@@ -20,8 +20,8 @@ export class AvailabilityMeter {
   private bySite: Count[] = [];
   private byDefinition: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
   /**
-   * Both arrays are indexed by client. `pendingByClient` holds the client's pending operation. `marksByClient` has one bit (`MARK`)
-   * for each availability metric that counts that operation.
+   * Both arrays are indexed by client. `pendingByClient` holds the client's pending operation. `marksByClient` has one
+   * bit (`MARK`) for each availability metric that counts that operation.
    */
   private pendingByClient: OperationId[] = [];
   private marksByClient: number[] = [];

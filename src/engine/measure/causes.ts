@@ -111,7 +111,9 @@ export class Causes {
     return copy;
   }
 
-  /** Records that a service switched protocol. Its consistency violations are then no longer assumed to be Raft bugs. */
+  /**
+   * Records that a service switched protocol. Its consistency violations are then no longer assumed to be Raft bugs.
+   */
   switched(service: number): void {
     this.servicesWithoutConsensus = new Set([
       ...this.servicesWithoutConsensus,

@@ -32,7 +32,9 @@ function older(a: Stamp, b: Stamp): boolean {
   return a[0] < b[0] || (a[0] === b[0] && a[1] < b[1]);
 }
 
-/** Equal version ids are not enough: an update that is retried on another replica keeps its id but can give other data. */
+/**
+ * Equal version ids are not enough: an update that is retried on another replica keeps its id but can give other data.
+ */
 const isSameValue = (a: Value, b: Value): boolean =>
   a.id === b.id && a.data === b.data && a.mark === b.mark;
 

@@ -240,7 +240,9 @@ export class LostWrites {
     if (born.seen) this.ancestry.addParent(version, born.seen.id);
   }
 
-  /** Decides which suspect writes (`toRecheck`) are really lost. Call it after any event that could change the answer. */
+  /**
+   * Decides which suspect writes (`toRecheck`) are really lost. Call it after any event that could change the answer.
+   */
   confirmLosses(
     now: Micros,
     watched: LiveRunState,
@@ -278,7 +280,9 @@ export class LostWrites {
     }
   }
 
-  /** Marks the overwritten `version` and its ancestors as possibly lost, except those that survive on another replica. */
+  /**
+   * Marks the overwritten `version` and its ancestors as possibly lost, except those that survive on another replica.
+   */
   private suspectFrom(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];

@@ -55,8 +55,8 @@ export class Measurer implements Observer {
   /** Tracks stale reads and lost writes. Null if no service can have any. */
   private readonly missedWrites: MissedWrites | null;
   /**
-   * Equals `missedWrites` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is null
-   * until then, to avoid the cost of tracking.
+   * Equals `missedWrites` once stale reads or lost writes become possible (e.g. after a switch away from Raft). It is
+   * null until then, to avoid the cost of tracking.
    */
   private activeMissedWrites: MissedWrites | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;

@@ -191,7 +191,9 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly formal: Readonly<Record<'total' | 'sticky' | 'majority', Availability>>;
   readonly verdict: Verdict;
   readonly violations: readonly FoundViolation[];
-  /** The linearizability verdict. If the protocol was switched, it covers only operations begun after the last switch. */
+  /**
+   * The linearizability verdict. If the protocol was switched, it covers only operations begun after the last switch.
+   */
   readonly underRule: Verdict;
   /**
    * The linearizability result for the current epoch. An epoch begins when the run starts, the mode switches, or the
@@ -221,7 +223,9 @@ export interface Measures extends Partial<CrdtMeasures> {
   /** True if all live replicas currently hold the same version of every key. */
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
-  /** When the lagging replicas stopped making progress. Null if no replica lags, or if a fault separates the replicas. */
+  /**
+   * When the lagging replicas stopped making progress. Null if no replica lags, or if a fault separates the replicas.
+   */
   readonly stuckSince: Micros | null;
   /** Acknowledged CRDT updates that no running replica has. Set only when measuring a subset of keys. */
   readonly lost?: number;

@@ -35,7 +35,10 @@ interface VersionCarriers {
   readonly carriers: Carrier[];
 }
 
-/** A `VersionCarriers` record packed into integers, at a tenth of the size. Used only if all its messages arrived on time. */
+/**
+ * A `VersionCarriers` record packed into integers, at a tenth of the size. Used only if all its messages arrived on
+ * time.
+ */
 type Packed = readonly number[];
 /**
  * Flag bit in a packed message record: set if the record includes the message's id and send time. Otherwise the id is

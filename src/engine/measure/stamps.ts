@@ -30,7 +30,9 @@ export class Stamps {
     return this.stamps.get(version) ?? undefined;
   }
 
-  /** Makes `beforeChange` fire even when `version` gets its first timestamp. By default it fires only on an overwrite. */
+  /**
+   * Makes `beforeChange` fire even when `version` gets its first timestamp. By default it fires only on an overwrite.
+   */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }

@@ -15,7 +15,9 @@ export interface FastPathHop {
   readonly forward: boolean;
   readonly delay: Delay;
   readonly crossRegionDelay: Micros;
-  /** The precomputed hash of this link. Combined with a message's identity, it determines that message's random delay. */
+  /**
+   * The precomputed hash of this link. Combined with a message's identity, it determines that message's random delay.
+   */
   readonly linkHash: number;
 }
 

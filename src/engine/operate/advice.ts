@@ -1,4 +1,4 @@
-/** Recommends another mode, consistency level or settings preset if a rerun with it does better. */
+/** Recommends another mode, consistency level or strategy if a rerun with it does better. */
 import { MODES } from '../protocol/modes.ts';
 import type { Mode } from '../protocol/modes.ts';
 import { modePreset } from '../scenario/presets.ts';
@@ -21,7 +21,7 @@ export interface Advice extends Rerun, Readonly<Record<Harm, number>> {
 
 const LEVELS = ['LOCAL_QUORUM', 'QUORUM', 'SERIAL'];
 
-/** The alternative configurations to simulate for `run`. Some may be invalid, such as SERIAL for a CRDT. */
+/** The strategies to simulate for `run`. Some may be invalid, such as SERIAL for a CRDT. */
 export function alternativesTo(run: Run, { services, strategies = {}, sites, timeline }: Scenario) {
   const { mode: _, ...rest } = run;
   const without = (isDropped: (path: string) => boolean) =>
@@ -77,8 +77,8 @@ const MARGIN = 0.1;
 const PER_HARM = 2;
 
 /**
- * Recommends the alternative configurations that had fewer unanswered or inconsistent requests and broke no guarantee,
- * best first. `results` holds each alternative's incident report, or null if that alternative is invalid.
+ * Recommends the strategies that had fewer unanswered or inconsistent requests and broke no guarantee, best first.
+ * `results` holds each alternative's incident report, or null if that alternative is invalid.
  */
 export function adviceOf(
   incident: Incident,

@@ -70,7 +70,9 @@ export function alertsOf(
   thresholds: Thresholds,
 ): Alert[] {
   const { ticks, suspicions, primaries, baseline } = watch;
-  /** Counts the `spans` that are open at a tick. Each counts for at least `least` ticks, so that a short one is seen. */
+  /**
+   * Counts the `spans` that are open at a tick. Each counts for at least `least` ticks, so that a short one is seen.
+   */
   const during = (spans: readonly Span[], least = 0): Signal['valueAt'] => {
     const counts = new Int32Array(ticks.length);
     for (const [since, until] of spans) {

@@ -23,7 +23,10 @@ export class Baseline {
   constructor(observedRun: Simulation, end?: Micros) {
     this.observedRun = observedRun;
     this.end = end;
-    this.longestDeadline = Math.max(0, ...watched.scenario.clients.map(({ deadline }) => deadline));
+    this.longestDeadline = Math.max(
+      0,
+      ...observedRun.scenario.clients.map(({ deadline }) => deadline),
+    );
   }
 
   /** The wait that counts as a stall: `least`, or three times the fault-free p99 at the request's site if longer. */

@@ -38,7 +38,10 @@ interface SiteImpact {
 }
 
 export interface Impact {
-  /** The settled requests, sent or not. `unansweredOrInconsistent` counts those that were `unanswered` or `inconsistent`. */
+  /**
+   * The settled requests, sent or not. `unansweredOrInconsistent` counts those that were `unanswered` or
+   * `inconsistent`.
+   */
   readonly requests: number;
   readonly unansweredOrInconsistent: number;
   readonly unanswered: number;

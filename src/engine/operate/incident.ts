@@ -24,8 +24,8 @@ import type { Kpis, Thresholds } from './targets.ts';
 import { Watch } from './watch.ts';
 
 /**
- * A period in which host `observer` suspected that the hosts listed in `suspectedHosts` had failed. An empty list means that `observer` lost
- * its majority and stepped down as leader.
+ * A period in which host `observer` suspected that the hosts listed in `suspectedHosts` had failed. An empty list means
+ * that `observer` lost its majority and stepped down as leader.
  */
 export interface HostSuspicion {
   readonly observer: string;
@@ -47,7 +47,7 @@ interface Coverage {
 export interface Incident extends Impact {
   readonly outcomes: ReportedOutcomes;
   readonly at: Micros;
-  /** Requests that are still in the admission queue. They are not among `requests`. */
+  /** Requests that are still in the waiting room. They are not among `requests`. */
   readonly queuedRequests: number;
   /** Requests that a busy client never sent. They are among `unanswered`. */
   readonly unsentRequests: number;
@@ -85,7 +85,9 @@ export interface Incident extends Impact {
 
 const greatest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
 
-/** Faults within this many µs count as simultaneous. Faults that the user injects while paused are spaced 1 µs apart. */
+/**
+ * Faults within this many µs count as simultaneous. Faults that the user injects while paused are spaced 1 µs apart.
+ */
 const INSTANT: Micros = 1000;
 
 function eventsOf(

@@ -12,7 +12,10 @@ export interface Split {
   readonly leavesQuorum: boolean;
 }
 
-/** `places` begins with that of `leader`, a host of `service`. `failureTargets` names the places or hosts that are cut off. */
+/**
+ * `places` begins with that of `leader`, a host of `service`. `failureTargets` names the places or hosts that are cut
+ * off.
+ */
 export function planSplit(
   simulation: Simulation,
   { service, host: leader }: { readonly service: string; readonly host: string },

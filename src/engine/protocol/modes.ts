@@ -13,7 +13,9 @@ export const MODE_PRESETS = {
   ...TENDERMINT_MODES,
 } satisfies Record<string, ModePreset>;
 export type Mode = keyof typeof MODE_PRESETS;
-/** The modes that a run can choose or switch to, in display order. Append only: share links refer to them by position. */
+/**
+ * The modes that a run can choose or switch to, in display order. Append only: share links refer to them by position.
+ */
 export const MODES = Object.keys(SWITCHABLE) as readonly Mode[];
 /** All modes, including those that a service can start in but not switch to. */
 export const SERVICE_MODES = Object.keys(MODE_PRESETS) as readonly Mode[];

@@ -42,7 +42,7 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
-/** Reruns `simulation` up to its current time, in the mode or settings preset that `measurement` names. */
+/** Reruns `simulation` up to its current time, in the mode or strategy that `measurement` names. */
 export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
 
 const fromTheStart: OtherRuns = (measurement, simulation) => {
@@ -53,8 +53,8 @@ const fromTheStart: OtherRuns = (measurement, simulation) => {
 };
 
 /**
- * Evaluates a metric without changing the simulation. Throws if the metric refers to a preset (`strategy`) that the
- * scenario lacks.
+ * Evaluates a metric without changing the simulation. Throws if the metric refers to a strategy that the scenario
+ * lacks.
  */
 export function evaluate(reading: Operand, simulation: Simulation, under = fromTheStart): Result {
   if (typeof reading === 'number') return { value: reading, operations: [] };

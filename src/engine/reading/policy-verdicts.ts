@@ -7,7 +7,9 @@ import type { PolicyChange, Simulation } from '../simulation/simulation.ts';
 import { matches } from './select.ts';
 import type { Parameters, PolicyFilter } from './types.ts';
 
-/** A policy rule counts as needless if the run without the policy has no failed request this soon after the rule fired. */
+/**
+ * A policy rule counts as needless if the run without the policy has no failed request this soon after the rule fired.
+ */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */
 const OUTAGE_GAP = SECOND;

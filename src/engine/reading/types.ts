@@ -145,7 +145,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
 
 export type Measure = keyof Parameters;
 
-/** Measures a metric on a rerun with another mode or settings preset, but the same seed and interventions. */
+/** Measures a metric on a rerun with another mode or strategy, but the same seed and interventions. */
 export interface OtherRun {
   readonly strategy?: string;
   readonly mode?: Mode;
@@ -184,6 +184,8 @@ export type Readings = Readonly<Record<string, NamedReading>>;
 export interface Result {
   /** Null if there is nothing to measure, such as the latency of zero operations. */
   readonly value: number | null;
-  /** The operations behind the metric's value: all those that it counted, or the single operation that determined it. */
+  /**
+   * The operations behind the metric's value: all those that it counted, or the single operation that determined it.
+   */
   readonly operations: readonly OperationId[];
 }

@@ -42,7 +42,7 @@ function modesOfService({ run, scenario, now }: RunSoFar, service: string): read
   );
 }
 
-/** True if the run still has all the settings of the preset `strategy`, i.e. none was overridden later. */
+/** True if the run still has all the settings of `strategy`, i.e. none was overridden later. */
 function isInForce(played: RunSoFar, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const { mode: _, ...modeless } = run;

@@ -1,4 +1,4 @@
-/** Builds and validates a run's scenario: applies the run's preset, then its mode, then its settings. */
+/** Builds and validates a run's scenario: applies the run's strategy, then its mode, then its settings. */
 import { passed, refused } from '../validation/problem.ts';
 import type { Parsed } from '../validation/problem.ts';
 import { microsOf } from '../validation/time-text.ts';
@@ -48,8 +48,8 @@ export function asShippedExceptions(run: Run): readonly OwnNumber[] {
 }
 
 /**
- * Builds the run's scenario by applying its strategy (a named preset), its mode and its settings. If `bare` is true, a
- * built-in scenario's protocol options are removed first.
+ * Builds the run's scenario by applying its strategy, its mode and its settings. If `bare` is true, a built-in
+ * scenario's protocol options are removed first.
  */
 function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
   const base = baseOf(run);

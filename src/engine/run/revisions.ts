@@ -108,8 +108,8 @@ function mayHaveSoleVoter(
 }
 
 /**
- * Changes in engine behaviour. `sinceRevision` is the revision that introduced a change, and `affects` tests whether the change
- * affects a given run.
+ * Changes in engine behaviour. `sinceRevision` is the revision that introduced a change, and `affects` tests whether
+ * the change affects a given run.
  */
 const DIFFERENCES = {
   /** Since engine revision 2, moving a client to another host (`move`) also relocates it to that host's site. */

@@ -12,7 +12,9 @@ import type { Micros } from '../model.ts';
 
 export interface KeySettings {
   kind: KindName;
-  /** How write conflicts are resolved: last write wins (default), a CRDT merge, keeping siblings, or the larger value. */
+  /**
+   * How write conflicts are resolved: last write wins (default), a CRDT merge, keeping siblings, or the larger value.
+   */
   join?: 'last-writer' | 'merge' | 'siblings' | 'greatest';
   /** The unit of the value. Absent for a plain number. */
   unit?: ValueUnit;

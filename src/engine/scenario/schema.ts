@@ -317,7 +317,7 @@ export function nameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | 
   return named.ok ? null : named.problem;
 }
 
-/** Validates a scenario, but not its `strategies` (settings presets). Use it once a preset has been applied. */
+/** Validates a scenario, but not its `strategies`. Use it once a strategy has been applied. */
 export function parseChosen(data: unknown): Parsed<Scenario> {
   const shape = parseShape(scenarioSchema, data);
   if (!shape.ok) return shape;

@@ -1,6 +1,6 @@
 /**
  * What a `set` intervention changes: a link's `loss` probability or `extra` latency (µs), a host's `disk` delay (µs),
- * or the admission queue's `rate` (requests/s).
+ * or the waiting room's `rate` (requests/s).
  */
 export type SetWhat = 'loss' | 'extra' | 'disk' | 'rate';
 export interface SetTarget {

@@ -6,7 +6,7 @@ import { assign, valueAt } from './assign.ts';
 import { isSameRunPart } from './same.ts';
 import type { Run, Scenario, Setting, TimelineEntry } from './types.ts';
 
-/** Path of the run setting that selects a strategy (a named preset of settings). It is not a field of the scenario. */
+/** Path of the run setting that selects a strategy. It is not a field of the scenario. */
 export const STRATEGY = 'strategy';
 
 const NONE: readonly Setting[] = [];
@@ -14,10 +14,7 @@ const NONE: readonly Setting[] = [];
 export const strategyOf = ({ settings }: Pick<Run, 'settings'>): Setting['value'] | null =>
   settings.findLast(({ path }) => path === STRATEGY)?.value ?? null;
 
-/**
- * Returns the settings of the run's strategy (a named preset in the scenario). They are applied before the run's mode
- * and its other settings.
- */
+/** Returns the settings of the run's strategy. They are applied before the run's mode and its other settings. */
 export function settingsOfStrategy(
   { strategies = {} }: Scenario,
   run: Run,
@@ -57,8 +54,8 @@ function withoutStrategies(scenario: Scenario): Scenario {
 }
 
 /**
- * Validates the scenario under each of its settings presets (`strategies`), so that an error shows before a user
- * selects the faulty preset.
+ * Validates the scenario under each of its strategies, so that an error shows before a user selects the faulty
+ * strategy.
  */
 export function checkStrategies(
   scenario: Scenario,
@@ -67,7 +64,7 @@ export function checkStrategies(
   const { strategies = {} } = scenario;
   for (const [name, settings] of Object.entries(strategies)) {
     /**
-     * Applies the preset's first `count` settings and returns any validation problem. `in` says whether a setting's
+     * Applies the strategy's first `count` settings and returns any validation problem. `in` says whether a setting's
      * path or its value is at fault.
      */
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {

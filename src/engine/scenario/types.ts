@@ -248,14 +248,16 @@ export interface Scenario {
   services: Record<string, ServiceSettings>;
   clients: ClientSettings[];
   crowd?: Crowd;
-  /** An admission queue for all clients, admitting `rate` requests per second. 0 or absent means no limit. */
+  /** An waiting room for all clients, admitting `rate` requests per second. 0 or absent means no limit. */
   waitingRoom?: { rate: number };
   cuts: NamedCut[];
   /** Scripted faults and requests, of the same kinds as the user's interventions. */
   timeline: TimelineEntry[];
-  /** Invariants to check. Each lists the modes or settings presets (`strategies`) that guarantee it. */
+  /** Invariants to check. Each lists the modes or strategies that guarantee it. */
   invariants?: ScenarioInvariant[];
-  /** Named sets of setting overrides. A run's `strategy` setting selects one, which is applied before the run's mode. */
+  /**
+   * Named sets of setting overrides. A run's `strategy` setting selects one, which is applied before the run's mode.
+   */
   strategies?: Record<string, Setting[]>;
   /**
    * The service and key that the UI displays. Defaults to those of the first user-controlled client, or else to the
@@ -263,8 +265,8 @@ export interface Scenario {
    */
   shown?: ShownData;
   /**
-   * The case study (demos, metrics and text) attached to this scenario. Either a built-in case study's name or an
-   * inline definition. A scenario derived from another has `{ variantOf: original }` instead.
+   * The system (demos, metrics and text) attached to this scenario. Either a built-in system's name or an inline
+   * definition. A scenario derived from another has `{ variantOf: original }` instead.
    */
   system?: string | Record<string, unknown>;
 }
@@ -280,7 +282,7 @@ export interface Setting {
   value: string | number | boolean | (string | number)[];
 }
 
-/** An invariant to check in every run. It must hold only in the modes and settings presets named in `promisedIn`. */
+/** An invariant to check in every run. It must hold only in the modes and strategies named in `promisedIn`. */
 export interface ScenarioInvariant {
   name: InvariantName;
   promisedIn: string[];
@@ -391,7 +393,7 @@ export interface Run {
   /** The mode (e.g. CP or AP) of every service whose mode can be switched. If undefined, the scenario's modes apply. */
   mode?: Mode;
   /**
-   * Overrides (`--set path=value`), applied in order after `mode`. The special path `strategy` picks a preset, and
+   * Overrides (`--set path=value`), applied in order after `mode`. The special path `strategy` picks a strategy, and
    * `asShipped=true` applies the defaults of etcd, Cassandra and Dynamo.
    */
   settings: Setting[];

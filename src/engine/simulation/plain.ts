@@ -1,4 +1,4 @@
-/** Resolves the intro's scenario without validation, so that it can run before the validator has loaded. */
+/** Resolves the opening's scenario without validation, so that it can run before the validator has loaded. */
 import { mumbai } from '../scenario/library/mumbai.ts';
 import { plainParts } from './plain-parts.ts';
 import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';

@@ -80,7 +80,7 @@ export interface HostFault {
 export interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly Rejections[];
-  /** Requests per second that the admission queue lets through; 0 means no limit. */
+  /** Requests per second that the waiting room lets through; 0 means no limit. */
   readonly rate: number;
   readonly waiting: number;
   readonly waitingClients: readonly ClientId[];

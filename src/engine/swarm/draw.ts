@@ -72,7 +72,9 @@ function drawSites(size: number): Site[] {
   });
 }
 
-/** Picks a random link latency, low enough that a round trip across three links is shorter than any election timeout. */
+/**
+ * Picks a random link latency, low enough that a round trip across three links is shorter than any election timeout.
+ */
 function drawLatency(dice: Dice): LatencySpec {
   const min = dice.between(1, 10) * MS;
   if (dice.chance(25)) return { kind: 'exponential', min, mean: 2 * MS };

@@ -1,4 +1,4 @@
-/** Gives an old saved scenario (one with no `system` field) the UI controls of the most similar built-in case study. */
+/** Gives an old saved scenario (one with no `system` field) the UI controls of the most similar built-in system. */
 import { MODES } from '../protocol/modes.ts';
 import { resolveScenario } from '../run/resolve.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
@@ -25,7 +25,7 @@ function distance(a: Scenario, b: Scenario): number {
   return 2 * new Set(ids).size - ids.length;
 }
 
-/** Adds the case study's strategies (named sets of settings) to `scenario`, skipping any that are invalid there. */
+/** Adds the system's strategies (named sets of settings) to `scenario`, skipping any that are invalid there. */
 function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
   const plain = runOf({ ...known, scenario }, {}, 1);
   const fitting = Object.entries(known.scenario.strategies ?? {}).filter(
@@ -35,8 +35,8 @@ function withStrategies(known: SystemRecord, scenario: Scenario): Scenario {
 }
 
 /**
- * Finds the built-in case study most similar to a custom scenario, so that its controls can be reused. `hasStory` is
- * true if the case study's demos also work with this scenario.
+ * Finds the built-in system most similar to a custom scenario, so that its controls can be reused. `hasStory` is true
+ * if the system's demos also work with this scenario.
  */
 export function borrowedSystem(
   scenario: Scenario,
@@ -52,7 +52,7 @@ export function borrowedSystem(
     scenario.name === name && Object.keys(strategies).every((id) => scenario.strategies?.[id]);
   const { tries: _, endings: __, ...controls } = found.record;
   const record = hasStory ? found.record : controls;
-  // Add a selectable view for each service that this scenario has and the built-in case study does not.
+  // Add a selectable view for each service that this scenario has and the built-in system does not.
   const further = Object.entries(scenario.services)
     .filter(([id]) => !Object.hasOwn(services, id))
     .flatMap(([service, { initial }]) =>

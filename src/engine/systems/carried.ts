@@ -1,4 +1,4 @@
-/** Embeds a case study in its scenario's `system` field, so that share links, files and the editor preserve it. */
+/** Embeds a system in its scenario's `system` field, so that share links, files and the editor preserve it. */
 import type { Problem } from '../validation/problem.ts';
 import { isFields } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
@@ -19,7 +19,7 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
   system: restOf(system),
 });
 
-/** Rebuilds a case study file from its scenario (`carrying`) and its other fields (`rest`). Does not validate. */
+/** Rebuilds a system file from its scenario (`carrying`) and its other fields (`rest`). Does not validate. */
 export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
@@ -28,7 +28,7 @@ export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   return { ...others, version: 1, freePlay, scenario: { ...scenario, timeline } };
 }
 
-/** Returns the path of the case study item (such as a demo or a metric) that contains the invalid field. */
+/** Returns the path of the system item (such as a demo or a metric) that contains the invalid field. */
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
@@ -45,14 +45,14 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
   return Array.isArray(data) ? entries.map(([, value]) => value) : Object.fromEntries(entries);
 }
 
-/** Maximum rounds of dropping invalid items from a case study. Dropping one item can make others invalid. */
+/** Maximum rounds of dropping invalid items from a system. Dropping one item can make others invalid. */
 const ROUNDS = 8;
 
 export interface Carried {
   readonly record: SystemRecord;
-  /** The name of the built-in case study to take the UI text from, if `record` has no text of its own. */
+  /** The name of the built-in system to take the UI text from, if `record` has no text of its own. */
   readonly builtIn?: string;
-  /** The case study's top-level fields from which invalid items were dropped. */
+  /** The system's top-level fields from which invalid items were dropped. */
   readonly reduced: readonly string[];
 }
 
@@ -65,21 +65,21 @@ export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
   return parsed.ok ? parsed.value : scenario;
 }
 
-/** Returns the scenario's case study, either as the name of a built-in one or as an inline definition. */
+/** Returns the scenario's system, either as the name of a built-in one or as an inline definition. */
 export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
   const base = withoutVariant(scenario);
   return typeof base === 'string' ? base : base.system;
 }
 
-/** The case study of a run's scenario, without any parts that no longer fit the scenario after editing. */
+/** The system of a run's scenario, without any parts that no longer fit the scenario after editing. */
 export const systemOf = (scenario: Run['scenario']): Carried | undefined =>
   readCarriedSystem(scenario).carried;
 
 export interface CarriedSystemReport {
   readonly carried: Carried | undefined;
-  /** The first validation problem that caused all or part of the case study to be dropped. */
+  /** The first validation problem that caused all or part of the system to be dropped. */
   readonly problem: Problem | undefined;
-  /** Paths of the invalid parts dropped from the case study. Empty if the whole case study was rejected. */
+  /** Paths of the invalid parts dropped from the system. Empty if the whole system was rejected. */
   readonly omitted: readonly string[];
 }
 
@@ -95,7 +95,7 @@ function partName(rest: UnknownFields, part: readonly string[]): string {
   return typeof id === 'string' ? `${field}.${id.slice(0, 40)}` : part.join('.');
 }
 
-/** Returns a problem if `scenario.system` names an unknown case study, or is a variant of an invalid scenario. */
+/** Returns a problem if `scenario.system` names an unknown system, or is a variant of an invalid scenario. */
 function baseProblem({ system }: Scenario): Problem | undefined {
   const base = isFields(system) ? system['variantOf'] : system;
   const path = isFields(system) ? 'variantOf' : 'system';
@@ -110,7 +110,7 @@ function baseProblem({ system }: Scenario): Problem | undefined {
   return typeof parsed.value.system === 'string' ? baseProblem(parsed.value) : undefined;
 }
 
-/** Reads the case study attached to a scenario. Invalid parts are dropped and reported. */
+/** Reads the system attached to a scenario. Invalid parts are dropped and reported. */
 export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemReport {
   const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;
@@ -130,7 +130,7 @@ export function readCarriedSystem(scenario: Run['scenario']): CarriedSystemRepor
       const carried = { record: system, ...builtIn, reduced: [...reduced] };
       return { carried, problem, omitted: [...omitted] };
     }
-    // A problem with an empty `path` concerns the whole case study, so removing invalid parts cannot fix it.
+    // A problem with an empty `path` concerns the whole system, so removing invalid parts cannot fix it.
     const ofWhole = problems.find(({ path }) => path === '');
     if (ofWhole) return { carried: undefined, problem: ofWhole, omitted: [] };
     problem ??= problems[0];
@@ -154,7 +154,7 @@ const FIELDS = {
   key: ['key', 'payee'],
 };
 
-/** Returns the scenario with an id renamed throughout its embedded case study. */
+/** Returns the scenario with an id renamed throughout its embedded system. */
 export function withRenamedInSystem(
   scenario: Scenario,
   what: keyof typeof FIELDS,

@@ -2,7 +2,7 @@ import type { Micros } from '../model.ts';
 import type { Condition } from '../reading/conditions.ts';
 import type { Setting } from '../scenario/types.ts';
 
-/** The option in a case study's `choices` that selects the unmodified scenario. */
+/** The option in a system's `choices` that selects the unmodified scenario. */
 export const DEFAULT_CHOICE = 'default';
 
 /** A UI control that picks one of a few named sets of settings. */
@@ -22,9 +22,9 @@ export interface ScoreboardRow {
   readonly related?: readonly string[];
 }
 
-/** A case study's UI controls. Each `View` (a service and key to display) can override them. */
+/** A system's UI controls. Each `View` (a service and key to display) can override them. */
 interface ViewControls {
-  /** The modes or settings presets that the user can pick; `default` means no preset. If absent: CP, AP and Tunable. */
+  /** The modes or strategies that the user can pick; `default` means no strategy. If absent: CP, AP and Tunable. */
   readonly choices?: readonly string[];
   readonly sliders?: readonly Slider[];
   /** The rows of the scoreboard, at most four. */
@@ -40,7 +40,7 @@ export interface View extends ViewControls {
 
 export interface Controls extends ViewControls {
   readonly views?: readonly View[];
-  /** A comparison table: settings presets as rows, scenario variants as columns. `cell` names the metrics shown. */
+  /** A comparison table: strategies as rows, scenario variants as columns. `cell` names the metrics shown. */
   readonly grid?: {
     readonly rows: readonly string[];
     readonly columns: readonly string[];

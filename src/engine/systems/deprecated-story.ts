@@ -1,4 +1,4 @@
-/** The deprecated export format of scripted demos (`Try`) and of a run's summary numbers. */
+/** The deprecated export format of demos (`Try`) and of a run's summary numbers. */
 import type { Micros } from '../model.ts';
 import { evaluate } from '../reading/evaluate.ts';
 import type { Reading } from '../reading/types.ts';
@@ -14,11 +14,11 @@ import { TRAINS } from './trains/index.ts';
 import { UPI_EVENING } from './upi-evening/index.ts';
 import { UPI } from './upi/index.ts';
 
-/** A user action in a scripted demo. */
+/** A user action in a demo. */
 export type ReleasedAction =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
-  /** Replays the same interventions in another mode (`rule`) or with another settings preset (`strategy`). */
+  /** Replays the same interventions in another mode (`rule`) or with another strategy. */
   | { readonly kind: 'rule'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   /** Playback speed in simulated seconds per second, until the demo ends. */
@@ -35,7 +35,7 @@ interface Step {
   readonly holds?: true;
 }
 
-/** A scripted demo, which the user can follow by hand or play automatically. */
+/** A demo, which the user can follow by hand or play automatically. */
 export interface Try {
   /** The demo's id, under which its captions are looked up. */
   readonly id: string;
@@ -49,7 +49,7 @@ export interface Try {
   readonly from: Micros;
 }
 
-/** Converts a scripted demo to the deprecated format. Steps of a kind that the old format does not have are left out. */
+/** Converts a demo to the deprecated format. Steps of a kind that the old format does not have are left out. */
 export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => ({
   id,
   from,
@@ -98,7 +98,7 @@ const payments: Summarizer = (simulation) => {
   };
 };
 
-/** Deprecated. Functions that compute a run's summary figures, keyed by case study. */
+/** Deprecated. Functions that compute a run's summary figures, keyed by system. */
 export const SUMMARIZERS: Readonly<Record<string, Summarizer>> = {
   trains(simulation) {
     const value = valueIn(TRAINS.readings, simulation);

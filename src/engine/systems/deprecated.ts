@@ -1,4 +1,4 @@
-/** The deprecated export format for case studies, as used by an earlier release. */
+/** The deprecated export format for systems, as used by an earlier release. */
 import type { Micros } from '../model.ts';
 import { isObserved } from '../reading/evaluate.ts';
 import type { NamedReading } from '../reading/types.ts';
@@ -31,7 +31,7 @@ export interface System extends Claimed {
   readonly picture: string;
 }
 
-/** Irregular names that runs had in earlier releases, keyed by "<case study> <current run name>". */
+/** Irregular names that runs had in earlier releases, keyed by "<system> <current run name>". */
 const RELEASED_NAMES: Readonly<Record<string, string>> = {
   'trains whole-wait': 'whole-cp',
   'trains whole-guess': 'whole-ap',
@@ -98,9 +98,9 @@ function released(system: record.SystemRecord): System {
   };
 }
 
-/** Returns the case studies that were released in the deprecated `System` format, converted back to it. */
+/** Returns the systems that were released in the deprecated `System` format, converted back to it. */
 const releasedSystems = (): System[] =>
   BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in SUMMARIZERS).map(released);
 
-/** @deprecated A case study is now a `SystemRecord` of metrics, variants and claims: see README.md. */
+/** @deprecated A system is now a `SystemRecord` of metrics, variants and claims: see README.md. */
 export const SYSTEMS: readonly System[] = /* @__PURE__ */ releasedSystems();

@@ -19,7 +19,7 @@ import { UPI } from './upi/index.ts';
 import { WHATIF } from './whatif/index.ts';
 import { WHATSAPP } from './whatsapp/index.ts';
 
-/** The case studies shown in the gallery and the CLI. Append only: share links refer to them by position. */
+/** The systems shown in the gallery and the CLI. Append only: share links refer to them by position. */
 export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   TRAINS,
   MERGING,

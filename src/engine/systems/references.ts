@@ -1,4 +1,4 @@
-/** Checks that everything a case study refers to exists, and that every run it can request has a valid scenario. */
+/** Checks that everything a system refers to exists, and that every run it can request has a valid scenario. */
 import { KINDS } from '../datatypes/index.ts';
 import { fieldConflict, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
@@ -51,7 +51,7 @@ function* unique(ids: readonly string[], pathOf: (index: number) => string): Fou
 
 const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
 
-/** Collects the ids that a case study may refer to, by kind of entity. */
+/** Collects the ids that a system may refer to, by kind of entity. */
 function allIds(scenarios: readonly Scenario[]): Ids {
   const flows = scenarios
     .flatMap(({ services }) => Object.values(services))
@@ -92,7 +92,7 @@ function* trackProblems(track: TrackSettings, { sites, clients }: Scenario): Fou
 class Checker {
   private readonly system: SystemRecord;
   private readonly resolver: SetupResolver;
-  /** The case study's base scenario, followed by one scenario for each valid settings preset and variant. */
+  /** The system's base scenario, followed by one scenario for each valid strategy and variant. */
   readonly scenarios: Scenario[] = [];
   private readonly unsound = new Set<string | undefined>();
 
@@ -154,8 +154,8 @@ class Checker {
   }
 
   /**
-   * Checks that the variant and settings preset (`strategy`) in `setup` exist and give a valid scenario. Errors already
-   * reported for the variant are not repeated.
+   * Checks that the variant and strategy in `setup` exist and give a valid scenario. Errors already reported for the
+   * variant are not repeated.
    */
   private setup(setup: Setup, path: string) {
     const { variant, strategy } = setup;
@@ -244,7 +244,7 @@ class Checker {
     }
   }
 
-  /** Validates one action of a scripted demo. If it changes the mode or settings, `state` is updated. */
+  /** Validates one action of a demo. If it changes the mode or settings, `state` is updated. */
   private action(action: Action, state: { run: Run; scenario: Scenario }, path: string) {
     const change = (more: Partial<Run>, field: string) => {
       const run = { ...state.run, ...more };
@@ -266,8 +266,8 @@ class Checker {
   }
 
   /**
-   * Validates a step that waits by polling a metric. The metric may not come from another mode or settings preset,
-   * because each poll would then simulate a second run.
+   * Validates a step that waits by polling a metric. The metric may not come from another mode or strategy, because
+   * each poll would then simulate a second run.
    */
   private poll({ reading }: Poll, path: string) {
     const problem = this.reading(reading, `${path}.reading`);
@@ -360,8 +360,8 @@ class Checker {
 }
 
 /**
- * Finds the problems that the schema cannot, such as references to things that do not exist. If the case study's
- * scenario is invalid, returns only that scenario's problems.
+ * Finds the problems that the schema cannot, such as references to things that do not exist. If the system's scenario
+ * is invalid, returns only that scenario's problems.
  */
 export function referenceProblems(
   system: SystemRecord,

@@ -104,7 +104,7 @@ const isSameSetup = (a: Setup, b: Setup): boolean =>
 export const distinct = (setups: readonly Setup[]): Setup[] =>
   setups.filter((one, at) => setups.findIndex((other) => isSameSetup(one, other)) === at);
 
-/** Simulates one `setup` of a case study and returns the value measured for each expected result, by id. */
+/** Simulates one `setup` of a system and returns the value measured for each expected result, by id. */
 export function measureClaims(
   system: SystemRecord,
   setup: Setup,

@@ -1,7 +1,4 @@
-/**
- * Schema and limits for case study ("system") files. Validation never throws. Cross-references are checked in
- * references.ts.
- */
+/** Schema and limits for system files. Validation never throws. Cross-references are checked in references.ts. */
 import * as v from 'valibot';
 import {
   fieldsOf,
@@ -197,7 +194,7 @@ const track = fieldsOf<TrackSettings>({
 
 export const ownScenario = v.omit(scenarioSchema, ['system']);
 
-/** The schema of a case study file. Files list their fields in this order, most often edited first. */
+/** The schema of a system file. Files list their fields in this order, most often edited first. */
 export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   version: v.literal(1),
   scenario: ownScenario,
@@ -227,14 +224,14 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   ),
 });
 
-/** True if the data looks like a case study file rather than a scenario or a saved run. Does not validate. */
+/** True if the data looks like a system file rather than a scenario or a saved run. Does not validate. */
 export function isSystem(data: unknown): boolean {
   if (!isFields(data)) return false;
   const has = (field: string): boolean => matcher(Object.keys(data))(field) !== undefined;
   return has('scenario') && (has('readings') || (has('version') && !has('seed')));
 }
 
-/** Normalizes letter case, spaces and quoted numbers in a hand-typed case study file, and fills in its defaults. */
+/** Normalizes letter case, spaces and quoted numbers in a hand-typed system file, and fills in its defaults. */
 export function respelledSystem(data: unknown): unknown {
   const shaped = respelled(systemSchema, data);
   if (!isFields(shaped) || !('scenario' in shaped)) return shaped;
@@ -259,8 +256,8 @@ function reservedNameProblems(data: unknown): Problem[] {
 }
 
 /**
- * Validates a case study in three stages: its structure, its scenario, then its references. Returns the problems of the
- * first stage that fails. Pass `hasText` as false for built-in case studies, whose text is loaded separately.
+ * Validates a system in three stages: its structure, its scenario, then its references. Returns the problems of the
+ * first stage that fails. Pass `hasText` as false for built-in systems, whose text is loaded separately.
  */
 export function judgeSystem(
   data: unknown,
@@ -280,6 +277,6 @@ export function judgeSystem(
   return { system: problems.length === 0 ? system : null, problems };
 }
 
-/** Converts a case study to its file form: with a version, fields in schema order, and times with units. */
+/** Converts a system to its file form: with a version, fields in schema order, and times with units. */
 export const writtenSystem = (system: SystemRecord): unknown =>
   withUnits(systemSchema, { version: 1, ...system });

@@ -1,5 +1,5 @@
 /**
- * Builds and caches a scenario for each configuration (variant, mode and settings) of a case study. Caps the number of
+ * Builds and caches a scenario for each configuration (variant, mode and settings) of a system. Caps the number of
  * configurations, so that validating a share link cannot block the main thread.
  */
 import type { Parsed } from '../validation/problem.ts';
@@ -8,14 +8,14 @@ import type { Run, Scenario } from '../scenario/types.ts';
 import { runOf } from './runs.ts';
 import type { SystemRecord } from './system.ts';
 
-/** Maximum number of distinct combinations of variant, mode and settings in one case study. */
+/** Maximum number of distinct combinations of variant, mode and settings in one system. */
 export const SETUPS_MAX = 128;
 
 export class TooManySetups extends Error {}
 
 type RunChoices = Pick<Run, 'mode' | 'settings'>;
 
-/** Caches a case study's resolved scenarios by variant, mode and settings. */
+/** Caches a system's resolved scenarios by variant, mode and settings. */
 export class SetupResolver {
   private readonly resolved = new Map<string, Parsed<Scenario>>();
 

@@ -8,11 +8,11 @@ import type { SystemText } from './text.ts';
 
 export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
 
-/** A user action that a scripted demo can perform. */
+/** A user action that a demo can perform. */
 export type Action =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
-  /** Replays the same interventions with another mode, settings preset (`strategy`) or list of settings. */
+  /** Replays the same interventions with another mode, strategy or list of settings. */
   | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
@@ -22,7 +22,7 @@ export type Action =
   | { readonly kind: 'speed'; readonly factor: number };
 
 export interface TryStep {
-  /** Delay from the start of the scripted demo. */
+  /** Delay from the start of the demo. */
   readonly after: Micros;
   /** What this demo step does. Absent if the step only narrates an event that the scenario itself schedules. */
   readonly action?: Action;
@@ -40,7 +40,7 @@ export interface Ending {
   readonly continues?: true;
 }
 
-/** A scripted demo that the app plays automatically, starting from a run with no user interventions. */
+/** A demo that the app plays automatically, starting from a run with no user interventions. */
 export interface Try {
   readonly id: string;
   /** The simulated time at which the demo starts. */
@@ -50,7 +50,7 @@ export interface Try {
   /** The host to highlight on the map during the demo. */
   readonly host?: string;
   readonly steps: readonly TryStep[];
-  /** The demo's closing sentences. If none matches the run, the case study's `endings` are used. */
+  /** The demo's closing sentences. If none matches the run, the system's `endings` are used. */
   readonly endings?: readonly Ending[];
 }
 
@@ -62,7 +62,7 @@ export interface SystemStory {
   readonly endings?: readonly Ending[];
 }
 
-/** Builds one step of a scripted demo. `after` is its delay from the start of the demo, in milliseconds. */
+/** Builds one step of a demo. `after` is its delay from the start of the demo, in milliseconds. */
 export const step = (after: number, action?: Action | null, say?: string): TryStep => ({
   after: ms(after),
   ...(action && { action }),
@@ -72,8 +72,8 @@ export const step = (after: number, action?: Action | null, say?: string): TrySt
 export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
 
 /**
- * Chooses the sentences that sum up a case study's run from its metric `values`, and returns their translation keys.
- * The sentences of the demo just played (`tried`) take priority.
+ * Chooses the sentences that sum up a system's run from its metric `values`, and returns their translation keys. The
+ * sentences of the demo just played (`tried`) take priority.
  */
 export function endingOf(
   story: SystemStory,

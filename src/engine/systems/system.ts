@@ -1,4 +1,4 @@
-/** Types for a case study ("system"): a scenario plus expected results ("claims") that `npm run systems` checks. */
+/** Types for a system: a scenario plus expected results ("claims") that `npm run systems` checks. */
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
 import type { Scenario, Setting, TimelineEntry } from '../scenario/types.ts';
@@ -17,11 +17,11 @@ export interface Poll {
   readonly every: Micros;
 }
 
-/** How a run differs from the case study's base scenario. */
+/** How a run differs from the system's base scenario. */
 export interface Variant {
   /** Restricts the scenario to the given services, and to their clients at the given sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
-  /** Overrides of the scenario's settings. The selected preset (`strategy`) is applied on top of them. */
+  /** Overrides of the scenario's settings. The selected strategy is applied on top of them. */
   readonly settings?: readonly {
     readonly path: string;
     readonly value: Setting['value'] | readonly string[];
@@ -37,7 +37,7 @@ export interface Variant {
   };
 }
 
-/** Selects a case study's variant and settings preset (`strategy`). Omit either to leave it unchanged. */
+/** Selects a system's variant and strategy. Omit either to leave it unchanged. */
 export interface Setup {
   readonly variant?: string;
   readonly strategy?: string;
@@ -78,7 +78,7 @@ export const claimsOn =
       ...more,
     });
 
-/** What a case study can teach. The gallery has a heading for each, in this order. */
+/** What a system can teach. The gallery has a heading for each, in this order. */
 export const TOPICS = [
   'partitions',
   'staleness',
@@ -90,7 +90,7 @@ export const TOPICS = [
 
 export type Topic = (typeof TOPICS)[number];
 
-/** A case study, as plain JSON so that it can be printed, edited and opened again. README.md describes each field. */
+/** A system, as plain JSON so that it can be printed, edited and opened again. README.md describes each field. */
 export interface SystemRecord extends SystemStory, Controls {
   readonly scenario: Scenario;
   readonly teaches?: Topic;
@@ -98,14 +98,14 @@ export interface SystemRecord extends SystemStory, Controls {
   readonly readings: Readings;
   readonly claims: readonly Claim[];
   /**
-   * If set, the case study opens without its scripted `timeline`, which is then used only for `preview` and
-   * for checking expected results.
+   * If set, the system opens without its scripted `timeline`, which is then used only for `preview` and for checking
+   * expected results.
    */
   readonly freePlay?: true;
   /** A typical run, part of the released format. Absent means the unmodified scenario. */
   readonly preview?: Setup;
   readonly track?: TrackSettings;
-  /** The case study's text, by language. Absent for a built-in case study, whose text `loadText` loads separately. */
+  /** The system's text, by language. Absent for a built-in system, whose text `loadText` loads separately. */
   readonly text?: Partial<Record<Language, SystemText>>;
 }
 

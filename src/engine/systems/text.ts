@@ -1,4 +1,4 @@
-/** A case study's text templates. A placeholder `{name}` is replaced by the value of the metric `name`. */
+/** A system's text templates. A placeholder `{name}` is replaced by the value of the metric `name`. */
 export type Language = 'en' | 'hi-Latn' | 'hi';
 
 export type SystemText = Readonly<Record<string, string>>;
@@ -9,7 +9,7 @@ export const PLACEHOLDER = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*))?\}/g;
 export const readingsInTemplate = (template: string): string[] =>
   [...template.matchAll(PLACEHOLDER)].map(([, name]) => name!);
 
-/** Loads `NAME/text/LANGUAGE.ts`. Rejects if there is no such built-in case study. */
+/** Loads `NAME/text/LANGUAGE.ts`. Rejects if there is no such built-in system. */
 export async function loadText(name: string, language: Language): Promise<SystemText> {
   const file = language.toLowerCase();
   return ((await import(`./${name}/text/${file}.ts`)) as { text: SystemText }).text;
@@ -18,7 +18,7 @@ export async function loadText(name: string, language: Language): Promise<System
 /** Fallback order for a missing translation. */
 const FALLBACKS: readonly Language[] = ['en', 'hi-Latn', 'hi'];
 
-/** A case study file's text in `language`. Missing sentences fall back to other languages. */
+/** A system file's text in `language`. Missing sentences fall back to other languages. */
 export function textIn(
   texts: Partial<Record<Language, SystemText>> | undefined,
   language: Language,

@@ -35,7 +35,7 @@ export const shareOrTime = v.union(
 // oxlint-disable-next-line no-control-regex
 const TITLE = /^(?!\s)(?!.*\s$)[^\u0000-\u001f\u007f-\u009f\u2028\u2029]{1,60}$/;
 export const title = v.pipe(v.string(), v.regex(TITLE, 'title'));
-/** An ASCII identifier, used to name services, settings presets and things that data types define. */
+/** An ASCII identifier, used to name services, strategies and things that data types define. */
 export const word = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'word'));
 /**
  * A name in any alphabet, without the separators `.` and `+`. Letters are given as code point ranges because JSON

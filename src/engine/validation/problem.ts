@@ -20,7 +20,9 @@ export type ProblemKind =
   | 'unreachable'
   /** A multi-step payment's state machine loops back to the stage `id`. */
   | 'endless'
-  /** A payment step asks `service` to perform `act` on `key`, but the key is missing or does not support that action. */
+  /**
+   * A payment step asks `service` to perform `act` on `key`, but the key is missing or does not support that action.
+   */
   | 'not-served'
   /** A consistency level or replica count (`level`) exceeds the number of replicas (`of`). */
   | 'too-many-copies'

@@ -20,23 +20,26 @@ export interface OpenOperation {
   readonly lastSeenContent: Content | undefined;
   /**
    * When the current attempt times out. Automatic resends do not extend it. Infinity during a backoff or while the
-   * request is in the admission queue.
+   * request is in the waiting room.
    */
   deadline: Micros;
   /**
-   * `retryCount` counts the retries so far. `isInDoubt` is true if an earlier attempt with the same operation id may have
-   * taken effect.
+   * `retryCount` counts the retries so far. `isInDoubt` is true if an earlier attempt with the same operation id may
+   * have taken effect.
    */
   retryCount: number;
   isInDoubt: boolean;
-  /** `attempts` counts the requests sent in this `retryCount`; `refusedAttempts` counts those known to have been refused. */
+  /**
+   * `attempts` counts the requests sent in this `retryCount`; `refusedAttempts` counts those known to have been
+   * refused.
+   */
   attempts: number;
   refusedAttempts: number;
   /** Time of the next attempt; Infinity means never. */
   nextAttemptAt: Micros;
 }
 
-/** A request in the admission queue. A manual request is already recorded in the history, so only its id is queued. */
+/** A request in the waiting room. A manual request is already recorded in the history, so only its id is queued. */
 export type QueuedRequest = UnsentRequest | OperationId;
 
 export const NOTHING_SHOWN: ClientState['lastSeenContent'] = {};

@@ -274,13 +274,13 @@ export class SimulatedClients implements ClientPort {
     return pending !== null || awaitingRetry !== null;
   }
 
-  /** True if the client can take a user's request: it is idle and has no request in the admission queue (`room`). */
+  /** True if the client can take a user's request: it is idle and has no request in the waiting room (`room`). */
   acceptsRequest(client: ClientId): boolean {
     return !this.isBusy(client) && !this.room.clients.includes(client);
   }
 
   /**
-   * Sends a workload request, or adds it to the admission queue if one is in use. With no queue, a busy client abandons
+   * Sends a workload request, or adds it to the waiting room if one is in use. With no queue, a busy client abandons
    * its pending request to send this one. If it has a `retry` policy, it skips this one instead.
    */
   private request(now: Micros, client: ClientId, op: Operation, out: ClientOut): void {

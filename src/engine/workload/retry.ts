@@ -5,7 +5,9 @@ import type { Micros } from '../model.ts';
 export interface RetryPolicy {
   /** The delay before each retry, with ±20% jitter. The array's length is the number of retries. */
   backoff: Micros[];
-  /** `same`: a retry reuses the operation id (its idempotency key). `new`: it gets a new id, so both may take effect. */
+  /**
+   * `same`: a retry reuses the operation id (its idempotency key). `new`: it gets a new id, so both may take effect.
+   */
   id: 'same' | 'new';
 }
 

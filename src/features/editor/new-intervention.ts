@@ -38,8 +38,8 @@ function leftCut({ timeline }: Scenario): string[] {
 }
 
 /**
- * Returns the hosts that run `service` whichever settings preset is chosen, so that they are safe targets for an
- * intervention. Falls back to all of the service's hosts if there are none.
+ * Returns the hosts that run `service` whichever strategy is chosen, so that they are safe targets for an intervention.
+ * Falls back to all of the service's hosts if there are none.
  */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;

@@ -13,7 +13,7 @@ import type { LessonTextProps } from '../../views/lessons/kit.ts';
 
 type QuestionId = keyof LearnMessages['interview']['questions'];
 
-/** For each interview question, the case study or the lesson step that demonstrates its answer. */
+/** For each interview question, the system or the lesson step that demonstrates its answer. */
 export const INTERVIEW_DEMOS: Readonly<
   Record<QuestionId, readonly [lesson: string, say: string] | { readonly system: string }>
 > = {

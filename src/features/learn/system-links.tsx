@@ -8,7 +8,7 @@ import { openSystem } from '../../views/systems/open-system.ts';
 const loadTexts: Load<Texts> = async (language) =>
   (await import('../../kit/load-system.ts')).loadTexts(language);
 
-/** Links to case studies, labelled with their names. Ids that are not built in are skipped. */
+/** Links to systems, labelled with their names. Ids that are not built in are skipped. */
 export function SystemLinks(props: { readonly label: string; readonly ids: readonly string[] }) {
   const { app } = useShell();
   const texts = useLazy(loadTexts);

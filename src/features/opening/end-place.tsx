@@ -8,7 +8,7 @@ import { inOpening } from '../../app/player/guided.ts';
 const loadEnd: Load<ComponentType> = async () => (await import('./end-card.tsx')).EndCard;
 
 /**
- * Renders the guided intro's closing screen, and preloads it a few steps earlier. If loading fails, the intro just ends
+ * Renders the opening's closing screen, and preloads it a few steps earlier. If loading fails, the opening just ends
  * without it.
  */
 export function EndPlace() {

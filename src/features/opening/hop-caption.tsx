@@ -1,4 +1,4 @@
-/** Captions the guided intro one network hop at a time, skipping hops with nothing new to report. */
+/** Captions the opening one network hop at a time, skipping hops with nothing new to report. */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { LogEvent } from '../../engine/index.ts';
@@ -49,8 +49,8 @@ function Hop({ inspectorText }: { readonly inspectorText: InsideMessages }) {
 }
 
 /**
- * Shows `sentence` as the caption while the user steps through the guided intro one network hop at a time. A hop with
- * no new text is skipped automatically.
+ * Shows `sentence` as the caption while the user steps through the opening one network hop at a time. A hop with no new
+ * text is skipped automatically.
  */
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();

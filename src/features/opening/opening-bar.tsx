@@ -14,7 +14,7 @@ import './opening.css';
 
 const loadHops: Load<ComponentType> = async () => (await import('./hop-caption.tsx')).HopCaption;
 
-/** Lazy-loads the questions that ask the user to predict an outcome in the guided intro. */
+/** Lazy-loads the questions that ask the user to predict an outcome in the opening. */
 const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
 
 function promptLabel(words: Messages, prompt: Prompt | null): string | null {

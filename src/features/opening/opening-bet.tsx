@@ -1,4 +1,4 @@
-/** The guided intro's two optional prediction questions, graded against the run's actual result. */
+/** The opening's two optional prediction questions, graded against the run's actual result. */
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
 import { useApp, useMessages, useShell } from '../../kit/context.ts';

@@ -20,7 +20,7 @@ export function UpstreamDefaultsSection({
   const words = inspectorText.asShipped;
   const actions = useActions();
   const run = useApp((state) => state.run);
-  // The guided intro's run cannot be changed, so the button is hidden during the intro.
+  // The opening's run cannot be changed, so the button is hidden during the opening.
   const opening = useApp(inOpening);
   const beside = useMemo(() => compareDefaults(run), [run]);
   const on = isAsShipped(run);

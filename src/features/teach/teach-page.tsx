@@ -18,7 +18,7 @@ import { inOpening } from '../../app/player/guided.ts';
 import '../../views/lessons/learn.css';
 import './teach.css';
 
-/** What is presented: the open run or lesson, the guided opening, or a talk of so many minutes. */
+/** What is presented: the open run or lesson, the opening, or a talk of so many minutes. */
 type Subject = 'current' | 'opening' | number;
 
 /** The talk whose handout is offered while the subject has none. */

@@ -47,7 +47,10 @@ export interface Explanation {
     | 'no-subset-sum'
     | `${ConvergenceBreach['kind']}-${'element' | 'sum'}`
     | null;
-  /** `offendingIndex` is the index of the offending operation. `validResults` lists the results that it could validly have returned. */
+  /**
+   * `offendingIndex` is the index of the offending operation. `validResults` lists the results that it could validly
+   * have returned.
+   */
   readonly offendingIndex: number;
   readonly validResults: readonly unknown[];
   /** The wrong set element or counter total, if the violation concerns a set or a counter. */

@@ -66,7 +66,9 @@ export function runHistories(seen: ObservedRun): TimedHistory[] {
   return used.length > 0 ? used : all.slice(0, 1);
 }
 
-/** Splits a service's operations into two histories: one for register keys, and an `unchecked` one for all other keys. */
+/**
+ * Splits a service's operations into two histories: one for register keys, and an `unchecked` one for all other keys.
+ */
 function historiesOf(
   seen: ObservedRun,
   service: string,

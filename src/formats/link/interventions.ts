@@ -34,7 +34,9 @@ import type {
   SetWhat,
 } from '../../engine/index.ts';
 
-/** Encodes interventions as numbers for a share link. `scenario` must be resolved, so that their ids can be looked up. */
+/**
+ * Encodes interventions as numbers for a share link. `scenario` must be resolved, so that their ids can be looked up.
+ */
 export function packInterventions(
   interventions: readonly Intervention[],
   scenario: Scenario,

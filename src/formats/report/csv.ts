@@ -16,7 +16,9 @@ function cellText(cell: CsvCell): string {
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-/** Merges the runs' tables, adding a first column (`heading`) that names each row's run. A single table is unchanged. */
+/**
+ * Merges the runs' tables, adding a first column (`heading`) that names each row's run. A single table is unchanged.
+ */
 export function mergeTables(
   heading: string,
   tables: readonly { readonly of: string; readonly table: Table }[],

@@ -104,7 +104,9 @@ export interface Resolved {
   readonly warnings: readonly DecisionNote[];
 }
 
-/** Validates the file. Each pair of sites gets one round-trip time: the mean of A to B and B to A, if both are given. */
+/**
+ * Validates the file. Each pair of sites gets one round-trip time: the mean of A to B and B to A, if both are given.
+ */
 export function resolveDecision(written: DecisionFile): Noted<Resolved> {
   const parsed = parseDecisionFile(written);
   if (!parsed.ok) return parsed;

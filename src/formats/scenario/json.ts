@@ -67,8 +67,8 @@ const COMMENT = String.raw`//.*|/\*[^]*?(?:\*/|$)`;
 const MARK = new RegExp(String.raw`${STRING}|${COMMENT}|([{[])|([}\]])|(${IGNORED})`, 'g');
 
 /**
- * Replaces `#` comments and non-standard whitespace with blanks, preserving offsets. `tooDeepOffset` is the offset at which
- * the text nests too deeply for the parser, or null.
+ * Replaces `#` comments and non-standard whitespace with blanks, preserving offsets. `tooDeepOffset` is the offset at
+ * which the text nests too deeply for the parser, or null.
  */
 function plain(text: string): { readonly text: string; readonly tooDeepOffset: number | null } {
   const parts: string[] = [];

@@ -1,4 +1,4 @@
-/** Parses scenario, case study and saved-run files for both the app and the CLI. Every error has a line number. */
+/** Parses scenario, system and saved-run files for both the app and the CLI. Every error has a line number. */
 import {
   ENGINE_REVISION,
   LIMITS,
@@ -96,7 +96,7 @@ function readSystem(json: ResolvedJson): ReadRunFile {
   return { ok: true, file: { run: firstRun(scenarioCarrying(system)), playhead: null, json } };
 }
 
-/** Validates the case study embedded in the run's scenario, reporting problems under `path`. */
+/** Validates the system embedded in the run's scenario, reporting problems under `path`. */
 function carriedProblems(run: Run, path: string): readonly Problem[] {
   const scenario = withoutVariant(run.scenario);
   if (typeof scenario === 'string' || scenario.system === undefined) return [];

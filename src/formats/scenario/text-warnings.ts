@@ -1,4 +1,4 @@
-/** Warnings about a case study file's text: unused keys, and `$name` placeholders that are never filled in. */
+/** Warnings about a system file's text: unused keys, and `$name` placeholders that are never filled in. */
 import { MODES } from '../../engine/index.ts';
 import type { Run, Scenario } from '../../engine/index.ts';
 import { KINDS, expandCrowd, isSystem, systemOf, valueKindOfKey } from '../../engine/internal.ts';
@@ -25,7 +25,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     keysOf(id, Object.keys(initial)),
   );
   const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
-  // Collect the state machines (`flow`) of the services' keys. Add those of every built-in data type, since a preset
+  // Collect the state machines (`flow`) of the services' keys. Add those of every built-in data type, since a strategy
   // may select any of them.
   const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
   const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
@@ -107,7 +107,7 @@ function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
 
 const ALWAYS_USED = /^(name|about|why|summary|choices|(said|measured)\.\d+)$/;
 
-/** Returns the placeholders, such as `$payer`, that may appear in the case study text with this key. */
+/** Returns the placeholders, such as `$payer`, that may appear in the system text with this key. */
 function namesFor(key: string): readonly string[] {
   const settings = ['$limit', '$batch'];
   if (key.startsWith('stage.'))
@@ -115,7 +115,7 @@ function namesFor(key: string): readonly string[] {
   return /^(service\..*\.(idle|partition)|view\..*\.gloss)$/.test(key) ? settings : [];
 }
 
-/** Warns of unused translations and unknown placeholders in a case study file. Other files get no warnings. */
+/** Warns of unused translations and unknown placeholders in a system file. Other files get no warnings. */
 export function textWarnings({ scenario }: Run, json: ParsedJson): readonly ScenarioWarning[] {
   const record = isSystem(json.value) ? systemOf(scenario)?.record : undefined;
   if (!record) return [];

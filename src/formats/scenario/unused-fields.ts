@@ -144,7 +144,7 @@ function inClients({ clients, services, duration }: Scenario): ScenarioWarning[]
   });
 }
 
-/** The names of the fields that a strategy, or a system's sliders, variants and tries, can set. */
+/** The names of the fields that a strategy, or a system's sliders, variants and demos, can set. */
 export function adjustableFields(data: unknown, found = new Set<string>()): ReadonlySet<string> {
   if (typeof data !== 'object' || data === null) return found;
   if ('path' in data && typeof data.path === 'string') found.add(data.path.split('.').at(-1)!);

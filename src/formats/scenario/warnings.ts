@@ -19,7 +19,9 @@ export interface ScenarioWarning {
     | 'too-short'
     /** A client's deadline (`given` µs) is shorter than the fastest round trip (`least` µs). */
     | 'no-time'
-    /** The election timeout is too short: it is `given` µs, but a round trip to a majority takes at least `least` µs. */
+    /**
+     * The election timeout is too short: it is `given` µs, but a round trip to a majority takes at least `least` µs.
+     */
     | 'no-leader'
     /** A timeline entry is implausibly early, at `given` µs. Exactly 1 µs is exempt: it means "from the start". */
     | 'too-soon'
@@ -38,9 +40,9 @@ export interface ScenarioWarning {
     | 'starts-late'
     /** The text `name` words a key that holds money, whose wording is fixed. */
     | 'money-text'
-    /** The case study defines a text under the key `name`, but nothing uses that text. */
+    /** The system defines a text under the key `name`, but nothing uses that text. */
     | 'unused-text'
-    /** A case study's text contains a placeholder, `name`, for which no value is supplied. */
+    /** A system's text contains a placeholder, `name`, for which no value is supplied. */
     | 'unknown-name';
   readonly path: string;
   /** Values for the warning's message. For a likely unit error, `perhaps` suggests the intended time, in µs. */

@@ -11,7 +11,7 @@ export const en = {
   scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
   cases: {
     title: 'Cases',
-    /** `reconciliation`, `moneyCreated` and `reading` are default metric names, used if the case study gives none. */
+    /** `reconciliation`, `moneyCreated` and `reading` are default metric names, used if the system gives none. */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',

@@ -1,4 +1,4 @@
-/** Messages common to all multi-step payments. Each case study's own text names its stages and calls. */
+/** Messages common to all multi-step payments. Each system's own text names its stages and calls. */
 import { count, duration, rupees, wholeSeconds, plural } from '../format.ts';
 
 export const en = {

@@ -65,7 +65,7 @@ export const en = {
   measured: 'Measured here',
   scripted: 'The wallet, with a scripted partition',
   all: 'All systems',
-  /** Built-in scenarios that do not belong to a case study. */
+  /** Built-in scenarios that do not belong to a system. */
   scenarios: {
     mumbai: {
       name: 'Mumbai',

@@ -18,7 +18,7 @@ import { TrafficChoice } from './traffic.tsx';
 import { inOpening, promptOf } from '../../app/player/guided.ts';
 import './bar.css';
 
-/** The timeline scrubber is lazy-loaded because the guided intro does not show it. */
+/** The timeline scrubber is lazy-loaded because the opening does not show it. */
 const loadScrubber: Load<ComponentType> = async () => (await import('./scrubber.tsx')).Scrubber;
 
 export function Bar({ children }: { readonly children: ReactNode }) {
@@ -157,7 +157,7 @@ export function SpeedChip({ className = '' }: { readonly className?: string }) {
   const words = useMessages();
   const actions = useActions();
   const speed = useApp((state) => state.speed);
-  // Time is stopped while the guided intro waits for the user, so show "waiting" instead of a speed.
+  // Time is stopped while the opening waits for the user, so show "waiting" instead of a speed.
   const waiting = useApp((state) => inOpening(state) && promptOf(state) !== null);
   const now = speed.auto && speed.factor < 1 ? words.speed.slowMotion : factor(speed.factor);
   return (

@@ -28,7 +28,7 @@ export function Caption() {
     }),
   );
   const opening = useApp(inOpening);
-  // Outside the guided intro there is no room for a third line of caption, so a long caption gets a smaller font.
+  // Outside the opening there is no room for a third line of caption, so a long caption gets a smaller font.
   const long = !opening && text.main.length > LONG;
   return (
     <p

@@ -1,4 +1,4 @@
-/** Lazy-loads the dashboard (its code, its translations and d3) once the guided intro has ended. */
+/** Lazy-loads the dashboard (its code, its translations and d3) once the opening has ended. */
 import { useCallback } from 'react';
 import { loadDashboard } from '../../i18n/dashboard/load.ts';
 import type { Language } from '../../engine/internal.ts';

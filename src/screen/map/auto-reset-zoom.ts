@@ -5,7 +5,7 @@ import { WHOLE } from '../../map/render/view.ts';
 import type { Screen } from '../../kit/screen.ts';
 import { inOpening, promptOf } from '../../app/player/guided.ts';
 
-/** True if the guided intro's current step should begin with the whole map in view. */
+/** True if the opening's current step should begin with the whole map in view. */
 const needsWholeMap = (state: State): boolean =>
   promptOf(state) === 'cut' || (inOpening(state) && state.guided?.index === 0);
 

@@ -56,7 +56,7 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, summary);
     // Whether to label messages with their type. True when paused, or in slow motion if the map is not busy with
-    // multi-step payments or per-host sums. Always false in the guided intro.
+    // multi-step payments or per-host sums. Always false in the opening.
     const showsMessageNames =
       !inOpening({ guided }) &&
       (!playing || (!isSampled && !summary.flows && !summary.contributions));

@@ -151,7 +151,7 @@ function signs(
   far: SignedAtlas['offMapDistancesKm'] = {},
 ): SignModel[] {
   const { scenario, summary } = state;
-  // Omit the Raft term during the guided intro, which has not explained terms.
+  // Omit the Raft term during the opening, which has not explained terms.
   const leadsIn = (term: number) =>
     !inOpening(state) ? words.map.leaderIn({ term }) : words.map.leader;
   const { service, settings, key } = focusOf(scenario);

@@ -52,7 +52,7 @@ export function useFaultLayers(
   );
   const kit = useFaultKit(free && wanted, reached, onMissing);
   useEffect(() => {
-    // Stop placing a message-loss area (`pendingStormDuration`) on the map when a panel opens or the guided intro restarts.
+    // Stop placing a message-loss area (`pendingStormDuration`) on the map when a panel opens or the opening restarts.
     if (pendingStormDuration !== null && (!free || state.panel !== null))
       screen.setState({ pendingStormDuration: null });
   }, [free, state.panel, pendingStormDuration, screen]);

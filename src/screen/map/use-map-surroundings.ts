@@ -13,7 +13,7 @@ const OVERLAYS = '[data-map-overlay], .corner, .system-place';
 
 const NOTHING: MapSurroundings = { isPhoneLayout: false, reserved: [] };
 
-/** Measures the elements around the map, and repeats that on each resize and each step of the guided intro. */
+/** Measures the elements around the map, and repeats that on each resize and each step of the opening. */
 export function useMapSurroundings(
   map: RefObject<HTMLElement | null>,
   layoutStep: string,

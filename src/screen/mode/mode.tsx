@@ -27,7 +27,7 @@ export const loadQuorums: Load<ComponentType> = async () => (await import('./quo
 
 const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
 
-/** Shows the open case study's own options (settings presets), or else the three modes: CP, AP and Tunable. */
+/** Shows the open system's own options (strategies), or else the three modes: CP, AP and Tunable. */
 export function ModeRow() {
   const opening = useApp(inOpening);
   const record = useShell().system?.record;

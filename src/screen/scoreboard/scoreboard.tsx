@@ -9,8 +9,8 @@ import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import './scoreboard.css';
 
 /**
- * Shows a case study's key metrics, normally over the map. In a side-by-side comparison, `of` is the name of the run
- * that they belong to.
+ * Shows a system's key metrics, normally over the map. In a side-by-side comparison, `of` is the name of the run that
+ * they belong to.
  */
 export function Scoreboard({ of }: { readonly of?: string }) {
   const { app, screen } = useShell();

@@ -24,7 +24,7 @@ export function SkipButton() {
   );
 }
 
-/** Presenter view has no header, so this shows the language picker and Skip button during the guided intro. */
+/** Presenter view has no header, so this shows the language picker and Skip button during the opening. */
 export function Top() {
   const opening = useApp(inOpening);
   const isPresenterView = useScreen((state) => state.isPresenterView);
@@ -37,7 +37,7 @@ export function Top() {
   );
 }
 
-/** Language buttons on the map in the intro's first step. Shown only on phones, whose header has no room for them. */
+/** Language buttons on the map in the opening's first step. Shown only on phones, whose header has no room for them. */
 export function LanguageCorner() {
   const first = useApp((state) => isRevealed(state, 'languages'));
   if (!first) return null;

@@ -1,4 +1,4 @@
-/** Lazy-loads the box that shows the linearizability result. The guided intro's first steps do not need it. */
+/** Lazy-loads the box that shows the linearizability result. The opening's first steps do not need it. */
 import { useCallback } from 'react';
 import { lazyModule } from '../../app/lazy-module.ts';
 import { useApp, useShell } from '../../kit/context.ts';
@@ -9,7 +9,7 @@ import './verdict.css';
 export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // Falsy until the linearizability result is needed. Then it is the guided intro's step id, so that a failed load is
+  // Falsy until the linearizability result is needed. Then it is the opening's step id, so that a failed load is
   // retried whenever the step changes.
   const wanted = useApp((state) => !isBeforeFirstPrompt(state) && layoutStepOf(state));
   const { store } = useShell().app;

@@ -77,7 +77,7 @@ function handleKey(
 ): boolean {
   const { guided, panel, page } = app.store.getState();
   if (event.key === 'Enter') {
-    // Enter advances the guided intro, but not on key repeat or while a panel is open.
+    // Enter advances the opening, but not on key repeat or while a panel is open.
     if (event.repeat || !inOpening({ guided }) || panel !== null || target?.closest('dialog'))
       return false;
     if (own('button, a, input, select, summary, [tabindex]')) return false;

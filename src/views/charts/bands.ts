@@ -98,7 +98,7 @@ function faultChangesOf(scenario: Scenario, intervention: Intervention): readonl
         { ...change('storm', `${at}`, false), at: at + intervention.duration },
       ];
     case 'set':
-      // A change to the admission queue (`waitingRoom`) is not a fault, so the chart shades no period for it.
+      // A change to the waiting room is not a fault, so the chart shades no period for it.
       if (intervention.path.startsWith('waitingRoom.')) return [];
       return [
         change(

@@ -1,4 +1,4 @@
-/** Merges the changes that a scripted demo makes into one undo step. The user's own interventions stay separate. */
+/** Merges the changes that a demo makes into one undo step. The user's own interventions stay separate. */
 import type { Action } from '../../engine/internal.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
@@ -14,7 +14,7 @@ const isOf = (
         (action.kind === 'repair' && intervention.kind !== 'invoke'),
   );
 
-/** Makes a whole scripted demo a single undo step. Call the returned function after each change to the run. */
+/** Makes a whole demo a single undo step. Call the returned function after each change to the run. */
 export function asOneStep({ store }: App, actions: readonly Action[]): () => void {
   const { run, savedTunableSettings, playhead, playedUntil, undoHistory } = store.getState();
   const before = { run, savedTunableSettings, playhead, playedUntil, undone: [] };

@@ -10,8 +10,8 @@ export const tryTitle = (text: SystemText | undefined, id: string): string =>
   text?.[`try.${id}`] ?? id;
 
 /**
- * The text shown at the end of the scripted demo `tried` or, without one, at the end of the run. Null until the metrics
- * that it quotes have been measured.
+ * The text shown at the end of the demo `tried` or, without one, at the end of the run. Null until the metrics that it
+ * quotes have been measured.
  */
 export function useEnding(tried?: Try, wanted = true): string | null {
   const { system } = useShell();

@@ -32,7 +32,7 @@ export function useForks(context: TimelineTextContext): void {
     () =>
       app.store.subscribe((now, before) => {
         const fork = forkIn(now, before);
-        // Skip the notice while a scripted demo is playing: the demo branched the run, not the user.
+        // Skip the notice while a demo is playing: the demo branched the run, not the user.
         if (fork === null || isDemoPlaying(now)) return;
         const { at, missing } = fork;
         const story = context.text.forked({ at, missing: interventionPhrases(context, missing) });

@@ -1,4 +1,4 @@
-/** Entry point of the engine worker. The validation schema is lazy-loaded, since the guided intro does not need it. */
+/** Entry point of the engine worker. The validation schema is lazy-loaded, since the opening does not need it. */
 import { holdLifeline } from '../base/lifeline.ts';
 import { openMailbox } from './mailbox.ts';
 import type { ToWorker } from '../shared/messages.ts';

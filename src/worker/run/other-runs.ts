@@ -17,7 +17,7 @@ export class OtherRunCache {
 
   /**
    * Advances the reruns that these metrics (`readings`) need to the time of `simulation`, and drops any others. A rerun
-   * is the same run with another mode or settings preset.
+   * is the same run with another mode or strategy.
    */
   *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
     const wanted = new Map<string, Measurement[]>();

@@ -7,8 +7,8 @@ export const BEATS: readonly string[] = [
 ];
 
 /**
- * Presses Enter until the guided intro reaches step `beat`. The step check and the key press happen atomically, so it
- * cannot overshoot.
+ * Presses Enter until the opening reaches step `beat`. The step check and the key press happen atomically, so it cannot
+ * overshoot.
  */
 export async function fastForwardTo(page: Page, beat: string): Promise<void> {
   await expect(async () => {

@@ -1,4 +1,4 @@
-/** Plays the guided intro with the caller's input actions, asserting each step's text and map state. */
+/** Plays the opening with the caller's input actions, asserting each step's text and map state. */
 import { expect, test } from '@playwright/test';
 import { mumbai, MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { groupName, personName, placeName, shortPlaceName } from '../../../src/i18n/names.ts';
@@ -12,7 +12,7 @@ export interface OpeningActions {
   readonly rule: () => Promise<void>;
   readonly repair: () => Promise<void>;
   readonly end: () => Promise<void>;
-  /** Presses Next, unless the caption already contains the given text. Null if the intro advances by itself. */
+  /** Presses Next, unless the caption already contains the given text. Null if the opening advances by itself. */
   readonly next: ((unless: string | null) => Promise<void>) | null;
   /** Called with a step's name after its assertions have passed. */
   readonly saw?: (beat: string) => Promise<void>;

@@ -120,7 +120,7 @@ export const checkButton = (on: Visit, person: Person): Locator =>
     exact: true,
   });
 
-/** Locates the consistency verdict shown during the guided intro. Afterwards the dashboard replaces it. */
+/** Locates the consistency verdict shown during the opening. Afterwards the dashboard replaces it. */
 export const verdict = ({ page, words }: Visit): Locator =>
   page.getByRole('region', { name: words.verdict.label, exact: true });
 
@@ -193,7 +193,7 @@ export async function openFromMenu(on: On, title: string): Promise<void> {
 
 export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 
-/** Turns off the background traffic that would start in this tab once the guided intro ends. */
+/** Turns off the background traffic that would start in this tab once the opening ends. */
 const withoutTraffic = ({ page }: On): Promise<void> =>
   page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_KEY);
 
@@ -207,7 +207,7 @@ export async function unfoldBar({ page }: On): Promise<void> {
   if (await folded.isVisible()) await folded.click();
 }
 
-/** Skips the guided intro and waits for the playground. Background traffic is off unless `traffic` is set. */
+/** Skips the opening and waits for the playground. Background traffic is off unless `traffic` is set. */
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {
   if (options.traffic !== true) await withoutTraffic(on);
   await expect(async () => {

@@ -101,7 +101,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     expect(checklistOf(plan, all, TARGETS.fintech)[0]).toMatchObject({ answer: 'no', value: 0 });
   });
 
-  test('the readiness checklist reports a missed SLA if the admission queue lets almost no requests in', () => {
+  test('the readiness checklist reports a missed SLA if the waiting room lets almost no requests in', () => {
     const plan = planBattery(runOf({ mode: 'ap' }));
     const isolation = plan.cases.find((one) => one.test === 'isolation')!;
     const closed = { kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 } as const;

@@ -29,7 +29,7 @@ function expectStated(run: Run, what: 'waiting' | 'skipped'): void {
   }
 }
 
-test('the incident report counts the requests that are still waiting in the admission queue', () => {
+test('the incident report counts the requests that are still waiting in the waiting room', () => {
   expectStated(crowded([{ kind: 'set', at: 0, path: 'waitingRoom.rate', value: 1 }]), 'waiting');
 });
 

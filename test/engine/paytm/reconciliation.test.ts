@@ -148,7 +148,7 @@ test('reconciliation reports no conflict for a wallet that starts with a negativ
   expect(reconcile(run)).toEqual({ conflicts: [], told: 0, covered: 0 });
 });
 
-test('reconciling the Paytm case study lists each conflict with the client, site and time of the payments involved', () => {
+test('reconciling the Paytm system lists each conflict with the client, site and time of the payments involved', () => {
   const clients = paytm.clients.filter(({ workload }) => !workload);
   const run = started({ ...paytm, clients });
   run.runUntil(ms(55_000));

@@ -249,7 +249,7 @@ describe('the “Model and limits” panel', () => {
     expect(house.state().run.settings).toEqual([set[0]]);
   });
 
-  it('during the guided intro, hides the button that applies real databases’ default settings', async () => {
+  it('during the opening, hides the button that applies real databases’ default settings', async () => {
     const house = await renderApp();
     const card = await house.openPanel('model', 'Protocol settings');
     expect(

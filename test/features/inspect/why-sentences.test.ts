@@ -127,7 +127,7 @@ test('under AP with W = ALL, the caption says that payments are refused during a
   });
 });
 
-test('the guided intro’s caption says whether its first payment was refused or is still unanswered', () => {
+test('the opening’s caption says whether its first payment was refused or is still unanswered', () => {
   const said = (changes: Partial<Run>, until: number): string => {
     const run = runOf({ ...changes, mode: changes.mode ?? 'cp' });
     const simulation = simulated(run, until);
@@ -150,7 +150,7 @@ test('the guided intro’s caption says whether its first payment was refused or
   );
 });
 
-test('after the guided intro, the caption reports each kind of fault and whether a majority remains', () => {
+test('after the opening, the caption reports each kind of fault and whether a majority remains', () => {
   const said = (mode: Mode, acts: readonly Intervention[], until = ms(2600)): string => {
     const run = runOf({ mode, interventions: [...acts] });
     const simulation = simulated(run, until);

@@ -22,7 +22,7 @@ import { fakeLessonWorkers } from '../../worker/task-workers.ts';
 import { isScriptOver } from '../../../src/app/player/guided.ts';
 import { progressOf } from '../../../src/app/lesson/progress.ts';
 
-/** Opens a glossary term's example run. A scripted demo is played to the end, so that all its interventions apply. */
+/** Opens a glossary term's example run. A demo is played to the end, so that all its interventions apply. */
 function open(term: Term) {
   const theatre = openAppHarness({ frameMs: 200 });
   const { app } = theatre;

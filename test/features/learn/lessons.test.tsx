@@ -397,7 +397,7 @@ it('an open lesson is presented from its current step', async () => {
   expect(now().step).toBe(1);
 });
 
-it('a practice interview question opens a case study that illustrates its answer', async () => {
+it('a practice interview question opens a system that illustrates its answer', async () => {
   const { house, says } = await renderLessonApp();
   act(() => house.actions.openPanel('interview'));
   const [question] = says.interview.questions.eventual;

@@ -14,8 +14,8 @@ const caption = () =>
 const board = () => document.querySelector('.board')?.textContent ?? '';
 
 /**
- * Returns the last caption of each guided intro step. The extra key 'decided' holds the caption shown once client
- * Ravi's payment succeeds.
+ * Returns the last caption of each opening step. The extra key 'decided' holds the caption shown once client Ravi's
+ * payment succeeds.
  */
 function captions(house: RenderedApp): Map<string, string> {
   const said = new Map<string, string>();
@@ -41,7 +41,7 @@ function captions(house: RenderedApp): Map<string, string> {
   }
 }
 
-describe('the guided intro', () => {
+describe('the opening', () => {
   it('shows each step’s caption in English', async () => {
     const house = await renderApp();
     const said = captions(house);
@@ -138,7 +138,7 @@ describe('the guided intro', () => {
   });
 });
 
-describe('the guided intro’s questions that ask the user to predict an outcome', () => {
+describe('the opening’s questions that ask the user to predict an outcome', () => {
   it('the user can answer each question during playback, and is then shown the actual outcome', async () => {
     const house = await renderApp({});
     const goOn = (to: string): void => {

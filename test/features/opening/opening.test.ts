@@ -52,7 +52,7 @@ const atStep =
   (state: State): boolean =>
     stepIdOf(state) === name;
 
-/** Plays the guided intro until `stop`, confirming every prompt. Returns the steps seen. */
+/** Plays the opening until `stop`, confirming every prompt. Returns the steps seen. */
 function playThrough(
   harness: AppHarness,
   stop: (state: State) => boolean = asks('exit'),
@@ -72,7 +72,7 @@ function playThrough(
   return seen;
 }
 
-test('with reduced motion, every press of Next advances the guided intro, even if the worker is still catching up', () => {
+test('with reduced motion, every press of Next advances the opening, even if the worker is still catching up', () => {
   const harness = openAppHarness({ reducedMotion: true });
   const { proceed } = harness.app.actions;
   harness.until(({ summary }) => summary.time > 0);
@@ -88,7 +88,7 @@ test('with reduced motion, every press of Next advances the guided intro, even i
   expect(presses).toBeGreaterThan(5);
 });
 
-describe('the guided intro, played with its fixed random seed', () => {
+describe('the opening, played with its fixed random seed', () => {
   test('the run does what each step’s caption says', () => {
     const harness = openAppHarness();
     const { actions } = harness.app;
@@ -208,7 +208,7 @@ describe('the guided intro, played with its fixed random seed', () => {
     screen += harness.until(asks('next'));
     actions.proceed();
     screen += harness.until(asks('exit'));
-    // The whole intro must take under a minute, allowing the user 1.5 s for each of three actions.
+    // The whole opening must take under a minute, allowing the user 1.5 s for each of three actions.
     expect(screen).toBeLessThan(60_000 - 3 * 1500);
     actions.proceed();
     harness.frame();
@@ -252,7 +252,7 @@ describe('the guided intro, played with its fixed random seed', () => {
   });
 });
 
-describe('user input during the guided intro', () => {
+describe('user input during the opening', () => {
   test('a cut that does not separate the two clients is refused with a notice', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
@@ -268,7 +268,7 @@ describe('user input during the guided intro', () => {
     }
   });
 
-  test('the intro accepts a cut other than the suggested one if it still leaves the client Asha on the minority side', () => {
+  test('the opening accepts a cut other than the suggested one if it still leaves the client Asha on the minority side', () => {
     const harness = openAppHarness();
     harness.until(asks('cut'));
     // The cut separates the Nariman Point and Vashi sites from the other three, which puts client Asha in the minority.
@@ -330,7 +330,7 @@ describe('user input during the guided intro', () => {
     app.store.setState({ isPresenterPaced: true });
     const shown = () => {
       until((state) => promptOf(state) !== null);
-      // Let the worker's pending updates arrive. The intro stays on its step, as it is waiting for a button press.
+      // Let the worker's pending updates arrive. The opening stays on its step, as it is waiting for a button press.
       harness.frames(40);
       const { guided, mode, playhead, summary } = state();
       const cuts = Object.keys(summary.cutPositions).length;
@@ -379,7 +379,7 @@ describe('user input during the guided intro', () => {
     expect(playThrough(harness)).toEqual(STEP_IDS.summary(STEP_IDS.indexOf('cut')));
   });
 
-  test('the user can restart, pause and skip the guided intro', () => {
+  test('the user can restart, pause and skip the opening', () => {
     const harness = openAppHarness();
     playThrough(harness, asks('mode'));
     harness.app.actions.restart();
@@ -412,7 +412,7 @@ test('wherever the opening waits, the readings that lessons also name have the e
 
 const SEEDS = process.env['PROVE'] ? 50 : 12;
 
-test(`the guided intro shows a CP run without violations and an AP run with a double spend, for ${SEEDS} seeds`, () => {
+test(`the opening shows a CP run without violations and an AP run with a double spend, for ${SEEDS} seeds`, () => {
   let exact = 0;
   const harness = openAppHarness({ frameMs: 90 });
   const seeds = new Set<number>();
@@ -443,6 +443,6 @@ test(`the guided intro shows a CP run without violations and an AP run with a do
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 
-test('on a first visit, the app starts with the guided intro’s fixed random seed', () => {
+test('on a first visit, the app starts with the opening’s fixed random seed', () => {
   expect(openAppHarness().state().run.seed).toBe(OPENING_SEED);
 });

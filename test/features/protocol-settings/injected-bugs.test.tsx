@@ -129,7 +129,7 @@ it('the button on the injected-bug banner removes the bug even if it came from a
   expect(house.state().scenario.services['main']?.raft).toEqual({ preVote: false });
 });
 
-it('starting the guided intro clears injected bugs', async () => {
+it('starting the opening clears injected bugs', async () => {
   const { house, panel } = await renderBugsPanel();
   fireEvent.click(bugRadio(panel, CHARGED_TWICE));
   house.settleAfter(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');

@@ -1,4 +1,4 @@
-/** Tests the Decisions panel and the grid that compares a case study's presets. Tasks run in-process. */
+/** Tests the Decisions panel and the grid that compares a system's presets. Tasks run in-process. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
@@ -33,7 +33,7 @@ async function open(system: string, panel: string) {
   return { house, actions, panel: await find.dialog(panel) };
 }
 
-it('disabling a scripted operator decision reruns the case study and updates the outcome', async () => {
+it('disabling a scripted operator decision reruns the system and updates the outcome', async () => {
   const user = userEvent.setup();
   const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
@@ -88,7 +88,7 @@ it('rescheduling an operator decision in a scenario’s timeline replays the run
   expect(house.state().run.settings).toEqual(moved);
 });
 
-it('the Decisions panel lists the operator decisions of a scenario file that is not a case study', async () => {
+it('the Decisions panel lists the operator decisions of a scenario file that is not a system', async () => {
   const house = await renderApp({ free: true });
   const cut = { kind: 'cut', at: 5 * SECOND, fibres: ['harbour'] };
   const timeline = [
@@ -149,7 +149,7 @@ it('the simulations that fill the “Compare all” table can be stopped and res
   await house.eventually(() => expect(house.state().run).toEqual(before));
 });
 
-it('in a case study’s “Compare all” table, a result’s target can come from a metric that is not displayed', async () => {
+it('in a system’s “Compare all” table, a result’s target can come from a metric that is not displayed', async () => {
   const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
   const [shown] = grid!.cell;
   const file = {

@@ -56,7 +56,7 @@ async function soFar(house: RenderedApp, text: RegExp): Promise<HTMLElement> {
   return panel;
 }
 
-it('the gallery of case studies opens by keyboard and loads the chosen one', async () => {
+it('the gallery of systems opens by keyboard and loads the chosen one', async () => {
   const user = userEvent.setup();
   const house = await renderApp({ free: true });
   screen.getByRole('link', { name: 'Systems' }).focus();
@@ -70,7 +70,7 @@ it('the gallery of case studies opens by keyboard and loads the chosen one', asy
   expect(await find.button(says.showThis({ title: trains['try.wait']! }))).toBeVisible();
 });
 
-it('a case study offers one demo at a time, and each demo ends with a button for the next one', async () => {
+it('a system offers one demo at a time, and each demo ends with a button for the next one', async () => {
   const house = await opened('trains');
   for (const id of ['guess', 'say-how-old']) {
     await userEvent.click(await find.button(says.nextTry));
@@ -86,7 +86,7 @@ it('a case study offers one demo at a time, and each demo ends with a button for
   expect(house.state().panel).toBe('systems');
 });
 
-it('a demo in the trains case study reports how many reads went unanswered on the minority side', async () => {
+it('a demo in the trains system reports how many reads went unanswered on the minority side', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
@@ -108,7 +108,7 @@ it('a demo in the trains case study reports how many reads went unanswered on th
   house.until(({ run: now }) => now.interventions.length === 2);
 });
 
-it('a case study shows common claims about such systems next to what the run actually measured', async () => {
+it('a system shows common claims about such systems next to what the run actually measured', async () => {
   const panel = await soFar(await opened('trains'), /^So far nobody has read a board/);
   const row = within(panel)
     .getByText(/^“A partition is a machine that fails/)
@@ -131,7 +131,7 @@ it('when the user heals the network after a demo, the first undo reverts the hea
   house.until(({ run: now }) => now.interventions.length === 0);
 });
 
-it('in the trains case study’s AP demo, the minority side answers reads and the caption counts the stale ones', async () => {
+it('in the trains system’s AP demo, the minority side answers reads and the caption counts the stale ones', async () => {
   const house = await opened('trains');
   const { summary, mode } = await show(house, 'guess');
   expect(mode).toBe('ap');
@@ -157,7 +157,7 @@ it('in the bounded-staleness demo, a replica answers reads until its data may be
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('in the trains case study, cutting off the control room makes its writes fail, while reads elsewhere succeed', async () => {
+it('in the trains system, cutting off the control room makes its writes fail, while reads elsewhere succeed', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { summary, run, mode } = await show(house, 'control');
@@ -205,13 +205,13 @@ it('in the seats demo, three clients buy the same seats, and the caption reports
   expect(caption()).toMatch(/^Oversold: 90 seats, promised to 270 people; 180 have none\.$/);
 });
 
-it('after a case study’s scripted demo, a client’s Pay button defaults to the payee from that demo', async () => {
+it('after a system’s demo, a client’s Pay button defaults to the payee from that demo', async () => {
   const house = await opened('upi');
   await show(house, 'returned');
   await find.button('Divya: Pay Meera ₹300');
 });
 
-it('the delivery case study shows how far the courier’s reported position lags behind the true one', async () => {
+it('the delivery system shows how far the courier’s reported position lags behind the true one', async () => {
   const house = await opened('delivery');
   const closeUp = async () =>
     (await screen.findAllByRole('region', { name: 'Close-up of the route' }))[0]!;

@@ -11,10 +11,10 @@ const named = [
   ),
 ];
 
-it('the CAP summary sheet and the interview answers link only to case studies that exist', () => {
+it('the CAP summary sheet and the interview answers link only to systems that exist', () => {
   expect(named.filter((id) => !builtIn.includes(id))).toEqual([]);
 });
 
-it('every case study is mentioned on the CAP summary sheet or in the answer to a practice interview question', () => {
+it('every system is mentioned on the CAP summary sheet or in the answer to a practice interview question', () => {
   expect(builtIn.filter((id) => !named.includes(id))).toEqual([]);
 });

@@ -11,7 +11,7 @@ import {
 } from '../../../src/i18n/names.ts';
 import { withNames } from '../../../src/kit/system-names.ts';
 
-it('a case study’s text can rename its places, links and clients', async () => {
+it('a system’s text can rename its places, links and clients', async () => {
   const text = {
     'place.mumbai-central': 'Pune',
     'person.kabir': 'Zoya',
@@ -27,7 +27,7 @@ it('a case study’s text can rename its places, links and clients', async () =>
 });
 
 it.each(['en', 'hi-Latn', 'hi'] as const)(
-  'a case study can define its own unit for displayed values (language: %s)',
+  'a system can define its own unit for displayed values (language: %s)',
   async (language) => {
     const terms = { value: '# run|# runs', write: 'Score #', read: 'Refresh' };
     const words = await wordsAbout(await loadWords(language), language, 'board', false, terms);

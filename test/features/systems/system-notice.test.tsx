@@ -23,7 +23,7 @@ it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
   ['en', { variantOf: { version: 1 } }, /without its system.*variantOf\.name is missing/],
   ['en', { readings }, /left out: readings\.constructor\. .*a name other than constructor/],
 ])(
-  'the app shows a notice when it drops invalid case study data from a share link: language %s, data %j',
+  'the app shows a notice when it drops invalid system data from a share link: language %s, data %j',
   async (language, system, text) => {
     const page = await renderApp({ free: true, language });
     const link = encodeLink({ run: firstRun({ ...mumbai, name: 'own', system }), playhead: 0 });
@@ -38,7 +38,7 @@ it.each<[Language, NonNullable<Scenario['system']>, RegExp]>([
   },
 );
 
-it('opening a case study file fails with a notice if one of its metrics is named `constructor`', () => {
+it('opening a system file fails with a notice if one of its metrics is named `constructor`', () => {
   expect(openText(JSON.stringify({ version: 1, scenario: mumbai, readings }))).toMatchObject({
     notice: { parameters: { kind: 'out-of-range', field: 'readings.constructor' } },
   });

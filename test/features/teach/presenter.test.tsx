@@ -17,7 +17,7 @@ async function enter(house: RenderedApp): Promise<void> {
 
 const caption = (): string => document.querySelector('p.caption')?.textContent ?? '';
 
-/** Presses PageDown until the guided intro ends. Returns the captions shown, omitting consecutive duplicates. */
+/** Presses PageDown until the opening ends. Returns the captions shown, omitting consecutive duplicates. */
 function walk(house: RenderedApp): readonly string[] {
   const said: string[] = [];
   for (let presses = 0; stepIdOf(house.state()) !== 'end'; presses++) {
@@ -79,15 +79,24 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
     expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
   });
 
-  it('starts the guided intro from the beginning when entered, even if the intro has already finished', async () => {
+  it('starts the opening from the beginning when entered, even if the opening has already finished', async () => {
     const house = await renderApp();
     await enter(house);
-    expect(house.state()).toMatchObject({ guided: { step: { id: 'hello' } }, isPresenterPaced: true });
+    expect(house.state()).toMatchObject({
+      guided: { step: { id: 'hello' } },
+      isPresenterPaced: true,
+    });
     walk(house);
     click('Stop presenting');
-    expect(house.state()).toMatchObject({ guided: { step: { id: 'end' } }, isPresenterPaced: false });
+    expect(house.state()).toMatchObject({
+      guided: { step: { id: 'end' } },
+      isPresenterPaced: false,
+    });
     await enter(house);
-    expect(house.state()).toMatchObject({ guided: { step: { id: 'hello' } }, isPresenterPaced: true });
+    expect(house.state()).toMatchObject({
+      guided: { step: { id: 'hello' } },
+      isPresenterPaced: true,
+    });
   });
 
   it('treats the arrow keys as Next and Back, unless the user has focused a control by keyboard', async () => {
@@ -129,13 +138,13 @@ const EXPECTED_SUMMARIES: Readonly<Record<string, RegExp>> = {
   control: /^The control room tried /,
 };
 
-it('in presenter view, PageDown steps through the guided intro and then through the case studies’ demos', async () => {
+it('in presenter view, PageDown steps through the opening and then through the systems’ demos', async () => {
   const house = await renderApp();
   await enter(house);
   walk(house);
   press('PageDown');
   await screen.findByText(/^Next: Station boards\./);
-  // After the guided intro, the first PageDown only names the next case study; the second one opens it.
+  // After the opening, the first PageDown only names the next system; the second one opens it.
   expect(stepIdOf(house.state())).toBe('end');
   press('PageDown');
   house.untilScenario('trains');
@@ -169,7 +178,7 @@ it('in presenter view, PageDown steps through the guided intro and then through 
   house.until(({ scenario }) => scenario.name === 'merging');
 });
 
-it('presenter view skips a demo that the user has already started from the case study’s panel', async () => {
+it('presenter view skips a demo that the user has already started from the system’s panel', async () => {
   const house = await renderStage('trains');
   await enter(house);
   const text = await loadText('trains', 'en');
@@ -227,7 +236,7 @@ it('presenter view advances with the Next button and exits on browser Back', asy
   expect(house.state().isPresenterPaced).toBe(false);
 });
 
-it('with a read-only run open, presenter view’s PageDown announces the guided intro, and a second press starts it', async () => {
+it('with a read-only run open, presenter view’s PageDown announces the opening, and a second press starts it', async () => {
   const house = await renderApp({ free: true });
   house.theatre.app.store.setState({ lock: 'play' });
   await enter(house);
@@ -239,7 +248,7 @@ it('with a read-only run open, presenter view’s PageDown announces the guided 
   expect(house.state()).toMatchObject({ guided: { step: { id: 'hello' } }, lock: 'none' });
 });
 
-it('starting the guided intro from presenter view closes a comparison', async () => {
+it('starting the opening from presenter view closes a comparison', async () => {
   const house = await renderApp({ free: true });
   house.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, savedTunableSettings: [] }]);
   house.settle();

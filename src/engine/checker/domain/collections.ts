@@ -20,7 +20,10 @@ interface Element {
   /** `valueJson` is the element's value as JSON. `key` is the key of the set that contains the element. */
   readonly valueJson: string;
   readonly key: string | null;
-  /** `firstSeenIndex` is the index of the first event that showed this element was in the set; `firstSeenBy` is its operation. */
+  /**
+   * `firstSeenIndex` is the index of the first event that showed this element was in the set; `firstSeenBy` is its
+   * operation.
+   */
   readonly firstSeenIndex: number;
   readonly firstSeenBy: number;
 }

@@ -1,7 +1,10 @@
 /** A search for a linearization that runs in resumable slices. */
 export interface IncrementalSearch {
   readonly steps: number;
-  /** After a failed search, the event that breaks linearizability is probably between `furthestEventIndex` and `failureUpperBound`. */
+  /**
+   * After a failed search, the event that breaks linearizability is probably between `furthestEventIndex` and
+   * `failureUpperBound`.
+   */
   readonly furthestEventIndex: number;
   readonly failureUpperBound: number;
   /** Runs about `steps` more steps. Returns whether the history is linearizable, or null if unfinished. */

@@ -159,7 +159,9 @@ export class LinearizabilityJudge {
     this.witness = query.value;
   }
 
-  /** Runs `search` for up to `turn` steps. Pauses (yields) whenever the step budget, `this.stepAllowance`, is used up. */
+  /**
+   * Runs `search` for up to `turn` steps. Pauses (yields) whenever the step budget, `this.stepAllowance`, is used up.
+   */
   private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
     const until = search.steps + turn;
     for (;;) {

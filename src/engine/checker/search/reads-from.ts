@@ -5,8 +5,8 @@ import type { RecordedTransaction } from '../steps.ts';
 /** A transaction, or a part of one, that the search orders as one atomic step. */
 export interface SerialUnit {
   /**
-   * The transaction took effect between the event indices `invokeIndex` and `completeIndex`. `completeIndex` is the earliest completion of this
-   * transaction or of any that read its writes.
+   * The transaction took effect between the event indices `invokeIndex` and `completeIndex`. `completeIndex` is the
+   * earliest completion of this transaction or of any that read its writes.
    */
   invokeIndex: number;
   completeIndex: number;

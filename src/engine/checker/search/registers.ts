@@ -4,8 +4,8 @@ import { IMPOSSIBLE, Numbering } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
 /**
- * What an operation reveals about a register: the value it found (`readValue`), ruled out (`excludedValue`) or wrote (`writtenValue`). An
- * absent field reveals nothing, whereas null is an ordinary register value.
+ * What an operation reveals about a register: the value it found (`readValue`), ruled out (`excludedValue`) or wrote
+ * (`writtenValue`). An absent field reveals nothing, whereas null is an ordinary register value.
  */
 export interface RegisterEffect {
   readonly readValue?: unknown;

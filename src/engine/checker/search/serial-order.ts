@@ -50,8 +50,8 @@ interface Version {
 type Choice = readonly [first: number, second: number];
 
 /**
- * A constraint that a transaction must come after at least one of the transactions in `blockers`. It applies only while the
- * search's assumptions in `causingChoices` hold.
+ * A constraint that a transaction must come after at least one of the transactions in `blockers`. It applies only while
+ * the search's assumptions in `causingChoices` hold.
  */
 interface OrderConstraint {
   readonly blockers: readonly number[];

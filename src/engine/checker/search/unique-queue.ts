@@ -25,8 +25,8 @@ interface Element {
 interface Queue {
   readonly elements: readonly Element[];
   /**
-   * `emptyDequeues` lists the dequeues that found the queue empty. `pendingDequeues` lists the invocation indices, ascending, of the
-   * dequeues whose outcome is unknown.
+   * `emptyDequeues` lists the dequeues that found the queue empty. `pendingDequeues` lists the invocation indices,
+   * ascending, of the dequeues whose outcome is unknown.
    */
   readonly emptyDequeues: readonly Span[];
   readonly pendingDequeues: readonly number[];

@@ -109,8 +109,9 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * True if the chains of updates can be ordered without overlapping in time. `earliestCompletion` is a chain's earliest completion and
- * `latestInvocation` its latest invocation. It occupies all of [f, s] if f < s, and otherwise one instant in [s, f].
+ * True if the chains of updates can be ordered without overlapping in time. `earliestCompletion` is a chain's earliest
+ * completion and `latestInvocation` its latest invocation. It occupies all of [f, s] if f < s, and otherwise one
+ * instant in [s, f].
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains

@@ -2,8 +2,8 @@ import { KIND } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
 /**
- * The pattern of cycle to search for: `firstEdgeMask` and `otherEdgesMask` are bit masks of the edge kinds allowed for the first edge and
- * for the others. `forbidsAdjacentRw` forbids two rw edges in a row.
+ * The pattern of cycle to search for: `firstEdgeMask` and `otherEdgesMask` are bit masks of the edge kinds allowed for
+ * the first edge and for the others. `forbidsAdjacentRw` forbids two rw edges in a row.
  */
 export interface CycleShape {
   readonly firstEdgeMask: number;
@@ -20,8 +20,8 @@ const PATIENCE = 8;
 export class Cycles {
   private readonly graph: BuiltDependencyGraph;
   /**
-   * `componentOf` marks the nodes in the current component, and `visitedBySearch` marks what the current search has visited.
-   * Each use writes a new id, so neither array needs clearing.
+   * `componentOf` marks the nodes in the current component, and `visitedBySearch` marks what the current search has
+   * visited. Each use writes a new id, so neither array needs clearing.
    */
   private readonly componentOf: Int32Array;
   private readonly visitedBySearch: Int32Array;

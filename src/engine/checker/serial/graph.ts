@@ -90,7 +90,9 @@ export class DependencyGraph {
   }
 }
 
-/** Adds edges from one transaction to a range of others, never to itself. A segment tree keeps this to O(log n) edges. */
+/**
+ * Adds edges from one transaction to a range of others, never to itself. A segment tree keeps this to O(log n) edges.
+ */
 export class RangeEdges {
   private readonly graph: DependencyGraph;
   private readonly targetPositions: ReadonlyMap<number, number>;
@@ -135,8 +137,8 @@ export class RangeEdges {
 }
 
 /**
- * Selects which cycles to find. `forbidsAdjacentRw` excludes those with two adjacent `rw` edges, which snapshot isolation allows
- * (Cerone & Gotsman 2016, theorem 4.1).
+ * Selects which cycles to find. `forbidsAdjacentRw` excludes those with two adjacent `rw` edges, which snapshot
+ * isolation allows (Cerone & Gotsman 2016, theorem 4.1).
  */
 export interface CycleFilter {
   readonly edgeKindMask: number;
@@ -190,8 +192,8 @@ export class BuiltDependencyGraph {
   }
 
   /**
-   * Tarjan's strongly connected components (1972). `cyclicComponents` lists the components that contain a cycle. `rank` gives each
-   * node's position in reverse topological order.
+   * Tarjan's strongly connected components (1972). `cyclicComponents` lists the components that contain a cycle. `rank`
+   * gives each node's position in reverse topological order.
    */
   components(search: CycleFilter): {
     readonly cyclicComponents: number[][];

@@ -18,7 +18,10 @@ export interface Anomaly {
   readonly count: number;
   /** Operation indices of one example, with the blamed operation last. */
   readonly operations: readonly number[];
-  /** The cycle in one example. Empty if a read alone shows the anomaly, or the cycle depends on the order of blind writes. */
+  /**
+   * The cycle in one example. Empty if a read alone shows the anomaly, or the cycle depends on the order of blind
+   * writes.
+   */
   readonly edges: readonly JudgedEdge[];
 }
 

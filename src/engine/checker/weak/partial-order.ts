@@ -1,4 +1,6 @@
-/** A partial order, stored as one vector clock per node. If the given edges form a cycle, the cycle is stored instead. */
+/**
+ * A partial order, stored as one vector clock per node. If the given edges form a cycle, the cycle is stored instead.
+ */
 import { Graph, contradictionIn } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 
@@ -53,8 +55,8 @@ export class PartialOrder {
 }
 
 /**
- * Chains of totally ordered nodes. `sessionOf[node]` is a node's chain (-1 for none), and `positionInSession[node]` is its index in
- * that chain.
+ * Chains of totally ordered nodes. `sessionOf[node]` is a node's chain (-1 for none), and `positionInSession[node]` is
+ * its index in that chain.
  */
 export interface SessionChains {
   readonly sessions: readonly (readonly number[])[];

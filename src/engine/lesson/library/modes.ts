@@ -208,7 +208,7 @@ export const pendingLesson: Lesson = {
   ],
 };
 
-/** The guided intro as a classroom lesson, with a prediction question before each key event. */
+/** The opening as a classroom lesson, with a prediction question before each key event. */
 export const introLesson: Lesson = {
   version: 1,
   id: 'story',

@@ -11,7 +11,9 @@ interface RouteCount {
   down: number;
 }
 
-/** Availability for each pair of client site and replica site, so that it can be summed by the sides of any partition. */
+/**
+ * Availability for each pair of client site and replica site, so that it can be summed by the sides of any partition.
+ */
 export class RouteCounts {
   private readonly counts = new Map<number, RouteCount>();
 

@@ -1,4 +1,6 @@
-/** A coordinator's quorum write: it sends out a version, awaits acknowledgements and keeps hints for absent replicas. */
+/**
+ * A coordinator's quorum write: it sends out a version, awaits acknowledgements and keeps hints for absent replicas.
+ */
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
 import { trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';

@@ -17,7 +17,9 @@ export class RecentWrites {
   private rowOfClient = new Map<ClientId, number>();
   /** Two numbers per client: its highest write id at `2 * row`, and its write count at `2 * row + 1`. */
   private rowHeaders: number[] = [];
-  /** One ring buffer per client, all in one flat array. Each holds the client's last `PER_CLIENT` writes in id order. */
+  /**
+   * One ring buffer per client, all in one flat array. Each holds the client's last `PER_CLIENT` writes in id order.
+   */
   private versions: (DynamoVersion | undefined)[] = [];
 
   add(version: DynamoVersion): void {

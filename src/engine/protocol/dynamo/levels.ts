@@ -7,7 +7,10 @@ import type { ReplicaId } from '../../model.ts';
 
 export type ConsistencyLevel = LevelName | number;
 
-/** A quorum within one region (null means any region): `requiredCount` replicas must respond, out of a total `replicaCount`. */
+/**
+ * A quorum within one region (null means any region): `requiredCount` replicas must respond, out of a total
+ * `replicaCount`.
+ */
 interface RegionQuorum {
   readonly region: string | null;
   readonly requiredCount: number;

@@ -20,7 +20,9 @@ export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
   computedAt: 0,
 });
 
-/** Cancels an answered read's speculative retry. If the retry delay is a percentile, also records the read's latency. */
+/**
+ * Cancels an answered read's speculative retry. If the retry delay is a percentile, also records the read's latency.
+ */
 export function readIsAnswered(step: DynamoStep, operation: OperationId, since: Micros): void {
   const { state, config, monotonicNow, out } = step;
   if (config.speculativeRetry === 0) return;

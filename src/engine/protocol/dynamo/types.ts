@@ -274,7 +274,10 @@ export type Coordination =
   | {
       readonly kind: 'reading';
       readonly request: Request;
-      /** When the read started: `startedAtWallClock` on this replica's wall clock, and `startedAt` on its monotonic clock. */
+      /**
+       * When the read started: `startedAtWallClock` on this replica's wall clock, and `startedAt` on its monotonic
+       * clock.
+       */
       readonly startedAtWallClock: Micros;
       readonly startedAt: Micros;
       readonly askedReplicas: readonly ReplicaId[];
@@ -306,8 +309,8 @@ export type Coordination =
 /** Round-trip measurements for one peer, from heartbeats. Immutable. */
 export interface PeerRoute {
   /**
-   * `heartbeatSentAt` is when the peer sent its last heartbeat, by its own clock, or null if none has arrived. `heardAt` is the
-   * arrival time by the local clock.
+   * `heartbeatSentAt` is when the peer sent its last heartbeat, by its own clock, or null if none has arrived.
+   * `heardAt` is the arrival time by the local clock.
    */
   readonly heartbeatSentAt: Micros | null;
   readonly heardAt: Micros;
@@ -321,7 +324,10 @@ export interface ReadTimes {
   /** Ring buffer of the latest read latencies. */
   readonly recentLatencies: Micros[];
   count: number;
-  /** `speculativeRetryDelay` is how long a read waits before also asking another replica. It was last computed at `computedAt`. */
+  /**
+   * `speculativeRetryDelay` is how long a read waits before also asking another replica. It was last computed at
+   * `computedAt`.
+   */
   speculativeRetryDelay: Micros;
   computedAt: Micros;
 }

@@ -19,7 +19,9 @@ export interface Rule {
 
 export interface PolicyConfig {
   readonly evaluationInterval: Micros;
-  /** Length of the window over which load and late replies are averaged, in evaluation intervals (`evaluationInterval`). */
+  /**
+   * Length of the window over which load and late replies are averaged, in evaluation intervals (`evaluationInterval`).
+   */
   readonly windowIntervals: number;
   readonly minTimeBetweenChanges: Micros;
   readonly lateAfter: Micros;

@@ -5,8 +5,8 @@ import type { PolicyConfig, Rule } from './config.ts';
 import type { Signals } from './notes.ts';
 
 /**
- * Counters for one interval between rule evaluations. `timelyReplies` and `lateReplies` count peers' replies; an overdue reply counts
- * as late.
+ * Counters for one interval between rule evaluations. `timelyReplies` and `lateReplies` count peers' replies; an
+ * overdue reply counts as late.
  */
 interface Interval {
   readonly since: Micros;
@@ -19,7 +19,10 @@ interface Interval {
 export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: Interval[];
-  /** By peer: `heardAt` is when it was last heard from, and `pendingRequestTimes` holds the send times of unanswered requests. */
+  /**
+   * By peer: `heardAt` is when it was last heard from, and `pendingRequestTimes` holds the send times of unanswered
+   * requests.
+   */
   readonly heardAt: Micros[];
   readonly pendingRequestTimes: Map<OperationId, Micros>[];
 }

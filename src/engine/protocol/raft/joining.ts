@@ -18,8 +18,8 @@ import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
 import { carries, serves } from './wire.ts';
 
 /**
- * Configuration of a replica that switches to Raft from another mode. `preSwitchVersions` holds its data from before the switch,
- * kept here so that it survives crashes.
+ * Configuration of a replica that switches to Raft from another mode. `preSwitchVersions` holds its data from before
+ * the switch, kept here so that it survives crashes.
  */
 export interface JoiningConfig extends RaftConfig {
   readonly preSwitchVersions: readonly HeldVersion[];

@@ -18,7 +18,9 @@ import type { RaftState, RaftTypes } from './state.ts';
 interface PendingRequest {
   readonly request: Request;
   readonly deadline: Micros;
-  /** Set while a refused request waits to be retried. Holds the refusal, plus the term and leader when it was refused. */
+  /**
+   * Set while a refused request waits to be retried. Holds the refusal, plus the term and leader when it was refused.
+   */
   readonly lastRefusal?: {
     readonly reply: Reply;
     readonly term: number;

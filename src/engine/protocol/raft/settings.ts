@@ -21,7 +21,9 @@ export interface RaftSettings {
   checkQuorum?: boolean;
   /** How long a replica without a leader probes its peers before it replies `no-leader`. */
   gather?: Micros;
-  /** With `checkQuorum` also on, a replica ignores vote requests while it hears from its leader (dissertation 4.2.3). */
+  /**
+   * With `checkQuorum` also on, a replica ignores vote requests while it hears from its leader (dissertation 4.2.3).
+   */
   stickyLeader?: boolean;
   /** If true, a leader sends no messages while it waits for an fsync that has outlasted a heartbeat interval. */
   diskStallsLeader?: boolean;

@@ -102,7 +102,9 @@ interface ForwardedRequest {
   readonly to: ReplicaId;
   /** For a follower read: the log index that must be applied before the read is served (dissertation 6.4). */
   readonly readIndex?: number;
-  /** Set during a leadership transfer, to keep the request pending when the leader changes. The old leader will reply. */
+  /**
+   * Set during a leadership transfer, to keep the request pending when the leader changes. The old leader will reply.
+   */
   readonly outlastsLeader?: true;
 }
 
@@ -112,7 +114,9 @@ export interface RaftState {
   readonly members: readonly ReplicaId[];
   /** The latest configuration in the log, committed or not (dissertation 4.1). */
   configuration: Configuration;
-  /** The membership as of the last snapshot. It applies again if later membership entries are truncated from the log. */
+  /**
+   * The membership as of the last snapshot. It applies again if later membership entries are truncated from the log.
+   */
   settled: Configuration;
   /** The operator's latest membership request. Not persisted. */
   wanted: MembershipRequest | null;

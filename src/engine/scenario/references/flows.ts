@@ -46,7 +46,9 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
     : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
-/** Rejects a cycle among a payment's stages. A payment that returned to a stage would repeat its steps, maybe forever. */
+/**
+ * Rejects a cycle among a payment's stages. A payment that returned to a stage would repeat its steps, maybe forever.
+ */
 function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
   const cleared = new Set<string>();
   const visit = (name: string, before: readonly string[]): ValidationFailure | null => {

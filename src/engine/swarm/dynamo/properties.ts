@@ -181,8 +181,8 @@ const repairs = (conditions: SwarmConditions): boolean => {
 };
 
 /**
- * True if all requests for a key go through the same Paxos group. LOCAL_SERIAL runs a separate group in each region, so it
- * qualifies only if clients send requests to a single region.
+ * True if all requests for a key go through the same Paxos group. LOCAL_SERIAL runs a separate group in each region, so
+ * it qualifies only if clients send requests to a single region.
  */
 function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
   if (service.read !== service.write) return false;

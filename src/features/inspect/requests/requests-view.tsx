@@ -82,9 +82,12 @@ function Counts({ text, chosen }: ViewProps & { readonly chosen: RequestFilter['
 }
 
 /** A number was pressed to learn about its requests, so one is selected: the user's own, or else the latest. */
-function initialRowOf({ filter, ids }: FilterProps, { latestManualOperation, total }: RequestList): number {
+function initialRowOf(
+  { filter, ids }: FilterProps,
+  { latestManualIndex, total }: RequestList,
+): number {
   if (filter.figure === 'requests' && ids.length === 0) return -1;
-  return latestManualOperation >= 0 ? latestManualOperation : total - 1;
+  return latestManualIndex >= 0 ? latestManualIndex : total - 1;
 }
 
 function Filtered(props: FilterProps & { readonly isNarrowed: boolean }) {

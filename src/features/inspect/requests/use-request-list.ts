@@ -40,7 +40,9 @@ export function useRequestList(
     const isPart = ids.length > LIMIT;
     setLatest({
       answer,
-      list: isPart ? { ...answer, total: ids.length, from: firstId, latestManualOperation: -1 } : answer,
+      list: isPart
+        ? { ...answer, total: ids.length, from: firstId, latestManualIndex: -1 }
+        : answer,
     });
   }
   return latest.list;

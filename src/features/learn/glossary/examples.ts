@@ -10,7 +10,7 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/** Opens a glossary term's example: a lesson step, a scripted demo or a small run. `watch` captions the small run. */
+/** Opens a glossary term's example: a lesson step, a demo or a small run. `watch` captions the small run. */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {
@@ -18,7 +18,7 @@ export function openExample(shell: ShellContext, example: Example, watch: string
   } else if ('system' in example) {
     const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
     app.actions.openScenario(example.system);
-    // Start the scripted demo only after the worker has loaded the case study's run.
+    // Start the demo only after the worker has loaded the system's run.
     const stop = app.store.subscribe(({ run, scenario, seekStatus }) => {
       const isWanted = run.scenario === example.system;
       if (isWanted && (scenario.name !== example.system || seekStatus !== null)) return;

@@ -18,8 +18,8 @@ export interface SmallRun {
 export const secondsToMicros = (count: number): Micros => Math.round(count * 1_000_000);
 
 /**
- * Builds a run of the guided intro's scenario: five replicas of a ₹600 wallet, with the leader at site BKC. `settings`
- * are keyed by path.
+ * Builds a run of the opening's scenario: five replicas of a ₹600 wallet, with the leader at site BKC. `settings` are
+ * keyed by path.
  */
 export const mumbaiRun = (
   mode: Mode,

@@ -1,4 +1,4 @@
-/** A grid of a case study's results, by configuration and scenario variant. Clicking a cell opens its run. */
+/** A grid of a system's results, by configuration and scenario variant. Clicking a cell opens its run. */
 import { useMemo } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';

@@ -4,7 +4,7 @@ import { runOf } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
 
 /**
- * Builds the run for one cell of a case study's results grid. Where possible it keeps `base`'s scenario and only adds
+ * Builds the run for one cell of a system's results grid. Where possible it keeps `base`'s scenario and only adds
  * settings, which keeps the share link short.
  */
 export function gridRun(
@@ -21,7 +21,7 @@ export function gridRun(
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // If the variant and the selected preset (`strategy`) set the same field, use the preset's value.
+  // If the variant and the selected strategy set the same field, use the strategy's value.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
   // Store the variant's mode in the run's `mode` field. As a setting, it would override a mode that the user picks.

@@ -22,8 +22,8 @@ interface Props {
 }
 
 /**
- * Returns the name of the case study's initial settings preset, or of its mode if no preset matches. The mode's name
- * can mislead: "asynchronous replication" is simulated with a Raft mode.
+ * Returns the name of the system's initial strategy, or of its mode if no strategy matches. The mode's name can
+ * mislead: "asynchronous replication" is simulated with a Raft mode.
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;
@@ -130,7 +130,7 @@ function TryRow({ text, one }: Props & { readonly one: Try }) {
   );
 }
 
-/** A table of common claims about the case study (`said.N` texts) beside the simulated results (`measured.N`). */
+/** A table of common claims about the system (`said.N` texts) beside the simulated results (`measured.N`). */
 function OftenSaid({ text }: Props) {
   const keys = Object.keys(useShell().system?.text ?? {}).filter((key) => key.startsWith('said.'));
   if (keys.length === 0) return null;

@@ -1,11 +1,11 @@
-/** Preloads the case study page's code and messages while the gallery is open, so that a case study opens at once. */
+/** Preloads the system page's code and messages while the gallery is open, so that a system opens at once. */
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { focusOf } from '../../../app/run/focus.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { preload } from '../../../kit/lazy.ts';
 import { loadFlows } from '../../../wording/use-flows.ts';
 
-/** Preloads the code for a case study's page. Failures are ignored, since a chunk is fetched again when it is needed. */
+/** Preloads the code for a system's page. Failures are ignored, since a chunk is fetched again when it is needed. */
 export async function fetchSystem({
   words,
   language,

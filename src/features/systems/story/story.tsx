@@ -23,7 +23,7 @@ export function StoryCard() {
   const isRoom = useScreen(({ isPresenterView }) => isPresenterView);
   const name = system ? (system.text['name'] ?? id) : text?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
-  // The `key` stops these links from remounting, and losing focus, when the case study finishes loading.
+  // The `key` stops these links from remounting, and losing focus, when the system finishes loading.
   const links = <StoryLinks key="links" />;
   if (!text || !system) return <section>{links}</section>;
   const { tries = [] } = system.record;
@@ -97,7 +97,7 @@ function CurrentTry({ text, tries }: Props) {
   );
 }
 
-/** Shows a scripted demo's text in the main caption. When the demo ends, adds a button for the next demo. */
+/** Shows a demo's text in the main caption. When the demo ends, adds a button for the next demo. */
 export function TryCaption({ text, tries }: Props) {
   const { app, screen, system } = useShell();
   const { next: label } = useMessages().buttons;

@@ -1,4 +1,4 @@
-/** The bar that shows a scripted demo's caption and button while runs are compared side by side. */
+/** The bar that shows a demo's caption and button while runs are compared side by side. */
 import { loadGallery } from '../../../i18n/gallery/load.ts';
 import { useScreen, useShell } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';

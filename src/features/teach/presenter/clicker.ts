@@ -30,7 +30,7 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { guided, lock, language } = store.getState();
   actions.restart();
   const { again } = await loadPresenterMessages(language);
-  // Offer Undo, except in the guided intro or a read-only shared run, where a restart loses none of the user's work.
+  // Offer Undo, except in the opening or a read-only shared run, where a restart loses none of the user's work.
   const undo = !inOpening({ guided }) && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }

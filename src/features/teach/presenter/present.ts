@@ -54,7 +54,7 @@ export function startPresenterView(
   page.dataset['theme'] = 'light';
   page.setAttribute('data-room', '');
   screen.setState({ isPresenterView: true });
-  // If the guided intro has ended, restart it for the audience.
+  // If the opening has ended, restart it for the audience.
   const state = app.store.getState();
   if (inOpening(state) && isScriptOver(state)) app.actions.startOpening();
   const unwatch = screen.subscribe(({ isPresenterView }) => {

@@ -23,7 +23,7 @@ import {
 type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 
 interface PresenterState {
-  /** The current case study, stored here because the key handler outlives the React context that created it. */
+  /** The current system, stored here because the key handler outlives the React context that created it. */
   readonly system?: ShellContext['system'];
   /** True once the presenter view has announced the next suggestion. Another key press performs it. */
   readonly offered: boolean;
@@ -76,7 +76,7 @@ function showNext(shell: PresenterShell): void {
   const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
   presenterStore.setState(({ shown }) => ({
     offered: false,
-    // Opening another case study (a `system` step) resets the list of suggestions already shown.
+    // Opening another system (a `system` step) resets the list of suggestions already shown.
     shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
     took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
   }));

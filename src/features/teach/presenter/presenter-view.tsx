@@ -54,7 +54,7 @@ export function PresenterView() {
           </button>
         </>
       )}
-      {/* Hide this button during the guided intro, which has its own Next button. */}
+      {/* Hide this button during the opening, which has its own Next button. */}
       {free && text && (
         <button type="button" className="button room-next" onClick={() => pressNext(shell)}>
           {words.buttons.next}

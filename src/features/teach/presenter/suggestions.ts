@@ -1,6 +1,6 @@
 /**
- * Decides which suggestion comes next in presenter view. The order is: a payment and a partition in each mode, a repair,
- * the guided intro, then the case studies.
+ * Decides which suggestion comes next in presenter view. The order is: a payment and a partition in each mode, a
+ * repair, the opening, then the systems.
  */
 import { anyBroken } from '../../../app/run/fault-status.ts';
 import type { Mode } from '../../../engine/index.ts';
@@ -25,7 +25,7 @@ export type Suggestion =
   | { readonly kind: 'rule'; readonly mode: Mode }
   | { readonly kind: 'cut'; readonly cut: State['scenario']['cuts'][number] }
   | { readonly kind: 'repair' }
-  /** One of the current case study's scripted demos, by id. */
+  /** One of the current system's demos, by id. */
   | { readonly kind: 'try'; readonly id: string }
   | { readonly kind: 'system'; readonly name: string }
   | { readonly kind: 'story' };
@@ -60,17 +60,19 @@ export function suggestionsFor(
   const since = isCut ? (summary.cutSince ?? 0) : 0;
   const asked = summary.operations.filter(({ byHand, invokedAt }) => byHand && invokedAt >= since);
   const payments = asked.filter(({ op }) => op.f !== 'read');
-  const pays = shownPhones(screen, summary.phones).flatMap(({ client }, i): readonly Suggestion[] => {
-    const onlyReads = isReadOnlyClient(app, client);
-    const done = (onlyReads ? asked : payments).some(
-      (operation) => scenario.clients[operation.client]?.id === client,
-    );
-    if (done) return [];
-    if (onlyReads) return [{ kind: 'look', client }];
-    const isMoney = focusOf(scenario).valueKind === 'rupees';
-    const amount = isCut || !isMoney ? offeredAmount(app, screen, client, i) : FIRST_AMOUNT;
-    return [{ kind: 'pay', client, amount }];
-  });
+  const pays = shownPhones(screen, summary.phones).flatMap(
+    ({ client }, i): readonly Suggestion[] => {
+      const onlyReads = isReadOnlyClient(app, client);
+      const done = (onlyReads ? asked : payments).some(
+        (operation) => scenario.clients[operation.client]?.id === client,
+      );
+      if (done) return [];
+      if (onlyReads) return [{ kind: 'look', client }];
+      const isMoney = focusOf(scenario).valueKind === 'rupees';
+      const amount = isCut || !isMoney ? offeredAmount(app, screen, client, i) : FIRST_AMOUNT;
+      return [{ kind: 'pay', client, amount }];
+    },
+  );
   const broken: readonly Suggestion[] = anyBroken(summary) ? [{ kind: 'repair' }] : [];
   // Add a step that switches between CP and AP, unless runs are being compared side by side.
   const mode = MODES.find(

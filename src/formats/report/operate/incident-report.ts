@@ -229,7 +229,7 @@ const LINK_MAX = 600;
 export interface IncidentFacts {
   readonly language: string;
   readonly system: string;
-  /** The name of the run's mode or settings preset. */
+  /** The name of the run's mode or strategy. */
   readonly setupName: string;
   readonly seed: number;
   readonly incident: Incident;

@@ -1,4 +1,4 @@
-/** Lets a case study use its own wording for values, for changes, and for the read and write buttons. */
+/** Lets a system use its own wording for values, for changes, and for the read and write buttons. */
 import { count } from '../../format.ts';
 
 /** In these templates, `#` stands for the number, and `one|other` gives the singular and plural forms. */

@@ -5,7 +5,9 @@ import type { DynamoStep } from '../types.ts';
 import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
-/** The maximum number of round trips in one Paxos attempt. Also the upper limit of the first backoff, in round trips. */
+/**
+ * The maximum number of round trips in one Paxos attempt. Also the upper limit of the first backoff, in round trips.
+ */
 const ROUNDS = 4;
 
 /** The duration of one Paxos round: the measured round-trip time to the nearest majority of acceptors. */

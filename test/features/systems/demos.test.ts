@@ -16,14 +16,14 @@ import { simulated } from '../../shell/runs.ts';
 import { byTier } from '../../tiers.ts';
 import { isScriptOver } from '../../../src/app/player/guided.ts';
 
-/** Expected closing text by demo id, in one file per case study. */
+/** Expected closing text by demo id, in one file per system. */
 const ENDINGS = import.meta.glob<Readonly<Record<string, RegExp>>>('./endings/*.ts', {
   eager: true,
   import: 'endings',
 });
 const fileOf = ({ scenario }: SystemRecord): string => `./endings/${scenario.name}.ts`;
 
-it('every file of expected demo texts in `endings/` is named after a built-in case study', () => {
+it('every file of expected demo texts in `endings/` is named after a built-in system', () => {
   expect(BUILT_IN_SYSTEMS.map(fileOf)).toEqual(expect.arrayContaining(Object.keys(ENDINGS)));
 });
 
@@ -45,7 +45,7 @@ function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
   return { captions: [...captions], ...theatre.state() };
 }
 
-it('a case study’s scripted demo performs each action at its scheduled time, even when the user skips ahead', () => {
+it('a system’s demo performs each action at its scheduled time, even when the user skips ahead', () => {
   const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
   const one = system.tries!.find(({ id }) => id === 'say-how-old')!;
   const { run } = play(system, one, true);
@@ -53,7 +53,7 @@ it('a case study’s scripted demo performs each action at its scheduled time, e
   expect(seconds).toEqual([0, 7, 11]);
 });
 
-/** Opens the `edge` case study and returns while it is loading, before its first frame is shown. */
+/** Opens the `edge` system and returns while it is loading, before its first frame is shown. */
 function whileLoading() {
   const theatre = openAppHarness({ frameMs: 200, mailsPerFrame: 1 });
   const { app } = theatre;
@@ -68,17 +68,17 @@ function whileLoading() {
   return theatre;
 }
 
-describe('while a case study’s scenario is still loading', () => {
+describe('while a system’s scenario is still loading', () => {
   const edge = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'edge')!;
 
-  it('the case study still opens if the user moves the playhead', () => {
+  it('the system still opens if the user moves the playhead', () => {
     const theatre = whileLoading();
     theatre.app.actions.seekAndPause(2_500_000);
     theatre.until(({ summary }) => summary.time === 2_500_000);
     expect(theatre.state().scenario.name).toBe('edge');
   });
 
-  it('a scripted demo waits for the scenario to load, then switches the view to the demo’s service', () => {
+  it('a demo waits for the scenario to load, then switches the view to the demo’s service', () => {
     const theatre = whileLoading();
     const one = edge.tries!.find(({ id }) => id === 'page')!;
     playDemo({ app: theatre.app, screen: createScreen() }, one);
@@ -86,7 +86,7 @@ describe('while a case study’s scenario is still loading', () => {
     expect(theatre.state().scenario).toMatchObject({ name: 'edge', shown: one.view });
   });
 
-  it('“Side by side” compares the strategies of the case study being loaded, rather than CP and AP', async () => {
+  it('“Side by side” compares the strategies of the system being loaded, rather than CP and AP', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     onTestFinished(() => void vi.unstubAllGlobals());
     const theatre = whileLoading();
@@ -106,7 +106,7 @@ it('in the Paytm demo with background clients, payments from two cities together
   expect(summary.belowZero!['delhi']).toContain(one.view!.key);
 });
 
-describe.each(BUILT_IN_SYSTEMS)('the scripted demos of the case study $scenario.name', (system) => {
+describe.each(BUILT_IN_SYSTEMS)('the demos of the system $scenario.name', (system) => {
   const expected = ENDINGS[fileOf(system)] ?? {};
 
   // Sort the demos by length, because `npm test` plays only the shortest.
