@@ -1,9 +1,11 @@
-/** `schema --system`: converts the validation schema of case study ("system") files to JSON Schema. */
+/** `schema --system`: converts the validation schema of system files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { TIME_TEXT } from '../engine/index.ts';
 import { ownScenario, systemSchema } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
+import { SYSTEM_ALIASES } from '../formats/scenario/alias-tables.ts';
 import { systemDescriptions, systemMeans, systemTitle } from '../i18n/cli/schema.ts';
+import { withAliases } from './schema-aliases.ts';
 import { scenarioJsonSchema } from './schema.ts';
 
 type Schema = Parameters<typeof toJsonSchema>[0];
@@ -60,7 +62,7 @@ function innerScenario(): Node {
   };
 }
 
-/** The field of a try or a reading that has a default. Only the engine checks that a product or ratio has its unit. */
+/** The field of a demo or a reading that has a default. Only the engine checks that a product or ratio has its unit. */
 function defaultedIn(fields: object): string | null {
   if ('steps' in fields) return 'from';
   return 'measure' in fields || 'op' in fields ? 'unit' : null;
@@ -114,5 +116,5 @@ export function systemJsonSchema(): string {
     properties: { $schema: { type: 'string' }, ...Object.fromEntries(fields) },
     $defs: definitions,
   };
-  return `${JSON.stringify(described)}\n`;
+  return `${JSON.stringify(withAliases(described, SYSTEM_ALIASES))}\n`;
 }

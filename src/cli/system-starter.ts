@@ -22,15 +22,15 @@ export const STARTER = `{ // Edit this file, then drop it on the page. The manua
   "mechanism": { "view": "values" }, // Or "log", "lanes", "queue"
   "choices": ["refuse", "answer"],
   "scoreboard": [{ "reading": "refused", "goal": ["refused", "is", 0] }, { "reading": "old", "goal": ["old", "is", 0] }],
-  "tries": [ // A step fires "after" a time from the demo's start at 2 s, or "when" a reading says so
-    { "id": "refuse", "strategy": "refuse", "steps": [{ "after": "2 s", "say": "cut" }, { "when": [["refused", ">=", 1]], "say": "blank" }, { "after": "10 s", "say": "repaired" }] },
-    { "id": "answer", "strategy": "answer", "steps": [{ "after": "2 s", "say": "cut" }, { "when": [["old", ">=", 2]], "say": "stuck" }, { "after": "10 s", "say": "repaired" }] }
+  "demos": [ // A step fires "after" a time from the demo's start at 2 s, or "when" a reading says so
+    { "id": "refuse", "strategy": "refuse", "steps": [{ "after": "2 s", "caption": "cut" }, { "when": [["refused", ">=", 1]], "caption": "blank" }, { "after": "10 s", "caption": "repaired" }] },
+    { "id": "answer", "strategy": "answer", "steps": [{ "after": "2 s", "caption": "cut" }, { "when": [["old", ">=", 2]], "caption": "stuck" }, { "after": "10 s", "caption": "repaired" }] }
   ],
   "text": { "en": {
     "name": "Today’s gold price", "question": "Delhi is cut off. Show an old price, or none?",
     "reading.refused": "Reads unanswered", "reading.old": "Stale reads",
-    "try.refuse": "Show none (CP)", "try.refuse.rule": "CP is never wrong, but not always there.",
-    "try.answer": "Show the old price (AP)", "try.answer.rule": "AP always answers, but may be out of date.",
+    "demo.refuse": "Show none (CP)", "demo.refuse.rule": "CP is never wrong, but not always there.",
+    "demo.answer": "Show the old price (AP)", "demo.answer.rule": "AP always answers, but may be out of date.",
     "cut": "The cable to Delhi breaks.", "repaired": "The cable is repaired, and Delhi catches up.",
     "blank": "A buyer in Delhi gets no price.", "stuck": "Delhi has quoted an old price {old} times."
   } }

@@ -14,9 +14,9 @@ export interface FaultSelection {
 export interface Screen {
   /** Client id -> the amount that the client's write button sends. Defaults to the first amount offered. */
   readonly amountByClient: Readonly<Record<string, number>>;
-  /** The views that the user can pick from in a case study. Each shows one key of one service. */
+  /** The views that the user can pick from in a system. Each shows one key of one service. */
   readonly views?: readonly View[] | undefined;
-  /** Prices edited by the user, keyed by case study name and then by metric name. */
+  /** Prices edited by the user, keyed by system name and then by metric name. */
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** Client id -> index of the predefined money transfer that the client's pay button makes. */
   readonly transferIndexByClient?: Readonly<Record<string, number>>;
@@ -35,24 +35,17 @@ export interface Screen {
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly isDrawingCut: boolean;
   readonly faultSelection: FaultSelection;
-  /** The host whose value label on the map is highlighted during a scripted demo. */
+  /** The host whose value label on the map is highlighted during a demo. */
   readonly highlightedHost: string | null;
   /** While a system tells its story, the clients that act in it. The map then leaves out what the story does not use. */
   readonly storyClients: readonly string[] | null;
-  /** Set by an open lesson, so that the presentation remote steps through the lesson instead of the run. */
-  readonly leader?: ((direction: 1 | -1) => void) | undefined;
-  /**
-   * False while a lesson's current or next step has an unanswered prediction question. The map must not reveal the
-   * answer during that time.
-   */
-  readonly betSettled: boolean;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly pendingStormDuration: number | null;
   readonly subject: string | null;
   readonly glossaryTerm: Term | null;
   /** Name of the metric whose operations the `casesMetric` panel lists. Null selects the panel's default view. */
   readonly casesMetric: string | null;
-  /** The open case study's keyboard handlers, by key. They override the app's single-key shortcuts. */
+  /** The open system's keyboard handlers, by key. They override the app's single-key shortcuts. */
   readonly keyHandlers: Readonly<Record<string, () => void>>;
 }
 
@@ -80,7 +73,6 @@ export function createScreen(): StoreApi<Screen> {
     faultSelection: { part: 'copy', host: null, fibre: null },
     highlightedHost: null,
     storyClients: null,
-    betSettled: false,
     pendingStormDuration: null,
     subject: null,
     glossaryTerm: null,

@@ -18,6 +18,7 @@ import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import { installFeatures } from '../../src/kit/registry.ts';
 import { FEATURES } from '../../src/shell/features.ts';
+import { openingScript } from '../../src/features/opening/script.ts';
 
 installFeatures(FEATURES);
 
@@ -44,7 +45,7 @@ export interface AppHarnessOptions {
   readonly tab?: Map<string, string>;
   readonly fragment?: string;
   /**
-   * If true, runs outside the guided intro start with light background traffic, as they do for real visitors. Off by
+   * If true, runs outside the opening start with light background traffic, as they do for real visitors. Off by
    * default.
    */
   readonly traffic?: boolean;
@@ -132,6 +133,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   };
 
   const ports: AppPorts = {
+    openingScript,
     openChannel,
     storage: storageIn(saved),
     tabStorage: storageIn(tab),
@@ -198,7 +200,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   };
 }
 
-/** Skips the guided intro and plays until a leader has been elected. */
+/** Skips the opening and plays until a leader has been elected. */
 export function freePlay(options: AppHarnessOptions = {}): AppHarness {
   const harness = openAppHarness(options);
   harness.app.actions.skipOpening();
@@ -206,7 +208,7 @@ export function freePlay(options: AppHarnessOptions = {}): AppHarness {
   return harness;
 }
 
-/** Opens the app with reduced motion and skips the guided intro. Stops the app when the test ends. */
+/** Opens the app with reduced motion and skips the opening. Stops the app when the test ends. */
 export function freshPlay(): AppHarness {
   const harness = openAppHarness({ reducedMotion: true });
   onTestFinished(() => harness.app.stop());

@@ -4,7 +4,7 @@ import { ISLAND, simulated, runOf } from '../engine/runs.ts';
 import { openAppHarness, freePlay, fragmentOf, linkOf } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 
-/** Replays the guided intro's actions outside the intro: a partition, a refused payment and a successful one. */
+/** Replays the opening's actions outside the opening: a partition, a refused payment and a successful one. */
 function afterCrisis(): AppHarness {
   const harness = freePlay();
   const { actions } = harness.app;
@@ -20,7 +20,7 @@ function afterCrisis(): AppHarness {
   return harness;
 }
 
-describe('user actions outside the guided intro', () => {
+describe('user actions outside the opening', () => {
   test.each([1, 2, 3])(
     'three network links cut in quick succession are recorded in order (frames before the third cut: %i)',
     (frames) => {
@@ -192,12 +192,12 @@ describe('playback speed and stepping', () => {
 });
 
 describe('opening a run from a share link, a file or the autosave', () => {
-  test('a share link opens paused at the sender’s playback position and skips the guided intro', () => {
+  test('a share link opens paused at the sender’s playback position and skips the opening', () => {
     const sender = afterCrisis();
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });
     receiver.until((state) => state.summary.time > 0 && state.summary.time === state.playhead);
-    expect(receiver.state()).toMatchObject({ openingStep: null, playing: false });
+    expect(receiver.state()).toMatchObject({ guided: null, playing: false });
     expect(receiver.state().run).toEqual(sender.state().run);
     expect(receiver.state().summary.traceHash).toBe(sender.state().summary.traceHash);
   });
@@ -295,7 +295,7 @@ describe('opening a run from a share link, a file or the autosave', () => {
     before.app.stop();
     const after = openAppHarness({ saved: before.saved });
     after.until((state) => state.summary.time > 0 && state.summary.time === state.playhead);
-    expect(after.state()).toMatchObject({ language: 'hi', openingStep: null });
+    expect(after.state()).toMatchObject({ language: 'hi', guided: null });
     expect(after.state().run).toEqual(before.state().run);
     expect(after.state().summary.traceHash).toBe(before.state().summary.traceHash);
     expect(before.address.fragment).toBe(before.app.actions.link({}).fragment);

@@ -11,6 +11,7 @@ import { metricsOf } from '../../src/worker/shared/metrics.ts';
 import { ms, runOf, simulated, ISLAND } from '../engine/runs.ts';
 import { openAppHarness, isShown, fragmentOf } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
+import { lessonPlaceholder } from '../../src/app/player/guided.ts';
 
 const AT = ms(5000);
 const LAPTOP = { hardwareConcurrency: 2 };
@@ -106,7 +107,7 @@ describe('the chart line that shows the same run under another consistency mode'
     },
   );
 
-  test('appears after the guided intro, but not during it', () => {
+  test('appears after the opening, but not during it', () => {
     const harness = openAppHarness({ device: LAPTOP });
     harness.frames(40);
     expect(harness.state().otherMode).toBeNull();
@@ -208,10 +209,13 @@ describe('the chart line that shows the same run under another consistency mode'
       'comparing runs side by side',
       ({ app }) => app.actions.compare([{ run: { ...RUN, mode: 'ap' }, savedTunableSettings: [] }]),
     ],
-    ['in a lesson', ({ app }) => app.store.setState({ lesson: { of: 'sunny', step: 0, talk: 0 } })],
-    ['in the guided intro', ({ app }) => app.actions.startOpening()],
-    ['in the UPI case study', ({ app }) => app.actions.openScenario('upi')],
-    ['in the Paytm case study', ({ app }) => app.actions.openScenario('paytm')],
+    [
+      'in a lesson',
+      ({ app }) => app.player.play(lessonPlaceholder({ of: 'sunny', step: 0, talk: 0 })),
+    ],
+    ['in the opening', ({ app }) => app.actions.startOpening()],
+    ['in the UPI system', ({ app }) => app.actions.openScenario('upi')],
+    ['in the Paytm system', ({ app }) => app.actions.openScenario('paytm')],
   ])('the line is hidden while the user is %s', (_, enter) => {
     const harness = open();
     harness.frames(40);

@@ -48,14 +48,14 @@ test('a mode chosen before its code has loaded is applied later, without losing 
   expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
 });
 
-test('starting the guided intro cancels a mode change that is waiting for lazy-loaded code', async () => {
+test('starting the opening cancels a mode change that is waiting for lazy-loaded code', async () => {
   const slow = delayedFeatures();
   const harness = freePlay({ workshop: slow.late });
   harness.app.actions.setMode('ap');
   harness.app.actions.startOpening();
   await slow.come();
   harness.frames(60);
-  expect(harness.state()).toMatchObject({ openingStep: 'hello', mode: 'cp' });
+  expect(harness.state()).toMatchObject({ guided: { step: { id: 'hello' } }, mode: 'cp' });
 });
 
 test('a saved run that loads late does not replace what the user started meanwhile', async () => {
@@ -68,7 +68,7 @@ test('a saved run that loads late does not replace what the user started meanwhi
   harness.frames(20);
   await slow.come();
   harness.frames(20);
-  expect(harness.state()).toMatchObject({ openingStep: 'hello', seekStatus: null });
+  expect(harness.state()).toMatchObject({ guided: { step: { id: 'hello' } }, seekStatus: null });
 });
 
 test('an intervention before any run has loaded is ignored safely', () => {

@@ -117,13 +117,13 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'engine/swarm/*.ts',
   ],
 
-  'map/atlas/': ['topojson-client'],
+  'map/atlas/': [],
   'i18n/': ENGINE,
   'formats/report/': [...ENGINE, 'i18n/'],
   'formats/link/': [...ENGINE, 'fflate'],
   'formats/history/': [...ENGINE, 'jsonc-parser'],
   'formats/scenario/': [...ENGINE, 'jsonc-parser', 'd3-dsv'],
-  'map/render/': ['map/atlas/', 'd3', 'topojson-client'],
+  'map/render/': ['map/atlas/', 'd3'],
   ...ordered(
     'worker',
     ['base', 'shared', 'run', 'check', 'tasks', 'space-time'],
@@ -134,8 +134,11 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ...ordered(
     'app',
     ['state', 'run', 'player', 'compare', 'persistence', 'my-work', 'jobs', 'lesson', 'editor'],
-    APP,
+    // The state holds a script, and the app its player.
+    [...APP, 'app/player/script.ts', 'app/player/guided.ts'],
   ),
+  'app/state/app.ts': [...APP, 'app/state/', 'app/player/player.ts'],
+  'app/player/script.ts': [...APP, 'app/state/', 'i18n/en.ts'],
   'app/': APP,
   'kit/': [...UI, '@floating-ui/dom'],
   'wording/': [...UI, 'kit/'],

@@ -60,13 +60,13 @@ test.describe('on a 360x640 touch screen', () => {
     await expect(menu).toHaveCount(0);
   });
 
-  test('the guided intro shows the consistency check’s result once the user has paid @prove', async ({
+  test('the opening shows the consistency check’s result once the user has paid @prove', async ({
     page,
   }) => {
     const visit = await on.visit(page);
     await fastForwardTo(page, 'ask');
     await page.keyboard.press('Enter');
-    await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'refused');
+    await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'refused');
     await expect(on.verdict(visit)).toBeVisible();
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 2 }));
   });

@@ -6,11 +6,13 @@ import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, click, find, get, press, textsOf } from '../shell/user.ts';
 import { simulated } from '../shell/runs.ts';
 import { findInspect, listedRequests } from '../features/inspect/inspect.ts';
+import { stepIdOf } from '../app/guided.ts';
+import { promptOf } from '../../src/app/player/guided.ts';
 
 const openAbout = ({ theatre }: RenderedApp): void =>
   act(() => theatre.app.actions.openPanel('about'));
 
-describe('the app outside the guided intro', () => {
+describe('the app outside the opening', () => {
   it('single-key shortcuts can partition the network and make payments', async () => {
     const house = await renderFreePlay();
     press('1');
@@ -296,7 +298,7 @@ it.each([true, false])(
   },
 );
 
-describe('the guided intro’s closing screen', () => {
+describe('the opening’s closing screen', () => {
   it.each(['en', 'hi-Latn', 'hi'] as const)(
     'defines consistency, availability and partition tolerance in the language %s',
     async (language) => {
@@ -317,19 +319,19 @@ describe('the guided intro’s closing screen', () => {
     ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
     ['Test my own system', () => expect(find.page('Build a topology')).resolves.toBeVisible()],
   ])(
-    'a button that opens another part of the app also ends the intro: “%s”',
+    'a button that opens another part of the app also ends the opening: “%s”',
     async (door, then) => {
       const house = await renderApp();
       playThrough(house);
       await screen.findByRole('dialog');
       click(door);
       house.settle();
-      expect(house.state().openingStep).toBeNull();
+      expect(stepIdOf(house.state())).toBeNull();
       await then(house);
     },
   );
 
-  it('the “Show it to a room” button leads to Teach, which restarts the guided intro in presenter view', async () => {
+  it('the “Show it to a room” button leads to Teach, which restarts the opening in presenter view', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
@@ -337,30 +339,30 @@ describe('the guided intro’s closing screen', () => {
     fireEvent.click(await find.button('Start on the projector'));
     const leave = await find.button('Stop presenting');
     expect(house.state()).toMatchObject({
-      openingStep: 'hello',
+      guided: { step: { id: 'hello' } },
       isPresenterPaced: true,
       sound: true,
     });
     fireEvent.click(leave);
     expect(house.state()).toMatchObject({
-      openingStep: 'hello',
+      guided: { step: { id: 'hello' } },
       isPresenterPaced: false,
       sound: false,
     });
   });
 
-  it('“Learn it step by step” replays the guided intro, one step per press of Enter', async () => {
+  it('“Learn it step by step” replays the opening, one step per press of Enter', async () => {
     const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog');
     click('Learn it step by step');
     fireEvent.click(await screen.findByText('The introduction, one press at a time'));
-    house.until(({ asked }) => asked === 'next');
+    house.until((state) => promptOf(state) === 'next');
     expect(house.state().reducedMotion).toBe(true);
     expect(get.button('Next')).toBeVisible();
-    const { playhead, openingStep } = house.state();
+    const { playhead, guided } = house.state();
     house.settle();
-    expect(house.state()).toMatchObject({ playhead, openingStep });
+    expect(house.state()).toMatchObject({ playhead, guided: { index: guided!.index } });
     // Wait for two rounds of lazy loading: the event-describing code, then its translations.
     for (let i = 0; i < 2; i++) await act(() => vi.dynamicImportSettled());
     const headlines = new Set<string>();
@@ -370,36 +372,36 @@ describe('the guided intro’s closing screen', () => {
       headlines.add(document.querySelector('.caption')!.textContent);
     }
     expect(house.state().playhead).toBeGreaterThan(playhead);
-    expect(house.state().asked).not.toBe('doors');
+    expect(promptOf(house.state())).not.toBe('exit');
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
-    // Stepping through the guided intro turns animation off. Skipping the intro must turn it back on.
+    // Stepping through the opening turns animation off. Skipping the opening must turn it back on.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();
     expect(house.state().reducedMotion).toBe(false);
   });
 });
 
-it('the guided intro’s closing screen offers neither Pause nor Undo', async () => {
+it('the opening’s closing screen offers neither Pause nor Undo', async () => {
   const house = await renderApp();
   playThrough(house);
   for (const name of ['Pause', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull();
   press('u');
   house.settle();
-  expect(house.state().openingStep).toBe('end');
+  expect(stepIdOf(house.state())).toBe('end');
 });
 
-it('in the guided intro, when the user cuts the wrong network link, a notice offers “Cut it for me”', async () => {
+it('in the opening, when the user cuts the wrong network link, a notice offers “Cut it for me”', async () => {
   const house = await renderApp();
-  house.until(({ asked }) => asked === 'cut');
+  house.until((state) => promptOf(state) === 'cut');
   act(() => house.actions.cut(['harbour']));
   const toast = screen.getByText(/leaves South Mumbai joined/).parentElement!;
   click('Cut it for me', toast);
-  house.until(({ openingStep }) => openingStep === 'parted');
+  house.until((state) => stepIdOf(state) === 'parted');
   expect(house.state().notice).toBeNull();
 });
 
 describe('the first screen of the app', () => {
-  it('offers three languages and a Skip button that ends the guided intro', async () => {
+  it('offers three languages and a Skip button that ends the opening', async () => {
     const house = await renderApp({ language: 'hi' });
     for (const name of ['English', 'Hinglish', 'हिन्दी']) {
       // Without CSS, all three language pickers are rendered: header row, header menu and mobile map.
@@ -411,6 +413,6 @@ describe('the first screen of the app', () => {
     const [skip] = screen.getAllByRole('button', { name: 'स्किप' });
     if (skip) fireEvent.click(skip);
     house.settle();
-    expect(house.state().openingStep).toBeNull();
+    expect(stepIdOf(house.state())).toBeNull();
   });
 });

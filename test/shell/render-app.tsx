@@ -18,6 +18,7 @@ import type { Micros, Run } from '../../src/engine/index.ts';
 import { openAppHarness } from '../app/app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../app/app-harness.ts';
 import { click, find } from './user.ts';
+import { promptOf } from '../../src/app/player/guided.ts';
 
 export type RenderedApp = Awaited<ReturnType<typeof renderApp>>;
 
@@ -32,8 +33,8 @@ type Options = AppHarnessOptions & {
 
 export function playThrough(house: RenderedApp): void {
   house.until((state) => {
-    if (state.asked !== null && state.asked !== 'doors') house.theatre.app.actions.proceed();
-    return state.asked === 'doors';
+    if (promptOf(state) !== null && promptOf(state) !== 'exit') house.theatre.app.actions.proceed();
+    return promptOf(state) === 'exit';
   });
 }
 
@@ -41,7 +42,7 @@ export function openMenu({ words }: RenderedApp): void {
   click(words.bar.settings);
 }
 
-/** Renders the app in free play (without the guided intro) and waits for the worker's first messages. */
+/** Renders the app in free play (without the opening) and waits for the worker's first messages. */
 export async function renderFreePlay(options: Options = {}): Promise<RenderedApp> {
   const house = await renderApp({ free: true, ...options });
   house.settle();

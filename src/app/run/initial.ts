@@ -21,7 +21,7 @@ export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
   };
 }
 
-/** The guided intro's run, with no faults, at the time when a leader has been elected. */
+/** The opening's run, with no faults, at the time when a leader has been elected. */
 export function freshCheckpoint(): RunCheckpoint {
   const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
   return { run, playhead: CURTAIN, playedUntil: CURTAIN, branches: [], undone: [] };
@@ -122,19 +122,17 @@ export function initialSummary(scenario: Scenario): RunSummary {
   };
 }
 
-/** State values for a run that the user started, rather than opened from a share link or a lesson. */
+/** State values for a run that the user started, rather than opened from a share link. */
 export const UNSHARED_RUN_STATE = {
   title: null,
   lock: 'none',
-  lesson: null,
-  stopAt: null,
 } as const;
 
 export function initialState(
   saved: Omit<Preferences, 'reducedMotion' | 'isPresenterPaced'>,
   reducedMotion: boolean,
 ): State {
-  // Start with the guided intro's scenario, the only built-in one that is not lazy-loaded.
+  // Start with the opening's scenario, the only built-in one that is not lazy-loaded.
   const scenario = mumbai;
   return {
     language: saved.language,
@@ -150,10 +148,6 @@ export function initialState(
     scenario,
     mode: mainService(scenario).mode,
     guided: null,
-    openingStep: null,
-    asked: null,
-    facts: null,
-    nudge: false,
     playing: true,
     playhead: 0,
     speed: STANDING.speed,

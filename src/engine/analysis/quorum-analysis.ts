@@ -57,7 +57,9 @@ export interface CutAbility {
 
 interface ReplicationFactor {
   readonly count: number;
-  /** The maximum replication factor: the host count or, if the factor is per region, the smallest region's host count. */
+  /**
+   * The maximum replication factor: the host count or, if the factor is per region, the smallest region's host count.
+   */
   readonly most: number;
   readonly where: 'anywhere' | 'every-region';
 }
@@ -105,7 +107,7 @@ export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): Quor
   };
 }
 
-interface Configured {
+interface KeyPlacement {
   readonly config: DynamoConfig;
   readonly preferenceList: PreferenceList;
   readonly hosts: readonly string[];
@@ -152,7 +154,7 @@ function levelRequirementOf(
 }
 
 function quorumReplicasOf(
-  { config, preferenceList, hosts }: Configured,
+  { config, preferenceList, hosts }: KeyPlacement,
   write: Requirement,
   read: Requirement,
 ) {
@@ -169,7 +171,7 @@ function quorumReplicasOf(
 }
 
 function sideAbility(
-  { config, preferenceList, hosts }: Configured,
+  { config, preferenceList, hosts }: KeyPlacement,
   name: string,
   joined: readonly string[],
 ): SideAbility {

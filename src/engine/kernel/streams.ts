@@ -34,7 +34,7 @@ export interface StreamPort {
 
 /**
  * Head-of-line blocking on one connection: the messages in `blockedMessages` have arrived, but wait for earlier ones in
- * `missing`. Both hold indices into the in-flight list.
+ * `missingMessages`. Both hold indices into the in-flight list.
  */
 interface Gaps {
   readonly missingMessages: readonly number[];
@@ -42,7 +42,9 @@ interface Gaps {
 }
 const NONE: Gaps = { missingMessages: [], blockedMessages: [] };
 
-/** Upper bound on the number of clients plus replicas, so that a sender and a receiver can be packed into one number. */
+/**
+ * Upper bound on the number of clients plus replicas, so that a sender and a receiver can be packed into one number.
+ */
 const ENDS = 2 ** 20;
 const connectionOf = ({ from, to }: Transit): number => from * ENDS + to;
 

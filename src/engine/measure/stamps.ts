@@ -17,9 +17,9 @@ export class Stamps {
   /** Number of protocol switches so far. Timestamps set after a switch are newer than all earlier ones. */
   private switchCount: number;
 
-  constructor(stamps = new ByOperation<Stamp | null>(), eras = 0) {
+  constructor(stamps = new ByOperation<Stamp | null>(), switchCount = 0) {
     this.stamps = stamps;
-    this.switchCount = eras;
+    this.switchCount = switchCount;
   }
 
   beginAnew(): void {
@@ -30,7 +30,9 @@ export class Stamps {
     return this.stamps.get(version) ?? undefined;
   }
 
-  /** Makes `beforeChange` fire even when `version` gets its first timestamp. By default it fires only on an overwrite. */
+  /**
+   * Makes `beforeChange` fire even when `version` gets its first timestamp. By default it fires only on an overwrite.
+   */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }

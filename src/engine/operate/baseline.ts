@@ -20,10 +20,13 @@ export class Baseline {
   private faultFreeRun: Simulation | null = null;
   private p99 = { at: -1, byOrigin: new Map<string, Micros>() };
 
-  constructor(watched: Simulation, end?: Micros) {
-    this.observedRun = watched;
+  constructor(observedRun: Simulation, end?: Micros) {
+    this.observedRun = observedRun;
     this.end = end;
-    this.longestDeadline = Math.max(0, ...watched.scenario.clients.map(({ deadline }) => deadline));
+    this.longestDeadline = Math.max(
+      0,
+      ...observedRun.scenario.clients.map(({ deadline }) => deadline),
+    );
   }
 
   /** The wait that counts as a stall: `least`, or three times the fault-free p99 at the request's site if longer. */

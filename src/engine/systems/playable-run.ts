@@ -22,7 +22,7 @@ export function playableRun(
     const system = { variantOf: base.scenario };
     return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
-  // If the variant and the selected preset (`strategy`) set the same field, use the preset's value.
+  // If the variant and the selected strategy set the same field, use the strategy's value.
   const overridden = new Set(strategies[strategy ?? '']?.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
   // Store the variant's mode in the run's `mode` field. As a setting, it would override a mode that the user picks.

@@ -9,11 +9,11 @@ import type { ScoreboardRow } from './controls.ts';
 import { readingsInTemplate } from './text.ts';
 import type { SystemText } from './text.ts';
 
-/** A user action that a scripted demo can perform. */
+/** A user action that a demo can perform. */
 export type Action =
   | Untimed<Intervention>
   | { readonly kind: 'repair' }
-  /** Replays the same interventions with another mode, settings preset (`strategy`) or list of settings. */
+  /** Replays the same interventions with another mode, strategy or list of settings. */
   | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'strategy'; readonly name: string }
   | { readonly kind: 'settings'; readonly settings: readonly Setting[] }
@@ -45,7 +45,7 @@ export interface Ending {
   readonly continues?: true;
 }
 
-/** A scripted demo that the app plays automatically, starting from a run with no user interventions. */
+/** A demo that the app plays automatically, starting from a run with no user interventions. */
 export interface Try {
   readonly id: string;
   /** The chapter in whose table this demo is a row. Default: the first. */
@@ -61,7 +61,7 @@ export interface Try {
   /** Replaces the system's `mechanism` during the demo. */
   readonly mechanism?: Mechanism;
   readonly steps: readonly TryStep[];
-  /** The demo's closing sentences. If none matches the run, the case study's `endings` are used. */
+  /** The demo's closing sentences. If none matches the run, the system's `endings` are used. */
   readonly endings?: readonly Ending[];
 }
 
@@ -82,7 +82,7 @@ export interface SystemStory {
   readonly endings?: readonly Ending[];
 }
 
-/** Builds one step of a scripted demo. `after` is its delay from the start of the demo, in milliseconds. */
+/** Builds one step of a demo. `after` is its delay from the start of the demo, in milliseconds. */
 export const step = (
   after: number,
   action?: Action | null,
@@ -99,8 +99,8 @@ export const on = (say: string, ...when: Condition[]): TryStep => ({ when, say }
 export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
 
 /**
- * Chooses the sentences that sum up a case study's run from its metric `values`, and returns their translation keys.
- * The sentences of the demo just played (`tried`) take priority.
+ * Chooses the sentences that sum up a system's run from its metric `values`, and returns their translation keys. The
+ * sentences of the demo just played (`tried`) take priority.
  */
 export function endingOf(
   story: SystemStory,

@@ -1,4 +1,4 @@
-/** Types for a case study ("system"): a scenario plus expected results ("claims") that `npm run systems` checks. */
+/** Types for a system: a scenario plus expected results ("claims") that `npm run systems` checks. */
 import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
@@ -18,11 +18,11 @@ export interface Poll {
   readonly every: Micros;
 }
 
-/** How a run differs from the case study's base scenario. */
+/** How a run differs from the system's base scenario. */
 export interface Variant {
   /** Restricts the scenario to the given services, and to their clients at the given sites. */
   readonly only?: Pick<Filter, 'service' | 'site'>;
-  /** Overrides of the scenario's settings. The selected preset (`strategy`) is applied on top of them. */
+  /** Overrides of the scenario's settings. The selected strategy is applied on top of them. */
   readonly settings?: readonly {
     readonly path: string;
     readonly value: Setting['value'] | readonly string[];
@@ -38,7 +38,7 @@ export interface Variant {
   };
 }
 
-/** Selects a case study's variant and settings preset (`strategy`). Omit either to leave it unchanged. */
+/** Selects a system's variant and strategy. Omit either to leave it unchanged. */
 export interface Setup {
   readonly variant?: string;
   readonly strategy?: string;
@@ -79,7 +79,7 @@ export const claimsOn =
       ...more,
     });
 
-/** What a case study can teach. The gallery has a heading for each, in this order. */
+/** What a system can teach. The gallery has a heading for each, in this order. */
 export const TOPICS = [
   'partitions',
   'staleness',
@@ -91,7 +91,7 @@ export const TOPICS = [
 
 export type Topic = (typeof TOPICS)[number];
 
-/** A case study, as plain JSON so that it can be printed, edited and opened again. README.md describes each field. */
+/** A system, as plain JSON so that it can be printed, edited and opened again. README.md describes each field. */
 export interface SystemRecord extends SystemStory, Controls {
   readonly scenario: Scenario;
   readonly teaches?: Topic;
@@ -99,7 +99,7 @@ export interface SystemRecord extends SystemStory, Controls {
   readonly readings: Readings;
   readonly claims: readonly Claim[];
   /**
-   * If set, the case study opens without its scripted `timeline`, which is then used only for claims and
+   * If set, the system opens without its scripted `timeline`, which is then used only for claims and
    * variants.
    */
   readonly freePlay?: true;
@@ -108,7 +108,7 @@ export interface SystemRecord extends SystemStory, Controls {
   /** The view under the map. Absent means that the scenario decides. */
   readonly mechanism?: Mechanism;
   readonly track?: TrackSettings;
-  /** The case study's text, by language. Absent for a built-in case study, whose text `loadText` loads separately. */
+  /** The system's text, by language. Absent for a built-in system, whose text `loadText` loads separately. */
   readonly text?: Partial<Record<Language, SystemText>>;
 }
 

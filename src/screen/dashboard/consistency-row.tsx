@@ -15,6 +15,7 @@ import { useVerdict } from '../../views/meters/use-verdict.ts';
 import { Figure, RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
 import type { Counted, DashboardView, ViewProps } from './view.ts';
+import { inLesson } from '../../app/player/guided.ts';
 
 /** Lowest allowed maximum for the y axis, so that a single anomaly does not fill the chart. */
 const LEAST_MAX = 4;
@@ -67,7 +68,7 @@ export function ConsistencyRow({ view }: ViewProps) {
   const { grade, text } = useVerdict(scenario, metrics, outcomes);
   const example = anomalies === 1 && outcomes.example;
   const seeWhy = useSeeWhy(metrics);
-  const isLesson = useApp((state) => state.lesson !== null);
+  const isLesson = useApp(inLesson);
   // Where no checker applies, a zero would suggest that the run had passed.
   const isCounted = isRegister || anomalies > 0;
   const pointsOf = (run: Counted) =>

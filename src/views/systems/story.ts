@@ -125,7 +125,8 @@ class Story {
   /** The clicker's step forward. Returns false if the story has nothing more to show. */
   next(): boolean {
     const { source, current, latest, pending } = this.store.getState();
-    if (!source || this.app.store.getState().lock !== 'none') return false;
+    const { lock, guided } = this.app.store.getState();
+    if (!source || lock !== 'none' || (guided && !current)) return false;
     if (pending) return true;
     if (current && this.app.store.getState().playhead < current.plan.end.at) {
       this.app.player.next();

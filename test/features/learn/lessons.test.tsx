@@ -81,7 +81,7 @@ describe('a lesson’s prediction question', () => {
     expect(get.button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
     expect(house.state().run.interventions).toHaveLength(3);
     press('Enter');
-    house.until(() => now().phase === 'over');
+    house.until(() => now().phase === 'done');
     await settle();
     expect(house.state()).toMatchObject({ playhead: ms(2500), playing: false });
     expect(said()).toMatch(
@@ -99,7 +99,7 @@ describe('a lesson’s prediction question', () => {
     expect(house.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
     await find.button('Side by side');
-    expect(house.state()).toMatchObject({ lesson: null, stopAt: null });
+    expect(house.state()).toMatchObject({ guided: null });
   });
 });
 
@@ -214,7 +214,7 @@ describe('a lesson exercise', () => {
     click('Paid');
     click('₹100');
     const outcome = () => {
-      house.settleAfter(({ playhead, stopAt }) => playhead === stopAt);
+      house.settleAfter(({ playhead, guided }) => playhead === guided?.stopAt);
       const { operations, verdict } = house.state().summary;
       return [verdict, ...operations.map(({ data, seen }) => data ?? seen?.data)];
     };
@@ -244,10 +244,13 @@ describe('a share link to a lesson step', () => {
 
   it.each([
     [
-      EXAMPLE.replace(/"is", 400\]\],\s+"reply"/, '"is", 1]], "reply"'),
+      EXAMPLE.replace(/"is", 400\]\],\s+"feedback"/, '"is", 1]], "feedback"'),
       /Step 3: exactly one .* 0\. .*Ravi sees: ₹400/,
     ],
-    [EXAMPLE.replace(/"is", 600\]\],\s+"reply"/, '">=", 1]], "reply"'), /Right in this run: 2/],
+    [
+      EXAMPLE.replace(/"is", 600\]\],\s+"feedback"/, '">=", 1]], "feedback"'),
+      /Right in this run: 2/,
+    ],
   ])(
     'shows an error if a multiple-choice question in the lesson has no correct option, or more than one',
     async (text, why) => {
@@ -265,7 +268,7 @@ describe('a share link to a lesson step', () => {
     const { house } = await renderLessonApp({ fragment: link.ok ? link.value : '' });
     await screen.findByText(/no lesson called “later”/);
     fireEvent.click(lessonMainButton());
-    expect(house.state().lesson).toBeNull();
+    expect(house.state().guided).toBeNull();
   });
 
   it('shows a warning with the measured values if the lesson’s caption contradicts the result of its run', async () => {
@@ -382,7 +385,19 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order',
   expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
 });
 
-it('a practice interview question opens a case study that illustrates its answer', async () => {
+it('an open lesson is presented from its current step', async () => {
+  const { house, now, settle, start } = await renderLessonApp();
+  await start(pending, 2);
+  act(() => house.actions.openPanel('teach'));
+  fireEvent.click(await find.button('Start on the projector'));
+  await settle();
+  await settle();
+  expect(now()).toMatchObject({ lesson: pending, step: 2 });
+  press('PageUp');
+  expect(now().step).toBe(1);
+});
+
+it('a practice interview question opens a system that illustrates its answer', async () => {
   const { house, says } = await renderLessonApp();
   act(() => house.actions.openPanel('interview'));
   const [question] = says.interview.questions.eventual;

@@ -18,11 +18,14 @@ export interface Anomaly {
   readonly count: number;
   /** Operation indices of one example, with the blamed operation last. */
   readonly operations: readonly number[];
-  /** The cycle in one example. Empty if a read alone shows the anomaly, or the cycle depends on the order of blind writes. */
+  /**
+   * The cycle in one example. Empty if a read alone shows the anomaly, or the cycle depends on the order of blind
+   * writes.
+   */
   readonly edges: readonly JudgedEdge[];
 }
 
-export interface Isolated {
+export interface IsolationResult {
   /** Non-cycle anomalies first, then cycles by length and, at equal length, by severity. */
   readonly anomalies: readonly Anomaly[];
   /** The strongest isolation level that no anomaly rules out; null if none. */
@@ -66,7 +69,7 @@ export function isolationOf(
   transactions: readonly RecordedTransaction[],
   records: Records,
   isTimed = true,
-): Isolated {
+): IsolationResult {
   const dependencies = dependenciesOf(transactions, records, isTimed);
   let holds: Isolation | null = isTimed ? 'strict-serializable' : 'strong-session-serializable';
   const isCyclic = hasCycle(dependencies);

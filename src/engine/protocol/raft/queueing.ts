@@ -15,10 +15,12 @@ import type {
 import { delegateOut } from '../delegate-out.ts';
 import type { RaftState, RaftTypes } from './state.ts';
 
-interface Open {
+interface PendingRequest {
   readonly request: Request;
   readonly deadline: Micros;
-  /** Set while a refused request waits to be retried. Holds the refusal, plus the term and leader when it was refused. */
+  /**
+   * Set while a refused request waits to be retried. Holds the refusal, plus the term and leader when it was refused.
+   */
   readonly lastRefusal?: {
     readonly reply: Reply;
     readonly term: number;
@@ -27,7 +29,7 @@ interface Open {
 }
 
 interface QueueingState extends RaftState {
-  readonly pendingRequests: Map<OperationId, Open>;
+  readonly pendingRequests: Map<OperationId, PendingRequest>;
 }
 
 function armTimer({ pendingRequests }: QueueingState, now: Micros, out: Out<RaftTypes>): void {

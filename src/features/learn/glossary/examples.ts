@@ -1,4 +1,4 @@
-import { playerOf } from '../../../app/lesson/player.ts';
+import { lessonsOf } from '../../../app/lesson/lessons.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { openSmallRun, type SmallRun } from './small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
@@ -9,11 +9,11 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/** Opens a glossary term's example: a lesson step, a scripted demo or a small run. `watch` captions the small run. */
+/** Opens a glossary term's example: a lesson step, a demo or a small run. `watch` captions the small run. */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {
-    playerOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
+    lessonsOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
   } else if ('system' in example) {
     storyOf(shell).openDemo(example.system, example.try);
   } else openSmallRun(app, example, watch);

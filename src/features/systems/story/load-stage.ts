@@ -1,10 +1,12 @@
 import type { Language } from '../../../engine/internal.ts';
+import { preload } from '../../../kit/lazy.ts';
+import type { ValueKind } from '../../../i18n/datatypes/record.ts';
 import { loadStoryMessages } from './text/load.ts';
 
-export async function loadSystemStage(language: Language) {
-  const [{ SystemStage }, text] = await Promise.all([
+export async function loadSystemStage(language: Language, valueKind?: ValueKind) {
+  const [stage] = await Promise.all([
     import('./system-stage.tsx'),
-    loadStoryMessages(language),
+    preload(loadStoryMessages, language, valueKind),
   ]);
-  return { SystemStage, text };
+  return { Column: stage.Column, BarControls: stage.BarControls };
 }

@@ -1,8 +1,9 @@
-import { useApp, useMessages, useShell } from '../../../kit/context.ts';
+import { useApp, useMessages, useScreen, useShell } from '../../../kit/context.ts';
 import { Dropdown } from '../../../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { InspectTool, PlayTool, RunHash, SpeedChip, Tool } from '../../../screen/bar/bar.tsx';
+import { PageTools } from '../../../screen/navigation/page-tools.tsx';
 import { StepTrack } from '../../../views/story/step-track.tsx';
 import { seekTime } from '../../../views/systems/demo-script.ts';
 import type { PlannedDemo } from '../../../views/systems/demo-script.ts';
@@ -15,19 +16,26 @@ export function StoryBar({ text }: StoryProps) {
   const { player } = useShell().app;
   const { story, current } = useStory();
   const isCompact = useBreakpoint('compact');
+  const isPresenterView = useScreen((screen) => screen.isPresenterView);
   const tools = (
     <>
       {current && <Tool icon="again" label={bar.again} onClick={() => player.goTo(0)} />}
-      <Tool className="story-try" icon="fault" label={text.tryYourself} onClick={() => story.tryYourself()} />
+      <Tool
+        className="story-try"
+        icon="fault"
+        label={text.tryYourself}
+        onClick={() => story.tryYourself()}
+      />
       <InspectTool />
     </>
   );
   return (
-    <footer className="bar story-bar" aria-label={bar.label}>
+    <div className="story-bar">
       {current && <PlayTool className="solid" />}
-      {isCompact ? (
+      {current && !isCompact && <Timeline text={text} {...current} />}
+      {isCompact || isPresenterView ? (
         <>
-          <NextButton text={text} />
+          {!isPresenterView && <NextButton text={text} />}
           <Dropdown
             className="bar-menu"
             label={
@@ -41,13 +49,11 @@ export function StoryBar({ text }: StoryProps) {
           </Dropdown>
         </>
       ) : (
-        <>
-          {current && <Timeline text={text} {...current} />}
-          <div className="story-tools">{tools}</div>
-        </>
+        <div className="story-tools">{tools}</div>
       )}
+      {isPresenterView && <PageTools />}
       <RunHash />
-    </footer>
+    </div>
   );
 }
 

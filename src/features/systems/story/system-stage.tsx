@@ -2,26 +2,33 @@
 import { Fragment, useEffect, useLayoutEffect, useRef } from 'react';
 import { isModeless } from '../../../app/state/panels.ts';
 import { chaptersOf } from '../../../engine/internal.ts';
-import { useActions, useApp, useMessages, useScreen, useShell } from '../../../kit/context.ts';
+import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useLazy } from '../../../kit/lazy.ts';
 import { useSubject } from '../../../kit/use-subject.ts';
-import { Bar } from '../../../screen/bar/bar.tsx';
+import { FreeBar } from '../../../screen/bar/bar.tsx';
 import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
 import { actorsOf } from '../../../views/systems/story.ts';
 import { DemoColumn } from './demo-column.tsx';
 import { FreeColumn } from './free-column.tsx';
 import { LiveLine } from './live-line.tsx';
 import { StoryBar } from './story-bar.tsx';
+import { loadStoryMessages } from './text/load.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import './system-stage.css';
 
-export function SystemStage({ text }: StoryProps) {
+export function BarControls() {
+  const text = useLazy(loadStoryMessages);
+  return useStory().isFree || !text ? <FreeBar /> : <StoryBar text={text} />;
+}
+
+export function Column() {
+  const text = useLazy(loadStoryMessages);
   const { system: opened, screen } = useShell();
   const { story, source, system, demo, isFree } = useStory();
   const { column } = useMessages().app;
   const isCovered = useApp(({ panel }) => isModeless(panel));
-  const isPresenterView = useScreen(({ isPresenterView }) => isPresenterView);
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
   const service = useApp(({ scenario }) => scenario.shown?.service);
   useLayoutEffect(() => story.open(opened!), [story, opened, isOutdated]);
@@ -30,7 +37,7 @@ export function SystemStage({ text }: StoryProps) {
     screen.setState({ storyClients: actorsOf(demo) });
     return () => screen.setState({ storyClients: null });
   }, [screen, isFree, demo]);
-  if (!source) return null;
+  if (!source || !text) return null;
   const isDemoView =
     !isFree || service === undefined || service === (demo?.view ?? system.views?.[0])?.service;
   return (
@@ -48,7 +55,6 @@ export function SystemStage({ text }: StoryProps) {
         {isFree ? <FreeColumn text={text} /> : <DemoColumn text={text} />}
         <LiveLine text={text} />
       </section>
-      {isFree || isPresenterView ? <Bar /> : <StoryBar text={text} />}
     </>
   );
 }
@@ -106,7 +112,15 @@ function Heading({ text }: StoryProps) {
           </select>
         )}
       </div>
-      {(!isFree || (!demo && !isBorrowed)) && question && <h2>{question.split(/(?<=[.?।] )/).map((sentence, index) => <Fragment key={index}><span>{sentence.trim()}</span>{' '}</Fragment>)}</h2>}
+      {(!isFree || (!demo && !isBorrowed)) && question && (
+        <h2>
+          {question.split(/(?<=[.?।] )/).map((sentence, index) => (
+            <Fragment key={index}>
+              <span>{sentence.trim()}</span>{' '}
+            </Fragment>
+          ))}
+        </h2>
+      )}
     </div>
   );
 }

@@ -9,16 +9,23 @@ import { useLazy } from '../../../kit/lazy.ts';
 import { loadTexts } from '../../../kit/load-system.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit.ts';
 import type { Catalogues } from '../../../wording/time-kit.ts';
-import { goBack, goOn, presenterStore, nextDemoStep, priceOf } from './presenter-navigation.ts';
-import { demoStepText } from './demo-steps.ts';
+import {
+  presenterStore,
+  priceOf,
+  pressBack,
+  pressNext,
+  nextSuggestion,
+} from './presenter-navigation.ts';
+import { suggestionText } from './suggestions.ts';
 import { useStepText } from '../../../views/timeline/use-step-text.ts';
+import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
 
 export function PresenterView() {
   const shell = useShell();
   const words = useMessages();
   const text = useLazy(loadPresenterMessages);
   const catalogues = useLazy(loadCatalogues);
-  const free = useApp((state) => state.openingStep === null);
+  const free = !useApp(inOpening);
   const { system } = shell;
   useEffect(() => presenterStore.setState({ system }), [system]);
   return (
@@ -28,7 +35,11 @@ export function PresenterView() {
       {text && (
         <>
           {/* Phones have no keyboard or presentation remote, so show a Back button. */}
-          <button type="button" className="tool room-tool only-phone" onClick={() => goBack(shell)}>
+          <button
+            type="button"
+            className="tool room-tool only-phone"
+            onClick={() => pressBack(shell)}
+          >
             <ToolIcon kind="undo" />
             <span>{words.buttons.back}</span>
           </button>
@@ -42,9 +53,9 @@ export function PresenterView() {
           </button>
         </>
       )}
-      {/* Hide this button during the guided intro, which has its own Next button. */}
+      {/* Hide this button during the opening, which has its own Next button. */}
       {free && text && (
-        <button type="button" className="button room-next" onClick={() => goOn(shell)}>
+        <button type="button" className="button room-next" onClick={() => pressNext(shell)}>
           {words.buttons.next}
         </button>
       )}
@@ -89,10 +100,10 @@ function useGuideCaption(text: PresenterMessages): string | null {
   const texts = useLazy(loadTexts);
   return useApp(
     useShallow((state) => {
-      if (state.openingStep !== null && state.openingStep !== 'end') return null;
+      if (inOpening(state) && !isScriptOver(state)) return null;
       if (shown.offered)
-        return texts && demoStepText(shell, text, texts, nextDemoStep(shell, screen, shown));
-      if (state.openingStep !== null) return null;
+        return texts && suggestionText(shell, text, texts, nextSuggestion(shell, screen, shown));
+      if (inOpening(state)) return null;
       const price = priceOf(state, shown);
       return price && text.dailyPrice(price);
     }),

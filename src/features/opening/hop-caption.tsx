@@ -1,4 +1,4 @@
-/** Captions the guided intro one network hop at a time, skipping hops with nothing new to report. */
+/** Captions the opening one network hop at a time, skipping hops with nothing new to report. */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { LogEvent } from '../../engine/index.ts';
@@ -10,6 +10,7 @@ import { sentenceOf } from '../../wording/sentence.ts';
 import { useActions, useApp, useShell, useMessages } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { captionText } from '../../wording/caption-text.ts';
+import { promptOf } from '../../app/player/guided.ts';
 
 /** When the user steps through messages one by one, a step with nothing to describe is skipped after this delay. */
 const SKIP_DELAY_MS = 250;
@@ -48,8 +49,8 @@ function Hop({ inspectorText }: { readonly inspectorText: InsideMessages }) {
 }
 
 /**
- * Shows `sentence` as the caption while the user steps through the guided intro one network hop at a time. A hop with
- * no new text is skipped automatically.
+ * Shows `sentence` as the caption while the user steps through the opening one network hop at a time. A hop with no new
+ * text is skipped automatically.
  */
 function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
   const { proceed } = useActions();
@@ -58,7 +59,7 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
     useShallow((state) => [
       state.playhead,
       captionText(words, state).main,
-      state.asked === 'next' && state.panel === null,
+      promptOf(state) === 'next' && state.panel === null,
       state.summary.time === state.playhead,
     ]),
   );
