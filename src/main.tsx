@@ -14,17 +14,20 @@ import { loadWords } from './i18n/load.ts';
 import { keepOffline } from './worker/base/trusted.ts';
 import { watchForNewerBuild } from './shell/newer-build.ts';
 import { retryStylesheets } from './shell/stylesheets.ts';
-import { installFeatures } from './kit/registry.ts';
+import { installFeatures, provided } from './kit/registry.ts';
 import { FEATURES } from './shell/features.ts';
-import { openingScript } from './features/opening/script.ts';
 import { inOpening } from './app/player/guided.ts';
+// Last in the cascade, after the styles of the screen and the features.
+import './shell/shell.css';
+import './shell/live-column.css';
+import './shell/landscape.css';
 
 const container = document.getElementById('root');
 if (!container) throw new Error('the page has no #root');
 
 retryStylesheets();
 installFeatures(FEATURES);
-const app = createBrowserApp(openingScript);
+const app = createBrowserApp(provided('openingScript') ?? undefined);
 const screen = createScreen();
 const root = createRoot(container);
 const page = document.documentElement;

@@ -37,6 +37,7 @@ import {
   isInputLocked,
   lessonPlaceholder,
 } from './player/guided.ts';
+import { hasPanel } from './state/panels.ts';
 
 const SAVE_EVERY_MS = 3000;
 const IN_ADDRESS = ['run', 'comparedRuns', 'playing'] as const;
@@ -272,7 +273,7 @@ class Application implements App {
     this.replays.reset();
     const { title, lock, lesson } = link;
     this.patch({ playing: false, panel: null, title, lock, sharedRun: null });
-    if (lesson) this.player.play(lessonPlaceholder(lesson));
+    if (lesson && hasPanel('learn')) this.player.play(lessonPlaceholder(lesson));
     // Use the current engine revision, even if another revision created the share link.
     const run = { ...link.run, engineRevision: ENGINE_REVISION };
     this.linkRestore.expect(link, run);

@@ -10,16 +10,49 @@ import type { WorkContent, WorkItem, WorkKind } from '../app/state/work.ts';
 import type { Language } from '../i18n/load.ts';
 import type { ShellContext } from './context.ts';
 import type { Load } from './lazy.ts';
+import type { Script } from '../app/player/script.ts';
+import type { CompareMessages } from '../i18n/compare/en.ts';
 
 export interface Feature {
   readonly pages?: readonly PageRecord[];
   readonly sheets?: readonly PanelRecord[];
   readonly inspectTabs?: readonly InspectTab[];
   readonly shortcuts?: readonly Shortcut[];
+  /** Components for named places of the screen. Each decides for itself when to show something. */
+  readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>;
+  readonly provides?: Partial<Provided>;
   /** The form in which My work opens this feature's items. */
   readonly loadWorkForm?: () => Promise<WorkForm>;
   /** Called once, when the page starts. */
   readonly onStart?: (shell: Pick<ShellContext, 'app' | 'screen'>) => void;
+}
+
+export type SlotName =
+  | 'aboveHeader'
+  | 'belowHeader'
+  /** Rendered only while work is unsaved or in conflict. */
+  | 'workAlert'
+  | 'mapOverlay'
+  /** Above everything else on the map. */
+  | 'mapDialog'
+  /** The bar's controls during the opening. */
+  | 'openingBar'
+  | 'barEnd'
+  /** A demo's caption and button, side by side. */
+  | 'comparisonDemo'
+  | 'dialog';
+
+/** What one feature supplies to the rest of the page, which must also work without it. */
+export interface Provided {
+  readonly openingScript: (seed: number) => Script;
+  /** What a lesson shows in place of the map's corner, the caption and the bar. */
+  readonly loadLessonStage: Load<Record<'LessonCorner' | 'Column' | 'LessonBar', ComponentType>>;
+  /** What compared runs show in place of the map and the side column. */
+  readonly loadComparisonStage: Load<{
+    readonly ComparisonView: ComponentType<{ readonly text: CompareMessages }>;
+    readonly text: CompareMessages;
+  }>;
+  readonly enterPresenterView: (shell: ShellContext) => void;
 }
 
 export type Label = Readonly<Record<Language, string>>;

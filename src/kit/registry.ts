@@ -2,7 +2,14 @@
 import { registerPanels } from '../app/state/panels.ts';
 import type { PanelId } from '../app/state/panels.ts';
 import type { Language } from '../i18n/load.ts';
-import type { Feature, InspectTab, PageRecord, PanelRecord, Shortcut } from './feature.ts';
+import type {
+  Feature,
+  InspectTab,
+  PageRecord,
+  PanelRecord,
+  Shortcut,
+  Provided,
+} from './feature.ts';
 
 let installed: readonly Feature[] = [];
 
@@ -40,3 +47,7 @@ export const pagesUnder = (parent?: PanelId): PageRecord[] =>
 
 export const panelTitle = (id: PanelId, language: Language): string =>
   findPanel(id)?.title?.[language] ?? '';
+
+export function provided<Name extends keyof Provided>(name: Name): Provided[Name] | null {
+  return installed.find(({ provides }) => provides?.[name])?.provides?.[name] ?? null;
+}

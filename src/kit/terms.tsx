@@ -6,6 +6,7 @@ import type { State } from '../app/state/state.ts';
 import { findTerms } from '../i18n/glossary-terms.ts';
 import type { Term } from '../i18n/glossary-terms.ts';
 import { useApp, useShell } from './context.ts';
+import { hasPanel } from '../app/state/panels.ts';
 import './terms.css';
 
 const PROSE = /^(p|li|dt|dd|td)$/;
@@ -16,7 +17,9 @@ const NEVER = /^(a|button|label|summary|select|textarea|svg|code|bdi)$/;
  * Turns glossary terms in a string or in JSX prose into links. Pass `isOurs = false` to leave user-written text alone.
  */
 export function linkTerms(node: ReactNode, isOurs = true): ReactNode {
-  return isOurs ? linked(createElement(Fragment, null, node), typeof node === 'string') : node;
+  return isOurs && hasPanel('glossary')
+    ? linked(createElement(Fragment, null, node), typeof node === 'string')
+    : node;
 }
 
 function linked(node: ReactNode, isProse: boolean): ReactNode {

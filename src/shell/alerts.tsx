@@ -2,8 +2,8 @@ import { useStore } from 'zustand';
 import { useScreen, useShell } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { newerBuild } from './newer-build.ts';
+import { Slot } from '../kit/slot.tsx';
 
-const loadWorkAlerts = () => import('../features/my-work/alerts.tsx');
 const loadBanner = () => import('../kit/banner.tsx');
 
 export function AppAlerts() {
@@ -14,10 +14,9 @@ export function AppAlerts() {
   );
   const { reload } = useStore(newerBuild);
   const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
-  const work = useLazy(hasWorkAlert ? loadWorkAlerts : null);
   const kit = useLazy(reload && loadBanner);
   // A reload would lose unsaved work, or interrupt a talk.
-  if (hasWorkAlert) return work && <work.WorkAlerts />;
+  if (hasWorkAlert) return <Slot name="workAlert" />;
   if (!reload || !kit || isPresenting) return null;
   const run = (): void => {
     app.save();

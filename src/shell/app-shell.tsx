@@ -4,12 +4,10 @@ import { useStore } from 'zustand';
 import { Bar, FreeBar } from '../screen/bar/bar.tsx';
 import { Caption } from '../screen/caption/caption.tsx';
 import { DashboardPlace } from '../screen/dashboard/dashboard-place.tsx';
-import { loadComparisonView } from '../features/compare/load-comparison.ts';
 import { Live } from '../screen/live/live.tsx';
 import { Header } from './header/header.tsx';
 import { PageHost } from './page-host.tsx';
 import { ModeRow } from '../screen/mode/mode.tsx';
-import { MapSwitch } from '../features/playground/map-switch.tsx';
 import { PanelHost } from '../screen/panels.tsx';
 import { Phones } from '../screen/phones/phones.tsx';
 import { Toast } from '../screen/toast/toast.tsx';
@@ -17,7 +15,7 @@ import { LanguageCorner, Top } from '../screen/top/top.tsx';
 import { Trouble } from '../screen/trouble/trouble.tsx';
 import { VerdictPlace } from '../screen/verdict/verdict-place.tsx';
 import { useFocusedShell } from '../kit/about.ts';
-import { Shell, useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
+import { Shell, useActions, useApp, useShell, useMessages } from '../kit/context.ts';
 import type { ShellContext } from '../kit/context.ts';
 import { useWithSystem } from '../kit/with-system.ts';
 import { useLazy } from '../kit/lazy.ts';
@@ -25,18 +23,12 @@ import { useNames } from '../kit/names.ts';
 import { TrackPlace } from '../screen/track/track-place.tsx';
 import { TrailPlace } from '../screen/trail/trail-place.tsx';
 import type { Load } from '../kit/lazy.ts';
-import { enabledBugs } from '../app/run/fault-status.ts';
-import { OPENING_SCENARIO } from '../app/run/first-run.ts';
 import { focusOf } from '../app/run/focus.ts';
-import { isAsShipped } from '../engine/index.ts';
 import { isModeless } from '../app/state/panels.ts';
 import { AppAlerts } from './alerts.tsx';
-import { EndPlace } from '../features/opening/end-place.tsx';
-import { OpeningBar } from '../features/opening/opening-bar.tsx';
 import { inOpening, inLesson, layoutStepOf, isRevealed } from '../app/player/guided.ts';
-import './shell.css';
-import './live-column.css';
-import './landscape.css';
+import { Slot } from '../kit/slot.tsx';
+import { provided } from '../kit/registry.ts';
 
 /** `map` is a prop so that the prerendered first frame can pass a static map. */
 export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
@@ -45,85 +37,17 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
   const showsRun = useStore(shell.app.store, ({ page }) => page === null);
   return (
     <Shell value={shell}>
-      {showsRun && <BugBannerSlot />}
+      {showsRun && <Slot name="aboveHeader" />}
       <Header />
       <AppAlerts />
-      {showsRun && <SharedLinkSlot />}
+      {showsRun && <Slot name="belowHeader" />}
       <MainArea map={map} hidden={!showsRun} />
       <PageHost />
       <PanelHost />
-      <TermPlace />
+      <Slot name="dialog" />
       <Live />
     </Shell>
   );
-}
-
-const loadTerm = async (language: ShellContext['language']) =>
-  (await import('../features/learn/glossary/term-dialog.tsx')).loadTermDialog(language);
-
-/** Lazy-loads the glossary dialog when a term is clicked. */
-function TermPlace() {
-  const { app, screen } = useShell();
-  const glossaryTerm = useScreen((state) => state.glossaryTerm);
-  const fail = useCallback(() => {
-    screen.setState({ glossaryTerm: null });
-    app.store.setState({ notice: { key: 'notFetched', parameters: {} } });
-  }, [app, screen]);
-  const loaded = useLazy(glossaryTerm && loadTerm, fail);
-  return glossaryTerm && loaded && <loaded.TermDialog text={loaded.text} term={glossaryTerm} />;
-}
-
-const loadBugBanner: Load<ComponentType> = async () =>
-  (await import('../features/protocol-settings/bug-banner/bug-banner.tsx')).BugBanner;
-
-/** Lazy-loads the injected-bug banner if this run has such a bug, or if a side-by-side run might. */
-function BugBannerSlot() {
-  const wanted = useApp(
-    ({ scenario, comparedRuns }) => comparedRuns.length > 0 || enabledBugs(scenario).length > 0,
-  );
-  const BugBannerComponent = useLazy(
-    wanted ? loadBugBanner : null,
-    useActions().reportPanelLoadFailure,
-  );
-  return BugBannerComponent && createElement(BugBannerComponent);
-}
-
-const loadSharedLink: Load<ComponentType> = async (language) =>
-  (await import('../features/share/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(
-    language,
-  );
-
-function SharedLinkSlot() {
-  const hasLine = useApp(
-    ({ title, lock, embedded, run }) =>
-      title !== null || lock !== 'none' || embedded || isAsShipped(run),
-  );
-  const wanted = useApp(({ sharedRun }) => Boolean(sharedRun)) || hasLine;
-  const [failed, setFailed] = useState(false);
-  const SharedLinkComponent = useLazy(
-    wanted ? loadSharedLink : null,
-    useCallback(() => setFailed(true), []),
-  );
-  if (wanted && SharedLinkComponent) return createElement(SharedLinkComponent);
-  return hasLine && !failed && <div className="lent-awaited" />;
-}
-
-const loadPresenterView: Load<ComponentType> = async () =>
-  (await import('../features/teach/presenter/presenter-view.tsx')).PresenterView;
-
-function PresenterPlace() {
-  const isPresenterView = useScreen((state) => state.isPresenterView);
-  const view = useLazy(isPresenterView ? loadPresenterView : null);
-  return isPresenterView && view && createElement(view);
-}
-
-const loadPlate: Load<ComponentType> = async () =>
-  (await import('../features/systems/story/story.tsx')).StoryCard;
-
-function SystemPlace() {
-  const wanted = useApp((state) => !inOpening(state) && state.run.scenario !== OPENING_SCENARIO);
-  const Plate = useLazy(wanted ? loadPlate : null);
-  return <div className="system-place">{wanted && Plate && createElement(Plate)}</div>;
 }
 
 const loadScoreboard: Load<ComponentType> = async () =>
@@ -139,8 +63,6 @@ function ScoreboardPlace() {
   return wanted && Scoreboard && createElement(Scoreboard);
 }
 
-const loadLesson = () => import('../features/learn/lesson/lesson.tsx');
-
 /** Lazy-loads the open lesson's components. `awaited` is true while they load. */
 function useLesson() {
   const { reportPanelLoadFailure } = useActions();
@@ -150,7 +72,7 @@ function useLesson() {
     setFailed(true);
     reportPanelLoadFailure();
   }, [reportPanelLoadFailure]);
-  const loaded = useLazy(learning ? loadLesson : null, fail);
+  const loaded = useLazy(learning ? provided('loadLessonStage') : null, fail);
   return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
 }
 
@@ -166,7 +88,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
   const seekStatus = useApp((state) => state.seekStatus);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
   const beside = useLazy(
-    comparing ? loadComparisonView : null,
+    comparing ? provided('loadComparisonStage') : null,
     useActions().reportPanelLoadFailure,
   );
   const { lesson, awaited } = useLesson();
@@ -175,13 +97,12 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
     <div className="map">
       {map}
       {lesson ? <lesson.LessonCorner /> : <LanguageCorner />}
-      <MapSwitch />
-      <SystemPlace />
+      <Slot name="mapOverlay" />
       <TrailPlace overMap />
       <TrackPlace part="close-up" />
       <ScoreboardPlace />
       <Trouble />
-      <EndPlace />
+      <Slot name="mapDialog" />
     </div>
   );
   return (
@@ -223,8 +144,8 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
         <lesson.LessonBar />
       ) : (
         <Bar>
-          {isLive ? <FreeBar /> : <OpeningBar />}
-          <PresenterPlace />
+          {isLive ? <FreeBar /> : <Slot name="openingBar" />}
+          <Slot name="barEnd" />
         </Bar>
       )}
       {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}

@@ -13,10 +13,9 @@ import type { ShellContext } from '../kit/context.ts';
 import { createScreen } from '../kit/screen.ts';
 import { sharePaths } from './shared-paths.ts';
 import { createWorkLibrary } from '../app/my-work/library.ts';
-import { installFeatures } from '../kit/registry.ts';
+import { installFeatures, provided } from '../kit/registry.ts';
 import { FEATURES } from './features.ts';
 import { OPENING_SEED } from '../app/run/first-run.ts';
-import { openingScript } from '../features/opening/script.ts';
 import { guidedAt } from '../app/player/guided.ts';
 
 /**
@@ -31,9 +30,10 @@ const STILLS = [
 ] as const;
 
 function stillShell(): ShellContext {
+  const openingScript = provided('openingScript');
   const state: State = {
     ...initialState(NOTHING_SAVED, false),
-    guided: guidedAt(openingScript(OPENING_SEED), 0),
+    guided: openingScript && guidedAt(openingScript(OPENING_SEED), 0),
   };
   const app: App = {
     store: createStore<State>(() => state),

@@ -145,7 +145,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   // Features never import each other. What two of them need moves down.
   'features/*/': [...FEATURE, ...APP],
   'features/index.ts': [],
-  'shell/': [...FEATURE, 'features/'],
+  'shell/': FEATURE,
+  'shell/features.ts': ['kit/feature.ts', 'features/index.ts', 'features/*/feature.ts'],
   '*.tsx': [...FEATURE, 'shell/', 'worker/base/'],
 
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],

@@ -1,5 +1,6 @@
 import type { Feature } from '../../kit/feature.ts';
 import { toggleSideBySide } from '../../kit/side-by-side.ts';
+import { loadComparisonView } from './load-comparison.ts';
 
 export const feature: Feature = {
   shortcuts: [
@@ -13,4 +14,5 @@ export const feature: Feature = {
       },
     },
   ],
+  provides: { loadComparisonStage: loadComparisonView },
 };

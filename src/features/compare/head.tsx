@@ -6,15 +6,13 @@ import { useActions, useApp, useScreen, useShell } from '../../kit/context.ts';
 import { runUnder } from '../../kit/compare-modes.ts';
 import { useComparedChoices } from '../../kit/controls.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { useLazy } from '../../kit/lazy.ts';
 import { useEverySystem } from '../../kit/systems.ts';
 import { headlineOf, systemNames } from './headline.ts';
 import { demoIdOf } from '../../app/player/guided.ts';
+import { Slot } from '../../kit/slot.tsx';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
-
-const loadTryBar = () => import('../systems/story/try-bar.tsx');
 
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
 
@@ -35,7 +33,6 @@ export function ComparisonHeader(props: {
   const usesPhones = shell.system?.record.tries
     ?.find(({ id }) => id === tryId)
     ?.steps.some(({ action }) => action?.kind === 'invoke');
-  const tryBar = useLazy(isTry ? loadTryBar : null);
   // Captions describe the first compared run only, so they are prefixed with its name.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
   // Name a winner only if the runs differ in configuration but have the same interventions (`interventions`) and seed.
@@ -64,7 +61,7 @@ export function ComparisonHeader(props: {
         {caption ?? headline ?? text.means(differences)}
       </p>
       {children}
-      {isTry && tryBar && <tryBar.TryBar />}
+      {isTry && <Slot name="comparisonDemo" />}
       {!isTry && comparedRuns.length + 1 < MAX_SYSTEMS && (
         <button type="button" className="button quiet only-wide" onClick={add}>
           {text.add}

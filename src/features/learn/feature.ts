@@ -1,4 +1,5 @@
 import type { Feature } from '../../kit/feature.ts';
+import { TermPlace } from './glossary/term-place.tsx';
 
 export const feature: Feature = {
   pages: [
@@ -44,4 +45,6 @@ export const feature: Feature = {
     { id: 'cells', load: async () => (await import('./sheets/all.ts')).CellsPanel },
   ],
   loadWorkForm: async () => (await import('./work-form.ts')).workForm,
+  slots: { dialog: TermPlace },
+  provides: { loadLessonStage: () => import('./lesson/lesson.tsx') },
 };

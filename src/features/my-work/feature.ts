@@ -1,4 +1,5 @@
 import type { Feature } from '../../kit/feature.ts';
+import { lazyComponent } from '../../kit/slot.tsx';
 
 export const feature: Feature = {
   pages: [
@@ -16,4 +17,5 @@ export const feature: Feature = {
       formerIds: ['open'],
     },
   ],
+  slots: { workAlert: lazyComponent(async () => (await import('./alerts.tsx')).WorkAlerts) },
 };

@@ -3,10 +3,13 @@ import { DrawnText } from '../../kit/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../kit/context.ts';
 import { linkTerms } from '../../kit/terms.tsx';
 import { inOpening, isScriptOver } from '../../app/player/guided.ts';
+import { hasPanel } from '../../app/state/panels.ts';
 import './end-card.css';
 
 export function EndCard() {
-  const shown = useApp((state) => inOpening(state) && isScriptOver(state) && state.violationMoment === null);
+  const shown = useApp(
+    (state) => inOpening(state) && isScriptOver(state) && state.violationMoment === null,
+  );
   return shown ? <Card /> : null;
 }
 
@@ -51,14 +54,14 @@ function Card() {
             </button>
             {!isPresenterView && (
               <>
-                {(['learn', 'systems', 'own'] as const).map((door) => (
+                {(['learn', 'systems', 'editor'] as const).filter(hasPanel).map((page) => (
                   <button
-                    key={door}
+                    key={page}
                     type="button"
                     className="button quiet"
-                    onClick={leaveFor(door === 'own' ? 'editor' : door)}
+                    onClick={leaveFor(page)}
                   >
-                    {words.doors[door]}
+                    {words.doors[page === 'editor' ? 'own' : page]}
                   </button>
                 ))}
                 <button

@@ -1,3 +1,9 @@
 import type { Feature } from '../../kit/feature.ts';
+import { EndPlace } from './end-place.tsx';
+import { OpeningBar } from './opening-bar.tsx';
+import { openingScript } from './script.ts';
 
-export const feature: Feature = {};
+export const feature: Feature = {
+  slots: { openingBar: OpeningBar, mapDialog: EndPlace },
+  provides: { openingScript },
+};

@@ -1,4 +1,5 @@
 import type { Feature } from '../../kit/feature.ts';
+import { MapSwitch } from './map-switch.tsx';
 
 export const feature: Feature = {
   sheets: [
@@ -8,4 +9,5 @@ export const feature: Feature = {
       load: async () => (await import('./speed/speed.tsx')).SpeedPanel,
     },
   ],
+  slots: { mapOverlay: MapSwitch },
 };

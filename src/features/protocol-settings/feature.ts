@@ -1,4 +1,5 @@
 import type { Feature } from '../../kit/feature.ts';
+import { BugBannerSlot } from './bug-banner/slot.tsx';
 
 export const feature: Feature = {
   sheets: [
@@ -10,4 +11,5 @@ export const feature: Feature = {
       load: async () => (await import('./sheet.tsx')).ProtocolSettings,
     },
   ],
+  slots: { aboveHeader: BugBannerSlot },
 };

@@ -1,4 +1,5 @@
 import type { Feature } from '../../kit/feature.ts';
+import { SharedLinkSlot } from './shared-link/slot.tsx';
 
 export const feature: Feature = {
   sheets: [
@@ -9,4 +10,5 @@ export const feature: Feature = {
       load: async () => (await import('./share.tsx')).SharePanel,
     },
   ],
+  slots: { belowHeader: SharedLinkSlot },
 };

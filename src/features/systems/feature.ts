@@ -1,4 +1,6 @@
 import type { Feature } from '../../kit/feature.ts';
+import { SystemPlace } from './story/system-place.tsx';
+import { lazyComponent } from '../../kit/slot.tsx';
 
 export const feature: Feature = {
   pages: [
@@ -34,4 +36,8 @@ export const feature: Feature = {
       load: async () => (await import('./grid/grid-panel.tsx')).GridPanel,
     },
   ],
+  slots: {
+    mapOverlay: SystemPlace,
+    comparisonDemo: lazyComponent(async () => (await import('./story/try-bar.tsx')).TryBar),
+  },
 };

@@ -1,5 +1,6 @@
 import type { Feature } from '../../kit/feature.ts';
-import { enterPresenterOnPageDown } from './presenter/presenter.ts';
+import { enterPresenterOnPageDown, enterPresenterView } from './presenter/presenter.ts';
+import { PresenterPlace } from './presenter/presenter-place.tsx';
 
 export const feature: Feature = {
   pages: [
@@ -17,4 +18,6 @@ export const feature: Feature = {
     },
   ],
   onStart: enterPresenterOnPageDown,
+  slots: { barEnd: PresenterPlace },
+  provides: { enterPresenterView },
 };

@@ -15,6 +15,7 @@ import type { LessonTextContext } from '../../views/lessons/lesson-text.ts';
 import { Handout, Sheet } from './handout.tsx';
 import { panelTitle } from '../../kit/registry.ts';
 import { inOpening } from '../../app/player/guided.ts';
+import { hasPanel } from '../../app/state/panels.ts';
 import '../../views/lessons/learn.css';
 import './teach.css';
 
@@ -63,6 +64,8 @@ export function TeachPage() {
     if (isOpening) actions.skipOpening();
     actions.openPanel('maker');
   };
+  // Talks and handouts are made of lessons.
+  const hasLessons = hasPanel('learn');
   const handoutOf =
     typeof subject === 'number' ? subject : (subject === 'current' && lesson) || USUAL_TALK;
   return (
@@ -73,18 +76,22 @@ export function TeachPage() {
           {!isOpening &&
             option('current', text.current, lesson ? titleOf(context, lesson) : runTitle)}
           {option('opening', text.opening, text.openingHint)}
-          {TALKS.map((n) => option(n, text.minutes({ n }), text.talk))}
+          {hasLessons && TALKS.map((n) => option(n, text.minutes({ n }), text.talk))}
         </fieldset>
         <Button onClick={present}>{text.start}</Button>
         <p className="second">{text.how}</p>
       </PageSection>
-      <PageSection title={text.own}>
-        <div className="page-cards">
-          <CardButton title={maker.title} hint={maker.means} onPress={makeLesson} />
-        </div>
-      </PageSection>
-      {/* The key discards a handout that was prepared for another subject. */}
-      <Notes key={subject} context={context} lessonOrTalk={handoutOf} />
+      {hasLessons && (
+        <>
+          <PageSection title={text.own}>
+            <div className="page-cards">
+              <CardButton title={maker.title} hint={maker.means} onPress={makeLesson} />
+            </div>
+          </PageSection>
+          {/* The key discards a handout that was prepared for another subject. */}
+          <Notes key={subject} context={context} lessonOrTalk={handoutOf} />
+        </>
+      )}
     </Page>
   );
 }

@@ -15,6 +15,7 @@ import { useLazy } from '../../kit/lazy.ts';
 import { OptionSelect } from '../../kit/option-select.tsx';
 import { fillInSettings } from '../../wording/setting-text.ts';
 import { ModeNumbers, SettingsButton } from './mode.tsx';
+import { hasPanel } from '../../app/state/panels.ts';
 import './choice-row.css';
 
 const BUTTONS_MAX = 4;
@@ -64,7 +65,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
             {text?.sliders[sliders.length === 1 ? 'compareShort' : 'open']}
           </button>
         )}
-        {hasModes && (
+        {hasModes && hasPanel('cap') && (
           <button
             type="button"
             className="link only-wide"

@@ -11,10 +11,9 @@ import { Panel } from '../../../kit/panel/panel.tsx';
 import { useSystemText } from '../../../kit/system.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import { enterPresenterView } from '../../teach/presenter/presenter.ts';
 import { tryTitle, useEnding } from '../../../views/systems/use-said.ts';
 import { playDemo } from '../../../views/systems/demo-script.ts';
-import { panelTitle } from '../../../kit/registry.ts';
+import { panelTitle, provided } from '../../../kit/registry.ts';
 import './systems.css';
 
 interface Props {
@@ -48,7 +47,7 @@ export function SystemPanel() {
   if (!text) return null;
   const toRoom = () => {
     openPanel(null);
-    enterPresenterView(shell);
+    provided('enterPresenterView')?.(shell);
   };
   const { tries = [], endings } = system?.record ?? {};
   const demos = tries.length > 0 && (

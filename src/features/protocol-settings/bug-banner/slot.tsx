@@ -1,0 +1,20 @@
+import { createElement } from 'react';
+import type { ComponentType } from 'react';
+import { useActions, useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import type { Load } from '../../../kit/lazy.ts';
+import { enabledBugs } from '../../../app/run/fault-status.ts';
+
+const loadBugBanner: Load<ComponentType> = async () => (await import('./bug-banner.tsx')).BugBanner;
+
+/** Lazy-loads the injected-bug banner if this run has such a bug, or if a side-by-side run might. */
+export function BugBannerSlot() {
+  const wanted = useApp(
+    ({ scenario, comparedRuns }) => comparedRuns.length > 0 || enabledBugs(scenario).length > 0,
+  );
+  const BugBannerComponent = useLazy(
+    wanted ? loadBugBanner : null,
+    useActions().reportPanelLoadFailure,
+  );
+  return BugBannerComponent && createElement(BugBannerComponent);
+}

@@ -1,0 +1,24 @@
+import { createElement, useCallback, useState } from 'react';
+import type { ComponentType } from 'react';
+import { useApp } from '../../../kit/context.ts';
+import { useLazy } from '../../../kit/lazy.ts';
+import type { Load } from '../../../kit/lazy.ts';
+import { isAsShipped } from '../../../engine/index.ts';
+
+const loadSharedLink: Load<ComponentType> = async (language) =>
+  (await import('./shared-link-banner.tsx')).loadSharedLinkBanner(language);
+
+export function SharedLinkSlot() {
+  const hasLine = useApp(
+    ({ title, lock, embedded, run }) =>
+      title !== null || lock !== 'none' || embedded || isAsShipped(run),
+  );
+  const wanted = useApp(({ sharedRun }) => Boolean(sharedRun)) || hasLine;
+  const [failed, setFailed] = useState(false);
+  const SharedLinkComponent = useLazy(
+    wanted ? loadSharedLink : null,
+    useCallback(() => setFailed(true), []),
+  );
+  if (wanted && SharedLinkComponent) return createElement(SharedLinkComponent);
+  return hasLine && !failed && <div className="lent-awaited" />;
+}
