@@ -16,7 +16,7 @@ import {
 import type { Saved } from './persistence/saved.ts';
 import type { Storage } from './state/storage.ts';
 import type { State } from './state/state.ts';
-import type { LazyFeatures } from './lazy-features.ts';
+import type { LazyCode } from './lazy-code.ts';
 import type { WorkLibrary } from './state/work.ts';
 import { createWorkLibrary } from './my-work/library.ts';
 import { importReleasedDrafts } from './my-work/released-drafts.ts';
@@ -27,7 +27,7 @@ export class Autosave {
   /** Storage for runs and drafts saved as text. */
   readonly storage: Storage;
   readonly work: WorkLibrary;
-  private readonly ports: Pick<AppPorts, 'storage' | 'tabStorage' | 'address' | 'lazyFeatures'>;
+  private readonly ports: Pick<AppPorts, 'storage' | 'tabStorage' | 'address' | 'lazyCode'>;
   /** The state that this tab last saved. */
   private lastSaved: Saved;
   private savedAsText: Run | null | undefined = undefined;
@@ -58,32 +58,28 @@ export class Autosave {
   }
 
   /** The run and playhead of the last visit, or null. */
-  lastSession(features: LazyFeatures): LinkContent | null {
+  lastSession(code: LazyCode): LinkContent | null {
     const { fragment, playhead } = this.saved;
-    if (fragment === '') return features.openSavedRun(readRunText(this.storage), playhead);
-    const opened = fragment === null ? null : features.openFragment(fragment);
+    if (fragment === '') return code.openSavedRun(readRunText(this.storage), playhead);
+    const opened = fragment === null ? null : code.openFragment(fragment);
     return opened?.ok ? opened.link : null;
   }
 
   /** Saves the session. `fragmentOf` encodes the run as a URL fragment; pass null during the opening. */
-  save(
-    state: State,
-    openingSeen: boolean,
-    fragmentOf: ((features: LazyFeatures) => string) | null,
-  ): void {
-    const features = fragmentOf && this.ports.lazyFeatures.getIfLoaded();
-    if (fragmentOf && !features) {
+  save(state: State, openingSeen: boolean, fragmentOf: (() => string) | null): void {
+    const code = fragmentOf && this.ports.lazyCode.getIfLoaded();
+    if (fragmentOf && !code) {
       // The share link encoder has not loaded yet. Start loading it, and keep the previously saved run for now.
-      this.ports.lazyFeatures.load().catch(() => undefined);
+      this.ports.lazyCode.load().catch(() => undefined);
       const { fragment, playhead } = this.lastSaved;
       this.write({ ...savedFrom(state, openingSeen, fragment), playhead });
       return;
     }
-    const fragment = features && fragmentOf ? fragmentOf(features) : null;
+    const fragment = code && fragmentOf ? fragmentOf() : null;
     const before = this.lastSaved;
     this.write(savedFrom(state, openingSeen, fragment));
     const moved = !isRunUnchanged(before, this.lastSaved);
-    this.saveRunText(features && fragment === '' ? features : null, state.run, moved);
+    this.saveRunText(code && fragment === '' ? code : null, state.run, moved);
     // Update the URL too; a stale one would make a reload open a different run.
     if (fragment !== null) this.ports.address.write(fragment);
   }
@@ -96,17 +92,17 @@ export class Autosave {
   }
 
   /**
-   * Saves a run that is too large for a URL as text in storage. If `features` is null, clears this tab's saved text
+   * Saves a run that is too large for a URL as text in storage. If `code` is null, clears this tab's saved text
    * instead. Overwrites another tab's text only if this tab's run has changed (`moved`).
    */
-  private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
-    const run = features && shown;
+  private saveRunText(code: LazyCode | null, shown: Run, moved: boolean): void {
+    const run = code && shown;
     if (run === null && this.savedAsText === null) return;
     const { storage, tabStorage } = this.ports;
     const isOurs = readRunText(storage) === readRunText(tabStorage);
     if (run === this.savedAsText && (isOurs || !moved)) return;
     this.savedAsText = run;
-    const text = features && run ? features.runFileText(run) : '';
+    const text = code && run ? code.runFileText(run) : '';
     // Write to the per-tab and the shared storage separately, since one may be full while the other is not.
     writeRunText(tabStorage, text);
     if (run || isOurs) writeRunText(storage, text);

@@ -32,7 +32,7 @@ const everyFrame: AppPorts['everyFrame'] = (tick) => {
 /** Creates the app without starting it. */
 export function createBrowserApp(openingScript?: AppPorts['openingScript']): App {
   const motionQuery = window.matchMedia('(prefers-reduced-motion: reduce)');
-  const lazyFeatures = lazyModule(() => import('./lazy-features.ts'));
+  const lazyCode = lazyModule(() => import('./lazy-code.ts'));
   syncHistoryEntry();
   const { search } = window.location;
   const embedded = new URLSearchParams(search).has('embed');
@@ -48,7 +48,7 @@ export function createBrowserApp(openingScript?: AppPorts['openingScript']): App
     reloaded: performance
       .getEntriesByType('navigation')
       .some((entry) => 'type' in entry && entry.type === 'reload'),
-    lazyFeatures,
+    lazyCode,
     device: navigator,
     embedded,
     panel: pageIn(search),
@@ -56,9 +56,9 @@ export function createBrowserApp(openingScript?: AppPorts['openingScript']): App
   });
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   followHistory(app, (then) => {
-    if (lazyFeatures.getIfLoaded()) then();
+    if (lazyCode.getIfLoaded()) then();
     // Continue even if lazy loading fails. The failure is reported when the share link is opened.
-    else void lazyFeatures.load().then(then, then);
+    else void lazyCode.load().then(then, then);
   });
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'hidden') app.save();

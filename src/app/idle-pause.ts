@@ -1,7 +1,7 @@
 /** Pauses playback when the user is idle, to save battery and to keep an unattended run from reaching its end. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Actions, State } from './state/state.ts';
-import { CHANGING } from './guarded.ts';
+import { CHANGING } from './actions/lock-guard.ts';
 import { inOpening, inLesson } from './player/guided.ts';
 
 export const IDLE_PAUSE_MS = 180_000;

@@ -1,47 +1,34 @@
 /** Applies the user's interventions to the run in order, and shows a notice for each result. */
-import type { StoreApi } from 'zustand/vanilla';
 import type { Change as Asked, InterventionRefusal, Replacement } from '../engine/index.ts';
 import type { UntimedIntervention } from '../worker/shared/messages.ts';
 import { lastUndoGroup } from '../worker/shared/undo-group.ts';
 import { CHANGES, isWaiting, focusOf } from './run/focus.ts';
 import { stormy } from './run/fault-status.ts';
 import { nothingNotice } from './run/intervention-notices.ts';
-import type { ComparisonRuns } from './compare/comparison-runs.ts';
-import type { Replays } from './replays.ts';
-import type { RunSession } from './run/session.ts';
 import type { State } from './state/state.ts';
 import type { SubmittedIntervention } from './run/result-notices.ts';
-import type { Player } from './player/player.ts';
 import { isScriptOver, isInputPrompted } from './player/guided.ts';
-
-interface Parts {
-  readonly store: StoreApi<State>;
-  readonly session: RunSession;
-  readonly player: Player;
-  readonly replays: Replays;
-  /** The compared runs, or null if none were ever opened. */
-  readonly comparisons: () => ComparisonRuns | null;
-}
+import type { AppParts } from './parts.ts';
 
 type Request = Pick<UntimedIntervention & { kind: 'invoke' }, 'client' | 'act'>;
 
 const perMille = (where: number): number => Math.min(1000, Math.max(0, Math.round(where)));
 
 export class InterventionController {
-  private readonly ports: Parts;
+  private readonly app: AppParts;
   /** The last intervention sent to the worker and not yet answered. */
   private pending: SubmittedIntervention | null = null;
 
-  constructor(parts: Parts) {
-    this.ports = parts;
+  constructor(app: AppParts) {
+    this.app = app;
   }
 
   private get state(): State {
-    return this.ports.store.getState();
+    return this.app.store.getState();
   }
 
   private patch(state: Partial<State>): void {
-    this.ports.store.setState(state);
+    this.app.store.setState(state);
   }
 
   reset(): void {
@@ -54,9 +41,9 @@ export class InterventionController {
     if (
       nothing &&
       pending &&
-      this.ports
-        .comparisons()
-        ?.tryIntervention(pending.intervention, () => this.reportRefusal(refusal)) === true
+      this.app.comparisons?.tryIntervention(pending.intervention, () =>
+        this.reportRefusal(refusal),
+      ) === true
     )
       return;
     this.reportRefusal(refusal);
@@ -66,10 +53,10 @@ export class InterventionController {
     const { pending } = this;
     this.pending = null;
     if (refusal.kind === 'changes-nothing' && pending?.intervention === null)
-      this.ports.session.showNotice({ key: 'nothingBroken', parameters: this.stormParameters() });
+      this.app.session.showNotice({ key: 'nothingBroken', parameters: this.stormParameters() });
     else if (refusal.kind === 'changes-nothing')
-      this.ports.session.showNotice(nothingNotice(pending?.intervention ?? null));
-    else this.ports.session.showNotice({ key: refusal.kind, parameters: {} });
+      this.app.session.showNotice(nothingNotice(pending?.intervention ?? null));
+    else this.app.session.showNotice({ key: refusal.kind, parameters: {} });
   }
 
   onApplied(): void {
@@ -84,9 +71,9 @@ export class InterventionController {
       this.patch({ playing: true });
     const { run, scenario } = this.state;
     const stormParameters = this.stormParameters();
-    this.ports.replays.whenFeaturesLoad(({ interventionNotice }) => {
+    this.app.replays.whenCodeLoads(({ interventionNotice }) => {
       const notice = interventionNotice(pending, run.interventions, scenario, stormParameters);
-      if (notice) this.ports.session.showNotice(notice);
+      if (notice) this.app.session.showNotice(notice);
     });
   }
 
@@ -119,22 +106,21 @@ export class InterventionController {
   readonly intervene = (intervention: UntimedIntervention): void => this.submit([intervention]);
 
   private submit(interventions: readonly UntimedIntervention[]): void {
-    if (this.ports.player.intercept(interventions[0]!)) return;
+    if (this.app.player.intercept(interventions[0]!)) return;
     if (!this.mayActNow(() => this.submit(interventions))) return;
     // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
     this.patch({ notice: null, sharedRun: null });
-    if (this.ports.session.intervene(interventions))
-      this.pending = this.pendingOf(interventions[0]!);
+    if (this.app.session.intervene(interventions)) this.pending = this.pendingOf(interventions[0]!);
   }
 
   /** Sends all the requests at one instant or, if one of their clients is busy, none. */
   private invoke(...requests: readonly Request[]): void {
-    if (!requests[0] || this.ports.player.intercept({ kind: 'invoke', ...requests[0] })) return;
+    if (!requests[0] || this.app.player.intercept({ kind: 'invoke', ...requests[0] })) return;
     for (const { client } of requests) {
       const phone = this.state.summary.phones.find((candidate) => candidate.client === client);
-      const systems = this.ports.comparisons()?.runsAwaitingReply(client) ?? '';
+      const systems = this.app.comparisons?.runsAwaitingReply(client) ?? '';
       if (systems !== '' || (phone && isWaiting(phone))) {
-        this.ports.session.showNotice({ key: 'busy', parameters: { client, systems } });
+        this.app.session.showNotice({ key: 'busy', parameters: { client, systems } });
         return;
       }
     }
@@ -160,15 +146,15 @@ export class InterventionController {
 
   /** Repairs all faults as a single undo step. */
   readonly repairAll = (): void => {
-    if (this.ports.player.intercept({ kind: 'repair' })) return;
+    if (this.app.player.intercept({ kind: 'repair' })) return;
     if (!this.mayActNow(this.repairAll)) return;
     this.patch({ notice: null });
-    if (this.ports.session.repairAll()) this.pending = this.pendingOf(null);
+    if (this.app.session.repairAll()) this.pending = this.pendingOf(null);
   };
 
   /** True if the user may act now: the run is not over and the worker is free. If it is busy, queues `retry`. */
   private mayActNow(retry: () => void): boolean {
-    const { session, replays } = this.ports;
+    const { session, replays } = this.app;
     if (session.isAtTimeLimit) session.showFinishedNotice();
     else if (replays.mustQueue) replays.enqueue(retry);
     else return true;
@@ -193,7 +179,7 @@ export class InterventionController {
   }
 
   readonly undo = (): void => {
-    const { player, session, replays } = this.ports;
+    const { player, session, replays } = this.app;
     if (isInputPrompted(this.state)) {
       // Only a presenter may go back from the closing card.
       if (this.state.isPresenterPaced || !isScriptOver(this.state)) player.back();
@@ -206,14 +192,14 @@ export class InterventionController {
   private undoIntervention(): void {
     const last = lastUndoGroup(this.state.run.interventions);
     if (last.length === 0) return;
-    this.ports.session.undo();
-    this.ports.replays.whenFeaturesLoad(({ undoneNotice }) =>
-      this.ports.session.showNotice(undoneNotice(last)),
+    this.app.session.undo();
+    this.app.replays.whenCodeLoads(({ undoneNotice }) =>
+      this.app.session.showNotice(undoneNotice(last)),
     );
   }
 
   readonly redo = (): void => {
-    const { session, replays } = this.ports;
+    const { session, replays } = this.app;
     if (isInputPrompted(this.state)) return;
     if (replays.mustQueue) {
       // Defer the redo, because the preceding undo may still be in flight.

@@ -8,12 +8,12 @@ import type { RunSession } from './run/session.ts';
 import type { State } from './state/state.ts';
 import { InterventionNotices } from './intervention-notices.ts';
 import { SkippedRequests } from './skipped-requests.ts';
-import type { LazyFeatures } from './lazy-features.ts';
+import type { AppParts } from './parts.ts';
 
 export class LinkRestore {
   private readonly store: StoreApi<State>;
   private readonly session: RunSession;
-  private readonly features: () => LazyFeatures | null;
+  private readonly lazyCode: AppParts['lazyCode'];
   private readonly skipped: SkippedRequests;
   private readonly interventions: InterventionNotices;
   /** The share link being opened, and the run created from it. */
@@ -21,10 +21,10 @@ export class LinkRestore {
   /** True if the run being loaded is the user's own, restored after a page reload. */
   private isReload = false;
 
-  constructor(store: StoreApi<State>, session: RunSession, features: () => LazyFeatures | null) {
+  constructor({ store, session, lazyCode }: AppParts) {
     this.store = store;
     this.session = session;
-    this.features = features;
+    this.lazyCode = lazyCode;
     this.skipped = new SkippedRequests(store);
     this.interventions = new InterventionNotices(store);
   }
@@ -55,7 +55,7 @@ export class LinkRestore {
 
   dismissSharedBanner(play: boolean): void {
     const { store, session } = this;
-    if (play) session.seek(this.features()?.playbackStart(store.getState()) ?? CURTAIN);
+    if (play) session.seek(this.lazyCode.getIfLoaded()?.playbackStart(store.getState()) ?? CURTAIN);
     store.setState({ sharedRun: null, ...(play && { playing: true }) });
   }
 
@@ -79,7 +79,7 @@ export class LinkRestore {
     const state = store.getState();
     // Compare the replay with the sender's result only if the run and playhead still match the share link.
     const sent = state.run === run && session.playhead === link.playhead;
-    const notice = sent && this.features()?.replayNotice(link, state);
+    const notice = sent && this.lazyCode.getIfLoaded()?.replayNotice(link, state);
     if (notice) session.showNotice(notice);
     else if (sent && this.isReload) session.showNotice({ key: 'restored', parameters: {} });
     // These notices may have replaced a warning, which is then shown again after them.

@@ -4,7 +4,7 @@ import type { LazyModule } from './lazy-module.ts';
 import type { Playground } from './state/destinations.ts';
 import type { ListableStorage, Storage } from './state/storage.ts';
 import type { State } from './state/state.ts';
-import type { LazyFeatures } from './lazy-features.ts';
+import type { LazyCode } from './lazy-code.ts';
 import type { Script } from './player/script.ts';
 
 export interface AppPorts {
@@ -36,5 +36,5 @@ export interface AppPorts {
   readonly playground?: Playground | null;
   /** The device's cores and battery state. If absent, the app does not prefetch the run in other consistency modes. */
   readonly device?: Device;
-  readonly lazyFeatures: LazyModule<LazyFeatures>;
+  readonly lazyCode: LazyModule<LazyCode>;
 }

@@ -1,55 +1,40 @@
-import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Mode } from '../engine/index.ts';
 import type { RunChange, UndoStep, RunVersion } from './state/changes.ts';
 import { UNSHARED_RUN_STATE } from './run/initial.ts';
 import type { ModePrefetcher } from './compare/prefetch.ts';
-import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import { currentMode } from './run/main-service.ts';
 import { CURTAIN } from './run/first-run.ts';
 import { REWIND_MS } from './run/pacing.ts';
 import type { LoadOptions } from './run/session-ports.ts';
-import type { RunSession } from './run/session.ts';
 import type { State, SettingChange as Setting, Switched } from './state/state.ts';
-import type { LazyFeatures } from './lazy-features.ts';
-import type { Player } from './player/player.ts';
+import type { LazyCode } from './lazy-code.ts';
 import { inOpening, isInputPrompted } from './player/guided.ts';
-
-export interface ReplayPorts {
-  readonly store: StoreApi<State>;
-  readonly session: RunSession;
-  readonly player: Player;
-  readonly restartOpening: (seed: number) => void;
-  /** The compared runs, or null if none were ever opened. */
-  readonly comparisons: () => ComparisonRuns | null;
-  readonly withFeatures: (then: (features: LazyFeatures) => void) => void;
-  /** Simulates the run in other modes in the background. Undefined until its code has loaded. */
-  readonly prefetch: () => ModePrefetcher | undefined;
-  readonly save: () => void;
-}
+import type { AppParts } from './parts.ts';
 
 /** Maximum undo depth for changes to the whole run, such as its mode, settings or seed. Each entry holds a run. */
 const MOST_CHANGES = 200;
 
 export class Replays {
-  private readonly ports: ReplayPorts;
+  private readonly app: AppParts;
   /** A FIFO queue of changes to the run, such as a new mode, that must wait until the worker is free. */
   private queuedChanges: (() => void)[] = [];
   /** Incremented when the run is replaced, to discard late callbacks for the previous run. */
   private runGeneration = 0;
   private isDequeuing = false;
+  /** Simulates the run in other modes in the background. Undefined until its code has loaded. */
   prefetch: ModePrefetcher | undefined;
 
-  constructor(ports: ReplayPorts) {
-    this.ports = ports;
+  constructor(app: AppParts) {
+    this.app = app;
   }
 
   private get state(): State {
-    return this.ports.store.getState();
+    return this.app.store.getState();
   }
 
   /** True while the main run or a compared run has work in flight. Further changes must wait. */
   get busy(): boolean {
-    return this.ports.session.busy || this.ports.comparisons()?.isIntervening === true;
+    return this.app.session.busy || this.app.comparisons?.isIntervening === true;
   }
 
   /** True if a new change must wait, because work is in flight or earlier changes are still queued. */
@@ -61,11 +46,11 @@ export class Replays {
     this.queuedChanges.push(change);
   }
 
-  /** Runs `then` once the lazy features load, unless the run was replaced meanwhile or the opening is playing. */
-  whenFeaturesLoad(then: (features: LazyFeatures) => void): void {
+  /** Runs `then` once the lazy code loads, unless the run was replaced meanwhile or the opening is playing. */
+  whenCodeLoads(then: (code: LazyCode) => void): void {
     const { runGeneration } = this;
-    this.ports.withFeatures((features) => {
-      if (runGeneration === this.runGeneration && !isInputPrompted(this.state)) then(features);
+    this.app.lazyCode.whenLoaded((code) => {
+      if (runGeneration === this.runGeneration && !isInputPrompted(this.state)) then(code);
     });
   }
 
@@ -75,7 +60,8 @@ export class Replays {
       this.queuedChanges.shift()?.();
       this.isDequeuing = false;
     }
-    this.prefetch ??= this.ports.prefetch();
+    const { store, session, lazyCode, ports } = this.app;
+    this.prefetch ??= lazyCode.getIfLoaded()?.createPrefetcher(store, session, ports);
     this.prefetch?.tick(elapsedMs);
   }
 
@@ -89,9 +75,9 @@ export class Replays {
   }
 
   setMode(mode: Mode): void {
-    const { player, session } = this.ports;
+    const { player, session } = this.app;
     if (player.intercept({ kind: 'mode', mode })) return;
-    this.whenFeaturesLoad(({ switched }) => {
+    this.whenCodeLoads(({ switched }) => {
       const { run, savedTunableSettings, scenario } = this.state;
       if (session.intervening) this.enqueue(() => this.setMode(mode));
       else if (mode !== currentMode(this.state))
@@ -101,7 +87,7 @@ export class Replays {
 
   /** Replays the same interventions with another mode or other settings, up to the same playhead. */
   private replay(kind: RunChange['kind'], next: Switched, mode?: Mode, rewind = true): void {
-    const { store, session } = this.ports;
+    const { store, session } = this.app;
     const { reducedMotion, scenario, summary } = this.state;
     // With background traffic, skip the rewind animation: the charts already show the effect of the change.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
@@ -116,7 +102,7 @@ export class Replays {
         ...(summary.switchedMode && { summary: { ...summary, switchedMode: null } }),
       });
     // Autosave only while the new run is still loading. Once it has loaded, saving would delay its first paint.
-    if (this.busy) this.ports.save();
+    if (this.busy) this.app.save();
   }
 
   /** Replaces the current run. Unless `options.savesBranch` is false, undo returns to the previous one. */
@@ -126,7 +112,7 @@ export class Replays {
     playhead: Micros,
     options: Partial<LoadOptions> = {},
   ): void {
-    const { store, session } = this.ports;
+    const { store, session } = this.app;
     const savesBranch = options.savesBranch !== false && session.checkpoint !== null;
     const after = {
       run,
@@ -146,7 +132,7 @@ export class Replays {
   }
 
   private version(): RunVersion {
-    const { playhead, checkpoint } = this.ports.session;
+    const { playhead, checkpoint } = this.app.session;
     const { run, savedTunableSettings } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
     return { run, savedTunableSettings, playhead, playedUntil, undone: checkpoint?.undone ?? [] };
@@ -157,9 +143,9 @@ export class Replays {
    * interrupted, so that rapid changes stay responsive.
    */
   changeSettings(changes: readonly Setting[], mode?: Mode, rewind = true): void {
-    const { session } = this.ports;
+    const { session } = this.app;
     if (isInputPrompted(this.state)) return;
-    this.whenFeaturesLoad(({ tuned, isRunnable }) => {
+    this.whenCodeLoads(({ tuned, isRunnable }) => {
       if (session.intervening) {
         this.enqueue(() => this.changeSettings(changes, mode, rewind));
         return;
@@ -177,12 +163,12 @@ export class Replays {
   undo(otherwise: () => void): void {
     if (this.state.undoHistory.done.length === 0) otherwise();
     else
-      this.whenFeaturesLoad(({ stepBack, changeUndone }) => {
+      this.whenCodeLoads(({ stepBack, changeUndone }) => {
         const step = stepBack(this.state.undoHistory, this.version());
         if (!step) otherwise();
         else {
           this.applyUndoStep(step);
-          this.ports.session.showNotice(changeUndone(step.change));
+          this.app.session.showNotice(changeUndone(step.change));
         }
       });
   }
@@ -190,7 +176,7 @@ export class Replays {
   redo(otherwise: () => void): void {
     if (this.state.undoHistory.undone.length === 0) otherwise();
     else
-      this.whenFeaturesLoad(({ stepForth }) => {
+      this.whenCodeLoads(({ stepForth }) => {
         const step = stepForth(this.state.undoHistory, this.version());
         if (step) this.applyUndoStep(step);
         else otherwise();
@@ -198,9 +184,9 @@ export class Replays {
   }
 
   private applyUndoStep({ to, changes: undoHistory, change }: UndoStep): void {
-    const { store, session, save } = this.ports;
+    const { store, session, save } = this.app;
     // When switching runs, clear what a share link or lesson set for the old run, such as its title.
-    if (change.kind === 'run') this.ports.player.stop();
+    if (change.kind === 'run') this.app.player.stop();
     const own = change.kind === 'run' ? UNSHARED_RUN_STATE : {};
     store.setState({
       savedTunableSettings: to.savedTunableSettings,
@@ -218,12 +204,12 @@ export class Replays {
 
   /** Cancels a pending load and returns to the previous run. If there is no previous run, calls `fresh` instead. */
   cancelLoad(fresh: () => void): void {
-    const { store, session } = this.ports;
+    const { store, session } = this.app;
     const { outgoingRun } = session;
     const { run } = outgoingRun ?? {};
     if (!outgoingRun) session.cancelSeek();
     else if (run)
-      this.whenFeaturesLoad(({ stepBackTo }) => {
+      this.whenCodeLoads(({ stepBackTo }) => {
         const step = stepBackTo(run, this.state.undoHistory, this.version());
         if (step) this.applyUndoStep(step);
       });
@@ -238,7 +224,7 @@ export class Replays {
 
   restart(): void {
     const { run, savedTunableSettings, lock } = this.state;
-    const { store, session } = this.ports;
+    const { store, session } = this.app;
     store.setState({ notice: null });
     if (lock !== 'none') {
       // A run opened from a locked share link keeps its interventions and simply plays again.
@@ -246,7 +232,7 @@ export class Replays {
       store.setState({ playing: true });
       return;
     }
-    if (inOpening(this.state)) this.ports.restartOpening(run.seed);
+    if (inOpening(this.state)) this.app.opener.playOpening(run.seed);
     else
       this.replaceRun(
         'start',
@@ -256,11 +242,11 @@ export class Replays {
   }
 
   reseed(): void {
-    const { session } = this.ports;
+    const { session } = this.app;
     const { run, savedTunableSettings, playhead, playedUntil } = this.version();
     // Use the next seed rather than a random one, so that it is easy to say and to retype.
     const seed = (run.seed % 0x7fffffff) + 1;
-    if (inOpening(this.state)) this.ports.restartOpening(seed);
+    if (inOpening(this.state)) this.app.opener.playOpening(seed);
     else
       this.replaceRun('seed', { run: { ...run, seed }, savedTunableSettings }, playhead, {
         playedUntil,

@@ -4,7 +4,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import type { App } from '../../src/app/state/app.ts';
 import { TRAFFIC_KEY } from '../../src/app/persistence/saved.ts';
 import { createApp } from '../../src/app/create-app.ts';
-import * as workshop from '../../src/app/lazy-features.ts';
+import * as workshop from '../../src/app/lazy-code.ts';
 import type { AppPorts } from '../../src/app/ports.ts';
 import type { ListableStorage } from '../../src/app/state/storage.ts';
 import type { State } from '../../src/app/state/state.ts';
@@ -56,7 +56,7 @@ export interface AppHarnessOptions {
   /** Device capabilities. If omitted, the app does not simulate other consistency modes in the background. */
   readonly device?: AppPorts['device'];
   /** Replaces the lazy-loaded features, to simulate slow loading. */
-  readonly workshop?: AppPorts['lazyFeatures'];
+  readonly workshop?: AppPorts['lazyCode'];
   /** Delay in frames for messages from every worker but the first. 0 means the same frame. */
   readonly besideFrames?: number;
   /** Milliseconds that the fake wall clock advances each time it is read. */
@@ -153,7 +153,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     ...(options.languages && { languages: options.languages }),
     ...(options.device && { device: options.device }),
     embedded: options.embedded ?? false,
-    lazyFeatures: options.workshop ?? {
+    lazyCode: options.workshop ?? {
       getIfLoaded: () => workshop,
       load: () => Promise.resolve(workshop),
     },

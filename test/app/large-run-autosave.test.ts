@@ -3,7 +3,7 @@ import { blankRun, initialState } from '../../src/app/run/initial.ts';
 import { Autosave } from '../../src/app/autosave.ts';
 import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
 import type { Storage } from '../../src/app/state/storage.ts';
-import * as workshop from '../../src/app/lazy-features.ts';
+import * as workshop from '../../src/app/lazy-code.ts';
 
 function storageOf(room = Infinity): Storage {
   const kept = new Map<string, string>();
@@ -28,7 +28,7 @@ const RUNS = [7, 8].map((seed) => ({ ...blankRun('mumbai', seed), interventions 
 function openTab(storage: Storage, tabStorage: Storage) {
   const late = { getIfLoaded: () => workshop, load: () => Promise.resolve(workshop) };
   const address = { read: () => '', write: () => undefined };
-  const keeper = new Autosave({ storage, tabStorage, address, lazyFeatures: late });
+  const keeper = new Autosave({ storage, tabStorage, address, lazyCode: late });
   const state = initialState(NOTHING_SAVED, false);
   return {
     /** Saves the run with this seed. An empty URL `fragment` means that the run is too large for a share link. */

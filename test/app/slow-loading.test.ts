@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import * as workshop from '../../src/app/lazy-features.ts';
-import type { LazyFeatures } from '../../src/app/lazy-features.ts';
+import * as workshop from '../../src/app/lazy-code.ts';
+import type { LazyCode } from '../../src/app/lazy-code.ts';
 import { ISLAND } from '../engine/runs.ts';
 import { openAppHarness, freePlay } from './app-harness.ts';
 
 function delayedFeatures() {
-  let here: LazyFeatures | null = null;
+  let here: LazyCode | null = null;
   let bring = (): void => undefined;
-  const coming = new Promise<LazyFeatures>((resolve) => {
+  const coming = new Promise<LazyCode>((resolve) => {
     bring = () => {
       here = workshop;
       resolve(workshop);

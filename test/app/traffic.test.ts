@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { LIMITS, resolveScenario } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { IDLE_PAUSE_MS } from '../../src/app/idle-pause.ts';
-import { openFragment } from '../../src/app/lazy-features.ts';
+import { openFragment } from '../../src/app/lazy-code.ts';
 import { blankRun } from '../../src/app/run/initial.ts';
 import { trafficChanges } from '../../src/app/run/traffic.ts';
 import { tuned } from '../../src/app/run/tuning.ts';

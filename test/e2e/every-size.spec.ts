@@ -289,7 +289,7 @@ test.describe('layout at every screen and font size', () => {
       }
       await page.goto('about:blank');
       await openRun(page, BROKEN, 6_000_000);
-      for (const panel of panelIds()) {
+      for (const panel of [...panelIds(), 'speed']) {
         // These two open only in a lesson.
         if (panel === 'parts' || panel === 'cells') continue;
         await openPanel(page, panel);

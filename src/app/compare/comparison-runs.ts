@@ -13,13 +13,13 @@ import type { Actions, State, Switched } from '../state/state.ts';
 import { isWaiting } from '../run/focus.ts';
 import { switched, tuned } from '../run/tuning.ts';
 import { inOpening } from '../player/guided.ts';
+import type { RunSession } from '../run/session.ts';
 
 export interface ComparisonRunsPorts {
   readonly mainApp: App;
   readonly openChannel: OpenChannel;
-  readonly playhead: () => Micros;
-  /** Applies interventions made in a compared run to the main run. */
-  readonly adoptInterventions: (interventions: Run['interventions'], playhead: Micros) => void;
+  /** The main run's session. */
+  readonly session: RunSession;
   readonly isRunnable: (run: Run) => boolean;
 }
 
@@ -134,7 +134,7 @@ export class ComparisonRuns {
       const { run } = this.ports.mainApp.store.getState();
       const { playhead } = checkpoint;
       this.publishRuns();
-      this.ports.adoptInterventions(
+      this.ports.session.adopt(
         syncInterventions(run.interventions, before, checkpoint.run.interventions),
         playhead,
       );
@@ -142,7 +142,8 @@ export class ComparisonRuns {
   }
 
   private open(beginning: Switched): ComparisonRun {
-    const { mainApp, openChannel, playhead } = this.ports;
+    const { mainApp, openChannel, session } = this.ports;
+    const playhead = (): Micros => session.playhead;
     return new ComparisonRun(
       { mainApp, openChannel, playhead, actionsOf: (compared) => this.actionsOf(compared) },
       beginning,

@@ -4,9 +4,12 @@ import type { PanelId } from '../../../src/app/state/panels.ts';
 import type { Language } from '../../../src/i18n/load.ts';
 import { allPages, inspectTabs, installFeatures } from '../../../src/kit/registry.ts';
 
+/** Their records import stylesheets, which Node cannot load. They bring no page or tab. */
+const BROWSER_ONLY = ['opening', 'playground'];
+
 installFeatures(
   await Promise.all(
-    FEATURE_NAMES.map(
+    FEATURE_NAMES.filter((name) => !BROWSER_ONLY.includes(name)).map(
       async (name) => (await import(`../../../src/features/${name}/feature.ts`)).feature,
     ),
   ),

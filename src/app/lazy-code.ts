@@ -1,4 +1,4 @@
-/** Lazy-loaded features that the opening does not need: share links, files, settings and validation. */
+/** Lazy-loaded code that the opening does not need: share links, files, settings and validation. */
 import { LIMITS, resolveScenario } from '../engine/index.ts';
 import type { Run } from '../engine/index.ts';
 
@@ -22,4 +22,4 @@ export function isRunnable(run: Run): boolean {
   return run.settings.length <= LIMITS.settings && resolveScenario(run).ok;
 }
 
-export type LazyFeatures = typeof import('./lazy-features.ts');
+export type LazyCode = typeof import('./lazy-code.ts');

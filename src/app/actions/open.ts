@@ -1,0 +1,49 @@
+/** Actions that open another run, or share this one. */
+import { playgroundOpener } from '../playground.ts';
+import type { ShareLinkOptions, ShareLinkResult, Actions } from '../state/state.ts';
+import type { AppParts } from '../parts.ts';
+
+export function createShareLink(
+  { store, session, lazyCode }: AppParts,
+  options: ShareLinkOptions,
+): ShareLinkResult {
+  const { playhead, traceHash } = session;
+  const link = lazyCode.getIfLoaded()?.offerOf(store.getState(), playhead, traceHash, options);
+  return link ?? { fragment: '', omittedBranchCount: 0 };
+}
+
+export function openActions(app: AppParts) {
+  const { store, opener, linkRestore, autosave, lazyCode } = app;
+  return {
+    openScenario: (scenario) =>
+      typeof scenario === 'string'
+        ? opener.openScenario(scenario)
+        : opener.openScenario(scenario.name, { scenario, settings: [] }),
+    // Wait for the lazy-loaded URL encoder, which is needed to save the current run in the browser history.
+    openPlayground: (map) => lazyCode.whenLoaded(playgroundOpener(app, opener.openScenario, map)),
+    pushHistoryEntry: () => autosave.pushHistoryEntry(),
+    skipOpening: () => opener.freePlay(),
+    startOpening: () => opener.startOpening(app.prefersReducedMotion),
+    startOpeningHopByHop: () => opener.startOpening(true),
+    openLink: (fragment, story, panel) =>
+      lazyCode.whenLoaded((code) => {
+        const opened = code.openFragment(fragment);
+        if (story === undefined || !opened.ok) opener.openSharedLink(code, fragment);
+        else {
+          opener.openLinkValue({ ...opened.link, playing: true });
+          store.setState({ notice: { key: 'told', parameters: { story } }, panel: panel ?? null });
+        }
+      }),
+    openFile: (text) => lazyCode.whenLoaded(({ openText }) => opener.openAndPlay(openText(text))),
+    openTextFile: async (file) => {
+      const code = await lazyCode.fetch();
+      if (code) opener.openAndPlay(await code.openAndSave(file, app.work));
+    },
+    link: (options) => createShareLink(app, options),
+    dismissSharedBanner: (play) => linkRestore.dismissSharedBanner(play),
+    unlock: () => {
+      store.setState({ lock: 'none', notice: null });
+      app.save();
+    },
+  } satisfies Partial<Actions>;
+}

@@ -1,0 +1,25 @@
+import type { AppParts } from '../parts.ts';
+import type { PreferenceActions, Preferences } from '../state/state.ts';
+
+export function preferenceActions(app: AppParts): PreferenceActions {
+  const { store, player } = app;
+  const set = (preferences: Partial<Preferences>): void => {
+    store.setState(preferences);
+    app.save();
+  };
+  return {
+    setLanguage: (language) => {
+      set({ language });
+      player.restartIfUntouched();
+    },
+    onTextChanged: () => player.restartIfUntouched(),
+    setTheme: (theme) => set({ theme }),
+    setSound: (sound) => set({ sound }),
+    setSingleKeys: (singleKeys) => set({ singleKeys }),
+    setShowOtherMode: (showOtherMode) => set({ showOtherMode }),
+    setReducedMotion: (reducedMotion) => {
+      app.prefersReducedMotion = reducedMotion;
+      store.setState({ reducedMotion });
+    },
+  };
+}

@@ -1,0 +1,41 @@
+/** Actions that replay or compare the run on screen. */
+import type { Actions } from '../state/state.ts';
+import { chooseTraffic } from '../traffic-choice.ts';
+import type { AppParts } from '../parts.ts';
+
+export function runActions(app: AppParts) {
+  const { store, session, opener, replays, linkRestore, lazyCode, ports } = app;
+  return {
+    setMode: (mode) => replays.setMode(mode),
+    setFocus: (shown) => session.setFocus(shown),
+    changeSettings: (changes, mode) => replays.changeSettings(changes, mode),
+    compare: (wanted) =>
+      lazyCode.whenLoaded(({ ComparisonRuns, isRunnable }) => {
+        app.comparisons ??= new ComparisonRuns({
+          mainApp: app,
+          session,
+          openChannel: ports.openChannel,
+          isRunnable,
+        });
+        app.comparisons.show(wanted);
+      }),
+    cancelLoad: () => {
+      linkRestore.reset();
+      replays.reset();
+      replays.cancelLoad(() => opener.freePlay());
+    },
+    restart: () => replays.restart(),
+    afterActions: (then) => replays.enqueue(then),
+    setScenarioField: (path, value) => replays.changeSettings([{ path, value }], undefined, false),
+    setTraffic: (level) => chooseTraffic(level, store.getState().run, replays, ports.tabStorage),
+    reseed: () => replays.reseed(),
+    showRun: (run, at) =>
+      replays.replaceRun('run', { run, savedTunableSettings: [] }, at, {
+        savesBranch: false,
+      }),
+    openRun: (run, at) => {
+      if (store.getState().page !== null) store.setState({ panel: null });
+      replays.replaceRun('run', { run, savedTunableSettings: [] }, at);
+    },
+  } satisfies Partial<Actions>;
+}

@@ -1,0 +1,31 @@
+/** Actions that move the playhead. */
+import { leaveMoment, stepBy } from '../run/moments.ts';
+import type { Actions } from '../state/state.ts';
+import { inOpening } from '../player/guided.ts';
+import type { AppParts } from '../parts.ts';
+import type { TimeMachine } from '../time-machine.ts';
+
+export function timeActions(app: AppParts) {
+  const { store, session, player, replays } = app;
+  let timeMachine: TimeMachine | undefined;
+  return {
+    play: (playing) => {
+      // If the opening has rewound to show a violation, Play first returns to the time before the rewind.
+      const resumesOpening = playing && inOpening(store.getState());
+      if (!resumesOpening || !leaveMoment(store, session)) store.setState({ playing });
+    },
+    step: (direction) => {
+      if (!inOpening(store.getState())) stepBy(store, session, direction);
+    },
+    seekAndPause: (time) => session.seekAndPause(time),
+    requestTimeline: (request) =>
+      replays.whenCodeLoads((code) => {
+        timeMachine ??= new code.TimeMachine(app);
+        timeMachine.handleRequest(request);
+      }),
+    leaveViolationMoment: () => leaveMoment(store, session),
+    setSpeed: (factor) => session.setSpeed(factor),
+    suspendPlayback: (drawing) => void (app.isDrawingCut = drawing),
+    proceed: () => player.next(),
+  } satisfies Partial<Actions>;
+}

@@ -1,0 +1,28 @@
+/** Runs callbacks that need the lazy-loaded code: at once if it is loaded, otherwise after the download. */
+import type { LazyCode } from './lazy-code.ts';
+import type { AppParts } from './parts.ts';
+
+export class LazyCodeLoader {
+  private readonly app: AppParts;
+
+  constructor(app: AppParts) {
+    this.app = app;
+  }
+
+  readonly getIfLoaded = (): LazyCode | null => this.app.ports.lazyCode.getIfLoaded();
+
+  whenLoaded(then: (code: LazyCode) => void, otherwise?: () => void): void {
+    const here = this.getIfLoaded();
+    if (here) then(here);
+    else void this.fetch().then((loaded) => (loaded ? then(loaded) : otherwise?.()));
+  }
+
+  async fetch(): Promise<LazyCode | null> {
+    try {
+      return await this.app.ports.lazyCode.load();
+    } catch {
+      this.app.session.showNotice({ key: 'notFetched', parameters: {} });
+      return null;
+    }
+  }
+}
