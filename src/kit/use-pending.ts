@@ -4,7 +4,7 @@ import { useReadings } from './system.ts';
 
 /**
  * Counts the payments that are pending at the moment (`now`) and those that were pending at any time (`ever`). Uses the
- * same metric queries as the scoreboard, so that the numbers match it.
+ * same metric queries as the table, so that the numbers match it.
  */
 export function usePending(): { readonly now: number; readonly ever: number } {
   const service = useApp(

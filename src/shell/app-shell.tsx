@@ -4,12 +4,10 @@ import { useStore } from 'zustand';
 import { Bar, FreeBar } from '../screen/bar/bar.tsx';
 import { Caption } from '../screen/caption/caption.tsx';
 import { DashboardPlace } from '../screen/dashboard/dashboard-place.tsx';
-import { loadComparisonView } from '../features/compare/load-comparison.ts';
 import { Live } from '../screen/live/live.tsx';
 import { Header } from './header/header.tsx';
 import { PageHost } from './page-host.tsx';
 import { ModeRow } from '../screen/mode/mode.tsx';
-import { MapSwitch } from '../features/playground/map-switch.tsx';
 import { PanelHost } from '../screen/panels.tsx';
 import { Phones } from '../screen/phones/phones.tsx';
 import { Toast } from '../screen/toast/toast.tsx';
@@ -21,7 +19,6 @@ import {
   Shell,
   useActions,
   useApp,
-  useScreen,
   useShell,
   useMessages,
   type ShellContext,
@@ -29,18 +26,11 @@ import {
 import { useWithSystem } from '../kit/with-system.ts';
 import { useLazy, type Load } from '../kit/lazy.ts';
 import { useNames } from '../kit/names.ts';
-import { enabledBugs } from '../app/run/fault-status.ts';
-import { OPENING_SCENARIO } from '../app/run/first-run.ts';
-import { loadSystemStage } from '../features/systems/story/load-stage.ts';
-import { isAsShipped } from '../engine/index.ts';
 import { isModeless } from '../app/state/panels.ts';
 import { AppAlerts } from './alerts.tsx';
-import { EndPlace } from '../features/opening/end-place.tsx';
-import { OpeningBar } from '../features/opening/opening-bar.tsx';
 import { inOpening, inLesson, layoutStepOf, isRevealed } from '../app/player/guided.ts';
-import './shell.css';
-import './live-column.css';
-import './landscape.css';
+import { Slot } from '../kit/slot.tsx';
+import { provided } from '../kit/registry.ts';
 
 /** `map` is a prop so that the prerendered first frame can pass a static map. */
 export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
@@ -49,88 +39,18 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
   const showsRun = useStore(shell.app.store, ({ page }) => page === null);
   return (
     <Shell value={shell}>
-      {showsRun && <BugBannerSlot />}
+      {showsRun && <Slot name="aboveHeader" />}
       <Header />
       <AppAlerts />
-      {showsRun && <SharedLinkSlot />}
+      {showsRun && <Slot name="belowHeader" />}
       <MainArea map={map} hidden={!showsRun} />
       <PageHost />
       <PanelHost />
-      <TermPlace />
+      <Slot name="dialog" />
       <Live />
     </Shell>
   );
 }
-
-const loadTerm = async (language: ShellContext['language']) =>
-  (await import('../features/learn/glossary/term-dialog.tsx')).loadTermDialog(language);
-
-/** Lazy-loads the glossary dialog when a term is clicked. */
-function TermPlace() {
-  const { app, screen } = useShell();
-  const glossaryTerm = useScreen((state) => state.glossaryTerm);
-  const fail = useCallback(() => {
-    screen.setState({ glossaryTerm: null });
-    app.store.setState({ notice: { key: 'notFetched', parameters: {} } });
-  }, [app, screen]);
-  const loaded = useLazy(glossaryTerm && loadTerm, fail);
-  return glossaryTerm && loaded && <loaded.TermDialog text={loaded.text} term={glossaryTerm} />;
-}
-
-const loadBugBanner: Load<ComponentType> = async () =>
-  (await import('../features/protocol-settings/bug-banner/bug-banner.tsx')).BugBanner;
-
-/** Lazy-loads the injected-bug banner if this run has such a bug, or if a side-by-side run might. */
-function BugBannerSlot() {
-  const wanted = useApp(
-    ({ scenario, comparedRuns }) => comparedRuns.length > 0 || enabledBugs(scenario).length > 0,
-  );
-  const BugBannerComponent = useLazy(
-    wanted ? loadBugBanner : null,
-    useActions().reportPanelLoadFailure,
-  );
-  return BugBannerComponent && createElement(BugBannerComponent);
-}
-
-const loadSharedLink: Load<ComponentType> = async (language) =>
-  (await import('../features/share/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(
-    language,
-  );
-
-function SharedLinkSlot() {
-  const hasLine = useApp(
-    ({ title, lock, embedded, run }) =>
-      title !== null || lock !== 'none' || embedded || isAsShipped(run),
-  );
-  const wanted = useApp(({ sharedRun }) => Boolean(sharedRun)) || hasLine;
-  const [failed, setFailed] = useState(false);
-  const SharedLinkComponent = useLazy(
-    wanted ? loadSharedLink : null,
-    useCallback(() => setFailed(true), []),
-  );
-  if (wanted && SharedLinkComponent) return createElement(SharedLinkComponent);
-  return hasLine && !failed && <div className="lent-awaited" />;
-}
-
-const loadPresenterView: Load<ComponentType> = async () =>
-  (await import('../features/teach/presenter/presenter-view.tsx')).PresenterView;
-
-function PresenterPlace() {
-  const isPresenterView = useScreen((state) => state.isPresenterView);
-  const view = useLazy(isPresenterView ? loadPresenterView : null);
-  return isPresenterView && view && createElement(view);
-}
-
-const loadScenarioLinks: Load<ComponentType> = async () =>
-  (await import('../features/systems/scenario-links.tsx')).ScenarioLinks;
-
-function ScenarioLinksPlace() {
-  const wanted = useApp(({ run }) => run.scenario !== OPENING_SCENARIO);
-  const Links = useLazy(wanted ? loadScenarioLinks : null);
-  return wanted && Links && createElement(Links);
-}
-
-const loadLesson = () => import('../features/learn/lesson/lesson.tsx');
 
 /** Lazy-loads the open lesson's components. `awaited` is true while they load. */
 function useLesson() {
@@ -141,7 +61,7 @@ function useLesson() {
     setFailed(true);
     reportPanelLoadFailure();
   }, [reportPanelLoadFailure]);
-  const loaded = useLazy(learning ? loadLesson : null, fail);
+  const loaded = useLazy(learning ? provided('loadLessonStage') : null, fail);
   return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
 }
 
@@ -157,21 +77,21 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
   const seekStatus = useApp((state) => state.seekStatus);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
   const beside = useLazy(
-    comparing ? loadComparisonView : null,
+    comparing ? provided('loadComparisonStage') : null,
     useActions().reportPanelLoadFailure,
   );
   const { lesson, awaited } = useLesson();
   const isLive = !useApp(inOpening);
   const isSystem = isLive && system !== undefined && !lesson && !awaited && !(comparing && beside);
-  const loadedStory = useLazy(isSystem ? loadSystemStage : null);
+  const loadedStory = useLazy(isSystem ? provided('loadSystemStage') : null);
   const story = isSystem && loadedStory;
   const place = (
     <div className="map">
       {map}
       {lesson ? <lesson.LessonCorner /> : <LanguageCorner />}
-      <MapSwitch />
+      <Slot name="mapOverlay" />
       <Trouble />
-      <EndPlace />
+      <Slot name="mapDialog" />
     </div>
   );
   return (
@@ -200,7 +120,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
               {lesson ? <lesson.Column /> : <Caption />}
               <div className={showsMode ? 'part-rule' : 'part-rule later'}>
                 <ModeRow />
-                {isLive && !lesson && !system && <ScenarioLinksPlace />}
+                {isLive && !lesson && !system && <Slot name="belowMode" />}
               </div>
               {isLive && <DashboardPlace />}
               <Phones />
@@ -218,8 +138,8 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
         <lesson.LessonBar />
       ) : (
         <Bar>
-          {story ? <story.BarControls /> : isLive ? <FreeBar /> : <OpeningBar />}
-          <PresenterPlace />
+          {story ? <story.BarControls /> : isLive ? <FreeBar /> : <Slot name="openingBar" />}
+          <Slot name="barEnd" />
         </Bar>
       )}
       {/* The prerendered maps come last in the HTML, so that on a slow connection the text appears first. */}

@@ -20,7 +20,7 @@ export interface RunChange {
    * What changed. `rule`: the consistency mode. `numbers`: another setting. `start`: the run was restarted. `run`: it
    * was replaced. `shown`: a demo played.
    */
-  readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run' | 'shown';
+  readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run';
   readonly before: RunVersion;
   readonly after: RunVersion;
 }

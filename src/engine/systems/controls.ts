@@ -47,10 +47,7 @@ export interface Controls extends ViewControls {
     readonly rows: readonly string[];
     readonly columns: readonly string[];
     readonly cell: readonly string[];
-    /**
-     * The simulated time at which the comparison table's cells are measured. Opening a cell shows its run at this time.
-     * Default: the run's end.
-     */
+    /** The time at which a chosen variant opens. Default: the run's end. */
     readonly at?: Micros;
   };
 }

@@ -33,7 +33,7 @@ export interface TryStep {
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
   readonly say?: string;
-  /** In presenter view, time stops here until the next key press. */
+  /** Files may carry it. Presenter view waits for a press at every captioned step. */
   readonly pause?: true;
 }
 

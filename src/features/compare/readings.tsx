@@ -12,7 +12,7 @@ import './readings.css';
 export function RunReadings({ of }: { readonly of: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);
-  const text = words?.scoreboard;
+  const text = words?.readings;
   const { rows, readings, labelOf } = useScoreboard(words?.cases);
   const measured = useReadings(
     [

@@ -1,4 +1,6 @@
 import type { Feature } from '../../kit/feature.ts';
+import { ScenarioLinksPlace } from './scenario-links-place.tsx';
+import { loadSystemStage } from './story/load-stage.ts';
 
 export const feature: Feature = {
   pages: [
@@ -29,4 +31,6 @@ export const feature: Feature = {
       load: async () => (await import('./decisions/decisions-panel.tsx')).DecisionsPanel,
     },
   ],
+  slots: { belowMode: ScenarioLinksPlace },
+  provides: { loadSystemStage },
 };

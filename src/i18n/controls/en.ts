@@ -6,16 +6,15 @@ export const en = {
     open: 'Settings',
     lead: 'Change something, and the run is replayed.',
     compare: 'Compare side by side',
-    compareShort: 'Compare',
   },
-  scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
+  readings: { label: 'Results', good: 'passed', bad: 'failed' },
   cases: {
     title: 'Cases',
     /** `reconciliation`, `moneyCreated` and `reading` are default metric names, used if the system gives none. */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',
-    nothing: 'This run has no scoreboard.',
+    nothing: 'This run has no readings of its own.',
     none: 'No cases so far.',
     notItemised: 'This reading is a total: it has no single cases.',
     headers: { what: 'Who, where, when', amount: 'Amount' },

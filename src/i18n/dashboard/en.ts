@@ -23,7 +23,7 @@ export const en = {
     gloss: 'as if one copy',
     mergingGloss: 'data that merges',
     orderedGloss: 'writes in one order',
-    unchecked: 'The scoreboard checks the money instead: does it add up?',
+    unchecked: 'The money is checked instead: does it add up?',
     explained: (p: { answers: number }) =>
       p.answers === 1
         ? 'The one answer is consistent.'

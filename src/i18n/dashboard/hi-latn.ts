@@ -24,7 +24,7 @@ export const hiLatn: DashboardMessages = {
     gloss: 'jaise ek hi copy ho',
     mergingGloss: 'merge hone wala data',
     orderedGloss: 'writes ek order mein',
-    unchecked: 'Iski jagah scoreboard paison ka hisaab check karta hai.',
+    unchecked: 'Iski jagah paison ka hisaab check hota hai.',
     explained: (p) =>
       p.answers === 1
         ? 'Ek hi jawab aaya hai, aur woh sahi hai.'

@@ -24,7 +24,7 @@ export const hi: DashboardMessages = {
     gloss: 'जैसे एक ही कॉपी हो',
     mergingGloss: 'मर्ज होने वाला डेटा',
     orderedGloss: 'write एक क्रम में',
-    unchecked: 'इसकी जगह स्कोरबोर्ड पैसों का हिसाब जाँचता है।',
+    unchecked: 'इसकी जगह पैसों का हिसाब जाँचा जाता है।',
     explained: (p) =>
       p.answers === 1
         ? 'एक ही जवाब आया है, और वह सही है।'

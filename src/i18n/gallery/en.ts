@@ -50,16 +50,6 @@ export const en = {
     operations: { name: 'Operations', gloss: 'Failover, migration and changing the mode' },
   },
   here: 'Open now',
-  tries: 'Try it',
-  ofSystem: (p: { name: string }) => `${p.name}: Try it`,
-  show: 'Show me',
-  showThis: (p: { title: string }) => `Show me: ${p.title}`,
-  skip: 'Skip ahead',
-  another: 'Another',
-  nextTry: 'Another try',
-  /** Shown while a demonstration plays: its title and what to watch. */
-  shown: (p: { title: string; see: string }) =>
-    `${p.title}${p.title.endsWith('?') ? '' : '.'} ${p.see}`,
   soFar: 'This run so far',
   episode: 'Often said',
   measured: 'Measured here',

@@ -8,7 +8,7 @@ export const en = {
   link: (p: { reason: string }) => `This link cannot be opened. ${p.reason} Your run stays.`,
   file: (p: { reason: string }) => `This file cannot be opened. ${p.reason} Your run stays.`,
   systemOmitted: (p: { reason: string }) =>
-    `The scenario opened without its system: no tries, scoreboard or text. ${p.reason}`,
+    `The scenario opened without its system: no demos, table or text. ${p.reason}`,
   systemPartsOmitted: (p: { parts: string; reason: string }) =>
     `These parts of the system were left out: ${p.parts}. The first problem: ${p.reason}`,
   whole: 'the whole',

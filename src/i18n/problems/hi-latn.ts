@@ -8,7 +8,7 @@ export const hiLatn: ProblemMessages = {
   link: (p) => `Yeh link nahi khul sakta. ${p.reason} Aapka run waisa hi hai.`,
   file: (p) => `Yeh file nahi khul sakti. ${p.reason} Aapka run waisa hi hai.`,
   systemOmitted: (p) =>
-    `Scenario apne system ke bina khula hai: tries, scoreboard aur text nahi hain. ${p.reason}`,
+    `Scenario apne system ke bina khula hai: demos, table aur text nahi hain. ${p.reason}`,
   systemPartsOmitted: (p) =>
     `System ke yeh hisse chhod diye gaye: ${p.parts}. Pehli gadbad: ${p.reason}`,
   whole: 'poori file',

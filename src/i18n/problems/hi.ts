@@ -7,8 +7,7 @@ const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
 export const hi: ProblemMessages = {
   link: (p) => `यह लिंक नहीं खुल सकता। ${p.reason} आपका रन वैसा ही है।`,
   file: (p) => `यह फ़ाइल नहीं खुल सकती। ${p.reason} आपका रन वैसा ही है।`,
-  systemOmitted: (p) =>
-    `सिनेरियो अपने सिस्टम के बिना खुला है: उसके प्रयोग, स्कोरबोर्ड और टेक्स्ट नहीं हैं। ${p.reason}`,
+  systemOmitted: (p) => `सिनेरियो अपने सिस्टम के बिना खुला है: उसके डेमो, टेबल और टेक्स्ट नहीं हैं। ${p.reason}`,
   systemPartsOmitted: (p) => `सिस्टम के ये हिस्से छोड़ दिए गए: ${p.parts}। पहली गड़बड़: ${p.reason}`,
   whole: 'पूरी फ़ाइल',
   line: (p) => `लाइन ${p.line}`,

@@ -2,7 +2,7 @@ import { focusOf } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { InspectTab } from '../../../kit/feature.ts';
 
-/** Only registers and CRDTs have a checker. For other data the evidence is the scoreboard's cases. */
+/** Only registers and CRDTs have a checker. For other data the evidence is the table's cases. */
 function hasProof({ scenario }: State): boolean {
   const { merges, isRegister } = focusOf(scenario);
   return merges || isRegister;

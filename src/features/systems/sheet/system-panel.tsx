@@ -10,8 +10,8 @@ import { usePanelChunk } from '../../../kit/lazy.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { useSystemText } from '../../../kit/system.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
-import { enterPresenterView } from '../../teach/presenter/presenter.ts';
 import { useEnding } from '../use-ending.ts';
+import { provided } from '../../../kit/registry.ts';
 import './systems.css';
 
 interface Props {
@@ -43,7 +43,7 @@ export function SystemPanel() {
   if (!text) return null;
   const toRoom = () => {
     openPanel(null);
-    enterPresenterView(shell);
+    provided('enterPresenterView')?.(shell);
   };
   const endings = system?.record.endings;
   return (

@@ -13,7 +13,6 @@ const written = (nouns: ValueNounsEn) => ({
       `Next: ${p.who} ${nouns.presentTense(nouns.usualChange, p.amount)}.`,
     look: (p: { who: string }) => `Next: ${p.who} looks.`,
     rule: (p: { mode: string }) => `Next: the same taps, under “${p.mode}”.`,
-    try: (p: { title: string }) => `Next: ${p.title}.`,
     system: (p: { name: string; about: string }) => `Next: ${p.name}. ${p.about}`,
     repair: 'Next: everything is repaired.',
     story: 'Next: the whole story, from its beginning.',

@@ -14,7 +14,6 @@ const written = (nouns: ValueNounsHi): PresenterMessages => ({
       `Ab ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}.`,
     look: (p) => `Ab ${p.who} ka sawaal.`,
     rule: (p) => `Ab wahi taps, mode “${p.mode}”.`,
-    try: (p) => `Ab: ${p.title}.`,
     system: (p) => `Ab: ${p.name}. ${p.about}`,
     repair: 'Ab sab kuch repair.',
     story: 'Ab poori kahani, shuru se.',

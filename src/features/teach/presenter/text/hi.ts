@@ -13,7 +13,6 @@ const written = (nouns: ValueNounsHi): PresenterMessages => ({
     pay: (p) => `अब ${p.who} का ${nouns.changeName('pay', p.amount)}।`,
     look: (p) => `अब ${p.who} का सवाल।`,
     rule: (p) => `अब वही टैप, mode “${p.mode}”।`,
-    try: (p) => `अब: ${p.title}।`,
     system: (p) => `अब: ${p.name}। ${p.about}`,
     repair: 'अब सब कुछ रिपेयर।',
     story: 'अब पूरी कहानी, शुरू से।',
