@@ -4,7 +4,7 @@ import { isSameRunPart, isSameExceptInterventions } from '../engine/index.ts';
 import type { Intervention, Micros, Run } from '../engine/index.ts';
 import type { RunQueryResult, Stepped } from '../worker/shared/messages.ts';
 import { saveBranch } from '../worker/shared/branches.ts';
-import type { Branch } from '../worker/shared/slice-types.ts';
+import type { Branch } from '../worker/shared/summary-types.ts';
 import { branchTree, divergenceTime } from './run/branch-tree.ts';
 import type { Replays } from './replays.ts';
 import type { RunSession } from './run/session.ts';

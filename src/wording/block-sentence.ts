@@ -15,7 +15,7 @@ export function blockSentence(
   return inspectorText.blocks.log[note.kind]({
     ...facts,
     what,
-    place: parts.placeName,
+    place: parts.place,
     ...parts.loggingReplicas,
   });
 }

@@ -7,8 +7,8 @@ export function callSentence(
   parts: SentenceParts,
   note: CallNote,
 ): string {
-  const { calls } = inspectorText.feed.says;
-  const both = { place: parts.placeName, other: placeName(words, note.callee) };
+  const { calls } = inspectorText.feed.events;
+  const both = { place: parts.place, other: placeName(words, note.callee) };
   if (note.kind === 'breaker') return calls.breaker[note.state](both);
   const about = { ...both, what: parts.operationName(note.id) };
   if (note.kind === 'call-returned') return calls[note.answer](about);

@@ -40,7 +40,7 @@ export function levelsInForce(
 }
 
 export function modeWithLevelsText(
-  { rule: modeText, rules }: Messages,
+  { mode: modeText, rules }: Messages,
   scenario: Scenario,
   mode: Mode,
 ): string {

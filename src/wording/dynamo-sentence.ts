@@ -6,77 +6,73 @@ export function dynamoSentence(
   { inspectorText }: TextContext,
   line: LogEvent,
   parts: SentenceParts,
-  happening: Exclude<DynamoNote, PaxosNote>,
+  note: Exclude<DynamoNote, PaxosNote>,
 ): string {
-  const { says: text } = inspectorText.feed;
-  const { placeName } = parts;
-  switch (happening.kind) {
+  const { events: text } = inspectorText.feed;
+  const { place } = parts;
+  switch (note.kind) {
     case 'coordinated': {
-      const what = parts.operationName(happening.operation);
-      const others = parts.otherReplicaNames(happening.asked);
+      const what = parts.operationName(note.operation);
+      const others = parts.otherReplicaNames(note.asked);
       const { read, readAlone, write, writeAlone } = text.coordinated;
-      if (happening.phase === 'read') {
-        return others === ''
-          ? readAlone({ place: placeName, what })
-          : read({ place: placeName, what, others });
+      if (note.phase === 'read') {
+        return others === '' ? readAlone({ place, what }) : read({ place, what, others });
       }
-      return others === ''
-        ? writeAlone({ place: placeName, what })
-        : write({ place: placeName, what, others });
+      return others === '' ? writeAlone({ place, what }) : write({ place, what, others });
     }
     case 'acknowledged': {
-      const what = parts.operationName(happening.operation);
-      const others = parts.otherReplicaNames(happening.by);
+      const what = parts.operationName(note.operation);
+      const others = parts.otherReplicaNames(note.by);
       const { alone } = text.acknowledged;
       return others === ''
-        ? alone({ place: placeName, what })
-        : text.acknowledged.others({ place: placeName, what, others });
+        ? alone({ place, what })
+        : text.acknowledged.others({ place, what, others });
     }
     case 'unavailable': {
-      const { have, need } = happening;
+      const { have, need } = note;
       return text.unavailable({
-        place: placeName,
-        what: parts.operationName(happening.operation),
+        place,
+        what: parts.operationName(note.operation),
         have,
         need,
       });
     }
     case 'timed-out': {
-      const answered = happening.answered.length;
+      const answered = note.answered.length;
       return text['timed-out']({
-        place: placeName,
-        what: parts.operationName(happening.operation),
+        place,
+        what: parts.operationName(note.operation),
         answered,
       });
     }
     case 'hint-stored':
     case 'no-hint':
     case 'read-repaired': {
-      const what = parts.version(happening.version);
-      return text[happening.kind]({ place: placeName, what, others: parts.replicaNames(line.all) });
+      const what = parts.version(note.version);
+      return text[note.kind]({ place, what, others: parts.replicaNames(line.all) });
     }
     case 'hint-handed-off':
       return text['hint-handed-off']({
-        place: placeName,
-        other: parts.replicaName(happening.owner),
-        notes: happening.versions.length,
+        place,
+        other: parts.replicaName(note.owner),
+        notes: note.versions.length,
       });
     case 'superseded':
       return text.superseded({
         ...parts.loggingReplicas,
-        kept: parts.version(happening.kept),
-        dropped: parts.version(happening.dropped),
+        winner: parts.version(note.kept),
+        loser: parts.version(note.dropped),
       });
     case 'anti-entropy-round':
       return text['anti-entropy-round'](parts.loggingReplicas);
     case 'anti-entropy-found-difference':
       return text['anti-entropy-found-difference']({
-        place: placeName,
-        other: parts.replicaName(happening.peer),
-        records: happening.keys.length,
+        place,
+        other: parts.replicaName(note.peer),
+        records: note.keys.length,
       });
     case 'suspected':
     case 'alive-again':
-      return text[happening.kind]({ place: placeName, others: parts.replicaNames(line.all) });
+      return text[note.kind]({ place, others: parts.replicaNames(line.all) });
   }
 }

@@ -96,7 +96,7 @@ export function interventionStatusText(
 }
 
 function setText(
-  { text: messages, hostName, cableName }: FaultTextContext,
+  { text, hostName, cableName }: FaultTextContext,
   status: InterventionStatus,
   { path, value }: { readonly path: string; readonly value: number },
 ): string | null {
@@ -105,12 +105,12 @@ function setText(
   const { what, id } = target;
   switch (what) {
     case 'disk':
-      return messages[status].disk({ place: hostName(id), by: value });
+      return text[status].disk({ place: hostName(id), by: value });
     case 'rate':
-      return messages[status].rate({ rate: value });
+      return text[status].rate({ rate: value });
     case 'loss':
-      return messages[status].loss({ cable: cableName(id), share: value });
+      return text[status].loss({ cable: cableName(id), share: value });
     case 'extra':
-      return messages[status].extra({ cable: cableName(id), by: value });
+      return text[status].extra({ cable: cableName(id), by: value });
   }
 }

@@ -5,15 +5,15 @@ import type { FaultTextContext } from './fault-text-context.ts';
 
 /** Names a network message for display, by its kind and the client or hosts involved. */
 export function messageText(context: FaultTextContext, message: MessageName): string {
-  const { text: messages, words, hostName } = context;
+  const { text, words, hostName } = context;
   const { class: messageClass, between, relayed, serves } = message;
   const who = personName(words, serves?.client ?? '');
   const isAnswer = messageClass === 'answer';
-  if (!between) return messages.message.own[isAnswer ? 'answer' : 'request']({ who });
+  if (!between) return text.message.own[isAnswer ? 'answer' : 'request']({ who });
   const ends = { from: hostName(between[0]), to: hostName(between[1]) };
-  if (relayed) return messages.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, who });
-  const what = messages.message.between[messageClass](ends);
-  return serves ? messages.message.serving({ what, who }) : what;
+  if (relayed) return text.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, who });
+  const what = text.message.between[messageClass](ends);
+  return serves ? text.message.serving({ what, who }) : what;
 }
 
 type MessageIntervention = Extract<

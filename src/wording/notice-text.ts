@@ -79,7 +79,7 @@ function undoneText(words: Messages, { parameters }: Notice): string {
     case 'together':
       return undone[parameters['kind']];
     case 'rule':
-      return undone.rule({ mode: words.rules[text('rule') as Mode].technicalName });
+      return undone.mode({ mode: words.rules[text('rule') as Mode].technicalName });
     case 'numbers':
     case 'traffic':
     case 'mistake':

@@ -45,7 +45,7 @@ export class SentenceParts {
     return slot < 0 ? (all[0] ?? 0) : slot;
   }
 
-  get placeName(): string {
+  get place(): string {
     const { places } = this.context;
     return places.nameOf(places.hostAt(this.slot));
   }
@@ -111,7 +111,7 @@ export class SentenceParts {
   }
 }
 
-export type HappeningOfKind<K extends LogEvent['happening']['kind']> = Extract<
+export type EventOfKind<K extends LogEvent['happening']['kind']> = Extract<
   LogEvent['happening'],
   { kind: K }
 >;

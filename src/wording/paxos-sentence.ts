@@ -23,7 +23,7 @@ export function paxosSentence(
 ): string {
   const { log } = inspectorText.paxos;
   const ballot = ballotNumber(note.ballot);
-  const attempt = { place: parts.placeName, what: parts.operationName(note.operation), ballot };
+  const attempt = { place: parts.place, what: parts.operationName(note.operation), ballot };
   switch (note.kind) {
     case 'paxos-prepared':
       return (note.again ? log.preparedAgain : log.prepared)(attempt);

@@ -1,5 +1,5 @@
 import type { RuleInForce } from '../engine/internal.ts';
-import type { HappeningOfKind, SentenceParts, TextContext } from './parts.ts';
+import type { EventOfKind, SentenceParts, TextContext } from './parts.ts';
 
 /** Formats the consistency levels that a policy rule sets, such as "ONE" or "R ONE, W QUORUM"; '' if it sets none. */
 export function ruleLevels({ read, write }: Pick<RuleInForce, 'read' | 'write'>): string {
@@ -11,9 +11,9 @@ export function ruleLevels({ read, write }: Pick<RuleInForce, 'read' | 'write'>)
 export function policySentence(
   { inspectorText }: TextContext,
   parts: SentenceParts,
-  { rule, seen: { load, late, silent } }: HappeningOfKind<'policy-changed'>,
+  { rule, seen: { load, late, silent } }: EventOfKind<'policy-changed'>,
 ): string {
-  const { policy: text } = inspectorText.feed.says;
+  const { policy: text } = inspectorText.feed.events;
   const listed = (all: readonly (string | false | undefined)[]): string =>
     parts.list(all.filter((part) => typeof part === 'string'));
   const seen = listed([
@@ -29,5 +29,5 @@ export function policySentence(
     rule?.takeover && text.takesOver,
     rule?.members && text.members({ others: parts.replicaNames(rule.members) }),
   ]);
-  return text.changed({ place: parts.placeName, seen, action: action || text.returns });
+  return text.changed({ place: parts.place, seen, action: action || text.returns });
 }

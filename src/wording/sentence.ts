@@ -6,7 +6,7 @@ import { blockSentence, isBlockNote } from './block-sentence.ts';
 import { callSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
 import { SentenceParts, nameOfClient } from './parts.ts';
-import type { HappeningOfKind, TextContext } from './parts.ts';
+import type { EventOfKind, TextContext } from './parts.ts';
 import { isPaxosNote, paxosSentence } from './paxos-sentence.ts';
 import { policySentence } from './policy-sentence.ts';
 import { raftSentence } from './raft-sentence.ts';
@@ -14,13 +14,13 @@ import { touchedSentence } from './touched.ts';
 
 /** Describes a log event, including where it happened. The time and repeat count are shown separately. */
 export function sentenceOf(context: TextContext, line: LogEvent): string {
-  const { says: text } = context.inspectorText.feed;
+  const { events: text } = context.inspectorText.feed;
   const parts = new SentenceParts(context, line);
-  const { placeName } = parts;
-  const { happening } = line;
-  if (isPaxosNote(happening)) return paxosSentence(context, parts, happening);
-  if (isBlockNote(happening)) return blockSentence(context, parts, happening);
-  switch (happening.kind) {
+  const { place } = parts;
+  const { happening: note } = line;
+  if (isPaxosNote(note)) return paxosSentence(context, parts, note);
+  if (isBlockNote(note)) return blockSentence(context, parts, note);
+  switch (note.kind) {
     case 'became-pre-candidate':
     case 'became-candidate':
     case 'became-leader':
@@ -47,11 +47,11 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'gathering':
     case 'refused':
     case 'duplicate-answered':
-      return raftSentence(context, parts, happening);
+      return raftSentence(context, parts, note);
     case 'called':
     case 'call-returned':
     case 'breaker':
-      return callSentence(context, parts, happening);
+      return callSentence(context, parts, note);
     case 'coordinated':
     case 'unavailable':
     case 'acknowledged':
@@ -65,37 +65,37 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'anti-entropy-found-difference':
     case 'suspected':
     case 'alive-again':
-      return dynamoSentence(context, line, parts, happening);
+      return dynamoSentence(context, line, parts, note);
     case 'policy-changed':
-      return policySentence(context, parts, happening);
+      return policySentence(context, parts, note);
     case 'cut':
     case 'healed':
-      return text[happening.kind]({ cables: parts.cableNames });
+      return text[note.kind]({ cables: parts.cableNames });
     case 'switched':
-      return text.switched({ mode: context.words.rules[happening.mode as Mode].technicalName });
+      return text.switched({ mode: context.words.rules[note.mode as Mode].technicalName });
     case 'died':
-      return deathSentence(context, parts, happening);
+      return deathSentence(context, parts, note);
     case 'touched':
-      return touchedSentence(context, parts, happening);
+      return touchedSentence(context, parts, note);
     case 'restarted':
-      return text.restarted({ place: placeName });
+      return text.restarted({ place });
     case 'crashed':
-      return text.crashed({ place: placeName, lost: happening.lost });
+      return text.crashed({ place, lost: note.lost });
     case 'invoked':
-      return invokedSentence(context, line, parts, happening.id);
+      return invokedSentence(context, line, parts, note.id);
     case 'answered':
-      return answeredSentence(context, line, parts, happening.id);
+      return answeredSentence(context, line, parts, note.id);
     case 'contradiction':
       return violationText(
         evidenceContext(context.words, context.scenario, line.operations),
-        happening.violation,
+        note.violation,
       ).headline;
     case 'write-lost': {
-      const { version, cause } = happening.write;
+      const { version, cause } = note.write;
       const record = parts.record(version);
       return text['write-lost']({
         name: record ? nameOfClient(context, record) : '',
-        amount: record ? amountAsked(record) : (happening.write.data ?? 0),
+        amount: record ? amountAsked(record) : (note.write.data ?? 0),
         cause: context.inspectorText.feed.lostCause[cause],
       });
     }
@@ -107,9 +107,9 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
 function deathSentence(
   { inspectorText, places }: TextContext,
   parts: SentenceParts,
-  death: HappeningOfKind<'died'>,
+  death: EventOfKind<'died'>,
 ): string {
-  const { died, messages, background } = inspectorText.feed.says;
+  const { died, messages, background } = inspectorText.feed.events;
   const { messageClass, serves, to } = death;
   const message =
     serves === 0
@@ -136,21 +136,19 @@ function invokedSentence(
   parts: SentenceParts,
   id: OperationId,
 ): string {
-  const { invoked } = context.inspectorText.feed.says;
+  const { invoked } = context.inspectorText.feed.events;
   const record = parts.record(id);
-  const { placeName } = parts;
+  const { place } = parts;
   if (!record) return context.inspectorText.feed.whose.unnamed;
   const name = nameOfClient(context, record);
   const amount = amountAsked(record);
   const crowd = !record.byHand && line.count > 1;
   if (record.op.f === 'read') {
-    return crowd
-      ? invoked.crowdChecks({ place: placeName })
-      : invoked.check({ place: placeName, name });
+    return crowd ? invoked.crowdChecks({ place }) : invoked.check({ place, name });
   }
-  if (crowd) return invoked.crowdPays({ place: placeName });
-  if (record.op.f !== 'update') return invoked.write({ place: placeName, name, amount });
-  return invoked[changeVerb(record.op.change)]({ place: placeName, name, amount });
+  if (crowd) return invoked.crowdPays({ place });
+  if (record.op.f !== 'update') return invoked.write({ place, name, amount });
+  return invoked[changeVerb(record.op.change)]({ place, name, amount });
 }
 
 function answeredSentence(
@@ -159,17 +157,17 @@ function answeredSentence(
   parts: SentenceParts,
   id: OperationId,
 ): string {
-  const { answered } = context.inspectorText.feed.says;
+  const { answered } = context.inspectorText.feed.events;
   const record = parts.record(id);
-  const { placeName } = parts;
+  const { place } = parts;
   if (!record) return context.inspectorText.feed.whose.unnamed;
   const crowd = !record.byHand && line.count > 1;
   const name = nameOfClient(context, record);
   if (record.outcome === 'unknown') {
-    return crowd ? answered.crowdNothing({ place: placeName }) : answered.nothing({ name });
+    return crowd ? answered.crowdNothing({ place }) : answered.nothing({ name });
   }
   const host = context.scenario.clients[record.client]?.host ?? '';
   const { headline, detail } = ticketText(context.words, record, host);
-  if (crowd) return answered.crowd({ place: placeName, told: headline });
-  return answered.told({ name, told: detail === '' ? headline : `${headline}, ${detail}` });
+  if (crowd) return answered.crowd({ place, reply: headline });
+  return answered.namedClient({ name, reply: detail === '' ? headline : `${headline}, ${detail}` });
 }

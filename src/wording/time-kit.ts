@@ -35,18 +35,18 @@ export function useTimelineText(): TimelineTextContext {
 }
 
 export function useCreateTimelineText({
-  text: timeline,
+  text,
   inspectorText,
-  faultText: faults,
+  faultText,
 }: Catalogues): TimelineTextContext {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   return useMemo(
     () => ({
-      text: timeline,
+      text,
       eventLogContext: { words, inspectorText, scenario, places: placesOf(words, scenario) },
-      faultContext: faultTextContext(words, faults, scenario),
+      faultContext: faultTextContext(words, faultText, scenario),
     }),
-    [timeline, inspectorText, faults, words, scenario],
+    [text, inspectorText, faultText, words, scenario],
   );
 }

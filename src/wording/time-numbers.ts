@@ -9,7 +9,7 @@ export function levelsName(
   run: Run,
 ): string | null {
   const levels = tunableValues(run)?.levels;
-  return levels ? capital(words.rule.levels({ writes: levels.write, reads: levels.read })) : null;
+  return levels ? capital(words.mode.levels({ writes: levels.write, reads: levels.read })) : null;
 }
 
 /** Names `run` by how it differs from the run on screen: in its quorum levels, its client count or both. */

@@ -86,7 +86,7 @@ export function branchDisplayName(
       const mode = modeOfRun(run) ?? 'cp';
       // Name a branch in tunable mode by its quorum levels, since several branches may use that mode.
       const levels = isTuned(mode) ? levelsName(context, run) : null;
-      return also(levels ?? called.rule({ mode: words.rules[mode].technicalName }));
+      return also(levels ?? called.mode({ mode: words.rules[mode].technicalName }));
     }
     case 'settings':
       return also(numbersName(context, onScreen, run));
@@ -157,7 +157,7 @@ function lineText({ eventLogContext, faultContext }: TimelineTextContext, line: 
       faultContext,
       line.all.map((fibre) => eventLogContext.scenario.fibres[fibre]?.id ?? ''),
     );
-    if (cables !== null) return eventLogContext.inspectorText.feed.says[kind]({ cables });
+    if (cables !== null) return eventLogContext.inspectorText.feed.events[kind]({ cables });
   }
   return sentenceOf(eventLogContext, line);
 }
@@ -169,7 +169,7 @@ export function steppedText(
   interventions: readonly Intervention[],
 ): string {
   // Dropped messages already show as crosses on the map, so mention them only if nothing else happened.
-  const telling = lines.filter(({ happening }) => happening.kind !== 'died');
+  const telling = lines.filter(({ happening: note }) => note.kind !== 'died');
   const sentences = (telling.length > 0 ? telling : lines).map((line) => lineText(context, line));
   const done = interventions
     .filter((intervention) => intervention.at === at)

@@ -6,7 +6,7 @@ export function touchedSentence(
   parts: SentenceParts,
   { deed: action, messageClass, serves }: Extract<Happening, { readonly kind: 'touched' }>,
 ): string {
-  const { touched, messages, background } = inspectorText.feed.says;
+  const { touched, messages, background } = inspectorText.feed.events;
   const message =
     serves === 0
       ? background[messageClass]

@@ -20,7 +20,7 @@ function valueKindAt({ services, clients, timeline }: Scenario, path: string): S
 export function wordsAt(messages: EditorMessages, draft: Scenario, path: string): EditorMessages {
   const valueKind = valueKindAt(draft, path);
   if (valueKind === 'rupees') return messages;
-  const { fields, asks, things, wallets } = messages.ofKept(valueKind);
+  const { fields, asks, things, wallets } = messages.forValueKind(valueKind);
   return {
     ...messages,
     fields: { ...messages.fields, ...fields },

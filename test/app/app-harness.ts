@@ -56,7 +56,7 @@ export interface AppHarnessOptions {
   /** Device capabilities. If omitted, the app does not simulate other consistency modes in the background. */
   readonly device?: AppPorts['device'];
   /** Replaces the lazy-loaded features, to simulate slow loading. */
-  readonly workshop?: AppPorts['lazyCode'];
+  readonly lazyFeatures?: AppPorts['lazyCode'];
   /** Delay in frames for messages from every worker but the first. 0 means the same frame. */
   readonly besideFrames?: number;
   /** Milliseconds that the fake wall clock advances each time it is read. */
@@ -153,7 +153,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
     ...(options.languages && { languages: options.languages }),
     ...(options.device && { device: options.device }),
     embedded: options.embedded ?? false,
-    lazyCode: options.workshop ?? {
+    lazyCode: options.lazyFeatures ?? {
       getIfLoaded: () => workshop,
       load: () => Promise.resolve(workshop),
     },

@@ -6,7 +6,7 @@ import { PowerBudget } from '../../src/app/compare/power-budget.ts';
 import type { Device } from '../../src/app/compare/power-budget.ts';
 import type { State } from '../../src/app/state/state.ts';
 import { takeInspection } from '../../src/worker/run/inspection.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { ms, runOf, simulated, ISLAND } from '../engine/runs.ts';
 import { openAppHarness, isShown, fragmentOf } from './app-harness.ts';
 import type { AppHarnessOptions } from './app-harness.ts';
@@ -65,7 +65,7 @@ function cutInThePast({ app, rest, until }: ReturnType<typeof openAtRest>): void
 }
 
 function expectExact({ run, playhead, summary }: State): void {
-  expect(summary).toEqual(takeSlice(simulated(run, playhead), run));
+  expect(summary).toEqual(takeSummary(simulated(run, playhead), run));
 }
 
 describe('a mode whose run was simulated in advance (prefetched)', () => {

@@ -5,7 +5,7 @@ import { LinearizabilityChecker } from '../../src/engine/checker/linearizability
 import { eventsOf } from '../../src/engine/history/recorder.ts';
 import { answeredRows, sinceCut } from '../../src/wording/counts.ts';
 import { en } from '../../src/i18n/en.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { ISLAND, runOf, SECOND, simulated } from '../engine/runs.ts';
 
 const CUT_AT = 3 * SECOND;
@@ -110,7 +110,7 @@ for (const mode of ['cp', 'ap'] as const) {
     });
     expect(measures.samples.list.length).toBeGreaterThan(0);
 
-    const summary = takeSlice(simulation, run);
+    const summary = takeSummary(simulation, run);
     const hosts = scenario.services['main']!.hosts;
     const after = history.filter((one) => one.outcome !== null && one.invokedAt >= CUT_AT);
     expect(sinceCut({ scenario, summary })).toEqual(after);

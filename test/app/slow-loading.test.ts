@@ -30,7 +30,7 @@ test('a saved run is not overwritten while the app’s lazy-loaded code is still
     ['cap-local', SAVED_STATE],
     ['cap-local-run', 'the run as text'],
   ]);
-  const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
+  const harness = openAppHarness({ saved, lazyFeatures: delayedFeatures().late });
   harness.frames(300);
   harness.app.stop();
   expect(saved.get('cap-local-run')).toBe('the run as text');
@@ -39,7 +39,7 @@ test('a saved run is not overwritten while the app’s lazy-loaded code is still
 
 test('a mode chosen before its code has loaded is applied later, without losing interventions made meanwhile', async () => {
   const slow = delayedFeatures();
-  const harness = freePlay({ workshop: slow.late });
+  const harness = freePlay({ lazyFeatures: slow.late });
   harness.app.actions.setMode('ap');
   harness.app.actions.cut(ISLAND);
   harness.until((state) => state.summary.groups.length === 2);
@@ -50,7 +50,7 @@ test('a mode chosen before its code has loaded is applied later, without losing 
 
 test('starting the opening cancels a mode change that is waiting for lazy-loaded code', async () => {
   const slow = delayedFeatures();
-  const harness = freePlay({ workshop: slow.late });
+  const harness = freePlay({ lazyFeatures: slow.late });
   harness.app.actions.setMode('ap');
   harness.app.actions.startOpening();
   await slow.come();
@@ -61,7 +61,7 @@ test('starting the opening cancels a mode change that is waiting for lazy-loaded
 test('a saved run that loads late does not replace what the user started meanwhile', async () => {
   const slow = delayedFeatures();
   const saved = new Map([['cap-local', SAVED_STATE]]);
-  const harness = openAppHarness({ saved, workshop: slow.late });
+  const harness = openAppHarness({ saved, lazyFeatures: slow.late });
   harness.frames(5);
   expect(harness.state().seekStatus).toBe('blank');
   harness.app.actions.startOpening();
@@ -73,7 +73,7 @@ test('a saved run that loads late does not replace what the user started meanwhi
 
 test('an intervention before any run has loaded is ignored safely', () => {
   const saved = new Map([['cap-local', SAVED_STATE]]);
-  const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
+  const harness = openAppHarness({ saved, lazyFeatures: delayedFeatures().late });
   harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
   harness.frames(1_100);
   expect(harness.state().fatalError).toBeNull();

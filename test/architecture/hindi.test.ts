@@ -4,7 +4,7 @@ import { SOURCE_FILES, textsOf } from './texts.ts';
 
 type LintedLanguage = 'hi' | 'hi-Latn';
 interface WordingRule {
-  readonly tongue: LintedLanguage;
+  readonly language: LintedLanguage;
   readonly wrong: RegExp;
   /** The preferred wording, and how the wrong wording could be misread. */
   readonly why: string;
@@ -17,13 +17,13 @@ const LETTERS = '\\u0900-\\u0963\\u0966-\\u097F';
 const word = (text: string): RegExp =>
   new RegExp(`(?<![${LETTERS}])(?:${text})(?![${LETTERS}])`, 'u');
 const hi = (text: string, why: string, planted: string): WordingRule => ({
-  tongue: 'hi',
+  language: 'hi',
   wrong: word(text),
   why,
   planted,
 });
 const latn = (text: string, why: string, planted: string): WordingRule => ({
-  tongue: 'hi-Latn',
+  language: 'hi-Latn',
   wrong: new RegExp(`\\b(?:${text})\\b`, 'iu'),
   why,
   planted,
@@ -96,7 +96,7 @@ const RULES: readonly WordingRule[] = [
     'Aap todte hain, time chalta hai',
   ),
   {
-    tongue: 'hi-Latn',
+    language: 'hi-Latn',
     wrong: new RegExp(`${PERSON} (?!ko|ne|ka|ke|ki|se|aur)[^.:]*(?:te|ti) hain\\b`, 'u'),
     why: 'gendered verb; rephrase with ne, ko or ka',
     planted: '‹who› BKC se balance poochte hain',
@@ -119,8 +119,8 @@ const ALLOWED: readonly (readonly [text: RegExp, why: string])[] = [
 const nonEnglishTexts = (code: string, file: string) =>
   textsOf(code, file).filter((found): found is [LintedLanguage, string] => found[0] !== 'en');
 
-const violations = (tongue: LintedLanguage, text: string): string[] =>
-  RULES.filter((rule) => rule.tongue === tongue && rule.wrong.test(text))
+const violations = (language: LintedLanguage, text: string): string[] =>
+  RULES.filter((rule) => rule.language === language && rule.wrong.test(text))
     .filter(() => !ALLOWED.some(([allowed]) => allowed.test(text)))
     .map(({ why }) => `${text}  →  ${why}`);
 
@@ -131,9 +131,9 @@ const files = SOURCE_FILES.filter(
 describe('the Hindi and Hinglish wording lint', () => {
   test.each(RULES)(
     'detects the deliberate mistake in the $tongue example “$planted”',
-    ({ tongue, wrong, planted }) => {
+    ({ language, wrong, planted }) => {
       expect(planted).toMatch(wrong);
-      expect(violations(tongue, planted)).not.toEqual([]);
+      expect(violations(language, planted)).not.toEqual([]);
     },
   );
 
@@ -151,8 +151,8 @@ describe('the Hindi and Hinglish wording lint', () => {
 
   test('finds no violation in the sources', () => {
     const texts = files.flatMap(([file, code]) =>
-      nonEnglishTexts(code, file).flatMap(([tongue, text]) =>
-        violations(tongue, text).map((fault) => `${file}: ${fault}`),
+      nonEnglishTexts(code, file).flatMap(([language, text]) =>
+        violations(language, text).map((fault) => `${file}: ${fault}`),
       ),
     );
     expect(files.length).toBeGreaterThan(60);

@@ -214,7 +214,7 @@ test('when a built-in system is printed to a file, that file yields the same mea
   const rows = async (what: string) =>
     (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({
       ...row,
-      says: '',
+      text: '',
     }));
   expect(await rows(path)).toEqual(await rows('upi'));
 });

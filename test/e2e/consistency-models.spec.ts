@@ -46,7 +46,7 @@ PINNED_RUNS.forEach(({ what, run, broken }, at) => {
     // Each violated model has one visible icon: in the diagram, or in the list if there is no diagram.
     const marks = panel.locator('.ladder .standing-mark-broken path:first-child');
     await expect(marks.filter({ visible: true })).toHaveCount(broken.length);
-    const { ladder } = CHECKER_CATALOGUES[language].says;
+    const { ladder } = CHECKER_CATALOGUES[language].text;
     for (const model of broken) {
       const station = panel.getByRole('listitem').filter({ hasText: ladder.models[model].name });
       await expect(station.getByText(ladder.standings.broken, { exact: true })).toBeVisible();
@@ -58,7 +58,7 @@ PINNED_RUNS.forEach(({ what, run, broken }, at) => {
 test('imported histories show their violated consistency models, each with a proof @prove', async ({
   page,
 }) => {
-  const { says } = CHECKER_CATALOGUES.en;
+  const { text } = CHECKER_CATALOGUES.en;
   await openRun(page, runOf('cp'), 3_800_000);
   const panel = await openHistories(page);
   const histories = PINNED_HISTORIES.map(({ history }) => history);
@@ -71,14 +71,14 @@ test('imported histories show their violated consistency models, each with a pro
     await expect(proofs).toHaveCount(broken.length);
     await proofs.last().click();
     await expect(panel.locator('.ladder details[open] p').last()).toBeVisible();
-    await panel.getByRole('button', { name: says.all }).click();
+    await panel.getByRole('button', { name: text.all }).click();
   }
 });
 
 test('a consistency model is shown as untested until the run has operations that could violate it @prove', async ({
   page,
 }) => {
-  const { ladder } = CHECKER_CATALOGUES.en.says;
+  const { ladder } = CHECKER_CATALOGUES.en.text;
   await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
   await page.keyboard.press('q');
   await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Paid');

@@ -131,12 +131,12 @@ test('messages between hosts can be blocked (one way, both ways or from one host
   await expect(page.locator('.map-chevron')).toHaveCount(0);
   await cell('BKC', 'Worli', 'blocked').click();
   await panel
-    .getByRole('button', { name: hands.pair.says({ place: 'Worli' }), exact: true })
+    .getByRole('button', { name: hands.pair.allSentBy({ place: 'Worli' }), exact: true })
     .click();
   await expectToast(page, 'Messages from Worli are blocked now.');
   await expect(page.locator('.map-tag')).toHaveText([hands.mute.dumb]);
   await panel
-    .getByRole('button', { name: hands.pair.says({ place: 'Worli' }), exact: true })
+    .getByRole('button', { name: hands.pair.allSentBy({ place: 'Worli' }), exact: true })
     .click();
   await expectToast(page, 'Messages from Worli are no longer blocked.');
   await panel.getByRole('radio', { name: hands.pair.holds }).check();

@@ -74,7 +74,7 @@ test('a replica’s value label on the map opens that replica in the inspector @
   await pause(page);
   const sign = (host: string): Locator => page.locator(`.map-sign[data-host=${host}]`);
   await sign('andheri').locator('.map-board').click();
-  await page.getByRole('button', { name: words.inside.look }).click();
+  await page.getByRole('button', { name: words.inside.inspect }).click();
   await expect(dialog(page)).toContainText('Replica inspector: Andheri');
   const logs = dialog(page).getByRole('table', { name: inside.inspector.logs });
   await expect(logs.getByRole('row', { name: /^Worli/ })).toContainText(
@@ -86,7 +86,7 @@ test('a replica’s value label on the map opens that replica in the inspector @
   await expect(dialog(page)).toHaveCount(0);
   if (isMobile) return;
   await sign('worli').press('Enter');
-  await expect(page.getByRole('button', { name: words.inside.look })).toBeFocused();
+  await expect(page.getByRole('button', { name: words.inside.inspect })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(dialog(page)).toContainText('Replica inspector: Worli');
   await page.keyboard.press('Escape');
@@ -101,7 +101,7 @@ test('the panel on modelling assumptions opens from About and describes the curr
   await openMenu({ page });
   await dialog(page).getByRole('button', { name: 'About this run' }).click();
   await dialog(page).getByRole('button', { name: 'Model and limits' }).click();
-  await expect(dialog(page)).toHaveAccessibleName(words.rule.settings);
+  await expect(dialog(page)).toHaveAccessibleName(words.mode.settings);
   await expect(dialog(page)).toContainText(inside.modelCard.dynamo.executed.quorum.strict);
   await expect(dialog(page).getByRole('row', { name: /^Election/ })).toHaveCount(0);
   await dialog(page).getByRole('button', { name: words.buttons.back }).click();

@@ -268,7 +268,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   await on.button(visit, words.bar.undo).click();
   await chosen('ap');
   await expect(page.locator('.toast')).toContainText(
-    words.undone.rule({ mode: words.rules.tunable.technicalName }),
+    words.undone.mode({ mode: words.rules.tunable.technicalName }),
   );
   await on.button(visit, words.bar.undo).click();
   await chosen('cp');

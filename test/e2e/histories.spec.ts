@@ -21,7 +21,7 @@ import { CHECKER_CATALOGUES, check, waitForVerdicts, openHistories } from './ste
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 
-const { says } = CHECKER_CATALOGUES.en;
+const { text: strings } = CHECKER_CATALOGUES.en;
 
 const line = (id: string, last: number): string =>
   `{"id":"${id}","model":"register","init":0,"events":[[0,"invoke","write",1],[0,"ok","write",1],[1,"invoke","read",null],[1,"ok","read",${last}]]}`;
@@ -46,23 +46,25 @@ test('a history file dropped on the page gets a result per history, with a proof
   const run = runOf('ap');
   await openRun(page, run, MOMENT);
   await drop(page, 'three.jsonl', [line('good', 1), line('stale', 0), '{"id":"half"'].join('\n'));
-  const panel = page.getByRole('main', { name: says.title });
+  const panel = page.getByRole('main', { name: strings.title });
   await waitForVerdicts(panel);
-  await expect(panel).toContainText(says.headline({ ok: 1, violated: 1, unknown: 0, broken: 1 }));
+  await expect(panel).toContainText(
+    strings.headline({ ok: 1, violated: 1, unknown: 0, broken: 1 }),
+  );
 
   await panel.getByRole('button', { name: 'stale' }).click();
-  await expect(panel.getByText(says.verdicts.violated)).toBeFocused();
+  await expect(panel.getByText(strings.verdicts.violated)).toBeFocused();
   await expect(panel).toContainText('B is write 1 by process 0');
   await expect(panel).toContainText(/A must come after B, because .*; yet A must come before B/);
-  await panel.getByRole('button', { name: says.all }).click();
+  await panel.getByRole('button', { name: strings.all }).click();
   await expect(panel.getByRole('button', { name: 'three.jsonl:3' })).toContainText('Line 3: ');
 
   // Focus returns to the entry that was opened, so keyboard navigation continues from there.
   await expect(panel.getByRole('button', { name: 'stale' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(panel.getByText(says.verdicts.violated)).toBeFocused();
-  await panel.getByRole('button', { name: says.another }).press('Enter');
-  await expect(panel.getByLabel(says.choose)).toBeFocused();
+  await expect(panel.getByText(strings.verdicts.violated)).toBeFocused();
+  await panel.getByRole('button', { name: strings.another }).press('Enter');
+  await expect(panel.getByLabel(strings.choose)).toBeFocused();
 
   await page.keyboard.press('Escape');
   await expectHash(page, replayed(run, MOMENT).traceHash());
@@ -88,12 +90,12 @@ test('a malformed history file is rejected with a line number and reason, and a 
   const panel = await openHistories(page);
   for (const [name, text, reason] of DAMAGED) {
     await check(panel, name, text);
-    await expect(panel.getByText(says.verdicts.broken)).toBeVisible();
+    await expect(panel.getByText(strings.verdicts.broken)).toBeVisible();
     await expect(panel).toContainText(reason);
-    await panel.getByRole('button', { name: says.another }).click();
+    await panel.getByRole('button', { name: strings.another }).click();
   }
   await check(panel, 'good.jsonl', line('good', 1));
-  await expect(panel.getByText(says.verdicts.ok)).toBeVisible();
+  await expect(panel.getByText(strings.verdicts.ok)).toBeVisible();
 });
 
 test('the user can stop the check of a very large history file and still see the verdicts so far @prove', async ({
@@ -105,8 +107,8 @@ test('the user can stop the check of a very large history file and still see the
   const panel = await openHistories(page);
   await panel.locator('input[type=file]').setInputFiles(path);
   await expect(panel.locator('summary')).toHaveCount(1);
-  await panel.getByRole('button', { name: says.stop }).click();
-  await expect(panel.getByText(says.stopped)).toBeVisible();
+  await panel.getByRole('button', { name: strings.stop }).click();
+  await expect(panel.getByText(strings.stopped)).toBeVisible();
   await expect(panel.locator('progress')).toHaveCount(0);
   const summaryText = await panel.locator('summary').textContent();
   expect(Number(/[\d,]+$/.exec(summaryText ?? '')?.[0].replaceAll(',', ''))).toBeLessThan(400_000);
@@ -122,9 +124,9 @@ test('the user can override the data model that the history checker inferred @pr
     'nil.edn',
     '[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]',
   );
-  await expect(panel.getByText(says.verdicts.ok)).toBeVisible();
-  await panel.getByLabel(says.judgedAs).selectOption('register');
-  await expect(panel.getByText(says.verdicts.violated)).toBeVisible();
+  await expect(panel.getByText(strings.verdicts.ok)).toBeVisible();
+  await panel.getByLabel(strings.judgedAs).selectOption('register');
+  await expect(panel.getByText(strings.verdicts.violated)).toBeVisible();
 });
 
 test('a scenario file dropped on the page is opened as a run, not checked as a history @prove', async ({
@@ -166,7 +168,7 @@ for (const [mode, format] of [
     expect(typeof found === 'string' ? null : found.exitCode).toBe(mode === 'ap' ? 1 : 0);
     const panel = await openHistories(page);
     await check(panel, download.suggestedFilename(), text);
-    const verdict = says.verdicts[mode === 'ap' ? 'violated' : 'ok'];
+    const verdict = strings.verdicts[mode === 'ap' ? 'violated' : 'ok'];
     await expect(panel.getByText(verdict)).toBeVisible();
   });
 }
@@ -198,14 +200,14 @@ test('an initial value settles a doubtful history, and transactions are judged b
     'future.edn',
     edn('0 invoke read nil', '0 ok read 4', '1 invoke write 4', '1 ok write 4'),
   );
-  await expect(lead).toHaveText(says.verdicts.unknown);
-  await panel.getByLabel(says.options.init).fill('nil');
+  await expect(lead).toHaveText(strings.verdicts.unknown);
+  await panel.getByLabel(strings.options.init).fill('nil');
   await page.keyboard.press('Enter');
-  await expect(lead).toHaveText(says.verdicts.violated);
+  await expect(lead).toHaveText(strings.verdicts.violated);
 
-  await panel.getByRole('button', { name: says.another }).click();
+  await panel.getByRole('button', { name: strings.another }).click();
   await check(panel, 'stale.edn', edn('0 ok txn [[:w :x 1]]', '0 ok txn [[:r :x nil]]'));
-  await expect(lead).toHaveText(says.verdicts.violated);
-  await panel.getByLabel(says.options.promised).selectOption('serializable');
+  await expect(lead).toHaveText(strings.verdicts.violated);
+  await panel.getByLabel(strings.options.promised).selectOption('serializable');
   await expect(lead).toHaveText('The promised model holds: serializable.');
 });

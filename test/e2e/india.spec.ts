@@ -69,7 +69,7 @@ test('a keyboard user can expand a city on the map into its replicas and open on
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   const menu = page.getByRole('group', { name: hands.menu({ thing: 'Delhi 2' }) });
-  await expect(menu.getByRole('button', { name: words.inside.look })).toBeFocused();
+  await expect(menu.getByRole('button', { name: words.inside.inspect })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(menu).toHaveCount(0);
   await expect(replicas.getByRole('button').nth(1)).toBeFocused();

@@ -68,7 +68,7 @@ async function expectAllInView(visit: Visit): Promise<void> {
   const hasCharts = !isPhone(visit) || !(await overlap(visit).isVisible());
   const parts = [
     page.locator('.map-stage'),
-    page.getByRole('group', { name: visit.words.rule.ask }),
+    page.getByRole('group', { name: visit.words.mode.ask }),
     ...rowsOn(visit).flatMap((name) => [
       row(visit, name).getByRole('heading'),
       row(visit, name).getByRole('button').first(),

@@ -103,7 +103,7 @@ test('a client whose read-your-writes guarantee is violated shows a button that 
   await expect(guarantees).toBeInViewport();
   await guarantees
     .getByRole('table', { name: words.people.asha })
-    .getByRole('row', { name: meters.guarantees['read-your-writes'].says })
+    .getByRole('row', { name: meters.guarantees['read-your-writes'].description })
     .getByRole('button', { name: meters.show({ n: 2 }) })
     .click();
   await expect(dialog(page).locator('tbody tr')).toHaveCount(2);

@@ -33,7 +33,7 @@ test('a presentation remote steps forward and back through the opening', async (
   await page.emulateMedia({ colorScheme: 'dark' });
   await on.visit(page);
   await fastForwardTo(page, 'end');
-  await page.getByRole('button', { name: words.doors.room, exact: true }).click();
+  await page.getByRole('button', { name: words.doors.present, exact: true }).click();
   await on.button({ page }, 'Start on the projector').click();
   await expect(page.locator('html[data-room]')).toHaveAttribute('data-theme', 'light');
   // Entering presenter view restarts the opening from its first step.
@@ -127,7 +127,7 @@ test('the 20-minute presentation can be run from start to end with a presentatio
     const { gate, bet: asked } = lesson.steps[step]!;
     if (asked) await expect(page.locator('.lesson-options')).toBeInViewport({ ratio: 1 });
     if (asked || gate) await page.keyboard.press('PageDown');
-    if (asked) await expect(page.getByText(bet.runSays)).toBeInViewport({ timeout: 60_000 });
+    if (asked) await expect(page.getByText(bet.runResult)).toBeInViewport({ timeout: 60_000 });
     await expect(page.locator('.lesson-on')).not.toHaveText(text.skip, { timeout: 60_000 });
     // The lesson may already have advanced by itself, so press only if it is still on this step.
     const where = await page.locator('.lesson-where').innerText();

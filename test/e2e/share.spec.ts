@@ -48,8 +48,8 @@ test('the exported map image is self-contained, with explicit sizes, fonts and c
       texts: [...root.querySelectorAll('text')].map((text) => {
         const { left, right, top, bottom } = text.getBoundingClientRect();
         const { fontSize, fill } = getComputedStyle(text);
-        const says = text.textContent;
-        return { says, size: parseFloat(fontSize), fill, left, right, top, bottom };
+        const strings = text.textContent;
+        return { text: strings, size: parseFloat(fontSize), fill, left, right, top, bottom };
       }),
     };
   }, svg);
@@ -64,17 +64,17 @@ test('the exported map image is self-contained, with explicit sizes, fonts and c
   expect(picture.broken).toEqual([]);
   expect(picture.styled).toBe(0);
   expect(requests).toEqual([]);
-  const said = picture.texts.map(({ says }) => says).join(' ');
+  const said = picture.texts.map(({ text }) => text).join(' ');
   for (const words of ['Nariman Point', 'Worli', 'Asha: ₹', 'AP · 3.6\u00a0s']) {
     expect(said).toContain(words);
   }
   expect(said).toContain(caption.split('\n')[0]);
   for (const text of picture.texts) {
-    expect(text.size, text.says).toBeGreaterThanOrEqual(10);
-    expect(text.fill, text.says).toMatch(/^rgb/);
-    expect(text.left, text.says).toBeGreaterThanOrEqual(0);
-    expect(text.right, text.says).toBeLessThanOrEqual(picture.width);
-    expect(text.bottom, text.says).toBeLessThanOrEqual(picture.height);
+    expect(text.size, text.text).toBeGreaterThanOrEqual(10);
+    expect(text.fill, text.text).toMatch(/^rgb/);
+    expect(text.left, text.text).toBeGreaterThanOrEqual(0);
+    expect(text.right, text.text).toBeLessThanOrEqual(picture.width);
+    expect(text.bottom, text.text).toBeLessThanOrEqual(picture.height);
   }
 
   // The PNG must be at least 1920 px wide and contain the yellow of the five replicas' value labels.

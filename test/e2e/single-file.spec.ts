@@ -45,7 +45,7 @@ test('in Chromium, the single-file build works without network requests @prove',
     'one.jsonl',
     '{"id":"a","model":"register","init":0,"events":[[0,"invoke","read",null],[0,"ok","read",1]]}',
   );
-  await expect(panel.getByText(CHECKER_CATALOGUES.en.says.verdicts.violated)).toBeVisible();
+  await expect(panel.getByText(CHECKER_CATALOGUES.en.text.verdicts.violated)).toBeVisible();
   await on.destination(visit, 'Systems').click();
   await expect(page).toHaveURL(/\?systems#1\./);
   expect(asked.filter((url) => !/^(data|blob):/.test(url))).toEqual([address]);

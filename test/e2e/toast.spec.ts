@@ -11,7 +11,7 @@ test('a toast covers no text or button on the map @prove', async ({ page }) => {
     // Match the first word only: the site name may be abbreviated.
     const [name = ''] = place.split(' ');
     await panel
-      .getByRole('button', { name: new RegExp(hands.pair.says({ place: `${name}.*` })) })
+      .getByRole('button', { name: new RegExp(hands.pair.allSentBy({ place: `${name}.*` })) })
       .click();
     await expect(page.locator('.toast')).toContainText(place);
     const covered = () =>
@@ -43,7 +43,7 @@ for (const [width, height] of [
     await page.getByRole('button', { name: hands.title, exact: true }).click();
     const panel = on.panel({ page });
     await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
-    await panel.getByRole('button', { name: hands.pair.says({ place: 'Worli' }) }).click();
+    await panel.getByRole('button', { name: hands.pair.allSentBy({ place: 'Worli' }) }).click();
     const covered = () =>
       page.locator('.toast').evaluate((toast) => {
         const box = toast.getBoundingClientRect();

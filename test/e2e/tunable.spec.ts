@@ -19,7 +19,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const visiting = (page: Page): Visit => ({ page, words, language: 'en' });
 const panel = (page: Page): Locator =>
-  page.getByRole('dialog', { name: words.rule.settings, exact: true });
+  page.getByRole('dialog', { name: words.mode.settings, exact: true });
 const number = (page: Page, field: 'write' | 'read'): Locator =>
   page.getByRole('spinbutton', { name: text.asNumber({ letter: field === 'read' ? 'R' : 'W' }) });
 const shares = (write: number, read: number, shared: number): string =>
@@ -41,7 +41,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
   await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.failed);
   await expect(overlap(visit)).toBeVisible();
-  for (const stop of [on.button(visit, words.rule.settings), overlap(visit)]) {
+  for (const stop of [on.button(visit, words.mode.settings), overlap(visit)]) {
     await page.keyboard.press('Tab');
     await expect(stop).toBeFocused();
   }
@@ -149,10 +149,10 @@ test('the election timeout, the leader’s crash and the timeline are each two p
   page,
 }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 4_000_000);
-  await on.button({ page }, words.rule.settings).click();
+  await on.button({ page }, words.mode.settings).click();
   await page.getByLabel(text.elections.timeout).selectOption('400000');
   await page.keyboard.press('Escape');
-  await expect(on.button({ page }, words.rule.settings)).toBeFocused();
+  await expect(on.button({ page }, words.mode.settings)).toBeFocused();
   await on.button({ page }, words.map.faults).click();
   await on.button({ page }, 'Crash the leader').click();
   await page.getByRole('button', { name: /Timeline$/ }).click();

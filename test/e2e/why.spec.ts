@@ -72,7 +72,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
       const missed = { who, amount: 100, reader, place };
       const fibre = fibreName(words, 'dadar-sion-rail');
       await expect(panel).toContainText(text.cause.died({ ...missed, fibre }));
-      await expect(panel).toContainText(text.fineIf({ b: reader, told: 500 }));
+      await expect(panel).toContainText(text.fineIf({ b: reader, balance: 500 }));
       await expect(panel.getByRole('figure', { name: text.picture })).toBeVisible();
 
       await press(panel.getByRole('button', { name: text.show }));

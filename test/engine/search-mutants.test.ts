@@ -40,7 +40,7 @@ function ofKey(events: Events, key: string): Events {
 }
 
 interface Mutant {
-  readonly says: (input: RecordedHistory) => boolean;
+  readonly text: (input: RecordedHistory) => boolean;
   /** A history that exposes the injected bug; `truth` is that history's correct verdict. */
   readonly caughtBy: RecordedHistory;
   readonly truth: boolean;
@@ -48,7 +48,7 @@ interface Mutant {
 
 const MUTANTS: Readonly<Record<string, Mutant>> = {
   'drops operations of unknown outcome': {
-    says: mangled((events) => {
+    text: mangled((events) => {
       const retained = new Set(
         operationsOf(events)
           .filter(({ type }) => type !== 'info')
@@ -64,7 +64,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     truth: true,
   },
   'treats an unknown outcome as success': {
-    says: mangled((events) =>
+    text: mangled((events) =>
       events.map((event) => (event.type === 'info' ? { ...event, type: 'ok' } : event)),
     ),
     caughtBy: history('register', 0, [
@@ -75,7 +75,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     truth: true,
   },
   'treats a failure as an unknown outcome': {
-    says: mangled((events) =>
+    text: mangled((events) =>
       events.map((event) => (event.type === 'fail' ? { ...event, type: 'info' } : event)),
     ),
     caughtBy: history('cas-jepsen', 0, [
@@ -86,12 +86,12 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     truth: false,
   },
   'ends operations one event late': {
-    says: mangled((events) => shifted(events, 1)),
+    text: mangled((events) => shifted(events, 1)),
     caughtBy: history('register', 0, [...didWrite(1, 1), ...didRead(2, 0)]),
     truth: false,
   },
   'ends operations one event early': {
-    says: mangled((events) => shifted(events, -1)),
+    text: mangled((events) => shifted(events, -1)),
     caughtBy: history('register', 0, [
       [1, 'invoke', 'write', 1],
       [2, 'invoke', 'read', null],
@@ -101,7 +101,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     truth: true,
   },
   'ignores the initial value': {
-    says: (input) => {
+    text: (input) => {
       const { answered } = operationsOf(input.events).find(
         ({ f, type }) => f === 'read' && type === 'ok',
       )!;
@@ -111,7 +111,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     truth: false,
   },
   'ignores a failed compare-and-set': {
-    says: mangled((events) => {
+    text: mangled((events) => {
       const failed = operationsOf(events).filter(({ type }) => type === 'fail');
       const left = new Set(failed.flatMap(({ call, end }) => [call, end]));
       return events.filter((_, at) => !left.has(at));
@@ -124,7 +124,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     truth: false,
   },
   'checks each key of a transaction separately': {
-    says: (input) =>
+    text: (input) =>
       ['x', 'y'].every((key) => holds({ ...input, events: ofKey(input.events, key) })),
     caughtBy: drawn('multi-register', { x: 0, y: 0 })`
       [---] txn [["write", "x", 1], ["write", "y", 1]]
@@ -132,7 +132,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
     truth: false,
   },
   'treats a read-modify-write as a blind write': {
-    says: mangled((events) =>
+    text: mangled((events) =>
       events.map((event) => {
         if (event.f !== 'update') return event;
         const made = event.type === 'ok' ? (event.value as readonly unknown[])[1] : event.value;
@@ -152,9 +152,9 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
 describe('deliberately faulty linearizability checkers', () => {
   test.each(Object.entries(MUTANTS))(
     'each faulty checker gives the wrong verdict on an example history (fault: %s)',
-    (_, { says, caughtBy, truth }) => {
+    (_, { text, caughtBy, truth }) => {
       expect(holds(caughtBy)).toBe(truth);
-      expect(says(caughtBy)).toBe(!truth);
+      expect(text(caughtBy)).toBe(!truth);
     },
   );
 });

@@ -19,6 +19,7 @@ const ANY = {
   broken: 1,
   n: 2,
   total: 5,
+  of: '5',
   at: 4_200_000,
   reads: 3,
   concurrent: 2,

@@ -77,9 +77,12 @@ const PROBLEMS: readonly Problem[] = [
 
 describe.each(all)(
   'scenario editor messages in the language %s',
-  (language, says, words, problems) => {
+  (language, strings, words, problems) => {
     it('every editor message renders completely, in the language’s script', () => {
-      for (const [path, leaf] of leaves({ ...says, ofKept: says.ofKept('likes') })) {
+      for (const [path, leaf] of leaves({
+        ...strings,
+        forValueKind: strings.forValueKind('likes'),
+      })) {
         const rendered = text(leaf);
         expect(rendered, path).not.toMatch(
           /undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/,
@@ -93,7 +96,7 @@ describe.each(all)(
 
     it('validation errors use field labels and units instead of raw paths', () => {
       const texts = PROBLEMS.map((problem) =>
-        draftProblemText({ words, text: says, problems }, RICH, problem),
+        draftProblemText({ words, text: strings, problems }, RICH, problem),
       );
       for (const [i, sentence] of texts.entries()) {
         const { path, kind } = PROBLEMS[i]!;
@@ -103,7 +106,7 @@ describe.each(all)(
       expect(texts[0]).toContain('0.001\u00a0ms');
       expect(texts[1]).toContain('24\u00a0h');
       expect(texts[2]).toContain('100 %');
-      expect(texts[0]).toContain(says.fields.min);
+      expect(texts[0]).toContain(strings.fields.min);
     });
 
     it('the error for an invalid scenario file gives the field’s label, line number and path', () => {
@@ -118,9 +121,9 @@ describe.each(all)(
         const opened = openText(JSON.stringify(file));
         const rendered = opened.ok
           ? ''
-          : refusalText({ words, text: says, problems }, opened.notice);
-        expect(rendered).toContain(says.things.fibres({ name: fibreName(words, fibre.id) }));
-        expect(rendered).toContain(says.fields.min);
+          : refusalText({ words, text: strings, problems }, opened.notice);
+        expect(rendered).toContain(strings.things.fibres({ name: fibreName(words, fibre.id) }));
+        expect(rendered).toContain(strings.fields.min);
         expect(rendered).toContain('0.001\u00a0ms');
         expect(rendered.endsWith(`(${field})`)).toBe(true);
         expect(rendered.toLowerCase().startsWith(`${problems.line({ line: '1' })}: `)).toBe(true);

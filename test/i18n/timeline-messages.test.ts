@@ -39,7 +39,7 @@ const render = (leaf: unknown): string =>
   typeof leaf === 'function' ? (leaf as (p: typeof ANY) => string)(ANY) : String(leaf);
 
 /** Matches the keys of the messages that have no words to translate, only numbers and parameters. */
-const WORDLESS = /^\.called\.(rule|seed)$/;
+const WORDLESS = /^\.called\.(mode|seed)$/;
 
 describe.each(all)('timeline messages in the language %s', (language, catalogue) => {
   const messages = leaves(catalogue);

@@ -21,7 +21,7 @@ const MONEY =
  * Keys of messages that always mention money: the wallet of the opening and the playground, and payments between banks.
  */
 const OF_MONEY =
-  /^page\.(?:opening|bets|doors|bar\.bothPay)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
+  /^page\.(?:opening|bets|doors|bar\.bothPay)\b|^proof\.why\.returned$|^feed\.events\.calls\.acts\./;
 
 /** The parts of the map and caption that only runs of plain wallets show; ui/run-caption.test.ts holds the caption to that. */
 const OF_WALLETS =

@@ -349,7 +349,7 @@ describe.each([1, 1.1, 1.2, 1.28])(
     test.each(MUMBAI_CUTS)(
       'on a phone, the label of each partition side has room for its replica count (partition $id)',
       ({ groups }) => {
-        const { statements, statementsBrief, ofCopies } = en.map;
+        const { statements, statementsBrief, ofReplicas } = en.map;
         const chips = groups.map(({ name, hosts }) => {
           const statementText = {
             full: statements['answers-alone'],
@@ -359,7 +359,7 @@ describe.each([1, 1.1, 1.2, 1.28])(
             group: name,
             sideColour: 1 as const,
             name: groupName(en, name),
-            replicaCountText: ofCopies({ replicaCount: hosts.length, total: 5 }),
+            replicaCountText: ofReplicas({ replicaCount: hosts.length, total: 5 }),
             shortCountText: `${hosts.length}/5`,
             widestStatement: statementText,
             statement: statementText,

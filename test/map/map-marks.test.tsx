@@ -18,7 +18,7 @@ import { rupees } from '../../src/i18n/format.ts';
 import { loadLegendWords } from '../../src/screen/map/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { createStore } from 'zustand/vanilla';
 import { find, get, press } from '../shell/user.ts';
 import { simulated } from '../shell/runs.ts';
@@ -48,7 +48,7 @@ function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State
     ...more,
   };
   const simulation = simulated(run, until);
-  const summary = takeSlice(simulation, run);
+  const summary = takeSummary(simulation, run);
   const state: State = {
     ...initial,
     guided: null,
@@ -171,7 +171,7 @@ test('after the leader crashes, the map marks the replica that asks for votes', 
   const badges = new Set<string>();
   while (simulation.now < 3e6) {
     simulation.runUntil(simulation.now + 10_000);
-    const summary = takeSlice(simulation, state.run);
+    const summary = takeSummary(simulation, state.run);
     const { signs } = mapModel(en, { ...state, summary }, takePicture(simulation).replicas, false);
     for (const { leaderBadgeText } of signs) if (leaderBadgeText) badges.add(leaderBadgeText);
   }

@@ -67,11 +67,11 @@ const PARAMETERS = {
   service: 'bank',
   act: 'take',
   value: '₹500',
-  lamp: 'crashed',
-  leads: true,
+  statusLight: 'crashed',
+  leaderBadgeText: true,
   stale: true,
   differences: ['reads ask the nearest replicas'],
-  groups: [{ places: ['Worli', 'BKC'], copies: 2, of: 5 }],
+  groups: [{ places: ['Worli', 'BKC'], replicaCount: 2, total: 5 }],
   amount: 400,
   sees: 500,
   left: 200,
@@ -102,7 +102,6 @@ const PARAMETERS = {
   made: 100,
   saw: 500,
   later: 600,
-  told: 100,
   contradictions: 1,
   answered: 3,
   bad: 1,
@@ -121,6 +120,7 @@ const PARAMETERS = {
   read: 3,
   repaired: true,
   mode: 'Always',
+  letter: 'R',
   rules: 'Always',
   where: 'own-region',
   shared: 1,
@@ -137,8 +137,8 @@ const PARAMETERS = {
   times: 2,
   own: 'QUORUM',
   newer: true,
-  writes: { need: 2, of: 3, where: 'own-region' },
-  reads: { need: 2, of: 3, where: 'every-region' },
+  writes: { need: 2, total: 3, where: 'own-region' },
+  reads: { need: 2, total: 3, where: 'every-region' },
   tellings: 'all',
   cities: 3,
   listed: 3,
@@ -170,6 +170,7 @@ const PARAMETERS = {
   lost: 0,
   seats: 90,
   sold: 270,
+  available: 90,
   short: 180,
   apart: 60,
   silent: 20,
@@ -282,7 +283,7 @@ describe('the translation catalogues', () => {
         !isOnlyTerms(rendered),
     )) {
       expect(path).toMatch(
-        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.[\w-]+\.(term|system|choice)|keys\.names|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|keys\.list\.(un|re)do|about\.(seed|rule|replicas|act\.fault))/,
+        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.[\w-]+\.(technicalName|protocolName|choice)|keys\.names|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|keys\.list\.(un|re)do|about\.(seed|mode|replicas|act\.fault))/,
       );
     }
   });

@@ -13,7 +13,7 @@ import { blockLanes } from '../../src/screen/map/block-lanes.ts';
 import { blockTags } from '../../src/screen/map/blocks.tsx';
 import { en } from '../../src/i18n/blocks/en.ts';
 import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { renderApp } from '../shell/render-app.tsx';
 
 const VOTES = { path: 'strategy', value: 'votes' };
@@ -27,11 +27,11 @@ function lanesAt(
 ) {
   const run = runOf({ scenario: 'ledgers', seed, settings: settings as never, interventions });
   const simulation = simulated(run, seconds * SECOND);
-  const slice = takeSlice(simulation, run);
+  const summary = takeSummary(simulation, run);
   return {
     simulation,
-    slice,
-    ...blockLanes(slice.blockTree!, slice, (host) => Number(!DELHI.includes(host))),
+    slice: summary,
+    ...blockLanes(summary.blockTree!, summary, (host) => Number(!DELHI.includes(host))),
   };
 }
 
@@ -66,12 +66,12 @@ it('the blockchain view shows a long discarded fork even if the winning fork is 
 });
 
 it('on a small map, the badge of a Byzantine replica names its city', () => {
-  const { slice } = lanesAt(1, [VOTES, BYZANTINE]);
+  const { slice: summary } = lanesAt(1, [VOTES, BYZANTINE]);
   const signs = [
     { host: 'delhi-1', shortName: 'Delhi' },
     { host: 'mumbai-1', shortName: 'Mumbai' },
   ];
-  expect(blockTags(en, slice, signs as never, true)).toMatchObject([{ text: 'Mumbai lies' }]);
+  expect(blockTags(en, summary, signs as never, true)).toMatchObject([{ text: 'Mumbai lies' }]);
 });
 
 it('the blockchain view has a separate row for each isolated group of replicas, and omits the Byzantine replica', () => {

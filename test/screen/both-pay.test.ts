@@ -3,7 +3,7 @@ import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
 import { initialState } from '../../src/app/run/initial.ts';
 import { pressBoth } from '../../src/kit/offered.ts';
 import { createScreen } from '../../src/kit/screen.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { simulated } from '../shell/runs.ts';
 
 test('“Both pay at once” pays from the phones whose cards are on screen', () => {
@@ -14,7 +14,7 @@ test('“Both pay at once” pays from the phones whose cards are on screen', ()
     ...initial,
     run,
     scenario: simulation.scenario,
-    summary: takeSlice(simulation, run),
+    summary: takeSummary(simulation, run),
   };
   const shownClients = state.summary.phones
     .map(({ client }) => client)

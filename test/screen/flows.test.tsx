@@ -149,10 +149,10 @@ it.each(['hi-Latn', 'hi'] as const)(
     const house = await open('upi', language);
     press('q');
     house.until((state) => trailOf(state)?.operation.outcome === 'ok');
-    const { trail: says } = await loadFlowWords(language);
+    const { trail: text } = await loadFlowWords(language);
     await waitFor(() => {
-      expect(trail(says.title)).toHaveTextContent(`${says.acts.give} ₹300`);
-      expect(trail(says.title)).not.toHaveTextContent(/bank-|undefined/);
+      expect(trail(text.title)).toHaveTextContent(`${text.acts.give} ₹300`);
+      expect(trail(text.title)).not.toHaveTextContent(/bank-|undefined/);
     });
   },
 );

@@ -7,8 +7,8 @@ import { answeredRows } from '../../src/wording/counts.ts';
 import { operationsWithReplies } from '../../src/wording/evidence.ts';
 import { en } from '../../src/i18n/en.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
-import type { RunSummary } from '../../src/worker/shared/slice-types.ts';
+import { SummaryReceiver, SummarySender } from '../../src/worker/shared/summary-delta.ts';
+import type { RunSummary } from '../../src/worker/shared/summary-types.ts';
 import { ISLAND, check, ms, pay, runOf } from '../engine/runs.ts';
 
 /** A run with 40 clients on 3 wallets. `at` returns the summary that the UI would receive at a time. */
@@ -23,7 +23,7 @@ function watched(mode: Mode) {
     { run, playhead: 0, playedUntil: 0, branches: [], undone: [] },
     { createSimulation, wallMs: () => wallMs },
   );
-  const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
+  const [sender, receiver] = [new SummarySender(), new SummaryReceiver()];
   const at = (time: number): RunSummary => {
     wallMs += 1000;
     const { summary } = host.frame(time, Infinity);
@@ -69,18 +69,18 @@ test.each(['cp', 'ap', 'tunable'] as const)(
 test('updating the incremental operation counts inspects only the operations that are new or were still open', () => {
   const { at } = watched('ap');
   const before = at(ms(20_000));
-  const slice = at(ms(20_100));
+  const summary = at(ms(20_100));
   countAhead(before);
   const read = new Set<string | symbol>();
-  const operations = new Proxy(slice.operations, {
+  const operations = new Proxy(summary.operations, {
     get: (all, place) => {
       read.add(place);
       return Reflect.get(all, place) as unknown;
     },
   });
   const open = before.operations.filter(({ outcome }) => outcome === null).length;
-  const news = slice.operations.length - before.operations.length;
-  countAhead({ ...slice, operations });
+  const news = summary.operations.length - before.operations.length;
+  countAhead({ ...summary, operations });
   expect(before.operations.length).toBeGreaterThan(500);
   expect(read.size).toBeLessThan(news + open + 10);
 });

@@ -21,19 +21,19 @@ export const DOUBLE_SPEND = [CUT, pay(ms(2600), 'asha', 400), pay(ms(2700), 'rav
 
 export interface ProofCatalogues {
   readonly words: Messages;
-  readonly says: ProofMessages;
+  readonly text: ProofMessages;
 }
 
-export const EN: ProofCatalogues = { words: en, says: proofEn };
-export const HI_LATN: ProofCatalogues = { words: hiLatn, says: proofHiLatn };
-export const HI: ProofCatalogues = { words: hi, says: proofHi };
+export const EN: ProofCatalogues = { words: en, text: proofEn };
+export const HI_LATN: ProofCatalogues = { words: hiLatn, text: proofHiLatn };
+export const HI: ProofCatalogues = { words: hi, text: proofHi };
 
 export function violationProofs(
   simulation: Simulation,
-  { words, says }: ProofCatalogues = EN,
+  { words, text }: ProofCatalogues = EN,
 ): RunProof[] {
   const { scenario, history, run } = simulation;
   const all = evidenceContext(words, scenario, history);
   const acts = [...scenario.timeline, ...run.interventions];
-  return simulation.measures().violations.map((one) => runProof(says, all, one, acts));
+  return simulation.measures().violations.map((one) => runProof(text, all, one, acts));
 }

@@ -66,13 +66,13 @@ function expectNoOverlap(picture: ProofDiagramModel): void {
 }
 
 const proofOf = (
-  { words, says }: ProofCatalogues,
+  { words, text }: ProofCatalogues,
   simulation: Simulation,
   violation: FoundViolation,
 ) => {
   const { scenario, run, history } = simulation;
   const acts = [...scenario.timeline, ...run.interventions];
-  return runProof(says, evidenceContext(words, scenario, history), violation, acts);
+  return runProof(text, evidenceContext(words, scenario, history), violation, acts);
 };
 
 describe('the diagram that proves a linearizability violation in a simulated run', () => {
@@ -113,7 +113,7 @@ describe('the diagram that proves a linearizability violation in a simulated run
     stage.complete(look, { seen: { id: 999, data: 7 }, answeredBy: [1] });
     const [violation] = stage.measures().violations;
     const all = evidenceContext(EN.words, mumbai, stage.history.records);
-    const { diagram, orderSentences } = runProof(EN.says, all, violation!, []);
+    const { diagram, orderSentences } = runProof(EN.text, all, violation!, []);
     expect(orderSentences).toBeNull();
     expect(diagram.bars).toMatchObject([{ role: 'misled', text: 'reads: ₹7' }]);
     expect(diagram.arrows).toEqual([]);
@@ -176,7 +176,7 @@ describe('the diagram that proves a linearizability violation in an imported his
   const { explanation, judgement } = judged;
 
   it('labels operations with the same letters as the explanation text', () => {
-    const picture = recordPicture(EN.says, recordsEn, explanation, judgement.firstBad);
+    const picture = recordPicture(EN.text, recordsEn, explanation, judgement.firstBad);
     expect(picture.rows).toEqual(['Process 0', 'Process 1']);
     expect(picture.bars.map(({ text, role }) => [text, role])).toEqual([
       ['B: write 1', 'clash'],
@@ -184,7 +184,7 @@ describe('the diagram that proves a linearizability violation in an imported his
     ]);
     expect(picture.marker?.text).toBe('certain since event 3');
     expectNoOverlap(picture);
-    expectNoOverlap(recordPicture(HI.says, recordsHi, explanation, judgement.firstBad));
+    expectNoOverlap(recordPicture(HI.text, recordsHi, explanation, judgement.firstBad));
   });
 });
 

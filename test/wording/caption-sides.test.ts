@@ -19,7 +19,7 @@ import { misplacedNodes } from '../map/misplaced-nodes.ts';
 import { en } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../engine/runs.ts';
 import { openingAt } from '../app/guided.ts';
 
@@ -57,11 +57,11 @@ function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly
   });
   const simulation = simulated(run, 1000);
   const { mode } = scenario.services['main']!;
-  const summary = takeSlice(simulation, run);
+  const summary = takeSummary(simulation, run);
   const first = initialState(NOTHING_SAVED, false);
   const state: State = { ...first, guided: null, scenario, run, mode, summary, playhead: 1000 };
   const { main, secondLine } = captionText(en, state);
-  return { state, says: secondLine ?? main };
+  return { state, text: secondLine ?? main };
 }
 
 const CITIES: readonly Place[] = [
@@ -75,7 +75,7 @@ const CITIES: readonly Place[] = [
 test('under BFT, the caption says that sides without a quorum wait', () => {
   const five = ring(CITIES);
   const services = { main: { ...five.services['main']!, mode: 'bft' as const } };
-  expect(pageOf({ ...five, services }, ['mumbai-delhi', 'kolkata-chennai']).says).toBe(
+  expect(pageOf({ ...five, services }, ['mumbai-delhi', 'kolkata-chennai']).text).toBe(
     'Network partition. No side has a quorum, so every side must wait.',
   );
 });
@@ -83,11 +83,11 @@ test('under BFT, the caption says that sides without a quorum wait', () => {
 describe('how the map’s caption names the sides of a partition', () => {
   test('when one or two cities are cut off, the caption names them', () => {
     const five = ring(CITIES);
-    expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).says).toBe(
+    expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).text).toBe(
       'Network partition: Delhi is cut off. That side must refuse.',
     );
     const three = ['mumbai-delhi', 'delhi-kolkata', 'kolkata-chennai'];
-    expect(pageOf(five, three).says).toBe(
+    expect(pageOf(five, three).text).toBe(
       'Network partition: Delhi and Kolkata are cut off. Delhi and Kolkata have no majority and must refuse.',
     );
   });
@@ -118,8 +118,8 @@ test.each([en, hiLatn, hi])(
       [],
       false,
     ).sideLabels) {
-      for (const says of Object.values(words.map.statements)) {
-        expect(textWidth(says, 10)).toBeLessThanOrEqual(textWidth(widestStatement.full, 10));
+      for (const text of Object.values(words.map.statements)) {
+        expect(textWidth(text, 10)).toBeLessThanOrEqual(textWidth(widestStatement.full, 10));
       }
     }
   },
@@ -188,13 +188,13 @@ test('the map is redrawn when only a replica’s role or lag has changed', () =>
 });
 
 test('the map’s caption reports an isolated site that has no replica, even if all replicas are connected', () => {
-  const { state, says } = pageOf(india, ['indore-mumbai']);
-  expect(says).toBe('Indore is cut off. Whoever is there reaches no replica.');
-  expect(liveText(en, state)).toBe(says);
+  const { state, text } = pageOf(india, ['indore-mumbai']);
+  expect(text).toBe('Indore is cut off. Whoever is there reaches no replica.');
+  expect(liveText(en, state)).toBe(text);
   for (const words of [hi, hiLatn]) {
     expect(captionText(words, state).secondLine).toContain(words.places.indore);
   }
-  expect(pageOf(india, ['mumbai-delhi']).says).toContain('the long way round');
+  expect(pageOf(india, ['mumbai-delhi']).text).toContain('the long way round');
 });
 
 describe('whether a side of a partition has a majority depends only on its voting replicas', () => {
@@ -207,8 +207,8 @@ describe('whether a side of a partition has a majority depends only on its votin
 
   test('the smaller side stays available if it has a majority of the voters', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
-    const { state, says } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
-    expect(says).toMatch(
+    const { state, text } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
+    expect(text).toMatch(
       /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru are cut off\. That side must refuse/,
     );
     expect(liveText(en, state)).toMatch(/^Mumbai, Kolkata, Chennai and Bengaluru cut off\./);
@@ -223,10 +223,10 @@ describe('whether a side of a partition has a majority depends only on its votin
 
   test('after crashes, the map’s caption says how many of the voters are still working', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
-    expect(pageOf(scenario, [], ['chennaix', 'chennaiy']).says).toMatch(
+    expect(pageOf(scenario, [], ['chennaix', 'chennaiy']).text).toMatch(
       /: 3 of 3 replicas with a vote work\.$/,
     );
-    expect(pageOf(scenario, [], ['delhix', 'delhiy']).says).toMatch(
+    expect(pageOf(scenario, [], ['delhix', 'delhiy']).text).toMatch(
       /: 1 of 3 replicas with a vote work, too few to decide\.$/,
     );
   });

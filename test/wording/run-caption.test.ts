@@ -7,7 +7,7 @@ import { NOTHING_SAVED } from '../../src/app/persistence/saved.ts';
 import { initialState } from '../../src/app/run/initial.ts';
 import { captionText } from '../../src/wording/caption-text.ts';
 import { runCaption } from '../../src/wording/run-caption.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import {
   ISLAND,
   blockage,
@@ -34,7 +34,7 @@ function play(mode: Mode, acts: Intervention[], fields: Record<string, string | 
   return (at: number, showWholeRun = false) => {
     simulation.runUntil(ms(at));
     const { scenario, now: playhead } = simulation;
-    const summary = takeSlice(simulation, run);
+    const summary = takeSummary(simulation, run);
     const state = { scenario, run, mode, summary, playhead, lock: 'none', showWholeRun } as const;
     for (const words of [en, hiLatn, hi]) {
       const [headline, line] = runCaption(words, state);
@@ -181,7 +181,12 @@ function captionsOf(settings: Setting[], ...times: number[]) {
   const state = { ...initialState(NOTHING_SAVED, false), scenario: simulation.scenario, run };
   return times.map(ms).map((playhead) => {
     simulation.runUntil(playhead);
-    return captionText(en, { ...state, mode: 'ap', playhead, summary: takeSlice(simulation, run) });
+    return captionText(en, {
+      ...state,
+      mode: 'ap',
+      playhead,
+      summary: takeSummary(simulation, run),
+    });
   });
 }
 

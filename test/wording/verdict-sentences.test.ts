@@ -253,7 +253,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     const all = evidenceContext(EN.words, mumbai, stage.history.records);
     const { violations } = stage.measures();
     expect(violations.length).toBe(1);
-    const { headline, cause } = runProof(EN.says, all, violations[0]!, []);
+    const { headline, cause } = runProof(EN.text, all, violations[0]!, []);
     return [headline, cause];
   };
 

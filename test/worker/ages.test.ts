@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND, runOf } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 
 const looks = (at: number) =>
   ({ kind: 'invoke', at, client: 'kabir', act: { kind: 'check', key: 'expected' } }) as const;
@@ -19,7 +19,7 @@ function phonesUnder(strategy: string) {
   const simulation = createSimulation(run);
   return [16, 28, 39].map((at) => {
     simulation.runUntil(at * SECOND);
-    return takeSlice(simulation, run).phones.find(({ client }) => client === 'kabir')!;
+    return takeSummary(simulation, run).phones.find(({ client }) => client === 'kabir')!;
   });
 }
 

@@ -11,8 +11,8 @@ import type {
   ServiceSettings,
 } from '../../src/engine/index.ts';
 import { createSimulation } from '../../src/engine/run/create.ts';
-import type { Group } from '../../src/worker/shared/slice-types.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import type { Group } from '../../src/worker/shared/summary-types.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { ms, pay, runOf, simulated } from '../engine/runs.ts';
 import { groupsIn, groupsOf, levelsOf, votesOf } from '../../src/worker/shared/groups.ts';
 
@@ -46,7 +46,7 @@ test('the replica count on each side of a partition includes only the hosts that
     interventions: [{ kind: 'cut', at: 1, fibres: cut('island-city') }],
   });
   simulation.runUntil(10);
-  const { groups } = takeSlice(simulation, runOf({}));
+  const { groups } = takeSummary(simulation, runOf({}));
   const { copies } = quorumAnalysisOf(simulation.scenario, 'main', 'wallet');
   expect(copies).toHaveLength(3);
   for (const { hosts, replicaCount: here, totalReplicas } of groups) {
@@ -130,8 +130,8 @@ test('under Raft, only the current voters count towards a partition side’s maj
     ]);
   const island = cut('island-city');
   expect(summarize(groupsOf(scenario, island, 'cp'))).toEqual([
-    ['south', 'can-decide', 2, { have: 2, of: 3 }],
-    ['north', 'cannot-decide', 3, { have: 1, of: 3 }],
+    ['south', 'can-decide', 2, { have: 2, total: 3 }],
+    ['north', 'cannot-decide', 3, { have: 1, total: 3 }],
   ]);
   const hosts = mumbai.hosts.map(({ id }) => id);
   const simulation = createSimulation({
@@ -142,9 +142,9 @@ test('under Raft, only the current voters count towards a partition side’s maj
     ],
   });
   simulation.runUntil(2_500_000);
-  expect(summarize(takeSlice(simulation, runOf({})).groups)).toEqual([
-    ['south', 'cannot-decide', 2, { have: 2, of: 5 }],
-    ['north', 'can-decide', 3, { have: 3, of: 5 }],
+  expect(summarize(takeSummary(simulation, runOf({})).groups)).toEqual([
+    ['south', 'cannot-decide', 2, { have: 2, total: 5 }],
+    ['north', 'can-decide', 3, { have: 3, total: 5 }],
   ]);
 });
 
@@ -289,7 +289,7 @@ test('for every consistency level, the predicted availability of a partition sid
           simulation.hands.some(
             ({ client, outcome }) => clients[client]!.host === host && outcome === 'ok',
           );
-        const { groups } = takeSlice(simulation, run);
+        const { groups } = takeSummary(simulation, run);
         for (const { hosts, ability } of groups) {
           const here = hosts.map(paid);
           if (ability === 'can-decide' || ability === 'answers-alone') {

@@ -5,8 +5,8 @@ import { IGNORE_ALL } from '../../src/worker/client/listener.ts';
 import { Keyframes } from '../../src/worker/run/keyframes.ts';
 import type { OpenChannel } from '../../src/worker/client/channel.ts';
 import { NUMBERS } from '../../src/worker/shared/packed.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { SummaryReceiver, SummarySender } from '../../src/worker/shared/summary-delta.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { ISLAND, ms, runOf, simulated } from '../engine/runs.ts';
 import { checkpointAt, hostOf } from '../features/opening/opening-run.ts';
 
@@ -17,29 +17,29 @@ const RUN = runOf({
   interventions: [{ kind: 'cut', at: ms(2000), fibres: ISLAND }],
 });
 
-const sliceAt = (time: number, run = RUN) => takeSlice(simulated(run, time), run);
+const sliceAt = (time: number, run = RUN) => takeSummary(simulated(run, time), run);
 
 test('operation records received from the worker keep their values, and share one copy of each repeated sub-object', () => {
-  const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
+  const [sender, receiver] = [new SummarySender(), new SummaryReceiver()];
   receiver.unpack(structuredClone(sender.pack(sliceAt(ms(3000)), RUN)));
-  const slice = sliceAt(ms(4000));
-  const arrived = receiver.unpack(structuredClone(sender.pack(slice, RUN))).operations;
-  expect(JSON.stringify(arrived)).toBe(JSON.stringify(slice.operations));
+  const summary = sliceAt(ms(4000));
+  const arrived = receiver.unpack(structuredClone(sender.pack(summary, RUN))).operations;
+  expect(JSON.stringify(arrived)).toBe(JSON.stringify(summary.operations));
   const reads = arrived.map(({ op }) => op).filter(({ f }) => f === 'read');
   expect(reads.length).toBeGreaterThan(50);
   expect(new Set(reads).size).toBe(new Set(reads.map(({ key }) => key)).size);
 });
 
 test('violations and lost writes are transferred from the worker to the main thread unchanged', () => {
-  const slice = sliceAt(ms(6000), { ...RUN, mode: 'ap', interventions: [] });
-  const arrived = new SliceReceiver().unpack(structuredClone(new SliceSender().pack(slice)));
-  expect(Math.min(slice.violations.length, slice.lostWrites.length)).toBeGreaterThan(0);
-  expect(arrived.violations).toEqual(slice.violations);
-  expect(arrived.lostWrites).toEqual(slice.lostWrites);
+  const summary = sliceAt(ms(6000), { ...RUN, mode: 'ap', interventions: [] });
+  const arrived = new SummaryReceiver().unpack(structuredClone(new SummarySender().pack(summary)));
+  expect(Math.min(summary.violations.length, summary.lostWrites.length)).toBeGreaterThan(0);
+  expect(arrived.violations).toEqual(summary.violations);
+  expect(arrived.lostWrites).toEqual(summary.lostWrites);
 });
 
 test('after re-simulating the same run, only new operation records are sent to the main thread', () => {
-  const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
+  const [sender, receiver] = [new SummarySender(), new SummaryReceiver()];
   const early = sliceAt(ms(3000));
   receiver.unpack(sender.pack(early, RUN));
   const later = sliceAt(ms(3500));

@@ -4,7 +4,7 @@ import type { ChangeFields, Intervention, Run, Scenario } from '../../src/engine
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 
 const APART = merging.cuts[0]!.fibres;
 
@@ -29,7 +29,7 @@ function at(scenario: Scenario, seconds: number, key: string, interventions: Int
     (id) => scenario.services[id]!.initial[key] !== undefined,
   )!;
   const shown = { ...simulation.scenario, shown: { service, key } };
-  const { phones } = takeSlice(simulation, run, shown);
+  const { phones } = takeSummary(simulation, run, shown);
   const { replicas } = takePicture(simulation, shown);
   return {
     phone: (client: string) => phones.find((one) => one.client === client)!,

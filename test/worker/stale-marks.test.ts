@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { ISLAND, pay, runOf, SECOND, simulated } from '../engine/runs.ts';
 
 /** Returns the stale replicas at `seconds`, and for how long each client's value has been stale. */
@@ -18,7 +18,7 @@ function behind(mode: Mode, seconds: number) {
   });
   const simulation = simulated(run, seconds * SECOND);
   const { replicas } = takePicture(simulation);
-  const { phones } = takeSlice(simulation, run);
+  const { phones } = takeSummary(simulation, run);
   const ages = phones.map(({ client, staleFor: by }) => [
     client,
     by === null ? null : Math.round(by / SECOND),

@@ -6,9 +6,9 @@ import type { EngineListener } from '../../worker/client/listener.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';
 import type { RunFailure } from '../../worker/shared/messages.ts';
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/summary-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
-import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
+import type { PrefetchedSnapshot, SummaryOfRun } from '../run/run-view.ts';
 
 /**
  * Real time between updates of a prefetched run during playback. It is just over the 200 ms interval at which the
@@ -24,7 +24,7 @@ export class PrefetchedRun {
   failure: 'died' | RunFailure | null = null;
   /** The run being prefetched. Null at first, and again just after the worker is replaced. */
   private target: Run | null = null;
-  private latest: SliceOfRun | null = null;
+  private latest: SummaryOfRun | null = null;
   private snapshot: Partial<PrefetchedSnapshot> = {};
   /** The simulated time of the worker's latest frame. `settled` is true once its run summary has arrived too. */
   private reached = { time: 0, settled: false };
@@ -119,7 +119,7 @@ export class PrefetchedRun {
   }
 
   /** Takes over the worker (`client`) and latest summary of the run that was displayed until now. */
-  adopt(client: EngineClient, latest: SliceOfRun | null): void {
+  adopt(client: EngineClient, latest: SummaryOfRun | null): void {
     this.client = client;
     client.listener = this.listener;
     this.failure = client.hasFailed ? 'broke' : null;

@@ -47,7 +47,7 @@ export function mapStrategySettings(
   const invariants = draft.invariants?.map((each) => ({
     ...each,
     promisedIn: each.promisedIn.filter(
-      (rule) => rules.has(rule) || !Object.hasOwn(strategies, rule),
+      (invariant) => rules.has(invariant) || !Object.hasOwn(strategies, invariant),
     ),
   }));
   return {

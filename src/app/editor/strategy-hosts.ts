@@ -12,10 +12,10 @@ function hostsUnder(draft: Scenario, all: readonly Setting[], service: string): 
 
 /** True if the setting path points into a policy or policy rule that the edit removed. */
 function isInLostRule(before: Scenario, after: Scenario, path: string): boolean {
-  const [, id = '', field, , rule] = path.split('.');
+  const [, id = '', field, , ruleId] = path.split('.');
   const [was, now] = [before, after].map(({ services }) => services[id]?.policy);
   if (field !== 'policy' || !was) return false;
-  const [had, has] = [was, now].map((policy) => policy?.rules.some((each) => each.id === rule));
+  const [had, has] = [was, now].map((policy) => policy?.rules.some((each) => each.id === ruleId));
   return !now || (had === true && !has);
 }
 

@@ -2,7 +2,7 @@ import type { OperationRecord } from '../../engine/index.ts';
 import { openJudge } from '../../worker/check/client.ts';
 import type { CheckerChannel, OpenJudge } from '../../worker/check/client.ts';
 import type { WrittenFormat } from '../../worker/check/messages.ts';
-import { listDelta } from '../../worker/shared/slice-delta.ts';
+import { listDelta } from '../../worker/shared/summary-delta.ts';
 import type { App } from '../state/app.ts';
 import { CheckerSlot } from './checker-slot.ts';
 

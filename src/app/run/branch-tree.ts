@@ -2,7 +2,7 @@
 import { builtIn, isSameRunPart, sameUntil } from '../../engine/index.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
 import { mainService } from '../../worker/shared/groups.ts';
-import type { Branch } from '../../worker/shared/slice-types.ts';
+import type { Branch } from '../../worker/shared/summary-types.ts';
 
 export interface BranchNode {
   /** 1-based number in order of creation. Stable regardless of which branch is on screen. */

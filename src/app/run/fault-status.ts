@@ -1,4 +1,4 @@
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/summary-types.ts';
 import type { State } from '../state/state.ts';
 
 export { enabledBugs } from '../../worker/shared/groups.ts';

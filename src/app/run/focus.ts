@@ -7,7 +7,7 @@ export {
   withFocus,
   focusOptions,
 } from '../../worker/shared/focus.ts';
-import type { Phone } from '../../worker/shared/slice-types.ts';
+import type { Phone } from '../../worker/shared/summary-types.ts';
 
 /** True if the client is waiting for a reply, whether for the displayed key or another. */
 export const isWaiting = ({ lastOperation, awaitsOtherKey }: Phone): boolean =>

@@ -5,7 +5,7 @@ import { NO_COUNTS, WHOLE_RUN } from '../../engine/internal.ts';
 import { groupsOf, mainService } from '../../worker/shared/groups.ts';
 import { phoneKeyOf, focusOf } from '../../worker/shared/focus.ts';
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
-import type { Meters, RunSummary } from '../../worker/shared/slice-types.ts';
+import type { Meters, RunSummary } from '../../worker/shared/summary-types.ts';
 import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
 import { STANDING } from './pace.ts';
 import type { Preferences, State } from '../state/state.ts';

@@ -1,5 +1,5 @@
 import type { ClientId, Micros, OperationRecord } from '../../engine/index.ts';
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/summary-types.ts';
 import { isServed } from '../../engine/internal.ts';
 import { outcomesOf } from './recounts.ts';
 import { RunningCount } from './running-count.ts';

@@ -1,7 +1,7 @@
 /** Incrementally computes the history statistics that the opening and the map need on every update. */
 import { isServed } from '../../engine/internal.ts';
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/summary-types.ts';
 import { RunningCount } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];

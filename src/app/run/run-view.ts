@@ -24,7 +24,7 @@ export interface ViewPorts extends Pick<
 }
 
 /** A run's summary (`summary`), together with the run and the displayed service and key (`shown`). */
-export interface SliceOfRun {
+export interface SummaryOfRun {
   readonly run: Run;
   readonly focus: Scenario['shown'] | null;
   readonly summary: RunSummary;
@@ -54,7 +54,7 @@ export class RunView {
   /** The simulated time that the pending seek has reached so far. */
   simulatedUntil: Micros = 0;
   /** The latest summary of the run's state received from the worker, even if it is not on screen yet. */
-  latest: SliceOfRun | null = null;
+  latest: SummaryOfRun | null = null;
   private pendingUpdates: Partial<State> | null = null;
   private readonly ports: ViewPorts;
 

@@ -15,7 +15,7 @@ import type {
   UntimedIntervention,
   RunCheckpoint,
 } from '../../worker/shared/messages.ts';
-import type { Branch } from '../../worker/shared/slice-types.ts';
+import type { Branch } from '../../worker/shared/summary-types.ts';
 import { InterventionRetry } from './pending-intervention.ts';
 import { backAt, forgetWithRun } from './moments.ts';
 import { Pacing, RUN_END, hopTo } from './pacing.ts';

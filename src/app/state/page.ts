@@ -1,7 +1,7 @@
 import type { FoundViolation, Micros, OperationRecord } from '../../engine/index.ts';
 import type { RequestFilter } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
-import type { Feed, ServiceInspection } from '../../worker/shared/slice-types.ts';
+import type { Feed, ServiceInspection } from '../../worker/shared/summary-types.ts';
 import type { PanelId } from './panels.ts';
 
 export type { PanelId } from './panels.ts';

@@ -1,7 +1,7 @@
 import type { Change as Asked, Mode, Run, Scenario, Setting } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/summary-types.ts';
 import type { RunChanges } from './changes.ts';
 import type { Playground } from './destinations.ts';
 

@@ -13,7 +13,7 @@ export type * from './page.ts';
 export type * from './run.ts';
 export type * from './time.ts';
 
-export type * from '../../worker/shared/slice-types.ts';
+export type * from '../../worker/shared/summary-types.ts';
 export type {
   Comparison,
   UntimedIntervention,

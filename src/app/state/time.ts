@@ -1,7 +1,7 @@
 import type { Intervention, Micros } from '../../engine/index.ts';
 import type { CaseGroup, RequestList } from '../../engine/internal.ts';
 import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/shared/messages.ts';
-import type { Branch } from '../../worker/shared/slice-types.ts';
+import type { Branch } from '../../worker/shared/summary-types.ts';
 
 export type TimelineRequest =
   /** Subscribes to the timeline's event counts. `columnEdges` holds the time boundaries of the buckets. */

@@ -123,9 +123,9 @@ export function contradictionOf(edges: readonly Because[], wanted: number): Orde
   return { after: path.slice(-1), before: path.slice(0, -1) };
 }
 
-function firstOf<T, Found>(items: Iterable<T>, look: (item: T) => Found | null): Found | null {
+function firstOf<T, Found>(items: Iterable<T>, find: (item: T) => Found | null): Found | null {
   for (const item of items) {
-    const found = look(item);
+    const found = find(item);
     if (found) return found;
   }
   return null;

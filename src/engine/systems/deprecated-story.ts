@@ -57,10 +57,15 @@ export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => 
   sight: view!,
   steps: steps.flatMap(({ after, action, say, pause }): Step[] => {
     if (action?.kind === 'settings' || action?.kind === 'compare') return [];
-    const deed: ReleasedAction =
+    const releasedAction: ReleasedAction =
       action?.kind === 'mode' ? { kind: 'rule', mode: action.mode } : (action ?? { kind: 'watch' });
     return [
-      { after, deed, ...(say !== undefined && { turns: true }), ...(pause && { holds: true }) },
+      {
+        after,
+        deed: releasedAction,
+        ...(say !== undefined && { turns: true }),
+        ...(pause && { holds: true }),
+      },
     ];
   }),
 });

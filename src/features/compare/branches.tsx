@@ -32,8 +32,12 @@ export function BranchName(props: BranchNameProps) {
     (branch) => branch.name !== null && divergenceTime(branch.run, run) === Infinity,
   )?.name;
   if (given) return given;
-  if (run === onScreen) return text.ownHands;
-  return catalogues ? <NameByInterventions {...{ catalogues, run, onScreen }} /> : text.otherHands;
+  if (run === onScreen) return text.ownInterventions;
+  return catalogues ? (
+    <NameByInterventions {...{ catalogues, run, onScreen }} />
+  ) : (
+    text.otherInterventions
+  );
 }
 
 function NameByInterventions(

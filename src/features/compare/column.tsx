@@ -43,7 +43,7 @@ export function ComparisonColumn(place: ColumnProps) {
     >
       <Head {...place} />
       <div className="map">
-        <LiveMap of={text.system({ n: index + 1, total })} />
+        <LiveMap runName={text.system({ n: index + 1, total })} />
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}

@@ -11,7 +11,7 @@ export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): str
   const { read, write } = levelsOf(scenario, mode);
   return read.where === 'anywhere' && write.where === 'anywhere'
     ? `N\u00a0${write.total}, R\u00a0${read.need}, W\u00a0${write.need}`
-    : words.rule.levels({ writes: write, reads: read });
+    : words.mode.levels({ writes: write, reads: read });
 }
 
 export function ComparedModeName() {

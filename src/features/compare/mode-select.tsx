@@ -9,5 +9,5 @@ export function ComparisonModeSelect({
   readonly text: CompareMessages;
   readonly runNumber: number;
 }) {
-  return <OptionSelect control={useComparedChoices()} label={text.rule({ n: runNumber })} />;
+  return <OptionSelect control={useComparedChoices()} label={text.mode({ n: runNumber })} />;
 }

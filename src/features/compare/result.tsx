@@ -17,7 +17,7 @@ export function ComparisonResult({ text, showsRunName = false }: ComparisonResul
   if (isLoading) return <ComparisonProgress name={showsRunName ? name : undefined} />;
   return (
     <ComparisonRows text={text} name={showsRunName && <h2>{name}</h2>}>
-      <Scoreboard of={name} />
+      <Scoreboard runName={name} />
     </ComparisonRows>
   );
 }

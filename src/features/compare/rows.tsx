@@ -32,11 +32,11 @@ export function ComparisonRows(props: {
   readonly name?: ReactNode;
   readonly children?: ReactNode;
 }) {
-  const { text: messages, name } = props;
+  const { text, name } = props;
   const scales = use(Scales);
   const metrics = useApp(({ summary }) => metricsOf(summary));
   const outcomes = useApp(({ summary, showWholeRun }) => outcomesIn(summary, showWholeRun));
-  const part = { text: messages, metrics, outcomes };
+  const part = { text, metrics, outcomes };
   return (
     <div className="lane-rows">
       {name}
@@ -98,9 +98,9 @@ function Bar(props: {
   );
 }
 
-function AvailabilityRows({ text: messages, metrics, outcomes }: Part) {
+function AvailabilityRows({ text, metrics, outcomes }: Part) {
   const words = useMessages();
-  const { availability } = messages.rows;
+  const { availability } = text.rows;
   const scenario = useApp((state) => state.scenario);
   const isWholeRun = useApp((state) => state.showWholeRun);
   const { openRequests } = useActions();
@@ -141,12 +141,7 @@ function AvailabilityRows({ text: messages, metrics, outcomes }: Part) {
 const countsAnomalies = ({ scenario, summary }: ComparedSystem): boolean =>
   focusOf(scenario).isRegister || summary.wholeRun.anomalies > 0;
 
-function ConsistencyRows({
-  text: messages,
-  metrics,
-  outcomes,
-  scale,
-}: Part & { readonly scale: number }) {
+function ConsistencyRows({ text, metrics, outcomes, scale }: Part & { readonly scale: number }) {
   const words = useMessages();
   const seeWhy = useSeeWhy(metrics);
   const scenario = useApp((state) => state.scenario);
@@ -173,11 +168,11 @@ function ConsistencyRows({
   );
   const note = overwritten > 0 ? words.outcomes.count.overwritten({ n: overwritten }) : '';
   return (
-    <Group term={messages.rows.consistency.term} beside={verdict} note={note}>
+    <Group term={text.rows.consistency.term} beside={verdict} note={note}>
       {(hasRows ? (['anomalies', ...ANOMALY_OUTCOMES] as const) : []).map((figure, index) => (
         <Bar
           key={figure}
-          label={messages.anomalies[figure]}
+          label={text.anomalies[figure]}
           share={outcomes[figure] / scale}
           grade={outcomes[figure] > 0 ? 'bad' : isCounted ? 'good' : 'none'}
           minor={index > 0}
@@ -189,8 +184,8 @@ function ConsistencyRows({
   );
 }
 
-function LatencyRows({ text: messages, outcomes, scale }: Part & { readonly scale: number }) {
-  const { latency } = messages.rows;
+function LatencyRows({ text, outcomes, scale }: Part & { readonly scale: number }) {
+  const { latency } = text.rows;
   const isStretched = useApp(({ scenario }) => hasStretchedDelays(scenario));
   return (
     <Group term={latency.term} beside={isStretched && <small>{latency.stretched}</small>}>

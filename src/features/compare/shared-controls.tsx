@@ -13,8 +13,8 @@ export function SharedPhoneControls({ text }: { readonly text: CompareMessages }
   const isFlow = useApp(hasFlows);
   if (phones.length === 0) return null;
   return (
-    <section className="lanes-hands" aria-label={text.hands}>
-      <b>{text.hands}</b>
+    <section className="lanes-hands" aria-label={text.sharedControls}>
+      <b>{text.sharedControls}</b>
       {shownPhones(screen, phones).map(({ client }, index) => {
         const name = personName(words, client);
         const square = phones.findIndex((phone) => phone.client === client) % 2 === 1;

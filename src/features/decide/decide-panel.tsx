@@ -54,12 +54,13 @@ export function DecidePanel() {
   );
 }
 
-function Decide(props: {
+interface DecideProps {
   readonly text: DecideMessages;
   readonly gridText: GridMessages;
   readonly problems: ProblemMessages;
-}) {
-  const { text, gridText, problems } = props;
+}
+
+function Decide({ text, gridText, problems }: DecideProps) {
   const { app } = useShell();
   useState(() => openAddressed(app));
   const isWide = !useBreakpoint('narrow');

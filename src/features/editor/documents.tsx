@@ -12,7 +12,7 @@ const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
 
 export function Documents() {
-  const { editor, draft, text, textContext: context, problems, setOpenError } = useEditor();
+  const { editor, draft, text, textContext, problems, setOpenError } = useEditor();
   const { work } = useShell().app;
   const reduced = useMemo(() => (problems.length > 0 ? [] : reducedIn(draft)), [draft, problems]);
   const save = () => {
@@ -21,7 +21,7 @@ export function Documents() {
   const open = async (file: File) => {
     const read = await readDraft(file);
     if (read.ok) editor.replace(read.draft, work.open(work.add(scenarioContent(read.draft))));
-    setOpenError(read.ok ? null : text.refused({ reason: refusalText(context, read.notice) }));
+    setOpenError(read.ok ? null : text.refused({ reason: refusalText(textContext, read.notice) }));
   };
   return (
     <div className="edit-documents">

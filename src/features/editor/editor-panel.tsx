@@ -37,8 +37,8 @@ export function EditorPanel() {
 }
 
 function LoadedEditor({
-  text: strings,
-  problemText: messages,
+  text,
+  problemText,
 }: {
   readonly text: EditorMessages;
   readonly problemText: ProblemMessages;
@@ -58,20 +58,20 @@ function LoadedEditor({
     () => ({
       editor,
       draft,
-      text: strings,
+      text,
       problems,
       warnings: draftWarnings(draft, problems),
       setOpenError: (reason) => setRefusal({ reason, draft }),
-      textContext: { words, text: strings, problems: messages },
+      textContext: { words, text, problems: problemText },
     }),
-    [editor, draft, strings, problems, words, messages],
+    [editor, draft, text, problems, words, problemText],
   );
   return (
     <EditorContext value={contextValue}>
-      <Panel title={strings.title}>
+      <Panel title={text.title}>
         <div className="edit-body">
           <div>
-            <p className="second">{strings.lead}</p>
+            <p className="second">{text.lead}</p>
             <DraftTemplatePicker />
             <GeneralSection />
           </div>
@@ -111,13 +111,13 @@ function useUndoKeys(editor: Editor): void {
 }
 
 function GeneralSection() {
-  const { text: strings } = useEditor();
-  const { fields } = strings;
+  const { text } = useEditor();
+  const { fields } = text;
   return (
     <Section name="whole" paths={['name', 'duration', 'detectionDelay']}>
       <EditorTextField path="name" label={fields.name} />
       <EditorNumberField path="duration" label={fields.duration} unit="s" />
-      <p className="second">{strings.durationMeans}</p>
+      <p className="second">{text.durationMeans}</p>
       <EditorNumberField path="detectionDelay" label={fields.detectionDelay} unit="ms" />
     </Section>
   );
@@ -126,17 +126,10 @@ function GeneralSection() {
 function Footer({ refusal }: { readonly refusal: string | null }) {
   const words = useMessages();
   const actions = useActions();
-  const {
-    editor,
-    draft,
-    text: strings,
-    textContext: context,
-    problems: wrong,
-    warnings,
-  } = useEditor();
+  const { editor, draft, text: strings, textContext, problems: wrong, warnings } = useEditor();
   const messages = [
-    ...wrong.map((problem) => [problem, draftProblemText(context, draft, problem)] as const),
-    ...warnings.map((warning) => [warning, scenarioWarningText(context, warning)] as const),
+    ...wrong.map((problem) => [problem, draftProblemText(textContext, draft, problem)] as const),
+    ...warnings.map((warning) => [warning, scenarioWarningText(textContext, warning)] as const),
   ];
   const canUndo = useEditing(({ undoStack }) => undoStack.length > 0);
   const canRedo = useEditing(({ redoStack }) => redoStack.length > 0);

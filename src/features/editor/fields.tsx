@@ -34,13 +34,13 @@ export function useSet(): (path: string, value: unknown, typing?: boolean) => vo
 }
 
 function useProblem(path: string, within: boolean) {
-  const { draft, textContext: context, problems, warnings } = useEditor();
+  const { draft, textContext, problems, warnings } = useEditor();
   const isHere = (each: { readonly path: string }): boolean =>
     each.path === path || (within && each.path.startsWith(`${path}.`));
   const problem = problems.find(isHere);
   const warning = warnings.find(isHere);
-  if (problem) return { text: draftProblemText(context, draft, problem), isWrong: true };
-  return { text: warning ? scenarioWarningText(context, warning) : null, isWrong: false };
+  if (problem) return { text: draftProblemText(textContext, draft, problem), isWrong: true };
+  return { text: warning ? scenarioWarningText(textContext, warning) : null, isWrong: false };
 }
 
 function useFieldValidation(path: string, within = false) {
@@ -155,7 +155,7 @@ export function NameField({
   readonly entity: DraftEntity;
   readonly label?: string;
 }) {
-  const { editor, draft, text: messages } = useEditor();
+  const { editor, draft, text } = useEditor();
   const path = namePath(draft, entity);
   const stray = useEditing(({ invalidNames }) =>
     invalidNames.find((each) => isSameEntity(each.entity, entity)),
@@ -171,7 +171,7 @@ export function NameField({
   return (
     <InputField
       path={path}
-      label={label ?? messages.name}
+      label={label ?? text.name}
       value={typed ?? stray?.text ?? entity.id}
       onChange={({ target }) => setTyped(target.value)}
       onBlur={commit}

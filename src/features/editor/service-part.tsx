@@ -80,7 +80,7 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
         <QuorumFields path={path} settings={settings} />
       )}
       <Wallets id={id} settings={settings} />
-      {settings.raft && <p className="second">{text.kept}</p>}
+      {settings.raft && <p className="second">{text.furtherSettings}</p>}
     </>
   );
 }

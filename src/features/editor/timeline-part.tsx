@@ -169,8 +169,8 @@ function KindFields({
       return (
         <ChoiceField
           path={`${path}.deed`}
-          label={text.deeds.label}
-          options={MESSAGE_ACTIONS.map((action) => [action, text.deeds[action]])}
+          label={text.messageActions.label}
+          options={MESSAGE_ACTIONS.map((action) => [action, text.messageActions[action]])}
         />
       );
   }

@@ -164,12 +164,14 @@ export function Fibres() {
               label={text.fields.reverse}
               defaultLatency={fibre.latency}
             />
-            {fibre.classes && <p className="second">{text.kept}</p>}
+            {fibre.classes && <p className="second">{text.furtherSettings}</p>}
           </Item>
         );
       })}
       <AddButton label={text.add.fibre} disabled={!ends} onAdd={add} />
-      {(draft.paths ?? draft.remoteExtra) !== undefined && <p className="second">{text.kept}</p>}
+      {(draft.paths ?? draft.remoteExtra) !== undefined && (
+        <p className="second">{text.furtherSettings}</p>
+      )}
     </Section>
   );
 }

@@ -132,11 +132,11 @@ function ofPhones({
   });
 }
 
-function ofMessages({ textContext: context, summary }: FaultPanelContext): ActiveFault[] {
-  const { message: text } = context.text;
+function ofMessages({ textContext, summary }: FaultPanelContext): ActiveFault[] {
+  const { message: text } = textContext.text;
   return Object.entries(summary.faults.messages?.held ?? {}).map(([id, message]) => ({
     key: `message ${id}`,
-    description: text.held({ what: messageText(context, message) }),
+    description: text.held({ what: messageText(textContext, message) }),
     endLabel: text.release,
     endIntervention: { kind: 'message', deed: 'release', message },
   }));

@@ -52,8 +52,8 @@ export function ConnectivityGrid(props: {
   readonly faultPanel: FaultPanelContext;
   readonly faultKind: PairFaultKind;
 }) {
-  const { textContext: context, hosts, summary, intervene } = props.faultPanel;
-  const { text } = context;
+  const { textContext, hosts, summary, intervene } = props.faultPanel;
+  const { text } = textContext;
   const grid = useRef<HTMLTableElement>(null);
   const [at, setAt] = useState<GridPosition>([1, 2]);
   const ids = hosts.map(({ host }) => host);
@@ -83,10 +83,10 @@ export function ConnectivityGrid(props: {
             {ids.map((to, i) => (
               <th key={to} scope="col">
                 <button
-                  aria-label={text.pair.heard({ place: shortName(context, to) })}
+                  aria-label={text.pair.heard({ place: shortName(textContext, to) })}
                   {...buttonProps(0, i + 1, allTo(to, ids))}
                 >
-                  {shortName(context, to)}
+                  {shortName(textContext, to)}
                 </button>
               </th>
             ))}
@@ -97,10 +97,10 @@ export function ConnectivityGrid(props: {
             <tr key={from}>
               <th scope="row">
                 <button
-                  aria-label={text.pair.says({ place: shortName(context, from) })}
+                  aria-label={text.pair.allSentBy({ place: shortName(textContext, from) })}
                   {...buttonProps(r + 1, 0, allFrom(from, ids))}
                 >
-                  {shortName(context, from)}
+                  {shortName(textContext, from)}
                 </button>
               </th>
               {ids.map((to, c) => (
@@ -120,7 +120,7 @@ export function ConnectivityGrid(props: {
 }
 
 function Cell({
-  faultPanel: { textContext: context, summary, hosts },
+  faultPanel: { textContext, summary, hosts },
   pair: [from, to],
   button,
 }: {
@@ -128,7 +128,7 @@ function Cell({
   readonly pair: DirectedHostPair;
   readonly button: ComponentProps<'button'>;
 }) {
-  const { text, hostName } = context;
+  const { text, hostName } = textContext;
   if (from === to) return <td aria-hidden="true" className="hearing-self" />;
   const shown = linkStateBetween(summary, hosts, from, to);
   return (

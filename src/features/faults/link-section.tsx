@@ -18,8 +18,8 @@ const DELAYS = [0, 20 * MILLI, 100 * MILLI, 500 * MILLI] as const;
 const WHOLE = 100;
 
 export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
-  const { textContext: context, summary, intervene } = faultPanel;
-  const { text, words, scenario } = context;
+  const { textContext, summary, intervene } = faultPanel;
+  const { text, words, scenario } = textContext;
   const { screen } = useShell();
   const actions = useActions();
   const faultSelection = useScreen((state) => state.faultSelection);
@@ -109,8 +109,8 @@ export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
 }
 
 function LinkTable({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
-  const { textContext: context, summary } = faultPanel;
-  const { text, words, scenario } = context;
+  const { textContext, summary } = faultPanel;
+  const { text, words, scenario } = textContext;
   const { screen } = useShell();
   const actions = useActions();
   const faultSelection = useScreen((state) => state.faultSelection);
@@ -129,7 +129,7 @@ function LinkTable({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
               {text.cable.lossShort}
             </th>
             <th scope="col">
-              <span className="sr-only">{text.cable.deed}</span>
+              <span className="sr-only">{text.cable.action}</span>
             </th>
           </tr>
         </thead>
@@ -164,8 +164,8 @@ function LinkTable({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
                   <ToggleButton
                     aria-label={
                       isCut
-                        ? words.map.repairCable({ cable: context.cableName(id) })
-                        : words.map.cutCable({ cable: context.cableName(id) })
+                        ? words.map.repairCable({ cable: textContext.cableName(id) })
+                        : words.map.cutCable({ cable: textContext.cableName(id) })
                     }
                     onClick={() => (isCut ? actions.heal([id]) : actions.cut([id]))}
                   >

@@ -36,8 +36,8 @@ function Messages({
   readonly frame: Frame;
 }) {
   const { app } = useShell();
-  const { textContext: context, summary } = faultPanel;
-  const { message: text } = context.text;
+  const { textContext, summary } = faultPanel;
+  const { message: text } = textContext.text;
   const [all, setAll] = useState(false);
   // The selected message. Applying a fault clears the selection, so that a double click cannot hit a second message.
   const [chosen, setChosen] = useState<number | 'first' | null>('first');
@@ -46,13 +46,13 @@ function Messages({
   const shown = all || near.length === 0 ? flights.slice(0, MOST) : near;
   const rest = flights.length - shown.length;
   const flight = chosen === 'first' ? shown[0] : shown.find(({ id }) => id === chosen);
-  const actions = messageActions(context, app, frame, flight ?? flights[0]!, true);
+  const actions = messageActions(textContext, app, frame, flight ?? flights[0]!, true);
   if (flights.length === 0) return <p>{text.none}</p>;
   return (
     <>
       <RadioTiles
         legend={text.list}
-        options={shown.map((one) => [one.id, flightText(context, one, summary.operations)])}
+        options={shown.map((one) => [one.id, flightText(textContext, one, summary.operations)])}
         chosen={flight?.id ?? null}
         onChoose={setChosen}
       />

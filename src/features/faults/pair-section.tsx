@@ -40,13 +40,13 @@ export function PairFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
 }
 
 function PairControls({
-  faultPanel: { textContext: context, hosts, summary, intervene },
+  faultPanel: { textContext, hosts, summary, intervene },
   faultKind,
 }: {
   readonly faultPanel: FaultPanelContext;
   readonly faultKind: PairFaultKind;
 }) {
-  const { text, hostName } = context;
+  const { text, hostName } = textContext;
   const [chosen, setChosen] = useState<{ from?: string; to?: string }>({});
   const ids = hosts.map(({ host }) => host);
   const from = chosen.from ?? ids[0];

@@ -6,8 +6,8 @@ import { ToggleButton } from '../../kit/buttons.tsx';
 import type { FaultPanelContext } from '../../views/faults/use-fault-panel-context.ts';
 
 export function PhoneFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
-  const { textContext: context, summary, intervene } = faultPanel;
-  const { text, words, scenario } = context;
+  const { textContext, summary, intervene } = faultPanel;
+  const { text, words, scenario } = textContext;
   const [chosen, setChosen] = useState<string | null>(null);
   const phones = summary.phones.map(({ client }) => client);
   const client = scenario.clients.find(({ id }) => id === (chosen ?? phones[0]));
@@ -34,7 +34,7 @@ export function PhoneFaultsSection({ faultPanel }: { readonly faultPanel: FaultP
               aria-pressed={host === uses}
               onClick={() => intervene({ kind: 'move', client: client.id, host })}
             >
-              {standsAt(context, client.id, host).place}
+              {standsAt(textContext, client.id, host).place}
             </ToggleButton>
           ))}
         </div>

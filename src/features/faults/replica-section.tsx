@@ -17,8 +17,8 @@ const OFFSETS = [0, 250 * MILLI, 2 * SECOND, -2 * SECOND, 60 * SECOND] as const;
 const SYNCS = [0, 20 * MILLI, 200 * MILLI, SECOND] as const;
 
 export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
-  const { textContext: context, hosts, intervene } = faultPanel;
-  const { text, hostName } = context;
+  const { textContext, hosts, intervene } = faultPanel;
+  const { text, hostName } = textContext;
   const { screen } = useShell();
   const actions = useActions();
   const faultSelection = useScreen((state) => state.faultSelection);
@@ -28,7 +28,7 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
   const now = hosts.find(({ host }) => host === (faultSelection.host ?? first)) ?? hosts[0];
   if (!now) return null;
   const { host } = now;
-  const usual = context.scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
+  const usual = textContext.scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
   const { up, paused } = now;
   const idle = { crash: !up, restart: up, pause: !up || paused, resume: !paused };
   const clock = (offset: number): string =>
@@ -54,7 +54,7 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
               onPress={() => intervene({ kind, host })}
             />
           ))}
-          <LinkButton onClick={() => actions.inspect(host)}>{text.copy.look}</LinkButton>
+          <LinkButton onClick={() => actions.inspect(host)}>{text.copy.inspect}</LinkButton>
         </div>
         <p className="second">
           {text.copy.crashMeans} {text.copy.pauseMeans}
@@ -99,8 +99,8 @@ function Leadership({
   readonly faultPanel: FaultPanelContext;
   readonly hostStatus: HostNow;
 }) {
-  const { textContext: context, summary, intervene } = faultPanel;
-  const { text, scenario } = context;
+  const { textContext, summary, intervene } = faultPanel;
+  const { text, scenario } = textContext;
   const { host } = hostStatus;
   const shown = focusOf(scenario).service;
   const hasLeader = (id: string): boolean =>

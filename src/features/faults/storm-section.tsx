@@ -11,8 +11,8 @@ import type { FaultPanelContext } from '../../views/faults/use-fault-panel-conte
 const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
 
 export function StormFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
-  const { textContext: context, summary } = faultPanel;
-  const { text, words } = context;
+  const { textContext, summary } = faultPanel;
+  const { text, words } = textContext;
   const { screen } = useShell();
   const actions = useActions();
   const [duration, setLasts] = useState<number>(LASTS[1]);

@@ -108,20 +108,20 @@ function aboutText(
 /** Shows which consistency models the history satisfies, or a progress note while they are still being checked. */
 function ModelResults({ history }: { readonly history: JudgedHistory }) {
   const { historyCheck, text } = useHistoryCheck();
-  const { report: promises, reportProgress } = useStore(historyCheck.store);
+  const { report: historyReport, reportProgress } = useStore(historyCheck.store);
   if (history.judged.kind === 'broken') return null;
   // The other models' results would rest on the same doubtful initial value.
   if (history.judged.kind === 'history' && history.judged.unknownBecause === 'initial') return null;
-  if (!promises) return reportProgress && <CheckingModels />;
-  const { modelReport: report, invariants } = promises;
+  if (!historyReport) return reportProgress && <CheckingModels />;
+  const { modelReport, invariants } = historyReport;
   // For a history of transactions, isolation levels are reported instead of consistency models.
   if (history.judged.kind === 'history' && history.judged.isolation)
     return <InvariantResults invariants={invariants} runOperations={null} />;
   return (
     <>
       <h3>{text.ladder.title}</h3>
-      {report ? (
-        <ModelReportView modelReport={report} runOperations={null} />
+      {modelReport ? (
+        <ModelReportView modelReport={modelReport} runOperations={null} />
       ) : (
         <p className="second">{text.ladder.otherObjects}</p>
       )}

@@ -2,9 +2,9 @@
 import { MARK } from '../../engine/index.ts';
 import type { State } from '../../app/state/state.ts';
 
-type Slice = Pick<State['summary'], 'operations' | 'meters'>;
+type Summary = Pick<State['summary'], 'operations' | 'meters'>;
 
-export function markedIds({ operations, meters }: Slice, mark: keyof typeof MARK): number[] {
+export function markedIds({ operations, meters }: Summary, mark: keyof typeof MARK): number[] {
   const bit = MARK[mark];
   return operations.flatMap(({ id }, at) => (((meters.marks[at] ?? 0) & bit) === 0 ? [] : [id]));
 }

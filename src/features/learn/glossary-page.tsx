@@ -38,7 +38,7 @@ export function GlossaryPage() {
   return messages && <Glossary text={messages} />;
 }
 
-function Glossary({ text: messages }: { readonly text: GlossaryMessages }) {
+function Glossary({ text }: { readonly text: GlossaryMessages }) {
   const { language } = useShell();
   const [filter, setFilter] = useState('');
   const [addressed] = useState(() =>
@@ -49,11 +49,11 @@ function Glossary({ text: messages }: { readonly text: GlossaryMessages }) {
     start.current?.focus();
     start.current?.scrollIntoView();
   }, []);
-  const terms = matching(messages, filter);
+  const terms = matching(text, filter);
   return (
     <LearnPage title={panelTitle('glossary', language)}>
       <label className="field glossary-filter">
-        {messages.filter}
+        {text.filter}
         <input
           type="search"
           value={filter}
@@ -62,7 +62,7 @@ function Glossary({ text: messages }: { readonly text: GlossaryMessages }) {
         />
       </label>
       <output className="second">
-        {messages.found({ n: terms.length, total: GLOSSARY_TERMS.length })}
+        {text.found({ n: terms.length, total: GLOSSARY_TERMS.length })}
       </output>
       <div className="glossary-terms">
         {terms.map((term) => (
@@ -72,9 +72,9 @@ function Glossary({ text: messages }: { readonly text: GlossaryMessages }) {
             open={term === addressed || terms.length === 1}
           >
             <summary ref={term === addressed ? start : null}>
-              <Name text={messages} term={term} />
+              <Name text={text} term={term} />
             </summary>
-            <GlossaryEntry text={messages} term={term} />
+            <GlossaryEntry text={text} term={term} />
           </details>
         ))}
       </div>

@@ -69,10 +69,10 @@ export function InterviewPage() {
 }
 
 function Question({
-  textContext: context,
+  textContext,
   questionId,
 }: LessonTextProps & { readonly questionId: QuestionId }) {
-  const { interview: text } = context.text;
+  const { interview: text } = textContext.text;
   const { app } = useShell();
   const lessons = useLessons();
   // Seconds left on the question's timer. Null before it starts; at 0 the model answer is shown.

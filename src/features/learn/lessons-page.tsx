@@ -77,8 +77,8 @@ export function LessonsPage() {
   );
 }
 
-function LessonFile({ textContext: context }: LessonTextProps) {
-  const { menu } = context.text;
+function LessonFile({ textContext }: LessonTextProps) {
+  const { menu } = textContext.text;
   const { store } = useShell().app;
   const lessons = useLessons();
   const [problem, setProblem] = useState<Problem | null>(null);

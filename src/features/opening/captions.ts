@@ -28,7 +28,7 @@ export function openingCaption(
       return refusedText(words, readings, run);
     case 'verdict':
       if (run.summary.verdict !== 'violated') return plainCaption(opening.replay);
-      return { ...plainCaption(opening.bothToldYes), aside: opening.engineersAp };
+      return { ...plainCaption(opening.bothAcknowledged), aside: opening.engineersAp };
     case 'settled':
       return plainCaption(settledText(words, readings));
     case 'cut':

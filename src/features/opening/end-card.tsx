@@ -69,7 +69,7 @@ function Card() {
                   className="button quiet"
                   onClick={() => actions.openPanel('teach')}
                 >
-                  {words.doors.room}
+                  {words.doors.present}
                 </button>
               </>
             )}

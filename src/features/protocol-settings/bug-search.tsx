@@ -18,13 +18,13 @@ export function BugSearchControl(props: {
   const search = bugSearchOf(app);
   const { bug: sought, runs, isShrinking, failure } = useStore(search.store);
   useEffect(() => search.stop, [search]);
-  const promiseText = (property: string): string => promises[property as keyof typeof promises];
+  const propertyText = (property: string): string => promises[property as keyof typeof promises];
   const begin = () => {
     search.begin(bug, {
-      beforeViolation: (n, property) => searchText.coming({ n, what: promiseText(property) }),
+      beforeViolation: (n, property) => searchText.coming({ n, what: propertyText(property) }),
       atViolation: ({ property, violation: { evidence } }) =>
         [
-          searchText.now({ what: promiseText(property) }),
+          searchText.now({ what: propertyText(property) }),
           evidence && evidenceText(words, text, evidence),
         ]
           .filter(Boolean)

@@ -33,24 +33,24 @@ interface GroupProps {
 }
 
 /** Lists one protocol's injectable bugs. Starts collapsed if the current mode uses another protocol. */
-function Group({ text: messages, group }: GroupProps) {
+function Group({ text, group }: GroupProps) {
   const words = useMessages();
-  const { modes, requiredMode: switchToMode } = group;
-  const title = messages.protocol({
+  const { modes, requiredMode } = group;
+  const title = text.protocol({
     name: words.rules[modes[0]!].protocolName,
     rules: list(
       modes.map((mode) => words.rules[mode].technicalName),
       words.and,
     ),
   });
-  if (switchToMode === null) return <BugOptions text={messages} group={group} legend={title} />;
+  if (requiredMode === null) return <BugOptions text={text} group={group} legend={title} />;
   return (
     <details className="mistakes-other">
       <summary>{title}</summary>
       <p className="second">
-        {messages.otherRule({ mode: words.rules[switchToMode].technicalName })}
+        {text.switchesMode({ mode: words.rules[requiredMode].technicalName })}
       </p>
-      <BugOptions text={messages} group={group} legend={<span className="sr-only">{title}</span>} />
+      <BugOptions text={text} group={group} legend={<span className="sr-only">{title}</span>} />
     </details>
   );
 }
@@ -63,13 +63,13 @@ function BugOptions({
   const radios = useId();
   const actions = useActions();
   const run = useApp((state) => state.run);
-  const { names, enabledBug, requiredMode: switchToMode, protocol } = group;
+  const { names, enabledBug, requiredMode, protocol } = group;
   const isOn = (name: InjectedBugName | null): boolean =>
-    switchToMode === null && enabledBug === name;
+    requiredMode === null && enabledBug === name;
   const choose = (name: InjectedBugName | null) => () => {
     const paxos = paxosSetupFor(run, name);
     const changes = [...enableBugChanges(run, protocol, name), ...(paxos?.changes ?? [])];
-    actions.changeSettings(changes, paxos?.mode ?? switchToMode ?? undefined);
+    actions.changeSettings(changes, paxos?.mode ?? requiredMode ?? undefined);
   };
   const option = (name: InjectedBugName | null, title: string, text: string) => (
     <Fragment key={title}>
@@ -84,7 +84,7 @@ function BugOptions({
   return (
     <fieldset className="mistakes">
       <legend>{legend}</legend>
-      {switchToMode === null && option(null, messages.sound, messages.soundMeans)}
+      {requiredMode === null && option(null, messages.sound, messages.soundMeans)}
       {names.map((name) => option(name, messages.list[name].name, messages.list[name].text))}
     </fieldset>
   );

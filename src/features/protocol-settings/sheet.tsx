@@ -46,10 +46,10 @@ export function ProtocolSettings() {
   const View = TABS[selected];
   return (
     <TunableWords value={text}>
-      <Panel title={words.rule.settings}>
+      <Panel title={words.mode.settings}>
         <Tabs
           className="settings-tabs"
-          label={words.rule.settings}
+          label={words.mode.settings}
           controls={id}
           names={tabs.map((tab) => text.tabs[tab])}
           selected={tabs.indexOf(selected)}

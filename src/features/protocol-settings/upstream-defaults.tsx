@@ -93,7 +93,9 @@ function Service(props: {
           usesUpstream={usesUpstream}
         />
       )}
-      {names.length > 0 && <p className="second">{words.kept({ names: list(names, and) })}</p>}
+      {names.length > 0 && (
+        <p className="second">{words.setByScenario({ names: list(names, and) })}</p>
+      )}
     </>
   );
 }
@@ -136,7 +138,7 @@ function Table(props: {
                   <td>{ours}</td>
                   <td>
                     {shipped} {whose.size > 1 && <small>{words.whose[original.whose]}</small>}
-                    {original.sets === null && <small>{words.toldOnly}</small>}
+                    {original.sets === null && <small>{words.notSimulated}</small>}
                   </td>
                 </tr>
               ))}

@@ -47,7 +47,7 @@ export function AboutPanel() {
       <dl>
         <dt>{text.about.seed}</dt>
         <dd>{run.seed}</dd>
-        <dt>{text.about.rule}</dt>
+        <dt>{text.about.mode}</dt>
         <dd>{words.rules[mode].choice}</dd>
         <dt>{text.about.replicas}</dt>
         <dd>

@@ -20,13 +20,13 @@ export function KeysPanel() {
     .map(({ id }) => cutName(words, id))
     .join(', ');
   const own = names as Readonly<Record<string, string>>;
-  const rows = KEY_COMMANDS.flatMap(({ descriptionKey: what, keyLabel }) => {
-    const does = list[what];
+  const rows = KEY_COMMANDS.flatMap(({ descriptionKey, keyLabel }) => {
+    const does = list[descriptionKey];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[keyLabel] ?? keyLabel, text] as const];
     // The features' shortcuts go before the A row, except the one for this sheet, which goes before Escape.
     const added = featureShortcuts()
-      .filter(({ key }) => what === (key === '?' ? 'escape' : 'a'))
+      .filter(({ key }) => descriptionKey === (key === '?' ? 'escape' : 'a'))
       .map(({ key, description }) => [key.toUpperCase(), description[language]] as const);
     return [...added, ...row];
   });

@@ -19,13 +19,13 @@ const READING = [
   'Ongaro & Ousterhout (2014). In search of an understandable consensus algorithm (Raft). USENIX ATC.',
 ];
 
-export function HandoutBack({ textContext: context }: LessonTextProps) {
-  const { handout: text, card } = context.text;
+export function HandoutBack({ textContext }: LessonTextProps) {
+  const { handout: text, card } = textContext.text;
   const { databases } = text;
   return (
     <section className="learn-card">
       <h1>{text.back}</h1>
-      <CapLetters textContext={context} />
+      <CapLetters textContext={textContext} />
       <div className="handout-theorem">
         <TermList terms={[text.theorem, text.sketch]} />
       </div>

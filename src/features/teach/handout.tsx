@@ -44,8 +44,8 @@ export function Handout(
     readonly asked: { readonly forTeacher: boolean };
   },
 ) {
-  const { textContext: context, talkMinutes, stops, asked } = props;
-  const { handout: messages } = context.text;
+  const { textContext, talkMinutes, stops, asked } = props;
+  const { handout: messages } = textContext.text;
   const { openWorker } = useLessons().grader;
   const [ready, setReady] = useState<{
     asked: typeof asked;
@@ -72,26 +72,26 @@ export function Handout(
   const paper = createPortal(
     <div className="handout">
       <section>
-        <h1>{talkMinutes > 0 ? messages.title : titleOf(context, first.lesson)}</h1>
+        <h1>{talkMinutes > 0 ? messages.title : titleOf(textContext, first.lesson)}</h1>
         <div className="handout-front">
-          <PaperMap textContext={context} scene={scenesOf(first.lesson)[first.step]!} />
+          <PaperMap textContext={textContext} scene={scenesOf(first.lesson)[first.step]!} />
           <div className="handout-tasks">
             <h2>{messages.tasks}</h2>
             {tasksOf(stops).map((stop, index) => (
-              <Task key={index} textContext={context} stop={stop} page={ready?.page} />
+              <Task key={index} textContext={textContext} stop={stop} page={ready?.page} />
             ))}
           </div>
         </div>
-        <Bets textContext={context} bets={bets} />
+        <Bets textContext={textContext} bets={bets} />
       </section>
-      <HandoutBack textContext={context} />
+      <HandoutBack textContext={textContext} />
       {ready?.asked.forTeacher && (
         <section>
           <h1>{messages.notes}</h1>
-          {talkMinutes > 0 && <Sheet textContext={context} talkMinutes={talkMinutes} />}
+          {talkMinutes > 0 && <Sheet textContext={textContext} talkMinutes={talkMinutes} />}
           <h2>{messages.answers}</h2>
           {ready.marks ? (
-            <Answers {...{ textContext: context, bets }} marks={ready.marks} />
+            <Answers {...{ textContext, bets }} marks={ready.marks} />
           ) : (
             <p>{messages.failed}</p>
           )}
@@ -109,14 +109,15 @@ export function Handout(
 }
 
 function Task({
-  textContext: context,
+  textContext,
   stop,
   page,
 }: LessonTextProps & { readonly stop: Stop; readonly page: string | undefined }) {
   const short = shortFragmentOf(stop.lesson, stop.step);
   const fragment = short ?? fragmentOf(stop);
   const address = `${page}#${fragment}`;
-  const text = lessonTextOf(context, stop.lesson, stepAt(stop).say) ?? context.text.task.yours;
+  const text =
+    lessonTextOf(textContext, stop.lesson, stepAt(stop).say) ?? textContext.text.task.yours;
   return (
     <figure>
       {page && fragment !== '' && address.length <= QR_MAX_LENGTH && (
@@ -135,11 +136,8 @@ function Task({
   );
 }
 
-function Bets({
-  textContext: context,
-  bets,
-}: LessonTextProps & { readonly bets: readonly Stop[] }) {
-  const { handout: messages } = context.text;
+function Bets({ textContext, bets }: LessonTextProps & { readonly bets: readonly Stop[] }) {
+  const { handout: messages } = textContext.text;
   if (bets.length === 0) return null;
   return (
     <table className="handout-bets">
@@ -158,13 +156,16 @@ function Bets({
             <tr key={index}>
               <th scope="row">
                 <b>{index + 1}.</b>{' '}
-                {index > 0 && bets[index - 1]!.lesson !== lesson && `${titleOf(context, lesson)}: `}
-                {lessonTextOf(context, lesson, say)} <b>{betQuestionText(context, lesson, bet!)}</b>
+                {index > 0 &&
+                  bets[index - 1]!.lesson !== lesson &&
+                  `${titleOf(textContext, lesson)}: `}
+                {lessonTextOf(textContext, lesson, say)}{' '}
+                <b>{betQuestionText(textContext, lesson, bet!)}</b>
               </th>
               <td>
                 {bet!.options.map((option, position) => (
                   <p key={position}>
-                    <b>({position + 1})</b> {optionText(context, lesson, option)}
+                    <b>({position + 1})</b> {optionText(textContext, lesson, option)}
                   </p>
                 ))}
               </td>
@@ -179,7 +180,7 @@ function Bets({
 }
 
 function Answers({
-  textContext: context,
+  textContext,
   bets,
   marks,
 }: LessonTextProps & { bets: readonly Stop[]; marks: Marks }) {
@@ -193,14 +194,18 @@ function Answers({
         const { seed } = scenesOf(lesson)[stop.step]!.run;
         return (
           <li key={index}>
-            {betQuestionText(context, lesson, bet)}{' '}
-            <b>{right.map((one) => optionText(context, lesson, bet.options[one]!)).join(' · ')}</b>{' '}
-            <small>{context.text.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}</small>
+            {betQuestionText(textContext, lesson, bet)}{' '}
+            <b>
+              {right.map((one) => optionText(textContext, lesson, bet.options[one]!)).join(' · ')}
+            </b>{' '}
+            <small>
+              {textContext.text.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}
+            </small>
             {option && (
               <p>
-                {lessonTextOf(context, lesson, option.why)}{' '}
+                {lessonTextOf(textContext, lesson, option.why)}{' '}
                 {readingsIn(option.if)
-                  .map((name) => readingText(context, name, readings))
+                  .map((name) => readingText(textContext, name, readings))
                   .join(' · ')}
               </p>
             )}
@@ -212,10 +217,10 @@ function Answers({
 }
 
 export function Sheet({
-  textContext: context,
+  textContext,
   talkMinutes,
 }: LessonTextProps & { readonly talkMinutes: number }) {
-  const { columns, rows } = context.text.hall;
+  const { columns, rows } = textContext.text.hall;
   return (
     <table className="learn-sheet">
       <thead>

@@ -22,14 +22,14 @@ export function BranchTree({
   readonly scale: Scale;
 }) {
   const context = useTimelineText();
-  const { text: strings } = context;
+  const { text } = context;
   const run = useApp((state) => state.run);
   const names = branchDisplayNames(context, run, branchNodes);
   const shown = branchNodes.slice(0, MAX_BRANCHES);
   return (
     <section aria-labelledby="time-futures">
-      <h3 id="time-futures">{strings.branchNodes}</h3>
-      {branchNodes.length < 2 && <p className="second">{strings.onlyOne}</p>}
+      <h3 id="time-futures">{text.branches}</h3>
+      {branchNodes.length < 2 && <p className="second">{text.onlyOne}</p>}
       <Tree branchNodes={shown} scale={scale} />
       <ol className="plain-list time-futures">
         {shown.map((future, i) => (
@@ -37,7 +37,7 @@ export function BranchTree({
         ))}
       </ol>
       {branchNodes.length > MAX_BRANCHES && (
-        <p className="second">{strings.older({ n: branchNodes.length - MAX_BRANCHES })}</p>
+        <p className="second">{text.older({ n: branchNodes.length - MAX_BRANCHES })}</p>
       )}
     </section>
   );
@@ -116,7 +116,7 @@ function Badge(props: {
 }
 
 function BranchRow({ node, name }: { readonly node: BranchNode; readonly name: string }) {
-  const { text: strings } = useTimelineText();
+  const { text } = useTimelineText();
   const { requestTimeline } = useActions();
   const [naming, setNaming] = useState(false);
   const { number, branchIds, forkPoint, onScreen } = node;
@@ -141,15 +141,15 @@ function BranchRow({ node, name }: { readonly node: BranchNode; readonly name: s
         <b>{name}</b>
         {forkPoint && (
           <small>
-            {forkPoint.at > 0 ? strings.leftAt({ at: forkPoint.at }) : strings.otherFromStart}
+            {forkPoint.at > 0 ? text.leftAt({ at: forkPoint.at }) : text.otherFromStart}
           </small>
         )}
-        {onScreen && node.name !== null && <small>{strings.onScreen}</small>}
+        {onScreen && node.name !== null && <small>{text.onScreen}</small>}
       </span>
       <span className="time-deeds">
         {!onScreen && branch !== null && <BranchButtons node={node} branch={branch} name={name} />}
-        <LinkButton aria-label={strings.renameNamed({ name })} onClick={() => setNaming(true)}>
-          {strings.rename}
+        <LinkButton aria-label={text.renameNamed({ name })} onClick={() => setNaming(true)}>
+          {text.rename}
         </LinkButton>
       </span>
     </li>
@@ -162,7 +162,7 @@ function BranchButtons(props: {
   readonly name: string;
 }) {
   const { node, branch, name } = props;
-  const { text: strings } = useTimelineText();
+  const { text } = useTimelineText();
   const { requestTimeline } = useActions();
   const held = useApp(({ timelineResults }) =>
     node.branchIds.includes(timelineResults?.comparedBranchId ?? -1),
@@ -170,16 +170,16 @@ function BranchButtons(props: {
   return (
     <>
       <LinkButton
-        aria-label={strings.showNamed({ name })}
+        aria-label={text.showNamed({ name })}
         onClick={() => requestTimeline({ kind: 'open', branch })}
       >
-        {strings.show}
+        {text.show}
       </LinkButton>
       <LinkButton
-        aria-label={held ? strings.comparison.endNamed({ name }) : strings.compareNamed({ name })}
+        aria-label={held ? text.comparison.endNamed({ name }) : text.compareNamed({ name })}
         onClick={() => requestTimeline({ kind: 'compare', branch: held ? null : branch })}
       >
-        {held ? strings.comparison.endShort : strings.compare}
+        {held ? text.comparison.endShort : text.compare}
       </LinkButton>
     </>
   );

@@ -93,7 +93,7 @@ function divergedIn({ current, other }: Comparison): 'here' | 'there' | 'both' |
 function Operations({ list }: { readonly list: readonly OperationDifference[] }) {
   const { text, eventLogContext } = useTimelineText();
   const { comparison } = text;
-  const { fate } = comparison;
+  const { outcome } = comparison;
   const [most, setMost] = useState(MOST);
   return (
     <ul className="plain-list">
@@ -113,8 +113,8 @@ function Operations({ list }: { readonly list: readonly OperationDifference[] })
               <b>{what}</b> <small>{exactMoment(record.invokedAt)}</small>
             </span>
             <span>
-              {comparison.here}: {fate[outcomes[0]]} · {comparison.there}:{' '}
-              <b>{fate[outcomes[1]]}</b>
+              {comparison.here}: {outcome[outcomes[0]]} · {comparison.there}:{' '}
+              <b>{outcome[outcomes[1]]}</b>
             </span>
           </li>
         );

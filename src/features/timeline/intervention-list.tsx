@@ -34,8 +34,8 @@ export function TimelineInterventions() {
   if (interventions.length + elsewhere.length === 0) return null;
   return (
     <section aria-labelledby="time-hands">
-      <h3 id="time-hands">{text.hands}</h3>
-      <p className="second">{text.handsMean}</p>
+      <h3 id="time-hands">{text.interventions}</h3>
+      <p className="second">{text.interventionsHint}</p>
       <ul className="plain-list time-hands">
         {interventions.slice(-MOST).map((intervention) => (
           <InterventionRow

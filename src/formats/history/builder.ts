@@ -17,7 +17,7 @@ import {
 } from './models.ts';
 import type { HistoryFormat } from './models.ts';
 import { RecordError, inputExcerpt, wrongType } from './problem.ts';
-import { isIndefinite, saysAbsent } from './status.ts';
+import { isIndefinite, isNotFoundError } from './status.ts';
 import { Warnings } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
 
@@ -122,7 +122,7 @@ export class HistoryBuilder {
     { type, f }: RecordedEvent,
     line: number,
   ) {
-    if (type === 'fail' && saysAbsent(others['error'])) this.notFoundIndexes.add(this.length);
+    if (type === 'fail' && isNotFoundError(others['error'])) this.notFoundIndexes.add(this.length);
     if (
       type === 'fail' &&
       f !== 'read' &&

@@ -31,7 +31,7 @@ export const isErrorText = (text: string): boolean => /^\s*(err|[45]\d\d(\s|$))/
 
 const MAELSTROM_NO_KEY = 20;
 
-export function saysAbsent(error: unknown): boolean {
+export function isNotFoundError(error: unknown): boolean {
   const first: unknown = Array.isArray(error) ? error[0] : error;
   return first === MAELSTROM_NO_KEY || (typeof first === 'string' && statusOf(first) === 'absent');
 }

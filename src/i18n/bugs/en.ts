@@ -7,7 +7,7 @@ export const en = {
   sound: 'No bug',
   soundMeans: 'The protocol as its authors wrote it.',
   /** Warns that the listed bugs belong to another protocol, so choosing one also changes the mode. */
-  otherRule: (p: { mode: string }) => `Choosing one also switches the mode to ${p.mode}.`,
+  switchesMode: (p: { mode: string }) => `Choosing one also switches the mode to ${p.mode}.`,
   frame: 'Active bugs',
   on: (p: { bugs: readonly string[] }) =>
     `Injected bug${p.bugs.length > 1 ? 's' : ''}: ${p.bugs.join(' · ')}`,

@@ -8,7 +8,7 @@ export const hiLatn: BugMessages = {
   protocol: (p) => `${p.name}: ${p.rules} ka protocol`,
   sound: 'Koi bug nahi',
   soundMeans: 'Protocol waisa hi, jaisa banane walon ne likha tha.',
-  otherRule: (p) => `Agar yahan se bug chunenge, toh mode bhi ${p.mode} ho jayega.`,
+  switchesMode: (p) => `Agar yahan se bug chunenge, toh mode bhi ${p.mode} ho jayega.`,
   frame: 'Lage hue bugs',
   on: (p) => `Injected bug${p.bugs.length > 1 ? 's' : ''}: ${p.bugs.join(' · ')}`,
   putRight: 'Bug hataiye',

@@ -7,7 +7,7 @@ export const hi: BugMessages = {
   protocol: (p) => `${p.name}: ${p.rules} का प्रोटोकॉल`,
   sound: 'कोई bug नहीं',
   soundMeans: 'प्रोटोकॉल वैसा ही, जैसा बनाने वालों ने लिखा था।',
-  otherRule: (p) => `अगर यहाँ से bug चुनेंगे, तो mode भी ${p.mode} हो जाएगा।`,
+  switchesMode: (p) => `अगर यहाँ से bug चुनेंगे, तो mode भी ${p.mode} हो जाएगा।`,
   frame: 'लगे हुए bug',
   on: (p) => `Injected bug${p.bugs.length > 1 ? 's' : ''}: ${p.bugs.join(' · ')}`,
   putRight: 'Bug हटाइए',

@@ -31,15 +31,15 @@ const written = (nouns: ValueNounsEn) => ({
   close: 'Back to one',
   add: 'One more system',
   system: (p: { n: number; total: number }) => `System ${p.n} of ${p.total}`,
-  rule: (p: { n: number }) => `Mode of system ${p.n}`,
+  mode: (p: { n: number }) => `Mode of system ${p.n}`,
   remove: (p: { n: number; mode: string; numbers: string }) =>
     `Remove system ${p.n}: ${p.mode}, ${p.numbers}`,
   /** Labels a side-by-side run that uses the default settings of real databases. */
   asShipped: 'as shipped',
   numbers: 'Settings',
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
-  ownHands: 'as it went',
-  otherHands: 'other interventions',
+  ownInterventions: 'as it went',
+  otherInterventions: 'other interventions',
   /** Shown when a client cannot send because it is waiting for a reply. `systems` lists the runs affected. */
   busy: (p: { who: string; systems: readonly string[] }) =>
     `One ${nouns === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
@@ -61,7 +61,7 @@ const written = (nouns: ValueNounsEn) => ({
     lostWrite: '+ lost writes',
     otherAnomaly: '+ others',
   },
-  hands: 'Each press acts on all',
+  sharedControls: 'Each press acts on all',
   ends: 'Results',
   broke: 'This system broke the engine and cannot be shown. Choose another mode.',
 });

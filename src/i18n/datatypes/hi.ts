@@ -7,8 +7,8 @@ export interface ValueNounsHi extends ValueNouns {
    * `changeName` gives the Hindi name of a write, such as "₹400 का पेमेंट" (a payment of ₹400). `attemptName` gives the name of a
    * write that was attempted but failed.
    */
-  readonly changeName: Says;
-  readonly attemptName: Says;
+  readonly changeName: ChangePhrase;
+  readonly attemptName: ChangePhrase;
   readonly nouns: ByChange<string> & { readonly check: string };
   /** Formats an amount in Hindi's oblique case, as needed before का ("of"), e.g. "2 सीटों" ("2 seats"). */
   readonly obliqueAmount: (n: number) => string;
@@ -25,7 +25,7 @@ export interface ValueNounsHi extends ValueNouns {
   /** Hindi noun for the user's action, in the form that fits before कीजिए ("please do") and करके ("having done"). */
   readonly actionNoun: string;
 }
-type Says = (f: keyof ByChange<unknown>, n: number) => string;
+type ChangePhrase = (f: keyof ByChange<unknown>, n: number) => string;
 
 export const money: ValueNounsHi = {
   formatAmount: rupees,

@@ -42,7 +42,7 @@ const forValueKind = (name: ValueKind) => {
 };
 
 export const en = {
-  ofKept: forValueKind,
+  forValueKind,
   title: 'Build a topology',
   lead: 'The open run is kept until you press Run it. Nothing here leaves this device.',
   begin: {
@@ -65,7 +65,7 @@ export const en = {
   refused: (p: { reason: string }) =>
     `This file was not opened. ${p.reason} What you have here stays.`,
   /** Labels for interventions on a single message. */
-  deeds: {
+  messageActions: {
     label: 'What is done to it',
     drop: 'Drop it',
     double: 'Duplicate it',
@@ -146,7 +146,7 @@ export const en = {
   holds: (p: { n: number }) => plural(p.n, 'replica', 'replicas'),
   byItself: 'Background client: sends requests by itself',
   crowdComes: 'Once it runs, Traffic in the bar adds background clients.',
-  kept: 'The file has further settings for it; they are kept unchanged.',
+  furtherSettings: 'The file has further settings for it; they are kept unchanged.',
   name: 'Name',
   wallets: 'Wallets',
   reverse: 'The way back has a different latency',

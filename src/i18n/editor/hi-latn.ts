@@ -17,7 +17,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
   text: 'Letters',
 };
 
-const ofKept: EditorMessages['ofKept'] = (name) => {
+const ofKept: EditorMessages['forValueKind'] = (name) => {
   const { recordNoun } = valueNouns[name];
   const unit = UNITS[name];
   return {
@@ -40,7 +40,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
 };
 
 export const hiLatn: EditorMessages = {
-  ofKept,
+  forValueKind: ofKept,
   title: 'Topology banaiye',
   lead: 'Jo run khula hai, woh “Chalaiye” dabane tak bana rahega. Yahan ki koi cheez is device se bahar nahi jaati.',
   begin: {
@@ -61,7 +61,7 @@ export const hiLatn: EditorMessages = {
   reduced: (p) =>
     `Is system ke kuch hisson mein aisi cheezon ke naam hain jo ab nahi hain. Woh hisse inmein se hata diye jaayenge: ${p.fields}.`,
   refused: (p) => `Yeh file nahi khuli. ${p.reason} Yahan jo bana hai, woh waisa hi hai.`,
-  deeds: {
+  messageActions: {
     label: 'Message ka kya karna hai',
     drop: 'Drop karna',
     double: 'Duplicate karna',
@@ -142,7 +142,7 @@ export const hiLatn: EditorMessages = {
   holds: (p) => plural(p.n, 'replica'),
   byItself: 'Background client: requests apne aap bhejta hai',
   crowdComes: 'System chal jaye, phir neeche Traffic se background clients jodiye.',
-  kept: 'File mein iski aur bhi settings hain; woh waisi hi rahengi.',
+  furtherSettings: 'File mein iski aur bhi settings hain; woh waisi hi rahengi.',
   name: 'Naam',
   wallets: 'Wallets',
   reverse: 'Wapsi ki latency alag hai',

@@ -16,7 +16,7 @@ const UNITS: Readonly<Record<ValueKind, string>> = {
   text: 'अक्षर',
 };
 
-const ofKept: EditorMessages['ofKept'] = (name) => {
+const ofKept: EditorMessages['forValueKind'] = (name) => {
   const { recordNoun } = valueNouns[name];
   const unit = UNITS[name];
   return {
@@ -39,7 +39,7 @@ const ofKept: EditorMessages['ofKept'] = (name) => {
 };
 
 export const hi: EditorMessages = {
-  ofKept,
+  forValueKind: ofKept,
   title: 'Topology बनाइए',
   lead: 'जो रन खुला है, वह “चलाइए” दबाने तक बना रहेगा। यहाँ की कोई चीज़ इस डिवाइस से बाहर नहीं जाती।',
   begin: {
@@ -60,7 +60,7 @@ export const hi: EditorMessages = {
   reduced: (p) =>
     `इस सिस्टम के कुछ हिस्सों में ऐसी चीज़ों के नाम हैं जो अब नहीं हैं। वे हिस्से इनमें से हटा दिए जाएँगे: ${p.fields}।`,
   refused: (p) => `यह फ़ाइल नहीं खुली। ${p.reason} यहाँ जो बना है, वह वैसा ही है।`,
-  deeds: {
+  messageActions: {
     label: 'मैसेज का क्या करना है',
     drop: 'ड्रॉप करना',
     double: 'डुप्लिकेट करना',
@@ -140,7 +140,7 @@ export const hi: EditorMessages = {
   holds: (p) => `${count(p.n)} replica`,
   byItself: 'बैकग्राउंड क्लाइंट: रिक्वेस्ट अपने आप भेजता है',
   crowdComes: 'सिस्टम चल जाए, फिर नीचे “ट्रैफ़िक” से बैकग्राउंड क्लाइंट जोड़िए।',
-  kept: 'फ़ाइल में इसकी और भी सेटिंग हैं; वे वैसी ही रहेंगी।',
+  furtherSettings: 'फ़ाइल में इसकी और भी सेटिंग हैं; वे वैसी ही रहेंगी।',
   name: 'नाम',
   wallets: 'वॉलेट',
   reverse: 'वापसी की latency अलग है',

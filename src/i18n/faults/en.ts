@@ -59,7 +59,7 @@ export const en = {
       'Added to every fsync. A write that must be durable is acknowledged only after its fsync.',
     diskUsual: 'normal',
     diskBy: 'Other, in ms',
-    look: 'Look inside',
+    inspect: 'Look inside',
   },
   cable: {
     named: 'Partition the network: cut off …',
@@ -85,7 +85,7 @@ export const en = {
     isCut: 'cut',
     inStorm: 'in a storm',
     lossShort: 'Loss',
-    deed: 'Action',
+    action: 'Action',
     choose: (p: { cable: string }) => `${p.cable}: packet loss and latency`,
   },
   pair: {
@@ -98,7 +98,7 @@ export const en = {
     blocksMeans: 'Messages in that direction are dropped on arrival.',
     holds: 'holds back',
     holdsMeans: 'Messages in that direction wait, and are delivered when you release them.',
-    says: (p: { place: string }) => `All that ${p.place} sends`,
+    allSentBy: (p: { place: string }) => `All that ${p.place} sends`,
     heard: (p: { place: string }) => `All that ${p.place} receives`,
     cell: (p: { from: string; to: string; shown: LinkState }) => {
       const { from, to } = p;
@@ -240,7 +240,7 @@ export const en = {
   },
   more: (p: { thing: string }) => `More for ${p.thing}`,
   menu: (p: { thing: string }) => `What to do to ${p.thing}`,
-  deeds: {
+  actions: {
     clockAhead: (p: { by: number }) => `Clock skew +${amount(p.by)}`,
     clockRight: 'Reset the clock',
     diskSlow: (p: { by: number }) => `Disk +${amount(p.by)}`,

@@ -62,7 +62,7 @@ export const hiLatn: FaultMessages = {
       'Har fsync mein itna zyada time lagta hai. Jo write disk par bachna zaroori hai, uska ack fsync ke baad hi jaata hai.',
     diskUsual: 'normal',
     diskBy: 'Khud likhiye, ms mein',
-    look: 'Andar dekhiye',
+    inspect: 'Andar dekhiye',
   },
   cable: {
     named: 'Network partition: kisko alag karna hai',
@@ -88,7 +88,7 @@ export const hiLatn: FaultMessages = {
     isCut: 'kati',
     inStorm: 'toofan mein',
     lossShort: 'Loss',
-    deed: 'Action',
+    action: 'Action',
     choose: (p) => `${p.cable}: packet loss aur latency`,
   },
   pair: {
@@ -101,7 +101,7 @@ export const hiLatn: FaultMessages = {
     blocksMeans: 'Us direction ke messages pahunchte hi drop ho jaate hain.',
     holds: 'rokna',
     holdsMeans: 'Us direction ke messages ruke rehte hain, aur aapke chhodne par pahunchte hain.',
-    says: (p) => `${p.place} se jaane wale saare messages`,
+    allSentBy: (p) => `${p.place} se jaane wale saare messages`,
     heard: (p) => `${p.place} tak aane wale saare messages`,
     cell: ({ from, to, shown }) => {
       switch (shown) {
@@ -232,7 +232,7 @@ export const hiLatn: FaultMessages = {
   },
   more: (p) => `${p.thing}: aur options`,
   menu: (p) => `${p.thing} ke saath kya karna hai`,
-  deeds: {
+  actions: {
     clockAhead: (p) => `Clock skew +${amount(p.by)}`,
     clockRight: 'Ghadi sahi kijiye',
     diskSlow: (p) => `Disk +${amount(p.by)}`,

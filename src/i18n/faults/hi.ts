@@ -60,7 +60,7 @@ export const hi: FaultMessages = {
       'हर fsync में इतना ज़्यादा समय लगता है। जो write डिस्क पर बचना ज़रूरी है, उसका ack fsync के बाद ही जाता है।',
     diskUsual: 'नॉर्मल',
     diskBy: 'ख़ुद लिखिए, ms में',
-    look: 'अंदर देखिए',
+    inspect: 'अंदर देखिए',
   },
   cable: {
     named: 'Network partition: किसे अलग करना है',
@@ -84,7 +84,7 @@ export const hi: FaultMessages = {
     isCut: 'कटी',
     inStorm: 'तूफ़ान में',
     lossShort: 'Loss',
-    deed: 'काम',
+    action: 'काम',
     choose: (p) => `${p.cable}: packet loss और latency`,
   },
   pair: {
@@ -97,7 +97,7 @@ export const hi: FaultMessages = {
     blocksMeans: 'उस दिशा के मैसेज पहुँचते ही ड्रॉप हो जाते हैं।',
     holds: 'रोकना',
     holdsMeans: 'उस दिशा के मैसेज रुके रहते हैं, और आपके छोड़ने पर पहुँचते हैं।',
-    says: (p) => `${p.place} से जाने वाले सारे मैसेज`,
+    allSentBy: (p) => `${p.place} से जाने वाले सारे मैसेज`,
     heard: (p) => `${p.place} तक आने वाले सारे मैसेज`,
     cell: ({ from, to, shown }) => {
       switch (shown) {
@@ -224,7 +224,7 @@ export const hi: FaultMessages = {
   },
   more: (p) => `${p.thing}: और विकल्प`,
   menu: (p) => `${p.thing} के साथ क्या करना है`,
-  deeds: {
+  actions: {
     clockAhead: (p) => `Clock skew +${amount(p.by)}`,
     clockRight: 'घड़ी सही कीजिए',
     diskSlow: (p) => `डिस्क +${amount(p.by)}`,

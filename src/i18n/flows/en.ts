@@ -100,7 +100,7 @@ export const en = {
     pending: 'Pending',
     load: 'Load',
   },
-  room: {
+  waitingRoom: {
     name: 'Waiting room',
     waiting: (n: string) => `${n} waiting`,
     rate: (n: string) => `lets in ${n}/s`,

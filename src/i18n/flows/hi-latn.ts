@@ -99,7 +99,7 @@ export const hiLatn: FlowMessages = {
     pending: 'Pending',
     load: 'Load',
   },
-  room: {
+  waitingRoom: {
     name: 'Waiting room',
     waiting: (n) => `${n} line mein`,
     rate: (n) => `${n}/s andar`,

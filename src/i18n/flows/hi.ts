@@ -99,7 +99,7 @@ export const hi: FlowMessages = {
     pending: 'पेंडिंग',
     load: 'लोड',
   },
-  room: {
+  waitingRoom: {
     name: 'वेटिंग रूम',
     waiting: (n) => `${n} क़तार में`,
     rate: (n) => `${n}/s अंदर`,

@@ -21,7 +21,7 @@ export interface QuorumShare {
 }
 
 /** Appends the required location to a replica count, e.g. "2 in its own region". Pass `each` for a per-region count. */
-export function ofCopies(replicaCount: string, where: Where, each?: 'each'): string {
+export function ofReplicas(replicaCount: string, where: Where, each?: 'each'): string {
   if (where === 'anywhere') return replicaCount;
   if (where === 'own-region') return `${replicaCount} in its own region`;
   return each ? `${replicaCount} in every region` : `${replicaCount}, a majority in every region`;

@@ -6,7 +6,7 @@ export const inWords = (n: number): string => numbers[n] ?? count(n);
 export const cablesCut = (n: number): string =>
   n === 1 ? 'Ek cable kati hai' : `${count(n)} cables kati hain`;
 
-export function ofCopies(replicaCount: string, where: Where): string {
+export function ofReplicas(replicaCount: string, where: Where): string {
   if (where === 'anywhere') return replicaCount;
   return where === 'own-region'
     ? `apne region ke ${replicaCount}`

@@ -83,11 +83,15 @@ export function isolationSentences(
   ];
 }
 
-type Says = RecordMessages['judged'];
+type JudgedMessages = RecordMessages['judged'];
 
 /** Describes the strongest isolation level that holds, and the next stronger level. */
-function holdsText(say: Says, holds: keyof Says['isolation'] | null, isUnproven = false): string {
-  const levels = Object.keys(say.isolation) as (keyof Says['isolation'])[];
+function holdsText(
+  say: JudgedMessages,
+  holds: keyof JudgedMessages['isolation'] | null,
+  isUnproven = false,
+): string {
+  const levels = Object.keys(say.isolation) as (keyof JudgedMessages['isolation'])[];
   const next = holds && levels[levels.indexOf(holds) - 1];
   if (!holds || !next) return say.holdsNone;
   return say[isUnproven ? 'holdsUnproven' : 'holds']({

@@ -70,7 +70,7 @@ const written = (nouns: ValueNounsEn) => ({
     p.took === 0
       ? `At the repair, at ${exactMoment(p.at)}, no replica lacked anything.`
       : `${duration(p.took)} after the repair the replicas had converged, at ${exactMoment(p.at)}.`,
-  look: 'Look at that moment',
+  seek: 'Look at that moment',
 
   hints: 'writes kept for unreachable replicas, until hinted handoff',
   hintsTerm: 'Hints',
@@ -80,7 +80,7 @@ const written = (nouns: ValueNounsEn) => ({
   /** Shown after a mode switch, while the replica `holder` has acknowledged writes that a majority does not have yet. */
   hintOwn: (p: { holder: string }) =>
     `${p.holder} keeps what it had confirmed until a majority has it`,
-  lookInside: (p: { place: string }) => `Inspect ${p.place}`,
+  inspect: (p: { place: string }) => `Inspect ${p.place}`,
 
   lostTerm: 'Lost writes',
 
@@ -100,16 +100,16 @@ const written = (nouns: ValueNounsEn) => ({
   standing: 'So far',
   guarantees: {
     'read-your-writes': {
-      says: nouns === money ? 'what you paid, you see' : 'what you changed, you see',
+      description: nouns === money ? 'what you paid, you see' : 'what you changed, you see',
       term: 'Read-your-writes',
     },
-    'monotonic-reads': { says: 'what you saw never goes back', term: 'Monotonic reads' },
+    'monotonic-reads': { description: 'what you saw never goes back', term: 'Monotonic reads' },
     'monotonic-writes': {
-      says: `one client’s ${nouns.changePlural} reach you in their order`,
+      description: `one client’s ${nouns.changePlural} reach you in their order`,
       term: 'Monotonic writes',
     },
     'writes-follow-reads': {
-      says: `with ${nouns.nounWithArticle} you see what it started from`,
+      description: `with ${nouns.nounWithArticle} you see what it started from`,
       term: 'Writes follow reads',
     },
   },
@@ -153,13 +153,13 @@ const written = (nouns: ValueNounsEn) => ({
     whole: 'nothing',
     half: 'p50 latency',
     most: 'p99 latency',
-    copies: 'replicas behind',
+    replicas: 'replicas behind',
     records: 'keys that differ',
     sent: 'all sent',
     serving: 'for requests',
     died: 'lost',
     short: {
-      copies: 'replicas',
+      replicas: 'replicas',
       records: 'keys',
       sent: 'all',
       serving: 'to answer',

@@ -70,14 +70,14 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     p.took === 0
       ? `${exactMoment(p.at)} par repair hua, tab kisi replica mein kuch kam nahi tha.`
       : `Repair ke ${duration(p.took)} baad, ${exactMoment(p.at)} par, saare replicas converge ho gaye.`,
-  look: 'Woh pal dekhiye',
+  seek: 'Woh pal dekhiye',
 
   hints: 'offline replicas ke liye hinted handoff tak rakhe writes',
   hintsTerm: 'Hints',
   hintsNone: 'Koi hint baaki nahi hai.',
   hintRow: (p) => `${p.holder} ke paas ${p.owner} ke liye ${plural(p.n, 'hint')}`,
   hintOwn: (p) => `${p.holder} ne jo confirm kiya tha, woh majority tak pahunchne ke liye ruka hai`,
-  lookInside: (p) => `${p.place} ke andar dekhiye`,
+  inspect: (p) => `${p.place} ke andar dekhiye`,
 
   lostTerm: 'Lost writes',
 
@@ -96,16 +96,16 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   standing: 'Ab tak',
   guarantees: {
     'read-your-writes': {
-      says: `jo aapne ${nouns === money ? 'pay kiya' : 'badla'}, woh aapko dikhe`,
+      description: `jo aapne ${nouns === money ? 'pay kiya' : 'badla'}, woh aapko dikhe`,
       term: 'Read-your-writes',
     },
-    'monotonic-reads': { says: 'jo dekh liya, woh peeche na jaye', term: 'Monotonic reads' },
+    'monotonic-reads': { description: 'jo dekh liya, woh peeche na jaye', term: 'Monotonic reads' },
     'monotonic-writes': {
-      says: `ek client ke ${nouns.changePlural} aap tak usi order mein aayein`,
+      description: `ek client ke ${nouns.changePlural} aap tak usi order mein aayein`,
       term: 'Monotonic writes',
     },
     'writes-follow-reads': {
-      says: `${nouns.changeSingular} ke saath woh bhi dikhe jahan se woh shuru hua`,
+      description: `${nouns.changeSingular} ke saath woh bhi dikhe jahan se woh shuru hua`,
       term: 'Writes follow reads',
     },
   },
@@ -147,13 +147,13 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     whole: 'kuch nahi',
     half: 'p50 latency',
     most: 'p99 latency',
-    copies: 'replicas peeche',
+    replicas: 'replicas peeche',
     records: 'alag keys',
     sent: 'saare bheje',
     serving: 'requests ke liye',
     died: 'raaste mein khoye',
     short: {
-      copies: 'replicas',
+      replicas: 'replicas',
       records: 'keys',
       sent: 'saare',
       serving: 'jawab ke',

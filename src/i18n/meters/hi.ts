@@ -69,14 +69,14 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     p.took === 0
       ? `${exactMoment(p.at)} पर रिपेयर हुआ, तब किसी replica में कुछ कम नहीं था।`
       : `रिपेयर के ${duration(p.took)} बाद, ${exactMoment(p.at)} पर, सारे replica converge हो गए।`,
-  look: 'वह पल देखिए',
+  seek: 'वह पल देखिए',
 
   hints: 'ऑफ़लाइन replica के लिए hinted handoff तक रखे write',
   hintsTerm: 'Hints',
   hintsNone: 'कोई hint बाक़ी नहीं है।',
   hintRow: (p) => `${p.holder} के पास ${p.owner} के लिए ${count(p.n)} hint`,
   hintOwn: (p) => `${p.holder} ने जो कन्फ़र्म किया था, वह majority तक पहुँचने के लिए रुका है`,
-  lookInside: (p) => `${p.place} के अंदर देखिए`,
+  inspect: (p) => `${p.place} के अंदर देखिए`,
 
   lostTerm: 'Lost writes',
 
@@ -93,14 +93,17 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   guarantee: 'गारंटी',
   standing: 'अब तक',
   guarantees: {
-    'read-your-writes': { says: `आपका ${nouns.changeSingular} आपको दिखे`, term: 'Read-your-writes' },
-    'monotonic-reads': { says: 'जो देख लिया, वह पीछे न जाए', term: 'Monotonic reads' },
+    'read-your-writes': {
+      description: `आपका ${nouns.changeSingular} आपको दिखे`,
+      term: 'Read-your-writes',
+    },
+    'monotonic-reads': { description: 'जो देख लिया, वह पीछे न जाए', term: 'Monotonic reads' },
     'monotonic-writes': {
-      says: `एक क्लाइंट के ${nouns.changePlural} आप तक उसी क्रम में आएँ`,
+      description: `एक क्लाइंट के ${nouns.changePlural} आप तक उसी क्रम में आएँ`,
       term: 'Monotonic writes',
     },
     'writes-follow-reads': {
-      says: `${nouns.changeSingular} के साथ वह भी दिखे जहाँ से वह शुरू हुआ`,
+      description: `${nouns.changeSingular} के साथ वह भी दिखे जहाँ से वह शुरू हुआ`,
       term: 'Writes follow reads',
     },
   },
@@ -142,13 +145,13 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     whole: 'कुछ नहीं',
     half: 'p50 latency',
     most: 'p99 latency',
-    copies: 'replica पीछे',
+    replicas: 'replica पीछे',
     records: 'अलग key',
     sent: 'सारे भेजे',
     serving: 'रिक्वेस्ट के लिए',
     died: 'रास्ते में खोए',
     short: {
-      copies: 'replica',
+      replicas: 'replica',
       records: 'key',
       sent: 'सारे',
       serving: 'जवाब के',

@@ -46,7 +46,7 @@ const written = (nouns: ValueNounsEn) => ({
       `No film: a ${p.system} cluster runs in this page, message by message. Every number is measured from it.`,
     chosen: 'Chosen by us',
     seed: 'Seed',
-    rule: 'Mode',
+    mode: 'Mode',
     hash: (p: { at: number }) => `Hash at ${exactSeconds(p.at)}\u00a0s`,
     hashMeans: (p: { at: number }) =>
       `On the command line “simulate” prints the same with --until ${exactSeconds(p.at)}s.`,

@@ -46,7 +46,7 @@ const written = (nouns: ValueNounsHi): PanelMessages => ({
       `Yeh recording nahi hai: is page mein ${p.system} cluster chal raha hai, ek-ek message. Har number wahin se naapa gaya hai.`,
     chosen: 'Jo humne chuna',
     seed: 'Seed',
-    rule: 'Mode',
+    mode: 'Mode',
     hash: (p) => `${exactSeconds(p.at)}\u00a0s par hash`,
     hashMeans: (p) =>
       `Command line par “simulate” --until ${exactSeconds(p.at)}s ke saath yahi hash deta hai.`,

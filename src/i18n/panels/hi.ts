@@ -46,7 +46,7 @@ const written = (nouns: ValueNounsHi): PanelMessages => ({
       `यह रिकॉर्डिंग नहीं है: इस पेज में ${p.system} क्लस्टर चल रहा है, एक-एक मैसेज। हर नंबर वहीं से नापा गया है।`,
     chosen: 'जो हमने चुना',
     seed: 'Seed',
-    rule: 'Mode',
+    mode: 'Mode',
     hash: (p) => `${exactSeconds(p.at)}\u00a0s पर hash`,
     hashMeans: (p) =>
       `कमांड लाइन पर “simulate” --until ${exactSeconds(p.at)}s के साथ यही hash देता है।`,

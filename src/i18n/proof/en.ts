@@ -73,7 +73,7 @@ const written = (nouns: ValueNounsEn) => ({
       `Strong eventual consistency (replicas with the same writes show the same): ${p.n === 0 ? 'not put to the test yet.' : `held, ${p.n === 1 ? 'the one time' : `all ${count(p.n)} times`} two replicas could be compared.`}`,
     unlike: (p: { at: number }) =>
       `Two replicas had received the same writes and showed different values, at ${exactMoment(p.at)}.`,
-    kept: (p: { n: number }) =>
+    preserved: (p: { n: number }) =>
       p.n === 0
         ? 'Nothing is confirmed yet.'
         : `Confirmed: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. Lost: none.`,
@@ -210,8 +210,8 @@ const written = (nouns: ValueNounsEn) => ({
       'The log forked: replicas acknowledged writes on different branches, and only one branch survives.',
     bug: 'The protocol itself had a bug.',
   },
-  fineIf: (p: { b: string; told: number }) =>
-    `It would have been fine, had ${p.b} been told ${nouns.formatAmount(p.told)}.`,
+  fineIf: (p: { b: string; balance: number }) =>
+    `It would have been fine, had ${p.b} been told ${nouns.formatAmount(p.balance)}.`,
   fineIfNo: (p: { b: string }) => `It would have been fine, had ${p.b} been told no.`,
   show: 'Show the moment',
   /** Captions shown while the map displays the moment that caused the violation. */

@@ -46,7 +46,7 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         `Strong eventual consistency (jin replicas ko wahi writes mile, woh wahi dikhate hain): ${p.n === 0 ? 'abhi jaanchi nahi gayi.' : `${count(p.n)} baar jaanchi, ab tak sahi.`}`,
       unlike: (p) =>
         `Do replicas ko wahi writes mile, phir bhi ${exactMoment(p.at)} par unki values alag thi.`,
-      kept: (p) =>
+      preserved: (p) =>
         p.n === 0
           ? 'Abhi kuch confirm nahi hua.'
           : `Confirm hue: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. Khoya: kuch nahi.`,
@@ -167,7 +167,7 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         'Log entries ka fork ban gaya: replicas ne alag-alag branches par writes confirm kiye, aur bachti sirf ek branch hai.',
       bug: 'Protocol mein hi bug tha.',
     },
-    fineIf: (p) => `Sab theek hota, agar ${p.b} ko ${nouns.formatAmount(p.told)} bataya jaata.`,
+    fineIf: (p) => `Sab theek hota, agar ${p.b} ko ${nouns.formatAmount(p.balance)} bataya jaata.`,
     fineIfNo: (p) => `Sab theek hota, agar ${p.b} ko mana kar diya jaata.`,
     show: 'Woh pal dikhaiye',
     moment: {

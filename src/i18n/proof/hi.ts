@@ -44,7 +44,7 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         `Strong eventual consistency (जिन replica को वही write मिले, वे वही दिखाते हैं): ${p.n === 0 ? 'अभी जाँची नहीं गई।' : `${count(p.n)} बार जाँची, अब तक सही।`}`,
       unlike: (p) =>
         `दो replica को वही write मिले थे, फिर भी ${exactMoment(p.at)} पर उनकी वैल्यू अलग थीं।`,
-      kept: (p) =>
+      preserved: (p) =>
         p.n === 0
           ? 'अभी कुछ कन्फ़र्म नहीं हुआ।'
           : `कन्फ़र्म हुए: ${count(p.n)} ${nouns.changePlural}। खोया: कुछ नहीं।`,
@@ -160,7 +160,7 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         'Log fork हो गया: replica ने अलग-अलग branch पर write पक्के किए, और बचती सिर्फ़ एक branch है।',
       bug: 'प्रोटोकॉल में ही bug था।',
     },
-    fineIf: (p) => `सब ठीक होता, अगर ${p.b} को ${nouns.formatAmount(p.told)} बताया जाता।`,
+    fineIf: (p) => `सब ठीक होता, अगर ${p.b} को ${nouns.formatAmount(p.balance)} बताया जाता।`,
     fineIfNo: (p) => `सब ठीक होता, अगर ${p.b} को मना कर दिया जाता।`,
     show: 'वह पल दिखाइए',
     moment: {

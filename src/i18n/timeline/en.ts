@@ -3,7 +3,7 @@ import { valueNouns } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-export type FateWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open' | 'absent';
+export type OutcomeWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open' | 'absent';
 
 const written = (nouns: ValueNounsEn) => ({
   title: 'Timeline',
@@ -49,7 +49,7 @@ const written = (nouns: ValueNounsEn) => ({
     skew: 'clock skew',
   },
 
-  branchNodes: 'Branches',
+  branches: 'Branches',
   onlyOne:
     'A branch is one way this run could go. There is one so far: go back, do something else, and see both here.',
   /** Announces a new branch of the run. `missing` lists the later interventions that the branch leaves out. */
@@ -69,7 +69,7 @@ const written = (nouns: ValueNounsEn) => ({
   older: (p: { n: number }) => `${plural(p.n, 'older branch', 'older branches')} not drawn`,
   /** Names a branch by how it differs from the current run. */
   called: {
-    rule: (p: { mode: string }) => `${p.mode} mode`,
+    mode: (p: { mode: string }) => `${p.mode} mode`,
     numbers: 'Other settings',
     customers: (p: { n: number }) => (p.n === 0 ? 'No traffic' : plural(p.n, 'client', 'clients')),
     seed: (p: { seed: number }) => `Seed ${p.seed}`,
@@ -114,7 +114,7 @@ const written = (nouns: ValueNounsEn) => ({
     check: (p: { who: string }) => `${p.who}’s ${nouns.nouns.check}`,
     here: 'here',
     there: 'there',
-    fate: {
+    outcome: {
       ok: 'done',
       declined: 'declined',
       failed: 'failed',
@@ -122,7 +122,7 @@ const written = (nouns: ValueNounsEn) => ({
       lost: 'confirmed, then lost',
       open: 'no answer yet',
       absent: 'never asked',
-    } satisfies Record<FateWord, string>,
+    } satisfies Record<OutcomeWord, string>,
     contradictions: (p: { here: number; there: number }) =>
       `Anomalies in the whole run: ${count(p.here)} here, ${count(p.there)} there.`,
     more: (p: { n: number }) => `and ${count(p.n)} more`,
@@ -134,8 +134,8 @@ const written = (nouns: ValueNounsEn) => ({
     copyNone: 'there nothing',
   },
 
-  hands: 'Your interventions',
-  handsMean:
+  interventions: 'Your interventions',
+  interventionsHint:
     'Everything you did to this run. Move one, and the rest is replayed in a new branch. “Here” is the moment on screen.',
   here: 'Here',
   toHere: (p: { act: string; at: number }) => `${p.act}: here, at ${exactMoment(p.at)}`,

@@ -47,7 +47,7 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
     skew: 'clock skew',
   },
 
-  branchNodes: 'Branches',
+  branches: 'Branches',
   onlyOne:
     'Branch yaani is run ka ek raasta. Abhi ek hi hai: peeche jaiye, kuch aur kijiye, phir dono yahan dikhengi.',
   forked: (p) =>
@@ -65,7 +65,7 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
   keep: 'Save kijiye',
   older: (p) => `Purani branches, jo yahan nahi dikhti: ${count(p.n)}`,
   called: {
-    rule: (p) => `${p.mode} mode`,
+    mode: (p) => `${p.mode} mode`,
     numbers: 'Doosri settings',
     customers: (p) => (p.n === 0 ? 'Bina traffic' : plural(p.n, 'client')),
     seed: (p) => `Seed ${p.seed}`,
@@ -108,7 +108,7 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
     check: (p) => `${p.who} ka ${nouns.nouns.check}`,
     here: 'yahan',
     there: 'wahan',
-    fate: {
+    outcome: {
       ok: 'ho gaya',
       declined: 'declined',
       failed: 'failed',
@@ -127,8 +127,8 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
     copyNone: 'wahan kuch nahi',
   },
 
-  hands: 'Aapke interventions',
-  handsMean:
+  interventions: 'Aapke interventions',
+  interventionsHint:
     'Is run mein aapne jo-jo kiya. Ek ko khiskane par baaki sab nayi branch mein phir chalta hai. “Yahan” matlab jo pal screen par hai.',
   here: 'Yahan',
   toHere: (p) => `${p.act}: yahan, ${exactMoment(p.at)} par`,

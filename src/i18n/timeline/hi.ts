@@ -47,7 +47,7 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
     skew: 'clock skew',
   },
 
-  branchNodes: 'Branches',
+  branches: 'Branches',
   onlyOne: 'Branch यानी इस रन का एक रास्ता। अभी एक ही है: पीछे जाइए, कुछ और कीजिए, फिर दोनों यहाँ दिखेंगी।',
   forked: (p) =>
     `${exactMoment(p.at)} से नई branch शुरू हुई। ${p.missing.length > 0 ? `इसमें नहीं है: ${list(p.missing, 'और')}। ` : ''}पिछली बची हुई है।`,
@@ -64,7 +64,7 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
   keep: 'सेव कीजिए',
   older: (p) => `पुरानी branch, जो यहाँ नहीं दिखतीं: ${count(p.n)}`,
   called: {
-    rule: (p) => `${p.mode} mode`,
+    mode: (p) => `${p.mode} mode`,
     numbers: 'दूसरी सेटिंग',
     customers: (p) => (p.n === 0 ? 'बिना ट्रैफ़िक' : `${count(p.n)} क्लाइंट`),
     seed: (p) => `Seed ${p.seed} वाली`,
@@ -105,7 +105,7 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
     check: (p) => `${p.who} का read`,
     here: 'यहाँ',
     there: 'वहाँ',
-    fate: {
+    outcome: {
       ok: 'हो गया',
       declined: 'डिक्लाइन',
       failed: 'फ़ेल',
@@ -123,8 +123,8 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
     copyNone: 'वहाँ कुछ नहीं',
   },
 
-  hands: 'आपके interventions',
-  handsMean:
+  interventions: 'आपके interventions',
+  interventionsHint:
     'इस रन में आपने जो-जो किया। एक को खिसकाने पर बाक़ी सब नई branch में फिर चलता है। “यहाँ” मतलब जो पल स्क्रीन पर है।',
   here: 'यहाँ',
   toHere: (p) => `${p.act}: यहाँ, ${exactMoment(p.at)} पर`,

@@ -103,13 +103,13 @@ export function SystemLabel() {
   const isComparing = useApp(
     ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
   );
-  const { runIndex: n = 1 } = useShell();
+  const { runIndex = 1 } = useShell();
   const total = useApp(({ comparedRuns }) => comparedRuns.length + 1);
   const text = useLazy(isComparing ? loadCompareMessages : null);
   return (
     isComparing && (
       <small>
-        {text && `${text.system({ n, total })}: `}
+        {text && `${text.system({ n: runIndex, total })}: `}
         <RunName />
       </small>
     )

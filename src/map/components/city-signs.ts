@@ -120,7 +120,7 @@ function signOf(words: Messages, place: string, replicas: readonly SignModel[]):
       // For accessibility, the screen-reader label must start with the visible text.
       place: `${name}: ${[...texts, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
       replicaCount: replicas.length,
-      tellings: replicas.map(({ ariaLabel: description }) => description).join('. '),
+      tellings: replicas.map(({ ariaLabel }) => ariaLabel).join('. '),
     }),
     dimmed: false,
     replicas,

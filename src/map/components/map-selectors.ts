@@ -83,20 +83,20 @@ type ApplyClientMoves = (whole: MapLayout, moved: ReadonlyMap<string, string>) =
 const noClientMoves: ApplyClientMoves = (whole) => whole;
 
 /**
- * Returns the map layout with each moved client drawn at its new host. `roamed` is the lazy-loaded function that
+ * Returns the map layout with each moved client drawn at its new host. `withMovedClients` is the lazy-loaded function that
  * repositions clients; until it has loaded, the layout is returned unchanged.
  */
 export const useMovedClients = (
   whole: MapLayout,
   people: MapModel['clients'],
-  roamed: ApplyClientMoves = noClientMoves,
+  withMovedClients: ApplyClientMoves = noClientMoves,
 ): MapLayout => {
   const key = JSON.stringify(
     people.flatMap(({ client, movedToHost }) => (movedToHost ? [[client, movedToHost]] : [])),
   );
   return useMemo(
-    () => roamed(whole, new Map(JSON.parse(key) as [string, string][])),
-    [whole, key, roamed],
+    () => withMovedClients(whole, new Map(JSON.parse(key) as [string, string][])),
+    [whole, key, withMovedClients],
   );
 };
 

@@ -4,7 +4,7 @@ import { grown, overlaps } from '../render/geometry.ts';
 import type { Rect } from '../render/geometry.ts';
 import { ageLine, letterIn } from '../render/age-line.ts';
 import { tagType, tagWidth } from '../render/layout.ts';
-import { CASING, LAMP_STEP, lampsWidth } from '../render/sign-box.ts';
+import { CASING, lampsWidth } from '../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../render/layout.ts';
 import { CELL, flapCellCount, piecesOf } from '../render/flap.ts';
 import { flagInBand, focusRingOf } from '../render/tags.ts';
@@ -12,6 +12,7 @@ import { textWidth } from '../render/text-width.ts';
 import { LagBar, StatusLines } from './map-lag.tsx';
 import { motion } from './motion.ts';
 import { AS_BUTTON } from './roles.ts';
+import { Lamps, lampsOf } from './status-lamps.tsx';
 
 /** A value that changes again within this time skips the flip animation, to stay readable. */
 const CALM_MS = 1200;
@@ -122,81 +123,6 @@ function Halves({
         centreY={centreY + (i - 0.5) * height}
       />
     </g>
-  ));
-}
-
-/** Replica status icon: lit = running, no-entry = refusing, half = read-only, bars = paused, cross = crashed. */
-export function StatusLamp({
-  x,
-  y,
-  unitPx,
-  lamp,
-}: {
-  x: number;
-  y: number;
-  unitPx: number;
-  lamp: SignModel['statusLight'];
-}) {
-  const r = 0.4 * unitPx;
-  if (lamp === 'crashed') {
-    const a = 0.32 * unitPx;
-    return (
-      <path
-        className="map-lamp-cross"
-        d={`M${x - a} ${y - a}L${x + a} ${y + a}M${x + a} ${y - a}L${x - a} ${y + a}`}
-      />
-    );
-  }
-  if (lamp === 'refusing') {
-    return (
-      <g className="map-lamp-refusing">
-        <circle cx={x} cy={y} r={r} />
-        <path d={`M${x - 0.65 * r} ${y}h${1.3 * r}`} strokeWidth={0.5 * r} />
-      </g>
-    );
-  }
-  if (lamp === 'read-only') {
-    return (
-      <g className="map-lamp-read-only">
-        <circle cx={x} cy={y} r={r} />
-        <path d={`M${x} ${y - r}a${r} ${r} 0 0 0 0 ${2 * r}Z`} />
-      </g>
-    );
-  }
-  if (lamp === 'paused') {
-    const b = 0.13 * unitPx;
-    return (
-      <g className="map-lamp-paused">
-        <circle cx={x} cy={y} r={r} />
-        <path d={`M${x - b} ${y - 1.4 * b}v${2.8 * b}M${x + b} ${y - 1.4 * b}v${2.8 * b}`} />
-      </g>
-    );
-  }
-  return <circle className="map-lamp-lit" cx={x} cy={y} r={0.26 * unitPx} />;
-}
-
-const SMALL_LAMP = 0.76;
-
-const lampsOf = ({ replicas, statusLight }: SignModel): readonly SignModel['statusLight'][] =>
-  replicas?.some(({ refusalText }) => !refusalText)
-    ? replicas.map((replica) => replica.statusLight)
-    : [statusLight];
-
-function Lamps(props: {
-  lamps: readonly SignModel['statusLight'][];
-  right: number;
-  centreY: number;
-  unitPx: number;
-}) {
-  const { lamps, right, centreY, unitPx } = props;
-  return lamps.map((lamp, i, all) => (
-    <StatusLamp
-      key={i}
-      x={right - 0.68 * unitPx - (all.length - 1 - i) * LAMP_STEP * unitPx}
-      y={centreY + (all.length === 1 ? 0 : i % 2 === 0 ? 0.25 : -0.38) * unitPx}
-      unitPx={all.length === 1 ? unitPx : SMALL_LAMP * unitPx}
-      lamp={lamp}
-    />
   ));
 }
 

@@ -35,6 +35,7 @@ import type { FrameSource } from './use-painter.ts';
 import { usePlates, useMapViewport } from './use-viewport.ts';
 import { useViewportSize } from './use-viewport-size.ts';
 import { useStroke } from './use-stroke.ts';
+import type { Stroke } from './use-stroke.ts';
 import { ResetZoomButton, resetZoomButtonRect } from './reset-zoom-button.tsx';
 import './map.css';
 
@@ -165,7 +166,7 @@ function useCutting(
     onTap: pick('cable'),
     onTapSign: pick('sign'),
   });
-  const carry = usePinDrag({
+  const pinDrag = usePinDrag({
     layout,
     onMoveClient: props.onMoveClient,
     onHold: (held) => {
@@ -174,7 +175,7 @@ function useCutting(
     },
     onTap: pick('person'),
   });
-  return { stroke, carry, shown: preview(stroke.marks) };
+  return { stroke, carry: pinDrag, shown: preview(stroke.marks) };
 }
 
 const both = (first: ReactNode, second: ReactNode): ReactNode => (
@@ -201,8 +202,17 @@ function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | nul
   return { viewport, layout, showDetails };
 }
 
+/** The partition's current sides or, while the user is drawing a cut, the sides that it would create. */
+function partitionOf(model: MapModel, layout: MapLayout, stroke: Stroke, preview: StrokePreview) {
+  const strokeCrossings = new Map(stroke.marks.map((mark) => [mark.fibre, mark.positionPerMille]));
+  const usesPreview = stroke.drawing || model.repairedLinks || model.sideLabels.length < 2;
+  const groups = usesPreview ? preview.groups : model.sideLabels;
+  const cut = new Set([...cutPlaces(model.cables).keys(), ...strokeCrossings.keys()]);
+  return { strokeCrossings, sides: withPlaces(groups, layout, cut) };
+}
+
 export function MapStage(props: MapStageProps) {
-  const { reducedMotion = false, reserved = NO_RECTS } = props;
+  const { reducedMotion = false, showsCutHint = false, reserved = NO_RECTS } = props;
   const targets = usePainterTargets();
   const probe = useRef<HTMLSpanElement>(null);
   const stage = useRef<HTMLDivElement>(null);
@@ -222,7 +232,11 @@ export function MapStage(props: MapStageProps) {
     else if (!replicasOfSign(model, id)) onSign?.(id);
     else showDetails(true);
   };
-  const { stroke, carry, shown } = useCutting(props, {
+  const {
+    stroke,
+    carry: pinDrag,
+    shown,
+  } = useCutting(props, {
     layout,
     model,
     cutBefore,
@@ -230,20 +244,9 @@ export function MapStage(props: MapStageProps) {
     setPicked,
     showDetails,
   });
-  const strokeCrossings = new Map(
-    stroke.marks.map(({ fibre, positionPerMille }) => [fibre, positionPerMille]),
-  );
-  // Show the partition's current sides or, while the user is drawing a cut, the sides that it would create.
-  const groups =
-    stroke.drawing || model.repairedLinks || model.sideLabels.length < 2
-      ? shown.groups
-      : model.sideLabels;
-  const cuts = new Map([...cutBefore, ...strokeCrossings]);
-  const sides = withPlaces(groups, layout, new Set(cuts.keys()));
-  const plates = usePlates(viewport, model, [
-    reserved,
-    resetZoomButtonRect(layout, resetZoomLabel),
-  ]);
+  const { strokeCrossings, sides } = partitionOf(model, layout, stroke, shown);
+  const resetButton = resetZoomButtonRect(layout, resetZoomLabel);
+  const plates = usePlates(viewport, model, [reserved, resetButton]);
   const occupied = occupiedAreas(layout, model, plates);
   usePainter(targets, probe, {
     layout,
@@ -260,32 +263,23 @@ export function MapStage(props: MapStageProps) {
       className={`map-stage map-${layout.kind}${reducedMotion ? ' map-still' : ''}`}
       aria-label={props.label}
       data-drawing={stroke.drawing || undefined}
-      data-carries={carry.ready || undefined}
-      {...useMapGestures(stage, viewport, onView, stroke, carry)}
+      data-carries={pinDrag.ready || undefined}
+      {...useMapGestures(stage, viewport, onView, stroke, pinDrag)}
     >
       <span ref={probe} className="map-probe" />
       <MapScene
-        {...{
-          viewport: { ...viewport, layout },
-          model,
-          sides,
-          plates,
-          strokeCrossings,
-          targets,
-          tagLayerRef,
-        }}
+        {...{ model, sides, plates, strokeCrossings, targets, tagLayerRef, reducedMotion }}
+        {...{ viewport: { ...viewport, layout }, showsCutHint }}
         drawing={stroke.drawing}
         dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
         cutTooltip={stroke.drawing ? (props.cutTooltip?.(shown) ?? null) : null}
-        showsCutHint={props.showsCutHint ?? false}
-        reducedMotion={reducedMotion}
         onPick={pick('cable')}
         onFocusHost={(host) => {
           setFocused(host);
           props.onHostFocus?.(host);
         }}
         onEnterHost={pick('sign')}
-        draggedPin={carry.draggedPin}
+        draggedPin={pinDrag.draggedPin}
         onEnterPerson={props.onMoveClient && pick('person')}
         traffic={Traffic && <Traffic {...{ layout, occupied, tagLayer }} signs={model.signs} />}
         cableOverlay={both(layers?.cableOverlay(layout), highlights?.cableOverlay(layout))}

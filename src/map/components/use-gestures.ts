@@ -37,29 +37,30 @@ export const useMapGestures = (
   { view, layout }: MapViewport,
   onView: ((view: MapViewTransform) => void) | undefined,
   { drawing, cancel, handlers }: Stroke,
-  carry: PinDragHandlers,
+  pinDrag: PinDragHandlers,
 ): MapHandlers => {
   const moves = useViewMoves(stage, {
     view,
     onView,
     size: layout,
-    drawing: drawing || carry.draggedPin !== null,
+    drawing: drawing || pinDrag.draggedPin !== null,
   });
   return {
     onPointerDown: (event) => {
       if (moves.onPointerDown(event)) {
         cancel();
-        carry.cancel();
-      } else if (!carry.onPointerDown(event)) handlers.onPointerDown(event);
+        pinDrag.cancel();
+      } else if (!pinDrag.onPointerDown(event)) handlers.onPointerDown(event);
     },
     onPointerMove: (event) => {
-      if (!moves.onPointerMove(event) && !carry.onPointerMove(event)) handlers.onPointerMove(event);
+      if (!moves.onPointerMove(event) && !pinDrag.onPointerMove(event))
+        handlers.onPointerMove(event);
     },
     onPointerUp: (event) => {
-      if (!moves.onPointerUp(event) && !carry.onPointerUp(event)) handlers.onPointerUp(event);
+      if (!moves.onPointerUp(event) && !pinDrag.onPointerUp(event)) handlers.onPointerUp(event);
     },
     onPointerCancel: (event) => {
-      if (!moves.onPointerUp(event) && !carry.onPointerCancel(event))
+      if (!moves.onPointerUp(event) && !pinDrag.onPointerCancel(event))
         handlers.onPointerCancel(event);
     },
     onFocus: ({ target }) => {

@@ -113,10 +113,10 @@ export type PresenterScale = boolean | 'part';
 
 /** Converts a label's `usual` font size from drawing units to pixels. Presenter view gets a larger size. */
 export const plateType = (
-  { isPresenterView: presenter, unitPx }: Pick<MapLayout, 'isPresenterView' | 'unitPx'>,
+  { isPresenterView, unitPx }: Pick<MapLayout, 'isPresenterView' | 'unitPx'>,
   usual: number,
   least = 12,
-): number => Math.max(least, (presenter ? 1.42 : usual) * unitPx);
+): number => Math.max(least, (isPresenterView ? 1.42 : usual) * unitPx);
 /** The map's width, height and drawing unit, in px, on a 1280x720 page. Other page sizes scale from these. */
 const REFERENCE = { width: 760, height: 616, unit: 16 };
 
@@ -281,7 +281,7 @@ function arrange(
   {
     kind,
     unitPx,
-    presenterScale: presenter,
+    presenterScale,
     overlays,
   }: {
     kind: LayoutKind;
@@ -292,17 +292,17 @@ function arrange(
 ) {
   const minLabelGap = kind === 'phone' ? 4 : 8;
   // Presenter view enlarges the labels if the map is wide or is one of several shown side by side.
-  const isLarge = presenter === 'part' || (presenter && kind === 'wide');
+  const isLarge = presenterScale === 'part' || (presenterScale && kind === 'wide');
   const viewport = { ...size, kind, unitPx, minLabelGap, overlays, isPresenterView: isLarge };
-  const measures = signMeasures(kind, presenter, texts, size);
+  const measures = signMeasures(kind, presenterScale, texts, size);
   const spotted = texts.flatMap((text) => {
     const spots = atlas.signs[text.host];
-    const defaultSpot = (presenter && spots?.presenter) || spots?.[kind];
+    const defaultSpot = (presenterScale && spots?.presenter) || spots?.[kind];
     return defaultSpot && atlas.hosts[text.host]
-      ? [{ sign: signSize(text, kind, unitPx, presenter, measures), defaultSpot }]
+      ? [{ sign: signSize(text, kind, unitPx, presenterScale, measures), defaultSpot }]
       : [];
   });
-  const bent = presenter ? 'presenter' : kind;
+  const bent = presenterScale ? 'presenter' : kind;
   const project = fitOutline(atlas, spotted, bent, viewport);
   const nodes = Object.fromEntries(
     Object.entries(atlas.hosts).map(([host, place]) => {

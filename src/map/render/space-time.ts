@@ -172,21 +172,21 @@ export function slantOf(
   [y1, y2, cutY]: readonly [from: number, to: number, cutY: number | null],
   until: number,
 ): Slant {
-  const { sentAt, dueAt, endedAt, fate, isDroppedAtReceiver } = message;
+  const { sentAt, dueAt, endedAt, fate: delivery, isDroppedAtReceiver } = message;
   const [x1, down] = [scale.x(sentAt), Math.sign(y2 - y1)];
   const share = Math.min(1, (Math.min(endedAt, until) - sentAt) / Math.max(1, dueAt - sentAt));
-  if (fate === 'died') {
+  if (delivery === 'died') {
     const x2 = scale.x(endedAt);
     const along = Math.min(DEAD_LAST, Math.max(DEAD_FIRST, share));
     const y = isDroppedAtReceiver ? y2 - down * BEFORE_LINE : (cutY ?? y1 + (y2 - y1) * along);
     return { x1, y1, x2, y2: y, end: 'dies' };
   }
-  if (fate === 'flying' && share < 1) {
+  if (delivery === 'flying' && share < 1) {
     return { x1, y1, x2: scale.x(until), y2: y1 + (y2 - y1) * share, end: 'flies' };
   }
   // End the line at the message's arrival time, even if a busy replica processes it later.
   const x2 = scale.x(Math.min(Math.max(dueAt, sentAt), endedAt, until));
-  return { x1, y1, x2, y2, end: fate === 'delivered' ? 'arrives' : 'waits' };
+  return { x1, y1, x2, y2, end: delivery === 'delivered' ? 'arrives' : 'waits' };
 }
 
 /** Half the width, in pixels, of the cross that marks a dropped message. */

@@ -1,6 +1,6 @@
 /** Lays out a blockchain's blocks in rows: a shared trunk, then one row (`Lane`) per fork or partition side. */
 import type { VoteTally } from '../../engine/internal.ts';
-import type { BlockTree, RunSummary, TreeBlock } from '../../worker/shared/slice-types.ts';
+import type { BlockTree, RunSummary, TreeBlock } from '../../worker/shared/summary-types.ts';
 
 export interface Lane {
   /** The replicas that follow this fork or, if it was discarded, those that produced its blocks. */

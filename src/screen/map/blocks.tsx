@@ -2,7 +2,7 @@
 import type { CSSProperties } from 'react';
 import type { Scenario } from '../../engine/index.ts';
 import type { VoteTally } from '../../engine/internal.ts';
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/summary-types.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 import type { BlockMessages } from '../../i18n/blocks/en.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -112,14 +112,14 @@ export function BlockStrip({
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   const summary = useApp((state) => state.summary);
-  const isRoom = useScreen((screen) => screen.isPresenterView);
+  const isPresenterView = useScreen((screen) => screen.isPresenterView);
   if (!summary.blockTree) return null;
   const { trunk, lanes } = blockLanes(
     summary.blockTree,
     summary,
     (host) => -latitudeOf(scenario, host),
   );
-  const columns = columnsOf({ trunk, lanes }, short || isRoom ? 'short' : 'wide');
+  const columns = columnsOf({ trunk, lanes }, short || isPresenterView ? 'short' : 'wide');
   const [alone, ...others] = lanes.filter(({ isDiscarded }) => !isDiscarded);
   const titles = lanes.map((lane) => {
     const name =

@@ -31,7 +31,8 @@ import { MapHulls } from '../../map/components/map-hulls.tsx';
 import { MapNodes } from '../../map/components/map-nodes.tsx';
 import { MapPeople } from '../../map/components/map-people.tsx';
 import { MapCounter } from '../../map/components/map-plates.tsx';
-import { SignBoard, StatusLamp, LeaderTag } from '../../map/components/map-signs.tsx';
+import { SignBoard, LeaderTag } from '../../map/components/map-signs.tsx';
+import { StatusLamp } from '../../map/components/status-lamps.tsx';
 import { readPalette } from '../../map/components/palette.ts';
 import { StopBadge } from '../../views/faults/map-marks.tsx';
 

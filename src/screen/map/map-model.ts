@@ -110,7 +110,7 @@ function fewEnough(
 }
 
 /** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
-const SIGN_ROOM = '0'.repeat(6);
+const WIDEST_VALUE = '0'.repeat(6);
 
 /** Without a quorum, a BFT replica keeps requests in its mempool instead of refusing them. */
 const waitsForQuorum = ({ scenario }: MapState): boolean =>
@@ -148,7 +148,7 @@ function signs(
   state: MapState,
   replicas: readonly ReplicaFrame[],
   short: boolean,
-  far: SignedAtlas['offMapDistancesKm'] = {},
+  offMapDistancesKm: SignedAtlas['offMapDistancesKm'] = {},
 ): SignModel[] {
   const { scenario, summary } = state;
   // Omit the Raft term during the opening, which has not explained terms.
@@ -166,12 +166,7 @@ function signs(
     const atStart = isUnused ? null : initial;
     const value = replica ? replica.value : atStart;
     const holdsKey = summary.replicaHosts.includes(host.id);
-    const { [host.id]: km } = far;
-    const away = km === undefined ? '' : ` · ${kilometres(km)}`;
-    const isAlone = scenario.hosts.every(({ id, site }) => site !== host.site || id === host.id);
-    const called = isAlone ? host.site : host.id;
-    const name = placeName(words, called) + away;
-    const shortName = shortPlaceName(words, called) + away;
+    const { name, shortName } = hostNames(words, scenario, host, offMapDistancesKm[host.id]);
     const isOtherDown = slot < 0 && summary.serviceSigns?.[host.id]?.value === null;
     const { refuses, word, waits } = refusalAt(state, host.id, slot);
     const refusalText = words.map[word];
@@ -181,7 +176,7 @@ function signs(
       : isBeforeFirstPrompt(state) && host.id === OPENING_LEADER;
     const {
       isDark,
-      said: text,
+      spokenValue: text,
       ...flap
     } = signContentOf(words, summary, {
       slot,
@@ -240,6 +235,19 @@ function signs(
   });
 }
 
+/** A host that is alone at its site goes by the site's name. */
+function hostNames(
+  words: Messages,
+  { hosts }: MapState['scenario'],
+  host: MapState['scenario']['hosts'][number],
+  offMapKm: number | undefined,
+): Pick<SignModel, 'name' | 'shortName'> {
+  const distance = offMapKm === undefined ? '' : ` · ${kilometres(offMapKm)}`;
+  const isAlone = hosts.every(({ id, site }) => site !== host.site || id === host.id);
+  const id = isAlone ? host.site : host.id;
+  return { name: placeName(words, id) + distance, shortName: shortPlaceName(words, id) + distance };
+}
+
 interface ReplicaValue {
   readonly slot: number;
   readonly value: number | null;
@@ -250,14 +258,14 @@ interface ReplicaValue {
 
 function signContentOf(
   words: Messages,
-  { displayValues: shown, readStatuses = [] }: MapState['summary'],
-  { slot, value: money, initial, holdsKey, isDown }: ReplicaValue,
+  { displayValues, readStatuses = [] }: MapState['summary'],
+  { slot, value: storedValue, initial, holdsKey, isDown }: ReplicaValue,
 ): Pick<SignModel, 'value' | 'widestValue' | 'age'> & {
   readonly isDark: boolean;
-  readonly said: string;
+  readonly spokenValue: string;
 } {
-  const sees = money ?? initial ?? 0;
-  const whole = shown?.[slot];
+  const sees = storedValue ?? initial ?? 0;
+  const whole = displayValues?.[slot];
   const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
   const readStatus = readStatuses[slot];
   // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
@@ -266,17 +274,17 @@ function signContentOf(
   const age = readStatus?.age === undefined ? '' : words.phone.agoShort({ age: readStatus.age });
   // A host without a value shows a dash (down, or key deleted), or "no replica" if it never stores the key.
   const none = holdsKey ? '—' : words.map.noCopy;
-  const held = money === null ? none : amount;
+  const held = storedValue === null ? none : amount;
   const value = isDark ? words.map.wait : held;
-  const isWord = isDark || (money === null && !holdsKey);
-  const widestValue = shown ? SIGN_ROOM : isWord ? amount : undefined;
-  const fullText = money === null ? value : displayValueText(words, whole ?? null, sees);
+  const isWord = isDark || (storedValue === null && !holdsKey);
+  const widestValue = displayValues ? WIDEST_VALUE : isWord ? amount : undefined;
+  const fullText = storedValue === null ? value : displayValueText(words, whole ?? null, sees);
   return {
     value,
     ...(widestValue !== undefined && { widestValue }),
     ...(isAged && { age }),
     isDark,
-    said: [isDark ? value : fullText, age].filter((part) => part !== '').join(', '),
+    spokenValue: [isDark ? value : fullText, age].filter((part) => part !== '').join(', '),
   };
 }
 

@@ -85,8 +85,19 @@ function useMapState() {
   );
 }
 
-/** The live map. `of` names its run when several are shown side by side. */
-export function LiveMap({ of }: { readonly of?: string }) {
+function useHighlights() {
+  const { app } = useShell();
+  const moment = useMoment();
+  const differing = useDiffering();
+  const host = useScreen((screen) => screen.highlightedHost);
+  const highlight = useLazy(host === null ? null : loadHighlight);
+  return (
+    moment?.litBy(moment, app.frame) ?? differing ?? (host === null ? undefined : highlight?.(host))
+  );
+}
+
+/** The live map. `runName` names its run when several are shown side by side. */
+export function LiveMap({ runName }: { readonly runName?: string }) {
   const { app, words, screen } = useShell();
   const { actions } = app;
   const place = useRef<HTMLDivElement>(null);
@@ -104,11 +115,13 @@ export function LiveMap({ of }: { readonly of?: string }) {
     screen.setState({ isDrawingCut });
     actions.suspendPlayback(isDrawingCut);
   };
-  const { faultLayers, loadFaultLayers } = useFaultLayers(state, replicas, hold, of !== undefined);
-  const shown = useMoment();
-  const differing = useDiffering();
-  const highlightedHost = useScreen((all) => all.highlightedHost);
-  const highlight = useLazy(highlightedHost === null ? null : loadHighlight);
+  const { faultLayers, loadFaultLayers } = useFaultLayers(
+    state,
+    replicas,
+    hold,
+    runName !== undefined,
+  );
+  const highlights = useHighlights();
   const flowContext = useFlowWords();
   const blocks = useBlocks();
   const byKind = useLazy(flowContext ? loadServiceSigns : null);
@@ -136,13 +149,13 @@ export function LiveMap({ of }: { readonly of?: string }) {
         model={faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model}
         atlas={atlas}
         idleDetails={idle}
-        label={of === undefined ? label : `${of}: ${label}`}
+        label={runName === undefined ? label : `${runName}: ${label}`}
         initialSize={WIDE_VIEWPORT}
         view={mapView}
-        presenterScale={isPresenterView && of !== undefined ? 'part' : isPresenterView}
+        presenterScale={isPresenterView && runName !== undefined ? 'part' : isPresenterView}
         onView={(next) => screen.setState({ mapView: next })}
         resetZoomLabel={words.map.wholeMap}
-        // The map rereads its colours when this changes. Presenter view (`room`) forces light colours.
+        // The map rereads its colours when this changes. Presenter view forces light colours.
         theme={`${state.theme} ${isPresenterView}`}
         reducedMotion={state.reducedMotion}
         canDraw={(!inOpening(state) || promptOf(state) === 'cut') && !state.rewinding}
@@ -159,11 +172,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
           actions.cut(fibres, where);
         }}
         layers={faultLayers ?? undefined}
-        highlights={
-          shown?.litBy(shown, app.frame) ??
-          differing ??
-          (highlightedHost === null ? undefined : highlight?.(highlightedHost))
-        }
+        highlights={highlights}
         {...tapsOn({ app, screen, words, state, faultLayers, loadFaultLayers })}
       />
       {hasPolicy && policy && <policy.RecentPolicy />}

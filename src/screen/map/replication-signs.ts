@@ -3,7 +3,7 @@ import type { ReplicationLag } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 import { textWidth } from '../../map/render/text-width.ts';
-import type { ReplicationRole } from '../../worker/shared/slice-types.ts';
+import type { ReplicationRole } from '../../worker/shared/summary-types.ts';
 
 type Words = Messages['map']['replication'];
 

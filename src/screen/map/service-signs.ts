@@ -11,7 +11,7 @@ import { ownerOf } from '../../wording/flow-text.ts';
 import type { FlowWords } from '../../wording/flow-text.ts';
 
 /** Placeholder text that gives a replica's compact map label a constant width. */
-const ROOM = '0'.repeat(7);
+const WIDEST_VALUE = '0'.repeat(7);
 
 /** True if the displayed service coordinates multi-step transactions and `host` is cut off from all its replicas. */
 function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string): boolean {
@@ -50,13 +50,13 @@ export function serviceSign(
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
   const { widestValue: _, age: __, ...rest } = sign;
-  const { mapLabel: named } = termsOf({ value: flowContext.systemText[`value.${own.service}`] });
-  const format = named ?? (own.valueKind === 'rupees' ? rupees : count);
+  const { mapLabel } = termsOf({ value: flowContext.systemText[`value.${own.service}`] });
+  const format = mapLabel ?? (own.valueKind === 'rupees' ? rupees : count);
   const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
   if (own.valueKind !== 'unfinished') {
     const isAccount = own.key.startsWith(`${own.service}:`);
-    const isPersonal = named && scenario.clients.some(({ key }) => key === own.key);
+    const isPersonal = mapLabel && scenario.clients.some(({ key }) => key === own.key);
     const note = isAccount
       ? text.map.account(ownerOf(flowContext, own.key))
       : isPersonal
@@ -86,7 +86,7 @@ export function serviceSign(
   };
   if (!short) return described({ ...titled, note }, `${value}, ${note}`);
   const small = described(
-    { ...titled, value: `${value} ${note}`, widestValue: ROOM },
+    { ...titled, value: `${value} ${note}`, widestValue: WIDEST_VALUE },
     `${value}, ${note}`,
   );
   return { ...small, ariaLabel: `${small.ariaLabel} (${name})` };

@@ -7,7 +7,7 @@ import { textWidth } from '../../map/render/text-width.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import type { Group, RunSummary, State } from '../../app/state/state.ts';
 import { votesOf } from '../../worker/shared/groups.ts';
-import type { RepairedSide } from '../../worker/shared/slice-types.ts';
+import type { RepairedSide } from '../../worker/shared/summary-types.ts';
 import { amountAsked } from '../../wording/phone-text.ts';
 import { sideName } from '../../wording/sides.ts';
 import { inOpening } from '../../app/player/guided.ts';
@@ -51,7 +51,7 @@ const widest = (...texts: readonly string[]): string =>
   texts.reduce((most, text) => (textWidth(text, 1) > textWidth(most, 1) ? text : most));
 
 /** The widest texts that a side's label has in any mode, so that one place serves them all. */
-function roomOf({ map }: Messages, wallet: boolean): Statement {
+function widestStatementOf({ map }: Messages, wallet: boolean): Statement {
   const value = rupees(9000);
   return {
     full: widest(
@@ -90,19 +90,22 @@ function statementOf(
 
 function lossOf(
   { map }: Messages,
-  { lostWriteCount: n, examples }: RepairedSide,
+  { lostWriteCount, examples }: RepairedSide,
   widestStatement: Statement,
 ): Statement {
-  if (n === 0) return { full: map.noneLost, brief: map.lostBrief({ n }) };
+  if (lostWriteCount === 0)
+    return { full: map.noneLost, brief: map.lostBrief({ n: lostWriteCount }) };
   const amounts = examples
     .filter(({ op }) => op.f === 'update')
     .map((operation) => rupees(amountAsked(operation)));
   const detail = amounts
-    .map((_, i) => [...amounts.slice(0, i + 1), ...(i + 1 < n ? ['…'] : [])].join(', '))
+    .map((_, i) =>
+      [...amounts.slice(0, i + 1), ...(i + 1 < lostWriteCount ? ['…'] : [])].join(', '),
+    )
     .findLast((text) => textWidth(text, 1) <= textWidth(widestStatement.detail ?? '', 1));
   return {
-    full: map.lost({ n, wallets: widestStatement.detail !== undefined }),
-    brief: map.lostBrief({ n }),
+    full: map.lost({ n: lostWriteCount, wallets: widestStatement.detail !== undefined }),
+    brief: map.lostBrief({ n: lostWriteCount }),
     ...(detail && { detail }),
   };
 }
@@ -123,7 +126,7 @@ export function sideLabels(
     summary.recentRepair.sides;
   if (!repaired && summary.groups.length < 2) return [];
   const wallet = isWallet(scenario);
-  const widestStatement = roomOf(words, wallet);
+  const widestStatement = widestStatementOf(words, wallet);
   const labelOf = (group: Group) => ({
     group: group.name,
     sideColour: group.sideColour,
@@ -170,7 +173,7 @@ function countsOf(
   const votes = votesOf(voterSets, hosts);
   if (votes.total === totalReplicas)
     return {
-      replicaCountText: map.ofCopies({ replicaCount, total: totalReplicas }),
+      replicaCountText: map.ofReplicas({ replicaCount, total: totalReplicas }),
       shortCountText: `${replicaCount}/${totalReplicas}`,
     };
   if (votes.total > 1)

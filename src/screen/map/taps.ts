@@ -50,7 +50,7 @@ export function tapsOn(props: {
         secondaryActions: faultLayers.hostActions(host),
         menuLabel: faultLayers.hostMenuLabel(host),
       };
-      return { label: words.inside.look, run: () => actions.inspect(host), ...more };
+      return { label: words.inside.inspect, run: () => actions.inspect(host), ...more };
     },
     personAction: (client) => {
       const [first, ...secondaryActions] = (free && faultLayers?.clientActions(client)) || [];

@@ -22,7 +22,7 @@ const figures = (places: number): string =>
   }).join('');
 
 export function WaitingRoomBox() {
-  const text = useFlowWords()?.text.room;
+  const text = useFlowWords()?.text.waitingRoom;
   const rate = useApp(({ summary }) => summary.congestion?.rate ?? 0);
   const waiting = useApp(({ summary }) => summary.congestion?.waiting ?? 0);
   if (!text) return null;

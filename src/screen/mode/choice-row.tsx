@@ -34,7 +34,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
     systemMessage(shell, `view.${view?.service}.${view?.key}.gloss`),
     scenario,
   );
-  const label = question ?? words.rule.ask;
+  const label = question ?? words.mode.ask;
   const hasViews = (record.views?.length ?? 0) > 1;
   const hasModes = choices.options.some(({ mode }) => mode);
   // The link above opens the same sheet. Presenter view hides it.
@@ -54,12 +54,12 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
             {inline.ordered ? <Range control={inline} /> : <OptionSelect control={inline} />}
           </label>
         )}
-        {!hasViews && !inline && <p>{question ?? words.rule.askShort}</p>}
+        {!hasViews && !inline && <p>{question ?? words.mode.askShort}</p>}
         {sliders.length > 0 && (
           <button
             type="button"
             className="link"
-            aria-label={hasSettingsLink ? words.rule.settings : undefined}
+            aria-label={hasSettingsLink ? words.mode.settings : undefined}
             onClick={() => app.actions.openPanel('sliders')}
           >
             {text?.sliders[sliders.length === 1 ? 'compareShort' : 'open']}
@@ -71,7 +71,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
             className="link only-wide"
             onClick={() => app.actions.openPanel('cap')}
           >
-            {words.rule.whatIsCap}
+            {words.mode.whatIsCap}
           </button>
         )}
       </div>

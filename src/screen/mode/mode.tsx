@@ -57,7 +57,7 @@ export function ModeNumbers() {
 
 /** Shows a note if the scenario overrides the mode's consistency levels, since AP may then refuse requests. */
 function Overridden() {
-  const { tunable, rule: modeText } = useMessages();
+  const { tunable, mode: modeText } = useMessages();
   const scenario = useApp((state) => state.scenario);
   const mode = useApp(currentMode);
   if (!hasNumbers(scenario, mode)) return null;
@@ -80,7 +80,7 @@ function ModeHeader() {
 
 /** Opens the protocol's settings at the tab that matters most in the current mode. */
 export function SettingsButton({ iconOnly = false }: { readonly iconOnly?: boolean }) {
-  const { settings } = useMessages().rule;
+  const { settings } = useMessages().mode;
   const { openPanel } = useActions();
   const mode = useApp(currentMode);
   return (
@@ -114,7 +114,7 @@ function Toggle({ modes }: { readonly modes: readonly Mode[] }) {
   };
   return (
     <fieldset className="mode-toggle">
-      <legend>{words.rule.ask}</legend>
+      <legend>{words.mode.ask}</legend>
       <div>
         {modes.map((each) => (
           <label

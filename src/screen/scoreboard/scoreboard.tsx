@@ -9,10 +9,10 @@ import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import './scoreboard.css';
 
 /**
- * Shows a system's key metrics, normally over the map. In a side-by-side comparison, `of` is the name of the run that
+ * Shows a system's key metrics, normally over the map. In a side-by-side comparison, `runName` is the name of the run that
  * they belong to.
  */
-export function Scoreboard({ of }: { readonly of?: string }) {
+export function Scoreboard({ runName }: { readonly runName?: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);
   const text = words?.scoreboard;
@@ -33,8 +33,8 @@ export function Scoreboard({ of }: { readonly of?: string }) {
     <ul
       className="scoreboard"
       aria-busy={measured === null}
-      aria-label={of === undefined ? text.label : `${text.label}: ${of}`}
-      data-map-overlay={of === undefined ? '' : undefined}
+      aria-label={runName === undefined ? text.label : `${text.label}: ${runName}`}
+      data-map-overlay={runName === undefined ? '' : undefined}
     >
       {rows.map(({ reading, must }) => {
         const value = values?.[reading] ?? null;

@@ -18,7 +18,7 @@ import './marked-once.css';
 const GROUPS = ['unavailable', 'sticky', 'total'] as const;
 
 export function ModelReportView({
-  modelReport: report,
+  modelReport,
   runOperations,
   at,
 }: {
@@ -28,7 +28,7 @@ export function ModelReportView({
   readonly at?: Micros;
 }) {
   const { text } = useHistoryCheck();
-  const { rungs: results, counts } = report;
+  const { rungs: results, counts } = modelReport;
   const words = text.ladder;
   return (
     <div className="ladder">

@@ -41,7 +41,7 @@ function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number
 }
 
 /** Draws faults on cables: waves for message loss, chevrons for a one-way link, icons for blocked or held messages. */
-export function CableMarks({ layout, textContext: context, summary }: MarksProps) {
+export function CableMarks({ layout, textContext, summary }: MarksProps) {
   const { faults, cutPositions } = summary;
   return (
     <g aria-hidden="true">
@@ -51,7 +51,7 @@ export function CableMarks({ layout, textContext: context, summary }: MarksProps
           <Stormy key={curve.fibre} curve={curve} layout={layout} />
         ) : null,
       )}
-      <BlockedDirections layout={layout} textContext={context} summary={summary} />
+      <BlockedDirections layout={layout} textContext={textContext} summary={summary} />
     </g>
   );
 }
@@ -75,9 +75,9 @@ type Pair = readonly [from: string, to: string];
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
-  { layout, textContext: context }: MarksProps,
+  { layout, textContext }: MarksProps,
 ): readonly Pair[] {
-  const { scenario } = context;
+  const { scenario } = textContext;
   return scenario.cuts.reduce((pairs, cut) => {
     const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
     if (own.length === 0 || !own.every((pair) => pairs.some(isPair(...pair)))) return pairs;
@@ -110,10 +110,10 @@ function isBehindMarks(
 }
 
 function BlockedDirections(props: MarksProps) {
-  const { layout, textContext: context, summary } = props;
+  const { layout, textContext, summary } = props;
   const { held } = summary.faults;
   const blocked = collapseOneWayCuts(summary.faults.blocked, props);
-  const hosts = context.scenario.hosts.map(({ id }) => id);
+  const hosts = textContext.scenario.hosts.map(({ id }) => id);
   const muted = (host: string): boolean =>
     !['none', 'some-deaf'].includes(hostIsolation(summary, host, hosts).kind);
   const marked = [
@@ -208,7 +208,7 @@ export function strainOf(
 }
 
 export function linkFaultTexts(
-  { text: messages, scenario }: FaultTextContext,
+  { text, scenario }: FaultTextContext,
   { faults }: RunSummary,
   fibre: string,
 ): string[] {
@@ -216,9 +216,9 @@ export function linkFaultTexts(
   if (!fault) return [];
   const usual = scenario.fibres.find(({ id }) => id === fibre)?.loss ?? 0;
   return [
-    fault.stormUntil === null ? '' : messages.tag.storm,
-    fault.extra > 0 ? messages.tag.extra({ by: fault.extra }) : '',
-    fault.loss === usual ? '' : messages.tag.loss({ share: fault.loss }),
+    fault.stormUntil === null ? '' : text.tag.storm,
+    fault.extra > 0 ? text.tag.extra({ by: fault.extra }) : '',
+    fault.loss === usual ? '' : text.tag.loss({ share: fault.loss }),
   ].filter((part) => part !== '');
 }
 
@@ -227,7 +227,7 @@ export function linkFaultTexts(
  * left out, because icons already show it.
  */
 export function hostFaultTexts(
-  { text: messages, scenario }: FaultTextContext,
+  { text, scenario }: FaultTextContext,
   summary: RunSummary,
   host: string,
   where: 'plates' | 'label',
@@ -240,11 +240,9 @@ export function hostFaultTexts(
     scenario.hosts.map(({ id }) => id),
   );
   return [
-    where === 'plates' && mute.kind === 'some-deaf' ? '' : muteText(messages, mute),
-    fault && fault.clockOffset !== usual
-      ? messages.tag.clock({ by: fault.clockOffset - usual })
-      : '',
-    fault && fault.diskExtra > 0 ? messages.tag.disk({ by: fault.diskExtra }) : '',
+    where === 'plates' && mute.kind === 'some-deaf' ? '' : muteText(text, mute),
+    fault && fault.clockOffset !== usual ? text.tag.clock({ by: fault.clockOffset - usual }) : '',
+    fault && fault.diskExtra > 0 ? text.tag.disk({ by: fault.diskExtra }) : '',
   ].filter((part) => part !== '');
 }
 
@@ -266,7 +264,7 @@ function muteText(
 
 /** Draws a text label on each faulty link and replica, above the messages. */
 export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect[] }) {
-  const { layout, textContext: context, summary, occupied } = props;
+  const { layout, textContext, summary, occupied } = props;
   const size = tagSize(layout);
   const small = layout.kind === 'phone';
   const height = 1.7 * size;
@@ -280,7 +278,7 @@ export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect
   for (const { host, rect } of layout.signs) {
     // Where the replica's label has no free edge left, a tag stands beside an earlier one.
     const anchors = [rect];
-    for (const [i, text] of hostFaultTexts(context, summary, host, 'plates').entries()) {
+    for (const [i, text] of hostFaultTexts(textContext, summary, host, 'plates').entries()) {
       const spots = anchors.map((anchor) => tagSpot(anchor, boxOf(text), layout, taken));
       const spot = spots.find(({ isFree }) => isFree) ?? spots.at(-1)!;
       anchors.push(spot.rect);
@@ -288,9 +286,11 @@ export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect
     }
   }
   for (const curve of layout.cables) {
-    const faultTexts = linkFaultTexts(context, summary, curve.fibre);
+    const faultTexts = linkFaultTexts(textContext, summary, curve.fibre);
     // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
-    const text = faultTexts.filter((part) => !small || part !== context.text.tag.storm).join(' · ');
+    const text = faultTexts
+      .filter((part) => !small || part !== textContext.text.tag.storm)
+      .join(' · ');
     const oneWay = strainOf(summary, { ...curve, id: curve.fibre }).includes('one-way');
     if (text !== '') put(curve.fibre, text, plateOn(curve, boxOf(text), taken, layout, oneWay));
   }

@@ -135,34 +135,34 @@ function Spots(props: ToolProps) {
 }
 
 function offered(
-  { textContext: context, app }: ToolProps,
+  { textContext, app }: ToolProps,
   frame: Frame,
   chosen: readonly Spot[],
   pick: (ids: readonly number[]) => void,
 ): MapAction {
   const { operations } = app.store.getState().summary;
-  const textOf = ({ flight }: Spot): string => flightText(context, flight, operations);
+  const textOf = ({ flight }: Spot): string => flightText(textContext, flight, operations);
   const isOne = chosen.length === 1;
   const [first, ...secondaryActions] = isOne
-    ? messageActions(context, app, frame, chosen[0]!.flight)
+    ? messageActions(textContext, app, frame, chosen[0]!.flight)
     : chosen.map((spot) => ({ label: textOf(spot), run: () => pick([spot.flight.id]) }));
   return {
     ...first!,
     secondaryActions,
-    menuLabel: isOne ? textOf(chosen[0]!) : context.text.message.which,
+    menuLabel: isOne ? textOf(chosen[0]!) : textContext.text.message.which,
   };
 }
 
 /** In a side-by-side comparison, says that the message targeted by an intervention does not exist in this run. */
-function NoSuchMessageNote({ textContext: context }: ToolProps) {
+function NoSuchMessageNote({ textContext }: ToolProps) {
   const inVain = useApp(({ summary }) => summary.faults.messages?.inVain);
   const interventions = useApp(({ run }) => run.interventions);
   const intervention = interventions.findLast(
     ({ at, kind }) => kind === 'message' && inVain?.includes(at),
   );
   if (intervention?.kind !== 'message') return null;
-  const what = messageText(context, intervention.message);
-  return <p className="map-in-vain">{context.text.message.notHere({ what })}</p>;
+  const what = messageText(textContext, intervention.message);
+  return <p className="map-in-vain">{textContext.text.message.notHere({ what })}</p>;
 }
 
 /** Tells the user if a fault targets a message that is never sent. Notifies once per fault in each mode. */

@@ -54,14 +54,8 @@ function useHold(onHold: (held: boolean) => void, onLeave: () => void): void {
   }, []);
 }
 
-export function StormTool({
-  layout,
-  textContext: context,
-  onHold,
-  onBreak,
-  onLeave,
-}: StormToolProps) {
-  const { weather } = context.text;
+export function StormTool({ layout, textContext, onHold, onBreak, onLeave }: StormToolProps) {
+  const { weather } = textContext.text;
   const [at, setAt] = useState<Point>(() => middleOf(layout));
   const grip = useRef<{ readonly from: Point; readonly grabbed: Point; dragged: boolean } | null>(
     null,
@@ -71,7 +65,7 @@ export function StormTool({
   useEffect(() => disc.current?.focus({ preventScroll: true }), []);
   const radius = stormRadius(layout);
   const under = fibresUnder(layout, at, radius);
-  const over = weather.over({ cables: under.map(context.cableName) });
+  const over = weather.over({ cables: under.map(textContext.cableName) });
   const clamped = ({ x, y }: Point): Point => ({
     x: Math.min(layout.width, Math.max(0, x)),
     y: Math.min(layout.height, Math.max(0, y)),

@@ -29,10 +29,10 @@ export interface TapActionContext {
 }
 
 export function replicaActions(
-  { textContext: context, summary, hosts, intervene, selectTarget }: TapActionContext,
+  { textContext, summary, hosts, intervene, selectTarget }: TapActionContext,
   host: string,
 ): MapAction[] {
-  const { text, scenario, hostName } = context;
+  const { text, scenario, hostName } = textContext;
   const now = hosts.find((each) => each.host === host);
   if (!now) return [];
   const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
@@ -55,17 +55,21 @@ export function replicaActions(
       ? action(text.copy.resume, { kind: 'resume', host })
       : action(text.copy.pause, { kind: 'pause', host }),
     cannotSend
-      ? action(text.deeds.heard, { kind: 'unblock', pairs: outgoing })
-      : action(text.deeds.dumb, { kind: 'block', pairs: outgoing }),
+      ? action(text.actions.heard, { kind: 'unblock', pairs: outgoing })
+      : action(text.actions.dumb, { kind: 'block', pairs: outgoing }),
     cannotReceive
-      ? action(text.deeds.hearing, { kind: 'unblock', pairs: incoming })
-      : action(text.deeds.deaf, { kind: 'block', pairs: incoming }),
+      ? action(text.actions.hearing, { kind: 'unblock', pairs: incoming })
+      : action(text.actions.deaf, { kind: 'block', pairs: incoming }),
     now.clockOffset === usual
-      ? action(text.deeds.clockAhead({ by: AHEAD }), { kind: 'skew', host, offset: usual + AHEAD })
-      : action(text.deeds.clockRight, { kind: 'skew', host, offset: usual }),
+      ? action(text.actions.clockAhead({ by: AHEAD }), {
+          kind: 'skew',
+          host,
+          offset: usual + AHEAD,
+        })
+      : action(text.actions.clockRight, { kind: 'skew', host, offset: usual }),
     now.diskExtra === 0
-      ? action(text.deeds.diskSlow({ by: SLOW_DISK }), setIntervention('disk', host, SLOW_DISK))
-      : action(text.deeds.diskUsual, setIntervention('disk', host, 0)),
+      ? action(text.actions.diskSlow({ by: SLOW_DISK }), setIntervention('disk', host, SLOW_DISK))
+      : action(text.actions.diskUsual, setIntervention('disk', host, 0)),
     {
       label: text.more({ thing: hostName(host) }),
       run: () => selectTarget({ part: 'copy', host }),
@@ -74,10 +78,10 @@ export function replicaActions(
 }
 
 export function linkActions(
-  { textContext: context, summary, intervene, selectTarget }: TapActionContext,
+  { textContext, summary, intervene, selectTarget }: TapActionContext,
   fibre: string,
 ): MapAction[] {
-  const { text, words, scenario } = context;
+  const { text, words, scenario } = textContext;
   const usual = scenario.fibres.find(({ id }) => id === fibre)?.loss ?? 0;
   const { loss, extra } = summary.faults.fibres[fibre] ?? { loss: usual, extra: 0 };
   const action = (label: string, intervention: UntimedIntervention): MapAction => ({
@@ -86,12 +90,12 @@ export function linkActions(
   });
   return [
     loss === usual
-      ? action(text.deeds.lose({ share: LOSS }), setIntervention('loss', fibre, LOSS))
-      : action(text.deeds.loseNothing, setIntervention('loss', fibre, usual)),
+      ? action(text.actions.lose({ share: LOSS }), setIntervention('loss', fibre, LOSS))
+      : action(text.actions.loseNothing, setIntervention('loss', fibre, usual)),
     extra === 0
-      ? action(text.deeds.slow({ by: SLOWER }), setIntervention('extra', fibre, SLOWER))
-      : action(text.deeds.quick, setIntervention('extra', fibre, 0)),
-    action(text.deeds.storm({ duration: STORM }), {
+      ? action(text.actions.slow({ by: SLOWER }), setIntervention('extra', fibre, SLOWER))
+      : action(text.actions.quick, setIntervention('extra', fibre, 0)),
+    action(text.actions.storm({ duration: STORM }), {
       kind: 'storm',
       fibres: [fibre],
       duration: STORM,
@@ -105,21 +109,21 @@ export function linkActions(
 
 /** Menu actions that move a client to another host, as an alternative to dragging its pin. */
 export function clientMoveActions(
-  { textContext: context, summary, intervene, selectTarget }: TapActionContext,
+  { textContext, summary, intervene, selectTarget }: TapActionContext,
   client: string,
 ): MapAction[] {
-  const { text, scenario } = context;
+  const { text, scenario } = textContext;
   const who = scenario.clients.find(({ id }) => id === client);
   if (!who) return [];
   const uses = summary.faults.moved[client] ?? who.host;
   const moves = (scenario.services[who.service]?.hosts ?? [])
     .filter((host) => host !== uses)
     .map((host) => ({
-      label: text.phone.moveTo({ place: standsAt(context, client, host).place }),
+      label: text.phone.moveTo({ place: standsAt(textContext, client, host).place }),
       run: () => intervene({ kind: 'move', client, host }),
     }));
   if (moves.length <= MENU_ENTRIES) return moves;
-  const label = text.more({ thing: personName(context.words, client) });
+  const label = text.more({ thing: personName(textContext.words, client) });
   return [
     ...moves.slice(0, MENU_ENTRIES - 1),
     { label, run: () => selectTarget({ part: 'phone' }) },

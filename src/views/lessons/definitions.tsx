@@ -20,10 +20,10 @@ export function IntroPanel() {
   );
 }
 
-export function CapLetters({ textContext: context }: LessonTextProps) {
+export function CapLetters({ textContext }: LessonTextProps) {
   return linkTerms(
     <dl className="learn-letters">
-      {Object.entries(context.text.card.letters).map(([letter, [word, means]]) => (
+      {Object.entries(textContext.text.card.letters).map(([letter, [word, means]]) => (
         <div key={letter}>
           <dt>
             <b>{letter}</b> {word}

@@ -42,17 +42,17 @@ export function lessonTextOf(
 export const titleOf = (context: LessonTextContext, lesson: Lesson): string =>
   lessonTextOf(context, lesson, 'title') ?? context.text.lesson.untitled;
 
-function readingWords({ text: messages }: LessonTextContext, name: string) {
+function readingWords({ text }: LessonTextContext, name: string) {
   const reading = readingOf(name)!;
-  const [label, means] = messages.readings[reading.kind];
+  const [label, means] = text.readings[reading.kind];
   return { ...reading, ...LESSON_READINGS[reading.kind], label, means };
 }
 
 export function readingName(context: LessonTextContext, name: string): string {
   const { label, of, subject, before } = readingWords(context, name);
-  const { words, text: messages } = context;
+  const { words, text } = context;
   const reading = label({ name: (of === 'client' ? personName : placeName)(words, subject) });
-  return before ? messages.before({ reading }) : reading;
+  return before ? text.before({ reading }) : reading;
 }
 
 export const readingMeans = (context: LessonTextContext, name: string): string =>
@@ -104,11 +104,11 @@ export const betQuestionText = (context: LessonTextContext, lesson: Lesson, bet:
   lessonTextOf(context, lesson, bet.ask) ?? `${readingName(context, bet.options[0]!.if[0]![0])}?`;
 
 export function lessonActionText(
-  { words, text: messages }: LessonTextContext,
+  { words, text }: LessonTextContext,
   scenario: Scenario,
   action: LessonIntervention,
 ): string {
-  const { deeds: actionText } = messages;
+  const { actions: actionText } = text;
   if (action.kind === 'invoke') {
     const name = personName(words, action.client);
     if (action.act.kind === 'check') return actionText.checks({ name });
@@ -146,7 +146,7 @@ export function gateText(
   );
   const areBoth = payments.length === 2 && interventions.length === 2;
   return areBoth
-    ? context.text.deeds.bothPay
+    ? context.text.actions.bothPay
     : lessonActionText(context, scenario, interventions[0]!);
 }
 

@@ -118,8 +118,8 @@ export function momentText(
     ...missParams(evidence, missed),
     place: placeName(evidence.words, missed.readHost),
   };
-  const fate = flight === undefined ? 'unsent' : kind === 'lag' ? 'flying' : 'died';
-  return `${text.moment[fate](params)} ${text.moment.next(params)}`;
+  const delivery = flight === undefined ? 'unsent' : kind === 'lag' ? 'flying' : 'died';
+  return `${text.moment[delivery](params)} ${text.moment.next(params)}`;
 }
 
 /** Explains how a partition caused a violation: a message was dropped, or a replica could not send it. */

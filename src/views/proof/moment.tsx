@@ -35,7 +35,7 @@ function useEvidence({ moment }: ShownMoment): EvidenceContext {
 }
 
 export function MomentPlate(shown: ShownMoment) {
-  const { text: strings, moment } = shown;
+  const { text, moment } = shown;
   const evidence = useEvidence(shown);
   const { leaveViolationMoment } = useActions();
   const playheadBeforeRewind = useApp((state) => state.playheadBeforeRewind);
@@ -43,7 +43,7 @@ export function MomentPlate(shown: ShownMoment) {
   useEffect(() => back.current?.focus({ preventScroll: true }), []);
   return (
     <div className="toast moment">
-      <span>{momentText(strings, evidence, moment.violation)}</span>
+      <span>{momentText(text, evidence, moment.violation)}</span>
       <button
         ref={back}
         type="button"
@@ -53,7 +53,7 @@ export function MomentPlate(shown: ShownMoment) {
           if (key === 'Escape') leaveViolationMoment();
         }}
       >
-        {strings.backTo({ at: playheadBeforeRewind ?? moment.at })}
+        {text.backTo({ at: playheadBeforeRewind ?? moment.at })}
       </button>
     </div>
   );
@@ -98,7 +98,7 @@ function HighlightedReplicas({
 }: Marks & { readonly occupied: readonly Rect[]; readonly frame: App['frame'] }) {
   const evidence = useEvidence(shown);
   const isThere = useIsThere(shown);
-  const { text: strings, moment } = shown;
+  const { text, moment } = shown;
   const missed = missedIn(evidence, moment.violation);
   if (!missed || !isThere) return null;
   const signs = layout.signs.filter(
@@ -106,7 +106,7 @@ function HighlightedReplicas({
   );
   const message = messageAt(evidence, shown, layout, frame());
   const readerNode = layout.nodes[missed.readHost ?? ''];
-  const end = message?.isDropped ? strings.message.died : strings.message.flying;
+  const end = message?.isDropped ? text.message.died : text.message.flying;
   // Label the message that carried the missed write. If none was sent, label the reader's replica instead. A narrow map
   // has no room for a label on the replica.
   const at = message?.at ?? (layout.kind === 'wide' ? readerNode : undefined);
@@ -117,7 +117,7 @@ function HighlightedReplicas({
       ))}
       {at && (
         <Plate
-          text={`${rupees(amountAsked(missed.write))} · ${message ? end : strings.message.unsent}`}
+          text={`${rupees(amountAsked(missed.write))} · ${message ? end : text.message.unsent}`}
           at={at}
           occupied={occupied}
           layout={layout}

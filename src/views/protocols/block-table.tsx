@@ -11,12 +11,12 @@ export function BlockTable({
   readonly inspectorContext: InspectorContext;
   readonly inspection: ChainInspection;
 }) {
-  const { textContext: context, inspection, nameOf } = inspectorContext;
-  const { inspector: text } = context.inspectorText.blocks;
+  const { textContext, inspection, nameOf } = inspectorContext;
+  const { inspector: text } = textContext.inspectorText.blocks;
   const requestsText = (ids: readonly number[]): string => {
     const named = ids.flatMap((id) => inspection.operations.get(id) ?? []);
     const n = ids.length - named.length;
-    const names = named.map((record) => operationName(context, record));
+    const names = named.map((record) => operationName(textContext, record));
     return [...names, ...(n > 0 ? [text.more({ n })] : [])].join(', ') || '—';
   };
   if (inside.blocks.length === 0) return null;

@@ -11,7 +11,7 @@ import type { IsolationModel } from '../../engine/internal.ts';
 import type { Explanation } from '../../formats/history/explain.ts';
 import type { JudgedRecord } from '../../formats/history/check.ts';
 import type { WrittenFormat } from '../../formats/history/write.ts';
-import type { ListDelta } from '../shared/slice-delta.ts';
+import type { ListDelta } from '../shared/summary-delta.ts';
 import type { ExplainedModelReport } from './explained-report.ts';
 import type { InvariantReport } from './invariant-results.ts';
 

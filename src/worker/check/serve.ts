@@ -3,7 +3,7 @@ import { runText } from '../../formats/history/run-histories.ts';
 import { judgeFile } from './file.ts';
 import type { JudgePorts } from './file.ts';
 import type { ToJudge } from './messages.ts';
-import { applyListDelta } from '../shared/slice-delta.ts';
+import { applyListDelta } from '../shared/summary-delta.ts';
 import { explainedReportOfRun } from './explained-report.ts';
 import { invariantsOfRun } from './invariant-results.ts';
 

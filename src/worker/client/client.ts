@@ -1,6 +1,6 @@
 /** Main-thread client of the engine worker. It requests frames one by one, and restarts a dead or silent worker. */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Branch } from '../shared/slice-types.ts';
+import type { Branch } from '../shared/summary-types.ts';
 import { AHEAD } from '../shared/messages.ts';
 import { FeedReceiver } from '../shared/feed-delta.ts';
 import { decodeFrame } from '../shared/frame.ts';
@@ -16,7 +16,7 @@ import type {
   RunCheckpoint,
   ToWorker,
 } from '../shared/messages.ts';
-import { SliceReceiver } from '../shared/slice-delta.ts';
+import { SummaryReceiver } from '../shared/summary-delta.ts';
 import { Watchdog } from './watchdog.ts';
 
 const FREE: Cost = { replayMs: 0, operations: 0, until: 0 };
@@ -53,7 +53,7 @@ export class EngineClient {
   private diedAt: Micros = 0;
   private spareBuffer: Float64Array | null = null;
   /** Decodes delta-encoded run summaries. It must receive every summary, even for a run that has been replaced. */
-  private readonly summaryReceiver = new SliceReceiver();
+  private readonly summaryReceiver = new SummaryReceiver();
   private eventLog = new FeedReceiver();
   /** Unanswered queries about the current run, resent if the worker is replaced. */
   private readonly pendingQueries = new Map<RunQuery['kind'], RunQuery>();

@@ -7,7 +7,7 @@ import type {
   Outlook,
 } from '../shared/messages.ts';
 import type { Metrics } from '../shared/metrics.ts';
-import type { Feed, ServiceInspection, RunSummary } from '../shared/slice-types.ts';
+import type { Feed, ServiceInspection, RunSummary } from '../shared/summary-types.ts';
 
 export interface EngineListener {
   readonly onLoaded: (scenario: Scenario) => void;

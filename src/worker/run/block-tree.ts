@@ -1,5 +1,5 @@
 import type { Simulation } from '../../engine/index.ts';
-import type { RunSummary, TreeBlock } from '../shared/slice-types.ts';
+import type { RunSummary, TreeBlock } from '../shared/summary-types.ts';
 
 /** Limits the blocks sent to the UI. Those more than this many blocks below the shortest chain's tip are left out. */
 const HEIGHTS = 60;

@@ -78,6 +78,8 @@ export function electionOutlook(simulation: Simulation): Pick<Outlook, 'election
   // After a split vote the candidates only wait for their next timeout.
   const isVoting =
     phase !== 'waiting' &&
-    simulation.flights(0).some(({ fate, kind }) => fate === 'flying' && kind.includes('vote'));
+    simulation
+      .flights(0)
+      .some(({ fate: delivery, kind }) => delivery === 'flying' && kind.includes('vote'));
   return { election: isVoting ? 'voting' : 'waiting' };
 }

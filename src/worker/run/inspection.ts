@@ -1,6 +1,6 @@
 import type { OperationId, OperationRecord, Simulation } from '../../engine/index.ts';
 import { focusOf } from '../shared/focus.ts';
-import type { ServiceInspection } from '../shared/slice-types.ts';
+import type { ServiceInspection } from '../shared/summary-types.ts';
 
 /** Snapshots the internal state of the focused service's replicas, without side effects. */
 export function takeInspection(

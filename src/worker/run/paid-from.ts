@@ -1,6 +1,6 @@
 import type { Measures, OperationRecord, Simulation } from '../../engine/index.ts';
 import type { Focus } from '../shared/focus.ts';
-import type { Group, RunSummary } from '../shared/slice-types.ts';
+import type { Group, RunSummary } from '../shared/summary-types.ts';
 
 /** Follows each side's latest write back through the payments made there in this partition, to the balance before them. */
 export function paidFromOf(

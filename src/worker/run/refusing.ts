@@ -3,7 +3,7 @@ import type { Scenario, Simulation } from '../../engine/index.ts';
 import { ruleOf } from '../../engine/internal.ts';
 import { hasVoterMajority, enabledBugs, withLocalReads } from '../shared/groups.ts';
 import { focusOf } from '../shared/focus.ts';
-import type { Group, RunSummary } from '../shared/slice-types.ts';
+import type { Group, RunSummary } from '../shared/summary-types.ts';
 
 export function refusingIn(
   simulation: Simulation,

@@ -3,7 +3,7 @@ import type { Measures, Micros, Scenario, Simulation } from '../../engine/index.
 import { lostWritesIn } from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
 import { groupsIn } from '../shared/groups.ts';
-import type { RunSummary } from '../shared/slice-types.ts';
+import type { RunSummary } from '../shared/summary-types.ts';
 import { scopeOf } from './figures.ts';
 
 /** How long the map goes on showing a repaired partition's sides. */

@@ -1,7 +1,7 @@
 import type { Simulation } from '../../engine/index.ts';
 import { branchOf, lagOf, rivalPrimaries } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
-import type { ReplicationRole, RunSummary } from '../shared/slice-types.ts';
+import type { ReplicationRole, RunSummary } from '../shared/summary-types.ts';
 
 /** Replication lag is reported in steps of 0.1 s, the precision shown on the map. */
 const LAG_STEP = 100_000;

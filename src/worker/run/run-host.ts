@@ -33,8 +33,8 @@ import type {
   RunCheckpoint,
 } from '../shared/messages.ts';
 import { takePicture } from './picture.ts';
-import { SliceThrottle } from './slice-throttle.ts';
-import type { Branch } from '../shared/slice-types.ts';
+import { SummaryThrottle } from './summary-throttle.ts';
+import type { Branch } from '../shared/summary-types.ts';
 import { lastUndoGroup } from '../shared/undo-group.ts';
 
 export interface HostPorts {
@@ -79,7 +79,7 @@ export class RunHost {
   private readonly inspection = new PanelSampler((simulation) =>
     takeInspection(simulation, this.focusedScenario),
   );
-  private summaryThrottle = new SliceThrottle();
+  private summaryThrottle = new SummaryThrottle();
   /** The service and key that the user chose to view, or null to use the scenario's default. */
   private focus: Scenario['shown'] | null = null;
 
@@ -304,7 +304,7 @@ export class RunHost {
     this.undone = checkpoint.undone;
     this.playedUntil = checkpoint.playedUntil;
     // Treat the checkpoint as a newly loaded run: reset the summary throttle, the viewed key and the open panels.
-    this.summaryThrottle = new SliceThrottle();
+    this.summaryThrottle = new SummaryThrottle();
     this.focus = null;
     this.subscribeEventLog(false);
     this.subscribeInspector(false);

@@ -11,7 +11,7 @@ import type {
 import { measureMetrics } from './figures.ts';
 import type { Metrics } from '../shared/metrics.ts';
 import { RunHost } from './run-host.ts';
-import { SliceSender } from '../shared/slice-delta.ts';
+import { SummarySender } from '../shared/summary-delta.ts';
 import type { QueryRunner } from './queries.ts';
 
 export interface ServePorts {
@@ -35,7 +35,7 @@ const PROGRESS_MS = 125;
 interface HostedRun {
   readonly host: RunHost;
   isLookaheadStopped: boolean;
-  readonly summarySender: SliceSender;
+  readonly summarySender: SummarySender;
   readonly eventLog: FeedSender;
   /** Answers the timeline's queries. Created when the first query arrives. */
   queryRunner?: QueryRunner;
@@ -128,7 +128,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     });
   };
 
-  const present = (runId: RunId, host: RunHost, summarySender = new SliceSender()): void => {
+  const present = (runId: RunId, host: RunHost, summarySender = new SummarySender()): void => {
     runs.set(runId, { host, isLookaheadStopped: false, summarySender, eventLog: new FeedSender() });
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };

@@ -3,7 +3,7 @@ import type { Micros, Simulation } from '../../engine/index.ts';
 import { isSerial } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
 import type { Situation } from '../shared/situation.ts';
-import type { Group } from '../shared/slice-types.ts';
+import type { Group } from '../shared/summary-types.ts';
 import { electionOf } from './election.ts';
 
 /** Sides that share a value count as one, so that a write on its way within a side does not count as divergence. */

@@ -1,7 +1,7 @@
 import type { Micros, OperationRecord, Simulation } from '../../engine/index.ts';
 import { isServed } from '../../engine/internal.ts';
 import type { Focus } from '../shared/focus.ts';
-import type { RunSummary } from '../shared/slice-types.ts';
+import type { RunSummary } from '../shared/summary-types.ts';
 
 /** A replica is marked if, of the requests sent to it this recently, the last `IN_A_ROW` to end all went unanswered. */
 const RECENT: Micros = 10_000_000;

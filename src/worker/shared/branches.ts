@@ -6,7 +6,7 @@ import {
 } from '../../engine/index.ts';
 import type { Intervention, Micros } from '../../engine/index.ts';
 import type { RunCheckpoint } from './messages.ts';
-import type { Branch } from './slice-types.ts';
+import type { Branch } from './summary-types.ts';
 
 /** Maximum number of saved alternative runs (branches). The oldest are dropped first. */
 const MAX_BRANCHES = 64;

@@ -1,6 +1,6 @@
 /** Delta encoding of the event log: the worker sends only new lines and those whose repeat count grew. */
 import type { LogEvent } from '../../engine/index.ts';
-import type { Feed } from './slice-types.ts';
+import type { Feed } from './summary-types.ts';
 
 export interface FeedDelta {
   /** Serial number of the oldest line retained. */

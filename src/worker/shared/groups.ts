@@ -15,7 +15,7 @@ import type {
 } from '../../engine/index.ts';
 import { shardsOf, focusOf } from './focus.ts';
 import type { Focus } from './focus.ts';
-import type { Group } from './slice-types.ts';
+import type { Group } from './summary-types.ts';
 
 export const mainService = (scenario: Scenario): ServiceSettings => focusOf(scenario).settings;
 

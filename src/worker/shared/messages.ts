@@ -10,10 +10,10 @@ import type {
   Outcome,
 } from '../../engine/index.ts';
 import type { CaseGroup, RequestList } from '../../engine/internal.ts';
-import type { Branch, ServiceInspection, RunSummary } from './slice-types.ts';
+import type { Branch, ServiceInspection, RunSummary } from './summary-types.ts';
 import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
-import type { SliceDelta } from './slice-delta.ts';
+import type { SummaryDelta } from './summary-delta.ts';
 
 export type RunId = number;
 
@@ -205,7 +205,7 @@ type RunReply =
   | (Omit<FrameAnswer, 'summary' | 'eventLog'> & {
       readonly type: 'frame';
       /** The changes to the run summary, or null if nothing changed. */
-      readonly summary: SliceDelta | null;
+      readonly summary: SummaryDelta | null;
       readonly eventLog: FeedDelta | null;
       readonly cost: Cost;
     })

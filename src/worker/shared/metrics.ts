@@ -2,7 +2,7 @@ import { namedPeriods } from '../../engine/index.ts';
 import type { Measures, Micros, NamedPeriod, NamedSide, Scenario } from '../../engine/index.ts';
 import type { Outcomes, RunOutcomes } from '../../engine/internal.ts';
 import { patternsOf } from './groups.ts';
-import type { Group, RunSummary } from './slice-types.ts';
+import type { Group, RunSummary } from './summary-types.ts';
 import type { StockSales } from './sold.ts';
 
 export interface ShownSide extends NamedSide {

@@ -38,7 +38,7 @@ export function toDiagramMessage(
   { flight, endedAt }: LoggedMessage,
   highlight: Lit = null,
 ): DiagramMessage {
-  const { id, from, to, kind, serves, sentAt, dueAt, fate, death } = flight;
+  const { id, from, to, kind, serves, sentAt, dueAt, fate: delivery, death } = flight;
   const fields = {
     id,
     from,
@@ -48,7 +48,7 @@ export function toDiagramMessage(
     serves,
     sentAt,
     dueAt,
-    fate,
+    fate: delivery,
   };
   return {
     ...fields,

@@ -10,18 +10,18 @@ import type { Language } from '../../../src/i18n/load.ts';
 import { goTo } from './page.ts';
 
 export interface CheckerCatalogue {
-  readonly says: JudgeMessages;
+  readonly text: JudgeMessages;
 }
 
 export const CHECKER_CATALOGUES: Readonly<Record<Language, CheckerCatalogue>> = {
-  en: { says: judgeEn },
-  'hi-Latn': { says: judgeHiLatn },
-  hi: { says: judgeHi },
+  en: { text: judgeEn },
+  'hi-Latn': { text: judgeHiLatn },
+  hi: { text: judgeHi },
 };
 
 export async function openHistories(page: Page, language: Language = 'en'): Promise<Locator> {
   const panel = await goTo({ page }, 'histories');
-  await expect(panel).toHaveAccessibleName(CHECKER_CATALOGUES[language].says.title);
+  await expect(panel).toHaveAccessibleName(CHECKER_CATALOGUES[language].text.title);
   return panel;
 }
 

@@ -24,12 +24,12 @@ const LEADER = 'bkc';
 
 interface OpeningContext {
   readonly visit: Visit;
-  readonly hands: OpeningActions;
+  readonly actions: OpeningActions;
 }
 
 /** Waits until the assertion `shown` passes. With reduced motion, presses Next until it does. */
 async function reach(
-  { hands: actions }: OpeningContext,
+  { actions }: OpeningContext,
   shown: (timeout: number) => Promise<void>,
   sentence: string | null = null,
 ): Promise<void> {
@@ -46,10 +46,10 @@ async function reach(
 }
 
 /** Presses Next at a key sentence. With reduced motion, `reach` does that. */
-async function readOn({ visit, hands }: OpeningContext): Promise<void> {
-  if (hands.next !== null) return;
+async function readOn({ visit, actions }: OpeningContext): Promise<void> {
+  if (actions.next !== null) return;
   await expect(on.button(visit, visit.words.buttons.next)).toBeVisible();
-  await hands.end();
+  await actions.end();
 }
 
 const expectCaption = (context: OpeningContext, sentence: string): Promise<void> =>
@@ -95,7 +95,7 @@ async function expectSideLabel(
   const chip = on.chip(visit, group);
   await expect(chip).toContainText(groupName(words, group));
   // On small screens the replica count in the side's label is shortened to "n/5".
-  const expectShown = chip.filter({ hasText: words.map.ofCopies({ replicaCount, total: 5 }) });
+  const expectShown = chip.filter({ hasText: words.map.ofReplicas({ replicaCount, total: 5 }) });
   await expect(expectShown.or(chip.filter({ hasText: `${replicaCount}/5` }))).toBeVisible();
   if (statement === null) {
     await expect(chip).not.toContainText(words.map.statements['cannot-decide']);
@@ -109,7 +109,7 @@ async function expectSideLabel(
 }
 
 async function joinedBeats(context: OpeningContext): Promise<void> {
-  const { visit, hands: actions } = context;
+  const { visit, actions } = context;
   const { words } = visit;
   const asha = personName(words, 'asha');
   const ravi = personName(words, 'ravi');
@@ -148,7 +148,7 @@ async function joinedBeats(context: OpeningContext): Promise<void> {
 }
 
 async function refusedBeats(context: OpeningContext): Promise<void> {
-  const { visit, hands: actions } = context;
+  const { visit, actions } = context;
   const { words, page } = visit;
   const place = placeName(words, 'nariman-point');
   await test.step('parted: the sides have two and three of the five replicas', async () => {
@@ -211,7 +211,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
 }
 
 async function answeredBeats(context: OpeningContext): Promise<void> {
-  const { visit, hands: actions } = context;
+  const { visit, actions } = context;
   const { words } = visit;
   await test.step('rule: the user is prompted to switch from CP to AP', async () => {
     await expectCaption(context, words.opening.rule);
@@ -250,7 +250,7 @@ async function answeredBeats(context: OpeningContext): Promise<void> {
 }
 
 async function settledBeats(context: OpeningContext): Promise<void> {
-  const { visit, hands: actions } = context;
+  const { visit, actions } = context;
   const { words, page } = visit;
   await test.step('repair: the user is prompted to repair the links', async () => {
     await reach(context, (timeout) =>
@@ -298,7 +298,7 @@ async function settledBeats(context: OpeningContext): Promise<void> {
 }
 
 export async function playOpening(visit: Visit, actions: OpeningActions): Promise<void> {
-  const context = { visit, hands: actions };
+  const context = { visit, actions };
   await joinedBeats(context);
   await refusedBeats(context);
   await answeredBeats(context);

@@ -127,7 +127,7 @@ export const verdict = ({ page, words }: Visit): Locator =>
 /** Locates a mode's radio button by its technical name, since presenter view omits the description. */
 export const modeRadio = ({ page, words }: Visit, mode: Mode): Locator =>
   page
-    .getByRole('group', { name: words.rule.ask })
+    .getByRole('group', { name: words.mode.ask })
     .getByRole('radio', { name: new RegExp(`^${words.rules[mode].technicalName}`) });
 
 export const modeRadioLabel = ({ page, words }: Visit, mode: Mode): Locator =>

@@ -3,7 +3,7 @@ import { en as words } from '../../../src/i18n/en.ts';
 import { en as text } from '../../../src/features/protocol-settings/quorums/text/en.ts';
 
 export async function openSettings(page: Page, tab: keyof typeof text.tabs): Promise<Locator> {
-  await page.getByRole('button', { name: words.rule.settings }).click();
+  await page.getByRole('button', { name: words.mode.settings }).click();
   await page.getByRole('tab', { name: text.tabs[tab] }).click();
-  return page.getByRole('dialog', { name: words.rule.settings });
+  return page.getByRole('dialog', { name: words.mode.settings });
 }

@@ -4,7 +4,7 @@ import { initialSummary } from '../../../src/app/run/initial.ts';
 import { headlineOf } from '../../../src/features/compare/headline.ts';
 import { loadCompareMessages } from '../../../src/i18n/compare/load.ts';
 import { loadWords } from '../../../src/i18n/load.ts';
-import { takeSlice } from '../../../src/worker/run/slice.ts';
+import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ISLAND, pay, simulated, SECOND } from '../../engine/runs.ts';
 import { runOf } from '../../shell/runs.ts';
 
@@ -16,7 +16,7 @@ function played(modes: readonly Mode[], seconds: number, changes: Partial<Run>):
   return modes.map((mode) => {
     const run = runOf({ mode, ...changes });
     const simulation = simulated(run, seconds * SECOND);
-    const summary = takeSlice(simulation, run);
+    const summary = takeSummary(simulation, run);
     return {
       run,
       scenario: simulation.scenario,

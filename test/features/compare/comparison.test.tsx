@@ -152,7 +152,7 @@ test('each run in a side-by-side comparison has its own mode selector and dialog
   const house = await compared();
   const [first, second] = house.theatre.app.comparedApps();
   const { buttons } = house.words;
-  change(system(2).getByRole('combobox', { name: says.rule({ n: 2 }) }), 'tunable');
+  change(system(2).getByRole('combobox', { name: says.mode({ n: 2 }) }), 'tunable');
   house.settle();
   expect(first?.store.getState().mode).toBe('tunable');
   expect(house.state().mode).not.toBe('tunable');
@@ -200,7 +200,7 @@ test('in a side-by-side comparison, custom R and W apply to the run in Tunable m
 test('in the side-by-side comparison, a run that is switched to Tunable mode uses the R and W that the user chose', async () => {
   const house = await tunedComparison();
   const expectNumbersBack = (n: number, of: number): void => {
-    const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
+    const modeSelect = system(n, of).getByRole('combobox', { name: says.mode({ n }) });
     expect(modeSelect).not.toHaveValue('tunable');
     change(modeSelect, 'tunable');
     house.settle();

@@ -324,7 +324,7 @@ it('the editor for a scripted request offers only the operations and fields that
   change(field(en.ownFields.text), '');
   expect(problemsOf(draft())).toHaveLength(1);
   // The key "page" holds text, which does not support `add`. Selecting it must reset the request to a read.
-  change(field(en.ofKept('list').fields.key), 'page');
+  change(field(en.forValueKind('list').fields.key), 'page');
   expect(now()).toMatchObject({ act: { kind: 'check', key: 'page' } });
   expect(problemsOf(draft())).toEqual([]);
   change(field(en.fields.change), 'act:insert');
@@ -336,7 +336,7 @@ it('the editor for a scripted request offers only the operations and fields that
   // The likes counter is a CRDT, so the editor offers no operation that overwrites it.
   expect(asks()).toEqual(['check', 'pay', 'add']);
   change(field(en.fields.change), 'add');
-  change(field(en.ofKept('likes').fields.amount), '3');
+  change(field(en.forValueKind('likes').fields.amount), '3');
   expect(now()).toMatchObject({ act: { key: 'likes', change: { kind: 'add', amount: 3 } } });
   expect(problemsOf(draft())).toEqual([]);
 });

@@ -26,7 +26,7 @@ const faults = (house: RenderedApp): Faults => {
 
 interface Case {
   readonly part: string;
-  readonly deed: (panel: HTMLElement) => void;
+  readonly perform: (panel: HTMLElement) => void;
   readonly done: string;
   readonly nothing: string;
   readonly undone: string;
@@ -42,49 +42,49 @@ const amount = (group: string, name: string) => (panel: HTMLElement) =>
 const CASES: readonly Case[] = [
   {
     part: 'A replica',
-    deed: (panel) => click('Pause', panel),
+    perform: (panel) => click('Pause', panel),
     done: 'BKC is paused: it handles no messages, and keeps its memory.',
     nothing: 'BKC is not running: nothing to pause.',
     undone: 'Undone: BKC’s pause. As if it never happened.',
   },
   {
     part: 'A replica',
-    deed: amount('Clock skew', '+2 s'),
+    perform: amount('Clock skew', '+2 s'),
     done: 'BKC’s clock is 2 s ahead now.',
     nothing: 'BKC’s clock is set to that already.',
     undone: 'Undone: the change of BKC’s clock. As if it never happened.',
   },
   {
     part: 'A replica',
-    deed: amount('Disk latency', '+200 ms'),
+    perform: amount('Disk latency', '+200 ms'),
     done: 'Every fsync at BKC takes 200 ms longer now.',
     nothing: 'BKC’s disk has that latency already.',
     undone: 'Undone: the change of BKC’s disk. As if it never happened.',
   },
   {
     part: 'A cable',
-    deed: amount('Packet loss', '5 %'),
+    perform: amount('Packet loss', '5 %'),
     done: 'The coast road cable has 5 % packet loss now.',
     nothing: 'The coast road cable has that packet loss already.',
     undone: 'Undone: the change of the coast road cable’s packet loss. As if it never happened.',
   },
   {
     part: 'A cable',
-    deed: amount('Added latency, each way', '+100 ms'),
+    perform: amount('Added latency, each way', '+100 ms'),
     done: 'The coast road cable has 100 ms more latency now.',
     nothing: 'The coast road cable has that latency already.',
     undone: 'Undone: the change of the coast road cable’s latency. As if it never happened.',
   },
   {
     part: 'Reachability',
-    deed: (panel) => click('Block one way', panel),
+    perform: (panel) => click('Block one way', panel),
     done: 'Messages from Nariman Point to Worli are blocked now.',
     nothing: 'Messages from Nariman Point to Worli are blocked already.',
     undone: 'Undone: the block on messages from Nariman Point to Worli. As if it never happened.',
   },
   {
     part: 'Reachability',
-    deed: (panel) => click('Block both ways', panel),
+    perform: (panel) => click('Block both ways', panel),
     done: 'Messages between Nariman Point and Worli are blocked now.',
     nothing: 'Messages between Nariman Point and Worli are blocked already.',
     undone:
@@ -92,7 +92,7 @@ const CASES: readonly Case[] = [
   },
   {
     part: 'Reachability',
-    deed: (panel) => {
+    perform: (panel) => {
       fireEvent.click(get.radio('holds back', panel));
       click('Hold back one way', panel);
     },
@@ -102,7 +102,7 @@ const CASES: readonly Case[] = [
   },
   {
     part: 'A phone',
-    deed: (panel) => click('Vashi', get.group('It is at', panel)),
+    perform: (panel) => click('Vashi', get.group('It is at', panel)),
     done: 'Asha is at Vashi now and uses the replica there.',
     nothing: 'Asha is at Vashi already.',
     undone: 'Undone: Asha’s move to Vashi. As if it never happened.',
@@ -112,7 +112,7 @@ const CASES: readonly Case[] = [
 describe('injecting a fault', () => {
   it.each(CASES)(
     'the fault is announced, and can be undone and redone: $done',
-    async ({ part, deed: inject, done, nothing, undone }) => {
+    async ({ part, perform: inject, done, nothing, undone }) => {
       const { house, panel } = await opened();
       expect(faults(house)).toEqual(NO_FAULTS);
       click(part, panel);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Intervention } from '../../../src/engine/index.ts';
 import { merging } from '../../../src/engine/systems/merging/scenario.ts';
 import { answeredRows } from '../../../src/wording/counts.ts';
-import { takeSlice } from '../../../src/worker/run/slice.ts';
+import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { en } from '../../../src/i18n/en.ts';
 import { ISLAND, pay, runOf, SECOND, simulated } from '../../engine/runs.ts';
 
@@ -20,7 +20,7 @@ function rowsOf(interventions: Intervention[]): [string, number, number][] {
   const run = runOf({ mode: 'cp', interventions });
   const simulation = simulated(run, 10 * SECOND);
   const { scenario } = simulation;
-  return answeredRows(en, { scenario, summary: takeSlice(simulation, run) }).map(
+  return answeredRows(en, { scenario, summary: takeSummary(simulation, run) }).map(
     ({ name, answered, closed }) => [name, answered, closed],
   );
 }
@@ -70,7 +70,7 @@ test('the availability table counts a client without a local replica on the part
   const interventions = [{ kind: 'cut', at: SECOND, fibres: apart } as const];
   const run = runOf({ interventions: [...interventions, looks('meera'), looks('lata')] });
   const simulation = simulated({ ...run, scenario }, 4 * SECOND);
-  const rows = answeredRows(en, { scenario, summary: takeSlice(simulation, run, scenario) });
+  const rows = answeredRows(en, { scenario, summary: takeSummary(simulation, run, scenario) });
   expect(Object.fromEntries(rows.map(({ name, closed }) => [name, closed]))).toEqual({
     Mumbai: 2,
     Delhi: 0,

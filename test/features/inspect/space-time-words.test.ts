@@ -6,7 +6,7 @@ import type { DiagramMessageDetails } from '../../../src/features/inspect/messag
 import { placesOf } from '../../../src/wording/places.ts';
 import {
   contentsText,
-  fateText,
+  deliveryText,
 } from '../../../src/features/inspect/messages/space-time/message-text.ts';
 import type { DiagramTextContext } from '../../../src/features/inspect/messages/space-time/text-context.ts';
 import { loadInside } from '../../../src/i18n/inspector/load.ts';
@@ -152,7 +152,7 @@ describe('message descriptions in the space-time diagram', async () => {
         const text = contentsText(context, each);
         expect(text).toMatch(/^\S.*[.?।]$/u);
         expect(text).not.toMatch(/undefined|NaN|\[object/);
-        expect(fateText(context, each.message)).toMatch(/[.।]$/u);
+        expect(deliveryText(context, each.message)).toMatch(/[.।]$/u);
         expect(each.origin).not.toBeNull();
       }
     },

@@ -23,7 +23,7 @@ async function crowd(violationCount: number): Promise<RenderedApp> {
 async function seeWhy(
   mode: Mode,
   interventions: Intervention[],
-  done: (slice: RunSummary) => boolean,
+  done: (summary: RunSummary) => boolean,
 ) {
   const house = await renderApp({ free: true });
   house.actions.openFile(JSON.stringify(runOf({ mode, interventions })));

@@ -7,7 +7,7 @@ import type {
   Simulation,
 } from '../../../src/engine/index.ts';
 import { captionText } from '../../../src/wording/caption-text.ts';
-import { takeSlice } from '../../../src/worker/run/slice.ts';
+import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { whyText } from '../../../src/views/operations/operations.tsx';
 import { en } from '../../../src/i18n/en.ts';
 import {
@@ -26,8 +26,8 @@ import type { ProofCatalogues } from '../../shell/runs.ts';
 import { openingReadings } from '../../../src/features/opening/readings.ts';
 import { openingCaption } from '../../../src/features/opening/captions.ts';
 
-const explanationOf = ({ words, says }: ProofCatalogues, one: OperationRecord, host: string) =>
-  whyText(words, says, one, host);
+const explanationOf = ({ words, text }: ProofCatalogues, one: OperationRecord, host: string) =>
+  whyText(words, text, one, host);
 
 function only({ history }: Simulation): OperationRecord {
   expect(history.length).toBe(1);
@@ -116,7 +116,7 @@ test('under AP with W = ALL, the caption says that payments are refused during a
       scenario,
       run,
       playhead: ms(2600),
-      summary: takeSlice(simulation, run),
+      summary: takeSummary(simulation, run),
     });
   };
   expect(said([]).secondLine).toBe(
@@ -132,7 +132,7 @@ test('the opening’s caption says whether its first payment was refused or is s
     const run = runOf({ ...changes, mode: changes.mode ?? 'cp' });
     const simulation = simulated(run, until);
     const { scenario } = simulation;
-    const summary = takeSlice(simulation, run);
+    const summary = takeSummary(simulation, run);
     const readings = openingReadings({ scenario, summary }, { replicas: [] }, {});
     return openingCaption(en, { caption: 'agree', readings }, { scenario, summary }).main;
   };
@@ -161,7 +161,7 @@ test('after the opening, the caption reports each kind of fault and whether a ma
       seekStatus: null,
     } as const;
     const { scenario } = simulation;
-    const summary = takeSlice(simulation, run);
+    const summary = takeSummary(simulation, run);
     return captionText(en, { ...state, mode, scenario, run, playhead: until, summary }).secondLine!;
   };
   const crash = (host: string, at: number) => ({ kind: 'crash', host, at }) as const;

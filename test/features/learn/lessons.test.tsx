@@ -32,14 +32,14 @@ describe('stepping through a lesson and choosing every answer option', () => {
   it.each(cases)(
     'every step shows its text with all placeholders filled in (lesson $id, language $language)',
     async ({ lesson, language }) => {
-      const { house, now, settle, skip, start, says } = await renderLessonApp({ language });
-      const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
+      const { house, now, settle, skip, start, text } = await renderLessonApp({ language });
+      const words = (text.lessons as Record<string, Record<string, string>>)[lesson.id]!;
       await start(lesson);
       const heard = new Set<string>();
       const hear = () => {
         heard.add(now().lesson!.steps[now().step]!.say!);
         expect(said()).not.toMatch(/[{}…]/);
-        expect(said()).not.toContain(says.lesson.otherwise);
+        expect(said()).not.toContain(text.lesson.otherwise);
       };
       while (now().lesson === lesson && house.state().panel === null) {
         const { step, phase } = now();
@@ -54,8 +54,8 @@ describe('stepping through a lesson and choosing every answer option', () => {
           skip();
           const [right] = now().marks[step]!.right;
           expect(said()).toContain(words[bet!.ask!]);
-          expect(said()).toContain(`${says.bet.runSays}: ${words[bet!.options[right!]!.say!]}`);
-          expect(said()).toContain(index === right ? says.bet.right : words[option.reply!]);
+          expect(said()).toContain(`${text.bet.runResult}: ${words[bet!.options[right!]!.say!]}`);
+          expect(said()).toContain(index === right ? text.bet.right : words[option.reply!]);
           if (index === right) expect(said()).toContain(words[option.why!]);
           hear();
         }
@@ -90,10 +90,10 @@ describe('a lesson’s prediction question', () => {
   });
 
   it('the user cannot cut network links during a scripted step of the lesson', async () => {
-    const { house, app, start, says } = await renderLessonApp();
+    const { house, app, start, text } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
-    expect(house.state().notice).toEqual({ key: 'told', parameters: { story: says.lesson.led } });
+    expect(house.state().notice).toEqual({ key: 'told', parameters: { story: text.lesson.led } });
     act(() => app.actions.restart());
     house.settle();
     expect(house.state().run.interventions).toHaveLength(3);
@@ -123,7 +123,7 @@ describe('a lesson exercise', () => {
   });
 
   it('is not solved by a share link whose run uses a different seed from the exercise', async () => {
-    const { app, now, settle, says } = await renderLessonApp({
+    const { app, now, settle, text } = await renderLessonApp({
       fragment: solutions['pending twice'],
     });
     expect(screen.getByText('Solved.')).toBeVisible();
@@ -132,7 +132,7 @@ describe('a lesson exercise', () => {
     act(() => app.actions.openLink(fragmentOf({ lesson: pending, step: 3 }, forged)));
     await settle();
     await settle();
-    expect(screen.getByText(says.task.notFree)).toBeVisible();
+    expect(screen.getByText(text.task.notFree)).toBeVisible();
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
@@ -398,9 +398,9 @@ it('an open lesson is presented from its current step', async () => {
 });
 
 it('a practice interview question opens a system that illustrates its answer', async () => {
-  const { house, says } = await renderLessonApp();
+  const { house, text } = await renderLessonApp();
   act(() => house.actions.openPanel('interview'));
-  const [question] = says.interview.questions.eventual;
+  const [question] = text.interview.questions.eventual;
   const part = within((await screen.findByText(question!)).closest('details')!);
   fireEvent.click(await part.findByText('Likes and lists'));
   house.until(({ scenario }) => scenario.name === 'merging');
@@ -408,13 +408,13 @@ it('a practice interview question opens a system that illustrates its answer', a
 });
 
 it('a practice interview question hides its answer until requested', async () => {
-  const { house, now, says } = await renderLessonApp();
+  const { house, now, text } = await renderLessonApp();
   for (const [id, say] of Object.values(INTERVIEW_DEMOS).flatMap((demo) =>
     'system' in demo ? [] : [demo],
   ))
     expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);
   act(() => house.actions.openPanel('interview'));
-  const [question, answer] = says.interview.questions.timeout;
+  const [question, answer] = text.interview.questions.timeout;
   const part = within((await screen.findByText(question!)).closest('details')!);
   fireEvent.click(part.getByText('Say it yourself'));
   expect(part.getByText(/Seconds left: 30/)).toBeInTheDocument();

@@ -42,5 +42,5 @@ export async function renderLessonApp(
   };
   await settle();
   await settle();
-  return { house, app, lessons, now, settle, skip, start, says: await loadLearn(house.language) };
+  return { house, app, lessons, now, settle, skip, start, text: await loadLearn(house.language) };
 }

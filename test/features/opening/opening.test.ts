@@ -376,7 +376,7 @@ describe('user input during the opening', () => {
     undo();
     harness.until((state) => promptOf(state) === 'cut' && state.summary.groups.length === 1);
     expect(harness.state().canUndo).toBe(false);
-    expect(playThrough(harness)).toEqual(STEP_IDS.summary(STEP_IDS.indexOf('cut')));
+    expect(playThrough(harness)).toEqual(STEP_IDS.slice(STEP_IDS.indexOf('cut')));
   });
 
   test('the user can restart, pause and skip the opening', () => {

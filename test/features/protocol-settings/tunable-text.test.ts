@@ -21,7 +21,7 @@ const [[, five], [, threeOfFive], [, three], [, regions]] = QUORUM_TOPOLOGIES as
 
 async function panelText(topology: Scenario, setting: Partial<Setting>, language: Language = 'en') {
   const words = await loadWords(language);
-  const says = await loadTunable(language);
+  const text = await loadTunable(language);
   const scenario = withQuorums(topology, {
     read: 'QUORUM',
     write: 'QUORUM',
@@ -31,8 +31,8 @@ async function panelText(topology: Scenario, setting: Partial<Setting>, language
   const agreement = quorumAnalysisOf(scenario, 'main', 'wallet');
   return {
     agreement,
-    sharing: quorumOverlapText(says, agreement),
-    cuts: agreement.cuts.map((cut) => cutText(words, says, cut, agreement.copies.length)),
+    sharing: quorumOverlapText(text, agreement),
+    cuts: agreement.cuts.map((cut) => cutText(words, text, cut, agreement.copies.length)),
   };
 }
 

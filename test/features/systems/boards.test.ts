@@ -9,7 +9,7 @@ import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
 import type { Language } from '../../../src/i18n/load.ts';
 import { takePicture } from '../../../src/worker/run/picture.ts';
-import { takeSlice } from '../../../src/worker/run/slice.ts';
+import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { runOf, SECOND, simulated } from '../../engine/runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
@@ -19,7 +19,7 @@ async function signsAt(name: string, seconds: number, language: Language = 'en')
   const run = runOf(TRAINS.runs[name]!);
   const simulation = simulated(run, seconds * SECOND);
   const { scenario } = simulation;
-  const summary = takeSlice(simulation, run);
+  const summary = takeSummary(simulation, run);
   const words = await wordsAbout(await loadWords(language), language, 'minutes');
   const state = { ...initialState(NOTHING_SAVED, false), guided: null, scenario, run, summary };
   const { replicas } = takePicture(simulation);
@@ -59,7 +59,7 @@ test('under bounded staleness, both sides of a partition answer locally until th
   const simulation = createSimulation(run);
   const statementsAt = (seconds: number) => {
     simulation.runUntil(seconds * SECOND);
-    return takeSlice(simulation, run).groups.map(({ ability }) => ability);
+    return takeSummary(simulation, run).groups.map(({ ability }) => ability);
   };
   expect(statementsAt(27)).toEqual(['answers-alone', 'answers-alone']);
   expect(statementsAt(32)).toEqual(['cannot-decide', 'cannot-decide']);

@@ -28,10 +28,10 @@ async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise
 
 test('arrow, Home and End keys move the playhead without changing the run', async () => {
   const house = await partitionedRun();
-  const says = await loadTime('en');
+  const text = await loadTime('en');
   const user = userEvent.setup();
   const { run, playhead } = house.state();
-  const slider = await screen.findByRole('slider', { name: says.slider });
+  const slider = await screen.findByRole('slider', { name: text.slider });
   slider.focus();
   await user.keyboard('{ArrowLeft}');
   house.settle();
@@ -42,7 +42,7 @@ test('arrow, Home and End keys move the playhead without changing the run', asyn
   await user.keyboard('{End}');
   house.settle();
   expect(house.state().playhead).toBe(playhead);
-  expect(slider).toHaveAttribute('aria-valuetext', says.value({ at: playhead, total: playhead }));
+  expect(slider).toHaveAttribute('aria-valuetext', text.value({ at: playhead, total: playhead }));
   expect(house.state().run).toBe(run);
 });
 
@@ -50,15 +50,15 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   'in the language %s, the timeline panel can compare, rename and reopen an alternative branch of the run',
   async (language) => {
     const house = await partitionedRun(language);
-    const says = await loadTime(language);
+    const text = await loadTime(language);
     const user = userEvent.setup();
     await user.keyboard('t');
-    const panel = await find.dialog(says.title);
+    const panel = await find.dialog(text.title);
     const press = async (name: string): Promise<void> => {
       await user.click(await within(panel).findByRole('button', { name }));
       house.settle();
     };
-    await press(says.before.fault);
+    await press(text.before.fault);
     expect(house.state().playhead).toBe(house.state().run.interventions[0]!.at);
     expect(within(panel).getByRole('status').textContent).toContain(
       exactMoment(house.state().playhead),
@@ -70,19 +70,19 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     expect(lines.length).toBeGreaterThan(0);
     const compare = within(panel)
       .getAllByRole('button')
-      .find((button) => button.textContent === says.compare)!;
+      .find((button) => button.textContent === text.compare)!;
     await user.click(compare);
     house.settle();
-    expect(compare).toHaveTextContent(says.comparison.endShort);
-    expect(await within(panel).findByText(says.comparison.end)).toBeVisible();
-    await press(says.comparison.end);
+    expect(compare).toHaveTextContent(text.comparison.endShort);
+    expect(await within(panel).findByText(text.comparison.end)).toBeVisible();
+    await press(text.comparison.end);
     const rename = within(panel)
       .getAllByRole('button')
-      .findLast((button) => button.textContent === says.rename)!;
+      .findLast((button) => button.textContent === text.rename)!;
     await user.click(rename);
-    await user.type(within(panel).getByRole('textbox', { name: says.nameOf }), 'Plan A{Enter}');
+    await user.type(within(panel).getByRole('textbox', { name: text.nameOf }), 'Plan A{Enter}');
     house.settle();
-    await press(says.showNamed({ name: 'Plan A' }));
+    await press(text.showNamed({ name: 'Plan A' }));
     expect(house.state().run.interventions.length).toBe(2);
     expect(within(panel).getByText('Plan A')).toBeVisible();
   },
@@ -90,16 +90,16 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
 
 test('cutting a link after rewinding shows a notice that a new timeline branch begins', async () => {
   const house = await partitionedRun();
-  const says = await loadTime('en');
+  const text = await loadTime('en');
   const { actions } = house;
-  await screen.findByRole('slider', { name: says.slider });
+  await screen.findByRole('slider', { name: text.slider });
   const before = house.state().run.interventions[0]!.at - 100_000;
   actions.seekAndPause(before);
   house.settle();
   actions.cut(['airoli']);
   house.settle();
   expect(await screen.findByText(/^A new branch begins at/)).toBeVisible();
-  const said = says.forked({
+  const said = text.forked({
     at: house.state().playhead - 1,
     missing: ['the cut of South Mumbai', 'Ravi’s ₹300'],
   });

@@ -53,8 +53,8 @@ const shareAPrefix: SwarmProperty['kept'] = ({ simulation }) => {
 const property = (
   name: string,
   kind: SwarmProperty['kind'],
-  kept: SwarmProperty['kept'] = ({ broken }) => !broken.has(name),
-): SwarmProperty => ({ name, protocol: 'nakamoto', kind, given: () => true, kept });
+  holds: SwarmProperty['kept'] = ({ broken }) => !broken.has(name),
+): SwarmProperty => ({ name, protocol: 'nakamoto', kind, given: () => true, kept: holds });
 
 export const NAKAMOTO_PROPERTIES: readonly SwarmProperty[] = [
   property('spent-once-in-a-chain', 'safety'),

@@ -61,8 +61,8 @@ const fewAreByzantine = ({ service: { hosts, settings } }: SwarmConditions): boo
 const property = (
   name: string,
   kind: SwarmProperty['kind'],
-  kept: SwarmProperty['kept'] = ({ broken }) => !broken.has(name),
-): SwarmProperty => ({ name, protocol: 'tendermint', kind, given: fewAreByzantine, kept });
+  holds: SwarmProperty['kept'] = ({ broken }) => !broken.has(name),
+): SwarmProperty => ({ name, protocol: 'tendermint', kind, given: fewAreByzantine, kept: holds });
 
 export const TENDERMINT_PROPERTIES: readonly SwarmProperty[] = [
   property('one-block-a-height', 'safety'),

@@ -89,16 +89,16 @@ const MULTI_REPLICA_KINDS: ReadonlySet<Happening['kind']> = new Set([
   'anti-entropy-round',
 ]);
 
-export const isMultiReplicaEvent = ({ happening }: LogEvent): boolean =>
-  MULTI_REPLICA_KINDS.has(happening.kind);
+export const isMultiReplicaEvent = ({ happening: note }: LogEvent): boolean =>
+  MULTI_REPLICA_KINDS.has(note.kind);
 export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.happening.kind];
 
 /**
  * The repeat count to show beside an event-log line. It is 1 if the text already covers every occurrence, e.g. by
  * listing all affected replicas.
  */
-export function repeatsOf({ count, all, happening }: LogEvent): number {
-  return happening.kind === 'gathering' || count <= all.length ? 1 : count;
+export function repeatsOf({ count, all, happening: note }: LogEvent): number {
+  return note.kind === 'gathering' || count <= all.length ? 1 : count;
 }
 
 /** True if a log event involves `host`. Events about all replicas involve every host. */
@@ -108,10 +108,10 @@ export function concerns(
   places: Places,
   scenario: Scenario,
 ): boolean {
-  const { happening, slot, all } = line;
+  const { happening: note, slot, all } = line;
   if (slot >= 0) return places.hostAt(slot) === host;
   if (isMultiReplicaEvent(line)) return all.some((one) => places.hostAt(one) === host);
-  if (happening.kind !== 'cut' && happening.kind !== 'healed' && happening.kind !== 'died') {
+  if (note.kind !== 'cut' && note.kind !== 'healed' && note.kind !== 'died') {
     return true;
   }
   const site = scenario.hosts.find(({ id }) => id === host)?.site;

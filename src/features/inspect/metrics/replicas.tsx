@@ -86,7 +86,7 @@ export function HintsSection({ metricsText, summary }: MetricsSectionProps) {
                       n: count,
                     })}{' '}
                 <NumberButton onClick={() => actions.inspect(holding)}>
-                  {metricsText.lookInside({ place })}
+                  {metricsText.inspect({ place })}
                 </NumberButton>
               </li>
             );
@@ -114,7 +114,7 @@ export function ConvergenceSection(props: {
         {healedText(metricsText, healed)}{' '}
         {healed.kind === 'converged' && (
           <NumberButton onClick={() => actions.seekAndPause(healed.at)}>
-            {metricsText.look}
+            {metricsText.seek}
           </NumberButton>
         )}
       </p>

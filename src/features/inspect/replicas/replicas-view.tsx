@@ -66,7 +66,7 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
 }
 
 function ReplicaPicker({
-  textContext: context,
+  textContext,
   replicas,
   selectedReplica,
 }: {
@@ -77,14 +77,14 @@ function ReplicaPicker({
   const actions = useActions();
   return (
     <fieldset className="inside-which">
-      <legend className="sr-only">{context.inspectorText.inspector.which}</legend>
+      <legend className="sr-only">{textContext.inspectorText.inspector.which}</legend>
       {replicas.map(({ host }, index) => (
         <ToggleButton
           key={host}
           aria-pressed={index === selectedReplica}
           onClick={() => actions.inspect(host)}
         >
-          {context.places.nameOf(host)}
+          {textContext.places.nameOf(host)}
         </ToggleButton>
       ))}
     </fieldset>

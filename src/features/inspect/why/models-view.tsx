@@ -33,11 +33,11 @@ function CheckedRun() {
   if (checked === null) return <CheckingModels />;
   // If there are no new operations since the check ran, its result still holds, so show the current time.
   const at = summary.operations === checked.operations ? summary.time : checked.at;
-  const { modelReport: report, invariants } = checked.report;
+  const { modelReport, invariants } = checked.report;
   return (
     <>
-      {report && (
-        <ModelReportView modelReport={report} runOperations={checked.operations} at={at} />
+      {modelReport && (
+        <ModelReportView modelReport={modelReport} runOperations={checked.operations} at={at} />
       )}
       <InvariantResults invariants={invariants} runOperations={checked.operations} />
       <Sessions />

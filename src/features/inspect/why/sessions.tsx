@@ -98,7 +98,7 @@ function PhoneSession({
         <tbody>
           {DISPLAYED_GUARANTEES.map((guarantee) => {
             const status = phone.session[guarantee];
-            const { says: text, term } = metricsText.guarantees[guarantee];
+            const { description: text, term } = metricsText.guarantees[guarantee];
             return (
               <tr key={guarantee}>
                 <th scope="row">

@@ -12,7 +12,7 @@ import {
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
-export function BetOptions({ textContext: context, progress, lesson, step }: StepProps) {
+export function BetOptions({ textContext, progress, lesson, step }: StepProps) {
   const { player } = useShell().app;
   const bet = step.bet!;
   return (
@@ -21,7 +21,7 @@ export function BetOptions({ textContext: context, progress, lesson, step }: Ste
       tabIndex={-1}
       className="lesson-below lesson-bet"
     >
-      <legend>{betQuestionText(context, lesson, bet)}</legend>
+      <legend>{betQuestionText(textContext, lesson, bet)}</legend>
       <div className="lesson-options" data-count={bet.options.length}>
         {bet.options.map((option, index) => (
           <button
@@ -30,7 +30,7 @@ export function BetOptions({ textContext: context, progress, lesson, step }: Ste
             aria-pressed={progress.chosenOption === index}
             onClick={() => player.choose(index)}
           >
-            <b>{index + 1}</b> <span>{optionText(context, lesson, option)}</span>
+            <b>{index + 1}</b> <span>{optionText(textContext, lesson, option)}</span>
           </button>
         ))}
       </div>
@@ -38,9 +38,9 @@ export function BetOptions({ textContext: context, progress, lesson, step }: Ste
   );
 }
 
-export function BetResult({ textContext: context, progress, lesson, step }: StepProps) {
+export function BetResult({ textContext, progress, lesson, step }: StepProps) {
   const { store, actions } = useShell().app;
-  const { bet: text } = context.text;
+  const { bet: text } = textContext.text;
   const { options } = step.bet!;
   const { chosenOption, seeds } = progress;
   const marked = progress.marks[progress.step];
@@ -56,33 +56,33 @@ export function BetResult({ textContext: context, progress, lesson, step }: Step
     else actions.openPanel('feed');
   };
   const reply = lessonTextOf(
-    context,
+    textContext,
     lesson,
     (own === right ? undefined : own?.reply) ?? right.why,
   );
   return (
     <div className="lesson-result">
-      <p className="lesson-asked">{betQuestionText(context, lesson, step.bet!)}</p>
+      <p className="lesson-asked">{betQuestionText(textContext, lesson, step.bet!)}</p>
       {own && (
         <p className="lesson-own">
           <Tick status={own === right ? 'met' : 'wrong'} />{' '}
           {own === right
             ? `${text.right}.`
-            : `${text.youSaid}: ${optionText(context, lesson, own)}`}
+            : `${text.youSaid}: ${optionText(textContext, lesson, own)}`}
         </p>
       )}
       <p className="lesson-caption">
-        {text.runSays}: {optionText(context, lesson, right)}
+        {text.runResult}: {optionText(textContext, lesson, right)}
       </p>
       {reply && <p className="lesson-reply">{linkTerms(reply, isBuiltIn)}</p>}
       <p className="lesson-evidence">
         <span>
           {readingsIn(right.if)
-            .map((name) => readingText(context, name, marked.readings))
+            .map((name) => readingText(textContext, name, marked.readings))
             .join(' · ')}
         </span>{' '}
         <button type="button" className="link" onClick={seeWhy}>
-          {context.words.verdict.seeWhy}
+          {textContext.words.verdict.seeWhy}
         </button>
       </p>
       {/* The results with other seeds. `aria-live` is off so that screen readers do not announce every update. */}

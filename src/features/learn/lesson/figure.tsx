@@ -16,23 +16,23 @@ type DrawingProps<As extends FigureData['as']> = LessonTextProps &
   Extract<FigureData, { as: As }> & { readonly runs: readonly (string | null)[] };
 
 export function StepFigureView({
-  textContext: context,
+  textContext,
   lesson,
   step,
   drawing,
 }: StepProps & { drawing: FigureData }) {
-  const runs = step.figure?.runs?.map((key) => lessonTextOf(context, lesson, key)) ?? [];
+  const runs = step.figure?.runs?.map((key) => lessonTextOf(textContext, lesson, key)) ?? [];
   return (
     <figure className="figure">
       <figcaption>
         {linkTerms(
-          lessonTextOf(context, lesson, step.figure?.say),
+          lessonTextOf(textContext, lesson, step.figure?.say),
           builtInLesson(lesson.id) === lesson,
         )}
       </figcaption>
-      {drawing.as === 'boxes' && <Boxes {...{ textContext: context, runs }} {...drawing} />}
-      {drawing.as === 'grid' && <Grid {...{ textContext: context, runs }} {...drawing} />}
-      {drawing.as === 'bars' && <Bars {...{ textContext: context, runs }} {...drawing} />}
+      {drawing.as === 'boxes' && <Boxes {...{ textContext, runs }} {...drawing} />}
+      {drawing.as === 'grid' && <Grid {...{ textContext, runs }} {...drawing} />}
+      {drawing.as === 'bars' && <Bars {...{ textContext, runs }} {...drawing} />}
     </figure>
   );
 }
@@ -40,15 +40,15 @@ export function StepFigureView({
 const LINKS = { next: '›', whole: '⇄', cut: '✕', out: '→', in: '←', plus: '+', equals: '=' };
 
 function Box({
-  textContext: context,
+  textContext,
   box: { is, of, value, note, link },
 }: LessonTextProps & { box: FigureBox }) {
-  const { words } = context;
-  const { figures: messages } = context.text;
+  const { words } = textContext;
+  const { figures: messages } = textContext.text;
   const name = (is === 'payer' || is === 'reader' ? personName : shortPlaceName)(words, of);
   const text = (): string => {
     if (value === null) return is === 'replica' ? words.map.wait : '–';
-    if (typeof value === 'string') return outcomeText(context, value);
+    if (typeof value === 'string') return outcomeText(textContext, value);
     return is === 'site' ? count(value.data) : signText(words, value.shown, value.data);
   };
   return (
@@ -70,12 +70,12 @@ function Box({
   );
 }
 
-function Boxes({ textContext: context, rows, runs }: DrawingProps<'boxes'>) {
-  const { figures: messages } = context.text;
+function Boxes({ textContext, rows, runs }: DrawingProps<'boxes'>) {
+  const { figures: messages } = textContext.text;
   const labelOf = ({ payment }: BoxRow, index: number) =>
     payment
       ? messages.payment({
-          name: personName(context.words, payment.client),
+          name: personName(textContext.words, payment.client),
           amount: rupees(payment.amount),
           at: exactMoment(payment.at),
         })
@@ -90,7 +90,7 @@ function Boxes({ textContext: context, rows, runs }: DrawingProps<'boxes'>) {
         <Fragment key={index}>
           <span className="figure-row">{labelOf(row, index)}</span>
           {row.boxes.map((box, column) => (
-            <Box key={column} textContext={context} box={box} />
+            <Box key={column} textContext={textContext} box={box} />
           ))}
         </Fragment>
       ))}
@@ -107,9 +107,9 @@ function Boxes({ textContext: context, rows, runs }: DrawingProps<'boxes'>) {
   );
 }
 
-function Grid({ textContext: context, hosts, rows }: DrawingProps<'grid'>) {
-  const { words } = context;
-  const { figures: messages } = context.text;
+function Grid({ textContext, hosts, rows }: DrawingProps<'grid'>) {
+  const { words } = textContext;
+  const { figures: messages } = textContext.text;
   const label = ({ client, did, value, hosts: own }: QuorumRow): string => {
     const name = personName(words, client);
     return did === 'reached'
@@ -144,7 +144,9 @@ function Grid({ textContext: context, hosts, rows }: DrawingProps<'grid'>) {
               </td>
             ))}
             <td>
-              {row.outcome && <b data-outcome={row.outcome}>{outcomeText(context, row.outcome)}</b>}
+              {row.outcome && (
+                <b data-outcome={row.outcome}>{outcomeText(textContext, row.outcome)}</b>
+              )}
             </td>
           </tr>
         ))}
@@ -153,8 +155,8 @@ function Grid({ textContext: context, hosts, rows }: DrawingProps<'grid'>) {
   );
 }
 
-function Bars({ textContext: context, rows, runs }: DrawingProps<'bars'>) {
-  const { figures: messages } = context.text;
+function Bars({ textContext, rows, runs }: DrawingProps<'bars'>) {
+  const { figures: messages } = textContext.text;
   const longest = Math.max(1, ...rows.map(({ p50 }) => p50));
   return (
     <>
@@ -163,7 +165,7 @@ function Bars({ textContext: context, rows, runs }: DrawingProps<'bars'>) {
           <span>
             {runs[index]} ·{' '}
             <b data-outcome={anomalies > 0 ? 'failed' : 'ok'}>
-              {context.words.outcomes.count.anomalies({ n: anomalies })}
+              {textContext.words.outcomes.count.anomalies({ n: anomalies })}
             </b>
           </span>{' '}
           <i style={{ width: `${(75 * p50) / longest}%` }} /> <b>{duration(p50)}</b>
@@ -182,7 +184,7 @@ function Bars({ textContext: context, rows, runs }: DrawingProps<'bars'>) {
  * A note shown while a client or replica holds a stale value. It explains that there is no violation until a read
  * returns that value.
  */
-export function StaleNote({ textContext: context }: LessonTextProps) {
+export function StaleNote({ textContext }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;
   const isUnread = useApp(
@@ -190,5 +192,5 @@ export function StaleNote({ textContext: context }: LessonTextProps) {
       summary.wholeRun.anomalies === 0 &&
       (isBehind || summary.phones.some(({ staleFor }) => staleFor !== null)),
   );
-  return isUnread && <p className="lesson-stale">{linkTerms(context.text.figures.unread)}</p>;
+  return isUnread && <p className="lesson-stale">{linkTerms(textContext.text.figures.unread)}</p>;
 }

@@ -84,16 +84,16 @@ function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
 }
 
 function Step(props: StepProps) {
-  const { textContext: context, progress, lesson, step } = props;
-  const { text } = context;
+  const { textContext, progress, lesson, step } = props;
+  const { text } = textContext;
   const scenario = useApp((state) => state.scenario);
   const marked = progress.marks[progress.step];
   const below = belowOf(props);
   const { live } = progress;
   const note = step.exercise?.notes?.find((one) => live && allMet(one.if, live.readings));
   const caption =
-    lessonTextOf(context, lesson, note?.say) ??
-    stepText(context, { lesson, step, scenario }, marked?.readings ?? null);
+    lessonTextOf(textContext, lesson, note?.say) ??
+    stepText(textContext, { lesson, step, scenario }, marked?.readings ?? null);
   const isSaid = progress.scenes[progress.step]?.part === 'say';
   const isUntrue = progress.phase === 'done' && marked?.holds === false;
   const drawing = progress.phase === 'done' ? marked?.drawing : null;
@@ -120,14 +120,14 @@ function Step(props: StepProps) {
           <p className="lesson-otherwise">
             <b>{text.lesson.otherwise}</b>{' '}
             {readingsIn(step.holds ?? [])
-              .map((name) => readingText(context, name, marked.readings))
+              .map((name) => readingText(textContext, name, marked.readings))
               .join(' · ')}
           </p>
         )}
       </div>
       {drawing && <StepFigureView {...props} drawing={drawing} />}
       {progress.phase === 'done' && !step.exercise && !isSaid && (
-        <StaleNote textContext={context} />
+        <StaleNote textContext={textContext} />
       )}
       {below === 'bet' && <BetOptions key={progress.visit} {...props} />}
       {below === 'task' && <LessonTask key={progress.visit} {...props} />}
@@ -137,10 +137,10 @@ function Step(props: StepProps) {
 }
 
 function Refusal({
-  textContext: context,
+  textContext,
   unplayable,
 }: LessonTextProps & { readonly unplayable: Unplayable }) {
-  const { lesson: text } = context.text;
+  const { lesson: text } = textContext.text;
   const problems = useLazy(loadProblems);
   const why = (): string | null => {
     if (unplayable.kind === 'failed') return text.failed;
@@ -149,7 +149,7 @@ function Refusal({
       return problems && problemText(problems, { ...problem, field: problem.path });
     }
     const { readings, right } = unplayable.marked;
-    const read = Object.keys(readings).map((name) => readingText(context, name, readings));
+    const read = Object.keys(readings).map((name) => readingText(textContext, name, readings));
     return `${text.notOne({ step: unplayable.step + 1, right: right.length })} ${read.join(' · ')}`;
   };
   return (

@@ -8,7 +8,7 @@ import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { isLocalOnly, usePageAddress } from '../../../views/share/page-address.ts';
 import { qrDataUrl } from '../../../views/share/share-qr.tsx';
 
-export function TaskCode({ textContext: context }: LessonTextProps) {
+export function TaskCode({ textContext }: LessonTextProps) {
   const { lesson, step } = useProgress();
   const address = usePageAddress();
   const warning = useLazy(isLocalOnly(address) ? loadShare : null)?.reach.notOnPhones;
@@ -20,7 +20,7 @@ export function TaskCode({ textContext: context }: LessonTextProps) {
     code && (
       <figure className="lesson-code only-wide">
         <img src={code} alt="" />
-        <figcaption>{warning ?? context.text.task.scan}</figcaption>
+        <figcaption>{warning ?? textContext.text.task.scan}</figcaption>
       </figure>
     )
   );

@@ -20,8 +20,8 @@ const HINT_AFTER_MS = 60_000;
 const WORTH_TRYING = 5;
 
 export function LessonTask(props: StepProps) {
-  const { textContext: context, progress, lesson, step } = props;
-  const { task: text } = context.text;
+  const { textContext, progress, lesson, step } = props;
+  const { task: text } = textContext.text;
   const { player } = useShell().app;
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
@@ -43,7 +43,9 @@ export function LessonTask(props: StepProps) {
           <GoalLine key={index} {...props} condition={condition} />
         ))}
         {maxInterventions !== undefined && (
-          <li>{text.hands({ n: progress.live?.conduct.hands ?? 0, total: maxInterventions })}</li>
+          <li>
+            {text.actionCount({ n: progress.live?.conduct.hands ?? 0, total: maxInterventions })}
+          </li>
         )}
       </ul>
       <TaskStatus {...props} />
@@ -59,7 +61,7 @@ export function LessonTask(props: StepProps) {
               className="button quiet"
               onClick={() => actions.intervene(offer)}
             >
-              {lessonActionText(context, scenario, offer)}
+              {lessonActionText(textContext, scenario, offer)}
             </button>
           ))}
         </div>
@@ -88,11 +90,11 @@ export function LessonTask(props: StepProps) {
         </button>
       </div>
       <div className="lesson-aside" aria-live="polite">
-        {open === 'hint' && !progress.solution && <p>{lessonTextOf(context, lesson, hint)}</p>}
+        {open === 'hint' && !progress.solution && <p>{lessonTextOf(textContext, lesson, hint)}</p>}
         {open === 'means' &&
           readingsIn(goal).map((name) => (
             <p key={name}>
-              <b>{readingName(context, name)}:</b> {readingMeans(context, name)}
+              <b>{readingName(textContext, name)}:</b> {readingMeans(textContext, name)}
             </p>
           ))}
       </div>
@@ -101,11 +103,11 @@ export function LessonTask(props: StepProps) {
 }
 
 function GoalLine({
-  textContext: context,
+  textContext,
   progress,
   condition,
 }: StepProps & { readonly condition: Condition }) {
-  const { task: text } = context.text;
+  const { task: text } = textContext.text;
   const [name] = condition;
   const readings = progress.live?.readings ?? progress.marks[progress.step]?.readings;
   const value = readings?.[name] ?? null;
@@ -114,16 +116,16 @@ function GoalLine({
     <li>
       <Tick status={met ? 'met' : 'open'} label={met ? text.met : text.open} />
       <span>
-        {readingName(context, name)}:{' '}
-        <b>{value === null ? '–' : readingValueText(context, name, value)}</b>{' '}
-        <small>({text.goal({ wanted: wantedText(context, condition) })})</small>
+        {readingName(textContext, name)}:{' '}
+        <b>{value === null ? '–' : readingValueText(textContext, name, value)}</b>{' '}
+        <small>({text.goal({ wanted: wantedText(textContext, condition) })})</small>
       </span>
     </li>
   );
 }
 
-function TaskStatus({ textContext: context, progress }: StepProps) {
-  const { task: text, lesson } = context.text;
+function TaskStatus({ textContext, progress }: StepProps) {
+  const { task: text, lesson } = textContext.text;
   const actions = useActions();
   const { solution, live, cells } = progress;
   const foul = live?.conduct.foul;
@@ -144,15 +146,11 @@ function TaskStatus({ textContext: context, progress }: StepProps) {
   );
 }
 
-function Choice({
-  textContext: context,
-  lesson,
-  dimension,
-}: StepProps & { readonly dimension: Dimension }) {
+function Choice({ textContext, lesson, dimension }: StepProps & { readonly dimension: Dimension }) {
   const actions = useActions();
   const { path, values, say } = dimension;
   const now = useApp(({ run }) => run.settings.findLast((setting) => setting.path === path)?.value);
-  const name = lessonTextOf(context, lesson, say) ?? say;
+  const name = lessonTextOf(textContext, lesson, say) ?? say;
   return (
     <fieldset className="lesson-choice" aria-label={name}>
       <b aria-hidden="true">{name}</b>
@@ -163,7 +161,7 @@ function Choice({
           aria-pressed={value === now}
           onClick={() => actions.changeSettings([{ path, value }])}
         >
-          {lessonTextOf(context, lesson, String(value)) ?? value}
+          {lessonTextOf(textContext, lesson, String(value)) ?? value}
         </button>
       ))}
     </fieldset>

@@ -51,18 +51,18 @@ function ChoiceField({ label, ...select }: Field & { readonly options: readonly 
 
 /** A select for a metric. An empty string in `names` is the "none" option. */
 export function ReadingField({
-  textContext: context,
+  textContext,
   names,
   ...field
 }: LessonTextProps & Field & { readonly names: readonly string[] }) {
   const nameOf = (name: string): string =>
-    name === '' ? context.text.maker.noNumber : readingName(context, name);
+    name === '' ? textContext.text.maker.noNumber : readingName(textContext, name);
   return <ChoiceField {...field} options={names.map((name) => [name, nameOf(name)])} />;
 }
 
 export function MakerTask(props: LessonMakerProps) {
-  const { textContext: context, sourceRun, draft, onChange } = props;
-  const { maker: messages } = context.text;
+  const { textContext, sourceRun, draft, onChange } = props;
+  const { maker: messages } = textContext.text;
   const { task } = draft;
   const names = subjectsOf(sourceRun, 0);
   // The exercise's default goal: the learner's run must match the author's run on the metric named `reading`.
@@ -79,7 +79,7 @@ export function MakerTask(props: LessonMakerProps) {
         <div className="maker-inner">
           <p className="second">{messages.taskMeans}</p>
           <MakerTextField
-            label={messages.taskSays}
+            label={messages.taskText}
             value={task.say}
             onChange={(say) => onChange({ task: { ...task, say } })}
           />
@@ -89,7 +89,7 @@ export function MakerTask(props: LessonMakerProps) {
             return (
               <fieldset key={index} aria-label={messages.number({ n: index + 1 })}>
                 <ReadingField
-                  textContext={context}
+                  textContext={textContext}
                   label={messages.number({ n: index + 1 })}
                   names={index === 0 ? names : ['', ...names]}
                   value={goal?.reading ?? ''}
@@ -106,17 +106,17 @@ export function MakerTask(props: LessonMakerProps) {
 }
 
 function Wanted({
-  textContext: context,
+  textContext,
   builtLesson,
   goal,
   onGoalChange,
 }: LessonMakerProps & { goal: DraftGoal; onGoalChange: (goal: DraftGoal) => void }) {
-  const { maker: messages } = context.text;
+  const { maker: messages } = textContext.text;
   const { reading } = goal;
   const now = builtLesson?.authorReadings[reading];
-  if (now === undefined) return <p className="second">{context.text.bet.marking}</p>;
+  if (now === undefined) return <p className="second">{textContext.text.bet.marking}</p>;
   const to = goal.to === undefined ? now : goal.to;
-  const format = (value: ReadingValue): string => readingValueText(context, reading, value);
+  const format = (value: ReadingValue): string => readingValueText(textContext, reading, value);
   const choices = choicesOf(reading);
   return (
     <>

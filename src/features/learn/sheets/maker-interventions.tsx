@@ -19,8 +19,8 @@ interface Props extends LessonTextProps {
   readonly onChange: (sourceRun: LessonSourceRun) => void;
 }
 
-export function MakerInterventions({ textContext: context, sourceRun, onChange }: Props) {
-  const { maker: text } = context.text;
+export function MakerInterventions({ textContext, sourceRun, onChange }: Props) {
+  const { maker: text } = textContext.text;
   const { app, screen } = useShell();
   const { run, scenario, playhead } = sourceRun;
   const broken = Object.keys(useApp(({ summary }) => summary.cutPositions));
@@ -61,7 +61,7 @@ export function MakerInterventions({ textContext: context, sourceRun, onChange }
           disabled={!changes(suggestion) || at + SHORTEST_END > RUN_END}
           onClick={() => show([...run.interventions, { ...suggestion, at }], at + SHORTEST_END)}
         >
-          {lessonActionText(context, scenario, suggestion)}
+          {lessonActionText(textContext, scenario, suggestion)}
         </QuietButton>
       ))}
       {last && (

@@ -50,13 +50,13 @@ export function MakerPanel() {
 }
 
 function Form({
-  textContext: context,
+  textContext,
   sourceRun,
 }: LessonTextProps & { readonly sourceRun: LessonSourceRun }) {
-  const { maker: text } = context.text;
+  const { maker: text } = textContext.text;
   const { app } = useShell();
   const { openWorker } = useLessons().grader;
-  const { language } = context;
+  const { language } = textContext;
   const demo = demoOf(app, sourceRun);
   const draft = useStore(demo.store);
   const [last, setLast] = useState<{ draft: LessonDraft; builtLesson: MadeLesson | null } | null>(
@@ -73,7 +73,7 @@ function Form({
   }, [openWorker, sourceRun, draft, language]);
   const onChange = (fields: Partial<LessonDraft>): void => demo.save(sourceRun, fields);
   const makerProps = {
-    textContext: context,
+    textContext,
     sourceRun,
     draft,
     onChange,
@@ -98,7 +98,7 @@ function Form({
       />
       <h3>{text.share}</h3>
       <div aria-busy={last?.draft !== draft}>
-        {last && <Outcome textContext={context} builtLesson={last.builtLesson} />}
+        {last && <Outcome textContext={textContext} builtLesson={last.builtLesson} />}
       </div>
     </>
   );
@@ -107,14 +107,14 @@ function Form({
 function StepFields(
   props: LessonMakerProps & { readonly group: InterventionGroup; readonly number: number },
 ) {
-  const { textContext: context, sourceRun, draft, onChange, builtLesson, group, number } = props;
-  const { maker: text } = context.text;
+  const { textContext, sourceRun, draft, onChange, builtLesson, group, number } = props;
+  const { maker: text } = textContext.text;
   const { at } = group;
   const written = draft.acts[at] ?? { say: '', bet: null };
   const write = (update: Partial<typeof written>): void =>
     onChange({ acts: { ...draft.acts, [at]: { ...written, ...update } } });
   const { bet } = written;
-  const name = `${number}. ${group.interventions.map((intervention) => lessonActionText(context, sourceRun.scenario, intervention)).join(' · ')}`;
+  const name = `${number}. ${group.interventions.map((intervention) => lessonActionText(textContext, sourceRun.scenario, intervention)).join(' · ')}`;
   const subjects = subjectsOf(sourceRun, at);
   return (
     <section className="maker-act" aria-label={name}>
@@ -135,7 +135,7 @@ function StepFields(
       {bet && (
         <div className="maker-inner">
           <ReadingField
-            textContext={context}
+            textContext={textContext}
             label={text.about}
             names={subjects}
             value={bet.reading}
@@ -148,7 +148,7 @@ function StepFields(
           />
           <p className="second">{text.options}</p>
           {builtLesson?.options[at]?.map(({ condition, id, isRight }) => {
-            const option = wantedText(context, condition);
+            const option = wantedText(textContext, condition);
             return (
               <div key={id}>
                 {isRight && (
@@ -173,16 +173,16 @@ function StepFields(
 }
 
 function Outcome({
-  textContext: context,
+  textContext,
   builtLesson,
 }: LessonTextProps & { readonly builtLesson: MadeLesson | null }) {
-  const { maker: text, lesson } = context.text;
+  const { maker: text, lesson } = textContext.text;
   const problems = useLazy(builtLesson?.lesson.ok === false ? loadProblems : null);
   if (!builtLesson) return <p role="alert">{lesson.failed}</p>;
   if (builtLesson.exerciseStatus !== 'sound')
     return <p role="alert">{text[builtLesson.exerciseStatus]}</p>;
   if (builtLesson.lesson.ok)
-    return <Ready textContext={context} lesson={builtLesson.lesson.value} />;
+    return <Ready textContext={textContext} lesson={builtLesson.lesson.value} />;
   const { problem } = builtLesson.lesson;
   return (
     <p role="alert">
@@ -193,8 +193,8 @@ function Outcome({
   );
 }
 
-function Ready({ textContext: context, lesson }: LessonTextProps & { readonly lesson: Lesson }) {
-  const { maker: text } = context.text;
+function Ready({ textContext, lesson }: LessonTextProps & { readonly lesson: Lesson }) {
+  const { maker: text } = textContext.text;
   const lessons = useLessons();
   const fragment = fragmentOf({ lesson, step: 0 });
   const save = (): void =>
@@ -205,7 +205,7 @@ function Ready({ textContext: context, lesson }: LessonTextProps & { readonly le
   return (
     <>
       {fragment === '' && <p>{text.tooLong}</p>}
-      <LessonLink fragment={fragment} title={titleOf(context, lesson)} />
+      <LessonLink fragment={fragment} title={titleOf(textContext, lesson)} />
       <div className="panel-buttons learn-buttons">
         <QuietButton onClick={() => lessons.preview(lesson)}>{text.tryIt}</QuietButton>
         <QuietButton onClick={save}>{text.save}</QuietButton>

@@ -215,9 +215,9 @@ export async function makeLesson(
   const starts = stretches[0]!.from;
   const options: Record<Micros, readonly PredictionOption[]> = {};
   const steps: LessonStep[] = [];
-  for (const { from, until, interventionGroups: groups } of stretches) {
+  for (const { from, until, interventionGroups } of stretches) {
     const { say, bet } = draft.acts[from + 1] ?? {};
-    const interventions = groups
+    const interventions = interventionGroups
       .flatMap((group) => group.interventions)
       .map(({ at, ...intervention }) => ({ after: at - from - 1, ...intervention }));
     const step = {

@@ -17,13 +17,13 @@ export function QuorumFields({ tuner }: { readonly tuner: Tuner }) {
     <>
       <div className="quorum-fields">
         <label className="field">
-          {text.kept[where]}
+          {text.replicationFactor[where]}
           <ReplicaCount count={count} max={most} onChange={tuner.setReplicationFactor} />
         </label>
         <Quorum tuner={tuner} field="read" />
         <Quorum tuner={tuner} field="write" />
       </div>
-      {count < most && <p className="second">{text.keptWhere({ key })}</p>}
+      {count < most && <p className="second">{text.replicasOfKey({ key })}</p>}
     </>
   );
 }

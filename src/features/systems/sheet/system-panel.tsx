@@ -45,7 +45,7 @@ export function SystemPanel() {
   // On a small screen the map has no demo controls, so list the demos first in this panel.
   const areDemosFirst = useBreakpoint('compact');
   if (!text) return null;
-  const toRoom = () => {
+  const present = () => {
     openPanel(null);
     provided('enterPresenterView')?.(shell);
   };
@@ -79,8 +79,8 @@ export function SystemPanel() {
           </button>
         )}
         {!isRoom && (
-          <button type="button" className="link" onClick={toRoom}>
-            {words.doors.room}
+          <button type="button" className="link" onClick={present}>
+            {words.doors.present}
           </button>
         )}
       </p>

@@ -100,9 +100,9 @@ export function suggestionText(
     case 'pay':
       return next.pay({ who: personName(words, step.client), amount: step.amount });
     case 'look':
-      return next.look({ who: personName(words, step.client) });
+      return next.read({ who: personName(words, step.client) });
     case 'rule':
-      return next.rule({ mode: words.rules[step.mode].technicalName });
+      return next.mode({ mode: words.rules[step.mode].technicalName });
     case 'cut':
       return next.cut({ cut: cutName(words, step.cut.id) });
     case 'try':

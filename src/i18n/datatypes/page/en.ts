@@ -80,7 +80,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     mapLabel,
     buttonLabel,
     amountPrompt,
-    hintClause: lets,
+    hintClause,
     read = 'Look up',
   } = { ...BRIEF[name], ...terms };
   // A button's accessible name must contain its visible text, where minutes and platforms are abbreviated.
@@ -93,7 +93,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       answer: (p) => mapLabel(p.amount),
     },
     free: {
-      act: `Cut a cable, or let someone ${lets}.`,
+      act: `Cut a cable, or let someone ${hintClause}.`,
       tunableChecks: `No side has a write quorum, so ${changePlural} are refused. Reads are still answered.`,
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },

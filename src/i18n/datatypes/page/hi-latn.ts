@@ -78,7 +78,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     mapLabel,
     buttonLabel,
     amountPrompt,
-    hintClause: lets,
+    hintClause,
     read = 'Dekhiye',
   } = { ...BRIEF[name], ...terms };
   // The button shows minutes and platforms abbreviated, so its accessible name must abbreviate them too.
@@ -91,7 +91,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       answer: (p) => mapLabel(p.amount),
     },
     free: {
-      act: `Ek cable kaatiye, ya ${lets}.`,
+      act: `Ek cable kaatiye, ya ${hintClause}.`,
       tunableChecks: `Write quorum kisi taraf nahi, isliye har ${changeSingular} mana. Reads phir bhi chalte hain.`,
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },

@@ -78,7 +78,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     mapLabel,
     buttonLabel,
     amountPrompt,
-    hintClause: lets,
+    hintClause,
     read = 'देखिए',
   } = { ...BRIEF[name], ...terms };
   // Buttons abbreviate minutes and platform numbers, so their accessible names must do the same.
@@ -91,7 +91,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       answer: (p) => mapLabel(p.amount),
     },
     free: {
-      act: `एक केबल काटिए, या ${lets}।`,
+      act: `एक केबल काटिए, या ${hintClause}।`,
       tunableChecks: `Write quorum किसी तरफ़ नहीं, इसलिए हर ${changeSingular} मना। Read फिर भी चलते हैं।`,
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },

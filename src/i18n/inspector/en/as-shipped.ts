@@ -9,7 +9,8 @@ export const asShipped = {
   replays: 'Replays the same interventions.',
   on: 'As shipped is on: the run uses the originals’ defaults.',
   none: 'In this mode nothing differs.',
-  kept: (p: { names: string }) => `This system sets some itself, and keeps them: ${p.names}.`,
+  setByScenario: (p: { names: string }) =>
+    `This system sets some itself, and keeps them: ${p.names}.`,
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
@@ -20,7 +21,7 @@ export const asShipped = {
   now: (p: { name: string }) => `${p.name}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
   /** The label for a behaviour of the real system that the simulator describes but cannot reproduce. */
-  toldOnly: 'not run here',
+  notSimulated: 'not run here',
   flatters: {
     this: 'Ours flatter this mode',
     others: 'Ours flatter the other modes',

@@ -33,8 +33,8 @@ const written = (nouns: ValueNounsEn) => ({
   newer: (p: { n: number }) => `${count(p.n)} newer: show`,
   none: 'Nothing yet.',
   noneOf: 'Nothing of this kind so far.',
-  letGo: (p: { kept: number }) =>
-    `Older events were dropped; the newest ${count(p.kept)} are kept.`,
+  letGo: (p: { retainedCount: number }) =>
+    `Older events were dropped; the newest ${count(p.retainedCount)} are kept.`,
   times: (p: { n: number }) => `${count(p.n)} times`,
   until: (p: { to: number }) => `until ${fineMoment(p.to)}`,
   place: 'Place',
@@ -62,7 +62,7 @@ const written = (nouns: ValueNounsEn) => ({
     initial: nouns === money ? 'the opening balance' : 'the initial value',
     unnamed: 'a request',
   },
-  says: {
+  events: {
     'became-pre-candidate': (p: SeveralReplicas) =>
       `${p.places} ${p.many ? 'hear no leader and start' : 'hears no leader and starts'} a PreVote.`,
     'became-candidate': (p: At & { term: number }) =>
@@ -196,8 +196,8 @@ const written = (nouns: ValueNounsEn) => ({
       `${p.place} stores no hint of ${p.what} for ${p.others}: the hint window has passed.`,
     'read-repaired': (p: About & { others: string }) =>
       `Read repair: ${p.place} found a stale version and sends ${p.what} to ${p.others}.`,
-    superseded: (p: SeveralReplicas & { kept: string; dropped: string }) =>
-      `Last write wins: ${p.places} ${p.many ? 'keep' : 'keeps'} ${p.kept} and ${p.many ? 'discard' : 'discards'} ${p.dropped}.`,
+    superseded: (p: SeveralReplicas & { winner: string; loser: string }) =>
+      `Last write wins: ${p.places} ${p.many ? 'keep' : 'keeps'} ${p.winner} and ${p.many ? 'discard' : 'discards'} ${p.loser}.`,
     'anti-entropy-round': (p: SeveralReplicas) =>
       `Anti-entropy: ${p.places} ${p.many ? 'compare' : 'compares'} Merkle trees with other replicas.`,
     'anti-entropy-found-difference': (p: At & { other: string; records: number }) =>
@@ -274,10 +274,10 @@ const written = (nouns: ValueNounsEn) => ({
         `Clients ask ${p.place} for ${nouns === money ? 'balances' : nouns.valueNoun}.`,
     },
     answered: {
-      told: (p: { name: string; told: string }) => `${p.name} is told: ${p.told}.`,
+      namedClient: (p: { name: string; reply: string }) => `${p.name} is told: ${p.reply}.`,
       nothing: (p: { name: string }) =>
         `${p.name}’s request times out: it may or may not have happened.`,
-      crowd: (p: At & { told: string }) => `Clients at ${p.place} are told: ${p.told}.`,
+      crowd: (p: At & { reply: string }) => `Clients at ${p.place} are told: ${p.reply}.`,
       crowdNothing: (p: At) => `Clients’ requests at ${p.place} time out.`,
     },
     'write-lost': (p: { name: string; amount: number; cause: string }) =>

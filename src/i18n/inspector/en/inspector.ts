@@ -56,7 +56,7 @@ export const inspector = {
   more: (p: { n: number }) => `and ${count(p.n)} more`,
   hints: 'Hints for unreachable replicas',
   noHints: 'None: no write is waiting for hinted handoff.',
-  keptFor: 'For',
+  heldFor: 'For',
   since: 'Since',
   believes: { alive: 'alive', down: 'down' },
   compare: 'Is it in sync with the other replicas?',
@@ -65,7 +65,7 @@ export const inspector = {
   belief: 'Seen as',
   root: 'Merkle root',
   roots: { same: 'the same', different: 'different', unknown: 'down, not comparable' },
-  copies: 'All replicas, side by side',
+  allReplicas: 'All replicas, side by side',
 };
 
 export type InspectorWords = typeof inspector;

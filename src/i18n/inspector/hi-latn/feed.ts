@@ -14,7 +14,7 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
   newer: (p) => `${count(p.n)} naye events dikhaiye`,
   none: 'Abhi kuch nahi hua.',
   noneOf: 'Is tarah ka ab tak kuch nahi.',
-  letGo: (p) => `Purane events hata diye gaye; sabse naye ${count(p.kept)} rakhe hain.`,
+  letGo: (p) => `Purane events hata diye gaye; sabse naye ${count(p.retainedCount)} rakhe hain.`,
   times: (p) => `${count(p.n)} baar`,
   until: (p) => `${fineMoment(p.to)} tak`,
   place: 'Jagah',
@@ -44,7 +44,7 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
     initial: `shuruaati ${nouns.valueNoun}`,
     unnamed: 'ek request',
   },
-  says: {
+  events: {
     'became-pre-candidate': (p) =>
       `${p.places} ko leader se koi khabar nahi mili, isliye PreVote shuru hua.`,
     'became-candidate': (p) => `${p.place} candidate bankar votes maangta hai (term ${p.term}).`,
@@ -166,7 +166,7 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
       `${p.place} ${p.others} ke liye hint nahi rakhta, kyunki hint window beet chuki hai: ${p.what}.`,
     'read-repaired': (p) =>
       `Read repair: ${p.place} ko stale version mila, isliye ${p.others} ko naya version bhejta hai: ${p.what}.`,
-    superseded: (p) => `${p.places} par last write wins. Rakha: ${p.kept}. Hataya: ${p.dropped}.`,
+    superseded: (p) => `${p.places} par last write wins. Rakha: ${p.winner}. Hataya: ${p.loser}.`,
     'anti-entropy-round': (p) =>
       `Anti-entropy: ${p.places} doosre replicas se Merkle tree ${p.many ? 'milate hain' : 'milata hai'}.`,
     'anti-entropy-found-difference': (p) =>
@@ -242,9 +242,9 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
         `Clients ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
     },
     answered: {
-      told: (p) => `${p.name} ko bataya gaya: ${p.told}.`,
+      namedClient: (p) => `${p.name} ko bataya gaya: ${p.reply}.`,
       nothing: (p) => `${p.name} ki request timeout hui: kaam hua ya nahi, pata nahi.`,
-      crowd: (p) => `${p.place} ke clients ko bataya gaya: ${p.told}.`,
+      crowd: (p) => `${p.place} ke clients ko bataya gaya: ${p.reply}.`,
       crowdNothing: (p) => `${p.place} ke clients ki requests timeout hui.`,
     },
     'write-lost': (p) =>

@@ -56,7 +56,7 @@ export const inspector: InspectorWords = {
   more: (p) => `aur ${count(p.n)}`,
   hints: 'Offline replicas ke liye hints',
   noHints: 'Koi nahi: kisi write ka hinted handoff baaki nahi hai.',
-  keptFor: 'Kiske liye',
+  heldFor: 'Kiske liye',
   since: 'Kab se',
   believes: { alive: 'chalu', down: 'band' },
   compare: 'Kya baaki replicas ke paas bhi yahi data hai?',
@@ -66,5 +66,5 @@ export const inspector: InspectorWords = {
   belief: 'Isko kya lagta hai',
   root: 'Merkle root',
   roots: { same: 'wahi', different: 'alag', unknown: 'band, mila nahi sakte' },
-  copies: 'Saare replicas, saath-saath',
+  allReplicas: 'Saare replicas, saath-saath',
 };

@@ -13,7 +13,7 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
   newer: (p) => `${count(p.n)} नए इवेंट दिखाइए`,
   none: 'अभी कुछ नहीं हुआ।',
   noneOf: 'इस तरह का अब तक कुछ नहीं।',
-  letGo: (p) => `पुराने इवेंट हटा दिए गए; सबसे नए ${count(p.kept)} रखे हैं।`,
+  letGo: (p) => `पुराने इवेंट हटा दिए गए; सबसे नए ${count(p.retainedCount)} रखे हैं।`,
   times: (p) => `${count(p.n)} बार`,
   until: (p) => `${fineMoment(p.to)} तक`,
   place: 'जगह',
@@ -41,7 +41,7 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
     initial: `शुरुआती ${nouns.valueNoun}`,
     unnamed: 'एक रिक्वेस्ट',
   },
-  says: {
+  events: {
     'became-pre-candidate': (p) => `${p.places} को leader से कोई ख़बर नहीं मिली, इसलिए PreVote शुरू हुआ।`,
     'became-candidate': (p) => `${p.place} candidate बनकर वोट माँगता है (term ${p.term})।`,
     'became-leader': (p) =>
@@ -158,7 +158,7 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
       `${p.place} ${p.others} के लिए hint नहीं रखता, क्योंकि hint window बीत चुकी है: ${p.what}।`,
     'read-repaired': (p) =>
       `Read repair: ${p.place} को stale वर्ज़न मिला, इसलिए ${p.others} को नया वर्ज़न भेजता है: ${p.what}।`,
-    superseded: (p) => `${p.places} पर last write wins। रखा: ${p.kept}। हटाया: ${p.dropped}।`,
+    superseded: (p) => `${p.places} पर last write wins। रखा: ${p.winner}। हटाया: ${p.loser}।`,
     'anti-entropy-round': (p) =>
       `Anti-entropy: ${p.places} दूसरे replica से Merkle tree ${p.many ? 'मिलाते हैं' : 'मिलाता है'}।`,
     'anti-entropy-found-difference': (p) =>
@@ -231,9 +231,9 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
         `क्लाइंट का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
     },
     answered: {
-      told: (p) => `${p.name} को बताया गया: ${p.told}।`,
+      namedClient: (p) => `${p.name} को बताया गया: ${p.reply}।`,
       nothing: (p) => `${p.name} की रिक्वेस्ट timeout हुई: काम हुआ या नहीं, पता नहीं।`,
-      crowd: (p) => `${p.place} के क्लाइंट को बताया गया: ${p.told}।`,
+      crowd: (p) => `${p.place} के क्लाइंट को बताया गया: ${p.reply}।`,
       crowdNothing: (p) => `${p.place} के क्लाइंट की रिक्वेस्ट timeout हुईं।`,
     },
     'write-lost': (p) =>

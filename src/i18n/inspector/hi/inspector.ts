@@ -54,7 +54,7 @@ export const inspector: InspectorWords = {
   more: (p) => `और ${count(p.n)}`,
   hints: 'ऑफ़लाइन replica के लिए hints',
   noHints: 'कोई नहीं: किसी write का hinted handoff बाक़ी नहीं है।',
-  keptFor: 'किसके लिए',
+  heldFor: 'किसके लिए',
   since: 'कब से',
   believes: { alive: 'चालू', down: 'बंद' },
   compare: 'क्या बाक़ी replica के पास भी यही डेटा है?',
@@ -63,5 +63,5 @@ export const inspector: InspectorWords = {
   belief: 'इसे क्या लगता है',
   root: 'Merkle root',
   roots: { same: 'वही', different: 'अलग', unknown: 'बंद, मिला नहीं सकते' },
-  copies: 'सारे replica, साथ-साथ',
+  allReplicas: 'सारे replica, साथ-साथ',
 };

@@ -66,7 +66,7 @@ export const en = {
   },
   undone: {
     other: 'the last action',
-    rule: (p: { mode: string }) => `the mode “${p.mode}”`,
+    mode: (p: { mode: string }) => `the mode “${p.mode}”`,
     numbers: 'the change of settings',
     traffic: 'the change of traffic',
     mistake: 'the injected bug',
@@ -83,7 +83,7 @@ export const en = {
     amount: (p: { who: string; amount: number }) => `${p.who}’s ${rupees(p.amount)}`,
   },
   inside: {
-    look: 'Look inside',
+    inspect: 'Look inside',
   },
   update: { ready: 'A newer version is ready. Your run and your work are kept.', reload: 'Reload' },
   trouble: {

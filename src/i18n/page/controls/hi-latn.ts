@@ -69,7 +69,7 @@ export const hiLatn: ControlMessages = {
   },
   undone: {
     other: 'pichhla kaam',
-    rule: (p) => `mode “${p.mode}”`,
+    mode: (p) => `mode “${p.mode}”`,
     numbers: 'settings ka badlaav',
     traffic: 'traffic ka badlaav',
     mistake: 'injected bug',
@@ -86,7 +86,7 @@ export const hiLatn: ControlMessages = {
     amount: (p) => `${p.who} ka ${rupees(p.amount)} ka payment`,
   },
   inside: {
-    look: 'Andar dekhiye',
+    inspect: 'Andar dekhiye',
   },
   update: {
     ready: 'Naya version taiyaar hai. Aapka run aur kaam bana rahega.',

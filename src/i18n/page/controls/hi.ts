@@ -64,7 +64,7 @@ export const hi: ControlMessages = {
   },
   undone: {
     other: 'पिछला काम',
-    rule: (p) => `mode “${p.mode}” का चुनाव`,
+    mode: (p) => `mode “${p.mode}” का चुनाव`,
     numbers: 'सेटिंग का बदलाव',
     traffic: 'ट्रैफ़िक का बदलाव',
     mistake: 'injected bug का लगना',
@@ -81,7 +81,7 @@ export const hi: ControlMessages = {
     amount: (p) => `${p.who} का ${rupees(p.amount)} का पेमेंट`,
   },
   inside: {
-    look: 'अंदर देखिए',
+    inspect: 'अंदर देखिए',
   },
   update: { ready: 'नया वर्ज़न तैयार है। आपका रन और काम बना रहेगा।', reload: 'रीलोड कीजिए' },
   trouble: {

@@ -57,7 +57,7 @@ export const en = {
     stillBefore: 'Till then you see the run before.',
   },
   rules: modeLabelsIn('en'),
-  rule: {
+  mode: {
     ask: 'Mode: in a network partition, the database should …',
     askShort: 'Mode, for when the network is partitioned',
     levels: (p: { writes: QuorumShare; reads: QuorumShare }) =>

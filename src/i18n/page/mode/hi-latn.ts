@@ -48,7 +48,7 @@ export const hiLatn: ModeMessages = {
     stillBefore: 'Tab tak pichhla run dikh raha hai.',
   },
   rules: modeLabelsIn('hi-Latn'),
-  rule: {
+  mode: {
     ask: 'Mode: network partition ho, toh database kya kare?',
     askShort: 'Mode: network partition ho toh kya kare',
     levels: (p) => `write: ${shareOf(p.writes)}, read: ${shareOf(p.reads)}`,

@@ -44,7 +44,7 @@ export const hi: ModeMessages = {
     stillBefore: 'तब तक पिछला रन दिख रहा है।',
   },
   rules: modeLabelsIn('hi'),
-  rule: {
+  mode: {
     ask: 'Mode: नेटवर्क कट जाए, तो डेटाबेस क्या करे?',
     askShort: 'Mode: नेटवर्क कट जाए तो क्या करे',
     levels: (p) => `लिखना: ${shareOf(p.writes)}, पढ़ना: ${shareOf(p.reads)}`,

@@ -38,7 +38,7 @@ export const en = {
     engineersAp: '(This mode is AP: always answer.)',
     rule: 'Same partition, same taps. What if it always answered?',
     replay: 'Same network. Only the mode changed.',
-    bothToldYes: 'Each side said yes alone: split brain, a consistency violation.',
+    bothAcknowledged: 'Each side said yes alone: split brain, a consistency violation.',
     repair: 'Now repair the cables.',
     repairing: 'The partition is over. The replicas exchange what they missed.',
     settled: (p: { left: number; name: string; amount: number }) =>
@@ -73,7 +73,7 @@ export const en = {
     giveUp: 'Cancel',
   },
   doors: {
-    room: 'Show it to a room',
+    present: 'Show it to a room',
     learn: 'Learn it step by step',
     own: 'Test my own system',
     systems: 'Other systems',

@@ -29,7 +29,7 @@ export const hiLatn: OpeningMessages = {
     engineersAp: '(Yeh AP mode hai: jawab zaroor.)',
     rule: 'Wahi partition, wahi taps. Agar database hamesha jawab de, toh kya hoga?',
     replay: 'Network wahi hai. Sirf mode badla hai.',
-    bothToldYes: 'Dono sides ne alag-alag haan keh di: split brain, ek violation.',
+    bothAcknowledged: 'Dono sides ne alag-alag haan keh di: split brain, ek violation.',
     repair: 'Ab cables repair kijiye.',
     repairing: 'Partition khatam hua. Replicas aapas mein hisaab mila rahe hain.',
     settled: (p) =>
@@ -64,7 +64,7 @@ export const hiLatn: OpeningMessages = {
     giveUp: 'Cancel',
   },
   doors: {
-    room: 'Projector par dikhaiye',
+    present: 'Projector par dikhaiye',
     learn: 'Step by step seekhiye',
     own: 'Apna system test kijiye',
     systems: 'Aur systems dekhiye',

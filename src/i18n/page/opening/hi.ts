@@ -29,7 +29,7 @@ export const hi: OpeningMessages = {
     engineersAp: '(यह AP mode है: जवाब ज़रूर।)',
     rule: 'वही partition, वही टैप। अगर डेटाबेस हमेशा जवाब दे, तो क्या होगा?',
     replay: 'नेटवर्क वही है। सिर्फ़ mode बदला है।',
-    bothToldYes: 'दोनों हिस्सों ने अलग-अलग हाँ कह दी: split brain, एक violation।',
+    bothAcknowledged: 'दोनों हिस्सों ने अलग-अलग हाँ कह दी: split brain, एक violation।',
     repair: 'अब केबल रिपेयर कीजिए।',
     repairing: 'Partition ख़त्म हुआ। Replica आपस में हिसाब मिला रहे हैं।',
     settled: (p) =>
@@ -63,7 +63,7 @@ export const hi: OpeningMessages = {
     giveUp: 'कैंसल',
   },
   doors: {
-    room: 'प्रोजेक्टर पर दिखाइए',
+    present: 'प्रोजेक्टर पर दिखाइए',
     learn: 'स्टेप बाय स्टेप सीखिए',
     own: 'अपना सिस्टम टेस्ट कीजिए',
     systems: 'और सिस्टम देखिए',

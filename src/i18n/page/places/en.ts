@@ -171,7 +171,7 @@ export const en = {
       upToDate: 'up to date',
       down: 'down',
     },
-    ofCopies: (p: { replicaCount: number; total: number }) =>
+    ofReplicas: (p: { replicaCount: number; total: number }) =>
       `${p.replicaCount} of ${p.total} replicas`,
     /** Shown instead of "n of m replicas" when only some of the replicas are Raft voters. */
     ofVotes: (p: { have: number; total: number }) => `${p.have} of ${p.total} votes`,

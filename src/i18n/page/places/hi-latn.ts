@@ -103,7 +103,7 @@ export const hiLatn: PlaceMessages = {
       upToDate: 'peeche nahi hai',
       down: 'band hai',
     },
-    ofCopies: (p) => `${p.total} mein se ${plural(p.replicaCount, 'replica')}`,
+    ofReplicas: (p) => `${p.total} mein se ${plural(p.replicaCount, 'replica')}`,
     ofVotes: (p) => `${p.total} mein se ${plural(p.have, 'vote')}`,
     gathered: (p) => `${p.total} mein se ${p.have}`,
     statements: {

@@ -171,7 +171,7 @@ export const hi: PlaceMessages = {
       upToDate: 'पीछे नहीं है',
       down: 'बंद है',
     },
-    ofCopies: (p) => `${p.total} में से ${p.replicaCount} replica`,
+    ofReplicas: (p) => `${p.total} में से ${p.replicaCount} replica`,
     ofVotes: (p) => `${p.total} में से ${p.have} वोट`,
     gathered: (p) => `${p.total} में से ${p.have}`,
     statements: {

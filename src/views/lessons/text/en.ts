@@ -79,7 +79,7 @@ export const en = {
     atMost: (p: { value: string }) => `at most ${p.value}`,
     or: 'or',
   },
-  deeds: {
+  actions: {
     cut: 'Cut the cables',
     cutOff: (p: Named) => `Cut off: ${p.name}`,
     cutOne: (p: Named) => `Cut: ${p.name}`,
@@ -120,7 +120,7 @@ export const en = {
     justShow: 'Just show me',
     show: 'Show the result',
     youSaid: 'You said',
-    runSays: 'The run says',
+    runResult: 'The run says',
     right: 'You were right',
     marking: 'Reading the run …',
     seeds: (p: { same: number; runs: number }) =>
@@ -136,7 +136,7 @@ export const en = {
     hint: 'Hint',
     again: 'Start again',
     means: 'What the numbers mean',
-    hands: (p: { n: number; total: number }) => `Actions: ${p.n} of at most ${p.total}`,
+    actionCount: (p: { n: number; total: number }) => `Actions: ${p.n} of at most ${p.total}`,
     notFree: 'This task does not allow that change. Undo it, or start again.',
     tooMany: 'That is too many actions. Undo some, or start again.',
     tryAll: (p: { n: number }) => `Try all ${p.n}`,
@@ -218,7 +218,7 @@ export const en = {
     why: 'Why it is right (optional)',
     reply: (p: { option: string }) => `Your reply to “${p.option}” (optional)`,
     task: 'Set a task',
-    taskSays: 'The task, in your words',
+    taskText: 'The task, in your words',
     taskMeans: 'Readers begin with a fresh run. Yours, as it stands now, must reach the goal.',
     number: (p: { n: number }) => `Goal ${p.n}`,
     noNumber: 'None',

@@ -71,7 +71,7 @@ export const hiLatn: LessonUiMessages = {
     atMost: (p) => `${p.value} ya kam`,
     or: 'ya',
   },
-  deeds: {
+  actions: {
     cut: 'Cables kaatiye',
     cutOff: (p) => `Kaatiye: ${p.name}`,
     cutOne: (p) => `Kaatiye: ${p.name}`,
@@ -112,7 +112,7 @@ export const hiLatn: LessonUiMessages = {
     justShow: 'Bas dikha dijiye',
     show: 'Nateeja dikhaiye',
     youSaid: 'Aapne kaha',
-    runSays: 'Nateeja',
+    runResult: 'Nateeja',
     right: 'Aapne sahi kaha',
     marking: 'Run padha ja raha hai …',
     seeds: (p) => `Alag delays ke saath ${p.runs} baar chalaya, ${p.same} baar yahi hua.`,
@@ -127,7 +127,7 @@ export const hiLatn: LessonUiMessages = {
     hint: 'Hint',
     again: 'Phir se',
     means: 'In numbers ka matlab',
-    hands: (p) => `Actions: ${p.n}, limit ${p.total}`,
+    actionCount: (p) => `Actions: ${p.n}, limit ${p.total}`,
     notFree: 'Is task mein yeh badlav nahi chalega. Undo kijiye, ya phir se shuru kijiye.',
     tooMany: 'Actions zyada ho gaye. Kuch undo kijiye, ya phir se shuru kijiye.',
     tryAll: (p) => `Sab ${p.n} try kijiye`,
@@ -210,7 +210,7 @@ export const hiLatn: LessonUiMessages = {
     why: 'Yeh sahi kyun hai (optional)',
     reply: (p) => `“${p.option}” par aapka jawab (optional)`,
     task: 'Task dijiye',
-    taskSays: 'Task, aapke shabdon mein',
+    taskText: 'Task, aapke shabdon mein',
     taskMeans:
       'Students ko naya run milega. Aapka run, jaisa abhi hai, goal tak pahunchna chahiye.',
     number: (p) => `Goal ${p.n}`,

@@ -18,8 +18,8 @@ const COMPARED = 8;
 const dynamoOf = (inside: ReplicaInspection | null | undefined): DynamoInspection | null =>
   inside?.protocol === 'dynamo' ? (inside as DynamoInspection) : null;
 
-export function DynamoParts({ inspectorContext, inspection: shown }: PartsProps) {
-  const inside = dynamoOf(shown);
+export function DynamoParts({ inspectorContext, inspection }: PartsProps) {
+  const inside = dynamoOf(inspection);
   const money = useMoney();
   return (
     <>
@@ -37,19 +37,19 @@ export function DynamoParts({ inspectorContext, inspection: shown }: PartsProps)
 
 /** Formats a version's timestamp and the replica that assigned it, e.g. "2.902 s, Andheri". */
 function stampText(
-  { textContext: context, nameOf }: InspectorContext,
+  { textContext, nameOf }: InspectorContext,
   { stamp: [time, replica] }: InspectedVersion,
 ): string {
-  if (replica < 0) return context.inspectorText.inspector.start;
+  if (replica < 0) return textContext.inspectorText.inspector.start;
   return `${fineMoment(time)}, ${nameOf(replica)}`;
 }
 
 function writerText(
-  { textContext: context, inspection }: InspectorContext,
+  { textContext, inspection }: InspectorContext,
   { id }: InspectedVersion,
 ): string {
   const record = inspection.operations.get(id);
-  return record ? operationName(context, record) : context.inspectorText.inspector.start;
+  return record ? operationName(textContext, record) : textContext.inspectorText.inspector.start;
 }
 
 function useMoney(): (data: number | null) => string {
@@ -96,7 +96,7 @@ function Hints({ inspectorContext, inspection }: DynamoProps) {
       ) : (
         <RowTable
           caption={inspector.hints}
-          headers={[inspector.keptFor, inspector.record, inspector.value, inspector.since]}
+          headers={[inspector.heldFor, inspector.record, inspector.value, inspector.since]}
           rows={hints.map((hint) => ({
             id: `${hint.owner} ${hint.id}`,
             cells: [
@@ -125,7 +125,7 @@ function AllReplicas({ inspectorContext }: { readonly inspectorContext: Inspecto
   return (
     <>
       <TitledTable
-        caption={inspector.copies}
+        caption={inspector.allReplicas}
         headers={[inspector.which, ...compared]}
         rows={insides.map((inside, replica) => ({
           id: replica,

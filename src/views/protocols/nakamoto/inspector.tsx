@@ -3,9 +3,9 @@ import { FactTable } from '../../../kit/facts.tsx';
 import { BlockTable } from '../block-table.tsx';
 import type { PartsProps } from '../protocol.ts';
 
-export function NakamotoParts({ inspectorContext, inspection: shown }: PartsProps) {
-  if (shown?.protocol !== 'nakamoto') return null;
-  const inside = shown as NakamotoInspection;
+export function NakamotoParts({ inspectorContext, inspection }: PartsProps) {
+  if (inspection?.protocol !== 'nakamoto') return null;
+  const inside = inspection as NakamotoInspection;
   const { blocks, inspector } = inspectorContext.textContext.inspectorText;
   const text = blocks.inspector;
   const height = inside.blocks[0]?.height ?? 0;

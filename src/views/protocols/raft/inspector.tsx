@@ -18,9 +18,9 @@ const STATES: readonly CellState[] = ['committed', 'uncommitted', 'conflicting',
 const raftOf = (inside: ReplicaInspection | null | undefined): RaftInspection | null =>
   inside?.protocol === 'raft' ? (inside as RaftInspection) : null;
 
-export function RaftParts({ inspectorContext, inspection: shown }: PartsProps) {
+export function RaftParts({ inspectorContext, inspection }: PartsProps) {
   const { inspector } = inspectorContext.textContext.inspectorText;
-  const inside = raftOf(shown);
+  const inside = raftOf(inspection);
   const logs = inspectorContext.inspection.replicas.map((replica) => raftOf(replica.inspection));
   const last = lastColumn(logs);
   // How many entries the user has paged back from the end of the log. At 0 the view follows new entries.
@@ -113,10 +113,10 @@ function LogsHead({
 }
 
 function stateFacts(
-  { textContext: context, selectedReplica, nameOf, inspection }: InspectorContext,
+  { textContext, selectedReplica, nameOf, inspection }: InspectorContext,
   inside: RaftInspection,
 ): Fact[] {
-  const { inspector } = context.inspectorText;
+  const { inspector } = textContext.inspectorText;
   const who = (replica: number | null): string => {
     if (replica === null) return inspector.nobody;
     return replica === selectedReplica ? inspector.itself : nameOf(replica);
@@ -134,14 +134,11 @@ function stateFacts(
   ];
 }
 
-function entryName(
-  { textContext: context, inspection }: InspectorContext,
-  entry: InspectedEntry,
-): string {
-  const { inspector, feed } = context.inspectorText;
+function entryName({ textContext, inspection }: InspectorContext, entry: InspectedEntry): string {
+  const { inspector, feed } = textContext.inspectorText;
   if (entry.kind !== 'command') return inspector.kinds[entry.kind];
   const record = inspection.operations.get(entry.id);
-  return record ? operationName(context, record) : feed.whose.unnamed;
+  return record ? operationName(textContext, record) : feed.whose.unnamed;
 }
 
 function Logs({

@@ -6,9 +6,9 @@ import type { PartsProps } from '../protocol.ts';
 
 const STEPS = ['prevote', 'precommit'];
 
-export function TendermintParts({ inspectorContext, inspection: shown }: PartsProps) {
-  if (shown?.protocol !== 'tendermint') return null;
-  const inside = shown as TendermintInspection;
+export function TendermintParts({ inspectorContext, inspection }: PartsProps) {
+  if (inspection?.protocol !== 'tendermint') return null;
+  const inside = inspection as TendermintInspection;
   const { blocks, inspector } = inspectorContext.textContext.inspectorText;
   const text = blocks.inspector;
   const inRound = (held: TendermintInspection['locked']): string =>

@@ -87,7 +87,7 @@ function Log({ inspectorText }: { readonly inspectorText: InsideMessages }) {
         ))}
       </ol>
       {shown.firstSerial > 0 && (
-        <p className="second">{inspectorText.feed.letGo({ kept: shown.lines.length })}</p>
+        <p className="second">{inspectorText.feed.letGo({ retainedCount: shown.lines.length })}</p>
       )}
     </>
   );
@@ -100,9 +100,11 @@ function Filters(props: {
   readonly host: string;
   readonly onHost: (host: string) => void;
 }) {
-  const { kinds, textContext: context } = props;
-  const { feed } = context.inspectorText;
-  const places = context.scenario.hosts.map(({ id }) => [id, context.places.nameOf(id)] as const);
+  const { kinds, textContext } = props;
+  const { feed } = textContext.inspectorText;
+  const places = textContext.scenario.hosts.map(
+    ({ id }) => [id, textContext.places.nameOf(id)] as const,
+  );
   const toggle = (kind: FeedKind) => {
     const next = new Set(kinds);
     if (!next.delete(kind)) next.add(kind);
@@ -130,7 +132,7 @@ function Filters(props: {
 }
 
 function OnScreen({
-  textContext: context,
+  textContext,
   newerCount,
   onRelease,
 }: {
@@ -142,7 +144,7 @@ function OnScreen({
   const [playhead, cameFrom] = useApp(
     useShallow((state) => [state.playhead, state.playheadBeforeRewind]),
   );
-  const { feed } = context.inspectorText;
+  const { feed } = textContext.inspectorText;
   return (
     <div className="feed-now">
       <span>
@@ -163,7 +165,7 @@ function OnScreen({
 /** Memoised: unchanged events keep their identity, so only new lines are rendered. */
 const Line = memo(function FeedLine({
   line,
-  textContext: context,
+  textContext,
   onSeek,
 }: {
   readonly line: LogEvent;
@@ -171,7 +173,7 @@ const Line = memo(function FeedLine({
   readonly onSeek: () => void;
 }) {
   const actions = useActions();
-  const { feed } = context.inspectorText;
+  const { feed } = textContext.inspectorText;
   const kind = feedKindOf(line);
   const repeats = repeatsOf(line);
   return (
@@ -186,7 +188,7 @@ const Line = memo(function FeedLine({
         <span className="feed-time">{fineMoment(line.first)}</span>
         <KindIcon kind={kind} />
         <span className="feed-says">
-          {sentenceOf(context, line)}
+          {sentenceOf(textContext, line)}
           {repeats > 1 && (
             <small>
               {' '}

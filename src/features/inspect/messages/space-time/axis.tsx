@@ -61,11 +61,11 @@ export function Ticks({
 
 export function Silences({
   layout: { scale, rows, fontSizePx, diagram },
-  textContext: context,
+  textContext,
 }: DiagramLayerProps) {
   const perMicro = (scale.right - scale.left) / diagram.filter.span;
   const wideOf = (duration: number): number =>
-    textWidth(context.text.quiet({ duration }), SIZE * fontSizePx, 400);
+    textWidth(textContext.text.quiet({ duration }), SIZE * fontSizePx, 400);
   return (
     <g className="st-axis" style={{ fontSize: SIZE * fontSizePx }}>
       {scale.collapsedGaps.map(({ x1, x2, duration }) => (
@@ -76,7 +76,7 @@ export function Silences({
       ))}
       {silencesOf(scale, wideOf, fontSizePx).map(({ x, duration }) => (
         <text key={x} x={x} y={rows.axisY - 0.2 * fontSizePx}>
-          {context.text.quiet({ duration })}
+          {textContext.text.quiet({ duration })}
         </text>
       ))}
     </g>

@@ -59,7 +59,7 @@ export function Forks({ layout, conflicts }: ConflictProps) {
 }
 
 export function ConflictCaptions({
-  textContext: context,
+  textContext,
   conflicts,
 }: {
   readonly textContext: DiagramTextContext;
@@ -71,9 +71,13 @@ export function ConflictCaptions({
       {conflicts.map(({ pair: [a, b], undelivered }) => (
         <p key={`${a.id} ${b.id}`}>
           <b>
-            {context.text.clash({ a: operationName(context, a), b: operationName(context, b) })}
+            {textContext.text.clash({
+              a: operationName(textContext, a),
+              b: operationName(textContext, b),
+            })}
           </b>{' '}
-          {undelivered && context.text.unheard({ place: endName(context, undelivered.toSlot) })}
+          {undelivered &&
+            textContext.text.unheard({ place: endName(textContext, undelivered.toSlot) })}
         </p>
       ))}
     </div>
@@ -88,10 +92,10 @@ interface Plate {
 
 /** Places a label beside a message's end where it covers no other message. Null if there is no such place. */
 export function endPlate(
-  { layout: { fontSizePx, scale, messages }, textContext: context }: DiagramLayerProps,
+  { layout: { fontSizePx, scale, messages }, textContext }: DiagramLayerProps,
   { arrow, sent }: UndeliveredPath,
 ): Plate | null {
-  const text = context.text[sent ? 'neverArrived' : 'neverSent'];
+  const text = textContext.text[sent ? 'neverArrived' : 'neverSent'];
   const width = textWidth(text, 0.82 * fontSizePx) + 0.7 * fontSizePx;
   const crossed = messages.flatMap((message) => crossingOf(message.arrow, arrow.y2) ?? []);
   const isFree = (x: number): boolean =>

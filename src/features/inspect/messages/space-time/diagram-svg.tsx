@@ -86,7 +86,7 @@ const offscreenLeft = ({ left, right }: TimeScale): number => left - (right - le
 /** Draws each partition as a hatched band between the rows that it separates. */
 function PartitionBands({
   layout,
-  textContext: context,
+  textContext,
   undelivered,
 }: DiagramLayerProps & { readonly undelivered: readonly UndeliveredPath[] }) {
   const { lifelineLayout, rows, scale, fontSizePx, diagram } = layout;
@@ -94,7 +94,7 @@ function PartitionBands({
     const [top, bottom] = [rows.rows[rowAbove]!.y, rows.rows[rowAbove + 1]!.y];
     const x1 = Math.max(offscreenLeft(scale), scale.x(from));
     const x2 = scale.x(to ?? diagram.filter.until);
-    const text = context.text.cut;
+    const text = textContext.text.cut;
     const wide = textWidth(text, 0.82 * fontSizePx) + 0.7 * fontSizePx;
     const [y, height] = [top + 0.3 * fontSizePx, bottom - top - 0.6 * fontSizePx];
     const middle = (top + bottom) / 2;
@@ -102,7 +102,7 @@ function PartitionBands({
       arrow.end === 'dies' && arrow.y2 > top && arrow.y2 < bottom ? [arrow.x2] : [],
     );
     const plates = undelivered.flatMap((each) => {
-      const plate = endPlate({ layout, textContext: context }, each);
+      const plate = endPlate({ layout, textContext }, each);
       const covered = plate ? [0, 0.5, 1].map((part) => plate.x + part * plate.width) : [];
       return [...covered, each.arrow.x2];
     });
@@ -172,7 +172,7 @@ function LineRows({ layout: { rows, scale } }: Pick<DiagramLayerProps, 'layout'>
   ));
 }
 
-function Absences({ layout, textContext: context }: DiagramLayerProps) {
+function Absences({ layout, textContext }: DiagramLayerProps) {
   const { lifelineLayout, scale, fontSizePx, diagram, yOf } = layout;
   return lifelineLayout.outages.map(({ endpoint, kind, from, to }) => {
     const y = yOf(endpoint);
@@ -190,7 +190,7 @@ function Absences({ layout, textContext: context }: DiagramLayerProps) {
           y={y - 0.4 * fontSizePx}
           fontSize={0.82 * fontSizePx}
         >
-          {context.text[kind]}
+          {textContext.text[kind]}
         </text>
       </g>
     );
@@ -282,7 +282,7 @@ function Notes({ layout }: Pick<DiagramLayerProps, 'layout'>) {
     <g className="st-notes" data-dimmed={dimmed || undefined}>
       {notes.map(({ note, x, y }) => {
         const key = `${note.time} ${note.slot}`;
-        return note.lines.some(({ happening }) => happening.kind === 'became-leader') ? (
+        return note.lines.some(({ happening: event }) => event.kind === 'became-leader') ? (
           <path
             key={key}
             className="st-flag"

@@ -13,7 +13,7 @@ import { sentenceOf } from '../../../../wording/sentence.ts';
 import { operationName } from '../../../../wording/parts.ts';
 import { ticketText } from '../../../../wording/phone-text.ts';
 import type { LifelineLayout } from './lifelines.ts';
-import { lineText, shortFate } from './message-text.ts';
+import { lineText, shortDeliveryText } from './message-text.ts';
 import { byId, endName, shortEndName } from './text-context.ts';
 import type { DiagramTextContext } from './text-context.ts';
 
@@ -191,7 +191,8 @@ export function diagramMarks(
     ...diagram.messages.map((message) => ({
       selection: { kind: 'message', id: message.id } as const,
       at: message.sentAt,
-      describe: () => `${lineText(context, operations, message)} (${shortFate(context, message)})`,
+      describe: () =>
+        `${lineText(context, operations, message)} (${shortDeliveryText(context, message)})`,
     })),
     ...diagram.notes.map((note) => ({
       selection: noteSelection(note),

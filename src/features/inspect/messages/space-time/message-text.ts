@@ -25,7 +25,7 @@ export function shortText(
   operations: OperationsById,
   message: DiagramMessage,
 ): string {
-  const { says: text } = context.inspectorText.feed;
+  const { events: text } = context.inspectorText.feed;
   const { messageClass, serves } = message;
   if (serves === 0) return text.background[messageClass];
   return text.messages[messageClass]({ what: operationNameById(context, operations, serves) });
@@ -41,28 +41,31 @@ export const lineText = (
   message: DiagramMessage,
 ): string => `${endsText(context, message)}: ${shortText(context, operations, message)}`;
 
-export function shortFate({ text }: DiagramTextContext, { fate, drop }: DiagramMessage): string {
-  return text.shortFate[fate === 'died' ? (drop?.why ?? 'loss') : fate];
+export function shortDeliveryText(
+  { text }: DiagramTextContext,
+  { fate: delivery, drop }: DiagramMessage,
+): string {
+  return text.shortDelivery[delivery === 'died' ? (drop?.why ?? 'loss') : delivery];
 }
 
-export function fateText(context: DiagramTextContext, message: DiagramMessage): string {
-  const { fate } = context.text;
+export function deliveryText(context: DiagramTextContext, message: DiagramMessage): string {
+  const { delivery } = context.text;
   const { sentAt, dueAt, endedAt: at, drop } = message;
   const to = endName(context, message.to);
   switch (message.fate) {
     case 'flying':
-      return fate.flying({ due: dueAt });
+      return delivery.flying({ due: dueAt });
     case 'waiting':
-      return fate.waiting({ to });
+      return delivery.waiting({ to });
     case 'delivered':
-      return fate.delivered({ at, took: at - sentAt });
+      return delivery.delivered({ at, took: at - sentAt });
     case 'died': {
       if (!drop) return '';
       const { words, scenario } = context;
       const cable = words.theFibre({
         fibre: fibreName(words, scenario.fibres[drop.fibre]?.id ?? ''),
       });
-      return fate[drop.why]({ at, to, cable });
+      return delivery[drop.why]({ at, to, cable });
     }
   }
 }
@@ -79,18 +82,18 @@ class PayloadDescriber {
   private readonly textContext: DiagramTextContext;
   private readonly message: DiagramMessage;
   private readonly operations: OperationsById;
-  private readonly endpointNames: { readonly from: string; readonly to: string };
+  private readonly endpoints: { readonly from: string; readonly to: string };
 
   constructor(context: DiagramTextContext, message: DiagramMessage, operations: OperationsById) {
     this.textContext = context;
     this.message = message;
     this.operations = operations;
-    this.endpointNames = { from: endName(context, message.from), to: endName(context, message.to) };
+    this.endpoints = { from: endName(context, message.from), to: endName(context, message.to) };
   }
 
   request({ id }: Request): string {
-    return this.textContext.text.says.request({
-      ...this.endpointNames,
+    return this.textContext.text.payloads.request({
+      ...this.endpoints,
       what: this.operationName(id),
     });
   }
@@ -98,7 +101,7 @@ class PayloadDescriber {
   reply({ id, reply }: ReplyMessage): string {
     const { text, words, places } = this.textContext;
     const record = this.operations.get(id);
-    if (!record || reply.outcome === 'unknown') return text.says.replyUnknown(this.endpointNames);
+    if (!record || reply.outcome === 'unknown') return text.payloads.replyUnknown(this.endpoints);
     // Use the outcome in the reply, not in the client's record: the client may have timed out before the reply came.
     const answered: OperationRecord = { ...record, ...reply };
     const { headline, detail } = ticketText(
@@ -107,58 +110,54 @@ class PayloadDescriber {
       places.hostAt(this.message.from) ?? '',
     );
     const details = [headline, detail].filter((part) => part !== '').join(', ');
-    return text.says.reply({ ...this.endpointNames, told: details });
+    return text.payloads.reply({ ...this.endpoints, reply: details });
   }
 
   replicaMessage(
     message: RaftMessage | DynamoMessage | HealthCheck | NakamotoMessage | TendermintMessage,
   ): string {
-    const { endpointNames } = this;
-    const { says: text } = this.textContext.text;
+    const { endpoints } = this;
+    const { payloads: text } = this.textContext.text;
     const { messages: blocks } = this.textContext.inspectorText.blocks;
     switch (message.kind) {
       case 'health-check':
-        return text.healthCheck(endpointNames);
+        return text.healthCheck(endpoints);
       case 'request-vote':
-        return text.vote({ ...endpointNames, term: message.term });
+        return text.vote({ ...endpoints, term: message.term });
       case 'request-vote-reply':
-        return text.voted({ ...endpointNames, ...message });
+        return text.voted({ ...endpoints, ...message });
       case 'pre-vote':
-        return message.round > 0 ? text.canYouHear(endpointNames) : text.preVote(endpointNames);
+        return message.round > 0 ? text.canYouHear(endpoints) : text.preVote(endpoints);
       case 'pre-vote-reply':
         return message.round > 0
-          ? text.hearYou(endpointNames)
-          : text.preVoted({ ...endpointNames, ...message });
+          ? text.hearYou(endpoints)
+          : text.preVoted({ ...endpoints, ...message });
       case 'append-entries':
         return this.entries(message);
       case 'append-entries-reply': {
         const { index, refused } = message;
         return refused
-          ? text.notAppended({ ...endpointNames, index })
-          : text.appended({ ...endpointNames, index });
+          ? text.notAppended({ ...endpoints, index })
+          : text.appended({ ...endpoints, index });
       }
       case 'install-snapshot':
-        return text.snapshot({ ...endpointNames, index: message.snapshot.index });
+        return text.snapshot({ ...endpoints, index: message.snapshot.index });
       case 'forward':
-        return text.forward({ ...endpointNames, what: this.operationName(message.request.id) });
+        return text.forward({ ...endpoints, what: this.operationName(message.request.id) });
       case 'forward-reply': {
-        const { outcome } = message.reply;
-        return text.forwardReply({
-          ...endpointNames,
-          what: this.operationName(message.id),
-          ok: outcome === 'ok',
-        });
+        const ok = message.reply.outcome === 'ok';
+        return text.forwardReply({ ...endpoints, what: this.operationName(message.id), ok });
       }
       case 'read-index':
         return text.readIndex({
-          ...endpointNames,
+          ...endpoints,
           what: this.operationName(message.id),
           index: message.index,
         });
       case 'timeout-now':
-        return text.timeoutNow(endpointNames);
+        return text.timeoutNow(endpoints);
       case 'not-leader':
-        return text.notLeader({ ...endpointNames, what: this.operationName(message.id) });
+        return text.notLeader({ ...endpoints, what: this.operationName(message.id) });
       case 'heartbeat':
       case 'pass-on':
       case 'pass-back':
@@ -184,31 +183,24 @@ class PayloadDescriber {
       case 'paxos-commit-ack':
         return this.paxos(message);
       case 'transaction':
-        return blocks.transaction({
-          ...endpointNames,
-          what: this.operationName(message.request.id),
-        });
+        return blocks.transaction({ ...endpoints, what: this.operationName(message.request.id) });
       case 'blocks':
         return blocks.blocks({
-          ...endpointNames,
+          ...endpoints,
           first: message.blocks[0]!.height,
           last: message.blocks.at(-1)!.height,
         });
       case 'tip':
       case 'gossip':
-        return blocks[message.kind]({ ...endpointNames, height: message.height });
+        return blocks[message.kind]({ ...endpoints, height: message.height });
       case 'get-blocks':
       case 'commit':
-        return blocks[message.kind](endpointNames);
+        return blocks[message.kind](endpoints);
       case 'proposal':
-        return blocks.proposal({ ...endpointNames, ...message, hash: shortHash(message.block.id) });
+        return blocks.proposal({ ...endpoints, ...message, hash: shortHash(message.block.id) });
       case 'prevote':
       case 'precommit':
-        return blocks[message.kind]({
-          ...endpointNames,
-          ...message,
-          hash: shortHash(message.value),
-        });
+        return blocks[message.kind]({ ...endpoints, ...message, hash: shortHash(message.value) });
     }
   }
 
@@ -218,15 +210,15 @@ class PayloadDescriber {
     prevLogIndex,
     leaderCommit,
   }: RaftMessage & { kind: 'append-entries' }): string {
-    const { says: text } = this.textContext.text;
+    const { payloads: text } = this.textContext.text;
     if (entries.length === 0)
-      return text.beat({ ...this.endpointNames, term, committed: leaderCommit });
+      return text.beat({ ...this.endpoints, term, committed: leaderCommit });
     const names = entries.map((entry) =>
       entry.kind === 'command' ? this.operationName(entry.request.id) : text.entries[entry.kind],
     );
     const whats = list([...new Set(names)], this.textContext.words.and);
     const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
-    return text.append({ ...this.endpointNames, whats, first, last, term });
+    return text.append({ ...this.endpoints, whats, first, last, term });
   }
 
   private paxos(message: PaxosMessage): string {
@@ -234,7 +226,7 @@ class PayloadDescriber {
     const { messages: text, emptyProposal } = inspectorText.paxos;
     const nameOf = (replica: number) => places.nameOf(places.hostOf(this.message.to, replica));
     const ballot = ballotNumber(message.ballot);
-    const sent = { ...this.endpointNames, what: this.operationName(message.operation), ballot };
+    const sent = { ...this.endpoints, what: this.operationName(message.operation), ballot };
     switch (message.kind) {
       case 'paxos-reject':
         return text[message.kind]({ ...sent, higher: ballotText(message.promised, nameOf) });
@@ -259,49 +251,49 @@ class PayloadDescriber {
   }
 
   private dynamo(message: Exclude<DynamoMessage, PaxosMessage>): string {
-    const { endpointNames, textContext: context } = this;
-    const { says: text } = context.text;
+    const { endpoints, textContext } = this;
+    const { payloads: text } = textContext.text;
     switch (message.kind) {
       case 'heartbeat':
-        return text.alive(endpointNames);
+        return text.alive(endpoints);
       case 'pass-on':
-        return text.passOn({ ...endpointNames, what: this.operationName(message.request.id) });
+        return text.passOn({ ...endpoints, what: this.operationName(message.request.id) });
       case 'pass-back': {
         const { outcome } = message.reply;
         return text.forwardReply({
-          ...endpointNames,
+          ...endpoints,
           what: this.operationName(message.id),
           ok: outcome === 'ok',
         });
       }
       case 'read-request':
-        return text.readRequest({ ...endpointNames, what: this.operationName(message.operation) });
+        return text.readRequest({ ...endpoints, what: this.operationName(message.operation) });
       case 'read-reply':
-        return text.readReply({ ...endpointNames, ...this.version(message) });
+        return text.readReply({ ...endpoints, ...this.version(message) });
       case 'copy': {
-        const owner = context.places.hostOf(this.message.to, message.owner);
+        const owner = textContext.places.hostOf(this.message.to, message.owner);
         const version = this.version(message);
-        return owner === context.places.hostAt(this.message.to)
-          ? text.copy({ ...endpointNames, ...version })
-          : text.hint({ ...endpointNames, ...version, owner: context.places.nameOf(owner) });
+        return owner === textContext.places.hostAt(this.message.to)
+          ? text.copy({ ...endpoints, ...version })
+          : text.hint({ ...endpoints, ...version, owner: textContext.places.nameOf(owner) });
       }
       case 'copy-ack':
-        return text.copied({ ...endpointNames, what: this.operationName(message.operation) });
+        return text.copied({ ...endpoints, what: this.operationName(message.operation) });
       case 'read-repair':
-        return text.repair({ ...endpointNames, ...this.version(message) });
+        return text.repair({ ...endpoints, ...this.version(message) });
       case 'read-repair-ack':
-        return text.repaired(endpointNames);
+        return text.repaired(endpoints);
       case 'handoff':
-        return text.handoff({ ...endpointNames, whats: this.operationNames(message.versions) });
+        return text.handoff({ ...endpoints, whats: this.operationNames(message.versions) });
       case 'handoff-ack':
         return text.handedOff({
-          ...endpointNames,
-          whats: operationNamesByIds(context, this.operations, message.ids),
+          ...endpoints,
+          whats: operationNamesByIds(textContext, this.operations, message.ids),
         });
       case 'merkle':
-        return text.compare(endpointNames);
+        return text.compare(endpoints);
       case 'merkle-versions':
-        return text.exchange({ ...endpointNames, whats: this.operationNames(message.versions) });
+        return text.exchange({ ...endpoints, whats: this.operationNames(message.versions) });
     }
   }
 

@@ -40,7 +40,7 @@ interface PlacedLabel {
 }
 
 /** Places each label above its bar, shifted left as needed to clear the right edge or the next label. */
-function placeLabels({ layout, textContext: context }: DiagramLayerProps): readonly PlacedLabel[] {
+function placeLabels({ layout, textContext }: DiagramLayerProps): readonly PlacedLabel[] {
   const { operations, fontSizePx, scale } = layout;
   const found: PlacedLabel[] = [];
   const wide = (form: string): number => textWidth(form, 0.95 * fontSizePx) + MARK * fontSizePx;
@@ -48,20 +48,20 @@ function placeLabels({ layout, textContext: context }: DiagramLayerProps): reado
   const edges = new Map<number, number>();
   operations.toReversed().forEach(({ record, x1, y, isPending }, i) => {
     const seen = isPending ? { ...record, outcome: null } : record;
-    const forms = operationForms(context, seen);
+    const forms = operationForms(textContext, seen);
     const before = operations.slice(0, -1 - i).findLast((other) => other.y === y);
     const edge = edges.get(y) ?? scale.right;
     const over = Math.max(scale.left + 2, x1);
     // Leave room on the left for the previous operation in this row to show at least its shortest label.
-    const shortest = before ? operationForms(context, before.record).at(-1) : undefined;
+    const shortest = before ? operationForms(textContext, before.record).at(-1) : undefined;
     const taken =
       before && shortest ? before.x1 + wide(shortest) + GAP * fontSizePx : scale.left + 2;
     const from = Math.min(over, Math.max(scale.left + 2, taken));
     const text = forms.find((form) => wide(form) <= edge - from);
     const x = text === undefined ? over : Math.min(over, edge - wide(text));
     if (edge - x < 1.1 * fontSizePx) return;
-    const host = context.scenario.clients[record.client]?.host ?? '';
-    found.push({ id: record.id, x, y, text, mark: ticketText(context.words, seen, host).mark });
+    const host = textContext.scenario.clients[record.client]?.host ?? '';
+    found.push({ id: record.id, x, y, text, mark: ticketText(textContext.words, seen, host).mark });
     edges.set(y, x - GAP * fontSizePx);
   });
   return found;

@@ -21,15 +21,15 @@ function idNames({
 
 const FORMATS = ['json', 'log'] as const satisfies readonly TraceFormat[];
 
-export function Save({ textContext: context, diagram }: DiagramProps) {
+export function Save({ textContext, diagram }: DiagramProps) {
   const { app } = useShell();
-  const { save } = context.text;
+  const { save } = textContext.text;
   const [writing, setWriting] = useState(false);
   const [failed, setFailed] = useState(false);
   const write = (format: TraceFormat) => (): void => {
     setFailed(false);
     setWriting(true);
-    traceFile(app, format, diagram.stretches[0]?.from ?? 0, idNames(context))
+    traceFile(app, format, diagram.stretches[0]?.from ?? 0, idNames(textContext))
       .then((file) => saveFile(file.name, file))
       .catch(() => setFailed(true))
       .finally(() => setWriting(false));

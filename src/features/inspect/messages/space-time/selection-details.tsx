@@ -13,7 +13,7 @@ import { personName } from '../../../../i18n/names.ts';
 import { useActions } from '../../../../kit/context.ts';
 import { Button, QuietButton } from '../../../../kit/buttons.tsx';
 import { selectionKey, noteText, operationResultText } from './marks.ts';
-import { contentsText, endsText, fateText, shortText } from './message-text.ts';
+import { contentsText, endsText, deliveryText, shortText } from './message-text.ts';
 import { byId, endName, operationNameById } from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
 
@@ -79,37 +79,37 @@ function Details({ details, ...props }: Props & { readonly details: MarkDetails 
 
 function MessagePart({
   details,
-  textContext: context,
+  textContext,
   diagramStore,
 }: Props & { readonly details: DiagramMessageDetails }) {
-  const { text: strings } = context;
+  const { text } = textContext;
   const { message, causes, omittedCauseCount, effects } = details;
   const operations = byId(details.operations);
-  const links = { textContext: context, diagramStore, operations };
+  const links = { textContext, diagramStore, operations };
   return (
     <>
-      <p>{fateText(context, message)}</p>
+      <p>{deliveryText(textContext, message)}</p>
       <Buttons
-        textContext={context}
+        textContext={textContext}
         diagramStore={diagramStore}
         at={message.sentAt}
         operation={message.serves}
       />
-      <h3>{strings.why}</h3>
+      <h3>{text.why}</h3>
       <ol className="st-chain">
-        <li>{rootCauseText(context, details, operations)}</li>
-        {omittedCauseCount > 0 && <li>{strings.began.earlier({ n: omittedCauseCount })}</li>}
+        <li>{rootCauseText(textContext, details, operations)}</li>
+        {omittedCauseCount > 0 && <li>{text.began.earlier({ n: omittedCauseCount })}</li>}
         {causes.map((link) => (
           <Link key={link.id} {...links} message={link} />
         ))}
         <li aria-current="true">
-          <b>{endsText(context, message)}</b>
-          <small>{shortText(context, operations, message)}</small>
+          <b>{endsText(textContext, message)}</b>
+          <small>{shortText(textContext, operations, message)}</small>
         </li>
       </ol>
-      <h3>{strings.led}</h3>
+      <h3>{text.led}</h3>
       {effects.length === 0 ? (
-        <p className="second">{strings.ledNone}</p>
+        <p className="second">{text.ledNone}</p>
       ) : (
         <ul className="st-chain">
           {effects.map((link) => (
@@ -117,21 +117,21 @@ function MessagePart({
           ))}
         </ul>
       )}
-      <Legend textContext={context} />
+      <Legend textContext={textContext} />
     </>
   );
 }
 
-function Legend({ textContext: { text: strings } }: Pick<Props, 'textContext'>) {
+function Legend({ textContext: { text } }: Pick<Props, 'textContext'>) {
   return (
     <p className="second">
-      {strings.legend} <span className="st-term">({strings.term})</span>
+      {text.legend} <span className="st-term">({text.term})</span>
     </p>
   );
 }
 
 function Buttons({
-  textContext: { text: strings },
+  textContext: { text },
   diagramStore,
   at,
   operation: onlyOperation,
@@ -140,14 +140,12 @@ function Buttons({
   const only = diagramStore.store.getState().onlyOperation === onlyOperation;
   return (
     <div className="panel-buttons">
-      <Button onClick={() => actions.seekAndPause(at)}>{strings.go}</Button>
+      <Button onClick={() => actions.seekAndPause(at)}>{text.go}</Button>
       {onlyOperation !== 0 && !only && (
-        <QuietButton onClick={() => diagramStore.set({ onlyOperation })}>
-          {strings.only}
-        </QuietButton>
+        <QuietButton onClick={() => diagramStore.set({ onlyOperation })}>{text.only}</QuietButton>
       )}
       <QuietButton onClick={() => diagramStore.set({ selection: null })}>
-        {strings.release}
+        {text.release}
       </QuietButton>
     </div>
   );
@@ -155,7 +153,7 @@ function Buttons({
 
 function Link({
   message,
-  textContext: context,
+  textContext,
   diagramStore,
   operations,
 }: Props & { readonly message: DiagramMessage; readonly operations: OperationsById }): ReactNode {
@@ -163,9 +161,9 @@ function Link({
   return (
     <li>
       <button type="button" className="st-link" onClick={() => diagramStore.set({ selection })}>
-        <b>{endsText(context, message)}</b>{' '}
+        <b>{endsText(textContext, message)}</b>{' '}
         <span className="st-time">{fineMoment(message.sentAt)}</span>
-        <small>{shortText(context, operations, message)}</small>
+        <small>{shortText(textContext, operations, message)}</small>
       </button>
     </li>
   );

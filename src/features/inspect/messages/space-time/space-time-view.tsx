@@ -142,8 +142,8 @@ function Tools(props: {
 
 const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'];
 
-function Filters({ textContext: context, diagramStore }: ControlProps) {
-  const { text, scenario } = context;
+function Filters({ textContext, diagramStore }: ControlProps) {
+  const { text, scenario } = textContext;
   const [kinds, line, folded, operation] = useStore(
     diagramStore.store,
     useShallow((state) => [
@@ -185,7 +185,7 @@ function Filters({ textContext: context, diagramStore }: ControlProps) {
           value={line ?? ''}
           options={[
             ['', text.everybody],
-            ...ends.map((end) => [end, endName(context, end)] as const),
+            ...ends.map((end) => [end, endName(textContext, end)] as const),
           ]}
           onChange={(end) => diagramStore.set({ onlyEndpoint: end === '' ? null : end })}
         />
@@ -207,8 +207,8 @@ function IdleHint(props: ControlProps & DiagramProps) {
   return follows && still && <p className="second">{props.textContext.text.since}</p>;
 }
 
-function LeftOutLine({ textContext: context, diagram }: DiagramProps) {
-  const { leftOut: text } = context.text;
+function LeftOutLine({ textContext, diagram }: DiagramProps) {
+  const { leftOut: text } = textContext.text;
   const { leftOut } = diagram;
   const kinds = ['people', 'kinds', 'folded', 'many'] as const;
   const sentences = kinds.flatMap((kind) =>

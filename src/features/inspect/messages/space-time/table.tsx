@@ -8,9 +8,12 @@ import type { ControlProps, DiagramProps } from './text-context.ts';
 const PAGE = 50;
 
 export function MarkTable(props: ControlProps & DiagramProps) {
-  const { textContext: context, diagramStore, diagram } = props;
-  const { text } = context;
-  const marks = useMemo(() => diagramMarks(context, diagram).toReversed(), [context, diagram]);
+  const { textContext, diagramStore, diagram } = props;
+  const { text } = textContext;
+  const marks = useMemo(
+    () => diagramMarks(textContext, diagram).toReversed(),
+    [textContext, diagram],
+  );
   const [shown, setShown] = useState(PAGE);
   const now = diagram.filter.selection && selectionKey(diagram.filter.selection);
   if (marks.length === 0) return <p>{text.empty}</p>;

@@ -51,7 +51,7 @@ export function operationNamesByIds(
   ids: readonly number[],
 ): string {
   const names = [...new Set(ids.map((id) => operationNameById(context, operations, id)))];
-  return names.length === 0 ? context.text.says.nothing : list(names, context.words.and);
+  return names.length === 0 ? context.text.payloads.nothing : list(names, context.words.and);
 }
 
 export interface ControlProps {

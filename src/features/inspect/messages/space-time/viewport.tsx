@@ -33,8 +33,8 @@ const REACH = { fine: 14, coarse: 26 } as const;
 
 /** The visible part of the space-time diagram. Its props include the diagram's store and the diagram to draw. */
 export function DiagramViewport(props: ControlProps & DiagramProps & { readonly isWide: boolean }) {
-  const { textContext: context, diagramStore, diagram } = props;
-  const { text } = context;
+  const { textContext, diagramStore, diagram } = props;
+  const { text } = textContext;
   const place = useRef<HTMLDivElement>(null);
   const size = useMeasured(place, props.isWide ? measureEnlarged : measureDiagram, PHONE);
   const [run, violations] = useApp(useShallow((state) => [state.run, state.summary.violations]));
@@ -42,7 +42,7 @@ export function DiagramViewport(props: ControlProps & DiagramProps & { readonly 
   const playhead = useApp((state) =>
     state.playhead < diagram.filter.until ? state.playhead : diagram.filter.until,
   );
-  const { scenario } = context;
+  const { scenario } = textContext;
   const conflicts = useMemo(() => diagramConflicts(violations, diagram), [violations, diagram]);
   const { picture, faults } = useMemo(() => {
     const interventions = [...scenario.timeline, ...run.interventions];
@@ -54,11 +54,11 @@ export function DiagramViewport(props: ControlProps & DiagramProps & { readonly 
       const spans = bands.filter((band) => band.kind === kind);
       return spans.length === 0 ? [] : [{ name: text.faults[kind], spans }];
     });
-    const names = diagramRowNames(context, lines, size.width);
+    const names = diagramRowNames(textContext, lines, size.width);
     const beside = { faultLaneCount: onTop.length, conflictCount: conflicts.length };
     return { picture: layoutDiagram(diagram, lines, names, size, beside), faults: onTop };
-  }, [scenario, run, diagram, size, context, text, conflicts.length]);
-  const marks = useMemo(() => diagramMarks(context, diagram), [context, diagram]);
+  }, [scenario, run, diagram, size, textContext, text, conflicts.length]);
+  const marks = useMemo(() => diagramMarks(textContext, diagram), [textContext, diagram]);
   useGlide(place, picture);
   const { onZoom, onDrag } = useDiagramPanZoom(diagramStore, picture);
   const choose = (selection: DiagramSelection | null): void => diagramStore.set({ selection });
@@ -72,22 +72,22 @@ export function DiagramViewport(props: ControlProps & DiagramProps & { readonly 
       <div className="st-place" ref={place} style={{ height: picture.rows.height }}>
         <DiagramSvg
           layout={picture}
-          textContext={context}
+          textContext={textContext}
           faults={faults}
           playhead={playhead}
           conflicts={conflicts}
         />
         <Hover containerRef={place} layout={picture} marks={marks} />
       </div>
-      <MarkSlider textContext={context} diagram={diagram} marks={marks} onChoose={choose} />
-      <ConflictCaptions textContext={context} conflicts={conflicts} />
+      <MarkSlider textContext={textContext} diagram={diagram} marks={marks} onChoose={choose} />
+      <ConflictCaptions textContext={textContext} conflicts={conflicts} />
     </div>
   );
 }
 
 /** Range input that steps through the diagram's items by keyboard and announces the selected one. */
 function MarkSlider({
-  textContext: context,
+  textContext,
   diagram,
   marks,
   onChoose,
@@ -106,8 +106,8 @@ function MarkSlider({
       min={0}
       max={last}
       value={at < 0 ? last : at}
-      aria-label={context.text.label}
-      aria-valuetext={mark ? markText(mark) : context.text.marks({ n: marks.length })}
+      aria-label={textContext.text.label}
+      aria-valuetext={mark ? markText(mark) : textContext.text.marks({ n: marks.length })}
       disabled={marks.length === 0}
       onChange={(event) => {
         const next = marks[Number(event.target.value)];

@@ -17,7 +17,7 @@ export function DivergenceChart({ shared, samples }: ChartProps) {
       title={charts.apart}
       foot={charts.foot.apart}
       series={[
-        { name: charts.copies, short: charts.short.copies, values: behind },
+        { name: charts.replicas, short: charts.short.replicas, values: behind },
         { name: charts.records, short: charts.short.records, values: keys },
       ]}
       hasWholeValues

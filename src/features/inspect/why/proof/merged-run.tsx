@@ -24,9 +24,9 @@ export function MergedRun() {
   return strings && <MergedVerdict text={strings} />;
 }
 
-function MergedVerdict({ text: strings }: { readonly text: ProofMessages }) {
+function MergedVerdict({ text }: { readonly text: ProofMessages }) {
   const summary = useApp((state) => state.summary);
-  const { merged } = strings;
+  const { merged } = text;
   const { unlike, compared = 0, lost = 0 } = summary.meters;
   const confirmed = summary.operations.filter(
     ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
@@ -34,23 +34,23 @@ function MergedVerdict({ text: strings }: { readonly text: ProofMessages }) {
   const n = confirmed.length;
   return (
     <>
-      <Stock text={strings} />
+      <Stock text={text} />
       <p>{merged.lead}</p>
       <ul>
         <li>{unlike ? merged.unlike(unlike) : merged.alike({ n: compared })}</li>
-        <li>{lost > 0 ? merged.lost({ n, lost }) : merged.kept({ n })}</li>
+        <li>{lost > 0 ? merged.lost({ n, lost }) : merged.preserved({ n })}</li>
       </ul>
-      <Latest text={strings} />
+      <Latest text={text} />
     </>
   );
 }
 
-export function Stock({ text: strings }: { readonly text: ProofMessages }) {
+export function Stock({ text }: { readonly text: ProofMessages }) {
   const words = useMessages();
   const summary = useApp((state) => state.summary);
   const { stockSales } = summary;
   if (!stockSales) return null;
-  const { merged } = strings;
+  const { merged } = text;
   const { belowZero: below = 0 } = summary.meters;
   if (stockSales.sold <= stockSales.available) return <p>{merged.enough(stockSales)}</p>;
   return (

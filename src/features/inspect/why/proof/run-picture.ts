@@ -20,7 +20,7 @@ export function runPicture(drawn: {
   readonly operations: readonly OperationRecord[];
   readonly cycle: OrderCycle | null;
 }): ProofDiagramModel {
-  const { text: strings, evidence, interventions, violation, operations, cycle } = drawn;
+  const { text, evidence, interventions, violation, operations, cycle } = drawn;
   const blame = operations.findIndex(({ id }) => id === violation.blame);
   const { roleOf, arrows } = proofRoles(cycle, blame);
   const cut = cutAround(evidence, violation, interventions);
@@ -30,8 +30,8 @@ export function runPicture(drawn: {
     operations.map((operation, place) => ({
       who: clientName(evidence, operation),
       bar: {
-        text: barText(strings, operation),
-        note: noteOf(strings, roleOf(place)),
+        text: barText(text, operation),
+        note: noteOf(text, roleOf(place)),
         start: at(operation.invokedAt, operation.invokedIndex),
         end: answered(operation) ? at(operation.finishedAt, operation.finishedIndex) : Infinity,
         role: roleOf(place),
@@ -42,10 +42,10 @@ export function runPicture(drawn: {
       marker: last
         ? {
             at: at(last.finishedAt, last.finishedIndex),
-            text: strings.since({ at: violation.time }),
+            text: text.since({ at: violation.time }),
           }
         : null,
-      band: cut && { from: at(cut.from), to: at(cut.to), text: strings.cut },
+      band: cut && { from: at(cut.from), to: at(cut.to), text: text.cut },
     },
   );
 }

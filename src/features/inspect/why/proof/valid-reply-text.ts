@@ -15,7 +15,7 @@ export function validReplyText(
   if (violation.kind === 'fork') return text.fineIfNo({ b });
   const fine = validVersion(evidence.operations, violation);
   const rupees = fine && dataOf(evidence, fine.id);
-  return rupees === null ? null : text.fineIf({ b, told: rupees });
+  return rupees === null ? null : text.fineIf({ b, balance: rupees });
 }
 
 /**

@@ -1,5 +1,5 @@
 import { count, duration, plural } from '../../../../i18n/format.ts';
-import { inWords, ofCopies } from '../../../../i18n/grammar/en.ts';
+import { inWords, ofReplicas } from '../../../../i18n/grammar/en.ts';
 import type { Can, Where } from '../../../../i18n/grammar/en.ts';
 
 /** How to word the overlap of the read and write quorums: all replicas, exactly n, or at least n. */
@@ -61,8 +61,9 @@ export const en = {
     neither: 'in neither quorum',
   },
   legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
-  kept: { anywhere: 'Replicas (N)', 'every-region': 'Replicas per region' },
-  keptWhere: (p: { key: string }) => `Each key has its own N replicas. Shown: those of “${p.key}”.`,
+  replicationFactor: { anywhere: 'Replicas (N)', 'every-region': 'Replicas per region' },
+  replicasOfKey: (p: { key: string }) =>
+    `Each key has its own N replicas. Shown: those of “${p.key}”.`,
   policy:
     'This holds only while no policy acts. This service has one, so replicas may be at other levels or refuse.',
   fewest:
@@ -70,8 +71,8 @@ export const en = {
   replays:
     'A change replays the same requests and cuts from the start, so earlier answers may change.',
   waits: (p: { need: number; where: Where }) =>
-    ofCopies(plural(p.need, 'replica', 'replicas'), p.where),
-  asks: (p: { need: number; where: Where }) => ofCopies(count(p.need), p.where),
+    ofReplicas(plural(p.need, 'replica', 'replicas'), p.where),
+  asks: (p: { need: number; where: Where }) => ofReplicas(count(p.need), p.where),
   shares: (p: { write: string; read: string; shared: number; extent: Extent }) => {
     const some = inWords(p.shared).toLowerCase();
     const shared = { every: 'every replica', just: some, atLeast: `at least ${some}` }[p.extent];

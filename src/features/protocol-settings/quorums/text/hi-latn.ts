@@ -1,5 +1,5 @@
 import { count, duration, plural } from '../../../../i18n/format.ts';
-import { inWords, ofCopies } from '../../../../i18n/grammar/hi-latn.ts';
+import { inWords, ofReplicas } from '../../../../i18n/grammar/hi-latn.ts';
 import type { TunableMessages } from './en.ts';
 
 const replicasInWords = (n: number): string =>
@@ -63,16 +63,16 @@ export const hiLatn: TunableMessages = {
     neither: 'kisi quorum mein nahi',
   },
   legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
-  kept: { anywhere: 'Replicas (N)', 'every-region': 'Har region mein replicas' },
-  keptWhere: (p) => `Har key ke apne N replicas hote hain. Yahan “${p.key}” ke dikhaye hain.`,
+  replicationFactor: { anywhere: 'Replicas (N)', 'every-region': 'Har region mein replicas' },
+  replicasOfKey: (p) => `Har key ke apne N replicas hote hain. Yahan “${p.key}” ke dikhaye hain.`,
   policy:
     'Yeh tabhi sach hai jab policy kuch na kare. Is service mein policy hai, isliye replicas kisi aur level par ho sakte hain ya mana kar sakte hain.',
   fewest:
     'R aur W ke liye number chuniye, ya QUORUM jaisa consistency level. Kaun se replicas pehle jawab denge, yeh network tay karta hai; upar sabse chhota overlap dikhaya hai.',
   replays:
     'Number badalne par wahi requests aur cuts shuru se phir chalte hain, isliye ab tak mile jawab badal sakte hain.',
-  waits: (p) => ofCopies(plural(p.need, 'replica'), p.where),
-  asks: (p) => ofCopies(count(p.need), p.where),
+  waits: (p) => ofReplicas(plural(p.need, 'replica'), p.where),
+  asks: (p) => ofReplicas(count(p.need), p.where),
   shares: (p) => {
     const some = replicasInWords(p.shared);
     const shared = { every: 'har replica', just: some, atLeast: `kam se kam ${some}` }[p.extent];

@@ -1,5 +1,5 @@
 import { count, duration } from '../../../../i18n/format.ts';
-import { inWords, ofCopies } from '../../../../i18n/grammar/hi.ts';
+import { inWords, ofReplicas } from '../../../../i18n/grammar/hi.ts';
 import type { TunableMessages } from './en.ts';
 
 const quorums = (p: { write: string; read: string }): string =>
@@ -60,15 +60,15 @@ export const hi: TunableMessages = {
     neither: 'किसी quorum में नहीं',
   },
   legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
-  kept: { anywhere: 'हर key के replica (N)', 'every-region': 'हर रीजन में replica' },
-  keptWhere: (p) => `हर key के अपने N replica होते हैं। यहाँ “${p.key}” के दिखाए हैं।`,
+  replicationFactor: { anywhere: 'हर key के replica (N)', 'every-region': 'हर रीजन में replica' },
+  replicasOfKey: (p) => `हर key के अपने N replica होते हैं। यहाँ “${p.key}” के दिखाए हैं।`,
   policy:
     'यह तभी सच है जब policy कुछ न करे। इस सर्विस में policy है, इसलिए replica किसी और level पर हो सकते हैं या मना कर सकते हैं।',
   fewest:
     'R और W के लिए नंबर चुनिए, या QUORUM जैसा consistency level। कौन-से replica पहले जवाब देंगे, यह नेटवर्क तय करता है; ऊपर सबसे छोटा overlap दिखाया है।',
   replays: 'नंबर बदलने पर वही रिक्वेस्ट और कट शुरू से फिर चलते हैं, इसलिए अब तक मिले जवाब बदल सकते हैं।',
-  waits: (p) => ofCopies(`${count(p.need)} replica`, p.where),
-  asks: (p) => ofCopies(count(p.need), p.where),
+  waits: (p) => ofReplicas(`${count(p.need)} replica`, p.where),
+  asks: (p) => ofReplicas(count(p.need), p.where),
   shares: (p) => {
     const some = `${inWords(p.shared)} replica`;
     const shared = { every: 'हर replica', just: some, atLeast: `कम से कम ${some}` }[p.extent];

@@ -11,8 +11,8 @@ const written = (nouns: ValueNounsEn) => ({
     cut: (p: { cut: string }) => `Next cut: ${p.cut}.`,
     pay: (p: { who: string; amount: number }) =>
       `Next: ${p.who} ${nouns.presentTense(nouns.usualChange, p.amount)}.`,
-    look: (p: { who: string }) => `Next: ${p.who} looks.`,
-    rule: (p: { mode: string }) => `Next: the same taps, under “${p.mode}”.`,
+    read: (p: { who: string }) => `Next: ${p.who} looks.`,
+    mode: (p: { mode: string }) => `Next: the same taps, under “${p.mode}”.`,
     try: (p: { title: string }) => `Next: ${p.title}.`,
     system: (p: { name: string; about: string }) => `Next: ${p.name}. ${p.about}`,
     repair: 'Next: everything is repaired.',

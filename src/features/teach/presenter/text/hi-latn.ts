@@ -12,8 +12,8 @@ const written = (nouns: ValueNounsHi): PresenterMessages => ({
     cut: (p) => `Ab cut: ${p.cut}.`,
     pay: (p) =>
       `Ab ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}.`,
-    look: (p) => `Ab ${p.who} ka sawaal.`,
-    rule: (p) => `Ab wahi taps, mode “${p.mode}”.`,
+    read: (p) => `Ab ${p.who} ka sawaal.`,
+    mode: (p) => `Ab wahi taps, mode “${p.mode}”.`,
     try: (p) => `Ab: ${p.title}.`,
     system: (p) => `Ab: ${p.name}. ${p.about}`,
     repair: 'Ab sab kuch repair.',

@@ -11,8 +11,8 @@ const written = (nouns: ValueNounsHi): PresenterMessages => ({
   next: {
     cut: (p) => `अब कट: ${p.cut}।`,
     pay: (p) => `अब ${p.who} का ${nouns.changeName('pay', p.amount)}।`,
-    look: (p) => `अब ${p.who} का सवाल।`,
-    rule: (p) => `अब वही टैप, mode “${p.mode}”।`,
+    read: (p) => `अब ${p.who} का सवाल।`,
+    mode: (p) => `अब वही टैप, mode “${p.mode}”।`,
     try: (p) => `अब: ${p.title}।`,
     system: (p) => `अब: ${p.name}। ${p.about}`,
     repair: 'अब सब कुछ रिपेयर।',

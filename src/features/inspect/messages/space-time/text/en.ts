@@ -129,7 +129,7 @@ const written = (nouns: ValueNounsEn) => ({
         ? 'Then one message that is no longer kept.'
         : `Then ${count(p.n)} messages that are no longer kept.`,
   },
-  fate: {
+  delivery: {
     flying: (p: { due: number }) => `In flight, due at ${fineMoment(p.due)}.`,
     waiting: (p: { to: string }) => `It has reached ${p.to}, and waits there.`,
     delivered: (p: { at: number; took: number }) =>
@@ -148,7 +148,7 @@ const written = (nouns: ValueNounsEn) => ({
       `Came too late, at ${fineMoment(p.at)}: the mode had changed, and nobody could read it.`,
   },
   /** A message's outcome in a word or two, for lists. */
-  shortFate: {
+  shortDelivery: {
     flying: 'in flight',
     waiting: 'waits',
     delivered: 'arrived',
@@ -160,9 +160,9 @@ const written = (nouns: ValueNounsEn) => ({
     block: 'blocked',
     switch: 'too late',
   },
-  says: {
+  payloads: {
     request: (p: About) => `${p.from} asks ${p.to} for ${p.what}.`,
-    reply: (p: Ends & { told: string }) => `${p.from} answers ${p.to}: ${p.told}.`,
+    reply: (p: Ends & { reply: string }) => `${p.from} answers ${p.to}: ${p.reply}.`,
     replyUnknown: (p: Ends) => `${p.from} cannot tell ${p.to} whether it happened.`,
     forward: (p: About) => `${p.from} takes ${p.to} for the leader, and forwards ${p.what}.`,
     forwardReply: (p: About & { ok: boolean }) =>

@@ -108,7 +108,7 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     },
     earlier: (p) => `Phir ${plural(p.n, 'message')}, ab rakhe nahi hain.`,
   },
-  fate: {
+  delivery: {
     flying: (p) => `Raaste mein hai, ${fineMoment(p.due)} par pahunchega.`,
     waiting: (p) => `${p.to} pahunch gaya, wahan intezaar kar raha hai.`,
     delivered: (p) => `${fineMoment(p.at)} par pahuncha, ${duration(p.took)} mein.`,
@@ -122,7 +122,7 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     switch: (p) =>
       `Der se, ${fineMoment(p.at)} par pahuncha: mode badal chuka tha, isliye kisi ne nahi padha.`,
   },
-  shortFate: {
+  shortDelivery: {
     flying: 'raaste mein',
     waiting: 'intezaar mein',
     delivered: 'pahuncha',
@@ -134,9 +134,9 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     block: 'roka gaya',
     switch: 'der se pahuncha',
   },
-  says: {
+  payloads: {
     request: (p) => `${p.to} ko request: ${p.what}.`,
-    reply: (p) => `${p.from} ka ${p.to} ko jawab: ${p.told}.`,
+    reply: (p) => `${p.from} ka ${p.to} ko jawab: ${p.reply}.`,
     replyUnknown: (p) => `${p.from} ${p.to} ko nahi bata sakta ki hua ya nahi.`,
     forward: (p) => `${p.from} ${p.to} ko leader maanta hai aur aage bhejta hai: ${p.what}.`,
     forwardReply: (p) =>

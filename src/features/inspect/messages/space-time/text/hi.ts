@@ -103,7 +103,7 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     },
     earlier: (p) => `फिर जो मैसेज अब रखे नहीं हैं: ${count(p.n)}।`,
   },
-  fate: {
+  delivery: {
     flying: (p) => `रास्ते में है, ${fineMoment(p.due)} पर पहुँचेगा।`,
     waiting: (p) => `${p.to} पहुँच गया, वहाँ इंतज़ार कर रहा है।`,
     delivered: (p) => `${fineMoment(p.at)} पर पहुँचा, ${duration(p.took)} में।`,
@@ -115,7 +115,7 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     block: (p) => `${fineMoment(p.at)} पर एकतरफ़ा partition में खो गया।`,
     switch: (p) => `देर से, ${fineMoment(p.at)} पर पहुँचा: mode बदल चुका था, इसलिए किसी ने नहीं पढ़ा।`,
   },
-  shortFate: {
+  shortDelivery: {
     flying: 'रास्ते में',
     waiting: 'इंतज़ार में',
     delivered: 'पहुँचा',
@@ -127,9 +127,9 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     block: 'रोका गया',
     switch: 'देर से पहुँचा',
   },
-  says: {
+  payloads: {
     request: (p) => `${p.to} को रिक्वेस्ट: ${p.what}।`,
-    reply: (p) => `${p.from} का ${p.to} को जवाब: ${p.told}।`,
+    reply: (p) => `${p.from} का ${p.to} को जवाब: ${p.reply}।`,
     replyUnknown: (p) => `${p.from} ${p.to} को नहीं बता सकता कि हुआ या नहीं।`,
     forward: (p) => `${p.from} ${p.to} को leader मानता है और आगे भेजता है: ${p.what}।`,
     forwardReply: (p) => `${p.from} का ${p.to} को जवाब “${p.ok ? 'हाँ' : 'नहीं'}” है: ${p.what}।`,

@@ -12,10 +12,10 @@ import type {
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { initialSummary } from '../../src/app/run/initial.ts';
 import { NUMBERS, Packer, Unpacker } from '../../src/worker/shared/packed.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
-import type { SliceDelta } from '../../src/worker/shared/slice-delta.ts';
-import type { RunSummary } from '../../src/worker/shared/slice-types.ts';
-import { takeSlice } from '../../src/worker/run/slice.ts';
+import { SummaryReceiver, SummarySender } from '../../src/worker/shared/summary-delta.ts';
+import type { SummaryDelta } from '../../src/worker/shared/summary-delta.ts';
+import type { RunSummary } from '../../src/worker/shared/summary-types.ts';
+import { takeSummary } from '../../src/worker/run/summary.ts';
 import { ISLAND, ms, runOf } from '../engine/runs.ts';
 
 function record(id: number, finishedAt: number): OperationRecord {
@@ -61,7 +61,7 @@ const lossOf = (version: number, at: number): LostWrite => ({
   cause: 'concurrent-lww',
 });
 
-const itemsSent = ({ operations, findings }: SliceDelta): number =>
+const itemsSent = ({ operations, findings }: SummaryDelta): number =>
   (JSON.parse(findings) as { changed: unknown[] }[]).reduce(
     (n, list) => n + list.changed.length,
     operations.changed.numbers.length / NUMBERS,
@@ -85,21 +85,21 @@ function stepped<T>(list: readonly T[], what: What, make: (at: number) => T): re
 }
 
 function after(
-  slice: RunSummary,
+  summary: RunSummary,
   { list, what }: { list: string; what: What },
   clock: number,
 ): RunSummary {
-  const { operations, violations, lostWrites, meters } = slice;
+  const { operations, violations, lostWrites, meters } = summary;
   switch (list) {
     case 'operations':
-      return { ...slice, operations: stepped(operations, what, (at) => record(at, clock)) };
+      return { ...summary, operations: stepped(operations, what, (at) => record(at, clock)) };
     case 'violations':
-      return { ...slice, violations: stepped(violations, what, (at) => violationOf(at, clock)) };
+      return { ...summary, violations: stepped(violations, what, (at) => violationOf(at, clock)) };
     case 'lostWrites':
-      return { ...slice, lostWrites: stepped(lostWrites, what, (at) => lossOf(at, clock)) };
+      return { ...summary, lostWrites: stepped(lostWrites, what, (at) => lossOf(at, clock)) };
     default: {
       const marks = new Uint8Array(stepped([...meters.marks], what, () => clock % 32));
-      return { ...slice, meters: { ...meters, marks } };
+      return { ...summary, meters: { ...meters, marks } };
     }
   }
 }
@@ -107,15 +107,15 @@ function after(
 test('the main thread rebuilds the run summary exactly from the worker’s deltas, after any sequence of changes', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-      const sender = new SliceSender();
-      const receiver = new SliceReceiver();
-      let slice = initialSummary(mumbai);
+      const sender = new SummarySender();
+      const receiver = new SummaryReceiver();
+      let summary = initialSummary(mumbai);
       let sent = 0;
       for (const [clock, each] of steps.entries()) {
-        slice = after({ ...slice, time: clock }, each, clock);
-        const delta = structuredClone(sender.pack(slice));
+        summary = after({ ...summary, time: clock }, each, clock);
+        const delta = structuredClone(sender.pack(summary));
         sent += itemsSent(delta);
-        expect(receiver.unpack(delta)).toEqual(slice);
+        expect(receiver.unpack(delta)).toEqual(summary);
       }
       // Each step changes at most one item, so at most one item per step is sent.
       expect(sent).toBeLessThanOrEqual(steps.length);
@@ -135,16 +135,16 @@ const CROWD = runOf({
 });
 
 test('the main thread rebuilds the full run summary from the deltas that the worker sends', () => {
-  const sender = new SliceSender();
-  const receiver = new SliceReceiver();
+  const sender = new SummarySender();
+  const receiver = new SummaryReceiver();
   let sent = 0;
   const show = (simulation: Simulation, at: number): RunSummary => {
     simulation.runUntil(at);
-    const slice = takeSlice(simulation, CROWD);
-    const delta = structuredClone(sender.pack(slice));
+    const summary = takeSummary(simulation, CROWD);
+    const delta = structuredClone(sender.pack(summary));
     sent += itemsSent(delta);
     const unpacked = receiver.unpack(delta);
-    expect(unpacked).toEqual(structuredClone(slice));
+    expect(unpacked).toEqual(structuredClone(summary));
     return unpacked;
   };
 

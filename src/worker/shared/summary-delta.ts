@@ -3,7 +3,7 @@ import type { FoundViolation, LostWrite, OperationRecord, Run } from '../../engi
 import type { OutcomeSecond } from '../../engine/internal.ts';
 import { Packer, Unpacker } from './packed.ts';
 import type { Packed } from './packed.ts';
-import type { RunSummary } from './slice-types.ts';
+import type { RunSummary } from './summary-types.ts';
 
 export interface ListDelta<T> {
   readonly length: number;
@@ -12,7 +12,7 @@ export interface ListDelta<T> {
 
 type Findings = readonly [ListDelta<FoundViolation>, ListDelta<LostWrite>];
 
-export interface SliceDelta extends Omit<RunSummary, keyof Lists> {
+export interface SummaryDelta extends Omit<RunSummary, keyof Lists> {
   readonly operations: { readonly length: number; readonly changed: Packed };
   /** `Findings` as JSON, which parses several times faster than a structured clone of thousands of small objects. */
   readonly findings: string;
@@ -54,7 +54,7 @@ const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], series: [
 const isSameState = (sent: OperationRecord | undefined, now: OperationRecord): boolean =>
   sent?.id === now.id && sent.finishedIndex === now.finishedIndex;
 
-export class SliceSender {
+export class SummarySender {
   private sent = EMPTY;
   private readonly packer = new Packer();
   private run: Run | undefined;
@@ -63,7 +63,7 @@ export class SliceSender {
    * Encodes a run summary as a delta from the last one sent. Passing the same `run` object as last time signals that no
    * intervention has changed, which allows a faster comparison.
    */
-  pack(summary: RunSummary, run?: Run): SliceDelta {
+  pack(summary: RunSummary, run?: Run): SummaryDelta {
     const isAlike = run && run === this.run ? isSameState : undefined;
     this.run = run;
     const { sent } = this;
@@ -82,11 +82,11 @@ export class SliceSender {
   }
 }
 
-export class SliceReceiver {
+export class SummaryReceiver {
   private lists = EMPTY;
   private readonly unpacker = new Unpacker();
 
-  unpack({ findings, ...delta }: SliceDelta): RunSummary {
+  unpack({ findings, ...delta }: SummaryDelta): RunSummary {
     const { lists } = this;
     const { length, changed } = delta.operations;
     const [violations, lostWrites] = JSON.parse(findings) as Findings;

@@ -1,10 +1,10 @@
 /** Limits run summaries sent to the UI to five a second, or one a second if only details like the trace hash change. */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
 import { measuredPart } from '../shared/focus.ts';
-import type { RunSummary } from '../shared/slice-types.ts';
-import { sliceKey, takeSlice } from './slice.ts';
+import type { RunSummary } from '../shared/summary-types.ts';
+import { summaryKey, takeSummary } from './summary.ts';
 
-const SLICE_EVERY_MS = 200;
+const SUMMARY_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
 
 /** The interval between run summaries grows by 1 ms per this many operations, within the limits of `intervalFor`. */
@@ -16,10 +16,10 @@ const OPERATIONS_PER_MS = 60;
  */
 function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   const wanted = Math.min(REFRESH_EVERY_MS, operations.length / OPERATIONS_PER_MS);
-  return wanted > SLICE_EVERY_MS && measuredPart(scenario) ? wanted : SLICE_EVERY_MS;
+  return wanted > SUMMARY_EVERY_MS && measuredPart(scenario) ? wanted : SUMMARY_EVERY_MS;
 }
 
-export class SliceThrottle {
+export class SummaryThrottle {
   private key = '';
   private checkedAt: Micros = -1;
   private checkedMs = -Infinity;
@@ -40,8 +40,8 @@ export class SliceThrottle {
     const { now } = shown;
     this.frameAt = now;
     if (checkedAt === now || wallMs - checkedMs < intervalFor(shown, scenario)) return null;
-    const summary = takeSlice(shown, run, scenario);
-    const nextKey = sliceKey(summary);
+    const summary = takeSummary(shown, run, scenario);
+    const nextKey = summaryKey(summary);
     this.checkedMs = wallMs;
     // Skip an unchanged summary unless a refresh is due. Never skip while paused (`frameAt === now`), so that the
     // displayed counts are exact.

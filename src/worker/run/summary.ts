@@ -18,7 +18,7 @@ import { holdingsOf } from './holdings.ts';
 import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
 import { figuresOf } from './figures.ts';
-import type { Phone, RunSummary } from '../shared/slice-types.ts';
+import type { Phone, RunSummary } from '../shared/summary-types.ts';
 import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
 import { repairedSidesOf } from './repair.ts';
@@ -46,13 +46,13 @@ function phoneOf(
   // Every client starts out knowing the initial value.
   const initial = simulation.scenario.services[client.service]?.initial[key] ?? null;
   let known: Value = { id: 0, ...simulation.begins(client.service, key) };
-  let toldAt: Micros = 0;
+  let repliedAt: Micros = 0;
   let latest: Micros | undefined;
   for (const record of own.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
     const value = record.op.key === key ? reportedValue(record) : null;
     if (!value) continue;
     known = value;
-    toldAt = record.finishedAt;
+    repliedAt = record.finishedAt;
     latest = asOf(record);
   }
   const lastOperation = own.findLast(({ op }) => op.key === key) ?? null;
@@ -63,11 +63,11 @@ function phoneOf(
     key,
     balance: known.data,
     displayValue: simulation.show(client.service, key, known),
-    repliedAt: initial === null && toldAt === 0 ? null : toldAt,
+    repliedAt: initial === null && repliedAt === 0 ? null : repliedAt,
     ...(latest !== undefined && { asOf: latest }),
     lastOperation,
     ...(awaitsOtherKey && { awaitsOtherKey }),
-    staleFor: outOfDate(simulation, focus, known, toldAt),
+    staleFor: outOfDate(simulation, focus, known, repliedAt),
     session: simulation.session(index),
   };
 }
@@ -143,9 +143,9 @@ function gatheringOf(simulation: Simulation): RunSummary['quorumProgress'] {
   if (open.length === 0) return null;
   let newest: { last: Micros; slot: number; have: number; total: number; need: number } | null =
     null;
-  for (const { last, slot, happening } of simulation.chronicle) {
-    if (happening.kind !== 'gathering' || last < (newest?.last ?? 0)) continue;
-    newest = { last, slot, have: happening.have, total: happening.of, need: happening.need };
+  for (const { last, slot, happening: note } of simulation.chronicle) {
+    if (note.kind !== 'gathering' || last < (newest?.last ?? 0)) continue;
+    newest = { last, slot, have: note.have, total: note.of, need: note.need };
   }
   if (!newest || open.every(({ invokedAt }) => newest.last < invokedAt)) return null;
   const { slot, have, total, need } = newest;
@@ -179,7 +179,7 @@ function skippedOf(simulation: Simulation): Pick<RunSummary, 'skippedRequests'> 
 /** Maximum policy changes in a run summary, to bound its size if a policy oscillates. */
 const POLICY_CHANGES = 2000;
 
-/** Fields that change with every message. `sliceKey` ignores them; otherwise every run summary would look new. */
+/** Fields that change with every message. `summaryKey` ignores them; otherwise every run summary would look new. */
 const VOLATILE_FIELDS = [
   'time',
   'prefixHash',
@@ -194,7 +194,7 @@ const VOLATILE_FIELDS = [
 ];
 
 /** Serialises a run summary to detect changes: two summaries with the same string look the same on screen. */
-export function sliceKey(summary: RunSummary): string {
+export function summaryKey(summary: RunSummary): string {
   const { operations, violations, lostWrites, series: _, ...rest } = summary;
   const late = summary.phones.map(({ staleFor }) => staleFor !== null);
   // Comparing lengths is enough: an operation may finish without changing a length, but it changes `rest.meters`.
@@ -205,7 +205,7 @@ export function sliceKey(summary: RunSummary): string {
 }
 
 /** Summarizes the run at the simulation's current time, for the service and key that `scenario` displays. */
-export function takeSlice(
+export function takeSummary(
   simulation: Simulation,
   run: Run,
   scenario: Scenario = simulation.scenario,
