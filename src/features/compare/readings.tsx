@@ -8,8 +8,8 @@ import { formatReading, useReadings } from '../../kit/system.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import './readings.css';
 
-/** The columns of a system's table, under the compared run that `of` names. */
-export function RunReadings({ of }: { readonly of: string }) {
+/** The columns of a system's table, under the compared run that `runName` names. */
+export function RunReadings({ runName }: { readonly runName: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);
   const text = words?.readings;
@@ -27,7 +27,7 @@ export function RunReadings({ of }: { readonly of: string }) {
   const values = measured ?? last;
   if (!text || rows.length === 0) return null;
   return (
-    <ul className="run-readings" aria-busy={measured === null} aria-label={`${text.label}: ${of}`}>
+    <ul className="run-readings" aria-busy={measured === null} aria-label={`${text.label}: ${runName}`}>
       {rows.map(({ reading, must }) => {
         const value = values?.[reading] ?? null;
         const grade = must && value !== null ? (isMet(must, values!) ? 'good' : 'bad') : undefined;

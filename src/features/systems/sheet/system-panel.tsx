@@ -41,7 +41,7 @@ export function SystemPanel() {
   const { openPanel } = useActions();
   const isRoom = useScreen(({ isPresenterView }) => isPresenterView);
   if (!text) return null;
-  const toRoom = () => {
+  const present = () => {
     openPanel(null);
     provided('enterPresenterView')?.(shell);
   };
@@ -59,8 +59,8 @@ export function SystemPanel() {
           {text.all}
         </button>
         {!isRoom && (
-          <button type="button" className="link" onClick={toRoom}>
-            {words.doors.room}
+          <button type="button" className="link" onClick={present}>
+            {words.doors.present}
           </button>
         )}
       </p>
