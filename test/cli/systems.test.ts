@@ -1,5 +1,8 @@
 /** Tests the CLI's `systems` command. It is run in a child process, because its worker threads need the built bundle. */
-import { expect, test, vi } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { command } from './command.ts';
 
@@ -25,4 +28,21 @@ test('the `systems` command rejects an unknown system and lists the valid ones',
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name).join(', ');
   expect(stderr).toBe(`systems is one of ${names}, not "trams".\n`);
   expect(code).toBe(2);
+});
+
+test('the starter has at most 40 lines, and tells a story without a warning; a step that never fires fails', async () => {
+  const { stdout: starter } = await command(['systems', '--starter']);
+  expect(starter.split('\n').length).toBeLessThanOrEqual(40);
+  const folder = mkdtempSync(join(tmpdir(), 'starter-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const demosOf = (text: string) => {
+    writeFileSync(join(folder, 'mine.json'), text);
+    return command(['systems', join(folder, 'mine.json'), '--demos', '--runs', '5']);
+  };
+  const whole = await demosOf(starter);
+  expect(whole).toMatchObject({ code: 0, stderr: '' });
+  expect(whole.stdout).toMatch(/\(CP\) +[1-9] ! +0\n.*\(AP\) +0 +[1-9] !\n/);
+  const stuck = await demosOf(starter.replace('["refused", ">=", 1]', '["old", ">=", 1]'));
+  expect(stuck.stdout).toContain('Step 2 never fired');
+  expect(stuck.code).toBe(1);
 });

@@ -8,6 +8,8 @@ test('a timeline event moved with its slider keeps its new time after a reload @
 }) => {
   await page.goto('./?systems');
   await page.getByRole('main').getByRole('button', { name: 'Monsoon in Mumbai' }).click();
+  await page.locator('.story-bar .bar-menu > button').click();
+  await page.getByRole('button', { name: 'Try it yourself' }).click();
   const open = page.getByRole('button', { name: 'Decisions' });
   await open.click();
   const slider = page.getByRole('slider', { name: 'Time: Switch orders to AP' });
@@ -30,24 +32,4 @@ test('a timeline event moved with its slider keeps its new time after a reload @
   await page.reload();
   await open.click();
   await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
-});
-
-test('on a small screen, clicking a cell in the network comparison table opens that cell’s run @prove', async ({
-  page,
-}) => {
-  await page.goto('./?systems');
-  await page.getByRole('main').getByRole('button', { name: 'What if the network' }).click();
-  await page.getByRole('region').getByRole('button', { name: 'What if the network' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Compare all' }).click();
-  const cell = page.getByRole('button', { name: /^4G, AP, storm\. Payment/ });
-  await expect(cell).toBeInViewport({ ratio: 1, timeout: 60_000 });
-  await page.getByRole('button', { name: 'Stop' }).click();
-  await expectAccessible(page);
-
-  const [violations] = /Violations: \d+/.exec((await cell.textContent())!)!;
-  await cell.click();
-  await expect(page.getByRole('radio', { name: /^AP/ })).toBeChecked();
-  await expect(page.getByRole('list', { name: 'Scoreboard' })).toContainText(
-    violations.replace(':', ''),
-  );
 });

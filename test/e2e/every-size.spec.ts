@@ -203,7 +203,7 @@ test.describe('layout at every screen and font size', () => {
       expect(found).toEqual([]);
     });
 
-    for (const { scenario, scoreboard } of BUILT_IN_SYSTEMS) {
+    for (const { scenario } of BUILT_IN_SYSTEMS) {
       test(`the system ${scenario.name} and its panel fit on the screen, in ${language} @prove`, async ({
         page,
       }) => {
@@ -213,9 +213,7 @@ test.describe('layout at every screen and font size', () => {
           { ...runOf('ap'), scenario: scenario.name, interventions: [] },
           3_000_000,
         );
-        await expect(page.locator('.system-story')).toBeVisible();
-        // Wait for the lazy-loaded scoreboard, because the map is laid out around it.
-        if (scoreboard) await expect(page.locator('.scoreboard')).toBeVisible();
+        await expect(page.locator('.strategy-table')).toBeVisible();
         const found = await atEverySize(page, scenario.name);
         await openPanel(page, 'system');
         found.push(...(await atEverySize(page, `${scenario.name}, its panel`)));

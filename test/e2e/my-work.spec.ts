@@ -67,7 +67,7 @@ test('each kind of work survives navigation, a reload, a second tab and full sto
     await button(page, 'Remove Delhi').click();
     await button(page, 'Bring back Delhi').click();
     await importFile(page, released('system.json'));
-    await button(page, 'Pause').click();
+    await expect(button(page, 'Show me')).toBeVisible();
     await goTo({ page }, 'operate');
     await goTo({ page }, 'playground');
     await goTo({ page }, 'work');

@@ -48,10 +48,10 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
 };
 
 describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
-  const { scenario, claims, preview = {} } = system;
+  const { scenario, claims } = system;
 
-  test('the settings for each of its expected results, and for its preview, yield a valid scenario', () => {
-    for (const setup of distinct([...claims, preview])) {
+  test('the settings for each of its expected results yield a valid scenario', () => {
+    for (const setup of distinct(claims)) {
       expect(resolveScenario(runOf(system, setup, 1)).ok).toBe(true);
     }
   });

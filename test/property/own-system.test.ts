@@ -147,7 +147,7 @@ for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(8)))
 
 test('a share link to a modified version of a system still contains the original scenario', () => {
   const record = { ...RECORD, variants: { whole: { timeline: [] } } };
-  const cell = playableRun(record, RUN, 'wait', 'whole');
+  const cell = playableRun(record, RUN, { strategy: 'wait', variant: 'whole' });
   const opened = openText(runFileText(cell));
   const link = opened.ok ? encodeLink(opened.link) : opened;
   const { scenario } = runIn(openFragment('value' in link ? link.value : ''));

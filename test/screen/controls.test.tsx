@@ -4,13 +4,13 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { builtInSystem } from '../../src/engine/internal.ts';
+import { textAt } from '../features/systems/story-page.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, get, press, textsOf } from '../shell/user.ts';
 
 async function openSystem(stage: Run['scenario']): Promise<RenderedApp> {
   const house = await renderStage(stage);
-  await screen.findByRole('list', { name: 'Scoreboard' });
   await screen.findByRole('region', { name: 'Live metrics' });
   house.settle();
   return house;
@@ -22,11 +22,17 @@ function advance(house: RenderedApp, seconds: number): void {
   house.playUntil(({ playhead }) => playhead > end);
 }
 
-const scores = (name = 'Scoreboard'): string[] =>
-  within(screen.getAllByRole('list', { name })[0]!)
-    .getAllByRole('button')
-    .map(({ textContent }) => textContent.replaceAll('\u00a0', ' '));
-const score = (name: RegExp) => get.button(name, screen.getByRole('list', { name: 'Scoreboard' }));
+const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
+const CELLS = '.strategy-table [aria-current] td button';
+/** The current row of the table, each figure after its column's label. */
+const scores = (): string[] =>
+  textAt(CELLS).map((cell, i) => plain(`${textAt('.strategy-table thead th')[i + 1]} ${cell}`));
+const score = (name: RegExp) =>
+  document.querySelectorAll(CELLS)[scores().findIndex((one) => name.test(one))]!;
+const resultsOf = (run: string): string[] =>
+  textAt(`[aria-label="Results: ${run}"] button`).map(plain);
+const viewList = (scope = document.body) =>
+  within(scope).getByRole('combobox', { name: 'What replicas and phones show' });
 const rowsOf = (name: string): string[] =>
   textsOf(within(get.table(name)).getAllByRole('row').slice(1));
 
@@ -48,8 +54,8 @@ it('in the wallet system, clicking the overdrawn amount opens a list of the paym
   await house.eventually(() =>
     expect(scores()).toEqual([
       'Approved, all wallets 100 %',
-      'Below zero ₹50, failed',
-      'Never debited ₹0, passed',
+      'Below zero ₹50, invariant broken',
+      'Never debited ₹0',
       'Reconciliation ₹50',
     ]),
   );
@@ -83,7 +89,7 @@ it('after payments on both sides of a partition, the dashboard reports an overdr
   await house.eventually(() =>
     expect(rowsOf('Reconciliation')[0]).toBe('Below zero: owed to the wallet (1)'),
   );
-  await user.click(get.radio(/^CP/, get.dialog('Inspect')));
+  await user.selectOptions(within(get.dialog('Inspect')).getAllByRole('combobox')[1]!, 'majority');
   await house.eventually(() => expect(row()).toHaveTextContent('writes in one order'));
   await house.eventually(() => expect(row()).not.toHaveTextContent('Overdrawn'));
 });
@@ -96,13 +102,13 @@ it('in the wallet system, the M key selects the next way of handling conflicts',
   advance(house, 2);
   press('m');
   await house.eventually(() => expect(get.radio(/^LWW/)).toBeChecked());
-  await house.eventually(() => expect(scores()).toContain('Never debited ₹200, failed'));
+  await house.eventually(() => expect(scores()).toContain('Never debited ₹200, invariant broken'));
   await user.click(get.radio(/^Escrow/));
   await house.eventually(() => expect(scores()[0]).toBe('Approved, all wallets 0 %'));
   expect(house.state().run.settings).toEqual([{ path: 'strategy', value: 'shared-out' }]);
 
-  await user.click(get.radio('Card'));
-  await house.eventually(() => expect(scores()).toContain('Declined later ₹0, passed'));
+  await user.selectOptions(viewList(), 'Card');
+  await house.eventually(() => expect(scores()).toContain('Declined later ₹0'));
   expect(screen.queryByRole('radio', { name: /^Escrow/ })).toBeNull();
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
 });
@@ -132,7 +138,7 @@ it('the amounts in the Reconciliation panel add up to the total in its last row'
   const [key] = screen.getAllByRole('button', { name: /^Show wallet-\d+ on the map/ });
   await user.click(key!);
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe(key!.textContent));
-  await user.click(get.radio('Wallet', get.dialog('Inspect')));
+  await user.selectOptions(viewList(get.dialog('Inspect')), 'Wallet');
   await house.eventually(() => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
@@ -146,7 +152,7 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
   advance(house, 17);
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
   await house.eventually(() => expect(scores()).toContain('Phones on Pending 1'));
-  expect(scores()[0]).toBe('Rupees created ₹0, passed');
+  expect(scores()[0]).toBe('Rupees created ₹0');
 
   await user.click(score(/^Were Pending/));
   const rate = await screen.findByRole('spinbutton', { name: /^Assumed cost/ });
@@ -158,11 +164,11 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
 
   await user.click(get.button('Protocol settings'));
   await user.click(await screen.findByRole('radio', { name: /^Refund on timeout/ }));
-  await house.eventually(() => expect(scores()[0]).toBe('Rupees created ₹300, failed'));
+  await house.eventually(() => expect(scores()[0]).toBe('Rupees created ₹300, invariant broken'));
   await user.click(get.button('Compare side by side: Injected bug'));
   await house.eventually(() => {
-    expect(scores('Scoreboard: Refund on timeout')[0]).toBe('Rupees created ₹300, failed');
-    expect(scores('Scoreboard: No bug')[0]).toBe('Rupees created ₹0, passed');
+    expect(resultsOf('Refund on timeout')[0]).toBe('Rupees created ₹300, failed');
+    expect(resultsOf('No bug')[0]).toBe('Rupees created ₹0, passed');
   });
 });
 
@@ -174,8 +180,8 @@ it('the user can change a system’s setting and compare its options side by sid
   await house.eventually(() => expect(get.radio(/^Retry storm/)).toBeChecked());
   await user.click(get.button('Compare side by side: Circuit breaker'));
   await house.eventually(() => {
-    expect(scores('Scoreboard: No circuit breaker')).toContain('Phones on Pending 0');
-    expect(scores('Scoreboard: With circuit breaker')).toContain('Phones on Pending 0');
+    expect(resultsOf('No circuit breaker')).toContain('Phones on Pending 0');
+    expect(resultsOf('With circuit breaker')).toContain('Phones on Pending 0');
   });
   const { checks, raft } = house.theatre.app.comparedApps()[0]!.store.getState().scenario.services[
     'switch'
@@ -216,7 +222,7 @@ it('the page for a custom wallet scenario shows a mode selector and the amount o
   };
   const house = await openSystem(scenario);
   payOnBothSides(house);
-  await house.eventually(() => expect(scores()).toEqual(['Reconciliation ₹50']));
+  await house.eventually(() => expect(get.button('Reconciliation ₹50')).toBeVisible());
   expect(get.radio(/^AP/)).toBeChecked();
 });
 
@@ -227,7 +233,7 @@ it('a renamed copy of a system’s scenario keeps the system’s controls', asyn
   await house.eventually(() =>
     expect(document.body).toHaveTextContent('The switch logs each step.'),
   );
-  expect(screen.queryByText('Show me')).toBeNull();
+  expect(screen.queryByText('Watch the demo')).toBeNull();
 });
 
 it('the network delay slider can be set to “No delay”', async () => {

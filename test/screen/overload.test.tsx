@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { fireEvent, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -21,48 +21,21 @@ async function open(system: string, seconds: number) {
   return { house, eventually: house.eventually };
 }
 
-it('the train booking system compares four ways to handle overload, and only AP sells a berth twice', async () => {
-  await open('irctc', 0);
-  fireEvent.click(await find.button('Compare all'));
-  const table = within(await screen.findByRole('table'));
-  // Poll, because the panel requests its runs in a React effect that may fire after the table appears.
-  await waitFor(() => {
-    act(() => workers.work());
-    for (const cell of table.getAllByRole('button'))
-      expect(cell.ariaLabel ?? cell.textContent).toMatch(/Sold twice: \d/);
-  });
-  const cells = table.getAllByRole('button').map((cell) => {
-    const [, name, confirmed, twice] = /^(\w+),.*berths: (\d+)\. Sold twice: (\d+)/.exec(
-      cell.ariaLabel ?? cell.textContent,
-    )!;
-    return [name, Number(confirmed) - Number(twice), Number(twice) > 0];
-  });
-  const rows = [
-    ['CP', 60, false],
-    ['Room', 60, false],
-    ['Split', 57, false],
-    ['AP', 60, true],
-  ];
-  expect(cells).toEqual(rows.flatMap((row) => [row, row]));
-});
-
 it('the train booking system lets the user pick three of its four overload strategies to compare @ci', async () => {
   const user = userEvent.setup();
   const { house, eventually } = await open('irctc', 9);
-  // Wait for the system to load, so that "Side by side" compares its overload strategies, not CP and AP.
-  await find.button('Compare all');
   await user.click(await find.button('Side by side'));
   // Use `querySelector`: Testing Library's role and label queries are too slow to poll with three runs on screen.
   const labelled = (label: string) =>
     document.querySelector<HTMLElement>(`.lane [aria-label="${label}"]`)!;
-  const board = (name: string) => textOf(labelled(`Scoreboard: ${name}`));
+  const board = (name: string) => textOf(labelled(`Results: ${name}`));
   const SCORES: Record<string, RegExp> = {
-    CP: /60 berths 60Sold twice.* 0, passedHad to retry 1\d\d/,
-    Room: /60 berths 60Sold twice.* 0, passedHad to retry 0/,
-    Split: /60 berths 57Sold twice.* 0, passed/,
-    AP: /60 berths [67]\dSold twice.* \d+, failed/,
+    'One queue': /Sold twice.* 0, passedHad to retry 1\d\d/,
+    'Waiting room': /Sold twice.* 0, passedHad to retry 0/,
+    'Divide the berths': /Sold twice.* 0, passedHad to retry 3\d/,
+    'Say yes': /Sold twice.* \d+, failed/,
   };
-  const shown = ['CP', 'Room', 'Split'];
+  const shown = ['One queue', 'Say yes', 'Divide the berths'];
   const expectShown = () => {
     const { app } = house.theatre;
     house.settle();
@@ -74,7 +47,7 @@ it('the train booking system lets the user pick three of its four overload strat
     );
   };
   await expectShown();
-  let spare = 'AP';
+  let spare = 'Waiting room';
   for (const lane of [2, 1, 0]) {
     const select = labelled(`Mode of system ${lane + 1}`);
     await user.selectOptions(

@@ -5,9 +5,9 @@
 import { expect, test } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 
-test('each system offers the choices, sliders, views and scoreboard of the golden file', async () => {
+test('each system offers the choices, sliders, views and columns of the golden file', async () => {
   const lines = BUILT_IN_SYSTEMS.flatMap((system) =>
-    (['choices', 'sliders', 'views', 'scoreboard'] as const).flatMap((part) =>
+    (['choices', 'sliders', 'views', 'scoreboard', 'chapters'] as const).flatMap((part) =>
       (system[part] ?? []).map((one) => `${system.scenario.name} ${part} ${JSON.stringify(one)}\n`),
     ),
   );

@@ -62,9 +62,13 @@ it('a metric can be limited to recent operations (`last`) and multiplied by a co
 });
 
 it.each(whatif.grid!.columns)(
-  'a cell in a system’s results grid opens the run for its row and column (column %s)',
+  'the page plays the same run for a strategy and a variant as a claim measures (variant %s)',
   (variant) => {
-    const run = playableRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
+    const run = playableRun(
+      whatif,
+      { scenario: 'whatif', seed: 1 },
+      { strategy: 'low-satellites', variant },
+    );
     expect(run.scenario).toBe('whatif');
     const [opened, claimed] = [run, runOf(whatif, { strategy: 'low-satellites', variant }, 1)].map(
       (one) => simulated(one, 0).scenario,

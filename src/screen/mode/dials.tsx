@@ -39,7 +39,7 @@ export function Dials({
         </label>
       ))}
       {children}
-      <SettingsButton iconOnly />
+      <SettingsButton iconOnly panel={sliders.length > 0 ? 'sliders' : undefined} />
     </div>
   );
 }

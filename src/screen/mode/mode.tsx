@@ -78,8 +78,14 @@ function ModeHeader() {
   );
 }
 
-/** Opens the protocol's settings at the tab that matters most in the current mode. */
-export function SettingsButton({ iconOnly = false }: { readonly iconOnly?: boolean }) {
+/** Opens the protocol's settings at `panel`, or else at the tab that matters most in the current mode. */
+export function SettingsButton({
+  iconOnly = false,
+  panel,
+}: {
+  readonly iconOnly?: boolean;
+  readonly panel?: PanelId | undefined;
+}) {
   const { settings } = useMessages().mode;
   const { openPanel } = useActions();
   const mode = useApp(currentMode);
@@ -89,7 +95,7 @@ export function SettingsButton({ iconOnly = false }: { readonly iconOnly?: boole
       className="mode-settings"
       aria-label={settings}
       title={settings}
-      onClick={() => openPanel(settingsTabFor(mode))}
+      onClick={() => openPanel(panel ?? settingsTabFor(mode))}
     >
       <ToolIcon kind="sliders" />
       {!iconOnly && <span>{settings}</span>}

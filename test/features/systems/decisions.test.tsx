@@ -1,15 +1,14 @@
-/** Tests the Decisions panel and the grid that compares a system's presets. Tasks run in-process. */
-import { act, fireEvent, screen, within } from '@testing-library/react';
+/** Tests the Decisions panel. Tasks run in-process. */
+import { act, fireEvent, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import { SECOND, simulated } from '../../engine/runs.ts';
-import { builtInSystem, valuesOf } from '../../../src/engine/internal.ts';
+import { SECOND } from '../../engine/runs.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { renderApp, renderStage, type RenderedApp } from '../../shell/render-app.tsx';
 import { find, get } from '../../shell/user.ts';
 import { fakeTaskWorkers } from '../../worker/task-workers.ts';
 
-const workers = fakeTaskWorkers();
+const workers = fakeTaskWorkers(['demoPlan', 'liveRows']);
 vi.mock('../../../src/worker/tasks/open-worker.ts', () => ({
   openTaskWorker: (...listeners: Parameters<typeof workers.open>) => workers.open(...listeners),
 }));
@@ -49,7 +48,7 @@ it('disabling a scripted operator decision reruns the system and updates the out
   expect(house.state().run.settings).toEqual([{ path: 'timeline.to-ap.off', value: true }]);
   expect(house.state().playhead).toBe(60 * SECOND);
   expect(document.activeElement).toBe(await find.button('Restore: Switch orders to AP'));
-  expect(get.button(/^Refused [78]\d$/)).toBeTruthy();
+  expect(get.button(/^[78]\d\b/)).toBeTruthy();
 
   actions.undo();
   await house.eventually(() => expect(house.state().run.settings).toEqual([]));
@@ -105,67 +104,4 @@ it('the Decisions panel lists the operator decisions of a scenario file that is 
     expect(house.state().scenario.timeline.map(({ id }) => id)).toEqual(['unlisted']),
   );
   await find.button(/^Restore: /);
-});
-
-it('the simulations that fill the “Compare all” table can be stopped and resumed', async () => {
-  const user = userEvent.setup();
-  const { house, actions, panel } = await open('whatif', 'Compare all');
-  const table = within(within(panel).getByRole('table'));
-  expect(table.getAllByRole('rowheader')).toHaveLength(6);
-  expect(table.getAllByRole('columnheader')).toHaveLength(4);
-  measureNext();
-  await find.button(
-    /^4G, CP, no partition\. Payment p50: 1\d\d\sms\. Delhi served, last 2 s: 100\s%\. Violations: 0$/,
-  );
-
-  await user.click(await find.button('Stop'));
-  expect(workers.pending()).toBe(0);
-  const interrupted = workers.requests.splice(0).at(-1);
-  expect(panel.textContent).toContain('1 of 24 runs');
-  await find.button('4G, AP, storm. Not measured yet');
-  await user.click(await find.button('Continue'));
-  expect(workers.requests).toEqual([interrupted]);
-  for (let i = 0; i < 3; i++) measureNext();
-  await find.button(
-    /^4G, CP, storm\. .* Delhi served, last 2 s: 0\s% \(target missed\)\. Violations: 0$/,
-  );
-
-  const cell = await find.button(/^4G, AP, storm\. Payment/);
-  const name = cell.textContent;
-  const before = house.state().run;
-  cell.focus();
-  await user.keyboard('{Enter}');
-  settled(house);
-  const { run, playhead, playing } = house.state();
-  expect(house.state().panel).toBeNull();
-  expect([run.scenario, run.mode, playhead, playing]).toEqual(['whatif', 'ap', 15 * SECOND, false]);
-  const simulation = simulated(run, playhead);
-  const { violations } = builtInSystem('whatif')!.readings;
-  expect(name).toContain(
-    `Violations: ${valuesOf({ n: violations! }, simulation)['n']} (target missed)`,
-  );
-
-  actions.undo();
-  await house.eventually(() => expect(house.state().run).toEqual(before));
-});
-
-it('in a system’s “Compare all” table, a result’s target can come from a metric that is not displayed', async () => {
-  const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
-  const [shown] = grid!.cell;
-  const file = {
-    version: 1,
-    scenario: { ...scenario, name: 'mine' },
-    variants,
-    readings: { ...readings, floor: { measure: 'partitionTime', unit: 'ms' } },
-    scoreboard: [{ reading: shown, must: [shown, '>=', 'floor'] }],
-    grid: { ...grid, cell: [shown] },
-  };
-  const house = await renderApp({ free: true });
-  house.actions.openFile(JSON.stringify(file));
-  house.until((state) => state.scenario.name === 'mine' && state.seekStatus === null);
-  fireEvent.click(await find.button('Compare all'));
-  const table = await screen.findByRole('table');
-  measureNext();
-  const cell = await within(table).findByRole('button', { name: /\d\sms/ });
-  expect(cell.textContent).not.toContain('target missed');
 });

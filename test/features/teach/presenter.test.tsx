@@ -1,11 +1,15 @@
-import { act, fireEvent, screen, within } from '@testing-library/react';
+import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { builtInSystem, loadText } from '../../../src/engine/internal.ts';
-import { renderApp, renderStage } from '../../shell/render-app.tsx';
+import { renderApp, renderOpened } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { click, find, get, press } from '../../shell/user.ts';
 import { stepIdOf } from '../../app/guided.ts';
+import { currentPlan, skipToEnd, startDemo, textAt } from '../systems/story-page.ts';
 
+vi.mock('../../../src/worker/tasks/open-worker.ts', async () => ({
+  openTaskWorker: (await import('../../worker/task-workers.ts')).openEagerWorker,
+}));
 vi.setConfig({ testTimeout: 240_000 });
 
 /** Enters presenter view by pressing PageDown, as a presentation remote does. */
@@ -131,13 +135,6 @@ describe('presenter view, operated with a presentation remote’s keys', () => {
   });
 });
 
-const EXPECTED_SUMMARIES: Readonly<Record<string, RegExp>> = {
-  wait: /^The minority side was unavailable: [1-9]/,
-  guess: /^The minority side stayed available: /,
-  'say-how-old': /^Of \d+ reads .* were answered with their age/,
-  control: /^The control room tried /,
-};
-
 it('in presenter view, PageDown steps through the opening and then through the systems’ demos', async () => {
   const house = await renderApp();
   await enter(house);
@@ -149,52 +146,33 @@ it('in presenter view, PageDown steps through the opening and then through the s
   press('PageDown');
   house.untilScenario('trains');
   const text = await loadText('trains', 'en');
-  for (const { id, steps } of builtInSystem('trains')!.tries!) {
-    const [title, see] = [text[`try.${id}`], text[`try.${id}.see`]];
+  await screen.findByRole('heading', { name: text['question']! });
+  for (const { id } of builtInSystem('trains')!.tries!) {
     press('PageDown');
-    await screen.findByText(`Next: ${title}.`);
-    press('PageDown');
-    house.actions.setSpeed(1);
-    await screen.findByText(`${title}. ${see}`);
-    house.until(({ playing }) => playing);
-    // Each PageDown must advance the demo by one step. Steps scheduled for the same time count as one.
-    const moments = new Set(steps.map(({ after }) => after)).size;
-    if (id !== 'guess') {
-      for (let presses = 0; presses < moments; presses++) {
-        press('PageDown');
-        house.settle();
-        expect(caption()).not.toMatch(/^Next:/);
-      }
+    await waitFor(() => expect(house.state().guided?.script.id).toBe(id));
+    for (const [index, { at }] of currentPlan(house)!.steps.entries()) {
+      if (index > 0) press('PageDown');
+      house.settleAfter(({ guided }) => guided?.prompt === 'next');
+      expect(house.state().playhead).toBe(at);
     }
-    house.settleAfter(({ playing }) => !playing);
-    await screen.findByText(EXPECTED_SUMMARIES[id]!);
-    expect(house.state().summary.operations.filter(({ byHand }) => byHand)).toHaveLength(
-      moments - 1,
-    );
+    expect(textAt('.story-conclusion strong')).toEqual([text[`try.${id}.rule`]]);
   }
-  press('PageDown');
-  await screen.findByText(/^Next: Likes and lists\./);
   press('PageDown');
   house.until(({ scenario }) => scenario.name === 'merging');
 });
 
-it('presenter view skips a demo that the user has already started from the system’s panel', async () => {
-  const house = await renderStage('trains');
+it('presenter view goes on from a demo that the user has started, and PageUp goes back a step', async () => {
+  const house = await renderOpened('irctc');
   await enter(house);
-  const text = await loadText('trains', 'en');
-  const [first, second] = builtInSystem('trains')!.tries!.map(({ id }) => text[`try.${id}`]!);
-  const panel = await house.openPanel('system');
-  fireEvent.click(await within(panel).findByRole('button', { name: new RegExp(first!) }));
-  await screen.findByText((shown) => shown.startsWith(`${first}. `));
-  // Each press advances the demo one step. Keep pressing until the caption announces the next demo.
-  for (let presses = 0; !caption().startsWith('Next: '); presses++) {
-    expect(presses, caption()).toBeLessThan(20);
-    house.settle();
-    press('PageDown');
-    house.settle();
-    await act(() => vi.dynamicImportSettled());
-  }
-  expect(caption()).toBe(`Next: ${second}.`);
+  const { steps } = await startDemo(house, 'quota');
+  skipToEnd(house);
+  press('PageUp');
+  house.settle();
+  expect(house.state().playhead).toBe(steps[1]!.at);
+  press('PageDown');
+  house.settleAfter(({ playhead }) => playhead === steps[2]!.at);
+  press('PageDown');
+  await waitFor(() => expect(house.state().guided?.script.id).toBe('plain'));
 });
 
 it('PageDown does not enter presenter view if the timeline has focus, Ctrl is held or the app is embedded', async () => {
