@@ -1,4 +1,3 @@
-import { en as says } from '../../src/i18n/flows/en.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
@@ -12,14 +11,14 @@ test('a payment is shown passing through both banks, and the page passes the axe
     'Paid · ₹300 to Divya',
     { timeout: 60_000 },
   );
-  await expect(page.getByRole('region', { name: says.trail.title })).toContainText(
-    'credit ₹300 Bengaluru bank done',
-  );
+  await expect(page.locator('.mechanism')).toContainText('Bengaluru bank credit ₹300: done');
   await expect(page.getByRole('button', { name: /^Bengaluru bank: ₹/ })).toHaveAccessibleName(
     /₹5,300, Divya’s account/,
   );
   await expectAccessible(page);
-  await page.getByRole('button', { name: says.trail.open }).click();
+  await page.getByRole('button', { name: 'Inspect', exact: true }).click();
+  await page.getByRole('tab', { name: 'Requests' }).click();
+  await page.getByText('Where the money is').click();
   await expect(page.getByRole('row', { name: /^Mumbai bank: debit ₹300/ })).toContainText('yes');
   await expectAccessible(page);
 });
@@ -31,6 +30,6 @@ test('the upi-evening scenario gives the same trace hash and pending payment cou
   const there = replayed(run, 100_000_000);
   await openRun(page, run, 100_000_000);
   const { pending } = there.flows!.payments()!.tally;
-  await expect(page.getByRole('list', { name: 'Load' })).toContainText(`${pending} Pending`);
+  await expect(page.locator('.mechanism')).toContainText(`${pending} Pending`);
   await expectHash(page, there.traceHash());
 });

@@ -221,7 +221,6 @@ test('the map removes a host’s queue when the host crashes', async () => {
 describe('the map of an overloaded service', () => {
   const rush = (strategy: string, until: number) =>
     appAt('cp', { scenario: 'irctc', settings: [{ path: 'strategy', value: strategy }] }, until);
-  const room = () => screen.queryByRole('region', { name: 'Waiting room' });
 
   test('shows how many requests the full queue rejected, and which clients are retrying', async () => {
     const at = rush('plain', 6.5e6);
@@ -235,22 +234,20 @@ describe('the map of an overloaded service', () => {
       Number(/(\d+) refused/.exec(one.ariaLabel ?? one.getAttribute('aria-label')!)?.[1] ?? 0),
     );
     expect(crosses.reduce((a, b) => a + b)).toBe(retrying.length);
-    expect(room()).toBeNull();
   });
 
-  test('shows the queue length and admission rate of its waiting room (admission control)', async () => {
+  test('shows no refusals behind a waiting room', async () => {
     const at = rush('room', 6.5e6);
     await show(at);
     const { waiting } = at.simulation.congestion;
     expect(waiting).toBeGreaterThan(100);
-    await screen.findByText(`${waiting} waiting`);
-    expect(room()).toHaveTextContent('lets in 25/s');
+    await screen.findAllByRole('img', { name: /clients at/ });
     expect(screen.queryByText(/\d refused$/)).toBeNull();
   });
 
-  test('shows sharded ticket stock as a total over all shards, and marks no shard as stale', async () => {
+  test('marks no shard of a ticket stock as stale', async () => {
     await show(rush('split', 15e6));
-    await screen.findByText(/^60( − 1[25]){4} = /);
+    await screen.findAllByText(/ here$/);
     expect(screen.queryByText(/missing$/)).toBeNull();
   });
 });

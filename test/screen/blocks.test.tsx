@@ -1,4 +1,4 @@
-import { act, screen } from '@testing-library/react';
+import { act, screen, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { SECOND, pay, runOf, simulated } from '../engine/runs.ts';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -10,7 +10,7 @@ import {
 } from '../../src/engine/systems/ledgers/scenario.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
 import { blockLanes } from '../../src/views/mechanism/block-lanes.ts';
-import { blockTags } from '../../src/screen/map/blocks.tsx';
+import { blockTags } from '../../src/screen/map/block-tags.ts';
 import { en } from '../../src/i18n/blocks/en.ts';
 import { LiveMap } from '../../src/screen/map/map-wiring.tsx';
 import { takeSlice } from '../../src/worker/run/slice.ts';
@@ -18,6 +18,9 @@ import { renderApp } from '../shell/render-app.tsx';
 
 const VOTES = { path: 'strategy', value: 'votes' };
 const DELHI = ['delhi-1', 'delhi-2', 'delhi-3'];
+
+const chains = () => document.querySelector('.mechanism figure');
+const expectChains = (text: RegExp) => waitFor(() => expect(chains()).toHaveTextContent(text));
 
 function lanesAt(
   seconds: number,
@@ -101,10 +104,8 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   house.untilScenario('ledgers');
   actions.setSpeed(20);
   playTo(40);
-  await screen.findByRole('img', {
-    name: /^Blocks\. Delhi: height \d+\. Mumbai, Bengaluru: height \d+$/,
-  });
-  expect(screen.getByText('6+ confirmations')).toBeInTheDocument();
+  await expectChains(/Delhi 3 replicas.* blocks.*Mumbai, Bengaluru 4 replicas.* blocks/);
+  expect(chains()).toHaveTextContent('5 blocks on top');
   await screen.findByText('Same run under Raft', { selector: 'p' });
   act(() => actions.inspect('delhi-2'));
   house.until(({ inspection }) => inspection !== null);
@@ -116,10 +117,8 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
       summary.blockTree?.replicas[0]?.tally !== undefined &&
       inspection?.replicas[0]?.inspection?.protocol === 'tendermint',
   );
-  await screen.findByRole('img', {
-    name: 'Blocks. Delhi: 3 of 5 votes. Mumbai, Bengaluru: 4 of 5 votes',
-  });
-  expect(screen.queryByText(/confirmations$/)).toBeNull();
+  await expectChains(/Delhi.*3 of 5 votes.*Mumbai, Bengaluru.*4 of 5 votes/);
+  expect(chains()).not.toHaveTextContent('on top');
   // No request has settled on either side, so the dashboard has no side to list.
   expect(screen.getByText('requests are waiting')).toBeVisible();
   expect(screen.getAllByText('must wait')).toHaveLength(2);
@@ -133,9 +132,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
 
   act(() => actions.changeSettings([{ ...VOTES, value: 'chain' }]));
   playTo(73);
-  await screen.findByRole('img', {
-    name: /^Blocks\. \d+ blocks discarded: 50 payments undone\. All replicas: height \d+$/,
-  });
+  await expectChains(/Discarded.* blocks 50 payments undone.*All replicas/);
 });
 
 it('a payment on a discarded blockchain fork is shown as undone, but not when the run is replayed under BFT consensus', async () => {
@@ -160,11 +157,7 @@ it('a payment on a discarded blockchain fork is shown as undone, but not when th
   act(() => actions.pay('divya', 300));
   isAt(65);
   expect(kabir()).toHaveTextContent('Paid');
-  await screen.findByRole('img', { name: /^Blocks/ });
-  expect([...document.querySelectorAll('.block:has(b)')].map((one) => one.textContent)).toEqual([
-    'K',
-    'D',
-  ]);
+  await expectChains(/Delhi.*Kabir.*Bengaluru.*Divya/);
   isAt(72);
   act(() => actions.play(false));
   house.settle();

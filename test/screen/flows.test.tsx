@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import { SECOND } from '../engine/runs.ts';
@@ -30,12 +30,13 @@ async function openUpi(): Promise<RenderedApp> {
 }
 
 const phone = (name = 'Meera') => get.region(new RegExp(`^${name}’s phone`));
-/** The region that lists a payment's calls. Without CSS, both its wide and narrow variants match, so take the first. */
-const trail = (name = 'What the phone cannot see') => screen.getAllByRole('region', { name })[0]!;
+const trail = () => document.querySelector<HTMLElement>('.mechanism figure')!;
+/** The lanes of the calls, without the phone’s. */
 const calls = (): string[] =>
   within(trail())
     .getAllByRole('listitem')
-    .map(({ textContent }) => textContent.replaceAll('\u00a0', ' '));
+    .map(({ textContent }) => textContent.replaceAll('\u00a0', ' ').trim())
+    .filter((lane) => !lane.includes('phone:'));
 const caption = (): string =>
   document.querySelector('p.caption')?.textContent.replaceAll('\u00a0', ' ') ?? '';
 const tag = (name: string | RegExp) => screen.findByRole('img', { name });
@@ -55,8 +56,8 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
     /Pending · ₹300 to Divya Don’t pay again\. Debited\. The credit to Divya is not confirmed\. Next check in \d+\ss\./,
   );
   expect(calls()).toEqual([
-    'debit ₹300 Mumbai bank done',
-    expect.stringMatching(/^credit ₹300 Bengaluru bank has not arrived · 2 attempts · retry in/),
+    'Mumbai bank debit ₹300: done',
+    expect.stringMatching(/^Bengaluru bank credit ₹300: has not arrived, 2 attempts, retry in/),
   ]);
   expect(caption()).toBe('Bengaluru bank timed out. Credited or not? The switch cannot know.');
   await tag(/: ₹300 in flight$/);
@@ -68,7 +69,7 @@ it('a payment made during a partition shows as Pending and ends as paid', async 
   house.until(({ summary }) => summary.groups.length === 1);
   expect(caption()).toBe('All is repaired. The next retry will get through.');
   house.until((state) => trailOf(state)?.stage === 'paid');
-  expect(calls()[1]).toBe('credit ₹300 Bengaluru bank done · 4 attempts');
+  expect(calls()[1]).toBe('Bengaluru bank credit ₹300: done, 4 attempts');
   expect(phone()).toHaveTextContent('Pending');
   expect(caption()).toBe('The outcome is known, but the phone has yet to ask for it.');
   house.until((state) => trailOf(state)?.lateReply === 'ok');
@@ -87,12 +88,11 @@ it('the payment view shows that money was created if the payer is refunded altho
   await user.click(get.button('Meera: Pay Divya ₹300'));
   house.until((state) => trailOf(state)?.operation.outcome === 'declined');
   expect(calls()).toEqual([
-    'debit ₹300 Mumbai bank rolled back',
-    'credit ₹300 Bengaluru bank done · no reply',
-    'refund Mumbai bank done',
+    'Mumbai bank debit ₹300: rolled back refund: done',
+    'Bengaluru bank credit ₹300: done, no reply',
   ]);
   await tag(/: ₹300 from nowhere$/);
-  await user.click(get.button('All calls', trail()));
+  act(() => house.actions.openPanel('payments'));
   const panel = await findInspect();
   const row = await within(panel).findByRole('row', { name: /Bengaluru bank: credit ₹300/ });
   expect(row).toHaveTextContent('none yet');
@@ -111,9 +111,9 @@ it('a client’s Pay button sends the chosen amount to the chosen payee', async 
   expect(phone()).toHaveTextContent('Not paid · ₹9,000 to Kabir There is not enough');
   press('w');
   house.until((state) => trailOf(state, 'kabir')?.operation.outcome === 'ok');
-  expect(trail()).toHaveTextContent('Kabir: ₹300 to Divya');
+  expect(trail()).toHaveTextContent('Kabir ₹300 to Divya');
   await user.selectOptions(within(phone('Kabir')).getAllByRole('combobox')[0]!, 'Meera');
-  expect(calls()).toEqual(['debit ₹9,000 Mumbai bank declined']);
+  expect(calls()).toEqual(['Mumbai bank debit ₹9,000: declined']);
 });
 
 it('an open circuit breaker is marked on the map and reported to the payer', async () => {
@@ -151,8 +151,8 @@ it.each(['hi-Latn', 'hi'] as const)(
     house.until((state) => trailOf(state)?.operation.outcome === 'ok');
     const { trail: says } = await loadFlowWords(language);
     await waitFor(() => {
-      expect(trail(says.title)).toHaveTextContent(`${says.acts.give} ₹300`);
-      expect(trail(says.title)).not.toHaveTextContent(/bank-|undefined/);
+      expect(trail()).toHaveTextContent(`${says.acts.give} ₹300`);
+      expect(trail()).not.toHaveTextContent(/bank-|undefined/);
     });
   },
 );
@@ -192,7 +192,7 @@ it('the payment view can show a multi-step transaction whose stages and services
   await waitFor(() => {
     expect(caption()).toBe('Stage “sending”: debit ₹200 → till.');
     expect(phone('Asha')).toHaveTextContent('Accepted · ₹200 Not debited yet.');
-    expect(calls()[0]).toMatch(/^debit ₹200 till has not arrived/);
+    expect(calls()[0]).toMatch(/^till debit: has not arrived/);
   });
   press('0');
   house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
@@ -213,34 +213,30 @@ it('for a CRDT wallet, the UI shows how much each city’s payments have changed
     missingAmountByHost: { mumbai: 200, delhi: 200, bengaluru: 150, chennai: 150, hyderabad: 150 },
   });
   await tag('Delhi: −₹150 here');
-  await screen.findByText(/^₹300 − ₹(200 − ₹150|150 − ₹200) = -₹50$/);
+  house.actions.play(false);
+  await house.eventually(() => expect(trail()).toHaveTextContent('₹300 − ₹150 − ₹200 = -₹50'));
+  house.actions.play(true);
   press('0');
   house.until(({ summary }) => summary.belowZero?.['mumbai']?.includes('wallet') === true);
   await tag(/^Mumbai: .*below zero$/);
   await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
 });
 
-it('the saga view shows a lost refund in the same column as the charge that it should have undone', async () => {
+it('the saga view shows a lost refund in the same lane as the charge that it should have undone', async () => {
   const house = await open('microservices');
   house.actions.changeSettings([{ path: 'strategy', value: 'refund-once' }]);
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1));
   house.until(({ seekStatus }) => seekStatus === null);
-  await waitFor(() => expect(calls()[3]).toBe('reward Points not yet'));
+  await waitFor(() => expect(calls()[3]).toBe('Points reward: not yet'));
   house.actions.pay('kabir', 200);
   house.until((state) => trailOf(state, 'kabir')?.stage === 'cooking');
   house.actions.cut(['pay-line']);
   house.until((state) => trailOf(state, 'kabir')?.stage === 'cancelled');
   expect(calls()).toEqual([
-    'save Orders rolled back',
-    'charge Payment done',
-    'cook Kitchen declined',
-    'refund Payment lost, no retry',
-    'cancel Orders done',
-    'reward Points not reached',
+    'Orders save: rolled back cancel: done',
+    'Payment charge: done refund: lost, no retry',
+    'Kitchen cook: declined',
+    'Points reward: not reached',
   ]);
-  const columns = within(trail())
-    .getAllByRole('listitem')
-    .map(({ style }) => style.gridColumn);
-  expect(columns).toEqual(['1', '2', '3', '2', '1', '4']);
   expect(phone('Kabir')).toHaveTextContent('Ordered');
 });

@@ -1,0 +1,128 @@
+import { readFileSync } from 'node:fs';
+import { act, screen, within } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import type { Intervention } from '../../src/engine/index.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  builtInSystem,
+  loadText,
+  mechanismTextKeys,
+} from '../../src/engine/internal.ts';
+import type { Mechanism } from '../../src/engine/internal.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { scenarioCarrying } from '../../src/engine/systems/carried.ts';
+import { defaultMechanism } from '../../src/views/mechanism/default-mechanism.ts';
+import { logColumns } from '../../src/views/mechanism/log-columns.ts';
+import { ISLAND, SECOND, pay } from '../engine/runs.ts';
+import { renderApp, renderStage } from '../shell/render-app.tsx';
+
+const TIMELINE: Intervention[] = [
+  { kind: 'cut', at: SECOND, fibres: ISLAND },
+  pay(3 * SECOND, 'asha', 400),
+  pay(4 * SECOND, 'ravi', 300),
+  { kind: 'heal', at: 6 * SECOND, fibres: ISLAND },
+];
+
+/** Opens a user's system in which Asha and Ravi pay on either side of a partition. */
+async function open(mode: 'cp' | 'ap', mechanism: Mechanism, text = {}) {
+  const services = { main: { ...mumbai.services['main']!, mode } };
+  const app = await renderStage(
+    scenarioCarrying({
+      scenario: { ...mumbai, name: 'own', services, timeline: TIMELINE },
+      mechanism,
+      variants: {},
+      claims: [],
+      readings: { paid: { measure: 'ok', unit: 'count' } },
+      text: { en: { 'mechanism.title': 'The wallet', ...text } },
+    }),
+  );
+  app.actions.setSpeed(5);
+  app.playUntil(({ summary }) => summary.time > 12 * SECOND);
+  return app;
+}
+
+const view = (name: string | RegExp = 'The wallet') => screen.getByRole('figure', { name });
+const rows = () => within(view()).getAllByRole('listitem');
+
+it('the values view shows both sides and the merge, and follows a seek back', async () => {
+  const app = await open('ap', { view: 'values' });
+  await app.eventually(() => expect(view()).toHaveTextContent(/before ₹600.*all agree ₹300/));
+  expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed, then lost ₹200');
+  act(() => app.actions.seek(5 * SECOND));
+  await app.eventually(() => expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed ₹200'));
+  expect(view()).not.toHaveTextContent('all agree');
+});
+
+it('the log view names the lost write, and its counts add up', async () => {
+  const app = await open('ap', { view: 'log', hosts: ['worli', 'andheri'] });
+  await app.eventually(() =>
+    expect(view()).toHaveTextContent('2 confirmed = 1 copied to all + 1 lost'),
+  );
+  expect(rows()[2]).toHaveTextContent(/^Discarded.*Asha.*1 lost/);
+});
+
+it('the lanes view says how many replicas each request had, and takes a system’s own words', async () => {
+  const app = await open(
+    'cp',
+    { view: 'lanes', by: 'replica' },
+    { 'mechanism.summary': '{paid|payment|payments} made' },
+  );
+  await app.eventually(() => expect(view()).toHaveTextContent('1 payment made'));
+  expect(view()).toHaveTextContent(
+    /Asha pays ₹400 refused.*3 cut off.*Ravi pays ₹300.*waited for 3 of 5 replicas/,
+  );
+});
+
+it('the queue view shows the waiting room and its rate, and a sharded stock as one total', async () => {
+  const app = await renderStage('irctc');
+  const queue = () => view('Where the 240 people are now');
+  act(() => app.actions.tune([{ path: 'strategy', value: 'room' }]));
+  await app.eventually(() => expect(queue()).toHaveTextContent('lets in 25 a second'));
+  app.actions.setSpeed(5);
+  app.playUntil(({ summary }) => summary.time > 8 * SECOND);
+  const { waiting } = app.state().summary.congestion!;
+  expect(waiting).toBeGreaterThan(100);
+  await app.eventually(() => expect(queue()).toHaveTextContent(`${waiting} in the waiting room`));
+  act(() => app.actions.tune([{ path: 'strategy', value: 'split' }]));
+  await app.eventually(() => expect(queue()).toHaveTextContent(/57 of 60 berths sold.*Chennai 12/));
+});
+
+it('a released system file, which names no mechanism, gets a view', async () => {
+  const app = await renderApp({ free: true });
+  app.actions.openFile(readFileSync('test/released/edbeb77c/system.json', 'utf8'));
+  await app.eventually(() => expect(view(/^The value/)).toHaveTextContent(/\d/));
+});
+
+it.each([
+  ['upi', 'lanes'],
+  ['irctc', 'queue'],
+  ['bank', 'log'],
+  ['merging', 'values'],
+])('a scenario like %s gets the view %s by default', (name, expected) => {
+  expect(defaultMechanism(builtInSystem(name)!.scenario, false).view).toBe(expected);
+});
+
+it('every built-in system names a mechanism, and has no text for one that it never shows', async () => {
+  for (const system of BUILT_IN_SYSTEMS) {
+    const { name, hosts, services } = system.scenario;
+    const places = [...hosts.map(({ id }) => id), ...Object.keys(services)];
+    const shown = [system, ...(system.tries ?? [])].flatMap(({ mechanism }) =>
+      mechanism ? mechanismTextKeys(mechanism, places) : [],
+    );
+    const written = Object.keys(await loadText(name, 'en')).filter((key) =>
+      key.startsWith('mechanism.'),
+    );
+    expect(system.mechanism, name).toBeDefined();
+    expect(
+      written.filter((key) => !shown.includes(key)),
+      name,
+    ).toEqual([]);
+  }
+});
+
+it('a log of a million entries fits ten columns, none of which crosses an edge', () => {
+  const edges = [45, 48, 1_000_000];
+  const ends = logColumns(edges, 10).map(({ to }) => to);
+  expect(ends).toHaveLength(10);
+  expect(ends).toEqual(expect.arrayContaining([...edges, 46, 47]));
+});
