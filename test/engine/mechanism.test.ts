@@ -22,7 +22,7 @@ function watch<M extends Mechanism>(run: Partial<Run>, mechanism: M) {
   let simulation = simulated(run, 0);
   let replays = 0;
   const reader = new MechanismReader({
-    at(time) {
+    simulationAt(time) {
       replays++;
       return simulated(run, time);
     },

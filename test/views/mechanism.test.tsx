@@ -48,7 +48,7 @@ it('the values view shows both sides and the merge, and follows a seek back', as
   const app = await open('ap', { view: 'values' });
   await app.eventually(() => expect(view()).toHaveTextContent(/before ₹600.*all agree ₹300/));
   expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed, then lost ₹200');
-  act(() => app.actions.seek(5 * SECOND));
+  act(() => app.actions.seekAndPause(5 * SECOND));
   await app.eventually(() => expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed ₹200'));
   expect(view()).not.toHaveTextContent('all agree');
 });
@@ -76,21 +76,21 @@ it('the lanes view says how many replicas each request had, and takes a system�
 it('the queue view shows the waiting room and its rate, and a sharded stock as one total', async () => {
   const app = await renderStage('irctc');
   const queue = () => view('Where the 240 people are now');
-  act(() => app.actions.tune([{ path: 'strategy', value: 'room' }]));
+  act(() => app.actions.changeSettings([{ path: 'strategy', value: 'room' }]));
   await app.eventually(() => expect(queue()).toHaveTextContent('lets in 25 a second'));
   app.actions.setSpeed(5);
   app.playUntil(({ summary }) => summary.time > 8 * SECOND);
   const { waiting } = app.state().summary.congestion!;
   expect(waiting).toBeGreaterThan(100);
   await app.eventually(() => expect(queue()).toHaveTextContent(`${waiting} in the waiting room`));
-  act(() => app.actions.tune([{ path: 'strategy', value: 'split' }]));
+  act(() => app.actions.changeSettings([{ path: 'strategy', value: 'split' }]));
   await app.eventually(() => expect(queue()).toHaveTextContent(/57 of 60 berths sold.*Chennai 12/));
 });
 
 it('a released system file, which names no mechanism, gets a view', async () => {
   const app = await renderApp({ free: true });
   app.actions.openFile(readFileSync('test/released/edbeb77c/system.json', 'utf8'));
-  await app.eventually(() => expect(view(/^The value/)).toHaveTextContent(/\d/));
+  await app.eventually(() => expect(view(/^The writes/)).toHaveTextContent(/Mumbai.*Hyderabad/));
 });
 
 it.each([

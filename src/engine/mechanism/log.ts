@@ -68,8 +68,9 @@ function replicaHolders({ simulation, service }: Source): Holder[] {
   const partition = latest?.until === null ? latest : null;
   const sideOf = (host: string) =>
     partition?.sides.findIndex(({ hosts }) => hosts.includes(host)) ?? 0;
-  const hasSwitched = [...scenario.timeline, ...run.interventions].some(
-    ({ kind, at }) => kind === 'switch' && at <= now,
+  const past = [...scenario.timeline, ...run.interventions].filter(({ at }) => at <= now);
+  const hasSwitched = past.some(
+    (one) => one.kind === 'switch' && (one.service ?? service) === service,
   );
   const holdings = (host: string, replica: ReplicaView): Holder['has'] => {
     const { branches } = replica.protocol;
@@ -77,10 +78,14 @@ function replicaHolders({ simulation, service }: Source): Holder[] {
       const log = new Set(branches.operations(replica, 0));
       return ({ id }) => log.has(id);
     }
+    const crashedAt = Math.max(
+      ...past.map((one) => (one.kind === 'crash' && one.host === host ? one.at : 0)),
+    );
     // Without a whole log, a replica has a write if it could receive it, and holds that version or a later one.
     return (write) => {
       const isApart = sideOf(hostOf(simulation, write)) !== sideOf(host);
       if (partition && isApart && write.invokedAt >= partition.since) return false;
+      if (!replica.up) return write.finishedAt < crashedAt;
       const version = simulation.held(replica.slot, write.op.key);
       const writer = version && simulation.operation(version.id);
       return !!writer && (writer.outcome !== 'ok' || writer.finishedAt >= write.invokedAt);

@@ -1,6 +1,7 @@
 /** Asks the worker for a mechanism's snapshot at the playhead, and draws it with the view that it names. */
+import { useState } from 'react';
 import { mechanismTextPrefix, readingsInTemplate } from '../../engine/internal.ts';
-import type { Mechanism } from '../../engine/internal.ts';
+import type { Mechanism, MechanismSnapshot } from '../../engine/internal.ts';
 import { useApp, useShell } from '../../kit/context.ts';
 import { filled, useReadings, useWanted } from '../../kit/system.ts';
 import { focusOf } from '../../worker/shared/focus.ts';
@@ -38,13 +39,32 @@ function Measured({
   readonly mechanism: Mechanism;
 }) {
   const { service, key } = focusOf(labels.scenario);
-  const track = useShell().system?.record.track;
+
   const request = JSON.stringify({ mechanism, service, key });
   useWanted([request]);
-  const snapshot = useApp(
+  const current = useApp(
     ({ timelineResults }) => timelineResults?.readings && timelineResults.mechanisms?.[request],
   );
-  if (!snapshot) return null;
+  // During a seek the last picture stays, dimmed, so that scrubbing does not flicker.
+  const [last, setLast] = useState({ request, snapshot: current });
+  if (current && current !== last.snapshot) setLast({ request, snapshot: current });
+  const snapshot = last.request === request && last.snapshot;
+  return (
+    snapshot && (
+      <div className="mechanism-measured" aria-busy={!current}>
+        <Drawing labels={labels} mechanism={mechanism} snapshot={snapshot} />
+      </div>
+    )
+  );
+}
+
+function Drawing(props: {
+  readonly labels: Labels;
+  readonly mechanism: Mechanism;
+  readonly snapshot: MechanismSnapshot;
+}) {
+  const { labels, mechanism, snapshot } = props;
+  const track = useShell().system?.record.track;
   if (snapshot.view === 'queue') return <QueueView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'log') return <LogView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'lanes')

@@ -107,7 +107,7 @@ function Fan({
   state,
 }: {
   readonly colours: readonly string[];
-  readonly state: 'split' | 'apart' | 'merging' | 'merged';
+  readonly state: 'split' | 'apart' | 'converging' | 'merged';
 }) {
   const middle = colours.length / 2;
   return (
@@ -156,7 +156,7 @@ function Branches({ labels, snapshot }: Props) {
           <Side key={side.name} labels={labels} side={side} start={start} colour={colours[at]!} />
         ))}
       </ul>
-      <Fan colours={colours} state={until === null ? 'apart' : merged ? 'merged' : 'merging'} />
+      <Fan colours={colours} state={until === null ? 'apart' : merged ? 'merged' : 'converging'} />
       <p className="values-end">
         {merged && (
           <>
@@ -168,7 +168,7 @@ function Branches({ labels, snapshot }: Props) {
             <Value labels={labels} value={merged} />
           </>
         )}
-        {until !== null && !merged && <small>{values.merging}</small>}
+        {until !== null && !merged && <small>{values.converging}</small>}
       </p>
       <p className="values-axis" aria-hidden="true">
         <b data-tone="bad">{values.cut}</b>

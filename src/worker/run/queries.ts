@@ -144,9 +144,11 @@ export class QueryRunner {
     for (const [i, json] of readings.entries()) {
       const request = requests[i]!;
       if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
-      else if ('mechanism' in request)
-        mechanisms[json] = this.mechanismReader.read(simulation, request);
-      else if ('requestsOf' in request) {
+      else if ('mechanism' in request) {
+        // The previous scenario's view may ask once more before it is unmounted.
+        if (simulation.scenario.services[request.service]?.initial[request.key] !== undefined)
+          mechanisms[json] = this.mechanismReader.read(simulation, request);
+      } else if ('requestsOf' in request) {
         lists[json] = listRequests(
           displayed,
           request.requestsOf,

@@ -113,7 +113,7 @@ export const en = {
     repair: 'repair',
     agree: 'all agree',
     merged: 'merged',
-    merging: 'catching up',
+    converging: 'catching up',
     empty: 'empty',
     writes: (n: number) => plural(n, 'write'),
     confirmed: 'Confirmed',

@@ -29,7 +29,7 @@ export const hiLatn: MechanismMessages = {
   anomalies: (n) => plural(n, 'anomaly', 'anomalies'),
   cutOff: 'kata hua',
   queue: {
-    people: (n) => `${count(n)} log abhi kahan hain`,
+    people: (n) => `${count(n)} users abhi kahan hain`,
     requests: (n) => `${plural(n, 'request')} ka kya hua`,
     onePerson: 'Ek nishaan, ek insaan',
     oneRequest: 'Ek nishaan, ek request',
@@ -113,7 +113,7 @@ export const hiLatn: MechanismMessages = {
     repair: 'repair',
     agree: 'sab par ek hi',
     merged: 'merge ke baad',
-    merging: 'sync ho raha hai',
+    converging: 'sync ho raha hai',
     empty: 'khaali',
     writes: (n) => plural(n, 'write'),
     confirmed: 'Confirm hua',
