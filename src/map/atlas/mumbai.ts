@@ -2,7 +2,9 @@
  * The default map: host positions, link curvature and label placement. Links are modelled routes, not real cables. The
  * coastline (a separate file) is (c) OpenStreetMap contributors, ODbL-1.0.
  */
-import { lakes, rings } from './mumbai-coast.json' with { type: 'json' };
+import coast from './mumbai-coast.json' with { type: 'json' };
+
+const { lakes, rings } = coast;
 
 export type LonLat = readonly [lon: number, lat: number];
 
