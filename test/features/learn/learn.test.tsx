@@ -6,6 +6,7 @@ import { CLOSED } from '../../../src/app/lesson/progress.ts';
 import { BEGINNER_PATH, builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, find } from '../../shell/user.ts';
+import { inLesson } from '../../../src/app/player/guided.ts';
 
 const lastStepOf = (lesson: Lesson) => lesson.steps.length - 1;
 
@@ -73,7 +74,8 @@ describe('a short URL of the form #<lesson id>-<step number>', () => {
     '#%s is rejected because no such lesson step exists',
     async (fragment) => {
       const { house } = await renderLessonApp({ fragment });
-      expect(house.state()).toMatchObject({ guided: null, notice: { key: 'link' } });
+      expect(inLesson(house.state())).toBe(false);
+      expect(house.state().notice?.key).toBe('link');
     },
   );
 });

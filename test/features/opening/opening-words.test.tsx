@@ -33,7 +33,7 @@ function captions(house: RenderedApp): Map<string, string> {
     expect(caption()).toContain([...said.values()].at(-1));
     const prompt = promptOf(house.state());
     if (prompt === 'exit') return said;
-    house.actions.proceed();
+    act(() => house.actions.proceed());
     house.until((state) => {
       note(state);
       return promptOf(state) !== prompt;

@@ -27,9 +27,9 @@ interface PresenterState {
   readonly system?: ShellContext['system'];
   /** True once the presenter view has announced the next suggestion. Another key press performs it. */
   readonly offered: boolean;
-  /** The suggestions already performed, so that a step that had no effect is not offered again. */
+  /** The suggestions already performed, so that a suggestion that had no effect is not offered again. */
   readonly shown: readonly string[];
-  /** The previous mode's median write latency, kept for comparison. `voted` is true if that mode was CP. */
+  /** The previous mode's median write latency, kept for comparison. */
   readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
 }
 
@@ -37,19 +37,22 @@ const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
 
 export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
 
-const nameOf = (step: Suggestion, { run, scenario }: State): string =>
-  step.kind === 'try'
-    ? `try ${scenario.name} ${step.id}`
-    : `${step.kind} ${'client' in step ? step.client : ''} ${run.interventions.length}`;
+const nameOf = (suggestion: Suggestion, { run, scenario }: State): string =>
+  suggestion.kind === 'demo'
+    ? `demo ${scenario.name} ${suggestion.id}`
+    : `${suggestion.kind} ${'client' in suggestion ? suggestion.client : ''} ${run.interventions.length}`;
 
 export function nextSuggestion(
   { app }: PresenterShell,
   screen: Screen,
   { shown, system }: PresenterState,
 ): Suggestion {
-  const steps = suggestionsFor({ app, system }, screen);
+  const suggestions = suggestionsFor({ app, system }, screen);
   const state = app.store.getState();
-  return steps.find((step) => !shown.includes(nameOf(step, state))) ?? steps.at(-1)!;
+  return (
+    suggestions.find((suggestion) => !shown.includes(nameOf(suggestion, state))) ??
+    suggestions.at(-1)!
+  );
 }
 
 /** The median write latencies under CP and AP. Null unless both are known. */
@@ -58,7 +61,7 @@ export function priceOf(state: State, { took }: PresenterState): DailyPrice | nu
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
-  // `took` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
+  // `previousLatency` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
     ? { cpLatency: now, apLatency: took.micros, wasPartitioned: false }
@@ -72,15 +75,15 @@ const uncutWriteLatency = (state: State): Micros | null =>
 function showNext(shell: PresenterShell): void {
   const { app, screen } = shell;
   const state = app.store.getState();
-  const step = nextSuggestion(shell, screen.getState(), presenterStore.getState());
-  const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
+  const suggestion = nextSuggestion(shell, screen.getState(), presenterStore.getState());
+  const micros = suggestion.kind === 'mode' ? uncutWriteLatency(state) : null;
   presenterStore.setState(({ shown }) => ({
     offered: false,
-    // Opening another system (a `system` step) resets the list of suggestions already shown.
-    shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
+    // Opening another system (a `system` suggestion) resets the list of suggestions already shown.
+    shown: suggestion.kind === 'system' ? [] : [...shown, nameOf(suggestion, state)],
     took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
   }));
-  followSuggestion({ ...shell, system: presenterStore.getState().system }, step);
+  followSuggestion({ ...shell, system: presenterStore.getState().system }, suggestion);
 }
 
 /** True if background clients send requests forever, so that the run's events never run out. */
@@ -120,7 +123,7 @@ export function watchRun({ app: { store, actions } }: PresenterShell): () => voi
   const noteDemo = (state: State): void => {
     const id = demoIdOf(state);
     const { shown } = presenterStore.getState();
-    const name = id !== null && nameOf({ kind: 'try', id }, state);
+    const name = id !== null && nameOf({ kind: 'demo', id }, state);
     if (name && !shown.includes(name)) presenterStore.setState({ shown: [...shown, name] });
   };
   noteDemo(store.getState());
@@ -134,8 +137,10 @@ export function watchRun({ app: { store, actions } }: PresenterShell): () => voi
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
     if (now.playing && !before.playing) presenterStore.setState({ offered: false });
-    // After an undo or restart, clear the list of suggestions already shown, unless a demo is still playing.
-    if (now.run.interventions.length < before.run.interventions.length && !isDemoPlaying(now))
-      presenterStore.setState({ shown: [] });
+    // After an undo or restart, suggest everything again. A demo also restarts the run, just before it plays.
+    if (now.run.interventions.length < before.run.interventions.length)
+      queueMicrotask(() => {
+        if (!isDemoPlaying(store.getState())) presenterStore.setState({ shown: [] });
+      });
   });
 }

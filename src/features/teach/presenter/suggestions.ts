@@ -21,14 +21,14 @@ import { inOpening } from '../../../app/player/guided.ts';
 
 export type Suggestion =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }
-  | { readonly kind: 'look'; readonly client: string }
-  | { readonly kind: 'rule'; readonly mode: Mode }
+  | { readonly kind: 'read'; readonly client: string }
+  | { readonly kind: 'mode'; readonly mode: Mode }
   | { readonly kind: 'cut'; readonly cut: State['scenario']['cuts'][number] }
   | { readonly kind: 'repair' }
   /** One of the current system's demos, by id. */
-  | { readonly kind: 'try'; readonly id: string }
+  | { readonly kind: 'demo'; readonly id: string }
   | { readonly kind: 'system'; readonly name: string }
-  | { readonly kind: 'story' };
+  | { readonly kind: 'opening' };
 
 /** A small first payment, which leaves enough in the wallet for the payments during the partition. */
 const FIRST_AMOUNT = 100;
@@ -38,7 +38,7 @@ const systemOf = ({ scenario }: State) =>
 
 function afterThis(state: State): Suggestion {
   const next = BUILT_IN_SYSTEMS[!inOpening(state) ? systemOf(state) + 1 : 0];
-  return next ? { kind: 'system', name: next.scenario.name } : { kind: 'story' };
+  return next ? { kind: 'system', name: next.scenario.name } : { kind: 'opening' };
 }
 
 export function suggestionsFor(
@@ -47,12 +47,12 @@ export function suggestionsFor(
 ): readonly Suggestion[] {
   const state = app.store.getState();
   const { summary, scenario, run, comparedRuns, lock } = state;
-  const opening: Suggestion = { kind: 'story' };
+  const opening: Suggestion = { kind: 'opening' };
   if (lock !== 'none') return [opening];
   if (inOpening(state)) return [afterThis(state)];
   if (system && system.hasStory !== false)
     return [
-      ...(system.record.tries ?? []).map(({ id }): Suggestion => ({ kind: 'try', id })),
+      ...(system.record.tries ?? []).map(({ id }): Suggestion => ({ kind: 'demo', id })),
       afterThis(state),
     ];
   const isCut = summary.groups.length > 1;
@@ -67,19 +67,19 @@ export function suggestionsFor(
         (operation) => scenario.clients[operation.client]?.id === client,
       );
       if (done) return [];
-      if (onlyReads) return [{ kind: 'look', client }];
+      if (onlyReads) return [{ kind: 'read', client }];
       const isMoney = focusOf(scenario).valueKind === 'rupees';
       const amount = isCut || !isMoney ? offeredAmount(app, screen, client, i) : FIRST_AMOUNT;
       return [{ kind: 'pay', client, amount }];
     },
   );
   const broken: readonly Suggestion[] = anyBroken(summary) ? [{ kind: 'repair' }] : [];
-  // Add a step that switches between CP and AP, unless runs are being compared side by side.
+  // Add a suggestion that switches between CP and AP, unless runs are being compared side by side.
   const mode = MODES.find(
     (each) => (currentMode(state) === OPENING_SECOND_MODE) !== (each === OPENING_SECOND_MODE),
   );
   const modeSteps: readonly Suggestion[] =
-    comparedRuns.length > 0 || !mode ? [] : [{ kind: 'rule', mode }];
+    comparedRuns.length > 0 || !mode ? [] : [{ kind: 'mode', mode }];
   if (isCut) return [...pays, ...modeSteps, ...broken, opening];
   if (wasCut) return [...broken, opening];
   const first = payments.length === 0 ? pays.slice(0, 1) : modeSteps;
@@ -94,62 +94,63 @@ export function suggestionText(
   { words, system }: Pick<ShellContext, 'words' | 'system'>,
   { next }: PresenterMessages,
   texts: Texts,
-  step: Suggestion,
+  suggestion: Suggestion,
 ): string {
-  switch (step.kind) {
+  switch (suggestion.kind) {
     case 'pay':
-      return next.pay({ who: personName(words, step.client), amount: step.amount });
-    case 'look':
-      return next.read({ who: personName(words, step.client) });
-    case 'rule':
-      return next.mode({ mode: words.rules[step.mode].technicalName });
+      return next.pay({ who: personName(words, suggestion.client), amount: suggestion.amount });
+    case 'read':
+      return next.read({ who: personName(words, suggestion.client) });
+    case 'mode':
+      return next.mode({ mode: words.rules[suggestion.mode].technicalName });
     case 'cut':
-      return next.cut({ cut: cutName(words, step.cut.id) });
-    case 'try':
-      return next.try({ title: tryTitle(system?.text, step.id) });
+      return next.cut({ cut: cutName(words, suggestion.cut.id) });
+    case 'demo':
+      return next.try({ title: tryTitle(system?.text, suggestion.id) });
     case 'system': {
-      const { name = step.name, about = '' } = texts[step.name]!;
+      const { name = suggestion.name, about = '' } = texts[suggestion.name]!;
       return next.system({ name, about });
     }
     case 'repair':
-    case 'story':
-      return next[step.kind];
+      return next.repair;
+    case 'opening':
+      return next.story;
   }
 }
 
 /** Performs a suggestion through the normal user actions. Resumes playback after a cut or repair. */
 export function followSuggestion(
   shell: Pick<ShellContext, 'app' | 'screen' | 'system'>,
-  step: Suggestion,
+  suggestion: Suggestion,
 ): void {
   const { actions } = shell.app;
-  switch (step.kind) {
+  switch (suggestion.kind) {
     case 'pay':
-      actions.pay(step.client, step.amount);
+      actions.pay(suggestion.client, suggestion.amount);
       return;
-    case 'look':
-      actions.read(step.client);
+    case 'read':
+      actions.read(suggestion.client);
       return;
-    case 'rule':
-      actions.setMode(step.mode);
+    case 'mode':
+      actions.setMode(suggestion.mode);
       return;
     case 'cut':
-      actions.cut(step.cut.fibres, step.cut.where);
+      actions.cut(suggestion.cut.fibres, suggestion.cut.where);
       actions.play(true);
       return;
     case 'repair':
       actions.repairAll();
       actions.play(true);
       return;
-    case 'try': {
-      const wanted = shell.system?.record.tries?.find(({ id }) => id === step.id);
+    case 'demo': {
+      const wanted = shell.system?.record.tries?.find(({ id }) => id === suggestion.id);
       if (wanted) playDemo(shell, wanted);
       return;
     }
     case 'system':
-      actions.openScenario(step.name);
+      actions.openScenario(suggestion.name);
       return;
-    case 'story':
+    case 'opening':
       actions.startOpening();
   }
 }
