@@ -30,10 +30,10 @@ export class Grader {
     return this.store.getState();
   }
 
-  beginAttempt({ lesson, step }: Stop, talk: number): void {
+  beginAttempt({ lesson, step }: Stop, talkMinutes: number): void {
     this.endAttempt();
-    if (lesson !== this.state.lesson || this.state.unplayable) this.gradeSteps(lesson);
-    this.store.setState({ ...UNTRIED, step, talk });
+    if (lesson !== this.state.lesson || this.state.refusalReason) this.gradeSteps(lesson);
+    this.store.setState({ ...UNTRIED, step, talkMinutes });
   }
 
   /** Call once the step has played. */
@@ -55,11 +55,12 @@ export class Grader {
   }
 
   tryAllSettings(): void {
-    const { lesson, step, cells } = this.state;
-    if (!lesson || cells) return;
-    this.store.setState({ cells: [] });
+    const { lesson, step, settingsOutcomes } = this.state;
+    if (!lesson || settingsOutcomes) return;
+    this.store.setState({ settingsOutcomes: [] });
     this.stepRunner().start('lessonSettings', [{ lesson, step }], {
-      onResult: (cell) => this.store.setState({ cells: [...(this.state.cells ?? []), cell] }),
+      onResult: (cell) =>
+        this.store.setState({ settingsOutcomes: [...(this.state.settingsOutcomes ?? []), cell] }),
       onError: this.onError,
     });
   }
@@ -69,20 +70,26 @@ export class Grader {
    * without. By default, plays a run that refutes the answer, if there is one.
    */
   tryProofAnswer(position: number, pays?: boolean): void {
-    const { marks, step, tried } = this.state;
-    const { worlds } = marks[step]!.desk!.judged[position]!;
+    const { stepResults, step, triedAnswerIndexes } = this.state;
+    const { worlds } = stepResults[step]!.desk!.judged[position]!;
     const isMeant =
       pays === undefined
         ? (one: ProofWorld) => !isSound(one)
         : (one: ProofWorld) => one.pays === pays;
-    const world = worlds.find(isMeant) ?? worlds[0]!;
-    this.store.setState({ tried: [...tried.filter((one) => one !== position), position], world });
-    this.app.player.playExcerpt({ run: world.run, at: world.from }, world.until);
+    const shownProofRun = worlds.find(isMeant) ?? worlds[0]!;
+    this.store.setState({
+      triedAnswerIndexes: [...triedAnswerIndexes.filter((one) => one !== position), position],
+      shownProofRun,
+    });
+    this.app.player.playExcerpt(
+      { run: shownProofRun.run, at: shownProofRun.from },
+      shownProofRun.until,
+    );
   }
 
-  refuse(unplayable: Unplayable): void {
+  refuse(refusalReason: Unplayable): void {
     this.stopTasks();
-    this.store.setState({ unplayable });
+    this.store.setState({ refusalReason });
     this.onUnplayable();
   }
 
@@ -99,10 +106,10 @@ export class Grader {
     const runner = createTaskRunner({ openWorker: this.openWorker });
     this.stopLessonTask = runner.stop;
     runner.start('lessonSteps', [lesson], {
-      onResult: (marked, _, step) => {
-        this.store.setState({ marks: [...this.state.marks, marked] });
-        if (lesson.steps[step]!.bet && marked.right.length !== 1)
-          this.refuse({ kind: 'bet', step, marked });
+      onResult: (result, _, step) => {
+        this.store.setState({ stepResults: [...this.state.stepResults, result] });
+        if (lesson.steps[step]!.bet && result.right.length !== 1)
+          this.refuse({ kind: 'bet', step, result });
         else if (step === this.state.step) {
           if (this.app.store.getState().guided?.phase === 'done') this.tryOtherSeeds();
           this.tryLinkedAnswer();
@@ -114,7 +121,7 @@ export class Grader {
 
   private tryLinkedAnswer(): void {
     const { linkedAnswer } = this;
-    const judged = this.state.marks[this.state.step]?.desk?.judged;
+    const judged = this.state.stepResults[this.state.step]?.desk?.judged;
     if (!linkedAnswer || !judged) return;
     this.linkedAnswer = null;
     for (const [position, { worlds }] of judged.entries()) {
@@ -125,11 +132,11 @@ export class Grader {
 
   /** Counts the seeds under which the step's prediction has the same answer. */
   private tryOtherSeeds(): void {
-    const { lesson, step, marks } = this.state;
-    const correctOption = marks[step]?.right[0];
+    const { lesson, step, stepResults } = this.state;
+    const correctOption = stepResults[step]?.right[0];
     if (!lesson || correctOption === undefined) return;
     this.stepRunner().start('lessonSeeds', [{ lesson, step, correctOption }], {
-      onResult: (seeds) => this.store.setState({ seeds }),
+      onResult: (otherSeeds) => this.store.setState({ otherSeeds }),
       // The lesson can go on without this remark.
       onError: () => undefined,
     });

@@ -152,7 +152,7 @@ class Lessons {
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
     if (stopAt === null) return;
-    const run = this.grader.store.getState().world?.run ?? step.start!.run!;
+    const run = this.grader.store.getState().shownProofRun?.run ?? step.start!.run!;
     if (now.run !== before.run && !isSameRun(now.run, run)) player.restartStep();
     else if (now.playhead > stopAt && now.playhead !== before.playhead)
       actions.seekAndPause(stopAt);

@@ -17,22 +17,25 @@ import type { Guided } from '../player/script.ts';
 export type Unplayable =
   | { readonly kind: 'unfit'; readonly problem: Problem }
   /** Error: this lesson step's prediction question does not have exactly one correct option. */
-  | { readonly kind: 'bet'; readonly step: number; readonly marked: StepResult }
+  | { readonly kind: 'bet'; readonly step: number; readonly result: StepResult }
   | { readonly kind: 'failed' };
 
 /** The learner's progress within one visit to a lesson step. */
 export interface Attempt {
-  readonly seeds: { readonly same: number; readonly runs: number } | null;
+  readonly otherSeeds: { readonly same: number; readonly runs: number } | null;
   /** The latest metrics of the learner's run (`readings`), and whether it follows the exercise's rules (`conduct`). */
-  readonly live: { readonly readings: LessonReadings; readonly conduct: ExerciseConduct } | null;
+  readonly latestJudgement: {
+    readonly readings: LessonReadings;
+    readonly conduct: ExerciseConduct;
+  } | null;
   /** The run and time at which the exercise's goal was met. Cleared when that run leaves the screen. */
   readonly solution: { readonly run: Run; readonly playhead: Micros } | null;
   /** Results of running the exercise with every possible setting; null until the user asks for them. */
-  readonly cells: readonly SettingsOutcome[] | null;
+  readonly settingsOutcomes: readonly SettingsOutcome[] | null;
   /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
-  readonly tried: readonly number[];
+  readonly triedAnswerIndexes: readonly number[];
   /** The CAP proof compares two executions, one with a payment and one without. This is the one on screen. */
-  readonly world: ProofWorld | null;
+  readonly shownProofRun: ProofWorld | null;
 }
 
 export interface Grading extends Attempt {
@@ -41,10 +44,10 @@ export interface Grading extends Attempt {
   readonly scenes: readonly Scene[];
   readonly step: number;
   /** The length in minutes of the classroom presentation in progress, or 0 if there is none. */
-  readonly talk: number;
+  readonly talkMinutes: number;
   /** Grading results of the steps simulated so far, in order. */
-  readonly marks: readonly StepResult[];
-  readonly unplayable: Unplayable | null;
+  readonly stepResults: readonly StepResult[];
+  readonly refusalReason: Unplayable | null;
 }
 
 export type LessonProgress = Grading & Pick<Guided, 'phase' | 'chosenOption' | 'visit'>;
@@ -55,12 +58,12 @@ export function progressOf(grading: Grading, guided: Guided | null): LessonProgr
 }
 
 export const UNTRIED: Attempt = {
-  seeds: null,
-  live: null,
+  otherSeeds: null,
+  latestJudgement: null,
   solution: null,
-  cells: null,
-  tried: [],
-  world: null,
+  settingsOutcomes: null,
+  triedAnswerIndexes: [],
+  shownProofRun: null,
 };
 
 export const CLOSED: Grading = {
@@ -68,19 +71,24 @@ export const CLOSED: Grading = {
   lesson: null,
   scenes: [],
   step: 0,
-  talk: 0,
-  marks: [],
-  unplayable: null,
+  talkMinutes: 0,
+  stepResults: [],
+  refusalReason: null,
 };
 
 export const stepOf = ({ lesson, step }: Grading): LessonStep | undefined => lesson?.steps[step];
 
 export const isSpaceTried = (progress: LessonProgress): boolean =>
-  progress.cells?.length === settingCombinations(stepOf(progress)?.exercise?.space ?? []).length;
+  progress.settingsOutcomes?.length ===
+  settingCombinations(stepOf(progress)?.exercise?.space ?? []).length;
 
 /** True if the exercise is solved, or every option has been tried without a solution. */
 export function isDone(progress: LessonProgress): boolean {
-  const { solution, cells, tried, marks, step } = progress;
-  const isHopeless = isSpaceTried(progress) && !cells?.some(({ solves }) => solves);
-  return solution !== null || isHopeless || tried.length === marks[step]?.desk?.judged.length;
+  const { solution, settingsOutcomes, triedAnswerIndexes, stepResults, step } = progress;
+  const isHopeless = isSpaceTried(progress) && !settingsOutcomes?.some(({ solves }) => solves);
+  return (
+    solution !== null ||
+    isHopeless ||
+    triedAnswerIndexes.length === stepResults[step]?.desk?.judged.length
+  );
 }

@@ -11,7 +11,7 @@ interface RefereeOptions {
   readonly openWorker: OpenTaskWorker;
   readonly exercise: Exercise;
   readonly scene: Scene;
-  readonly onJudged: (result: Pick<Attempt, 'live' | 'solution'>) => void;
+  readonly onJudged: (result: Pick<Attempt, 'latestJudgement' | 'solution'>) => void;
   readonly onError: () => void;
 }
 
@@ -43,7 +43,7 @@ export function referee({
         const solves =
           playhead >= scene.until && !conduct.foul && isReached(exercise.goal, readings);
         if (solution?.run !== run) solution = solves ? { run, playhead } : null;
-        onJudged({ live: { readings, conduct }, solution });
+        onJudged({ latestJudgement: { readings, conduct }, solution });
       },
       onDone: () => {
         isWaiting = false;

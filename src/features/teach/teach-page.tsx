@@ -30,11 +30,11 @@ export function TeachPage() {
   const shell = useShell();
   const { actions } = shell.app;
   const lessons = useLessons();
-  const { lesson, talk } = useProgress();
+  const { lesson, talkMinutes } = useProgress();
   const runTitle = useRunTitle();
   const isOpening = useApp(inOpening);
   const [subject, setSubject] = useState<Subject>(
-    isOpening ? 'opening' : (lesson && talk) || 'current',
+    isOpening ? 'opening' : (lesson && talkMinutes) || 'current',
   );
   if (!context) return null;
   const { hall: text, maker } = context.text;

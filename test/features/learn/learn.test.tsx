@@ -65,7 +65,7 @@ describe('a short URL of the form #<lesson id>-<step number>', () => {
     async (fragment) => {
       const { house, now } = await renderLessonApp({ fragment });
       expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });
-      expect(now().live?.conduct.foul).toBeNull();
+      expect(now().latestJudgement?.conduct.foul).toBeNull();
       expect(house.state().notice).toBeNull();
     },
   );

@@ -52,7 +52,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
           click(`${index + 1} ${words[option.say!]}`, group);
           fireEvent.click(lessonMainButton());
           skip();
-          const [right] = now().marks[step]!.right;
+          const [right] = now().stepResults[step]!.right;
           expect(said()).toContain(words[bet!.ask!]);
           expect(said()).toContain(`${text.bet.runResult}: ${words[bet!.options[right!]!.say!]}`);
           expect(said()).toContain(index === right ? text.bet.right : words[option.reply!]);
@@ -143,7 +143,7 @@ describe('a lesson exercise', () => {
     });
     const fragment = fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(1570) });
     const { now } = await renderLessonApp({ fragment });
-    expect(now().live).toMatchObject({
+    expect(now().latestJudgement).toMatchObject({
       readings: { 'asha.taken': 400, 'asha.told': 200 },
       conduct: { foul: null },
     });
@@ -239,7 +239,7 @@ describe('a share link to a lesson step', () => {
     const { fragment } = first.house.theatre.address;
     cleanup();
     const { now } = await renderLessonApp({ fragment });
-    expect(now()).toMatchObject({ lesson: pending, step: 2, talk: 20, phase: 'waiting' });
+    expect(now()).toMatchObject({ lesson: pending, step: 2, talkMinutes: 20, phase: 'waiting' });
   });
 
   it.each([

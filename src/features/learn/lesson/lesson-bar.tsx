@@ -27,16 +27,16 @@ function mainButtonOf(
   const { text, words } = context;
   const { lesson, phase, chosenOption } = progress;
   const step = stepOf(progress);
-  if (!lesson || !step || progress.unplayable) return { label: text.lesson.leave };
+  if (!lesson || !step || progress.refusalReason) return { label: text.lesson.leave };
   if (phase === 'playing') return { label: text.lesson.skip, skips: true };
   if (phase === 'waiting') {
     if (step.bet && chosenOption === null) return { label: text.bet.justShow, skips: true };
     return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
   }
   if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skips: true };
-  const next = stopBeside({ lesson, step: progress.step }, progress.talk, 1);
+  const next = stopBeside({ lesson, step: progress.step }, progress.talkMinutes, 1);
   if (next) return { label: next.lesson === lesson ? words.buttons.next : text.lesson.next };
-  if (closingPanel(lesson, progress.talk) === 'recap') return { label: text.recap.title };
+  if (closingPanel(lesson, progress.talkMinutes) === 'recap') return { label: text.recap.title };
   return { label: builtInLesson(lesson.id) === lesson ? text.lesson.toCard : text.lesson.finish };
 }
 
@@ -61,7 +61,7 @@ export function LessonBar() {
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
   // In a classroom presentation, count progress over the presentation's steps, which span several lessons.
-  const stops = stopsOf(progress.talk);
+  const stops = stopsOf(progress.talkMinutes);
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
   // Split the title at the colon; narrow screens show only the first part.
   const [term, gloss] = lesson ? titleOf(context, lesson).split(/(?=: )(.*)/s) : [];
@@ -120,7 +120,7 @@ function TaskTools({
       <Tool
         icon="undo"
         label={words.bar.undo}
-        disabled={!isChanged && !progress.live?.conduct.hands}
+        disabled={!isChanged && !progress.latestJudgement?.conduct.hands}
         onClick={actions.undo}
       />
       {(may?.includes('heal') ?? true) && (

@@ -32,7 +32,7 @@ export function LessonCorner() {
   const lessons = useLessons();
   const progress = useProgress();
   const exercise = stepOf(progress)?.exercise;
-  const isForPairs = progress.talk > 0 && exercise !== undefined && !exercise.answers;
+  const isForPairs = progress.talkMinutes > 0 && exercise !== undefined && !exercise.answers;
   const code = useLazy(isForPairs ? loadCode : null);
   return (
     <div className="corner lesson-corner" data-map-overlay="">
@@ -55,13 +55,13 @@ export function LessonCorner() {
 export function Column() {
   const context = useLessonTextContext();
   const progress = useProgress();
-  const { lesson, unplayable } = progress;
+  const { lesson, refusalReason } = progress;
   const step = stepOf(progress);
   useLessonKeys();
   usePhones(progress);
   useLessonLockNotice(context?.text.lesson.led);
   if (!context) return null;
-  if (unplayable) return <Refusal textContext={context} unplayable={unplayable} />;
+  if (refusalReason) return <Refusal textContext={context} unplayable={refusalReason} />;
   return lesson && step && <Step {...{ textContext: context, progress, lesson, step }} />;
 }
 
@@ -87,10 +87,12 @@ function Step(props: StepProps) {
   const { textContext, progress, lesson, step } = props;
   const { text } = textContext;
   const scenario = useApp((state) => state.scenario);
-  const marked = progress.marks[progress.step];
+  const marked = progress.stepResults[progress.step];
   const below = belowOf(props);
-  const { live } = progress;
-  const note = step.exercise?.notes?.find((one) => live && allMet(one.if, live.readings));
+  const { latestJudgement } = progress;
+  const note = step.exercise?.notes?.find(
+    (one) => latestJudgement && allMet(one.if, latestJudgement.readings),
+  );
   const caption =
     lessonTextOf(textContext, lesson, note?.say) ??
     stepText(textContext, { lesson, step, scenario }, marked?.readings ?? null);
@@ -148,7 +150,7 @@ function Refusal({
       const { problem } = unplayable;
       return problems && problemText(problems, { ...problem, field: problem.path });
     }
-    const { readings, right } = unplayable.marked;
+    const { readings, right } = unplayable.result;
     const read = Object.keys(readings).map((name) => readingText(textContext, name, readings));
     return `${text.notOne({ step: unplayable.step + 1, right: right.length })} ${read.join(' · ')}`;
   };

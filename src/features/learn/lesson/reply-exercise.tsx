@@ -35,9 +35,9 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
   const clients = useApp((state) => state.scenario.clients);
   // The learner's picks so far. Once both replies are picked, they are stored in the lesson's progress.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
-  const exercise = progress.marks[progress.step]?.desk;
+  const exercise = progress.stepResults[progress.step]?.desk;
   const judged = exercise?.judged ?? [];
-  const position = progress.tried.at(-1) ?? -1;
+  const position = progress.triedAnswerIndexes.at(-1) ?? -1;
   const given = judged[position]?.answers ?? begun;
   const about = (id = '') => ({
     name: personName(words, id),
@@ -71,7 +71,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
     </fieldset>
   );
   const worlds = judged[position]?.worlds;
-  const isOver = judged.length > 0 && progress.tried.length === judged.length;
+  const isOver = judged.length > 0 && progress.triedAnswerIndexes.length === judged.length;
   return (
     <div ref={entry} tabIndex={-1} className="lesson-below lesson-desk">
       {exercise &&
@@ -91,7 +91,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
                 key={name}
                 type="button"
                 disabled={!world}
-                aria-pressed={world === progress.world}
+                aria-pressed={world === progress.shownProofRun}
                 onClick={() => grader.tryProofAnswer(position, world?.pays)}
               >
                 <b>
@@ -99,7 +99,10 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
                 </b>{' '}
                 {world && lostIn(world, textContext)}
                 {world && (
-                  <small> {world === progress.world ? messages.onMap : messages.showIt}</small>
+                  <small>
+                    {' '}
+                    {world === progress.shownProofRun ? messages.onMap : messages.showIt}
+                  </small>
                 )}
               </button>
             );
@@ -107,7 +110,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
         </div>
         <p className="lesson-seeds">
           {exercise
-            ? messages.tried({ n: progress.tried.length, total: judged.length })
+            ? messages.tried({ n: progress.triedAnswerIndexes.length, total: judged.length })
             : all.bet.marking}{' '}
           {isOver && !judged.some((one) => one.worlds.every(isSound)) && <b>{messages.none}</b>}
         </p>

@@ -44,7 +44,10 @@ export function LessonTask(props: StepProps) {
         ))}
         {maxInterventions !== undefined && (
           <li>
-            {text.actionCount({ n: progress.live?.conduct.hands ?? 0, total: maxInterventions })}
+            {text.actionCount({
+              n: progress.latestJudgement?.conduct.hands ?? 0,
+              total: maxInterventions,
+            })}
           </li>
         )}
       </ul>
@@ -109,7 +112,8 @@ function GoalLine({
 }: StepProps & { readonly condition: Condition }) {
   const { task: text } = textContext.text;
   const [name] = condition;
-  const readings = progress.live?.readings ?? progress.marks[progress.step]?.readings;
+  const readings =
+    progress.latestJudgement?.readings ?? progress.stepResults[progress.step]?.readings;
   const value = readings?.[name] ?? null;
   const met = readings !== undefined && isMet(condition, readings);
   return (
@@ -127,9 +131,9 @@ function GoalLine({
 function TaskStatus({ textContext, progress }: StepProps) {
   const { task: text, lesson } = textContext.text;
   const actions = useActions();
-  const { solution, live, cells } = progress;
-  const foul = live?.conduct.foul;
-  const solve = cells?.filter(({ solves }) => solves).length ?? 0;
+  const { solution, latestJudgement, settingsOutcomes } = progress;
+  const foul = latestJudgement?.conduct.foul;
+  const solve = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
     <output className="lesson-standing" data-solved={solution !== null}>
       {solution && (
@@ -141,7 +145,10 @@ function TaskStatus({ textContext, progress }: StepProps) {
         </>
       )}
       {foul && (foul === 'too-many' ? text.tooMany : text.notFree)}
-      {!solution && !foul && isSpaceTried(progress) && text.tried({ n: cells!.length, solve })}
+      {!solution &&
+        !foul &&
+        isSpaceTried(progress) &&
+        text.tried({ n: settingsOutcomes!.length, solve })}
     </output>
   );
 }

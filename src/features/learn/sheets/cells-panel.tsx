@@ -24,7 +24,7 @@ export function CellsPanel() {
   useEffect(() => {
     if (hasSpace) grader.tryAllSettings();
   }, [grader, hasSpace]);
-  const { lesson, cells } = progress;
+  const { lesson, settingsOutcomes } = progress;
   if (!lesson || !hasSpace) return <NoLesson />;
   if (!context) return null;
   const { task: text } = context.text;
@@ -34,11 +34,11 @@ export function CellsPanel() {
     settings
       .map(({ value }, index) => `${labelOf(space[index]!.say)}\u00a0${labelOf(value)}`)
       .join(' ');
-  const solve = cells?.filter(({ solves }) => solves).length ?? 0;
+  const solve = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
     <Panel title={text.allSettings}>
       <output className="panel-lead">
-        {isSpaceTried(progress) && text.tried({ n: cells!.length, solve })}
+        {isSpaceTried(progress) && text.tried({ n: settingsOutcomes!.length, solve })}
       </output>
       <p className="second">{text.cells}</p>
       <ol className="learn-goals">
@@ -52,7 +52,7 @@ export function CellsPanel() {
         className="learn-cells"
         style={{ gridTemplateColumns: `repeat(${space.at(-1)?.values.length ?? 1}, 1fr)` }}
       >
-        {cells?.map((cell) => (
+        {settingsOutcomes?.map((cell) => (
           <button
             key={nameOf(cell)}
             type="button"

@@ -13,7 +13,7 @@ export function PartsPanel() {
   const lessons = useLessons();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { lesson, scenes, step: here, talk, marks, solution } = useProgress();
+  const { lesson, scenes, step: here, talkMinutes, stepResults, solution } = useProgress();
   if (!lesson) return <NoLesson />;
   if (!context) return null;
   const { lesson: text, menu } = context.text;
@@ -40,10 +40,14 @@ export function PartsPanel() {
             <RowButton
               className="learn-step"
               aria-current={index === here ? 'step' : undefined}
-              onClick={() => lessons.start({ lesson, step: index }, talk)}
+              onClick={() => lessons.start({ lesson, step: index }, talkMinutes)}
             >
               {isRevealed(index) || step.exercise
-                ? stepText(context, { lesson, step, scenario }, marks[index]?.readings ?? null)
+                ? stepText(
+                    context,
+                    { lesson, step, scenario },
+                    stepResults[index]?.readings ?? null,
+                  )
                 : text.later({ n: index + 1 })}
             </RowButton>
           </Fragment>

@@ -26,14 +26,18 @@ interface PresenterState {
   /** The current system, stored here because the key handler outlives the React context that created it. */
   readonly system?: ShellContext['system'];
   /** True once the presenter view has announced the next suggestion. Another key press performs it. */
-  readonly offered: boolean;
+  readonly isSuggestionAnnounced: boolean;
   /** The suggestions already performed, so that a suggestion that had no effect is not offered again. */
-  readonly shown: readonly string[];
+  readonly followedSuggestions: readonly string[];
   /** The previous mode's median write latency, kept for comparison. */
-  readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
+  readonly previousLatency: { readonly wasCp: boolean; readonly micros: Micros } | null;
 }
 
-const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
+const INITIAL_STATE: PresenterState = {
+  isSuggestionAnnounced: false,
+  followedSuggestions: [],
+  previousLatency: null,
+};
 
 export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
 
@@ -45,27 +49,33 @@ const nameOf = (suggestion: Suggestion, { run, scenario }: State): string =>
 export function nextSuggestion(
   { app }: PresenterShell,
   screen: Screen,
-  { shown, system }: PresenterState,
+  { followedSuggestions, system }: PresenterState,
 ): Suggestion {
   const suggestions = suggestionsFor({ app, system }, screen);
   const state = app.store.getState();
   return (
-    suggestions.find((suggestion) => !shown.includes(nameOf(suggestion, state))) ??
+    suggestions.find((suggestion) => !followedSuggestions.includes(nameOf(suggestion, state))) ??
     suggestions.at(-1)!
   );
 }
 
 /** The median write latencies under CP and AP. Null unless both are known. */
-export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
+export function priceOf(state: State, { previousLatency }: PresenterState): DailyPrice | null {
   const now = state.summary.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
   // `previousLatency` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
-  if (took === null || now === null || took.voted === voted || took.micros === now) return null;
+  if (
+    previousLatency === null ||
+    now === null ||
+    previousLatency.wasCp === voted ||
+    previousLatency.micros === now
+  )
+    return null;
   return voted
-    ? { cpLatency: now, apLatency: took.micros, wasPartitioned: false }
-    : { cpLatency: took.micros, apLatency: now, wasPartitioned: false };
+    ? { cpLatency: now, apLatency: previousLatency.micros, wasPartitioned: false }
+    : { cpLatency: previousLatency.micros, apLatency: now, wasPartitioned: false };
 }
 
 /** The median write latency so far. Null if there were no writes, or if a link was cut during the run. */
@@ -77,11 +87,12 @@ function showNext(shell: PresenterShell): void {
   const state = app.store.getState();
   const suggestion = nextSuggestion(shell, screen.getState(), presenterStore.getState());
   const micros = suggestion.kind === 'mode' ? uncutWriteLatency(state) : null;
-  presenterStore.setState(({ shown }) => ({
-    offered: false,
+  presenterStore.setState(({ followedSuggestions }) => ({
+    isSuggestionAnnounced: false,
     // Opening another system (a `system` suggestion) resets the list of suggestions already shown.
-    shown: suggestion.kind === 'system' ? [] : [...shown, nameOf(suggestion, state)],
-    took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
+    followedSuggestions:
+      suggestion.kind === 'system' ? [] : [...followedSuggestions, nameOf(suggestion, state)],
+    previousLatency: micros === null ? null : { wasCp: isVoted(currentMode(state)), micros },
   }));
   followSuggestion({ ...shell, system: presenterStore.getState().system }, suggestion);
 }
@@ -94,7 +105,8 @@ export function pressNext(shell: PresenterShell): void {
   const { store, actions } = shell.app;
   const state = store.getState();
   const isAnnounced =
-    presenterStore.getState().offered && shell.screen.getState().captionOverride !== null;
+    presenterStore.getState().isSuggestionAnnounced &&
+    shell.screen.getState().captionOverride !== null;
   if (state.violationMoment !== null && !inLesson(state)) return actions.leaveViolationMoment();
   if (state.guided && !isScriptOver(state)) return actions.proceed();
   // Perform the next suggestion only once its caption is on screen. The caption is lazy-loaded and may appear late.
@@ -102,16 +114,16 @@ export function pressNext(shell: PresenterShell): void {
     showNext(shell);
     return;
   }
-  if (inOpening(state)) return presenterStore.setState({ offered: true });
-  presenterStore.setState({ took: null });
+  if (inOpening(state)) return presenterStore.setState({ isSuggestionAnnounced: true });
+  presenterStore.setState({ previousLatency: null });
   // Pause at each step, so that its caption can be read.
   actions.play(false);
-  if (isEndless(state)) presenterStore.setState({ offered: true });
+  if (isEndless(state)) presenterStore.setState({ isSuggestionAnnounced: true });
   else actions.requestTimeline({ kind: 'step', by: 'narrated', direction: 1 });
 }
 
 export function pressBack({ app: { player, actions } }: PresenterShell): void {
-  presenterStore.setState({ offered: false, took: null });
+  presenterStore.setState({ isSuggestionAnnounced: false, previousLatency: null });
   if (player.back()) return;
   actions.play(false);
   actions.requestTimeline({ kind: 'step', by: 'narrated', direction: -1 });
@@ -122,9 +134,10 @@ export function watchRun({ app: { store, actions } }: PresenterShell): () => voi
   // A demo started from a panel also counts as shown, so that the presenter's Next key does not offer it again.
   const noteDemo = (state: State): void => {
     const id = demoIdOf(state);
-    const { shown } = presenterStore.getState();
+    const { followedSuggestions } = presenterStore.getState();
     const name = id !== null && nameOf({ kind: 'demo', id }, state);
-    if (name && !shown.includes(name)) presenterStore.setState({ shown: [...shown, name] });
+    if (name && !followedSuggestions.includes(name))
+      presenterStore.setState({ followedSuggestions: [...followedSuggestions, name] });
   };
   noteDemo(store.getState());
   return store.subscribe((now, before) => {
@@ -132,15 +145,15 @@ export function watchRun({ app: { store, actions } }: PresenterShell): () => voi
     const lastStep = now.timelineResults?.lastStep;
     if (lastStep && lastStep !== before.timelineResults?.lastStep) {
       const isEnd = lastStep.at === null && lastStep.direction > 0;
-      presenterStore.setState({ offered: isEnd });
+      presenterStore.setState({ isSuggestionAnnounced: isEnd });
       // Close any open panel, so that it does not hide the caption that says what comes next.
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
-    if (now.playing && !before.playing) presenterStore.setState({ offered: false });
+    if (now.playing && !before.playing) presenterStore.setState({ isSuggestionAnnounced: false });
     // After an undo or restart, suggest everything again. A demo also restarts the run, just before it plays.
     if (now.run.interventions.length < before.run.interventions.length)
       queueMicrotask(() => {
-        if (!isDemoPlaying(store.getState())) presenterStore.setState({ shown: [] });
+        if (!isDemoPlaying(store.getState())) presenterStore.setState({ followedSuggestions: [] });
       });
   });
 }

@@ -83,7 +83,9 @@ function StepCaption(props: { readonly text: PresenterMessages; readonly catalog
 /** Compares CP and AP latency on a healthy network. `aria-hidden`, because the caption says the same. */
 function Price({ text }: { readonly text: PresenterMessages }) {
   const shown = useStore(presenterStore);
-  const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));
+  const price = useApp(
+    useShallow((state) => (shown.isSuggestionAnnounced ? null : priceOf(state, shown))),
+  );
   return (
     price && (
       <p className="room-price" aria-hidden="true">
@@ -103,7 +105,7 @@ function useGuideCaption(text: PresenterMessages): string | null {
   return useApp(
     useShallow((state) => {
       if (inOpening(state) && !isScriptOver(state)) return null;
-      if (shown.offered)
+      if (shown.isSuggestionAnnounced)
         return texts && suggestionText(shell, text, texts, nextSuggestion(shell, screen, shown));
       if (inOpening(state) || caption !== null) return caption;
       const price = priceOf(state, shown);
