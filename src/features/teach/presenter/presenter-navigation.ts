@@ -20,41 +20,54 @@ interface PresenterState {
   /** The current system, stored here because the key handler outlives the React context that created it. */
   readonly system?: ShellContext['system'];
   /** True once the presenter view has announced the next suggestion. Another key press performs it. */
-  readonly offered: boolean;
-  /** The suggestions already performed, so that a step that had no effect is not offered again. */
-  readonly shown: readonly string[];
-  /** The previous mode's median write latency, kept for comparison. `voted` is true if that mode was CP. */
-  readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
+  readonly isSuggestionAnnounced: boolean;
+  /** The suggestions already performed, so that a suggestion that had no effect is not offered again. */
+  readonly followedSuggestions: readonly string[];
+  /** The previous mode's median write latency, kept for comparison. */
+  readonly previousLatency: { readonly wasCp: boolean; readonly micros: Micros } | null;
 }
 
-const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
+const INITIAL_STATE: PresenterState = {
+  isSuggestionAnnounced: false,
+  followedSuggestions: [],
+  previousLatency: null,
+};
 
 export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
 
-const nameOf = (step: Suggestion, { run }: State): string =>
-  `${step.kind} ${'client' in step ? step.client : ''} ${run.interventions.length}`;
+const nameOf = (suggestion: Suggestion, { run }: State): string =>
+  `${suggestion.kind} ${'client' in suggestion ? suggestion.client : ''} ${run.interventions.length}`;
 
 export function nextSuggestion(
   { app }: PresenterShell,
   screen: Screen,
-  { shown, system }: PresenterState,
+  { followedSuggestions, system }: PresenterState,
 ): Suggestion {
-  const steps = suggestionsFor({ app, system }, screen);
+  const suggestions = suggestionsFor({ app, system }, screen);
   const state = app.store.getState();
-  return steps.find((step) => !shown.includes(nameOf(step, state))) ?? steps.at(-1)!;
+  return (
+    suggestions.find((suggestion) => !followedSuggestions.includes(nameOf(suggestion, state))) ??
+    suggestions.at(-1)!
+  );
 }
 
 /** The median write latencies under CP and AP. Null unless both are known. */
-export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
+export function priceOf(state: State, { previousLatency }: PresenterState): DailyPrice | null {
   const now = state.summary.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTuned(currentMode(state))) return null;
-  // `took` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
-  if (took === null || now === null || took.voted === voted || took.micros === now) return null;
+  // `previousLatency` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
+  if (
+    previousLatency === null ||
+    now === null ||
+    previousLatency.wasCp === voted ||
+    previousLatency.micros === now
+  )
+    return null;
   return voted
-    ? { cpLatency: now, apLatency: took.micros, wasPartitioned: false }
-    : { cpLatency: took.micros, apLatency: now, wasPartitioned: false };
+    ? { cpLatency: now, apLatency: previousLatency.micros, wasPartitioned: false }
+    : { cpLatency: previousLatency.micros, apLatency: now, wasPartitioned: false };
 }
 
 /** The median write latency so far. Null if there were no writes, or if a link was cut during the run. */
@@ -64,15 +77,16 @@ const uncutWriteLatency = (state: State): Micros | null =>
 function showNext(shell: PresenterShell): void {
   const { app, screen } = shell;
   const state = app.store.getState();
-  const step = nextSuggestion(shell, screen.getState(), presenterStore.getState());
-  const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
-  presenterStore.setState(({ shown }) => ({
-    offered: false,
-    // Opening another system (a `system` step) resets the list of suggestions already shown.
-    shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
-    took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
+  const suggestion = nextSuggestion(shell, screen.getState(), presenterStore.getState());
+  const micros = suggestion.kind === 'mode' ? uncutWriteLatency(state) : null;
+  presenterStore.setState(({ followedSuggestions }) => ({
+    isSuggestionAnnounced: false,
+    // Opening another system (a `system` suggestion) resets the list of suggestions already shown.
+    followedSuggestions:
+      suggestion.kind === 'system' ? [] : [...followedSuggestions, nameOf(suggestion, state)],
+    previousLatency: micros === null ? null : { wasCp: isVoted(currentMode(state)), micros },
   }));
-  followSuggestion({ ...shell, system: presenterStore.getState().system }, step);
+  followSuggestion({ ...shell, system: presenterStore.getState().system }, suggestion);
 }
 
 /** True if background clients send requests forever, so that the run's events never run out. */
@@ -83,7 +97,8 @@ export function pressNext(shell: PresenterShell): void {
   const { store, actions } = shell.app;
   const state = store.getState();
   const isAnnounced =
-    presenterStore.getState().offered && shell.screen.getState().captionOverride !== null;
+    presenterStore.getState().isSuggestionAnnounced &&
+    shell.screen.getState().captionOverride !== null;
   if (state.violationMoment !== null && !inLesson(state)) return actions.leaveViolationMoment();
   if (storyOf(shell).next()) return;
   // A story has no caption in which to announce what follows.
@@ -94,18 +109,18 @@ export function pressNext(shell: PresenterShell): void {
     showNext(shell);
     return;
   }
-  if (inOpening(state)) return presenterStore.setState({ offered: true });
-  presenterStore.setState({ took: null });
+  if (inOpening(state)) return presenterStore.setState({ isSuggestionAnnounced: true });
+  presenterStore.setState({ previousLatency: null });
   // Pause at each step, so that its caption can be read.
   actions.play(false);
-  if (isEndless(state)) presenterStore.setState({ offered: true });
+  if (isEndless(state)) presenterStore.setState({ isSuggestionAnnounced: true });
   else actions.requestTimeline({ kind: 'step', by: 'narrated', direction: 1 });
 }
 
 export function pressBack(shell: PresenterShell): void {
   const { player, actions } = shell.app;
   if (storyOf(shell).back()) return;
-  presenterStore.setState({ offered: false, took: null });
+  presenterStore.setState({ isSuggestionAnnounced: false, previousLatency: null });
   if (player.back()) return;
   actions.play(false);
   actions.requestTimeline({ kind: 'step', by: 'narrated', direction: -1 });
@@ -117,13 +132,13 @@ export function watchRun({ app: { store, actions } }: PresenterShell): () => voi
     const lastStep = now.timelineResults?.lastStep;
     if (lastStep && lastStep !== before.timelineResults?.lastStep) {
       const isEnd = lastStep.at === null && lastStep.direction > 0;
-      presenterStore.setState({ offered: isEnd });
+      presenterStore.setState({ isSuggestionAnnounced: isEnd });
       // Close any open panel, so that it does not hide the caption that says what comes next.
       if (isEnd && now.panel !== null) actions.openPanel(null);
     }
-    if (now.playing && !before.playing) presenterStore.setState({ offered: false });
+    if (now.playing && !before.playing) presenterStore.setState({ isSuggestionAnnounced: false });
     // After an undo or restart, clear the list of suggestions already shown.
     if (now.run.interventions.length < before.run.interventions.length)
-      presenterStore.setState({ shown: [] });
+      presenterStore.setState({ followedSuggestions: [] });
   });
 }
