@@ -95,10 +95,9 @@ export async function battery(
     ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
   ]);
   const { name: scenario } = chosen.scenario;
-  const { seed } = chosen.run;
   const json = () => ({
     scenario,
-    seed,
+    seed: chosen.run.seed,
     fromMs: inMs(plan.from),
     toMs: inMs(plan.to),
     tests: tests.map(({ runs, ...test }) => ({
@@ -119,7 +118,7 @@ export async function battery(
     one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
   const lines = () => [
     `${messages.title}: ${scenario}, ${setupOf(w, chosen)}`,
-    messages.span({ from: moment(plan.from), to: moment(plan.to), seed }),
+    messages.span({ from: moment(plan.from), to: moment(plan.to), seed: chosen.run.seed }),
     ...tests.flatMap(({ name, verdict, availability, runs }) => [
       '',
       `${messages.tests[name]} · ${messages.safety}: ${messages.verdicts[verdict]} · ${w.messages.kpis.names.availability}: ${messages.verdicts[availability]}`,
@@ -146,8 +145,6 @@ export async function battery(
   ];
   const result = options.json ? json() : forTerminal(`${lines().join('\n')}\n`);
   const isBroken = all.some(({ verdict }) => verdict === 'broken');
-  return {
-    ...printed(result, chosen.warnings, [], cli),
-    exitCode: isBroken || unmet.size > 0 ? 1 : 0,
-  };
+  const exitCode = isBroken || unmet.size > 0 ? 1 : 0;
+  return { ...printed(result, chosen.warnings, [], cli), exitCode };
 }

@@ -5,7 +5,7 @@ import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Reply, Request } from '../../src/engine/model.ts';
 import { amountOf, operationId } from '../../src/engine/model.ts';
 import { SimulatedClients } from '../../src/engine/workload/clients.ts';
-import type { ClientConfig } from '../../src/engine/workload/clients.ts';
+import type { ClientConfig } from '../../src/engine/workload/client-config.ts';
 import type { OpenLoop } from '../../src/engine/workload/schedule.ts';
 import { forAll } from '../for-all.ts';
 

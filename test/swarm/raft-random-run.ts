@@ -11,7 +11,7 @@ import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
 import { RaftInvariants, observeRaft } from '../../src/engine/swarm/raft/invariants.ts';
 import { SimulatedClients } from '../../src/engine/workload/clients.ts';
-import type { ClientConfig } from '../../src/engine/workload/clients.ts';
+import type { ClientConfig } from '../../src/engine/workload/client-config.ts';
 import { dice } from './raft-adversary.ts';
 
 const MS = 1000;

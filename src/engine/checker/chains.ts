@@ -55,6 +55,18 @@ export class VersionChains extends Map<VersionId, Cluster> {
     return newest;
   }
 
+  /** The last version of `block` that an operation had returned before event index `horizon`. */
+  lastCompletedBefore(block: Block, horizon: number): Cluster | undefined {
+    let earliest = this.get(block.tail);
+    while (earliest && earliest.firstCompletionIndex >= horizon) {
+      let before = this.predecessorOf(earliest);
+      while (before && before.firstCompletionIndex >= earliest.firstCompletionIndex)
+        before = this.predecessorOf(before);
+      earliest = before;
+    }
+    return earliest;
+  }
+
   predecessorOf(cluster: Cluster): Cluster | undefined {
     return cluster.previous === null ? undefined : this.get(cluster.previous);
   }

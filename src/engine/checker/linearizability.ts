@@ -42,3 +42,13 @@ export class LinearizabilityChecker {
     return copy;
   }
 }
+
+/** The verdict on the operations since each service's latest mode switch, or on the whole run if none has switched. */
+export function verdictSinceSwitch(
+  wholeRun: LinearizabilityChecker,
+  sinceSwitch: readonly LinearizabilityChecker[],
+): Verdict {
+  const overall = wholeRun.verdict();
+  if (sinceSwitch.length === 0 || overall === 'ok') return overall;
+  return sinceSwitch.some((checker) => checker.verdict() === 'violated') ? 'violated' : 'ok';
+}

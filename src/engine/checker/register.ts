@@ -403,13 +403,7 @@ export class RegisterChecker {
    * Discards the versions in a chain (`block`) that are known to have been overwritten before event index `horizon`.
    */
   private dropOverwrittenPrefix(block: Block, horizon: number): void {
-    let earliest = this.clusters.get(block.tail);
-    while (earliest && earliest.firstCompletionIndex >= horizon) {
-      let before = this.clusters.predecessorOf(earliest);
-      while (before && before.firstCompletionIndex >= earliest.firstCompletionIndex)
-        before = this.clusters.predecessorOf(before);
-      earliest = before;
-    }
+    const earliest = this.clusters.lastCompletedBefore(block, horizon);
     if (!earliest) return;
     const { version, firstCompletedOp, isFirstCompletedRead } = earliest;
     const proof = {

@@ -17,6 +17,7 @@ import type { OperatorRequest } from './operator.ts';
 import { Outbox } from './outbox.ts';
 import { replicasOf } from './replica.ts';
 import type { Replica } from './replica.ts';
+import { isRequest, serviceTimeOf } from './service-time.ts';
 import type { HostSpec, KernelSpec, ResolvedIntervention } from './spec.ts';
 import { Timers, timerDelay } from './timers.ts';
 import type { FiredTimer } from './timers.ts';
@@ -30,12 +31,6 @@ const SWITCH = hashText('switch');
 const QUEUE = 32;
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
-
-/** True for a client's request, whether it arrives directly or is forwarded by another replica. */
-const isRequest = ({ protocol }: Replica, transit: Transit): boolean =>
-  isClientLeg(transit)
-    ? transit.kind === 'request'
-    : Boolean(protocol.refusal?.(transit.payload as ProtocolTypes['Message']));
 
 export class Replicas implements HostPort {
   readonly all: readonly Replica[];
@@ -96,12 +91,9 @@ export class Replicas implements HostPort {
   }
 
   private begin(replica: Replica, cause: number): void {
-    const input = {
-      kind: 'started',
-      now: this.clocks.wallClock(replica),
-      steady: this.clocks.monotonicClock(replica),
-    } as const;
-    this.step(replica, input, { cause, depth: 0, index: 0 });
+    const now = this.clocks.wallClock(replica);
+    const steady = this.clocks.monotonicClock(replica);
+    this.step(replica, { kind: 'started', now, steady }, { cause, depth: 0, index: 0 });
   }
 
   get queueLengths(): readonly number[] {
@@ -118,7 +110,7 @@ export class Replicas implements HostPort {
     if (!this.deliveryFilter.admits(transit, from < 0 ? -1 : this.all[from]!.host, replica)) return;
     if (!replica.up) return this.outbox.refuse(replica, transit, 'down');
     const hostQueue = this.hostQueues[replica.host];
-    const micros = hostQueue ? this.serviceMicros(replica, transit) : 0;
+    const micros = hostQueue ? serviceTimeOf(replica, transit, this.serviceTimes[transit.to]!) : 0;
     if (!hostQueue || micros === 0) return this.handleMessage(replica, transit);
     const endsAt = hostQueue.offer(this.core.now, transit, micros, isRequest(replica, transit));
     if (endsAt === null) this.outbox.refuse(replica, transit, 'overload');
@@ -160,18 +152,9 @@ export class Replicas implements HostPort {
     }
   }
 
-  private serviceMicros({ protocol, slot }: Replica, transit: Transit): Micros {
-    const unit = this.serviceTimes[slot]!;
-    if (unit === 0 || isClientLeg(transit) || !protocol.serviceMicros) return unit;
-    return protocol.serviceMicros(transit.payload as ProtocolTypes['Message'], unit);
-  }
-
-  private hostQueueOf(
-    replicas: readonly Replica[],
-    { queue, queueCounts }: HostSpec,
-  ): HostQueue | null {
+  private hostQueueOf(replicas: readonly Replica[], host: HostSpec): HostQueue | null {
     const takesTime = replicas.some(({ slot }) => this.serviceTimes[slot]! > 0);
-    return takesTime ? new HostQueue(queue ?? QUEUE, queueCounts === 'requests') : null;
+    return takesTime ? new HostQueue(host.queue ?? QUEUE, host.queueCounts === 'requests') : null;
   }
 
   onTimerEvent(named: number): void {

@@ -1,9 +1,9 @@
 /** Collects a run's metrics from the kernel and the history. Unlike the checkers, it may read replica state. */
-import { LinearizabilityChecker } from '../checker/linearizability.ts';
+import { LinearizabilityChecker, verdictSinceSwitch } from '../checker/linearizability.ts';
 import { SessionChecker } from '../checker/sessions.ts';
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
-import type { SessionStatus, Verdict } from '../checker/verdict.ts';
+import type { SessionStatus } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { Growing } from '../history/chunked-list.ts';
@@ -184,7 +184,7 @@ export class Measurer implements Observer {
       ...this.series.measures(),
       verdict: this.checker.verdict(),
       violations: this.violations.items,
-      underRule: this.verdictSinceSwitch(),
+      underRule: verdictSinceSwitch(this.checker, [...this.checkersSinceSwitch.values()]),
       epoch: this.epoch,
       staleReads: this.trafficMeter.stale.reads,
       stale: this.trafficMeter.stale,
@@ -408,13 +408,6 @@ export class Measurer implements Observer {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;
     this.epoch = { since: now, switched: false, verdict: 'ok', violations: 0 };
-  }
-
-  private verdictSinceSwitch(): Verdict {
-    const inAll = this.checker.verdict();
-    if (this.checkersSinceSwitch.size === 0 || inAll === 'ok') return inAll;
-    const verdicts = [...this.checkersSinceSwitch.values()].map((checker) => checker.verdict());
-    return verdicts.includes('violated') ? 'violated' : 'ok';
   }
 
   reachedFrom(slot: Slot): readonly ReplicaView[] {

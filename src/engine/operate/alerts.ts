@@ -138,16 +138,10 @@ export function alertsOf(
     for (let tick = 1; tick < ticks.length; tick++) {
       const value = signals[name].valueAt(tick);
       if (value > 0 && value >= thresholds[name]) {
-        if (!open)
-          alerts.push(
-            (open = {
-              name,
-              raisedAt: tick * TICK,
-              clearedAt: null,
-              peak: 0,
-              isTruePositive: false,
-            }),
-          );
+        if (!open) {
+          open = { name, raisedAt: tick * TICK, clearedAt: null, peak: 0, isTruePositive: false };
+          alerts.push(open);
+        }
         open.peak = Math.max(open.peak, value);
         open.isTruePositive ||= name !== 'suspicion' || right(tick) > 0;
       } else if (open && !signals[name].isHeldAt?.(tick)) {

@@ -8,7 +8,7 @@ import type { World } from '../measure/world.ts';
 import type { ProtocolTypes } from '../model.ts';
 import type { NetworkSpec } from '../network/fibre-network.ts';
 import type { ProtocolSetup } from '../protocol/record.ts';
-import type { ClientConfig } from '../workload/clients.ts';
+import type { ClientConfig } from '../workload/client-config.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
 import { protocolNamed } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';

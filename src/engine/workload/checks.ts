@@ -16,7 +16,7 @@ import type {
   Reply,
 } from '../model.ts';
 import { SimulatedClients } from './clients.ts';
-import type { ClientConfig } from './clients.ts';
+import type { ClientConfig } from './client-config.ts';
 
 /** When a client polls for a pending payment's outcome. The scenario type `Checks` documents the fields. */
 export interface CheckSchedule {

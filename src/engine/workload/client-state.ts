@@ -1,3 +1,4 @@
+import { ordinalOf } from '../model.ts';
 import type { Slot } from '../kernel/ports.ts';
 import { isBefore } from '../model.ts';
 import type {
@@ -92,4 +93,25 @@ export function asRead(
 ): Request {
   if (linearizable) return { ...request, linearizable };
   return highestLogPosition ? { ...request, after: highestLogPosition } : request;
+}
+
+export function unsentOperation(
+  state: ClientState,
+  id: OperationId,
+  op: Operation,
+  now: Micros,
+): OpenOperation {
+  const isAct = op.f === 'update' && op.change.kind === 'act';
+  return {
+    id,
+    ordinal: ordinalOf(id),
+    op,
+    lastSeenContent: isAct ? state.lastSeenContent[op.key] : undefined,
+    deadline: Infinity,
+    retryCount: 0,
+    isInDoubt: false,
+    attempts: 0,
+    refusedAttempts: 0,
+    nextAttemptAt: now,
+  };
 }

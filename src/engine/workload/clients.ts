@@ -4,46 +4,29 @@
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
-import type { ClientId, Key, Micros, Operation, OperationId, ReplicaId, Reply } from '../model.ts';
+import type { ClientId, Micros, Operation, OperationId, Reply } from '../model.ts';
 import { ByOperation } from '../history/by-operation.ts';
 import { History } from '../history/recorder.ts';
 import { RequestLog } from '../history/request-log.ts';
 import type { UnsentRequest } from '../history/request-log.ts';
 import { uniformInteger } from '../kernel/random.ts';
-import { ADMIT, ALARMS, NOTHING_SHOWN, advanceSession, asRead, tokenOf } from './client-state.ts';
+import type { ClientConfig } from './client-config.ts';
+import {
+  ADMIT,
+  ALARMS,
+  NOTHING_SHOWN,
+  advanceSession,
+  asRead,
+  tokenOf,
+  unsentOperation,
+} from './client-state.ts';
 import type { ClientState, OpenOperation, QueuedRequest } from './client-state.ts';
 import { contentIn, manualOperation } from './operations.ts';
 import type { ManualRequest } from './operations.ts';
 import { withJitter } from './retry.ts';
-import type { RetryPolicy } from './retry.ts';
 import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
 import type { OpenLoop } from './schedule.ts';
 import { WaitingRoom } from './waiting-room.ts';
-
-/** A client's settings, with ids resolved to indexes. */
-export interface ClientConfig {
-  /** Index of the client's home site. */
-  readonly place: number;
-  readonly service: string;
-  /**
-   * The replica that this client sends requests to. `slot` is its index in the whole run, and `replica` is its index
-   * within the service.
-   */
-  readonly slot: Slot;
-  readonly replica: ReplicaId;
-  readonly deadline: Micros;
-  /** Maximum number of retries of a definite failure before the deadline. */
-  readonly retries: number;
-  /** Timeout after which an unanswered request is resent. Counts against `retries`. */
-  readonly retryAfter?: Micros;
-  readonly retry?: RetryPolicy;
-  readonly workload?: OpenLoop;
-  readonly linearizableReads?: true;
-  /** Keys whose writes are sent as CRDT `add` operations, so that concurrent writes merge. */
-  readonly mergedWrites?: ReadonlySet<Key>;
-  /** If set, this client reads each key that `client` writes, `after` µs after the write is acknowledged. */
-  readonly follows?: { readonly client: ClientId; readonly after: Micros };
-}
 
 const TIMED_OUT: Reply = { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
 /**
@@ -191,12 +174,7 @@ export class SimulatedClients implements ClientPort {
     if (pause === undefined) {
       // No retry follows: the request was answered, or its retries have run out. If they ran out and an earlier attempt
       // may have taken effect, report a timeout (outcome unknown) instead of a failure.
-      return this.completeOperation(
-        now,
-        client,
-        open,
-        open.isInDoubt && !isAnswered ? TIMED_OUT : reply,
-      );
+      return this.complete(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.retryCount++ === 0) this.firstTries.set(open.id, open.id);
     const draw = out.draw('retry', client, open.ordinal * 64 + open.retryCount);
@@ -206,7 +184,7 @@ export class SimulatedClients implements ClientPort {
     if (retry!.id === 'same') {
       open.isInDoubt ||= reply.outcome === 'unknown';
     } else {
-      this.completeOperation(now, client, open, reply);
+      this.complete(now, client, open, reply);
       this.state(client).awaitingRetry = open;
     }
   }
@@ -294,7 +272,7 @@ export class SimulatedClients implements ClientPort {
       return;
     }
     const { pending } = this.state(client);
-    if (pending) this.completeOperation(now, client, pending, TIMED_OUT);
+    if (pending) this.complete(now, client, pending, TIMED_OUT);
     this.startAttempt(now, client, this.recordInvocation(now, client, op, false), out);
   }
 
@@ -348,7 +326,7 @@ export class SimulatedClients implements ClientPort {
       state.highestLogPosition = null;
       if (!pending) return;
       const outcome = pending.op.f === 'read' ? 'failed' : 'unknown';
-      this.completeOperation(now, client, pending, { outcome, why: 'switched', answeredBy: [] });
+      this.complete(now, client, pending, { outcome, why: 'switched', answeredBy: [] });
     });
   }
 
@@ -387,8 +365,7 @@ export class SimulatedClients implements ClientPort {
       asked.f === 'write' && config.mergedWrites?.has(asked.key)
         ? { f: 'update', key: asked.key, change: { kind: 'add', amount: asked.data! } }
         : asked;
-    const nextOrdinal = state.nextOrdinal++;
-    const id = operationId(client, nextOrdinal);
+    const id = operationId(client, state.nextOrdinal++);
     const deadline = unboxed(now + config.deadline);
     this.history.invoke({
       id,
@@ -402,20 +379,7 @@ export class SimulatedClients implements ClientPort {
       byHand: isManual,
       replica: state.replica,
     });
-    const lastSeenContent =
-      op.f === 'update' && op.change.kind === 'act' ? state.lastSeenContent[op.key] : undefined;
-    return (state.pending = {
-      id,
-      ordinal: nextOrdinal,
-      op,
-      lastSeenContent,
-      deadline: Infinity,
-      retryCount: 0,
-      isInDoubt: false,
-      attempts: 0,
-      refusedAttempts: 0,
-      nextAttemptAt: now,
-    });
+    return (state.pending = unsentOperation(state, id, op, now));
   }
 
   private startAttempt(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
@@ -440,12 +404,7 @@ export class SimulatedClients implements ClientPort {
     if (againAt < open.deadline) out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
   }
 
-  private completeOperation(
-    now: Micros,
-    client: ClientId,
-    open: OpenOperation,
-    reply: Reply,
-  ): void {
+  private complete(now: Micros, client: ClientId, open: OpenOperation, reply: Reply): void {
     const state = this.state(client);
     state.pending = null;
     const shown = contentIn(reply);

@@ -88,12 +88,11 @@ function Open(
 
 export function BatteryView(props: ViewProps) {
   const { wording, operate, state } = props;
-  const { battery: strings, checklist } = wording.messages;
+  const { battery: strings } = wording.messages;
   const { battery } = state;
   const plan = battery?.plan;
   const all = plan ? batteryRunsOf(plan, battery.incidents) : [];
   const isDone = plan?.cases.length === all.length;
-  const answers = plan && isDone ? checklistOf(plan, all, state.targets) : [];
   return (
     <>
       <p className="second">{strings.lead}</p>
@@ -149,36 +148,52 @@ export function BatteryView(props: ViewProps) {
             {strings.legend} {availabilityLegend(wording, state.targets)}{' '}
             {strings.span({ from: moment(plan.from), to: moment(plan.to), seed: battery.run.seed })}
           </p>
-          <h3>{checklist.title}</h3>
-          <output>{checklist.worst[worstAnswerOf(answers)]}</output>
-          <TargetPresets {...props} />
-          <ul className="plain-list operate-results">
-            {answers.map((one) => (
-              <li key={one.name}>
-                <span>
-                  <Mark kind={one.answer} text={checklist.answers[one.answer]} />{' '}
-                  {checklist.questions[one.name]}{' '}
-                  <small>{answerText(wording, one, plan, all)}</small>
-                </span>
-                {one.run && (
-                  <Open
-                    {...props}
-                    plan={plan}
-                    batteryRun={one.run}
-                    description={checklist.questions[one.name]}
-                  />
-                )}
-              </li>
-            ))}
-          </ul>
-          <p>{checklist.team}</p>
-          <ul>
-            {ASKED_OF_TEAM.map((name) => (
-              <li key={name}>{checklist.ofTeam[name]}</li>
-            ))}
-          </ul>
+          <Checklist {...props} plan={plan} runs={all} />
         </>
       )}
+    </>
+  );
+}
+
+interface ChecklistProps extends ViewProps {
+  readonly plan: BatteryPlan;
+  readonly runs: readonly BatteryRun[];
+}
+
+function Checklist({ plan, runs, ...props }: ChecklistProps) {
+  const { wording, state } = props;
+  const { checklist } = wording.messages;
+  const answers = checklistOf(plan, runs, state.targets);
+  return (
+    <>
+      {' '}
+      <h3>{checklist.title}</h3>
+      <output>{checklist.worst[worstAnswerOf(answers)]}</output>
+      <TargetPresets {...props} />
+      <ul className="plain-list operate-results">
+        {answers.map((one) => (
+          <li key={one.name}>
+            <span>
+              <Mark kind={one.answer} text={checklist.answers[one.answer]} />{' '}
+              {checklist.questions[one.name]} <small>{answerText(wording, one, plan, runs)}</small>
+            </span>
+            {one.run && (
+              <Open
+                {...props}
+                plan={plan}
+                batteryRun={one.run}
+                description={checklist.questions[one.name]}
+              />
+            )}
+          </li>
+        ))}
+      </ul>
+      <p>{checklist.team}</p>
+      <ul>
+        {ASKED_OF_TEAM.map((name) => (
+          <li key={name}>{checklist.ofTeam[name]}</li>
+        ))}
+      </ul>
     </>
   );
 }

@@ -98,26 +98,7 @@ export function IncidentView(props: ViewProps) {
             done={done}
             total={reruns?.others.length ?? 0}
           />
-          {advice && (
-            <ul className="plain-list operate-results">
-              {advice.list.map((one) => {
-                const { title, text } = adviceText(wording, advice.before, one);
-                return (
-                  <li key={`${one.kind} ${one.id}`}>
-                    <span>
-                      <b>{title}</b>: {text}
-                    </span>
-                    <OpenButton
-                      wording={wording}
-                      description={title}
-                      run={one.run}
-                      at={advice.before.at}
-                    />
-                  </li>
-                );
-              })}
-            </ul>
-          )}
+          {advice && <AdviceList wording={wording} advice={advice} />}
           <output className="second">
             {advice &&
               (advice.list.length > 0
@@ -129,5 +110,25 @@ export function IncidentView(props: ViewProps) {
       {rendered(timelineOf(wording, incident), 'h3')}
       <PrintedReport report={report} />
     </>
+  );
+}
+
+type Advice = NonNullable<Parameters<typeof incidentReport>[1]['advice']>;
+
+function AdviceList({ wording, advice }: Pick<ViewProps, 'wording'> & { readonly advice: Advice }) {
+  return (
+    <ul className="plain-list operate-results">
+      {advice.list.map((one) => {
+        const { title, text } = adviceText(wording, advice.before, one);
+        return (
+          <li key={`${one.kind} ${one.id}`}>
+            <span>
+              <b>{title}</b>: {text}
+            </span>
+            <OpenButton wording={wording} description={title} run={one.run} at={advice.before.at} />
+          </li>
+        );
+      })}
+    </ul>
   );
 }
