@@ -15,7 +15,6 @@ export interface GridColumn {
   /** `none`, `off:SITE` (cut off), `apart:SITE:SITE` (pair cut apart), `slow`, `storm` or `lost:SITE` (destroyed). */
   readonly id: string;
   readonly kind: FailureKind;
-  /** Indices of the data centres that this failure targets. */
   readonly affectedSites: readonly number[];
 }
 

@@ -15,7 +15,6 @@ import { rateOf, sampleOf } from './traffic.ts';
 export interface GridRow {
   readonly level: DecisionLevel;
   readonly run: Run;
-  /** The interventions that inject each failure, indexed by the grid's column. */
   readonly interventionsByColumn: readonly (readonly Intervention[])[];
 }
 

@@ -18,7 +18,6 @@ export class Clocks {
     this.hasNoSkew = hosts.every(({ clockOffset, clockDrift }) => !clockOffset && !clockDrift);
   }
 
-  /** The replica's wall clock, used for timestamps. */
   wallClock(replica: Owner): Micros {
     const gained = this.hasNoSkew ? 0 : this.accumulatedDrift(replica);
     return unboxed(this.core.now + replica.clockOffset + gained);

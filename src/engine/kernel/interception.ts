@@ -49,7 +49,6 @@ export class Interception {
   /** Maps the id of each message that is held, or will be held on arrival, to the time of its release. */
   private releaseTimes: ReadonlyMap<number, Micros>;
   private held: readonly Transit[];
-  /** Interventions whose target message has not appeared yet. */
   private awaitingTarget: readonly ResolvedMessageIntervention[];
   /** Times of interventions whose target message does not exist. */
   private unmatchedTimes: readonly Micros[];

@@ -42,7 +42,6 @@ export class Ancestry {
     if (known) this.set(version, known, this.appearanceOrderOf(version));
   }
 
-  /** Records that the client's session has seen `version`, and so its ancestors. */
   recordSeen(version: VersionId, client: ClientId, key: Key): void {
     let contexts = this.seenBySession.get(key);
     if (!contexts) this.seenBySession.set(key, (contexts = []));

@@ -32,7 +32,6 @@ const POSTING_STATUSES: Readonly<Record<string, Booked['fate']>> = {
 
 export interface AccountBook {
   readonly paymentMethod: PaymentMethod;
-  /** The service that holds the account. */
   readonly homeService: string;
   readonly key: Key;
   /** The account's initial balance, in rupees. */

@@ -9,7 +9,6 @@ import type { Micros } from '../model.ts';
 /** A period in which neither reachability nor leadership changes. */
 export interface Epoch {
   readonly since: Micros;
-  /** For each site, the connected component of the network that it is in. */
   readonly componentOfSite: readonly number[];
   /** By run-wide replica index: whether the replica is up and not paused. */
   readonly isLiveByReplica: readonly boolean[];

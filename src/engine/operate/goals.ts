@@ -30,7 +30,6 @@ export interface Finding extends TimedRun {
   /** The simulated time at which the map best shows the failure that was found. */
   readonly showAt: Micros;
   readonly faults: readonly Fault[];
-  /** The number of requests that the search added to the scenario's own traffic. */
   readonly addedRequestCount: number;
   readonly incident: Incident;
 }

@@ -151,7 +151,7 @@ export interface ProtocolRecord<Settings extends object = object>
   readonly settings: v.GenericSchema<unknown, Settings>;
   readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
   readonly originals: readonly UpstreamDefault[];
-  /** For each bug fix listed in scenario/revisions.ts, a test of whether that fix changes how a given service runs. */
+  /** For each bug fix listed in run/revisions.ts, a test of whether that fix changes how a given service runs. */
   readonly corrected?: Readonly<
     Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
   >;

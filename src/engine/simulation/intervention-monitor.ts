@@ -67,7 +67,6 @@ export class InterventionMonitor implements Observer {
   private kernel!: Kernel;
   private readonly recordedWarnings: InterventionWarning[];
   private readonly modes: Mode[];
-  /** Each service's unfinished change. */
   private readonly pendingVoterChanges: Map<number, VoterChange>;
   /** Interventions whose message was not in flight at their time. It may still be sent. */
   private readonly awaitingMessage: ResolvedIntervention[];

@@ -11,7 +11,6 @@ type Groups = VoterGroups['groups'];
 
 export interface VoterChange {
   readonly request: Extract<ResolvedIntervention, { kind: 'members' | 'takeover' | 'transfer' }>;
-  /** The voters when it was asked for. */
   readonly previousVoters: Groups;
 }
 

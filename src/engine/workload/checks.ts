@@ -83,7 +83,6 @@ export class CheckingClients extends SimulatedClients {
    */
   private readonly inquiries: (readonly Inquiry[])[];
 
-  /** For each client, the send times of its latest status polls. */
   private readonly recentPollTimes: (readonly Micros[])[];
 
   /** `original` is passed only by `clone`. */

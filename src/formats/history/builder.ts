@@ -48,7 +48,6 @@ export interface BuiltHistory {
   /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
   readonly fittingModels: readonly RecordedModel[];
   readonly declaresModel: boolean;
-  /** Indexes of the `fail` events of writes whose error is a time-out. */
   readonly timeoutIndexes: readonly number[];
   readonly warnings: readonly RecordWarning[];
 }
@@ -75,7 +74,6 @@ export class HistoryBuilder {
   /** Maps each process whose last operation has an unknown outcome (`info`) to that event's line number. */
   private readonly crashLineByProcess = new Map<number | string, number>();
   private hasKeys = false;
-  /** Indexes of `fail` events that report a missing key. */
   private readonly notFoundIndexes = new Set<number>();
   private readonly timeoutIndexes: number[] = [];
   /** The error to throw if an `invoke` event appears in a history that began with a completed transaction. */

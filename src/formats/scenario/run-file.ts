@@ -46,7 +46,6 @@ export type ReadRunFile =
   | {
       readonly ok: false;
       readonly problem: Problem;
-      /** Any other problems that validation found in the scenario, besides `problem`. */
       readonly otherProblems?: readonly Problem[];
       readonly data?: unknown;
     };

@@ -42,7 +42,6 @@ interface Version {
   readonly register: Register;
   readonly writer: number;
   readonly readers: UnplacedTransactions;
-  /** The latest invocation index among the transactions that read this version. */
   lastReadInvokeIndex: number;
 }
 
@@ -92,7 +91,6 @@ export class SerialOrder implements IncrementalSearch {
     return Math.ceil(this.nodesExamined / NODES_PER_STEP);
   }
 
-  /** The order found, as each transaction's invocation index. */
   get orderedInvokeIndexes(): readonly number[] {
     return this.order.map((at) => this.nodes[at]!.invokeIndex);
   }

@@ -20,7 +20,6 @@ const NOBODY = -1;
 
 interface Element {
   readonly writer: number;
-  /** True if this is its transaction's last append to the list. */
   isFinalAppend: boolean;
   /** The element's index in the longest observed value of its list, or -1 if it was never read. */
   listIndex: number;

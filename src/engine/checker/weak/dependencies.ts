@@ -38,7 +38,6 @@ export interface Writes {
 
 interface Written {
   readonly writer: number;
-  /** True unless a later write in the same transaction overwrote this one. */
   isFinalWrite: boolean;
   isWrittenTwice: boolean;
 }

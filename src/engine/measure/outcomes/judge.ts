@@ -110,7 +110,6 @@ export class RequestJudge {
     return winner.outcome !== 'ok' || winner.finishedIndex > write.invokedIndex;
   }
 
-  /** The earlier write whose version `record` read. */
   writeReadBy({ seen, invokedIndex }: OperationRecord): OperationRecord | undefined {
     const basis = seen && this.source.history.operation(seen.id);
     return basis && basis.invokedIndex < invokedIndex ? basis : undefined;
@@ -136,7 +135,6 @@ export class RequestJudge {
     return this.source.now > this.deadlineOf(request);
   }
 
-  /** The write whose value an anomalous request should have seen. */
   writeMissedBy(record: OperationRecord): OperationRecord | undefined {
     const { measurer, history } = this.source;
     if (measurer.staleness(record.id)) return measurer.newestMissed(record);

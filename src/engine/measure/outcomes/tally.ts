@@ -22,13 +22,11 @@ export class WindowTally {
   /** By the second of their answer, the latencies that are not yet in `latencies`. */
   private readonly newLatencies = new Map<number, Micros[]>();
   private readonly medianBySecond = new Map<number, Micros>();
-  /** By second of the run, the anomalies that became known in it. */
   private readonly anomaliesBySecond: number[] = [];
   private anomaliesAfterRepair = 0;
   private lostWritesProcessed = 0;
   private retried = 0;
   private answeredAtOnce = 0;
-  /** True once an answer has shown that the window is not linearizable. */
   private isNonLinearizable = false;
   private exampleAnomaly: { readonly record: OperationRecord; readonly rank: number } | null = null;
 

@@ -59,7 +59,6 @@ export interface JudgedRequest {
   /** Null if the request was not sent, or is still queued. */
   readonly record: OperationRecord | null;
   readonly wasReplicaDown: boolean;
-  /** The write whose value the request should have seen. */
   readonly missedWrite?: OperationRecord;
   /** Set for a lost write and for an overwritten one. `replacedBy` is the write that took its place. */
   readonly lostWrite?: LostWrite;

@@ -361,7 +361,6 @@ export interface DynamoState {
   lastStamp: Micros;
   readonly heardAt: Micros[];
   readonly suspected: Set<ReplicaId>;
-  /** Round-trip measurements, indexed by replica id. */
   readonly peerRoutes: PeerRoute[];
   /** All peers in groups of equal distance, nearest first. */
   peersByDistance: readonly (readonly ReplicaId[])[];
@@ -389,7 +388,6 @@ export interface DynamoStep {
   readonly config: DynamoConfig;
   /** The replica's wall clock, for timestamps. */
   readonly now: Micros;
-  /** The replica's monotonic clock, for durations. */
   readonly monotonicNow: Micros;
   readonly out: Out<DynamoTypes>;
 }

@@ -118,7 +118,6 @@ export interface Proposer {
   /** When the request arrived, on the monotonic clock. */
   readonly startedAt: Micros;
   readonly round: PaxosRound;
-  /** The acceptors that have answered yes in this round. */
   readonly acceptedBy: readonly ReplicaId[];
 }
 
