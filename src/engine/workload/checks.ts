@@ -16,7 +16,7 @@ import type {
   Reply,
 } from '../model.ts';
 import { SimulatedClients } from './clients.ts';
-import type { ClientConfig } from './clients.ts';
+import type { ClientConfig } from './client-config.ts';
 
 /** When a client polls for a pending payment's outcome. The scenario type `Checks` documents the fields. */
 export interface CheckSchedule {
@@ -83,7 +83,6 @@ export class CheckingClients extends SimulatedClients {
    */
   private readonly inquiries: (readonly Inquiry[])[];
 
-  /** For each client, the send times of its latest status polls. */
   private readonly recentPollTimes: (readonly Micros[])[];
 
   /** `original` is passed only by `clone`. */

@@ -1,4 +1,4 @@
-import type { RunSummary } from '../../worker/shared/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/summary-types.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 import type { BlockMessages } from '../../i18n/blocks/en.ts';
 import type { DataTag } from './data-tags.ts';
