@@ -1,5 +1,5 @@
-import { createElement, useCallback, useState } from 'react';
-import type { ComponentType, ReactNode } from 'react';
+import { useCallback, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { Bar, FreeBar } from '../screen/bar/bar.tsx';
 import { Caption } from '../screen/caption/caption.tsx';
@@ -24,7 +24,7 @@ import {
   type ShellContext,
 } from '../kit/context.ts';
 import { useWithSystem } from '../kit/with-system.ts';
-import { useLazy, type Load } from '../kit/lazy.ts';
+import { useLazy } from '../kit/lazy.ts';
 import { useNames } from '../kit/names.ts';
 import { isModeless } from '../app/state/panels.ts';
 import { AppAlerts } from './alerts.tsx';

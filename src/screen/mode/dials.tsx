@@ -47,7 +47,7 @@ export function Dials({
 /** For Inspect and lessons, which have no table to choose a strategy from. */
 export function DialsWithChoices({ record }: { readonly record: SystemRecord }) {
   const shell = useShell();
-  const { ask } = useMessages().rule;
+  const { ask } = useMessages().mode;
   const scenario = useApp((state) => state.scenario);
   const choices = useMemo(() => choicesInView(record, scenario), [record, scenario]);
   useChoiceKey(choices);
