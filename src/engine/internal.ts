@@ -56,7 +56,7 @@ export { playableRun } from './systems/playable-run.ts';
 export { hostsDown, repairInterventions } from './simulation/repair-all.ts';
 export { endingOf, readingsForEndings } from './systems/story.ts';
 export type { Action, Try } from './systems/story.ts';
-export { TOPICS } from './systems/system.ts';
+export { TOPICS, startingScenario } from './systems/system.ts';
 export type { Claim, SystemRecord, Topic } from './systems/system.ts';
 export {
   evaluate,
