@@ -1,9 +1,9 @@
 import { ms } from '../../scenario/common.ts';
-import { mustBeZero } from '../controls.ts';
+import { ideallyZero } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { adaptive, policy } from './scenario.ts';
 
-export const [NO_HOLD, EVERY_FIVE] = [[policy('hold', 0)], [policy('every', ms(5000))]];
+const [NO_HOLD, EVERY_FIVE] = [[policy('hold', 0)], [policy('every', ms(5000))]];
 
 export const CONTROLS: Controls = {
   choices: Object.keys(adaptive.strategies!),
@@ -25,6 +25,6 @@ export const CONTROLS: Controls = {
   ],
   views: [{ service: 'shop', key: 'price', amounts: [400, 600] }],
   scoreboard: ['needless', 'late', 'blind', 'oscillating'].map((name) =>
-    mustBeZero(name, 'changes'),
+    ({ ...ideallyZero(name), related: ['changes'] }),
   ),
 };

@@ -1,9 +1,9 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Action, Ending, SystemStory, Try, TryStep } from '../story.ts';
+import { ideallyZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
 import { READINGS } from './claims.ts';
-import { EVERY_FIVE, NO_HOLD } from './controls.ts';
 import { FROM_DELHI, PEAK } from './scenario.ts';
 
 const WITHOUT_POLICY = { strategy: 'quorum' };
@@ -11,78 +11,40 @@ const WITHOUT_POLICY = { strategy: 'quorum' };
 export const STORY_READINGS: Readings = {
   'quorum-answered': { ...READINGS.answered, ...WITHOUT_POLICY },
   'quorum-stale': { ...READINGS.stale, ...WITHOUT_POLICY },
-  'quorum-at-peak': { ...READINGS['mumbai-at-peak'], ...WITHOUT_POLICY },
-  'quorum-delhi': { ...READINGS['delhi-one-way'], ...WITHOUT_POLICY },
+  unanswered: { measure: 'unanswered', unit: 'count' },
   'delhi-unanswered': { measure: 'unanswered', site: 'delhi', unit: 'count' },
+  'mumbai-changes': { measure: 'policyChanges', host: 'mumbai-*', unit: 'count' },
+  'delhi-lately': { ...READINGS.answered, site: 'delhi', last: ms(500) },
 };
 
-/** Builds a demo that compares a run with and without an adaptive policy, side by side. */
-const beside = (
-  id: string,
-  from: number,
-  setup: readonly Action[],
-  steps: readonly TryStep[],
-  holds: NonNullable<Ending['if']>,
-): Try => ({
+/** The demos of a chapter are equally long, so that their rows count the same requests. */
+const demo = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   id,
-  from,
-  steps: [
-    ...setup.map((action) => step(0, action)),
-    step(0, { kind: 'compare', ...WITHOUT_POLICY }),
-    step(0, { kind: 'speed', factor: 1 }),
-    ...steps,
-  ],
-  endings: [{ if: holds, say: `end.${id}` }],
+  strategy,
+  from: PEAK,
+  mechanism: { view: 'queue', id },
+  steps: [...steps, { after: ms(8000) }],
+  endings: [{ say: `end.${id}` }],
 });
 
-const strategy = (name: string): Action => ({ kind: 'strategy', name });
-const ONE_WAY: Action = { kind: 'block', pairs: FROM_DELHI };
-const [QUIET, BEFORE_PEAK] = [ms(500), PEAK - ms(1000)];
+const oneWay = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+  ...demo(id, strategy, { action: { kind: 'block', pairs: FROM_DELHI }, say: 'say.one-way' }, ...steps),
+  chapter: 'one-way',
+  from: ms(1500),
+  mechanism: { view: 'lanes', id, from: 'partition' },
+});
 
 export const STORY: SystemStory = {
+  chapters: [
+    { id: 'peak', columns: ['unanswered', 'stale'].map(ideallyZero) },
+    { id: 'one-way', columns: ['delhi-unanswered', 'stale'].map(ideallyZero) },
+  ],
   tries: [
-    beside(
-      'peak',
-      BEFORE_PEAK,
-      [],
-      [step(1000, null, 'try.peak.1'), step(4000, null, 'try.peak.2')],
-      [
-        ['changes', '>=', 1],
-        ['mumbai-at-peak', '>=', 'quorum-at-peak'],
-      ],
-    ),
-    beside(
-      'needless',
-      QUIET,
-      [strategy('by-silence')],
-      [
-        step(1000, { kind: 'crash', host: 'bengaluru-3' }),
-        step(2000, null, 'try.needless.1'),
-        step(6000, null, 'try.needless.2'),
-      ],
-      [['needless', '>=', 1]],
-    ),
-    beside(
-      'blind',
-      QUIET,
-      [strategy('by-silence')],
-      [step(1000, ONE_WAY), step(2000, null, 'try.blind.1'), step(6000, null, 'try.blind.2')],
-      [['blind', '>=', 1]],
-    ),
-    beside(
-      'late',
-      QUIET,
-      [strategy('by-lateness'), { kind: 'settings', settings: EVERY_FIVE }],
-      [step(1000, ONE_WAY), step(2000, null, 'try.late.1'), step(5000, null, 'try.late.2')],
-      [['late', '>=', 1]],
-    ),
-    beside(
-      'oscillating',
-      BEFORE_PEAK,
-      [strategy('by-lateness'), { kind: 'settings', settings: NO_HOLD }],
-      [step(3000, null, 'try.oscillating.1'), step(8000, null, 'try.oscillating.2')],
-      [['oscillating', '>=', 1]],
-    ),
+    demo('quorum', 'quorum', { say: 'try.quorum.1' }, on('try.quorum.2', ['unanswered', '>=', 100])),
+    demo('one', 'one', { say: 'try.one.1' }, on('try.one.2', ['stale', '>=', 1])),
+    demo('peak', 'by-load', { say: 'try.peak.1' }, on('try.peak.2', ['mumbai-changes', '>=', 6])),
+    oneWay('blind', 'by-silence', on('try.blind.2', ['changes', '>=', 6]), on('try.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0])),
+    oneWay('late', 'by-lateness', on('try.late.2', ['delhi-changes', '>=', 3]), on('try.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10])),
   ],
   endings: [{ if: [['changes', '>=', 1]], say: 'end.changes' }, { say: 'end.no-change' }],
 };

@@ -1,5 +1,5 @@
 import type { Readings } from '../../reading/types.ts';
-import { mustBeZero, toggle } from '../controls.ts';
+import { ideallyZero, mustBeZero, toggle } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { MERGED_STOCK, PIECES, tapAgain } from './scenario.ts';
 
@@ -40,7 +40,7 @@ export const CONTROLS: Controls = {
   ],
   scoreboard: [
     { reading: 'paid', related: ['waiting'] },
-    mustBeZero('untold'),
+    ideallyZero('untold'),
     mustBeZero('charged-twice'),
     mustBeZero('oversold', 'promised', 'left'),
   ],

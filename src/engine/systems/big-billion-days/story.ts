@@ -1,6 +1,8 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import type { Action, SystemStory, Try, TryStep } from '../story.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
 import { minute, tapAgain } from './scenario.ts';
 
 const lately = (service: string) =>
@@ -9,78 +11,54 @@ const lately = (service: string) =>
 export const STORY_READINGS: Readings = {
   'stock-lately': lately('stock'),
   'pay-lately': lately('pay'),
-  'delhi-now': { ...lately('pay'), last: ms(5000), site: 'delhi' },
-  'elsewhere-now': { ...lately('pay'), last: ms(5000), site: ['mumbai', 'bengaluru'] },
+  'buyers-unanswered': { measure: 'unanswered', service: 'stock', unit: 'count' },
+  'buyers-timed-out': { measure: 'requests', service: 'stock', outcome: 'unknown', unit: 'count' },
+  'buyers-waiting': { measure: 'waiting', service: 'stock', unit: 'count' },
 };
 
-const START = -2;
-
-/** Builds a demo step. `time` is in minutes after the sale opens, on the case study's fictional clock. */
-const at = (time: number, action: Action | null, say?: string): TryStep => ({
-  after: minute(time) - minute(START),
-  ...(action && { action }),
-  ...(say && { say }),
+/** Moves one of the operator's decisions to the opening of the sale. */
+const atOpening = (decision: string): TryStep => ({
+  action: { kind: 'settings', settings: [{ path: `timeline.${decision}.at`, value: minute(0) }] },
 });
-const speed = (factor: number): Action => ({ kind: 'speed', factor });
 
-const sale = (id: string, ...steps: TryStep[]): Try => ({
+/** The demos of a chapter are equally long, so that their rows count the same customers. */
+const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   id,
-  from: minute(START),
-  view: { service: 'pay', key: 'account-0' },
-  steps,
+  strategy,
+  from: minute(0),
+  view: { service: 'stock', key: 'deal' },
+  mechanism: { view: 'queue', id },
+  steps: [...steps, { after: ms(40_000) }],
+  endings: [{ say: `end.${id}` }],
 });
-const ROOM_FIRST = [
-  at(START, { kind: 'strategy', name: 'room-first' }),
-  at(START, speed(1.5)),
-  at(2, null, 'say.full'),
-  at(7, null, 'say.room'),
-];
+
+const retry = (id: string, requestId: 'new' | 'same', result: TryStep): Try => ({
+  id,
+  chapter: 'retry',
+  strategy: 'hands-off',
+  from: minute(0),
+  view: { service: 'pay', key: 'account-1' },
+  mechanism: { view: 'queue', id: 'retry' },
+  steps: [
+    { action: { kind: 'settings', settings: tapAgain(requestId) }, say: 'say.pay' },
+    on('say.untold', ['untold', '>=', 1]),
+    result,
+    { after: ms(10_000) },
+  ],
+  endings: [{ say: `end.${id}` }],
+});
 
 export const STORY: SystemStory = {
-  clock: { hour: ms(60_000) },
+  chapters: [
+    { id: 'rush', columns: [ideallyZero('buyers-unanswered'), mustBeZero('oversold', 'promised', 'left'), ideallyZero('buyers-waiting')] },
+    { id: 'retry', columns: [{ reading: 'paid' }, mustBeZero('charged-twice'), ideallyZero('untold')] },
+  ],
   tries: [
-    sale(
-      'day',
-      at(START, speed(2)),
-      at(3, null, 'say.full'),
-      at(8, speed(10)),
-      at(64, null, 'say.pay-ap'),
-      at(126, null, 'say.pay-cp'),
-      at(180, speed(2)),
-      at(183, null, 'say.room-late'),
-    ),
-    {
-      ...sale(
-        'stock',
-        at(START, speed(4)),
-        at(3, null, 'say.full'),
-        at(20, speed(8), 'say.stock-ap'),
-        at(60, null, 'say.forgotten'),
-        at(90, null),
-      ),
-      view: { service: 'stock', key: 'deal' },
-    },
-    sale('room-first', ...ROOM_FIRST, at(12, speed(15)), at(80, null, 'say.line'), at(183, null)),
-    {
-      ...sale(
-        'again',
-        at(START, { kind: 'settings', settings: tapAgain('new') }),
-        at(START, speed(1)),
-        at(3, null, 'say.new-id'),
-        at(7, null, 'say.twice'),
-        at(10, { kind: 'settings', settings: tapAgain('same') }, 'say.same-id'),
-      ),
-      endings: [{ if: [['charged-twice', 'is', 0]], say: 'end.same-id' }],
-    },
-    {
-      ...sale(
-        'cut',
-        ...ROOM_FIRST,
-        at(11, { kind: 'cut', fibres: ['mumbai-delhi', 'delhi-bengaluru'] }, 'say.cut'),
-        at(17, null),
-      ),
-      endings: [{ say: 'end.cut' }],
-    },
+    rush('hands-off', 'hands-off', { say: 'try.hands-off.1' }, on('try.hands-off.2', ['buyers-unanswered', '>=', 100]), on('try.hands-off.3', ['buyers-timed-out', '>=', 500])),
+    rush('stock', 'story', { ...atOpening('stock-to-ap'), say: 'try.stock.1' }, on('try.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]), on('try.stock.3', ['oversold', '>=', 1])),
+    rush('room-first', 'room-first', { ...atOpening('room'), say: 'try.room-first.1' }, on('try.room-first.2', ['promised', '>=', 300]), on('try.room-first.3', ['buyers-waiting', '>=', 2000])),
+    retry('again', 'new', on('try.again.3', ['charged-twice', '>=', 10])),
+    retry('same-id', 'same', on('try.same-id.3', ['untold', '>=', 30], ['charged-twice', 'is', 0])),
   ],
   endings: [
     { if: [['oversold', '>=', 1]], say: 'end.oversold', continues: true },

@@ -2,14 +2,14 @@ import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
 import { CONTROLS } from './controls.ts';
 import { flipkart } from './scenario.ts';
-import { STORY } from './story.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
 export const FLIPKART: SystemRecord = {
   scenario: flipkart,
   teaches: 'transactions',
   mechanism: { view: 'lanes' },
   variants: VARIANTS,
-  readings: READINGS,
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
   freePlay: true,
   ...CONTROLS,

@@ -10,7 +10,7 @@ import type { ClientSettings, Scenario, ServiceSettings, Workload } from '../../
 
 export const CITIES = ['chennai', 'hyderabad', 'mumbai'];
 export const HYDERABAD_OFF = ['hyderabad-chennai', 'mumbai-hyderabad'];
-const SALE = { from: 10 * SECOND, to: 40 * SECOND };
+export const SALE = { from: 10 * SECOND, to: 40 * SECOND };
 export const CUT = { from: 12 * SECOND, to: 50 * SECOND };
 export const PRICE = 15_000;
 

@@ -1,60 +1,68 @@
+import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { SystemStory, TryStep } from '../story.ts';
-import { CUT, HYDERABAD_OFF, PLENTY, STOCK, buys, edits } from './scenario.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
+import { HYDERABAD_OFF, PLENTY, SALE, STOCK, edits } from './scenario.ts';
+
+export const STORY_READINGS: Readings = {
+  'buyers-done': { measure: 'requests', service: 'checkout-*', unit: 'count' },
+  'sold-in-hyderabad': { measure: 'ok', service: 'checkout-hyderabad', unit: 'count' },
+  'left-in-hyderabad': { measure: 'stored', ...STOCK, host: 'hyderabad', unit: 'count' },
+  'cart-refused': { measure: 'unanswered', service: 'cart', unit: 'count' },
+};
 
 const cut = { kind: 'cut', fibres: HYDERABAD_OFF } as const;
 const repair = { kind: 'repair' } as const;
-const underAp = step(0, { kind: 'mode', mode: 'ap' });
+const UNDER_AP: TryStep = { action: { kind: 'mode', mode: 'ap' } };
+const BOTH_SELL = on('say.both-sell', ['sold-in-hyderabad', '>=', 5], ['refused', '>=', 1]);
 
-/** Builds a demo of the sale. Hyderabad stays partitioned until all its buyers have had a reply. */
-const sale = (id: string, ...first: TryStep[]) => ({
+/** Hyderabad is cut off from before the first buyer until after the last, so each side starts with the whole stock. */
+const sale = (id: string, setup: readonly TryStep[], during: TryStep): Try => ({
   id,
-  from: CUT.from,
+  from: SALE.from - ms(1000),
   view: STOCK,
-  host: 'hyderabad',
+  mechanism: { view: 'values', id: 'stock' },
   steps: [
-    ...first,
-    step(0, cut),
-    step(1000, buys('ravi'), `try.${id}.1`),
-    step(5000, { kind: 'speed', factor: 3 }),
-    step(31_000, repair, `try.${id}.2`),
-    // End the demo at 35 s, which leaves time for the last retry of the saga's compensating call.
-    step(35_000),
+    ...setup,
+    { action: cut, say: `try.${id}.1` },
+    during,
+    { when: [['buyers-done', 'is', 150]] },
+    { wait: ms(500), action: repair },
+    on(`try.${id}.3`, ['unfinished', 'is', 0], ['left-in-hyderabad', 'is', 'left']),
   ],
+  endings: [{ say: `end.${id}` }],
+});
+
+const cart = (id: string, cartsWithLamp: number): Try => ({
+  id,
+  chapter: 'cart',
+  from: ms(2000),
+  view: { service: 'cart', key: 'cart' },
+  mechanism: { view: 'values', id: 'cart' },
+  steps: [
+    { action: edits('asha-cart', 'add', 'toaster') },
+    { wait: ms(100), action: edits('asha-cart', 'add', 'kettle') },
+    { wait: ms(400), action: cut },
+    { wait: ms(500), action: edits('asha-cart', 'add', 'lamp'), say: 'say.lamp' },
+    { wait: ms(1000), action: edits('ravi-cart', 'remove', 'toaster'), say: 'say.toaster' },
+    { wait: ms(1000), action: repair },
+    on(`try.${id}.3`, ['carts-with-toaster', 'is', 0], ['carts-with-lamp', 'is', cartsWithLamp]),
+  ],
+  endings: [{ say: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
+  chapters: [
+    { id: 'stock', columns: [{ reading: 'sold' }, mustBeZero('oversold'), ideallyZero('refused')] },
+    { id: 'cart', columns: [mustBeZero('cart-lost'), ideallyZero('cart-refused')] },
+  ],
   tries: [
-    {
-      id: 'saga',
-      from: ms(2000),
-      view: STOCK,
-      steps: [step(0, buys('asha'), 'try.saga.1'), step(2500, buys('meera'), 'try.saga.2')],
-      endings: [{ say: 'end.saga' }],
-    },
-    sale('cp'),
-    sale('ap', underAp),
-    {
-      ...sale('plenty', step(0, { kind: 'settings', settings: [PLENTY] }), underAp),
-      endings: [{ if: [['oversold', 'is', 0]], say: 'end.plenty' }],
-    },
-    {
-      id: 'cart',
-      from: ms(2000),
-      view: { service: 'cart', key: 'cart' },
-      host: 'chennai',
-      steps: [
-        step(0, { kind: 'strategy', name: 'cart-lww' }),
-        step(0, edits('asha-cart', 'add', 'toaster')),
-        step(500, edits('asha-cart', 'add', 'kettle')),
-        step(1500, cut),
-        step(2500, edits('asha-cart', 'add', 'lamp'), 'try.cart.1'),
-        step(4000, edits('ravi-cart', 'remove', 'toaster'), 'try.cart.2'),
-        step(6000, repair),
-      ],
-      endings: [{ say: 'end.cart' }],
-    },
+    sale('ap', [UNDER_AP], BOTH_SELL),
+    sale('cp', [], on('try.cp.2', ['refused-in-hyderabad', '>=', 10])),
+    sale('plenty', [{ action: { kind: 'settings', settings: [PLENTY] } }, UNDER_AP], BOTH_SELL),
+    { ...cart('cart', 0), strategy: 'cart-lww' },
+    cart('cart-merge', 3),
   ],
   endings: [
     { if: [['oversold', '>=', 1]], say: 'end.oversold' },

@@ -1,15 +1,15 @@
-import type { Micros } from '../../model.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { pause, step } from '../story.ts';
-import type { SystemStory } from '../story.ts';
-import { MEERA, MONEY_ENDINGS, pays } from '../upi/story.ts';
+import { ideallyZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
+import { upi } from '../upi/scenario.ts';
+import { MEERA, MONEY_ENDINGS } from '../upi/story.ts';
 import { OTHER_BANKS } from './claims.ts';
 import { CUT } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
-/** Selects payments between healthy banks after the coordinator first times out, 6 s into the partition. */
-const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: CUT.from + ms(6000) } as const;
+const refused = { measure: 'requests', operation: 'write', outcome: 'failed', from: 'partition' } as const;
 
 export const STORY_READINGS: Readings = {
   payments: { measure: 'requests', operation: 'write', unit: 'count' },
@@ -22,71 +22,29 @@ export const STORY_READINGS: Readings = {
     unit: 'count',
   },
   'last-resolved-at': { measure: 'completionTime', ...timedOut, since: 0, unit: 'ms' },
-  'bystander-requests': { measure: 'requests', ...bystanders, unit: 'count' },
-  'bystander-answered': {
-    op: 'minus',
-    of: [
-      { measure: 'requests', ...bystanders },
-      { measure: 'unanswered', ...bystanders },
-    ],
-    unit: 'count',
-  },
+  'refused-by-overload': { op: 'minus', of: [refused, { ...refused, reason: 'breaker-open' }], unit: 'count' },
+  'bystanders-refused': { ...refused, key: OTHER_BANKS, payee: OTHER_BANKS, unit: 'count' },
 };
 
-const BEGINS = CUT.from - ms(8000);
-/** Converts simulated time to milliseconds since the start of the demo. */
-const at = (time: Micros): number => (time - BEGINS) / 1000;
-const [CUT_AT, HEALED_AT] = [at(CUT.from), at(CUT.to)];
-const FIRST_PENDING = CUT_AT + 15_000;
-
-const under = (name: string) => step(0, { kind: 'strategy', name });
-const fast = step(0, { kind: 'speed', factor: 4 });
-const worst = pause(HEALED_AT - 2000);
-const over = step(HEALED_AT + 20_000);
-
-const EVENING = { from: BEGINS, view: MEERA, host: 'bank-bengaluru-1' };
+/** Every demo ends just before the repair, so that the rows count the same payments. */
+const outage = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+  id,
+  strategy,
+  from: CUT.from,
+  view: MEERA,
+  mechanism: { view: 'queue', id: 'outage', operation: 'write', from: 'partition' },
+  steps: [...steps, { after: CUT.to - CUT.from - ms(10) }],
+  endings: [{ say: `end.${id}` }],
+});
+const CUT_OFF = { say: 'say.cut' };
 
 export const STORY: SystemStory = {
+  chapters: [{ id: 'outage', columns: ['refused-by-overload', 'pending-now', 'refused-by-breaker'].map(ideallyZero) }],
   tries: [
-    {
-      id: 'evening',
-      ...EVENING,
-      steps: [
-        fast,
-        step(CUT_AT, null, 'try.evening.1'),
-        step(FIRST_PENDING, null, 'try.evening.2'),
-        worst,
-        step(HEALED_AT, null, 'try.evening.3'),
-        over,
-      ],
-    },
-    {
-      id: 'storm',
-      ...EVENING,
-      host: 'switch-hyderabad',
-      steps: [
-        under('storm'),
-        fast,
-        step(FIRST_PENDING, null, 'try.storm.1'),
-        worst,
-        step(HEALED_AT, null, 'try.storm.2'),
-        over,
-      ],
-      endings: [{ say: 'end.bystanders' }],
-    },
-    {
-      id: 'storm-breaker',
-      ...EVENING,
-      steps: [
-        under('storm-breaker'),
-        fast,
-        step(CUT_AT + 9000, pays('meera', 'divya'), 'try.storm-breaker.1'),
-        pause(CUT_AT + 10_000),
-        step(HEALED_AT, null, 'try.storm-breaker.2'),
-        over,
-      ],
-      endings: [{ say: 'end.bystanders', continues: true }, { say: 'end.compare' }],
-    },
+    outage('storm', 'storm', CUT_OFF, on('try.storm.2', ['pending', '>=', 10]), on('try.storm.3', ['bystanders-refused', '>=', 1])),
+    outage('backoff', 'growing', CUT_OFF, on('try.backoff.2', ['pending', '>=', 10]), on('try.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0])),
+    outage('breaker', 'breaker', { ...CUT_OFF, action: { kind: 'settings', settings: upi.strategies!['growing']! } },
+      on('try.breaker.2', ['refused-by-breaker', '>=', 1]), on('try.breaker.3', ['pending', '>=', 25])),
   ],
   endings: [
     { if: [['timed-out', 'is', 0]], say: 'end.none-pending', continues: true },

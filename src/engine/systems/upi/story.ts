@@ -1,9 +1,10 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { oneWayCutBlock } from '../../scenario/one-way.ts';
-import { pause, step } from '../story.ts';
-import type { Ending, SystemStory } from '../story.ts';
-import { ANSWERS_LOST, BANK_LINE, addressOf, bankServiceOf, upi } from './scenario.ts';
+import { mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { Ending, SystemStory, Try, TryStep } from '../story.ts';
+import { ANSWERS_LOST, addressOf, bankServiceOf, upi } from './scenario.ts';
 
 const HOMES = { meera: 'mumbai', divya: 'bengaluru' } as const;
 type Friend = keyof typeof HOMES;
@@ -36,6 +37,8 @@ export const STORY_READINGS: Readings = {
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   'meera-balance': balanceOf('meera'),
   'divya-balance': balanceOf('divya'),
+  'divya-received': { op: 'minus', of: [{ measure: 'stored', service: 'bank-bengaluru', key: accountOf('divya') }, 5000], unit: 'rupees' },
+  unfinished: { measure: 'inProgress', unit: 'count' },
   'resolution-time': {
     measure: 'resolutionTime',
     ...payments,
@@ -45,7 +48,7 @@ export const STORY_READINGS: Readings = {
 };
 
 /**
- * Sentences that end a demo by saying whether money was conserved. None is shown while a bank is down, because the
+ * Sentences that sum up a run by saying whether money was conserved. None is shown while a bank is down, because the
  * total is then unknown.
  */
 export const MONEY_ENDINGS: readonly Ending[] = [
@@ -53,77 +56,44 @@ export const MONEY_ENDINGS: readonly Ending[] = [
   { if: [['money-created', '>=', 1]], say: 'end.money-created', continues: true },
   { if: [['money-lost', '>=', 1]], say: 'end.money-lost', continues: true },
 ];
-const BALANCES: Ending = { say: 'end.balances', continues: true };
-const withBalances = (say: string): Ending[] => [{ say, continues: true }, BALANCES];
-
-const under = (name: string) => step(0, { kind: 'strategy', name });
-const cut = step(0, { kind: 'cut', fibres: BANK_LINE });
-const repair = { kind: 'repair' } as const;
-const TAP = 500;
-/** A demo step that pauses playback after the payment has timed out and the client has asked for its status. */
-const PENDING = pause(TAP + 17_000);
 
 export const MEERA = { service: 'switch', key: accountOf('meera') };
-/** Shared settings of the demos that follow one payment. They start at 3 s, when every service has a leader. */
-const ONE = { from: ms(3000), view: MEERA, host: 'bank-bengaluru-1' };
+
+/** Meera pays while the replies of Divya's bank are lost. By 3 s every service has a leader. */
+const payment = (id: string, ...steps: TryStep[]): Try => ({
+  id,
+  from: ms(3000),
+  view: MEERA,
+  steps: [{ action: oneWayCutBlock(upi, ANSWERS_LOST) }, { action: pays('meera', 'divya') }, ...steps],
+  endings: [{ say: `end.${id}` }],
+});
+const DEBITED = on('say.debited', ['in-transit', '>=', 1]);
+const CREDITED = on('say.credited', ['divya-received', '>=', 1]);
 
 export const STORY: SystemStory = {
+  chapters: [{ id: 'silence', columns: [
+    { reading: 'resolution-time', goal: ['resolution-time', '<=', 15_000] },
+    { reading: 'divya-received', goal: ['divya-received', '>=', 300] },
+    mustBeZero('money-created', 'on-accounts', 'in-transit'),
+  ] }],
   tries: [
-    {
-      id: 'way',
-      ...ONE,
-      steps: [step(0, pays('meera', 'divya'), 'try.way.1')],
-      endings: withBalances('end.way'),
-    },
-    {
-      id: 'pending',
-      ...ONE,
-      steps: [
-        cut,
-        step(TAP, pays('meera', 'divya'), 'try.pending.1'),
-        PENDING,
-        // Repair the link before the payment router's retry (21 s) and the client's status poll (22 s).
-        step(20_000, repair, 'try.pending.2'),
-      ],
-      endings: withBalances('end.pending'),
-    },
-    {
-      id: 'returned',
-      ...ONE,
-      steps: [
-        cut,
-        step(TAP, pays('divya', 'meera'), 'try.returned.1'),
-        PENDING,
-        step(20_000, repair, 'try.returned.2'),
-      ],
-      endings: withBalances('end.returned'),
-    },
-    {
-      id: 'hasty',
-      ...ONE,
-      steps: [
-        under('hasty'),
-        step(0, oneWayCutBlock(upi, ANSWERS_LOST)),
-        step(TAP, pays('meera', 'divya'), 'try.hasty.1'),
-        step(8000, repair),
-      ],
-      endings: [BALANCES, ...MONEY_ENDINGS, { say: 'end.hasty' }],
-    },
-    {
-      id: 'two-phase',
-      ...ONE,
-      steps: [
-        under('two-phase'),
-        cut,
-        step(TAP, pays('meera', 'divya'), 'try.two-phase.1'),
-        step(8000, repair),
-      ],
-      endings: withBalances('end.two-phase'),
-    },
+    payment('pending', DEBITED, CREDITED,
+      on('try.pending.3', ['pending-now', '>=', 1]),
+      { wait: ms(4000), action: { kind: 'repair' } },
+      on('try.pending.4', ['pending-now', 'is', 0]),
+    ),
+    { ...payment('hasty', DEBITED, CREDITED, on('try.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0])), strategy: 'hasty' },
+    { ...payment('two-phase',
+      on('try.two-phase.1', ['prepared', '>=', 1]),
+      { ...on('try.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
+      on('try.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
+      { wait: ms(200) },
+    ), strategy: 'two-phase' },
   ],
   endings: [
     { if: [['payments', 'is', 0]], say: 'end.no-payments' },
-    ...withBalances('end.payments'),
+    { say: 'end.payments', continues: true },
+{ say: 'end.balances', continues: true },
     ...MONEY_ENDINGS,
   ],
 };
