@@ -319,7 +319,11 @@ export const MEASURES: {
     });
     return counted(repeated);
   },
-  waiting: (run) => result(run.congestion.waiting),
+  waiting(run, { service }) {
+    if (service === undefined) return result(run.congestion.waiting);
+    const isSelected = run.scenario.clients.map((one) => matches(service, one.service));
+    return result(run.requests.queued.filter(({ client }) => isSelected[client]).length);
+  },
   discrepancies(run, filter) {
     const { found, operations } = discrepancies(run, filter);
     return { value: found.length, operations };

@@ -128,7 +128,7 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
   moneyInTransit: {},
   cancelledCreditSpent: {},
   partitionTime: {},
-  waiting: {},
+  waiting: { service: replicas.service },
   breaches: { invariant: v.picklist(COUNTED_INVARIANTS) },
   convergenceTime: { since: moment },
   elapsed: { since: moment },

@@ -134,7 +134,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
     readonly strategy: string;
   };
   partitionTime: unknown;
-  waiting: unknown;
+  waiting: Pick<Filter, 'service'>;
   moneyCreated: unknown;
   moneyInTransit: unknown;
   cancelledCreditSpent: unknown;

@@ -43,8 +43,8 @@ export const STORY: SystemStory = {
   tries: [
     outage('storm', 'storm', CUT_OFF, on('try.storm.2', ['pending', '>=', 10]), on('try.storm.3', ['bystanders-refused', '>=', 1])),
     outage('backoff', 'growing', CUT_OFF, on('try.backoff.2', ['pending', '>=', 10]), on('try.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0])),
-    outage('breaker', 'breaker', { ...CUT_OFF, action: { kind: 'settings', settings: upi.strategies!['growing']! } },
-      on('try.breaker.2', ['refused-by-breaker', '>=', 1]), on('try.breaker.3', ['pending', '>=', 25])),
+    outage('storm-breaker', 'breaker', { ...CUT_OFF, action: { kind: 'settings', settings: upi.strategies!['growing']! } },
+      on('try.storm-breaker.2', ['refused-by-breaker', '>=', 1]), on('try.storm-breaker.3', ['pending', '>=', 25])),
   ],
   endings: [
     { if: [['timed-out', 'is', 0]], say: 'end.none-pending', continues: true },

@@ -67,6 +67,7 @@ const payment = (id: string, ...steps: TryStep[]): Try => ({
   steps: [{ action: oneWayCutBlock(upi, ANSWERS_LOST) }, { action: pays('meera', 'divya') }, ...steps],
   endings: [{ say: `end.${id}` }],
 });
+const REPAIR: TryStep = { wait: ms(4000), action: { kind: 'repair' } };
 const DEBITED = on('say.debited', ['in-transit', '>=', 1]);
 const CREDITED = on('say.credited', ['divya-received', '>=', 1]);
 
@@ -79,10 +80,11 @@ export const STORY: SystemStory = {
   tries: [
     payment('pending', DEBITED, CREDITED,
       on('try.pending.3', ['pending-now', '>=', 1]),
-      { wait: ms(4000), action: { kind: 'repair' } },
+      REPAIR,
       on('try.pending.4', ['pending-now', 'is', 0]),
     ),
     { ...payment('hasty', DEBITED, CREDITED, on('try.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0])), strategy: 'hasty' },
+    { ...payment('returned', CREDITED, on('try.returned.2', ['divya-received', 'is', 0]), { when: [['pending-now', '>=', 1]] }, REPAIR, on('try.returned.3', ['pending-now', 'is', 0])), strategy: 'saga' },
     { ...payment('two-phase',
       on('try.two-phase.1', ['prepared', '>=', 1]),
       { ...on('try.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
