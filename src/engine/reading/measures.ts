@@ -138,6 +138,7 @@ export const OBSERVED: readonly Measure[] = [
   'missedWrites',
   'breaches',
   'convergenceTime',
+  'waiting',
 ];
 
 /**

@@ -4,7 +4,7 @@ import { ideallyZero } from '../controls.ts';
 import { on } from '../story.ts';
 import type { SystemStory, Try, TryStep } from '../story.ts';
 import { READINGS } from './claims.ts';
-import { FROM_DELHI, PEAK } from './scenario.ts';
+import { FROM_DELHI } from './scenario.ts';
 
 const WITHOUT_POLICY = { strategy: 'quorum' };
 
@@ -12,26 +12,33 @@ export const STORY_READINGS: Readings = {
   'quorum-answered': { ...READINGS.answered, ...WITHOUT_POLICY },
   'quorum-stale': { ...READINGS.stale, ...WITHOUT_POLICY },
   unanswered: { measure: 'unanswered', unit: 'count' },
-  'delhi-unanswered': { measure: 'unanswered', site: 'delhi', unit: 'count' },
+  'delhi-unanswered': { measure: 'unanswered', site: 'delhi', from: 'partition', unit: 'count' },
   'mumbai-changes': { measure: 'policyChanges', host: 'mumbai-*', unit: 'count' },
+  'mumbai-lately': { ...READINGS.answered, site: 'mumbai', last: ms(500) },
   'delhi-lately': { ...READINGS.answered, site: 'delhi', last: ms(500) },
 };
 
-/** The demos of a chapter are equally long, so that their rows count the same requests. */
-const demo = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+/** All demos are equally long, so that the rows of a table count the same requests. */
+const demo = (id: string, strategy: string, steps: readonly TryStep[]) => ({
   id,
   strategy,
-  from: PEAK,
-  mechanism: { view: 'queue', id },
-  steps: [...steps, { after: ms(8000) }],
+  steps: [...steps, { after: ms(10_000) }],
   endings: [{ say: `end.${id}` }],
 });
 
+const peak = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+  ...demo(id, strategy, [{ wait: ms(100), say: `try.${id}.1` }, ...steps]),
+  variant: 'peak',
+  from: 0,
+  mechanism: { view: 'queue', id },
+});
+
+const DELHI_UNHEARD: TryStep = { action: { kind: 'block', pairs: FROM_DELHI }, say: 'say.one-way' };
 const oneWay = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
-  ...demo(id, strategy, { action: { kind: 'block', pairs: FROM_DELHI }, say: 'say.one-way' }, ...steps),
+  ...demo(id, strategy, [DELHI_UNHEARD, ...steps]),
   chapter: 'one-way',
   from: ms(1500),
-  mechanism: { view: 'lanes', id, from: 'partition' },
+  mechanism: { view: 'lanes', id: 'one-way', from: 'partition' },
 });
 
 export const STORY: SystemStory = {
@@ -40,9 +47,9 @@ export const STORY: SystemStory = {
     { id: 'one-way', columns: ['delhi-unanswered', 'stale'].map(ideallyZero) },
   ],
   tries: [
-    demo('quorum', 'quorum', { say: 'try.quorum.1' }, on('try.quorum.2', ['unanswered', '>=', 100])),
-    demo('one', 'one', { say: 'try.one.1' }, on('try.one.2', ['stale', '>=', 1])),
-    demo('peak', 'by-load', { say: 'try.peak.1' }, on('try.peak.2', ['mumbai-changes', '>=', 6])),
+    peak('quorum', 'quorum', on('try.quorum.2', ['unanswered', '>=', 100])),
+    peak('one', 'one', on('try.one.2', ['stale', '>=', 1])),
+    peak('peak', 'by-load', on('try.peak.2', ['mumbai-changes', '>=', 3]), { ...on('try.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]), wait: ms(1000) }),
     oneWay('blind', 'by-silence', on('try.blind.2', ['changes', '>=', 6]), on('try.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0])),
     oneWay('late', 'by-lateness', on('try.late.2', ['delhi-changes', '>=', 3]), on('try.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10])),
   ],
