@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { simulationFor, valuesOf } from '../../src/engine/reading/evaluate.ts';
 import type { Intervention, Setting } from '../../src/engine/scenario/types.ts';
 import { BIG_BILLION_DAYS } from '../../src/engine/systems/big-billion-days/index.ts';
-import { minute } from '../../src/engine/systems/big-billion-days/scenario.ts';
+import { saleSecond } from '../../src/engine/systems/big-billion-days/scenario.ts';
 import { IRCTC } from '../../src/engine/systems/irctc/index.ts';
 import { KeyedRandom } from '../../src/engine/kernel/random.ts';
 import type { SystemRecord } from '../../src/engine/systems/system.ts';
@@ -77,7 +77,7 @@ describe('the IRCTC system: railway ticket booking under overload', () => {
 });
 
 describe('the `big-billion-days` system of an overloaded online sale', () => {
-  // Each row: an operator decision, the minute to postpone it to, the minute to measure at, and the metric that
+  // Each row: an operator decision, the second to postpone it to, the second to measure at, and the metric that
   // postponing should lower.
   const DECISIONS = [
     ['stock-to-ap', 25, 50, 'promised'],
@@ -92,14 +92,21 @@ describe('the `big-billion-days` system of an overloaded online sale', () => {
     );
   });
 
+  test('the reading `waiting` counts only the requests of the service that it names', () => {
+    const settings = [{ path: 'timeline.room.at', value: saleSecond(0) }];
+    const { values } = measured(BIG_BILLION_DAYS, saleSecond(4), settings);
+    // Half of the customers ask for stock, and half pay.
+    expect(values['buyers-waiting']! / values['waiting']!).toBeCloseTo(0.5, 1);
+  });
+
   test.each(DECISIONS.slice(0, isProof ? undefined : 1))(
     'an operator’s action has less effect if it is postponed, and less still if it is cancelled (action: %s)',
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],
-        [{ path: `timeline.${id}.at`, value: minute(later) }],
+        [{ path: `timeline.${id}.at`, value: saleSecond(later) }],
         [{ path: `timeline.${id}.off`, value: true }],
-      ].map((settings) => measured(BIG_BILLION_DAYS, minute(end), settings).values[reading]!);
+      ].map((settings) => measured(BIG_BILLION_DAYS, saleSecond(end), settings).values[reading]!);
       expect(asItWent).toBeGreaterThan(putOff! + 100);
       expect(putOff).toBeGreaterThan(takenBack! + 100);
     },

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
-import { MERGED_STOCK, minute, tapAgain } from './scenario.ts';
+import { MERGED_STOCK, saleSecond, tapAgain } from './scenario.ts';
 
 /**
  * Scenario variants. In `new-id`, a customer retries a payment under a new id. `remedies` applies two independent
@@ -12,7 +12,7 @@ export const VARIANTS: Record<string, Variant> = {
   remedies: { settings: [...tapAgain('same'), ...MERGED_STOCK] },
 };
 
-const pay = (from: number, to: number) => ({ service: 'pay', from: minute(from), to: minute(to) });
+const pay = (from: number, to: number) => ({ service: 'pay', from: saleSecond(from), to: saleSecond(to) });
 const share = (from: number, to: number) =>
   ({ measure: 'availability', ...pay(from, to), unit: 'share' }) as const;
 const untold = (from: number) =>
@@ -33,7 +33,7 @@ const on = (strategy: string, variant: string | null, until: number) => {
   const claim = claimsOn<typeof READINGS>({ strategy, ...(variant && { variant }) });
   const name = variant ? `${strategy}-${variant}` : strategy;
   return (reading: keyof typeof READINGS, range: Parameters<typeof claim>[2]) =>
-    claim(`${name}-${reading}`, reading, range, { at: minute(until) });
+    claim(`${name}-${reading}`, reading, range, { at: saleSecond(until) });
 };
 
 /** An upper bound above any run's request count, for ranges that mean "at least". */
@@ -62,7 +62,7 @@ export const CLAIMS = [
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),
-  // Count double charges at minute 59 of the sale, just before the payment service switches to AP.
+  // Count double charges at second 59 of the sale, just before the payment service switches to AP.
   on('story', 'new-id', 59)('charged-twice', [10, ANY]),
   on('story', 'remedies', 70)('charged-twice', 0),
   // A CRDT counter loses no sale, but the stock goes negative because cities sell the same items at once.

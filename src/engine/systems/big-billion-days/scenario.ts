@@ -1,14 +1,13 @@
 /**
- * A fictional online sale in which 100 requests/s overload hosts that can serve 40 requests/s. One simulated second
- * stands for one minute of the sale.
+ * A fictional online sale in which 100 requests/s overload hosts that can serve 40 requests/s.
  */
 import type { Micros } from '../../model.ts';
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import { INDIA_FIBRES, INDIA_SITES } from '../../scenario/library/india.ts';
 import type { ClientSettings, Scenario, ServiceSettings, Setting } from '../../scenario/types.ts';
 
-/** Converts sale minutes to simulated time. The sale opens 30 s into the run, and each minute lasts one second. */
-export const minute = (count: number): Micros => ms(30_000 + count * 1000);
+/** The moment `count` seconds into the sale, which opens 30 s into the run. */
+export const saleSecond = (count: number): Micros => ms(30_000 + count * 1000);
 
 export const PIECES = 2500;
 const CITIES = ['mumbai', 'delhi', 'bengaluru'];
@@ -46,7 +45,7 @@ const customers = (name: string, of: string, keyOf: (n: number) => string, amoun
     ...client(`${name}-${n}`, of, CITIES[n % CITIES.length]!),
     workload: {
       kind: 'open-loop',
-      start: n <= REGULARS ? ms(2000) : minute(0),
+      start: n <= REGULARS ? ms(2000) : saleSecond(0),
       gapMin: ms(900),
       gapMax: ms(1100),
       keys: [keyOf(n)],
@@ -72,7 +71,7 @@ const by = 'operator';
 export const bigBillionDays: Scenario = {
   version: 1,
   name: 'big-billion-days',
-  duration: minute(210),
+  duration: saleSecond(210),
   detectionDelay: ms(200),
   sites: INDIA_SITES.filter(({ id }) => CITIES.includes(id)).flatMap((city) => [
     city,
@@ -105,14 +104,14 @@ export const bigBillionDays: Scenario = {
   shown: { service: 'pay', key: 'account-0' },
   cuts: [{ id: 'delhi-off', fibres: ['mumbai-delhi', 'delhi-bengaluru'], groups: [] }],
   timeline: [
-    { id: 'stock-to-ap', by, kind: 'switch', at: minute(15), service: 'stock', mode: 'ap' },
-    { id: 'pay-to-ap', by, kind: 'switch', at: minute(60), service: 'pay', mode: 'ap' },
-    { id: 'pay-to-cp', by, kind: 'switch', at: minute(120), service: 'pay', mode: 'cp' },
-    { id: 'room', by, kind: 'set', at: minute(180), path: 'waitingRoom.rate', value: ROOM_RATE },
+    { id: 'stock-to-ap', by, kind: 'switch', at: saleSecond(15), service: 'stock', mode: 'ap' },
+    { id: 'pay-to-ap', by, kind: 'switch', at: saleSecond(60), service: 'pay', mode: 'ap' },
+    { id: 'pay-to-cp', by, kind: 'switch', at: saleSecond(120), service: 'pay', mode: 'cp' },
+    { id: 'room', by, kind: 'set', at: saleSecond(180), path: 'waitingRoom.rate', value: ROOM_RATE },
   ],
   strategies: {
     story: takenBack(false, ...SWITCHES, 'room'),
     'hands-off': takenBack(true, ...SWITCHES, 'room'),
-    'room-first': [...takenBack(true, ...SWITCHES), { path: 'timeline.room.at', value: minute(5) }],
+    'room-first': [...takenBack(true, ...SWITCHES), { path: 'timeline.room.at', value: saleSecond(5) }],
   },
 };

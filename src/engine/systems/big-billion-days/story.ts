@@ -3,7 +3,7 @@ import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
 import type { SystemStory, Try, TryStep } from '../story.ts';
-import { minute, tapAgain } from './scenario.ts';
+import { saleSecond, tapAgain } from './scenario.ts';
 
 const lately = (service: string) =>
   ({ measure: 'availability', service, last: ms(10_000), unit: 'share' }) as const;
@@ -18,14 +18,14 @@ export const STORY_READINGS: Readings = {
 
 /** Moves one of the operator's decisions to the opening of the sale. */
 const atOpening = (decision: string): TryStep => ({
-  action: { kind: 'settings', settings: [{ path: `timeline.${decision}.at`, value: minute(0) }] },
+  action: { kind: 'settings', settings: [{ path: `timeline.${decision}.at`, value: saleSecond(0) }] },
 });
 
 /** The demos of a chapter are equally long, so that their rows count the same customers. */
 const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   id,
   strategy,
-  from: minute(0),
+  from: saleSecond(0),
   view: { service: 'stock', key: 'deal' },
   mechanism: { view: 'queue', id },
   steps: [...steps, { after: ms(40_000) }],
@@ -36,7 +36,7 @@ const retry = (id: string, requestId: 'new' | 'same', result: TryStep): Try => (
   id,
   chapter: 'retry',
   strategy: 'hands-off',
-  from: minute(0),
+  from: saleSecond(0),
   view: { service: 'pay', key: 'account-1' },
   mechanism: { view: 'queue', id: 'retry' },
   steps: [

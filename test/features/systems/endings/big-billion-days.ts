@@ -1,8 +1,2 @@
 export const endings = {
-  day: /^[23],\d{3} pieces oversold\. [78],\d{3} payments confirmed, [34],\d{3} charged and never told\./,
-  stock: /^[23],\d{3} pieces oversold\./,
-  'room-first':
-    /^6,\d{3} payments confirmed, \d{2,3} charged and never told\. 2\d,\d{3} still wait/,
-  again: /^An idempotency key makes a retry safe/,
-  cut: /: 0\s% in Delhi, (9\d|100)\s% elsewhere\.$/,
-};
+'hands-off': /2,9\d\d refused or timed out; only 1,0\d\d/, stock: / 9\d\d pieces sold/, 'room-first': /2,5\d\d buyers/, again: / 10\d customers/, 'same-id': / 6\d were charged/};
