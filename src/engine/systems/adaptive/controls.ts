@@ -24,7 +24,8 @@ export const CONTROLS: Controls = {
     },
   ],
   views: [{ service: 'shop', key: 'price', amounts: [400, 600] }],
-  scoreboard: ['needless', 'late', 'blind', 'oscillating'].map((name) =>
-    ({ ...ideallyZero(name), related: ['changes'] }),
-  ),
+  scoreboard: ['needless', 'late', 'blind', 'oscillating'].map((name) => ({
+    ...ideallyZero(name),
+    related: ['changes'],
+  })),
 };

@@ -13,6 +13,7 @@ export const STORY_READINGS: Readings = {
   'quorum-stale': { ...READINGS.stale, ...WITHOUT_POLICY },
   unanswered: { measure: 'unanswered', unit: 'count' },
   'delhi-unanswered': { measure: 'unanswered', site: 'delhi', from: 'partition', unit: 'count' },
+  'unanswered-in-fault': { measure: 'unanswered', from: 'partition', unit: 'count' },
   'mumbai-changes': { measure: 'policyChanges', host: 'mumbai-*', unit: 'count' },
   'mumbai-lately': { ...READINGS.answered, site: 'mumbai', last: ms(500) },
   'delhi-lately': { ...READINGS.answered, site: 'delhi', last: ms(500) },
@@ -22,7 +23,7 @@ export const STORY_READINGS: Readings = {
 const demo = (id: string, strategy: string, steps: readonly TryStep[]) => ({
   id,
   strategy,
-  steps: [...steps, { after: ms(10_000) }],
+  steps: steps.with(-1, { ...steps.at(-1), after: ms(10_000) }),
   endings: [{ say: `end.${id}` }],
 });
 
@@ -38,20 +39,35 @@ const oneWay = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   ...demo(id, strategy, [DELHI_UNHEARD, ...steps]),
   chapter: 'one-way',
   from: ms(1500),
-  mechanism: { view: 'lanes', id: 'one-way', from: 'partition' },
+  mechanism: { view: 'queue', id: 'one-way', from: 'partition' },
 });
 
 export const STORY: SystemStory = {
   chapters: [
     { id: 'peak', columns: ['unanswered', 'stale'].map(ideallyZero) },
-    { id: 'one-way', columns: ['delhi-unanswered', 'stale'].map(ideallyZero) },
+    { id: 'one-way', columns: ['unanswered-in-fault', 'stale'].map(ideallyZero) },
   ],
   tries: [
     peak('quorum', 'quorum', on('try.quorum.2', ['unanswered', '>=', 100])),
     peak('one', 'one', on('try.one.2', ['stale', '>=', 1])),
-    peak('peak', 'by-load', on('try.peak.2', ['mumbai-changes', '>=', 3]), { ...on('try.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]), wait: ms(1000) }),
-    oneWay('blind', 'by-silence', on('try.blind.2', ['changes', '>=', 6]), on('try.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0])),
-    oneWay('late', 'by-lateness', on('try.late.2', ['delhi-changes', '>=', 3]), on('try.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10])),
+    peak(
+      'peak',
+      'by-load',
+      on('try.peak.2', ['mumbai-changes', '>=', 3]),
+      on('try.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]),
+    ),
+    oneWay(
+      'blind',
+      'by-silence',
+      on('try.blind.2', ['changes', '>=', 6]),
+      on('try.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0]),
+    ),
+    oneWay(
+      'late',
+      'by-lateness',
+      on('try.late.2', ['delhi-changes', '>=', 3]),
+      on('try.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10]),
+    ),
   ],
   endings: [{ if: [['changes', '>=', 1]], say: 'end.changes' }, { say: 'end.no-change' }],
 };

@@ -12,7 +12,11 @@ export const VARIANTS: Record<string, Variant> = {
   remedies: { settings: [...tapAgain('same'), ...MERGED_STOCK] },
 };
 
-const pay = (from: number, to: number) => ({ service: 'pay', from: saleSecond(from), to: saleSecond(to) });
+const pay = (from: number, to: number) => ({
+  service: 'pay',
+  from: saleSecond(from),
+  to: saleSecond(to),
+});
 const share = (from: number, to: number) =>
   ({ measure: 'availability', ...pay(from, to), unit: 'share' }) as const;
 const untold = (from: number) =>

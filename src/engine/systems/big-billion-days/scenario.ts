@@ -107,11 +107,21 @@ export const bigBillionDays: Scenario = {
     { id: 'stock-to-ap', by, kind: 'switch', at: saleSecond(15), service: 'stock', mode: 'ap' },
     { id: 'pay-to-ap', by, kind: 'switch', at: saleSecond(60), service: 'pay', mode: 'ap' },
     { id: 'pay-to-cp', by, kind: 'switch', at: saleSecond(120), service: 'pay', mode: 'cp' },
-    { id: 'room', by, kind: 'set', at: saleSecond(180), path: 'waitingRoom.rate', value: ROOM_RATE },
+    {
+      id: 'room',
+      by,
+      kind: 'set',
+      at: saleSecond(180),
+      path: 'waitingRoom.rate',
+      value: ROOM_RATE,
+    },
   ],
   strategies: {
     story: takenBack(false, ...SWITCHES, 'room'),
     'hands-off': takenBack(true, ...SWITCHES, 'room'),
-    'room-first': [...takenBack(true, ...SWITCHES), { path: 'timeline.room.at', value: saleSecond(5) }],
+    'room-first': [
+      ...takenBack(true, ...SWITCHES),
+      { path: 'timeline.room.at', value: saleSecond(5) },
+    ],
   },
 };

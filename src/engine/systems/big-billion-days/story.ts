@@ -18,7 +18,10 @@ export const STORY_READINGS: Readings = {
 
 /** Moves one of the operator's decisions to the opening of the sale. */
 const atOpening = (decision: string): TryStep => ({
-  action: { kind: 'settings', settings: [{ path: `timeline.${decision}.at`, value: saleSecond(0) }] },
+  action: {
+    kind: 'settings',
+    settings: [{ path: `timeline.${decision}.at`, value: saleSecond(0) }],
+  },
 });
 
 /** The demos of a chapter are equally long, so that their rows count the same customers. */
@@ -28,7 +31,7 @@ const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   from: saleSecond(0),
   view: { service: 'stock', key: 'deal' },
   mechanism: { view: 'queue', id },
-  steps: [...steps, { after: ms(40_000) }],
+  steps: steps.with(-1, { ...steps.at(-1), after: ms(40_000) }),
   endings: [{ say: `end.${id}` }],
 });
 
@@ -42,21 +45,48 @@ const retry = (id: string, requestId: 'new' | 'same', result: TryStep): Try => (
   steps: [
     { action: { kind: 'settings', settings: tapAgain(requestId) }, say: 'say.pay' },
     on('say.untold', ['untold', '>=', 1]),
-    result,
-    { after: ms(10_000) },
+    { ...result, after: ms(10_000) },
   ],
   endings: [{ say: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
   chapters: [
-    { id: 'rush', columns: [ideallyZero('buyers-unanswered'), mustBeZero('oversold', 'promised', 'left'), ideallyZero('buyers-waiting')] },
-    { id: 'retry', columns: [{ reading: 'paid' }, mustBeZero('charged-twice'), ideallyZero('untold')] },
+    {
+      id: 'rush',
+      columns: [
+        ideallyZero('buyers-unanswered'),
+        mustBeZero('oversold', 'promised', 'left'),
+        ideallyZero('buyers-waiting'),
+      ],
+    },
+    {
+      id: 'retry',
+      columns: [{ reading: 'paid' }, mustBeZero('charged-twice'), ideallyZero('untold')],
+    },
   ],
   tries: [
-    rush('hands-off', 'hands-off', { say: 'try.hands-off.1' }, on('try.hands-off.2', ['buyers-unanswered', '>=', 100]), on('try.hands-off.3', ['buyers-timed-out', '>=', 500])),
-    rush('stock', 'story', { ...atOpening('stock-to-ap'), say: 'try.stock.1' }, on('try.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]), on('try.stock.3', ['oversold', '>=', 1])),
-    rush('room-first', 'room-first', { ...atOpening('room'), say: 'try.room-first.1' }, on('try.room-first.2', ['promised', '>=', 300]), on('try.room-first.3', ['buyers-waiting', '>=', 2000])),
+    rush(
+      'hands-off',
+      'hands-off',
+      { say: 'try.hands-off.1' },
+      on('try.hands-off.2', ['buyers-unanswered', '>=', 100]),
+      on('try.hands-off.3', ['buyers-timed-out', '>=', 500]),
+    ),
+    rush(
+      'stock',
+      'story',
+      { ...atOpening('stock-to-ap'), say: 'try.stock.1' },
+      on('try.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]),
+      on('try.stock.3', ['oversold', '>=', 1]),
+    ),
+    rush(
+      'room-first',
+      'room-first',
+      { ...atOpening('room'), say: 'try.room-first.1' },
+      on('try.room-first.2', ['promised', '>=', 300]),
+      on('try.room-first.3', ['buyers-waiting', '>=', 2000]),
+    ),
     retry('again', 'new', on('try.again.3', ['charged-twice', '>=', 10])),
     retry('same-id', 'same', on('try.same-id.3', ['untold', '>=', 30], ['charged-twice', 'is', 0])),
   ],

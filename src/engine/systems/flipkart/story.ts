@@ -9,7 +9,8 @@ export const STORY_READINGS: Readings = {
   'buyers-done': { measure: 'requests', service: 'checkout-*', unit: 'count' },
   'sold-in-hyderabad': { measure: 'ok', service: 'checkout-hyderabad', unit: 'count' },
   'left-in-hyderabad': { measure: 'stored', ...STOCK, host: 'hyderabad', unit: 'count' },
-  'cart-refused': { measure: 'unanswered', service: 'cart', unit: 'count' },
+  declined: { measure: 'requests', service: 'checkout-*', outcome: 'declined', unit: 'count' },
+  'time-apart': { measure: 'partitionTime', unit: 'ms' },
 };
 
 const cut = { kind: 'cut', fibres: HYDERABAD_OFF } as const;
@@ -55,7 +56,7 @@ const cart = (id: string, cartsWithLamp: number): Try => ({
 export const STORY: SystemStory = {
   chapters: [
     { id: 'stock', columns: [{ reading: 'sold' }, mustBeZero('oversold'), ideallyZero('refused')] },
-    { id: 'cart', columns: [mustBeZero('cart-lost'), ideallyZero('cart-refused')] },
+    { id: 'cart', columns: [mustBeZero('cart-lost'), ideallyZero('time-apart')] },
   ],
   tries: [
     sale('ap', [UNDER_AP], BOTH_SELL),

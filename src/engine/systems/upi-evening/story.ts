@@ -9,7 +9,12 @@ import { OTHER_BANKS } from './claims.ts';
 import { CUT } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
-const refused = { measure: 'requests', operation: 'write', outcome: 'failed', from: 'partition' } as const;
+const refused = {
+  measure: 'requests',
+  operation: 'write',
+  outcome: 'failed',
+  from: 'partition',
+} as const;
 
 export const STORY_READINGS: Readings = {
   payments: { measure: 'requests', operation: 'write', unit: 'count' },
@@ -22,7 +27,11 @@ export const STORY_READINGS: Readings = {
     unit: 'count',
   },
   'last-resolved-at': { measure: 'completionTime', ...timedOut, since: 0, unit: 'ms' },
-  'refused-by-overload': { op: 'minus', of: [refused, { ...refused, reason: 'breaker-open' }], unit: 'count' },
+  'refused-by-overload': {
+    op: 'minus',
+    of: [refused, { ...refused, reason: 'breaker-open' }],
+    unit: 'count',
+  },
   'bystanders-refused': { ...refused, key: OTHER_BANKS, payee: OTHER_BANKS, unit: 'count' },
 };
 
@@ -33,18 +42,40 @@ const outage = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   from: CUT.from,
   view: MEERA,
   mechanism: { view: 'queue', id: 'outage', operation: 'write', from: 'partition' },
-  steps: [...steps, { after: CUT.to - CUT.from - ms(10) }],
+  steps: steps.with(-1, { ...steps.at(-1), after: CUT.to - CUT.from - ms(100) }),
   endings: [{ say: `end.${id}` }],
 });
 const CUT_OFF = { say: 'say.cut' };
 
 export const STORY: SystemStory = {
-  chapters: [{ id: 'outage', columns: ['refused-by-overload', 'pending-now', 'refused-by-breaker'].map(ideallyZero) }],
+  chapters: [
+    {
+      id: 'outage',
+      columns: ['refused-by-overload', 'pending-now', 'refused-by-breaker'].map(ideallyZero),
+    },
+  ],
   tries: [
-    outage('storm', 'storm', CUT_OFF, on('try.storm.2', ['pending', '>=', 10]), on('try.storm.3', ['bystanders-refused', '>=', 1])),
-    outage('backoff', 'growing', CUT_OFF, on('try.backoff.2', ['pending', '>=', 10]), on('try.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0])),
-    outage('storm-breaker', 'breaker', { ...CUT_OFF, action: { kind: 'settings', settings: upi.strategies!['growing']! } },
-      on('try.storm-breaker.2', ['refused-by-breaker', '>=', 1]), on('try.storm-breaker.3', ['pending', '>=', 25])),
+    outage(
+      'storm',
+      'storm',
+      CUT_OFF,
+      on('try.storm.2', ['pending', '>=', 10]),
+      on('try.storm.3', ['bystanders-refused', '>=', 1]),
+    ),
+    outage(
+      'backoff',
+      'growing',
+      CUT_OFF,
+      on('try.backoff.2', ['pending', '>=', 10]),
+      on('try.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0]),
+    ),
+    outage(
+      'storm-breaker',
+      'breaker',
+      { ...CUT_OFF, action: { kind: 'settings', settings: upi.strategies!['growing']! } },
+      on('try.storm-breaker.2', ['refused-by-breaker', '>=', 1]),
+      on('try.storm-breaker.3', ['pending', '>=', 25]),
+    ),
   ],
   endings: [
     { if: [['timed-out', 'is', 0]], say: 'end.none-pending', continues: true },

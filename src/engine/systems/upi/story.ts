@@ -37,7 +37,11 @@ export const STORY_READINGS: Readings = {
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   'meera-balance': balanceOf('meera'),
   'divya-balance': balanceOf('divya'),
-  'divya-received': { op: 'minus', of: [{ measure: 'stored', service: 'bank-bengaluru', key: accountOf('divya') }, 5000], unit: 'rupees' },
+  'divya-received': {
+    op: 'minus',
+    of: [{ measure: 'stored', service: 'bank-bengaluru', key: accountOf('divya') }, 5000],
+    unit: 'rupees',
+  },
   unfinished: { measure: 'inProgress', unit: 'count' },
   'resolution-time': {
     measure: 'resolutionTime',
@@ -64,7 +68,11 @@ const payment = (id: string, ...steps: TryStep[]): Try => ({
   id,
   from: ms(3000),
   view: MEERA,
-  steps: [{ action: oneWayCutBlock(upi, ANSWERS_LOST) }, { action: pays('meera', 'divya') }, ...steps],
+  steps: [
+    { action: oneWayCutBlock(upi, ANSWERS_LOST) },
+    { action: pays('meera', 'divya') },
+    ...steps,
+  ],
   endings: [{ say: `end.${id}` }],
 });
 const REPAIR: TryStep = { wait: ms(4000), action: { kind: 'repair' } };
@@ -72,30 +80,59 @@ const DEBITED = on('say.debited', ['in-transit', '>=', 1]);
 const CREDITED = on('say.credited', ['divya-received', '>=', 1]);
 
 export const STORY: SystemStory = {
-  chapters: [{ id: 'silence', columns: [
-    { reading: 'resolution-time', goal: ['resolution-time', '<=', 15_000] },
-    { reading: 'divya-received', goal: ['divya-received', '>=', 300] },
-    mustBeZero('money-created', 'on-accounts', 'in-transit'),
-  ] }],
+  chapters: [
+    {
+      id: 'silence',
+      columns: [
+        { reading: 'resolution-time', goal: ['resolution-time', '<=', 15_000] },
+        { reading: 'divya-received', goal: ['divya-received', '>=', 300] },
+        mustBeZero('money-created', 'on-accounts', 'in-transit'),
+      ],
+    },
+  ],
   tries: [
-    payment('pending', DEBITED, CREDITED,
+    payment(
+      'pending',
+      DEBITED,
+      CREDITED,
       on('try.pending.3', ['pending-now', '>=', 1]),
       REPAIR,
       on('try.pending.4', ['pending-now', 'is', 0]),
     ),
-    { ...payment('hasty', DEBITED, CREDITED, on('try.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0])), strategy: 'hasty' },
-    { ...payment('returned', CREDITED, on('try.returned.2', ['divya-received', 'is', 0]), { when: [['pending-now', '>=', 1]] }, REPAIR, on('try.returned.3', ['pending-now', 'is', 0])), strategy: 'saga' },
-    { ...payment('two-phase',
-      on('try.two-phase.1', ['prepared', '>=', 1]),
-      { ...on('try.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
-      on('try.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
-      { wait: ms(200) },
-    ), strategy: 'two-phase' },
+    {
+      ...payment(
+        'hasty',
+        DEBITED,
+        CREDITED,
+        on('try.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0]),
+      ),
+      strategy: 'hasty',
+    },
+    {
+      ...payment(
+        'returned',
+        CREDITED,
+        on('try.returned.2', ['divya-received', 'is', 0]),
+        { when: [['pending-now', '>=', 1]] },
+        REPAIR,
+        on('try.returned.3', ['pending-now', 'is', 0]),
+      ),
+      strategy: 'saga',
+    },
+    {
+      ...payment(
+        'two-phase',
+        on('try.two-phase.1', ['prepared', '>=', 1]),
+        { ...on('try.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
+        on('try.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
+      ),
+      strategy: 'two-phase',
+    },
   ],
   endings: [
     { if: [['payments', 'is', 0]], say: 'end.no-payments' },
     { say: 'end.payments', continues: true },
-{ say: 'end.balances', continues: true },
+    { say: 'end.balances', continues: true },
     ...MONEY_ENDINGS,
   ],
 };

@@ -1,12 +1,13 @@
 export const text = {
   name: 'Big Billion Days',
-  'about': '100 buyers a second, servers for 40. What gives way?',
+  about: '100 buyers a second, servers for 40. What gives way?',
   summary:
     'The sale opens at 30 s, and 100 customers a second meet machines for 40. The timeouts look like a network partition, and the operator changes the mode three times. An assumed story, not a record of any company.',
   why: 'Stock and payments start under CP: no piece may be sold twice.',
-  'question': '100 buyers a second, servers for 40. What gives way?',
-  'setting': 'A sale offers 2,500 pieces. Three cities keep a copy of the stock, and one of them, the leader, approves every order. No cable is cut.',
-  'answer': 'Give up speed, not correctness: let people wait outside, and make retries safe.',
+  question: '100 buyers a second, servers for 40. What gives way?',
+  setting:
+    'A sale offers 2,500 pieces. Three cities keep a copy of the stock, and one of them, the leader, approves every order. No cable is cut.',
+  answer: 'Retry only with the same order number. And in a rush, let people wait outside.',
   'chapter.rush': 'The rush',
   'chapter.retry': 'Paying again',
   'chapter.retry.question': 'In the rush a payment times out. Is it safe to pay again?',
@@ -46,7 +47,10 @@ export const text = {
   'try.same-id.3': 'A retry has the same order number, so it counts once.',
   'try.same-id.rule': 'An order number makes a retry safe.',
   'end.same-id': 'The overload stays: {untold} were charged and never told.',
-  'mechanism.hands-off.summary': 'Timed-out orders took pieces too: {left} are left.',
+  'mechanism.hands-off.summary': 'Left after sold and timed-out orders: {left}',
+  'mechanism.room-first.rate': 'let in/s',
+  'mechanism.room-first.waiting': 'being served',
+  'mechanism.retry.title': 'Payments (the map shows one payer’s balance)',
   'mechanism.stock.summary': 'Each city sells from its own count, which misses sales.',
   'mechanism.room-first.summary': 'A waiting room lets in about 35 buyers a second.',
   'mechanism.retry.ok': 'confirmed',
@@ -72,14 +76,11 @@ export const text = {
     'It keeps the machines at work that ends in an answer, but adds no capacity. Waiting in this run: {waiting}.',
   'by.operator': 'Operator',
   'decision.stock-to-ap': 'Switch stock to AP',
-  'decision.stock-to-ap.seen':
-    'The operator sees: stock answered {stock-lately} in the last 10 s.',
+  'decision.stock-to-ap.seen': 'The operator sees: stock answered {stock-lately} in the last 10 s.',
   'decision.pay-to-ap': 'Switch payments to AP',
-  'decision.pay-to-ap.seen':
-    'The operator sees: payments answered {pay-lately} in the last 10 s.',
+  'decision.pay-to-ap.seen': 'The operator sees: payments answered {pay-lately} in the last 10 s.',
   'decision.pay-to-cp': 'Switch payments back to CP',
-  'decision.pay-to-cp.seen':
-    'The operator sees: payments answered {pay-lately} in the last 10 s.',
+  'decision.pay-to-cp.seen': 'The operator sees: payments answered {pay-lately} in the last 10 s.',
   'decision.room': 'Open a waiting room',
   'decision.room.seen': 'The operator sees: payments answered {pay-lately} in the last 10 s.',
 
@@ -106,7 +107,7 @@ export const text = {
   'reading.untold.gloss': 'The request timed out, but the account was debited.',
   'reading.charged-twice': 'Charged twice',
   'reading.charged-twice.gloss': 'Retries that were debited although the first try had been too.',
-  'reading.oversold': 'Oversold pieces',
+  'reading.oversold': 'Oversold',
   'reading.oversold.gloss': 'Pieces sold beyond the 2,500 in stock.',
   'reading.promised': 'Pieces confirmed, of 2,500',
   'reading.left': 'Pieces left on record',
