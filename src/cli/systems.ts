@@ -104,7 +104,7 @@ export async function systems(
       );
     });
     const code = transcripts.every(({ isComplete }) => isComplete) ? 0 : 1;
-    return { text: transcripts.map(({ text }) => text).join('\n'), code, complaint };
+    return { text: transcripts.map(({ text }) => text).join('\n'), code, stderr };
   }
   if (own?.record.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
   const rows: Row[] = [];

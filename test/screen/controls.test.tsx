@@ -152,7 +152,7 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
   advance(house, 17);
   expect(get.region('Consistency')).toHaveTextContent('Not checked');
   await house.eventually(() => expect(scores()).toContain('Phones on Pending 1'));
-  expect(scores()[0]).toBe('Rupees created ₹0');
+  expect(scores()[0]).toBe('Money from nowhere ₹0');
 
   await user.click(score(/^Were Pending/));
   const rate = await screen.findByRole('spinbutton', { name: /^Assumed cost/ });
@@ -164,11 +164,11 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
 
   await user.click(get.button('Protocol settings'));
   await user.click(await screen.findByRole('radio', { name: /^Refund on timeout/ }));
-  await house.eventually(() => expect(scores()[0]).toBe('Rupees created ₹300, invariant broken'));
+  await house.eventually(() => expect(scores()[0]).toBe('Money from nowhere ₹300, invariant broken'));
   await user.click(get.button('Compare side by side: Injected bug'));
   await house.eventually(() => {
-    expect(resultsOf('Refund on timeout')[0]).toBe('Rupees created ₹300, failed');
-    expect(resultsOf('No bug')[0]).toBe('Rupees created ₹0, passed');
+    expect(resultsOf('Refund on timeout')[0]).toBe('Money from nowhere ₹300, failed');
+    expect(resultsOf('No bug')[0]).toBe('Money from nowhere ₹0, passed');
   });
 });
 
