@@ -8,8 +8,6 @@ import {
 import { filled, type SystemReadingValues } from '../i18n/readings.ts';
 import { useActions, useApp, useShell } from './context.ts';
 
-export { filled, formatReading } from '../i18n/readings.ts';
-
 export function useWanted(requests: readonly string[]): void {
   const { requestTimeline } = useActions();
   const json = JSON.stringify(requests);

@@ -4,7 +4,8 @@ import { loadControls } from '../../i18n/controls/load.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { useScoreboard } from '../../kit/scoreboard.ts';
-import { formatReading, useReadings } from '../../kit/system.ts';
+import { formatReading } from '../../i18n/readings.ts';
+import { useReadings } from '../../kit/system.ts';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import './readings.css';
 
@@ -27,7 +28,11 @@ export function RunReadings({ runName }: { readonly runName: string }) {
   const values = measured ?? last;
   if (!text || rows.length === 0) return null;
   return (
-    <ul className="run-readings" aria-busy={measured === null} aria-label={`${text.label}: ${runName}`}>
+    <ul
+      className="run-readings"
+      aria-busy={measured === null}
+      aria-label={`${text.label}: ${runName}`}
+    >
       {rows.map(({ reading, must }) => {
         const value = values?.[reading] ?? null;
         const grade = must && value !== null ? (isMet(must, values!) ? 'good' : 'bad') : undefined;

@@ -7,7 +7,7 @@ import { chaptersOf, isSameRunPart, playableRun, withoutVariant } from '../../en
 import type { DemoInput, DemoPlan, SystemRecord, Try } from '../../engine/internal.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { withPrices } from '../../kit/prices.ts';
-import { createTaskRunner } from '../../worker/tasks/client.ts';
+import { DemoPlans } from '../../app/jobs/demo-plans.ts';
 import { SCENARIO_OPENS_AT } from '../../app/run/first-run.ts';
 import { demoScript, momentsOf, seekStep, seekTime } from './demo-script.ts';
 import type { PlannedDemo } from './demo-script.ts';
@@ -49,10 +49,11 @@ class Story {
   readonly store = createStore<StoryState>(() => CLOSED);
   private readonly app: App;
   private readonly screen: ShellContext['screen'];
-  private readonly runner = createTaskRunner({ maxWorkers: 1 });
-  private readonly plans = new Map<string, DemoPlan>();
+  private readonly plans = new DemoPlans(() => {
+    if (this.store.getState().pending) this.app.actions.reportPanelLoadFailure();
+    this.store.setState({ pending: null });
+  });
   private requested: { readonly system: string; readonly demoId: string } | null = null;
-  private planning: { readonly id: string; onPlan: (plan: DemoPlan) => void } | null = null;
 
   constructor(app: App, screen: ShellContext['screen']) {
     this.app = app;
@@ -79,7 +80,7 @@ class Story {
     const source = { system, text, scenario: withoutVariant(run.scenario), seed: run.seed };
     const before = this.store.getState().source;
     if (before && isSameRunPart({ ...before, text }, source)) return;
-    this.forgetPlans();
+    this.plans.clear();
     this.store.setState({ source, watched: new Map(), pending: null });
     // The captions of a demo that is playing quote the old prices.
     if (this.store.getState().current) this.app.player.stop();
@@ -107,7 +108,7 @@ class Story {
   }
 
   private close(): void {
-    this.forgetPlans();
+    this.plans.clear();
     this.store.setState(CLOSED);
   }
 
@@ -223,32 +224,8 @@ class Story {
     if (next) this.withPlan(next);
   }
 
-  /** Plans one demo at a time: a later request replaces an earlier one. */
-  private withPlan(demo: Try, onPlan: (plan: DemoPlan) => void = () => {}): void {
-    const known = this.plans.get(demo.id);
-    if (known) return onPlan(known);
-    const isUnderWay = this.planning?.id === demo.id;
-    this.planning = { id: demo.id, onPlan };
-    if (isUnderWay) return;
-    this.runner.start('demoPlan', [{ ...this.store.getState().source!, demo }], {
-      onResult: (plan) => {
-        const { planning } = this;
-        this.planning = null;
-        this.plans.set(demo.id, plan);
-        planning?.onPlan(plan);
-      },
-      onError: () => {
-        this.planning = null;
-        if (this.store.getState().pending) this.app.actions.reportPanelLoadFailure();
-        this.store.setState({ pending: null });
-      },
-    });
-  }
-
-  private forgetPlans(): void {
-    this.runner.stop();
-    this.planning = null;
-    this.plans.clear();
+  private withPlan(demo: Try, onPlan?: (plan: DemoPlan) => void): void {
+    this.plans.get({ ...this.store.getState().source!, demo }, onPlan);
   }
 }
 

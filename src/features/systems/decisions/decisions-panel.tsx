@@ -13,7 +13,7 @@ import { systemMessage } from '../../../kit/controls.ts';
 import { usePanelChunk } from '../../../kit/lazy.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { storyTime } from '../../../kit/story-clock.ts';
-import { filled } from '../../../kit/system.ts';
+import { filled } from '../../../i18n/readings.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import { useSampling } from '../../../kit/use-sampling.ts';
 import { interventionPhrase } from '../../../wording/time-phrases.ts';
