@@ -13,7 +13,7 @@ import { kilometresAt } from './track-position.ts';
 /** Wording that shows values as plain numbers, used until the scenario's own wording has loaded. */
 const bare = (words: Messages): Messages => ({
   ...words,
-  outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
+  outcome: { ...words.outcome, sees: ({ valueSeen }) => count(valueSeen) },
 });
 
 /** Maps a kind of value that has a unit, such as minutes, to its unitless equivalent. `rupees` is returned unchanged. */

@@ -83,7 +83,7 @@ function nextMode({ app: { store, actions } }: KeyContext): void {
   else actions.setMode(MODES[(MODES.indexOf(currentMode(state)) + 1) % MODES.length] ?? 'cp');
 }
 
-/** The keyboard shortcuts, in display order. An entry without `keys` is only displayed; its key is handled elsewhere. */
+/** The keyboard shortcuts, in display order. An entry without `handlers` is only displayed; its key is handled elsewhere. */
 export const KEY_COMMANDS: readonly KeyCommand[] = [
   { descriptionKey: 'enter', keyLabel: 'enter' },
   {

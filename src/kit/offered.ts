@@ -124,7 +124,7 @@ export function press(
 ): void {
   const { scenario } = app.store.getState();
   if (isReadOnlyClient(app, client)) app.actions.read(client);
-  else if (focusOf(scenario).isTransfer) {
+  else if (focusOf(scenario).isMoneyTransfer) {
     const all = transfersOf(scenario, screen, client);
     const fields = all[transferFor(all, screen.transferIndexByClient?.[client])];
     if (fields) app.actions.change(client, { kind: 'act', name: 'pay-to', fields });

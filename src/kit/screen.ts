@@ -6,7 +6,7 @@ import type { MapViewTransform } from '../map/render/view.ts';
 import type { Term } from '../i18n/glossary-terms.ts';
 
 export interface FaultSelection {
-  readonly part: 'copy' | 'cable' | 'pair' | 'weather' | 'phone' | 'message';
+  readonly section: 'copy' | 'cable' | 'pair' | 'weather' | 'phone' | 'message';
   readonly host: string | null;
   readonly fibre: string | null;
 }
@@ -20,7 +20,7 @@ export interface Screen {
   readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** Client id -> index of the predefined money transfer that the client's pay button makes. */
   readonly transferIndexByClient?: Readonly<Record<string, number>>;
-  readonly section: 'none' | 'promises';
+  readonly sectionToReveal: 'none' | 'session-guarantees';
   readonly mapView: MapViewTransform;
   /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
   readonly shownClients: readonly [first: string, second: string];
@@ -70,11 +70,11 @@ export function createScreen(): StoreApi<Screen> {
     amountByClient: {},
     isPresenterView: false,
     captionOverride: null,
-    section: 'none',
+    sectionToReveal: 'none',
     mapView: WHOLE,
     shownClients: ['', ''],
     isDrawingCut: false,
-    faultSelection: { part: 'copy', host: null, fibre: null },
+    faultSelection: { section: 'copy', host: null, fibre: null },
     highlightedHost: null,
     captionButton: null,
     pendingStormDuration: null,

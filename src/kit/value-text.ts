@@ -5,12 +5,14 @@ import type { Messages } from '../i18n/en.ts';
 export function displayValueText(
   { outcome }: Messages,
   shown: DisplayValue | null,
-  sees: number,
+  valueSeen: number,
 ): string {
   const text = shown?.items.join(shown.as === 'lines' ? ' ' : ', ').trim() ?? '';
-  return text === '' ? outcome.sees({ sees }) : text;
+  return text === '' ? outcome.sees({ valueSeen }) : text;
 }
 
 /** The text of a replica's map label: `shown` if it is non-empty, otherwise the numeric value `sees`. */
-export const signText = (words: Messages, shown: DisplayValue | null, sees: number): string =>
-  shown?.items.some((item) => item !== '') ? words.map.brief(shown) : words.outcome.sees({ sees });
+export const signText = (words: Messages, shown: DisplayValue | null, valueSeen: number): string =>
+  shown?.items.some((item) => item !== '')
+    ? words.map.brief(shown)
+    : words.outcome.sees({ valueSeen });

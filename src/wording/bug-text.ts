@@ -31,6 +31,11 @@ export function evidenceText(
     case 'lacks-committed':
       return evidence.lacksCommitted({ place, n: found.index });
     case 'taken-twice':
-      return evidence.takenTwice({ place, key: found.key, shown: found.held, had: found.right });
+      return evidence.takenTwice({
+        place,
+        key: found.key,
+        valueShown: found.held,
+        expectedBalance: found.right,
+      });
   }
 }

@@ -12,8 +12,8 @@ export function callSentence(
   if (note.kind === 'breaker') return calls.breaker[note.state](both);
   const about = { ...both, what: parts.operationName(note.id) };
   if (note.kind === 'call-returned') return calls[note.answer](about);
-  const act = Object.hasOwn(calls.acts, note.act)
+  const action = Object.hasOwn(calls.acts, note.act)
     ? nameOrId(calls.acts, note.act)
     : calls.acts.other;
-  return calls[note.again ? 'again' : 'asks']({ ...about, act });
+  return calls[note.again ? 'again' : 'asks']({ ...about, action });
 }

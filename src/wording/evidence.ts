@@ -96,24 +96,29 @@ function headlineOf(
 ): string {
   const { verdict } = evidence.words;
   const b = clientName(evidence, blame);
-  const shown = blame.seen?.data ?? 0;
-  if (violation.kind === 'thin-air') return verdict.thinAir({ b, shown });
+  const valueShown = blame.seen?.data ?? 0;
+  if (violation.kind === 'thin-air') return verdict.thinAir({ b, valueShown });
   const newer = newerOf(evidence, violation);
   const plain = verdict.order({ b });
   if (!newer || violation.kind === 'order') return plain;
   if (newer.client === blame.client && newer.outcome === 'ok') return verdict.own({ a: b });
   if (violation.kind === 'backwards') {
     const earlier = earlierReader(evidence, violation, blame);
-    const saw = earlier?.seen?.data;
-    if (!earlier || saw == null) return plain;
+    const valueSeen = earlier?.seen?.data;
+    if (!earlier || valueSeen == null) return plain;
     return earlier.client === blame.client
-      ? verdict.backwards({ b, saw, later: shown })
-      : verdict.backwardsTwo({ a: clientName(evidence, earlier), saw, b, later: shown });
+      ? verdict.backwards({ b, valueSeen, laterValue: valueShown })
+      : verdict.backwardsTwo({
+          a: clientName(evidence, earlier),
+          valueSeen,
+          b,
+          laterValue: valueShown,
+        });
   }
-  const made = dataOf(evidence, newer.id);
-  if (newer.outcome !== 'ok' || made === null) return plain;
+  const valueWritten = dataOf(evidence, newer.id);
+  if (newer.outcome !== 'ok' || valueWritten === null) return plain;
   const after = Math.max(0, blame.finishedAt - newer.finishedAt);
-  return verdict.stale({ b, shown, after, a: clientName(evidence, newer), made });
+  return verdict.stale({ b, valueShown, after, a: clientName(evidence, newer), valueWritten });
 }
 
 /** Finds an operation that had already read the newer version before the stale read (`blame`) began. */
@@ -149,13 +154,15 @@ function forkText(
   if (sold > available) {
     return {
       headline: verdict.paidFrom({ sold, available }),
-      detail: verdict.paidFromWhy({ had: available, n }),
+      detail: verdict.paidFromWhy({ startBalance: available, n }),
     };
   }
   const two =
-    a === b ? verdict.doubleSame({ a, had: available }) : verdict.double({ a, b, had: available });
+    a === b
+      ? verdict.doubleSame({ a, startBalance: available })
+      : verdict.double({ a, b, startBalance: available });
   return {
-    headline: n > 2 ? verdict.several({ n, had: available }) : two,
+    headline: n > 2 ? verdict.several({ n, startBalance: available }) : two,
     detail: verdict.noOrder,
   };
 }

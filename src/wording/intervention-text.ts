@@ -56,7 +56,7 @@ export function interventionStatusText(
     case 'release': {
       const hosts = scenario.hosts.map(({ id }) => id);
       return messages[intervention.kind]({
-        ways: describeHostPairs(intervention.pairs, hosts, hostName),
+        hostPairs: describeHostPairs(intervention.pairs, hosts, hostName),
       });
     }
     case 'storm': {

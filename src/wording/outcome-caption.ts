@@ -31,7 +31,7 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
   return words.caption.paidFromStale({
     name,
     amount: amountAsked(record),
-    had: record.seen?.data ?? 0,
+    startBalance: record.seen?.data ?? 0,
   });
 }
 

@@ -72,9 +72,12 @@ export function anomalyText(
   if (outcome === 'lostWrite')
     return verdict.lost({ a: b, amount: amountAsked(record), repaired: false });
   if (outcome === 'staleRead' && missedWrite) {
-    const [shown, made] = [record.seen?.data ?? 0, missedWrite.data ?? amountAsked(missedWrite)];
+    const [valueShown, valueWritten] = [
+      record.seen?.data ?? 0,
+      missedWrite.data ?? amountAsked(missedWrite),
+    ];
     const after = record.finishedAt - missedWrite.finishedAt;
-    return verdict.stale({ b, shown, after, a: nameOf(missedWrite.client), made });
+    return verdict.stale({ b, valueShown, after, a: nameOf(missedWrite.client), valueWritten });
   }
   if (!violation) return verdict.order({ b });
   const evidence = evidenceContext(words, scenario, [

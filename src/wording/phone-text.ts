@@ -104,7 +104,7 @@ export function ticketText(
       if (pays) {
         // If the value is text (`lines`), `balance` holds its length, which must not be shown as money left.
         const isCounted = balance !== null && shown?.as !== 'lines';
-        const left = isCounted ? text.left({ left: balance }) : '';
+        const left = isCounted ? text.left({ remaining: balance }) : '';
         return ticket('paid', text.paid, itemText(words, operation) ?? left);
       }
       return ticket(
@@ -116,7 +116,9 @@ export function ticketText(
       return ticket(
         'declined',
         text.declined,
-        balance === null ? '' : text.onlyLeft({ left: balance, asked: amountAsked(operation) }),
+        balance === null
+          ? ''
+          : text.onlyLeft({ remaining: balance, asked: amountAsked(operation) }),
       );
     case 'failed':
       return ticket(

@@ -116,7 +116,7 @@ function describeProblem(
   nameOf: NameOf,
 ): string {
   const { with: other, what } = parameters;
-  const { whats } = context.text;
+  const { operationNames } = context.text;
   const named = {
     kind,
     field: path === '' ? '' : fieldName(context, path, nameOf),
@@ -124,7 +124,9 @@ function describeProblem(
       ...parameters,
       ...(other !== undefined && { with: fieldName(context, String(other), nameOf) }),
       ...(typeof what === 'string' &&
-        Object.hasOwn(whats, what) && { what: whats[what as keyof typeof whats] }),
+        Object.hasOwn(operationNames, what) && {
+          what: operationNames[what as keyof typeof operationNames],
+        }),
     },
   };
   return problemText(context.problems, named, amountAt(path));

@@ -146,17 +146,17 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const down = hosts.filter((host) => out.has(host));
   if (down.length === 0) return null;
   const votes = isVoted(currentMode(state));
-  const { have: works, total } = votesOf(
+  const { have: workingCount, total } = votesOf(
     state.summary.groups.at(-1)?.voterSets ?? [hosts],
     without(hosts, out),
   );
   const line = free.outOfAction({
     names: namesOf(words, down),
     many: down.length > 1,
-    works,
+    workingCount,
     total,
     voting: votes && total < hosts.length,
-    tooFew: votes && works * 2 <= total,
+    tooFew: votes && workingCount * 2 <= total,
   });
   const refusals = refusalsOf(state);
   if (refusals.every((refused) => refused === 'all')) return [headline.tooFew, line];

@@ -134,17 +134,21 @@ function interventionDifference(
     const counts = (intervention: Intervention): boolean =>
       (intervention.kind === 'invoke') === asked;
     const more = onlyInOther.filter(counts);
-    if (more.length > 0) return called.with({ acts: interventionPhrases(context, more) });
+    if (more.length > 0) return called.with({ interventions: interventionPhrases(context, more) });
     // Interventions that the run on screen has and the branch lacks. Ignore any after the branch's end (`playedUntil`).
     const less = onlyInCurrent.filter(
       (intervention) => intervention.at <= playedUntil && counts(intervention),
     );
-    if (less.length > 0) return called.without({ acts: interventionPhrases(context, less) });
+    if (less.length > 0)
+      return called.without({ interventions: interventionPhrases(context, less) });
     const [far] = moved
       .filter(({ intervention }) => counts(intervention))
       .toSorted((a, b) => Math.abs(b.by) - Math.abs(a.by));
     if (far)
-      return called.moved({ act: interventionPhrase(context, far.intervention), by: far.by });
+      return called.moved({
+        intervention: interventionPhrase(context, far.intervention),
+        offset: far.by,
+      });
   }
   return null;
 }

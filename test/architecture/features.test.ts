@@ -35,7 +35,7 @@ test('every panel that the sources name belongs to a feature', () => {
 test('no address or key is taken twice', () => {
   const addresses = allPages().map(({ address }) => address);
   const keys = [
-    ...KEY_COMMANDS.flatMap(({ keys = {} }) => Object.keys(keys)),
+    ...KEY_COMMANDS.flatMap(({ handlers = {} }) => Object.keys(handlers)),
     ...featureShortcuts().map(({ key }) => key),
   ];
   for (const taken of [addresses, keys]) expect(taken).toEqual([...new Set(taken)]);

@@ -77,7 +77,7 @@ const pays = words.operations.pay;
 const [asha, ravi] = [words.people.asha, words.people.ravi];
 const ASHA_50 = [asha, pays({ amount: 50 }), words.outcome.paid];
 const RAVI_300 = [ravi, pays({ amount: 300 }), words.outcome.paid];
-const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.sees({ sees: 250 })];
+const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.sees({ valueSeen: 250 })];
 
 /** Client Asha pays ₹50, and the network is partitioned. Asha then tries to pay ₹400; Ravi pays ₹300 and reads. */
 async function crisis(visit: Visit): Promise<void> {
@@ -86,7 +86,7 @@ async function crisis(visit: Visit): Promise<void> {
   const amount = page.getByRole('combobox', { name: `${asha}: ${words.phone.amount}` });
   await amount.selectOption('50');
   await on.payButton(visit, 'asha', 50).click();
-  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 550 }));
+  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ remaining: 550 }));
   await amount.selectOption('400');
   // Blur the field so that keyboard shortcuts work again.
   await amount.blur();
@@ -98,7 +98,7 @@ async function crisis(visit: Visit): Promise<void> {
     new RegExp(`^(${words.outcome.failed}|${words.outcome.pending})`),
   );
   await press(visit, 'w');
-  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ left: 250 }));
+  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ remaining: 250 }));
   await on.checkButton(visit, 'ravi').click();
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
@@ -165,7 +165,7 @@ test('switching the consistency mode replays the same faults and payments', asyn
   const before = await about(visit);
   await press(visit, 'm');
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
-  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 150 }));
+  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ remaining: 150 }));
   await expect(on.balance(visit, 'ravi', 250)).toBeVisible();
   await expect(finding(visit)).toContainText(words.verdict.paidFrom({ sold: 700, available: 550 }));
   await named(visit, '1/1', words.groups.south).click();
@@ -325,7 +325,7 @@ test('the About panel shows the seed, trace hash and user actions, and can rerun
   await press(visit, '1');
   await expectCut(visit, ISLAND);
   await press(visit, 'w');
-  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ left: 300 }));
+  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ remaining: 300 }));
   await on.button(visit, words.bar.pause).click();
   const { link } = await readShareLink(page);
   const seven = await about(visit);

@@ -62,7 +62,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
   await test.step('the interventions are replayed with the new quorums', async () => {
     await page.keyboard.press('Escape');
     await expect(panel(page)).toHaveCount(0);
-    await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 100 }));
+    await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ remaining: 100 }));
     await expect(finding(visit)).toContainText(
       words.verdict.paidFrom({ sold: 700, available: 500 }),
     );
@@ -114,7 +114,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   );
   expect(sideways).toEqual([]);
   await on.button(visit, words.buttons.close).tap();
-  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 100 }));
+  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ remaining: 100 }));
 });
 
 test('the quorum panel’s example run shows a consistency violation even though its quorums overlap @prove', async ({

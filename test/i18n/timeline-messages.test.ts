@@ -19,10 +19,10 @@ const MICROS = 4_200_000;
 const ANY = {
   at: MICROS,
   total: MICROS,
-  by: -200_000,
-  acts: ['1', '2'],
+  offset: -200_000,
+  interventions: ['1', '2'],
   missing: ['1'],
-  act: '1',
+  intervention: '1',
   name: '1',
   mode: '1',
   who: '1',
@@ -61,8 +61,8 @@ describe.each(all)('timeline messages in the language %s', (language, catalogue)
   });
 
   it('timeline messages distinguish earlier from later and singular from plural', () => {
-    expect(catalogue.called.moved({ act: '1', by: -200_000 })).not.toBe(
-      catalogue.called.moved({ act: '1', by: 200_000 }),
+    expect(catalogue.called.moved({ intervention: '1', offset: -200_000 })).not.toBe(
+      catalogue.called.moved({ intervention: '1', offset: 200_000 }),
     );
     for (const sort of Object.values(catalogue.comparison.sorts)) {
       const one = sort({ number: 2, n: 1 });

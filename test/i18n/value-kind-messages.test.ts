@@ -45,7 +45,7 @@ const LISTS = [
   'items',
   'missing',
   'bugs',
-  'acts',
+  'interventions',
 ];
 const BY_NAME: Readonly<Record<string, unknown>> = {
   ...Object.fromEntries(LISTS.map((name) => [name, ['Worli', 'BKC']])),

@@ -60,22 +60,22 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       expect(sum(strips.flatMap((strip) => strip.closed))).toBe(closed.length);
       expect(sum(strips.flatMap((strip) => strip.answered))).toBe(meters.traffic.answered);
 
-      const { half, most } = latencySeries(columns, operations);
+      const { p50, p99 } = latencySeries(columns, operations);
       byColumn.forEach((found, column) => {
         const took = found
           .filter(({ outcome }) => outcome === 'ok')
           .map((one) => one.finishedAt - one.invokedAt);
-        if (took.length === 0) expect([half[column], most[column]]).toEqual([null, null]);
+        if (took.length === 0) expect([p50[column], p99[column]]).toEqual([null, null]);
         else {
-          expect(took).toContain(half[column]);
-          expect(took.filter((each) => each <= half[column]!).length * 2).toBeGreaterThanOrEqual(
+          expect(took).toContain(p50[column]);
+          expect(took.filter((each) => each <= p50[column]!).length * 2).toBeGreaterThanOrEqual(
             took.length,
           );
-          expect(most[column]).toBeLessThanOrEqual(Math.max(...took));
+          expect(p99[column]).toBeLessThanOrEqual(Math.max(...took));
         }
       });
 
-      const { sent, died } = messagesOf(columns, meters.samples);
+      const { sent, dropped } = messagesOf(columns, meters.samples);
       // Each chart column is a rate in messages/s. Summed over time, the rates must equal the simulation's totals.
       const whole = Math.floor(now / columns.columnDuration);
       const until = simulated(crowd(mode), whole * columns.columnDuration);
@@ -84,12 +84,12 @@ test.each(['cp', 'ap', 'tunable'] as const)(
         Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
       const { messages } = until;
       // Only complete chart columns are summed, so both totals are 0 until the first one is complete.
-      expect([total(sent), total(died)]).toEqual(
+      expect([total(sent), total(dropped)]).toEqual(
         whole === 0 ? [0, 0] : [messages.sent, messages.lost],
       );
 
-      const { behind } = divergenceSeries(columns, meters.samples);
-      expect(Math.max(0, ...behind.map((each) => each ?? 0))).toBe(
+      const { replicasBehind } = divergenceSeries(columns, meters.samples);
+      expect(Math.max(0, ...replicasBehind.map((each) => each ?? 0))).toBe(
         Math.max(0, ...meters.samples.list.map((sample) => sample.behind)),
       );
     }

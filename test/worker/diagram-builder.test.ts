@@ -89,9 +89,9 @@ describe('the space-time diagram builder', () => {
         hidesRepeats,
       });
       expect(messages.length).toBeLessThanOrEqual(MOST_DRAWN);
-      expect(leftOut.people).toBeGreaterThan(100);
-      if (hidesRepeats) expect(leftOut.folded).toBeGreaterThan(1000);
-      else expect(leftOut.many).toBeGreaterThan(1000);
+      expect(leftOut.hiddenClients).toBeGreaterThan(100);
+      if (hidesRepeats) expect(leftOut.repeats).toBeGreaterThan(1000);
+      else expect(leftOut.overLimit).toBeGreaterThan(1000);
       if (!hidesRepeats) continue;
       const simulation = createSimulation(run);
       const met = new Set<number>();
@@ -101,7 +101,8 @@ describe('the space-time diagram builder', () => {
         if (simulation.nextAt() > UNTIL) break;
         simulation.runUntil(simulation.nextAt());
       }
-      const told = leftOut.people + leftOut.kinds + leftOut.folded + leftOut.many;
+      const told =
+        leftOut.hiddenClients + leftOut.hiddenKinds + leftOut.repeats + leftOut.overLimit;
       expect(told + messages.length).toBe(met.size);
       // The run exceeds the retention limit, so older messages were evicted.
       expect(simulation.messages.sent).toBeGreaterThan(MAX_LOGGED_MESSAGES);
@@ -123,8 +124,8 @@ describe('the space-time diagram builder', () => {
     );
     const payments = (diagram: Diagram): number => diagram.operations.length;
     expect([payments(short!), payments(long!)]).toEqual([2, 1]);
-    expect(short!.leftOut.folded).toBeGreaterThan(300);
-    expect(long!.leftOut.folded).toBe(0);
+    expect(short!.leftOut.repeats).toBeGreaterThan(300);
+    expect(long!.leftOut.repeats).toBe(0);
     const asked = fresh(run, { ...filter, kinds: ['beat'] });
     expect(asked.messages.length).toBeGreaterThan(100);
   });

@@ -9,14 +9,15 @@ import { RunHost } from '../../src/worker/run/run-host.ts';
 import { ISLAND, runOf, simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, checkpointAt } from '../features/opening/opening-run.ts';
 
-function fateIn({ operations, lost }: HistoryPrefix, of: OperationRecord): ComparedOutcome {
+function fateIn({ operations, lostWriteIds }: HistoryPrefix, of: OperationRecord): ComparedOutcome {
   for (const one of operations) {
     const asked =
       one.client === of.client &&
       one.invokedAt === of.invokedAt &&
       one.op.f === of.op.f &&
       JSON.stringify(one.op) === JSON.stringify(of.op);
-    if (asked) return one.outcome === 'ok' && lost.has(one.id) ? 'lost' : (one.outcome ?? 'open');
+    if (asked)
+      return one.outcome === 'ok' && lostWriteIds.has(one.id) ? 'lost' : (one.outcome ?? 'open');
   }
   return 'absent';
 }
@@ -53,12 +54,12 @@ const asked = fc.record({
 const historyArbitrary = fc
   .uniqueArray(asked, { selector: ({ client, at }) => `${client} ${at}` })
   .map((all): HistoryPrefix => {
-    const lost = new Set<number>();
+    const lostWriteIds = new Set<number>();
     const operations = all
       .toSorted((a, b) => a.at - b.at)
       .map(({ client, at, reads, outcome, isLost }, ordinal): OperationRecord => {
         const id = operationId(client, ordinal);
-        if (isLost && !reads) lost.add(id);
+        if (isLost && !reads) lostWriteIds.add(id);
         return {
           id,
           client,
@@ -78,7 +79,7 @@ const historyArbitrary = fc
           finishedAt: at + 1,
         };
       });
-    return { operations, lost };
+    return { operations, lostWriteIds };
   });
 
 test('comparing two histories lists exactly the operations whose outcomes differ', () => {
@@ -103,7 +104,7 @@ test('the operations whose outcomes differ between two runs match those found by
   ];
   const sides = [late, early].map((simulation): HistoryPrefix => ({
     operations: simulation.history,
-    lost: new Set(simulation.measures().lostWrites.map(({ version }) => version)),
+    lostWriteIds: new Set(simulation.measures().lostWrites.map(({ version }) => version)),
   }));
   const { operations } = differences(late, early);
   expect(operations.length).toBeGreaterThan(0);

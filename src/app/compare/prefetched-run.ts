@@ -27,7 +27,7 @@ export class PrefetchedRun {
   private latest: SummaryOfRun | null = null;
   private snapshot: Partial<PrefetchedSnapshot> = {};
   /** The simulated time of the worker's latest frame. `settled` is true once its run summary has arrived too. */
-  private reached = { time: 0, settled: false };
+  private latestFrame = { time: 0, settled: false };
   private playhead: Micros = 0;
   /** True if the worker was last asked to simulate all the way to the playhead, not just part of the way. */
   private targetsPlayhead = false;
@@ -45,12 +45,12 @@ export class PrefetchedRun {
       countAhead(summary);
     },
     onFrame: (frame, lookahead, settled) => {
-      this.reached = { time: frame.time, settled: settled && this.target !== null };
+      this.latestFrame = { time: frame.time, settled: settled && this.target !== null };
       this.snapshot = { ...this.snapshot, frame, lookahead };
       if (this.targetsPlayhead) this.sinceCaughtUpMs = 0;
     },
     onWorkerReplaced: () => {
-      this.reached = { time: 0, settled: false };
+      this.latestFrame = { time: 0, settled: false };
       this.failure = 'died';
     },
     onRunFailed: (_, why) => (this.failure = why),
@@ -78,7 +78,7 @@ export class PrefetchedRun {
     const isHosted = this.hasLoaded(run);
     const checkpoint = checkpointOf(run, 0);
     this.target = run;
-    this.reached = { time: isHosted ? this.reached.time : 0, settled: false };
+    this.latestFrame = { time: isHosted ? this.latestFrame.time : 0, settled: false };
     this.sinceCaughtUpMs = Infinity;
     client.focus = shown;
     if (isHosted) client.reload(checkpoint);
@@ -87,13 +87,13 @@ export class PrefetchedRun {
 
   /** Call once per animation frame to move this run towards `playhead`, by at most `stride` of simulated time. */
   catchUp(playhead: Micros, stride: Micros, elapsedMs: number): void {
-    const { reached } = this;
+    const { latestFrame } = this;
     const isMoving = playhead !== this.playhead;
     this.playhead = playhead;
     this.sinceCaughtUpMs += elapsedMs;
-    if (reached.settled && reached.time === playhead) return;
-    if (isMoving && playhead > reached.time && this.sinceCaughtUpMs < FOLLOW_MS) return;
-    const time = Math.min(playhead, reached.time + stride);
+    if (latestFrame.settled && latestFrame.time === playhead) return;
+    if (isMoving && playhead > latestFrame.time && this.sinceCaughtUpMs < FOLLOW_MS) return;
+    const time = Math.min(playhead, latestFrame.time + stride);
     if (this.client.requestFrame(time, true)) this.targetsPlayhead = time === playhead;
   }
 
@@ -111,8 +111,9 @@ export class PrefetchedRun {
   /** Returns the prefetched snapshot of `run` at `time`, or null if it is missing or incomplete. */
   snapshotOf(run: Run, time: Micros): PrefetchedSnapshot | null {
     const { scenario, summary, frame, lookahead } = this.snapshot;
-    const { reached, target } = this;
-    const isHere = reached.settled && reached.time === time && target && isSameRun(target, run);
+    const { latestFrame, target } = this;
+    const isHere =
+      latestFrame.settled && latestFrame.time === time && target && isSameRun(target, run);
     return isHere && scenario && summary && frame && lookahead
       ? { scenario, summary, frame, lookahead }
       : null;
@@ -126,6 +127,6 @@ export class PrefetchedRun {
     this.target = null;
     this.latest = latest;
     this.snapshot = {};
-    this.reached = { time: latest?.summary.time ?? 0, settled: false };
+    this.latestFrame = { time: latest?.summary.time ?? 0, settled: false };
   }
 }

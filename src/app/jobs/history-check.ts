@@ -140,7 +140,7 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
       one,
       question,
       (message) => {
-        if (message.kind === 'promises') store.setState({ report: message.report });
+        if (message.kind === 'report') store.setState({ report: message.report });
         if (message.kind !== 'judged') return;
         const { histories, fractionRead, fractionExplained } = message;
         const [judged] = histories;

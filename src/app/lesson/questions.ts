@@ -14,10 +14,10 @@ export async function gradeLessons(
 /** Measures the named metrics at each of `moments`, on one worker, which resumes its simulation where it can. */
 export async function readingsOf(
   openWorker: OpenTaskWorker,
-  names: readonly string[],
+  readingNames: readonly string[],
   moments: readonly RunMoment[],
 ): Promise<readonly LessonReadings[]> {
   const runner = createTaskRunner({ openWorker, maxWorkers: 1 });
-  const inputs = moments.map((moment) => ({ names, moment, before: null }));
+  const inputs = moments.map((moment) => ({ readingNames, moment, previousMoment: null }));
   return (await runner.collect('lessonReadings', inputs)).flat();
 }

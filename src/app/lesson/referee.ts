@@ -36,21 +36,25 @@ export function referee({
     isWaiting = true;
     // Simulate until `playhead + 1`, because the user's latest intervention is scheduled 1 µs after the playhead.
     const moment = { run, until: playhead + 1, shown: scene.shown };
-    runner.start('lessonReadings', [{ names, moment, before: scene.before }], {
-      onResult: (readings) => {
-        const conduct = conductIn(exercise, scene.run, run);
-        // The goal cannot count as reached until the step's scripted interventions have finished.
-        const solves =
-          playhead >= scene.until && !conduct.foul && isReached(exercise.goal, readings);
-        if (solution?.run !== run) solution = solves ? { run, playhead } : null;
-        onJudged({ latestJudgement: { readings, conduct }, solution });
+    runner.start(
+      'lessonReadings',
+      [{ readingNames: names, moment, previousMoment: scene.before }],
+      {
+        onResult: (readings) => {
+          const conduct = conductIn(exercise, scene.run, run);
+          // The goal cannot count as reached until the step's scripted interventions have finished.
+          const solves =
+            playhead >= scene.until && !conduct.foul && isReached(exercise.goal, readings);
+          if (solution?.run !== run) solution = solves ? { run, playhead } : null;
+          onJudged({ latestJudgement: { readings, conduct }, solution });
+        },
+        onDone: () => {
+          isWaiting = false;
+          checkGoal();
+        },
+        onError,
       },
-      onDone: () => {
-        isWaiting = false;
-        checkGoal();
-      },
-      onError,
-    });
+    );
   };
   const unsubscribe = store.subscribe(checkGoal);
   checkGoal();

@@ -324,7 +324,7 @@ export class RunSession {
 
   private advance({ stopAt, isSuspended, mergeLookahead }: Limits): void {
     const { playing, scenario } = this.store.getState();
-    // Playback speed depends on the upcoming events (`outlook`), so wait until the worker has sent them.
+    // Playback speed depends on the upcoming events, so wait until the worker has sent them.
     if (!playing || isSuspended || this.view.seek || !this.view.lookahead || this.time >= stopAt)
       return;
     const moved = this.pacing.advance({

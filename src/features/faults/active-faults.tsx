@@ -81,7 +81,7 @@ function ofCables({
       add('extra', what, now.asUsual, setIntervention('extra', id, 0));
     }
     if (fault && fault.stormUntil !== null) {
-      const what = now.storm({ cable, left: Math.max(0, fault.stormUntil - summary.time) });
+      const what = now.storm({ cable, remaining: Math.max(0, fault.stormUntil - summary.time) });
       add('storm', what, '', null);
     }
     return found;
@@ -99,10 +99,11 @@ function ofPairs({
     pairs: readonly DirectedHostPair[],
   ): ActiveFault[] =>
     groupHostPairs(pairs, ids).map((bundle) => {
-      const ways = describeHostPairs(bundle, ids, hostName);
+      const hostPairs = describeHostPairs(bundle, ids, hostName);
       return {
         key: `${kind} ${bundle.join(' ')}`,
-        description: kind === 'unblock' ? text.now.blocked({ ways }) : text.now.held({ ways }),
+        description:
+          kind === 'unblock' ? text.now.blocked({ hostPairs }) : text.now.held({ hostPairs }),
         endLabel: kind === 'unblock' ? text.now.open : text.pair.release,
         endIntervention: { kind, pairs: bundle.map(([a, b]) => [a, b]) },
       };

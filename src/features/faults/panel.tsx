@@ -26,7 +26,7 @@ const SECTIONS = {
   phone: PhoneFaultsSection,
   message: MessageFaultsSection,
 };
-const PARTS = Object.keys(SECTIONS) as FaultSelection['part'][];
+const PARTS = Object.keys(SECTIONS) as FaultSelection['section'][];
 
 export function FaultsPanel() {
   const actions = useActions();
@@ -41,20 +41,20 @@ function LoadedFaultsPanel({ text }: { readonly text: FaultMessages }) {
   const { screen } = useShell();
   const faultSelection = useScreen((state) => state.faultSelection);
   const faultPanel = useFaultPanelContext(text);
-  const Section = SECTIONS[faultSelection.part];
+  const Section = SECTIONS[faultSelection.section];
   return (
     <Panel title={text.title}>
       <WithPinnedFigures>
         <CrashLeader label={text.crashLeader} />
         <fieldset className="break-parts">
           <legend className="sr-only">{text.partsLabel}</legend>
-          {PARTS.map((part) => (
+          {PARTS.map((section) => (
             <ToggleButton
-              key={part}
-              aria-pressed={part === faultSelection.part}
-              onClick={() => screen.setState({ faultSelection: { ...faultSelection, part } })}
+              key={section}
+              aria-pressed={section === faultSelection.section}
+              onClick={() => screen.setState({ faultSelection: { ...faultSelection, section } })}
             >
-              {text.parts[part]}
+              {text.parts[section]}
             </ToggleButton>
           ))}
         </fieldset>

@@ -52,9 +52,9 @@ export function requestFinding(
   const { outcome, record, missedWrite, lostWrite, replacedBy, violation, wasReplicaDown } =
     request;
   const about = (write: OperationRecord) => describeWrite(words, scenario, write);
-  const valueOf = (write: OperationRecord, sees: number) => ({
+  const valueOf = (write: OperationRecord, valueSeen: number) => ({
     ...about(write),
-    value: words.outcome.sees({ sees }),
+    value: words.outcome.sees({ valueSeen }),
   });
   const expected = (write: OperationRecord): string =>
     write.data === undefined

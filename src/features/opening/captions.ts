@@ -47,13 +47,13 @@ export function openingCaption(
 function agreeText(words: Messages, readings: ReadingValues): string {
   const { opening } = words;
   const outcome = readings['asha.says'] ?? null;
-  const sees = numberIn(readings, 'ravi.sees');
+  const valueSeen = numberIn(readings, 'ravi.sees');
   const payment = { payer: personName(words, 'asha'), amount: FIRST_AMOUNT };
   if (outcome === null) return opening.agreePays(payment);
   if (outcome === 'unknown') return opening.agreeNoAnswer(payment);
   if (outcome !== 'ok') return opening.agreeRefused(payment);
-  if (sees === null) return opening.agreePaid(payment);
-  return opening.agree({ ...payment, reader: personName(words, 'ravi'), sees });
+  if (valueSeen === null) return opening.agreePaid(payment);
+  return opening.agree({ ...payment, reader: personName(words, 'ravi'), valueSeen });
 }
 
 function partedText(words: Messages, readings: ReadingValues, summary: RunSummary): CaptionText {
@@ -98,10 +98,10 @@ function refusedText(words: Messages, readings: ReadingValues, run: ShownRun): C
 }
 
 function settledText(words: Messages, readings: ReadingValues): string {
-  const left = numberIn(readings, 'agreedBalance');
+  const remaining = numberIn(readings, 'agreedBalance');
   const amount = numberIn(readings, 'lostWrite.amount');
-  if (left === null) return words.opening.repairing;
-  if (amount === null) return words.opening.settledNothingLost({ left });
+  if (remaining === null) return words.opening.repairing;
+  if (amount === null) return words.opening.settledNothingLost({ remaining });
   const name = personName(words, String(readings['lostWrite.client']));
-  return words.opening.settled({ left, name, amount });
+  return words.opening.settled({ remaining, name, amount });
 }

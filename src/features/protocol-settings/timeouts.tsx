@@ -76,7 +76,10 @@ function RaftTimeouts() {
         {text.heartbeat} <small>({text.heartbeatMeans})</small>
         <Select
           value={heartbeat}
-          options={including(HEARTBEATS, heartbeat).map((every) => [every, words.every({ every })])}
+          options={including(HEARTBEATS, heartbeat).map((interval) => [
+            interval,
+            words.every({ interval }),
+          ])}
           onChange={(every) => set({ heartbeat: every })}
         />
       </label>

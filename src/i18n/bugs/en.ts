@@ -34,8 +34,13 @@ export const en = {
         `Split brain: ${p.place} is leader of term ${p.n}, which already had another leader.`,
       lacksCommitted: (p: { place: string; n: number }) =>
         `${p.place} is leader, but does not have log entry ${p.n} as it was committed.`,
-      takenTwice: (p: { place: string; key: string; shown: number; had: number }) =>
-        `At ${p.place} “${p.key}” holds ${rupees(p.shown)}; with every payment applied once it would be ${rupees(p.had)}.`,
+      takenTwice: (p: {
+        place: string;
+        key: string;
+        valueShown: number;
+        expectedBalance: number;
+      }) =>
+        `At ${p.place} “${p.key}” holds ${rupees(p.valueShown)}; with every payment applied once it would be ${rupees(p.expectedBalance)}.`,
     },
   },
   /** Descriptions of the invariants checked on every random run, keyed by their `--list-promises` names. */

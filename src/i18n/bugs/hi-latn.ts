@@ -37,7 +37,7 @@ export const hiLatn: BugMessages = {
       lacksCommitted: (p) =>
         `${p.place} leader hai, par uske paas log entry ${p.n} waisi nahi hai jaisi commit hui thi.`,
       takenTwice: (p) =>
-        `${p.place} par “${p.key}” mein ${rupees(p.shown)} hain; agar har payment ek hi baar hota, toh ${rupees(p.had)} hote.`,
+        `${p.place} par “${p.key}” mein ${rupees(p.valueShown)} hain; agar har payment ek hi baar hota, toh ${rupees(p.expectedBalance)} hote.`,
     },
   },
   promises: {

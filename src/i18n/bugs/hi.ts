@@ -32,7 +32,7 @@ export const hi: BugMessages = {
       lacksCommitted: (p) =>
         `${p.place} leader है, पर उसके पास log की एंट्री ${p.n} वैसी नहीं है जैसी commit हुई थी।`,
       takenTwice: (p) =>
-        `${p.place} पर “${p.key}” में ${rupees(p.shown)} हैं; अगर हर पेमेंट एक ही बार होता, तो ${rupees(p.had)} होते।`,
+        `${p.place} पर “${p.key}” में ${rupees(p.valueShown)} हैं; अगर हर पेमेंट एक ही बार होता, तो ${rupees(p.expectedBalance)} होते।`,
     },
   },
   promises: {

@@ -2,7 +2,7 @@ import { count, rupees, plural } from '../format.ts';
 import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
 export interface ValueNounsEn extends ValueNouns {
-  /** Verb phrases for a change: "pay ₹400" (`to`), "pays ₹400" (`does`), "paid ₹400" (`did`). */
+  /** Verb phrases for a change: "pay ₹400", "pays ₹400", "paid ₹400". */
   readonly infinitive: ChangePhrase;
   readonly presentTense: ChangePhrase;
   readonly pastTense: ChangePhrase;

@@ -311,7 +311,7 @@ export const en = {
   },
   moment: (p: { at: string; act: string }) => `${p.at}: ${p.act}`,
   names: (p: { thing: string; field: string }) => `${p.thing}, “${p.field}”`,
-  whats: {
+  operationNames: {
     site: 'place',
     fibre: 'cable',
     host: 'machine',

@@ -304,7 +304,7 @@ export const hiLatn: EditorMessages = {
   },
   moment: (p) => `${p.at}: ${p.act}`,
   names: (p) => `${p.thing}, “${p.field}”`,
-  whats: {
+  operationNames: {
     site: 'jagah',
     fibre: 'cable',
     host: 'machine',

@@ -293,7 +293,7 @@ export const hi: EditorMessages = {
   },
   moment: (p) => `${p.at}: ${p.act}`,
   names: (p) => `${p.thing}, “${p.field}”`,
-  whats: {
+  operationNames: {
     site: 'जगह',
     fibre: 'केबल',
     host: 'मशीन',

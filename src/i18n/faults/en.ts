@@ -143,7 +143,7 @@ export const en = {
     toolHelp: 'Arrow keys move the storm, Enter starts it, Escape cancels.',
     here: 'Start it here',
     leave: 'No storm',
-    nowOver: (p: { cable: string; left: number }) => `${p.cable}: ${amount(p.left)} left`,
+    nowOver: (p: { cable: string; remaining: number }) => `${p.cable}: ${amount(p.remaining)} left`,
     none: 'No storm now.',
     now: 'Now',
   },
@@ -215,10 +215,12 @@ export const en = {
     loss: (p: { cable: string; share: number }) => `${p.cable}: ${share(p.share)} packet loss`,
     extra: (p: { cable: string; by: number }) => `${p.cable} +${amount(p.by)}`,
     cut: (p: { cable: string }) => `${p.cable} is cut`,
-    storm: (p: { cable: string; left: number }) =>
-      `${p.cable} is in a storm · ${amount(p.left)} left`,
-    blocked: (p: { ways: HostPairSummary }) => `Blocked: messages ${directionsText(p.ways)}`,
-    held: (p: { ways: HostPairSummary }) => `Held back: messages ${directionsText(p.ways)}`,
+    storm: (p: { cable: string; remaining: number }) =>
+      `${p.cable} is in a storm · ${amount(p.remaining)} left`,
+    blocked: (p: { hostPairs: HostPairSummary }) =>
+      `Blocked: messages ${directionsText(p.hostPairs)}`,
+    held: (p: { hostPairs: HostPairSummary }) =>
+      `Held back: messages ${directionsText(p.hostPairs)}`,
     moved: (p: { who: string; place: string }) => `${p.who} is away from home, at ${p.place}`,
     back: 'Back home',
     right: 'Reset',
@@ -289,13 +291,14 @@ export const en = {
       p.by === 0
         ? `${p.cable} is back to its normal latency.`
         : `${p.cable} has ${amount(p.by)} more latency now.`,
-    block: (p: { ways: HostPairSummary }) => `Messages ${directionsText(p.ways)} are blocked now.`,
-    unblock: (p: { ways: HostPairSummary }) =>
-      `Messages ${directionsText(p.ways)} are no longer blocked.`,
-    hold: (p: { ways: HostPairSummary }) =>
-      `Messages ${directionsText(p.ways)} are held back now. None is lost.`,
-    release: (p: { ways: HostPairSummary }) =>
-      `Held messages ${directionsText(p.ways)} are delivered now.`,
+    block: (p: { hostPairs: HostPairSummary }) =>
+      `Messages ${directionsText(p.hostPairs)} are blocked now.`,
+    unblock: (p: { hostPairs: HostPairSummary }) =>
+      `Messages ${directionsText(p.hostPairs)} are no longer blocked.`,
+    hold: (p: { hostPairs: HostPairSummary }) =>
+      `Messages ${directionsText(p.hostPairs)} are held back now. None is lost.`,
+    release: (p: { hostPairs: HostPairSummary }) =>
+      `Held messages ${directionsText(p.hostPairs)} are delivered now.`,
     storm: (p: { cables: readonly string[]; duration: number }) =>
       `A storm over ${cablesOf(p.cables)} for ${amount(p.duration)}.`,
     move: (p: { who: string; place: string }) =>
@@ -326,14 +329,14 @@ export const en = {
     extra: (p: { cable: string }) => `${p.cable} has that latency already.`,
     cut: (p: { cables: readonly string[] }) => `Cut already: ${cablesOf(p.cables)}.`,
     heal: (p: { cables: readonly string[] }) => `Nothing to repair on ${cablesOf(p.cables)}.`,
-    block: (p: { ways: HostPairSummary }) =>
-      `Messages ${directionsText(p.ways)} are blocked already.`,
-    unblock: (p: { ways: HostPairSummary }) =>
-      `Messages ${directionsText(p.ways)} are not blocked.`,
-    hold: (p: { ways: HostPairSummary }) =>
-      `Messages ${directionsText(p.ways)} are held back already.`,
-    release: (p: { ways: HostPairSummary }) =>
-      `Messages ${directionsText(p.ways)} are not held back.`,
+    block: (p: { hostPairs: HostPairSummary }) =>
+      `Messages ${directionsText(p.hostPairs)} are blocked already.`,
+    unblock: (p: { hostPairs: HostPairSummary }) =>
+      `Messages ${directionsText(p.hostPairs)} are not blocked.`,
+    hold: (p: { hostPairs: HostPairSummary }) =>
+      `Messages ${directionsText(p.hostPairs)} are held back already.`,
+    release: (p: { hostPairs: HostPairSummary }) =>
+      `Messages ${directionsText(p.hostPairs)} are not held back.`,
     storm: 'A storm that lasts longer is over these cables already.',
     move: (p: { who: string; place: string }) => `${p.who} is at ${p.place} already.`,
     message: (p: { what: string }) => `No longer in flight: ${p.what}.`,
@@ -355,11 +358,14 @@ export const en = {
     disk: (p: { place: string }) => `the change of ${p.place}’s disk`,
     loss: (p: { cable: string }) => `the change of ${p.cable}’s packet loss`,
     extra: (p: { cable: string }) => `the change of ${p.cable}’s latency`,
-    block: (p: { ways: HostPairSummary }) => `the block on messages ${directionsText(p.ways)}`,
-    unblock: (p: { ways: HostPairSummary }) =>
-      `the unblocking of messages ${directionsText(p.ways)}`,
-    hold: (p: { ways: HostPairSummary }) => `the hold on messages ${directionsText(p.ways)}`,
-    release: (p: { ways: HostPairSummary }) => `the release of messages ${directionsText(p.ways)}`,
+    block: (p: { hostPairs: HostPairSummary }) =>
+      `the block on messages ${directionsText(p.hostPairs)}`,
+    unblock: (p: { hostPairs: HostPairSummary }) =>
+      `the unblocking of messages ${directionsText(p.hostPairs)}`,
+    hold: (p: { hostPairs: HostPairSummary }) =>
+      `the hold on messages ${directionsText(p.hostPairs)}`,
+    release: (p: { hostPairs: HostPairSummary }) =>
+      `the release of messages ${directionsText(p.hostPairs)}`,
     storm: (p: { cables: readonly string[] }) => `the storm over ${cablesOf(p.cables)}`,
     move: (p: { who: string; place: string }) => `${p.who}’s move to ${p.place}`,
     drop: (p: { what: string }) => `the loss of ${p.what}`,

@@ -22,8 +22,8 @@ const written = (nouns: ValueNounsEn) => ({
   notTried: 'not tried yet',
   fresh: (p: { fresh: number; total: number }) =>
     `${count(p.fresh)} of ${plural(p.total, 'read', 'reads')} of the last 10 seconds were fresh, not stale.`,
-  sinceAgreed: (p: { since: number; switched: boolean; contradictions: number }) =>
-    `Since ${p.switched ? 'the mode changed' : 'the replicas converged'} at ${moment(p.since)}: ${p.contradictions === 0 ? 'no violation' : plural(p.contradictions, 'violation', 'violations')}.`,
+  sinceAgreed: (p: { since: number; switched: boolean; violationCount: number }) =>
+    `Since ${p.switched ? 'the mode changed' : 'the replicas converged'} at ${moment(p.since)}: ${p.violationCount === 0 ? 'no violation' : plural(p.violationCount, 'violation', 'violations')}.`,
   show: (p: { n: number }) =>
     p.n === 1 ? 'Show this operation' : `Show these ${count(p.n)} operations`,
 
@@ -66,10 +66,10 @@ const written = (nouns: ValueNounsEn) => ({
   stillCut: 'The network is still partitioned: convergence is measured from the repair.',
   notYet: (p: { after: number }) =>
     `Not yet: repaired ${duration(p.after)} ago, and some replicas still lack writes.`,
-  converged: (p: { took: number; at: number }) =>
-    p.took === 0
+  converged: (p: { duration: number; at: number }) =>
+    p.duration === 0
       ? `At the repair, at ${exactMoment(p.at)}, no replica lacked anything.`
-      : `${duration(p.took)} after the repair the replicas had converged, at ${exactMoment(p.at)}.`,
+      : `${duration(p.duration)} after the repair the replicas had converged, at ${exactMoment(p.at)}.`,
   seek: 'Look at that moment',
 
   hints: 'writes kept for unreachable replicas, until hinted handoff',
@@ -86,10 +86,10 @@ const written = (nouns: ValueNounsEn) => ({
 
   messages: 'Messages per answer',
   messagesNone: 'Nobody was answered yet.',
-  messagesAll: (p: { n: number; total: number; each: string }) =>
-    `${p.each} of every kind: ${count(p.n)} messages for ${plural(p.total, 'answer', 'answers')}`,
-  messagesServing: (p: { n: number; each: string }) =>
-    `${p.each} that served a client’s request: ${plural(p.n, 'message', 'messages')}`,
+  messagesAll: (p: { n: number; total: number; perAnswer: string }) =>
+    `${p.perAnswer} of every kind: ${count(p.n)} messages for ${plural(p.total, 'answer', 'answers')}`,
+  messagesServing: (p: { n: number; perAnswer: string }) =>
+    `${p.perAnswer} that served a client’s request: ${plural(p.n, 'message', 'messages')}`,
   messagesRest: 'The rest are heartbeats, votes and repair.',
 
   sessions: 'for each phone',

@@ -24,7 +24,7 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   fresh: (p) =>
     `Pichhle 10 seconds mein ${nouns.valueNoun} ${count(p.total)} baar padha gaya; ${count(p.fresh)} baar sabse nayi value mili.`,
   sinceAgreed: (p) =>
-    `${moment(p.since)} par ${p.switched ? 'mode badla' : 'replicas converge hue'}, uske baad: ${p.contradictions === 0 ? 'koi violation nahi' : plural(p.contradictions, 'violation')}.`,
+    `${moment(p.since)} par ${p.switched ? 'mode badla' : 'replicas converge hue'}, uske baad: ${p.violationCount === 0 ? 'koi violation nahi' : plural(p.violationCount, 'violation')}.`,
   show: (p) => (p.n === 1 ? 'Yeh operation dikhaiye' : `Yeh ${count(p.n)} operations dikhaiye`),
 
   means: 'Isi run se naapa gaya, shuru se screen wale pal tak.',
@@ -67,9 +67,9 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   notYet: (p) =>
     `Abhi nahi: repair ${duration(p.after)} pehle hua, par kuch replicas ko abhi saare writes nahi mile.`,
   converged: (p) =>
-    p.took === 0
+    p.duration === 0
       ? `${exactMoment(p.at)} par repair hua, tab kisi replica mein kuch kam nahi tha.`
-      : `Repair ke ${duration(p.took)} baad, ${exactMoment(p.at)} par, saare replicas converge ho gaye.`,
+      : `Repair ke ${duration(p.duration)} baad, ${exactMoment(p.at)} par, saare replicas converge ho gaye.`,
   seek: 'Woh pal dekhiye',
 
   hints: 'offline replicas ke liye hinted handoff tak rakhe writes',
@@ -84,8 +84,8 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   messages: 'Ek jawab ke liye messages',
   messagesNone: 'Abhi kisi ko jawab nahi mila.',
   messagesAll: (p) =>
-    `Sab milakar ${p.each}: ${count(p.total)} jawab ke liye ${plural(p.n, 'message')}`,
-  messagesServing: (p) => `Clients ki requests ke liye ${p.each}: ${plural(p.n, 'message')}`,
+    `Sab milakar ${p.perAnswer}: ${count(p.total)} jawab ke liye ${plural(p.n, 'message')}`,
+  messagesServing: (p) => `Clients ki requests ke liye ${p.perAnswer}: ${plural(p.n, 'message')}`,
   messagesRest: 'Baaki heartbeats, votes aur repair hain.',
 
   sessions: 'har phone ke liye',

@@ -24,7 +24,7 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   fresh: (p) =>
     `पिछले 10 सेकंड में ${nouns.valueNoun} ${count(p.total)} बार पढ़ा गया; ${count(p.fresh)} बार सबसे नई वैल्यू मिली।`,
   sinceAgreed: (p) =>
-    `${moment(p.since)} पर ${p.switched ? 'mode बदला' : 'replica converge हुए'}, उसके बाद: ${p.contradictions === 0 ? 'कोई violation नहीं' : `${count(p.contradictions)} violation`}।`,
+    `${moment(p.since)} पर ${p.switched ? 'mode बदला' : 'replica converge हुए'}, उसके बाद: ${p.violationCount === 0 ? 'कोई violation नहीं' : `${count(p.violationCount)} violation`}।`,
   show: (p) => (p.n === 1 ? 'यह ऑपरेशन दिखाइए' : `ये ${count(p.n)} ऑपरेशन दिखाइए`),
 
   means: 'इसी रन से नापा गया, शुरू से स्क्रीन वाले पल तक।',
@@ -66,9 +66,9 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   notYet: (p) =>
     `अभी नहीं: रिपेयर ${duration(p.after)} पहले हुआ, पर कुछ replica को अभी सारे write नहीं मिले।`,
   converged: (p) =>
-    p.took === 0
+    p.duration === 0
       ? `${exactMoment(p.at)} पर रिपेयर हुआ, तब किसी replica में कुछ कम नहीं था।`
-      : `रिपेयर के ${duration(p.took)} बाद, ${exactMoment(p.at)} पर, सारे replica converge हो गए।`,
+      : `रिपेयर के ${duration(p.duration)} बाद, ${exactMoment(p.at)} पर, सारे replica converge हो गए।`,
   seek: 'वह पल देखिए',
 
   hints: 'ऑफ़लाइन replica के लिए hinted handoff तक रखे write',
@@ -82,8 +82,8 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
 
   messages: 'एक जवाब के लिए मैसेज',
   messagesNone: 'अभी किसी को जवाब नहीं मिला।',
-  messagesAll: (p) => `सब मिलाकर ${p.each}: ${count(p.total)} जवाब के लिए ${count(p.n)} मैसेज`,
-  messagesServing: (p) => `क्लाइंट की रिक्वेस्ट के लिए ${p.each}: ${count(p.n)} मैसेज`,
+  messagesAll: (p) => `सब मिलाकर ${p.perAnswer}: ${count(p.total)} जवाब के लिए ${count(p.n)} मैसेज`,
+  messagesServing: (p) => `क्लाइंट की रिक्वेस्ट के लिए ${p.perAnswer}: ${count(p.n)} मैसेज`,
   messagesRest: 'बाक़ी heartbeat, वोट और रिपेयर हैं।',
 
   sessions: 'हर फ़ोन के लिए',

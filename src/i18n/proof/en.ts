@@ -119,14 +119,14 @@ const written = (nouns: ValueNounsEn) => ({
   picture: 'Who did what, in the order of time',
   asTable: 'The same as a table',
   bar: {
-    pay: (p: { amount: number; left: number }) =>
-      `${nouns.presentTense('pay', p.amount)}: yes, ${nouns.valueAfter(p.left)}`,
-    add: (p: { amount: number; left: number }) =>
-      `${nouns.presentTense('add', p.amount)}: yes, now ${nouns.formatAmount(p.left)}`,
+    pay: (p: { amount: number; remaining: number }) =>
+      `${nouns.presentTense('pay', p.amount)}: yes, ${nouns.valueAfter(p.remaining)}`,
+    add: (p: { amount: number; remaining: number }) =>
+      `${nouns.presentTense('add', p.amount)}: yes, now ${nouns.formatAmount(p.remaining)}`,
     write: (p: { amount: number }) => `${nouns.presentTense('write', p.amount)}: yes`,
-    check: (p: { sees: number }) => `reads: ${nouns.formatAmount(p.sees)}`,
-    declined: (p: { amount: number; left: number }) =>
-      `wants to ${nouns.infinitive('pay', p.amount)}: only ${nouns.formatAmount(p.left)} left`,
+    check: (p: { valueSeen: number }) => `reads: ${nouns.formatAmount(p.valueSeen)}`,
+    declined: (p: { amount: number; remaining: number }) =>
+      `wants to ${nouns.infinitive('pay', p.amount)}: only ${nouns.formatAmount(p.remaining)} left`,
     refused: (p: { f: Change; amount: number }) =>
       `wants to ${nouns.infinitive(p.f, p.amount)}: refused`,
     noAnswer: (p: { f: Change; amount: number }) =>
@@ -155,10 +155,10 @@ const written = (nouns: ValueNounsEn) => ({
       `${named(p.b, nouns)} saw what ${named(p.a, nouns)} had left`,
     started: (p: { a: OperationLabel; b: OperationLabel }) =>
       `${named(p.b, nouns)} started from what ${named(p.a, nouns)} had left`,
-    stillSaw: (p: { a: OperationLabel; b: OperationLabel; shown: number }) =>
-      `${named(p.a, nouns)} still saw the ${nouns.formatAmount(p.shown)} that ${named(p.b, nouns)} replaced`,
-    stillStarted: (p: { a: OperationLabel; b: OperationLabel; shown: number }) =>
-      `${named(p.a, nouns)} still started from the ${nouns.formatAmount(p.shown)} that ${named(p.b, nouns)} replaced`,
+    stillSaw: (p: { a: OperationLabel; b: OperationLabel; valueShown: number }) =>
+      `${named(p.a, nouns)} still saw the ${nouns.formatAmount(p.valueShown)} that ${named(p.b, nouns)} replaced`,
+    stillStarted: (p: { a: OperationLabel; b: OperationLabel; valueShown: number }) =>
+      `${named(p.a, nouns)} still started from the ${nouns.formatAmount(p.valueShown)} that ${named(p.b, nouns)} replaced`,
     missed: (p: { a: OperationLabel; b: OperationLabel; c: OperationLabel }) =>
       `${named(p.c, nouns)} had to know of ${named(p.a, nouns)} and still saw what ${named(p.b, nouns)} had left`,
   },

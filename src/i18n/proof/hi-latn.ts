@@ -87,12 +87,13 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
     picture: 'Kisne kya kiya, time ke order mein',
     asTable: 'Yahi table mein',
     bar: {
-      pay: (p) => `${nouns.changeName('pay', p.amount)}: haan, ${nouns.valueAfter(p.left)}`,
-      add: (p) => `${nouns.changeName('add', p.amount)}: haan, ab ${nouns.formatAmount(p.left)}`,
+      pay: (p) => `${nouns.changeName('pay', p.amount)}: haan, ${nouns.valueAfter(p.remaining)}`,
+      add: (p) =>
+        `${nouns.changeName('add', p.amount)}: haan, ab ${nouns.formatAmount(p.remaining)}`,
       write: (p) => `${nouns.changeName('write', p.amount)}: haan`,
-      check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.sees)}`,
+      check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
-        `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === money ? nouns.valueAfter(p.left) : nouns.formatAmount(p.left)}`,
+        `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === money ? nouns.valueAfter(p.remaining) : nouns.formatAmount(p.remaining)}`,
       refused: (p) => `${nouns.attemptName(p.f, p.amount)}: mana kiya`,
       noAnswer: (p) => `${nouns.changeName(p.f, p.amount)}: jawab nahi aaya`,
       nothing: `${nouns.readName}: kuch nahi mila`,
@@ -117,12 +118,12 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
       started: (p) => `${ka(p.b)} wahin se shuru hua jahan ${ke(p.a)} ne chhoda tha`,
       stillSaw: (p) =>
         nouns === money
-          ? `${p.a.who} ko ab bhi wahi ${nouns.formatAmount(p.shown)} dikhe jinko ${ka(p.b)} badal chuka tha`
-          : `${p.a.who} ko ab bhi purana ${nouns.valueNoun} dikha (${nouns.formatAmount(p.shown)}), jisko ${ka(p.b)} badal chuka tha`,
+          ? `${p.a.who} ko ab bhi wahi ${nouns.formatAmount(p.valueShown)} dikhe jinko ${ka(p.b)} badal chuka tha`
+          : `${p.a.who} ko ab bhi purana ${nouns.valueNoun} dikha (${nouns.formatAmount(p.valueShown)}), jisko ${ka(p.b)} badal chuka tha`,
       stillStarted: (p) =>
         nouns === money
-          ? `${ka(p.a)} ab bhi unhi ${nouns.formatAmount(p.shown)} se shuru hua jinko ${ka(p.b)} badal chuka tha`
-          : `${ka(p.a)} ab bhi purane se shuru hua (${nouns.formatAmount(p.shown)}), jisko ${ka(p.b)} badal chuka tha`,
+          ? `${ka(p.a)} ab bhi unhi ${nouns.formatAmount(p.valueShown)} se shuru hua jinko ${ka(p.b)} badal chuka tha`
+          : `${ka(p.a)} ab bhi purane se shuru hua (${nouns.formatAmount(p.valueShown)}), jisko ${ka(p.b)} badal chuka tha`,
       missed: (p) =>
         `${p.c.who} ko ${ka(p.a)} dikhna chahiye tha, phir bhi wahi dikha jo ${ke(p.b)} ke baad bacha tha`,
     },

@@ -83,12 +83,12 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
     picture: 'किसने क्या किया, समय के क्रम में',
     asTable: 'यही टेबल में',
     bar: {
-      pay: (p) => `${nouns.changeName('pay', p.amount)}: हाँ, ${nouns.valueAfter(p.left)}`,
-      add: (p) => `${nouns.changeName('add', p.amount)}: हाँ, अब ${nouns.formatAmount(p.left)}`,
+      pay: (p) => `${nouns.changeName('pay', p.amount)}: हाँ, ${nouns.valueAfter(p.remaining)}`,
+      add: (p) => `${nouns.changeName('add', p.amount)}: हाँ, अब ${nouns.formatAmount(p.remaining)}`,
       write: (p) => `${nouns.changeName('write', p.amount)}: हाँ`,
-      check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.sees)}`,
+      check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
-        `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === money ? nouns.valueAfter(p.left) : nouns.formatAmount(p.left)}`,
+        `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === money ? nouns.valueAfter(p.remaining) : nouns.formatAmount(p.remaining)}`,
       refused: (p) => `${nouns.attemptName(p.f, p.amount)}: मना किया`,
       noAnswer: (p) => `${nouns.changeName(p.f, p.amount)}: जवाब नहीं आया`,
       nothing: `${nouns.readName}: कुछ नहीं मिला`,
@@ -110,12 +110,12 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
       started: (p) => `${ka(p.b)} वहीं से शुरू हुआ जहाँ ${ke(p.a)} ने छोड़ा था`,
       stillSaw: (p) =>
         nouns === money
-          ? `${p.a.who} को अब भी वही ${nouns.formatAmount(p.shown)} दिखे जिन्हें ${ka(p.b)} बदल चुका था`
-          : `${p.a.who} को अब भी पुराना ${nouns.valueNoun} दिखा (${nouns.formatAmount(p.shown)}), जिसे ${ka(p.b)} बदल चुका था`,
+          ? `${p.a.who} को अब भी वही ${nouns.formatAmount(p.valueShown)} दिखे जिन्हें ${ka(p.b)} बदल चुका था`
+          : `${p.a.who} को अब भी पुराना ${nouns.valueNoun} दिखा (${nouns.formatAmount(p.valueShown)}), जिसे ${ka(p.b)} बदल चुका था`,
       stillStarted: (p) =>
         nouns === money
-          ? `${ka(p.a)} अब भी उन्हीं ${nouns.formatAmount(p.shown)} से शुरू हुआ जिन्हें ${ka(p.b)} बदल चुका था`
-          : `${ka(p.a)} अब भी पुराने से शुरू हुआ (${nouns.formatAmount(p.shown)}), जिसे ${ka(p.b)} बदल चुका था`,
+          ? `${ka(p.a)} अब भी उन्हीं ${nouns.formatAmount(p.valueShown)} से शुरू हुआ जिन्हें ${ka(p.b)} बदल चुका था`
+          : `${ka(p.a)} अब भी पुराने से शुरू हुआ (${nouns.formatAmount(p.valueShown)}), जिसे ${ka(p.b)} बदल चुका था`,
       missed: (p) =>
         `${p.c.who} को ${ka(p.a)} दिखना चाहिए था, फिर भी वही दिखा जो ${ke(p.b)} के बाद बचा था`,
     },

@@ -74,10 +74,10 @@ const written = (nouns: ValueNounsEn) => ({
     customers: (p: { n: number }) => (p.n === 0 ? 'No traffic' : plural(p.n, 'client', 'clients')),
     seed: (p: { seed: number }) => `Seed ${p.seed}`,
     system: 'Another system',
-    with: (p: { acts: readonly string[] }) => `With ${list(p.acts, 'and')}`,
-    without: (p: { acts: readonly string[] }) => `Without ${list(p.acts, 'and')}`,
-    moved: (p: { act: string; by: number }) =>
-      `With ${p.act} ${duration(Math.abs(p.by))} ${p.by < 0 ? 'earlier' : 'later'}`,
+    with: (p: { interventions: readonly string[] }) => `With ${list(p.interventions, 'and')}`,
+    without: (p: { interventions: readonly string[] }) => `Without ${list(p.interventions, 'and')}`,
+    moved: (p: { intervention: string; offset: number }) =>
+      `With ${p.intervention} ${duration(Math.abs(p.offset))} ${p.offset < 0 ? 'earlier' : 'later'}`,
     more: (p: { n: number }) => `${count(p.n)} more`,
     same: 'The same interventions',
   },
@@ -138,13 +138,16 @@ const written = (nouns: ValueNounsEn) => ({
   interventionsHint:
     'Everything you did to this run. Move one, and the rest is replayed in a new branch. “Here” is the moment on screen.',
   here: 'Here',
-  toHere: (p: { act: string; at: number }) => `${p.act}: here, at ${exactMoment(p.at)}`,
+  toHere: (p: { intervention: string; at: number }) =>
+    `${p.intervention}: here, at ${exactMoment(p.at)}`,
   notHere: 'In another branch, not in this one',
   again: 'Do it here too',
-  againNamed: (p: { act: string; at: number }) =>
-    `${p.act}: do it here too, at ${exactMoment(p.at)}`,
-  earlier: (p: { act: string; by: number }) => `${p.act}: ${duration(p.by)} earlier`,
-  later: (p: { act: string; by: number }) => `${p.act}: ${duration(p.by)} later`,
+  againNamed: (p: { intervention: string; at: number }) =>
+    `${p.intervention}: do it here too, at ${exactMoment(p.at)}`,
+  earlier: (p: { intervention: string; offset: number }) =>
+    `${p.intervention}: ${duration(p.offset)} earlier`,
+  later: (p: { intervention: string; offset: number }) =>
+    `${p.intervention}: ${duration(p.offset)} later`,
 });
 
 export type TimeMessages = ReturnType<typeof written>;

@@ -70,9 +70,10 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
     customers: (p) => (p.n === 0 ? 'Bina traffic' : plural(p.n, 'client')),
     seed: (p) => `Seed ${p.seed}`,
     system: 'Doosra system',
-    with: (p) => `Yeh hua: ${list(p.acts, 'aur')}`,
-    without: (p) => `Yeh nahi hua: ${list(p.acts, 'aur')}`,
-    moved: (p) => `${duration(Math.abs(p.by))} ${p.by < 0 ? 'pehle' : 'baad mein'}: ${p.act}`,
+    with: (p) => `Yeh hua: ${list(p.interventions, 'aur')}`,
+    without: (p) => `Yeh nahi hua: ${list(p.interventions, 'aur')}`,
+    moved: (p) =>
+      `${duration(Math.abs(p.offset))} ${p.offset < 0 ? 'pehle' : 'baad mein'}: ${p.intervention}`,
     more: (p) => `${count(p.n)} aur`,
     same: 'Wahi interventions',
   },
@@ -131,12 +132,12 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
   interventionsHint:
     'Is run mein aapne jo-jo kiya. Ek ko khiskane par baaki sab nayi branch mein phir chalta hai. “Yahan” matlab jo pal screen par hai.',
   here: 'Yahan',
-  toHere: (p) => `${p.act}: yahan, ${exactMoment(p.at)} par`,
+  toHere: (p) => `${p.intervention}: yahan, ${exactMoment(p.at)} par`,
   notHere: 'Doosri branch mein hai, ismein nahi',
   again: 'Yahan bhi',
-  againNamed: (p) => `${p.act}: yahan bhi, ${exactMoment(p.at)} par`,
-  earlier: (p) => `${p.act}: ${duration(p.by)} pehle`,
-  later: (p) => `${p.act}: ${duration(p.by)} baad mein`,
+  againNamed: (p) => `${p.intervention}: yahan bhi, ${exactMoment(p.at)} par`,
+  earlier: (p) => `${p.intervention}: ${duration(p.offset)} pehle`,
+  later: (p) => `${p.intervention}: ${duration(p.offset)} baad mein`,
 });
 
 export const about = (name: ValueKind): TimeMessages => written(valueNouns[name]);

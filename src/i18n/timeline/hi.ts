@@ -69,9 +69,10 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
     customers: (p) => (p.n === 0 ? 'बिना ट्रैफ़िक' : `${count(p.n)} क्लाइंट`),
     seed: (p) => `Seed ${p.seed} वाली`,
     system: 'दूसरा सिस्टम',
-    with: (p) => `यह हुआ: ${list(p.acts, 'और')}`,
-    without: (p) => `यह नहीं हुआ: ${list(p.acts, 'और')}`,
-    moved: (p) => `${duration(Math.abs(p.by))} ${p.by < 0 ? 'पहले' : 'बाद में'}: ${p.act}`,
+    with: (p) => `यह हुआ: ${list(p.interventions, 'और')}`,
+    without: (p) => `यह नहीं हुआ: ${list(p.interventions, 'और')}`,
+    moved: (p) =>
+      `${duration(Math.abs(p.offset))} ${p.offset < 0 ? 'पहले' : 'बाद में'}: ${p.intervention}`,
     more: (p) => `${count(p.n)} और`,
     same: 'वही interventions',
   },
@@ -127,12 +128,12 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
   interventionsHint:
     'इस रन में आपने जो-जो किया। एक को खिसकाने पर बाक़ी सब नई branch में फिर चलता है। “यहाँ” मतलब जो पल स्क्रीन पर है।',
   here: 'यहाँ',
-  toHere: (p) => `${p.act}: यहाँ, ${exactMoment(p.at)} पर`,
+  toHere: (p) => `${p.intervention}: यहाँ, ${exactMoment(p.at)} पर`,
   notHere: 'दूसरी branch में है, इसमें नहीं',
   again: 'यहाँ भी',
-  againNamed: (p) => `${p.act}: यहाँ भी, ${exactMoment(p.at)} पर`,
-  earlier: (p) => `${p.act}: ${duration(p.by)} पहले`,
-  later: (p) => `${p.act}: ${duration(p.by)} बाद में`,
+  againNamed: (p) => `${p.intervention}: यहाँ भी, ${exactMoment(p.at)} पर`,
+  earlier: (p) => `${p.intervention}: ${duration(p.offset)} पहले`,
+  later: (p) => `${p.intervention}: ${duration(p.offset)} बाद में`,
 });
 
 export const about = (name: ValueKind): TimeMessages => written(valueNouns[name]);

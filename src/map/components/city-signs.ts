@@ -32,7 +32,7 @@ export function citySigns(
 }
 
 /**
- * Returns the text of a label shared by replicas: their common value, or "differ". `room` is the text that sets the
+ * Returns the text of a label shared by replicas: their common value, or "differ". `widestValue` sets the
  * label's width.
  */
 function valueOf(
@@ -120,7 +120,7 @@ function signOf(words: Messages, place: string, replicas: readonly SignModel[]):
       // For accessibility, the screen-reader label must start with the visible text.
       place: `${name}: ${[...texts, note, ...(status?.lines ?? [])].filter(Boolean).join(', ')}`,
       replicaCount: replicas.length,
-      tellings: replicas.map(({ ariaLabel }) => ariaLabel).join('. '),
+      replicaValues: replicas.map(({ ariaLabel }) => ariaLabel).join('. '),
     }),
     dimmed: false,
     replicas,

@@ -108,10 +108,10 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
         view={view}
         label={text.availability.chart}
         colour={colour}
-        leastMax={1}
-        steps
+        minScaleTop={1}
+        isStepped
         pointsOf={(run) => availabilitySteps(run.metrics, side?.id)}
-        now={isNews ? percentOf(recent) : null}
+        currentLabel={isNews ? percentOf(recent) : null}
         figureOf={figureOf}
       />
     </div>

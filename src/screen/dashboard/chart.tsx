@@ -16,13 +16,13 @@ interface ChartProps extends ViewProps {
   readonly label: string;
   readonly colour: string;
   /** The top of the scale, unless a line goes higher. */
-  readonly leastMax: number;
-  readonly steps?: boolean;
+  readonly minScaleTop: number;
+  readonly isStepped?: boolean;
   readonly pointsOf: (run: Counted) => readonly ChartPoint[];
   /** How things are now, if the window's figure does not say. It then labels the solid line. */
-  readonly now?: string | null;
+  readonly currentLabel?: string | null;
   /** Labels the solid line otherwise. */
-  readonly end?: ReactNode;
+  readonly endLabel?: ReactNode;
   readonly figureOf: FigureOf;
 }
 
@@ -49,13 +49,13 @@ export function OtherFigure({ view, figureOf }: ViewProps & { readonly figureOf:
   );
 }
 
-export function RowChart({ view, colour, pointsOf, figureOf, now, ...props }: ChartProps) {
+export function RowChart({ view, colour, pointsOf, figureOf, currentLabel, ...props }: ChartProps) {
   const { x, metrics, otherMode } = view;
   const { store, actions } = useShell().app;
   const [own, dashed] = [pointsOf(view), otherMode ? pointsOf(otherMode) : []];
   const max = [...own, ...dashed].reduce(
     (most, { value }) => Math.max(most, value),
-    props.leastMax,
+    props.minScaleTop,
   );
   const y = scaleLinear([0, max], [100, 0]);
   const series: Series[] = [
@@ -73,7 +73,7 @@ export function RowChart({ view, colour, pointsOf, figureOf, now, ...props }: Ch
   const ends = [
     {
       className: 'live-end',
-      text: now ? `${view.text.axis.now} ${now}` : props.end,
+      text: currentLabel ? `${view.text.axis.now} ${currentLabel}` : props.endLabel,
       points: own,
     },
     { ...theirs, points: dashed },
@@ -81,7 +81,7 @@ export function RowChart({ view, colour, pointsOf, figureOf, now, ...props }: Ch
     .flatMap(({ points, ...end }) => (end.text ? { ...end, at: y(points.at(-1)?.value ?? 0) } : []))
     .toSorted((a, b) => a.at - b.at);
   return (
-    <div className="live-plot" data-now={now ? '' : undefined} style={{ color: colour }}>
+    <div className="live-plot" data-now={currentLabel ? '' : undefined} style={{ color: colour }}>
       {/* Click-to-seek needs no key handler: keyboard users seek with the bottom bar's slider. */}
       {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/prefer-tag-over-role */}
       <div className="live-chart" role="img" aria-label={props.label} onClick={seek}>
@@ -91,7 +91,7 @@ export function RowChart({ view, colour, pointsOf, figureOf, now, ...props }: Ch
           x={{ scale: x }}
           y={{ scale: y }}
           series={series}
-          isStepped={props.steps}
+          isStepped={props.isStepped}
           isStretched
         >
           {kind !== 'run' && (
@@ -115,8 +115,8 @@ export function RowChart({ view, colour, pointsOf, figureOf, now, ...props }: Ch
             style={
               {
                 '--at': at / 100,
-                '--index': now ? 0 : index,
-                '--count': now ? 1 : ends.length,
+                '--index': currentLabel ? 0 : index,
+                '--count': currentLabel ? 1 : ends.length,
               } as CSSProperties
             }
           >

@@ -110,9 +110,9 @@ export function ConsistencyRow({ view }: ViewProps) {
           }
           colour={COLOURS[isCounted ? grade : 'none']}
           // The note on later anomalies needs the room below the line's end.
-          leastMax={foundAfterRepair > 0 ? 1 : LEAST_MAX}
-          end={anomalies > 0 && <Total view={view} />}
-          steps={!isCounted}
+          minScaleTop={foundAfterRepair > 0 ? 1 : LEAST_MAX}
+          endLabel={anomalies > 0 && <Total view={view} />}
+          isStepped={!isCounted}
           pointsOf={pointsOf}
           figureOf={figureOf}
         />

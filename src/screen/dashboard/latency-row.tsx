@@ -48,9 +48,9 @@ export function LatencyRow({ view }: ViewProps) {
         view={view}
         label={text.chart}
         colour="var(--ink2)"
-        leastMax={LEAST_MAX}
+        minScaleTop={LEAST_MAX}
         pointsOf={({ metrics, outcomes }) => latencyPoints(metrics, outcomes)}
-        now={now === null ? null : shortTime(now)}
+        currentLabel={now === null ? null : shortTime(now)}
         figureOf={figureOf}
       />
     </section>

@@ -39,7 +39,7 @@ export function sumText(
   const terms = parts.map((part) => `${part < 0 ? '−' : '+'} ${format(Math.abs(part))}`).join(' ');
   const sum = parts.reduce((all, part) => all + part, first);
   const left = first === 0 ? terms.replace(/^\+ /, '') : `${format(first)} ${terms}`;
-  return `${left} = ${words.outcome.sees({ sees: sum })}`;
+  return `${left} = ${words.outcome.sees({ valueSeen: sum })}`;
 }
 
 const tag = (id: string, host: string, tone: Tone, full: string, text = full): DataTag => ({

@@ -72,7 +72,7 @@ export function tapsOn(props: {
       reach();
       // If the inspector or the faults panel is open, select the tapped replica in it.
       if (panel === 'inspector') actions.inspect(host);
-      if (panel === 'break') aimAt({ part: 'copy', host });
+      if (panel === 'break') aimAt({ section: 'copy', host });
     },
     cableAction: (fibre) => {
       if (panel === 'break') return null;
@@ -88,7 +88,7 @@ export function tapsOn(props: {
     onCable: (fibre) => {
       if (!free) return;
       reach();
-      if (panel === 'break') aimAt({ part: 'cable', fibre });
+      if (panel === 'break') aimAt({ section: 'cable', fibre });
     },
   };
 }

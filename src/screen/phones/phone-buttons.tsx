@@ -28,8 +28,8 @@ export const PhoneButtons = memo(function PhoneButtons(props: PayerProps) {
   const OwnActs = useLazy(own ? loadEditPopover : null);
   const isReadOnly = useApp(() => isReadOnlyClient(app, props.client));
   const focus = useApp(useShallow(({ scenario }) => focusOf(scenario)));
-  const flow = useLazy(focus.isTransfer ? loadFlowPhone : null);
-  if (focus.isTransfer)
+  const flow = useLazy(focus.isMoneyTransfer ? loadFlowPhone : null);
+  if (focus.isMoneyTransfer)
     return <div className="phone-acts">{flow && <flow.TransferActs {...props} />}</div>;
   // No balance button here: clients of multi-step payments, such as card terminals, can only pay.
   if (focus.isFlow || focus.isBehindFlows)
@@ -92,7 +92,7 @@ function AmountSelect(props: PayerProps) {
     >
       {amounts.map((each) => (
         <option key={each} value={each}>
-          {words.outcome.sees({ sees: each })}
+          {words.outcome.sees({ valueSeen: each })}
         </option>
       ))}
     </select>

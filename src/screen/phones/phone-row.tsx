@@ -108,7 +108,7 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
       aria-label={words.phone.broken}
       title={words.phone.broken}
       onClick={() => {
-        screen.setState({ section: 'promises' });
+        screen.setState({ sectionToReveal: 'session-guarantees' });
         app.actions.openPanel('ladder');
       }}
     >

@@ -10,7 +10,7 @@ export interface Journey {
   readonly key: string;
   readonly position: number;
   /**
-   * What the watching client has read: the last position (`at`) and the furthest so far. Null before its first read, or
+   * What the watching client has read: the last position and the furthest so far. Null before its first read, or
    * if its last read failed.
    */
   readonly lastRead: {

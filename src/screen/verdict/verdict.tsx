@@ -91,7 +91,7 @@ function ViolationDetail({ detail }: { readonly detail: string }) {
     <>
       {agree ? agreed : messages.nowDiffer}{' '}
       <button type="button" className="number" onClick={() => actions.openPanel('why')}>
-        {messages.thisRun({ contradictions: violations.length, first: first.time })}
+        {messages.thisRun({ violationCount: violations.length, first: first.time })}
       </button>
     </>
   );
@@ -117,8 +117,8 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
   const { steps } = evidence.words.verdict;
   const name = clientName(evidence, operation);
   const balance = balanceInReply(operation) ?? 0;
-  if (operation.outcome === 'declined') return steps.declined({ name, left: balance });
+  if (operation.outcome === 'declined') return steps.declined({ name, remaining: balance });
   return operation.op.f === 'read'
-    ? steps.saw({ name, sees: balance })
+    ? steps.saw({ name, valueSeen: balance })
     : steps.paid({ name, amount: amountAsked(operation) });
 }

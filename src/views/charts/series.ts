@@ -31,19 +31,19 @@ export function stripsOf(columns: Columns, rows: readonly Row[]): readonly Strip
   });
 }
 
-/** The p50 (`half`) and p99 (`most`) latency of the successful operations ending in each column, in microseconds. */
+/** The p50 (`p50`) and p99 (`p99`) latency of the successful operations ending in each column, in microseconds. */
 export function latencySeries(
   columns: Columns,
   operations: readonly OperationRecord[],
-): { readonly half: Values; readonly most: Values } {
+): { readonly p50: Values; readonly p99: Values } {
   const took = closedByColumn(columns, operations).map((each) =>
     each
       .filter(({ outcome }) => outcome === 'ok')
       .map((operation) => operation.finishedAt - operation.invokedAt),
   );
   return {
-    half: took.map((values) => quantileOf(values, 0.5)),
-    most: took.map((values) => quantileOf(values, 0.99)),
+    p50: took.map((values) => quantileOf(values, 0.5)),
+    p99: took.map((values) => quantileOf(values, 0.99)),
   };
 }
 
@@ -53,7 +53,7 @@ type Samples = Measures['samples'];
 export function messagesOf(
   columns: Columns,
   { list }: Samples,
-): { readonly sent: Values; readonly serving: Values; readonly died: Values } {
+): { readonly sent: Values; readonly serving: Values; readonly dropped: Values } {
   const rate = (of: (sample: Samples['list'][number]) => number): Values =>
     Array.from({ length: columns.elapsedCount }, (_, column) => {
       const from = column * columns.columnDuration;
@@ -65,7 +65,7 @@ export function messagesOf(
   return {
     sent: rate(({ sent }) => sent),
     serving: rate(({ serving }) => serving),
-    died: rate(({ lost }) => lost),
+    dropped: rate(({ lost }) => lost),
   };
 }
 
@@ -73,14 +73,17 @@ export function messagesOf(
 export function divergenceSeries(
   columns: Columns,
   { list }: Samples,
-): { readonly behind: Values; readonly keys: Values } {
-  const behind: (number | null)[] = Array.from({ length: columns.elapsedCount }, () => null);
-  const keys = [...behind];
+): { readonly replicasBehind: Values; readonly divergedKeys: Values } {
+  const replicasBehind: (number | null)[] = Array.from(
+    { length: columns.elapsedCount },
+    () => null,
+  );
+  const divergedKeys = [...replicasBehind];
   for (const sample of list) {
     const column = columnAt(columns, sample.at);
     if (column >= columns.elapsedCount) continue;
-    behind[column] = Math.max(behind[column] ?? 0, sample.behind);
-    keys[column] = Math.max(keys[column] ?? 0, sample.keys);
+    replicasBehind[column] = Math.max(replicasBehind[column] ?? 0, sample.behind);
+    divergedKeys[column] = Math.max(divergedKeys[column] ?? 0, sample.keys);
   }
-  return { behind, keys };
+  return { replicasBehind, divergedKeys };
 }

@@ -5,7 +5,7 @@ import { OperationTable } from '../operations/operations.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 import { ExplanationProof, Reasons } from './proof.tsx';
 
-/** Shows the operations that prove a violation. `run` holds the simulated operations; it is null for an imported file. */
+/** Shows the operations that prove a violation. `runOperations` is null for an imported file. */
 export function ViolationEvidence({
   result,
   runOperations,

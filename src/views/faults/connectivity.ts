@@ -29,7 +29,7 @@ export function linkStateBetween(
 
 export type HostIsolation =
   | { readonly kind: 'none' | 'dumb' | 'deaf' | 'alone' }
-  | { readonly kind: 'some-deaf'; readonly count: number; readonly total: number };
+  | { readonly kind: 'partly-blocked'; readonly count: number; readonly total: number };
 
 /**
  * Describes which of a host's messages are blocked: it cannot send (`dumb`), cannot receive (`deaf`), can do neither
@@ -46,5 +46,5 @@ export function hostIsolation(
   if (total === 0 || unheard + unhearing === 0) return { kind: 'none' };
   if (unheard === total) return { kind: unhearing === total ? 'alone' : 'dumb' };
   if (unhearing === total) return { kind: 'deaf' };
-  return unheard === 0 ? { kind: 'none' } : { kind: 'some-deaf', count: unheard, total };
+  return unheard === 0 ? { kind: 'none' } : { kind: 'partly-blocked', count: unheard, total };
 }

@@ -115,7 +115,7 @@ function BlockedDirections(props: MarksProps) {
   const blocked = collapseOneWayCuts(summary.faults.blocked, props);
   const hosts = textContext.scenario.hosts.map(({ id }) => id);
   const muted = (host: string): boolean =>
-    !['none', 'some-deaf'].includes(hostIsolation(summary, host, hosts).kind);
+    !['none', 'partly-blocked'].includes(hostIsolation(summary, host, hosts).kind);
   const marked = [
     ...blocked.map((pair) => ({ pair, kind: 'block' as const })),
     ...held.map((pair) => ({ pair, kind: 'hold' as const })),
@@ -240,7 +240,7 @@ export function hostFaultTexts(
     scenario.hosts.map(({ id }) => id),
   );
   return [
-    where === 'plates' && mute.kind === 'some-deaf' ? '' : muteText(text, mute),
+    where === 'plates' && mute.kind === 'partly-blocked' ? '' : muteText(text, mute),
     fault && fault.clockOffset !== usual ? text.tag.clock({ by: fault.clockOffset - usual }) : '',
     fault && fault.diskExtra > 0 ? text.tag.disk({ by: fault.diskExtra }) : '',
   ].filter((part) => part !== '');
@@ -253,7 +253,7 @@ function muteText(
   switch (how.kind) {
     case 'none':
       return '';
-    case 'some-deaf':
+    case 'partly-blocked':
       return mute.someDeaf(how);
     case 'dumb':
     case 'deaf':

@@ -88,13 +88,13 @@ function Spots(props: ToolProps) {
   );
   const [picked, setPicked] = useState<{
     readonly time: number;
-    readonly ids: readonly number[];
+    readonly messageIds: readonly number[];
   }>();
   if (!frame) return null;
   const chosen = spots.filter(
-    ({ flight }) => picked?.time === frame.time && picked.ids.includes(flight.id),
+    ({ flight }) => picked?.time === frame.time && picked.messageIds.includes(flight.id),
   );
-  const pick = (ids: readonly number[]): void => setPicked({ time: frame.time, ids });
+  const pick = (messageIds: readonly number[]): void => setPicked({ time: frame.time, messageIds });
   return (
     <>
       <svg

@@ -72,7 +72,7 @@ export function replicaActions(
       : action(text.actions.diskUsual, setIntervention('disk', host, 0)),
     {
       label: text.more({ thing: hostName(host) }),
-      run: () => selectTarget({ part: 'copy', host }),
+      run: () => selectTarget({ section: 'copy', host }),
     },
   ];
 }
@@ -102,7 +102,7 @@ export function linkActions(
     }),
     {
       label: text.more({ thing: fibreName(words, fibre) }),
-      run: () => selectTarget({ part: 'cable', fibre }),
+      run: () => selectTarget({ section: 'cable', fibre }),
     },
   ];
 }
@@ -126,6 +126,6 @@ export function clientMoveActions(
   const label = text.more({ thing: personName(textContext.words, client) });
   return [
     ...moves.slice(0, MENU_ENTRIES - 1),
-    { label, run: () => selectTarget({ part: 'phone' }) },
+    { label, run: () => selectTarget({ section: 'phone' }) },
   ];
 }

@@ -75,7 +75,7 @@ export function readingValueText(
   if (typeof value === 'boolean') return value ? values.yes : values.no;
   if (typeof value === 'string') return outcomeText(context, value);
   const { unit } = readingWords(context, name);
-  if (unit === 'held') return outcome.sees({ sees: value });
+  if (unit === 'held') return outcome.sees({ valueSeen: value });
   if (unit === 'ms') return duration(value * 1000);
   return unit === 'percent' ? `${value}\u00a0%` : count(value);
 }
@@ -114,7 +114,7 @@ export function lessonActionText(
     if (action.act.kind === 'check') return actionText.checks({ name });
     const { change } = action.act;
     if (change.kind !== 'pay') return actionText.other;
-    return actionText.pays({ name, amount: words.outcome.sees({ sees: change.amount }) });
+    return actionText.pays({ name, amount: words.outcome.sees({ valueSeen: change.amount }) });
   }
   if (action.kind === 'cut') {
     const fibres = action.fibres.toSorted().join();

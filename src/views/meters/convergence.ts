@@ -8,7 +8,7 @@ export type ConvergenceAfterRepair =
   | { readonly kind: 'apart' | 'no-repair' }
   /** The replicas still differ. `after` is the time since the repair. */
   | { readonly kind: 'not-yet'; readonly after: Micros }
-  | { readonly kind: 'converged'; readonly took: Micros; readonly at: Micros };
+  | { readonly kind: 'converged'; readonly duration: Micros; readonly at: Micros };
 
 export function convergenceAfterRepair(
   scenario: Scenario,
@@ -26,5 +26,5 @@ export function convergenceAfterRepair(
   if (repaired === null) return { kind: 'no-repair' };
   return convergedAt === null
     ? { kind: 'not-yet', after: time - repaired }
-    : { kind: 'converged', took: Math.max(0, convergedAt - repaired), at: convergedAt };
+    : { kind: 'converged', duration: Math.max(0, convergedAt - repaired), at: convergedAt };
 }

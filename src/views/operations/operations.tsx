@@ -74,7 +74,7 @@ export function OperationTable({
                 <td>
                   {askedText(words, text, operation)}
                   {operation.op.f === 'update' && operation.seen?.data != null && (
-                    <small>{words.operations.saw({ saw: operation.seen.data })}</small>
+                    <small>{words.operations.saw({ valueSeen: operation.seen.data })}</small>
                   )}
                   {role && <small className="role">{role.text}</small>}
                 </td>

@@ -15,7 +15,6 @@ import { amountAsked } from '../../wording/phone-text.ts';
 interface Miss {
   readonly write: OperationRecord;
   readonly reader: OperationRecord;
-  /** `host` is the host that replied to the read; `holder` is one that had the missed write. */
   readonly readHost: string | null;
   readonly hostWithWrite: string | null;
 }

@@ -93,7 +93,7 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
       if (onlyIndex === null) continue;
       const invariants = record.kind === 'history' ? invariantsOfImported(record.history) : [];
       ports.post({
-        kind: 'promises',
+        kind: 'report',
         report: { modelReport: explainedReportOfImported(record, judged), invariants },
       });
     }

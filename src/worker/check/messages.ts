@@ -50,7 +50,7 @@ export type ToJudge =
     }
   /** Request to check the current run against every consistency model. */
   | {
-      readonly kind: 'climb';
+      readonly kind: 'check-models';
       readonly convergence: ReplicaConvergence;
       readonly scenario: Scenario;
     };
@@ -79,13 +79,13 @@ export type FromJudge =
       readonly histories: readonly JudgedHistory[];
       readonly counts: Readonly<Record<HistoryFinding, number>>;
       /**
-       * Progress from 0 to 1. `fractionRead` is the share of the file read so far; `explained` is the share of the current
+       * Progress from 0 to 1. `fractionRead` is the share of the file read so far; `fractionExplained` that of the current
        * history for which a valid order has been found.
        */
       readonly fractionRead: number;
       readonly fractionExplained: number;
     }
-  | { readonly kind: 'promises'; readonly report: HistoryReport }
+  | { readonly kind: 'report'; readonly report: HistoryReport }
   | { readonly kind: 'done' }
   | { readonly kind: 'written'; readonly text: Blob }
   | { readonly kind: 'failed'; readonly why: CheckFailure; readonly detail: string };

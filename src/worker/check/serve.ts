@@ -23,11 +23,11 @@ export function serveJudge(ports: JudgePorts): (message: ToJudge) => void {
         ports.post({ kind: 'written', text: new Blob([text]) });
         return;
       }
-      case 'climb': {
+      case 'check-models': {
         const { convergence, scenario } = message;
         const modelReport = explainedReportOfRun(history, scenario, convergence);
         const invariants = invariantsOfRun({ history, scenario });
-        ports.post({ kind: 'promises', report: { modelReport, invariants } });
+        ports.post({ kind: 'report', report: { modelReport, invariants } });
       }
     }
   };

@@ -196,13 +196,13 @@ export class EngineClient {
   query(query: RunQuery): void {
     if (query.kind === 'no-step') this.pendingQueries.delete('step');
     else this.pendingQueries.set(query.kind, query);
-    this.post({ type: 'study', runId: this.runId, query });
+    this.post({ type: 'query', runId: this.runId, query });
   }
 
   setFocus(focus: Scenario['shown'] | null): void {
     this.focus = focus;
     this.isPendingFrameStale = true;
-    this.post({ type: 'look-at', runId: this.runId, focus });
+    this.post({ type: 'set-focus', runId: this.runId, focus });
   }
 
   setSubscriptions(watching: { readonly eventLog: boolean; readonly inspector: boolean }): void {
@@ -366,7 +366,7 @@ export class EngineClient {
     const playedUntil = Math.max(current.checkpoint.playedUntil, frame.time);
     current.checkpoint = { ...current.checkpoint, playhead: frame.time, playedUntil };
     if (message.isUpToDate) this.markShown();
-    // Pass on event log (`feed`) and inspector (`inside`) data only if the panel has not closed in the meantime.
+    // Pass on event log and inspector data only if the panel has not closed in the meantime.
     if (message.eventLog && this.subscriptions.eventLog)
       this.listener.onEventLog(this.eventLog.unpack(message.eventLog));
     if (message.inspection && this.subscriptions.inspector)

@@ -16,7 +16,7 @@ import { shownKey } from './picture.ts';
 /** A history up to some time, and the acknowledged writes lost by then. */
 export interface HistoryPrefix {
   readonly operations: readonly OperationRecord[];
-  readonly lost: ReadonlySet<OperationId>;
+  readonly lostWriteIds: ReadonlySet<OperationId>;
 }
 
 const askedFor = ({ client, invokedAt, service, op }: OperationRecord): string =>
@@ -24,10 +24,10 @@ const askedFor = ({ client, invokedAt, service, op }: OperationRecord): string =
 
 function comparedOutcomeOf(
   record: OperationRecord | null,
-  { lost }: HistoryPrefix,
+  { lostWriteIds }: HistoryPrefix,
 ): ComparedOutcome {
   if (!record) return 'absent';
-  if (record.outcome === 'ok' && lost.has(record.id)) return 'lost';
+  if (record.outcome === 'ok' && lostWriteIds.has(record.id)) return 'lost';
   return record.outcome ?? 'open';
 }
 
@@ -68,7 +68,7 @@ function historyPrefixOf(simulation: Simulation): HistoryPrefix {
   const { lostWrites } = simulation.measures();
   return {
     operations: simulation.history,
-    lost: new Set(lostWrites.map(({ version }) => version)),
+    lostWriteIds: new Set(lostWrites.map(({ version }) => version)),
   };
 }
 

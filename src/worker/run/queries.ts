@@ -200,7 +200,7 @@ export class QueryRunner {
     this.report({ kind, requestId, by, direction, at, lines, fallbackTime: null });
   }
 
-  /** Reports that there is no next or previous event to step to. `end` is a time to jump to instead, or null. */
+  /** Reports that there is no next or previous event to step to. */
   private reportNoStep(
     { kind, requestId, by, direction }: Of<'step'>,
     fallbackTime: Micros | null,

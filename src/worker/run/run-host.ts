@@ -1,6 +1,6 @@
 /**
- * Simulates one run, produces its animation frames and records the user's interventions. One simulation (`shown`) is
- * displayed, while a second (`aheadSimulation`) runs ahead to save keyframes. Has no messaging or clock, so it also runs in Node.
+ * Simulates one run, produces its animation frames and records the user's interventions. One simulation is
+ * displayed, while a second runs ahead to save keyframes. Has no messaging or clock, so it also runs in Node.
  */
 import {
   isSameExceptInterventions,

@@ -83,7 +83,7 @@ function applyChange(host: RunHost, request: ChangeRequest): InterventionResult 
 function startQuery(
   ports: ServePorts,
   hosted: HostedRun,
-  { runId, query }: ToWorker & { type: 'study' },
+  { runId, query }: ToWorker & { type: 'query' },
   keepWorking: () => void,
 ): void {
   ports.loadQueryRunner((Kind) => {
@@ -149,7 +149,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       case 'watch':
         hosted.eventLog.reset();
         return host.subscribeEventLog(message.open);
-      case 'look-at':
+      case 'set-focus':
         return host.setFocus(message.focus);
       case 'inspect':
         return host.subscribeInspector(message.open);
@@ -165,7 +165,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       case 'branches':
         host.branches = message.branches;
         return;
-      case 'study':
+      case 'query':
         return startQuery(ports, hosted, message, keepWorking);
       case 'rest':
         hosted.isLookaheadStopped = true;

@@ -24,7 +24,7 @@ export interface Focus {
   /** True if the service stores no value itself, and instead runs multi-step transactions across other services. */
   readonly isFlow: boolean;
   /** True if the service transfers money from a payer to a payee, in a multi-step transaction. */
-  readonly isTransfer: boolean;
+  readonly isMoneyTransfer: boolean;
   /** True if another service, such as a card terminal, runs multi-step transactions on this key. */
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
@@ -92,7 +92,7 @@ function focusFor(services: Scenario['services'], service: string, key: Key): Fo
     isDepartureBoard: kind === 'board',
     merges: join !== 'last-writer',
     isFlow: isFlow(settings, key),
-    isTransfer: flow?.request === 'pay-to' || TRANSFERS.test(kind ?? ''),
+    isMoneyTransfer: flow?.request === 'pay-to' || TRANSFERS.test(kind ?? ''),
     isBehindFlows,
     isSumOfWrites: SUMS.test(kind ?? ''),
     hasFrontServices: isBehindFlows || kind === 'ledger' || kind === 'clearing',
@@ -121,7 +121,7 @@ const areAllWallets = ({ services }: Scenario): boolean =>
 
 /** The keys that the user can choose to view: at most one per service and kind of value (e.g. rupees). */
 export const focusOptions = (scenario: Scenario): readonly Focus[] =>
-  areAllWallets(scenario) || focusOf(scenario).isTransfer
+  areAllWallets(scenario) || focusOf(scenario).isMoneyTransfer
     ? [focusOf(scenario)]
     : allFocusOptions(scenario);
 

@@ -97,7 +97,7 @@ export function levelsOf(scenario: Scenario, mode: Mode) {
 }
 
 /**
- * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters (`of`). During joint consensus,
+ * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters. During joint consensus,
  * uses whichever of the two voter sets gives `hosts` the smaller margin of votes.
  */
 export function votesOf(

@@ -85,11 +85,11 @@ type RunRequest =
   /** Says whether the inspector is open. While it is, frames include the replicas' internal state. */
   | { readonly type: 'inspect'; readonly open: boolean }
   /** Sets the service and key that the UI displays. Does not change the run. */
-  | { readonly type: 'look-at'; readonly focus: Scenario['shown'] | null }
+  | { readonly type: 'set-focus'; readonly focus: Scenario['shown'] | null }
   /** Replaces the list of branches, after one was renamed or removed. */
   | { readonly type: 'branches'; readonly branches: readonly Branch[] }
   /** Asks for data that the current frame does not contain. A newer query of the same kind replaces this one. */
-  | { readonly type: 'study'; readonly query: RunQuery }
+  | { readonly type: 'query'; readonly query: RunQuery }
   /** `rest` suspends the run's simulation but keeps its state, `resume` continues it, and `drop` discards the run. */
   | { readonly type: 'rest' | 'resume' | 'drop' };
 
@@ -135,7 +135,7 @@ export interface Stepped {
   readonly fallbackTime: Micros | null;
 }
 
-/** The current run (`here`) compared with a branch (`there`), both at `time`. */
+/** The current run compared with a branch, both at `time`. */
 export interface Comparison extends Differences {
   readonly branch: number;
   readonly time: Micros;
@@ -171,7 +171,7 @@ export interface FrameAnswer {
   readonly packedFrame: Float64Array;
   readonly summary: RunSummary | null;
   /**
-   * Data for the event log (`feed`) and the inspector (`inspection`). Each is null unless its panel is open and the data
+   * Data for the event log and the inspector. Each is null unless its panel is open and the data
    * has changed.
    */
   readonly eventLog: readonly LogEvent[] | null;

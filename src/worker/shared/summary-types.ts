@@ -249,7 +249,7 @@ export interface TreeBlock {
   readonly height: number;
   /** The host that mined or proposed this block. */
   readonly producer: string;
-  /** The number of writes in this block. `phones` lists the user-controlled clients that sent them. */
+  /** The number of writes in this block. `userClients` lists the user-controlled clients that sent them. */
   readonly writes: number;
   readonly userClients: readonly string[];
 }

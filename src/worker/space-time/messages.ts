@@ -57,7 +57,7 @@ export type ToDiagramWorker =
   /** Sets the current run. Sent again after each intervention. */
   | { readonly kind: 'run'; readonly run: Run }
   /** Requests a diagram, replacing any unanswered request. */
-  | { readonly kind: 'look'; readonly filter: DiagramFilter }
+  | { readonly kind: 'build'; readonly filter: DiagramFilter }
   /** Requests a trace file for the interval between `from` and `until`. A Perfetto trace always starts at time 0. */
   | {
       readonly kind: 'write';
@@ -88,8 +88,8 @@ export interface DiagramNote extends NoteName {
 }
 
 /**
- * For one process (row) of the space-time diagram: `past` is the time of its last event in the selection's causal past,
- * and `future` that of its first event in the causal future. Each is null if there is no such event.
+ * For one process (row) of the space-time diagram: `pastUntil` is its last event in the selection's causal past,
+ * and `futureFrom` its first event in the causal future. Each is null if there is no such event.
  */
 export interface CausalRange {
   readonly endpoint: number;
@@ -128,13 +128,13 @@ export type MarkDetails =
 /** Counts of the messages in the diagram's time window that are not drawn, by reason. */
 export interface LeftOut {
   /** The number of messages left out because they are to or from a client that has no row in the space-time diagram. */
-  readonly people: number;
+  readonly hiddenClients: number;
   /** The number of messages that are not drawn because their message class is filtered out. */
-  readonly kinds: number;
+  readonly hiddenKinds: number;
   /** The number of messages hidden because they repeat an earlier one. */
-  readonly folded: number;
+  readonly repeats: number;
   /** Messages beyond the cap on how many are drawn. */
-  readonly many: number;
+  readonly overLimit: number;
 }
 
 export interface Diagram {
@@ -149,7 +149,7 @@ export interface Diagram {
 }
 
 export type FromDiagramWorker =
-  | { readonly kind: 'woven'; readonly diagram: Diagram }
+  | { readonly kind: 'diagram'; readonly diagram: Diagram }
   /** Progress report: the simulation has reached `time`, but not yet the requested time. */
   | { readonly kind: 'reached'; readonly time: Micros }
   | { readonly kind: 'written'; readonly text: Blob }

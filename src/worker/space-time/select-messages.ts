@@ -17,7 +17,7 @@ export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
  * Whether the diagram draws a message, or the reason why not. `not-asked` means that the user's row or operation filter
  * excludes it; such messages are not counted as omitted.
  */
-type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
+type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'overLimit'>;
 
 export interface MessageSelection {
   readonly drawn: readonly LoggedMessage[];
@@ -34,7 +34,7 @@ export function selectMessages({ messages }: Known, filter: DiagramFilter): Mess
     let answer = answerTo(loggedMessage, filter);
     if (answer === 'drawn' && filter.hidesRepeats) {
       const again = repeats.has(loggedMessage, isOwn(filter, serves) ? serves : 0);
-      if (again && id !== chosen) answer = 'folded';
+      if (again && id !== chosen) answer = 'repeats';
     }
     if (answer === 'drawn') drawn.push(loggedMessage);
     return answer;
@@ -48,14 +48,14 @@ export function selectionSince(
   { drawn, dispositions }: MessageSelection,
   from: Micros,
 ): { readonly drawn: readonly LoggedMessage[]; readonly leftOut: LeftOut } {
-  const leftOut = { people: 0, kinds: 0, folded: 0, many: 0 };
+  const leftOut = { hiddenClients: 0, hiddenKinds: 0, repeats: 0, overLimit: 0 };
   dispositions.forEach((answer, at) => {
     if (answer === 'drawn' || answer === 'not-asked' || messages[at]!.endedAt < from) return;
     leftOut[answer]++;
   });
   const all = drawn.filter(({ endedAt }) => endedAt >= from);
-  leftOut.many = Math.max(0, all.length - MOST_DRAWN);
-  return { drawn: all.slice(leftOut.many), leftOut };
+  leftOut.overLimit = Math.max(0, all.length - MOST_DRAWN);
+  return { drawn: all.slice(leftOut.overLimit), leftOut };
 }
 
 /** True if the operation's client has its own row in the diagram. Background clients have none. */
@@ -90,8 +90,8 @@ function answerTo({ flight }: LoggedMessage, filter: DiagramFilter): Answer {
   if (onlyEndpoint !== null && onlyEndpoint !== from && onlyEndpoint !== to) return 'not-asked';
   if (onlyOperation !== 0 && onlyOperation !== serves) return 'not-asked';
   const client = from < 0 ? from : to;
-  if (client < 0 && !clientIndices.includes(-1 - client)) return 'people';
-  return kinds.includes(diagramClassOf(flight)) ? 'drawn' : 'kinds';
+  if (client < 0 && !clientIndices.includes(-1 - client)) return 'hiddenClients';
+  return kinds.includes(diagramClassOf(flight)) ? 'drawn' : 'hiddenKinds';
 }
 
 /**

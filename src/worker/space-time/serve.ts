@@ -66,7 +66,7 @@ export function serveDiagramWorker(ports: DiagramWorkerPorts): (message: ToDiagr
     }
     const diagram = builder.build(asked);
     asked = null;
-    ports.post({ kind: 'woven', diagram });
+    ports.post({ kind: 'diagram', diagram });
   };
 
   const goOn = (): void => {
@@ -80,7 +80,7 @@ export function serveDiagramWorker(ports: DiagramWorkerPorts): (message: ToDiagr
       case 'run':
         ({ run } = message);
         return;
-      case 'look':
+      case 'build':
         asked = message.filter;
         goOn();
         return;

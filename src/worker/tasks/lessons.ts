@@ -7,9 +7,9 @@ const SEEDS = 20;
 const SEEDS_BUDGET = 1_200_000_000;
 
 export interface LessonReadingsInput {
-  readonly names: readonly string[];
+  readonly readingNames: readonly string[];
   readonly moment: RunMoment;
-  readonly before: RunMoment | null;
+  readonly previousMoment: RunMoment | null;
 }
 
 interface StepInput {

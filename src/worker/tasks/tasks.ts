@@ -18,8 +18,8 @@ export function createTasks() {
     ...SHARED_TASKS,
     bugSearch: searchForBug,
     experiment: measureExperiment,
-    lessonReadings: ({ names, moment, before }: LessonReadingsInput) => [
-      evaluator.read(names, moment, before),
+    lessonReadings: ({ readingNames, moment, previousMoment }: LessonReadingsInput) => [
+      evaluator.read(readingNames, moment, previousMoment),
     ],
     lessonSeeds: tryOtherSeeds,
     lessonSettings: tryAllSettings,

@@ -245,7 +245,7 @@ function pairFault(
   [from, to]: readonly [string, string],
 ): FaultCase {
   const press = kind === 'block' || kind === 'unblock' ? 'block' : 'hold';
-  const ways = { kind: how === 'one' ? ('one' as const) : ('both' as const), from, to };
+  const hostPairs = { kind: how === 'one' ? ('one' as const) : ('both' as const), from, to };
   return {
     name: `${kind} ${how}`,
     kinds: () => [kind],
@@ -259,9 +259,9 @@ function pairFault(
       await user.panel.getByRole('combobox', { name: hands.pair.to, exact: true }).selectOption(to);
       await user.press(user.button(hands.pair[press][how]));
     },
-    done: hands.done[kind]({ ways }),
-    undone: hands.undone[kind]({ ways }),
-    nothing: hands.nothing[kind]({ ways }),
+    done: hands.done[kind]({ hostPairs }),
+    undone: hands.undone[kind]({ hostPairs }),
+    nothing: hands.nothing[kind]({ hostPairs }),
   };
 }
 

@@ -124,12 +124,17 @@ async function joinedBeats(context: OpeningContext): Promise<void> {
   await test.step('agree: Asha pays 100, Ravi sees 500', async () => {
     await expectCaption(context, words.opening.agreePays({ payer: asha, amount: 100 }));
     await actions.saw?.('agree-pays');
-    await expectShown(context, 'asha', words.outcome.paid, words.outcome.left({ left: 500 }));
+    await expectShown(context, 'asha', words.outcome.paid, words.outcome.left({ remaining: 500 }));
     await expectCaption(
       context,
-      words.opening.agree({ payer: asha, amount: 100, reader: ravi, sees: 500 }),
+      words.opening.agree({ payer: asha, amount: 100, reader: ravi, valueSeen: 500 }),
     );
-    await expectShown(context, 'ravi', words.outcome.checked, words.outcome.sees({ sees: 500 }));
+    await expectShown(
+      context,
+      'ravi',
+      words.outcome.checked,
+      words.outcome.sees({ valueSeen: 500 }),
+    );
     await expectBalance(context, 'asha', 500);
     await expectBalance(context, 'ravi', 500);
     await signsShow(context, all, (host) => ({ rupees: 500, leads: host === LEADER }));
@@ -190,7 +195,7 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expectSideLabel(context, 'north', 3, null);
     await actions.saw?.('refused');
     await readOn(context);
-    await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ left: 200 }));
+    await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ remaining: 200 }));
     // Check the consistency verdict first, because on a small screen the mode selector soon takes its place.
     await expect(on.verdict(visit)).toContainText(words.verdict.fits);
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 3 }));
@@ -222,8 +227,8 @@ async function answeredBeats(context: OpeningContext): Promise<void> {
   });
   await test.step('replay: under AP, both payments are acknowledged', async () => {
     await expectCaption(context, words.opening.replay);
-    await expectShown(context, 'asha', words.outcome.paid, words.outcome.left({ left: 100 }));
-    await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ left: 200 }));
+    await expectShown(context, 'asha', words.outcome.paid, words.outcome.left({ remaining: 100 }));
+    await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ remaining: 200 }));
     await expectBalance(context, 'asha', 100);
     await expectBalance(context, 'ravi', 200);
     await actions.saw?.('replay');
@@ -237,7 +242,9 @@ async function answeredBeats(context: OpeningContext): Promise<void> {
         },
       ),
     );
-    await expect(on.verdict(visit)).toContainText(words.verdict.paidFromWhy({ had: 500, n: 2 }));
+    await expect(on.verdict(visit)).toContainText(
+      words.verdict.paidFromWhy({ startBalance: 500, n: 2 }),
+    );
     await expect(
       on.verdict(visit).getByRole('button', { name: words.verdict.seeWhy }),
     ).toBeVisible();
@@ -264,7 +271,7 @@ async function settledBeats(context: OpeningContext): Promise<void> {
   });
   await test.step('settled: the replicas converge on 200, and the payment of 400 is lost', async () => {
     const name = personName(words, 'asha');
-    await expectCaption(context, words.opening.settled({ left: 200, name, amount: 400 }));
+    await expectCaption(context, words.opening.settled({ remaining: 200, name, amount: 400 }));
     await signsShow(
       context,
       mumbai.hosts.map(({ id }) => id),

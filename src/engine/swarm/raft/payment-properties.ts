@@ -40,13 +40,13 @@ function paidOnce(simulation: Simulation): boolean {
 }
 
 /** Builds a liveness property that is checked only at the end of the run. */
-const atTheEnd = (name: string, kept: (simulation: Simulation) => boolean): SwarmProperty => ({
+const atTheEnd = (name: string, holds: (simulation: Simulation) => boolean): SwarmProperty => ({
   name,
   protocol: 'raft',
   kind: 'liveness',
   paying: true,
   given: () => true,
-  kept: ({ simulation }, { scenario }) => simulation.now < scenario.duration || kept(simulation),
+  kept: ({ simulation }, { scenario }) => simulation.now < scenario.duration || holds(simulation),
 });
 
 export const PAYMENT_PROPERTIES: readonly SwarmProperty[] = [

@@ -87,7 +87,7 @@ function blamedSince({ violations, epoch }: RunSummary): readonly number[] {
 
 export function FreshnessSection({ metricsText, summary }: MetricsSectionProps) {
   const { freshness, epoch } = summary;
-  const sinceAgreed = metricsText.sinceAgreed({ ...epoch, contradictions: epoch.violations });
+  const sinceAgreed = metricsText.sinceAgreed({ ...epoch, violationCount: epoch.violations });
   return (
     <>
       {freshness.reads > 0 && (

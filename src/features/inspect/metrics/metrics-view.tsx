@@ -31,10 +31,10 @@ function Measures({ metricsText }: { readonly metricsText: MeterMessages }) {
       metricsText,
       columns,
       bands: bandsOf(scenario, run, time),
-      clashes: violations.map((violation) => violation.time),
+      violationTimes: violations.map((violation) => violation.time),
       // `read` is the selected chart column. Clear it if the run no longer reaches that column, e.g. after a rewind.
-      read: read !== null && read < columns.elapsedCount ? read : null,
-      onRead: setRead,
+      selectedColumn: read !== null && read < columns.elapsedCount ? read : null,
+      onSelectColumn: setRead,
       operations: closedByColumn(columns, operations),
     };
   }, [metricsText, scenario, run, time, violations, operations, read]);

@@ -103,8 +103,8 @@ export function MessagesSection({ metricsText, summary }: MetricsSectionProps) {
   // The operations list shows one service and key at a time. If there are several, pass 0 to disable the link to it.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
-  const sentAll = metricsText.messagesAll({ n: sent, total: answered, each: each(sent) });
-  const sentForThem = metricsText.messagesServing({ n: serving, each: each(serving) });
+  const sentAll = metricsText.messagesAll({ n: sent, total: answered, perAnswer: each(sent) });
+  const sentForThem = metricsText.messagesServing({ n: serving, perAnswer: each(serving) });
   return (
     <>
       <Heading>{metricsText.messages}</Heading>

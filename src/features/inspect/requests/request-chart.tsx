@@ -118,7 +118,7 @@ const Bars = memo(function Bars({
   const words = useMessages();
   const leastWidth = LEAST_WIDTH[useBreakpoint('compact') ? 'compact' : 'wide'];
   // Other systems count seats or likes.
-  const isMoney = words.outcome.sees({ sees: 1 }).includes('₹');
+  const isMoney = words.outcome.sees({ valueSeen: 1 }).includes('₹');
   const bars = lane.requestIndices.map((index) => {
     const request = requests[index]!;
     const { outcome, dueAt, op } = request;

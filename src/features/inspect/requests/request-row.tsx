@@ -56,10 +56,10 @@ export function RequestDetails(props: Props & ViewProps) {
   const { client, asked, answer, outcome, finding } = useRequestText(props, 'full');
   const { requests: text } = props.text;
   const { record, dueAt, op, staleness } = props.request;
-  const saw = op.f === 'update' ? record?.seen?.data : null;
+  const valueSeen = op.f === 'update' ? record?.seen?.data : null;
   const facts = [
     `${client}: ${asked}`,
-    saw != null && words.operations.saw({ saw }),
+    valueSeen != null && words.operations.saw({ valueSeen }),
     answer,
     record?.outcome && text.took({ time: shortTime(record.finishedAt - dueAt) }),
   ];

@@ -77,8 +77,8 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
   const name = clientName(evidence, operation);
   const amount = amountAsked(operation);
   const balance = balanceInReply(operation) ?? 0;
-  if (operation.outcome === 'declined') return verdict.steps.declined({ name, left: balance });
-  if (operation.op.f === 'read') return verdict.steps.saw({ name, sees: balance });
+  if (operation.outcome === 'declined') return verdict.steps.declined({ name, remaining: balance });
+  if (operation.op.f === 'read') return verdict.steps.saw({ name, valueSeen: balance });
   if (operation.op.f === 'update' && operation.op.change.kind === 'pay')
     return verdict.steps.paid({ name, amount });
   return `${name}: ${operation.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;
@@ -87,6 +87,6 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
 /** For a successful update, describes the balance that is left. Null for any other operation. */
 function leftText({ outcome }: Messages, operation: OperationRecord): string | null {
   if (operation.op.f !== 'update' || operation.outcome !== 'ok') return null;
-  const left = balanceInReply(operation);
-  return left === null ? null : outcome.left({ left });
+  const remaining = balanceInReply(operation);
+  return remaining === null ? null : outcome.left({ remaining });
 }

@@ -68,7 +68,7 @@ export function watchConsistency(
   };
   const startWorker = (died: () => void): ReturnType<CheckerSlot['startWorker']> =>
     slot.startWorker((message) => {
-      if (message.kind !== 'promises' || !asked) return;
+      if (message.kind !== 'report' || !asked) return;
       onReport({ operations: asked.operations, at, report: message.report });
       const tookMs = performance.now() - askedMs;
       rest = setTimeout(goOn, Math.max(REST_MS, REST_TIMES * tookMs));
@@ -91,7 +91,7 @@ export function watchConsistency(
     const send = ask;
     void sendOperations(send, known, now.operations).then(() => {
       askedMs = performance.now();
-      send({ kind: 'climb', convergence: now.convergence, scenario: now.scenario });
+      send({ kind: 'check-models', convergence: now.convergence, scenario: now.scenario });
     });
   };
   const unsubscribe = app.store.subscribe(checkIfChanged);

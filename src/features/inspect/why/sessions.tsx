@@ -30,8 +30,8 @@ function useFocusIfRequested() {
   const { screen } = useShell();
   const place = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (screen.getState().section !== 'promises') return;
-    screen.setState({ section: 'none' });
+    if (screen.getState().sectionToReveal !== 'session-guarantees') return;
+    screen.setState({ sectionToReveal: 'none' });
     place.current?.focus();
     place.current?.scrollIntoView({ block: 'start' });
   }, [screen]);
@@ -156,7 +156,8 @@ function Evidence({
       {metricsText.evidence[first.guarantee]({
         who,
         at: first.time,
-        shown: shown == null ? metricsText.nothing : evidence.words.outcome.sees({ sees: shown }),
+        shown:
+          shown == null ? metricsText.nothing : evidence.words.outcome.sees({ valueSeen: shown }),
         other: other ? clientName(evidence, other) : who,
       })}{' '}
       <OperationsLink count={ids.length} ids={() => ids}>

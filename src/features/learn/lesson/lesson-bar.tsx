@@ -16,7 +16,7 @@ import { isInputLocked } from '../../../app/player/guided.ts';
 interface MainButton {
   readonly label: string;
   /** Set if the button skips something that the learner was asked to do. */
-  readonly skips?: true;
+  readonly skipsTask?: true;
 }
 
 function mainButtonOf(
@@ -28,12 +28,12 @@ function mainButtonOf(
   const { lesson, phase, chosenOption } = progress;
   const step = stepOf(progress);
   if (!lesson || !step || progress.refusalReason) return { label: text.lesson.leave };
-  if (phase === 'playing') return { label: text.lesson.skip, skips: true };
+  if (phase === 'playing') return { label: text.lesson.skip, skipsTask: true };
   if (phase === 'waiting') {
-    if (step.bet && chosenOption === null) return { label: text.bet.justShow, skips: true };
+    if (step.bet && chosenOption === null) return { label: text.bet.justShow, skipsTask: true };
     return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
   }
-  if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skips: true };
+  if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skipsTask: true };
   const next = stopBeside({ lesson, step: progress.step }, progress.talkMinutes, 1);
   if (next) return { label: next.lesson === lesson ? words.buttons.next : text.lesson.next };
   if (closingPanel(lesson, progress.talkMinutes) === 'recap') return { label: text.recap.title };
@@ -65,7 +65,7 @@ export function LessonBar() {
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
   // Split the title at the colon; narrow screens show only the first part.
   const [term, gloss] = lesson ? titleOf(context, lesson).split(/(?=: )(.*)/s) : [];
-  const { label, skips } = mainButtonOf(context, progress, scenario);
+  const { label, skipsTask } = mainButtonOf(context, progress, scenario);
   return (
     <footer className="bar lesson-bar" aria-label={words.bar.label} data-free={isFree}>
       {lesson && part && (
@@ -94,9 +94,9 @@ export function LessonBar() {
       <button
         ref={button}
         type="button"
-        className={skips ? 'button quiet lesson-on' : 'button lesson-on'}
+        className={skipsTask ? 'button quiet lesson-on' : 'button lesson-on'}
         // The first click of a double click may turn this button into Skip; the second must not trigger that.
-        onClick={({ detail }) => (detail < 2 || !skips) && player.next()}
+        onClick={({ detail }) => (detail < 2 || !skipsTask) && player.next()}
       >
         {label}
       </button>

@@ -79,8 +79,8 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
           yes ? words.outcome.paid : messages.refuses,
         )}
       {exercise &&
-        row('tells', messages.tells(asker), (sees) =>
-          sees === null ? messages.refuses : words.outcome.sees({ sees }),
+        row('tells', messages.tells(asker), (valueSeen) =>
+          valueSeen === null ? messages.refuses : words.outcome.sees({ valueSeen }),
         )}
       <div aria-live="polite" aria-atomic="true">
         <div className="lesson-worlds" hidden={!exercise}>

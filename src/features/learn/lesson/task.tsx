@@ -133,7 +133,7 @@ function TaskStatus({ textContext, progress }: StepProps) {
   const actions = useActions();
   const { solution, latestJudgement, settingsOutcomes } = progress;
   const foul = latestJudgement?.conduct.foul;
-  const solve = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
+  const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
     <output className="lesson-standing" data-solved={solution !== null}>
       {solution && (
@@ -148,7 +148,7 @@ function TaskStatus({ textContext, progress }: StepProps) {
       {!solution &&
         !foul &&
         isSpaceTried(progress) &&
-        text.tried({ n: settingsOutcomes!.length, solve })}
+        text.tried({ n: settingsOutcomes!.length, solvingCount })}
     </output>
   );
 }

@@ -34,11 +34,11 @@ export function CellsPanel() {
     settings
       .map(({ value }, index) => `${labelOf(space[index]!.say)}\u00a0${labelOf(value)}`)
       .join(' ');
-  const solve = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
+  const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
     <Panel title={text.allSettings}>
       <output className="panel-lead">
-        {isSpaceTried(progress) && text.tried({ n: settingsOutcomes!.length, solve })}
+        {isSpaceTried(progress) && text.tried({ n: settingsOutcomes!.length, solvingCount })}
       </output>
       <p className="second">{text.cells}</p>
       <ol className="learn-goals">

@@ -114,7 +114,10 @@ function AntiEntropyControl({ tuner }: { readonly tuner: Tuner }) {
       field="dynamo.antiEntropyInterval"
       label={text.compare}
       term={text.compareTerm}
-      options={offered.map((every) => [every, every === 0 ? text.never : text.every({ every })])}
+      options={offered.map((interval) => [
+        interval,
+        interval === 0 ? text.never : text.every({ interval }),
+      ])}
     />
   );
 }

@@ -16,5 +16,5 @@ export function OriginNote({
   if (origin === 'rule') return null;
   const modeDefaults = quorumSettingText(text, field, tunable.modeDefaults);
   const sentences = { hand: text.byHand, service: text.byService, shipped: text.asShipped };
-  return <p className="origin second">{sentences[origin]({ own: modeDefaults })}</p>;
+  return <p className="origin second">{sentences[origin]({ defaultValue: modeDefaults })}</p>;
 }

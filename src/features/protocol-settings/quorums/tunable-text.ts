@@ -119,7 +119,7 @@ export function quorumSettingText(
     case 'dynamo.hintedHandoff':
       return values[field] ? text.on : text.off;
     case 'dynamo.antiEntropyInterval':
-      return values[field] === 0 ? text.never : text.every({ every: values[field] });
+      return values[field] === 0 ? text.never : text.every({ interval: values[field] });
     case 'dynamo.stamp':
       return text.stamps[values[field]];
   }

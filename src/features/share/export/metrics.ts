@@ -109,7 +109,7 @@ function meterRows({ words, metricsText, state }: MetricsExportSource): readonly
       epoch.violations,
       null,
       '',
-      metricsText.sinceAgreed({ ...epoch, contradictions: epoch.violations }),
+      metricsText.sinceAgreed({ ...epoch, violationCount: epoch.violations }),
     ],
     [
       'fresh',
@@ -178,7 +178,7 @@ function replicaRows({
     ['hints', hints.reduce((sum, { count }) => sum + count, 0), null, '', metricsText.hintsTerm],
     [
       'convergedAfterMs',
-      healed.kind === 'converged' ? inMs(healed.took) : null,
+      healed.kind === 'converged' ? inMs(healed.duration) : null,
       null,
       'ms',
       metricsText.healedTerm,
@@ -232,21 +232,21 @@ export function bySecond(
     columns,
     answeredRows(words, { scenario, summary: { ...summary, cutSince: null } }),
   );
-  const { half, most } = latencySeries(columns, operations);
-  const { behind, keys } = divergenceSeries(columns, samples);
-  const { sent, serving, died } = messagesOf(columns, samples);
+  const { p50, p99 } = latencySeries(columns, operations);
+  const { replicasBehind, divergedKeys } = divergenceSeries(columns, samples);
+  const { sent, serving, dropped } = messagesOf(columns, samples);
   const series = [
     ...strips.flatMap(({ name, answered, closed }) => [
       { head: text.keep.answeredAt({ place: name }), values: answered },
       { head: text.keep.askedAt({ place: name }), values: closed },
     ]),
-    { head: `${charts.half} (ms)`, values: half.map(inMs) },
-    { head: `${charts.most} (ms)`, values: most.map(inMs) },
-    { head: charts.replicas, values: behind },
-    { head: charts.records, values: keys },
+    { head: `${charts.half} (ms)`, values: p50.map(inMs) },
+    { head: `${charts.most} (ms)`, values: p99.map(inMs) },
+    { head: charts.replicas, values: replicasBehind },
+    { head: charts.records, values: divergedKeys },
     { head: charts.sent, values: sent },
     { head: charts.serving, values: serving },
-    { head: charts.died, values: died },
+    { head: charts.died, values: dropped },
   ];
   return [
     [`${charts.when} (s)`, ...series.map(({ head }) => head)],

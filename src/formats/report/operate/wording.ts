@@ -63,10 +63,10 @@ export function suspicionText(
   { observer: host, suspectedHosts }: HostSuspicion,
 ): string {
   const { monitor } = w.messages;
-  const by = w.name('place', host);
+  const observer = w.name('place', host);
   return suspectedHosts.length === 0
-    ? monitor.noMajority({ by })
-    : monitor.suspects({ by, of: namesOf(w, 'place', suspectedHosts) });
+    ? monitor.noMajority({ observer })
+    : monitor.suspects({ observer, suspect: namesOf(w, 'place', suspectedHosts) });
 }
 
 /**

@@ -109,12 +109,14 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'Looking up …',
       paid: 'Done',
-      left: (p) => `now ${formatAmount(p.left)}`,
+      left: (p) => `now ${formatAmount(p.remaining)}`,
       checked: 'Looked up',
-      sees: (p) => (name === 'platform' && p.sees === 0 ? 'not yet' : mapLabel(p.sees)),
+      sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'not yet' : mapLabel(p.valueSeen)),
       failedPay: 'nothing was changed',
       onlyLeft: (p) =>
-        p.asked <= p.left ? 'not so many to sell here' : `only ${formatAmount(p.left)} left`,
+        p.asked <= p.remaining
+          ? 'not so many to sell here'
+          : `only ${formatAmount(p.remaining)} left`,
     },
     verdict: {
       notKnownWhy: (p) => `${plural(p.pending, changeSingular, changePlural)} still pending`,
@@ -123,27 +125,28 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
           ? `${name === 'likes' ? `${count(p.sold)} people liked it` : `${count(p.sold)} were added`}, and the count went up by 1.`
           : `${formatAmount(p.sold)} promised, there ${p.available === 1 ? 'was' : 'were'} ${count(p.available)}.`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'Both' : `All ${p.n}`} ${changePlural} started from the same ${formatAmount(p.had)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order explains that.`,
+        `${p.n === 2 ? 'Both' : `All ${p.n}`} ${changePlural} started from the same ${formatAmount(p.startBalance)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order explains that.`,
       several: (p) =>
-        `${inWords(p.n)} ${changePlural} started from the same ${formatAmount(p.had)}; all were told yes.`,
+        `${inWords(p.n)} ${changePlural} started from the same ${formatAmount(p.startBalance)}; all were told yes.`,
       double: (p) =>
-        `${p.a} and ${p.b} both started from the same ${formatAmount(p.had)}; both were told yes.`,
+        `${p.a} and ${p.b} both started from the same ${formatAmount(p.startBalance)}; both were told yes.`,
       doubleSame: (p) =>
-        `${p.a} started twice from the same ${formatAmount(p.had)}; both were told yes.`,
+        `${p.a} started twice from the same ${formatAmount(p.startBalance)}; both were told yes.`,
       stale: (p) =>
-        `${p.b} was told ${formatAmount(p.shown)}, ${duration(p.after)} after ${p.a} had made it ${formatAmount(p.made)}.`,
+        `${p.b} was told ${formatAmount(p.valueShown)}, ${duration(p.after)} after ${p.a} had made it ${formatAmount(p.valueWritten)}.`,
       backwards: (p) =>
-        `${p.b} was told ${formatAmount(p.saw)}, later the older ${formatAmount(p.later)}.`,
+        `${p.b} was told ${formatAmount(p.valueSeen)}, later the older ${formatAmount(p.laterValue)}.`,
       backwardsTwo: (p) =>
-        `${p.b} was told ${formatAmount(p.later)} after ${p.a} had been told ${formatAmount(p.saw)}.`,
+        `${p.b} was told ${formatAmount(p.laterValue)} after ${p.a} had been told ${formatAmount(p.valueSeen)}.`,
       own: (p) => `${p.a} wrote, then read: the write was missing.`,
       lost: (p) =>
         `${it.changeByAuthor({ who: p.a, amount: p.amount })} (${formatAmount(p.amount)}) was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
-      thinAir: (p) => `${p.b} was told ${formatAmount(p.shown)}, which nobody had ever written.`,
+      thinAir: (p) =>
+        `${p.b} was told ${formatAmount(p.valueShown)}, which nobody had ever written.`,
       steps: {
         paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
-        saw: (p) => `${p.name} was told ${formatAmount(p.sees)}`,
-        declined: (p) => `${p.name} found only ${formatAmount(p.left)}`,
+        saw: (p) => `${p.name} was told ${formatAmount(p.valueSeen)}`,
+        declined: (p) => `${p.name} found only ${formatAmount(p.remaining)}`,
       },
     },
     operations: {
@@ -151,7 +154,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       add: (p) => it.infinitive('add', p.amount),
       write: (p) => it.infinitive('write', p.amount),
       check: 'read',
-      saw: (p) => `started from ${formatAmount(p.saw)}`,
+      saw: (p) => `started from ${formatAmount(p.valueSeen)}`,
     },
     notices: { busy: 'One thing at a time: this phone still waits for its answer.' },
     undone: {

@@ -107,12 +107,12 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'Poocha …',
       paid: 'Ho gaya',
-      left: (p) => `ab ${formatAmount(p.left)}`,
+      left: (p) => `ab ${formatAmount(p.remaining)}`,
       checked: 'Dekha',
-      sees: (p) => (name === 'platform' && p.sees === 0 ? 'abhi nahi' : mapLabel(p.sees)),
+      sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'abhi nahi' : mapLabel(p.valueSeen)),
       failedPay: 'kuch nahi badla',
       onlyLeft: (p) =>
-        p.asked <= p.left ? 'yahan itni seats nahi' : `sirf ${formatAmount(p.left)}`,
+        p.asked <= p.remaining ? 'yahan itni seats nahi' : `sirf ${formatAmount(p.remaining)}`,
     },
     verdict: {
       notKnownWhy: (p) => `${plural(p.pending, changeSingular, changePlural)} abhi pending`,
@@ -121,27 +121,28 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
           ? `${name === 'likes' ? `${count(p.sold)} logon ne like kiya` : `${count(p.sold)} jode gaye`}, count 1 hi badha.`
           : `${formatAmount(p.sold)} biki, jabki sirf ${count(p.available)} thi.`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} ${changePlural} ek hi value se shuru hue (${formatAmount(p.had)}), aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
+        `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} ${changePlural} ek hi value se shuru hue (${formatAmount(p.startBalance)}), aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
       several: (p) =>
-        `${p.n} ${changePlural} ek hi value se shuru hue (${formatAmount(p.had)}); sabko haan mili.`,
+        `${p.n} ${changePlural} ek hi value se shuru hue (${formatAmount(p.startBalance)}); sabko haan mili.`,
       double: (p) =>
-        `${p.a} aur ${p.b}, dono ek hi value se aage badhe (${formatAmount(p.had)}); dono ko haan mili.`,
-      doubleSame: (p) => `${p.a} ko ek hi value se (${formatAmount(p.had)}) do baar haan mili.`,
+        `${p.a} aur ${p.b}, dono ek hi value se aage badhe (${formatAmount(p.startBalance)}); dono ko haan mili.`,
+      doubleSame: (p) =>
+        `${p.a} ko ek hi value se (${formatAmount(p.startBalance)}) do baar haan mili.`,
       stale: (p) =>
-        `${p.b} ko bataya gaya: ${formatAmount(p.shown)}. ${duration(p.after)} pehle ${p.a} ne usko ${formatAmount(p.made)} kar diya tha.`,
+        `${p.b} ko bataya gaya: ${formatAmount(p.valueShown)}. ${duration(p.after)} pehle ${p.a} ne usko ${formatAmount(p.valueWritten)} kar diya tha.`,
       backwards: (p) =>
-        `${p.b} ko bataya gaya: ${formatAmount(p.saw)}, baad mein purana: ${formatAmount(p.later)}.`,
+        `${p.b} ko bataya gaya: ${formatAmount(p.valueSeen)}, baad mein purana: ${formatAmount(p.laterValue)}.`,
       backwardsTwo: (p) =>
-        `${p.a} ko ${formatAmount(p.saw)} bataya gaya, uske baad ${p.b} ko purana: ${formatAmount(p.later)}.`,
+        `${p.a} ko ${formatAmount(p.valueSeen)} bataya gaya, uske baad ${p.b} ko purana: ${formatAmount(p.laterValue)}.`,
       own: (p) => `${p.a} ne write kiya, phir read: apna hi write nahi dikha.`,
       lost: (p) =>
         `${p.a} ka ${it.changeName('write', p.amount)} confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica par nahi hai.`,
       thinAir: (p) =>
-        `${p.b} ko ${formatAmount(p.shown)} bataya gaya, jo kisi ne kabhi likha hi nahi.`,
+        `${p.b} ko ${formatAmount(p.valueShown)} bataya gaya, jo kisi ne kabhi likha hi nahi.`,
       steps: {
         paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
-        saw: (p) => `${p.name} ko bataya gaya: ${formatAmount(p.sees)}`,
-        declined: (p) => `${p.name} ke liye sirf ${formatAmount(p.left)}`,
+        saw: (p) => `${p.name} ko bataya gaya: ${formatAmount(p.valueSeen)}`,
+        declined: (p) => `${p.name} ke liye sirf ${formatAmount(p.remaining)}`,
       },
     },
     operations: {
@@ -149,7 +150,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       add: (p) => it.changeName('add', p.amount),
       write: (p) => it.changeName('write', p.amount),
       check: 'read',
-      saw: (p) => `${formatAmount(p.saw)} se shuru`,
+      saw: (p) => `${formatAmount(p.valueSeen)} se shuru`,
     },
     notices: { busy: 'Ek baar mein ek kaam: yeh phone abhi jawab ka intezaar kar raha hai.' },
     undone: {

@@ -106,11 +106,12 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'पूछा …',
       paid: 'हो गया',
-      left: (p) => `अब ${formatAmount(p.left)}`,
+      left: (p) => `अब ${formatAmount(p.remaining)}`,
       checked: 'देखा',
-      sees: (p) => (name === 'platform' && p.sees === 0 ? 'अभी नहीं' : mapLabel(p.sees)),
+      sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'अभी नहीं' : mapLabel(p.valueSeen)),
       failedPay: 'कुछ नहीं बदला',
-      onlyLeft: (p) => (p.asked <= p.left ? 'यहाँ इतनी सीटें नहीं' : `सिर्फ़ ${formatAmount(p.left)}`),
+      onlyLeft: (p) =>
+        p.asked <= p.remaining ? 'यहाँ इतनी सीटें नहीं' : `सिर्फ़ ${formatAmount(p.remaining)}`,
     },
     verdict: {
       notKnownWhy: (p) => `${count(p.pending)} ${changeSingular} अभी पेंडिंग`,
@@ -119,26 +120,27 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
           ? `${name === 'likes' ? `${count(p.sold)} लोगों ने लाइक किया` : `${count(p.sold)} जोड़े गए`}, गिनती 1 ही बढ़ी।`
           : `${formatAmount(p.sold)} बिकीं, जबकि सिर्फ़ ${count(p.available)} थीं।`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'दोनों' : `सारे ${p.n}`} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.had)}), और ${p.n === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
+        `${p.n === 2 ? 'दोनों' : `सारे ${p.n}`} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.startBalance)}), और ${p.n === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
       several: (p) =>
-        `${p.n} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.had)}); सबको हाँ मिली।`,
+        `${p.n} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.startBalance)}); सबको हाँ मिली।`,
       double: (p) =>
-        `${p.a} और ${p.b}, दोनों एक ही वैल्यू से आगे बढ़े (${formatAmount(p.had)}); दोनों को हाँ मिली।`,
-      doubleSame: (p) => `${p.a} को एक ही वैल्यू से (${formatAmount(p.had)}) दो बार हाँ मिली।`,
+        `${p.a} और ${p.b}, दोनों एक ही वैल्यू से आगे बढ़े (${formatAmount(p.startBalance)}); दोनों को हाँ मिली।`,
+      doubleSame: (p) => `${p.a} को एक ही वैल्यू से (${formatAmount(p.startBalance)}) दो बार हाँ मिली।`,
       stale: (p) =>
-        `${p.b} को बताया गया: ${formatAmount(p.shown)}। ${duration(p.after)} पहले ${p.a} ने उसे ${formatAmount(p.made)} कर दिया था।`,
+        `${p.b} को बताया गया: ${formatAmount(p.valueShown)}। ${duration(p.after)} पहले ${p.a} ने उसे ${formatAmount(p.valueWritten)} कर दिया था।`,
       backwards: (p) =>
-        `${p.b} को बताया गया: ${formatAmount(p.saw)}, बाद में पुराना: ${formatAmount(p.later)}।`,
+        `${p.b} को बताया गया: ${formatAmount(p.valueSeen)}, बाद में पुराना: ${formatAmount(p.laterValue)}।`,
       backwardsTwo: (p) =>
-        `${p.a} को ${formatAmount(p.saw)} बताया गया, उसके बाद ${p.b} को पुराना: ${formatAmount(p.later)}।`,
+        `${p.a} को ${formatAmount(p.valueSeen)} बताया गया, उसके बाद ${p.b} को पुराना: ${formatAmount(p.laterValue)}।`,
       own: (p) => `${p.a} ने write किया, फिर read: अपना ही write नहीं दिखा।`,
       lost: (p) =>
         `${p.a} का ${it.changeName('write', p.amount)} कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica पर नहीं है।`,
-      thinAir: (p) => `${p.b} को ${formatAmount(p.shown)} बताया गया, जो किसी ने कभी लिखा ही नहीं।`,
+      thinAir: (p) =>
+        `${p.b} को ${formatAmount(p.valueShown)} बताया गया, जो किसी ने कभी लिखा ही नहीं।`,
       steps: {
         paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
-        saw: (p) => `${p.name} को बताया गया: ${formatAmount(p.sees)}`,
-        declined: (p) => `${p.name} के लिए सिर्फ़ ${formatAmount(p.left)}`,
+        saw: (p) => `${p.name} को बताया गया: ${formatAmount(p.valueSeen)}`,
+        declined: (p) => `${p.name} के लिए सिर्फ़ ${formatAmount(p.remaining)}`,
       },
     },
     operations: {
@@ -146,7 +148,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
       add: (p) => it.changeName('add', p.amount),
       write: (p) => it.changeName('write', p.amount),
       check: 'read',
-      saw: (p) => `${formatAmount(p.saw)} से शुरू`,
+      saw: (p) => `${formatAmount(p.valueSeen)} से शुरू`,
     },
     notices: { busy: 'एक बार में एक काम: यह फ़ोन अभी जवाब का इंतज़ार कर रहा है।' },
     undone: {

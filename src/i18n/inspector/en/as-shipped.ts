@@ -50,8 +50,8 @@ export const asShipped = {
     retries: 'A retried write',
   },
   values: {
-    election: (p: { min: number; max: number; beat: number }) =>
-      `${span(p.min, p.max)}; ${duration(p.beat)}`,
+    election: (p: { min: number; max: number; heartbeat: number }) =>
+      `${span(p.min, p.max)}; ${duration(p.heartbeat)}`,
     reads: {
       'read-index': 'the leader',
       lease: 'the leader, under a lease',
@@ -75,13 +75,14 @@ export const asShipped = {
     },
     log: (p: { after: number }) => (p.after === 0 ? 'at once' : `within ${duration(p.after)}`),
     stamp: { coordinator: 'the coordinator’s', client: 'the client’s' },
-    trees: (p: { every: number }) => (p.every === 0 ? 'manually' : `every ${duration(p.every)}`),
+    trees: (p: { interval: number }) =>
+      p.interval === 0 ? 'manually' : `every ${duration(p.interval)}`,
     backoff: (p: { most: number | undefined }) =>
       p.most === undefined ? 'exponential' : `0 to ${duration(p.most)}`,
     partialAccept: { retry: 'tries again', unknown: 'outcome unknown' },
     hints: {
-      return: (p: { every: number }) => `once it is back; again after ${duration(p.every)}`,
-      interval: (p: { every: number }) => `every ${duration(p.every)}`,
+      return: (p: { interval: number }) => `once it is back; again after ${duration(p.interval)}`,
+      interval: (p: { interval: number }) => `every ${duration(p.interval)}`,
     },
     retries: { ours: 'applied once', shipped: 'applied again' },
   },

@@ -153,10 +153,10 @@ const written = (nouns: ValueNounsEn) => ({
         undo: 'roll back',
         other: 'do its part',
       },
-      asks: (p: Calling & { act: string }) =>
-        `${p.place} asks ${p.other} to ${p.act}, for ${p.what}.`,
-      again: (p: Calling & { act: string }) =>
-        `${p.place} asks ${p.other} again, with the same idempotency key, to ${p.act}, for ${p.what}.`,
+      asks: (p: Calling & { action: string }) =>
+        `${p.place} asks ${p.other} to ${p.action}, for ${p.what}.`,
+      again: (p: Calling & { action: string }) =>
+        `${p.place} asks ${p.other} again, with the same idempotency key, to ${p.action}, for ${p.what}.`,
       yes: (p: Calling) => `${p.other} says yes to ${p.place}, about ${p.what}.`,
       no: (p: Calling) => `${p.other} says no to ${p.place}, about ${p.what}.`,
       silent: (p: Calling) =>

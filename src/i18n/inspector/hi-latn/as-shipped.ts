@@ -44,7 +44,7 @@ export const asShipped: AsShippedWords = {
     retries: 'Retry kiya gaya write',
   },
   values: {
-    election: (p) => `${span(p.min, p.max)}; ${duration(p.beat)}`,
+    election: (p) => `${span(p.min, p.max)}; ${duration(p.heartbeat)}`,
     reads: {
       'read-index': 'leader',
       lease: 'leader, lease se',
@@ -68,12 +68,12 @@ export const asShipped: AsShippedWords = {
     },
     log: (p) => (p.after === 0 ? 'turant' : `${duration(p.after)} tak mein`),
     stamp: { coordinator: 'coordinator ki', client: 'client ki' },
-    trees: (p) => (p.every === 0 ? 'koi chalaye tab' : `har ${duration(p.every)}`),
+    trees: (p) => (p.interval === 0 ? 'koi chalaye tab' : `har ${duration(p.interval)}`),
     backoff: (p) => (p.most === undefined ? 'exponential' : `0 se ${duration(p.most)}`),
     partialAccept: { retry: 'phir koshish', unknown: 'nateeja pata nahi' },
     hints: {
-      return: (p) => `lautte hi; phir ${duration(p.every)} baad`,
-      interval: (p) => `har ${duration(p.every)}`,
+      return: (p) => `lautte hi; phir ${duration(p.interval)} baad`,
+      interval: (p) => `har ${duration(p.interval)}`,
     },
     retries: { ours: 'ek hi baar hota hai', shipped: 'phir se hota hai' },
   },

@@ -129,9 +129,9 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
         undo: 'rollback kijiye',
         other: 'apna hissa kijiye',
       },
-      asks: (p) => `${p.place} ${p.other} se kehta hai, “${p.act}”: ${p.what}.`,
+      asks: (p) => `${p.place} ${p.other} se kehta hai, “${p.action}”: ${p.what}.`,
       again: (p) =>
-        `${p.place} usi idempotency key ke saath ${p.other} se phir kehta hai, “${p.act}”: ${p.what}.`,
+        `${p.place} usi idempotency key ke saath ${p.other} se phir kehta hai, “${p.action}”: ${p.what}.`,
       yes: (p) => `${p.place} ko ${p.other} se haan mili: ${p.what}.`,
       no: (p) => `${p.place} ko ${p.other} se na mili: ${p.what}.`,
       silent: (p) =>

@@ -44,7 +44,7 @@ export const asShipped: AsShippedWords = {
     retries: 'Retry किया गया write',
   },
   values: {
-    election: (p) => `${span(p.min, p.max)}; ${duration(p.beat)}`,
+    election: (p) => `${span(p.min, p.max)}; ${duration(p.heartbeat)}`,
     reads: {
       'read-index': 'leader',
       lease: 'leader, lease से',
@@ -68,12 +68,12 @@ export const asShipped: AsShippedWords = {
     },
     log: (p) => (p.after === 0 ? 'तुरंत' : `${duration(p.after)} के अंदर`),
     stamp: { coordinator: 'coordinator की', client: 'क्लाइंट की' },
-    trees: (p) => (p.every === 0 ? 'कोई चलाए तब' : `हर ${duration(p.every)}`),
+    trees: (p) => (p.interval === 0 ? 'कोई चलाए तब' : `हर ${duration(p.interval)}`),
     backoff: (p) => (p.most === undefined ? 'exponential' : `0 से ${duration(p.most)}`),
     partialAccept: { retry: 'फिर कोशिश', unknown: 'नतीजा पता नहीं' },
     hints: {
-      return: (p) => `लौटते ही; फिर ${duration(p.every)} बाद`,
-      interval: (p) => `हर ${duration(p.every)}`,
+      return: (p) => `लौटते ही; फिर ${duration(p.interval)} बाद`,
+      interval: (p) => `हर ${duration(p.interval)}`,
     },
     retries: { ours: 'एक ही बार होता है', shipped: 'फिर से होता है' },
   },

@@ -122,9 +122,9 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
         undo: 'rollback कीजिए',
         other: 'अपना हिस्सा कीजिए',
       },
-      asks: (p) => `${p.place} ${p.other} से कहता है, “${p.act}”: ${p.what}।`,
+      asks: (p) => `${p.place} ${p.other} से कहता है, “${p.action}”: ${p.what}।`,
       again: (p) =>
-        `${p.place} उसी idempotency key के साथ ${p.other} से फिर कहता है, “${p.act}”: ${p.what}।`,
+        `${p.place} उसी idempotency key के साथ ${p.other} से फिर कहता है, “${p.action}”: ${p.what}।`,
       yes: (p) => `${p.place} को ${p.other} से हाँ मिली: ${p.what}।`,
       no: (p) => `${p.place} को ${p.other} से ना मिली: ${p.what}।`,
       silent: (p) => `${p.place} को ${p.other} से जवाब नहीं मिला, इसलिए नतीजा पता नहीं: ${p.what}।`,

@@ -33,11 +33,11 @@ export const en = {
     checking: 'Checking …',
     sent: 'waiting for an answer',
     paid: 'Paid',
-    left: (p: { left: number }) => `${rupees(p.left)} left`,
+    left: (p: { remaining: number }) => `${rupees(p.remaining)} left`,
     added: (p: { item: string }) => `added ${p.item}`,
     removed: (p: { item: string }) => `removed ${p.item}`,
     checked: 'Checked',
-    sees: (p: { sees: number }) => rupees(p.sees),
+    sees: (p: { valueSeen: number }) => rupees(p.valueSeen),
     failed: 'Failed',
     failedPay: 'nothing was paid',
     'partition-limit': 'at the partition limit',
@@ -50,7 +50,7 @@ export const en = {
      * Explains why a request for the amount `asked` was declined. `left` can exceed `asked` under escrow, where each
      * replica may sell only its own share of the stock.
      */
-    onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
+    onlyLeft: (p: { remaining: number; asked: number }) => `only ${rupees(p.remaining)} left`,
     undone: 'Undone',
     wasConfirmed: 'had been confirmed',
     pending: 'Pending',
@@ -70,36 +70,37 @@ export const en = {
     contradicts: 'Violation: no single order explains this.',
     paidFrom: (p: { sold: number; available: number }) =>
       `${rupees(p.sold)} was paid from ${rupees(p.available)}.`,
-    paidFromWhy: (p: { had: number; n: number }) =>
-      `${p.n === 2 ? 'Both' : `All ${p.n}`} payments started from the same ${rupees(p.had)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order of payments explains that.`,
-    several: (p: { n: number; had: number }) =>
-      `${inWords(p.n)} payments started from the same ${rupees(p.had)}; all were told yes.`,
-    double: (p: { a: string; b: string; had: number }) =>
-      `${p.a} and ${p.b} both paid from the same ${rupees(p.had)}; both were told yes.`,
-    doubleSame: (p: { a: string; had: number }) =>
-      `${p.a} paid twice from the same ${rupees(p.had)}; both were told yes.`,
-    stale: (p: { b: string; shown: number; after: number; a: string; made: number }) =>
-      `${p.b} was shown ${rupees(p.shown)}, ${duration(p.after)} after ${p.a}’s payment made it ${rupees(p.made)}.`,
-    backwards: (p: { b: string; saw: number; later: number }) =>
-      `${p.b} saw ${rupees(p.saw)}, later the older ${rupees(p.later)}.`,
-    backwardsTwo: (p: { a: string; saw: number; b: string; later: number }) =>
-      `${p.a} saw ${rupees(p.saw)}, later ${p.b} saw the older ${rupees(p.later)}.`,
+    paidFromWhy: (p: { startBalance: number; n: number }) =>
+      `${p.n === 2 ? 'Both' : `All ${p.n}`} payments started from the same ${rupees(p.startBalance)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order of payments explains that.`,
+    several: (p: { n: number; startBalance: number }) =>
+      `${inWords(p.n)} payments started from the same ${rupees(p.startBalance)}; all were told yes.`,
+    double: (p: { a: string; b: string; startBalance: number }) =>
+      `${p.a} and ${p.b} both paid from the same ${rupees(p.startBalance)}; both were told yes.`,
+    doubleSame: (p: { a: string; startBalance: number }) =>
+      `${p.a} paid twice from the same ${rupees(p.startBalance)}; both were told yes.`,
+    stale: (p: { b: string; valueShown: number; after: number; a: string; valueWritten: number }) =>
+      `${p.b} was shown ${rupees(p.valueShown)}, ${duration(p.after)} after ${p.a}’s payment made it ${rupees(p.valueWritten)}.`,
+    backwards: (p: { b: string; valueSeen: number; laterValue: number }) =>
+      `${p.b} saw ${rupees(p.valueSeen)}, later the older ${rupees(p.laterValue)}.`,
+    backwardsTwo: (p: { a: string; valueSeen: number; b: string; laterValue: number }) =>
+      `${p.a} saw ${rupees(p.valueSeen)}, later ${p.b} saw the older ${rupees(p.laterValue)}.`,
     own: (p: { a: string }) => `${p.a} paid, looked again: the payment was gone.`,
     lost: (p: { a: string; amount: number; repaired: boolean }) =>
       `${p.a}’s ${rupees(p.amount)} was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
-    thinAir: (p: { b: string; shown: number }) =>
-      `${p.b} was shown ${rupees(p.shown)}, a number nobody had made.`,
+    thinAir: (p: { b: string; valueShown: number }) =>
+      `${p.b} was shown ${rupees(p.valueShown)}, a number nobody had made.`,
     order: (p: { b: string }) => `No order of the answers explains what ${p.b} was told.`,
     nowAgree: (p: { since: number }) => `Now: the replicas agree again since ${moment(p.since)}.`,
     nowAgreeShort: 'Now: the replicas agree.',
     nowDiffer: 'Now: the replicas differ.',
-    thisRun: (p: { contradictions: number; first: number }) =>
-      `This run: ${plural(p.contradictions, 'violation', 'violations')}, first at ${moment(p.first)}.`,
+    thisRun: (p: { violationCount: number; first: number }) =>
+      `This run: ${plural(p.violationCount, 'violation', 'violations')}, first at ${moment(p.first)}.`,
     seeWhy: 'See why',
     steps: {
       paid: (p: { name: string; amount: number }) => `${p.name} paid ${rupees(p.amount)}`,
-      saw: (p: { name: string; sees: number }) => `${p.name} saw ${rupees(p.sees)}`,
-      declined: (p: { name: string; left: number }) => `${p.name} had only ${rupees(p.left)}`,
+      saw: (p: { name: string; valueSeen: number }) => `${p.name} saw ${rupees(p.valueSeen)}`,
+      declined: (p: { name: string; remaining: number }) =>
+        `${p.name} had only ${rupees(p.remaining)}`,
     },
     story: 'One order that explains every answer',
     noOrder: 'No single order explains these answers.',
@@ -123,7 +124,7 @@ export const en = {
     at: (p: { from: number; to: number }) =>
       `at ${exactMoment(p.from)}, took ${duration(p.to - p.from)}`,
     open: (p: { from: number }) => `at ${exactMoment(p.from)}, still open`,
-    saw: (p: { saw: number }) => `started from ${rupees(p.saw)}`,
+    saw: (p: { valueSeen: number }) => `started from ${rupees(p.valueSeen)}`,
     customer: (p: { n: number }) => `Customer ${p.n}`,
   },
 };

@@ -28,11 +28,11 @@ export const hiLatn: AnswerMessages = {
     checking: 'Checking …',
     sent: 'jawab ka intezaar',
     paid: 'Paid',
-    left: (p) => `${rupees(p.left)} bache`,
+    left: (p) => `${rupees(p.remaining)} bache`,
     added: (p) => `joda: ${p.item}`,
     removed: (p) => `hataya: ${p.item}`,
     checked: 'Checked',
-    sees: (p) => rupees(p.sees),
+    sees: (p) => rupees(p.valueSeen),
     failed: 'Failed',
     failedPay: 'paise nahi kate',
     'partition-limit': 'partition limit aa gayi',
@@ -41,7 +41,7 @@ export const hiLatn: AnswerMessages = {
     failedCheck: 'kuch dikha nahi',
     refusedBy: (p) => `${p.place} ne mana kiya`,
     declined: 'Declined',
-    onlyLeft: (p) => `sirf ${rupees(p.left)} bache hain`,
+    onlyLeft: (p) => `sirf ${rupees(p.remaining)} bache hain`,
     undone: 'Palat gaya',
     wasConfirmed: 'pehle confirm hua tha',
     pending: 'Pending',
@@ -60,31 +60,35 @@ export const hiLatn: AnswerMessages = {
     contradicts: 'Violation: yeh jawab mel nahi khaate.',
     paidFrom: (p) => `Kul ${rupees(p.available)}, kharch hue ${rupees(p.sold)}.`,
     paidFromWhy: (p) =>
-      `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} payments usi ${rupees(p.had)} se shuru hue, aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
-    several: (p) => `${p.n} payments usi ${rupees(p.had)} se shuru hue; sabko haan mili.`,
-    double: (p) => `${p.a} aur ${p.b} dono ne usi ${rupees(p.had)} se pay kiya; dono ko haan mili.`,
-    doubleSame: (p) => `${p.a} ne usi ${rupees(p.had)} se do baar pay kiya; dono baar haan mili.`,
+      `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} payments usi ${rupees(p.startBalance)} se shuru hue, aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
+    several: (p) => `${p.n} payments usi ${rupees(p.startBalance)} se shuru hue; sabko haan mili.`,
+    double: (p) =>
+      `${p.a} aur ${p.b} dono ne usi ${rupees(p.startBalance)} se pay kiya; dono ko haan mili.`,
+    doubleSame: (p) =>
+      `${p.a} ne usi ${rupees(p.startBalance)} se do baar pay kiya; dono baar haan mili.`,
     stale: (p) =>
-      `${p.b} ko ${rupees(p.shown)} dikhe, jabki ${duration(p.after)} pehle ${p.a} ke payment se balance ${rupees(p.made)} ho chuka tha.`,
-    backwards: (p) => `${p.b} ko ${rupees(p.saw)} dikhe, baad mein purane ${rupees(p.later)}.`,
+      `${p.b} ko ${rupees(p.valueShown)} dikhe, jabki ${duration(p.after)} pehle ${p.a} ke payment se balance ${rupees(p.valueWritten)} ho chuka tha.`,
+    backwards: (p) =>
+      `${p.b} ko ${rupees(p.valueSeen)} dikhe, baad mein purane ${rupees(p.laterValue)}.`,
     backwardsTwo: (p) =>
-      `${p.a} ko ${rupees(p.saw)} dikhe, uske baad ${p.b} ko purane ${rupees(p.later)}.`,
+      `${p.a} ko ${rupees(p.valueSeen)} dikhe, uske baad ${p.b} ko purane ${rupees(p.laterValue)}.`,
     own: (p) => `${p.a} ne pay kiya, phir balance dekha: payment gayab.`,
     lost: (p) =>
       `${p.a} ka ${rupees(p.amount)} ka payment confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica ke paas nahi.`,
-    thinAir: (p) => `${p.b} ko ${rupees(p.shown)} dikhe, jabki itna balance kabhi tha hi nahi.`,
+    thinAir: (p) =>
+      `${p.b} ko ${rupees(p.valueShown)} dikhe, jabki itna balance kabhi tha hi nahi.`,
     order: (p) => `${p.b} ko jo bataya gaya, woh kisi order mein nahi baithta.`,
     noOrder: 'Inko kisi bhi order mein rakhiye, hisaab nahi baithta.',
     nowAgree: (p) => `${second(p.since)} par sab replicas phir ek jaise ho gaye.`,
     nowAgreeShort: 'Abhi sab replicas ek jaise hain.',
     nowDiffer: 'Abhi replicas alag-alag hain.',
     thisRun: (p) =>
-      `Ab tak ${plural(p.contradictions, 'violation')}, ${p.contradictions === 1 ? '' : 'pehla '}${second(p.first)} par.`,
+      `Ab tak ${plural(p.violationCount, 'violation')}, ${p.violationCount === 1 ? '' : 'pehla '}${second(p.first)} par.`,
     seeWhy: 'Kyun?',
     steps: {
       paid: (p) => `${p.name} ne ${rupees(p.amount)} diye`,
-      saw: (p) => `${p.name} ko ${rupees(p.sees)} dikhe`,
-      declined: (p) => `${p.name} ke paas sirf ${rupees(p.left)}`,
+      saw: (p) => `${p.name} ko ${rupees(p.valueSeen)} dikhe`,
+      declined: (p) => `${p.name} ke paas sirf ${rupees(p.remaining)}`,
     },
     story: 'Order, jismein har jawab sahi baithta hai',
   },
@@ -105,7 +109,7 @@ export const hiLatn: AnswerMessages = {
     check: 'check',
     at: (p) => `${exactMoment(p.from)} par, ${duration(p.to - p.from)} lage`,
     open: (p) => `${exactMoment(p.from)} par, jawab baaki`,
-    saw: (p) => `${rupees(p.saw)} se shuru`,
+    saw: (p) => `${rupees(p.valueSeen)} se shuru`,
     customer: (p) => `Customer ${p.n}`,
   },
 };

@@ -76,8 +76,8 @@ export const en = {
     wrong: 'Some answers were wrong.',
     unansweredAndWrong: 'Some answers were missing, some wrong.',
     lagGoesOn: 'Replication lag still causes anomalies.',
-    paidFromStale: (p: { name: string; amount: number; had: number }) =>
-      `${p.name}’s ${rupees(p.amount)} was paid from ${rupees(p.had)}, a balance that left out a confirmed payment.`,
+    paidFromStale: (p: { name: string; amount: number; startBalance: number }) =>
+      `${p.name}’s ${rupees(p.amount)} was paid from ${rupees(p.startBalance)}, a balance that left out a confirmed payment.`,
     lostUpdate: (p: { what: string }) => `Lost update: ${p.what}`,
     allConfirmed: 'Every payment was confirmed.',
     waiting: (p: { min: number; max: number }) =>

@@ -66,7 +66,7 @@ export const hiLatn: CaptionMessages = {
     unansweredAndWrong: 'Kuch jawab mile nahi, kuch galat mile.',
     lagGoesOn: 'Replication lag se anomalies ab bhi hoti hain.',
     paidFromStale: (p) =>
-      `${p.name} ke ${rupees(p.amount)} jis ${rupees(p.had)} se kate, us balance mein ek confirm hua payment gina hi nahi tha.`,
+      `${p.name} ke ${rupees(p.amount)} jis ${rupees(p.startBalance)} se kate, us balance mein ek confirm hua payment gina hi nahi tha.`,
     lostUpdate: (p) => `Lost update: ${p.what}`,
     allConfirmed: 'Har payment confirm hua tha.',
     waiting: (p) =>

@@ -63,7 +63,7 @@ export const hi: CaptionMessages = {
     unansweredAndWrong: 'कुछ जवाब मिले नहीं, कुछ ग़लत मिले।',
     lagGoesOn: 'Replication lag से anomaly अब भी होती हैं।',
     paidFromStale: (p) =>
-      `${p.name} के ${rupees(p.amount)} जिस ${rupees(p.had)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,
+      `${p.name} के ${rupees(p.amount)} जिस ${rupees(p.startBalance)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,
     lostUpdate: (p) => `Lost update हुआ: ${p.what}`,
     allConfirmed: 'हर पेमेंट पक्का बताया गया था।',
     waiting: (p) =>

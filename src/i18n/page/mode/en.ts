@@ -17,13 +17,13 @@ export const en = {
     outOfAction: (p: {
       names: string;
       many: boolean;
-      works: number;
+      workingCount: number;
       total: number;
-      /** True if only some of the replicas can vote. `works` and `of` then count only the voting replicas. */
+      /** True if only some of the replicas can vote. `workingCount` and `of` then count only the voting replicas. */
       voting: boolean;
       tooFew: boolean;
     }) =>
-      `${p.names} ${p.many ? 'are' : 'is'} out of action: ${p.works} of ${p.total} replicas${p.voting ? ' with a vote' : ''} work${p.tooFew ? ', too few to decide' : ''}.`,
+      `${p.names} ${p.many ? 'are' : 'is'} out of action: ${p.workingCount} of ${p.total} replicas${p.voting ? ' with a vote' : ''} work${p.tooFew ? ', too few to decide' : ''}.`,
     notAllHear: 'Not every replica hears every other.',
     rough: 'No cable is cut, but some are slow or lose messages.',
     rerouted: (p: { cables: number }) => `${cablesCut(p.cables)}: messages go the long way round.`,

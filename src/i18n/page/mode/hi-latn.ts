@@ -20,7 +20,7 @@ export const hiLatn: ModeMessages = {
       'Partition nahi, phir bhi anomalies: LOCAL_SERIAL par har region apna alag Paxos chalata hai.',
     race: 'Partition nahi hai, par do writes ek hi value padh sakte hain, phir ek write doosre ko mita deta hai.',
     outOfAction: (p) =>
-      `${p.names} band. ${p.voting ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.total} mein se ${p.works}${p.tooFew ? ', tay karne ke liye kam' : ''}.`,
+      `${p.names} band. ${p.voting ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.total} mein se ${p.workingCount}${p.tooFew ? ', tay karne ke liye kam' : ''}.`,
     notAllHear: 'Kuch replicas ke beech messages nahi pahunch rahe.',
     rough: 'Koi cable kati nahi, par kuch dheemi hain ya messages kho deti hain.',
     rerouted: (p) =>

@@ -19,7 +19,7 @@ export const hi: ModeMessages = {
     localSerial: 'Partition नहीं, फिर भी anomaly: LOCAL_SERIAL पर हर region अपना अलग Paxos चलाता है।',
     race: 'Partition नहीं है, पर दो write एक ही वैल्यू पढ़ सकते हैं, फिर एक write दूसरे को मिटा देता है।',
     outOfAction: (p) =>
-      `${p.names} बंद। ${p.voting ? 'वोट वाले ' : ''}चालू replica: ${p.total} में से ${p.works}${p.tooFew ? ', तय करने के लिए कम' : ''}।`,
+      `${p.names} बंद। ${p.voting ? 'वोट वाले ' : ''}चालू replica: ${p.total} में से ${p.workingCount}${p.tooFew ? ', तय करने के लिए कम' : ''}।`,
     notAllHear: 'कुछ replica के बीच मैसेज नहीं पहुँच रहे।',
     rough: 'कोई केबल कटी नहीं, पर कुछ धीमी हैं या मैसेज खो देती हैं।',
     rerouted: (p) => `${cablesCut(p.cables)}, मैसेज लंबे रास्ते से जा रहे हैं। सब अब भी जुड़े हैं।`,

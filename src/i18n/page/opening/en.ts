@@ -4,8 +4,8 @@ import { inWords } from '../../grammar/en.ts';
 export const en = {
   opening: {
     hello: 'One wallet, two phones, five replicas. Each replica is a copy of the data.',
-    agree: (p: { payer: string; amount: number; reader: string; sees: number }) =>
-      `${p.payer} pays ${rupees(p.amount)}. The replicas agree. ${p.reader} sees ${rupees(p.sees)}.`,
+    agree: (p: { payer: string; amount: number; reader: string; valueSeen: number }) =>
+      `${p.payer} pays ${rupees(p.amount)}. The replicas agree. ${p.reader} sees ${rupees(p.valueSeen)}.`,
     agreePays: (p: { payer: string; amount: number }) =>
       `${p.payer} pays ${rupees(p.amount)}. The leader asks the other replicas.`,
     agreePaid: (p: { payer: string; amount: number }) =>
@@ -41,10 +41,10 @@ export const en = {
     bothAcknowledged: 'Each side said yes alone: split brain, a consistency violation.',
     repair: 'Now repair the cables.',
     repairing: 'The partition is over. The replicas exchange what they missed.',
-    settled: (p: { left: number; name: string; amount: number }) =>
-      `Last write wins: the replicas settle on ${rupees(p.left)}. ${p.name}’s ${rupees(p.amount)} was confirmed, then overwritten.`,
-    settledNothingLost: (p: { left: number }) =>
-      `The replicas settle on ${rupees(p.left)}. Nothing that was confirmed got lost.`,
+    settled: (p: { remaining: number; name: string; amount: number }) =>
+      `Last write wins: the replicas settle on ${rupees(p.remaining)}. ${p.name}’s ${rupees(p.amount)} was confirmed, then overwritten.`,
+    settledNothingLost: (p: { remaining: number }) =>
+      `The replicas settle on ${rupees(p.remaining)}. Nothing that was confirmed got lost.`,
     end: 'In a network partition you can have every answer right (CP), or every request answered (AP).',
     endNot: 'Not both. That is CAP.',
     letters: [

@@ -6,7 +6,7 @@ export const hiLatn: OpeningMessages = {
   opening: {
     hello: 'Ek wallet, do phones, paanch replicas. Har replica data ki ek copy hai.',
     agree: (p) =>
-      `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain. ${p.reader} ko ${rupees(p.sees)} dikhe.`,
+      `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain. ${p.reader} ko ${rupees(p.valueSeen)} dikhe.`,
     agreePays: (p) =>
       `${p.payer} ka ${rupees(p.amount)} ka payment chal raha hai. Leader baaki replicas se pooch raha hai.`,
     agreePaid: (p) => `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain.`,
@@ -33,9 +33,9 @@ export const hiLatn: OpeningMessages = {
     repair: 'Ab cables repair kijiye.',
     repairing: 'Partition khatam hua. Replicas aapas mein hisaab mila rahe hain.',
     settled: (p) =>
-      `Last write wins: ab har replica mein ${rupees(p.left)} hain. ${p.name} ka ${rupees(p.amount)} ka payment confirm hokar bhi mit gaya.`,
+      `Last write wins: ab har replica mein ${rupees(p.remaining)} hain. ${p.name} ka ${rupees(p.amount)} ka payment confirm hokar bhi mit gaya.`,
     settledNothingLost: (p) =>
-      `Ab har replica mein ${rupees(p.left)} hain. Jo confirm hua tha, woh sab bacha hai.`,
+      `Ab har replica mein ${rupees(p.remaining)} hain. Jo confirm hua tha, woh sab bacha hai.`,
     end: 'Network partition mein ya toh har jawab sahi hoga (CP), ya har request ka jawab milega (AP).',
     endNot: 'Dono saath nahi. Yahi CAP hai.',
     letters: [

@@ -6,7 +6,7 @@ export const hi: OpeningMessages = {
   opening: {
     hello: 'एक फ़ैमिली वॉलेट, दो फ़ोन। पाँचों डेटा सेंटर में एक-एक replica है: बैलेंस की एक कॉपी।',
     agree: (p) =>
-      `${p.payer} ने ${rupees(p.amount)} का पेमेंट किया। सब replica मेल खाते हैं। ${p.reader} को ${rupees(p.sees)} दिखे।`,
+      `${p.payer} ने ${rupees(p.amount)} का पेमेंट किया। सब replica मेल खाते हैं। ${p.reader} को ${rupees(p.valueSeen)} दिखे।`,
     agreePays: (p) =>
       `${p.payer} का ${rupees(p.amount)} का पेमेंट चल रहा है। Leader बाक़ी replica से पूछ रहा है।`,
     agreePaid: (p) => `${p.payer} ने ${rupees(p.amount)} का पेमेंट किया। सब replica मेल खाते हैं।`,
@@ -33,8 +33,9 @@ export const hi: OpeningMessages = {
     repair: 'अब केबल रिपेयर कीजिए।',
     repairing: 'Partition ख़त्म हुआ। Replica आपस में हिसाब मिला रहे हैं।',
     settled: (p) =>
-      `Last write wins: अब हर replica में ${rupees(p.left)} हैं। ${p.name} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म होकर भी मिट गया।`,
-    settledNothingLost: (p) => `अब हर replica में ${rupees(p.left)} हैं। जो कन्फ़र्म हुआ था, वह सब बचा है।`,
+      `Last write wins: अब हर replica में ${rupees(p.remaining)} हैं। ${p.name} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म होकर भी मिट गया।`,
+    settledNothingLost: (p) =>
+      `अब हर replica में ${rupees(p.remaining)} हैं। जो कन्फ़र्म हुआ था, वह सब बचा है।`,
     end: 'Network partition में या तो हर जवाब सही होगा (CP), या हर रिक्वेस्ट का जवाब मिलेगा (AP)।',
     endNot: 'दोनों साथ नहीं। यही CAP है।',
     letters: [

@@ -225,8 +225,8 @@ export const en = {
     /** Shown on the map instead of a train departure board's value while the board's replica refuses reads. */
     wait: 'Wait',
     noCopy: 'no replica',
-    city: (p: { place: string; replicaCount: number; tellings: string }) =>
-      `${p.place}, ${plural(p.replicaCount, 'replica', 'replicas')}. ${p.tellings}`,
+    city: (p: { place: string; replicaCount: number; replicaValues: string }) =>
+      `${p.place}, ${plural(p.replicaCount, 'replica', 'replicas')}. ${p.replicaValues}`,
     cable: (p: { name: string; a: string; b: string; cut: boolean }) =>
       `${p.name}, ${p.a} to ${p.b}${p.cut ? ', cut. Repair it' : '. Cut it'}`,
     person: (p: { name: string; place: string }) => `${p.name}, at ${p.place}`,

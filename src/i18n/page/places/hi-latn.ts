@@ -140,7 +140,7 @@ export const hiLatn: PlaceMessages = {
     brief: (p) => p.items.join(' '),
     wait: 'Rukiye',
     noCopy: 'replica nahi',
-    city: (p) => `${p.place}, ${plural(p.replicaCount, 'replica')}. ${p.tellings}`,
+    city: (p) => `${p.place}, ${plural(p.replicaCount, 'replica')}. ${p.replicaValues}`,
     cable: (p) => `${p.name}, ${p.a} se ${p.b}${p.cut ? ', kati hui. Repair kijiye' : '. Kaatiye'}`,
     person: (p) => `${p.name}, ${p.place} par`,
     stillJoined: (p) => `${plural(p.cables, 'cable')} · ${p.by} se abhi bhi jude`,

@@ -208,7 +208,7 @@ export const hi: PlaceMessages = {
     brief: (p) => p.items.join(' '),
     wait: 'रुकिए',
     noCopy: 'replica नहीं',
-    city: (p) => `${p.place}, ${p.replicaCount} replica। ${p.tellings}`,
+    city: (p) => `${p.place}, ${p.replicaCount} replica। ${p.replicaValues}`,
     cable: (p) => `${p.name}, ${p.a} से ${p.b}${p.cut ? ', कटी हुई। रिपेयर कीजिए' : '। काटिए'}`,
     person: (p) => `${p.name}, ${p.place} पर`,
     stillJoined: (p) => `${count(p.cables)} केबल · ${p.by} से अभी भी जुड़े`,

@@ -141,10 +141,10 @@ export const en = {
     tooMany: 'That is too many actions. Undo some, or start again.',
     tryAll: (p: { n: number }) => `Try all ${p.n}`,
     allSettings: 'All settings',
-    tried: (p: { n: number; solve: number }) =>
-      p.solve === 0
+    tried: (p: { n: number; solvingCount: number }) =>
+      p.solvingCount === 0
         ? `${p.n} settings tried, none reaches the goal.`
-        : `${p.n} settings tried. The goal is reached by ${p.solve}.`,
+        : `${p.n} settings tried. The goal is reached by ${p.solvingCount}.`,
     cells: 'A mark for each line of the goal. Press a setting to see its run.',
   },
   desk: {

@@ -133,9 +133,9 @@ export const hiLatn: LessonUiMessages = {
     tryAll: (p) => `Sab ${p.n} try kijiye`,
     allSettings: 'Saari settings',
     tried: (p) =>
-      p.solve === 0
+      p.solvingCount === 0
         ? `${p.n} settings try hui, kisi se goal poora nahi hota.`
-        : `${p.n} settings try hui. Goal poora karne wali: ${p.solve}.`,
+        : `${p.n} settings try hui. Goal poora karne wali: ${p.solvingCount}.`,
     cells: 'Goal ki har line ke liye ek nishaan. Kisi setting ka run dekhne ke liye usko dabaiye.',
   },
   desk: {

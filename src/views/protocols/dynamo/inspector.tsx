@@ -54,7 +54,7 @@ function writerText(
 
 function useMoney(): (data: number | null) => string {
   const words = useMessages();
-  return (data) => (data === null ? words.outcome.absent : words.outcome.sees({ sees: data }));
+  return (data) => (data === null ? words.outcome.absent : words.outcome.sees({ valueSeen: data }));
 }
 
 function Versions({ inspectorContext, inspection }: DynamoProps) {

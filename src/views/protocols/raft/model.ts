@@ -53,7 +53,7 @@ export const raftModel: Omit<ProtocolUi, 'Inspector'> = {
       ...config
     } = model.config as RaftConfig;
     return {
-      election: values.election({ min, max, beat: config.heartbeat }),
+      election: values.election({ min, max, heartbeat: config.heartbeat }),
       reads: values.reads[config.reads],
       snapshots: values.snapshots({ after: config.snapshotAfter }),
       leaderless:

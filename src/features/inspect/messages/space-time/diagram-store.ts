@@ -240,7 +240,7 @@ class DiagramRequester {
     } else if (question === this.answeredRequestJson) return;
     this.pendingRequestJson = question;
     this.requestedAtMs = this.wallMs();
-    this.channel.ask({ kind: 'look', filter });
+    this.channel.ask({ kind: 'build', filter });
     this.armWatchdog();
   }
 

@@ -58,7 +58,7 @@ export function deliveryText(context: DiagramTextContext, message: DiagramMessag
     case 'waiting':
       return delivery.waiting({ to });
     case 'delivered':
-      return delivery.delivered({ at, took: at - sentAt });
+      return delivery.delivered({ at, duration: at - sentAt });
     case 'died': {
       if (!drop) return '';
       const { words, scenario } = context;
@@ -212,13 +212,13 @@ class PayloadDescriber {
   }: RaftMessage & { kind: 'append-entries' }): string {
     const { payloads: text } = this.textContext.text;
     if (entries.length === 0)
-      return text.beat({ ...this.endpoints, term, committed: leaderCommit });
+      return text.heartbeat({ ...this.endpoints, term, committed: leaderCommit });
     const names = entries.map((entry) =>
       entry.kind === 'command' ? this.operationName(entry.request.id) : text.entries[entry.kind],
     );
-    const whats = list([...new Set(names)], this.textContext.words.and);
+    const operationNames = list([...new Set(names)], this.textContext.words.and);
     const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
-    return text.append({ ...this.endpoints, whats, first, last, term });
+    return text.append({ ...this.endpoints, operationNames, first, last, term });
   }
 
   private paxos(message: PaxosMessage): string {
@@ -284,16 +284,22 @@ class PayloadDescriber {
       case 'read-repair-ack':
         return text.repaired(endpoints);
       case 'handoff':
-        return text.handoff({ ...endpoints, whats: this.operationNames(message.versions) });
+        return text.handoff({
+          ...endpoints,
+          operationNames: this.operationNames(message.versions),
+        });
       case 'handoff-ack':
         return text.handedOff({
           ...endpoints,
-          whats: operationNamesByIds(textContext, this.operations, message.ids),
+          operationNames: operationNamesByIds(textContext, this.operations, message.ids),
         });
       case 'merkle':
         return text.compare(endpoints);
       case 'merkle-versions':
-        return text.exchange({ ...endpoints, whats: this.operationNames(message.versions) });
+        return text.exchange({
+          ...endpoints,
+          operationNames: this.operationNames(message.versions),
+        });
     }
   }
 

@@ -210,7 +210,7 @@ function IdleHint(props: ControlProps & DiagramProps) {
 function LeftOutLine({ textContext, diagram }: DiagramProps) {
   const { leftOut: text } = textContext.text;
   const { leftOut } = diagram;
-  const kinds = ['people', 'kinds', 'folded', 'many'] as const;
+  const kinds = ['hiddenClients', 'hiddenKinds', 'repeats', 'overLimit'] as const;
   const sentences = kinds.flatMap((kind) =>
     leftOut[kind] === 0 ? [] : [text[kind]({ n: leftOut[kind] })],
   );

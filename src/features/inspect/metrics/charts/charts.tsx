@@ -10,15 +10,15 @@ interface ChartProps {
 
 export function DivergenceChart({ shared, samples }: ChartProps) {
   const { charts } = shared.metricsText;
-  const { behind, keys } = divergenceSeries(shared.columns, samples);
+  const { replicasBehind, divergedKeys } = divergenceSeries(shared.columns, samples);
   return (
     <ChartFrame
       shared={shared}
       title={charts.apart}
-      foot={charts.foot.apart}
+      footnote={charts.foot.apart}
       series={[
-        { name: charts.replicas, short: charts.short.replicas, values: behind },
-        { name: charts.records, short: charts.short.records, values: keys },
+        { name: charts.replicas, short: charts.short.replicas, values: replicasBehind },
+        { name: charts.records, short: charts.short.records, values: divergedKeys },
       ]}
       hasWholeValues
     />
@@ -27,16 +27,16 @@ export function DivergenceChart({ shared, samples }: ChartProps) {
 
 export function MessagesChart({ shared, samples }: ChartProps) {
   const { charts } = shared.metricsText;
-  const { sent, serving, died } = messagesOf(shared.columns, samples);
+  const { sent, serving, dropped } = messagesOf(shared.columns, samples);
   return (
     <ChartFrame
       shared={shared}
       title={charts.messages}
-      foot={charts.foot.messages}
+      footnote={charts.foot.messages}
       series={[
         { name: charts.sent, short: charts.short.sent, values: sent },
         { name: charts.serving, short: charts.short.serving, values: serving },
-        { name: charts.died, short: charts.short.died, values: died },
+        { name: charts.died, short: charts.short.died, values: dropped },
       ]}
       hasWholeValues={false}
     />

@@ -20,17 +20,17 @@ export interface SharedChartState {
   readonly metricsText: MeterMessages;
   readonly columns: Columns;
   readonly bands: readonly Band[];
-  readonly clashes: readonly number[];
+  readonly violationTimes: readonly number[];
   /** Index of the selected column. Null means always select the newest. */
-  readonly read: number | null;
-  readonly onRead: (column: number | null) => void;
+  readonly selectedColumn: number | null;
+  readonly onSelectColumn: (column: number | null) => void;
   readonly operations: readonly (readonly OperationRecord[])[];
 }
 
 interface ChartFrameProps {
   readonly shared: SharedChartState;
   readonly title: string;
-  readonly foot: string;
+  readonly footnote: string;
   readonly series: readonly {
     readonly name: string;
     readonly short: string;
@@ -132,7 +132,10 @@ function PlotView(props: ChartFrameProps) {
   }));
   const violations = violationLayoutOf(shared, plotOf(columns, options, 0));
   const plot = plotOf(columns, options, kinds + violations.lanes);
-  const column = Math.min(shared.read ?? columns.elapsedCount - 1, columns.elapsedCount - 1);
+  const column = Math.min(
+    shared.selectedColumn ?? columns.elapsedCount - 1,
+    columns.elapsedCount - 1,
+  );
   const values = cellsOf(props, column).map((value, i) =>
     metricsText.charts.named({ name: series[i]!.name, value }),
   );
@@ -149,10 +152,10 @@ function PlotView(props: ChartFrameProps) {
       <div className="chart-place" ref={place} style={{ height: plot.height }}>
         <Chart {...plot} series={lines}>
           <Bands shared={shared} plot={plot} />
-          <ViolationMarks shared={shared} clashes={violations} lane={kinds} />
+          <ViolationMarks shared={shared} violations={violations} lane={kinds} />
           <rect
             className="chart-read"
-            data-held={shared.read !== null}
+            data-held={shared.selectedColumn !== null}
             x={plot.xOfColumn(column) - plot.columnWidth / 2}
             y={plot.top}
             width={plot.columnWidth}
@@ -176,18 +179,18 @@ function PlotView(props: ChartFrameProps) {
           }}
           onChange={(event) => {
             const chosen = Number(event.target.value);
-            shared.onRead(chosen === last ? null : chosen);
+            shared.onSelectColumn(chosen === last ? null : chosen);
           }}
         />
       </div>
-      <p className="chart-foot">{props.foot}</p>
+      <p className="chart-foot">{props.footnote}</p>
       <p className="chart-says">
         <b>{readout[0]}</b> {readout.slice(1).join(' · ')}{' '}
         <OperationsLink count={closed.length} ids={() => idsOf(closed)}>
           {metricsText.show({ n: closed.length })}
         </OperationsLink>{' '}
-        {shared.read !== null && (
-          <NumberButton onClick={() => shared.onRead(null)}>
+        {shared.selectedColumn !== null && (
+          <NumberButton onClick={() => shared.onSelectColumn(null)}>
             {metricsText.charts.newest}
           </NumberButton>
         )}
@@ -232,7 +235,7 @@ interface ViolationLayout {
 }
 
 function violationLayoutOf(
-  { clashes: violations, metricsText }: SharedChartState,
+  { violationTimes: violations, metricsText }: SharedChartState,
   plot: Plot,
 ): ViolationLayout {
   const at = [...new Set(violations.map((time) => Math.round(plot.xOfTime(time) / 6) * 6))];
@@ -248,11 +251,11 @@ function violationLayoutOf(
 
 function ViolationMarks({
   shared,
-  clashes: violations,
+  violations,
   lane: row,
 }: {
   readonly shared: SharedChartState;
-  readonly clashes: ViolationLayout;
+  readonly violations: ViolationLayout;
   readonly lane: number;
 }) {
   const { at, label, lanes: rowCount } = violations;

@@ -91,9 +91,9 @@ function linesOf(
     const text = own
       ? acts[own.f].did({ who, what: own.what })
       : operation.outcome === 'declined'
-        ? steps.declined({ name: who, left: balance })
+        ? steps.declined({ name: who, remaining: balance })
         : operation.op.f === 'read'
-          ? steps.saw({ name: who, sees: balance })
+          ? steps.saw({ name: who, valueSeen: balance })
           : steps.paid({ name: who, amount: amountAsked(operation) });
     lines.push({ operation, text });
   }

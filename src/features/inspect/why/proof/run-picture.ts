@@ -56,13 +56,14 @@ const answered = ({ outcome }: OperationRecord): boolean =>
 function barText({ bar }: ProofMessages, operation: OperationRecord): string {
   const amount = amountAsked(operation);
   const left = balanceInReply(operation);
-  if (operation.op.f === 'read') return left === null ? bar.nothing : bar.check({ sees: left });
+  if (operation.op.f === 'read')
+    return left === null ? bar.nothing : bar.check({ valueSeen: left });
   const f = operation.op.f === 'update' ? changeVerb(operation.op.change) : 'write';
   switch (operation.outcome) {
     case 'ok':
-      return bar[f]({ amount, left: left ?? 0 });
+      return bar[f]({ amount, remaining: left ?? 0 });
     case 'declined':
-      return bar.declined({ amount, left: left ?? 0 });
+      return bar.declined({ amount, remaining: left ?? 0 });
     case 'failed':
       return bar.refused({ f, amount });
     case 'unknown':

@@ -152,10 +152,10 @@ function reason(
       return text.started({ a, b });
     case 'overwrite': {
       if (reader !== undefined) return text.missed({ a, b, c: name(operations[reader]!) });
-      const shown = x.seen?.data ?? 0;
+      const valueShown = x.seen?.data ?? 0;
       return x.op.f === 'read'
-        ? text.stillSaw({ a, b, shown })
-        : text.stillStarted({ a, b, shown });
+        ? text.stillSaw({ a, b, valueShown })
+        : text.stillStarted({ a, b, valueShown });
     }
   }
 }

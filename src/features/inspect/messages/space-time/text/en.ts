@@ -65,10 +65,11 @@ const written = (nouns: ValueNounsEn) => ({
   reading: (p: { at: number }) => `Playing the run again, up to ${fineMoment(p.at)}`,
   failed: 'This run could not be played again. Close the picture and open it once more.',
   leftOut: {
-    people: (p: { n: number }) => `${count(p.n)} messages of clients without a line are hidden.`,
-    kinds: (p: { n: number }) => `${count(p.n)} messages are hidden: their kind is off.`,
-    folded: (p: { n: number }) => `${count(p.n)} repeats are hidden.`,
-    many: (p: { n: number }) => `${count(p.n)} more did not fit.`,
+    hiddenClients: (p: { n: number }) =>
+      `${count(p.n)} messages of clients without a line are hidden.`,
+    hiddenKinds: (p: { n: number }) => `${count(p.n)} messages are hidden: their kind is off.`,
+    repeats: (p: { n: number }) => `${count(p.n)} repeats are hidden.`,
+    overLimit: (p: { n: number }) => `${count(p.n)} more did not fit.`,
   },
   marks: (p: { n: number }) => `${count(p.n)} marks. The arrow keys go from one to the next.`,
   between: (p: Ends) => `${p.from} to ${p.to}`,
@@ -132,8 +133,8 @@ const written = (nouns: ValueNounsEn) => ({
   delivery: {
     flying: (p: { due: number }) => `In flight, due at ${fineMoment(p.due)}.`,
     waiting: (p: { to: string }) => `It has reached ${p.to}, and waits there.`,
-    delivered: (p: { at: number; took: number }) =>
-      `Delivered at ${fineMoment(p.at)}, after ${duration(p.took)}.`,
+    delivered: (p: { at: number; duration: number }) =>
+      `Delivered at ${fineMoment(p.at)}, after ${duration(p.duration)}.`,
     cut: (p: { at: number; cable: string }) =>
       `Lost at ${fineMoment(p.at)} on ${p.cable}, which was cut.`,
     loss: (p: { at: number }) => `Lost on the way at ${fineMoment(p.at)}.`,
@@ -175,9 +176,9 @@ const written = (nouns: ValueNounsEn) => ({
       `TimeoutNow: leader ${p.from} tells ${p.to} to start an election at once.`,
     notLeader: (p: About) =>
       `${p.from} tells ${p.to} that it is not the leader. It did nothing with ${p.what}.`,
-    append: (p: Ends & { whats: string; first: number; last: number; term: number }) =>
-      `AppendEntries: leader ${p.from} (term ${p.term}) sends ${p.to} log ${p.first === p.last ? `entry ${p.last}` : `entries ${p.first} to ${p.last}`}: ${p.whats}.`,
-    beat: (p: Ends & { term: number; committed: number }) =>
+    append: (p: Ends & { operationNames: string; first: number; last: number; term: number }) =>
+      `AppendEntries: leader ${p.from} (term ${p.term}) sends ${p.to} log ${p.first === p.last ? `entry ${p.last}` : `entries ${p.first} to ${p.last}`}: ${p.operationNames}.`,
+    heartbeat: (p: Ends & { term: number; committed: number }) =>
       `Heartbeat: ${p.from} tells ${p.to} that it is still leader (term ${p.term}), and that the commit index is ${p.committed}.`,
     snapshot: (p: Ends & { index: number }) =>
       `InstallSnapshot: ${p.from} no longer has the log entries that ${p.to} lacks, and sends a snapshot up to entry ${p.index}.`,
@@ -213,13 +214,13 @@ const written = (nouns: ValueNounsEn) => ({
     repair: (p: Version) =>
       `Read repair: ${p.from} saw that ${p.to} is stale, and sends it ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
     repaired: (p: Ends) => `${p.from} acknowledges the read repair to ${p.to}.`,
-    handoff: (p: Ends & { whats: string }) =>
-      `Hinted handoff: ${p.from} delivers to ${p.to} the hints it kept for it: ${p.whats}.`,
-    handedOff: (p: Ends & { whats: string }) =>
-      `${p.from} has the hints, and ${p.to} may delete them: ${p.whats}.`,
+    handoff: (p: Ends & { operationNames: string }) =>
+      `Hinted handoff: ${p.from} delivers to ${p.to} the hints it kept for it: ${p.operationNames}.`,
+    handedOff: (p: Ends & { operationNames: string }) =>
+      `${p.from} has the hints, and ${p.to} may delete them: ${p.operationNames}.`,
     compare: (p: Ends) => `Anti-entropy: ${p.from} compares Merkle trees with ${p.to}.`,
-    exchange: (p: Ends & { whats: string }) =>
-      `Anti-entropy: ${p.from} and ${p.to} differ, so ${p.from} sends its versions: ${p.whats}.`,
+    exchange: (p: Ends & { operationNames: string }) =>
+      `Anti-entropy: ${p.from} and ${p.to} differ, so ${p.from} sends its versions: ${p.operationNames}.`,
     entries: { 'no-op': 'the no-op of its term', configuration: 'the membership' },
     nothing: 'nothing',
   },

@@ -46,10 +46,10 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   reading: (p) => `Run phir se chal raha hai, ${fineMoment(p.at)} tak pahuncha`,
   failed: 'Yeh run phir se nahi chal paya. Picture band karke dobara kholiye.',
   leftOut: {
-    people: (p) => `Jin clients ki line nahi hai, unke chhupe messages: ${count(p.n)}.`,
-    kinds: (p) => `Chhupe messages, jinka type off hai: ${count(p.n)}.`,
-    folded: (p) => `Chhupe repeats: ${count(p.n)}.`,
-    many: (p) => `Jin messages ki jagah nahi thi: ${count(p.n)}.`,
+    hiddenClients: (p) => `Jin clients ki line nahi hai, unke chhupe messages: ${count(p.n)}.`,
+    hiddenKinds: (p) => `Chhupe messages, jinka type off hai: ${count(p.n)}.`,
+    repeats: (p) => `Chhupe repeats: ${count(p.n)}.`,
+    overLimit: (p) => `Jin messages ki jagah nahi thi: ${count(p.n)}.`,
   },
   marks: (p) => `${count(p.n)} nishaan. Arrow keys se ek se doosre par jaiye.`,
   between: (p) => `${p.from} se ${p.to}`,
@@ -111,7 +111,7 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   delivery: {
     flying: (p) => `Raaste mein hai, ${fineMoment(p.due)} par pahunchega.`,
     waiting: (p) => `${p.to} pahunch gaya, wahan intezaar kar raha hai.`,
-    delivered: (p) => `${fineMoment(p.at)} par pahuncha, ${duration(p.took)} mein.`,
+    delivered: (p) => `${fineMoment(p.at)} par pahuncha, ${duration(p.duration)} mein.`,
     cut: (p) => `${fineMoment(p.at)} par kho gaya: ${p.cable} kati hui thi.`,
     loss: (p) => `${fineMoment(p.at)} par raaste mein kho gaya.`,
     resent: (p) =>
@@ -148,8 +148,8 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     notLeader: (p) =>
       `${p.from} ${p.to} ko batata hai ki woh leader nahi. Usne kuch nahi kiya: ${p.what}.`,
     append: (p) =>
-      `AppendEntries: leader ${p.from} (term ${p.term}) ${p.to} ko log entry ${p.first === p.last ? p.last : `${p.first} se ${p.last}`} bhejta hai: ${p.whats}.`,
-    beat: (p) =>
+      `AppendEntries: leader ${p.from} (term ${p.term}) ${p.to} ko log entry ${p.first === p.last ? p.last : `${p.first} se ${p.last}`} bhejta hai: ${p.operationNames}.`,
+    heartbeat: (p) =>
       `Heartbeat: ${p.from} ${p.to} ko batata hai ki woh ab bhi leader hai (term ${p.term}) aur commit index ${p.committed} hai.`,
     snapshot: (p) =>
       `InstallSnapshot: ${p.to} ko jo log entries chahiye, woh ${p.from} ke paas ab nahi hain, isliye woh entry ${p.index} tak ka snapshot bhejta hai.`,
@@ -185,11 +185,12 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
       `Read repair: ${p.from} ne dekha ki ${p.to} stale hai, isliye usko nayi value bhejta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
     repaired: (p) => `${p.from} ${p.to} ko read repair ka ack bhejta hai.`,
     handoff: (p) =>
-      `Hinted handoff: ${p.from} ${p.to} ko uske liye rakhe hints saunpta hai: ${p.whats}.`,
-    handedOff: (p) => `${p.from} ko hints mil gaye, ab ${p.to} unko hata sakta hai: ${p.whats}.`,
+      `Hinted handoff: ${p.from} ${p.to} ko uske liye rakhe hints saunpta hai: ${p.operationNames}.`,
+    handedOff: (p) =>
+      `${p.from} ko hints mil gaye, ab ${p.to} unko hata sakta hai: ${p.operationNames}.`,
     compare: (p) => `Anti-entropy: ${p.from} ${p.to} se Merkle tree milata hai.`,
     exchange: (p) =>
-      `Anti-entropy: ${p.from} aur ${p.to} ka data alag hai, isliye ${p.from} apne versions bhejta hai: ${p.whats}.`,
+      `Anti-entropy: ${p.from} aur ${p.to} ka data alag hai, isliye ${p.from} apne versions bhejta hai: ${p.operationNames}.`,
     entries: { 'no-op': 'apne term ki no-op entry', configuration: 'members ki list' },
     nothing: 'kuch nahi',
   },

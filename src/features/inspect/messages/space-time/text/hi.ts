@@ -45,10 +45,10 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   reading: (p) => `रन फिर से चल रहा है, ${fineMoment(p.at)} तक पहुँचा`,
   failed: 'यह रन फिर से नहीं चल पाया। तस्वीर बंद करके दोबारा खोलिए।',
   leftOut: {
-    people: (p) => `जिन क्लाइंट की लाइन नहीं है, उनके छिपे मैसेज: ${count(p.n)}।`,
-    kinds: (p) => `छिपे मैसेज, जिनका टाइप बंद है: ${count(p.n)}।`,
-    folded: (p) => `छिपे दोहराव: ${count(p.n)}।`,
-    many: (p) => `जिन मैसेज की जगह नहीं थी: ${count(p.n)}।`,
+    hiddenClients: (p) => `जिन क्लाइंट की लाइन नहीं है, उनके छिपे मैसेज: ${count(p.n)}।`,
+    hiddenKinds: (p) => `छिपे मैसेज, जिनका टाइप बंद है: ${count(p.n)}।`,
+    repeats: (p) => `छिपे दोहराव: ${count(p.n)}।`,
+    overLimit: (p) => `जिन मैसेज की जगह नहीं थी: ${count(p.n)}।`,
   },
   marks: (p) => `${count(p.n)} निशान। ऐरो बटन से एक से दूसरे पर जाइए।`,
   between: (p) => `${p.from} से ${p.to}`,
@@ -106,7 +106,7 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   delivery: {
     flying: (p) => `रास्ते में है, ${fineMoment(p.due)} पर पहुँचेगा।`,
     waiting: (p) => `${p.to} पहुँच गया, वहाँ इंतज़ार कर रहा है।`,
-    delivered: (p) => `${fineMoment(p.at)} पर पहुँचा, ${duration(p.took)} में।`,
+    delivered: (p) => `${fineMoment(p.at)} पर पहुँचा, ${duration(p.duration)} में।`,
     cut: (p) => `${fineMoment(p.at)} पर खो गया: ${p.cable} कटी हुई थी।`,
     loss: (p) => `${fineMoment(p.at)} पर रास्ते में खो गया।`,
     resent: (p) => `${fineMoment(p.at)} पर रास्ते में खो गया। जवाब न आने पर दोबारा भेजा जाएगा।`,
@@ -138,8 +138,8 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     timeoutNow: (p) => `TimeoutNow: leader ${p.from} ${p.to} से कहता है कि तुरंत election शुरू करे।`,
     notLeader: (p) => `${p.from} ${p.to} को बताता है कि वह leader नहीं। उसने कुछ नहीं किया: ${p.what}।`,
     append: (p) =>
-      `AppendEntries: leader ${p.from} (term ${p.term}) ${p.to} को log entry ${p.first === p.last ? p.last : `${p.first} से ${p.last}`} भेजता है: ${p.whats}।`,
-    beat: (p) =>
+      `AppendEntries: leader ${p.from} (term ${p.term}) ${p.to} को log entry ${p.first === p.last ? p.last : `${p.first} से ${p.last}`} भेजता है: ${p.operationNames}।`,
+    heartbeat: (p) =>
       `Heartbeat: ${p.from} ${p.to} को बताता है कि वह अब भी leader है (term ${p.term}) और commit index ${p.committed} है।`,
     snapshot: (p) =>
       `InstallSnapshot: ${p.to} को जो log entry चाहिए, वे ${p.from} के पास अब नहीं हैं, इसलिए वह entry ${p.index} तक का snapshot भेजता है।`,
@@ -170,11 +170,12 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     repair: (p) =>
       `Read repair: ${p.from} ने देखा कि ${p.to} stale है, इसलिए उसे नई वैल्यू भेजता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
     repaired: (p) => `${p.from} ${p.to} को read repair का ack भेजता है।`,
-    handoff: (p) => `Hinted handoff: ${p.from} ${p.to} को उसके लिए रखे hint सौंपता है: ${p.whats}।`,
-    handedOff: (p) => `${p.from} को hint मिल गए, अब ${p.to} उन्हें हटा सकता है: ${p.whats}।`,
+    handoff: (p) =>
+      `Hinted handoff: ${p.from} ${p.to} को उसके लिए रखे hint सौंपता है: ${p.operationNames}।`,
+    handedOff: (p) => `${p.from} को hint मिल गए, अब ${p.to} उन्हें हटा सकता है: ${p.operationNames}।`,
     compare: (p) => `Anti-entropy: ${p.from} ${p.to} से Merkle tree मिलाता है।`,
     exchange: (p) =>
-      `Anti-entropy: ${p.from} और ${p.to} का डेटा अलग है, इसलिए ${p.from} अपने वर्ज़न भेजता है: ${p.whats}।`,
+      `Anti-entropy: ${p.from} और ${p.to} का डेटा अलग है, इसलिए ${p.from} अपने वर्ज़न भेजता है: ${p.operationNames}।`,
     entries: { 'no-op': 'अपने term की no-op entry', configuration: 'members की लिस्ट' },
     nothing: 'कुछ नहीं',
   },
