@@ -22,8 +22,8 @@ export function createTasks() {
     bugSearch: searchForBug,
     demoPlan: (input: DemoInput) => [planDemo(input)],
     experiment: measureExperiment,
-    lessonReadings: ({ names, moment, before }: LessonReadingsInput) => [
-      evaluator.read(names, moment, before),
+    lessonReadings: ({ readingNames, moment, previousMoment }: LessonReadingsInput) => [
+      evaluator.read(readingNames, moment, previousMoment),
     ],
     lessonSeeds: tryOtherSeeds,
     lessonSettings: tryAllSettings,
