@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { builtInSystem, loadText } from '../../../src/engine/internal.ts';
 import { renderApp, renderOpened } from '../../shell/render-app.tsx';

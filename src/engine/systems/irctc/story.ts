@@ -17,6 +17,8 @@ export const STORY_READINGS: Readings = {
 const ALL_ANSWERED: Condition = ['answered', 'is', 240];
 const SOLD_OUT: Condition = ['sold-out', '>=', 1];
 const FULL: Condition = ['confirmed', '>=', BERTHS];
+/** A short wait is polled more finely than a long one, so the next step's time is that of the last answer. */
+const NEARLY_DONE: TryStep = { when: [['answered', '>=', 237]] };
 
 const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   id,
@@ -55,12 +57,14 @@ export const STORY: SystemStory = {
       'plain',
       'plain',
       on('try.plain.2', ['retried', '>=', 40]),
+      NEARLY_DONE,
       on('try.plain.3', ALL_ANSWERED),
     ),
     rush(
       'room',
       'room',
       on('try.room.2', FULL, ['in-room', '>=', 1]),
+      NEARLY_DONE,
       on('try.room.3', ALL_ANSWERED),
     ),
     ...[

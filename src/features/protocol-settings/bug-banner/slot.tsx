@@ -3,6 +3,7 @@ import type { ComponentType } from 'react';
 import { useActions, useApp } from '../../../kit/context.ts';
 import { useLazy } from '../../../kit/lazy.ts';
 import type { Load } from '../../../kit/lazy.ts';
+import { demoIdOf } from '../../../app/player/guided.ts';
 import { enabledBugs } from '../../../app/run/fault-status.ts';
 
 const loadBugBanner: Load<ComponentType> = async () => (await import('./bug-banner.tsx')).BugBanner;
@@ -16,5 +17,7 @@ export function BugBannerSlot() {
     wanted ? loadBugBanner : null,
     useActions().reportPanelLoadFailure,
   );
-  return BugBannerComponent && createElement(BugBannerComponent);
+  // A demo that injects a bug says so itself.
+  const isInDemo = useApp(demoIdOf) !== null;
+  return !isInDemo && BugBannerComponent && createElement(BugBannerComponent);
 }

@@ -55,28 +55,37 @@ function Figures({ text }: StoryProps) {
   const grade = outcomeGrade(outcomes);
   const qualifier = (): string => {
     if (overdue > 0) return words.outcomes.count.overdue({ n: overdue });
-    if (retrying > 0) return text.answered({ n: availability.answered });
+    if (retrying > 0) return '';
     if (firstTry && firstTry.answered < firstTry.closed)
       return labels.availability.firstTry({ share: availabilityText(firstTry) });
-    return availability.closed >= COUNTS_BELOW ? labels.availability.of(availability) : '';
+    if (availability.closed >= COUNTS_BELOW) return labels.availability.of(availability);
+    return availability.closed > 0 ? text.inTime : '';
   };
+  const verdicts = words.outcomes.verdict;
+  const gloss = new Map([
+    [verdicts.linearizable, labels.consistency.gloss],
+    [verdicts.notLinearizable, text.notLinearizable],
+    [verdicts.converged, text.converged],
+  ]).get(verdict.text);
   const isBroken = broken !== undefined && verdict.grade !== 'bad';
   return (
     <span className="story-figures">
       <span>
         {labels.availability.term}{' '}
         {retrying > 0 ? (
-          <b data-grade="partial">{text.retrying({ n: retrying })}</b>
+          <b data-grade="partial">{text.retrying}</b>
         ) : (
           <b data-grade={grade === 'good' ? 'none' : grade}>{availabilityText(availability)}</b>
         )}{' '}
       </span>
-      <span>
-        {labels.consistency.term}{' '}
-        <b data-grade={verdict.grade}>
-          <GradeMark grade={verdict.grade} /> {verdict.text}
-        </b>{' '}
-      </span>
+      {verdict.text !== verdicts.unchecked && (
+        <span>
+          {labels.consistency.term}{' '}
+          <b data-grade={verdict.grade}>
+            <GradeMark grade={verdict.grade} /> {verdict.text}
+          </b>{' '}
+        </span>
+      )}
       <small>
         {[windowName(words, outcomes.window, metrics.time, isWholeRun), qualifier()]
           .filter(Boolean)
@@ -86,6 +95,7 @@ function Figures({ text }: StoryProps) {
             <GradeMark grade="bad" /> {message(`reading.${broken}`) ?? broken}
           </b>
         )}
+        {gloss && !isBroken && <span className="story-gloss">{gloss}</span>}
       </small>
     </span>
   );

@@ -18,6 +18,9 @@ import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import './system-stage.css';
 
+/** More characters than two lines hold at the full size. */
+const LONG_QUESTION = 75;
+
 export function BarControls() {
   const text = useLazy(loadStoryMessages);
   return useStory().isFree || !text ? <FreeBar /> : <StoryBar text={text} />;
@@ -31,7 +34,10 @@ export function Column() {
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
   const service = useApp(({ scenario }) => scenario.shown?.service);
-  useLayoutEffect(() => story.open(opened!), [story, opened, isOutdated]);
+  useLayoutEffect(() => story.open(opened!), [story, opened]);
+  useLayoutEffect(() => {
+    if (isOutdated) story.open(opened!);
+  });
   useLayoutEffect(() => {
     if (isFree || !demo) return undefined;
     screen.setState({ storyClients: actorsOf(demo) });
@@ -113,7 +119,7 @@ function Heading({ text }: StoryProps) {
         )}
       </div>
       {(!isFree || (!demo && !isBorrowed)) && question && (
-        <h2>
+        <h2 data-long={question.length > LONG_QUESTION || undefined}>
           {question.split(/(?<=[.?।] )/).map((sentence, index) => (
             <Fragment key={index}>
               <span>{sentence.trim()}</span>{' '}

@@ -6,7 +6,7 @@ export const text = {
   why: 'A berth must not be sold twice, so one Raft group in Delhi decides: CP.',
   question: '240 people want 60 berths. Say yes, divide them, or queue?',
   setting:
-    'Booking opens at ten, and people in four cities all ask within two seconds. No berth may be sold twice.',
+    'Booking opens at ten, and people in four cities all ask within two seconds. A city can answer at once from its own copy (AP), or ask the one in charge (CP).',
   answer:
     'Give each berth one owner. Queue for it, or divide the berths if a city must sell while cut off.',
   'chapter.rush': 'The rush',

@@ -6,7 +6,7 @@ export const text = {
   why: 'Ek berth do baar nahi bikni chahiye, isliye faisla Delhi ka ek Raft group karta hai: CP.',
   question: '240 yatri, 60 berth. Haan kahein, berth baantein, ya line lagayein?',
   setting:
-    'Das baje booking khulti hai, aur chaar shehron ke yatri do second ke andar berth maangte hain. Koi berth do baar nahi bikni chahiye.',
+    'Das baje booking khulti hai, aur chaar shehron ke yatri do second ke andar berth maangte hain. Shehar apni copy se turant jawab de (AP), ya leader se poochhe (CP)?',
   answer:
     'Har berth ka ek hi owner rakhiye. Uske aage line lagaiye; kate shehar ko bhi bechna ho toh berth baant dijiye.',
   'chapter.rush': 'Das baje ka rush',

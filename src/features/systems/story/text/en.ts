@@ -1,5 +1,3 @@
-import { count } from '../../../../i18n/format.ts';
-
 export const en = {
   systems: 'Systems',
   about: (p: { name: string }) => `About ${p.name}`,
@@ -27,8 +25,10 @@ export const en = {
   missedStep: 'In this run, the event that the next step waits for never happened.',
   tryYourself: 'Try it yourself',
   toStory: 'Watch the demo',
-  retrying: (p: { n: number }) => `${count(p.n)} retrying`,
-  answered: (p: { n: number }) => `${count(p.n)} answered`,
+  retrying: 'clients must retry',
+  inTime: 'answered in time',
+  notLinearizable: 'not as one copy would answer',
+  converged: 'all copies agree',
   variant: 'Situation',
   dashboard: 'Dashboard',
 };

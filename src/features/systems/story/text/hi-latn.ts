@@ -1,4 +1,3 @@
-import { count } from '../../../../i18n/format.ts';
 import type { StoryMessages } from './en.ts';
 
 export const hiLatn: StoryMessages = {
@@ -28,8 +27,10 @@ export const hiLatn: StoryMessages = {
   missedStep: 'Agla step jis ghatna ka intezaar karta hai, woh is run mein hui hi nahi.',
   tryYourself: 'Khud aazmaiye',
   toStory: 'Demo dekhiye',
-  retrying: (p) => `${count(p.n)} retry mein`,
-  answered: (p) => `${count(p.n)} ko jawab mila`,
+  retrying: 'retry chal rahe hain',
+  inTime: 'time par jawab',
+  notLinearizable: 'ek copy jaise jawab nahi',
+  converged: 'sab copies ek jaisi',
   variant: 'Haalat',
   dashboard: 'Dashboard',
 };

@@ -1,4 +1,3 @@
-import { count } from '../../../../i18n/format.ts';
 import type { StoryMessages } from './en.ts';
 
 export const hi: StoryMessages = {
@@ -28,8 +27,10 @@ export const hi: StoryMessages = {
   missedStep: 'अगला चरण जिस घटना का इंतज़ार करता है, वह इस रन में हुई ही नहीं।',
   tryYourself: 'ख़ुद आज़माइए',
   toStory: 'डेमो देखिए',
-  retrying: (p) => `${count(p.n)} retry में`,
-  answered: (p) => `${count(p.n)} को जवाब मिला`,
+  retrying: 'retry चल रहे हैं',
+  inTime: 'समय पर जवाब',
+  notLinearizable: 'एक कॉपी जैसे जवाब नहीं',
+  converged: 'सब कॉपी एक जैसी',
   variant: 'हालात',
   dashboard: 'डैशबोर्ड',
 };
