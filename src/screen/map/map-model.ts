@@ -86,10 +86,14 @@ export function mapModel(
         };
       })
       .filter(({ client }) => state.storyClients?.includes(client) ?? true),
-    sideLabels: sideLabels(words, state, coloured, {
-      isSilent: !isRevealed(state, 'refusals'),
-      waits: waitsForQuorum(state),
-    }),
+    // After a repair the labels count lost writes, which a story leaves to its table.
+    sideLabels:
+      state.storyClients && groups.length < 2
+        ? []
+        : sideLabels(words, state, coloured, {
+            isSilent: !isRevealed(state, 'refusals'),
+            waits: waitsForQuorum(state),
+          }),
     ...(recentRepair && { repairedLinks: recentRepair.cut }),
     quorumCounter: counter(words, state),
   };

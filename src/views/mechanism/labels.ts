@@ -32,7 +32,7 @@ export const RESULT_TONES: Readonly<Record<ShownRequest['result'], Tone>> = {
 export function valueText({ words, text }: Labels, value: ShownValue | null): string {
   if (!value) return text.log.roles.down;
   const { data, display } = value;
-  if (!display) return data === null ? text.values.empty : words.outcome.sees({ sees: data });
+  if (!display) return data === null ? text.values.empty : words.outcome.sees({ valueSeen: data });
   return (
     display.items.filter(Boolean).join(display.as === 'list' ? ', ' : ' / ') || text.values.empty
   );

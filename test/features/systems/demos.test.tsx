@@ -74,7 +74,7 @@ async function checkMoment(
         formatReading(system.readings[reading]!, moment.values[reading] ?? null),
       ),
     );
-    expect(textAt('.story-live').join()).toContain('Consistency');
+    expect(textAt('.story-live').join()).toContain('Availability');
   });
   const isBroken =
     house.state().summary.breaksInvariant ||
