@@ -7,7 +7,7 @@ import { latestPartitionOf, regionOf, replicasOf, hostOf } from './source.ts';
 import type { Source } from './source.ts';
 
 /** Times count from the request's start. */
-export interface RoundTrip {
+interface RoundTrip {
   readonly from: Micros;
   readonly to: Micros;
   /** `late`: the client was answered without it. */

@@ -24,7 +24,7 @@ interface Step {
 }
 
 /** The calls on a payment's happy path, starting at `stage`. Omits calls that commit or undo an earlier call. */
-export function planOf(table: FlowTable, stage = table.start): string[] {
+function planOf(table: FlowTable, stage = table.start): string[] {
   const { call = [], onOk } = table.stages[stage]!;
   const own = call.filter((name) => table.calls[name]!.of === undefined);
   return [...new Set([...own, ...(onOk === undefined ? [] : planOf(table, onOk))])];
