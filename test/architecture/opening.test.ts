@@ -1,7 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openingScript } from '../../src/features/opening/script.ts';
-import { layoutStepOf } from '../../src/app/player/guided.ts';
 
 const ids = openingScript(1)
   .steps.map(({ id }) => id)

@@ -42,6 +42,8 @@ test('the playground controls are hidden while a lesson loads, and reappear if l
   await button(page, 'Start here').click();
   const route = await asked;
   await expect(button(page, 'Asha: pay ₹400')).toBeHidden();
+  // The page asks again for a stylesheet that failed.
+  await page.route(/assets\/lesson-[\w-]{8}\.css/, (retry) => retry.abort());
   await route.abort();
   await expect(button(page, 'Asha: pay ₹400')).toBeVisible();
 });

@@ -44,7 +44,7 @@ export const minutesOf = (row: SheetRow, talk: number): number =>
 export const talkRows = (talk: number): readonly SheetRow[] =>
   SHEET.filter((row) => minutesOf(row, talk) > 0);
 
-export const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
+const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
   steps.map((step) => ({ lesson: builtInLesson(lesson!)!, step }));
 
 /** The lesson steps of the presentation that lasts `talk` minutes. Empty if there is none. */

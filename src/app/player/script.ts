@@ -30,7 +30,7 @@ export interface StepStart {
   readonly at: Micros;
 }
 
-export interface StepEnd {
+interface StepEnd {
   readonly at?: Micros;
   /** Counted from the step's actions. */
   readonly after?: Micros;
@@ -110,7 +110,7 @@ export interface Script {
   readonly onExit?: (successor: Script | null) => void;
 }
 
-export type Phase = 'waiting' | 'playing' | 'done';
+type Phase = 'waiting' | 'playing' | 'done';
 
 export interface Guided {
   readonly script: Script;

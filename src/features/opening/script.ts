@@ -34,16 +34,17 @@ const REPAIRED: Partial<Step> = {
   reveals: ['mode', 'verdict', 'refusals', 'convergence'],
 };
 
+const firstStep = (seed: number): Step => ({
+  id: 'hello',
+  start: { run: blankRun(OPENING_SCENARIO, seed), at: CURTAIN },
+  until: { after: 0 },
+  pauseMs: 900,
+  caption: 'hello',
+  reveals: ['languages', 'refusals'],
+});
+
 /** Steps with the same id share a layout in opening.css. */
-const stepsFor = (seed: number): readonly Step[] => [
-  {
-    id: 'hello',
-    start: { run: blankRun(OPENING_SCENARIO, seed), at: CURTAIN },
-    until: { after: 0 },
-    pauseMs: 900,
-    caption: 'hello',
-    reveals: ['languages', 'refusals'],
-  },
+const LATER_STEPS: readonly Step[] = [
   // The map moves while the user is still reading the first sentence.
   {
     id: 'hello',
@@ -155,7 +156,7 @@ export const openingScript = (seed: number): Script => ({
   kind: 'opening',
   id: 'opening',
   input: 'prompted',
-  steps: stepsFor(seed),
+  steps: [firstStep(seed), ...LATER_STEPS],
   read: openingReadings,
   captionText: openingCaption,
 });

@@ -152,11 +152,11 @@ describe('a glossary term in the UI', () => {
 
   it('does not advance a lesson when clicked', async () => {
     const { run, lessons } = await openPage();
-    const { lessons } = await loadLearn('en');
+    const { lessons: lessonTexts } = await loadLearn('en');
     // Finds a lesson step that contains a glossary term and does not advance simulated time.
     const [stop] = LESSONS.flatMap((lesson) =>
       lesson.steps.flatMap(({ say, plays, bet, exercise }, step) => {
-        const text = (lessons as Record<string, Record<string, string>>)[lesson.id]![say!]!;
+        const text = (lessonTexts as Record<string, Record<string, string>>)[lesson.id]![say!]!;
         const isLast = step === lesson.steps.length - 1;
         return plays || bet || exercise || isLast || findTerms(text).length === 0
           ? []
