@@ -36,14 +36,12 @@ test('the playground controls are hidden while a lesson loads, and reappear if l
 }) => {
   await presetLanguage(page, 'en', true);
   const asked = new Promise<Route>((resolve) => {
-    void page.route(/assets\/lesson-[\w-]{8}\.css$/, resolve);
+    void page.route(/assets\/lesson-[\w-]{8}\.js$/, resolve);
   });
   await page.goto('/?learn');
   await button(page, 'Start here').click();
   const route = await asked;
   await expect(button(page, 'Asha: pay ₹400')).toBeHidden();
-  // The page asks again for a stylesheet that failed.
-  await page.route(/assets\/lesson-[\w-]{8}\.css/, (retry) => retry.abort());
   await route.abort();
   await expect(button(page, 'Asha: pay ₹400')).toBeVisible();
 });
