@@ -112,6 +112,6 @@ test('the source layout’s example adds a tab to Inspect with one folder and on
   editList('];', "  'sites',\n];");
   await page.goto(`${await buildAndServe()}?playground`);
   await expect((await inspect(page, 'Sites')).getByRole('tabpanel')).toContainText(
-    /All sites.*thane/,
+    /All sites.*worli/,
   );
 });
