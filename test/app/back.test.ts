@@ -22,7 +22,7 @@ let listeners: ((now: object, before: object) => void)[] = [];
 function change(next: Partial<typeof page>): void {
   const before = stateNow();
   Object.assign(page, next);
-  derived.page = pageBehind(page.panel as PanelId | null, derived.page);
+  derived.page = pageBehind(page.panel, derived.page);
   for (const listener of listeners) listener(stateNow(), before);
 }
 const OPENING = 'opening';
