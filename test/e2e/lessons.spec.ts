@@ -36,7 +36,7 @@ test('the playground controls are hidden while a lesson loads, and reappear if l
 }) => {
   await presetLanguage(page, 'en', true);
   const asked = new Promise<Route>((resolve) => {
-    void page.route(/assets\/lesson-[\w-]{8}\.css$/, resolve);
+    void page.route(/assets\/lesson-[\w-]{8}\.js$/, resolve);
   });
   await page.goto('/?learn');
   await button(page, 'Start here').click();
