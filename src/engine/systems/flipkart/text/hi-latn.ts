@@ -7,8 +7,7 @@ export const text = {
   question: '60 phones, 150 khareedaar, ek shehar kata. Wahan bechte rahein?',
   setting:
     'Teeno shehron ke paas stock ki copy hai. Aadhe customers delivery par cash dete hain. Baaki online dete hain, jo kate shehar mein nahi chalta.',
-  answer:
-    'Har service ka alag faisla: jo kam hai usko rokiye, jo merge ho sake usko chalne dijiye.',
+  answer: 'Jo kam hai usko rokiye, jo merge ho sake usko chalne dijiye.',
   'chapter.stock': 'Stock',
   'chapter.cart': 'Cart',
   'chapter.cart.question': 'Ek cart, do users, beech mein line kati. Kiska badlav rahega?',
@@ -120,7 +119,7 @@ export const text = {
   'service.checkout-mumbai': 'Checkout, Mumbai',
   'service.stock.idle':
     'Checkout phone reserve karta hai, paise kaatta hai, phir order likhta hai.',
-  'place.all-others': 'Chennai aur Mumbai',
+  'place.all-others': 'Baaki',
   'cut.hyderabad-off': 'Hyderabad',
   'person.asha-cart': 'Asha',
   'person.ravi-cart': 'Ravi',

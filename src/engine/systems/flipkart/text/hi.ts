@@ -7,7 +7,7 @@ export const text = {
   question: '60 फ़ोन, 150 ख़रीदार, एक शहर कटा। वहाँ बेचते रहें?',
   setting:
     'तीनों शहरों के पास स्टॉक की कॉपी है। आधे लोग डिलीवरी पर कैश देते हैं। बाक़ी ऑनलाइन देते हैं, जो कटे शहर में नहीं चलता।',
-  answer: 'हर सर्विस का अलग फ़ैसला: जो कम है उसे रोकिए, जो merge हो सके उसे चलने दीजिए।',
+  answer: 'जो कम है उसे रोकिए, जो merge हो सके उसे चलने दीजिए।',
   'chapter.stock': 'स्टॉक',
   'chapter.cart': 'कार्ट',
   'chapter.cart.question': 'एक कार्ट, दो लोग, बीच में लाइन कटी। किसका बदलाव रहेगा?',
@@ -117,7 +117,7 @@ export const text = {
   'service.checkout-hyderabad': 'चेकआउट, हैदराबाद',
   'service.checkout-mumbai': 'चेकआउट, मुंबई',
   'service.stock.idle': 'चेकआउट फ़ोन रिज़र्व करता है, पैसे काटता है, फिर ऑर्डर लिखता है।',
-  'place.all-others': 'चेन्नई और मुंबई',
+  'place.all-others': 'बाक़ी',
   'cut.hyderabad-off': 'हैदराबाद',
   'person.asha-cart': 'आशा',
   'person.ravi-cart': 'रवि',

@@ -9,7 +9,7 @@ export const text = {
   question: 'One bank is cut off at the peak. Must the others fail too?',
   setting:
     'All payments between banks pass through one service, the switch. After 15 s with no result, a phone says Pending and starts asking for news.',
-  answer: 'No. Backing off protects the other banks, and a breaker keeps Pending from piling up.',
+  answer: 'No. Backing off protects them, and a breaker limits Pending.',
   'say.cut': 'Bengaluru bank is cut off. Its payments will hang.',
   'try.storm': 'Keep asking',
   'try.storm.next': 'Cut the bank off',

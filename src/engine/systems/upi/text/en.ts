@@ -89,9 +89,9 @@ export const text = {
   name: 'UPI: why Pending?',
   summary:
     'Meera’s bank debits, Divya’s bank credits, and the switch between them logs each step. After a timeout this model never guesses the outcome; NPCI does report some merchant payments as deemed accepted. Three replicas and a Raft majority for each service are our choice. A simplified model, not affiliated with NPCI or any bank.',
-  about: 'A bank goes silent mid-payment. Wait, or refund?',
+  about: 'A bank goes silent halfway. Wait, or refund?',
   why: 'This model never guesses: while the outcome is unknown, the phone says Pending.',
-  question: 'A bank goes silent mid-payment. Wait, or refund?',
+  question: 'A bank goes silent halfway. Wait, or refund?',
   setting:
     'Meera (Mumbai bank) pays Divya (Bengaluru bank) ₹300. UPI’s switch, a go-between on three servers, asks one bank to take it and the other to give it.',
   answer: 'Once money may have moved, wait: Pending means “not known yet”.',
