@@ -20,7 +20,10 @@ export interface RequestLane {
   /** The `id` of a lane of the binding, or a region. Null for a phone's request. */
   readonly name: string | null;
   readonly request: ShownRequest | null;
+  /** Background requests are of different moments, so the values that they saw do not compare. */
+  readonly isManual: boolean;
   /** Of all the requests that the lane stands for. */
+  readonly settled: number;
   readonly unanswered: number;
   readonly stale: number;
   /** Stale reads, lost writes and other violations. */
@@ -78,6 +81,8 @@ export function lanesOf(source: Source, mechanism: LanesMechanism): LanesSnapsho
       return {
         name,
         request: latest ? shownRequest(simulation, latest) : null,
+        isManual: latest?.byHand ?? false,
+        settled: requests.filter(({ outcome }) => outcome).length,
         unanswered: requests.filter(isUnanswered).length,
         stale: requests.filter(isStale).length,
         anomalies: requests.filter((one) => isStale(one) || isLost(one) || isViolation(one)).length,

@@ -37,7 +37,7 @@ export interface QueueSnapshot {
     readonly requests: number;
     readonly statusChecks: number;
     /** From the first request until now, in equal stretches of time. */
-    readonly bars: readonly { answered: number; unanswered: number }[];
+    readonly bars: readonly { answered: number; unanswered: number; waiting: number }[];
   } | null;
   /** For seats or pieces: what each service had and has confirmed as sold. */
   readonly stock: readonly { host: string; size: number; sold: number }[];
@@ -68,10 +68,11 @@ function loadOf({ simulation }: Source, requests: readonly OperationRecord[]) {
   const bars = Array.from({ length: 1 + Math.floor((now - since) / barLength) }, () => ({
     answered: 0,
     unanswered: 0,
+    waiting: 0,
   }));
   for (const one of requests) {
     const bar = bars[Math.floor((one.invokedAt - since) / barLength)]!;
-    if (one.outcome) bar[isUnanswered(one) ? 'unanswered' : 'answered']++;
+    bar[isUnanswered(one) ? 'unanswered' : one.outcome ? 'answered' : 'waiting']++;
   }
   return {
     requests: requests.length - 1 - requests.findLastIndex((one) => now - one.invokedAt >= SECOND),
@@ -87,9 +88,14 @@ export function queueOf(source: Source, mechanism: QueueMechanism): QueueSnapsho
   const requests = select(source, mechanism);
   const from = timeOf(mechanism.from ?? 0, simulation);
   const retrying = new Set(congestion.retrying);
+  // A client that retries under a new id has no open request between its tries.
+  const latest = new Map(
+    requests.filter(({ client }) => retrying.has(client)).map((one) => [one.client, one]),
+  );
   const { isStale } = findingsOf(simulation);
   const placeOf = (one: OperationRecord): QueuePlace => {
-    if (one.outcome === null) return retrying.has(one.client) ? 'retrying' : 'waiting';
+    if (latest.get(one.client) === one && (!one.outcome || isUnanswered(one))) return 'retrying';
+    if (one.outcome === null) return 'waiting';
     if (one.outcome === 'failed') return one.why === 'breaker-open' ? 'breaker' : 'refused';
     if (one.outcome !== 'unknown') return isStale(one) ? 'stale' : one.outcome;
     const inquiry = flows?.inquiry(one.id);

@@ -30,7 +30,7 @@ export interface ValueSide {
   readonly lost: number;
   readonly stale: number;
   readonly unanswered: number;
-  /** True if its latest request went unanswered. */
+  /** True if its latest requests all went unanswered. */
   readonly isUnavailable: boolean;
   /** The latest request from a phone. */
   readonly request: ShownRequest | null;
@@ -59,6 +59,9 @@ const changeOf = (requests: readonly OperationRecord[]): number =>
     if (outcome !== 'ok' || op.f !== 'update') return sum;
     return sum + (op.change.kind === 'pay' ? -1 : 1) * amountOf(op.change);
   }, 0);
+
+/** How many of a side's requests decide whether it is unavailable. */
+const RECENT = 5;
 
 type Held = ReadonlyMap<string, Value>;
 
@@ -128,6 +131,7 @@ function partitionOf(
     merged: isMerged ? newest(now) : null,
     sides: sides.map(({ name, hosts }) => {
       const own = during.filter((one) => hosts.includes(hostOf(simulation, one)));
+      const recent = own.filter(({ outcome }) => outcome).slice(-RECENT);
       const latest = own.findLast(({ byHand }) => byHand);
       return {
         name,
@@ -138,10 +142,7 @@ function partitionOf(
         lost: own.filter(isLost).length,
         stale: own.filter(isStale).length,
         unanswered: own.filter(isUnanswered).length,
-        isUnavailable: own
-          .filter(({ outcome }) => outcome)
-          .slice(-1)
-          .some(isUnanswered),
+        isUnavailable: recent.length > 0 && recent.every(isUnanswered),
         request: latest ? { ...shownRequest(simulation, latest), service } : null,
       };
     }),

@@ -83,7 +83,7 @@ function Request({ labels, lane, span }: LaneProps) {
   const { text, words } = labels;
   const { name, request, unanswered, stale, anomalies, isCutOff } = lane;
   const totals = [
-    unanswered > 0 && text.unanswered(unanswered),
+    unanswered > 0 && text.unansweredOf(unanswered, lane.settled),
     anomalies > stale ? text.anomalies(anomalies) : stale > 0 && text.stale(stale),
   ];
   return (
@@ -101,14 +101,16 @@ function Request({ labels, lane, span }: LaneProps) {
       <span className="mechanism-status">
         {request ? (
           <span>
-            <b data-tone={RESULT_TONES[request.result]}>{resultText(labels, request)}</b> ·{' '}
-            {shortTime(request.latency)}{' '}
+            <b data-tone={RESULT_TONES[request.result]}>
+              {resultText(labels, lane.isManual ? request : { ...request, seen: null })}
+            </b>{' '}
+            · {shortTime(request.latency)}{' '}
           </span>
         ) : (
           text.lanes.none
         )}
         {name !== null && (
-          <small data-tone={anomalies > stale ? 'bad' : undefined}>
+          <small data-tone={anomalies > stale || unanswered > 0 ? 'bad' : 'wait'}>
             {totals.filter(Boolean).join(', ')}
           </small>
         )}

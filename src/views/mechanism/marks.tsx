@@ -42,7 +42,10 @@ function packedColumns(total: number, width: number, height: number, pitch: numb
 function evenColumns(total: number, aspect: number): number {
   const ideal = Math.max(1, Math.sqrt(total / aspect));
   const rows = [Math.round(ideal), Math.floor(ideal), Math.ceil(ideal)];
-  return Math.max(1, Math.ceil(total / (rows.find((one) => total % one === 0) ?? rows[0]!)));
+  return Math.max(
+    1,
+    Math.ceil(total / (rows.find((one) => total % one === 0 && one > 0.7 * ideal) ?? rows[0]!)),
+  );
 }
 
 export function Marks(props: {

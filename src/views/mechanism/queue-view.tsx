@@ -61,7 +61,10 @@ export function QueueView({ labels, snapshot }: Props) {
   const named = (places: readonly QueuePlace[]) =>
     places.map((place) => (
       <Count key={place} n={counts[place]} tone={STYLES[place].tone}>
-        {labels.custom(place) ??
+        {labels
+          .custom(place)
+          ?.split('|')
+          .at(counts[place] === 1 ? 0 : -1) ??
           (place === 'declined' && hasStock ? queue.soldOut : queue.places[place])}
       </Count>
     ));
@@ -173,7 +176,7 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
   );
 }
 
-/** Requests over time: the answered ones above the line, the unanswered below it. */
+/** Requests over time: the answered ones above the line, the unanswered and the waiting below it. */
 function Load({
   labels,
   load,
@@ -184,7 +187,8 @@ function Load({
   const { queue } = labels.text;
   const { bars } = load;
   const up = Math.max(1, ...bars.map(({ answered }) => answered));
-  const down = Math.max(up / 8, ...bars.map(({ unanswered }) => unanswered));
+  const below = bars.map(({ unanswered, waiting }) => unanswered + waiting);
+  const down = Math.max(up / 8, ...below);
   const path = (heights: readonly number[]) =>
     heights.map((height, at) => `M${at} 0v${height}h.8V0z`).join('');
   return (
@@ -203,6 +207,7 @@ function Load({
           preserveAspectRatio="none"
         >
           <path data-tone="ok" d={path(bars.map(({ answered }) => -answered))} />
+          <path data-tone="active" d={path(below)} />
           <path data-tone="bad" d={path(bars.map(({ unanswered }) => unanswered))} />
           <line x2="100%" />
         </svg>

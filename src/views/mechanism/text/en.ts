@@ -25,6 +25,7 @@ export const en = {
   unanswered: (n: number) => `${count(n)} unanswered`,
   stale: (n: number) => plural(n, 'stale read'),
   lost: (n: number) => `${count(n)} lost`,
+  unansweredOf: (n: number, of: number) => `${count(n)} of ${count(of)} unanswered`,
   anomalies: (n: number) => plural(n, 'anomaly', 'anomalies'),
   cutOff: 'cut off',
   queue: {
@@ -44,7 +45,7 @@ export const en = {
       pending: 'Pending',
       late: 'answered late',
       ok: 'answered',
-      stale: 'stale answers',
+      stale: 'stale',
       declined: 'declined',
     },
     full: 'queue full',

@@ -26,6 +26,7 @@ export const hiLatn: MechanismMessages = {
   unanswered: (n) => `${count(n)} ka jawab nahi`,
   stale: (n) => plural(n, 'stale read'),
   lost: (n) => plural(n, 'kho gaya', 'kho gaye'),
+  unansweredOf: (n, of) => `${count(of)} mein ${count(n)} ka jawab nahi`,
   anomalies: (n) => plural(n, 'anomaly', 'anomalies'),
   cutOff: 'kata hua',
   queue: {

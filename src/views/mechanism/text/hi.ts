@@ -26,6 +26,7 @@ export const hi: MechanismMessages = {
   unanswered: (n) => `${count(n)} का जवाब नहीं`,
   stale: (n) => plural(n, 'stale read'),
   lost: (n) => plural(n, 'खो गया', 'खो गए'),
+  unansweredOf: (n, of) => `${count(of)} में ${count(n)} का जवाब नहीं`,
   anomalies: (n) => plural(n, 'anomaly', 'anomalies'),
   cutOff: 'कटा हुआ',
   queue: {
