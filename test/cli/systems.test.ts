@@ -1,10 +1,10 @@
 /** Tests the CLI's `systems` command. It is run in a child process, because its worker threads need the built bundle. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { command } from './command.ts';
+import { scratchFolder } from './scratch.ts';
+
+const { put } = scratchFolder();
 
 vi.setConfig({ testTimeout: 300_000 });
 
@@ -33,12 +33,8 @@ test('the `systems` command rejects an unknown system and lists the valid ones',
 test('the starter has at most 40 lines, and tells a story without a warning; a step that never fires fails', async () => {
   const { stdout: starter } = await command(['systems', '--starter']);
   expect(starter.split('\n').length).toBeLessThanOrEqual(40);
-  const folder = mkdtempSync(join(tmpdir(), 'starter-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const demosOf = (text: string) => {
-    writeFileSync(join(folder, 'mine.json'), text);
-    return command(['systems', join(folder, 'mine.json'), '--demos', '--runs', '5']);
-  };
+  const demosOf = (text: string) =>
+    command(['systems', put('mine.json', text), '--demos', '--runs', '5']);
   const whole = await demosOf(starter);
   expect(whole).toMatchObject({ code: 0, stderr: '' });
   expect(whole.stdout).toMatch(/\(CP\) +[1-9] ! +0\n.*\(AP\) +0 +[1-9] !\n/);
