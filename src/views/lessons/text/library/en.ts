@@ -259,7 +259,7 @@ export const en = {
     afterwards:
       'A replica cannot tell crashed from cut off from slow. It can only choose a timeout, and what to do after it.',
   },
-  heartbeat: {
+  beat: {
     title: 'CAP theorem: try to beat it',
     aim: 'Gilbert and Lynch’s proof, by trying',
     twoMachines:

@@ -274,7 +274,7 @@ export const hiLatn: LessonMessages = {
     afterwards:
       'Doosra replica band hai, kata hai ya slow, yeh pata nahi chalta. Bas yeh tay ho sakta hai ki kitna rukein, aur phir kya ho.',
   },
-  heartbeat: {
+  beat: {
     title: 'CAP theorem: harakar dikhaiye',
     aim: 'Gilbert aur Lynch ka proof, khud try karke',
     twoMachines:

@@ -246,7 +246,7 @@ export const hi: LessonMessages = {
     afterwards:
       'दूसरा replica बंद है, कटा है या धीमा, यह पता नहीं चलता। बस यह तय हो सकता है कि कितना रुकें, और फिर क्या हो।',
   },
-  heartbeat: {
+  beat: {
     title: 'CAP theorem: हराकर दिखाइए',
     aim: 'Gilbert और Lynch का proof, ख़ुद आज़माकर',
     twoMachines: 'दो replica में ₹500 का बैलेंस है: एक मुंबई में, एक दिल्ली में। बीच की केबल काटिए।',
