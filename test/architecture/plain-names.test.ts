@@ -11,7 +11,7 @@ const BANNED_WORDS = new Map([
   ['deeds', 'actions'],
   ['hands', 'interventions'],
   ['woven', 'diagram'],
-  ['workshop', 'lazyFeatures'],
+  ['workshop', 'lazyCode'],
   ['theatre', 'session'],
 ]);
 

@@ -79,7 +79,7 @@ const timing = (
       if (head) fills.add(head.getAttribute('d'));
       if (toggled && ${HASH} === '${hash}') {
         const ms = await painted();
-        resolve({ toggleMs: await toggled, ms, fills: (1000 * fills.size) / ms });
+        resolve({ toggleMs: await toggled, ms, chartUpdatesPerSecond: (1000 * fills.size) / ms });
       } else if (performance.now() - timeStamp > ${PAGE_TIMEOUT_MS}) reject(new Error('the run under the other mode did not come'));
       else requestAnimationFrame(look);
     };

@@ -66,7 +66,8 @@ const watchFor = (seconds: number): string => `new Promise((resolve) => {
     last = now;
     if (now - begin < ${seconds * 1000}) return requestAnimationFrame(frame);
     observer.disconnect();
-    resolve({ gaps: gaps.slice(1), tasks, commits: (window.commits - before) / ${seconds} });
+    const reactCommits = (window.commits - before) / ${seconds};
+    resolve({ frameIntervalsMs: gaps.slice(1), longTasksMs: tasks, reactCommits });
   };
   requestAnimationFrame(frame);
 })`;

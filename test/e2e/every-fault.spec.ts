@@ -30,9 +30,9 @@ async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> 
 INPUT_METHODS.forEach((way, turn) => {
   // Tagged @prove to keep it out of `npm test`, where the component tests already cover every fault.
   const tag = way === 'touch' ? ' @touch-only @prove' : ' @prove';
-  const deeds = FAULT_CASES.filter((_, i) => EVERY || i % INPUT_METHODS.length === turn);
+  const faults = FAULT_CASES.filter((_, i) => EVERY || i % INPUT_METHODS.length === turn);
 
-  test(`faults can be applied, undone, redone and replayed by ${way}: ${deeds.map(({ name }) => name).join(', ')}${tag}`, async ({
+  test(`faults can be applied, undone, redone and replayed by ${way}: ${faults.map(({ name }) => name).join(', ')}${tag}`, async ({
     page,
   }) => {
     await openRun(
@@ -41,14 +41,14 @@ INPUT_METHODS.forEach((way, turn) => {
       START,
     );
     const user = new UserDriver(page, way);
-    for (const fault of deeds) await test.step(fault.name, () => applyUndoRedo(user, fault));
+    for (const fault of faults) await test.step(fault.name, () => applyUndoRedo(user, fault));
     await user.close();
 
     const shared = await readShareLink(page);
     const kinds = shared.link.run.interventions
       .slice(INITIAL_FAULTS.length)
       .map(({ kind }) => kind);
-    expect(kinds).toEqual(deeds.flatMap((fault) => fault.kinds(way)));
+    expect(kinds).toEqual(faults.flatMap((fault) => fault.kinds(way)));
     await expectSameReplay(page, shared);
   });
 });
