@@ -29,8 +29,33 @@ const validate = new Ajv2020({ strict: true, strictTypes: false, strictTuples: f
   .addSchema(JSON.parse(published('scenario')) as object, 'scenario.schema.json')
   .compile(JSON.parse(published('system')) as object);
 
-function edited(changes: Record<string, unknown>): string {
-  const file = JSON.parse(systemText({ ...TRAINS, text: { en: TEXT } })) as object;
+/** A story for the tests to damage, with one of each thing that can be referred to. */
+const STORY: Partial<typeof TRAINS> = {
+  scoreboard: [{ reading: 'reads' }],
+  chapters: [{ id: 'cut', columns: [{ reading: 'reads', goal: ['reads', '>=', 1] }] }],
+  tries: [
+    {
+      id: 'wait',
+      from: 0,
+      view: { service: 'boards', key: 'expected' },
+      steps: [
+        { after: 0, action: { kind: 'cut', fibres: ['dadar-andheri'] } },
+        {
+          after: 300_000,
+          action: { kind: 'invoke', client: 'kabir', act: { kind: 'check', key: 'expected' } },
+          say: 'name',
+        },
+      ],
+    },
+    { id: 'guess', from: 0, steps: [{ when: [['reads', '>=', 1]] }] },
+    { id: 'say-how-old', from: 0, steps: [{ action: { kind: 'strategy', name: 'say-how-old' } }] },
+  ],
+  endings: [{ if: [['reads', 'is', 0]], say: 'name' }],
+  preview: { variant: 'cut' },
+};
+
+function edited(changes: Record<string, unknown>, story?: typeof STORY): string {
+  const file = JSON.parse(systemText({ ...TRAINS, ...story, text: { en: TEXT } })) as object;
   for (const [path, value] of Object.entries(changes)) assign(file, path, value as never);
   return JSON.stringify(file, null, 2);
 }
@@ -131,6 +156,11 @@ test.each<[string, string, Record<string, unknown>]>([
     'tries.2.steps.0.action.name': 'pray',
     'endings.0.if.0.0': 'runs',
     'endings.0.if.0.2': 'runs',
+    'chapters.0.columns.0.goal.0': 'runs',
+    'tries.1.chapter': 'flood',
+    'tries.1.strategy': 'pray',
+    'tries.1.variant': 'flood',
+    'tries.1.steps.0.when.0.0': 'runs',
     'preview.variant': 'flood',
     'readings.reads.stage': 'debit',
     'text.en.name': '{constructor}',
@@ -203,7 +233,7 @@ test.each<[string, string, Record<string, unknown>]>([
 ])(
   'the error for an invalid system file includes a line number (error %s, field %s)',
   (kind, path, changes) => {
-    expect(readSystemFile(edited(changes))).toMatchObject({
+    expect(readSystemFile(edited(changes, STORY))).toMatchObject({
       problem: { kind, path, parameters: { line: expect.any(Number) } },
     });
   },

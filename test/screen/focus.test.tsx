@@ -1,13 +1,12 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { tunableOf } from '../../src/app/run/tunable.ts';
-import { renderApp } from '../shell/render-app.tsx';
+import { renderStage } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, find, get } from '../shell/user.ts';
 
 async function openSystem(name: string): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
-  act(() => house.actions.openScenario(name));
+  const house = await renderStage(name);
   house.until(({ summary, scenario }) => scenario.name === name && summary.traceHash !== '');
   return house;
 }

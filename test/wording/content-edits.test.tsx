@@ -3,13 +3,12 @@ import { expect, test } from 'vitest';
 import type { Language } from '../../src/engine/internal.ts';
 import { mapModel } from '../../src/screen/map/map-model.ts';
 import { stableMapSummary } from '../../src/screen/map/stable-summary.ts';
-import { renderApp } from '../shell/render-app.tsx';
+import { renderStage } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, click, find, get } from '../shell/user.ts';
 
 async function lookAt(key: 'list' | 'page', language: Language = 'en'): Promise<RenderedApp> {
-  const house = await renderApp({ free: true, language });
-  act(() => house.actions.openScenario('merging'));
+  const house = await renderStage('merging', { language });
   house.until(({ summary, scenario }) => scenario.name === 'merging' && summary.traceHash !== '');
   act(() => house.actions.setFocus({ service: 'shared', key }));
   house.until(({ summary }) => summary.phones.some(({ client }) => client === 'meera'));

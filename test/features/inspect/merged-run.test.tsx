@@ -1,14 +1,13 @@
 import { act, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { Change } from '../../../src/engine/index.ts';
-import { renderApp } from '../../shell/render-app.tsx';
+import { renderStage } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { click } from '../../shell/user.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
 
 async function openFocusedOn(service: string, key: string): Promise<RenderedApp> {
-  const house = await renderApp({ free: true });
-  act(() => house.actions.openScenario('merging'));
+  const house = await renderStage('merging');
   house.until(({ summary, scenario }) => scenario.name === 'merging' && summary.traceHash !== '');
   act(() => house.actions.setFocus({ service, key }));
   return house;
