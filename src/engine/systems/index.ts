@@ -13,6 +13,7 @@ import { MIGRATION } from './migration/index.ts';
 import { MONSOON } from './monsoon-2023/index.ts';
 import { PAYTM } from './paytm/index.ts';
 import type { SystemRecord } from './system.ts';
+import { NETWORK_TIERS } from './tiers/index.ts';
 import { TRAINS } from './trains/index.ts';
 import { UPI_EVENING } from './upi-evening/index.ts';
 import { UPI } from './upi/index.ts';
@@ -40,6 +41,7 @@ export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
   MIGRATION,
   EDGE,
   WHATSAPP,
+  NETWORK_TIERS,
 ];
 
 export const builtInSystem = (name: string): SystemRecord | undefined =>

@@ -2,14 +2,14 @@ import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
 import { CONTROLS } from './controls.ts';
 import { secondSite } from './scenario.ts';
-import { STORY } from './story.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
 export const BANK: SystemRecord = {
   scenario: secondSite,
   teaches: 'operations',
   mechanism: { view: 'log' },
   variants: VARIANTS,
-  readings: READINGS,
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
   ...CONTROLS,
   ...STORY,

@@ -1,84 +1,60 @@
+import { SECOND } from '../../model.ts';
+import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Action, SystemStory, Try } from '../story.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { Action, SystemStory, Try, TryStep } from '../story.ts';
 import { JOINT, MUMBAI_CABLES, SERVICE } from './scenario.ts';
 
-const strategy = (name: string): Action => ({ kind: 'strategy', name });
-const speed = (factor: number): Action => ({ kind: 'speed', factor });
+const FROM = 5 * SECOND;
+/** Mumbai stops halfway between two shipments of its log. */
+const FAULT = ms(500);
+
+export const STORY_READINGS: Readings = {
+  reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT, unit: 'count' },
+  wait: { measure: 'latency', percentile: 50, site: 'mumbai', to: FROM + FAULT, unit: 'ms' },
+};
+
 const pays = (client: string): Action => ({
   kind: 'invoke',
   client,
   act: { kind: 'change', key: JOINT, change: { kind: 'pay', amount: 500 } },
 });
-const checks: Action = { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: JOINT } };
-const switchover = (host: string): Action => ({ kind: 'transfer', service: SERVICE, host });
 
-const from = ms(5000);
+const demo = (id: string, strategy: string, steps: TryStep[]): Try => ({ id, strategy, from: FROM, steps, endings: [{ say: `end.${id}` }] });
 
-/** A slow-motion demo in which client Asha pays and the primary then crashes. */
-const siteLost = (id: string, first: Action[]): Try => ({
-  id,
-  from,
-  steps: [
-    ...[...first, speed(0.15)].map((action) => step(0, action)),
-    step(100, pays('asha'), `try.${id}.1`),
-    step(500, { kind: 'crash', host: 'mumbai' }, 'say.crash'),
-    step(500, speed(1.5)),
-    step(9000, checks, `try.${id}.2`),
-  ],
-});
+const CRASH: TryStep = { action: { kind: 'crash', host: 'mumbai' }, say: 'say.crash' };
 
-const partition = (id: string, first: Action[]): Try => ({
-  id,
-  from,
-  steps: [
-    ...[...first, speed(1.5)].map((action) => step(0, action)),
-    step(1500, { kind: 'cut', fibres: MUMBAI_CABLES }, `try.${id}.1`),
-    step(10_000, pays('asha')),
-    step(11_000, pays('ravi'), `try.${id}.2`),
-    step(18_000, { kind: 'repair' }, `try.${id}.3`),
-  ],
+const failover = (id: string, strategy: string, stop: TryStep): Try =>
+  demo(id, strategy, [
+    { after: ms(300), action: pays('asha'), say: `try.${id}.1` },
+    { after: FAULT, ...stop },
+    on(`try.${id}.3`, ['reopened', '>=', 20]),
+  ]);
+
+const partition = (id: string, strategy: string): Try => ({
+  ...demo(id, strategy, [
+    { after: FAULT, action: { kind: 'cut', fibres: MUMBAI_CABLES }, say: 'say.cut' },
+    on(`try.${id}.2`, ['reopened', '>=', 1]),
+    { after: 10 * SECOND, action: pays('asha') },
+    { wait: ms(500), action: pays('ravi'), say: `try.${id}.3` },
+  ]),
+  chapter: 'cut',
 });
 
 export const STORY: SystemStory = {
-  tries: [
-    siteLost('async', []),
-    siteLost('sync', [strategy('sync')]),
+  chapters: [
     {
-      ...partition('split-brain', []),
-      endings: [{ if: [['joint-paid', 'is', 1000]], say: 'end.paid-twice' }],
+      id: 'crash',
+      columns: [mustBeZero('lost', 'rpo'), { reading: 'rto', goal: ['rto', '<=', 2000] }, { reading: 'wait', goal: ['wait', '<=', 20] }],
     },
-    partition('majority', [strategy('majority')]),
-    {
-      id: 'drill',
-      from,
-      steps: [
-        step(2000, switchover('hyderabad')),
-        step(2500, null, 'try.drill.1'),
-        step(8000, switchover('mumbai')),
-        step(8500, null, 'try.drill.2'),
-      ],
-      endings: [
-        {
-          if: [
-            ['lost', 'is', 0],
-            ['unanswered', 'is', 0],
-          ],
-          say: 'end.drill',
-        },
-      ],
-    },
+    { id: 'cut', columns: [mustBeZero('lost', 'split-brain'), ideallyZero('rto-mumbai'), { reading: 'rto', goal: ['rto', '<=', 2000] }] },
   ],
-  endings: [
-    {
-      if: [
-        ['lost', '>=', 1],
-        ['split-brain', '>=', 1],
-      ],
-      say: 'end.split-brain',
-    },
-    { if: [['lost', '>=', 1]], say: 'end.lost' },
-    { if: [['unanswered', '>=', 1]], say: 'end.nothing-lost' },
-    { say: 'end.calm' },
+  tries: [
+    failover('async', 'async', CRASH),
+    failover('sync', 'sync', CRASH),
+    failover('drill', 'async', { action: { kind: 'transfer', service: SERVICE, host: 'hyderabad' }, say: 'try.drill.2' }),
+    partition('split-brain', 'async'),
+    partition('majority', 'majority'),
   ],
 };

@@ -3,11 +3,14 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
 import type { Claim, Variant } from '../system.ts';
-import { PRICE, lineOf } from './scenario.ts';
+import { READ_MODEL_VARIANTS } from './read-model.ts';
+import { FLOW, PRICE, lineOf, orderBy } from './scenario.ts';
 
 const orders = { measure: 'requests', operation: 'write', unit: 'count' } as const;
 const ended = { ...orders, stage: ['served', 'cancelled', 'unconfirmed'] } as const;
 const LUNCHES = { measure: 'requests', applied: ['cook'] } as const;
+
+const LISTS = { measure: 'ok', operation: 'read' } as const;
 
 export const READINGS = {
   orders,
@@ -33,6 +36,11 @@ export const READINGS = {
   },
   // Time from the heal until all orders placed before the partition have finished.
   'caught-up': { measure: 'completionTime', to: 'partition', since: 'heal', unit: 'ms' },
+  lists: { ...LISTS, unit: 'count' },
+  'stale-lists': { measure: 'staleReads', unit: 'count' },
+  'no-list': { measure: 'unanswered', operation: 'read', unit: 'count' },
+  // The read model answers in 2 ms. Asking `orders` takes 2 ms more.
+  forwarded: { op: 'minus', of: [LISTS, { ...LISTS, within: ms(3) }], unit: 'count' },
 } as const satisfies Readings;
 
 const off = (callee: string, from: number, to: number): Variant => ({
@@ -42,8 +50,19 @@ const off = (callee: string, from: number, to: number): Variant => ({
   ],
 });
 /** Slows the link between the ordering service and `callee` by `millis` in each direction. */
-export const slow = (callee: string, millis: number) =>
+const slow = (callee: string, millis: number) =>
   ({ kind: 'set', path: `fibres.${callee}-line.extra`, value: ms(millis) }) as const;
+
+export const FIRST_CALL = 5 * SECOND;
+
+/** `pay` as a serverless function: idle until Meera's order, and ready 1.5 s later. Calls wait for it meanwhile. */
+const COLD_START: Variant = {
+  timeline: [
+    { kind: 'pause', at: FIRST_CALL - SECOND, host: 'pay' },
+    { ...orderBy('meera'), at: FIRST_CALL },
+    { kind: 'resume', at: FIRST_CALL + ms(1500), host: 'pay' },
+  ],
+};
 
 export const VARIANTS: Record<string, Variant> = {
   'kitchen-off': off('kitchen', 20, 25),
@@ -58,6 +77,9 @@ export const VARIANTS: Record<string, Variant> = {
       { ...slow('pay', 0), at: 45 * SECOND },
     ],
   },
+  'cold-start': COLD_START,
+  'cold-start-patient': { ...COLD_START, settings: [{ path: `${FLOW}.stages.charging.backoff`, value: [3 * SECOND] }] },
+  ...READ_MODEL_VARIANTS,
 };
 
 type Row = [keyof typeof READINGS, Claim['range'] | number, Claim['mean']?];
@@ -109,4 +131,12 @@ export const CLAIMS: Claim[] = [
   ...about('slow-points', 'no-key', ['share-rewarded-twice', 1]),
   ...about('slow-points', 'no-key-patient', ['extra-points', 0]),
   ...about('slow-points', null, ['extra-points', 0]),
+  // The calls of the first 0.5 s are retried before the function is up: Meera's, and 60 x 0.5 / 7 = 4.3 others.
+  ...about('cold-start', 'no-key', ['done-twice', [1, 11], [4.5, 6]]),
+  ...about('cold-start-patient', 'no-key', ['done-twice', 0]),
+  ...about('cold-start', null, ['done-twice', 0]),
+  // Whoever orders in the first half of a second looks before the next update: 30 diners, and Meera.
+  ...about('read-model', null, ['stale-lists', 31], ['forwarded', 0]),
+  ...about('own-writes', null, ['stale-lists', 0], ['forwarded', 31], ['no-list', 0]),
+  ...about('own-writes-cut', null, ['stale-lists', 0], ['no-list', 1]),
 ];

@@ -10,8 +10,11 @@ import type { ClientSettings, KeySettings, Scenario, Setting } from '../../scena
 export const PRICE = 200;
 export const BALANCE = 5000;
 /** The key prefix for all services. The UI groups keys by prefix, so it shows them with the payment accounts. */
-const KEYS = 'pay:';
+export const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
+
+export const orderBy = (client: string) =>
+  ({ kind: 'invoke', client, act: { kind: 'change', key: keyOf(client), change: { kind: 'pay', amount: PRICE } } }) as const;
 
 /** Never retries: the call times out before the first retry is due. */
 const ONCE = { timeout: SECOND, backoff: [60 * SECOND] };
@@ -71,7 +74,7 @@ const ORDER: FlowTable = {
   },
 };
 
-const FLOW = `services.desk.keys.${KEYS}.flow`;
+export const FLOW = `services.desk.keys.${KEYS}.flow`;
 const sentOnce = (stage: string, onTimeout: string): Setting[] =>
   Object.entries({ ...ONCE, onTimeout }).map(([field, value]) => ({
     path: `${FLOW}.stages.${stage}.${field}`,
@@ -91,7 +94,7 @@ const diner = (id: string): ClientSettings => ({
   deadline: SECOND,
 });
 
-const CROWD = Array.from({ length: 60 }, (_, i) => `diner-${i + 1}`);
+export const CROWD = Array.from({ length: 60 }, (_, i) => `diner-${i + 1}`);
 const DINERS = ['meera', 'kabir', ...CROWD];
 /** True if this client orders a sold-out dish: Kabir does, and so does every fifth background client. */
 const isSoldOut = (id: string): boolean => id === 'kabir' || CROWD.indexOf(id) % 5 === 4;

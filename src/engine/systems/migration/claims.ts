@@ -4,6 +4,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
 import type { Claim, Variant } from '../system.ts';
+import { PHASE, PHASE_VARIANTS } from './phases.ts';
 import { COPY, LINK, MOVE, SERVICE, SLOW_MACHINES, TRIAL, migration } from './scenario.ts';
 
 /** Builds a variant of the scenario in which the link to the new database's sites is cut for 10 s, starting at `at`. */
@@ -20,6 +21,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'cut-before': cutFrom(MOVE - 12 * SECOND),
   'cut-during': cutFrom(MOVE - 4 * SECOND),
   slow: { settings: SLOW_MACHINES },
+  ...PHASE_VARIANTS,
 };
 
 /** Selects acknowledged payments that reached only the old database, and that the application has stopped retrying. */
@@ -55,11 +57,16 @@ export const READINGS = {
     unit: 'count',
   },
   'last-answered': { measure: 'availability', last: 10 * SECOND, unit: 'share' },
+  'failed-payments': { measure: 'unanswered', operation: 'write', unit: 'count' },
+  'failed-reads': { measure: 'unanswered', operation: 'read', unit: 'count' },
+  stale: { measure: 'staleReads', unit: 'count' },
 } satisfies Readings;
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
 const AT = {
+  tried: 2 * PHASE + 2 * SECOND,
+  undone: 5 * PHASE,
   unrepaired: MOVE - 2 * SECOND - 1,
   repaired: MOVE - ms(1300),
   moved: MOVE + 10 * SECOND,
@@ -122,4 +129,10 @@ export const CLAIMS: Claim[] = [
   // Requests go unanswered during two elections: after the mode switch, and when Mumbai's replicas stop being voters.
   ...about('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
   ...about('calm', 'in-place', 'back', ['lost', 0]),
+  // Of the 180 to 210 payments that have ended since the move, only the first few find a short queue.
+  ...about('at-once-slow', 'log-shipping', 'tried', ['failed-payments', [150, 215]]),
+  // The queue grows by 12 inputs a second and passes the deadline after 1.7 s, so the reads of 3.3 s fail: about 100.
+  ...about('reads-first-slow', 'log-shipping', 'undone', ['failed-reads', [65, 135]], ['failed-payments', 0], ['lost', 0], ['last-answered', 1]),
+  // Reads and writes are apart for 10 s: 300 reads, 0.27 s behind on average, of wallets that change every 2 s.
+  ...about('phases', 'log-shipping', 'undone', ...UNNOTICED, ['stale', [22, 60]]),
 ];

@@ -2,14 +2,14 @@ import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
 import { CONTROLS } from './controls.ts';
 import { migration } from './scenario.ts';
-import { STORY } from './story.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
 export const MIGRATION: SystemRecord = {
   scenario: migration,
   teaches: 'operations',
-  mechanism: { view: 'log' },
+  mechanism: { view: 'log', hosts: ['mumbai', 'hyderabad'] },
   variants: VARIANTS,
-  readings: READINGS,
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
   ...CONTROLS,
   ...STORY,

@@ -6,8 +6,8 @@ import type { ClientSettings, Scenario, Setting } from '../../scenario/types.ts'
 
 /** The service being migrated. The dual-writes variant replaces it with three: `app`, `old` and `new`. */
 export const SERVICE = 'wallets';
-const OLD = ['mumbai'];
-const NEW = ['hyderabad', 'chennai', 'bengaluru'];
+export const OLD = ['mumbai'];
+export const NEW = ['hyderabad', 'chennai', 'bengaluru'];
 
 const SITES = [
   { id: 'mumbai', lon: 72.8777, lat: 19.076 },

@@ -1,68 +1,94 @@
+import { SECOND } from '../../model.ts';
+import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Action, SystemStory, TryStep } from '../story.ts';
-import { COPY, LINK, MOVE, SLOW_MACHINES, TRIAL, walletOf } from './scenario.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { Action, SystemStory, Try, TryStep } from '../story.ts';
+import { PHASE } from './phases.ts';
+import { COPY, MOVE, walletOf } from './scenario.ts';
 
-const strategy = (name: string): Action => ({ kind: 'strategy', name });
-const speed = (factor: number): Action => ({ kind: 'speed', factor });
-const key = walletOf('asha');
+export const STORY_READINGS: Readings = {
+  reopened: { measure: 'ok', from: MOVE + COPY, unit: 'count' },
+  moved: { measure: 'ok', from: MOVE, unit: 'count' },
+};
+
 const pays: Action = {
   kind: 'invoke',
   client: 'asha',
-  act: { kind: 'change', key, change: { kind: 'pay', amount: 500 } },
+  act: { kind: 'change', key: walletOf('asha'), change: { kind: 'pay', amount: 500 } },
 };
 
-/** Milliseconds from the start of the run to the migration. */
-const move = MOVE / 1000;
-const opened = move + COPY / 1000;
-const trial = TRIAL / 1000;
+const FROM = 2 * SECOND;
+/** The earliest moment of a step, counted from the start of the run. */
+const at = (time: number) => ({ after: time - FROM });
 
-/** Builds a demo. `from` and the steps' times are in milliseconds from the start of the run. */
-const tryOf = (id: string, from: number, ...steps: TryStep[]) => ({
-  id,
-  from: ms(from),
-  steps: steps.map((one) => ({ ...one, after: Math.max(0, one.after! - ms(from)) })),
+const demo = (id: string, steps: TryStep[]): Try => ({ id, from: FROM, steps, endings: [{ say: `end.${id}` }] });
+
+/** The link to the new database is cut from 3 s to 13 s. */
+const copying = (id: string, ...steps: TryStep[]): Try => ({
+  ...demo(id, [{ say: `try.${id}.1` }, ...steps]),
+  strategy: id,
+  variant: 'cut-before',
 });
 
-/** Demo steps that cut the link for 8 s, before the migration begins. The client Asha pays while it is cut. */
-const outage = (id: string): TryStep[] => [
-  step(4000, { kind: 'cut', fibres: LINK }),
-  step(8000, pays, `try.${id}.1`),
-  step(12_000, { kind: 'repair' }, `try.${id}.2`),
-];
+const switching = (id: string, variant: string, ...steps: TryStep[]): Try => ({
+  ...demo(id, steps),
+  chapter: 'phases',
+  variant,
+  mechanism: {
+    view: 'lanes',
+    id: 'phases',
+    span: SECOND,
+    lanes: [
+      { id: 'payments', operation: 'write' },
+      { id: 'old-reads', operation: 'read', host: 'mumbai' },
+      { id: 'new-reads', operation: 'read', host: 'hyderabad' },
+    ],
+  },
+});
 
 export const STORY: SystemStory = {
-  tries: [
-    tryOf('log-shipping', 3000, ...outage('log-shipping'), step(move + 1000, null, 'say.moved')),
-    tryOf('dual-writes', 3000, step(0, strategy('dual-writes')), ...outage('dual-writes')),
-    tryOf(
-      'way-back',
-      move - 2000,
-      step(0, speed(2)),
-      step(move + 1000, null, 'say.moved'),
-      step(move + 8000, pays, 'try.way-back.1'),
-      step(move + trial + 500, null, 'try.way-back.2'),
-    ),
-    tryOf(
-      'stop-and-copy',
-      move - 2000,
-      step(0, strategy('stop-and-copy')),
-      step(0, speed(3)),
-      step(move + 3000, null, 'try.stop-and-copy.1'),
-      step(opened + 12_000, pays, 'try.stop-and-copy.2'),
-      step(opened + trial + 500, null, 'try.stop-and-copy.3'),
-    ),
-    tryOf(
-      'slow',
-      move - 3000,
-      step(0, { kind: 'settings', settings: SLOW_MACHINES }),
-      step(move + 4000, null, 'try.slow.1'),
-    ),
+  chapters: [
+    { id: 'data', columns: [mustBeZero('lost'), ideallyZero('unanswered'), { reading: 'slowest' }] },
+    { id: 'phases', columns: ['failed-payments', 'failed-reads', 'stale'].map(ideallyZero) },
   ],
-  endings: [
-    { if: [['only-old', '>=', 1]], say: 'end.only-old' },
-    { if: [['lost', '>=', 1]], say: 'end.lost' },
-    { if: [['unanswered', '>=', 1]], say: 'end.unanswered' },
-    { say: 'end.unnoticed' },
+  tries: [
+    copying(
+      'dual-writes',
+      { ...at(8 * SECOND), action: pays, say: 'try.dual-writes.2' },
+      { ...at(MOVE), ...on('try.dual-writes.3', ['lost', '>=', 1]) },
+    ),
+    copying(
+      'stop-and-copy',
+      { ...at(8 * SECOND), action: pays },
+      on('try.stop-and-copy.2', ['unanswered', '>=', 60]),
+      on('try.stop-and-copy.3', ['reopened', '>=', 60]),
+    ),
+    copying(
+      'log-shipping',
+      { ...at(8 * SECOND), action: pays, say: 'try.log-shipping.2' },
+      on('try.log-shipping.3', ['moved', '>=', 60]),
+    ),
+    switching(
+      'slow',
+      'at-once-slow',
+      { ...at(PHASE + ms(300)), say: 'try.slow.1' },
+      on('try.slow.2', ['failed-payments', '>=', 10]),
+      at(2 * PHASE + 2 * SECOND),
+    ),
+    switching(
+      'reads-first',
+      'reads-first-slow',
+      { ...at(PHASE + ms(300)), say: 'try.reads-first.1' },
+      on('try.reads-first.2', ['failed-reads', '>=', 10]),
+      { ...at(2 * PHASE + 2 * SECOND), say: 'try.reads-first.3' },
+    ),
+    switching(
+      'way-back',
+      'phases',
+      on('try.way-back.1', ['stale', '>=', 1]),
+      { ...at(2 * PHASE + SECOND), say: 'try.way-back.2' },
+      { ...at(4 * PHASE + SECOND), say: 'try.way-back.3' },
+    ),
   ],
 };

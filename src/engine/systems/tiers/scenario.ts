@@ -1,0 +1,120 @@
+/** The price of onions, kept in a metro, a tier-2 town and a village that hang on one chain of cables. */
+import { SECOND } from '../../model.ts';
+import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
+import type { ClientSettings, Scenario, Setting, Workload } from '../../scenario/types.ts';
+
+export const SERVICE = 'prices';
+export const KEY = 'onions';
+export const TIERS = ['metro', 'town', 'village'];
+
+/** The metro is Mumbai, the town Nagpur, and the village lies in Odisha. */
+const SITES = [
+  { id: 'metro', lon: 72.8777, lat: 19.076 },
+  { id: 'town', lon: 79.0882, lat: 21.1458 },
+  { id: 'village', lon: 84.2, lat: 20.2 },
+  { id: 'delhi', lon: 77.209, lat: 28.6139 },
+  { id: 'bengaluru', lon: 77.5946, lat: 12.9716 },
+];
+
+/** Each cable's range of round trips in the dry season, in ms. */
+const LINKS = [
+  { from: 'metro', to: 'town', min: 50, max: 100 },
+  { from: 'town', to: 'village', min: 200, max: 500 },
+  { from: 'metro', to: 'delhi', min: 25, max: 50 },
+  { from: 'metro', to: 'bengaluru', min: 25, max: 50 },
+];
+const oneWay = (roundTrip: number) => ms(roundTrip) / 2;
+
+export const START = 2 * SECOND;
+export const VILLAGE_CUT = 10 * SECOND;
+export const TOWN_CUT = 25 * SECOND;
+export const REPAIR = 40 * SECOND;
+
+const FLOODS = [
+  { id: 'flood-village', kind: 'cut', at: VILLAGE_CUT, fibres: ['village-line'] },
+  { id: 'flood-town', kind: 'cut', at: TOWN_CUT, fibres: ['town-line'] },
+  { id: 'flood-village-over', kind: 'heal', at: TOWN_CUT, fibres: ['village-line'] },
+  { id: 'flood-town-over', kind: 'heal', at: REPAIR, fibres: ['town-line'] },
+] satisfies Scenario['timeline'];
+
+/** Triples every cable's latency, and cuts first the village's cable and then the town's. */
+export const MONSOON_SEASON: Setting[] = [
+  ...LINKS.flatMap(({ to, min, max }) => [
+    { path: `fibres.${to}-line.latency.min`, value: 3 * oneWay(min) },
+    { path: `fibres.${to}-line.latency.max`, value: 3 * oneWay(max) },
+  ]),
+  { path: 'timeline.flood-*.off', value: false },
+];
+
+/** Longer than a read and its repair from the village in the monsoon, so that only a cut leaves a request unanswered. */
+const DEADLINE = 4 * SECOND;
+
+const person = (id: string, site: string): ClientSettings => ({
+  id,
+  site,
+  service: SERVICE,
+  host: site,
+  access: CITY_ACCESS,
+  deadline: DEADLINE,
+});
+
+const READING: Workload = {
+  kind: 'open-loop',
+  start: START,
+  gapMin: ms(4500),
+  gapMax: ms(5500),
+  keys: [KEY],
+  readShare: 1,
+  payMin: 1500,
+  payMax: 2500,
+};
+
+/** Each tier has 20 buyers, who read four times a second in all. The three traders take turns to set the price. */
+const CROWD = TIERS.flatMap((tier, turn): ClientSettings[] => [
+  {
+    ...person(`trader-${turn + 1}`, tier),
+    workload: { ...READING, readShare: 0, blind: true, gapMin: 6 * SECOND, gapMax: 6 * SECOND, phase: ms(500 + 2000 * turn) },
+  },
+  ...Array.from({ length: 20 }, (_, i) => ({ ...person(`buyer-${20 * turn + i + 1}`, tier), workload: READING })),
+]);
+
+const set = (path: string, value: Setting['value']): Setting => ({ path: `services.${SERVICE}.${path}`, value });
+const level = (name: string): Setting[] => [set('read', name), set('write', name)];
+
+export const tiers: Scenario = {
+  version: 1,
+  name: 'tiers',
+  duration: 60 * SECOND,
+  detectionDelay: ms(200),
+  sites: SITES,
+  fibres: LINKS.map(({ from, to, min, max }) => cable(`${to}-line`, from, to, oneWay(min), oneWay(max))),
+  hosts: SITES.map(({ id }) => ({ id, site: id })),
+  services: {
+    [SERVICE]: {
+      mode: 'tunable',
+      hosts: TIERS,
+      read: 'QUORUM',
+      write: 'QUORUM',
+      initial: { [KEY]: 2000 },
+      keys: { [KEY]: { kind: 'board' } },
+      dynamo: { heartbeat: ms(500), suspectAfter: ms(1500), readTimeout: DEADLINE, writeTimeout: DEADLINE },
+      policy: {
+        off: true,
+        rules: [
+          { id: 'town', hosts: ['town'], read: 'ONE', write: 'QUORUM' },
+          { id: 'village', hosts: ['village'], read: 'ONE', write: 'ONE' },
+        ],
+      },
+    },
+  },
+  clients: [{ ...person('asha', 'metro'), key: KEY }, { ...person('ravi', 'village'), key: KEY }, ...CROWD],
+  cuts: ['village', 'town'].map((id) => ({ id: `${id}-off`, fibres: [`${id}-line`], groups: [] })),
+  timeline: FLOODS.map((entry) => ({ ...entry, off: true })),
+  invariants: [{ name: 'converged', promisedIn: ['tunable'] }],
+  strategies: {
+    quorum: level('QUORUM'),
+    one: level('ONE'),
+    'by-tier': [set('policy.off', false)],
+    five: [set('hosts', SITES.map(({ id }) => id))],
+  },
+};

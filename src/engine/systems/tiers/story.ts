@@ -1,0 +1,61 @@
+import type { LanesMechanism } from '../../mechanism/types.ts';
+import { SECOND } from '../../model.ts';
+import type { Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import { ideallyZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
+import { REPAIR, START, TIERS, TOWN_CUT, VILLAGE_CUT } from './scenario.ts';
+
+export const LANES: LanesMechanism = { view: 'lanes', lanes: TIERS.map((id) => ({ id, site: id })), span: ms(500) };
+
+export const STORY_READINGS: Readings = {
+  'metro-answers': { measure: 'ok', site: 'metro', unit: 'count' },
+  'village-answers': { measure: 'ok', site: 'village', unit: 'count' },
+  'metro-stale-in-floods': { measure: 'staleReads', site: 'metro', from: 'partition', unit: 'count' },
+};
+
+/** A season's demos end at the same moment, so that their counts compare. */
+const dry = (id: string, ...steps: TryStep[]): Try => ({
+  id,
+  strategy: id,
+  from: START,
+  steps: [{ say: `try.${id}.1` }, ...steps, { after: 30 * SECOND }],
+  endings: [{ say: `end.${id}` }],
+});
+
+const monsoon = (strategy: string, firstCut: string, secondCut: string): Try => {
+  const id = `monsoon-${strategy}`;
+  return {
+    id,
+    chapter: 'monsoon',
+    strategy,
+    variant: 'monsoon',
+    from: VILLAGE_CUT - SECOND,
+    steps: [
+      { say: `try.${id}.1` },
+      on(`try.${id}.2`, [firstCut, '>=', 5]),
+      { ...on(`try.${id}.3`, [secondCut, '>=', 5]), after: TOWN_CUT - VILLAGE_CUT + SECOND },
+      { after: REPAIR - VILLAGE_CUT },
+    ],
+    endings: [{ say: `end.${id}` }],
+  };
+};
+
+export const STORY: SystemStory = {
+  chapters: [
+    {
+      id: 'dry',
+      columns: [{ reading: 'metro-wait' }, { reading: 'village-wait', goal: ['village-wait', '<=', 200] }, ideallyZero('stale')],
+    },
+    { id: 'monsoon', columns: ['metro-unanswered', 'rural-unanswered', 'stale'].map(ideallyZero) },
+  ],
+  tries: [
+    dry('quorum', on('try.quorum.2', ['metro-answers', '>=', 8]), on('try.quorum.3', ['village-answers', '>=', 24])),
+    dry('one', on('try.one.2', ['stale', '>=', 1])),
+    dry('by-tier', on('try.by-tier.2', ['stale', '>=', 1])),
+    monsoon('quorum', 'village-unanswered', 'metro-unanswered'),
+    monsoon('by-tier', 'metro-stale-in-floods', 'metro-unanswered'),
+    monsoon('five', 'village-unanswered', 'town-unanswered'),
+  ],
+};
