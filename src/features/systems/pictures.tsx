@@ -66,6 +66,24 @@ export const PICTURES: readonly Picture[] = [
     ),
   },
   {
+    system: 'tiers',
+    draw: (text) => (
+      <>
+        <Line d="M58 40H168" width={6} />
+        <CutLink x={223} y={40} />
+        {[202, 238, 274].map((x) => (
+          <Line key={x} d={`M${x} 8l-4 10m20-8l-4 10`} tone="message" />
+        ))}
+        <Servers x={58} count={3} />
+        <Servers x={168} count={2} />
+        <Servers x={278} count={1} tone="group-1" />
+        <Label x={58} text={text.metro} />
+        <Label x={168} text={text.town} />
+        <Label x={278} text={text.village} />
+      </>
+    ),
+  },
+  {
     system: 'delivery',
     draw: (text) => (
       <>

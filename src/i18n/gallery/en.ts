@@ -39,6 +39,9 @@ export const en = {
     standby: 'Standby',
     old: 'Old',
     new: 'New',
+    metro: 'Metro',
+    town: 'Town',
+    village: 'Village',
   },
   goToTopic: 'Go to a topic',
   topics: {

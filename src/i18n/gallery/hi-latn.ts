@@ -40,6 +40,9 @@ export const hiLatn: GalleryMessages = {
     standby: 'Standby',
     old: 'Purana',
     new: 'Naya',
+    metro: 'Metro',
+    town: 'Shehar',
+    village: 'Gaon',
   },
   goToTopic: 'Topic chuniye',
   topics: {

@@ -40,6 +40,9 @@ export const hi: GalleryMessages = {
     standby: 'Standby',
     old: 'पुराना',
     new: 'नया',
+    metro: 'मेट्रो',
+    town: 'शहर',
+    village: 'गाँव',
   },
   goToTopic: 'विषय चुनिए',
   topics: {

@@ -26,6 +26,7 @@ const readModel = (session: boolean, ...faults: Intervention[]): Variant => ({
   settings: [
     set('hosts', ['orders', 'desk']),
     set(`keys.${KEYS}.kind`, 'counter'),
+    set(`keys.${KEYS}.unit`, 'pieces'),
     set('raft.members', ['orders']),
     set('raft.shipEvery.desk', SECOND),
     set('raft.reads', 'local'),
