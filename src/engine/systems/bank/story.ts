@@ -4,7 +4,7 @@ import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
 import type { Action, SystemStory, Try, TryStep } from '../story.ts';
-import { JOINT, MUMBAI_CABLES, SERVICE } from './scenario.ts';
+import { JOINT, MUMBAI_CABLES } from './scenario.ts';
 
 const FROM = 5 * SECOND;
 /** Mumbai stops halfway between two shipments of its log. */
@@ -12,7 +12,7 @@ const FAULT = ms(500);
 
 export const STORY_READINGS: Readings = {
   reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT, unit: 'count' },
-  wait: { measure: 'latency', percentile: 50, site: 'mumbai', to: FROM + FAULT, unit: 'ms' },
+  wait: { measure: 'latency', percentile: 50, site: 'mumbai', to: 'crash', unit: 'ms' },
 };
 
 const pays = (client: string): Action => ({
@@ -23,12 +23,11 @@ const pays = (client: string): Action => ({
 
 const demo = (id: string, strategy: string, steps: TryStep[]): Try => ({ id, strategy, from: FROM, steps, endings: [{ say: `end.${id}` }] });
 
-const CRASH: TryStep = { action: { kind: 'crash', host: 'mumbai' }, say: 'say.crash' };
 
-const failover = (id: string, strategy: string, stop: TryStep): Try =>
-  demo(id, strategy, [
+const failover = (id: string): Try =>
+  demo(id, id, [
     { after: ms(300), action: pays('asha'), say: `try.${id}.1` },
-    { after: FAULT, ...stop },
+    { after: FAULT, action: { kind: 'crash', host: 'mumbai' }, say: 'say.crash' },
     on(`try.${id}.3`, ['reopened', '>=', 20]),
   ]);
 
@@ -51,9 +50,8 @@ export const STORY: SystemStory = {
     { id: 'cut', columns: [mustBeZero('lost', 'split-brain'), ideallyZero('rto-mumbai'), { reading: 'rto', goal: ['rto', '<=', 2000] }] },
   ],
   tries: [
-    failover('async', 'async', CRASH),
-    failover('sync', 'sync', CRASH),
-    failover('drill', 'async', { action: { kind: 'transfer', service: SERVICE, host: 'hyderabad' }, say: 'try.drill.2' }),
+    failover('async'),
+    failover('sync'),
     partition('split-brain', 'async'),
     partition('majority', 'majority'),
   ],

@@ -56,13 +56,15 @@ const slow = (callee: string, millis: number) =>
 export const FIRST_CALL = 5 * SECOND;
 
 /** `pay` as a serverless function: idle until Meera's order, and ready 1.5 s later. Calls wait for it meanwhile. */
-const COLD_START: Variant = {
+const COLD_START = {
+  // It ends one call before it starts the next. Raft would merge a retry with a call that is still being written.
+  settings: [{ path: 'hosts.pay.serviceMicros', value: ms(5) }],
   timeline: [
     { kind: 'pause', at: FIRST_CALL - SECOND, host: 'pay' },
     { ...orderBy('meera'), at: FIRST_CALL },
     { kind: 'resume', at: FIRST_CALL + ms(1500), host: 'pay' },
   ],
-};
+} satisfies Variant;
 
 export const VARIANTS: Record<string, Variant> = {
   'kitchen-off': off('kitchen', 20, 25),
@@ -78,7 +80,7 @@ export const VARIANTS: Record<string, Variant> = {
     ],
   },
   'cold-start': COLD_START,
-  'cold-start-patient': { ...COLD_START, settings: [{ path: `${FLOW}.stages.charging.backoff`, value: [3 * SECOND] }] },
+  'cold-start-patient': { ...COLD_START, settings: [...COLD_START.settings, { path: `${FLOW}.stages.charging.backoff`, value: [3 * SECOND] }] },
   ...READ_MODEL_VARIANTS,
 };
 

@@ -8,40 +8,35 @@ import { FIRST_CALL } from './claims.ts';
 import { FIRST_ORDER, LOOKS } from './read-model.ts';
 import { BALANCE, keyOf, lineOf, orderBy } from './scenario.ts';
 
-const spentBy = (diner: string) =>
-  ({ op: 'minus', of: [BALANCE, { measure: 'stored', service: 'pay', key: keyOf(diner) }], unit: 'rupees' }) as const;
+/** By now all the other diners have begun to order. */
+const BUSY = 12 * SECOND;
 
 export const STORY_READINGS: Readings = {
-  'meera-paid': spentBy('meera'),
-  'kabir-paid': spentBy('kabir'),
-  'own-unfinished': { measure: 'inProgress', manual: true, unit: 'count' },
-  'own-wait': { measure: 'completionTime', manual: true, stage: ['served', 'cancelled'], since: 12 * SECOND, unit: 'ms' },
+  'meera-paid': { op: 'minus', of: [BALANCE, { measure: 'stored', service: 'pay', key: keyOf('meera') }], unit: 'rupees' },
+  'meera-unfinished': { measure: 'inProgress', client: 'meera', unit: 'count' },
+  'meera-wait': { measure: 'completionTime', client: 'meera', stage: 'served', since: BUSY, unit: 'ms' },
 };
 
-const demo = (id: string, diner: string, steps: TryStep[]): Try => ({
+const demo = (id: string, steps: TryStep[]): Try => ({
   id,
-  // By now all the other diners have begun to order.
-  from: 12 * SECOND,
-  view: { service: 'desk', key: keyOf(diner) },
+  from: BUSY,
+  view: { service: 'desk', key: keyOf('meera') },
   steps,
   endings: [{ say: `end.${id}` }],
 });
 
-/** The diner's order reaches the kitchen after 5 s, in the middle of a cut. */
-const cutOff = (id: string, diner: string, callee: string): Try => ({
-  ...demo(id, diner, [
-    { action: orderBy(diner) },
-    on(`say.${diner}-orders`, [`${diner}-paid`, '>=', 1]),
-    { after: ms(3000), action: { kind: 'cut', fibres: lineOf(callee) } },
+/** Meera's order reaches the kitchen after 5 s, in the middle of a cut. */
+const kitchenOff = (id: string, ): Try => demo(id, [
+    { action: orderBy('meera') },
+    on('say.ordered', ['meera-paid', '>=', 1]),
+    { after: ms(3000), action: { kind: 'cut', fibres: lineOf('kitchen') } },
     { after: ms(6200), say: `try.${id}.2` },
     { after: ms(8000), action: { kind: 'repair' } },
-    { ...on(`try.${id}.3`, ['own-unfinished', 'is', 0]), wait: ms(1500) },
-  ]),
-  chapter: callee,
-});
+    { ...on(`try.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
+]);
 
 const coldStart = (id: string): Try => ({
-  ...demo(id, 'meera', [
+  ...demo(id, [
     { after: ms(100), say: 'say.cold' },
     { after: ms(1100), say: `try.${id}.2` },
     on(`try.${id}.3`, ['meera-paid', '>=', 1]),
@@ -65,16 +60,13 @@ const list = (id: string, symptom: string): Try => ({
 
 export const STORY: SystemStory = {
   chapters: [
-    { id: 'kitchen', columns: [mustBeZero('no-lunch'), { reading: 'own-wait' }] },
-    { id: 'pay', columns: [mustBeZero('no-lunch'), ideallyZero('kabir-paid')] },
+    { id: 'kitchen', columns: [mustBeZero('no-lunch'), { reading: 'meera-wait' }] },
     { id: 'list', columns: [ideallyZero('stale-lists'), ideallyZero('forwarded')] },
     { id: 'cold-start', columns: [mustBeZero('done-twice'), { reading: 'meera-paid' }] },
   ],
   tries: [
-    { ...cutOff('dual-write', 'meera', 'kitchen'), strategy: 'dual-write' },
-    cutOff('outbox', 'meera', 'kitchen'),
-    { ...cutOff('refund-once', 'kabir', 'pay'), strategy: 'refund-once' },
-    cutOff('saga', 'kabir', 'pay'),
+    { ...kitchenOff('dual-write'), strategy: 'dual-write' },
+    kitchenOff('outbox'),
     list('read-model', 'stale-lists'),
     list('own-writes', 'forwarded'),
     { ...coldStart('no-key'), strategy: 'no-key' },

@@ -1,5 +1,5 @@
 import { SECOND } from '../../model.ts';
-import { mustBeZero } from '../controls.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { COPY, MOVE, SLOW_MACHINES, TRIAL } from './scenario.ts';
 
@@ -18,7 +18,7 @@ export const CONTROLS: Controls = {
   ],
   scoreboard: [
     mustBeZero('lost'),
-    mustBeZero('unanswered', 'outage'),
+    { ...ideallyZero('unanswered'), related: ['outage'] },
     { reading: 'median', related: ['median-before'] },
   ],
   grid: {
