@@ -11,7 +11,7 @@ export const text = {
   "chapter.cut.question": "Mumbai kata hai, par chalu hai. Bank kaun si site hai?",
 
   "say.crash": "Mumbai crash hua. Uske apne grahak atke rahenge.",
-  "say.cut": "Cables kat gayin. Bahar se yeh crash jaisa dikhta hai.",
+  "say.cut": "Cables kat gayi. Bahar se yeh crash jaisa dikhta hai.",
   "try.async": "Copy baad mein",
   "try.split-brain": "Copy baad mein",
   "try.async.gloss": "async",

@@ -4,11 +4,11 @@ export const text = {
   "summary": "Metro, tier-2 shehar aur gaon, teenon ke paas pyaaz ke bhaav ka ek replica hai. Har jagah ek vyapari bhaav likhta hai aur 20 kharidaar padhte hain. Monsoon mein har deri teen guna hoti hai; pehle gaon ki cable katti hai, phir shehar ki. Yeh saral model hai, deri ke aankde maane hue hain.",
   "why": "Read aur write dono QUORUM par hon, toh har read ko aakhri confirm bhaav milta hai.",
   "question": "Metro, shehar aur gaon ka bhaav ek hai. Intezaar kaun karega?",
-  "setting": "Teenon ke paas pyaaz ke bhaav ka replica, yaani copy, hai, aur teenon use badalte hain. Gaon ki cable sabse dheemi hai.",
-  "answer": "Jo majority se door hai, wahi rukta hai. Use chhoot do, toh purana bhaav kisi ko bhi mil sakta hai.",
+  "setting": "Teenon ke paas pyaaz ke bhaav ka replica, yaani copy, hai, aur teenon usko badalte hain. Gaon ki cable sabse dheemi hai.",
+  "answer": "Jo majority se door hai, wahi rukta hai. Usko chhoot do, toh purana bhaav kisi ko bhi mil sakta hai.",
   "chapter.dry": "Sookha mausam",
   "chapter.monsoon": "Monsoon",
-  "chapter.monsoon.question": "Monsoon mein ek cable katti hai, phir doosri. Bhaav kise nahi milega?",
+  "chapter.monsoon.question": "Monsoon mein ek cable katti hai, phir doosri. Bhaav kisko nahi milega?",
 
   "try.quorum": "Sabko QUORUM",
   "try.monsoon-quorum": "Sabko QUORUM",
@@ -78,7 +78,7 @@ export const text = {
 
   "service.prices": "Pyaaz ka bhaav",
   "value.prices.onions": "₹#",
-  "write.prices.onions": "₹# likho",
+  "write.prices.onions": "₹# likhna",
   "place.metro": "Metro",
   "place.town": "Shehar",
   "place.village": "Gaon",

@@ -78,7 +78,7 @@ export const text = {
 
   "service.prices": "प्याज़ का भाव",
   "value.prices.onions": "₹#",
-  "write.prices.onions": "₹# लिखें",
+  "write.prices.onions": "₹# लिखना",
   "place.metro": "मेट्रो",
   "place.town": "शहर",
   "place.village": "गाँव",
