@@ -67,8 +67,9 @@ export function lanesOf(source: Source, mechanism: LanesMechanism): LanesSnapsho
   const most = isTraced ? MAX_TRACED : MAX_ROWS;
   const { isStale, isLost, isViolation } = findingsOf(simulation);
   const partition = latestPartitionOf(simulation);
+  const inUse = new Set(Object.values(simulation.scenario.services).flatMap(({ hosts }) => hosts));
   const cutOff = (partition?.until === null ? partition.sides : []).flatMap(({ hosts }) =>
-    2 * hosts.length <= simulation.scenario.hosts.length ? hosts : [],
+    2 * hosts.filter((host) => inUse.has(host)).length <= inUse.size ? hosts : [],
   );
   // A background request stays for a second, so that it can be read.
   const second = simulation.now - (simulation.now % SECOND);

@@ -84,7 +84,8 @@ function Request({ labels, lane, span }: LaneProps) {
   const { name, request, unanswered, stale, anomalies, isCutOff } = lane;
   const totals = [
     unanswered > 0 && text.unansweredOf(unanswered, lane.settled),
-    anomalies > stale ? text.anomalies(anomalies) : stale > 0 && text.stale(stale),
+    // Stale reads go first, because those are what a system's table counts.
+    stale > 0 ? text.stale(stale) : anomalies > 0 && text.anomalies(anomalies),
   ];
   return (
     <li>

@@ -12,7 +12,6 @@ const FAULT = ms(500);
 
 export const STORY_READINGS: Readings = {
   reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT, unit: 'count' },
-  wait: { measure: 'latency', percentile: 50, site: 'mumbai', to: 'crash', unit: 'ms' },
 };
 
 const pays = (client: string): Action => ({
@@ -21,8 +20,13 @@ const pays = (client: string): Action => ({
   act: { kind: 'change', key: JOINT, change: { kind: 'pay', amount: 500 } },
 });
 
-const demo = (id: string, strategy: string, steps: TryStep[]): Try => ({ id, strategy, from: FROM, steps, endings: [{ say: `end.${id}` }] });
-
+const demo = (id: string, strategy: string, steps: TryStep[]): Try => ({
+  id,
+  strategy,
+  from: FROM,
+  steps,
+  endings: [{ say: `end.${id}` }],
+});
 
 const failover = (id: string): Try =>
   demo(id, id, [
@@ -45,9 +49,20 @@ export const STORY: SystemStory = {
   chapters: [
     {
       id: 'crash',
-      columns: [mustBeZero('lost', 'rpo'), { reading: 'rto', goal: ['rto', '<=', 2000] }, { reading: 'wait', goal: ['wait', '<=', 20] }],
+      columns: [
+        mustBeZero('lost', 'rpo'),
+        { reading: 'rto', goal: ['rto', '<=', 2000] },
+        { reading: 'median', goal: ['median', '<=', 20] },
+      ],
     },
-    { id: 'cut', columns: [mustBeZero('lost', 'split-brain'), ideallyZero('rto-mumbai'), { reading: 'rto', goal: ['rto', '<=', 2000] }] },
+    {
+      id: 'cut',
+      columns: [
+        mustBeZero('lost', 'split-brain'),
+        ideallyZero('rto-mumbai'),
+        { reading: 'rto', goal: ['rto', '<=', 2000] },
+      ],
+    },
   ],
   tries: [
     failover('async'),

@@ -80,7 +80,13 @@ export const VARIANTS: Record<string, Variant> = {
     ],
   },
   'cold-start': COLD_START,
-  'cold-start-patient': { ...COLD_START, settings: [...COLD_START.settings, { path: `${FLOW}.stages.charging.backoff`, value: [3 * SECOND] }] },
+  'cold-start-patient': {
+    ...COLD_START,
+    settings: [
+      ...COLD_START.settings,
+      { path: `${FLOW}.stages.charging.backoff`, value: [3 * SECOND] },
+    ],
+  },
   ...READ_MODEL_VARIANTS,
 };
 

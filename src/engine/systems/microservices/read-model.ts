@@ -14,15 +14,22 @@ export const LOOKS = DINERS.length;
 const ORDER_AND_LOOK = DINERS.flatMap((client, i): Intervention[] => {
   const [at, key] = [FIRST_ORDER + i * ms(100), keyOf(client)];
   return [
-    { kind: 'invoke', at, client, act: { kind: 'change', key, change: { kind: 'add', amount: 1 } } },
+    {
+      kind: 'invoke',
+      at,
+      client,
+      act: { kind: 'change', key, change: { kind: 'add', amount: 1 } },
+    },
     { kind: 'invoke', at: at + ms(500), client, act: { kind: 'check', key } },
   ];
 });
 
-const set = (path: string, value: Setting['value']): Setting => ({ path: `services.orders.${path}`, value });
+const set = (path: string, value: Setting['value']): Setting => ({
+  path: `services.orders.${path}`,
+  value,
+});
 
 const readModel = (session: boolean, ...faults: Intervention[]): Variant => ({
-  only: { service: 'orders' },
   settings: [
     set('hosts', ['orders', 'desk']),
     set(`keys.${KEYS}.kind`, 'counter'),

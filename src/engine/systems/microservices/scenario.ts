@@ -14,7 +14,11 @@ export const KEYS = 'pay:';
 export const keyOf = (diner: string): string => KEYS + diner;
 
 export const orderBy = (client: string) =>
-  ({ kind: 'invoke', client, act: { kind: 'change', key: keyOf(client), change: { kind: 'pay', amount: PRICE } } }) as const;
+  ({
+    kind: 'invoke',
+    client,
+    act: { kind: 'change', key: keyOf(client), change: { kind: 'pay', amount: PRICE } },
+  }) as const;
 
 /** Never retries: the call times out before the first retry is due. */
 const ONCE = { timeout: SECOND, backoff: [60 * SECOND] };

@@ -12,9 +12,19 @@ import { BALANCE, keyOf, lineOf, orderBy } from './scenario.ts';
 const BUSY = 12 * SECOND;
 
 export const STORY_READINGS: Readings = {
-  'meera-paid': { op: 'minus', of: [BALANCE, { measure: 'stored', service: 'pay', key: keyOf('meera') }], unit: 'rupees' },
+  'meera-paid': {
+    op: 'minus',
+    of: [BALANCE, { measure: 'stored', service: 'pay', key: keyOf('meera') }],
+    unit: 'rupees',
+  },
   'meera-unfinished': { measure: 'inProgress', client: 'meera', unit: 'count' },
-  'meera-wait': { measure: 'completionTime', client: 'meera', stage: 'served', since: BUSY, unit: 'ms' },
+  'meera-wait': {
+    measure: 'completionTime',
+    client: 'meera',
+    stage: 'served',
+    since: BUSY,
+    unit: 'ms',
+  },
 };
 
 const demo = (id: string, steps: TryStep[]): Try => ({
@@ -26,21 +36,22 @@ const demo = (id: string, steps: TryStep[]): Try => ({
 });
 
 /** Meera's order reaches the kitchen after 5 s, in the middle of a cut. */
-const kitchenOff = (id: string, ): Try => demo(id, [
+const kitchenOff = (id: string): Try =>
+  demo(id, [
     { action: orderBy('meera') },
     on('say.ordered', ['meera-paid', '>=', 1]),
     { after: ms(3000), action: { kind: 'cut', fibres: lineOf('kitchen') } },
     { after: ms(6200), say: `try.${id}.2` },
     { after: ms(8000), action: { kind: 'repair' } },
     { ...on(`try.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
-]);
+  ]);
 
 const coldStart = (id: string): Try => ({
   ...demo(id, [
     { after: ms(100), say: 'say.cold' },
     { after: ms(1100), say: `try.${id}.2` },
-    on(`try.${id}.3`, ['meera-paid', '>=', 1]),
-    { wait: ms(200) },
+    { when: [['meera-paid', '>=', 1]] },
+    { wait: ms(200), say: `try.${id}.3` },
   ]),
   chapter: 'cold-start',
   variant: 'cold-start',
@@ -54,13 +65,23 @@ const list = (id: string, symptom: string): Try => ({
   from: FIRST_ORDER,
   view: { service: 'orders', key: keyOf('meera') },
   mechanism: { view: 'log', id: 'list' },
-  steps: [{ say: `try.${id}.1` }, on(`try.${id}.2`, [symptom, '>=', 1]), on(`try.${id}.3`, ['lists', 'is', LOOKS])],
+  steps: [
+    { say: `try.${id}.1` },
+    on(`try.${id}.2`, [symptom, '>=', 1]),
+    on(`try.${id}.3`, ['lists', 'is', LOOKS]),
+  ],
   endings: [{ say: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
   chapters: [
-    { id: 'kitchen', columns: [mustBeZero('no-lunch'), { reading: 'meera-wait' }] },
+    {
+      id: 'kitchen',
+      columns: [
+        mustBeZero('no-lunch'),
+        { reading: 'meera-wait', goal: ['meera-wait', '<=', 6000] },
+      ],
+    },
     { id: 'list', columns: [ideallyZero('stale-lists'), ideallyZero('forwarded')] },
     { id: 'cold-start', columns: [mustBeZero('done-twice'), { reading: 'meera-paid' }] },
   ],

@@ -21,6 +21,11 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
   'cut-before': cutFrom(MOVE - 12 * SECOND),
   'cut-during': cutFrom(MOVE - 4 * SECOND),
   slow: { settings: SLOW_MACHINES },
+  // The figures on screen cover the move as well as the cut.
+  'cut-and-move': {
+    ...cutFrom(MOVE - 12 * SECOND),
+    settings: [{ path: 'shown.window.since', value: SECOND }],
+  },
   ...PHASE_VARIANTS,
 };
 
@@ -131,8 +136,16 @@ export const CLAIMS: Claim[] = [
   ...about('calm', 'in-place', 'back', ['lost', 0]),
   // Of the 180 to 210 payments that have ended since the move, only the first few find a short queue.
   ...about('at-once-slow', 'log-shipping', 'tried', ['failed-payments', [150, 215]]),
-  // The queue grows by 12 inputs a second and passes the deadline after 1.7 s, so the reads of 3.3 s fail: about 100.
-  ...about('reads-first-slow', 'log-shipping', 'undone', ['failed-reads', [65, 135]], ['failed-payments', 0], ['lost', 0], ['last-answered', 1]),
+  // Of 150 reads, only those of the first 0.5 to 1.5 s are answered: reads and the log share one queue.
+  ...about(
+    'reads-first-slow',
+    'log-shipping',
+    'undone',
+    ['failed-reads', [100, 145]],
+    ['failed-payments', 0],
+    ['lost', 0],
+    ['last-answered', 1],
+  ),
   // Reads and writes are apart for 10 s: 300 reads, 0.27 s behind on average, of wallets that change every 2 s.
   ...about('phases', 'log-shipping', 'undone', ...UNNOTICED, ['stale', [22, 60]]),
 ];

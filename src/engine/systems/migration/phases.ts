@@ -8,7 +8,10 @@ import { NEW, OLD, SERVICE, SLOW_MACHINES, migration, walletOf } from './scenari
 export const PHASE = 5 * SECOND;
 
 /** A client talks to one host, so reads need clients of their own: half the customers watch the other half's wallets. */
-const READERS = Array.from({ length: 60 }, (_, i) => ({ id: `customer-${61 + i}`, key: walletOf(`${1 + i}`) }));
+const READERS = Array.from({ length: 60 }, (_, i) => ({
+  id: `customer-${61 + i}`,
+  key: walletOf(`${1 + i}`),
+}));
 
 const SEPARATE_READS: Setting[] = [
   { path: `services.${SERVICE}.raft.reads`, value: 'local' },
@@ -21,10 +24,20 @@ const SEPARATE_READS: Setting[] = [
 
 const readsTo = (hosts: string[], at: Micros): Intervention[] =>
   READERS.map(({ id }) => ({ kind: 'move', at, client: id, host: hosts[0]! }));
-const writesTo = (hosts: string[], at: Micros): Intervention => ({ kind: 'transfer', at, service: SERVICE, host: hosts[0]!, hosts });
+const writesTo = (hosts: string[], at: Micros): Intervention => ({
+  kind: 'transfer',
+  at,
+  service: SERVICE,
+  host: hosts[0]!,
+  hosts,
+});
 
 /** The strategies' settings name the scenario's own entries, so those stay, but are due only when the run ends. */
-const UNUSED_PLANS = migration.timeline.map((entry) => ({ ...entry, at: migration.duration, off: true }));
+const UNUSED_PLANS = migration.timeline.map((entry) => ({
+  ...entry,
+  at: migration.duration,
+  off: true,
+}));
 
 const plan = (machines: Setting[], ...steps: Intervention[]): Variant => ({
   settings: [...SEPARATE_READS, ...machines],
@@ -32,7 +45,14 @@ const plan = (machines: Setting[], ...steps: Intervention[]): Variant => ({
 });
 
 export const PHASE_VARIANTS = {
-  'at-once-slow': plan(SLOW_MACHINES, ...readsTo(NEW, PHASE), writesTo(NEW, PHASE)),
+  // The reads follow once the transfer is over: under their load it would be aborted.
+  'at-once-slow': plan(SLOW_MACHINES, writesTo(NEW, PHASE), ...readsTo(NEW, PHASE + SECOND / 2)),
   'reads-first-slow': plan(SLOW_MACHINES, ...readsTo(NEW, PHASE), ...readsTo(OLD, 2 * PHASE)),
-  phases: plan([], ...readsTo(NEW, PHASE), writesTo(NEW, 2 * PHASE), writesTo(OLD, 3 * PHASE), ...readsTo(OLD, 4 * PHASE)),
+  phases: plan(
+    [],
+    ...readsTo(NEW, PHASE),
+    writesTo(NEW, 2 * PHASE),
+    writesTo(OLD, 3 * PHASE),
+    ...readsTo(OLD, 4 * PHASE),
+  ),
 };

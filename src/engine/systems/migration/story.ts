@@ -9,6 +9,7 @@ import { COPY, MOVE, walletOf } from './scenario.ts';
 
 export const STORY_READINGS: Readings = {
   reopened: { measure: 'ok', from: MOVE + COPY, unit: 'count' },
+  unfinished: { measure: 'inProgress', unit: 'count' },
   moved: { measure: 'ok', from: MOVE, unit: 'count' },
 };
 
@@ -22,13 +23,18 @@ const FROM = 2 * SECOND;
 /** The earliest moment of a step, counted from the start of the run. */
 const at = (time: number) => ({ after: time - FROM });
 
-const demo = (id: string, steps: TryStep[]): Try => ({ id, from: FROM, steps, endings: [{ say: `end.${id}` }] });
+const demo = (id: string, steps: TryStep[]): Try => ({
+  id,
+  from: FROM,
+  steps,
+  endings: [{ say: `end.${id}` }],
+});
 
 /** The link to the new database is cut from 3 s to 13 s. */
 const copying = (id: string, ...steps: TryStep[]): Try => ({
   ...demo(id, [{ say: `try.${id}.1` }, ...steps]),
   strategy: id,
-  variant: 'cut-before',
+  variant: 'cut-and-move',
 });
 
 const switching = (id: string, variant: string, ...steps: TryStep[]): Try => ({
@@ -41,23 +47,33 @@ const switching = (id: string, variant: string, ...steps: TryStep[]): Try => ({
     span: SECOND,
     lanes: [
       { id: 'payments', operation: 'write' },
-      { id: 'old-reads', operation: 'read', host: 'mumbai' },
-      { id: 'new-reads', operation: 'read', host: 'hyderabad' },
+      { id: 'reads', operation: 'read' },
     ],
   },
 });
 
 export const STORY: SystemStory = {
   chapters: [
-    { id: 'data', columns: [mustBeZero('lost'), ideallyZero('unanswered'), { reading: 'slowest' }] },
+    {
+      id: 'data',
+      columns: [
+        mustBeZero('lost'),
+        ideallyZero('unanswered'),
+        { reading: 'slowest', goal: ['slowest', '<=', 70] },
+      ],
+    },
     { id: 'phases', columns: ['failed-payments', 'failed-reads', 'stale'].map(ideallyZero) },
   ],
   tries: [
-    copying(
-      'dual-writes',
-      { ...at(8 * SECOND), action: pays, say: 'try.dual-writes.2' },
-      { ...at(MOVE), ...on('try.dual-writes.3', ['lost', '>=', 1]) },
-    ),
+    {
+      ...copying(
+        'dual-writes',
+        { ...at(8 * SECOND), action: pays, say: 'try.dual-writes.2' },
+        { ...at(MOVE), ...on('try.dual-writes.3', ['lost', '>=', 1], ['unfinished', 'is', 0]) },
+      ),
+      view: { service: 'app', key: walletOf('asha') },
+      mechanism: { view: 'log', id: 'dual' },
+    },
     copying(
       'stop-and-copy',
       { ...at(8 * SECOND), action: pays },
@@ -72,9 +88,8 @@ export const STORY: SystemStory = {
     switching(
       'slow',
       'at-once-slow',
-      { ...at(PHASE + ms(300)), say: 'try.slow.1' },
-      on('try.slow.2', ['failed-payments', '>=', 10]),
-      at(2 * PHASE + 2 * SECOND),
+      { ...at(PHASE + ms(600)), say: 'try.slow.1' },
+      { ...at(2 * PHASE + 2 * SECOND), ...on('try.slow.2', ['failed-payments', '>=', 10]) },
     ),
     switching(
       'reads-first',

@@ -14,6 +14,10 @@ export const NETWORK_TIERS: SystemRecord = {
   choices: ['quorum', 'one', 'by-tier', 'five'],
   sliders: [toggle('monsoon', MONSOON_SEASON)],
   views: [{ service: SERVICE, key: KEY, amounts: [1800, 2400] }],
-  scoreboard: [{ reading: 'village-wait', related: ['metro-wait'] }, ideallyZero('unanswered'), ideallyZero('stale')],
+  scoreboard: [
+    { reading: 'village-wait', related: ['metro-wait'] },
+    ideallyZero('unanswered'),
+    ideallyZero('stale'),
+  ],
   ...STORY,
 };

@@ -1,7 +1,13 @@
 /** The price of onions, kept in a metro, a tier-2 town and a village that hang on one chain of cables. */
 import { SECOND } from '../../model.ts';
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
-import type { ClientSettings, Scenario, Setting, Workload } from '../../scenario/types.ts';
+import type {
+  ClientSettings,
+  NamedCut,
+  Scenario,
+  Setting,
+  Workload,
+} from '../../scenario/types.ts';
 
 export const SERVICE = 'prices';
 export const KEY = 'onions';
@@ -73,13 +79,35 @@ const READING: Workload = {
 const CROWD = TIERS.flatMap((tier, turn): ClientSettings[] => [
   {
     ...person(`trader-${turn + 1}`, tier),
-    workload: { ...READING, readShare: 0, blind: true, gapMin: 6 * SECOND, gapMax: 6 * SECOND, phase: ms(500 + 2000 * turn) },
+    workload: {
+      ...READING,
+      readShare: 0,
+      blind: true,
+      gapMin: 6 * SECOND,
+      gapMax: 6 * SECOND,
+      phase: ms(500 + 2000 * turn),
+    },
   },
-  ...Array.from({ length: 20 }, (_, i) => ({ ...person(`buyer-${20 * turn + i + 1}`, tier), workload: READING })),
+  ...Array.from({ length: 20 }, (_, i) => ({
+    ...person(`buyer-${20 * turn + i + 1}`, tier),
+    workload: READING,
+  })),
 ]);
 
-const set = (path: string, value: Setting['value']): Setting => ({ path: `services.${SERVICE}.${path}`, value });
+const set = (path: string, value: Setting['value']): Setting => ({
+  path: `services.${SERVICE}.${path}`,
+  value,
+});
 const level = (name: string): Setting[] => [set('read', name), set('write', name)];
+
+const cutOff = (site: string, name: string, hosts: string[]): NamedCut => ({
+  id: `${site}-off`,
+  fibres: [`${site}-line`],
+  groups: [
+    { name, hosts },
+    { name: 'metro-side', hosts: SITES.map(({ id }) => id).filter((id) => !hosts.includes(id)) },
+  ],
+});
 
 export const tiers: Scenario = {
   version: 1,
@@ -87,7 +115,9 @@ export const tiers: Scenario = {
   duration: 60 * SECOND,
   detectionDelay: ms(200),
   sites: SITES,
-  fibres: LINKS.map(({ from, to, min, max }) => cable(`${to}-line`, from, to, oneWay(min), oneWay(max))),
+  fibres: LINKS.map(({ from, to, min, max }) =>
+    cable(`${to}-line`, from, to, oneWay(min), oneWay(max)),
+  ),
   hosts: SITES.map(({ id }) => ({ id, site: id })),
   services: {
     [SERVICE]: {
@@ -97,7 +127,12 @@ export const tiers: Scenario = {
       write: 'QUORUM',
       initial: { [KEY]: 2000 },
       keys: { [KEY]: { kind: 'board' } },
-      dynamo: { heartbeat: ms(500), suspectAfter: ms(1500), readTimeout: DEADLINE, writeTimeout: DEADLINE },
+      dynamo: {
+        heartbeat: ms(500),
+        suspectAfter: ms(1500),
+        readTimeout: DEADLINE,
+        writeTimeout: DEADLINE,
+      },
       policy: {
         off: true,
         rules: [
@@ -107,14 +142,23 @@ export const tiers: Scenario = {
       },
     },
   },
-  clients: [{ ...person('asha', 'metro'), key: KEY }, { ...person('ravi', 'village'), key: KEY }, ...CROWD],
-  cuts: ['village', 'town'].map((id) => ({ id: `${id}-off`, fibres: [`${id}-line`], groups: [] })),
+  clients: [
+    { ...person('asha', 'metro'), key: KEY },
+    { ...person('ravi', 'village'), key: KEY },
+    ...CROWD,
+  ],
+  cuts: [cutOff('village', 'village', ['village']), cutOff('town', 'inland', ['town', 'village'])],
   timeline: FLOODS.map((entry) => ({ ...entry, off: true })),
   invariants: [{ name: 'converged', promisedIn: ['tunable'] }],
   strategies: {
     quorum: level('QUORUM'),
     one: level('ONE'),
     'by-tier': [set('policy.off', false)],
-    five: [set('hosts', SITES.map(({ id }) => id))],
+    five: [
+      set(
+        'hosts',
+        SITES.map(({ id }) => id),
+      ),
+    ],
   },
 };

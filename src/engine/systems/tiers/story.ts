@@ -5,14 +5,24 @@ import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
 import { on } from '../story.ts';
 import type { SystemStory, Try, TryStep } from '../story.ts';
-import { REPAIR, START, TIERS, TOWN_CUT, VILLAGE_CUT } from './scenario.ts';
+import { REPAIR, START, TIERS, VILLAGE_CUT } from './scenario.ts';
 
-export const LANES: LanesMechanism = { view: 'lanes', lanes: TIERS.map((id) => ({ id, site: id })), span: ms(500) };
+export const LANES: LanesMechanism = {
+  view: 'lanes',
+  lanes: TIERS.map((id) => ({ id, site: id })),
+  span: ms(500),
+};
 
 export const STORY_READINGS: Readings = {
   'metro-answers': { measure: 'ok', site: 'metro', unit: 'count' },
-  'village-answers': { measure: 'ok', site: 'village', unit: 'count' },
-  'metro-stale-in-floods': { measure: 'staleReads', site: 'metro', from: 'partition', unit: 'count' },
+  'village-writes': { measure: 'ok', site: 'village', operation: 'write', unit: 'count' },
+  'stale-in-floods': { measure: 'staleReads', from: 'partition', unit: 'count' },
+  'metro-stale-in-floods': {
+    measure: 'staleReads',
+    site: 'metro',
+    from: 'partition',
+    unit: 'count',
+  },
 };
 
 /** A season's demos end at the same moment, so that their counts compare. */
@@ -20,7 +30,7 @@ const dry = (id: string, ...steps: TryStep[]): Try => ({
   id,
   strategy: id,
   from: START,
-  steps: [{ say: `try.${id}.1` }, ...steps, { after: 30 * SECOND }],
+  steps: [{ say: `try.${id}.1` }, ...steps, { after: 30 * SECOND, say: `try.${id}.3` }],
   endings: [{ say: `end.${id}` }],
 });
 
@@ -31,12 +41,12 @@ const monsoon = (strategy: string, firstCut: string, secondCut: string): Try => 
     chapter: 'monsoon',
     strategy,
     variant: 'monsoon',
+    mechanism: { ...LANES, from: 'partition', span: ms(1500) },
     from: VILLAGE_CUT - SECOND,
     steps: [
       { say: `try.${id}.1` },
       on(`try.${id}.2`, [firstCut, '>=', 5]),
-      { ...on(`try.${id}.3`, [secondCut, '>=', 5]), after: TOWN_CUT - VILLAGE_CUT + SECOND },
-      { after: REPAIR - VILLAGE_CUT },
+      { ...on(`try.${id}.3`, [secondCut, '>=', 5]), after: REPAIR - VILLAGE_CUT - SECOND },
     ],
     endings: [{ say: `end.${id}` }],
   };
@@ -46,14 +56,21 @@ export const STORY: SystemStory = {
   chapters: [
     {
       id: 'dry',
-      columns: [{ reading: 'metro-wait' }, { reading: 'village-wait', goal: ['village-wait', '<=', 200] }, ideallyZero('stale')],
+      columns: [
+        { reading: 'metro-wait' },
+        { reading: 'village-wait', goal: ['village-wait', '<=', 200] },
+        ideallyZero('stale'),
+      ],
     },
-    { id: 'monsoon', columns: ['metro-unanswered', 'rural-unanswered', 'stale'].map(ideallyZero) },
+    {
+      id: 'monsoon',
+      columns: ['metro-unanswered', 'rural-unanswered', 'stale-in-floods'].map(ideallyZero),
+    },
   ],
   tries: [
-    dry('quorum', on('try.quorum.2', ['metro-answers', '>=', 8]), on('try.quorum.3', ['village-answers', '>=', 24])),
+    dry('quorum', on('try.quorum.2', ['metro-answers', '>=', 8])),
     dry('one', on('try.one.2', ['stale', '>=', 1])),
-    dry('by-tier', on('try.by-tier.2', ['stale', '>=', 1])),
+    dry('by-tier', on('try.by-tier.2', ['village-writes', '>=', 1])),
     monsoon('quorum', 'village-unanswered', 'metro-unanswered'),
     monsoon('by-tier', 'metro-stale-in-floods', 'metro-unanswered'),
     monsoon('five', 'village-unanswered', 'town-unanswered'),

@@ -1,10 +1,6 @@
 export const endings = {
-  async:
-    /^RPO [4-7]\d\d\sms: [1-4]\d confirmed payments are gone\. RTO in Hyderabad: (7\.[89]|8\.\d)\ss\.$/,
-  sync: /^RPO 0: no confirmed payment is lost\. RTO in Hyderabad: (7\.[89]|8\.\d)\ss\. Outage in Mumbai: [\d.]+\ss\.$/,
-  'split-brain':
-    /^₹1,000 paid out of ₹600\. Two primaries for 8\.\d\ss, and 4\d\d payments lost\.$/,
-  majority:
-    /^RPO 0: no confirmed payment is lost\. RTO in Hyderabad: (\d{3}\sms|1\.\d\ss)\. Outage in Mumbai: 1[67](\.\d)?\ss\.$/,
-  drill: /^Nothing lost, and nobody refused\./,
+  async: /^The price: [1-4]\d confirmed payments are gone\.$/,
+  sync: /^A payment takes 4\d\sms, and the takeover still 8\.\d\ss\.$/,
+  'split-brain': /Mumbai’s 2\d\d payments are lost\.$/,
+  majority: /Mumbai stays closed, (9|10)(\.\d)?\ss so far\.$/,
 };

@@ -1,11 +1,8 @@
-const unnoticed =
-  /^Nothing lost, nobody refused\. Payment p50: [\d.]+\sms before the move, [\d.]+\sms now\.$/;
-
 export const endings = {
-  'log-shipping':
-    /^Nothing lost, nobody refused\. Payment p50: [89](\.\d)?\sms before the move, [5-9]\d\sms now\.$/,
-  'dual-writes': /^The new database lacks 2\d\d confirmed payments of ₹1\d,\d{3}\./,
-  'way-back': unnoticed,
-  'stop-and-copy': /^[56]\d\d confirmed payments are gone, and [67]\d\d requests were not answered/,
-  slow: /^No payment was lost, but [45]\d\d requests were not answered\.$/,
+  'dual-writes': /^The new database lacks [23]\d\d confirmed payments\.$/,
+  'stop-and-copy': /^The price: [67]\d\d requests/,
+  'log-shipping': /up to 1\d\d\sms at the handover\.$/,
+  slow: /^The price: 1\d\d payments got no answer\.$/,
+  'reads-first': /^The price: 1\d\d reads got no answer\.$/,
+  'way-back': /^Payments lost: 0\. The price: [3-5]\d stale reads\.$/,
 };
