@@ -3,7 +3,7 @@ import { SECOND } from '../../model.ts';
 import { ms } from '../../scenario/common.ts';
 import type { Intervention, Setting } from '../../scenario/types.ts';
 import type { Variant } from '../system.ts';
-import { CROWD, KEYS, keyOf, lineOf } from './scenario.ts';
+import { CROWD, FLOW, KEYS, keyOf, lineOf } from './scenario.ts';
 
 export const FIRST_ORDER = ms(5050);
 /** Meera orders last, just after an update of the read model. */
@@ -38,6 +38,11 @@ const readModel = (session: boolean, ...faults: Intervention[]): Variant => ({
     set('raft.shipEvery.desk', SECOND),
     set('raft.reads', 'local'),
     set('raft.session', session),
+    // The saga is idle here, but is valid only if its calls name accounts.
+    ...['save', 'cancel'].map((call) => ({
+      path: `${FLOW}.calls.${call}.service`,
+      value: 'points',
+    })),
     { path: 'clients.*.service', value: 'orders' },
     // With a fixed way to the app, a read's latency tells who answered it.
     { path: 'clients.*.access.max', value: ms(1) },

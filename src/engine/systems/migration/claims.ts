@@ -90,6 +90,11 @@ const about = (variant: string, strategy: string, at: keyof typeof AT, ...rows: 
     ),
   );
 
+const inPhases = (variant: string, at: keyof typeof AT, ...rows: Row[]): Claim[] =>
+  rows.map(([reading, range]) =>
+    claimsOn<typeof READINGS>({ variant })(`${variant}-${reading}`, reading, range, { at: AT[at] }),
+  );
+
 const UNNOTICED: Row[] = [
   ['lost', 0],
   ['unanswered', 0],
@@ -135,11 +140,10 @@ export const CLAIMS: Claim[] = [
   ...about('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
   ...about('calm', 'in-place', 'back', ['lost', 0]),
   // Of the 180 to 210 payments that have ended since the move, only the first few find a short queue.
-  ...about('at-once-slow', 'log-shipping', 'tried', ['failed-payments', [150, 215]]),
+  ...inPhases('at-once-slow', 'tried', ['failed-payments', [150, 215]]),
   // Of 150 reads, only those of the first 0.5 to 1.5 s are answered: reads and the log share one queue.
-  ...about(
+  ...inPhases(
     'reads-first-slow',
-    'log-shipping',
     'undone',
     ['failed-reads', [100, 145]],
     ['failed-payments', 0],
@@ -147,5 +151,5 @@ export const CLAIMS: Claim[] = [
     ['last-answered', 1],
   ),
   // Reads and writes are apart for 10 s: 300 reads, 0.27 s behind on average, of wallets that change every 2 s.
-  ...about('phases', 'log-shipping', 'undone', ...UNNOTICED, ['stale', [22, 60]]),
+  ...inPhases('phases', 'undone', ...UNNOTICED, ['stale', [22, 60]]),
 ];

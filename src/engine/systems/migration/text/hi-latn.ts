@@ -28,7 +28,7 @@ export const text = {
   'try.stop-and-copy.3': 'Naya khul gaya. Purana ab update nahi hota.',
   'try.stop-and-copy.rule': 'Rokne se data bachta hai, kaam rukta hai.',
   'end.stop-and-copy': 'Keemat: {unanswered} requests ko mana hua.',
-  'try.log-shipping': 'Log shipping',
+  'try.log-shipping': 'Raft log se',
   'try.log-shipping.next': 'Log entries bhejiye',
   'try.log-shipping.1': 'Mumbai log entries bhejta hai: saare payments, kram se.',
   'try.log-shipping.2': 'Link kata hai. Asha ke ₹500 log file mein ruke hain.',
