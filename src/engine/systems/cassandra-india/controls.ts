@@ -7,8 +7,8 @@ export const CONTROLS: Controls = {
   choices: STRATEGIES,
   sliders: [toggle('customers', CUSTOMERS_PAY)],
   scoreboard: [
-    { reading: 'mumbai-answered', must: ['mumbai-answered', '>=', 0.95] },
-    { reading: 'delhi-answered', must: ['delhi-answered', '>=', 0.95] },
+    { reading: 'mumbai-answered', goal: ['mumbai-answered', '>=', 0.95] },
+    { reading: 'delhi-answered', goal: ['delhi-answered', '>=', 0.95] },
     mustBeZero('double-spends'),
     mustBeZero('never-debited'),
   ],

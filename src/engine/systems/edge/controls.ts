@@ -5,7 +5,7 @@ import { LIKES, PAGE, SLOW_CLOCK, WALLET, onWallets } from './scenario.ts';
 
 const answered = (reading: string, ...related: string[]): ScoreboardRow => ({
   reading,
-  must: [reading, '>=', 1],
+  goal: [reading, '>=', 1],
   ...(related.length > 0 && { related }),
 });
 

@@ -2,7 +2,7 @@ import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
 import { CONTROLS } from './controls.ts';
 import { edge } from './scenario.ts';
-import { STORY } from './story.ts';
+import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const EDGE: SystemRecord = {
   scenario: edge,
@@ -18,8 +18,8 @@ export const EDGE: SystemRecord = {
       { id: 'like', client: 'like-1' },
     ],
   },
-  variants: VARIANTS,
-  readings: READINGS,
+  variants: { ...VARIANTS, ...STORY_VARIANTS },
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
   ...CONTROLS,
   ...STORY,

@@ -1,87 +1,111 @@
+import type { Condition } from '../../reading/conditions.ts';
+import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Action, SystemStory } from '../story.ts';
-import { EDGE_OFF, PAGE, REGION_OFF, SLOW_CLOCK, WALLET, pays } from './scenario.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { Variant } from '../system.ts';
+import { EDGE_OFF, WALLET, edge, onWallets, pays } from './scenario.ts';
 
-const from = ms(4000);
-const edgeOff: Action = { kind: 'cut', fibres: EDGE_OFF.fibres };
-const reads = (client: string, { key }: typeof WALLET): Action => ({
-  kind: 'invoke',
-  client,
-  act: { kind: 'check', key },
+/** Without background clients, every figure on the page is about the wallet on the map. */
+const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => ({
+  settings: [
+    ...['pay', 'exact', 'bounded'].map((kind) => ({
+      path: `clients.${kind}-*.workload.start`,
+      value: edge.duration,
+    })),
+    ...settings,
+  ],
+});
+
+export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+  phones: phonesOnly(),
+  'phones-cached': phonesOnly(...onWallets('raft.maxAge', ms(60_000))),
+  'phones-exact': phonesOnly({ path: 'clients.asha.linearizableReads', value: true }),
+};
+
+export const STORY_READINGS: Readings = {
+  'read-time': {
+    measure: 'latency',
+    percentile: 100,
+    ...WALLET,
+    operation: 'read',
+    to: 'partition',
+    unit: 'ms',
+  },
+  'pay-time': {
+    measure: 'latency',
+    percentile: 100,
+    ...WALLET,
+    client: 'ravi',
+    operation: 'write',
+    unit: 'ms',
+  },
+  overspent: {
+    op: 'max',
+    of: [0, { op: 'minus', of: [{ measure: 'amount', ...WALLET, outcome: 'ok' }, 600] }],
+    unit: 'rupees',
+  },
+  stale: { measure: 'staleReads', ...WALLET, unit: 'count' },
+  refused: { measure: 'unanswered', ...WALLET, unit: 'count' },
+};
+
+const START = {
+  from: ms(4000),
+  view: WALLET,
+  mechanism: { view: 'lanes', id: 'phones', manual: true, span: ms(120) },
+} as const;
+const CUT: TryStep = { after: ms(1000), action: { kind: 'cut', fibres: EDGE_OFF.fibres } };
+const ASHA_READS: TryStep = {
+  action: { kind: 'invoke', client: 'asha', act: { kind: 'check', key: WALLET.key } },
+};
+
+/** Asha reads before the cut, and 3 s and 8 s into it: on either side of the 5 s bound. */
+const reads = (id: string, variant: string, soon: string, ...result: Condition[]): Try => ({
+  id,
+  variant,
+  ...START,
+  steps: [
+    { ...ASHA_READS, say: `try.${id}.1` },
+    CUT,
+    { after: ms(2000), action: pays('ravi', 400), say: 'say.cut' },
+    { ...ASHA_READS, after: ms(4000), say: soon },
+    { ...ASHA_READS, after: ms(9000) },
+    { when: result, say: `try.${id}.4` },
+  ],
+  endings: [{ say: `end.${id}` }],
+});
+
+const payments = (strategy: string, result: Condition): Try => ({
+  id: strategy,
+  chapter: 'payments',
+  strategy,
+  variant: 'phones',
+  ...START,
+  steps: [
+    { ...CUT, say: `try.${strategy}.1` },
+    { after: ms(3000), action: pays('ravi', 400), say: `try.${strategy}.2` },
+    { after: ms(7000), action: pays('asha', 300) },
+    { when: [result], say: `try.${strategy}.3` },
+  ],
+  endings: [{ say: `end.${strategy}` }],
 });
 
 export const STORY: SystemStory = {
-  tries: [
+  chapters: [
     {
-      id: 'edge-off',
-      from,
-      view: WALLET,
-      steps: [
-        step(1500, edgeOff),
-        step(2500, pays('asha', 100), 'try.edge-off.1'),
-        step(4000, reads('asha', WALLET), 'try.edge-off.2'),
-        step(6600, reads('asha', WALLET), 'try.edge-off.3'),
-      ],
+      id: 'reads',
+      columns: [{ reading: 'read-time' }, ideallyZero('stale'), ideallyZero('refused')],
     },
     {
-      id: 'page',
-      from,
-      view: PAGE,
-      steps: [
-        step(1500, edgeOff),
-        step(4000, reads('ravi-page', PAGE), 'try.page.1'),
-        step(10_000, reads('asha-page', PAGE), 'try.page.2'),
-      ],
-      endings: [{ say: 'end.page' }],
-    },
-    {
-      id: 'region-off',
-      from,
-      view: WALLET,
-      steps: [
-        step(1500, { kind: 'cut', fibres: REGION_OFF.fibres }),
-        step(3000, pays('asha', 100), 'try.region-off.1'),
-        step(7000, pays('ravi', 100), 'try.region-off.2'),
-      ],
-    },
-    {
-      id: 'everywhere',
-      from,
-      view: WALLET,
-      steps: [
-        step(0, { kind: 'strategy', name: 'everywhere' }),
-        step(2000, pays('asha', 400)),
-        step(2020, pays('ravi', 300), 'try.everywhere.1'),
-      ],
-    },
-    {
-      id: 'slow-clock',
-      from,
-      view: WALLET,
-      steps: [
-        step(0, { kind: 'settings', settings: [SLOW_CLOCK] }),
-        step(1500, edgeOff),
-        step(2000, pays('ravi', 400), 'try.slow-clock.1'),
-        step(9000, reads('asha', WALLET), 'try.slow-clock.2'),
-      ],
+      id: 'payments',
+      columns: [{ reading: 'pay-time' }, mustBeZero('overspent'), ideallyZero('refused')],
     },
   ],
-  endings: [
-    { if: [['paid', '>=', 601]], say: 'end.overspent' },
-    { if: [['too-old', '>=', 1]], say: 'end.too-old' },
-    {
-      if: [
-        ['pay-now', 'is', 0],
-        ['bounded-now', 'is', 0],
-        ['cached-now', 'is', 1],
-        ['bounded-lasted', '>=', 0],
-      ],
-      say: 'end.edge-off',
-    },
-    { if: [['pay-refused', '>=', 1]], say: 'end.refused' },
-    { if: [['far-refused', '>=', 1]], say: 'end.region-off' },
-    { if: [['pay-median', '>=', 0]], say: 'end.calm' },
-    { say: 'end.nothing' },
+  tries: [
+    reads('cached', 'phones-cached', 'say.stale', ['stale', '>=', 2]),
+    reads('exact', 'phones-exact', 'try.exact.3', ['refused', '>=', 2]),
+    reads('edge-off', 'phones', 'say.stale', ['stale', '>=', 1], ['refused', '>=', 1]),
+    payments('everywhere', ['overspent', '>=', 1]),
+    payments('home', ['refused', '>=', 1]),
   ],
 };

@@ -2,13 +2,13 @@ import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
 import { CONTROLS } from './controls.ts';
 import { ledgers } from './scenario.ts';
-import { STORY, STORY_READINGS } from './story.ts';
+import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const LEDGERS: SystemRecord = {
   scenario: ledgers,
   teaches: 'partitions',
   mechanism: { view: 'log', hosts: ['delhi-1', 'mumbai-1', 'bengaluru-1'] },
-  variants: VARIANTS,
+  variants: { ...VARIANTS, ...STORY_VARIANTS },
   readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
   ...CONTROLS,

@@ -1,113 +1,96 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import type { Setting } from '../../scenario/types.ts';
-import { step } from '../story.ts';
-import type { Action, SystemStory, Try, TryStep } from '../story.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { Variant } from '../system.ts';
 import { READINGS } from './claims.ts';
 import {
   BYZANTINE,
-  LONGER_PARTITION,
+  DELHI_OFF,
   MAJORITY,
   ONLY_THROUGH_MUMBAI,
   confirmations,
   pays,
 } from './scenario.ts';
 
+const DURATION = ms(180_000);
+
+/** Only the phones pay. The demo makes its own cut and repair, since mining takes a random time. */
+const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => ({
+  timeline: [],
+  settings: [
+    { path: 'duration', value: DURATION },
+    { path: 'clients.crowd-*.workload.start', value: DURATION },
+    { path: 'clients.crowd-*.workload.end', value: DURATION + 1 },
+    ...settings,
+  ],
+});
+
+export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+  phones: phonesOnly(),
+  'phones-deeper': phonesOnly(confirmations(12)),
+  'phones-byzantine': phonesOnly(BYZANTINE),
+  'phones-majority': phonesOnly(BYZANTINE, MAJORITY),
+};
+
 export const STORY_READINGS: Readings = {
   'chain-undone': { ...READINGS.undone, strategy: 'chain' },
   'chain-double-spends': { ...READINGS['double-spends'], strategy: 'chain' },
   'phones-paid': { measure: 'amount', manual: true, outcome: 'ok', unit: 'rupees' },
-  'kabir-waited': { measure: 'lastLatency', client: 'kabir', unit: 'ms' },
+  'time-to-confirm': { measure: 'latency', percentile: 100, operation: 'write', unit: 'ms' },
   waiting: { measure: 'open', unit: 'count' },
+  unserved: { op: 'plus', of: [{ measure: 'open' }, { measure: 'unanswered' }], unit: 'count' },
 };
 
-const protocol = (name: string): Action => ({ kind: 'strategy', name });
-const speed = (factor: number): Action => ({ kind: 'speed', factor });
-const set = (...settings: Setting[]): Action => ({ kind: 'settings', settings });
+/** After the fault, Kabir and Divya pay ₹700 in all from one wallet of ₹500. */
+const bothPay =
+  (fault: NonNullable<TryStep['action']>, chapter: string) =>
+  (id: string, strategy: string, variant: string, ...steps: TryStep[]): Try => ({
+    id,
+    chapter,
+    strategy,
+    variant,
+    from: ms(4000),
+    steps: [
+      { action: fault, say: `try.${id}.1` },
+      { wait: chapter === 'cut' ? ms(3000) : ms(100), action: pays('kabir', 400) },
+      { wait: 0, action: pays('divya', 300) },
+      ...steps,
+    ],
+    endings: [{ say: `end.${id}` }],
+  });
+const cutOff = bothPay({ kind: 'cut', fibres: DELHI_OFF }, 'cut');
+const withLiar = bothPay(ONLY_THROUGH_MUMBAI, 'liar');
 
-/**
- * Builds a demo in which two clients pay ₹700 in total from a shared balance of ₹500. The scenario cuts Delhi off 1 s
- * before they pay.
- */
-const bothPay = (id: string, strategy: string, steps: TryStep[], ...first: TryStep[]): Try => ({
-  id,
-  from: ms(9000),
-  steps: [
-    step(0, protocol(strategy)),
-    ...first,
-    step(0, speed(1)),
-    step(2000, pays('kabir', 400)),
-    step(2000, pays('divya', 300)),
-    ...steps,
-  ],
-});
-
-const UNDONE = [['undone', '>=', 1]] as const;
+const SENT: TryStep = { wait: ms(1), say: 'say.both-pay' };
+const bothPaid = (say: string): TryStep => on(say, ['phones-paid', '>=', 700]);
+const bothWait = (say: string): TryStep => ({ wait: ms(20_000), ...on(say, ['waiting', '>=', 2]) });
+const FORK_DISCARDED: TryStep[] = [
+  { wait: ms(1000), action: { kind: 'repair' } },
+  on('say.discarded', ['undone', '>=', 1]),
+];
 
 export const STORY: SystemStory = {
-  tries: [
-    bothPay('chain', 'chain', [
-      step(3000, speed(4)),
-      step(12_000, null, 'try.chain.1'),
-      step(44_000, null, 'try.chain.2'),
-      step(58_000, speed(1)),
-      step(61_000, null, 'try.chain.3'),
-    ]),
+  chapters: [
     {
-      ...bothPay('votes', 'votes', [
-        step(4000, null, 'try.votes.1'),
-        step(8000, speed(8)),
-        step(30_000, null, 'try.votes.2'),
-        step(58_000, speed(1)),
-        step(61_700, null, 'try.votes.3'),
-      ]),
-      endings: [{ if: [['double-spends', 'is', 0]], say: 'end.votes' }],
+      id: 'cut',
+      columns: [mustBeZero('undone'), ideallyZero('unserved'), { reading: 'time-to-confirm' }],
     },
     {
-      ...bothPay('bank', 'bank', [
-        step(4000, null, 'try.bank.1'),
-        step(9000, speed(8), 'try.bank.2'),
-        // Play on until the longest chain, which the dashboard compares with, has answered both sides.
-        step(44_000, speed(1)),
-      ]),
-      endings: [{ if: [['delhi-paid', 'is', 0]], say: 'end.bank' }],
-    },
-    {
-      ...bothPay(
-        'deeper',
-        'chain',
-        [
-          step(3000, speed(8)),
-          step(25_000, null, 'try.deeper.1'),
-          step(95_000, null, 'try.deeper.2'),
-          step(118_000, speed(1)),
-          step(121_000, null, 'try.chain.3'),
-        ],
-        step(0, set(confirmations(12), LONGER_PARTITION)),
-      ),
-      endings: [{ if: UNDONE, say: 'end.deeper' }],
-    },
-    {
-      // This demo ends well before the scenario's partition begins, since a busy page pauses late.
-      id: 'byzantine',
-      from: ms(200),
-      steps: [
-        step(0, protocol('votes')),
-        step(0, set(BYZANTINE)),
-        step(0, speed(1 / 2)),
-        step(0, ONLY_THROUGH_MUMBAI),
-        step(100, pays('kabir', 400)),
-        step(100, pays('divya', 300)),
-        step(1000, null, 'try.byzantine.1'),
-        step(3200, set(MAJORITY)),
-        step(3400, null, 'try.byzantine.2'),
-      ],
-      endings: [{ if: [['double-spends', '>=', 1]], say: 'end.byzantine' }],
+      id: 'liar',
+      columns: [{ reading: 'phones-paid' }, mustBeZero('double-spends'), ideallyZero('unserved')],
     },
   ],
-  endings: [
-    { if: UNDONE, say: 'end.undone' },
-    { if: [['double-spends', '>=', 1]], say: 'end.forked' },
-    { say: 'end.final' },
+  tries: [
+    cutOff('chain', 'chain', 'phones', bothPaid('try.chain.2'), ...FORK_DISCARDED),
+    cutOff('deeper', 'chain', 'phones-deeper', bothPaid('try.deeper.2'), ...FORK_DISCARDED),
+    cutOff('votes', 'votes', 'phones', SENT, bothWait('try.votes.3')),
+    cutOff('bank', 'bank', 'phones', SENT, {
+      wait: ms(1000),
+      ...on('try.bank.3', ['south-paid', '>=', 1], ['waiting', 'is', 0]),
+    }),
+    withLiar('majority', 'votes', 'phones-majority', SENT, bothPaid('try.majority.3')),
+    withLiar('byzantine', 'votes', 'phones-byzantine', SENT, bothWait('try.byzantine.3')),
   ],
 };

@@ -48,7 +48,7 @@ export const CONTROLS: Controls = {
     },
   ],
   scoreboard: [
-    { reading: 'andheri-now', must: ['andheri-now', '>=', 0.9] },
+    { reading: 'andheri-now', goal: ['andheri-now', '>=', 0.9] },
     { reading: 'andheri-unanswered' },
     mustBeZero('orders-lost'),
     { reading: 'cost', related: ['cost-hands-off'] },

@@ -1,5 +1,8 @@
+import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
-import type { Action, SystemStory, TryStep } from '../story.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { SystemStory, Try, TryStep } from '../story.ts';
 import { REFUSED } from './controls.ts';
 import { hour } from './scenario.ts';
 
@@ -9,78 +12,74 @@ export const STORY_READINGS: Readings = {
     of: [{ ...REFUSED, strategy: 'hands-off' }, REFUSED],
     unit: 'count',
   },
+  'andheri-served': { ...REFUSED, measure: 'ok', from: hour(5), unit: 'count' },
+  'orders-stale': { measure: 'staleReads', service: 'orders', unit: 'count' },
   'refused-last-hour': { ...REFUSED, last: hour(1), unit: 'count' },
   'requests-last-hour': { ...REFUSED, measure: 'requests', last: hour(1), unit: 'count' },
 };
 
-const START = 3;
-const NIGHT = { from: hour(START), view: { service: 'orders', key: 'order-1' }, host: 'andheri' };
+const START = 3.8;
 
-/** Builds a demo step. `time` is the hour of day in the monsoon story, e.g. 3 for 3 a.m. */
-const at = (time: number, action: Action | null, say?: string): TryStep => ({
+/** A step that waits for this hour of the story's clock, and then for its conditions. */
+const at = (time: number, say: string, ...when: Condition[]): TryStep => ({
   after: Math.round(hour(time - START)),
-  ...(action && { action }),
-  ...(say && { say }),
-});
-const speed = (factor: number): Action => ({ kind: 'speed', factor });
-const takeBack = (...ids: string[]): Action => ({
-  kind: 'settings',
-  settings: ids.map((id) => ({ path: `timeline.${id}.off`, value: true })),
+  ...on(say, ...when),
 });
 
-/** Builds a demo of the monsoon scenario. It ends at 12:30 on the story's clock, an hour after the repair. */
-const night = (id: string, first: Action[], captions: readonly [number, string][]) => ({
+const night = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   id,
-  ...NIGHT,
-  steps: [
-    ...first.map((action) => at(START, action)),
-    at(START, speed(3)),
-    at(5.5, speed(10)),
-    at(10, speed(4)),
-    at(12, null),
-    ...captions.map(([time, say]) => at(time, null, say)),
-  ].sort((a, b) => a.after! - b.after!),
+  strategy,
+  from: hour(START),
+  view: { service: 'orders', key: 'order-1' },
+  steps,
+  endings: [{ say: `end.${id}` }],
 });
+
+const SERVED: Condition = ['andheri-served', '>=', 1];
+const LOST: Condition = ['orders-lost', '>=', 1];
+const NONE_LOST: Condition = ['orders-lost', 'is', 0];
+const REFUSES = at(4.1, 'say.refused', ['andheri-unanswered', '>=', 1]);
 
 export const STORY: SystemStory = {
   clock: { hour: hour(1) },
+  chapters: [
+    {
+      id: 'night',
+      columns: [
+        ideallyZero('andheri-unanswered'),
+        mustBeZero('orders-lost'),
+        ideallyZero('orders-stale'),
+      ],
+    },
+  ],
   tries: [
     night(
-      'night',
-      [],
-      [
-        [4.1, 'say.refused'],
-        [5.1, 'say.ap'],
-        [10.1, 'say.cp'],
-        [11.6, 'say.overwritten'],
-      ],
+      'hands-off',
+      'hands-off',
+      REFUSES,
+      at(10, 'say.waiting', ['andheri-served', 'is', 0]),
+      at(12, 'say.caught-up', SERVED, NONE_LOST),
     ),
     night(
-      'hands-off',
-      [takeBack('to-ap', 'to-cp')],
-      [
-        [4.1, 'say.refused'],
-        [5.1, 'say.waiting'],
-        [11.6, 'say.caught-up'],
-      ],
+      'night',
+      'story',
+      at(5.1, 'say.ap', SERVED),
+      at(10.5, 'say.cp', ['refused-last-hour', '>=', 1]),
+      at(12, 'say.discarded', LOST),
     ),
     night(
       'stay',
-      [{ kind: 'strategy', name: 'stay' }],
-      [
-        [4.1, 'say.refused'],
-        [5.1, 'say.ap'],
-        [10.1, 'say.still-ap'],
-        [11.6, 'say.overwritten'],
-      ],
+      'stay',
+      at(5.1, 'say.ap', SERVED),
+      at(10.5, 'say.still-ap', ['refused-last-hour', 'is', 0]),
+      at(12, 'say.overwritten', LOST),
     ),
     night(
       'forward',
-      [{ kind: 'strategy', name: 'forward' }],
-      [
-        [4.1, 'say.forward'],
-        [11.6, 'say.merged'],
-      ],
+      'forward',
+      { say: 'say.only-forward' },
+      at(10, 'say.forward', SERVED),
+      at(12, 'say.merged', NONE_LOST),
     ),
   ],
   endings: [

@@ -37,7 +37,7 @@ export const CONTROLS: Controls = {
   ],
   scoreboard: [
     { reading: 'payment-p50' },
-    { reading: 'delhi-now', must: ['delhi-now', '>=', 0.95], related: ['delhi-unanswered'] },
+    { reading: 'delhi-now', goal: ['delhi-now', '>=', 0.95], related: ['delhi-unanswered'] },
     mustBeZero('violations'),
   ],
   grid: {

@@ -17,7 +17,7 @@ const leader = (host: string) => ({
 export const WHATIF: SystemRecord = {
   scenario: whatif,
   teaches: 'partitions',
-  mechanism: { view: 'lanes', operation: 'write', span: 200_000 },
+  mechanism: { view: 'lanes', span: ms(250) },
   variants: {
     cp: {},
     ap: { settings: [AP] },
@@ -26,6 +26,7 @@ export const WHATIF: SystemRecord = {
     'whole-delhi': { settings: [...WHOLE, leader('delhi-1')] },
     'whole-bengaluru': { settings: [...WHOLE, leader('bengaluru-1')] },
     'whole-ap': { settings: [...WHOLE, AP] },
+    'storm-mumbai': { settings: [leader('mumbai-1')] },
   },
   readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },
   claims: CLAIMS,

@@ -1,8 +1,9 @@
+import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Action, SystemStory } from '../story.ts';
-import { DELHI_SATELLITES } from './scenario.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import type { SystemStory, Try } from '../story.ts';
+import type { Setup } from '../system.ts';
 
 const today = { strategy: 'today', mode: 'cp' } as const;
 const refused = { measure: 'unanswered', unit: 'count' } as const;
@@ -11,56 +12,45 @@ export const STORY_READINGS: Readings = {
   'today-p50': { measure: 'latency', percentile: 50, operation: 'write', ...today, unit: 'ms' },
   'today-delhi-unanswered': { ...refused, site: 'delhi', ...today },
   'south-unanswered': { ...refused, site: ['mumbai', 'bengaluru'] },
+  unanswered: refused,
+  'since-cut': { measure: 'elapsed', since: 'partition', unit: 'ms' },
+  'delhi-served': { measure: 'ok', site: 'delhi', from: 'partition', unit: 'count' },
 };
 
-const network = (name: string): Action => ({ kind: 'strategy', name });
-const speed = (factor: number): Action => ({ kind: 'speed', factor });
+const DELHI_UNANSWERED: Condition = ['delhi-unanswered', '>=', 20];
 
-/** The demo starts two seconds before the scripted partition cuts Delhi off. */
-const BEFORE_STORM = { from: ms(8000), host: 'delhi-1' };
+/** Every demo ends 5 s into the storm, so that the rows' counts compare. */
+const storm = (id: string, setup: Setup, effect: Condition, say = `try.${id}.3`): Try => ({
+  id,
+  ...setup,
+  from: ms(8000),
+  steps: [
+    { say: `try.${id}.1` },
+    { when: [['since-cut', '>=', 1]], say: 'say.storm' },
+    { after: ms(7000), when: [effect], say },
+  ],
+  endings: [{ say: `end.${id}` }],
+});
+const cp = (strategy: string): Setup => ({ strategy, variant: 'storm-mumbai' });
 
 export const STORY: SystemStory = {
+  chapters: [
+    {
+      id: 'speed',
+      columns: [{ reading: 'payment-p50' }, ideallyZero('unanswered'), mustBeZero('stale-reads')],
+    },
+    { id: 'links', columns: [ideallyZero('delhi-unanswered'), ideallyZero('south-unanswered')] },
+  ],
   tries: [
-    {
-      id: 'no-delay',
-      from: ms(4000),
-      host: 'delhi-1',
-      steps: [
-        step(0, speed(0.5)),
-        step(2000, network('radio'), 'try.no-delay.1'),
-        step(4000, network('nothing'), 'try.no-delay.2'),
-        step(6200, speed(1), 'try.no-delay.3'),
-      ],
-    },
-    {
-      id: 'no-delay-ap',
-      ...BEFORE_STORM,
-      steps: [
-        step(0, network('nothing')),
-        step(0, { kind: 'mode', mode: 'ap' }),
-        step(3000, null, 'try.no-delay-ap.1'),
-      ],
-    },
-    {
-      id: 'satellites',
-      ...BEFORE_STORM,
-      steps: [
-        step(0, network('low-satellites')),
-        step(3000, null, 'try.satellites.1'),
-        step(8000, { kind: 'cut', fibres: DELHI_SATELLITES }, 'try.satellites.2'),
-      ],
-      endings: [{ if: [['delhi-now', 'is', 0]], say: 'end.satellites' }],
-    },
-    {
-      id: 'coin',
-      ...BEFORE_STORM,
-      steps: [
-        step(0, network('heads')),
-        step(3000, null, 'try.coin.1'),
-        step(8000, network('tails'), 'try.coin.2'),
-      ],
-      endings: [{ if: [['delhi-now', 'is', 0]], say: 'end.coin' }],
-    },
+    storm('today', cp('today'), DELHI_UNANSWERED, 'say.refuses'),
+    storm('radio', cp('radio'), DELHI_UNANSWERED, 'say.refuses'),
+    storm('no-delay', cp('nothing'), DELHI_UNANSWERED, 'say.refuses'),
+    storm('no-delay-ap', { strategy: 'nothing', variant: 'ap' }, ['stale-reads', '>=', 1]),
+    ...[
+      storm('coin', { strategy: 'heads' }, ['south-unanswered', '>=', 20]),
+      storm('high-satellite', cp('high-satellite'), DELHI_UNANSWERED),
+      storm('satellites', cp('low-satellites'), ['delhi-served', '>=', 20]),
+    ].map((demo) => ({ ...demo, chapter: 'links' })),
   ],
   endings: [
     { if: [['violations', '>=', 1]], say: 'end.violations' },

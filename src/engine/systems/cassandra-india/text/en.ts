@@ -1,46 +1,55 @@
 export const text = {
   name: 'Cassandra in three cities',
-  about:
-    'Nine replicas and ten consistency levels: who is answered, how fast, and which level protects a balance.',
+  about: 'Two people pay from one wallet. How many copies must agree?',
   summary:
     'Nine replicas, three in each city. The consistency level says how many must answer a request; the map shows what that costs, and when nobody can. Inspired by Apache Cassandra: a simplified model, not affiliated.',
   why: 'QUORUM is often recommended for money. See whether it is enough.',
-  'try.quorum': 'QUORUM: two payments, one balance',
-  'try.quorum.see': 'Nothing is cut. From ₹600, Meera pays ₹400 and Kabir ₹300 at once.',
-  'try.quorum.1': 'Meera pays ₹400 and Kabir ₹300. Each first reads 5 of 9 replicas: ₹600.',
-  'try.quorum.2': 'Both read before either wrote, so both are told Paid.',
-  'try.serial': 'SERIAL: the same two, through Paxos',
-  'try.serial.see': 'The same two payments, each as a conditional write.',
-  'try.serial.1':
-    'Prepare: each coordinator asks the replicas to promise its ballot, a numbered turn.',
-  'try.serial.2':
-    'Reject: replicas have promised the higher ballot. The loser waits a random time.',
-  'try.serial.3': 'The loser tries again with a higher ballot, and reads the balance afresh.',
-  'try.local-serial': 'LOCAL_SERIAL from two cities',
-  'try.local-serial.see': 'The same two payments. Now each city runs a Paxos of its own.',
-  'try.local-serial.1':
-    'Each city agreed on its own payment without asking the other. Last write wins will keep only one.',
-  'try.levels': 'Cut Delhi off, and lower the level',
-  'try.levels.see': 'Delhi is cut off with 3 of the 9 replicas. Meera and Kabir pay at each level.',
-  'try.levels.all': 'ALL needs all 9 replicas. Both are refused.',
-  'try.levels.quorum':
-    'Replayed at QUORUM, 5 of 9: Mumbai reaches 6 and pays. Delhi has 3 and refuses.',
-  'try.levels.local-quorum':
-    'Replayed at LOCAL_QUORUM, 2 of a city’s 3: both pay, and the balances diverge.',
-  'end.quorum':
-    'A quorum is not a lock. {paid} was paid from ₹600, {balance} is left, and no cable was cut.',
-  'end.serial':
-    'One paid {paid}; the other found {balance} and was declined. Meera waited {meera-latency}, Kabir {kabir-latency}.',
-  'end.local-serial':
-    'LOCAL_SERIAL is a lock only within one city. {paid} was paid from ₹600, and {never-debited} was never debited.',
-  'end.levels':
-    'A lower level answers more people. The price: of {paid} paid, the newest balance misses {never-debited}.',
-  'end.no-lock':
-    'This level is not a lock: {double-spends|double spend|double spends}, without any partition.',
-  'end.double-spends':
-    'Two payments started from one balance {double-spends|time|times}. Never debited: {never-debited}.',
-  'end.safe':
-    'So far no two payments started from one balance. Requests refused or timed out: {unanswered}.',
+  question: 'Two people pay from one wallet. How many copies must agree?',
+  setting:
+    'Meera in Mumbai and Kabir in Delhi share ₹600. The database keeps nine replicas (copies), three in each city. A quorum is a majority of them.',
+  answer:
+    'Counting copies is not enough. Payments must also take turns, across all cities: that is SERIAL.',
+  'chapter.race': 'Nothing cut',
+  'chapter.cut': 'Delhi cut off',
+  'chapter.cut.question': 'The same payments, with Delhi cut off. Who may pay?',
+  'say.both-pay': 'Meera pays ₹400 and Kabir ₹300, at the same moment.',
+  'say.overwritten': 'One new balance overwrites the other: a debit is lost.',
+  'try.quorum': 'QUORUM',
+  'try.quorum.next': 'Ask a majority',
+  'try.quorum.1': 'QUORUM: read 5 of the 9 replicas, then write to 5.',
+  'try.quorum.3': 'Both read ₹600 before either wrote. Both succeed.',
+  'try.quorum.rule': 'A quorum is not a lock.',
+  'end.quorum': 'The price: a wallet of ₹600 paid {paid}.',
+  'end.local-serial': 'The price: a wallet of ₹600 paid {paid}.',
+  'end.cut-local-quorum': 'The price: a wallet of ₹600 paid {paid}.',
+  'try.serial': 'SERIAL',
+  'try.cut-serial': 'SERIAL',
+  'try.serial.next': 'Make them take turns',
+  'try.cut-serial.next': 'Make them take turns',
+  'try.serial.1': 'SERIAL: first win a turn from 5 of the 9 replicas.',
+  'try.serial.3': 'One pays first. The other finds too little money left.',
+  'try.serial.rule': 'Taking turns protects the balance.',
+  'end.serial': 'The price: more round trips, and a wait of {longest-wait}.',
+  'try.local-serial': 'LOCAL_SERIAL',
+  'try.local-serial.next': 'Take turns in each city',
+  'try.local-serial.1': 'LOCAL_SERIAL: win a turn from 2 of your city’s 3.',
+  'try.local-serial.3': 'Each is first in their own city. Both succeed.',
+  'try.local-serial.rule': 'A local lock is fast, but guards one city.',
+  'try.cut-all': 'ALL',
+  'try.cut-all.next': 'Cut Delhi off',
+  'try.cut-all.1': 'Delhi is cut off. ALL needs all 9 replicas.',
+  'try.cut-all.3': 'Meera reaches 6, and Kabir 3. Both are refused.',
+  'try.cut-all.rule': 'If all must answer, one cut stops all.',
+  'end.cut-all': 'The price: {unanswered} refused, even Meera in Mumbai.',
+  'try.cut-local-quorum': 'LOCAL_QUORUM',
+  'try.cut-local-quorum.next': 'Ask only your own city',
+  'try.cut-local-quorum.1': 'Delhi is cut off. LOCAL_QUORUM needs 2 of a city’s 3.',
+  'try.cut-local-quorum.3': 'Both succeed. The cities now hold different balances.',
+  'try.cut-local-quorum.rule': 'Cities that decide alone can overspend.',
+  'try.cut-serial.1': 'Delhi is cut off. SERIAL needs a turn from 5 of 9.',
+  'try.cut-serial.3': 'Meera reaches 6 and pays. Kabir reaches only 3.',
+  'try.cut-serial.rule': 'Only the side with a majority may pay.',
+  'end.cut-serial': 'The price: {unanswered|payment|payments} refused, in Delhi.',
   'said.1': '“For money, read at QUORUM and write at QUORUM.”',
   'measured.1':
     'Both payers can read before either writes. Double spends in this run at QUORUM: {quorum-double-spends}; at SERIAL: {serial-double-spends}.',
@@ -85,6 +94,9 @@ export const text = {
   'variant.wallets': 'wallets shared by two cities',
   'variant.local-wallets': 'wallets used in one city',
   'variant.wallets-delhi-off': 'shared wallets, Delhi cut off for 20 s',
+  'reading.unanswered': 'Refused',
+  'reading.longest-wait': 'Longest wait',
+  'reading.paid': 'Paid from ₹600',
   'reading.mumbai-answered': 'Mumbai answered',
   'reading.mumbai-answered.gloss':
     'Availability in Mumbai: the share of its requests that were answered.',

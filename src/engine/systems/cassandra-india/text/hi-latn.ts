@@ -1,50 +1,55 @@
 export const text = {
   name: 'Teen shehron mein Cassandra',
-  about:
-    'Nau replicas, das consistency levels: jawab kisko milta hai, kitni jaldi, aur balance kaun sa level bachata hai.',
+  about: 'Ek wallet se do payments. Kitni copies ki haan chahiye?',
   summary:
     'Nau replicas hain, har shehar mein teen. Consistency level tay karta hai ki kitne replicas ka jawab chahiye; map dikhata hai ki iski keemat kya hai, aur jawab kab nahi milta. Yeh Apache Cassandra se prerit ek saral model hai, usse juda nahi.',
   why: 'Paison ke liye aksar QUORUM ki salah di jaati hai. Dekhiye ki woh kaafi hai ya nahi.',
-  'try.quorum': 'QUORUM: do payments, ek balance',
-  'try.quorum.see':
-    'Kuch nahi kata hai. ₹600 mein se Meera ₹400 aur Kabir ₹300 ek saath dete hain.',
-  'try.quorum.1':
-    'Meera ₹400 de rahi hai, Kabir ₹300. Dono pehle 9 mein se 5 replicas padhte hain: ₹600.',
-  'try.quorum.2': 'Dono ne kisi ke likhne se pehle padha, isliye dono ka payment ho gaya.',
-  'try.serial': 'SERIAL: wahi do payments, Paxos se',
-  'try.serial.see': 'Wahi do payments, ab conditional write ke roop mein.',
-  'try.serial.1':
-    'Prepare: har coordinator replicas se apne ballot, yaani baari ke number, ke liye promise maangta hai.',
-  'try.serial.2':
-    'Reject: replicas bade ballot ko promise de chuke hain. Haarne wala kuch random time tak rukta hai.',
-  'try.serial.3':
-    'Haarne wala bade ballot se phir koshish karta hai, aur balance naye sire se padhta hai.',
-  'try.local-serial': 'Do shehron se LOCAL_SERIAL',
-  'try.local-serial.see': 'Wahi do payments. Ab har shehar apna alag Paxos chalata hai.',
-  'try.local-serial.1':
-    'Har shehar ne doosre se poochhe bina apna payment maan liya. Last write wins ek hi ko rakhega.',
-  'try.levels': 'Delhi ko kaatiye, phir level ghataiye',
-  'try.levels.see':
-    'Delhi 9 mein se 3 replicas ke saath kat gayi hai. Meera aur Kabir har level par payment karte hain.',
-  'try.levels.all': 'ALL ko saare 9 replicas chahiye. Dono ko mana ho gaya.',
-  'try.levels.quorum':
-    'Wahi run QUORUM (9 mein se 5) par: Mumbai ko 6 milte hain, payment hota hai. Delhi ke paas 3 hain, woh mana karti hai.',
-  'try.levels.local-quorum':
-    'Wahi run LOCAL_QUORUM (shehar ke 3 mein se 2) par: dono ke payments hote hain, aur balance alag ho jaate hain.',
-  'end.quorum':
-    'Quorum koi lock nahi hai. ₹600 mein se {paid} diye gaye, phir bhi {balance} bache hain, aur koi cable nahi kati.',
-  'end.serial':
-    'Ek ne {paid} diye; doosre ko {balance} mile, isliye uska payment decline hua. Meera ko {meera-latency} lage, Kabir ko {kabir-latency}.',
-  'end.local-serial':
-    'LOCAL_SERIAL sirf ek shehar ke andar lock hai. ₹600 mein se {paid} diye gaye, aur {never-debited} kabhi kate hi nahi.',
-  'end.levels':
-    'Level ghatane se zyada logon ko jawab milta hai. Keemat: {paid} diye gaye, par sabse naye balance mein {never-debited} kate hi nahi.',
-  'end.no-lock':
-    'Yeh level koi lock nahi hai: bina kisi partition ke {double-spends} baar double spend hua.',
-  'end.double-spends':
-    '{double-spends} baar do payments ek hi balance se shuru hue. {never-debited} kabhi kate hi nahi.',
-  'end.safe':
-    'Ab tak koi do payments ek hi balance se shuru nahi hue. Mana ya timeout hui requests: {unanswered}.',
+  question: 'Ek wallet se do payments. Kitni copies ki haan chahiye?',
+  setting:
+    'Meera (Mumbai) aur Kabir (Delhi) ke wallet mein ₹600 hain. Nau replicas (copies) hain, har shehar mein teen. Quorum yaani unki majority.',
+  answer:
+    'Copies ginna kaafi nahi. Sab shehron ke payments baari se hone chahiye: yahi SERIAL hai.',
+  'chapter.race': 'Kuch nahi kata',
+  'chapter.cut': 'Delhi kat gayi',
+  'chapter.cut.question': 'Wahi payments, par Delhi kati hai. Kiska payment hoga?',
+  'say.both-pay': 'Ek saath do payments: Meera ke ₹400, Kabir ke ₹300.',
+  'say.overwritten': 'Ek naye balance ne doosra mita diya: ek debit kho gaya.',
+  'try.quorum': 'QUORUM',
+  'try.quorum.next': 'Majority se poochiye',
+  'try.quorum.1': 'QUORUM: 9 mein se 5 replicas padhna, phir 5 par likhna.',
+  'try.quorum.3': 'Likhne se pehle dono ne ₹600 padhe. Dono safal.',
+  'try.quorum.rule': 'Quorum koi lock nahi hai.',
+  'end.quorum': 'Keemat: ₹600 ke wallet se {paid} gaye.',
+  'end.local-serial': 'Keemat: ₹600 ke wallet se {paid} gaye.',
+  'end.cut-local-quorum': 'Keemat: ₹600 ke wallet se {paid} gaye.',
+  'try.serial': 'SERIAL',
+  'try.cut-serial': 'SERIAL',
+  'try.serial.next': 'Baari lagaiye',
+  'try.cut-serial.next': 'Baari lagaiye',
+  'try.serial.1': 'SERIAL: pehle 9 mein se 5 replicas se baari lena.',
+  'try.serial.3': 'Ek payment pehle hua. Doosre ke liye paise kam pade.',
+  'try.serial.rule': 'Baari se balance safe rehta hai.',
+  'end.serial': 'Keemat: zyada round trips, aur {longest-wait} ka wait.',
+  'try.local-serial': 'LOCAL_SERIAL',
+  'try.local-serial.next': 'Shehar mein baari lagaiye',
+  'try.local-serial.1': 'LOCAL_SERIAL: apne shehar ke 3 mein se 2 se baari lena.',
+  'try.local-serial.3': 'Apne shehar mein dono ki baari pehli. Dono safal.',
+  'try.local-serial.rule': 'Local lock tez hai, par ek hi shehar ka.',
+  'try.cut-all': 'ALL',
+  'try.cut-all.next': 'Delhi ko kaatiye',
+  'try.cut-all.1': 'Delhi kat gayi. ALL ko saare 9 replicas chahiye.',
+  'try.cut-all.3': 'Meera ko 6 mile, Kabir ko 3. Dono ko mana hua.',
+  'try.cut-all.rule': 'Sabki haan chahiye, toh ek cut sabko rokta hai.',
+  'end.cut-all': 'Keemat: {unanswered} ko mana, Mumbai mein Meera ko bhi.',
+  'try.cut-local-quorum': 'LOCAL_QUORUM',
+  'try.cut-local-quorum.next': 'Apne shehar se poochiye',
+  'try.cut-local-quorum.1': 'Delhi kat gayi. LOCAL_QUORUM ko shehar ke 3 mein se 2 chahiye.',
+  'try.cut-local-quorum.3': 'Dono safal. Ab shehron ke balance alag hain.',
+  'try.cut-local-quorum.rule': 'Alag faislon se zyada kharch ho sakta hai.',
+  'try.cut-serial.1': 'Delhi kat gayi. SERIAL ko 9 mein se 5 se baari chahiye.',
+  'try.cut-serial.3': 'Meera ko 6 mile, payment hua. Kabir ko sirf 3 mile.',
+  'try.cut-serial.rule': 'Payment sirf majority wali side par hota hai.',
+  'end.cut-serial': 'Keemat: Delhi mein {unanswered} payment mana hua.',
   'said.1': '“Paison ke liye QUORUM par padho aur QUORUM par likho.”',
   'measured.1':
     'Dono users kisi ke likhne se pehle padh sakte hain. Is run mein QUORUM par double spends: {quorum-double-spends}; SERIAL par: {serial-double-spends}.',
@@ -90,6 +95,9 @@ export const text = {
   'variant.wallets': 'do shehron ke saajha wallets',
   'variant.local-wallets': 'ek hi shehar ke wallets',
   'variant.wallets-delhi-off': 'saajha wallets, Delhi 20 s tak kati',
+  'reading.unanswered': 'Mana hua',
+  'reading.longest-wait': 'Sabse lamba wait',
+  'reading.paid': '₹600 se diye',
   'reading.mumbai-answered': 'Mumbai ko jawab',
   'reading.mumbai-answered.gloss':
     'Mumbai mein availability: wahan ki kitni requests ko jawab mila.',

@@ -1,56 +1,58 @@
 export const text = {
   name: 'Blockchains aur ek bank',
-  about:
-    'Ek partition, teen ledgers: longest chain payments palat deti hai, Byzantine voting ruk jaati hai, aur Raft majority ko jawab deta hai.',
+  about: 'Blockchain ne kaha “Paid”. Network kate toh bhi pakka?',
   summary:
     'Saat replicas par 50 parivaron ke wallets hain, aur Delhi ek minute ke liye kat jaati hai. Dekhiye kaun pay kar paata hai, aur aakhir mein kiska payment tikta hai. Bitcoin aur Tendermint se prerit: ek simplified model, unse koi sambandh nahi.',
   why: 'Blockchains ko aksar CP kaha jaata hai. Dekhiye yeh wali partition mein kya karti hai.',
-  'try.chain': 'Longest chain: dono shehron se payment',
-  'try.chain.see': 'Delhi kat jaati hai. ₹500 mein se Kabir ₹400 deta hai aur Divya ₹300.',
-  'try.chain.1':
-    'Fork ban gaya: har side apne blocks mine karti hai, aur dono mein ek-ek payment hai.',
-  'try.chain.2':
-    'Chhe confirmations (apna block aur upar paanch) par dono ko Paid dikha: ₹500 mein se ₹700.',
-  'try.chain.3':
-    'Network jud gaya. Lamba fork jeetta hai; doosra apne payments samet hat jaata hai.',
-  'try.votes': 'BFT: 7 mein se 5 votes chahiye',
-  'try.votes.see':
-    'Wahi partition. 2 jhoothe replicas se bachne ke liye block ko 7 mein se 5 votes chahiye.',
-  'try.votes.1':
-    'Delhi ke paas 3 votes hain, south ke paas 4. Kisi ke paas 5 nahi, toh koi block nahi banta.',
-  'try.votes.2': 'Majority bhi ruki hai. Kisi ko jawab nahi milta, aur galat jawab bhi nahi.',
-  'try.votes.3': 'Network jud gaya, votes mil gaye: ek payment hota hai, doosra decline.',
-  'try.bank': 'Raft: majority kaafi hai',
-  'try.bank.see':
-    'Wahi partition. Bank ko apni machines par bharosa hai, isliye 7 mein se 4 kaafi hain.',
-  'try.bank.1':
-    'South mein 7 mein se 4 hain: Divya ka payment hua. Delhi mein 3: Kabir ko mana kar diya.',
-  'try.bank.2': 'Har parivar mein sirf south wala sadasya pay kar paata hai.',
-  'try.deeper': '12 confirmations tak rukiye',
-  'try.deeper.see':
-    'Ab payment 12 confirmations ke baad maana jaata hai. Partition do minute chalta hai.',
-  'try.deeper.1': 'Dono forks badhte hain. Kisi side ko doosre fork ka pata nahi.',
-  'try.deeper.2': 'Dono payments ko 12 confirmations mil gaye, aur dono ko Paid dikhta hai.',
-  'try.byzantine': 'Majority aur ek jhootha replica',
-  'try.byzantine.see':
-    'Delhi aur Bengaluru sirf Mumbai ko sunte hain. Woh Byzantine hai: dono ko vote deta hai.',
-  'try.byzantine.1':
-    'Mumbai ko milakar har side ke 4 votes hain. Chahiye 5, isliye jhooth bekaar gaya.',
-  'try.byzantine.2':
-    'Ab saadi majority, 7 mein se 4, ke saath replay: har side apne blocks decide karti hai.',
-  'end.undone':
-    'Chain ne dono sides ko jawab diya, phir confirm ho chuke payments palat diye. Ginti: {undone}.',
-  'end.forked': 'Ledger mein fork hai. Dono taraf se kharch hue wallets: {double-spends}.',
-  'end.final':
-    'Ab tak har confirmed payment kaayam hai. Delhi mein Paid: {delhi-paid}; south mein: {south-paid}; wait mein: {waiting}.',
-  'end.votes':
-    'Network judne tak BFT ne kisi ko jawab nahi diya: Kabir ne {kabir-waited} wait kiya. Koi payment nahi palta.',
-  'end.bank':
-    'Raft ne south mein {south-paid|payment|payments} confirm kiye, Delhi mein ek bhi nahi. Yeh sab final hain.',
-  'end.deeper':
-    'Partition lamba ho toh kitne bhi confirmations kam hain. 12 confirmations ke baad palte payments: {undone}.',
-  'end.byzantine':
-    'Ek jhoothe replica se do majorities ban gayi: ₹500 mein se {phones-paid} gaye. Do-tihai se zyada votes zaroori hain.',
+  question: 'Blockchain ne kaha “Paid”. Network kate toh bhi pakka?',
+  setting:
+    'Wallet mein ₹500 hain. Delhi se Kabir ko ₹400 dene hain, Bengaluru se Divya ko ₹300. Saat servers payments ko blocks (batches) ki chain mein likhte hain.',
+  answer:
+    'Longest chain par “Paid” radd ho sakta hai. Kaafi votes se woh pakka hota hai, par network katne par kuch ya sab rukte hain.',
+  'chapter.cut': 'Delhi kat gayi',
+  'chapter.liar': 'Jhootha server',
+  'chapter.liar.question': 'Mumbai ka server jhootha hai. Kya majority kaafi hai?',
+  'say.both-pay': '₹500 mein se Kabir ne ₹400 bheje, Divya ne ₹300.',
+  'say.discarded': 'Network juda. Chhoti chain apne payment ke saath radd.',
+  'try.chain': 'Longest chain',
+  'try.chain.next': 'Network kaatiye',
+  'try.chain.1': 'Delhi kat gayi. Har side ki apni chain banegi: fork.',
+  'try.deeper.1': 'Delhi kat gayi. Har side ki apni chain banegi: fork.',
+  'try.chain.2': '6-6 blocks ke baad Kabir aur Divya dono ko “Paid” mila.',
+  'try.chain.rule': 'Longest chain “Paid” wapas le sakti hai.',
+  'end.chain': 'Keemat: {undone} confirmed payment radd hua.',
+  'try.deeper': '12 blocks rukna',
+  'try.deeper.next': 'Aur blocks tak rukiye',
+  'try.deeper.2': 'Cut lamba chala. 12 blocks ke baad dono ko “Paid” mila.',
+  'try.deeper.rule': 'Cut lamba chale toh rukna bekaar hai.',
+  'end.deeper': 'Keemat: {time-to-confirm} ka wait, phir bhi {undone} radd.',
+  'try.votes': '7 mein se 5 vote',
+  'try.byzantine': '7 mein se 5 vote',
+  'try.votes.gloss': 'BFT',
+  'try.byzantine.gloss': 'BFT',
+  'try.votes.next': 'Har block par vote lijiye',
+  'try.votes.1': 'Delhi kat gayi. Jhooth jhelne wali voting (BFT) ko 5 chahiye.',
+  'try.votes.3': 'Delhi ke 3 votes, baaki ke 4. Dono payments atke hain.',
+  'try.votes.rule': 'Voting rukti hai, palat-ti nahi.',
+  'end.votes': 'Keemat: network judne tak {unserved} payments atke hain.',
+  'end.byzantine': 'Keemat: network judne tak {unserved} payments atke hain.',
+  'try.bank': '7 mein se 4 vote',
+  'try.majority': '7 mein se 4 vote',
+  'try.bank.gloss': 'Raft',
+  'try.bank.next': 'Majority ki maaniye',
+  'try.bank.1': 'Delhi kat gayi. Raft ko servers par bharosa hai: 4 votes kaafi.',
+  'try.bank.3': 'Divya ki side ke 4 votes: payment hua. Kabir ko mana.',
+  'try.bank.rule': 'Koi jhootha na ho toh majority pakki hai.',
+  'end.bank': 'Keemat: Delhi mein {unserved} payment mana hua.',
+  'try.majority.next': 'Ek server jhootha banaiye',
+  'try.majority.1': 'Delhi aur Bengaluru sirf jhoothe Mumbai ko sunte hain.',
+  'try.byzantine.1': 'Delhi aur Bengaluru sirf jhoothe Mumbai ko sunte hain.',
+  'try.majority.3': 'Mumbai ka vote dono ko. 4-4 votes, dono “Paid”.',
+  'try.majority.rule': 'Ek jhootha do majority bana sakta hai.',
+  'end.majority': 'Keemat: ₹500 ke wallet se {phones-paid} gaye.',
+  'try.byzantine.next': '5 votes maangiye',
+  'try.byzantine.3': 'Mumbai ka vote dono ko. 4-4 votes, par chahiye 5.',
+  'try.byzantine.rule': 'Jhooth ke khilaaf do-tihai se zyada chahiye.',
   'said.1': '“Bitcoin CP hai: sabke paas ek hi ledger hota hai.”',
   'measured.1':
     'Longest chain partition ke dono taraf jawab deti hai: woh available hai, linearizable nahi. Is run mein ab tak uske double spends: {chain-double-spends}.',
@@ -59,7 +61,7 @@ export const text = {
     'Chhe confirmations chhote rival miner se bachate hain, partition se nahi. Is run mein ab tak chain ke palte hue confirmed payments: {chain-undone}.',
   'said.3': '“Blockchain mein machines ki majority faisla karti hai.”',
   'measured.3':
-    'Agar machines jhooth bol sakti hain, toh do-tihai se zyada chahiye: yahan 7 mein se 5. Aakhri demo dikhata hai ki ek jhootha replica majority ka kya karta hai.',
+    'Agar machines jhooth bol sakti hain, toh do-tihai se zyada chahiye: yahan 7 mein se 5. Ek jhootha do majority bana sakta hai.',
 
   choices: 'Replicas faisla kaise karte hain?',
   'choice.chain': 'Longest chain',
@@ -82,6 +84,9 @@ export const text = {
   'variant.longer-partition': '12 confirmations, Delhi do minute kati',
   'variant.byzantine': 'Mumbai dono shehron se jhooth bolta hai',
   'variant.byzantine-majority': 'Mumbai jhootha, 7 mein se 4 kaafi',
+  'reading.time-to-confirm': '“Paid” ka wait',
+  'reading.unserved': 'Atke ya mana',
+  'reading.phones-paid': '₹500 se diye',
   'reading.delhi-paid': 'Delhi mein Paid',
   'reading.south-paid': 'South mein Paid',
   'reading.south-paid.gloss': 'Mumbai aur Bengaluru mein confirm hue payments.',
