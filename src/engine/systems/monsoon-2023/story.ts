@@ -13,7 +13,7 @@ export const STORY_READINGS: Readings = {
     unit: 'count',
   },
   'andheri-served': { ...REFUSED, measure: 'ok', from: hour(5), unit: 'count' },
-  'orders-stale': { measure: 'staleReads', service: 'orders', unit: 'count' },
+  'reads-alone': { ...REFUSED, measure: 'ok', operation: 'read', minority: true, unit: 'count' },
   'refused-last-hour': { ...REFUSED, last: hour(1), unit: 'count' },
   'requests-last-hour': { ...REFUSED, measure: 'requests', last: hour(1), unit: 'count' },
 };
@@ -48,7 +48,7 @@ export const STORY: SystemStory = {
       columns: [
         ideallyZero('andheri-unanswered'),
         mustBeZero('orders-lost'),
-        ideallyZero('orders-stale'),
+        ideallyZero('reads-alone'),
       ],
     },
   ],
