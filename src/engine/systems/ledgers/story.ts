@@ -29,6 +29,11 @@ const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => (
 
 export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
   phones: phonesOnly(),
+  // The leader must be one of the three replicas whose logs are drawn.
+  'phones-raft': phonesOnly({
+    path: 'services.main.raft.start.bengaluru-1.elapsed',
+    value: ms(800),
+  }),
   'phones-deeper': phonesOnly(confirmations(12)),
   'phones-byzantine': phonesOnly(BYZANTINE),
   'phones-majority': phonesOnly(BYZANTINE, MAJORITY),
@@ -86,7 +91,7 @@ export const STORY: SystemStory = {
     cutOff('chain', 'chain', 'phones', bothPaid('try.chain.2'), ...FORK_DISCARDED),
     cutOff('deeper', 'chain', 'phones-deeper', bothPaid('try.deeper.2'), ...FORK_DISCARDED),
     cutOff('votes', 'votes', 'phones', SENT, bothWait('try.votes.3')),
-    cutOff('bank', 'bank', 'phones', SENT, {
+    cutOff('bank', 'bank', 'phones-raft', SENT, {
       wait: ms(1000),
       ...on('try.bank.3', ['south-paid', '>=', 1], ['waiting', 'is', 0]),
     }),

@@ -4,9 +4,22 @@ import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
 import type { SystemStory, Try, TryStep } from '../story.ts';
 import { REFUSED } from './controls.ts';
-import { hour } from './scenario.ts';
+import { hour, monsoon } from './scenario.ts';
+
+const ORDER = { service: 'orders', key: 'order-1' };
+const BOARDS = monsoon.hosts.map(
+  ({ id }) => ({ measure: 'displayed', ...ORDER, host: id }) as const,
+);
 
 export const STORY_READINGS: Readings = {
+  'board-spread': {
+    op: 'minus',
+    of: [
+      { op: 'max', of: BOARDS },
+      { op: 'min', of: BOARDS },
+    ],
+    unit: 'count',
+  },
   'answers-gained': {
     op: 'minus',
     of: [{ ...REFUSED, strategy: 'hands-off' }, REFUSED],
@@ -30,7 +43,7 @@ const night = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   id,
   strategy,
   from: hour(START),
-  view: { service: 'orders', key: 'order-1' },
+  view: ORDER,
   steps,
   endings: [{ say: `end.${id}` }],
 });
@@ -38,6 +51,8 @@ const night = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
 const SERVED: Condition = ['andheri-served', '>=', 1];
 const LOST: Condition = ['orders-lost', '>=', 1];
 const NONE_LOST: Condition = ['orders-lost', 'is', 0];
+/** An update on its way would look like a repair that failed. */
+const BOARDS_AGREE: Condition = ['board-spread', 'is', 0];
 const REFUSES = at(4.1, 'say.refused', ['andheri-unanswered', '>=', 1]);
 
 export const STORY: SystemStory = {
@@ -58,28 +73,28 @@ export const STORY: SystemStory = {
       'hands-off',
       REFUSES,
       at(10, 'say.waiting', ['andheri-served', 'is', 0]),
-      at(12, 'say.caught-up', SERVED, NONE_LOST),
+      at(12, 'say.caught-up', SERVED, NONE_LOST, BOARDS_AGREE),
     ),
     night(
       'night',
       'story',
       at(5.1, 'say.ap', SERVED),
       at(10.5, 'say.cp', ['refused-last-hour', '>=', 1]),
-      at(12, 'say.discarded', LOST),
+      at(12, 'say.discarded', LOST, BOARDS_AGREE),
     ),
     night(
       'stay',
       'stay',
       at(5.1, 'say.ap', SERVED),
       at(10.5, 'say.still-ap', ['refused-last-hour', 'is', 0]),
-      at(12, 'say.overwritten', LOST),
+      at(12, 'say.overwritten', LOST, BOARDS_AGREE),
     ),
     night(
       'forward',
       'forward',
       { say: 'say.only-forward' },
       at(10, 'say.forward', SERVED),
-      at(12, 'say.merged', NONE_LOST),
+      at(12, 'say.merged', NONE_LOST, BOARDS_AGREE),
     ),
   ],
   endings: [

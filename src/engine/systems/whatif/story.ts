@@ -12,7 +12,9 @@ export const STORY_READINGS: Readings = {
   'today-p50': { measure: 'latency', percentile: 50, operation: 'write', ...today, unit: 'ms' },
   'today-delhi-unanswered': { ...refused, site: 'delhi', ...today },
   'south-unanswered': { ...refused, site: ['mumbai', 'bengaluru'] },
-  unanswered: refused,
+  unanswered: { ...refused, from: 'partition' },
+  'delhi-in-storm': { ...refused, site: 'delhi', from: 'partition' },
+  'south-in-storm': { ...refused, site: ['mumbai', 'bengaluru'], from: 'partition' },
   'since-cut': { measure: 'elapsed', since: 'partition', unit: 'ms' },
   'delhi-served': { measure: 'ok', site: 'delhi', from: 'partition', unit: 'count' },
 };
@@ -23,11 +25,12 @@ const DELHI_UNANSWERED: Condition = ['delhi-unanswered', '>=', 20];
 const storm = (id: string, setup: Setup, effect: Condition, say = `try.${id}.3`): Try => ({
   id,
   ...setup,
-  from: ms(8000),
+  from: ms(9500),
+  mechanism: { view: 'lanes', from: 'partition', span: ms(250) },
   steps: [
     { say: `try.${id}.1` },
     { when: [['since-cut', '>=', 1]], say: 'say.storm' },
-    { after: ms(7000), when: [effect], say },
+    { after: ms(5500), when: [effect], say },
   ],
   endings: [{ say: `end.${id}` }],
 });
@@ -39,7 +42,7 @@ export const STORY: SystemStory = {
       id: 'speed',
       columns: [{ reading: 'payment-p50' }, ideallyZero('unanswered'), mustBeZero('stale-reads')],
     },
-    { id: 'links', columns: [ideallyZero('delhi-unanswered'), ideallyZero('south-unanswered')] },
+    { id: 'links', columns: [ideallyZero('delhi-in-storm'), ideallyZero('south-in-storm')] },
   ],
   tries: [
     storm('today', cp('today'), DELHI_UNANSWERED, 'say.refuses'),

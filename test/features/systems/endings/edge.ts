@@ -1,7 +1,7 @@
 export const endings = {
-  'edge-off': /^Cut off, the edge kept its pages and likes\. Balances lasted [34]\.\d\ss, /,
-  page: /^The edge went on serving its page, up to 1[2-4]\.\d\ss old\.$/,
-  'region-off': /^Ahmedabad lost no payment, only (9|1\d) exact reads /,
-  everywhere: /^A wallet of ₹600 paid ₹700\./,
-  'slow-clock': /^\d\d balances were older than stated, up to [7-9]\.\d\ss\./,
+  cached: /2 reads showed money already spent/,
+  exact: /17\sms for a read, and 2 refused/,
+  'edge-off': /first 1 stale read, then 1 refused/,
+  everywhere: /paid ₹100 more than it held/,
+  home: /Ravi waited 77\sms/,
 };

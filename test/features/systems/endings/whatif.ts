@@ -1,7 +1,9 @@
 export const endings = {
-  'no-delay':
-    /^A payment takes 0\sms; with 4G, 1\d\d\sms\. Delhi was refused 2\d\d times; with 4G, 2\d\d\.$/,
-  'no-delay-ap': /^A payment takes 0\sms, and the checker found \d{3} violations\./,
-  satellites: /never impossible\. Delhi was refused 2\d\d times\.$/,
-  coin: /With tails, Delhi was refused 5\d\d times\.$/,
+  today: /2\d\d requests went unanswered/,
+  radio: /take 8\d\sms, yet 2\d\d requests/,
+  'no-delay': /take 0\sms, yet 2\d\d requests/,
+  'no-delay-ap': /1\d\d reads gave a stale/,
+  coin: /4\d\d unanswered in the other two/,
+  'high-satellite': /still has 2\d\d unanswered/,
+  satellites: /missed \d answers/,
 };

@@ -76,7 +76,7 @@ export const text = {
   'reading.refused': 'Mana hua',
   'reading.stale': 'Stale reads',
   'reading.pay-time': 'Ravi ka wait',
-  'reading.read-time': 'Cut se pehle read',
+  'reading.read-time': 'Pehla read',
   'reading.pay-now': 'Edge: payment',
   'reading.pay-now.gloss': 'Pichhle 2 s mein Ahmedabad mein payments ki availability.',
   'reading.exact-now': 'Exact balance',

@@ -75,7 +75,7 @@ export const text = {
   'reading.refused': 'मना हुआ',
   'reading.stale': 'Stale read',
   'reading.pay-time': 'रवि का इंतज़ार',
-  'reading.read-time': 'कटने से पहले read',
+  'reading.read-time': 'पहला read',
   'reading.pay-now': 'Edge: पेमेंट',
   'reading.pay-now.gloss': 'पिछले 2 s में अहमदाबाद में पेमेंट की availability।',
   'reading.exact-now': 'Exact बैलेंस',

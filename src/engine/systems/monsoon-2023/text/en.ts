@@ -17,7 +17,7 @@ export const text = {
   'end.calm': 'So far nobody in Andheri was refused, and no write is lost.',
   question: 'Rain cuts Andheri off. Keep refusing, or let it work alone?',
   setting:
-    'Five sites keep the status of food orders, and you are on duty. Under CP a cut-off site refuses. Under AP it answers from its own copy.',
+    'Five sites keep each food order’s status, from 0 (placed) to 3 (delivered). Under CP a cut-off site refuses. Under AP it answers from its own copy.',
   answer:
     'Let it work alone only if its updates can merge. Otherwise you trade refusals for lost writes.',
   'try.hands-off': 'Stay CP',
@@ -42,9 +42,9 @@ export const text = {
   'try.stay.rule': 'Longer alone: fewer refused, more to lose.',
   'try.forward': 'AP that merges',
   'try.forward.next': 'Make the updates merge',
-  'say.only-forward': 'A new design: an order’s status number only goes up.',
+  'say.only-forward': 'A new design: status only advances, shown as a time.',
   'say.forward': 'Andheri is cut off, and answers from its own copy.',
-  'say.merged': 'One cable is repaired. The higher status wins.',
+  'say.merged': 'One cable is repaired. The furthest status covers both.',
   'try.forward.rule': 'What only moves forward can merge.',
   'end.forward': 'The price: {reads-alone} reads may be old, and no status can go back.',
   'said.1': '“Switching to AP in an outage saves money.”',
@@ -82,7 +82,7 @@ export const text = {
   'view.orders.order-1': 'Orders',
   'view.pay.wallet-andheri': 'Payments',
   'view.pay.wallet-andheri.gloss': 'Payments stay under CP, whatever the operator decides.',
-  'reading.reads-alone': 'Reads of a cut-off copy',
+  'reading.reads-alone': 'Reads while cut off',
   'reading.andheri-now': 'Andheri answered in the last 30 min',
   'reading.andheri-now.gloss':
     'Availability of orders in Andheri in the last half hour of the story.',

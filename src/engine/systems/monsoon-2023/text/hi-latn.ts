@@ -17,7 +17,7 @@ export const text = {
   'end.calm': 'Ab tak Andheri mein kisi ko mana nahi hua, aur koi write nahi khoya.',
   question: 'Baarish mein Andheri kata. Mana karna hai, ya akele chalana?',
   setting:
-    'Paanch sites par food orders ka status hai, aur duty aapki hai. CP mein kati site mana karti hai. AP mein apni copy se jawab deti hai.',
+    'Paanch sites par har order ka status hai: 0 (mila) se 3 (pahuncha). CP mein kati site mana karti hai. AP mein apni copy se jawab deti hai.',
   answer:
     'Akele tabhi chalaiye jab updates merge ho sakein. Warna mana karne ki jagah writes khoyenge.',
   'try.hands-off': 'Sirf CP',
@@ -42,9 +42,9 @@ export const text = {
   'try.stay.rule': 'Lamba AP: mana kam, khone ko zyada.',
   'try.forward': 'Merge wala AP',
   'try.forward.next': 'Updates merge kijiye',
-  'say.only-forward': 'Naya design: order ka status number sirf badhta hai.',
+  'say.only-forward': 'Naya design: status sirf aage badhta hai, time ke roop mein.',
   'say.forward': 'Andheri kata hai, aur apni copy se jawab deta hai.',
-  'say.merged': 'Ek cable judi. Aage wala status rehta hai.',
+  'say.merged': 'Ek cable judi. Aage wale status mein dono shaamil hain.',
   'try.forward.rule': 'Jo sirf aage badhe, woh merge ho sakta hai.',
   'end.forward': 'Keemat: {reads-alone} reads shayad purane, aur status peeche nahi jaata.',
   'said.1': '“Outage mein AP chalu karne se paisa bachta hai.”',
