@@ -29,7 +29,7 @@ export function ComparisonHeader(props: {
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
   const tryId = useApp(demoIdOf);
-  const isTry = tryId !== undefined;
+  const isTry = tryId !== null;
   const usesPhones = shell.system?.record.tries
     ?.find(({ id }) => id === tryId)
     ?.steps.some(({ action }) => action?.kind === 'invoke');
