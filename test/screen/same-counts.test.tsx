@@ -135,7 +135,7 @@ test('a number opens its requests, each with what was wrong and what was expecte
 });
 
 test('a lesson’s own window counts the payment made just before the cut, and ends with the lesson', async () => {
-  const { house, player, start, skip, settle } = await renderLessonApp();
+  const { house, lessons, start, skip, settle } = await renderLessonApp();
   await start(
     LESSONS.find(({ id }) => id === 'pending')!,
     1,
@@ -143,7 +143,7 @@ test('a lesson’s own window counts the payment made just before the cut, and e
   skip();
   house.until(({ summary }) => summary.wholeRun.timedOut > 0);
   expect(house.state().summary.outcomes).toMatchObject({ window: { kind: 'named' }, timedOut: 1 });
-  act(() => player.leave());
+  act(() => lessons.leave());
   await settle();
   expect(house.state().summary.outcomes).toMatchObject({ window: { kind: 'fault' }, timedOut: 0 });
 });

@@ -4,6 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { LESSONS, mumbai } from '../../../src/engine/index.ts';
 import { lessonsOf } from '../../../src/app/lesson/lessons.ts';
 import { builtInLesson } from '../../../src/app/lesson/talks.ts';
+import { currentLessonPlace } from '../../../src/app/player/guided.ts';
 import type { Language } from '../../../src/engine/internal.ts';
 import { ENTRIES } from '../../../src/features/learn/glossary/entries.ts';
 import { en as says } from '../../../src/features/learn/glossary/text/en.ts';
@@ -65,7 +66,8 @@ describe('the glossary', () => {
       expect(button !== null, term).toBe(example !== undefined);
       if (!button || !example) continue;
       await run(() => button.click());
-      const { lesson, panel, scenario, run: shown, notice } = house.state();
+      const { panel, scenario, run: shown, notice } = house.state();
+      const lesson = currentLessonPlace(house.state());
       expect(panel, term).toBe(('run' in example && example.panel) || null);
       if ('lesson' in example)
         expect(lesson).toMatchObject({ of: example.lesson, step: example.step });

@@ -2,7 +2,6 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../src/engine/index.ts';
 import { Finished } from '../../../src/app/lesson/finished.ts';
-import { CLOSED } from '../../../src/app/lesson/progress.ts';
 import { BEGINNER_PATH, builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, find } from '../../shell/user.ts';
@@ -35,7 +34,7 @@ describe('the beginner’s sequence of lessons', () => {
 
   it('keeps progress in memory when browser storage is blocked', () => {
     const finished = new Finished({ getItem: forbidden, setItem: forbidden });
-    finished.record({ ...CLOSED, lesson: first, step: lastStepOf(first) });
+    finished.record({ lesson: first, step: lastStepOf(first) }, 0);
     expect([finished.has(first), finished.has(second)]).toEqual([true, false]);
   });
 
