@@ -126,7 +126,7 @@ it('the amounts in the Reconciliation panel add up to the total in its last row'
   await house.eventually(() => expect(rowsOf('Reconciliation').length).toBeGreaterThan(5));
   // The reconciliation table's amounts must add up to its last row's total, whether it is collapsed or expanded.
   const addsUp = (): void => {
-    const column = screen
+    const column = within(get.table('Reconciliation'))
       .getAllByRole('cell')
       .filter((cell) => cell.previousElementSibling)
       .map(({ textContent }) => Number(textContent.replaceAll(/[₹,]/g, '').replace('−', '-')));
@@ -164,7 +164,9 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
 
   await user.click(get.button('Protocol settings'));
   await user.click(await screen.findByRole('radio', { name: /^Refund on timeout/ }));
-  await house.eventually(() => expect(scores()[0]).toBe('Money from nowhere ₹300, invariant broken'));
+  await house.eventually(() =>
+    expect(scores()[0]).toBe('Money from nowhere ₹300, invariant broken'),
+  );
   await user.click(get.button('Compare side by side: Injected bug'));
   await house.eventually(() => {
     expect(resultsOf('Refund on timeout')[0]).toBe('Money from nowhere ₹300, failed');

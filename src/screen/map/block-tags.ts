@@ -5,7 +5,7 @@ import type { DataTag } from './data-tags.ts';
 
 /** Builds a badge for each replica's label on the map, showing its vote count, its chain height or "Byzantine". */
 export function blockTags(
-  says: BlockMessages,
+  text: BlockMessages,
   { blockTree }: RunSummary,
   signs: readonly SignModel[],
   isSmall: boolean,
@@ -19,12 +19,12 @@ export function blockTags(
     // On a small map, only Byzantine replicas get a badge; the blockchain diagram already shows votes and heights.
     if (isSmall && !isByzantine) return [];
     const [tone, full] = isByzantine
-      ? (['bad', says.byzantine] as const)
+      ? (['bad', text.byzantine] as const)
       : tally
-        ? (['wait', says.votes(tally)] as const)
-        : (['plain', says.height(blockTree.blocks[tip]!.height)] as const);
+        ? (['wait', text.votes(tally)] as const)
+        : (['plain', text.height(blockTree.blocks[tip]!.height)] as const);
     // A small map may have no room beside the replica's label, so the badge names its place.
-    const text = isSmall ? says.lies(sign.shortName) : full;
+    const text = isSmall ? text.lies(sign.shortName) : full;
     return [{ id: `blocks ${sign.host}`, host, tone, text, full }];
   });
 }

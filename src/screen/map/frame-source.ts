@@ -7,7 +7,7 @@ import type { FrameSource } from '../../map/components/use-painter.ts';
 import type { useFlowWords } from '../../wording/use-flows.ts';
 import { SAMPLED_FROM, dotsOf } from './dots.ts';
 import { MessageSample } from './message-sample.ts';
-import { inOpening } from '../../app/player/guided.ts';
+import { demoIdOf, inOpening } from '../../app/player/guided.ts';
 
 /** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
 const userOperationsById = (
@@ -56,9 +56,10 @@ export function createFrameSource(
     }
     const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, summary);
     // Whether to label messages with their type. True when paused, or in slow motion if the map is not busy with
-    // multi-step payments or per-host sums. Always false in the opening.
+    // multi-step payments or per-host sums. Always false in the opening and in a demo.
     const showsMessageNames =
       !inOpening({ guided }) &&
+      demoIdOf({ guided }) === null &&
       (!playing || (!isSampled && !summary.flows && !summary.contributions));
     if (!isSampled) sample.clear();
     const sampled = isSampled

@@ -77,12 +77,12 @@ export function StepPager(props: {
 }
 
 export function Conclusion(props: {
-  readonly rule: string | undefined;
+  readonly headline: string | undefined;
   readonly children: ReactNode;
 }) {
   return (
     <p className="story-conclusion">
-      {props.rule && <strong>{props.rule}</strong>} {props.children}
+      {props.headline && <strong>{props.headline}</strong>} {props.children}
     </p>
   );
 }

@@ -86,11 +86,12 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
 function Ending({ text, demo, plan }: StoryProps & PlannedDemo) {
   const { system } = useStory();
   const sentences = useSentences();
-  if (plan.missedStep !== null) return <Conclusion rule={undefined}>{text.missedStep}</Conclusion>;
+  if (plan.missedStep !== null)
+    return <Conclusion headline={undefined}>{text.missedStep}</Conclusion>;
   const sentence = (key: string): string => sentences({ ...plan.end, textKeys: [key] });
   const answer = !demoAfter(system, demo) && sentence('answer');
   return (
-    <Conclusion rule={sentence(`try.${demo.id}.rule`)}>
+    <Conclusion headline={sentence(`try.${demo.id}.rule`)}>
       {linkTerms(sentences(plan.end))}{' '}
       {answer && (
         <span className="story-answer">
