@@ -30,10 +30,7 @@ export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 export const modeFieldPath = (service: string, field: ModeField | ReplicaCountField): string =>
   `services.${service}.${field}`;
 
-function split(
-  settings: Settings,
-  service: string,
-): { modeSettings: Settings; rest: Settings } {
+function split(settings: Settings, service: string): { modeSettings: Settings; rest: Settings } {
   const paths = new Set(MODE_FIELDS.map((field) => modeFieldPath(service, field)));
   return {
     modeSettings: settings.filter(({ path }) => paths.has(path)),
