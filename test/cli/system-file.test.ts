@@ -85,7 +85,7 @@ for (const [tag, cases] of byTier(BUILT_IN_SYSTEMS, oneIn(6)))
 test('the published system schema equals the output of `schema --system`', async () => {
   expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
   for (const path of ['tries.0.steps.0.action.kind', 'readings.reads.measure', 'scenario.duration'])
-    expect(validate(JSON.parse(edited({ [path]: 'wrong' }))), path).toBe(false);
+    expect(validate(JSON.parse(edited({ [path]: 'wrong' }, STORY))), path).toBe(false);
 });
 
 test.each([

@@ -24,7 +24,7 @@ export function blockTags(
         ? (['wait', text.votes(tally)] as const)
         : (['plain', text.height(blockTree.blocks[tip]!.height)] as const);
     // A small map may have no room beside the replica's label, so the badge names its place.
-    const text = isSmall ? text.lies(sign.shortName) : full;
-    return [{ id: `blocks ${sign.host}`, host, tone, text, full }];
+    const label = isSmall ? text.lies(sign.shortName) : full;
+    return [{ id: `blocks ${sign.host}`, host, tone, text: label, full }];
   });
 }

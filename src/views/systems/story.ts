@@ -203,6 +203,7 @@ class Story {
     const { demo, plan } = planned;
     const { run } = momentsOf(plan)[0]!;
     app.player.stop();
+    if (store.getState().latest) app.actions.dismissNotice();
     if (app.store.getState().comparedRuns.length > 0) app.actions.compare([]);
     const hooks = {
       onWatched: () =>

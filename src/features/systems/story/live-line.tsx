@@ -37,7 +37,7 @@ export function LiveLine({ text }: StoryProps) {
 function Figures({ text }: StoryProps) {
   const words = useMessages();
   const labels = useLazy(loadDashboard);
-  const { message } = useStory();
+  const { system, message } = useStory();
   const scenario = useApp((state) => state.scenario);
   const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
@@ -67,6 +67,9 @@ function Figures({ text }: StoryProps) {
     [verdicts.notLinearizable, text.notLinearizable],
     [verdicts.converged, text.converged],
   ]).get(verdict.text);
+  const named = windowName(words, outcomes.window, metrics.time, isWholeRun);
+  // The window's length is in seconds of the run, which a story with its own clock never shows.
+  const period = system.clock ? named.split(' · ')[0] : named;
   const isBroken = broken !== undefined && verdict.grade !== 'bad';
   return (
     <span className="story-figures">
@@ -87,9 +90,7 @@ function Figures({ text }: StoryProps) {
         </span>
       )}
       <small>
-        {[windowName(words, outcomes.window, metrics.time, isWholeRun), qualifier()]
-          .filter(Boolean)
-          .join(' · ')}{' '}
+        {[period, qualifier()].filter(Boolean).join(' · ')}{' '}
         {isBroken && (
           <b data-grade="bad">
             <GradeMark grade="bad" /> {message(`reading.${broken}`) ?? broken}
