@@ -66,9 +66,9 @@ export async function battery(
   if (options.help) return `${batteryUsage(invocation)}\n`;
   const [what, second] = positionals;
   if (what === undefined)
-    throw new UsageError(cli.usage.whatToTest({ usage: batteryUsage(invocation) }));
+    throw new UsageError(cli.usage.whatToTest({ usageText: batteryUsage(invocation) }));
   if (second !== undefined)
-    throw new UsageError(cli.usage.oneScenario({ given: positionals.join(', ') }));
+    throw new UsageError(cli.usage.oneScenario({ givenArgument: positionals.join(', ') }));
   const required = (values.require ?? [])
     .flatMap((list) => list.trim().split(/\s*,\s*/))
     .map((name) => choice(cli, '--require', name, REQUIREMENTS));
@@ -77,8 +77,8 @@ export async function battery(
   const w = wordingIn(options.language);
   const { battery: messages, checklist } = w.messages;
   const [[plan]] = (await runTasks('planBattery', [chosen.run])) as [[BatteryPlan]];
-  const incidents = await runTasks('incident', plan.cases, (n) =>
-    messages.progress({ n, total: plan.cases.length }),
+  const incidents = await runTasks('incident', plan.cases, (finishedRuns) =>
+    messages.progress({ finishedRuns, totalRuns: plan.cases.length }),
   );
   const all = batteryRunsOf(plan, incidents.flat());
   const [tests, answers] = [testsOf(all, targets), checklistOf(plan, all, targets)];
@@ -118,7 +118,11 @@ export async function battery(
     one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
   const lines = () => [
     `${messages.title}: ${scenario}, ${setupOf(w, chosen)}`,
-    messages.span({ from: moment(plan.from), to: moment(plan.to), seed: chosen.run.seed }),
+    messages.span({
+      startTime: moment(plan.from),
+      endTime: moment(plan.to),
+      seed: chosen.run.seed,
+    }),
     ...tests.flatMap(({ name, verdict, availability, runs }) => [
       '',
       `${messages.tests[name]} · ${messages.safety}: ${messages.verdicts[verdict]} · ${w.messages.kpis.names.availability}: ${messages.verdicts[availability]}`,
@@ -141,7 +145,7 @@ export async function battery(
     '',
     checklist.team,
     ...ASKED_OF_TEAM.map((name) => `  ${checklist.ofTeam[name]}`),
-    ...(unmet.size > 0 ? ['', messages.unmet({ names: [...unmet].join(', ') })] : []),
+    ...(unmet.size > 0 ? ['', messages.unmet({ requirementNames: [...unmet].join(', ') })] : []),
   ];
   const result = options.json ? json() : forTerminal(`${lines().join('\n')}\n`);
   const isBroken = all.some(({ verdict }) => verdict === 'broken');

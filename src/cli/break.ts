@@ -35,7 +35,8 @@ export async function breakScenario(
   const progress = await runTasks(
     'break',
     goals.map((goal) => ({ run: chosen.run, goal, maxRuns, from })),
-    (n) => w.messages.battery.progress({ n, total: goals.length * maxRuns }),
+    (finishedRuns) =>
+      w.messages.battery.progress({ finishedRuns, totalRuns: goals.length * maxRuns }),
   );
   const results = goals.map((goal, at) => ({ goal, ...progress[at]!.at(-1)! }));
   const findings = results.map(({ goal, runsTried, counterexample, isUntested }) => ({

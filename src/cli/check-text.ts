@@ -97,18 +97,22 @@ function linesOf(
   words: RecordMessages,
   rules: JudgeMessages['rules'],
 ): string[] {
-  const { id } = judged;
-  if (judged.kind === 'broken') return [`${id}: ${recordProblemText(words, judged.problem)}`];
+  const { id: historyId } = judged;
+  if (judged.kind === 'broken')
+    return [`${historyId}: ${recordProblemText(words, judged.problem)}`];
   const why = judged.explanation ? explanationSentences(words, judged.explanation) : [];
   const indented = why.map((sentence) => `  ${sentence}`);
   const messages = words.judged;
   if (judged.kind === 'transactions') {
-    return [messages.transactions({ id, levels: levelsText(words, judged.verdicts) }), ...indented];
+    return [
+      messages.transactions({ historyId, isolationVerdicts: levelsText(words, judged.verdicts) }),
+      ...indented,
+    ];
   }
   const { model, operations } = judged.judgement;
   const verdict = verdictText(words, judged);
   const broken = judged.breaches.map(({ kind, of, found, expected }) =>
-    rules.breaches[kind]({ of: of ?? '', found: found ?? 0, expected: expected ?? 0 }),
+    rules.breaches[kind]({ subject: of ?? '', found: found ?? 0, expected: expected ?? 0 }),
   );
   indented.push(...broken.map((sentence) => `  ${forTerminal(sentence)}.`));
   indented.push(...noteSentences(words, judged).map((sentence) => `  ${forTerminal(sentence)}`));
@@ -118,17 +122,20 @@ function linesOf(
   }
   if (judged.inferredInitial !== null) {
     indented.unshift(
-      `  ${messages.assumed({ value: JSON.stringify(judged.inferredInitial.value) })}`,
+      `  ${messages.assumed({ initialValue: JSON.stringify(judged.inferredInitial.value) })}`,
     );
   }
-  return [messages.history({ id, model, operations: count(operations), verdict }), ...indented];
+  return [
+    messages.history({ historyId, model, operationCount: count(operations), verdict }),
+    ...indented,
+  ];
 }
 
 function summary(judged: readonly JudgedRecord[], words: RecordMessages): string {
   const of = (verdict: Verdict | 'broken'): string =>
     count(judged.filter((one) => findingOf(one) === verdict).length);
   const parts = { ok: of('ok'), violated: of('violated'), unknown: of('unknown') };
-  return words.judged.all({ ...parts, broken: of('broken') });
+  return words.judged.all({ ...parts, unreadable: of('broken') });
 }
 
 export function parseErrorSummary(
@@ -139,6 +146,10 @@ export function parseErrorSummary(
   const broken = judged.filter((one) => one.kind === 'broken');
   const [first] = broken;
   if (!first) return null;
-  const what = `${first.id}: ${recordProblemText(words, first.problem)}`;
-  return cli.check.notRead({ what, count: count(broken.length), all: count(judged.length) });
+  const firstProblem = `${first.id}: ${recordProblemText(words, first.problem)}`;
+  return cli.check.notRead({
+    firstProblem,
+    unreadableCount: count(broken.length),
+    historyCount: count(judged.length),
+  });
 }

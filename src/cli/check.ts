@@ -45,8 +45,9 @@ export async function check(
   if (values.help) return `${checkUsage(invocation)}\n`;
   const [path, ...others] = positionals;
   if (path === undefined)
-    throw new UsageError(cli.usage.whatToCheck({ usage: checkUsage(invocation) }));
-  if (others.length > 0) throw new UsageError(cli.usage.oneFile({ given: positionals.join(', ') }));
+    throw new UsageError(cli.usage.whatToCheck({ usageText: checkUsage(invocation) }));
+  if (others.length > 0)
+    throw new UsageError(cli.usage.oneFile({ givenArgument: positionals.join(', ') }));
 
   const judged: JudgedRecord[] = [];
   const options: ReadOptions = {

@@ -60,8 +60,10 @@ export async function runCommand(
   try {
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
     if (command === undefined) {
-      const known = Object.keys(commands).join(', ');
-      throw new UsageError(CLI_WORDS[languageOf(rest)].usage.noCommand({ name, known }));
+      const validNames = Object.keys(commands).join(', ');
+      throw new UsageError(
+        CLI_WORDS[languageOf(rest)].usage.noCommand({ command: name, validNames }),
+      );
     }
     const result = await command.run(rest, invocation);
     if (typeof result === 'string') {

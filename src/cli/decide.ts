@@ -226,7 +226,7 @@ export async function decide(
   if ([values.json, values.csv, values.html].filter(Boolean).length > 1)
     throw new UsageError(text.cli.oneFormat);
   if (values.load && values.csv)
-    throw new UsageError(words.usage.notBoth({ option: '--load', other: '--csv' }));
+    throw new UsageError(words.usage.notBoth({ option: '--load', otherOption: '--csv' }));
   const runs = integerOption(words, '--runs', values.runs ?? String(DECISION_RUNS), 1, RUNS_MAX);
   const valueOf = <T>(read: Noted<T>): T => {
     if (read.ok) return read.value;

@@ -16,7 +16,7 @@ export function truncatedList(
 ): string {
   const more = items.length - most;
   const named = items.slice(0, most);
-  return (more > 0 ? [...named, findings.more({ n: count(more) })] : named).join('; ');
+  return (more > 0 ? [...named, findings.more({ moreCount: count(more) })] : named).join('; ');
 }
 
 export function reasonRows({ reasons }: Findings, { findings }: CliWords): Row[] {
@@ -29,16 +29,16 @@ function moneyRows({ money }: Findings, words: CliWords): Row[] {
   const messages = words.findings;
   const { atFirst, onAccounts, onTheWay, paidOut, made, spentCredits } = money;
   const sums = [
-    messages.onAccounts({ atFirst: rupees(atFirst), now: rupees(onAccounts) }),
-    ...(onTheWay > 0 ? [messages.onTheWay({ sum: rupees(onTheWay) })] : []),
-    ...(paidOut > 0 ? [messages.paidOut({ sum: rupees(paidOut) })] : []),
+    messages.onAccounts({ initialTotal: rupees(atFirst), currentTotal: rupees(onAccounts) }),
+    ...(onTheWay > 0 ? [messages.onTheWay({ moneyAmount: rupees(onTheWay) })] : []),
+    ...(paidOut > 0 ? [messages.paidOut({ moneyAmount: rupees(paidOut) })] : []),
   ];
   const verdict =
     made === 0
       ? messages.conserved
-      : messages[made > 0 ? 'made' : 'gone']({ sum: rupees(Math.abs(made)) });
+      : messages[made > 0 ? 'made' : 'gone']({ moneyAmount: rupees(Math.abs(made)) });
   const spent = spentCredits.map(({ account, rupees: sum, balance }) =>
-    messages.spentCredit({ account, sum: rupees(sum), balance: rupees(balance) }),
+    messages.spentCredit({ account, moneyAmount: rupees(sum), balance: rupees(balance) }),
   );
   const rows: Row[] = [[messages.money, `${verdict}; ${sums.join(', ')}`]];
   return spent.length === 0
@@ -50,8 +50,8 @@ function invariantRows({ invariants }: Findings, { findings: messages }: CliWord
   if (invariants.length === 0) return [];
   const breached = invariants
     .filter(({ breaches }) => breaches > 0)
-    .map(({ name, promised, breaches }) =>
-      messages.breached({ name, promised, by: count(breaches) }),
+    .map(({ name: invariantName, promised: isGuaranteed, breaches }) =>
+      messages.breached({ invariantName, isGuaranteed, breachSize: count(breaches) }),
     );
   return [[messages.invariants, breached.length === 0 ? messages.noBreach : breached.join('; ')]];
 }
@@ -62,7 +62,10 @@ function leaderRows({ metrics }: RunReport, { findings: messages }: CliWords): R
   return [
     [
       messages.leader,
-      messages.leaderIs({ changes: count(changes), ms: count(Math.round(without)) }),
+      messages.leaderIs({
+        leaderChangeCount: count(changes),
+        leaderlessMs: count(Math.round(without)),
+      }),
     ],
   ];
 }
@@ -72,7 +75,7 @@ const splitBrainRows = ({ splitBrainMs }: Findings, { findings: messages }: CliW
     ? [
         [
           messages.splitBrain,
-          messages.primaries({ time: forTerminal(duration(splitBrainMs * 1000)) }),
+          messages.primaries({ splitBrainDuration: forTerminal(duration(splitBrainMs * 1000)) }),
         ],
       ]
     : [];
@@ -98,15 +101,20 @@ export function findingWarnings(
     messages.request({
       ...request,
       client: forTerminal(client),
-      at: exactSeconds(Math.round(atMs * 1000)),
+      sentAtSeconds: exactSeconds(Math.round(atMs * 1000)),
     }),
   );
   const keys = fullKeys.map(({ key, limit, failed }) =>
-    messages.fullKey({ key, limit: count(limit), failed: count(failed) }),
+    messages.fullKey({ key, maxEntries: count(limit), failedCount: count(failed) }),
   );
   return [
     ...(requests.length > 0
-      ? [messages.skipped({ n: count(requests.length), requests: truncatedList(requests, words) })]
+      ? [
+          messages.skipped({
+            requestCount: count(requests.length),
+            requestList: truncatedList(requests, words),
+          }),
+        ]
       : []),
     ...(keys.length > 0 ? [messages.full({ keys: truncatedList(keys, words) })] : []),
   ];

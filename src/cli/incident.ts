@@ -117,7 +117,7 @@ export async function incidentOutput(
   const reruns = await runTasks(
     'incident',
     others.map((other) => ({ run: other.run, until })),
-    (n) => w.messages.battery.progress({ n, total: others.length }),
+    (finishedRuns) => w.messages.battery.progress({ finishedRuns, totalRuns: others.length }),
   );
   const list = adviceOf(incident, others, reruns.flat());
   const targets = TARGETS[options.targets];

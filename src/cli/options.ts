@@ -58,10 +58,10 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   const { values, positionals, words } = parsed(argv, OPTIONS);
   const { usage } = words;
   if (positionals.length > 1)
-    throw new UsageError(usage.oneScenario({ given: positionals.join(', ') }));
+    throw new UsageError(usage.oneScenario({ givenArgument: positionals.join(', ') }));
   const source = positionals[0] ?? null;
   if (source === null && !values.list && !values.help) {
-    throw new UsageError(usage.whatToSimulate({ usage: simulateUsage(invocation) }));
+    throw new UsageError(usage.whatToSimulate({ usageText: simulateUsage(invocation) }));
   }
   const readings = values.readings?.flatMap((list) => list.trim().split(/\s*,\s*/)) ?? null;
   const asked = values.runs ?? (readings ? '1' : null);
@@ -76,9 +76,9 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   if (printScenario && idle) throw new UsageError(usage.printsOnly({ option: `--${idle}` }));
   if (values.incident && runs !== null) throw new UsageError(usage.incidentOfOneRun);
   const lone = (['html', 'targets'] as const).find((name) => name in values && !values.incident);
-  if (lone) throw new UsageError(usage.needs({ option: `--${lone}`, other: '--incident' }));
+  if (lone) throw new UsageError(usage.needs({ option: `--${lone}`, otherOption: '--incident' }));
   if (values.html && values.json)
-    throw new UsageError(usage.notBoth({ option: '--html', other: '--json' }));
+    throw new UsageError(usage.notBoth({ option: '--html', otherOption: '--json' }));
   return { ...optionsFrom(values, words), source, runs, readings };
 }
 
@@ -196,7 +196,7 @@ export function choice<T extends string>(
   const meant = matcher(allowed)(value);
   if (meant !== undefined) return meant;
   const list = allowed.join(', ');
-  throw new UsageError(words.usage.oneOf({ option, allowed: list, given: value }));
+  throw new UsageError(words.usage.oneOf({ option, allowedValues: list, givenArgument: value }));
 }
 
 export function integerOption(
@@ -209,7 +209,7 @@ export function integerOption(
   const value = Number(text);
   if (/^\d+$/.test(text) && value >= min && value <= max) return value;
   const limits = { min: String(min), max: String(max) };
-  throw new UsageError(words.usage.whole({ option, ...limits, given: text }));
+  throw new UsageError(words.usage.whole({ option, ...limits, givenArgument: text }));
 }
 
 export function seedOptions(
@@ -226,13 +226,13 @@ export function seedOptions(
 function until(words: CliWords, text: string): Micros {
   const micros = Math.round(microsOf(text.toLowerCase()) ?? 0);
   if (micros >= 1 && micros <= UNTIL_MAX) return micros;
-  throw new UsageError(words.usage.until({ given: text }));
+  throw new UsageError(words.usage.until({ givenArgument: text }));
 }
 
 /** Parses `path=value` into a setting. The value is a boolean, a number or a string, such as "250 ms". */
 function setting(words: CliWords, text: string): Run['settings'][number] {
   const at = text.indexOf('=');
-  if (at <= 0) throw new UsageError(words.usage.setting({ given: text }));
+  if (at <= 0) throw new UsageError(words.usage.setting({ givenArgument: text }));
   return { path: text.slice(0, at), value: scalar(text.slice(at + 1)) };
 }
 

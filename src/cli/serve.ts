@@ -35,7 +35,7 @@ export function serveCommand(
     const { values, positionals, words } = parsed(argv, OPTIONS);
     if (values.help) return `${usage(invocation)}\n`;
     if (positionals[0] !== undefined)
-      throw new UsageError(words.serve.stray({ given: positionals[0] }));
+      throw new UsageError(words.serve.stray({ givenArgument: positionals[0] }));
     const port = integerOption(words, '--port', values.port ?? DEFAULTS.port, 0, 65_535);
     const host = values.host ?? DEFAULTS.host;
     // Node treats an empty host as all interfaces; an unset shell variable must not expose the server.

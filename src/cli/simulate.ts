@@ -42,7 +42,9 @@ export async function simulate(
       [
         ...interventionWarningsOf(found, chosen, cli).map(({ text }) => text),
         ...findingWarnings(found, cli),
-      ].map((text) => cli.findings.inRuns({ runs: String(runs), seed: String(seed), text })),
+      ].map((findingText) =>
+        cli.findings.inRuns({ runCount: String(runs), seed: String(seed), findingText }),
+      ),
     );
     return printed(
       options.json ? many : batchText(many, cli, options.readings && Object.keys(readings)),

@@ -73,7 +73,7 @@ function invalidFileError(path: string, words: CliWords, problems: readonly Prob
     .slice(0, MOST_PROBLEMS)
     .map((one) => `${placeOf(path, words, one.parameters)}: ${problemLine(words, one)}`);
   const more = problems.length - lines.length;
-  if (more > 0) lines.push(words.warnings.more({ n: String(more) }));
+  if (more > 0) lines.push(words.warnings.more({ fieldCount: String(more) }));
   const [first = '', ...others] = lines;
   return new UsageError(first, others);
 }
@@ -136,7 +136,7 @@ export function fileText(path: string, words: CliWords): string {
     const reason = (error as NodeJS.ErrnoException).code;
     throw new UsageError(
       reason === 'ENOENT'
-        ? words.usage.nothingCalled({ what: path })
+        ? words.usage.nothingCalled({ givenArgument: path })
         : words.usage.cannotRead({ path, reason: reason ?? words.unknownReason }),
     );
   }

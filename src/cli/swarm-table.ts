@@ -64,7 +64,11 @@ const PROPERTY_WIDTH = Math.max(...BUGS.map(({ promise: property }) => property.
 
 function line(row: Row, { swarm: messages }: CliWords): string {
   const { name, promise: property, seed, tried } = row;
-  const found = seed === null ? messages.never({ n: tried }) : messages.found({ seed, n: tried });
-  const without = messages.without({ n: row.sound.runs, broken: row.sound.broken });
+  const found =
+    seed === null ? messages.never({ runCount: tried }) : messages.found({ seed, runCount: tried });
+  const without = messages.without({
+    runCount: row.sound.runs,
+    violatingRunCount: row.sound.broken,
+  });
   return `${name.padEnd(NAME_WIDTH)}  ${property.padEnd(PROPERTY_WIDTH)}  ${found}; ${without}\n`;
 }

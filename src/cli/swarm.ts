@@ -53,11 +53,14 @@ export async function swarm(
   if (values.scenario !== undefined) {
     const other = DRAWING.find(isGiven);
     if (other)
-      throw new UsageError(words.usage.notBoth({ option: '--scenario', other: `--${other}` }));
+      throw new UsageError(
+        words.usage.notBoth({ option: '--scenario', otherOption: `--${other}` }),
+      );
     return breakScenario(values.scenario, values, words);
   }
   const lone = ['goal', 'mode', 'strategy', 'set', 'as-shipped'].find(isGiven);
-  if (lone) throw new UsageError(words.usage.needs({ option: `--${lone}`, other: '--scenario' }));
+  if (lone)
+    throw new UsageError(words.usage.needs({ option: `--${lone}`, otherOption: '--scenario' }));
   const json = values.json ?? false;
   if (values['list-bugs']) return listed(bugs(words), json);
   if (values['list-promises']) return listed(properties(words), json);
@@ -132,17 +135,17 @@ function formatResult(result: SwarmResult, { swarm: messages, bugs: mistakes }: 
   const { runs, safetyViolations, livenessFailures, wallMs, firstFailure } = result;
   const lines = [
     messages.result({
-      runs: String(runs),
-      safety: String(safetyViolations),
-      liveness: String(livenessFailures),
-      seconds: (wallMs / 1000).toFixed(1),
+      runCount: String(runs),
+      safetyViolationCount: String(safetyViolations),
+      livenessViolationCount: String(livenessFailures),
+      wallSeconds: (wallMs / 1000).toFixed(1),
     }),
   ];
   if (firstFailure) {
     const { seed, promise: property, link } = firstFailure;
-    const text = mistakes.promises[property as keyof typeof mistakes.promises];
+    const violationText = mistakes.promises[property as keyof typeof mistakes.promises];
     lines.push(
-      messages.first({ seed: String(seed), promise: property, text }),
+      messages.first({ seed: String(seed), invariantName: property, violationText }),
       link ?? messages.noLink,
     );
   }

@@ -54,7 +54,7 @@ export async function systems(
   const { values, positionals, language, words } = parsed(argv, OPTIONS);
   if (values.help) return `${systemsUsage(invocation)}\n`;
   if (positionals.length > 1)
-    throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
+    throw new UsageError(words.usage.oneScenario({ givenArgument: positionals.join(', ') }));
   if (
     [values.starter, values.demos, values.print ?? values.json].filter(Boolean).length > 1 ||
     (values.starter && positionals.length > 0)
@@ -164,16 +164,16 @@ function formatRows(rows: readonly Row[], { systems: messages }: CliWords): stri
       const [least, most] = row.range.map(print);
       const measured = messages.measured({
         mean: print(row.mean),
-        least: print(row.least),
-        most: print(row.most),
-        within: String(row.within),
-        runs: String(row.runs),
+        min: print(row.least),
+        max: print(row.most),
+        runsWithinClaim: String(row.within),
+        runCount: String(row.runs),
       });
-      const range = least === most ? least! : messages.range({ least: least!, most: most! });
+      const range = least === most ? least! : messages.range({ min: least!, max: most! });
       const [low, high] = row.meanRange?.map(print) ?? [];
       const mean =
         low && high
-          ? `, ${messages.onAverage({ range: messages.range({ least: low, most: high }) })}`
+          ? `, ${messages.onAverage({ range: messages.range({ min: low, max: high }) })}`
           : '';
       return `${row.holds ? messages.holds : messages.fails}  ${row.system}: ${row.says}\n    ${messages.claimed({ range })}${mean}; ${measured}\n`;
     })

@@ -25,9 +25,9 @@ export function listText(scenarios: readonly Scenario[], words: CliWords): strin
     scenarios.map(({ name, duration, sites, clients }) => [
       name,
       words.list({
-        seconds: String(duration / 1_000_000),
-        places: count(sites.length),
-        clients: count(clients.length),
+        simulatedSeconds: String(duration / 1_000_000),
+        placeCount: count(sites.length),
+        clientCount: count(clients.length),
       }),
     ]),
   );
@@ -42,16 +42,19 @@ export function reportText(report: RunReport, words: CliWords): string {
     ...differenceRows(report, words),
     [
       say.time,
-      say.timeIs({ seconds: seconds(report.simulatedMs), wall: report.wallMs.toFixed(0) }),
+      say.timeIs({
+        simulatedSeconds: seconds(report.simulatedMs),
+        wallMs: report.wallMs.toFixed(0),
+      }),
     ],
-    [say.events, say.eventsAre({ count: count(report.events), hash: report.traceHash })],
+    [say.events, say.eventsAre({ eventCount: count(report.events), traceHash: report.traceHash })],
     [
       say.operations,
       say.operationsAre({
-        all: count(operations.invoked),
+        totalCount: count(operations.invoked),
         ok: count(operations.ok),
         declined: count(operations.declined),
-        failed: count(operations.failed),
+        failedCount: count(operations.failed),
         unknown: count(operations.unknown),
       }),
     ],
@@ -111,8 +114,13 @@ function defaults(
   { report }: CliWords,
 ): [string, string][] {
   if (!asShipped) return [];
-  const own = asShippedExcept.join(', ');
-  return [[report.defaults, own === '' ? report.asShipped : report.asShippedExcept({ own })]];
+  const overriddenSettings = asShippedExcept.join(', ');
+  return [
+    [
+      report.defaults,
+      overriddenSettings === '' ? report.asShipped : report.asShippedExcept({ overriddenSettings }),
+    ],
+  ];
 }
 
 function caughtUp(
@@ -123,8 +131,8 @@ function caughtUp(
     return eventual === 'violated' ? words.report.agreeNot : words.report.agreeNotYet;
   }
   return caughtUpMs === null
-    ? words.report.agreeSince({ seconds: seconds(convergedAtMs) })
-    : words.report.agreeAfter({ millis: String(Math.round(caughtUpMs)) });
+    ? words.report.agreeSince({ agreedUntilSeconds: seconds(convergedAtMs) })
+    : words.report.agreeAfter({ convergenceMs: String(Math.round(caughtUpMs)) });
 }
 
 const isAllUnchecked = ({ consistency, operations }: RunReport): boolean =>
@@ -135,7 +143,10 @@ function uncheckedRows(
   words: CliWords,
 ): [string, string][] {
   if (!unchecked) return [];
-  const what = { n: count(unchecked.operations), keys: truncatedList(unchecked.keys, words, 3) };
+  const what = {
+    operationCount: count(unchecked.operations),
+    keys: truncatedList(unchecked.keys, words, 3),
+  };
   return [[words.report.unchecked, words.report.uncheckedAre(what)]];
 }
 
@@ -146,7 +157,7 @@ function linearizabilityText(report: RunReport, words: CliWords): string {
   if (isAllUnchecked(report)) return noRegisters;
   const { unchecked } = consistency;
   const ok = unchecked
-    ? okInPart({ n: count(operations.invoked - unchecked.operations) })
+    ? okInPart({ operationCount: count(operations.invoked - unchecked.operations) })
     : words.report.verdicts.ok;
   if (outcomes.anomalies === 0) return ok;
   if (outcomes.verdict === 'lostWrite') return lostWrite;
@@ -155,7 +166,7 @@ function linearizabilityText(report: RunReport, words: CliWords): string {
     .sort(([, a], [, b]) => b - a)
     .map(([kind]) => kind);
   return violated({
-    anomalies: words.outcomes.count.anomalies({ n: outcomes.anomalies }),
+    anomalies: words.outcomes.count.anomalies({ count: outcomes.anomalies }),
     causes: causes.join(', '),
   });
 }

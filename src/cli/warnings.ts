@@ -39,7 +39,7 @@ export function warningsOf(
   });
   const more = scenarioWarnings.length - listed.length;
   const others = [
-    ...(more > 0 ? [words.warnings.more({ n: String(more) })] : []),
+    ...(more > 0 ? [words.warnings.more({ fieldCount: String(more) })] : []),
     ...modeIgnored(run, options, words),
     ...leftOut(run, scenario, end, words),
     ...(options.printScenario && run.seed !== 1
@@ -74,7 +74,7 @@ export function interventionWarningsOf(
     });
   const more = all.length - listed.length;
   return more > 0
-    ? [...listed, { text: problems.moreWarnings({ n: String(more) }), location: '' }]
+    ? [...listed, { text: problems.moreWarnings({ warningCount: String(more) }), location: '' }]
     : listed;
 }
 
@@ -111,16 +111,22 @@ function modeIgnored(
       .filter(([path]) => !byOption.has(path));
   });
   if (explicitLevels.length === 0) return [];
-  const fields = explicitLevels.map(([path, value]) => `${path}=${value}`).join(', ');
-  return [warnings.ownLevels({ mode, fields })];
+  const overriddenFields = explicitLevels.map(([path, value]) => `${path}=${value}`).join(', ');
+  return [warnings.ownLevels({ mode, overriddenFields })];
 }
 
 function leftOut(run: Run, scenario: Scenario, end: Micros, { warnings }: CliWords): string[] {
   const beyond = scenario.timeline.filter(({ at }) => at > scenario.duration);
   const late = [...beyond, ...run.interventions].filter(({ at }) => at > end);
   if (late.length === 0) return [];
-  const last = exactSeconds(Math.max(...late.map(({ at }) => at)));
-  return [warnings.leftOut({ n: String(late.length), end: exactSeconds(end), last })];
+  const lastInterventionSeconds = exactSeconds(Math.max(...late.map(({ at }) => at)));
+  return [
+    warnings.leftOut({
+      interventionCount: String(late.length),
+      runEndSeconds: exactSeconds(end),
+      lastInterventionSeconds,
+    }),
+  ];
 }
 
 function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[] {

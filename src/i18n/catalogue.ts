@@ -2,14 +2,14 @@ import type { ValueKind } from './datatypes/record.ts';
 import type { Language } from './load.ts';
 
 /**
- * A translation module. It exports either its messages (as `en`, `hiLatn` or `hi`) or a function `about` that builds
+ * A translation module. It exports either its messages (as `en`, `hiLatn` or `hi`) or a function `forValueKind` that builds
  * them for a kind of stored value, such as rupees or seats.
  */
 type CatalogueFile<T> =
-  | { readonly about: (kind: ValueKind) => T }
-  | { readonly about?: never; readonly en: T }
-  | { readonly about?: never; readonly hiLatn: T }
-  | { readonly about?: never; readonly hi: T };
+  | { readonly forValueKind: (kind: ValueKind) => T }
+  | { readonly forValueKind?: never; readonly en: T }
+  | { readonly forValueKind?: never; readonly hiLatn: T }
+  | { readonly forValueKind?: never; readonly hi: T };
 
 /** Each language of a catalogue is a separate chunk. The `__NO_SIDE_EFFECTS__` annotation lets the bundler drop unused loaders. */
 /* @__NO_SIDE_EFFECTS__ */
@@ -18,7 +18,7 @@ export function catalogueLoader<T>(
 ) {
   return async (language: Language, kind: ValueKind = 'rupees'): Promise<T> => {
     const file = await files[language]();
-    if (file.about) return file.about(kind);
+    if (file.forValueKind) return file.forValueKind(kind);
     return 'en' in file ? file.en : 'hi' in file ? file.hi : file.hiLatn;
   };
 }

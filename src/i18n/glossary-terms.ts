@@ -56,8 +56,8 @@ const PATTERNS = GLOSSARY_TERMS.map((term) => [term, word(SPELLINGS[term])] as c
 
 export interface Occurrence {
   readonly term: Term;
-  readonly from: number;
-  readonly to: number;
+  readonly startIndex: number;
+  readonly endIndex: number;
 }
 
 /** Returns each term's first occurrence, in text order. Of overlapping matches, the earliest wins, then the longest. */
@@ -65,15 +65,15 @@ export function findTerms(text: string): readonly Occurrence[] {
   const all = PATTERNS.flatMap(([term, pattern]) =>
     [...text.matchAll(pattern)].map(({ index, 0: { length } }) => ({
       term,
-      from: index,
-      to: index + length,
+      startIndex: index,
+      endIndex: index + length,
     })),
-  ).toSorted((a, b) => a.from - b.from || b.to - a.to);
+  ).toSorted((a, b) => a.startIndex - b.startIndex || b.endIndex - a.endIndex);
   const first = new Map<Term, Occurrence>();
   let end = 0;
   for (const found of all) {
-    if (found.from < end) continue;
-    end = found.to;
+    if (found.startIndex < end) continue;
+    end = found.endIndex;
     if (!first.has(found.term)) first.set(found.term, found);
   }
   return [...first.values()];

@@ -38,7 +38,7 @@ export const inGroupName = (words: Messages, ...ids: readonly string[]): string 
 /** A client's display name: a personal name, or "Customer 7" for `customer-7` and `crowd-7`. */
 export function personName(words: Messages, client: string): string {
   const customer = /^(?:customer|crowd)-(\d+)$/.exec(client);
-  if (customer) return words.operations.customer({ n: Number(customer[1]) });
+  if (customer) return words.operations.customer({ clientNumber: Number(customer[1]) });
   return nameOrId(words.people, client);
 }
 export const personInitial = (words: Messages, client: string): string =>

@@ -4,26 +4,26 @@ import type { Language } from './load.ts';
 interface OldBrowserMessages {
   readonly title: string;
   /** `browsers` lists the oldest supported versions. */
-  readonly needs: (p: { browsers: string }) => string;
+  readonly requirementText: (p: { browsers: string }) => string;
   readonly continueAnyway: string;
 }
 
 export const OLD_BROWSER: Readonly<Record<Language, OldBrowserMessages>> = {
   en: {
     title: 'This browser is too old for CAP Local',
-    needs: (p) =>
+    requirementText: (p) =>
       `It needs at least one of: ${p.browsers}. Update this browser, or open the page on another device.`,
     continueAnyway: 'Try anyway',
   },
   'hi-Latn': {
     title: 'Yeh browser CAP Local ke liye bahut purana hai',
-    needs: (p) =>
+    requirementText: (p) =>
       `Kam se kam inmein se ek chahiye: ${p.browsers}. Browser update kijiye, ya page kisi aur device par kholiye.`,
     continueAnyway: 'Phir bhi kholiye',
   },
   hi: {
     title: 'यह ब्राउज़र CAP Local के लिए बहुत पुराना है',
-    needs: (p) =>
+    requirementText: (p) =>
       `कम से कम इनमें से एक चाहिए: ${p.browsers}। ब्राउज़र अपडेट कीजिए, या पेज किसी और डिवाइस पर खोलिए।`,
     continueAnyway: 'फिर भी खोलिए',
   },

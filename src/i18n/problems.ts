@@ -28,7 +28,7 @@ export function problemText(
 ): string {
   const { parameters } = problem;
   const text = (name: string): string => String(parameters[name] ?? '?');
-  const field = problem.field === '' ? problems.whole : problem.field;
+  const fieldPath = problem.field === '' ? problems.whole : problem.field;
   switch (problem.kind) {
     case 'not-json':
       return flawText(problems, text('why'), text('found'));
@@ -37,53 +37,57 @@ export function problemText(
     case 'damaged':
       return problems[problem.kind];
     case 'too-busy':
-      return problems['too-busy']({ field, limit: text('limit') });
+      return problems['too-busy']({ fieldPath, limit: text('limit') });
     case 'too-large':
-      return problems['too-large']({ field, most: mostText(problems, problem) });
+      return problems['too-large']({ fieldPath, limitText: mostText(problems, problem) });
     case 'wrong-type':
     case 'out-of-range': {
       const expected = text('expected');
       // Report an empty number field as missing and an empty list as too few, not as type or limit errors.
-      if (parameters['received'] === 'NaN') return problems.missing({ field });
-      if (expected === 'some') return problems['too-few']({ field });
+      if (parameters['received'] === 'NaN') return problems.missing({ fieldPath });
+      if (expected === 'some') return problems['too-few']({ fieldPath });
       const isTime = expected.endsWith('µs');
       const given = String(parameters['received'] ?? '');
       const received = of(problems.expected.codes, given) ?? given;
       return problems.unfit({
-        field,
+        fieldPath,
         expected: expectedText(problems, expected, amount),
         received: /^-?\d+(\.\d+)?$/.test(received) ? amount(Number(received), isTime) : received,
       });
     }
     case 'unknown-field':
     case 'missing':
-      return problems[problem.kind]({ field });
+      return problems[problem.kind]({ fieldPath });
     case 'duplicate':
     case 'unreachable':
     case 'endless':
-      return problems[problem.kind]({ field, id: text('id') });
+      return problems[problem.kind]({ fieldPath, id: text('id') });
     case 'not-served':
       return problems[problem.kind]({
-        field,
+        fieldPath,
         service: text('service'),
         key: text('key'),
-        act: text('act'),
+        operation: text('act'),
       });
     case 'unknown-reference': {
-      const what = of(problems.whats, text('what')) ?? text('what');
-      const sentence = problems['unknown-reference']({ field, id: text('id'), what });
+      const entityKind = of(problems.whats, text('what')) ?? text('what');
+      const sentence = problems['unknown-reference']({ fieldPath, id: text('id'), entityKind });
       if (!('choices' in parameters)) return sentence;
-      const values = text('choices');
-      return `${sentence} ${values === '' ? problems.noChoices : problems.choices({ values })}`;
+      const allowedValues = text('choices');
+      return `${sentence} ${allowedValues === '' ? problems.noChoices : problems.choices({ allowedValues })}`;
     }
     case 'too-many-copies':
-      return problems['too-many-copies']({ field, level: text('level'), of: text('of') });
+      return problems['too-many-copies']({
+        fieldPath,
+        quorumSize: text('level'),
+        replicaCount: text('of'),
+      });
     case 'contradicts': {
       const sentence = of(problems.contradictions, text('how')) ?? problems.contradicts;
-      return sentence({ field, with: text('with') });
+      return sentence({ fieldPath, otherField: text('with') });
     }
     default:
-      return problems.other({ field });
+      return problems.other({ fieldPath });
   }
 }
 
@@ -91,9 +95,9 @@ export function problemText(
 const of = <T extends object>(catalogue: T, name: string): T[keyof T] | undefined =>
   Object.hasOwn(catalogue, name) ? catalogue[name as keyof T] : undefined;
 
-function flawText(problems: ProblemMessages, why: string, found: string): string {
+function flawText(problems: ProblemMessages, why: string, foundText: string): string {
   const flaw = of(problems.flaws, why) ?? problems['not-json'];
-  return typeof flaw === 'string' ? flaw : flaw({ found });
+  return typeof flaw === 'string' ? flaw : flaw({ foundText });
 }
 
 function mostText({ most }: ProblemMessages, { field, parameters }: ProblemLike): string {
@@ -110,9 +114,10 @@ function expectedText(
 ): string {
   const limit = /^([<>]=)(-?\d+(?:\.\d+)?)( µs)?$/.exec(code);
   if (!limit) {
-    const values = code.replace(/[()"]/g, '').replaceAll(' | ', ', ');
+    const allowedValues = code.replace(/[()"]/g, '').replaceAll(' | ', ', ');
     return (
-      of(messages.codes, code) ?? (values.includes(', ') ? messages.oneOf({ values }) : values)
+      of(messages.codes, code) ??
+      (allowedValues.includes(', ') ? messages.oneOf({ allowedValues }) : allowedValues)
     );
   }
   const value = amount(Number(limit[2]), limit[3] !== undefined);
@@ -134,27 +139,31 @@ export function fileWarningText(
   const place = (name: string): string => nameOf.place(String(parameters[name]));
   const time = (name: string): string => exactTime(Number(parameters[name]));
   const textParameters = {
-    a: place('a'),
+    fromPlace: place('a'),
     fibre: nameOf.fibre(String(parameters['fibre'])),
-    name: String(parameters['name']),
-    b: place('b'),
-    setting: String(parameters['setting']),
-    km: kilometres(Number(parameters['km'])),
-    given: time('given'),
-    least: shortTime(Number(parameters['least'])),
-    perhaps: 'perhaps' in parameters ? time('perhaps') : '',
+    offendingName: String(parameters['name']),
+    toPlace: place('b'),
+    relatedSetting: String(parameters['setting']),
+    distance: kilometres(Number(parameters['km'])),
+    configuredTime: time('given'),
+    minLatency: shortTime(Number(parameters['least'])),
+    suggestedValue: 'perhaps' in parameters ? time('perhaps') : '',
   };
-  return of(doubts, kind)?.(textParameters) ?? other({ field: kind });
+  return of(doubts, kind)?.(textParameters) ?? other({ fieldPath: kind });
 }
 
 export function interventionWarningText(
   { interventions }: ProblemMessages,
   {
-    kind,
+    kind: interventionKind,
     at,
     cause,
     hosts,
   }: { kind: string; at: number; cause: InterventionCause; hosts: readonly string[] },
 ): string {
-  return interventions[cause]({ kind, at: `${exactSeconds(at)}\u00a0s`, hosts: hosts.join(', ') });
+  return interventions[cause]({
+    interventionKind,
+    time: `${exactSeconds(at)}\u00a0s`,
+    hosts: hosts.join(', '),
+  });
 }

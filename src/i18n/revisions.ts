@@ -13,7 +13,7 @@ export type Replay = Readonly<Record<string, string | number>>;
 const MEASURE_CHANGES: ReadonlySet<string> = new Set(['same-value']);
 
 export function revisionText(words: RevisionMessages, replay: Replay): string {
-  const newer = replay['newer'] === 1;
+  const isNewerEngine = replay['newer'] === 1;
   const at = (name: string): number | null => (name in replay ? Number(replay[name]) : null);
   const names = Object.entries(words.differences);
   const isSame = replay['same'] === 1;
@@ -21,16 +21,18 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const mayDifferLater =
     replay['unfinished'] === 1 && all.some((name) => !MEASURE_CHANGES.has(name));
   const since = all.filter((name) => !isSame || mayDifferLater || MEASURE_CHANGES.has(name));
-  const differences = names.flatMap(([name, text]) => (since.includes(name) ? [text] : []));
+  const engineChanges = names.flatMap(([name, text]) => (since.includes(name) ? [text] : []));
   const isMigrated = replay['migrated'] === 1;
   return [
-    words.made({ newer }),
+    words.made({ isNewerEngine }),
     ...(isMigrated ? [words.migrated] : []),
     // Say that the replay is identical only if the run was not migrated from an older engine revision. `same` covers
     // only the part up to the link's playback position, and a migrated run may differ after that.
     ...(isSame && !isMigrated ? [mayDifferLater ? words.sameSoFar : words.same] : []),
     // `same` is set only once the shared run has been replayed and compared with the original.
-    ...('same' in replay && !isSame ? [words.replayed({ now: at('now'), was: at('was') })] : []),
-    ...(differences.length === 0 ? [] : [words.since({ differences })]),
+    ...('same' in replay && !isSame
+      ? [words.replayed({ violationAt: at('now'), originalViolationAt: at('was') })]
+      : []),
+    ...(engineChanges.length === 0 ? [] : [words.since({ engineChanges })]),
   ].join(' ');
 }

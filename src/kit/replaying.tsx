@@ -6,7 +6,7 @@ import './replay.css';
 export function Replaying() {
   const words = useMessages();
   const actions = useActions();
-  const [replaying, reached, to] = useApp(
+  const [replaying, reached, targetTime] = useApp(
     useShallow((state) => [
       !inOpening(state) && state.simulatedUntil > 0 ? state.seekStatus : null,
       state.simulatedUntil,
@@ -14,7 +14,10 @@ export function Replaying() {
     ]),
   );
   if (replaying === null) return null;
-  const progressText = words.free.replayed({ reached: Math.min(reached, to), to });
+  const progressText = words.free.replayed({
+    reachedTime: Math.min(reached, targetTime),
+    targetTime,
+  });
   return (
     <div className="replay">
       <p>
@@ -25,7 +28,7 @@ export function Replaying() {
           {words.buttons.giveUp}
         </button>
       )}
-      <progress aria-label={progressText} max={to} value={reached} />
+      <progress aria-label={progressText} max={targetTime} value={reached} />
     </div>
   );
 }

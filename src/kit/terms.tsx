@@ -49,11 +49,11 @@ function Text({ text }: { readonly text: string }) {
     const named = found.length > 0 ? termsNamedIn(scenario) : [];
     const links = found.filter(({ term }) => !named.includes(term));
     if (links.length === 0) return text;
-    const parts = links.flatMap(({ term, from, to }, index) => [
-      text.slice(links[index - 1]?.to ?? 0, from),
-      <TermLink key={term} term={term} text={text.slice(from, to)} />,
+    const parts = links.flatMap(({ term, startIndex, endIndex }, index) => [
+      text.slice(links[index - 1]?.endIndex ?? 0, startIndex),
+      <TermLink key={term} term={term} text={text.slice(startIndex, endIndex)} />,
     ]);
-    const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
+    const all = [...parts, text.slice(links.at(-1)!.endIndex)].filter((part) => part !== '');
     // One wrapper makes the pieces a single flex item. It is a custom element, so no CSS rule matches it.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario]);

@@ -5,15 +5,15 @@ import { usePanelWords } from './panel-words.tsx';
 
 export function HashAt() {
   const { about } = usePanelWords();
-  const [at, hash] = useApp(
+  const [time, hash] = useApp(
     useShallow(({ summary }) => [summary.time, summary.traceHash] as const),
   );
   if (hash === '') return null;
   return (
     <>
-      <dt>{about.hash({ at })}</dt>
+      <dt>{about.hash({ time })}</dt>
       <dd>
-        <span className="code">{hash}</span> <small>{about.hashMeans({ at })}</small>
+        <span className="code">{hash}</span> <small>{about.hashMeans({ time })}</small>
       </dd>
     </>
   );

@@ -11,11 +11,11 @@ export function blockSentence(
   note: BlockNote,
 ): string {
   const facts = { height: 0, round: 0, requests: 0, discarded: 0, votes: 0, ...note };
-  const what = 'id' in note ? parts.operationName(note.id) : '';
+  const operationName = 'id' in note ? parts.operationName(note.id) : '';
   return inspectorText.blocks.log[note.kind]({
     ...facts,
-    what,
-    place: parts.place,
+    operationName,
+    place: parts.placeName,
     ...parts.loggingReplicas,
   });
 }

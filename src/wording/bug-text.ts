@@ -27,9 +27,9 @@ export function evidenceText(
   const place = placeName(words, found.host);
   switch (found.kind) {
     case 'second-leader':
-      return evidence.secondLeader({ place, n: found.term });
+      return evidence.secondLeader({ place, term: found.term });
     case 'lacks-committed':
-      return evidence.lacksCommitted({ place, n: found.index });
+      return evidence.lacksCommitted({ place, logIndex: found.index });
     case 'taken-twice':
       return evidence.takenTwice({
         place,

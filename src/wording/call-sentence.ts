@@ -8,9 +8,9 @@ export function callSentence(
   note: CallNote,
 ): string {
   const { calls } = inspectorText.feed.events;
-  const both = { place: parts.place, other: placeName(words, note.callee) };
+  const both = { place: parts.placeName, calleeName: placeName(words, note.callee) };
   if (note.kind === 'breaker') return calls.breaker[note.state](both);
-  const about = { ...both, what: parts.operationName(note.id) };
+  const about = { ...both, operationName: parts.operationName(note.id) };
   if (note.kind === 'call-returned') return calls[note.answer](about);
   const action = Object.hasOwn(calls.acts, note.act)
     ? nameOrId(calls.acts, note.act)

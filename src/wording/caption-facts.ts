@@ -42,7 +42,7 @@ export function strandedText(
   const sites = strandedSites(scenario, Object.keys(summary.cutPositions));
   if (sites.length === 0) return null;
   const names = sites.map((site) => placeName(words, site));
-  return words.free.stranded({ names: list(names, words.and), many: names.length > 1 });
+  return words.free.stranded({ placeNames: list(names, words.and), isPlural: names.length > 1 });
 }
 
 export function outOfAction({

@@ -14,9 +14,9 @@ export const askedHost = (
   { service, replica }: Pick<OperationRecord, 'service' | 'replica'>,
 ): string => services[service]?.hosts[replica] ?? '';
 
-interface Whereabouts {
+interface ClientLocation {
   /** The host that the client was moved to, or null if it is at its original location. */
-  readonly movedTo: string | null;
+  readonly movedToHost: string | null;
   readonly place: string;
 }
 
@@ -24,12 +24,12 @@ export function whereIs(
   words: Messages,
   { scenario, summary }: Pick<State, 'scenario' | 'summary'>,
   client: string,
-): Whereabouts {
-  const movedTo = summary.faults.moved[client] ?? null;
+): ClientLocation {
+  const movedToHost = summary.faults.moved[client] ?? null;
   const who = scenario.clients.find(({ id }) => id === client);
-  const site = scenario.hosts.find(({ id }) => id === movedTo)?.site;
-  if (site !== undefined) return { movedTo, place: placeName(words, site) };
-  return { movedTo, place: who ? homeOf(words, who) : '' };
+  const site = scenario.hosts.find(({ id }) => id === movedToHost)?.site;
+  if (site !== undefined) return { movedToHost, place: placeName(words, site) };
+  return { movedToHost, place: who ? homeOf(words, who) : '' };
 }
 
 /** The host that a client would use if dragged to `place`. Null if its service has no replica there. */

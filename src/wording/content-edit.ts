@@ -3,8 +3,8 @@ import type { OperationRecord } from '../engine/index.ts';
 import type { ProofMessages } from '../i18n/proof/en.ts';
 
 export interface ContentEdit {
-  readonly f: keyof ProofMessages['acts'];
-  readonly what: string;
+  readonly editKind: keyof ProofMessages['acts'];
+  readonly editedContent: string;
 }
 
 /** Returns the list or text edit that an operation makes, or null for any other operation. */
@@ -12,9 +12,12 @@ export function contentEditOf({ op }: Pick<OperationRecord, 'op'>): ContentEdit 
   if (op.f !== 'update' || op.change.kind !== 'act') return null;
   const { name, fields } = op.change;
   const { item, text, count } = fields;
-  if (name === 'add' && item !== undefined) return { f: 'add', what: String(item) };
-  if (name === 'remove' && item !== undefined) return { f: 'off', what: String(item) };
+  if (name === 'add' && item !== undefined) return { editKind: 'add', editedContent: String(item) };
+  if (name === 'remove' && item !== undefined)
+    return { editKind: 'off', editedContent: String(item) };
   if ((name === 'write' || name === 'insert') && text !== undefined)
-    return { f: 'write', what: String(text) };
-  return name === 'remove' && count !== undefined ? { f: 'erase', what: String(count) } : null;
+    return { editKind: 'write', editedContent: String(text) };
+  return name === 'remove' && count !== undefined
+    ? { editKind: 'erase', editedContent: String(count) }
+    : null;
 }

@@ -12,7 +12,7 @@ export interface AnsweredRow {
   readonly id: string;
   readonly name: string;
   readonly answered: number;
-  readonly closed: number;
+  readonly finishedCount: number;
   /** The operations behind this count, computed lazily on first access. */
   readonly operations: readonly OperationRecord[];
 }
@@ -45,7 +45,7 @@ export function answeredRows(words: Messages, state: MeterState): readonly Answe
       id,
       name,
       answered: own.reduce((sum, { answered }) => sum + answered, 0),
-      closed: own.reduce((sum, { closed }) => sum + closed, 0),
+      finishedCount: own.reduce((sum, { closed }) => sum + closed, 0),
       get operations() {
         return (operations ??= sinceCut(state).filter((operation) => rowFor(operation) === id));
       },

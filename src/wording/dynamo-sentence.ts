@@ -9,70 +9,78 @@ export function dynamoSentence(
   note: Exclude<DynamoNote, PaxosNote>,
 ): string {
   const { events: text } = inspectorText.feed;
-  const { place } = parts;
+  const { placeName } = parts;
   switch (note.kind) {
     case 'coordinated': {
-      const what = parts.operationName(note.operation);
-      const others = parts.otherReplicaNames(note.asked);
+      const operationName = parts.operationName(note.operation);
+      const peerNames = parts.otherReplicaNames(note.asked);
       const { read, readAlone, write, writeAlone } = text.coordinated;
       if (note.phase === 'read') {
-        return others === '' ? readAlone({ place, what }) : read({ place, what, others });
+        return peerNames === ''
+          ? readAlone({ place: placeName, operationName })
+          : read({ place: placeName, operationName, peerNames });
       }
-      return others === '' ? writeAlone({ place, what }) : write({ place, what, others });
+      return peerNames === ''
+        ? writeAlone({ place: placeName, operationName })
+        : write({ place: placeName, operationName, peerNames });
     }
     case 'acknowledged': {
-      const what = parts.operationName(note.operation);
-      const others = parts.otherReplicaNames(note.by);
+      const operationName = parts.operationName(note.operation);
+      const peerNames = parts.otherReplicaNames(note.by);
       const { alone } = text.acknowledged;
-      return others === ''
-        ? alone({ place, what })
-        : text.acknowledged.others({ place, what, others });
+      return peerNames === ''
+        ? alone({ place: placeName, operationName })
+        : text.acknowledged.others({ place: placeName, operationName, peerNames });
     }
     case 'unavailable': {
-      const { have, need } = note;
+      const { have: reachableCount, need: quorumSize } = note;
       return text.unavailable({
-        place,
-        what: parts.operationName(note.operation),
-        have,
-        need,
+        place: placeName,
+        operationName: parts.operationName(note.operation),
+        reachableCount,
+        quorumSize,
       });
     }
     case 'timed-out': {
-      const answered = note.answered.length;
+      const replyCount = note.answered.length;
       return text['timed-out']({
-        place,
-        what: parts.operationName(note.operation),
-        answered,
+        place: placeName,
+        operationName: parts.operationName(note.operation),
+        replyCount,
       });
     }
     case 'hint-stored':
     case 'no-hint':
     case 'read-repaired': {
-      const what = parts.version(note.version);
-      return text[note.kind]({ place, what, others: parts.replicaNames(line.all) });
+      const operationName = parts.versionName(note.version);
+      return text[note.kind]({
+        place: placeName,
+        operationName,
+        peerNames: parts.replicaNames(line.all),
+      });
     }
     case 'hint-handed-off':
       return text['hint-handed-off']({
-        place,
-        other: parts.replicaName(note.owner),
-        notes: note.versions.length,
+        place: placeName,
+        peerName: parts.replicaName(note.owner),
+        hintCount: note.versions.length,
       });
     case 'superseded':
       return text.superseded({
         ...parts.loggingReplicas,
-        winner: parts.version(note.kept),
-        loser: parts.version(note.dropped),
+        winningVersion: parts.versionName(note.kept),
+        discardedVersion: parts.versionName(note.dropped),
       });
     case 'anti-entropy-round':
       return text['anti-entropy-round'](parts.loggingReplicas);
     case 'anti-entropy-found-difference':
       return text['anti-entropy-found-difference']({
-        place,
-        other: parts.replicaName(note.peer),
-        records: note.keys.length,
+        place: placeName,
+        peerName: parts.replicaName(note.peer),
+        differingKeyCount: note.keys.length,
       });
     case 'suspected':
     case 'alive-again':
-      return text[note.kind]({ place, others: parts.replicaNames(line.all) });
+      return text[note.kind]({ place: placeName, peerNames: parts.replicaNames(line.all) });
   }
 }

@@ -95,30 +95,37 @@ function headlineOf(
   blame: OperationRecord,
 ): string {
   const { verdict } = evidence.words;
-  const b = clientName(evidence, blame);
+  const readerName = clientName(evidence, blame);
   const valueShown = blame.seen?.data ?? 0;
-  if (violation.kind === 'thin-air') return verdict.thinAir({ b, valueShown });
+  if (violation.kind === 'thin-air') return verdict.thinAir({ readerName, valueShown });
   const newer = newerOf(evidence, violation);
-  const plain = verdict.order({ b });
+  const plain = verdict.order({ readerName });
   if (!newer || violation.kind === 'order') return plain;
-  if (newer.client === blame.client && newer.outcome === 'ok') return verdict.own({ a: b });
+  if (newer.client === blame.client && newer.outcome === 'ok')
+    return verdict.own({ writerName: readerName });
   if (violation.kind === 'backwards') {
     const earlier = earlierReader(evidence, violation, blame);
     const valueSeen = earlier?.seen?.data;
     if (!earlier || valueSeen == null) return plain;
     return earlier.client === blame.client
-      ? verdict.backwards({ b, valueSeen, laterValue: valueShown })
+      ? verdict.backwards({ readerName, valueSeen, laterValue: valueShown })
       : verdict.backwardsTwo({
-          a: clientName(evidence, earlier),
+          firstClient: clientName(evidence, earlier),
           valueSeen,
-          b,
+          secondClient: readerName,
           laterValue: valueShown,
         });
   }
   const valueWritten = dataOf(evidence, newer.id);
   if (newer.outcome !== 'ok' || valueWritten === null) return plain;
-  const after = Math.max(0, blame.finishedAt - newer.finishedAt);
-  return verdict.stale({ b, valueShown, after, a: clientName(evidence, newer), valueWritten });
+  const timeSinceWrite = Math.max(0, blame.finishedAt - newer.finishedAt);
+  return verdict.stale({
+    readerName,
+    valueShown,
+    timeSinceWrite,
+    writerName: clientName(evidence, newer),
+    valueWritten,
+  });
 }
 
 /** Finds an operation that had already read the newer version before the stale read (`blame`) began. */
@@ -144,25 +151,28 @@ function forkText(
   const { verdict } = evidence.words;
   const payments = rivalsAmong(evidence.operations.values(), [violation]);
   const [first, second] = payments;
-  const n = payments.length;
+  const paymentCount = payments.length;
   const available = blame.seen?.data ?? 0;
   if (!first || !second) {
-    return { headline: verdict.order({ b: clientName(evidence, blame) }), detail: verdict.noOrder };
+    return {
+      headline: verdict.order({ readerName: clientName(evidence, blame) }),
+      detail: verdict.noOrder,
+    };
   }
   const sold = payments.reduce((sum, operation) => sum + amountAsked(operation), 0);
-  const [a, b] = [clientName(evidence, first), clientName(evidence, second)];
+  const [writerName, secondClient] = [clientName(evidence, first), clientName(evidence, second)];
   if (sold > available) {
     return {
       headline: verdict.paidFrom({ sold, available }),
-      detail: verdict.paidFromWhy({ startBalance: available, n }),
+      detail: verdict.paidFromWhy({ startBalance: available, paymentCount }),
     };
   }
   const two =
-    a === b
-      ? verdict.doubleSame({ a, startBalance: available })
-      : verdict.double({ a, b, startBalance: available });
+    writerName === secondClient
+      ? verdict.doubleSame({ writerName, startBalance: available })
+      : verdict.double({ firstClient: writerName, secondClient, startBalance: available });
   return {
-    headline: n > 2 ? verdict.several({ n, startBalance: available }) : two,
+    headline: paymentCount > 2 ? verdict.several({ paymentCount, startBalance: available }) : two,
     detail: verdict.noOrder,
   };
 }

@@ -24,7 +24,7 @@ export function faultTextContext(
     words,
     text,
     scenario,
-    hostName: (host) => places.nameOf(host),
+    hostName: (host) => places.hostName(host),
     cableName: (fibre) => words.theFibre({ fibre: fibreName(words, fibre) }),
   };
 }
@@ -37,11 +37,11 @@ export function standsAt(
   { words, scenario, hostName }: FaultTextContext,
   client: string,
   host: string,
-): { readonly place: string; readonly home: boolean } {
+): { readonly place: string; readonly isAtHome: boolean } {
   const who = scenario.clients.find(({ id }) => id === client);
   const site = scenario.hosts.find(({ id }) => id === host)?.site;
-  const home = who?.host === host && who.site !== site;
-  return { home, place: home ? homeOf(words, who) : hostName(host) };
+  const isAtHome = who?.host === host && who.site !== site;
+  return { isAtHome, place: isAtHome ? homeOf(words, who) : hostName(host) };
 }
 
 export const capital = (text: string): string => text.charAt(0).toLocaleUpperCase() + text.slice(1);

@@ -9,7 +9,7 @@ import { rupees } from '../i18n/format.ts';
 import type { FlowMessages } from '../i18n/flows/en.ts';
 import { personName, placeName } from '../i18n/names.ts';
 import type { MarkKind } from '../kit/icons/icons.tsx';
-import type { Ticket } from './phone-text.ts';
+import type { PhoneResultText } from './phone-text.ts';
 import { fillInSettings } from './setting-text.ts';
 
 export interface FlowWords {
@@ -64,7 +64,7 @@ export const trailName = (flowContext: FlowWords, trail: Trail): string =>
   `${payerOf(flowContext, trail)}: ${paymentText(flowContext, trail)}`;
 
 /** Returns a payment's status as its client sees it, based only on the replies that the client received. */
-export function ticketOf(flowContext: FlowWords, trail: Trail): Omit<Ticket, 'refusedBy'> {
+export function ticketOf(flowContext: FlowWords, trail: Trail): Omit<PhoneResultText, 'refusedBy'> {
   const { phone } = flowContext.text;
   const { outcome: usual } = flowContext.words;
   const { operation, table, heard, lateReply } = trail;

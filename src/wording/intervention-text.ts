@@ -21,8 +21,8 @@ export function interventionNoticeText(
     case 'handNothing':
       return capitalised(interventionStatusText(context, 'nothing', intervention));
     case 'undone': {
-      const what = interventionStatusText(context, 'undone', intervention);
-      return what === null ? null : context.words.notices.undone({ what });
+      const actionName = interventionStatusText(context, 'undone', intervention);
+      return actionName === null ? null : context.words.notices.undone({ actionName });
     }
     default:
       return null;
@@ -67,18 +67,18 @@ export function interventionStatusText(
       });
     }
     case 'move': {
-      const who = personName(context.words, intervention.client);
-      const { place, home } = standsAt(context, intervention.client, intervention.host);
-      return home && status === 'done'
-        ? context.text.done.home({ who, place })
-        : messages.move({ who, place });
+      const clientName = personName(context.words, intervention.client);
+      const { place, isAtHome } = standsAt(context, intervention.client, intervention.host);
+      return isAtHome && status === 'done'
+        ? context.text.done.home({ clientName, place })
+        : messages.move({ clientName, place });
     }
     case 'answer':
-      return messages.answer({ who: personName(context.words, intervention.client) });
+      return messages.answer({ clientName: personName(context.words, intervention.client) });
     case 'members':
       if (typeof messages.members === 'string') return messages.members;
       return messages.members({
-        places: list(intervention.hosts.map(hostName), context.words.and),
+        voterNames: list(intervention.hosts.map(hostName), context.words.and),
       });
     case 'switch':
       if (typeof messages.switch === 'string') return messages.switch;
@@ -105,12 +105,12 @@ function setText(
   const { what, id } = target;
   switch (what) {
     case 'disk':
-      return text[status].disk({ place: hostName(id), by: value });
+      return text[status].disk({ place: hostName(id), extraLatency: value });
     case 'rate':
-      return text[status].rate({ rate: value });
+      return text[status].rate({ admittedPerSecond: value });
     case 'loss':
-      return text[status].loss({ cable: cableName(id), share: value });
+      return text[status].loss({ cable: cableName(id), lossRate: value });
     case 'extra':
-      return text[status].extra({ cable: cableName(id), by: value });
+      return text[status].extra({ cable: cableName(id), extraLatency: value });
   }
 }

@@ -7,13 +7,14 @@ import type { FaultTextContext } from './fault-text-context.ts';
 export function messageText(context: FaultTextContext, message: MessageName): string {
   const { text, words, hostName } = context;
   const { class: messageClass, between, relayed, serves } = message;
-  const who = personName(words, serves?.client ?? '');
+  const clientName = personName(words, serves?.client ?? '');
   const isAnswer = messageClass === 'answer';
-  if (!between) return text.message.own[isAnswer ? 'answer' : 'request']({ who });
+  if (!between) return text.message.own[isAnswer ? 'answer' : 'request']({ clientName });
   const ends = { from: hostName(between[0]), to: hostName(between[1]) };
-  if (relayed) return text.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, who });
-  const what = text.message.between[messageClass](ends);
-  return serves ? text.message.serving({ what, who }) : what;
+  if (relayed)
+    return text.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, clientName });
+  const messageName = text.message.between[messageClass](ends);
+  return serves ? text.message.serving({ messageName, clientName }) : messageName;
 }
 
 type MessageIntervention = Extract<
@@ -26,19 +27,19 @@ export function messageInterventionText(
   status: 'done' | 'nothing' | 'undone',
   { deed: action, message, duration }: MessageIntervention,
 ): string {
-  const what = messageText(context, message);
+  const messageName = messageText(context, message);
   const { done, nothing, undone } = context.text;
-  if (status === 'nothing') return nothing.message({ what });
+  if (status === 'nothing') return nothing.message({ messageName });
   const messages = status === 'done' ? done : undone;
   switch (action) {
     case 'drop':
     case 'double':
-      return messages[action]({ what });
+      return messages[action]({ messageName });
     case 'release':
-      return messages.releaseOne({ what });
+      return messages.releaseOne({ messageName });
     case 'hold':
       return status === 'done' && duration !== undefined
-        ? done.holdFor({ what, duration })
-        : messages.holdOne({ what });
+        ? done.holdFor({ messageName, duration })
+        : messages.holdOne({ messageName });
   }
 }

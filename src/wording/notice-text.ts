@@ -6,11 +6,11 @@ import { fibreName, inGroupName, personName, placeName } from '../i18n/names.ts'
 
 export function noticeText(words: Messages, notice: Notice): string {
   const { notices } = words;
-  const { key, parameters } = notice;
+  const { key: noticeKey, parameters } = notice;
   const text = (name: string): string => String(parameters[name] ?? '');
   const number = (name: string): number => Number(parameters[name] ?? 0);
-  const rerouted = { via: placeName(words, text('via')), extra: number('extra') };
-  switch (key) {
+  const rerouted = { via: placeName(words, text('via')), extraLatency: number('extra') };
+  switch (noticeKey) {
     // Generic text for notices about interventions, used if their specific text failed to load.
     case 'handDone':
       return notices.notFetched;
@@ -23,7 +23,10 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'rerouted':
       return notices.rerouted(rerouted);
     case 'reroutedOneMore':
-      return notices.reroutedOneMore({ ...rerouted, joins: inGroupName(words, text('joins')) });
+      return notices.reroutedOneMore({
+        ...rerouted,
+        joinedRegion: inGroupName(words, text('joins')),
+      });
     case 'newSeed':
       return notices.newSeed({ seed: number('seed') });
     // These notices have lazy-loaded text. Show a generic message if it could not be loaded.
@@ -35,11 +38,11 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'systemOmitted':
       return notices.notFetched;
     case 'undone':
-      return notices.undone({ what: undoneText(words, notice) });
+      return notices.undone({ actionName: undoneText(words, notice) });
     case 'mended':
-      return notices.mended({ storm: number('storm') === 1 });
+      return notices.mended({ hasStorm: number('storm') === 1 });
     case 'nothingBroken':
-      return notices.nothingBroken({ storm: number('storm') === 1 });
+      return notices.nothingBroken({ hasStorm: number('storm') === 1 });
     case 'changesNothing':
     case 'restored':
     case 'stopped':
@@ -55,9 +58,9 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'idle':
     case 'cannotTune':
     case 'notFetched':
-      return notices[key];
+      return notices[noticeKey];
     default:
-      return notices.unknown({ key });
+      return notices.unknown({ noticeKey });
   }
 }
 
@@ -67,14 +70,14 @@ function undoneText(words: Messages, { parameters }: Notice): string {
   const fibres = text('fibres')
     .split(' ')
     .map((id) => fibreName(words, id));
-  const what = list(fibres, words.and);
-  const who = personName(words, text('client'));
+  const cableNames = list(fibres, words.and);
+  const clientName = personName(words, text('client'));
   switch (parameters['kind']) {
     case 'cut':
     case 'heal':
-      return undone[parameters['kind']]({ what });
+      return undone[parameters['kind']]({ cableNames });
     case 'check':
-      return undone.check({ who });
+      return undone.check({ clientName });
     case 'mend':
     case 'together':
       return undone[parameters['kind']];
@@ -91,6 +94,6 @@ function undoneText(words: Messages, { parameters }: Notice): string {
       return undone[parameters['kind']];
     case undefined:
     default:
-      return undone.amount({ who, amount: Number(parameters['amount'] ?? 0) });
+      return undone.amount({ clientName, amount: Number(parameters['amount'] ?? 0) });
   }
 }

@@ -27,9 +27,9 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
     outcome === 'otherAnomaly' && record.op.f === 'update' && record.outcome === 'ok';
   if (!isPayment || violation?.kind === 'fork' || missedWrite?.outcome !== 'ok')
     return anomalyText(words, state.scenario, example);
-  const name = personName(words, state.scenario.clients[client]!.id);
+  const clientName = personName(words, state.scenario.clients[client]!.id);
   return words.caption.paidFromStale({
-    name,
+    clientName,
     amount: amountAsked(record),
     startBalance: record.seen?.data ?? 0,
   });
@@ -91,14 +91,14 @@ function repairedCaption(words: Messages, state: CaptionedRun): Headlined {
       !isVoted(currentMode(state)) &&
       window.faults.every((kind) => /partition|cut|block|hold/.test(kind));
     const isQuoted = own !== null || example?.outcome === 'lostWrite' || !isByConflict;
-    return [headline.lost({ n: lostWrite }), isQuoted ? quote : caption.lastWriteWins];
+    return [headline.lost({ lostWriteCount: lostWrite }), isQuoted ? quote : caption.lastWriteWins];
   }
-  if (anomalies > 0) return [headline.someWrong({ n: anomalies }), quote];
-  const n = availability.closed - availability.answered;
-  if (n + down === 0) return [headline.repaired, restingLine(words, state)];
+  if (anomalies > 0) return [headline.someWrong({ wrongAnswerCount: anomalies }), quote];
+  const requestCount = availability.closed - availability.answered;
+  if (requestCount + down === 0) return [headline.repaired, restingLine(words, state)];
   const costs = [
-    n > 0 && caption.price({ n }),
-    down > 0 && caption.toDownReplica({ n: down, isMore: n > 0 }),
+    requestCount > 0 && caption.price({ requestCount }),
+    down > 0 && caption.toDownReplica({ requestCount: down, isAdditional: requestCount > 0 }),
   ];
   return [headline.noneWrong, costs.filter(Boolean).join(' ')];
 }
@@ -116,9 +116,9 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
   const { headline, caption, free } = words;
   const { summary, scenario } = state;
   const { key, settings } = focusOf(scenario);
-  const { heartbeat, electionTimeoutMin: min } = raftTiming(settings.raft);
-  if (isVoted(currentMode(state)) && heartbeat >= min)
-    return [headline.rareHeartbeats, caption.rareHeartbeats({ heartbeat, min })];
+  const { heartbeat, electionTimeoutMin: minTimeout } = raftTiming(settings.raft);
+  if (isVoted(currentMode(state)) && heartbeat >= minTimeout)
+    return [headline.rareHeartbeats, caption.rareHeartbeats({ heartbeat, minTimeout })];
 
   const { example, staleRead, lostWrite } = shownOutcomes(state);
   const own = ownAnomalyText(words, state);
@@ -131,7 +131,7 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
   if (isRepaired && !(own !== null && cause !== null && example!.dueAt >= until))
     return repairedCaption(words, state);
   if (cause === 'race' && own !== null && lostWrite > 0 && example!.op.f !== 'read')
-    return [headline.race, caption.lostUpdate({ what: own })];
+    return [headline.race, caption.lostUpdate({ explanation: own })];
   if (cause === 'race') return [headline.race, own ?? free.race];
   if (cause === 'lag' && own === null && staleRead > 0) return [headline.lag, free.lag];
   if (cause !== null) return [headline.anomalies, own ?? free[cause]];
@@ -142,12 +142,19 @@ export function healthyCaption(words: Messages, state: CaptionedRun): Headlined 
 
   const wallets = Object.keys(settings.initial).length;
   const line = restingLine(words, state);
-  const [n, clients] = [summary.replicaHosts.length, scenario.crowd?.size ?? 0];
+  const [replicaCount, clients] = [summary.replicaHosts.length, scenario.crowd?.size ?? 0];
   // Naming the other customers explains why the balance falls although neither phone has paid.
   if (wallets === 1)
-    return [clients > 1 ? headline.sharedWallet({ clients, n }) : headline.oneWallet({ n }), line];
+    return [
+      clients > 1
+        ? headline.sharedWallet({ clients, replicaCount })
+        : headline.oneWallet({ replicaCount }),
+      line,
+    ];
   return [
-    scenario.crowd?.key === key ? headline.busiest({ n: wallets }) : headline.oneOf({ n: wallets }),
+    scenario.crowd?.key === key
+      ? headline.busiest({ walletCount: wallets })
+      : headline.oneOf({ walletCount: wallets }),
     line,
   ];
 }

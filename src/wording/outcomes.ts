@@ -52,7 +52,7 @@ export function gradedVerdict(
   if (merges) {
     return metrics.agree
       ? { grade: 'good', text: text.converged }
-      : { grade: 'partial', text: text.diverged({ n: metrics.replicasBehind }) };
+      : { grade: 'partial', text: text.diverged({ count: metrics.replicasBehind }) };
   }
   return isRegister
     ? { grade: GRADES[verdict], text: text[verdict] }
@@ -67,19 +67,25 @@ export function anomalyText(
 ): string {
   const { verdict } = words;
   const nameOf = (index: number): string => personName(words, scenario.clients[index]?.id ?? '');
-  const b = nameOf(client);
+  const readerName = nameOf(client);
   if (!record) return '';
   if (outcome === 'lostWrite')
-    return verdict.lost({ a: b, amount: amountAsked(record), repaired: false });
+    return verdict.lost({ writerName: readerName, amount: amountAsked(record), repaired: false });
   if (outcome === 'staleRead' && missedWrite) {
     const [valueShown, valueWritten] = [
       record.seen?.data ?? 0,
       missedWrite.data ?? amountAsked(missedWrite),
     ];
-    const after = record.finishedAt - missedWrite.finishedAt;
-    return verdict.stale({ b, valueShown, after, a: nameOf(missedWrite.client), valueWritten });
+    const timeSinceWrite = record.finishedAt - missedWrite.finishedAt;
+    return verdict.stale({
+      readerName,
+      valueShown,
+      timeSinceWrite,
+      writerName: nameOf(missedWrite.client),
+      valueWritten,
+    });
   }
-  if (!violation) return verdict.order({ b });
+  if (!violation) return verdict.order({ readerName });
   const evidence = evidenceContext(words, scenario, [
     ...witnesses,
     ...(missedWrite ? [missedWrite] : []),

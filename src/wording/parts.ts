@@ -21,13 +21,13 @@ export function nameOfClient({ words, scenario }: TextContext, record: Operation
 /** Names an operation, e.g. "Asha's payment of Rs 400". */
 export function operationName(context: TextContext, record: OperationRecord): string {
   const { whose } = context.inspectorText.feed;
-  const name = nameOfClient(context, record);
+  const clientName = nameOfClient(context, record);
   const amount = amountAsked(record);
-  if (record.op.f === 'read') return whose.check({ name });
-  if (record.op.f !== 'update') return whose.write({ name, amount });
+  if (record.op.f === 'read') return whose.check({ clientName });
+  if (record.op.f !== 'update') return whose.write({ clientName, amount });
   return changeVerb(record.op.change) === 'pay'
-    ? whose.pay({ name, amount })
-    : whose.add({ name, amount });
+    ? whose.pay({ clientName, amount })
+    : whose.add({ clientName, amount });
 }
 
 export class SentenceParts {
@@ -40,54 +40,54 @@ export class SentenceParts {
   }
 
   /** Index (slot) of the replica that logged the event, or of the first one if several did. */
-  private get slot(): number {
+  private get replicaIndex(): number {
     const { slot, all } = this.event;
     return slot < 0 ? (all[0] ?? 0) : slot;
   }
 
-  get place(): string {
+  get placeName(): string {
     const { places } = this.context;
-    return places.nameOf(places.hostAt(this.slot));
+    return places.hostName(places.hostOfSlot(this.replicaIndex));
   }
 
   /** Names of all replicas that logged the event, and whether there are several. */
-  get loggingReplicas(): { readonly places: string; readonly many: boolean } {
+  get loggingReplicas(): { readonly places: string; readonly isPlural: boolean } {
     const { places } = this.context;
     const { all } = this.event;
-    const names = all.map((slot) => places.nameOf(places.hostAt(slot)));
-    return { places: this.list(names), many: all.length > 1 };
+    const names = all.map((slot) => places.hostName(places.hostOfSlot(slot)));
+    return { places: this.joinNames(names), isPlural: all.length > 1 };
   }
 
   replicaName(id: number): string {
     const { places } = this.context;
-    return places.nameOf(places.hostOf(this.slot, id));
+    return places.hostName(places.hostOfPeer(this.replicaIndex, id));
   }
 
   replicaNames(ids: readonly number[]): string {
-    return this.list(ids.map((id) => this.replicaName(id)));
+    return this.joinNames(ids.map((id) => this.replicaName(id)));
   }
 
   /** Names the replicas in `ids` except the one that logged the event; '' if none remain. */
   otherReplicaNames(ids: readonly number[]): string {
     const { places } = this.context;
-    const own = places.hostAt(this.slot);
-    return this.replicaNames(ids.filter((id) => places.hostOf(this.slot, id) !== own));
+    const own = places.hostOfSlot(this.replicaIndex);
+    return this.replicaNames(ids.filter((id) => places.hostOfPeer(this.replicaIndex, id) !== own));
   }
 
-  list(names: readonly string[]): string {
+  joinNames(names: readonly string[]): string {
     return list(names, this.context.words.and);
   }
 
   get cableNames(): string {
     const { words, scenario } = this.context;
-    return this.list(
+    return this.joinNames(
       this.event.all.map((fibre) =>
         words.theFibre({ fibre: fibreName(words, scenario.fibres[fibre]?.id ?? '') }),
       ),
     );
   }
 
-  record(id: OperationId): OperationRecord | undefined {
+  operationRecord(id: OperationId): OperationRecord | undefined {
     return this.event.operations.find((operation) => operation.id === parentOperation(id));
   }
 
@@ -99,13 +99,13 @@ export class SentenceParts {
     id: OperationId,
     none: string = this.context.inspectorText.feed.whose.unnamed,
   ): string {
-    const record = this.record(id);
+    const record = this.operationRecord(id);
     if (!record) return none;
     const many = !record.byHand && this.event.count > 1;
     return many ? this.context.inspectorText.feed.whose.crowd : operationName(this.context, record);
   }
 
-  version(id: OperationId): string {
+  versionName(id: OperationId): string {
     const { whose } = this.context.inspectorText.feed;
     return this.operationName(id, id === 0 ? whose.initial : whose.unnamed);
   }

@@ -23,27 +23,31 @@ export function paxosSentence(
 ): string {
   const { log } = inspectorText.paxos;
   const ballot = ballotNumber(note.ballot);
-  const attempt = { place: parts.place, what: parts.operationName(note.operation), ballot };
+  const attempt = {
+    proposerName: parts.placeName,
+    operationName: parts.operationName(note.operation),
+    ballot,
+  };
   switch (note.kind) {
     case 'paxos-prepared':
       return (note.again ? log.preparedAgain : log.prepared)(attempt);
     case 'paxos-promised':
-      return log.promised({ ...attempt, majority: parts.replicaNames(note.by) });
+      return log.promised({ ...attempt, promiserNames: parts.replicaNames(note.by) });
     case 'paxos-finishing':
-      return log.finishing({ ...attempt, version: parts.version(note.version) });
+      return log.finishing({ ...attempt, version: parts.versionName(note.version) });
     case 'paxos-recognised':
       return log.recognised(attempt);
     case 'paxos-proposed': {
-      const read = parts.version(note.read);
-      return (note.empty ? log.proposedEmpty : log.proposed)({ ...attempt, read });
+      const latestVersion = parts.versionName(note.read);
+      return (note.empty ? log.proposedEmpty : log.proposed)({ ...attempt, latestVersion });
     }
     case 'paxos-chosen': {
-      const version = parts.version(note.version);
-      return log.chosen({ ...attempt, majority: parts.replicaNames(note.by), version });
+      const version = parts.versionName(note.version);
+      return log.chosen({ ...attempt, acceptorNames: parts.replicaNames(note.by), version });
     }
     case 'paxos-lost': {
-      const higher = ballotText(note.higher, (replica) => parts.replicaName(replica));
-      return log[note.isPartial ? 'partlyAccepted' : 'lost']({ ...attempt, higher });
+      const higherBallot = ballotText(note.higher, (replica) => parts.replicaName(replica));
+      return log[note.isPartial ? 'partlyAccepted' : 'lost']({ ...attempt, higherBallot });
     }
   }
 }

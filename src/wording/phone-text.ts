@@ -5,7 +5,7 @@ import { placeName, shortPlaceName } from '../i18n/names.ts';
 import { signText } from '../kit/value-text.ts';
 import type { MarkKind } from '../kit/icons/icons.tsx';
 
-export interface Ticket {
+export interface PhoneResultText {
   readonly mark: MarkKind;
   readonly headline: string;
   readonly detail: string;
@@ -64,7 +64,7 @@ function itemText({ outcome: text }: Messages, { op }: OperationRecord): string 
   return text[op.change.name === 'remove' ? 'removed' : 'added']({ item });
 }
 
-const refusal = (words: Messages, host: string): Ticket['refusedBy'] => ({
+const refusal = (words: Messages, host: string): PhoneResultText['refusedBy'] => ({
   full: words.outcome.refusedBy({ place: placeName(words, host) }),
   short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
 });
@@ -78,7 +78,7 @@ export function ticketText(
   operation: OperationRecord,
   host: string,
   shown: DisplayValue | null = null,
-): Ticket {
+): PhoneResultText {
   const { outcome: text } = words;
   const pays = operation.op.f !== 'read';
   const balance = balanceInReply(operation);
@@ -86,8 +86,8 @@ export function ticketText(
     mark: MarkKind,
     headline: string,
     detail: string,
-    refusedBy: Ticket['refusedBy'] = null,
-  ): Ticket => ({
+    refusedBy: PhoneResultText['refusedBy'] = null,
+  ): PhoneResultText => ({
     mark,
     headline,
     detail,
@@ -104,7 +104,7 @@ export function ticketText(
       if (pays) {
         // If the value is text (`lines`), `balance` holds its length, which must not be shown as money left.
         const isCounted = balance !== null && shown?.as !== 'lines';
-        const left = isCounted ? text.left({ remaining: balance }) : '';
+        const left = isCounted ? text.left({ balanceLeft: balance }) : '';
         return ticket('paid', text.paid, itemText(words, operation) ?? left);
       }
       return ticket(
@@ -118,7 +118,7 @@ export function ticketText(
         text.declined,
         balance === null
           ? ''
-          : text.onlyLeft({ remaining: balance, asked: amountAsked(operation) }),
+          : text.onlyLeft({ balanceLeft: balance, requestedAmount: amountAsked(operation) }),
       );
     case 'failed':
       return ticket(

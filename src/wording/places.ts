@@ -8,10 +8,10 @@ import { placeName } from '../i18n/names.ts';
 
 export interface Places {
   /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
-  readonly hostAt: (slot: number) => string | null;
+  readonly hostOfSlot: (slot: number) => string | null;
   /** Returns the host of a service's replica `id`. `slot` is the global index of any replica in that service. */
-  readonly hostOf: (slot: number, id: number) => string | null;
-  readonly nameOf: (host: string | null) => string;
+  readonly hostOfPeer: (slot: number, id: number) => string | null;
+  readonly hostName: (host: string | null) => string;
 }
 
 export function placesOf(words: Messages, scenario: Scenario): Places {
@@ -21,9 +21,9 @@ export function placesOf(words: Messages, scenario: Scenario): Places {
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
   return {
-    hostAt: (slot) => slots[slot]?.host ?? null,
-    hostOf: (slot, id) => (slots[slot]?.hosts ?? services[0])?.[id] ?? null,
-    nameOf: (host) => {
+    hostOfSlot: (slot) => slots[slot]?.host ?? null,
+    hostOfPeer: (slot, id) => (slots[slot]?.hosts ?? services[0])?.[id] ?? null,
+    hostName: (host) => {
       const site = siteOf.get(host ?? '') ?? '';
       return placeName(words, alone(site) ? site : (host ?? ''));
     },

@@ -15,19 +15,25 @@ export function policySentence(
 ): string {
   const { policy: text } = inspectorText.feed.events;
   const listed = (all: readonly (string | false | undefined)[]): string =>
-    parts.list(all.filter((part) => typeof part === 'string'));
-  const seen = listed([
-    load !== undefined && text.load({ n: Math.floor(load) }),
+    parts.joinNames(all.filter((part) => typeof part === 'string'));
+  const observedCondition = listed([
+    load !== undefined && text.load({ requestsPerSecond: Math.floor(load) }),
     late !== undefined && text.late({ percent: Math.floor(late * 100) }),
     silent &&
-      (silent.length > 0 ? text.silent({ others: parts.replicaNames(silent) }) : text.noneSilent),
+      (silent.length > 0
+        ? text.silent({ peerNames: parts.replicaNames(silent) })
+        : text.noneSilent),
   ]);
   const level = ruleLevels(rule ?? {});
   const action = listed([
     level !== '' && text.level({ level }),
     rule?.refuse && text.refuses,
     rule?.takeover && text.takesOver,
-    rule?.members && text.members({ others: parts.replicaNames(rule.members) }),
+    rule?.members && text.members({ peerNames: parts.replicaNames(rule.members) }),
   ]);
-  return text.changed({ place: parts.place, seen, action: action || text.returns });
+  return text.changed({
+    place: parts.placeName,
+    observedCondition,
+    action: action || text.returns,
+  });
 }

@@ -86,7 +86,7 @@ function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): s
   const own = ownFieldAt(path);
   if (own !== null)
     return editorText.names({
-      thing: thingAt(context, path, nameOf),
+      itemName: thingAt(context, path, nameOf),
       field: editorText.ownFields[own],
     });
   const label = path
@@ -94,10 +94,10 @@ function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): s
     .toReversed()
     .map((part) => (part === 'keys' ? 'key' : part))
     .find((part) => Object.hasOwn(editorText.fields, part));
-  const thing = thingAt(context, path, nameOf);
-  if (label === undefined) return thing || path;
+  const itemName = thingAt(context, path, nameOf);
+  if (label === undefined) return itemName || path;
   const field = editorText.fields[label as keyof EditorMessages['fields']];
-  return thing === '' ? `“${field}”` : editorText.names({ thing, field });
+  return itemName === '' ? `“${field}”` : editorText.names({ itemName, field });
 }
 
 /** Returns a formatter for the field at `path`, in display units (e.g. ms or s rather than microseconds). */
@@ -172,7 +172,7 @@ export const scenarioWarningText = (
   });
 
 const withOthers = ({ problems }: ProblemTextContext, text: string, others: number): string =>
-  others === 0 ? text : `${text} ${problems.moreWarnings({ n: String(others) })}`;
+  others === 0 ? text : `${text} ${problems.moreWarnings({ warningCount: String(others) })}`;
 
 function interventionText(context: ProblemTextContext, { parameters }: Notice): string {
   const { kind, at, cause, hosts, others } = parameters;
@@ -191,8 +191,12 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
   if (notice.key === 'intervention') return interventionText(context, notice);
   if (notice.key === 'skipped') {
     const { count: n, client, at } = notice.parameters;
-    const who = personName(context.words, String(client));
-    return problems.skipped({ n: Number(n), who, at: `${exactSeconds(Number(at))}\u00a0s` });
+    const clientName = personName(context.words, String(client));
+    return problems.skipped({
+      requestCount: Number(n),
+      clientName,
+      time: `${exactSeconds(Number(at))}\u00a0s`,
+    });
   }
   if (notice.key === 'systemOmitted') {
     const { kind, field, parts, ...parameters } = notice.parameters;
@@ -216,5 +220,9 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
       `${text} (${problems.line({ line: String(line) })})`,
       Number(others),
     );
-  return problems.doubted({ first: text, others: String(others), editor: editorText.title });
+  return problems.doubted({
+    firstWarning: text,
+    otherWarningCount: String(others),
+    editorLabel: editorText.title,
+  });
 }

@@ -49,7 +49,10 @@ function splitBrainCaption(words: Messages, { summary }: CaptionedRun): Headline
     now.role === 'primary' && now.primaries > 1 ? [host] : [],
   );
   if (primaries.length === 0) return null;
-  return [words.headline.splitBrain, words.free.splitBrain({ names: namesOf(words, primaries) })];
+  return [
+    words.headline.splitBrain,
+    words.free.splitBrain({ primaryNames: namesOf(words, primaries) }),
+  ];
 }
 
 /** Only the playground slows an election down enough to read about it. */
@@ -62,10 +65,10 @@ function electionCaption(words: Messages, state: CaptionedRun): Headlined | null
     const head = headline[election.phase];
     return [typeof head === 'string' ? head : head(facts), caption[election.phase](facts)];
   }
-  const { electionTimeoutMin: min, electionTimeoutMax: max } = raftTiming(
+  const { electionTimeoutMin: minTimeout, electionTimeoutMax: maxTimeout } = raftTiming(
     mainService(state.scenario).raft,
   );
-  const line = caption.waiting({ min, max });
+  const line = caption.waiting({ minTimeout, maxTimeout });
   if (election.host !== null && outOfAction(state).has(election.host))
     return [headline.leaderDown, line];
   return [state.summary.leader === null ? headline.noLeader : headline.leaderCutOff, line];
@@ -97,26 +100,27 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   const out = outOfAction(state);
   const parts = summary.groups.filter(({ hosts }) => without(hosts, out).length > 0).length;
   if (parts < 2) return null;
-  const cut = cutOffName(words, state);
-  if (enabledBugs(scenario).length > 0) return [headline.partition, free.mistaken({ cut })];
-  if (!isVoted(currentMode(state))) return quorumCaption(words, state, cut, parts);
+  const cutName = cutOffName(words, state);
+  if (enabledBugs(scenario).length > 0) return [headline.partition, free.mistaken({ cutName })];
+  if (!isVoted(currentMode(state))) return quorumCaption(words, state, cutName, parts);
   if (mainService(scenario).raft?.reads === 'local')
-    return [headline.partition, free.localReads({ cut })];
-  if (shardsOf(scenario).length > 0) return [headline.partition, free.sharded({ cut })];
+    return [headline.partition, free.localReads({ cutName })];
+  if (shardsOf(scenario).length > 0) return [headline.partition, free.sharded({ cutName })];
   const decides = decidingSide(state);
   if (!decides) return [headline.nobody, free.cpNobody];
   const others = summary.groups.filter((group) => group !== decides).map(({ name }) => name);
   const minority = upperFirst(sideName(words, scenario, others, 'sentence'));
-  if (others.length === 1 && minority === cut) return [headline.majority, free.cpCutOff({ cut })];
-  return [headline.majority, free.cpOneSide({ cut, without: minority })];
+  if (others.length === 1 && minority === cutName)
+    return [headline.majority, free.cpCutOff({ cutName })];
+  return [headline.majority, free.cpOneSide({ cutName, minoritySide: minority })];
 }
 
 /** A partition without a leader. A read needs only a read quorum, while a payment also needs a write quorum. */
 function quorumCaption(
   words: Messages,
   state: CaptionedRun,
-  cut: string,
-  parts: number,
+  cutName: string,
+  sideCount: number,
 ): Headlined {
   const { free, headline, caption } = words;
   const { groups, distinctValueCount = 1 } = state.summary;
@@ -128,8 +132,10 @@ function quorumCaption(
     if (distinctValueCount < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
       return [headline.partition, caption.otherWallets];
     return [
-      distinctValueCount > 1 ? headline.balances({ n: distinctValueCount }) : headline.partition,
-      parts > 2 ? free.apParts({ parts }) : free.apAll({ cut }),
+      distinctValueCount > 1
+        ? headline.balances({ balanceCount: distinctValueCount })
+        : headline.partition,
+      sideCount > 2 ? free.apParts({ sideCount }) : free.apAll({ cutName }),
     ];
   }
   if (dynamo?.darkAfter !== undefined) return [headline.partition, free.tooStale];
@@ -138,7 +144,7 @@ function quorumCaption(
   if (refusals.every(Boolean)) return [headline.onlyReads, free.tunableChecks];
   if (refusals.includes('writes')) return [headline.someOnlyRead, caption.someOnlyRead];
   const isRace = causeWithoutFault(state) === 'race';
-  return [headline.quorum, isRace ? free.tunableRace({ cut }) : free.tunable({ cut })];
+  return [headline.quorum, isRace ? free.tunableRace({ cutName }) : free.tunable({ cutName })];
 }
 
 function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
@@ -148,17 +154,17 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   const down = hosts.filter((host) => out.has(host));
   if (down.length === 0) return null;
   const votes = isVoted(currentMode(state));
-  const { have: workingCount, total } = votesOf(
+  const { have: workingCount, total: totalReplicas } = votesOf(
     state.summary.groups.at(-1)?.voterSets ?? [hosts],
     without(hosts, out),
   );
   const line = free.outOfAction({
-    names: namesOf(words, down),
-    many: down.length > 1,
+    placeNames: namesOf(words, down),
+    isPlural: down.length > 1,
     workingCount,
-    total,
-    voting: votes && total < hosts.length,
-    tooFew: votes && workingCount * 2 <= total,
+    totalReplicas,
+    countsVotersOnly: votes && totalReplicas < hosts.length,
+    lacksQuorum: votes && workingCount * 2 <= totalReplicas,
   });
   const refusals = refusalsOf(state);
   if (refusals.every((refused) => refused === 'all')) return [headline.tooFew, line];
@@ -170,7 +176,7 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
     blocked.length + held.length === 0 &&
     enabledBugs(state.scenario).length === 0;
   return [
-    headline[goesOn ? 'restGoOn' : 'down']({ n: down.length }),
+    headline[goesOn ? 'restGoOn' : 'down']({ downCount: down.length }),
     withEffect(words, state, line),
   ];
 }
@@ -192,10 +198,12 @@ function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
     const isOneWay = !pairs.some(([a, b]) => pairs.some(([from, to]) => from === b && to === a));
     const [senders, receivers] = [0, 1].map((end) => [...new Set(pairs.map((pair) => pair[end]!))]);
     const named = (hosts: readonly string[]): string =>
-      hosts.length > MOST_NAMES ? caption.replicas({ n: hosts.length }) : namesOf(words, hosts);
+      hosts.length > MOST_NAMES
+        ? caption.replicas({ replicaCount: hosts.length })
+        : namesOf(words, hosts);
     const line =
       senders!.length * receivers!.length === pairs.length
-        ? caption.unheard({ from: named(senders!), to: named(receivers!) })
+        ? caption.unheard({ sender: named(senders!), receiver: named(receivers!) })
         : free.notAllHear;
     const mode = currentMode(state);
     // The failure detector is why boards also diverge in the direction that still works.
@@ -203,8 +211,9 @@ function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
       return [headline.oneWay, `${line} ${caption.suspected}`];
     return [isOneWay ? headline.oneWay : headline.unheard, withEffect(words, state, line)];
   }
-  const cables = Object.keys(cutPositions).length;
-  if (cables > 0) return [headline.rerouted, withEffect(words, state, free.rerouted({ cables }))];
+  const cutCableCount = Object.keys(cutPositions).length;
+  if (cutCableCount > 0)
+    return [headline.rerouted, withEffect(words, state, free.rerouted({ cutCableCount }))];
   const isRough = Object.values(faults.fibres).some(
     ({ loss, extra, stormUntil }) => loss > 0 || extra > 0 || stormUntil !== null,
   );

@@ -16,7 +16,7 @@ import { touchedSentence } from './touched.ts';
 export function sentenceOf(context: TextContext, line: LogEvent): string {
   const { events: text } = context.inspectorText.feed;
   const parts = new SentenceParts(context, line);
-  const { place } = parts;
+  const { placeName } = parts;
   const { happening: note } = line;
   if (isPaxosNote(note)) return paxosSentence(context, parts, note);
   if (isBlockNote(note)) return blockSentence(context, parts, note);
@@ -78,9 +78,9 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'touched':
       return touchedSentence(context, parts, note);
     case 'restarted':
-      return text.restarted({ place });
+      return text.restarted({ place: placeName });
     case 'crashed':
-      return text.crashed({ place, lost: note.lost });
+      return text.crashed({ place: placeName, lostWriteCount: note.lost });
     case 'invoked':
       return invokedSentence(context, line, parts, note.id);
     case 'answered':
@@ -92,9 +92,9 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
       ).headline;
     case 'write-lost': {
       const { version, cause } = note.write;
-      const record = parts.record(version);
+      const record = parts.operationRecord(version);
       return text['write-lost']({
-        name: record ? nameOfClient(context, record) : '',
+        clientName: record ? nameOfClient(context, record) : '',
         amount: record ? amountAsked(record) : (note.write.data ?? 0),
         cause: context.inspectorText.feed.lostCause[cause],
       });
@@ -111,22 +111,22 @@ function deathSentence(
 ): string {
   const { died, messages, background } = inspectorText.feed.events;
   const { messageClass, serves, to } = death;
-  const message =
+  const messageName =
     serves === 0
       ? background[messageClass]
-      : messages[messageClass]({ what: parts.operationName(serves) });
-  const other = places.nameOf(places.hostAt(to));
+      : messages[messageClass]({ operationName: parts.operationName(serves) });
+  const receiver = places.hostName(places.hostOfSlot(to));
   switch (death.why) {
     case 'cut':
-      return died.cut({ message, cables: parts.cableNames });
+      return died.cut({ messageName, cables: parts.cableNames });
     case 'loss':
     case 'resent':
     case 'block':
     case 'switch':
-      return died[death.why]({ message });
+      return died[death.why]({ messageName });
     case 'down':
     case 'overload':
-      return died[death.why]({ message, other });
+      return died[death.why]({ messageName, receiver });
   }
 }
 
@@ -137,18 +137,20 @@ function invokedSentence(
   id: OperationId,
 ): string {
   const { invoked } = context.inspectorText.feed.events;
-  const record = parts.record(id);
-  const { place } = parts;
+  const record = parts.operationRecord(id);
+  const { placeName } = parts;
   if (!record) return context.inspectorText.feed.whose.unnamed;
-  const name = nameOfClient(context, record);
+  const clientName = nameOfClient(context, record);
   const amount = amountAsked(record);
   const crowd = !record.byHand && line.count > 1;
   if (record.op.f === 'read') {
-    return crowd ? invoked.crowdChecks({ place }) : invoked.check({ place, name });
+    return crowd
+      ? invoked.crowdChecks({ place: placeName })
+      : invoked.check({ place: placeName, clientName });
   }
-  if (crowd) return invoked.crowdPays({ place });
-  if (record.op.f !== 'update') return invoked.write({ place, name, amount });
-  return invoked[changeVerb(record.op.change)]({ place, name, amount });
+  if (crowd) return invoked.crowdPays({ place: placeName });
+  if (record.op.f !== 'update') return invoked.write({ place: placeName, clientName, amount });
+  return invoked[changeVerb(record.op.change)]({ place: placeName, clientName, amount });
 }
 
 function answeredSentence(
@@ -158,16 +160,19 @@ function answeredSentence(
   id: OperationId,
 ): string {
   const { answered } = context.inspectorText.feed.events;
-  const record = parts.record(id);
-  const { place } = parts;
+  const record = parts.operationRecord(id);
+  const { placeName } = parts;
   if (!record) return context.inspectorText.feed.whose.unnamed;
   const crowd = !record.byHand && line.count > 1;
-  const name = nameOfClient(context, record);
+  const clientName = nameOfClient(context, record);
   if (record.outcome === 'unknown') {
-    return crowd ? answered.crowdNothing({ place }) : answered.nothing({ name });
+    return crowd ? answered.crowdNothing({ place: placeName }) : answered.nothing({ clientName });
   }
   const host = context.scenario.clients[record.client]?.host ?? '';
   const { headline, detail } = ticketText(context.words, record, host);
-  if (crowd) return answered.crowd({ place, reply: headline });
-  return answered.namedClient({ name, reply: detail === '' ? headline : `${headline}, ${detail}` });
+  if (crowd) return answered.crowd({ place: placeName, reply: headline });
+  return answered.namedClient({
+    clientName,
+    reply: detail === '' ? headline : `${headline}, ${detail}`,
+  });
 }

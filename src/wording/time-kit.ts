@@ -11,13 +11,13 @@ import { useApp, useMessages } from '../kit/context.ts';
 import type { Load } from '../kit/lazy.ts';
 import type { TimelineTextContext } from './time-phrases.ts';
 
-export interface Catalogues {
+export interface TimelineCatalogues {
   readonly text: TimeMessages;
   readonly inspectorText: InsideMessages;
   readonly faultText: FaultMessages;
 }
 
-export const loadCatalogues: Load<Catalogues> = async (language) => {
+export const loadCatalogues: Load<TimelineCatalogues> = async (language) => {
   const [timeline, inspectorText, faults] = await Promise.all([
     loadTime(language),
     loadInside(language),
@@ -38,7 +38,7 @@ export function useCreateTimelineText({
   text,
   inspectorText,
   faultText,
-}: Catalogues): TimelineTextContext {
+}: TimelineCatalogues): TimelineTextContext {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
   return useMemo(

@@ -16,10 +16,12 @@ export function levelsName(
 export function numbersName(context: TimelineTextContext, onScreen: Run, run: Run): string {
   const { called } = context.text;
   const levels = levelsName(context, run);
-  const n = tunableValues(run)?.customers ?? 0;
+  const clientCount = tunableValues(run)?.customers ?? 0;
   const names = [
     ...(levels !== null && levels !== levelsName(context, onScreen) ? [levels] : []),
-    ...(n === (tunableValues(onScreen)?.customers ?? 0) ? [] : [called.customers({ n })]),
+    ...(clientCount === (tunableValues(onScreen)?.customers ?? 0)
+      ? []
+      : [called.customers({ clientCount })]),
   ];
   return names.length > 0 ? names.join(' · ') : called.numbers;
 }

@@ -35,15 +35,15 @@ export function interventionPhrase(
   const { words } = faultContext;
   if (intervention.kind === 'cut' || intervention.kind === 'heal') {
     const fibres = intervention.fibres.map((fibre) => fibreName(words, fibre));
-    const what = cutNamed(faultContext, intervention.fibres) ?? list(fibres, words.and);
-    return words.undone[intervention.kind]({ what });
+    const cableNames = cutNamed(faultContext, intervention.fibres) ?? list(fibres, words.and);
+    return words.undone[intervention.kind]({ cableNames });
   }
   if (intervention.kind !== 'invoke')
     return interventionStatusText(faultContext, 'undone', intervention) ?? words.undone.other;
-  const who = personName(words, intervention.client);
+  const clientName = personName(words, intervention.client);
   return intervention.act.kind === 'check'
-    ? words.undone.check({ who })
-    : words.undone.amount({ who, amount: amountIn(intervention.act.change) });
+    ? words.undone.check({ clientName })
+    : words.undone.amount({ clientName, amount: amountIn(intervention.act.change) });
 }
 
 /** Maximum number of log sentences shown for one instant; the first ones are the most informative. */
@@ -59,7 +59,7 @@ export function interventionPhrases(
   const left = interventions.length - named.length;
   return [
     ...named.map((intervention) => interventionPhrase(context, intervention)),
-    ...(left > 0 ? [context.text.called.more({ n: left })] : []),
+    ...(left > 0 ? [context.text.called.more({ moreCount: left })] : []),
   ];
 }
 
@@ -147,7 +147,7 @@ function interventionDifference(
     if (far)
       return called.moved({
         intervention: interventionPhrase(context, far.intervention),
-        offset: far.by,
+        timeShift: far.by,
       });
   }
   return null;

@@ -7,9 +7,9 @@ export function touchedSentence(
   { deed: action, messageClass, serves }: Extract<Happening, { readonly kind: 'touched' }>,
 ): string {
   const { touched, messages, background } = inspectorText.feed.events;
-  const message =
+  const messageName =
     serves === 0
       ? background[messageClass]
-      : messages[messageClass]({ what: parts.operationName(serves) });
-  return touched[action]({ message });
+      : messages[messageClass]({ operationName: parts.operationName(serves) });
+  return touched[action]({ messageName });
 }

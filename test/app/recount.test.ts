@@ -119,7 +119,7 @@ for (const mode of ['cp', 'ap'] as const) {
       return [own.filter(yes).length, own.length];
     });
     const rows = answeredRows(en, { scenario, summary });
-    expect(rows.map(({ answered, closed }) => [answered, closed])).toEqual(sides);
+    expect(rows.map(({ answered, finishedCount }) => [answered, finishedCount])).toEqual(sides);
     const [[south, of], [north]] = sides as [[number, number], [number, number]];
     expect(north).toBeGreaterThan(100);
     if (mode === 'cp') expect(south).toBeLessThan(of / 4);

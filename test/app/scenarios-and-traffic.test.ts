@@ -85,7 +85,7 @@ describe('adding background traffic', () => {
     );
     const closed = slice.operations.filter(({ outcome }) => outcome !== null).length;
     const rows = answeredRows(en, state());
-    expect(rows.reduce((sum, row) => sum + row.closed, 0)).toBe(closed);
+    expect(rows.reduce((sum, row) => sum + row.finishedCount, 0)).toBe(closed);
     expect(rows.reduce((sum, row) => sum + row.answered, 0)).toBe(answered.length);
     expect(Math.max(...slice.meters.queueLengths)).toBeLessThanOrEqual(33);
   });

@@ -3,7 +3,9 @@ import { GLOSSARY_TERMS, findTerms } from '../../src/i18n/glossary-terms.ts';
 import { SOURCE_FILES, textsOf, isCatalogue } from './texts.ts';
 
 const found = (text: string): string[] =>
-  findTerms(text).map(({ term, from, to }) => `${term}=${text.slice(from, to)}`);
+  findTerms(text).map(
+    ({ term, startIndex, endIndex }) => `${term}=${text.slice(startIndex, endIndex)}`,
+  );
 
 describe('glossary term detection', () => {
   test.each([

@@ -71,8 +71,8 @@ function options(argv: readonly string[]): { json: boolean; only: RowName[] } {
   const selected = values.only?.split(',') ?? NAMES;
   const unknownName = selected.find((name) => !Object.hasOwn(BENCH_GOALS, name));
   if (unknownName !== undefined) {
-    const known = NAMES.join(', ');
-    throw new UsageError(CLI_WORDS.en.usage.rows({ known, given: unknownName }));
+    const validNames = NAMES.join(', ');
+    throw new UsageError(CLI_WORDS.en.usage.rows({ validNames, givenArgument: unknownName }));
   }
   return { json: values.json ?? false, only: selected as RowName[] };
 }

@@ -24,11 +24,14 @@ async function beside(visit: Visit): Promise<Visit> {
   return visit;
 }
 
-const system = (page: Page, n: number, total: number): Locator =>
-  page.getByRole('region', { name: says.system({ n, total }) });
+const system = (page: Page, systemNumber: number, systemCount: number): Locator =>
+  page.getByRole('region', { name: says.system({ systemNumber, systemCount }) });
 
 const pay = (visit: Visit, person: on.Person, amount: number): Locator =>
-  on.button(visit, visit.words.phone.payLabel({ name: personName(visit.words, person), amount }));
+  on.button(
+    visit,
+    visit.words.phone.payLabel({ clientName: personName(visit.words, person), amount }),
+  );
 
 const figure = (within: Locator, label: string): Locator =>
   within

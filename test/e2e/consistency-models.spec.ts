@@ -94,5 +94,5 @@ test('a consistency model is shown as untested until the run has operations that
     await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Checked');
   }
   await openModels(page);
-  await expect(backwards).toContainText(ladder.standings.held({ n: 2 }));
+  await expect(backwards).toContainText(ladder.standings.held({ answerCount: 2 }));
 });

@@ -82,7 +82,7 @@ test('a long table’s places are sorted, and can be searched by city', async ({
   const rows = names.map((from) => [from, ...names.map((to) => (from === to ? '' : 40))]);
   await page.goto('./?decide');
   await paste(page, [['One-way', ...names], ...rows].join('\n'));
-  const places = page.getByRole('group', { name: text.answers.tick({ n: names.length }) });
+  const places = page.getByRole('group', { name: text.answers.tick({ placeCount: names.length }) });
   await expect(places.locator('label')).toHaveText(names.toSorted());
   for (const city of ['lond', 'Dublin']) {
     await places.getByRole('searchbox').fill(city);

@@ -176,7 +176,7 @@ test('in the editor, an invalid value is reported at its field, disables Run, an
   await expect(least).toHaveAttribute('aria-invalid', 'true');
   await expect(least).toHaveAccessibleDescription(/Minimum, in ms.*at least 0\.001\sms/);
   await expect(button(editor, en.run)).toBeDisabled();
-  await expect(editor.getByText(en.runsNot({ n: 1 }))).toBeVisible();
+  await expect(editor.getByText(en.runsNot({ problemCount: 1 }))).toBeVisible();
   await press(page, editor.getByRole('list', { name: en.wrong }).getByRole('button'));
   await expect(least).toBeFocused();
   await press(page, button(editor, en.undo));
@@ -229,7 +229,7 @@ test('by keyboard alone, the user can move a site, remove a host and run the sce
     .locator('xpath=..')
     .locator('details.edit-item > summary', { hasText: 'Vashi' });
   await vashi.press('Enter');
-  await button(editor, en.remove({ what: en.things.hosts({ name: 'Vashi' }) })).press('Enter');
+  await button(editor, en.remove({ itemName: en.things.hosts({ name: 'Vashi' }) })).press('Enter');
   // The Remove button disappears with its host, so focus moves to the section's heading.
   await expect(machines).toBeFocused();
   const file = await saved(page, button(editor, en.save));

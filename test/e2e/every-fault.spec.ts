@@ -19,7 +19,7 @@ async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> 
   // Undo once per intervention: by keyboard, one fault may be recorded as several (one per link).
   for (const _ of fault.kinds(user.way)) {
     await user.undo();
-    await user.told(words.notices.undone({ what: '' }).split(':')[0]!);
+    await user.told(words.notices.undone({ actionName: '' }).split(':')[0]!);
   }
   await user.told(fault.undone);
   for (const _ of fault.kinds(user.way)) await user.redo();

@@ -16,8 +16,8 @@ const bar = (page: Page, name: string): Locator =>
   page.locator('footer.bar').getByRole('button', { name });
 const cable = (page: Page, fibre: string): Locator =>
   page.locator(`.map-cable[data-fibre=${fibre}]`);
-const menu = (page: Page, thing: string): Locator =>
-  page.getByRole('group', { name: hands.menu({ thing }) });
+const menu = (page: Page, targetName: string): Locator =>
+  page.getByRole('group', { name: hands.menu({ targetName }) });
 
 async function openFaultFreeRun(page: Page): Promise<void> {
   await openRun(page, runOf('ap', { interventions: [] }), START);
@@ -55,7 +55,7 @@ test('the fault panel applies each fault, and tells the user when repeating a fa
   await expect(sign(page, 'worli')).toHaveAccessibleName(/paused/);
   await unfoldBar({ page });
   await bar(page, words.bar.undo).click();
-  await expectToast(page, words.notices.undone({ what: hands.undone.pause(worli) }));
+  await expectToast(page, words.notices.undone({ actionName: hands.undone.pause(worli) }));
   await expect(sign(page, 'worli')).not.toHaveAccessibleName(/paused/);
   await page.locator('.toast').getByRole('button', { name: words.bar.redo }).click();
   await expect(sign(page, 'worli')).toHaveAccessibleName(/paused/);
@@ -79,19 +79,19 @@ test('the fault panel applies each fault, and tells the user when repeating a fa
   );
   await group(panel, hands.copy.disk).getByRole('spinbutton').fill('35');
   await group(panel, hands.copy.disk).getByRole('spinbutton').press('Enter');
-  await expectToast(page, hands.done.disk({ place: 'Worli', by: 35_000 }));
+  await expectToast(page, hands.done.disk({ place: 'Worli', extraLatency: 35_000 }));
 
   await panel.getByRole('button', { name: hands.parts.cable, exact: true }).click();
   await choose('Harbour');
   const harbour = { cable: 'The harbour cable' };
   await press(
     group(panel, hands.cable.loss).getByRole('button', { name: /^20/ }),
-    hands.done.loss({ ...harbour, share: 0.2 }),
+    hands.done.loss({ ...harbour, lossRate: 0.2 }),
     hands.nothing.loss(harbour),
   );
   await press(
     group(panel, hands.cable.extra).getByRole('button', { name: /^\+100/ }),
-    hands.done.extra({ ...harbour, by: 100_000 }),
+    hands.done.extra({ ...harbour, extraLatency: 100_000 }),
     hands.nothing.extra(harbour),
   );
   await expect(cable(page, 'harbour')).toHaveAccessibleName(/\+100\sms, 20\s% loss/);
@@ -104,8 +104,8 @@ test('the fault panel applies each fault, and tells the user when repeating a fa
   await panel.getByRole('button', { name: hands.parts.phone, exact: true }).click();
   await press(
     panel.getByRole('button', { name: 'Vashi', exact: true }),
-    hands.done.move({ who: 'Asha', place: 'Vashi' }),
-    hands.nothing.move({ who: 'Asha', place: 'Vashi' }),
+    hands.done.move({ clientName: 'Asha', place: 'Vashi' }),
+    hands.nothing.move({ clientName: 'Asha', place: 'Vashi' }),
   );
   const asha = page.locator('.map-person[data-client=asha]');
   await expect(asha).toHaveAccessibleName('Asha, at Vashi');
@@ -121,8 +121,8 @@ test('messages between hosts can be blocked (one way, both ways or from one host
 }) => {
   await openFaultFreeRun(page);
   const panel = await openFaultPanel(page, 'pair');
-  const cell = (from: string, to: string, shown: 'hears' | 'blocked' | 'held'): Locator =>
-    panel.getByRole('button', { name: hands.pair.cell({ from, to, shown }), exact: true });
+  const cell = (from: string, to: string, linkState: 'hears' | 'blocked' | 'held'): Locator =>
+    panel.getByRole('button', { name: hands.pair.cell({ from, to, linkState }), exact: true });
   await cell('Worli', 'BKC', 'hears').click();
   await expectToast(page, 'Messages from Worli to BKC are blocked now.');
   await expect(page.locator('.map-way-block .map-chevron')).toHaveCount(2);
@@ -214,7 +214,7 @@ test('faults can be injected and undone by keyboard alone @prove', async ({ page
   const panel = await openFaultPanel(page, 'pair');
   await panel
     .getByRole('button', {
-      name: hands.pair.cell({ from: 'Nariman Point', to: 'Worli', shown: 'hears' }),
+      name: hands.pair.cell({ from: 'Nariman Point', to: 'Worli', linkState: 'hears' }),
     })
     .focus();
   for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key);

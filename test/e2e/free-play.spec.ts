@@ -66,8 +66,8 @@ async function about(visit: Visit) {
 }
 
 const UNDONE = words.notices.undone({
-  what: words.undone.cut({
-    what: list(
+  actionName: words.undone.cut({
+    cableNames: list(
       ISLAND.map((id) => fibreName(words, id)),
       words.and,
     ),
@@ -86,7 +86,7 @@ async function crisis(visit: Visit): Promise<void> {
   const amount = page.getByRole('combobox', { name: `${asha}: ${words.phone.amount}` });
   await amount.selectOption('50');
   await on.payButton(visit, 'asha', 50).click();
-  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ remaining: 550 }));
+  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 550 }));
   await amount.selectOption('400');
   // Blur the field so that keyboard shortcuts work again.
   await amount.blur();
@@ -98,7 +98,7 @@ async function crisis(visit: Visit): Promise<void> {
     new RegExp(`^(${words.outcome.failed}|${words.outcome.pending})`),
   );
   await press(visit, 'w');
-  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ remaining: 250 }));
+  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ balanceLeft: 250 }));
   await on.checkButton(visit, 'ravi').click();
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
@@ -135,9 +135,9 @@ test('clicking a number on the dashboard lists exactly the operations that it co
       .map(({ hosts }) => ({
         places: hosts.map((host) => placeName(words, host)),
         replicaCount: hosts.length,
-        total: 5,
+        totalReplicas: 5,
       }));
-    const aloud = words.live.cutOff({ cut: words.cuts['island-city'], groups });
+    const aloud = words.live.cutOff({ cutName: words.cuts['island-city'], groups });
     await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
   });
   await test.step('each side’s availability counts operations since the partition', async () => {
@@ -148,7 +148,7 @@ test('clicking a number on the dashboard lists exactly the operations that it co
   });
   await test.step('clicking the number of answers or a balance lists the operations behind it', async () => {
     await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
-    await expect(finding(visit)).toHaveText(live.consistency.explained({ answers: 2 }));
+    await expect(finding(visit)).toHaveText(live.consistency.explained({ answerCount: 2 }));
     await finding(visit).getByRole('button').click();
     await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
     await on.balance(visit, 'asha', 550).click();
@@ -165,7 +165,7 @@ test('switching the consistency mode replays the same faults and payments', asyn
   const before = await about(visit);
   await press(visit, 'm');
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
-  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ remaining: 150 }));
+  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 150 }));
   await expect(on.balance(visit, 'ravi', 250)).toBeVisible();
   await expect(finding(visit)).toContainText(words.verdict.paidFrom({ sold: 700, available: 550 }));
   await named(visit, '1/1', words.groups.south).click();
@@ -174,12 +174,12 @@ test('switching the consistency mode replays the same faults and payments', asyn
     await on.button(visit, words.verdict.seeWhy).click();
     const why = on.panel(visit);
     await expect(why).toContainText(words.verdict.paidFrom({ sold: 700, available: 550 }));
-    const missed = { who: asha, amount: 400, reader: ravi, place: 'Andheri' };
+    const missed = { clientName: asha, amount: 400, reader: ravi, place: 'Andheri' };
     const fibres = ISLAND.map((id) => fibreName(words, id));
     // Accept either cause: depending on timing, the payment's replication message is dropped at the cut or never sent.
     const causes = [
       ...fibres.map((fibre) => proof.cause.died({ ...missed, fibre })),
-      proof.cause.unsent({ ...missed, fibres, holder: 'Nariman Point' }),
+      proof.cause.unsent({ ...missed, fibres, sourceReplica: 'Nariman Point' }),
     ];
     await expect(why).toContainText(new RegExp(causes.map(escaped).join('|')));
     // The table lists the last payment before the partition, and the two conflicting payments.
@@ -275,7 +275,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   await expect(on.ticket(visit, 'asha')).toBeVisible();
   await on.button(visit, words.bar.undo).click();
   await expect(page.locator('.toast')).toContainText(
-    words.undone.amount({ who: asha, amount: 400 }),
+    words.undone.amount({ clientName: asha, amount: 400 }),
   );
   await press(visit, 'Shift+U');
   await expect(on.ticket(visit, 'asha')).toBeVisible();
@@ -325,7 +325,7 @@ test('the About panel shows the seed, trace hash and user actions, and can rerun
   await press(visit, '1');
   await expectCut(visit, ISLAND);
   await press(visit, 'w');
-  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ remaining: 300 }));
+  await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ balanceLeft: 300 }));
   await on.button(visit, words.bar.pause).click();
   const { link } = await readShareLink(page);
   const seven = await about(visit);

@@ -68,7 +68,7 @@ test('a keyboard user can expand a city on the map into its replicas and open on
   await page.keyboard.press('Enter');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  const menu = page.getByRole('group', { name: hands.menu({ thing: 'Delhi 2' }) });
+  const menu = page.getByRole('group', { name: hands.menu({ targetName: 'Delhi 2' }) });
   await expect(menu.getByRole('button', { name: words.inside.inspect })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(menu).toHaveCount(0);
@@ -86,7 +86,7 @@ test('@touch on the India map, one replica in a city can be paused from that rep
   await press(sign(page, 'delhi'));
   const replicas = page.getByRole('group', { name: 'Delhi', exact: true });
   await press(replicas.getByRole('button', { name: /^Delhi 3/ }));
-  const menu = page.getByRole('group', { name: hands.menu({ thing: 'Delhi 3' }) });
+  const menu = page.getByRole('group', { name: hands.menu({ targetName: 'Delhi 3' }) });
   await press(menu.getByRole('button', { name: hands.copy.pause }));
   await expect(page.locator('.toast')).toContainText(hands.done.pause({ place: 'Delhi 3' }));
   await expect(replicas).toHaveCount(0);

@@ -43,7 +43,7 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
   await test.step('the bug search finds a failing run and plays it up to the violation', async () => {
     await openSettings(page, 'mistakes');
     await on.button({ page }, says.hunt.show).click();
-    const broken = says.hunt.now({ what: says.promises.linearizable });
+    const broken = says.hunt.now({ invariantName: says.promises.linearizable });
     await expect(page.locator('.toast')).toContainText(broken, { timeout: 90_000 });
     await expect(on.button({ page }, words.bar.play)).toBeVisible();
     await expect(consistency({ page })).toHaveAttribute('data-grade', 'bad');
@@ -67,7 +67,7 @@ test('the Laboratory panel runs its experiments as simulations in the browser an
   await page.goto('./?lab');
   await expect(dialog(page)).toHaveAccessibleName(lab.title);
   await dialog(page).getByText(lab.experiments['levels']!.title).click();
-  await expect(dialog(page)).toContainText(lab.runs({ n: 20, total: 20 }));
+  await expect(dialog(page)).toContainText(lab.runs({ finishedRuns: 20, totalRuns: 20 }));
   await expect(dialog(page)).toContainText(lab.fit({ n: 8, total: 8, open: 0 }));
   await expect(page.getByRole('row', { name: /^EACH_QUORUM/ })).toContainText(lab.refused);
   await expectAccessible(page);

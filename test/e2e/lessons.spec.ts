@@ -166,8 +166,8 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     await page.evaluate(() => {
       window.print = () => document.body.setAttribute('data-printed', '');
     });
-    for (const n of [20, 45]) {
-      await page.getByLabel(hall.minutes({ n })).check();
+    for (const minutes of [20, 45]) {
+      await page.getByLabel(hall.minutes({ minutes })).check();
       for (const [name, pages] of [
         [hall.print, 2],
         [hall.printOwn, 3],

@@ -298,7 +298,9 @@ test.describe('opening a shared link in a browser that is set to another languag
     await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { language: 'en' })}`);
     await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
     const sent = page.getByRole('complementary').locator('.lent-sent');
-    await expect(sent).toContainText(share.lent.sent({ replicaCount: 5, payments: 3, cut: true }));
+    await expect(sent).toContainText(
+      share.lent.sent({ replicaCount: 5, paymentCount: 3, hasPartition: true }),
+    );
     // On a phone the summary stands in the timeline's place.
     const time = page.getByRole('slider', { includeHidden: true }).first();
     const now = async () => Number(await time.getAttribute('aria-valuenow'));

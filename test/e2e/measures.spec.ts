@@ -30,12 +30,12 @@ async function openNumbers(page: Page, mode: 'ap' | 'cp'): Promise<void> {
 test('clicking an availability count lists its operations @touch @prove', async ({ page }) => {
   await openNumbers(page, 'cp');
   await dialog(page)
-    .getByRole('button', { name: meters.holds({ answered: 2, total: 2 }) })
+    .getByRole('button', { name: meters.holds({ answered: 2, requestCount: 2 }) })
     .click();
   await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
   await inspect(page, 'Metrics');
   await dialog(page)
-    .getByRole('button', { name: meters.holds({ answered: 2, total: 3 }) })
+    .getByRole('button', { name: meters.holds({ answered: 2, requestCount: 3 }) })
     .first()
     .click();
   await expect(dialog(page).locator('tbody tr')).toHaveCount(3);
@@ -104,7 +104,7 @@ test('a client whose read-your-writes guarantee is violated shows a button that 
   await guarantees
     .getByRole('table', { name: words.people.asha })
     .getByRole('row', { name: meters.guarantees['read-your-writes'].description })
-    .getByRole('button', { name: meters.show({ n: 2 }) })
+    .getByRole('button', { name: meters.show({ operationCount: 2 }) })
     .click();
   await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
 });

@@ -14,7 +14,7 @@ import { boxOf, sign } from './steps/elements.ts';
 
 const words = CATALOGUES.en;
 const REFUSED = words.outcome.refusedBy({ place: shortPlaceName(words, 'nariman-point') });
-const UNDONE = new RegExp(words.notices.undone({ what: '.*' }).split(':')[0]!);
+const UNDONE = new RegExp(words.notices.undone({ actionName: '.*' }).split(':')[0]!);
 
 /** Taps the centre of a host's value label, ignoring the line that joins the label to the host. */
 async function tap(page: Page, host: string): Promise<void> {
@@ -41,7 +41,7 @@ test.describe('on a 360x640 touch screen', () => {
   }) => {
     await cutFree(page);
     const menu = page.getByRole('group', {
-      name: hands.menu({ thing: placeName(words, 'worli') }),
+      name: hands.menu({ targetName: placeName(words, 'worli') }),
     });
     await tap(page, 'worli');
     await expect(menu.getByRole('button', { name: hands.copy.crash })).toBeVisible();
@@ -68,7 +68,7 @@ test.describe('on a 360x640 touch screen', () => {
     await page.keyboard.press('Enter');
     await expect(page.locator('main.stage')).toHaveAttribute('data-step', 'refused');
     await expect(on.verdict(visit)).toBeVisible();
-    await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 2 }));
+    await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answerCount: 2 }));
   });
 
   test('the result of a rejected payment names the replica that refused it @prove', async ({

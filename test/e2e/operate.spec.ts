@@ -21,7 +21,10 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
 }) => {
   const cut: Intervention = { kind: 'cut', at: 3_000_000, fibres: ISLAND_CITY };
   const run = runOf('cp', { interventions: [cut], settings: [{ path: 'crowd.size', value: 10 }] });
-  const { unansweredOrInconsistent: n, requests: total } = incidentIn({ run, until: 7_000_000 })!;
+  const { unansweredOrInconsistent: failedCount, requests: requestCount } = incidentIn({
+    run,
+    until: 7_000_000,
+  })!;
   await openRun(page, run, 7_000_000);
   await injectAxe(page);
   await inspect(page, 'Incident');
@@ -31,16 +34,16 @@ test('the monitoring panel shows the alerts raised by a partition, and prints an
   await errors.getByRole('spinbutton').fill('90,5 %');
   await expect(errors).toContainText(says.monitor.quiet);
   await errors.getByRole('spinbutton').fill('many');
-  await expect(errors).toContainText(says.numberUpTo({ most: 100 }));
+  await expect(errors).toContainText(says.numberUpTo({ max: 100 }));
   await expect(panel).not.toContainText('True: fault at 3.0');
   await panel.getByLabel(says.monitor.truth).check();
   await expect(panel).toContainText('True: fault at 3.0');
   expect(await axeViolations(page)).toEqual([]);
 
   await press(page, 'Report');
-  await expect(panel).toContainText(says.report.wrong({ n, total }));
+  await expect(panel).toContainText(says.report.wrong({ failedCount, requestCount }));
   await press(page, says.advice.find);
-  const advice = `AP: ${says.advice.unanswered({ from: n, to: 0 })}`;
+  const advice = `AP: ${says.advice.unanswered({ countBefore: failedCount, countAfter: 0 })}`;
   await expect(panel).toContainText(advice, SLOW);
   expect(await axeViolations(page)).toEqual([]);
   await page.emulateMedia({ media: 'print' });
@@ -64,7 +67,7 @@ test('the report opened from the dashboard shows the run’s anomaly counts, and
   const n = Number(await count.textContent());
   expect(n).toBe(wholeRun.anomalies);
   await count.click();
-  await expect(panel).toContainText(words.outcomes.count.requests({ n }));
+  await expect(panel).toContainText(words.outcomes.count.requests({ count: n }));
 });
 
 test('clicking a failed test in the list of fault injection tests opens that test’s run @prove', async ({
@@ -82,7 +85,7 @@ test('clicking a failed test in the list of fault injection tests opens that tes
   const panel = on.panel({ page });
   await expect(panel).toContainText(says.checklist.worst.no, SLOW);
   expect(await axeViolations(page)).toEqual([]);
-  const broken = says.report.broken({ names: says.guarantees['money-conserved'] });
+  const broken = says.report.broken({ guaranteeNames: says.guarantees['money-conserved'] });
   await panel.getByRole('listitem').filter({ hasText: broken }).getByRole('button').first().click();
   await expect(panel.locator('.lead')).toContainText(broken, SLOW);
   await on.goTo({ page }, 'operate');
@@ -99,7 +102,7 @@ test('the automatic search for violations finds a race between two payments unde
   const panel = on.panel({ page });
   await expect(panel).toContainText(says.checklist.title, SLOW);
   await press(page, says.break.start);
-  await expect(panel).toContainText(says.break.race({ who: 'Asha and Ravi' }), SLOW);
+  await expect(panel).toContainText(says.break.race({ clientNames: 'Asha and Ravi' }), SLOW);
   await panel.getByRole('button', { name: says.break.goals.violation }).click();
   await expect(panel).toBeHidden();
   await expect(on.button({ page }, words.bar.play)).toBeVisible();

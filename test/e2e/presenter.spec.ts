@@ -106,13 +106,13 @@ test('the 20-minute presentation can be run from start to end with a presentatio
   const stops = stopsOf(20);
   const intro = page.getByRole('dialog', { name: hall.intro });
   const end = page.getByRole('main', { name: card.title });
-  const isAt = (n: number) =>
+  const isAt = (stepNumber: number) =>
     expect(page.locator('.lesson-where')).toContainText(
-      `· ${text.where({ n, total: stops.length })}`,
+      `· ${text.where({ stepNumber, stepCount: stops.length })}`,
     );
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/?teach');
-  await page.getByLabel(hall.minutes({ n: 20 })).check();
+  await page.getByLabel(hall.minutes({ minutes: 20 })).check();
   await page.getByRole('button', { name: hall.start }).click();
   for (const key of ['PageUp', null]) {
     for (const line of [...Object.values(card.letters).flat(), hall.begin])

@@ -34,7 +34,7 @@ test('in Chromium, the single-file build works without network requests @prove',
   await expect(on.button(visit, words.buttons.cutForMe)).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(on.caption(visit)).toContainText(
-    words.opening.parted({ decide: 3, cannot: 2, total: 5 }),
+    words.opening.parted({ majoritySize: 3, minoritySize: 2, totalReplicas: 5 }),
   );
   await on.button(visit, words.buttons.skip).click();
   await on.modeRadioLabel(visit, 'ap').click();

@@ -27,7 +27,10 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
       await expectInsideMap(page, line);
       await draw(pen, line, async () => {
         for (const { name, hosts } of groups) {
-          const side = words.map.groupCount({ name: groupName(words, name), count: hosts.length });
+          const side = words.map.groupCount({
+            name: groupName(words, name),
+            replicaCount: hosts.length,
+          });
           await expect(bubble(visit)).toContainText(side);
         }
         await expect(page.locator('.map-hull')).not.toHaveCount(0);
@@ -36,7 +39,7 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
       await expectCut(visit, fibres);
       for (const { name, hosts } of groups) {
         // A phone shortens the replica count to "n/5".
-        const copies = words.map.ofReplicas({ replicaCount: hosts.length, total: 5 });
+        const copies = words.map.ofReplicas({ replicaCount: hosts.length, totalReplicas: 5 });
         const chip = on.chip(visit, name);
         const isPhone = page.viewportSize()!.width < 560;
         await expect(chip).toContainText(isPhone ? `${hosts.length}/5` : copies);
@@ -73,8 +76,10 @@ test('while the user drags across links to cut them, the map names the remaining
   const { words } = visit;
   const two = ['mahim-causeway', 'dadar-sion-rail'];
   await draw(mouse(page), await lineAcross(page, two), async () => {
-    const by = words.theFibre({ fibre: fibreName(words, 'harbour') });
-    await expect(bubble(visit)).toContainText(words.map.stillJoined({ cables: 2, by }));
+    const intactCable = words.theFibre({ fibre: fibreName(words, 'harbour') });
+    await expect(bubble(visit)).toContainText(
+      words.map.stillJoined({ cutCableCount: 2, intactCable }),
+    );
   });
   await expectCut(visit, two);
 });
@@ -118,7 +123,7 @@ test('drawing a loop around a site on the map cuts all its network links @prove'
   const around = MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc');
   await draw(mouse(page), await loopAround(page, 'bkc', 34), async () => {
     const { words } = visit;
-    const alone = words.map.groupCount({ name: placeName(words, 'bkc'), count: 1 });
+    const alone = words.map.groupCount({ name: placeName(words, 'bkc'), replicaCount: 1 });
     await expect(bubble(visit)).toContainText(alone);
   });
   await expectCut(
@@ -136,16 +141,16 @@ test('cutting a link that has a detour reroutes messages, and a toast shows the 
   await expectCut(visit, ['mahim-causeway']);
   // The detour Worli - Nariman Point - BKC takes 17 + 20 ms; the link that was cut took 16 ms.
   const via = placeName(words, 'nariman-point');
-  await expect(page.getByText(words.notices.rerouted({ via, extra: 21_000 }))).toBeVisible();
-  await expect(on.caption(visit)).toContainText(words.free.rerouted({ cables: 1 }));
+  await expect(page.getByText(words.notices.rerouted({ via, extraLatency: 21_000 }))).toBeVisible();
+  await expect(on.caption(visit)).toContainText(words.free.rerouted({ cutCableCount: 1 }));
 
   await draw(mouse(page), await lineAcross(page, ['dadar-sion-rail']));
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
   // The detour Nariman Point - Vashi - BKC takes 24.5 + 19.5 ms; the link that was cut took 20 ms.
   const more = {
     via: placeName(words, 'vashi'),
-    extra: 24_000,
-    joins: inGroupName(words, 'south'),
+    extraLatency: 24_000,
+    joinedRegion: inGroupName(words, 'south'),
   };
   await expect(page.getByText(words.notices.reroutedOneMore(more))).toBeVisible();
   await expect(on.cable(visit, 'harbour', false)).toHaveClass(/map-cable-asked/);

@@ -21,9 +21,16 @@ const visiting = (page: Page): Visit => ({ page, words, language: 'en' });
 const panel = (page: Page): Locator =>
   page.getByRole('dialog', { name: words.mode.settings, exact: true });
 const number = (page: Page, field: 'write' | 'read'): Locator =>
-  page.getByRole('spinbutton', { name: text.asNumber({ letter: field === 'read' ? 'R' : 'W' }) });
-const shares = (write: number, read: number, shared: number): string =>
-  text.shares({ write: `${write} replicas`, read: String(read), shared, extent: 'atLeast' });
+  page.getByRole('spinbutton', {
+    name: text.asNumber({ quorumLetter: field === 'read' ? 'R' : 'W' }),
+  });
+const shares = (write: number, read: number, overlapSize: number): string =>
+  text.shares({
+    writeQuorum: `${write} replicas`,
+    readQuorum: String(read),
+    overlapSize,
+    overlapQualifier: 'atLeast',
+  });
 
 /** Opens a CP run in which South Mumbai is partitioned and both clients have tried to pay. */
 async function inCrisis(page: Page): Promise<Visit> {
@@ -52,7 +59,9 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
     await expect(panel(page)).toContainText(shares(4, 3, 2));
     await expect(panel(page)).toContainText('North (3 of 5) can read, but not write.');
     for (let press = 0; press < 2; press++) await page.keyboard.press('ArrowDown');
-    await expect(panel(page)).toContainText(text.misses({ write: '2 replicas', read: '3' }));
+    await expect(panel(page)).toContainText(
+      text.misses({ writeQuorum: '2 replicas', readQuorum: '3' }),
+    );
     await number(page, 'read').press('2');
     await expect(number(page, 'read')).toHaveValue('2');
     await expect(panel(page)).toContainText(
@@ -62,7 +71,7 @@ test('selecting tunable mode and setting W and R by keyboard changes the outcome
   await test.step('the interventions are replayed with the new quorums', async () => {
     await page.keyboard.press('Escape');
     await expect(panel(page)).toHaveCount(0);
-    await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ remaining: 100 }));
+    await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 100 }));
     await expect(finding(visit)).toContainText(
       words.verdict.paidFrom({ sold: 700, available: 500 }),
     );
@@ -104,7 +113,9 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await overlap(visit).tap();
   for (const field of ['write', 'read'] as const) await number(page, field).fill('1');
-  await expect(panel(page)).toContainText(text.misses({ write: '1 replica', read: '1' }));
+  await expect(panel(page)).toContainText(
+    text.misses({ writeQuorum: '1 replica', readQuorum: '1' }),
+  );
   await page.locator('.tunable-rest summary').tap();
   await page.getByText(text.repairs.blocking).tap();
   const sideways = await page.evaluate(() =>
@@ -114,7 +125,7 @@ test('the quorum panel works by touch on a small phone without horizontal scroll
   );
   expect(sideways).toEqual([]);
   await on.button(visit, words.buttons.close).tap();
-  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ remaining: 100 }));
+  await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ balanceLeft: 100 }));
 });
 
 test('the quorum panel’s example run shows a consistency violation even though its quorums overlap @prove', async ({

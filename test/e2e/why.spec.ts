@@ -67,12 +67,12 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
       const violation = (await finding(visit).textContent())!;
       await press(whyButton(visit));
       const panel = on.panel(visit);
-      const [who, reader] = [personName(words, 'asha'), personName(words, 'ravi')];
+      const [clientName, reader] = [personName(words, 'asha'), personName(words, 'ravi')];
       const place = placeName(words, 'andheri');
-      const missed = { who, amount: 100, reader, place };
+      const missed = { clientName, amount: 100, reader, place };
       const fibre = fibreName(words, 'dadar-sion-rail');
       await expect(panel).toContainText(text.cause.died({ ...missed, fibre }));
-      await expect(panel).toContainText(text.fineIf({ b: reader, balance: 500 }));
+      await expect(panel).toContainText(text.fineIf({ clientName: reader, validBalance: 500 }));
       await expect(panel.getByRole('figure', { name: text.picture })).toBeVisible();
 
       await press(panel.getByRole('button', { name: text.show }));
@@ -84,7 +84,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
       await expect(finding(visit)).not.toContainText(violation);
       await expect(on.button(visit, words.bar.play)).toBeVisible();
 
-      await press(page.getByRole('button', { name: text.backTo({ at: MOMENT }) }));
+      await press(page.getByRole('button', { name: text.backTo({ time: MOMENT }) }));
       await expect(finding(visit)).toContainText(violation);
       await expectLit(page, 0);
       if (language === 'en') await expectHash(page, replayed(LOST_REPLICATION, MOMENT).traceHash());
@@ -103,7 +103,7 @@ test('jumping to a violation’s cause and back works by keyboard @prove', async
   await page.keyboard.press('Enter');
   // All cut links are highlighted: the missed write was never sent, so no single link is to blame.
   await expectLit(page, ISLAND_CITY.length);
-  await expect(page.getByRole('button', { name: proofEn.backTo({ at: MOMENT }) })).toBeFocused();
+  await expect(page.getByRole('button', { name: proofEn.backTo({ time: MOMENT }) })).toBeFocused();
   await page.keyboard.press('Escape');
   await expectLit(page, 0);
   await expect(whyButton(visit)).toBeFocused();

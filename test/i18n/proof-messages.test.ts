@@ -16,57 +16,68 @@ function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
 }
 
 const MICROS = 4_200_000;
-const operationLabel = (who: string, more: Partial<OperationLabel> = {}): OperationLabel => ({
-  who,
-  f: 'pay',
-  brief: false,
+const operationLabel = (
+  clientName: string,
+  more: Partial<OperationLabel> = {},
+): OperationLabel => ({
+  clientName,
+  operationKind: 'pay',
+  isNameOnly: false,
   amount: null,
-  at: null,
+  startedAt: null,
   ...more,
 });
 
 const ANY = {
-  a: operationLabel('Asha'),
-  b: operationLabel('Ravi'),
-  c: operationLabel('Lata', { f: 'check' }),
-  who: 'Asha',
+  operation: operationLabel('Asha'),
+  earlier: operationLabel('Asha'),
+  otherOperation: operationLabel('Ravi'),
+  later: operationLabel('Ravi'),
+  clientName: 'Asha',
+  witnessRead: operationLabel('Lata', { operationKind: 'check' }),
   reader: 'Ravi',
+  initialValue: 400,
   amount: 400,
-  f: 'pay',
-  because: ['Asha', 'Ravi'],
-  remaining: 100,
-  lost: 1,
-  what: 'lamps',
+  operationKind: 'pay',
+  reasons: ['Asha', 'Ravi'],
+  valueAfter: 100,
+  lostAmount: 1,
+  editedContent: 'lamps',
   sold: 270,
   available: 90,
-  below: 180,
+  oversoldAmount: 180,
   valueSeen: 100,
   valueShown: 500,
   value: '₹500',
-  balance: 100,
+  validBalance: 100,
   at: MICROS,
+  time: MICROS,
+  violationTime: MICROS,
+  startedAt: MICROS,
   lag: MICROS,
-  after: MICROS,
-  event: '12',
+  timeout: MICROS,
+  eventNumber: '12',
   id: '3',
   fibre: 'Airoli',
   fibres: ['Airoli', 'harbour'],
-  holder: 'Worli',
+  sourceReplica: 'Worli',
   place: 'BKC',
-  from: 'Worli',
-  to: 'BKC',
-  n: 2,
-  total: 3,
+  sender: 'Worli',
+  receiver: 'BKC',
+  shownCount: 2,
+  refusedCount: 2,
+  pendingCount: 2,
+  checkCount: 2,
+  confirmedCount: 2,
+  maxEntries: 2,
+  operationCount: 3,
   of: 3,
   have: 2,
   need: 3,
 };
 
-const render = (path: string, leaf: unknown): string => {
-  // The `fineIf` messages ("It would have been fine, had Ravi been told…") take a client's name as `b`.
-  const given = path.startsWith('.fineIf') ? { ...ANY, b: 'Ravi' } : ANY;
-  return typeof leaf === 'function' ? (leaf as (p: typeof given) => string)(given) : String(leaf);
-};
+const render = (leaf: unknown): string =>
+  typeof leaf === 'function' ? (leaf as (p: typeof ANY) => string)(ANY) : String(leaf);
 
 describe.each(all)(
   'the messages that explain consistency violations, in the language %s',
@@ -81,7 +92,7 @@ describe.each(all)(
 
     it('every violation explanation renders with no unfilled parts, in the language’s script, with Latin digits and ₹', () => {
       for (const [path, leaf] of messages) {
-        const text = render(path, leaf);
+        const text = render(leaf);
         expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
         expect(text.length, path).toBeGreaterThan(1);
         if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
@@ -90,21 +101,31 @@ describe.each(all)(
     });
 
     it('a sentence about the order of two payments by one client distinguishes them by amount or time', () => {
-      const [a, b] = [
+      const [operation, otherOperation] = [
         operationLabel('Asha', { amount: 300 }),
         operationLabel('Asha', { amount: 400 }),
       ];
-      const text = catalogue.must.after({ a, b, because: ['x'] });
+      const text = catalogue.must.after({ operation, otherOperation, reasons: ['x'] });
       expect(text).toMatch(/Asha.*₹300.*Asha.*₹400/);
-      const at = { at: 1_250_000 };
-      expect(catalogue.must.after({ a: operationLabel('Asha', at), b, because: ['x'] })).toContain(
-        '1.25\u00a0s',
-      );
+      const at = { startedAt: 1_250_000 };
+      expect(
+        catalogue.must.after({
+          operation: operationLabel('Asha', at),
+          otherOperation,
+          reasons: ['x'],
+        }),
+      ).toContain('1.25\u00a0s');
     });
 
     it('the explanation of a violation names the network link if one is cut, and gives only a count if many are', () => {
       const fibres = ['one', 'two', 'three', 'four'];
-      const missed = { who: 'Asha', amount: 400, reader: 'Ravi', holder: 'Worli', place: 'BKC' };
+      const missed = {
+        clientName: 'Asha',
+        amount: 400,
+        reader: 'Ravi',
+        sourceReplica: 'Worli',
+        place: 'BKC',
+      };
       expect(catalogue.cause.unsent({ ...missed, fibres })).toMatch(/^4 /);
       expect(catalogue.cause.unsent({ ...missed, fibres: ['Airoli'] })).toContain('Airoli');
     });

@@ -17,22 +17,26 @@ function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
 const MICROS = 4_200_000;
 /** Sample values for the message parameters. Names are given as digits, which are valid in every language's text. */
 const ANY = {
-  at: MICROS,
-  total: MICROS,
-  offset: -200_000,
+  forkTime: MICROS,
+  time: MICROS,
+  runDuration: MICROS,
+  timeShift: -200_000,
   interventions: ['1', '2'],
-  missing: ['1'],
+  omittedActions: ['1'],
   intervention: '1',
-  name: '1',
+  branchName: '1',
   mode: '1',
-  who: '1',
+  clientName: '1',
   seed: 8,
-  n: 2,
-  number: 3,
-  here: 1,
-  there: 2,
+  branchCount: 2,
+  operationCount: 2,
+  moreCount: 2,
+  clientCount: 2,
+  branchNumber: 3,
+  countInThisBranch: 1,
+  countInOtherBranch: 2,
   amount: 400,
-  value: 400,
+  otherBranchValue: 400,
 };
 
 const render = (leaf: unknown): string =>
@@ -61,12 +65,12 @@ describe.each(all)('timeline messages in the language %s', (language, catalogue)
   });
 
   it('timeline messages distinguish earlier from later and singular from plural', () => {
-    expect(catalogue.called.moved({ intervention: '1', offset: -200_000 })).not.toBe(
-      catalogue.called.moved({ intervention: '1', offset: 200_000 }),
+    expect(catalogue.called.moved({ intervention: '1', timeShift: -200_000 })).not.toBe(
+      catalogue.called.moved({ intervention: '1', timeShift: 200_000 }),
     );
     for (const sort of Object.values(catalogue.comparison.sorts)) {
-      const one = sort({ number: 2, n: 1 });
-      const three = sort({ number: 2, n: 3 });
+      const one = sort({ branchNumber: 2, operationCount: 1 });
+      const three = sort({ branchNumber: 2, operationCount: 3 });
       expect(three).toContain('3');
       expect(three.replace('3 ', '')).not.toBe(one);
     }

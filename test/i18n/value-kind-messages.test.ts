@@ -28,31 +28,42 @@ const OF_WALLETS =
   /^page\.(?:map\.paidHere|headline\.|caption\.(?:contended|otherWallets|paidFromStale|allConfirmed|lastWriteWins))/;
 
 const ACTOR = {
-  who: 'Asha',
-  f: 'write',
-  brief: false,
+  clientName: 'Asha',
+  operationKind: 'write',
+  isNameOnly: false,
   amount: 4,
-  at: null,
+  startedAt: null,
   toString: () => 'Asha',
 };
 const SHARE = { need: 2, total: 3, where: 'anywhere' };
 const LISTS = [
   'places',
-  'because',
+  'reasons',
   'fibres',
-  'systems',
+  'waitingSystems',
   'sides',
   'items',
-  'missing',
+  'omittedActions',
   'bugs',
   'interventions',
 ];
 const BY_NAME: Readonly<Record<string, unknown>> = {
   ...Object.fromEntries(LISTS.map((name) => [name, ['Worli', 'BKC']])),
-  ...Object.fromEntries(['a', 'b', 'c', 'who', 'name', 'reader'].map((name) => [name, ACTOR])),
-  f: 'write',
+  ...Object.fromEntries(
+    [
+      'operation',
+      'otherOperation',
+      'earlier',
+      'later',
+      'witnessRead',
+      'clientName',
+      'name',
+      'reader',
+    ].map((name) => [name, ACTOR]),
+  ),
+  operationKind: 'write',
   statusLight: 'crashed',
-  wallets: false,
+  isMoney: false,
   groups: [{ places: ['Worli'], replicaCount: 2, total: 5 }],
   reads: SHARE,
   writes: SHARE,

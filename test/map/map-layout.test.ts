@@ -359,7 +359,7 @@ describe.each([1, 1.1, 1.2, 1.28])(
             group: name,
             sideColour: 1 as const,
             name: groupName(en, name),
-            replicaCountText: ofReplicas({ replicaCount: hosts.length, total: 5 }),
+            replicaCountText: ofReplicas({ replicaCount: hosts.length, totalReplicas: 5 }),
             shortCountText: `${hosts.length}/5`,
             widestStatement: statementText,
             statement: statementText,

@@ -48,7 +48,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
         expect(userOperations(operations)).toEqual(operations.filter(({ byHand }) => byHand));
         for (const row of answeredRows(en, { scenario, summary })) {
           const { operations: own } = row;
-          expect([row.closed, row.answered]).toEqual([
+          expect([row.finishedCount, row.answered]).toEqual([
             own.length,
             operationsWithReplies(own).length,
           ]);

@@ -82,7 +82,7 @@ test.each([
     const shares = isWholeRun ? [availability] : Object.values(json.bySide);
     const name = isWholeRun ? 'Whole run' : 'During the faults';
     expect(json.down * (mode === 'ap' ? staleRead * lostWrite : json.refused)).toBeGreaterThan(0);
-    const down = house.words.outcomes.count.down({ n: json.down });
+    const down = house.words.outcomes.count.down({ count: json.down });
     const expectSame = (text: string, ...more: string[]): void => {
       expect(countsIn(text)).toEqual({ staleRead, lostWrite, otherAnomaly });
       for (const part of [name, down, ...more]) expect(text).toContain(part);

@@ -7,11 +7,11 @@ import { hiLatn } from '../../src/i18n/hi-latn.ts';
 test.each([en, hiLatn, hi])(
   'in each language, every kind of notice has its own text instead of the “unknown notice” fallback',
   (words) => {
-    for (const [key, sentence] of Object.entries(words.notices)) {
-      if (key === 'unknown') continue;
-      const said = noticeText(words, { key, parameters: {} });
+    for (const [noticeKey, sentence] of Object.entries(words.notices)) {
+      if (noticeKey === 'unknown') continue;
+      const said = noticeText(words, { key: noticeKey, parameters: {} });
       if (typeof sentence === 'string') expect(said).toBe(sentence);
-      else expect(said).not.toBe(words.notices.unknown({ key }));
+      else expect(said).not.toBe(words.notices.unknown({ noticeKey }));
     }
   },
 );

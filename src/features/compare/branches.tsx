@@ -4,7 +4,7 @@ import type { State } from '../../app/state/state.ts';
 import type { ComparedDifferences, CompareMessages } from '../../i18n/compare/en.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../wording/time-kit.ts';
-import type { Catalogues } from '../../wording/time-kit.ts';
+import type { TimelineCatalogues } from '../../wording/time-kit.ts';
 import { branchDisplayName } from '../../wording/time-phrases.ts';
 
 export function runDifferences(runs: readonly Run[]): ComparedDifferences {
@@ -41,7 +41,7 @@ export function BranchName(props: BranchNameProps) {
 }
 
 function NameByInterventions(
-  props: Pick<BranchNameProps, 'run' | 'onScreen'> & { readonly catalogues: Catalogues },
+  props: Pick<BranchNameProps, 'run' | 'onScreen'> & { readonly catalogues: TimelineCatalogues },
 ) {
   const { run, onScreen, catalogues } = props;
   const context = useCreateTimelineText(catalogues);

@@ -31,19 +31,19 @@ interface ColumnProps {
 }
 
 export function ComparisonColumn(place: ColumnProps) {
-  const { text, index, total } = place;
+  const { text, index, total: systemCount } = place;
   const blank = useApp(({ seekStatus }) => seekStatus === 'blank');
   const shown = useMoment();
   const broke = useApp(({ fatalError }) => index > 0 && fatalError !== null);
   return (
     <section
       className="lane"
-      aria-label={text.system({ n: index + 1, total })}
+      aria-label={text.system({ systemNumber: index + 1, systemCount })}
       data-blank={blank ? '' : undefined}
     >
       <Head {...place} />
       <div className="map">
-        <LiveMap runName={text.system({ n: index + 1, total })} />
+        <LiveMap runName={text.system({ systemNumber: index + 1, systemCount })} />
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
@@ -67,9 +67,9 @@ function Head({ text, index, total, branchName }: ColumnProps) {
   const scenario = useApp((state) => state.scenario);
   const shipped = useApp(({ run }) => isAsShipped(run));
   const overrides = overridden(scenario).length > 0;
-  const numbers = modeDetail(words, scenario, mode);
+  const settingsSummary = modeDetail(words, scenario, mode);
   const { name } = useRunName();
-  const n = index + 1;
+  const systemNumber = index + 1;
   return (
     <header className="lane-head">
       <div className="lane-rule">
@@ -79,13 +79,13 @@ function Head({ text, index, total, branchName }: ColumnProps) {
           {branchName !== null && <small>{branchName}</small>}
         </span>
         <ToolIcon kind="down" />
-        <ComparisonModeSelect text={text} runNumber={n} />
+        <ComparisonModeSelect text={text} runNumber={systemNumber} />
       </div>
 
       <button
         type="button"
         className="link only-wide"
-        aria-label={text.numbersOf({ n, numbers })}
+        aria-label={text.numbersOf({ systemNumber, settingsSummary })}
         onClick={() => actions.openPanel(settingsTabFor(mode))}
       >
         {text.numbers}
@@ -94,7 +94,7 @@ function Head({ text, index, total, branchName }: ColumnProps) {
         <button
           type="button"
           className="tool"
-          aria-label={text.remove({ n, mode: name, numbers })}
+          aria-label={text.remove({ systemNumber, mode: name, settingsSummary })}
           onClick={actions.cancelLoad}
         >
           <ToolIcon kind="close" />

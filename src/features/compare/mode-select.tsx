@@ -9,5 +9,7 @@ export function ComparisonModeSelect({
   readonly text: CompareMessages;
   readonly runNumber: number;
 }) {
-  return <OptionSelect control={useComparedChoices()} label={text.mode({ n: runNumber })} />;
+  return (
+    <OptionSelect control={useComparedChoices()} label={text.mode({ systemNumber: runNumber })} />
+  );
 }

@@ -4,14 +4,19 @@ import { useActions, useApp, useMessages } from '../../kit/context.ts';
 export function ComparisonProgress({ name }: { readonly name?: string | undefined }) {
   const words = useMessages();
   const actions = useActions();
-  const [reached, to] = useApp(useShallow((state) => [state.simulatedUntil, state.playhead]));
-  const progressText = words.free.replayed({ reached: Math.min(reached, to), to });
+  const [reached, targetTime] = useApp(
+    useShallow((state) => [state.simulatedUntil, state.playhead]),
+  );
+  const progressText = words.free.replayed({
+    reachedTime: Math.min(reached, targetTime),
+    targetTime,
+  });
   return (
     <div className="lane-end lane-working">
       <span>
         {name !== undefined && <b>{name}: </b>}
         {progressText}
-        <progress aria-label={progressText} max={to} value={reached} />
+        <progress aria-label={progressText} max={targetTime} value={reached} />
       </span>
       <button type="button" className="replay-stop" onClick={actions.cancelLoad}>
         {words.buttons.giveUp}

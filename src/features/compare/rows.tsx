@@ -166,7 +166,7 @@ function ConsistencyRows({ text, metrics, outcomes, scale }: Part & { readonly s
       />
     </>
   );
-  const note = overwritten > 0 ? words.outcomes.count.overwritten({ n: overwritten }) : '';
+  const note = overwritten > 0 ? words.outcomes.count.overwritten({ count: overwritten }) : '';
   return (
     <Group term={text.rows.consistency.term} beside={verdict} note={note}>
       {(hasRows ? (['anomalies', ...ANOMALY_OUTCOMES] as const) : []).map((figure, index) => (

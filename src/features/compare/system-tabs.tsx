@@ -26,19 +26,19 @@ export function SystemTabs({ apps, ...tabProps }: TabProps & { readonly apps: re
 }
 
 function SystemTab(props: TabProps & { readonly index: number; readonly total: number }) {
-  const { text, visibleIndex, onSelect, index, total } = props;
-  const n = index + 1;
+  const { text, visibleIndex, onSelect, index, total: systemCount } = props;
+  const systemNumber = index + 1;
   const isVisible = index === visibleIndex;
   return (
     <div className="lane-turn" data-current={isVisible ? '' : undefined}>
       <button type="button" aria-current={isVisible} onClick={() => onSelect(index)}>
         <ComparedModeName />
-        <span className="sr-only">{`, ${text.system({ n, total })}`}</span>
+        <span className="sr-only">{`, ${text.system({ systemNumber, systemCount })}`}</span>
       </button>
       {isVisible && (
         <span className="lane-choice">
           <ToolIcon kind="down" />
-          <ComparisonModeSelect text={text} runNumber={n} />
+          <ComparisonModeSelect text={text} runNumber={systemNumber} />
         </span>
       )}
       {isVisible && <SettingsButton iconOnly />}

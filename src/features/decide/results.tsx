@@ -162,7 +162,7 @@ function OpenedCell(props: {
     strings.doubled,
   ];
   const summary = strings.summary({
-    n: cell.runs,
+    runCount: cell.runs,
     range: [...new Set(cell.availabilityRange.map(flooredPercent))].join('–'),
     messages: count(cell.messagesPerRequest),
     rupees: rupeeEstimate(
@@ -180,7 +180,7 @@ function OpenedCell(props: {
       </div>
       <Scrolling label={props.title}>{rendered(table(head, rows))}</Scrolling>
       <p className="second">
-        {summary} {cell.lostWrites === 0 && strings.noneLost({ n: cell.runs })}
+        {summary} {cell.lostWrites === 0 && strings.noneLost({ runCount: cell.runs })}
       </p>
     </section>
   );

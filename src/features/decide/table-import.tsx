@@ -64,7 +64,7 @@ function SitePicker({
     draft.tick(table.names.filter((each) => selectedSites.includes(each) !== (each === name)));
   return (
     <fieldset>
-      <legend>{answers.tick({ n: table.names.length })}</legend>
+      <legend>{answers.tick({ placeCount: table.names.length })}</legend>
       <input
         type="search"
         aria-label={answers.search}
@@ -73,7 +73,7 @@ function SitePicker({
         onChange={({ target }) => setQuery(target.value)}
       />
       <small aria-live="polite">
-        {answers.matches({ n: found.length, ticked: selectedSites.length })}
+        {answers.matches({ matchCount: found.length, tickedCount: selectedSites.length })}
       </small>
       <div className="decide-ticks">
         {found.map((name) => (

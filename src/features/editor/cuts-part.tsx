@@ -28,7 +28,7 @@ export function NamedCuts() {
             key={i}
             path={`cuts.${i}`}
             title={cutName(words, cut.id)}
-            detail={i < KEYS ? text.byKey({ key: String(i + 1), cables }) : cables}
+            detail={i < KEYS ? text.byKey({ shortcutKey: String(i + 1), cables }) : cables}
             removeFrom={(now) => removeEntity(now, 'cut', cut.id)}
           >
             <Cut index={i} cut={cut} />

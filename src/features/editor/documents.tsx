@@ -25,7 +25,9 @@ export function Documents() {
   };
   return (
     <div className="edit-documents">
-      {reduced.length > 0 && <output>{text.reduced({ fields: reduced.join(', ') })}</output>}
+      {reduced.length > 0 && (
+        <output>{text.reduced({ affectedFields: reduced.join(', ') })}</output>
+      )}
       <div className="panel-buttons">
         <QuietButton onClick={save}>{text.save}</QuietButton>
         <FileButton onFile={open}>{text.open}</FileButton>

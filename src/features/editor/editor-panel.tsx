@@ -134,8 +134,8 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
   const canUndo = useEditing(({ undoStack }) => undoStack.length > 0);
   const canRedo = useEditing(({ redoStack }) => redoStack.length > 0);
   const removedDependents = useEditing((editing) => editing.removedDependents);
-  const along = Object.entries(removedDependents).map(([what, n]) =>
-    strings.counts[what as keyof typeof removedDependents]({ n }),
+  const along = Object.entries(removedDependents).map(([what, count]) =>
+    strings.counts[what as keyof typeof removedDependents]({ count }),
   );
   return (
     <div className="edit-foot">
@@ -145,8 +145,8 @@ function Footer({ refusal }: { readonly refusal: string | null }) {
         </p>
       )}
       <p className="edit-state" aria-live="polite">
-        {wrong.length === 0 ? strings.runs : strings.runsNot({ n: wrong.length })}
-        {along.length > 0 && ` ${strings.wentToo({ what: list(along, words.and) })}`}
+        {wrong.length === 0 ? strings.runs : strings.runsNot({ problemCount: wrong.length })}
+        {along.length > 0 && ` ${strings.wentToo({ alsoRemoved: list(along, words.and) })}`}
       </p>
       {messages.length > 0 && (
         <ul className="plain-list edit-wrong-list" aria-label={strings.wrong}>

@@ -17,9 +17,11 @@ function useErrorCount(paths: readonly string[]): number {
   ).length;
 }
 
-function ErrorCount({ n }: { readonly n: number }) {
+function ErrorCount({ n: problemCount }: { readonly n: number }) {
   const { text } = useEditor();
-  return n > 0 && <em className="edit-count-wrong">{text.wrongHere({ n })}</em>;
+  return (
+    problemCount > 0 && <em className="edit-count-wrong">{text.wrongHere({ problemCount })}</em>
+  );
 }
 
 /** Props for a `<details>` element whose open state is stored in the editor under `path`. */
@@ -90,7 +92,7 @@ export function Item(props: {
           {props.children}
           {props.removeFrom && (
             <QuietButton className="edit-remove" onClick={remove}>
-              {text.remove({ what: thing })}
+              {text.remove({ itemName: thing })}
             </QuietButton>
           )}
         </fieldset>

@@ -64,7 +64,10 @@ function Parts({ path, parts }: { readonly path: string; readonly parts: Mixed }
     <>
       {parts.map(({ weight }, i) => {
         const share = Math.round((weight / all) * 1000) / 10;
-        const title = text.part({ n: i + 1, share: Number.isFinite(share) ? String(share) : '?' });
+        const title = text.part({
+          partNumber: i + 1,
+          messagePercent: Number.isFinite(share) ? String(share) : '?',
+        });
         return (
           <fieldset key={i} className="edit-part" aria-label={title}>
             <b>{title}</b>
@@ -76,7 +79,7 @@ function Parts({ path, parts }: { readonly path: string; readonly parts: Mixed }
             <LatencyField path={`${path}.parts.${i}.of`} label={text.partTakes} />
             {parts.length > 1 && (
               <LinkButton onClick={() => set(`${path}.parts`, parts.toSpliced(i, 1))}>
-                {text.remove({ what: text.things.part({ name: count(i + 1) }) })}
+                {text.remove({ itemName: text.things.part({ name: count(i + 1) }) })}
               </LinkButton>
             )}
           </fieldset>
@@ -102,8 +105,8 @@ function LatencySummary({
   const sound = !problems.some((problem) => problem.path.startsWith(`${path}.`));
   const typical = useMemo(() => (sound ? typicalOf(latency) : null), [sound, latency]);
   if (!typical || latency.kind === 'constant') return null;
-  const [half, rare] = shortTimes(typical.median, typical.rare);
-  return <p className="second">{text.comesTo({ half, rare })}</p>;
+  const [p50, p99] = shortTimes(typical.median, typical.rare);
+  return <p className="second">{text.comesTo({ p50, p99 })}</p>;
 }
 
 export function OptionalLatency(props: {

@@ -38,7 +38,7 @@ export function Services() {
         <Item
           key={i}
           path={`services.${id}`}
-          detail={`${rules[settings.mode]?.choice ?? settings.mode}, ${text.holds({ n: settings.hosts.length })}`}
+          detail={`${rules[settings.mode]?.choiceLabel ?? settings.mode}, ${text.holds({ replicaCount: settings.hosts.length })}`}
           {...(all.length > 1 && {
             removeFrom: (now) => withoutService(now, id),
           })}
@@ -63,7 +63,7 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
         wide
         path={`${path}.mode`}
         label={text.fields.mode}
-        options={SERVICE_MODES.map((value) => [value, words.rules[value].choice])}
+        options={SERVICE_MODES.map((value) => [value, words.rules[value].choiceLabel])}
       />
       <CheckField path={`${path}.switchable`} label={text.fields.switchable} />
       <PicksField
@@ -99,7 +99,10 @@ function QuorumFields({
   ];
   const levels = [
     ...named(CONSISTENCY_LEVEL_NAMES, text.levels),
-    ...settings.hosts.map((_, i): Option => [String(i + 1), text.levels.exactly({ n: i + 1 })]),
+    ...settings.hosts.map((_, i): Option => [
+      String(i + 1),
+      text.levels.exactly({ replicaCount: i + 1 }),
+    ]),
   ];
   const read = (value: string) => (/^\d+$/.test(value) ? Number(value) : value);
   const replicaField = settings.dynamo?.perRegion === undefined ? 'n' : 'perRegion';
@@ -165,7 +168,7 @@ function Wallet({ id, name }: { readonly id: string; readonly name: string }) {
       <NameField entity={{ kind: 'wallet', id: name, service: id }} label={text.fields.key} />
       <EditorNumberField path={path} label={text.fields.initial} unit="none" />
       <LinkButton onClick={() => editor.edit(null, (now) => withoutWallet(now, id, name))}>
-        {text.remove({ what: text.things.wallet({ name }) })}
+        {text.remove({ itemName: text.things.wallet({ name }) })}
       </LinkButton>
     </div>
   );

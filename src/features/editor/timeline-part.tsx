@@ -46,8 +46,8 @@ export function Timeline() {
           key={i}
           path={`timeline.${i}`}
           title={text.moment({
-            at: Number.isFinite(act.at) ? moment(act.at) : '?',
-            act: text.acts[act.kind],
+            time: Number.isFinite(act.at) ? moment(act.at) : '?',
+            actionText: text.acts[act.kind],
           })}
           detail={detailOf(words, wordsAt(text, draft, `timeline.${i}`), act)}
           removeFrom={(now) => withValue(now, ['timeline', i], undefined)}
@@ -75,7 +75,7 @@ function detailOf(words: Messages, text: EditorMessages, intervention: Intervent
   if (intervention.kind === 'set') return intervention.path;
   if (intervention.kind === 'members')
     return intervention.hosts.map((id) => placeName(words, id)).join(', ');
-  if (intervention.kind === 'switch') return words.rules[intervention.mode].choice;
+  if (intervention.kind === 'switch') return words.rules[intervention.mode].choiceLabel;
   const who = 'client' in intervention ? [personName(words, intervention.client)] : [];
   const where = 'host' in intervention ? [placeName(words, intervention.host)] : [];
   const what = intervention.kind === 'invoke' ? [text.asks[requestKindOf(intervention)]] : [];
@@ -222,7 +222,7 @@ function Pairs({
           {pairs.length > 1 && (
             <LinkButton onClick={() => set(`${path}.pairs`, pairs.toSpliced(i, 1))}>
               {text.remove({
-                what: text.things.way({
+                itemName: text.things.way({
                   name: `${placeName(words, from)} → ${placeName(words, to)}`,
                 }),
               })}
@@ -274,7 +274,7 @@ function Setting({
   const of = (what: SetWhat, ids: readonly { readonly id: string }[]): Option[] =>
     ids.map(({ id }) => [
       setPath({ what, id }),
-      text.sets[what]({ name: (what === 'disk' ? placeName : fibreName)(words, id) }),
+      text.sets[what]({ targetName: (what === 'disk' ? placeName : fibreName)(words, id) }),
     ]);
   const target = parseSetPath(intervention.path);
   const choose = (chosen: string) => {
@@ -380,7 +380,7 @@ function Switch({ path }: { readonly path: string }) {
       <ChoiceField
         path={`${path}.mode`}
         label={text.fields.mode}
-        options={MODES.map((value) => [value, words.rules[value].choice])}
+        options={MODES.map((value) => [value, words.rules[value].choiceLabel])}
       />
     </>
   );

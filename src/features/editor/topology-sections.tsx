@@ -101,7 +101,7 @@ function latencyText(text: EditorMessages, latency: LatencySpec): string {
   if (!Number.isFinite(median)) return '';
   if (latency.kind === 'constant') return span(least, least);
   if (latency.kind === 'uniform') return span(latency.min, latency.max);
-  return text.about({ time: shortTime(median) });
+  return text.about({ approximateDuration: shortTime(median) });
 }
 
 /** Two sites that have no link yet, preferring the newest site. */
@@ -129,8 +129,8 @@ export function Fibres() {
       {draft.fibres.map((fibre, i) => {
         const path = `fibres.${i}`;
         const between = text.between({
-          a: placeName(words, fibre.a),
-          b: placeName(words, fibre.b),
+          fromPlace: placeName(words, fibre.a),
+          toPlace: placeName(words, fibre.b),
         });
         return (
           <Item

@@ -22,7 +22,7 @@ function ofHosts({
   textContext: { text, hostName, scenario },
   hosts,
 }: FaultPanelContext): ActiveFault[] {
-  return hosts.flatMap(({ host, up, paused, waiting, clockOffset, diskExtra }) => {
+  return hosts.flatMap(({ host, up, paused, waiting: queuedCount, clockOffset, diskExtra }) => {
     const place = hostName(host);
     const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
     const found: ActiveFault[] = [];
@@ -40,13 +40,17 @@ function ofHosts({
     };
     const { now } = text;
     if (!up) add(now.crashed({ place }), text.copy.restart, { kind: 'restart', host });
-    if (paused) add(now.paused({ place, waiting }), text.copy.resume, { kind: 'resume', host });
+    if (paused) add(now.paused({ place, queuedCount }), text.copy.resume, { kind: 'resume', host });
     if (clockOffset !== usual) {
       const end: UntimedIntervention = { kind: 'skew', host, offset: usual };
-      add(now.clock({ place, by: clockOffset - usual }), now.right, end);
+      add(now.clock({ place, clockSkew: clockOffset - usual }), now.right, end);
     }
     if (diskExtra > 0) {
-      add(now.disk({ place, by: diskExtra }), now.asUsual, setIntervention('disk', host, 0));
+      add(
+        now.disk({ place, extraLatency: diskExtra }),
+        now.asUsual,
+        setIntervention('disk', host, 0),
+      );
     }
     return found;
   });
@@ -73,15 +77,15 @@ function ofCables({
       add('cut', now.cut({ cable }), text.cable.repair, { kind: 'heal', fibres: [id] });
     }
     if (fault && fault.loss !== usual) {
-      const what = now.loss({ cable, share: fault.loss });
+      const what = now.loss({ cable, lossRate: fault.loss });
       add('loss', what, now.asUsual, setIntervention('loss', id, usual));
     }
     if (fault && fault.extra > 0) {
-      const what = now.extra({ cable, by: fault.extra });
+      const what = now.extra({ cable, extraLatency: fault.extra });
       add('extra', what, now.asUsual, setIntervention('extra', id, 0));
     }
     if (fault && fault.stormUntil !== null) {
-      const what = now.storm({ cable, remaining: Math.max(0, fault.stormUntil - summary.time) });
+      const what = now.storm({ cable, timeLeft: Math.max(0, fault.stormUntil - summary.time) });
       add('storm', what, '', null);
     }
     return found;
@@ -121,7 +125,10 @@ function ofPhones({
   return Object.entries(summary.faults.moved).flatMap(([client, host]) => {
     const home = scenario.clients.find(({ id }) => id === client)?.host;
     if (home === undefined) return [];
-    const description = text.now.moved({ who: personName(words, client), place: hostName(host) });
+    const description = text.now.moved({
+      clientName: personName(words, client),
+      place: hostName(host),
+    });
     return [
       {
         key: `move ${client}`,
@@ -137,7 +144,7 @@ function ofMessages({ textContext, summary }: FaultPanelContext): ActiveFault[] 
   const { message: text } = textContext.text;
   return Object.entries(summary.faults.messages?.held ?? {}).map(([id, message]) => ({
     key: `message ${id}`,
-    description: text.held({ what: messageText(textContext, message) }),
+    description: text.held({ messageName: messageText(textContext, message) }),
     endLabel: text.release,
     endIntervention: { kind: 'message', deed: 'release', message },
   }));
@@ -163,7 +170,7 @@ export function ActiveFaults({ faultPanel }: { readonly faultPanel: FaultPanelCo
             <span>{description}</span>
             {endIntervention && (
               <ToggleButton
-                aria-label={text.now.end({ what: description, how: endLabel })}
+                aria-label={text.now.end({ faultText: description, repairLabel: endLabel })}
                 onClick={() => endFault(endIntervention)}
               >
                 {endLabel}

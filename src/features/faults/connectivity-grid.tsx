@@ -130,15 +130,15 @@ function Cell({
 }) {
   const { text, hostName } = textContext;
   if (from === to) return <td aria-hidden="true" className="hearing-self" />;
-  const shown = linkStateBetween(summary, hosts, from, to);
+  const linkState = linkStateBetween(summary, hosts, from, to);
   return (
     <td>
       <button
         {...button}
-        data-shown={shown}
-        aria-label={text.pair.cell({ from: hostName(from), to: hostName(to), shown })}
+        data-shown={linkState}
+        aria-label={text.pair.cell({ from: hostName(from), to: hostName(to), linkState })}
       >
-        <LinkStateIcon state={shown} />
+        <LinkStateIcon state={linkState} />
       </button>
     </td>
   );

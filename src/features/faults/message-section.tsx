@@ -57,7 +57,7 @@ function Messages({
         onChoose={setChosen}
       />
       {rest > 0 && !all && (
-        <LinkButton onClick={() => setAll(true)}>{text.rest({ messages: rest })}</LinkButton>
+        <LinkButton onClick={() => setAll(true)}>{text.rest({ messageCount: rest })}</LinkButton>
       )}
       <div className="break-row">
         {actions.map(({ label, run }) => (

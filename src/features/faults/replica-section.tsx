@@ -32,7 +32,7 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
   const { up, paused } = now;
   const idle = { crash: !up, restart: up, pause: !up || paused, resume: !paused };
   const clock = (offset: number): string =>
-    offset === usual ? text.copy.clockRight : text.tag.clock({ by: offset - usual });
+    offset === usual ? text.copy.clockRight : text.tag.clock({ clockSkew: offset - usual });
   return (
     <>
       <RadioTiles

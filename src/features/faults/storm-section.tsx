@@ -49,7 +49,7 @@ export function StormFaultsSection({ faultPanel }: { readonly faultPanel: FaultP
             <li key={fibre}>
               {text.weather.nowOver({
                 cable: capital(fibreName(words, fibre)),
-                remaining: Math.max(0, (stormUntil ?? 0) - summary.time),
+                timeLeft: Math.max(0, (stormUntil ?? 0) - summary.time),
               })}
             </li>
           ))}

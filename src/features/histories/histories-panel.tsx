@@ -65,7 +65,7 @@ function CheckProgress() {
   const { file, progress } = useStore(historyCheck.store);
   if (!file || !progress) return null;
   const reads = progress.fractionRead < 1;
-  const label = reads ? text.reading({ name: file.name }) : text.explaining;
+  const label = reads ? text.reading({ fileName: file.name }) : text.explaining;
   return (
     <div className="judge-working">
       <label>

@@ -37,7 +37,7 @@ function Group({
   readonly histories: readonly JudgedHistory[];
 }) {
   const { historyCheck, text } = useHistoryCheck();
-  const n = useStore(historyCheck.store, ({ counts }) => counts[finding]);
+  const historyCount = useStore(historyCheck.store, ({ counts }) => counts[finding]);
   const last = useStore(historyCheck.store, ({ lastViewedIndex }) => lastViewedIndex);
   const at = histories.findIndex(({ indexInFile }) => indexInFile === last);
   const [rows, setRows] = useState(Math.max(ROWS, at + 1));
@@ -47,7 +47,7 @@ function Group({
     <details className="judge-group" open={finding !== 'ok' || at >= 0}>
       <summary>
         <FindingMark finding={finding} />
-        <b>{text.groups[finding]({ n })}</b>
+        <b>{text.groups[finding]({ historyCount })}</b>
         <ToolIcon kind="down" />
       </summary>
       <ul className="plain-list">
@@ -59,11 +59,11 @@ function Group({
       </ul>
       {left > 0 && (
         <LinkButton onClick={() => setRows(rows + 5 * ROWS)}>
-          {text.showMore({ n: Math.min(left, 5 * ROWS), total: left })}
+          {text.showMore({ moreCount: Math.min(left, 5 * ROWS), hiddenCount: left })}
         </LinkButton>
       )}
-      {left <= 0 && n > histories.length && (
-        <p className="second">{text.firstOnly({ n: histories.length })}</p>
+      {left <= 0 && historyCount > histories.length && (
+        <p className="second">{text.firstOnly({ listedCount: histories.length })}</p>
       )}
     </details>
   );
@@ -84,7 +84,10 @@ function Row({ history }: { readonly history: JudgedHistory }) {
       <b>{judged.id}</b>
       <small>
         {judged.kind === 'history' &&
-          text.operations({ model: judged.judgement.model, n: judged.judgement.operations })}
+          text.operations({
+            model: judged.judgement.model,
+            operationCount: judged.judgement.operations,
+          })}
         {judged.kind === 'transactions' && text.transactions}
         {judged.kind === 'broken' && recordProblemText(historyText, judged.problem)}
       </small>

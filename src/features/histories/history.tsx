@@ -86,22 +86,26 @@ function aboutText(
   { text, historyText }: Pick<HistoryCheckContextValue, 'text' | 'historyText'>,
   judged: JudgedRecord,
 ): string {
-  const { id } = judged;
-  if (judged.kind === 'broken') return `${id}. ${recordProblemText(historyText, judged.problem)}`;
+  const { id: historyId } = judged;
+  if (judged.kind === 'broken')
+    return `${historyId}. ${recordProblemText(historyText, judged.problem)}`;
   if (judged.kind === 'transactions') {
-    return text.about({ id, what: levelsText(historyText, judged.verdicts) });
+    return text.about({ historyId, historySummary: levelsText(historyText, judged.verdicts) });
   }
   const { inferredInitial, violationLine, judgement, unknownBecause } = judged;
   const { firstBad, model, operations } = judgement;
   return [
-    text.about({ id, what: text.operations({ model, n: operations }) }),
+    text.about({
+      historyId,
+      historySummary: text.operations({ model, operationCount: operations }),
+    }),
     ...(firstBad === null || isEventualModelName(model)
       ? []
-      : [text.since({ at: placeText(historyText, firstBad, violationLine) })]),
+      : [text.since({ violationPosition: placeText(historyText, firstBad, violationLine) })]),
     ...(unknownBecause === null ? [] : [text.undecided[unknownBecause]]),
     ...(inferredInitial === null
       ? []
-      : [historyText.judged.assumed({ value: JSON.stringify(inferredInitial.value) })]),
+      : [historyText.judged.assumed({ initialValue: JSON.stringify(inferredInitial.value) })]),
   ].join(' ');
 }
 

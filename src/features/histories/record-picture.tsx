@@ -52,7 +52,7 @@ export function recordPicture(
     {
       marker:
         firstBad !== null && ends.includes(firstBad)
-          ? { at: firstBad, text: strings.sinceEvent({ event: String(firstBad) }) }
+          ? { at: firstBad, text: strings.sinceEvent({ eventNumber: String(firstBad) }) }
           : null,
       band: null,
     },

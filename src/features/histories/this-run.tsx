@@ -7,7 +7,7 @@ import { useHistoryCheck } from '../../views/consistency/history-check-context.t
 export function ThisRun() {
   const { app } = useShell();
   const { historyCheck, text } = useHistoryCheck();
-  const at = useApp((state) => state.summary.time);
+  const checkedUntil = useApp((state) => state.summary.time);
   const [failed, setFailed] = useState(false);
   const check = (): void => {
     setFailed(false);
@@ -18,7 +18,7 @@ export function ThisRun() {
   return (
     <section className="judge-run">
       <h3>{text.run}</h3>
-      <p className="second">{text.runMeans({ at })}</p>
+      <p className="second">{text.runMeans({ checkedUntil })}</p>
       <div className="panel-buttons">
         <QuietButton onClick={check}>{text.checkRun}</QuietButton>
       </div>

@@ -5,11 +5,11 @@ import { useApp, useShell } from '../../kit/context.ts';
 
 export function FocusNote() {
   const { language } = useShell();
-  const { keyCaption, names } = FOCUS_LABELS[language];
+  const { keyCaption, keyNames } = FOCUS_LABELS[language];
   const key = useApp(({ scenario }) =>
     focusOptions(scenario).length > 1 ? focusOf(scenario).key : null,
   );
-  return key === null ? null : <p className="second">{keyCaption(names[key] ?? key)}</p>;
+  return key === null ? null : <p className="second">{keyCaption(keyNames[key] ?? key)}</p>;
 }
 
 export function AllServices() {

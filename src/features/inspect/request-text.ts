@@ -11,9 +11,9 @@ import { ticketText } from '../../wording/phone-text.ts';
 function describeWrite(words: Messages, scenario: Scenario, write: OperationRecord) {
   const host = askedHost(scenario, write);
   return {
-    who: personName(words, scenario.clients[write.client]?.id ?? ''),
+    clientName: personName(words, scenario.clients[write.client]?.id ?? ''),
     place: shortPlaceName(words, scenario.hosts.find(({ id }) => id === host)?.site ?? host),
-    at: exactMoment(write.invokedAt),
+    time: exactMoment(write.invokedAt),
   };
 }
 

@@ -91,7 +91,7 @@ function Repeated(props: {
   const description = text.experiments[id];
   return (
     <>
-      <p>{description?.text}</p>
+      <p>{description?.description}</p>
       <Running {...{ text, laboratory, id }} begin={() => laboratory.measure(id)} />
       <Results
         text={text}

@@ -11,17 +11,17 @@ export function Running(props: {
 }) {
   const { text, laboratory, id, begin } = props;
   const { runningId, progressById, hasFailed } = useStore(laboratory.store);
-  const { runs, total } = progressById[id] ?? { runs: 0, total: 0 };
+  const { runs, total: totalRuns } = progressById[id] ?? { runs: 0, total: 0 };
   const running = runningId === id;
   return (
     <div className="lab-running">
       <QuietButton onClick={running ? laboratory.stop : begin}>
         {running ? text.stop : runs > 0 ? text.again : text.measure}
       </QuietButton>
-      {total > 0 && (
+      {totalRuns > 0 && (
         <label>
-          <progress value={runs} max={total} />
-          <span className="second">{text.runs({ n: runs, total })}</span>
+          <progress value={runs} max={totalRuns} />
+          <span className="second">{text.runs({ finishedRuns: runs, totalRuns })}</span>
         </label>
       )}
       {hasFailed && <p role="alert">{text.broke}</p>}

@@ -18,25 +18,28 @@ export function subjectText(
 ): string {
   switch (subject.kind) {
     case 'read-time':
-      return subjects.readTime({ share: percentile(subject.share) });
+      return subjects.readTime({ percentile: percentile(subject.share) });
     case 'write-time':
-      return subjects.writeTime({ share: percentile(subject.share) });
+      return subjects.writeTime({ percentile: percentile(subject.share) });
     case 'fresh':
       return subject.t === 0
         ? subjects.freshAtOnce
-        : subjects.freshLater({ time: exactMillisText(subject.t) });
+        : subjects.freshLater({ delayAfterWrite: exactMillisText(subject.t) });
     case 'within':
-      return subject.k === 1 ? subjects.newest : subjects.within({ n: subject.k });
+      return subject.k === 1 ? subjects.newest : subjects.within({ newestVersionCount: subject.k });
     case 'leader-mean':
       return subjects.leaderMean;
     case 'leader-time':
-      return subjects.leaderTime({ share: percentile(subject.share) });
+      return subjects.leaderTime({ percentile: percentile(subject.share) });
     case 'split-vote':
-      return subjects.splitVote({ share: exactPercentText(subject.latency) });
+      return subjects.splitVote({ latencyToTimeoutRatio: exactPercentText(subject.latency) });
     case 'answers':
       return subject.level;
     case 'past':
-      return subjects.past({ name: subject.version.toUpperCase(), by: subject.server });
+      return subjects.past({
+        versionName: subject.version.toUpperCase(),
+        serverName: subject.server,
+      });
   }
 }
 
@@ -84,9 +87,9 @@ export function rangeText(
 ): string | null {
   if (low === high) return null;
   if (!Number.isFinite(high))
-    return messages.atLeast({ from: numberText(messages, row, low, printed) });
+    return messages.atLeast({ lowerBound: numberText(messages, row, low, printed) });
   return messages.between({
-    from: bare(row, low, printed),
-    to: numberText(messages, row, high, printed),
+    lowerBound: bare(row, low, printed),
+    upperBound: numberText(messages, row, high, printed),
   });
 }

@@ -62,7 +62,7 @@ function Glossary({ text }: { readonly text: GlossaryMessages }) {
         />
       </label>
       <output className="second">
-        {text.found({ n: terms.length, total: GLOSSARY_TERMS.length })}
+        {text.found({ matchCount: terms.length, entryCount: GLOSSARY_TERMS.length })}
       </output>
       <div className="glossary-terms">
         {terms.map((term) => (

@@ -96,7 +96,7 @@ function Question({
         <b>{question}</b>
       </summary>
       <p role="timer" className="learn-clock">
-        {left !== null && left > 0 && text.left({ seconds: left })}
+        {left !== null && left > 0 && text.left({ secondsLeft: left })}
       </p>
       <p aria-live="polite">{left === 0 && linkTerms(answer)}</p>
       <div className="panel-buttons learn-buttons">

@@ -26,8 +26,10 @@ export function LessonsPage() {
   const unfinished = (group: readonly Lesson[]) =>
     group.filter((one) => !lessons.finished.has(one));
   const tally = (group: readonly Lesson[]): string | undefined => {
-    const n = group.length - unfinished(group).length;
-    return n > 0 ? menu.finishedOf({ n, total: group.length }) : undefined;
+    const finishedCount = group.length - unfinished(group).length;
+    return finishedCount > 0
+      ? menu.finishedOf({ finishedCount, lessonCount: group.length })
+      : undefined;
   };
   const cards = (group: readonly Lesson[]) => (
     <div className="page-cards">

@@ -58,10 +58,10 @@ function agreeText(words: Messages, readings: ReadingValues): string {
 
 function partedText(words: Messages, readings: ReadingValues, summary: RunSummary): CaptionText {
   if (summary.groups.length < 2) return plainCaption(words.opening.severed);
-  const total = summary.groups[0]?.totalReplicas ?? 0;
+  const totalReplicas = summary.groups[0]?.totalReplicas ?? 0;
   const biggest = summary.groups.toSorted((a, b) => b.replicaCount - a.replicaCount)[0];
-  if (!biggest || biggest.replicaCount * 2 <= total)
-    return plainCaption(words.opening.partedNobody({ total }));
+  if (!biggest || biggest.replicaCount * 2 <= totalReplicas)
+    return plainCaption(words.opening.partedNobody({ totalReplicas }));
   const leader = readings['leaderBeforeCut'];
   const lost =
     typeof leader === 'string' && !biggest.hosts.includes(leader)
@@ -69,9 +69,9 @@ function partedText(words: Messages, readings: ReadingValues, summary: RunSummar
       : null;
   return plainCaption(
     words.opening.parted({
-      decide: biggest.replicaCount,
-      cannot: total - biggest.replicaCount,
-      total,
+      majoritySize: biggest.replicaCount,
+      minoritySize: totalReplicas - biggest.replicaCount,
+      totalReplicas,
     }),
     lost,
   );
@@ -85,11 +85,11 @@ function refusedText(words: Messages, readings: ReadingValues, run: ShownRun): C
     return plainCaption(opening.refusing({ place }));
   const side = run.summary.groups.find(({ hosts }) => hosts.includes(hostOf('ravi')));
   if (side && readings['ravi.says'] === 'ok') {
-    const payment = { name: personName(words, 'ravi'), amount: DOUBLE_SPEND.amounts.ravi };
+    const payment = { payer: personName(words, 'ravi'), amount: DOUBLE_SPEND.amounts.ravi };
     const where = {
       side: inGroupName(words, side.name),
       replicaCount: side.replicaCount,
-      total: side.totalReplicas,
+      totalReplicas: side.totalReplicas,
     };
     return plainCaption(opening.decided({ ...payment, ...where }));
   }
@@ -98,10 +98,10 @@ function refusedText(words: Messages, readings: ReadingValues, run: ShownRun): C
 }
 
 function settledText(words: Messages, readings: ReadingValues): string {
-  const remaining = numberIn(readings, 'agreedBalance');
+  const finalBalance = numberIn(readings, 'agreedBalance');
   const amount = numberIn(readings, 'lostWrite.amount');
-  if (remaining === null) return words.opening.repairing;
-  if (amount === null) return words.opening.settledNothingLost({ remaining });
-  const name = personName(words, String(readings['lostWrite.client']));
-  return words.opening.settled({ remaining, name, amount });
+  if (finalBalance === null) return words.opening.repairing;
+  if (amount === null) return words.opening.settledNothingLost({ finalBalance });
+  const payer = personName(words, String(readings['lostWrite.client']));
+  return words.opening.settled({ finalBalance, payer, amount });
 }

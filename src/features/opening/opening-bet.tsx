@@ -55,8 +55,8 @@ export function OpeningBet() {
         {isMarked && <OutcomeMark kind={chosen === correct ? 'paid' : 'failed'} />}
         {isMarked &&
           words.bets[chosen === correct ? 'right' : 'wrong']({
-            said: optionText(words, chosen),
-            right: optionText(words, correct),
+            userGuess: optionText(words, chosen),
+            correctAnswer: optionText(words, correct),
           })}
       </output>
       {isOpen && (

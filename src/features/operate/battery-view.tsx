@@ -146,7 +146,11 @@ export function BatteryView(props: ViewProps) {
         <>
           <p className="second">
             {strings.legend} {availabilityLegend(wording, state.targets)}{' '}
-            {strings.span({ from: moment(plan.from), to: moment(plan.to), seed: battery.run.seed })}
+            {strings.span({
+              startTime: moment(plan.from),
+              endTime: moment(plan.to),
+              seed: battery.run.seed,
+            })}
           </p>
           <Checklist {...props} plan={plan} runs={all} />
         </>

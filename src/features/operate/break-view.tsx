@@ -33,7 +33,9 @@ export function BreakView(props: ViewProps) {
           <section key={goal}>
             <h3>
               {text.goals[goal]}{' '}
-              {goal === 'outage' && <small>({text.outageMeans({ time: duration(OUTAGE) })})</small>}
+              {goal === 'outage' && (
+                <small>({text.outageMeans({ durationText: duration(OUTAGE) })})</small>
+              )}
             </h3>
             {/* Screen readers announce only the final result, not each run's progress. */}
             {!isOver && <p>{headline}</p>}

@@ -31,7 +31,7 @@ function AsOf({ wording, at }: Pick<ViewProps, 'wording'> & { readonly at: numbe
   const { asOf, trails } = wording.messages.report;
   return (
     <p className="second">
-      <b>{asOf({ at: moment(at) })}</b> {isPlaying && trails}
+      <b>{asOf({ simulatedUntil: moment(at) })}</b> {isPlaying && trails}
     </p>
   );
 }
@@ -102,7 +102,7 @@ export function IncidentView(props: ViewProps) {
           <output className="second">
             {advice &&
               (advice.list.length > 0
-                ? strings.asOf({ at: moment(advice.before.at) })
+                ? strings.asOf({ simulatedUntil: moment(advice.before.at) })
                 : noAdviceText(wording, advice.reruns))}
           </output>
         </>

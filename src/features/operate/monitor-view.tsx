@@ -78,16 +78,16 @@ export function MonitorView(props: ViewProps) {
 function statusOf({ messages: { monitor: text } }: Wording, alerts: readonly Alert[]): string {
   const last = alerts.at(-1);
   if (!last) return text.quiet;
-  const [at, untrue] = [
+  const [raisedAt, untrue] = [
     moment(last.raisedAt),
     alerts.filter(({ isTruePositive }) => !isTruePositive).length,
   ];
   return [
     last.clearedAt === null
-      ? text.raisedSince({ at })
-      : text.cleared({ from: at, to: moment(last.clearedAt) }),
-    ...(alerts.length > 1 ? [text.times({ n: alerts.length })] : []),
-    ...(untrue > 0 ? [text.falseAlarms({ n: untrue })] : []),
+      ? text.raisedSince({ raisedAt })
+      : text.cleared({ raisedAt, clearedAt: moment(last.clearedAt) }),
+    ...(alerts.length > 1 ? [text.times({ alarmCount: alerts.length })] : []),
+    ...(untrue > 0 ? [text.falseAlarms({ alarmCount: untrue })] : []),
   ].join('; ');
 }
 
@@ -104,25 +104,27 @@ function Suspicions({
     <ul className="plain-list">
       {all.slice(-LISTED).map((one, at) => {
         const { since, until, faultSince } = one;
-        const from = moment(since);
+        const startTime = moment(since);
         return (
           <li key={at}>
             {suspicionText(wording, one)}{' '}
             <small>
-              {until === null ? text.since({ at: from }) : report.span({ from, to: moment(until) })}
+              {until === null
+                ? text.since({ startTime })
+                : report.span({ startTime, endTime: moment(until) })}
             </small>
             {state.showsInjectedFaults && (
               <small className="operate-truth">
                 {faultSince === null
                   ? text.wrong
-                  : text.right({ fault: moment(faultSince), noticed: from })}
+                  : text.right({ faultTime: moment(faultSince), detectedAt: startTime })}
               </small>
             )}
           </li>
         );
       })}
       {all.length > LISTED && (
-        <li className="second">{wording.messages.more({ n: all.length - LISTED })}</li>
+        <li className="second">{wording.messages.more({ moreCount: all.length - LISTED })}</li>
       )}
     </ul>
   );

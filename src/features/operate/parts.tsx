@@ -42,7 +42,7 @@ export function JobButton(
     readonly total: number;
   },
 ) {
-  const { wording, operate, state, done, total } = props;
+  const { wording, operate, state, done, total: totalRuns } = props;
   const isRunning = state.running === props.job;
   return (
     <div className="grid-progress">
@@ -53,11 +53,11 @@ export function JobButton(
       >
         {isRunning ? wording.messages.stop : props.label}
       </button>
-      {(isRunning || done < total) && (
+      {(isRunning || done < totalRuns) && (
         <label>
-          <progress value={done} max={total || 1} />
+          <progress value={done} max={totalRuns || 1} />
           <span className="second">
-            {total > 0 && wording.messages.battery.progress({ n: done, total })}
+            {totalRuns > 0 && wording.messages.battery.progress({ finishedRuns: done, totalRuns })}
           </span>
         </label>
       )}
@@ -78,7 +78,7 @@ export function LimitField(props: {
   readonly value: number;
   readonly onChange: (value: number) => void;
 }) {
-  const { sign, scale, most } = UNITS[props.unit];
+  const { sign, scale, most: max } = UNITS[props.unit];
   // Shares and seconds are small, so "99,999" has a decimal comma.
   const parse = (typed: string) => parseNumber(sign ? typed.replace(',', '.') : typed, [sign]);
   const rounded = (value: number): number => Number(value.toPrecision(12));
@@ -87,11 +87,11 @@ export function LimitField(props: {
       <NumberField
         aria-label={sign ? `${props.label} (${sign})` : props.label}
         min={0}
-        max={most}
+        max={max}
         parse={parse}
         value={rounded(props.value / scale)}
         suffix={<span aria-hidden="true">{sign}</span>}
-        error={props.wording.messages.numberUpTo({ most })}
+        error={props.wording.messages.numberUpTo({ max })}
         onChange={(value) => props.onChange(rounded(value * scale))}
       />
     </span>

@@ -11,9 +11,9 @@ export function useWording(messages: OperateMessages): Wording {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
   return useMemo(() => {
-    const { nameOf } = placesOf(words, scenario);
+    const { hostName } = placesOf(words, scenario);
     const names = {
-      place: nameOf,
+      place: hostName,
       link: (id: string) => fibreName(words, id),
       person: (id: string) => personName(words, id),
       mode: (id: string) => words.rules[MODES.find((mode) => mode === id)!].technicalName,

@@ -21,10 +21,11 @@ export function BugSearchControl(props: {
   const propertyText = (property: string): string => promises[property as keyof typeof promises];
   const begin = () => {
     search.begin(bug, {
-      beforeViolation: (n, property) => searchText.coming({ n, what: propertyText(property) }),
+      beforeViolation: (runNumber, property) =>
+        searchText.coming({ runNumber, invariantName: propertyText(property) }),
       atViolation: ({ property, violation: { evidence } }) =>
         [
-          searchText.now({ what: propertyText(property) }),
+          searchText.now({ invariantName: propertyText(property) }),
           evidence && evidenceText(words, text, evidence),
         ]
           .filter(Boolean)
@@ -37,11 +38,13 @@ export function BugSearchControl(props: {
       <QuietButton onClick={searching ? search.stop : begin}>
         {searching ? searchText.stop : searchText.show}
       </QuietButton>
-      {searching && !isShrinking && <p className="second">{searchText.tried({ n: runs })}</p>}
+      {searching && !isShrinking && (
+        <p className="second">{searchText.tried({ runCount: runs })}</p>
+      )}
       {!searching && failure === null && <p className="second">{searchText.means}</p>}
       {/* Only the result is in the live region, so that screen readers do not announce every attempt. */}
       <output className="second">
-        {searching && isShrinking && searchText.broken({ n: runs })}
+        {searching && isShrinking && searchText.broken({ runNumber: runs })}
         {!searching && failure && searchText.failed[failure]}
       </output>
     </div>

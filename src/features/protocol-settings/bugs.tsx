@@ -37,8 +37,8 @@ function Group({ text, group }: GroupProps) {
   const words = useMessages();
   const { modes, requiredMode } = group;
   const title = text.protocol({
-    name: words.rules[modes[0]!].protocolName,
-    rules: list(
+    protocolName: words.rules[modes[0]!].protocolName,
+    modeNames: list(
       modes.map((mode) => words.rules[mode].technicalName),
       words.and,
     ),

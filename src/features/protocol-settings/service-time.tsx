@@ -62,7 +62,7 @@ function ServiceTimeChoice({ text }: { readonly text: CrowdText }) {
           checked={micros === now}
           onChange={() => actions.setScenarioField(`services.${service}.serviceMicros`, micros)}
         >
-          {micros === 0 ? text.noTime : text.workFor({ millis: String(micros / 1000) })}
+          {micros === 0 ? text.noTime : text.workFor({ serviceTimeMs: String(micros / 1000) })}
         </Radio>
       ))}
       <p className="second">{text.workMeans}</p>
@@ -89,11 +89,14 @@ function Overload({ text }: { readonly text: CrowdText }) {
   return (
     <section>
       <h3>{text.soFar}</h3>
-      <p>{text.overload({ n: refused.length, total: operations.length })}</p>
+      <p>{text.overload({ refusedCount: refused.length, requestCount: operations.length })}</p>
       <p className="second">
         {waits === 0
           ? text.noQueue
-          : text.waiting({ place: placeName(words, hosts[longest]?.site ?? ''), n: waits })}
+          : text.waiting({
+              place: placeName(words, hosts[longest]?.site ?? ''),
+              queueLength: waits,
+            })}
       </p>
       {refused.length > 0 && (
         <QuietButton

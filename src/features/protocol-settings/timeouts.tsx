@@ -65,9 +65,12 @@ function RaftTimeouts() {
         {text.timeout} <small>({text.timeoutMeans})</small>
         <Select
           value={electionTimeoutMin}
-          options={including(TIMEOUTS, electionTimeoutMin).map((min) => [
-            min,
-            text.range({ min, max: min === electionTimeoutMin ? electionTimeoutMax : 2 * min }),
+          options={including(TIMEOUTS, electionTimeoutMin).map((minTimeout) => [
+            minTimeout,
+            text.range({
+              minTimeout,
+              maxTimeout: minTimeout === electionTimeoutMin ? electionTimeoutMax : 2 * minTimeout,
+            }),
           ])}
           onChange={(min) => set({ electionTimeoutMin: min, electionTimeoutMax: 2 * min })}
         />
@@ -117,8 +120,8 @@ function ClientTimeouts() {
   return (
     <>
       <h3>{text.patience}</h3>
-      {field('deadline', DEADLINES, (time) => text.atMost({ time }))}
-      {field('retries', RETRIES, (times) => text.times({ times }))}
+      {field('deadline', DEADLINES, (maxDuration) => text.atMost({ maxDuration }))}
+      {field('retries', RETRIES, (retryCount) => text.times({ retryCount }))}
     </>
   );
 }

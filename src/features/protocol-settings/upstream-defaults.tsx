@@ -94,7 +94,7 @@ function Service(props: {
         />
       )}
       {names.length > 0 && (
-        <p className="second">{words.setByScenario({ names: list(names, and) })}</p>
+        <p className="second">{words.setByScenario({ settingNames: list(names, and) })}</p>
       )}
     </>
   );
@@ -109,7 +109,8 @@ function Table(props: {
   const { words, systemName, rows, usesUpstream } = props;
   const whose = new Set(rows.map(({ original }) => original.whose));
   const [first] = whose;
-  const head = (name: string, runs: boolean): string => (runs ? words.now({ name }) : name);
+  const head = (presetName: string, runs: boolean): string =>
+    runs ? words.now({ presetName }) : presetName;
   return (
     <table>
       <caption className="sr-only">{`${words.title}: ${systemName}`}</caption>

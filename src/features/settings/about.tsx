@@ -42,13 +42,13 @@ export function AboutPanel() {
   const pinned = run.scenario === OPENING_SCENARIO && run.seed === OPENING_SEED;
   return (
     <Panel title={text.about.title}>
-      <p>{text.about.real({ system: words.rules[now].protocolName })}</p>
+      <p>{text.about.real({ protocolName: words.rules[now].protocolName })}</p>
       {bugs.length > 0 && <p>{text.about.broken({ bugs })}</p>}
       <dl>
         <dt>{text.about.seed}</dt>
         <dd>{run.seed}</dd>
         <dt>{text.about.mode}</dt>
-        <dd>{words.rules[mode].choice}</dd>
+        <dd>{words.rules[mode].choiceLabel}</dd>
         <dt>{text.about.replicas}</dt>
         <dd>
           {list(
@@ -63,7 +63,7 @@ export function AboutPanel() {
       <p className="second">{text.about.same}</p>
       <h3>{text.about.chosen}</h3>
       <p>
-        {start !== undefined && `${text.about.start({ amount: start })} `}
+        {start !== undefined && `${text.about.start({ initialValue: start })} `}
         {pinned ? text.about.pinned : text.about.drawn}
       </p>
       {scenario.timeline.length > 0 && (
@@ -118,14 +118,14 @@ function Fault({ intervention }: { readonly intervention: Intervention }) {
   const { about } = usePanelWords();
   const faultMessages = usePanelChunk(loadFaultMessages);
   const scenario = useApp((state) => state.scenario);
-  const what =
+  const faultText =
     faultMessages &&
     interventionStatusText(
       faultTextContext(words, faultMessages, scenario),
       'undone',
       intervention,
     );
-  return what === null ? null : about.act.fault({ at: intervention.at, what });
+  return faultText === null ? null : about.act.fault({ time: intervention.at, faultText });
 }
 
 function interventionLine(
@@ -134,13 +134,13 @@ function interventionLine(
   intervention: Extract<Intervention, { kind: VisibleInterventionKind }>,
 ): string {
   const text = panel.about.act;
-  const { at } = intervention;
+  const { at: time } = intervention;
   if (intervention.kind !== 'invoke') {
     const cables = intervention.fibres.map((id) => fibreName(words, id));
-    return text[intervention.kind]({ at, what: list(cables, words.and) });
+    return text[intervention.kind]({ time, cableNames: list(cables, words.and) });
   }
-  const who = personName(words, intervention.client);
-  if (intervention.act.kind === 'check') return text.check({ at, who });
+  const clientName = personName(words, intervention.client);
+  if (intervention.act.kind === 'check') return text.check({ time, clientName });
   const { change } = intervention.act;
-  return text[requestVerb(change)]({ at, who, amount: amountIn(change) });
+  return text[requestVerb(change)]({ time, clientName, amount: amountIn(change) });
 }

@@ -22,7 +22,7 @@ export function KeysPanel() {
   const own = names as Readonly<Record<string, string>>;
   const rows = KEY_COMMANDS.flatMap(({ descriptionKey, keyLabel }) => {
     const does = list[descriptionKey];
-    const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
+    const text = typeof does === 'string' ? does : cuts && does({ cutShortcuts: cuts });
     const row = text === '' ? [] : [[own[keyLabel] ?? keyLabel, text] as const];
     // The features' shortcuts go before the A row, except the one for this sheet, which goes before Escape.
     const added = featureShortcuts()

@@ -24,7 +24,7 @@ export function ReproduceSection(props: {
           </>
         )}
       </dl>
-      {fragment !== '' && <p className="second">{text.length({ length: fragment.length })}</p>}
+      {fragment !== '' && <p className="second">{text.length({ linkLength: fragment.length })}</p>}
     </details>
   );
 }

@@ -18,14 +18,14 @@ interface Form {
 
 export function ShareForm({ text, options, onChoose }: Form) {
   const { language } = useShell();
-  const at = useApp((state) => state.playhead);
+  const time = useApp((state) => state.playhead);
   const branches = useApp(
     (state) => otherBranches(state.run, state.playedUntil, state.branches).length,
   );
   const change = (changed: Partial<ShareOptions>) => onChoose({ ...options, ...changed });
   const starts = {
-    here: text.start.here({ at }),
-    earlier: text.start.earlier({ early: EARLIER }),
+    here: text.start.here({ time }),
+    earlier: text.start.earlier({ leadTime: EARLIER }),
     beginning: text.start.beginning,
   };
   return (
@@ -68,7 +68,7 @@ export function ShareForm({ text, options, onChoose }: Form) {
         </Checkbox>
         {branches > 0 && (
           <Checkbox checked={options.branches} onChange={(on) => change({ branches: on })}>
-            {text.branches({ n: branches })}
+            {text.branches({ branchCount: branches })}
           </Checkbox>
         )}
       </div>

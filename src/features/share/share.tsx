@@ -64,7 +64,7 @@ function Share({ text }: { readonly text: ShareMessages }) {
           <ShareLink text={text} fragment={fragment} title={title} />
           <ShareForm text={text} options={chosen} onChoose={choose} />
           {omittedBranchCount > 0 && (
-            <p className="second">{text.leftOut({ n: omittedBranchCount })}</p>
+            <p className="second">{text.leftOut({ branchCount: omittedBranchCount })}</p>
           )}
           <ShareEmbed text={text} fragment={fragment} title={title} />
         </>

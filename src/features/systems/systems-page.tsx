@@ -51,7 +51,11 @@ export function SystemsPage() {
     </nav>
   );
   return (
-    <Page title={text.title} lead={text.lead({ n: BUILT_IN_SYSTEMS.length })} navigation={topics}>
+    <Page
+      title={text.title}
+      lead={text.lead({ systemCount: BUILT_IN_SYSTEMS.length })}
+      navigation={topics}
+    >
       {GROUPS.map(({ topic, names }) => (
         <PageSection
           key={topic}

@@ -199,7 +199,7 @@ function Answers({
               {right.map((one) => optionText(textContext, lesson, bet.options[one]!)).join(' · ')}
             </b>{' '}
             <small>
-              {textContext.text.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}
+              {textContext.text.handout.proof({ seed, traceHash: hash.slice(0, HASH_SHOWN) })}
             </small>
             {option && (
               <p>

@@ -76,7 +76,8 @@ export function TeachPage() {
           {!isOpening &&
             option('current', text.current, lesson ? titleOf(context, lesson) : runTitle)}
           {option('opening', text.opening, text.openingHint)}
-          {hasLessons && TALKS.map((n) => option(n, text.minutes({ n }), text.talk))}
+          {hasLessons &&
+            TALKS.map((minutes) => option(minutes, text.minutes({ minutes }), text.talk))}
         </fieldset>
         <Button onClick={present}>{text.start}</Button>
         <p className="second">{text.how}</p>
@@ -112,7 +113,7 @@ function Notes({
     ? stopsOf(lessonOrTalk)
     : lessonOrTalk.steps.map((_, step) => ({ lesson: lessonOrTalk, step }));
   const hint = isTalk
-    ? `${text.talk}, ${text.minutes({ n: lessonOrTalk })}`
+    ? `${text.talk}, ${text.minutes({ minutes: lessonOrTalk })}`
     : titleOf(context, lessonOrTalk);
   return (
     <PageSection title={text.notes} hint={hint}>

@@ -37,7 +37,7 @@ export function BranchTree({
         ))}
       </ol>
       {branchNodes.length > MAX_BRANCHES && (
-        <p className="second">{text.older({ n: branchNodes.length - MAX_BRANCHES })}</p>
+        <p className="second">{text.older({ branchCount: branchNodes.length - MAX_BRANCHES })}</p>
       )}
     </section>
   );
@@ -115,7 +115,13 @@ function Badge(props: {
   );
 }
 
-function BranchRow({ node, name }: { readonly node: BranchNode; readonly name: string }) {
+function BranchRow({
+  node,
+  name: branchName,
+}: {
+  readonly node: BranchNode;
+  readonly name: string;
+}) {
   const { text } = useTimelineText();
   const { requestTimeline } = useActions();
   const [naming, setNaming] = useState(false);
@@ -138,17 +144,19 @@ function BranchRow({ node, name }: { readonly node: BranchNode; readonly name: s
     <li aria-current={onScreen ? 'true' : undefined}>
       <Badge number={number} onScreen={onScreen} />
       <span className="time-name">
-        <b>{name}</b>
+        <b>{branchName}</b>
         {forkPoint && (
           <small>
-            {forkPoint.at > 0 ? text.leftAt({ at: forkPoint.at }) : text.otherFromStart}
+            {forkPoint.at > 0 ? text.leftAt({ forkTime: forkPoint.at }) : text.otherFromStart}
           </small>
         )}
         {onScreen && node.name !== null && <small>{text.onScreen}</small>}
       </span>
       <span className="time-deeds">
-        {!onScreen && branch !== null && <BranchButtons node={node} branch={branch} name={name} />}
-        <LinkButton aria-label={text.renameNamed({ name })} onClick={() => setNaming(true)}>
+        {!onScreen && branch !== null && (
+          <BranchButtons node={node} branch={branch} name={branchName} />
+        )}
+        <LinkButton aria-label={text.renameNamed({ branchName })} onClick={() => setNaming(true)}>
           {text.rename}
         </LinkButton>
       </span>
@@ -161,7 +169,7 @@ function BranchButtons(props: {
   readonly branch: number;
   readonly name: string;
 }) {
-  const { node, branch, name } = props;
+  const { node, branch, name: branchName } = props;
   const { text } = useTimelineText();
   const { requestTimeline } = useActions();
   const held = useApp(({ timelineResults }) =>
@@ -170,13 +178,15 @@ function BranchButtons(props: {
   return (
     <>
       <LinkButton
-        aria-label={text.showNamed({ name })}
+        aria-label={text.showNamed({ branchName })}
         onClick={() => requestTimeline({ kind: 'open', branch })}
       >
         {text.show}
       </LinkButton>
       <LinkButton
-        aria-label={held ? text.comparison.endNamed({ name }) : text.compareNamed({ name })}
+        aria-label={
+          held ? text.comparison.endNamed({ branchName }) : text.compareNamed({ branchName })
+        }
         onClick={() => requestTimeline({ kind: 'compare', branch: held ? null : branch })}
       >
         {held ? text.comparison.endShort : text.compare}

@@ -25,17 +25,21 @@ export function BranchComparison({ branchNodes }: { readonly branchNodes: readon
   );
   if (!travels || !otherBranch) return null;
   const { comparison } = context.text;
-  const { number } = otherBranch;
+  const { number: branchNumber } = otherBranch;
   const showBoth = () => {
     openPanel(null);
     compare([{ run: otherBranch.run, savedTunableSettings: [] }]);
   };
   return (
     <section className="time-compared" aria-labelledby="time-compared" aria-live="polite">
-      <h3 id="time-compared">{comparison.title({ number })}</h3>
+      <h3 id="time-compared">{comparison.title({ branchNumber })}</h3>
       <p className="second">{branchDisplayName(context, run, otherBranch)}</p>
       {travels.comparison ? (
-        <ComparisonResult key={number} comparison={travels.comparison} branchNumber={number} />
+        <ComparisonResult
+          key={branchNumber}
+          comparison={travels.comparison}
+          branchNumber={branchNumber}
+        />
       ) : (
         <p className="second">{comparison.working}</p>
       )}
@@ -61,25 +65,30 @@ function ComparisonResult({
 }) {
   const { comparison } = useTimelineText().text;
   const sorts = sorted(found.operations);
-  const [here, there] = [found.current.violationCount, found.other.violationCount];
+  const [countInThisBranch, countInOtherBranch] = [
+    found.current.violationCount,
+    found.other.violationCount,
+  ];
   const apart = divergedIn(found);
   return (
     <div ref={scrollIntoView}>
-      {apart && <p>{comparison.apart[apart]({ number: branchNumber })}</p>}
+      {apart && <p>{comparison.apart[apart]({ branchNumber })}</p>}
       {Object.values(sorts).flat().length === 0 && <p className="panel-lead">{comparison.same}</p>}
       {SORTS.map(
         (sort) =>
           sorts[sort].length > 0 && (
             <div key={sort} className={`time-sort time-${sort}`}>
               <p className="panel-lead">
-                {comparison.sorts[sort]({ number: branchNumber, n: sorts[sort].length })}
+                {comparison.sorts[sort]({ branchNumber, operationCount: sorts[sort].length })}
               </p>
               <Operations list={sorts[sort]} />
             </div>
           ),
       )}
-      {here + there > 0 && <p>{comparison.contradictions({ here, there })}</p>}
-      <p className="second">{comparison.at({ at: found.time })}</p>
+      {countInThisBranch + countInOtherBranch > 0 && (
+        <p>{comparison.contradictions({ countInThisBranch, countInOtherBranch })}</p>
+      )}
+      <p className="second">{comparison.at({ time: found.time })}</p>
     </div>
   );
 }
@@ -99,14 +108,14 @@ function Operations({ list }: { readonly list: readonly OperationDifference[] })
     <ul className="plain-list">
       {list.slice(0, most).map(({ current, other, outcomes }) => {
         const record = (current ?? other)!;
-        const who = personName(
+        const clientName = personName(
           eventLogContext.words,
           eventLogContext.scenario.clients[record.client]?.id ?? '',
         );
         const what =
           record.op.f === 'read'
-            ? comparison.check({ who })
-            : comparison.pay({ who, amount: amountAsked(record) });
+            ? comparison.check({ clientName })
+            : comparison.pay({ clientName, amount: amountAsked(record) });
         return (
           <li key={`${record.client} ${record.invokedAt}`}>
             <span>
@@ -122,7 +131,7 @@ function Operations({ list }: { readonly list: readonly OperationDifference[] })
       {list.length > most && (
         <li>
           <LinkButton onClick={() => setMost(most + MORE)}>
-            {comparison.more({ n: list.length - most })}
+            {comparison.more({ moreCount: list.length - most })}
           </LinkButton>
         </li>
       )}

@@ -77,7 +77,7 @@ function InterventionRow({ intervention }: { readonly intervention: Intervention
       </span>
       <button
         type="button"
-        aria-label={text.earlier({ intervention: what, offset: BY })}
+        aria-label={text.earlier({ intervention: what, timeShift: BY })}
         disabled={intervention.at <= BY}
         onClick={shift(-BY)}
       >
@@ -85,7 +85,7 @@ function InterventionRow({ intervention }: { readonly intervention: Intervention
       </button>
       <button
         type="button"
-        aria-label={text.toHere({ intervention: what, at: playhead })}
+        aria-label={text.toHere({ intervention: what, time: playhead })}
         disabled={intervention.at === playhead}
         onClick={shift(playhead - intervention.at)}
       >
@@ -93,7 +93,7 @@ function InterventionRow({ intervention }: { readonly intervention: Intervention
       </button>
       <button
         type="button"
-        aria-label={text.later({ intervention: what, offset: BY })}
+        aria-label={text.later({ intervention: what, timeShift: BY })}
         disabled={intervention.at + BY > playedUntil}
         onClick={shift(BY)}
       >
@@ -115,7 +115,7 @@ function MissingInterventionRow({ intervention }: { readonly intervention: Inter
       </span>
       <button
         type="button"
-        aria-label={text.againNamed({ intervention: what, at: intervention.at })}
+        aria-label={text.againNamed({ intervention: what, time: intervention.at })}
         onClick={() => requestTimeline({ kind: 'again', intervention })}
       >
         {text.again}

@@ -17,7 +17,7 @@ import {
   useTimelineText,
   useCreateTimelineText,
 } from '../../wording/time-kit.ts';
-import type { Catalogues } from '../../wording/time-kit.ts';
+import type { TimelineCatalogues } from '../../wording/time-kit.ts';
 import { LinkButton, QuietButton } from '../../kit/buttons.tsx';
 import {
   interventionTimes,
@@ -36,7 +36,7 @@ export function TimePanel() {
   return catalogues && <TimelineWithMessages catalogues={catalogues} />;
 }
 
-function TimelineWithMessages({ catalogues }: { readonly catalogues: Catalogues }) {
+function TimelineWithMessages({ catalogues }: { readonly catalogues: TimelineCatalogues }) {
   return (
     <TimeWords value={useCreateTimelineText(catalogues)}>
       <Timeline />
@@ -139,7 +139,7 @@ function Now() {
       <b>{exactMoment(playhead)}</b>
       {cameFrom !== null && cameFrom > playhead && (
         <LinkButton onClick={() => seekAndPause(cameFrom)}>
-          {text.returnTo({ at: cameFrom })}
+          {text.returnTo({ time: cameFrom })}
         </LinkButton>
       )}
       <output>

@@ -7,32 +7,32 @@ import type { OutcomeMessages } from '../../i18n/page/outcomes/en.ts';
 
 export function windowName(
   { outcomes: { window: text } }: OutcomeMessages,
-  { kind, since, until, faults }: OutcomeWindow,
+  { kind, since: startTime, until: endTime, faults }: OutcomeWindow,
   now: Micros,
   isWholeRun = false,
 ): string {
   if (kind === 'run') return isWholeRun ? text.wholeRun : text.soFar;
-  if (kind === 'named' && since === 0 && until === null) return text.soFar;
+  if (kind === 'named' && startTime === 0 && endTime === null) return text.soFar;
   if (kind === 'named')
-    return until === null ? text.since({ since }) : text.between({ since, until });
+    return endTime === null ? text.since({ startTime }) : text.between({ startTime, endTime });
   // Links that are cut one by one are a single fault, but a partition for only a part of the window.
   const kinds = faults.includes('cut') ? faults.filter((fault) => fault !== 'partition') : faults;
   const names: Partial<Record<string, string>> = text.during;
   const name = kinds.length > 1 ? text.during.several : (names[kinds[0]!] ?? text.during.one);
-  return `${name} · ${until === null ? wholeSeconds(now - since) : text.ended({ length: until - since })}`;
+  return `${name} · ${endTime === null ? wholeSeconds(now - startTime) : text.ended({ duration: endTime - startTime })}`;
 }
 
 /** The kinds of anomaly that occurred. Their counts add up to `anomalies`. */
 export const anomalyParts = ({ outcomes: { count } }: OutcomeMessages, outcomes: OutcomeCounts) =>
   ANOMALY_OUTCOMES.filter((figure) => outcomes[figure] > 0).map((figure) => ({
     figure,
-    text: count[figure]({ n: outcomes[figure] }),
+    text: count[figure]({ count: outcomes[figure] }),
   }));
 
 /** "96 anomalies = 90 stale reads + 6 lost writes". */
 export function anomalySum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
   const parts = anomalyParts(words, outcomes).map(({ text }) => text);
-  const sum = words.outcomes.count.anomalies({ n: outcomes.anomalies });
+  const sum = words.outcomes.count.anomalies({ count: outcomes.anomalies });
   return parts.length === 0 ? sum : `${sum} = ${parts.join(' + ')}`;
 }
 
@@ -42,7 +42,7 @@ const nonZero = (
   figures: readonly (keyof OutcomeCounts)[],
 ): string[] =>
   figures.flatMap((figure) =>
-    outcomes[figure] > 0 ? words.outcomes.count[figure]({ n: outcomes[figure] }) : [],
+    outcomes[figure] > 0 ? words.outcomes.count[figure]({ count: outcomes[figure] }) : [],
   );
 
 /** The settled requests and their outcomes, which add up. */
@@ -56,7 +56,7 @@ export function outcomeSum(words: OutcomeMessages, outcomes: OutcomeCounts): str
     ...nonZero(words, outcomes, ['unchecked', ...UNANSWERED_OUTCOMES]),
     ...(outcomes.anomalies > 0 ? [anomalySum(words, outcomes) + aside('later')] : []),
   ];
-  const sum = words.outcomes.count.requests({ n: outcomes.requests });
+  const sum = words.outcomes.count.requests({ count: outcomes.requests });
   return parts.length === 0 ? sum : `${sum}: ${parts.join(', ')}`;
 }
 
@@ -65,6 +65,8 @@ export const availabilityNotes = (
   words: OutcomeMessages,
   outcomes: OutcomeCounts & Pick<Outcomes, 'firstTry'>,
 ): string[] => [
-  ...(outcomes.firstTry ? [words.outcomes.count.firstTry({ n: outcomes.firstTry.answered })] : []),
+  ...(outcomes.firstTry
+    ? [words.outcomes.count.firstTry({ count: outcomes.firstTry.answered })]
+    : []),
   ...nonZero(words, outcomes, ['down', 'overdue']),
 ];

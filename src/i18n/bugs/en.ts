@@ -3,7 +3,8 @@ import { count, rupees } from '../format.ts';
 export const en = {
   lead: 'Bugs that good teams have shipped. Inject one, and the same run is replayed with it.',
   striped: 'The page has a striped frame until the bug is removed. A shared link includes the bug.',
-  protocol: (p: { name: string; rules: string }) => `${p.name}, the protocol of ${p.rules}`,
+  protocol: (p: { protocolName: string; modeNames: string }) =>
+    `${p.protocolName}, the protocol of ${p.modeNames}`,
   sound: 'No bug',
   soundMeans: 'The protocol as its authors wrote it.',
   /** Warns that the listed bugs belong to another protocol, so choosing one also changes the mode. */
@@ -17,23 +18,25 @@ export const en = {
     show: 'Show it to me',
     means:
       'The bug shows only under certain faults. Random runs are made here until one violates an invariant, a property that must always hold.',
-    tried: (p: { n: number }) =>
-      p.n === 0 ? 'Making random runs …' : `${count(p.n)} random runs made, no violation yet …`,
-    broken: (p: { n: number }) =>
-      `Random run ${count(p.n)} violated an invariant. Shrinking it to the faults that matter …`,
+    tried: (p: { runCount: number }) =>
+      p.runCount === 0
+        ? 'Making random runs …'
+        : `${count(p.runCount)} random runs made, no violation yet …`,
+    broken: (p: { runNumber: number }) =>
+      `Random run ${count(p.runNumber)} violated an invariant. Shrinking it to the faults that matter …`,
     stop: 'Stop',
     failed: {
       none: 'None of these random runs violated an invariant. Try once more.',
       broke: 'No further runs can be made here. Reload the page, then try again.',
     },
-    coming: (p: { n: number; what: string }) =>
-      `Random run ${count(p.n)} violated this invariant: “${p.what}”. It happens in a moment.`,
-    now: (p: { what: string }) => `Violated just now: “${p.what}”.`,
+    coming: (p: { runNumber: number; invariantName: string }) =>
+      `Random run ${count(p.runNumber)} violated this invariant: “${p.invariantName}”. It happens in a moment.`,
+    now: (p: { invariantName: string }) => `Violated just now: “${p.invariantName}”.`,
     evidence: {
-      secondLeader: (p: { place: string; n: number }) =>
-        `Split brain: ${p.place} is leader of term ${p.n}, which already had another leader.`,
-      lacksCommitted: (p: { place: string; n: number }) =>
-        `${p.place} is leader, but does not have log entry ${p.n} as it was committed.`,
+      secondLeader: (p: { place: string; term: number }) =>
+        `Split brain: ${p.place} is leader of term ${p.term}, which already had another leader.`,
+      lacksCommitted: (p: { place: string; logIndex: number }) =>
+        `${p.place} is leader, but does not have log entry ${p.logIndex} as it was committed.`,
       takenTwice: (p: {
         place: string;
         key: string;

@@ -5,7 +5,7 @@ export const hiLatn: BugMessages = {
   lead: 'Yeh bugs achhi-achhi teams se hue hain. Ek chuniye: wahi run us bug ke saath phir chalega.',
   striped:
     'Jab tak bug laga hai, page ka frame dhaaridaar rehta hai. Share kiye link mein bhi bug saath jaata hai.',
-  protocol: (p) => `${p.name}: ${p.rules} ka protocol`,
+  protocol: (p) => `${p.protocolName}: ${p.modeNames} ka protocol`,
   sound: 'Koi bug nahi',
   soundMeans: 'Protocol waisa hi, jaisa banane walon ne likha tha.',
   switchesMode: (p) => `Agar yahan se bug chunenge, toh mode bhi ${p.mode} ho jayega.`,
@@ -18,24 +18,24 @@ export const hiLatn: BugMessages = {
     means:
       'Bug kuch khaas faults mein hi dikhta hai. Yahin random runs chalte hain, jab tak koi invariant na toote: woh shart jo hamesha sach rehni chahiye.',
     tried: (p) =>
-      p.n === 0
+      p.runCount === 0
         ? 'Random runs chal rahe hain …'
-        : `${count(p.n)} baar chalaya, abhi tak koi invariant nahi toota …`,
+        : `${count(p.runCount)} baar chalaya, abhi tak koi invariant nahi toota …`,
     broken: (p) =>
-      `Random run ${count(p.n)} mein invariant toota. Ab gair-zaroori faults hataye ja rahe hain …`,
+      `Random run ${count(p.runNumber)} mein invariant toota. Ab gair-zaroori faults hataye ja rahe hain …`,
     stop: 'Rokiye',
     failed: {
       none: 'Itni baar chalaya, par koi invariant nahi toota. Ek baar phir koshish kijiye.',
       broke: 'Yahan aur runs nahi chal sakte. Page reload karke phir koshish kijiye.',
     },
     coming: (p) =>
-      `Random run ${count(p.n)} mein yeh invariant toota: “${p.what}”. Bas abhi dikhega.`,
-    now: (p) => `Abhi-abhi toota: “${p.what}”.`,
+      `Random run ${count(p.runNumber)} mein yeh invariant toota: “${p.invariantName}”. Bas abhi dikhega.`,
+    now: (p) => `Abhi-abhi toota: “${p.invariantName}”.`,
     evidence: {
       secondLeader: (p) =>
-        `Split brain: ${p.place} term ${p.n} ka leader ban gaya, jabki us term ka ek leader pehle se tha.`,
+        `Split brain: ${p.place} term ${p.term} ka leader ban gaya, jabki us term ka ek leader pehle se tha.`,
       lacksCommitted: (p) =>
-        `${p.place} leader hai, par uske paas log entry ${p.n} waisi nahi hai jaisi commit hui thi.`,
+        `${p.place} leader hai, par uske paas log entry ${p.logIndex} waisi nahi hai jaisi commit hui thi.`,
       takenTwice: (p) =>
         `${p.place} par “${p.key}” mein ${rupees(p.valueShown)} hain; agar har payment ek hi baar hota, toh ${rupees(p.expectedBalance)} hote.`,
     },

@@ -4,7 +4,7 @@ import type { BugMessages } from './en.ts';
 export const hi: BugMessages = {
   lead: 'ये bug अच्छी-अच्छी टीमों से हुए हैं। एक चुनिए: वही रन उस bug के साथ फिर चलेगा।',
   striped: 'जब तक bug लगा है, पेज का फ़्रेम धारीदार रहता है। शेयर किए लिंक में भी bug साथ जाता है।',
-  protocol: (p) => `${p.name}: ${p.rules} का प्रोटोकॉल`,
+  protocol: (p) => `${p.protocolName}: ${p.modeNames} का प्रोटोकॉल`,
   sound: 'कोई bug नहीं',
   soundMeans: 'प्रोटोकॉल वैसा ही, जैसा बनाने वालों ने लिखा था।',
   switchesMode: (p) => `अगर यहाँ से bug चुनेंगे, तो mode भी ${p.mode} हो जाएगा।`,
@@ -17,20 +17,23 @@ export const hi: BugMessages = {
     means:
       'Bug कुछ ख़ास fault में ही दिखता है। यहीं रैंडम रन चलते हैं, जब तक कोई invariant न टूटे: वह शर्त जो हमेशा सच रहनी चाहिए।',
     tried: (p) =>
-      p.n === 0 ? 'रैंडम रन चल रहे हैं …' : `${count(p.n)} बार चलाया, अभी तक कोई invariant नहीं टूटा …`,
-    broken: (p) => `रैंडम रन ${count(p.n)} में invariant टूटा। अब ग़ैर-ज़रूरी fault हटाए जा रहे हैं …`,
+      p.runCount === 0
+        ? 'रैंडम रन चल रहे हैं …'
+        : `${count(p.runCount)} बार चलाया, अभी तक कोई invariant नहीं टूटा …`,
+    broken: (p) => `रैंडम रन ${count(p.runNumber)} में invariant टूटा। अब ग़ैर-ज़रूरी fault हटाए जा रहे हैं …`,
     stop: 'रोकिए',
     failed: {
       none: 'इतनी बार चलाया, पर कोई invariant नहीं टूटा। एक बार फिर कोशिश कीजिए।',
       broke: 'यहाँ और रन नहीं चल सकते। पेज रीलोड करके फिर कोशिश कीजिए।',
     },
-    coming: (p) => `रैंडम रन ${count(p.n)} में यह invariant टूटा: “${p.what}”। बस अभी दिखेगा।`,
-    now: (p) => `अभी-अभी टूटा: “${p.what}”।`,
+    coming: (p) =>
+      `रैंडम रन ${count(p.runNumber)} में यह invariant टूटा: “${p.invariantName}”। बस अभी दिखेगा।`,
+    now: (p) => `अभी-अभी टूटा: “${p.invariantName}”।`,
     evidence: {
       secondLeader: (p) =>
-        `Split brain: ${p.place} term ${p.n} का leader बन गया, जबकि उस term का एक leader पहले से था।`,
+        `Split brain: ${p.place} term ${p.term} का leader बन गया, जबकि उस term का एक leader पहले से था।`,
       lacksCommitted: (p) =>
-        `${p.place} leader है, पर उसके पास log की एंट्री ${p.n} वैसी नहीं है जैसी commit हुई थी।`,
+        `${p.place} leader है, पर उसके पास log की एंट्री ${p.logIndex} वैसी नहीं है जैसी commit हुई थी।`,
       takenTwice: (p) =>
         `${p.place} पर “${p.key}” में ${rupees(p.valueShown)} हैं; अगर हर पेमेंट एक ही बार होता, तो ${rupees(p.expectedBalance)} होते।`,
     },

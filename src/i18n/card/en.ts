@@ -80,7 +80,7 @@ export const en = {
     title: 'For an interview',
     means: 'Twelve questions, 30 seconds an answer',
     yourself: 'Say it yourself',
-    left: (p: { seconds: number }) => `Speak now. Seconds left: ${p.seconds}`,
+    left: (p: { secondsLeft: number }) => `Speak now. Seconds left: ${p.secondsLeft}`,
     ours: 'Our answer',
     show: 'Show it',
     inSystems: 'See it in a system:',
@@ -149,7 +149,7 @@ export const en = {
     intro: 'CAP: three terms first',
     replicas: 'A database runs on several machines. Each keeps a replica: a copy of the data.',
     begin: 'Can a database guarantee all three?',
-    minutes: (p: { n: number }) => `${p.n} min`,
+    minutes: (p: { minutes: number }) => `${p.minutes} min`,
     how: 'Each bet appears with numbered options. Ask for a show of hands, and press the winning number if you like. The clicker alone shows the result and leads on.',
     before:
       'Over HTTPS or on localhost, one visit before class lets the page work without a network; over plain HTTP it does not. Print your notes; they never appear on the projector.',
@@ -235,7 +235,7 @@ export const en = {
     notes: 'Teacher’s notes',
     working: 'Working out the answers …',
     answers: 'Answers, as the runs gave them',
-    proof: (p: { seed: number; hash: string }) => `seed ${p.seed} · hash ${p.hash}`,
+    proof: (p: { seed: number; traceHash: string }) => `seed ${p.seed} · hash ${p.traceHash}`,
     failed: 'The answers could not be worked out on this device.',
     back: 'CAP: what to remember',
     theorem: [

@@ -88,7 +88,7 @@ export const hiLatn: CardMessages = {
     title: 'Interview ke liye',
     means: 'Baarah sawaal, har jawab 30 second ka',
     yourself: 'Pehle khud boliye',
-    left: (p) => `Boliye. Seconds baaki: ${p.seconds}`,
+    left: (p) => `Boliye. Seconds baaki: ${p.secondsLeft}`,
     ours: 'Hamara jawab',
     show: 'Chalakar dikhaiye',
     inSystems: 'System mein dekhiye:',
@@ -158,7 +158,7 @@ export const hiLatn: CardMessages = {
     replicas:
       'Database kai machines par chalta hai. Har machine par ek replica hai: data ki ek copy.',
     begin: 'Kya database teenon ki guarantee de sakta hai?',
-    minutes: (p) => `${p.n} min`,
+    minutes: (p) => `${p.minutes} min`,
     how: 'Har sawaal screen par numbered options ke saath aata hai. Haath uthwaiye, aur chahein toh jeetne wale option ka number dabaiye. Nateeja dikhane aur aage badhne ke liye clicker kaafi hai.',
     before:
       'HTTPS ya localhost par page class se pehle ek baar khol lijiye, phir woh bina network ke chalega; plain HTTP par aisa nahi hota. Apni sheet print kijiye; woh projector par kabhi nahi aati.',
@@ -253,7 +253,7 @@ export const hiLatn: CardMessages = {
     notes: 'Teacher ki sheet',
     working: 'Jawab nikaale ja rahe hain …',
     answers: 'Jawab, jaise runs mein aaye',
-    proof: (p) => `seed ${p.seed} · hash ${p.hash}`,
+    proof: (p) => `seed ${p.seed} · hash ${p.traceHash}`,
     failed: 'Is device par jawab nikal nahi paye.',
     back: 'CAP: yaad rakhne ki baatein',
     theorem: [

@@ -1,15 +1,15 @@
 export const en = {
   unknownReason: 'unknown reason',
   usage: {
-    noCommand: (p: { name: string; known: string }) =>
-      `No command "${p.name}"; there are ${p.known}.`,
-    oneScenario: (p: { given: string }) => `One scenario at a time: ${p.given}.`,
-    whatToSimulate: (p: { usage: string }) => `What to simulate? ${p.usage}`,
+    noCommand: (p: { command: string; validNames: string }) =>
+      `No command "${p.command}"; there are ${p.validNames}.`,
+    oneScenario: (p: { givenArgument: string }) => `One scenario at a time: ${p.givenArgument}.`,
+    whatToSimulate: (p: { usageText: string }) => `What to simulate? ${p.usageText}`,
     incidentOfOneRun: '--incident reports on one run: leave out --runs and --readings.',
-    needs: (p: { option: string; other: string }) => `${p.option} needs ${p.other}.`,
-    notBoth: (p: { option: string; other: string }) =>
-      `${p.option} does not go with ${p.other}: leave one out.`,
-    whatToTest: (p: { usage: string }) => `What to test? ${p.usage}`,
+    needs: (p: { option: string; otherOption: string }) => `${p.option} needs ${p.otherOption}.`,
+    notBoth: (p: { option: string; otherOption: string }) =>
+      `${p.option} does not go with ${p.otherOption}: leave one out.`,
+    whatToTest: (p: { usageText: string }) => `What to test? ${p.usageText}`,
     recordsOneRun: '--history and --trace record one run: leave out --runs.',
     printsOnly: (p: { option: string }) => `--print-scenario runs nothing: leave out ${p.option}.`,
     printsSystem:
@@ -19,23 +19,23 @@ export const en = {
     unknownOption: (p: { option: string }) => `Unknown option "${p.option}".`,
     wantsValue: (p: { option: string }) => `${p.option} needs a value.`,
     wantsNoValue: (p: { option: string }) => `${p.option} takes no value.`,
-    oneOf: (p: { option: string; allowed: string; given: string }) =>
-      `${p.option} is one of ${p.allowed}, not "${p.given}".`,
-    whole: (p: { option: string; min: string; max: string; given: string }) =>
-      `${p.option} is a whole number from ${p.min} to ${p.max}, not "${p.given}".`,
-    until: (p: { given: string }) =>
-      `--until is a time such as 60s or 500ms, at most 86400s, not "${p.given}".`,
-    setting: (p: { given: string }) => `--set is path=value, not "${p.given}".`,
-    rows: (p: { known: string; given: string }) =>
-      `--only names rows of ${p.known}, not "${p.given}".`,
+    oneOf: (p: { option: string; allowedValues: string; givenArgument: string }) =>
+      `${p.option} is one of ${p.allowedValues}, not "${p.givenArgument}".`,
+    whole: (p: { option: string; min: string; max: string; givenArgument: string }) =>
+      `${p.option} is a whole number from ${p.min} to ${p.max}, not "${p.givenArgument}".`,
+    until: (p: { givenArgument: string }) =>
+      `--until is a time such as 60s or 500ms, at most 86400s, not "${p.givenArgument}".`,
+    setting: (p: { givenArgument: string }) => `--set is path=value, not "${p.givenArgument}".`,
+    rows: (p: { validNames: string; givenArgument: string }) =>
+      `--only names rows of ${p.validNames}, not "${p.givenArgument}".`,
     cannotWrite: (p: { option: string; path: string; reason: string }) =>
       `${p.option} cannot write ${p.path} (${p.reason}).`,
     cannotRead: (p: { path: string; reason: string }) => `${p.path} cannot be read (${p.reason}).`,
-    whatToCheck: (p: { usage: string }) => `What to check? ${p.usage}`,
-    oneFile: (p: { given: string }) => `One file at a time: ${p.given}.`,
+    whatToCheck: (p: { usageText: string }) => `What to check? ${p.usageText}`,
+    oneFile: (p: { givenArgument: string }) => `One file at a time: ${p.givenArgument}.`,
     noFile: (p: { path: string }) => `There is no file "${p.path}".`,
-    nothingCalled: (p: { what: string }) =>
-      `No scenario, file or link "${p.what}"; --list shows the built-in scenarios.`,
+    nothingCalled: (p: { givenArgument: string }) =>
+      `No scenario, file or link "${p.givenArgument}"; --list shows the built-in scenarios.`,
   },
   commands: {
     serve: 'Serves the page on this computer, and prints its address.',
@@ -63,43 +63,55 @@ export const en = {
       `Cannot serve at "${p.host}" (${p.reason}). --host takes an address of this computer.`,
     noPage: (p: { folder: string }) => `The page is missing from ${p.folder}. Install it again.`,
     notOpened: 'No browser could be opened. Open the address yourself.',
-    stray: (p: { given: string }) => `Unexpected "${p.given}"; --help shows how to call it.`,
+    stray: (p: { givenArgument: string }) =>
+      `Unexpected "${p.givenArgument}"; --help shows how to call it.`,
   },
   /** Warnings about input that is valid but probably unintended. */
   warnings: {
     line: (p: { text: string }) => `Warning: ${p.text}`,
-    more: (p: { n: string }) => `${p.n} more such ${p.n === '1' ? 'field' : 'fields'}.`,
+    more: (p: { fieldCount: string }) =>
+      `${p.fieldCount} more such ${p.fieldCount === '1' ? 'field' : 'fields'}.`,
     notSwitchable: (p: { mode: string }) =>
       `--mode ${p.mode} changes nothing: no service is "switchable".`,
-    ownLevels: (p: { mode: string; fields: string }) =>
-      `--mode ${p.mode} leaves what the services set themselves: ${p.fields}. Only --set changes it.`,
+    ownLevels: (p: { mode: string; overriddenFields: string }) =>
+      `--mode ${p.mode} leaves what the services set themselves: ${p.overriddenFields}. Only --set changes it.`,
     seedNotPrinted: (p: { seed: string }) =>
       `A scenario file holds no seed. Run it with --seed ${p.seed}.`,
-    leftOut: (p: { n: string; end: string; last: string }) =>
-      `Left out: ${p.n} ${p.n === '1' ? 'intervention' : 'interventions'} after ${p.end} s. --until ${p.last}s plays all.`,
+    leftOut: (p: {
+      interventionCount: string;
+      runEndSeconds: string;
+      lastInterventionSeconds: string;
+    }) =>
+      `Left out: ${p.interventionCount} ${p.interventionCount === '1' ? 'intervention' : 'interventions'} after ${p.runEndSeconds} s. --until ${p.lastInterventionSeconds}s plays all.`,
   },
-  list: (p: { seconds: string; places: string; clients: string }) =>
-    `${p.seconds} s, ${p.places} places, ${p.clients} clients`,
+  list: (p: { simulatedSeconds: string; placeCount: string; clientCount: string }) =>
+    `${p.simulatedSeconds} s, ${p.placeCount} places, ${p.clientCount} clients`,
   check: {
-    notRead: (p: { what: string; count: string; all: string }) =>
-      p.all === '1'
-        ? p.what
-        : `${p.count} of ${p.all} histories cannot be read. The first: ${p.what}`,
+    notRead: (p: { firstProblem: string; unreadableCount: string; historyCount: string }) =>
+      p.historyCount === '1'
+        ? p.firstProblem
+        : `${p.unreadableCount} of ${p.historyCount} histories cannot be read. The first: ${p.firstProblem}`,
   },
   swarm: {
-    result: (p: { runs: string; safety: string; liveness: string; seconds: string }) =>
-      `${p.runs} runs in ${p.seconds} s: ${p.safety} violated safety, ${p.liveness} violated liveness (did not recover)`,
-    first: (p: { seed: string; promise: string; text: string }) =>
-      `Seed ${p.seed} breaks ${p.promise}: ${p.text}`,
+    result: (p: {
+      runCount: string;
+      safetyViolationCount: string;
+      livenessViolationCount: string;
+      wallSeconds: string;
+    }) =>
+      `${p.runCount} runs in ${p.wallSeconds} s: ${p.safetyViolationCount} violated safety, ${p.livenessViolationCount} violated liveness (did not recover)`,
+    first: (p: { seed: string; invariantName: string; violationText: string }) =>
+      `Seed ${p.seed} breaks ${p.invariantName}: ${p.violationText}`,
     serialAlone: (p: { option: string }) => `--serial draws its own runs: leave out ${p.option}.`,
     otherProtocol: (p: { bug: string; protocol: string }) =>
       `${p.bug} is a bug of ${p.protocol}: leave out --protocol.`,
-    found: (p: { seed: number; n: number }) => `found at seed ${p.seed}, in ${p.n} runs`,
-    never: (p: { n: number }) => `not found in ${p.n} runs`,
-    without: (p: { n: number; broken: number }) =>
-      p.broken === 0
-        ? `without it ${p.n} runs keep every guarantee`
-        : `without it ${p.broken} of ${p.n} runs break a guarantee`,
+    found: (p: { seed: number; runCount: number }) =>
+      `found at seed ${p.seed}, in ${p.runCount} runs`,
+    never: (p: { runCount: number }) => `not found in ${p.runCount} runs`,
+    without: (p: { runCount: number; violatingRunCount: number }) =>
+      p.violatingRunCount === 0
+        ? `without it ${p.runCount} runs keep every guarantee`
+        : `without it ${p.violatingRunCount} of ${p.runCount} runs break a guarantee`,
     noLink: 'This run is too large for a link.',
   },
   systems: {
@@ -108,50 +120,57 @@ export const en = {
       'Give only one of --starter, --demos and --print. --starter takes no name, and neither it nor --demos takes --json.',
     holds: 'ok ',
     fails: 'NOT',
-    range: (p: { least: string; most: string }) => `${p.least} to ${p.most}`,
+    range: (p: { min: string; max: string }) => `${p.min} to ${p.max}`,
     onAverage: (p: { range: string }) => `on average ${p.range}`,
     claimed: (p: { range: string }) => `claimed ${p.range}`,
-    measured: (p: { mean: string; least: string; most: string; within: string; runs: string }) =>
-      `measured ${p.mean} (${p.least} to ${p.most}), ${p.within} of ${p.runs} runs within`,
+    measured: (p: {
+      mean: string;
+      min: string;
+      max: string;
+      runsWithinClaim: string;
+      runCount: string;
+    }) =>
+      `measured ${p.mean} (${p.min} to ${p.max}), ${p.runsWithinClaim} of ${p.runCount} runs within`,
   },
   /** A run's findings beyond its headline numbers. Amounts are passed already formatted. */
   findings: {
-    more: (p: { n: string }) => `${p.n} more`,
+    more: (p: { moreCount: string }) => `${p.moreCount} more`,
     reasons: 'reasons',
     money: 'money',
     conserved: 'conserved',
-    made: (p: { sum: string }) => `NOT conserved: ${p.sum} came from nowhere`,
-    gone: (p: { sum: string }) => `NOT conserved: ${p.sum} is gone`,
-    onAccounts: (p: { atFirst: string; now: string }) =>
-      `${p.atFirst} on accounts at first, ${p.now} now`,
-    onTheWay: (p: { sum: string }) => `${p.sum} on its way`,
-    paidOut: (p: { sum: string }) => `${p.sum} paid to shops`,
+    made: (p: { moneyAmount: string }) => `NOT conserved: ${p.moneyAmount} came from nowhere`,
+    gone: (p: { moneyAmount: string }) => `NOT conserved: ${p.moneyAmount} is gone`,
+    onAccounts: (p: { initialTotal: string; currentTotal: string }) =>
+      `${p.initialTotal} on accounts at first, ${p.currentTotal} now`,
+    onTheWay: (p: { moneyAmount: string }) => `${p.moneyAmount} on its way`,
+    paidOut: (p: { moneyAmount: string }) => `${p.moneyAmount} paid to shops`,
     saga: 'saga',
     noIsolation: 'a saga has no isolation',
-    spentCredit: (p: { account: string; sum: string; balance: string }) =>
-      `${p.account} spent ${p.sum} of a credit that was then cancelled, and has ${p.balance}`,
+    spentCredit: (p: { account: string; moneyAmount: string; balance: string }) =>
+      `${p.account} spent ${p.moneyAmount} of a credit that was then cancelled, and has ${p.balance}`,
     invariants: 'invariants',
     noBreach: 'no breach',
-    breached: (p: { name: string; by: string; promised: boolean }) =>
-      `${p.name} breached (${p.by}), ${p.promised ? 'though guaranteed' : 'not guaranteed'}`,
+    breached: (p: { invariantName: string; breachSize: string; isGuaranteed: boolean }) =>
+      `${p.invariantName} breached (${p.breachSize}), ${p.isGuaranteed ? 'though guaranteed' : 'not guaranteed'}`,
     leader: 'leader',
     splitBrain: 'split brain',
-    primaries: (p: { time: string }) => `more than one primary for ${p.time}`,
-    leaderIs: (p: { changes: string; ms: string }) =>
-      `changes ${p.changes}; ${p.ms} ms without one`,
+    primaries: (p: { splitBrainDuration: string }) =>
+      `more than one primary for ${p.splitBrainDuration}`,
+    leaderIs: (p: { leaderChangeCount: string; leaderlessMs: string }) =>
+      `changes ${p.leaderChangeCount}; ${p.leaderlessMs} ms without one`,
     differs: 'still differs',
     differences: {
       retries: 'a retried write takes effect once here; the original applies it again',
     },
-    skipped: (p: { n: string; requests: string }) =>
-      `Skipped ${p.n} ${p.n === '1' ? 'request' : 'requests'}, since a client waits for one answer at a time: ${p.requests}. Send them later, or from other clients.`,
-    request: (p: { client: string; request: string; key: string; at: string }) =>
-      `${p.client}'s ${p.request} of ${p.key} at ${p.at} s`,
+    skipped: (p: { requestCount: string; requestList: string }) =>
+      `Skipped ${p.requestCount} ${p.requestCount === '1' ? 'request' : 'requests'}, since a client waits for one answer at a time: ${p.requestList}. Send them later, or from other clients.`,
+    request: (p: { client: string; request: string; key: string; sentAtSeconds: string }) =>
+      `${p.client}'s ${p.request} of ${p.key} at ${p.sentAtSeconds} s`,
     full: (p: { keys: string }) => `Size limit reached: ${p.keys}.`,
-    fullKey: (p: { key: string; limit: string; failed: string }) =>
-      `${p.key} holds at most ${p.limit} entries, and ${p.failed} more failed`,
-    inRuns: (p: { runs: string; seed: string; text: string }) =>
-      `In ${p.runs} of the runs, first with seed ${p.seed}: ${p.text}`,
+    fullKey: (p: { key: string; maxEntries: string; failedCount: string }) =>
+      `${p.key} holds at most ${p.maxEntries} entries, and ${p.failedCount} more failed`,
+    inRuns: (p: { runCount: string; seed: string; findingText: string }) =>
+      `In ${p.runCount} of the runs, first with seed ${p.seed}: ${p.findingText}`,
     shareIgnored: (p: { path: string }) =>
       `${p.path}: "share" bounds nothing unless "join" is "merge".`,
   },
@@ -161,20 +180,23 @@ export const en = {
       `${p.scenario}, ${p.mode}, seed ${p.seed}`,
     defaults: 'defaults',
     asShipped: 'as etcd, Cassandra and Dynamo ship them',
-    asShippedExcept: (p: { own: string }) =>
-      `as etcd, Cassandra and Dynamo ship them, but its own ${p.own}`,
+    asShippedExcept: (p: { overriddenSettings: string }) =>
+      `as etcd, Cassandra and Dynamo ship them, but its own ${p.overriddenSettings}`,
     time: 'time',
-    timeIs: (p: { seconds: string; wall: string }) => `${p.seconds} s simulated in ${p.wall} ms`,
+    timeIs: (p: { simulatedSeconds: string; wallMs: string }) =>
+      `${p.simulatedSeconds} s simulated in ${p.wallMs} ms`,
     events: 'events',
-    eventsAre: (p: { count: string; hash: string }) => `${p.count}, trace ${p.hash}`,
+    eventsAre: (p: { eventCount: string; traceHash: string }) =>
+      `${p.eventCount}, trace ${p.traceHash}`,
     operations: 'operations',
     operationsAre: (p: {
-      all: string;
+      totalCount: string;
       ok: string;
       declined: string;
-      failed: string;
+      failedCount: string;
       unknown: string;
-    }) => `${p.all}: ok ${p.ok}, declined ${p.declined}, failed ${p.failed}, unknown ${p.unknown}`,
+    }) =>
+      `${p.totalCount}: ok ${p.ok}, declined ${p.declined}, failed ${p.failedCount}, unknown ${p.unknown}`,
     answered: 'availability',
     nothingAsked: 'no requests',
     story: 'consistency',
@@ -182,19 +204,22 @@ export const en = {
       none: 'no operations to check',
       noRegisters: 'not checked for linearizability: no operation was on a register',
       ok: 'linearizable (as if there were one copy)',
-      okInPart: (p: { n: string }) => `linearizable on the registers only (operations: ${p.n})`,
+      okInPart: (p: { operationCount: string }) =>
+        `linearizable on the registers only (operations: ${p.operationCount})`,
       violated: (p: { anomalies: string; causes: string }) =>
         `not linearizable: ${p.anomalies} (caused by ${p.causes})`,
       lostWrite: 'a write is lost, and no answer has shown it yet',
     },
     unchecked: 'not checked',
-    uncheckedAre: (p: { n: string; keys: string }) =>
-      `${p.n} ${p.n === '1' ? 'operation' : 'operations'} on CRDTs or payments, which are not registers (${p.keys})`,
+    uncheckedAre: (p: { operationCount: string; keys: string }) =>
+      `${p.operationCount} ${p.operationCount === '1' ? 'operation' : 'operations'} on CRDTs or payments, which are not registers (${p.keys})`,
     outcomes: 'outcomes',
     latestFault: 'latest fault',
     agree: 'convergence',
-    agreeAfter: (p: { millis: string }) => `replicas converged ${p.millis} ms after the repair`,
-    agreeSince: (p: { seconds: string }) => `replicas agree on all writes up to ${p.seconds} s`,
+    agreeAfter: (p: { convergenceMs: string }) =>
+      `replicas converged ${p.convergenceMs} ms after the repair`,
+    agreeSince: (p: { agreedUntilSeconds: string }) =>
+      `replicas agree on all writes up to ${p.agreedUntilSeconds} s`,
     agreeNot: 'replicas still differ at the end, though the network was whole',
     agreeNotYet: 'undecided: the run ended during a fault, or too soon after one',
     read: 'read latency',

@@ -3,13 +3,13 @@ import type { CliMessages } from './en.ts';
 export const hiLatn: CliMessages = {
   unknownReason: 'wajah pata nahi',
   usage: {
-    noCommand: (p) => `"${p.name}" naam ka koi command nahi hai; yeh hain: ${p.known}.`,
-    oneScenario: (p) => `Ek baar mein ek hi scenario: ${p.given}.`,
-    whatToSimulate: (p) => `Kya simulate karna hai? ${p.usage}`,
+    noCommand: (p) => `"${p.command}" naam ka koi command nahi hai; yeh hain: ${p.validNames}.`,
+    oneScenario: (p) => `Ek baar mein ek hi scenario: ${p.givenArgument}.`,
+    whatToSimulate: (p) => `Kya simulate karna hai? ${p.usageText}`,
     incidentOfOneRun: '--incident ek hi run ki report deta hai: --runs aur --readings hata dijiye.',
-    needs: (p) => `${p.option} ke saath ${p.other} bhi dijiye.`,
-    notBoth: (p) => `${p.option} aur ${p.other} saath nahi chalte: ek hata dijiye.`,
-    whatToTest: (p) => `Kya test karna hai? ${p.usage}`,
+    needs: (p) => `${p.option} ke saath ${p.otherOption} bhi dijiye.`,
+    notBoth: (p) => `${p.option} aur ${p.otherOption} saath nahi chalte: ek hata dijiye.`,
+    whatToTest: (p) => `Kya test karna hai? ${p.usageText}`,
     recordsOneRun: '--history aur --trace ek hi run record karte hain: --runs hata dijiye.',
     printsOnly: (p) => `--print-scenario se kuch chalta nahi hai: ${p.option} hata dijiye.`,
     printsSystem:
@@ -19,20 +19,21 @@ export const hiLatn: CliMessages = {
     unknownOption: (p) => `"${p.option}" naam ka koi option nahi hai.`,
     wantsValue: (p) => `${p.option} ke saath value bhi dijiye.`,
     wantsNoValue: (p) => `${p.option} koi value nahi leta.`,
-    oneOf: (p) => `${p.option} inmein se ek hota hai: ${p.allowed}; "${p.given}" nahi.`,
+    oneOf: (p) =>
+      `${p.option} inmein se ek hota hai: ${p.allowedValues}; "${p.givenArgument}" nahi.`,
     whole: (p) =>
-      `${p.option}: ${p.min} se ${p.max} tak ka whole number hota hai, "${p.given}" nahi.`,
+      `${p.option}: ${p.min} se ${p.max} tak ka whole number hota hai, "${p.givenArgument}" nahi.`,
     until: (p) =>
-      `--until ek time hai, jaise 60s ya 500ms, zyada se zyada 86400s; "${p.given}" nahi.`,
-    setting: (p) => `--set ka roop path=value hai, "${p.given}" nahi.`,
-    rows: (p) => `--only mein rows ke naam aate hain: ${p.known}; "${p.given}" nahi.`,
+      `--until ek time hai, jaise 60s ya 500ms, zyada se zyada 86400s; "${p.givenArgument}" nahi.`,
+    setting: (p) => `--set ka roop path=value hai, "${p.givenArgument}" nahi.`,
+    rows: (p) => `--only mein rows ke naam aate hain: ${p.validNames}; "${p.givenArgument}" nahi.`,
     cannotWrite: (p) => `${p.option} ${p.path} mein likh nahi paya (${p.reason}).`,
     cannotRead: (p) => `${p.path} padha nahi ja saka (${p.reason}).`,
-    whatToCheck: (p) => `Kya check karna hai? ${p.usage}`,
-    oneFile: (p) => `Ek baar mein ek hi file: ${p.given}.`,
+    whatToCheck: (p) => `Kya check karna hai? ${p.usageText}`,
+    oneFile: (p) => `Ek baar mein ek hi file: ${p.givenArgument}.`,
     noFile: (p) => `"${p.path}" naam ki koi file nahi hai.`,
     nothingCalled: (p) =>
-      `"${p.what}" naam ka na scenario hai, na file, na link; --list se built-in scenarios dekhiye.`,
+      `"${p.givenArgument}" naam ka na scenario hai, na file, na link; --list se built-in scenarios dekhiye.`,
   },
   commands: {
     serve: 'Page ko isi computer par chalata hai, aur uska address batata hai.',
@@ -62,40 +63,40 @@ export const hiLatn: CliMessages = {
       `"${p.host}" par page nahi chal paya (${p.reason}). --host mein isi computer ka address dijiye.`,
     noPage: (p) => `${p.folder} mein page nahi mila. Dobara install kijiye.`,
     notOpened: 'Browser nahi khul paya. Address khud khol lijiye.',
-    stray: (p) => `"${p.given}" samajh nahi aaya; chalane ka tareeka --help mein hai.`,
+    stray: (p) => `"${p.givenArgument}" samajh nahi aaya; chalane ka tareeka --help mein hai.`,
   },
   warnings: {
     line: (p) => `Dhyan dijiye: ${p.text}`,
-    more: (p) => `Aise aur fields: ${p.n}.`,
+    more: (p) => `Aise aur fields: ${p.fieldCount}.`,
     notSwitchable: (p) =>
       `--mode ${p.mode} se kuch nahi badalta: koi service "switchable" nahi hai.`,
     ownLevels: (p) =>
-      `--mode ${p.mode} services ki apni values nahi badalta: ${p.fields}. Inko sirf --set badalta hai.`,
+      `--mode ${p.mode} services ki apni values nahi badalta: ${p.overriddenFields}. Inko sirf --set badalta hai.`,
     seedNotPrinted: (p) =>
       `Scenario file mein seed nahi hota. Isko --seed ${p.seed} ke saath chalaiye.`,
     leftOut: (p) =>
-      `${p.end} s ke baad ke interventions nahi chale: ${p.n}. --until ${p.last}s se sab chalenge.`,
+      `${p.runEndSeconds} s ke baad ke interventions nahi chale: ${p.interventionCount}. --until ${p.lastInterventionSeconds}s se sab chalenge.`,
   },
   list: (p) =>
-    `${p.seconds} s, ${p.places} jagah, ${p.clients} ${p.clients === '1' ? 'client' : 'clients'}`,
+    `${p.simulatedSeconds} s, ${p.placeCount} jagah, ${p.clientCount} ${p.clientCount === '1' ? 'client' : 'clients'}`,
   check: {
     notRead: (p) =>
-      p.all === '1'
-        ? p.what
-        : `Jo histories padhi nahi ja saki: ${p.all} mein se ${p.count}. Pehli: ${p.what}`,
+      p.historyCount === '1'
+        ? p.firstProblem
+        : `Jo histories padhi nahi ja saki: ${p.historyCount} mein se ${p.unreadableCount}. Pehli: ${p.firstProblem}`,
   },
   swarm: {
     result: (p) =>
-      `${p.seconds} s mein ${p.runs} baar chalaya: ${p.safety} baar safety tooti, ${p.liveness} baar liveness tooti (system sambhal nahi paya)`,
-    first: (p) => `Seed ${p.seed} mein ${p.promise} tootta hai: ${p.text}`,
+      `${p.wallSeconds} s mein ${p.runCount} baar chalaya: ${p.safetyViolationCount} baar safety tooti, ${p.livenessViolationCount} baar liveness tooti (system sambhal nahi paya)`,
+    first: (p) => `Seed ${p.seed} mein ${p.invariantName} tootta hai: ${p.violationText}`,
     serialAlone: (p) => `--serial apne runs khud banata hai: ${p.option} hata dijiye.`,
     otherProtocol: (p) => `${p.bug} ${p.protocol} ka bug hai: --protocol hata dijiye.`,
-    found: (p) => `seed ${p.seed} par mila, ${p.n} baar chalane par`,
-    never: (p) => `${p.n} baar chalaya, nahi mila`,
+    found: (p) => `seed ${p.seed} par mila, ${p.runCount} baar chalane par`,
+    never: (p) => `${p.runCount} baar chalaya, nahi mila`,
     without: (p) =>
-      p.broken === 0
-        ? `iske bina ${p.n} baar chalaya, koi guarantee nahi tooti`
-        : `iske bina ${p.n} mein se ${p.broken} baar koi guarantee tooti`,
+      p.violatingRunCount === 0
+        ? `iske bina ${p.runCount} baar chalaya, koi guarantee nahi tooti`
+        : `iske bina ${p.runCount} mein se ${p.violatingRunCount} baar koi guarantee tooti`,
     noLink: 'Yeh run link ke liye bahut bada hai.',
   },
   systems: {
@@ -104,46 +105,46 @@ export const hiLatn: CliMessages = {
       '--starter, --demos aur --print mein se ek hi dijiye. --starter ke saath naam nahi chalta, aur --starter ya --demos ke saath --json nahi.',
     holds: 'ok  ',
     fails: 'NAHI',
-    range: (p) => `${p.least} se ${p.most}`,
+    range: (p) => `${p.min} se ${p.max}`,
     onAverage: (p) => `average ${p.range}`,
     claimed: (p) => `daava ${p.range}`,
     measured: (p) =>
-      `naapa ${p.mean} (${p.least} se ${p.most}), ${p.runs} mein se ${p.within} baar range mein`,
+      `naapa ${p.mean} (${p.min} se ${p.max}), ${p.runCount} mein se ${p.runsWithinClaim} baar range mein`,
   },
   findings: {
-    more: (p) => `${p.n} aur`,
+    more: (p) => `${p.moreCount} aur`,
     reasons: 'wajah',
     money: 'paisa',
     conserved: 'hisaab sahi',
-    made: (p) => `hisaab GALAT: ${p.sum} hawa se ban gaye`,
-    gone: (p) => `hisaab GALAT: ${p.sum} gayab hain`,
-    onAccounts: (p) => `accounts mein pehle ${p.atFirst}, ab ${p.now}`,
-    onTheWay: (p) => `${p.sum} raaste mein`,
-    paidOut: (p) => `${p.sum} dukaanon ko gaye`,
+    made: (p) => `hisaab GALAT: ${p.moneyAmount} hawa se ban gaye`,
+    gone: (p) => `hisaab GALAT: ${p.moneyAmount} gayab hain`,
+    onAccounts: (p) => `accounts mein pehle ${p.initialTotal}, ab ${p.currentTotal}`,
+    onTheWay: (p) => `${p.moneyAmount} raaste mein`,
+    paidOut: (p) => `${p.moneyAmount} dukaanon ko gaye`,
     saga: 'saga',
     noIsolation: 'saga mein isolation nahi hota',
     spentCredit: (p) =>
-      `${p.account} ne ${p.sum} us credit se kharch kiye jo baad mein cancel hua; ab balance ${p.balance}`,
+      `${p.account} ne ${p.moneyAmount} us credit se kharch kiye jo baad mein cancel hua; ab balance ${p.balance}`,
     invariants: 'invariants',
     noBreach: 'koi nahi toota',
     breached: (p) =>
-      `${p.name} toota (${p.by}), ${p.promised ? 'jabki guarantee thi' : 'guarantee nahi thi'}`,
+      `${p.invariantName} toota (${p.breachSize}), ${p.isGuaranteed ? 'jabki guarantee thi' : 'guarantee nahi thi'}`,
     leader: 'leader',
     splitBrain: 'split brain',
-    primaries: (p) => `${p.time} tak ek se zyada primary rahe`,
-    leaderIs: (p) => `${p.changes} baar badla; ${p.ms} ms koi leader nahi tha`,
+    primaries: (p) => `${p.splitBrainDuration} tak ek se zyada primary rahe`,
+    leaderIs: (p) => `${p.leaderChangeCount} baar badla; ${p.leaderlessMs} ms koi leader nahi tha`,
     differs: 'ab bhi alag',
     differences: {
       retries:
         'retry kiya gaya write yahan ek hi baar apply hota hai; asli system mein dobara apply hota hai',
     },
     skipped: (p) =>
-      `Client ek time par ek hi jawab ka wait karta hai, isliye ${p.n} request nahi gayi: ${p.requests}. Inhein baad mein bhejiye, ya doosre clients se.`,
-    request: (p) => `${p.at} s par ${p.client} ka ${p.request} (${p.key})`,
+      `Client ek time par ek hi jawab ka wait karta hai, isliye ${p.requestCount} request nahi gayi: ${p.requestList}. Inhein baad mein bhejiye, ya doosre clients se.`,
+    request: (p) => `${p.sentAtSeconds} s par ${p.client} ka ${p.request} (${p.key})`,
     full: (p) => `Size limit aa gayi: ${p.keys}.`,
     fullKey: (p) =>
-      `${p.key} mein ${p.limit} entries tak hi aati hain, ${p.failed} aur writes fail hue`,
-    inRuns: (p) => `Aisa ${p.runs} baar hua, pehli baar seed ${p.seed} par: ${p.text}`,
+      `${p.key} mein ${p.maxEntries} entries tak hi aati hain, ${p.failedCount} aur writes fail hue`,
+    inRuns: (p) => `Aisa ${p.runCount} baar hua, pehli baar seed ${p.seed} par: ${p.findingText}`,
     shareIgnored: (p) => `${p.path}: "join" jab tak "merge" na ho, "share" se koi rok nahi lagti.`,
   },
   report: {
@@ -152,14 +153,14 @@ export const hiLatn: CliMessages = {
     defaults: 'defaults',
     asShipped: 'etcd, Cassandra aur Dynamo ke asli defaults',
     asShippedExcept: (p) =>
-      `etcd, Cassandra aur Dynamo ke asli defaults; scenario ki apni values: ${p.own}`,
+      `etcd, Cassandra aur Dynamo ke asli defaults; scenario ki apni values: ${p.overriddenSettings}`,
     time: 'time',
-    timeIs: (p) => `${p.seconds} s ka simulation ${p.wall} ms mein`,
+    timeIs: (p) => `${p.simulatedSeconds} s ka simulation ${p.wallMs} ms mein`,
     events: 'events',
-    eventsAre: (p) => `${p.count}, trace ${p.hash}`,
+    eventsAre: (p) => `${p.eventCount}, trace ${p.traceHash}`,
     operations: 'operations',
     operationsAre: (p) =>
-      `${p.all}: ok ${p.ok}, declined ${p.declined}, failed ${p.failed}, unknown ${p.unknown}`,
+      `${p.totalCount}: ok ${p.ok}, declined ${p.declined}, failed ${p.failedCount}, unknown ${p.unknown}`,
     answered: 'availability',
     nothingAsked: 'koi request nahi aayi',
     story: 'consistency',
@@ -167,18 +168,18 @@ export const hiLatn: CliMessages = {
       none: 'jaanchne ke liye koi operation nahi hua',
       noRegisters: 'linearizability ki jaanch nahi hui: koi operation register par nahi tha',
       ok: 'linearizable (jaise ek hi copy ho)',
-      okInPart: (p) => `sirf registers par linearizable (operations: ${p.n})`,
+      okInPart: (p) => `sirf registers par linearizable (operations: ${p.operationCount})`,
       violated: (p) => `linearizable nahi: ${p.anomalies} (wajah: ${p.causes})`,
       lostWrite: 'ek write kho gaya hai, par abhi kisi jawab mein dikha nahi',
     },
     unchecked: 'jaanch nahi hui',
     uncheckedAre: (p) =>
-      `CRDT ya payments par ${p.n} ${p.n === '1' ? 'operation' : 'operations'}; yeh keys register nahi hain (${p.keys})`,
+      `CRDT ya payments par ${p.operationCount} ${p.operationCount === '1' ? 'operation' : 'operations'}; yeh keys register nahi hain (${p.keys})`,
     outcomes: 'nateeje',
     latestFault: 'pichhla fault',
     agree: 'convergence',
-    agreeAfter: (p) => `repair ke ${p.millis} ms baad replicas converge hue`,
-    agreeSince: (p) => `${p.seconds} s tak ke sab writes par replicas mel khaate hain`,
+    agreeAfter: (p) => `repair ke ${p.convergenceMs} ms baad replicas converge hue`,
+    agreeSince: (p) => `${p.agreedUntilSeconds} s tak ke sab writes par replicas mel khaate hain`,
     agreeNot: 'network theek tha, phir bhi replicas aakhir tak alag rahe',
     agreeNotYet: 'faisla nahi hua: run kisi fault ke dauraan, ya uske turant baad khatam ho gaya',
     read: 'read latency',

@@ -24,25 +24,27 @@ function differOf({
   return those.length === 0 ? 'So far all are alike.' : `Only ${list(those, 'and')} differ.`;
 }
 
-const written = (nouns: ValueNounsEn) => ({
+const compareMessages = (nouns: ValueNounsEn) => ({
   title: 'Side by side',
   means: (p: ComparedDifferences) =>
     `Cut or ${nouns.promptVerb.toLowerCase()} once: it happens in each. ${differOf(p)}`,
   close: 'Back to one',
   add: 'One more system',
-  system: (p: { n: number; total: number }) => `System ${p.n} of ${p.total}`,
-  mode: (p: { n: number }) => `Mode of system ${p.n}`,
-  remove: (p: { n: number; mode: string; numbers: string }) =>
-    `Remove system ${p.n}: ${p.mode}, ${p.numbers}`,
+  system: (p: { systemNumber: number; systemCount: number }) =>
+    `System ${p.systemNumber} of ${p.systemCount}`,
+  mode: (p: { systemNumber: number }) => `Mode of system ${p.systemNumber}`,
+  remove: (p: { systemNumber: number; mode: string; settingsSummary: string }) =>
+    `Remove system ${p.systemNumber}: ${p.mode}, ${p.settingsSummary}`,
   /** Labels a side-by-side run that uses the default settings of real databases. */
   asShipped: 'as shipped',
   numbers: 'Settings',
-  numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
+  numbersOf: (p: { systemNumber: number; settingsSummary: string }) =>
+    `Settings, system ${p.systemNumber}: ${p.settingsSummary}`,
   ownInterventions: 'as it went',
   otherInterventions: 'other interventions',
   /** Shown when a client cannot send because it is waiting for a reply. `systems` lists the runs affected. */
-  busy: (p: { who: string; systems: readonly string[] }) =>
-    `One ${nouns === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
+  busy: (p: { clientName: string; waitingSystems: readonly string[] }) =>
+    `One ${nouns === money ? 'payment' : 'request'} at a time: ${p.clientName} still waits in system ${list(p.waitingSystems, 'and')}.`,
   /** Row labels, shared with the dashboard. */
   rows,
   /** Labels that mark which of the side-by-side runs did best. */
@@ -66,6 +68,6 @@ const written = (nouns: ValueNounsEn) => ({
   broke: 'This system broke the engine and cannot be shown. Choose another mode.',
 });
 
-export type CompareMessages = ReturnType<typeof written>;
-export const about = (name: ValueKind): CompareMessages => written(valueNouns[name]);
-export const en = about('rupees');
+export type CompareMessages = ReturnType<typeof compareMessages>;
+export const forValueKind = (name: ValueKind): CompareMessages => compareMessages(valueNouns[name]);
+export const en = forValueKind('rupees');

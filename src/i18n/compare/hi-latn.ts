@@ -11,22 +11,22 @@ function differOf({ systems, interventions, seeds }: ComparedDifferences): strin
   return those.length === 0 ? 'Abhi sab ek jaise hain.' : `Farq sirf yeh hai: ${those.join(', ')}.`;
 }
 
-const written = (nouns: ValueNounsHi): CompareMessages => ({
+const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   title: 'Saath-saath',
   means: (p) =>
     `Ek baar cable kaatiye ya ${nouns.actionNoun} kijiye: sab mein wahi hota hai. ${differOf(p)}`,
   close: 'Ek hi dikhaiye',
   add: 'Ek aur system',
-  system: (p) => `System ${p.n}, kul ${p.total}`,
-  mode: (p) => `System ${p.n} ka mode`,
-  remove: (p) => `System ${p.n} hataiye: ${p.mode}, ${p.numbers}`,
+  system: (p) => `System ${p.systemNumber}, kul ${p.systemCount}`,
+  mode: (p) => `System ${p.systemNumber} ka mode`,
+  remove: (p) => `System ${p.systemNumber} hataiye: ${p.mode}, ${p.settingsSummary}`,
   asShipped: 'asli numbers',
   numbers: 'Settings',
-  numbersOf: (p) => `Settings, system ${p.n}: ${p.numbers}`,
+  numbersOf: (p) => `Settings, system ${p.systemNumber}: ${p.settingsSummary}`,
   ownInterventions: 'jaisa hua',
   otherInterventions: 'alag interventions',
   busy: (p) =>
-    `Ek baar mein ek ${nouns.changeSingular}: system ${list(p.systems, 'aur')} mein ${p.who} ko abhi jawab nahi mila.`,
+    `Ek baar mein ek ${nouns.changeSingular}: system ${list(p.waitingSystems, 'aur')} mein ${p.clientName} ko abhi jawab nahi mila.`,
   rows,
   headline: {
     available: (p) =>
@@ -46,5 +46,5 @@ const written = (nouns: ValueNounsHi): CompareMessages => ({
   broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',
 });
 
-export const about = (name: ValueKind): CompareMessages => written(valueNouns[name]);
-export const hiLatn = about('rupees');
+export const forValueKind = (name: ValueKind): CompareMessages => compareMessages(valueNouns[name]);
+export const hiLatn = forValueKind('rupees');

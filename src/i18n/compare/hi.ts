@@ -11,21 +11,21 @@ function differOf({ systems, interventions, seeds }: ComparedDifferences): strin
   return those.length === 0 ? 'अभी सब एक जैसे हैं।' : `फ़र्क़ सिर्फ़ यह है: ${those.join(', ')}।`;
 }
 
-const written = (nouns: ValueNounsHi): CompareMessages => ({
+const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   title: 'साथ-साथ',
   means: (p) => `एक बार केबल काटिए या ${nouns.actionNoun} कीजिए: सब में वही होता है। ${differOf(p)}`,
   close: 'एक ही दिखाइए',
   add: 'एक और सिस्टम',
-  system: (p) => `सिस्टम ${p.n}, कुल ${p.total}`,
-  mode: (p) => `सिस्टम ${p.n} का mode`,
-  remove: (p) => `सिस्टम ${p.n} हटाइए: ${p.mode}, ${p.numbers}`,
+  system: (p) => `सिस्टम ${p.systemNumber}, कुल ${p.systemCount}`,
+  mode: (p) => `सिस्टम ${p.systemNumber} का mode`,
+  remove: (p) => `सिस्टम ${p.systemNumber} हटाइए: ${p.mode}, ${p.settingsSummary}`,
   asShipped: 'असली नंबर',
   numbers: 'सेटिंग',
-  numbersOf: (p) => `सेटिंग, सिस्टम ${p.n}: ${p.numbers}`,
+  numbersOf: (p) => `सेटिंग, सिस्टम ${p.systemNumber}: ${p.settingsSummary}`,
   ownInterventions: 'जैसा हुआ',
   otherInterventions: 'अलग interventions',
   busy: (p) =>
-    `एक बार में एक ${nouns.changeSingular}: सिस्टम ${list(p.systems, 'और')} में ${p.who} को अभी जवाब नहीं मिला।`,
+    `एक बार में एक ${nouns.changeSingular}: सिस्टम ${list(p.waitingSystems, 'और')} में ${p.clientName} को अभी जवाब नहीं मिला।`,
   rows,
   headline: {
     available: (p) =>
@@ -45,5 +45,5 @@ const written = (nouns: ValueNounsHi): CompareMessages => ({
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',
 });
 
-export const about = (name: ValueKind): CompareMessages => written(valueNouns[name]);
-export const hi = about('rupees');
+export const forValueKind = (name: ValueKind): CompareMessages => compareMessages(valueNouns[name]);
+export const hi = forValueKind('rupees');

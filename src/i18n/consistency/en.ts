@@ -1,15 +1,15 @@
 import { count, exactMoment } from '../format.ts';
 import { INVARIANT_TERMS, SHORT_TERMS, MODEL_TERMS, UNDER_CUT_TERMS } from './terms.ts';
 
-interface Counts {
+interface HistoryVerdictCounts {
   readonly ok: number;
   readonly violated: number;
   readonly unknown: number;
   readonly broken: number;
 }
 
-interface Breach {
-  readonly of: string;
+interface InvariantBreachParams {
+  readonly subject: string;
   readonly found: number;
   readonly expected: number;
 }
@@ -25,7 +25,7 @@ export const en = {
     'JSON lines, EDN as Jepsen writes it, or the log of a Jepsen run. It never leaves this device.',
   another: 'Another file',
 
-  reading: (p: { name: string }) => `Reading ${p.name}`,
+  reading: (p: { fileName: string }) => `Reading ${p.fileName}`,
   explaining: 'Looking for an order that explains every answer',
   stop: 'Stop',
   stopped: 'Stopped by you. What is here was judged before that.',
@@ -34,7 +34,7 @@ export const en = {
     broke: 'The checker itself failed, so this says nothing about the file. Try it once more.',
   },
 
-  headline: ({ ok, violated, unknown, broken }: Counts): string => {
+  headline: ({ ok, violated, unknown, broken }: HistoryVerdictCounts): string => {
     const of = count(ok + violated + unknown + broken);
     if (violated > 0) {
       return `${count(violated)} of ${of} histories ${are(violated, 'has a violation', 'have violations')}.`;
@@ -45,16 +45,18 @@ export const en = {
     return `All ${of} histories hold.`;
   },
   groups: {
-    violated: (p: { n: number }) => `No order explains them: ${count(p.n)}`,
-    broken: (p: { n: number }) => `Cannot be read: ${count(p.n)}`,
-    unknown: (p: { n: number }) => `Not decided: ${count(p.n)}`,
-    ok: (p: { n: number }) => `One order explains every answer: ${count(p.n)}`,
+    violated: (p: { historyCount: number }) => `No order explains them: ${count(p.historyCount)}`,
+    broken: (p: { historyCount: number }) => `Cannot be read: ${count(p.historyCount)}`,
+    unknown: (p: { historyCount: number }) => `Not decided: ${count(p.historyCount)}`,
+    ok: (p: { historyCount: number }) =>
+      `One order explains every answer: ${count(p.historyCount)}`,
   },
-  operations: (p: { model: string; n: number }) =>
-    `${p.model}, ${count(p.n)} ${are(p.n, 'operation', 'operations')}`,
+  operations: (p: { model: string; operationCount: number }) =>
+    `${p.model}, ${count(p.operationCount)} ${are(p.operationCount, 'operation', 'operations')}`,
   transactions: 'transactions',
-  showMore: (p: { n: number; total: number }) => `Show ${count(p.n)} more of ${count(p.total)}`,
-  firstOnly: (p: { n: number }) => `Only the first ${count(p.n)} are listed.`,
+  showMore: (p: { moreCount: number; hiddenCount: number }) =>
+    `Show ${count(p.moreCount)} more of ${count(p.hiddenCount)}`,
+  firstOnly: (p: { listedCount: number }) => `Only the first ${count(p.listedCount)} are listed.`,
   all: 'All histories',
 
   /** Shown when the transactions have a valid order only if real time is ignored. */
@@ -72,9 +74,10 @@ export const en = {
     unknown: 'Not decided, which is no yes.',
     ok: 'It satisfies every consistency model that we can check.',
   },
-  about: (p: { id: string; what: string }) => `${p.id}: ${p.what}.`,
+  about: (p: { historyId: string; historySummary: string }) =>
+    `${p.historyId}: ${p.historySummary}.`,
   /** Says that from event `at` onwards, no order of the operations can explain the history. */
-  since: (p: { at: string }) => `No order is left since ${p.at}.`,
+  since: (p: { violationPosition: string }) => `No order is left since ${p.violationPosition}.`,
   undecided: {
     initial:
       'It holds only if a value that is written later was also the initial one. Give the initial value below: null if there was none.',
@@ -124,8 +127,8 @@ export const en = {
   },
 
   run: 'The run you have open',
-  runMeans: (p: { at: number }) =>
-    `What its clients asked and were told up to ${exactMoment(p.at)}, checked like any other file.`,
+  runMeans: (p: { checkedUntil: number }) =>
+    `What its clients asked and were told up to ${exactMoment(p.checkedUntil)}, checked like any other file.`,
   checkRun: 'Check it here',
   notWritten: 'The file could not be written. Try it once more.',
 
@@ -138,8 +141,8 @@ export const en = {
       'These consistency models are about values that are read and written, not about this history.',
     untested: 'No answer has put a model to the test yet.',
     allHold: 'Every model held so far.',
-    broken: (p: { n: number; total: number }) =>
-      `${count(p.n)} of ${count(p.total)} models ${are(p.n, 'is', 'are')} violated.`,
+    broken: (p: { violatedModelCount: number; modelCount: number }) =>
+      `${count(p.violatedModelCount)} of ${count(p.modelCount)} models ${are(p.violatedModelCount, 'is', 'are')} violated.`,
     noneBroken: 'No model is violated so far.',
     counts: (p: { reads: number; concurrent: number; pending: number }) =>
       [
@@ -149,7 +152,7 @@ export const en = {
           : `${count(p.concurrent)} ${are(p.concurrent, 'pair', 'pairs')} of operations overlapped.`,
         ...(p.pending === 0 ? [] : [`${count(p.pending)} pending.`]),
       ].join(' '),
-    upTo: (p: { at: number }) => `Up to ${exactMoment(p.at)}.`,
+    upTo: (p: { checkedUntil: number }) => `Up to ${exactMoment(p.checkedUntil)}.`,
     cut: 'network partition',
     underCut: {
       unavailable: 'in a network partition, no system keeps these and answers every client',
@@ -160,8 +163,8 @@ export const en = {
     terms: MODEL_TERMS,
     shortTerms: SHORT_TERMS,
     standings: {
-      held: (p: { n: number }) =>
-        `Held so far: ${p.n === 1 ? 'the one answer fits' : `all ${count(p.n)} answers fit`}`,
+      held: (p: { answerCount: number }) =>
+        `Held so far: ${p.answerCount === 1 ? 'the one answer fits' : `all ${count(p.answerCount)} answers fit`}`,
       agreed: 'Held so far: all replicas converged',
       broken: 'Violated',
       vacuous: 'Nothing has put it to the test yet, so this says nothing',
@@ -241,7 +244,8 @@ export const en = {
 
   rules: {
     title: 'Invariants: what the business needs, whatever the model',
-    held: (p: { n: number }) => `Held so far: checked ${count(p.n)} ${are(p.n, 'time', 'times')}`,
+    held: (p: { checkCount: number }) =>
+      `Held so far: checked ${count(p.checkCount)} ${are(p.checkCount, 'time', 'times')}`,
     terms: INVARIANT_TERMS,
     names: {
       doubleBooking: {
@@ -280,22 +284,24 @@ export const en = {
     },
     /** Messages for violated invariants. The parameter `of` names the account, wallet or element. */
     breaches: {
-      'double-booking': (p: Breach) =>
-        `Violated: two writes to “${p.of}” started from the same version, and both were confirmed`,
-      overselling: (p: Breach) =>
-        `Violated: ${count(p.found)} went out of “${p.of}”, where there never was more than ${count(p.expected)}`,
-      negative: (p: Breach) => `Violated: “${p.of}” stood at ${count(p.found)}`,
-      total: (p: Breach) =>
+      'double-booking': (p: InvariantBreachParams) =>
+        `Violated: two writes to “${p.subject}” started from the same version, and both were confirmed`,
+      overselling: (p: InvariantBreachParams) =>
+        `Violated: ${count(p.found)} went out of “${p.subject}”, where there never was more than ${count(p.expected)}`,
+      negative: (p: InvariantBreachParams) => `Violated: “${p.subject}” stood at ${count(p.found)}`,
+      total: (p: InvariantBreachParams) =>
         `Violated: all accounts together held ${count(p.found)}, not ${count(p.expected)}`,
-      missing: (p: Breach) => `Violated: the account “${p.of}” was missing`,
-      lost: (p: Breach) => `Violated: “${p.of}” was there, and then never again`,
-      duplicate: (p: Breach) => `Violated: “${p.of}” was there twice`,
-      counter: (p: Breach) =>
+      missing: (p: InvariantBreachParams) => `Violated: the account “${p.subject}” was missing`,
+      lost: (p: InvariantBreachParams) =>
+        `Violated: “${p.subject}” was there, and then never again`,
+      duplicate: (p: InvariantBreachParams) => `Violated: “${p.subject}” was there twice`,
+      counter: (p: InvariantBreachParams) =>
         `Violated: the answer was ${count(p.found)}; the nearest possible was ${count(p.expected)}`,
-      unexpected: (p: Breach) => `Violated: “${p.of}” came out, and nobody had put it in`,
-      duplicated: (p: Breach) =>
-        `Violated: “${p.of}” came out ${count(p.found)} times, and went in ${count(p.expected)}`,
-      twice: (p: Breach) => `Violated: “${p.of}” was given twice`,
+      unexpected: (p: InvariantBreachParams) =>
+        `Violated: “${p.subject}” came out, and nobody had put it in`,
+      duplicated: (p: InvariantBreachParams) =>
+        `Violated: “${p.subject}” came out ${count(p.found)} times, and went in ${count(p.expected)}`,
+      twice: (p: InvariantBreachParams) => `Violated: “${p.subject}” was given twice`,
     },
   },
 };

@@ -11,7 +11,7 @@ export const hiLatn: JudgeMessages = {
     'JSON lines, Jepsen wala EDN, ya Jepsen run ki log file. File is device se bahar nahi jaati.',
   another: 'Doosri file',
 
-  reading: (p) => `${p.name} padhi ja rahi hai`,
+  reading: (p) => `${p.fileName} padhi ja rahi hai`,
   explaining: 'Aise order ki talaash, jismein har jawab sahi baithe',
   stop: 'Rokiye',
   stopped: 'Aapne roka. Yahan wahi hai jo usse pehle jaancha gaya.',
@@ -29,15 +29,15 @@ export const hiLatn: JudgeMessages = {
     return `Sahi histories: ${of} mein se ${of}.`;
   },
   groups: {
-    violated: (p) => `Jinke jawab kisi order mein nahi baithte: ${count(p.n)}`,
-    broken: (p) => `Jo padhi nahi ja saki: ${count(p.n)}`,
-    unknown: (p) => `Faisla nahi hua: ${count(p.n)}`,
-    ok: (p) => `Jinke sab jawab ek order mein sahi baithte hain: ${count(p.n)}`,
+    violated: (p) => `Jinke jawab kisi order mein nahi baithte: ${count(p.historyCount)}`,
+    broken: (p) => `Jo padhi nahi ja saki: ${count(p.historyCount)}`,
+    unknown: (p) => `Faisla nahi hua: ${count(p.historyCount)}`,
+    ok: (p) => `Jinke sab jawab ek order mein sahi baithte hain: ${count(p.historyCount)}`,
   },
-  operations: (p) => `${p.model}, ${plural(p.n, 'operation')}`,
+  operations: (p) => `${p.model}, ${plural(p.operationCount, 'operation')}`,
   transactions: 'transactions',
-  showMore: (p) => `${count(p.total)} mein se ${count(p.n)} aur dikhaiye`,
-  firstOnly: (p) => `List mein sirf pehli ${count(p.n)} hain.`,
+  showMore: (p) => `${count(p.hiddenCount)} mein se ${count(p.moreCount)} aur dikhaiye`,
+  firstOnly: (p) => `List mein sirf pehli ${count(p.listedCount)} hain.`,
   all: 'Saari histories',
 
   againstClock:
@@ -54,8 +54,8 @@ export const hiLatn: JudgeMessages = {
     unknown: 'Faisla nahi hua. Isko haan mat samajhiye.',
     ok: 'Jitne consistency models hum jaanch sakte hain, yeh un sab par khari utarti hai.',
   },
-  about: (p) => `${p.id}: ${p.what}.`,
-  since: (p) => `${p.at} ke baad koi order nahi bachta.`,
+  about: (p) => `${p.historyId}: ${p.historySummary}.`,
+  since: (p) => `${p.violationPosition} ke baad koi order nahi bachta.`,
   undecided: {
     initial:
       'History tabhi sahi hai jab baad mein likhi gayi value shuru se maujood thi. Neeche initial value dijiye: koi nahi thi toh null.',
@@ -109,7 +109,7 @@ export const hiLatn: JudgeMessages = {
 
   run: 'Jo run abhi khula hai',
   runMeans: (p) =>
-    `Uske clients ne ${exactMoment(p.at)} tak kya poocha aur kya jawab mila: kisi bhi file ki tarah jaanchiye.`,
+    `Uske clients ne ${exactMoment(p.checkedUntil)} tak kya poocha aur kya jawab mila: kisi bhi file ki tarah jaanchiye.`,
   checkRun: 'Yahin jaanchiye',
   notWritten: 'File likhi nahi ja saki. Phir se kijiye.',
 
@@ -122,7 +122,8 @@ export const hiLatn: JudgeMessages = {
       'Yeh consistency models read aur write hone wali values ke liye hain, is history ke liye nahi.',
     untested: 'Ab tak kisi jawab se kisi model ki parakh nahi hui.',
     allHold: 'Ab tak har model nibha hai.',
-    broken: (p) => `${count(p.total)} mein se ${plural(p.n, 'model')} ka violation hua.`,
+    broken: (p) =>
+      `${count(p.modelCount)} mein se ${plural(p.violatedModelCount, 'model')} ka violation hua.`,
     noneBroken: 'Ab tak kisi model ka violation nahi hua.',
     counts: (p) =>
       [
@@ -132,7 +133,7 @@ export const hiLatn: JudgeMessages = {
           : `Operations ki ${plural(p.concurrent, 'jodi', 'jodiyan')} saath-saath chali.`,
         ...(p.pending === 0 ? [] : [`${count(p.pending)} pending.`]),
       ].join(' '),
-    upTo: (p) => `${exactMoment(p.at)} tak.`,
+    upTo: (p) => `${exactMoment(p.checkedUntil)} tak.`,
     cut: 'network partition',
     underCut: {
       unavailable:
@@ -145,9 +146,9 @@ export const hiLatn: JudgeMessages = {
     shortTerms: SHORT_TERMS,
     standings: {
       held: (p) =>
-        p.n === 1
+        p.answerCount === 1
           ? 'Ab tak nibha: ek hi jawab tha, woh sahi'
-          : `Ab tak nibha: saare ${count(p.n)} jawab sahi`,
+          : `Ab tak nibha: saare ${count(p.answerCount)} jawab sahi`,
       agreed: 'Ab tak nibha: saare replicas converge ho gaye',
       broken: 'Violation hua',
       vacuous: 'Ab tak isko kisi ne nahi parkha, isliye isse kuch pata nahi chalta',
@@ -233,7 +234,7 @@ export const hiLatn: JudgeMessages = {
 
   rules: {
     title: 'Invariants: business ko kya chahiye, model koi bhi ho',
-    held: (p) => `Ab tak nibha: ${count(p.n)} baar parkha`,
+    held: (p) => `Ab tak nibha: ${count(p.checkCount)} baar parkha`,
     terms: INVARIANT_TERMS,
     names: {
       doubleBooking: {
@@ -272,21 +273,21 @@ export const hiLatn: JudgeMessages = {
     },
     breaches: {
       'double-booking': (p) =>
-        `Violation: “${p.of}” ke do writes ek hi version se shuru hue, aur dono confirm hue`,
+        `Violation: “${p.subject}” ke do writes ek hi version se shuru hue, aur dono confirm hue`,
       overselling: (p) =>
-        `Violation: “${p.of}” se ${count(p.found)} nikle, jabki wahan kabhi ${count(p.expected)} se zyada tha hi nahi`,
-      negative: (p) => `Violation: “${p.of}” mein ${count(p.found)} tha`,
+        `Violation: “${p.subject}” se ${count(p.found)} nikle, jabki wahan kabhi ${count(p.expected)} se zyada tha hi nahi`,
+      negative: (p) => `Violation: “${p.subject}” mein ${count(p.found)} tha`,
       total: (p) =>
         `Violation: saare khaaton mein milakar ${count(p.found)} tha, ${count(p.expected)} nahi`,
-      missing: (p) => `Violation: khaata “${p.of}” gayab tha`,
-      lost: (p) => `Violation: “${p.of}” tha, phir kabhi nahi dikha`,
-      duplicate: (p) => `Violation: “${p.of}” do baar tha`,
+      missing: (p) => `Violation: khaata “${p.subject}” gayab tha`,
+      lost: (p) => `Violation: “${p.subject}” tha, phir kabhi nahi dikha`,
+      duplicate: (p) => `Violation: “${p.subject}” do baar tha`,
       counter: (p) =>
         `Violation: jawab ${count(p.found)} tha; sabse paas ka sahi jawab ${count(p.expected)} hota`,
-      unexpected: (p) => `Violation: “${p.of}” nikla, jabki kisi ne daala nahi tha`,
+      unexpected: (p) => `Violation: “${p.subject}” nikla, jabki kisi ne daala nahi tha`,
       duplicated: (p) =>
-        `Violation: “${p.of}” ${count(p.found)} baar nikla, daala ${count(p.expected)} baar tha`,
-      twice: (p) => `Violation: “${p.of}” do baar diya gaya`,
+        `Violation: “${p.subject}” ${count(p.found)} baar nikla, daala ${count(p.expected)} baar tha`,
+      twice: (p) => `Violation: “${p.subject}” do baar diya gaya`,
     },
   },
 };

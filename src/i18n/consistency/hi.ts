@@ -10,7 +10,7 @@ export const hi: JudgeMessages = {
   formats: 'JSON lines, Jepsen वाला EDN, या Jepsen रन का log। फ़ाइल इस डिवाइस से बाहर नहीं जाती।',
   another: 'दूसरी फ़ाइल',
 
-  reading: (p) => `${p.name} पढ़ी जा रही है`,
+  reading: (p) => `${p.fileName} पढ़ी जा रही है`,
   explaining: 'ऐसे क्रम की तलाश, जिसमें हर जवाब सही बैठे',
   stop: 'रोकिए',
   stopped: 'आपने रोका। यहाँ वही है जो उससे पहले जाँचा गया।',
@@ -27,15 +27,15 @@ export const hi: JudgeMessages = {
     return `सही हिस्ट्री: ${of} में से ${of}।`;
   },
   groups: {
-    violated: (p) => `जिनके जवाब किसी क्रम में नहीं बैठते: ${count(p.n)}`,
-    broken: (p) => `जो पढ़ी नहीं जा सकीं: ${count(p.n)}`,
-    unknown: (p) => `फ़ैसला नहीं हुआ: ${count(p.n)}`,
-    ok: (p) => `जिनके सब जवाब एक क्रम में सही बैठते हैं: ${count(p.n)}`,
+    violated: (p) => `जिनके जवाब किसी क्रम में नहीं बैठते: ${count(p.historyCount)}`,
+    broken: (p) => `जो पढ़ी नहीं जा सकीं: ${count(p.historyCount)}`,
+    unknown: (p) => `फ़ैसला नहीं हुआ: ${count(p.historyCount)}`,
+    ok: (p) => `जिनके सब जवाब एक क्रम में सही बैठते हैं: ${count(p.historyCount)}`,
   },
-  operations: (p) => `${p.model}, ${count(p.n)} ऑपरेशन`,
+  operations: (p) => `${p.model}, ${count(p.operationCount)} ऑपरेशन`,
   transactions: 'ट्रांज़ैक्शन',
-  showMore: (p) => `${count(p.total)} में से ${count(p.n)} और दिखाइए`,
-  firstOnly: (p) => `लिस्ट में सिर्फ़ पहली ${count(p.n)} हैं।`,
+  showMore: (p) => `${count(p.hiddenCount)} में से ${count(p.moreCount)} और दिखाइए`,
+  firstOnly: (p) => `लिस्ट में सिर्फ़ पहली ${count(p.listedCount)} हैं।`,
   all: 'सारी हिस्ट्री',
 
   againstClock:
@@ -55,8 +55,8 @@ export const hi: JudgeMessages = {
     unknown: 'फ़ैसला नहीं हुआ। इसे हाँ मत समझिए।',
     ok: 'जितने consistency model हम जाँच सकते हैं, यह उन सब पर खरी उतरती है।',
   },
-  about: (p) => `${p.id}: ${p.what}।`,
-  since: (p) => `${p.at} के बाद कोई क्रम नहीं बचता।`,
+  about: (p) => `${p.historyId}: ${p.historySummary}।`,
+  since: (p) => `${p.violationPosition} के बाद कोई क्रम नहीं बचता।`,
   undecided: {
     initial:
       'हिस्ट्री तभी सही है जब बाद में लिखी गई वैल्यू शुरू से मौजूद थी। नीचे शुरुआती वैल्यू दीजिए: कोई नहीं थी तो null।',
@@ -106,7 +106,7 @@ export const hi: JudgeMessages = {
 
   run: 'जो रन अभी खुला है',
   runMeans: (p) =>
-    `उसके क्लाइंट ने ${exactMoment(p.at)} तक क्या पूछा और क्या जवाब मिला: किसी भी फ़ाइल की तरह जाँचिए।`,
+    `उसके क्लाइंट ने ${exactMoment(p.checkedUntil)} तक क्या पूछा और क्या जवाब मिला: किसी भी फ़ाइल की तरह जाँचिए।`,
   checkRun: 'यहीं जाँचिए',
   notWritten: 'फ़ाइल लिखी नहीं जा सकी। फिर से कीजिए।',
 
@@ -118,7 +118,8 @@ export const hi: JudgeMessages = {
     otherObjects: 'ये consistency model read और write होने वाली वैल्यू के लिए हैं, इस हिस्ट्री के लिए नहीं।',
     untested: 'अब तक किसी जवाब से किसी model की परख नहीं हुई।',
     allHold: 'अब तक हर model निभा है।',
-    broken: (p) => `${count(p.total)} में से ${count(p.n)} model का violation हुआ।`,
+    broken: (p) =>
+      `${count(p.modelCount)} में से ${count(p.violatedModelCount)} model का violation हुआ।`,
     noneBroken: 'अब तक किसी model का violation नहीं हुआ।',
     counts: (p) =>
       [
@@ -128,7 +129,7 @@ export const hi: JudgeMessages = {
           : `ऑपरेशन ${count(p.concurrent)} बार साथ-साथ चले।`,
         ...(p.pending === 0 ? [] : [`${count(p.pending)} पेंडिंग।`]),
       ].join(' '),
-    upTo: (p) => `${exactMoment(p.at)} तक।`,
+    upTo: (p) => `${exactMoment(p.checkedUntil)} तक।`,
     cut: 'network partition',
     underCut: {
       unavailable: 'network partition में कोई सिस्टम इन्हें निभाते हुए हर क्लाइंट को जवाब नहीं दे सकता',
@@ -140,7 +141,9 @@ export const hi: JudgeMessages = {
     shortTerms: SHORT_TERMS,
     standings: {
       held: (p) =>
-        p.n === 1 ? 'अब तक निभा: एक ही जवाब था, वह सही' : `अब तक निभा: सारे ${count(p.n)} जवाब सही`,
+        p.answerCount === 1
+          ? 'अब तक निभा: एक ही जवाब था, वह सही'
+          : `अब तक निभा: सारे ${count(p.answerCount)} जवाब सही`,
       agreed: 'अब तक निभा: सारे replica converge हो गए',
       broken: 'Violation हुआ',
       vacuous: 'अब तक इसे किसी ने नहीं परखा, इसलिए इससे कुछ पता नहीं चलता',
@@ -220,7 +223,7 @@ export const hi: JudgeMessages = {
 
   rules: {
     title: 'Invariants: बिज़नेस को क्या चाहिए, model कोई भी हो',
-    held: (p) => `अब तक निभा: ${count(p.n)} बार परखा`,
+    held: (p) => `अब तक निभा: ${count(p.checkCount)} बार परखा`,
     terms: INVARIANT_TERMS,
     names: {
       doubleBooking: {
@@ -258,20 +261,20 @@ export const hi: JudgeMessages = {
     },
     breaches: {
       'double-booking': (p) =>
-        `Violation: “${p.of}” के दो write एक ही वर्ज़न से शुरू हुए, और दोनों कन्फ़र्म हुए`,
+        `Violation: “${p.subject}” के दो write एक ही वर्ज़न से शुरू हुए, और दोनों कन्फ़र्म हुए`,
       overselling: (p) =>
-        `Violation: “${p.of}” से ${count(p.found)} निकले, जबकि वहाँ कभी ${count(p.expected)} से ज़्यादा थे ही नहीं`,
-      negative: (p) => `Violation: “${p.of}” में ${count(p.found)} थे`,
+        `Violation: “${p.subject}” से ${count(p.found)} निकले, जबकि वहाँ कभी ${count(p.expected)} से ज़्यादा थे ही नहीं`,
+      negative: (p) => `Violation: “${p.subject}” में ${count(p.found)} थे`,
       total: (p) => `Violation: सारे खातों में मिलाकर ${count(p.found)} थे, ${count(p.expected)} नहीं`,
-      missing: (p) => `Violation: खाता “${p.of}” ग़ायब था`,
-      lost: (p) => `Violation: “${p.of}” था, फिर कभी नहीं दिखा`,
-      duplicate: (p) => `Violation: “${p.of}” दो बार था`,
+      missing: (p) => `Violation: खाता “${p.subject}” ग़ायब था`,
+      lost: (p) => `Violation: “${p.subject}” था, फिर कभी नहीं दिखा`,
+      duplicate: (p) => `Violation: “${p.subject}” दो बार था`,
       counter: (p) =>
         `Violation: जवाब ${count(p.found)} था; सबसे पास का सही जवाब ${count(p.expected)} होता`,
-      unexpected: (p) => `Violation: “${p.of}” निकला, जबकि किसी ने डाला नहीं था`,
+      unexpected: (p) => `Violation: “${p.subject}” निकला, जबकि किसी ने डाला नहीं था`,
       duplicated: (p) =>
-        `Violation: “${p.of}” ${count(p.found)} बार निकला, डाला ${count(p.expected)} बार था`,
-      twice: (p) => `Violation: “${p.of}” दो बार दिया गया`,
+        `Violation: “${p.subject}” ${count(p.found)} बार निकला, डाला ${count(p.expected)} बार था`,
+      twice: (p) => `Violation: “${p.subject}” दो बार दिया गया`,
     },
   },
 };

@@ -30,15 +30,17 @@ export const en = {
     read: 'read',
     write: 'write',
     outcomes: { ok: 'ok', declined: 'declined', failed: 'failed', unknown: 'timed out' },
-    before: (p: { amount: number }) => `The wallet had ${rupees(p.amount)}.`,
-    postedAt: (p: { at: number }) => `Paid with the batch at ${moment(p.at)}.`,
+    before: (p: { balanceBefore: number }) => `The wallet had ${rupees(p.balanceBefore)}.`,
+    postedAt: (p: { batchTime: number }) => `Paid with the batch at ${moment(p.batchTime)}.`,
     seek: 'Go to this moment',
     show: (p: { key: string }) => `Show ${p.key} on the map`,
-    /** The button that reveals `n` more items, out of the `of` items still hidden. */
-    more: (p: { n: number; total: number }) =>
-      p.n === p.total ? `Show ${count(p.n)} more` : `Show ${count(p.n)} of ${count(p.total)} more`,
+    /** The button that reveals `moreCount` more items, out of the `of` items still hidden. */
+    more: (p: { moreCount: number; hiddenCount: number }) =>
+      p.moreCount === p.hiddenCount
+        ? `Show ${count(p.moreCount)} more`
+        : `Show ${count(p.moreCount)} of ${count(p.hiddenCount)} more`,
     fewer: 'Show fewer',
-    unlisted: (p: { n: number }) => `${count(p.n)} more, not listed`,
+    unlisted: (p: { moreCount: number }) => `${count(p.moreCount)} more, not listed`,
     sum: 'Sum',
     rate: 'Assumed cost of each, in ₹',
     badRate: 'Type a number of rupees, 0 or more.',

@@ -30,16 +30,16 @@ export const hiLatn: ControlMessages = {
     read: 'read',
     write: 'write',
     outcomes: { ok: 'ok', declined: 'decline hua', failed: 'fail hua', unknown: 'timeout hua' },
-    before: (p) => `Wallet mein ${rupees(p.amount)} tha.`,
-    postedAt: (p) => `${moment(p.at)} wale batch mein pahuncha.`,
+    before: (p) => `Wallet mein ${rupees(p.balanceBefore)} tha.`,
+    postedAt: (p) => `${moment(p.batchTime)} wale batch mein pahuncha.`,
     seek: 'Is pal par jaiye',
     show: (p) => `${p.key} ko map par dekhiye`,
     more: (p) =>
-      p.n === p.total
-        ? `${count(p.n)} aur dekhiye`
-        : `Baaki ${count(p.total)} mein se ${count(p.n)} dekhiye`,
+      p.moreCount === p.hiddenCount
+        ? `${count(p.moreCount)} aur dekhiye`
+        : `Baaki ${count(p.hiddenCount)} mein se ${count(p.moreCount)} dekhiye`,
     fewer: 'Kam dekhiye',
-    unlisted: (p) => `${count(p.n)} aur, jo list mein nahi hain`,
+    unlisted: (p) => `${count(p.moreCount)} aur, jo list mein nahi hain`,
     sum: 'Total',
     rate: 'Har ek ka maana hua kharch, ₹ mein',
     badRate: 'Rupaye number mein likhiye, 0 ya usse zyada.',

@@ -30,14 +30,16 @@ export const hi: ControlMessages = {
     read: 'read',
     write: 'write',
     outcomes: { ok: 'सफल', declined: 'डिक्लाइन हुआ', failed: 'फ़ेल हुआ', unknown: 'timeout हुआ' },
-    before: (p) => `वॉलेट में ${rupees(p.amount)} थे।`,
-    postedAt: (p) => `${moment(p.at)} वाले बैच में पहुँचा।`,
+    before: (p) => `वॉलेट में ${rupees(p.balanceBefore)} थे।`,
+    postedAt: (p) => `${moment(p.batchTime)} वाले बैच में पहुँचा।`,
     seek: 'इस पल पर जाइए',
     show: (p) => `${p.key} को नक़्शे पर देखिए`,
     more: (p) =>
-      p.n === p.total ? `${count(p.n)} और देखिए` : `बाक़ी ${count(p.total)} में से ${count(p.n)} देखिए`,
+      p.moreCount === p.hiddenCount
+        ? `${count(p.moreCount)} और देखिए`
+        : `बाक़ी ${count(p.hiddenCount)} में से ${count(p.moreCount)} देखिए`,
     fewer: 'कम देखिए',
-    unlisted: (p) => `${count(p.n)} और, जो लिस्ट में नहीं हैं`,
+    unlisted: (p) => `${count(p.moreCount)} और, जो लिस्ट में नहीं हैं`,
     sum: 'कुल',
     rate: 'हर एक का माना हुआ ख़र्च, ₹ में',
     badRate: 'रुपये अंकों में लिखिए, 0 या उससे ज़्यादा।',

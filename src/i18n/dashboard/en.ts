@@ -7,9 +7,9 @@ export const en = {
     term: 'Availability',
     gloss: 'requests answered',
     of: (p: { answered: number; closed: number }) => `${count(p.answered)} of ${count(p.closed)}`,
-    firstTry: (p: { share: string }) => `${p.share} at the first try`,
+    firstTry: (p: { answeredPercent: string }) => `${p.answeredPercent} at the first try`,
     notCounted: 'Not counted',
-    places: (p: { n: number }) => `${count(p.n)} places`,
+    places: (p: { placeCount: number }) => `${count(p.placeCount)} places`,
     allDown: 'no working replica was asked',
     grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
     all: 'All clients',
@@ -24,11 +24,12 @@ export const en = {
     mergingGloss: 'data that merges',
     orderedGloss: 'writes in one order',
     unchecked: 'The money is checked instead: does it add up?',
-    explained: (p: { answers: number }) =>
-      p.answers === 1
+    explained: (p: { answerCount: number }) =>
+      p.answerCount === 1
         ? 'The one answer is consistent.'
-        : `One order explains all ${count(p.answers)} answers.`,
-    including: (p: { n: number }) => `including ${count(p.n)} found after the repair`,
+        : `One order explains all ${count(p.answerCount)} answers.`,
+    including: (p: { violationsAfterRepair: number }) =>
+      `including ${count(p.violationsAfterRepair)} found after the repair`,
     outside: 'The run has anomalies outside this window.',
     localReads: 'Local reads may be stale',
     idle: 'Switch traffic on, or use a phone.',

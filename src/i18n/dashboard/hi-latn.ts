@@ -8,9 +8,9 @@ export const hiLatn: DashboardMessages = {
     term: 'Availability',
     gloss: 'kitne jawab mile',
     of: (p) => `${count(p.closed)} mein ${count(p.answered)}`,
-    firstTry: (p) => `${p.share} pehli try mein`,
+    firstTry: (p) => `${p.answeredPercent} pehli try mein`,
     notCounted: 'Ginti se bahar',
-    places: (p) => `${count(p.n)} jagah`,
+    places: (p) => `${count(p.placeCount)} jagah`,
     allDown: 'kisi chalu replica se nahi poocha',
     grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
     all: 'Sab clients',
@@ -26,10 +26,10 @@ export const hiLatn: DashboardMessages = {
     orderedGloss: 'writes ek order mein',
     unchecked: 'Iski jagah paison ka hisaab check hota hai.',
     explained: (p) =>
-      p.answers === 1
+      p.answerCount === 1
         ? 'Ek hi jawab aaya hai, aur woh sahi hai.'
-        : `Saare ${count(p.answers)} jawab ek order mein sahi baithte hain.`,
-    including: (p) => `inmein ${count(p.n)} repair ke baad mili`,
+        : `Saare ${count(p.answerCount)} jawab ek order mein sahi baithte hain.`,
+    including: (p) => `inmein ${count(p.violationsAfterRepair)} repair ke baad mili`,
     outside: 'Is window ke bahar run mein anomalies hain.',
     localReads: 'Local read: stale mumkin',
     idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',

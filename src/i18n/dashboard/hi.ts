@@ -8,9 +8,9 @@ export const hi: DashboardMessages = {
     term: 'Availability',
     gloss: 'कितने जवाब मिले',
     of: (p) => `${count(p.closed)} में ${count(p.answered)}`,
-    firstTry: (p) => `${p.share} पहली कोशिश में`,
+    firstTry: (p) => `${p.answeredPercent} पहली कोशिश में`,
     notCounted: 'गिनती से बाहर',
-    places: (p) => `${count(p.n)} जगह`,
+    places: (p) => `${count(p.placeCount)} जगह`,
     allDown: 'किसी चालू replica से नहीं पूछा',
     grades: { good: 'चालू', partial: 'आंशिक', bad: 'ठप' },
     all: 'सब क्लाइंट',
@@ -26,10 +26,10 @@ export const hi: DashboardMessages = {
     orderedGloss: 'write एक क्रम में',
     unchecked: 'इसकी जगह पैसों का हिसाब जाँचा जाता है।',
     explained: (p) =>
-      p.answers === 1
+      p.answerCount === 1
         ? 'एक ही जवाब आया है, और वह सही है।'
-        : `सारे ${count(p.answers)} जवाब एक क्रम में सही बैठते हैं।`,
-    including: (p) => `इनमें ${count(p.n)} रिपेयर के बाद मिलीं`,
+        : `सारे ${count(p.answerCount)} जवाब एक क्रम में सही बैठते हैं।`,
+    including: (p) => `इनमें ${count(p.violationsAfterRepair)} रिपेयर के बाद मिलीं`,
     outside: 'इस अवधि के बाहर रन में anomalies हैं।',
     localReads: 'Local read: stale संभव',
     idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',

@@ -23,7 +23,7 @@ export interface ValueNounsEn extends ValueNouns {
   /** The value after a change, e.g. "₹200 left" or "now 4 minutes". */
   readonly valueAfter: (n: number) => string;
   /** Names a change by its author, e.g. "Asha’s ₹400" or "the control room’s announcement". */
-  readonly changeByAuthor: (p: { readonly who: string; readonly amount: number }) => string;
+  readonly changeByAuthor: (p: { readonly clientName: string; readonly amount: number }) => string;
   readonly initialValue: (n: number) => string;
 }
 type ChangePhrase = (f: keyof ByChange<unknown>, n: number) => string;
@@ -59,7 +59,7 @@ export const money: ValueNounsEn = {
   usualChange: 'pay',
   promptVerb: 'Pay',
   valueAfter: (n) => `${rupees(n)} left`,
-  changeByAuthor: ({ who, amount }) => `${who}’s ${rupees(amount)}`,
+  changeByAuthor: ({ clientName, amount }) => `${clientName}’s ${rupees(amount)}`,
   initialValue: (n) => `The wallet had ${rupees(n)}.`,
 };
 
@@ -86,7 +86,7 @@ function other(
     usualChange: of.write ? 'write' : of.pay ? 'pay' : 'add',
     promptVerb,
     valueAfter: (n) => `now ${formatAmount(n)}`,
-    changeByAuthor: ({ who }) => `${who}’s ${changeSingular}`,
+    changeByAuthor: ({ clientName }) => `${clientName}’s ${changeSingular}`,
     initialValue: (n) => `It began with ${formatAmount(n)}.`,
   };
 }

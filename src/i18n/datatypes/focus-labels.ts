@@ -3,13 +3,13 @@ import { upperFirst } from './record.ts';
 
 interface FocusLabels {
   readonly label: string;
-  /** Captions that say whether a panel covers only the displayed key (`about`) or the whole system (`systemCaption`). */
+  /** Captions that say whether a panel covers only the displayed key (`keyCaption`) or the whole system (`systemCaption`). */
   readonly keyCaption: (name: string) => string;
   readonly systemCaption: string;
   /** A heading such as "Mode for seats". Shown only if the services run in different modes. */
   readonly modeHeading: (things: string) => string;
-  readonly things: Readonly<Record<string, string>>;
-  readonly names: Readonly<Record<string, string>>;
+  readonly keyNouns: Readonly<Record<string, string>>;
+  readonly keyNames: Readonly<Record<string, string>>;
 }
 
 export const FOCUS_LABELS: Readonly<Record<Language, FocusLabels>> = {
@@ -18,8 +18,8 @@ export const FOCUS_LABELS: Readonly<Record<Language, FocusLabels>> = {
     keyCaption: (name) => `Only about: ${name}`,
     systemCaption: 'All services together.',
     modeHeading: (things) => `Mode for ${things}`,
-    things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
-    names: {
+    keyNouns: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
+    keyNames: {
       expected: 'Next train',
       platform: 'Platform',
       likes: 'Likes',
@@ -37,8 +37,8 @@ export const FOCUS_LABELS: Readonly<Record<Language, FocusLabels>> = {
     keyCaption: (name) => `Sirf iske baare mein: ${name}`,
     systemCaption: 'Sab services milakar.',
     modeHeading: (things) => `${upperFirst(things)} ka mode`,
-    things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
-    names: {
+    keyNouns: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
+    keyNames: {
       expected: 'Agli train',
       platform: 'Platform',
       likes: 'Likes',
@@ -56,8 +56,8 @@ export const FOCUS_LABELS: Readonly<Record<Language, FocusLabels>> = {
     keyCaption: (name) => `सिर्फ़ इसके बारे में: ${name}`,
     systemCaption: 'सब सर्विस मिलाकर।',
     modeHeading: (things) => `${things} का mode`,
-    things: { likes: 'लाइक', seats: 'सीटों', list: 'लिस्ट', page: 'पेज' },
-    names: {
+    keyNouns: { likes: 'लाइक', seats: 'सीटों', list: 'लिस्ट', page: 'पेज' },
+    keyNames: {
       expected: 'अगली ट्रेन',
       platform: 'प्लेटफ़ॉर्म',
       likes: 'लाइक',

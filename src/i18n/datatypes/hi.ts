@@ -13,7 +13,7 @@ export interface ValueNounsHi extends ValueNouns {
   /** Formats an amount in Hindi's oblique case, as needed before का ("of"), e.g. "2 सीटों" ("2 seats"). */
   readonly obliqueAmount: (n: number) => string;
   /** Names a change by its author, e.g. "आशा के ₹400 के पेमेंट" (Asha's ₹400 payment), for use before का, के or को. */
-  readonly changeByAuthor: (p: { readonly who: string; readonly amount: number }) => string;
+  readonly changeByAuthor: (p: { readonly clientName: string; readonly amount: number }) => string;
   /** The value after a change, e.g. "₹200 बचे" or "अब 4 मिनट". */
   readonly valueAfter: (n: number) => string;
   readonly initialValue: (n: number) => string;
@@ -37,7 +37,7 @@ export const money: ValueNounsHi = {
   attemptName: (_, n) => `${rupees(n)} देने की कोशिश`,
   nouns: { pay: 'पेमेंट', add: 'डिपॉज़िट', write: 'बदलाव', check: 'सवाल' },
   obliqueAmount: rupees,
-  changeByAuthor: ({ who, amount }) => `${who} के ${rupees(amount)} के पेमेंट`,
+  changeByAuthor: ({ clientName, amount }) => `${clientName} के ${rupees(amount)} के पेमेंट`,
   valueAfter: (n) => `${rupees(n)} बचे`,
   initialValue: (n) => `वॉलेट में ${rupees(n)} थे।`,
   valueNoun: 'बैलेंस',
@@ -64,7 +64,7 @@ function other(
     attemptName: (f, n) => `${changeName(f, n)} करने की कोशिश`,
     nouns: { pay: changeSingular, add: changeSingular, write: changeSingular, check: 'read' },
     obliqueAmount,
-    changeByAuthor: ({ who }) => `${who} के ${changeSingular}`,
+    changeByAuthor: ({ clientName }) => `${clientName} के ${changeSingular}`,
     valueAfter: (n) => `अब ${formatAmount(n)}`,
     initialValue: (n) => `शुरू में: ${formatAmount(n)}।`,
     valueNoun,

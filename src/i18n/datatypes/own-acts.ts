@@ -1,28 +1,28 @@
 import { count } from '../format.ts';
 import type { Language } from '../../engine/internal.ts';
 
-interface Sheet {
+interface EditFormLabels {
   readonly placeholder: string;
   readonly submitLabel: string;
   readonly emptyText: string;
 }
 
-interface OwnActs {
-  readonly list: Sheet;
-  readonly text: Sheet;
+interface ContentEditLabels {
+  readonly list: EditFormLabels;
+  readonly text: EditFormLabels;
   /** Heading for the value that a client last saw, which may be stale by now. */
   readonly lastSeenHeading: (name: string) => string;
   readonly removeLabel: (item: string) => string;
   /** Messages for concurrent versions of a list that have not been merged yet. */
   readonly versions: {
-    readonly differ: (n: number) => string;
-    readonly empty: string;
-    readonly decide: string;
-    readonly keepAll: string;
+    readonly conflictHeading: (n: number) => string;
+    readonly emptyText: string;
+    readonly resolvePrompt: string;
+    readonly keepAllLabel: string;
   };
 }
 
-export const OWN_ACTS: Readonly<Record<Language, OwnActs>> = {
+export const OWN_ACTS: Readonly<Record<Language, ContentEditLabels>> = {
   en: {
     list: { placeholder: 'What to add', submitLabel: 'Add', emptyText: 'Nothing is on the list.' },
     text: {
@@ -33,10 +33,10 @@ export const OWN_ACTS: Readonly<Record<Language, OwnActs>> = {
     lastSeenHeading: (name) => `What ${name} saw last`,
     removeLabel: (item) => `Take off: ${item}`,
     versions: {
-      differ: (n) => `${count(n)} siblings, lists that differ:`,
-      empty: '(empty)',
-      decide: 'You merge them: take off what should go, or keep it all.',
-      keepAll: 'Keep it all',
+      conflictHeading: (n) => `${count(n)} siblings, lists that differ:`,
+      emptyText: '(empty)',
+      resolvePrompt: 'You merge them: take off what should go, or keep it all.',
+      keepAllLabel: 'Keep it all',
     },
   },
   'hi-Latn': {
@@ -49,10 +49,10 @@ export const OWN_ACTS: Readonly<Record<Language, OwnActs>> = {
     lastSeenHeading: (name) => `${name} ko pichhli baar yeh dikha`,
     removeLabel: (item) => `Hataiye: ${item}`,
     versions: {
-      differ: (n) => `${count(n)} siblings, yaani alag-alag lists:`,
-      empty: '(khaali)',
-      decide: 'Merge aap kijiye: jo nahi chahiye woh hataiye, ya sab rakhiye.',
-      keepAll: 'Sab rakhiye',
+      conflictHeading: (n) => `${count(n)} siblings, yaani alag-alag lists:`,
+      emptyText: '(khaali)',
+      resolvePrompt: 'Merge aap kijiye: jo nahi chahiye woh hataiye, ya sab rakhiye.',
+      keepAllLabel: 'Sab rakhiye',
     },
   },
   hi: {
@@ -61,10 +61,10 @@ export const OWN_ACTS: Readonly<Record<Language, OwnActs>> = {
     lastSeenHeading: (name) => `${name} को पिछली बार यह दिखा`,
     removeLabel: (item) => `हटाइए: ${item}`,
     versions: {
-      differ: (n) => `${count(n)} siblings, यानी अलग-अलग लिस्ट:`,
-      empty: '(ख़ाली)',
-      decide: 'मर्ज आप कीजिए: जो नहीं चाहिए वह हटाइए, या सब रखिए।',
-      keepAll: 'सब रखिए',
+      conflictHeading: (n) => `${count(n)} siblings, यानी अलग-अलग लिस्ट:`,
+      emptyText: '(ख़ाली)',
+      resolvePrompt: 'मर्ज आप कीजिए: जो नहीं चाहिए वह हटाइए, या सब रखिए।',
+      keepAllLabel: 'सब रखिए',
     },
   },
 };

@@ -23,9 +23,11 @@ export const en = {
     between: (p: P<'a' | 'b'>) => `Round trip ${p.a}–${p.b}`,
     paste: 'Paste a table of round trips, or edit below',
     pasteHint: 'From a spreadsheet, web page or JSON',
-    tick: (p: { n: number }) => `The table has ${p.n} places. Tick your data centres.`,
+    tick: (p: { placeCount: number }) =>
+      `The table has ${p.placeCount} places. Tick your data centres.`,
     search: 'Search by city or code',
-    matches: (p: { n: number; ticked: number }) => `${p.n} found · ${p.ticked} ticked in all`,
+    matches: (p: { matchCount: number; tickedCount: number }) =>
+      `${p.matchCount} found · ${p.tickedCount} ticked in all`,
     open: 'Open a file',
     data: 'What the data is',
     kinds: { money: 'Money', stock: 'Stock', merges: 'Data that merges' },
@@ -71,8 +73,8 @@ export const en = {
     label: 'Recommendation',
     measuring: 'Running every level through every failure…',
     stopped: 'Stopped before every cell had a run.',
-    firstLook: (p: { n: number }) => `First look, from ${plural(p.n, 'run')} a cell`,
-    result: (p: { n: number }) => `Recommendation, from ${plural(p.n, 'run')} a cell`,
+    firstLook: (p: { runCount: number }) => `First look, from ${plural(p.runCount, 'run')} a cell`,
+    result: (p: { runCount: number }) => `Recommendation, from ${plural(p.runCount, 'run')} a cell`,
     choose: (p: P<'level'>) => `Choose ${p.level}`,
     none: 'None of these levels fits',
     nearest: (p: P<'levels'>) => `Nearest: ${p.levels}.`,
@@ -86,8 +88,8 @@ export const en = {
     forgone: (p: P<'level' | 'hours' | 'p99'>) =>
       `${p.level} has ${p.hours} and ${p.p99}, but not the guarantee.`,
     changesLabel: 'What would change it',
-    rival: (p: P<'level' | 'failure' | 'hours' | 'assumed'> & { more: boolean }) =>
-      `${p.level} wins if “${p.failure}” lasts ${p.more ? 'over' : 'under'} about ${p.hours} a year (assumed: ${p.assumed}).`,
+    rival: (p: P<'level' | 'failure' | 'hours' | 'assumed'> & { isAbove: boolean }) =>
+      `${p.level} wins if “${p.failure}” lasts ${p.isAbove ? 'over' : 'under'} about ${p.hours} a year (assumed: ${p.assumed}).`,
     ifMerged: (p: P<'level'>) => `Data that merges would allow ${p.level}.`,
     ifNotMerged:
       'Data that does not merge, such as money, would need Raft or SERIAL, and perhaps a longer deadline.',
@@ -117,11 +119,12 @@ export const en = {
       `Assumed for each year – ${p.hours}. Cities or pairs share these equally, but a storm hits all, and the slow replica is the leader or else in the busiest city. Brackets give the noise, without rare misses that no run showed.`,
     calm: (p: P<'level' | 'name' | 'missed' | 'of' | 'hours'>) =>
       `With no failure, ${p.level} missed ${p.missed} of ${p.of} requests in ${p.name}, which counts as ${p.hours} a year on keys this busy.`,
-    guaranteed: (p: { n: number }) => `Guaranteed; no breach in ${plural(p.n, 'run')}`,
-    breaks: (p: P<'lost' | 'doubled'> & { n: number }) =>
-      `Writes lost: ${p.lost}, doubled: ${p.doubled}, in ${plural(p.n, 'run')}`,
-    'not-guaranteed': (p: { n: number }) =>
-      `No conflict in ${plural(p.n, 'run')}, but no guarantee`,
+    guaranteed: (p: { runCount: number }) =>
+      `Guaranteed; no breach in ${plural(p.runCount, 'run')}`,
+    breaks: (p: P<'lost' | 'doubled'> & { runCount: number }) =>
+      `Writes lost: ${p.lost}, doubled: ${p.doubled}, in ${plural(p.runCount, 'run')}`,
+    'not-guaranteed': (p: { runCount: number }) =>
+      `No conflict in ${plural(p.runCount, 'run')}, but no guarantee`,
     'too-slow': (p: P<'name' | 'reads' | 'writes'>) =>
       `Misses the deadline even with no failure: ${p.name} gets ${p.writes} of writes and ${p.reads} of reads`,
     norGuaranteed: 'no guarantee either',
@@ -141,10 +144,10 @@ export const en = {
     p99: 'p99 of a write, or cities down',
     worstCity:
       'Each percentage is the worst city’s alone; the others may keep working. A city that gets under half of its writes, or of its reads, counts as down, and is judged by those alone.',
-    down: (p: { n: number }) => (p.n === 1 ? '1 city down' : `${p.n} down`),
+    down: (p: { cityCount: number }) => (p.cityCount === 1 ? '1 city down' : `${p.cityCount} down`),
     allDown: 'all down',
-    whyLost: (p: { n: number }) =>
-      `Counts are totals of ${plural(p.n, 'run')}, and do not affect a cell’s colour. Writes can be lost even with no failure: two clients read the same value, both writes are confirmed, and last write wins keeps only one.`,
+    whyLost: (p: { runCount: number }) =>
+      `Counts are totals of ${plural(p.runCount, 'run')}, and do not affect a cell’s colour. Writes can be lost even with no failure: two clients read the same value, both writes are confirmed, and last write wins keeps only one.`,
     lostMark: 'confirmed writes lost',
     lost: (p: P<'lost'>) => `${p.lost} lost`,
     key: (p: { hasStale: boolean }) =>
@@ -191,8 +194,8 @@ export const en = {
     unused: (p: P<'level'>) => `${p.level} waits for no other site, so a witness cannot help it.`,
     noLongerFits: 'The level would no longer fit your deadline or traffic.',
     ifLost: 'If a site is then lost:',
-    assumed: (p: P<'trips'> & { n: number }) =>
-      `From ${plural(p.n, 'run')} of each failure. Assumed: round trips of ${p.trips}, and that it and its links fail as often as the others.`,
+    assumed: (p: P<'trips'> & { runCount: number }) =>
+      `From ${plural(p.runCount, 'run')} of each failure. Assumed: round trips of ${p.trips}, and that it and its links fail as often as the others.`,
     residency: 'A witness holds the data, so it counts for data residency.',
   },
   cell: {
@@ -204,9 +207,10 @@ export const en = {
     stale: 'Stale reads',
     lost: 'Lost writes',
     doubled: 'Doubled writes',
-    summary: (p: P<'range' | 'messages' | 'rupees'> & { n: number }) =>
-      `Counts are totals of ${plural(p.n, 'run')}, in which the worst city got ${p.range}. A request takes ${p.messages} messages. An hour of this costs ${p.rupees}.`,
-    noneLost: (p: { n: number }) => `None lost in ${plural(p.n, 'run')} is no guarantee by itself.`,
+    summary: (p: P<'range' | 'messages' | 'rupees'> & { runCount: number }) =>
+      `Counts are totals of ${plural(p.runCount, 'run')}, in which the worst city got ${p.range}. A request takes ${p.messages} messages. An hour of this costs ${p.rupees}.`,
+    noneLost: (p: { runCount: number }) =>
+      `None lost in ${plural(p.runCount, 'run')} is no guarantee by itself.`,
     see: 'See it happen',
   },
   load: {
@@ -232,8 +236,8 @@ export const en = {
     late: 'Late reversals',
     machines: 'Machines',
     total: 'A year',
-    breakEven: (p: P<'hours'> & { more: boolean }) =>
-      `That reverses if cities are cut off for ${p.more ? 'more' : 'less'} than ${p.hours} a year.`,
+    breakEven: (p: P<'hours'> & { isAbove: boolean }) =>
+      `That reverses if cities are cut off for ${p.isAbove ? 'more' : 'less'} than ${p.hours} a year.`,
     weighted: (p: P<'percent'>) =>
       `Each failure counts by its hours, and most hours have none. Conflicts, whether they lose a write or miss a deadline, count for the ${p.percent}% of traffic on busy keys; the hours of step 2 count them in full. Stale reads and writes destroyed with a site have no price here. Amounts have two significant figures.`,
     notAStep: 'The three steps do not go by cost.',
@@ -274,8 +278,8 @@ export const en = {
     roundTrips: 'The last columns are round trips.',
     assumptions: 'Assumptions',
     run: 'A run is up to 25 s, with the failure from 5 to 20 s. Availability and latency count from 8 s, and an unanswered request counts as infinitely late.',
-    traffic: (p: P<'rate' | 'keyRate'> & { keys: number }) =>
-      `A run has ${p.rate} requests a second, half of them writes, on ${plural(p.keys, 'key')} that all cities share: ${p.keyRate} a second for each key. Rupees and ceilings use your own rates.`,
+    traffic: (p: P<'rate' | 'keyRate'> & { keyCount: number }) =>
+      `A run has ${p.rate} requests a second, half of them writes, on ${plural(p.keyCount, 'key')} that all cities share: ${p.keyRate} a second for each key. Rupees and ceilings use your own rates.`,
     failures:
       'Two cities apart have no way round. A slow replica’s link takes 50 ms longer each way. A storm triples delays, loses 5% of packets, and makes links flap.',
     leftOut: 'Not modelled',
@@ -287,8 +291,8 @@ export const en = {
     ],
     repeat: 'To repeat it',
     footer: 'Measured on a simulation. The same command and engine revision give the same numbers.',
-    otherKeyRate: (p: P<'keyRate'> & { more: boolean }) =>
-      `Your keys get ${p.keyRate} each, which a run cannot match, so expect ${p.more ? 'more' : 'fewer'} conflicts than the grid shows.`,
+    otherKeyRate: (p: P<'keyRate'> & { isHigher: boolean }) =>
+      `Your keys get ${p.keyRate} each, which a run cannot match, so expect ${p.isHigher ? 'more' : 'fewer'} conflicts than the grid shows.`,
     provenance: (p: P<'date' | 'revision'>) => `${p.date}, engine revision ${p.revision}`,
   },
   notes: {

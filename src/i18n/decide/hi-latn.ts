@@ -20,9 +20,9 @@ export const hiLatn: DecideMessages = {
     between: (p) => `${p.a}–${p.b} ka round trip`,
     paste: 'Round trips ki table paste kijiye, ya neeche bhariye',
     pasteHint: 'Spreadsheet, web page ya JSON se',
-    tick: (p) => `Table mein ${p.n} jagah hain. Apne data centres tick kijiye.`,
+    tick: (p) => `Table mein ${p.placeCount} jagah hain. Apne data centres tick kijiye.`,
     search: 'Shehar ya code se khojiye',
-    matches: (p) => `${p.n} mile · kul ${p.ticked} chune`,
+    matches: (p) => `${p.matchCount} mile · kul ${p.tickedCount} chune`,
     open: 'File kholiye',
     data: 'Data kis tarah ka hai',
     kinds: { money: 'Paisa', stock: 'Stock', merges: 'Merge hone wala data' },
@@ -67,8 +67,8 @@ export const hiLatn: DecideMessages = {
     label: 'Salaah',
     measuring: 'Har level ko har failure mein chalaya ja raha hai…',
     stopped: 'Sab cells naape jaane se pehle ruk gaya.',
-    firstLook: (p) => `Pehli jhalak: har cell ${p.n} baar chalaya`,
-    result: (p) => `Salaah: har cell ${p.n} baar chalaya`,
+    firstLook: (p) => `Pehli jhalak: har cell ${p.runCount} baar chalaya`,
+    result: (p) => `Salaah: har cell ${p.runCount} baar chalaya`,
     choose: (p) => `${p.level} chuniye`,
     none: 'In mein se koi level fit nahi hota',
     nearest: (p) => `Sabse kareeb: ${p.levels}.`,
@@ -82,7 +82,7 @@ export const hiLatn: DecideMessages = {
     forgone: (p) => `${p.level} mein yeh ${p.hours} aur ${p.p99} hai, par guarantee nahi hai.`,
     changesLabel: 'Salaah kab badlegi',
     rival: (p) =>
-      `Agar “${p.failure}” saal mein lagbhag ${p.hours} se ${p.more ? 'zyada' : 'kam'} rahe, toh ${p.level} behtar hai (maana hua: ${p.assumed}).`,
+      `Agar “${p.failure}” saal mein lagbhag ${p.hours} se ${p.isAbove ? 'zyada' : 'kam'} rahe, toh ${p.level} behtar hai (maana hua: ${p.assumed}).`,
     ifMerged: (p) => `Agar data merge ho sake, toh ${p.level} bhi chalega.`,
     ifNotMerged:
       'Agar data paise ki tarah merge na ho sake, toh Raft ya SERIAL chahiye, aur shayad lambi deadline bhi.',
@@ -113,10 +113,11 @@ export const hiLatn: DecideMessages = {
       `Har saal ke maane hue ghante – ${p.hours}. Yeh shehron ya jodiyon mein barabar bante hain, par toofan sab par aata hai, aur slow replica leader hota hai, warna sabse busy shehar ka koi replica. Bracket mein noise hai; jo chook kisi run mein nahi dikhi, woh ismein nahi hai.`,
     calm: (p) =>
       `Bina failure ke bhi ${p.level} mein ${p.name} ki ${p.of} mein se ${p.missed} requests ko jawab nahi mila; itni busy keys par yeh saal ke ${p.hours} bante hain.`,
-    guaranteed: (p) => `Guarantee hai; ${count(p.n)} baar chalaya, kabhi nahi tooti`,
-    breaks: (p) => `${count(p.n)} baar chalaya; writes khoye: ${p.lost}, double hue: ${p.doubled}`,
+    guaranteed: (p) => `Guarantee hai; ${count(p.runCount)} baar chalaya, kabhi nahi tooti`,
+    breaks: (p) =>
+      `${count(p.runCount)} baar chalaya; writes khoye: ${p.lost}, double hue: ${p.doubled}`,
     'not-guaranteed': (p) =>
-      `${count(p.n)} baar chalaya, conflict nahi hua, par guarantee nahi hai`,
+      `${count(p.runCount)} baar chalaya, conflict nahi hua, par guarantee nahi hai`,
     'too-slow': (p) =>
       `Bina failure ke bhi deadline nikal jaati hai: ${p.name} mein ${p.writes} writes aur ${p.reads} reads time par hote hain`,
     norGuaranteed: 'guarantee bhi nahi',
@@ -137,10 +138,10 @@ export const hiLatn: DecideMessages = {
     p99: 'write ka p99, ya band shehar',
     worstCity:
       'Har percentage sirf sabse bure shehar ka hai; baaki shehar chalte reh sakte hain. Jis shehar ke aadhe writes, ya aadhe reads, bhi na hon, woh band gina jaata hai, aur uska percentage unhi ka hai.',
-    down: (p) => `${p.n} city band`,
+    down: (p) => `${p.cityCount} city band`,
     allDown: 'sab band',
     whyLost: (p) =>
-      `Khoye writes ${count(p.n)} run ka jod hain, aur cell ka rang inse nahi badalta. Yeh bina failure ke bhi kho sakte hain: do clients ek hi value padhte hain, dono ke writes confirm hote hain, aur last write wins sirf ek ko rakhta hai.`,
+      `Khoye writes ${count(p.runCount)} run ka jod hain, aur cell ka rang inse nahi badalta. Yeh bina failure ke bhi kho sakte hain: do clients ek hi value padhte hain, dono ke writes confirm hote hain, aur last write wins sirf ek ko rakhta hai.`,
     lostMark: 'khoye hue confirmed writes',
     lost: (p) => `${p.lost} khoye`,
     key: (p) =>
@@ -192,7 +193,7 @@ export const hiLatn: DecideMessages = {
     noLongerFits: 'Tab yeh level aapki deadline ya traffic ke liye fit nahi rahega.',
     ifLost: 'Tab agar ek site tabaah ho:',
     assumed: (p) =>
-      `Har failure ${p.n} baar chalaya. Maana hua: round trips ${p.trips} ke hain, aur yeh site aur iske links baakiyon jitna hi fail hote hain.`,
+      `Har failure ${p.runCount} baar chalaya. Maana hua: round trips ${p.trips} ke hain, aur yeh site aur iske links baakiyon jitna hi fail hote hain.`,
     residency: 'Witness ke paas bhi data rehta hai, isliye data residency us par bhi laagu hai.',
   },
   cell: {
@@ -205,8 +206,9 @@ export const hiLatn: DecideMessages = {
     lost: 'Khoye writes',
     doubled: 'Double writes',
     summary: (p) =>
-      `${p.n} baar chalaya, aur ginti sabka jod hai. Sabse bure shehar ki availability ${p.range} rahi. Ek request mein ${p.messages} messages lagte hain. Aise ek ghante ka kharch ${p.rupees} hai.`,
-    noneLost: (p) => `${p.n} baar mein koi write nahi khoya, par sirf isse guarantee nahi banti.`,
+      `${p.runCount} baar chalaya, aur ginti sabka jod hai. Sabse bure shehar ki availability ${p.range} rahi. Ek request mein ${p.messages} messages lagte hain. Aise ek ghante ka kharch ${p.rupees} hai.`,
+    noneLost: (p) =>
+      `${p.runCount} baar mein koi write nahi khoya, par sirf isse guarantee nahi banti.`,
     see: 'Hote hue dekhiye',
   },
   load: {
@@ -233,7 +235,7 @@ export const hiLatn: DecideMessages = {
     machines: 'Machines',
     total: 'Saal ka kul',
     breakEven: (p) =>
-      `Shehar saal mein ${p.hours} se ${p.more ? 'zyada' : 'kam'} cut off rahein, toh baat ulat jaati hai.`,
+      `Shehar saal mein ${p.hours} se ${p.isAbove ? 'zyada' : 'kam'} cut off rahein, toh baat ulat jaati hai.`,
     weighted: (p) =>
       `Har failure apne ghanton se gina jaata hai, aur zyadatar ghante bina failure ke hain. Conflict se write khoye ya deadline nikle, dono sirf busy keys wale ${p.percent}% traffic par gine gaye hain; step 2 ke ghanton mein yeh poore gine jaate hain. Stale reads aur site ke saath mite writes ki keemat shaamil nahi hai. Rakam do significant figures tak hai.`,
     notAStep: 'Teenon steps mein kharch nahi dekha jaata.',
@@ -274,7 +276,7 @@ export const hiLatn: DecideMessages = {
     assumptions: 'Kya maana gaya hai',
     run: 'Ek run 25 s tak ka hai, aur failure 5 se 20 s tak rehta hai. Availability aur latency 8 s se gini jaati hain. Bina jawab ki request ki latency infinite maani jaati hai.',
     traffic: (p) =>
-      `Run mein har second ${p.rate} requests aati hain, aadhi writes. Sab shehar wahi ${count(p.keys)} key share karte hain: har key par har second ${p.keyRate}. Rupaye aur capacity aapke apne rates se hain.`,
+      `Run mein har second ${p.rate} requests aati hain, aadhi writes. Sab shehar wahi ${count(p.keyCount)} key share karte hain: har key par har second ${p.keyRate}. Rupaye aur capacity aapke apne rates se hain.`,
     failures:
       'Do shehron ka link toote toh doosra raasta nahi hota. Slow replica ka link har taraf 50 ms zyada leta hai. Toofan mein delay teen guna hota hai, 5% packets khote hain, aur links baar-baar girte hain.',
     leftOut: 'Model mein kya nahi hai',
@@ -288,7 +290,7 @@ export const hiLatn: DecideMessages = {
     footer:
       'Yeh simulation par naapa gaya hai. Usi engine revision par wahi command wahi numbers deti hai.',
     otherKeyRate: (p) =>
-      `Aapki har key par ${p.keyRate} aati hain, jo run mein mumkin nahi, isliye asli conflicts grid se ${p.more ? 'zyada' : 'kam'} honge.`,
+      `Aapki har key par ${p.keyRate} aati hain, jo run mein mumkin nahi, isliye asli conflicts grid se ${p.isHigher ? 'zyada' : 'kam'} honge.`,
     provenance: (p) => `${p.date}, engine revision ${p.revision}`,
   },
   notes: {

@@ -20,9 +20,9 @@ export const hi: DecideMessages = {
     between: (p) => `${p.a}–${p.b} का round trip`,
     paste: 'Round trip की टेबल पेस्ट कीजिए, या नीचे भरिए',
     pasteHint: 'स्प्रेडशीट, वेब पेज या JSON से',
-    tick: (p) => `टेबल में ${p.n} जगहें हैं। अपने डेटा सेंटर चुनिए।`,
+    tick: (p) => `टेबल में ${p.placeCount} जगहें हैं। अपने डेटा सेंटर चुनिए।`,
     search: 'शहर या कोड से खोजिए',
-    matches: (p) => `${p.n} मिले · कुल ${p.ticked} चुने`,
+    matches: (p) => `${p.matchCount} मिले · कुल ${p.tickedCount} चुने`,
     open: 'फ़ाइल खोलिए',
     data: 'डेटा किस तरह का है',
     kinds: { money: 'पैसा', stock: 'स्टॉक', merges: 'मर्ज होने वाला डेटा' },
@@ -66,8 +66,8 @@ export const hi: DecideMessages = {
     label: 'सलाह',
     measuring: 'हर level को हर ख़राबी में चलाया जा रहा है…',
     stopped: 'सब सेल नापे जाने से पहले रुक गया।',
-    firstLook: (p) => `पहली झलक: हर सेल को ${p.n} बार चलाया`,
-    result: (p) => `सलाह: हर सेल को ${p.n} बार चलाया`,
+    firstLook: (p) => `पहली झलक: हर सेल को ${p.runCount} बार चलाया`,
+    result: (p) => `सलाह: हर सेल को ${p.runCount} बार चलाया`,
     choose: (p) => `${p.level} चुनिए`,
     none: 'इनमें से कोई level ठीक नहीं बैठता',
     nearest: (p) => `सबसे क़रीब: ${p.levels}।`,
@@ -81,7 +81,7 @@ export const hi: DecideMessages = {
     forgone: (p) => `${p.level} में यह ${p.hours} और ${p.p99} है, पर guarantee नहीं है।`,
     changesLabel: 'सलाह कब बदलेगी',
     rival: (p) =>
-      `अगर “${p.failure}” साल में लगभग ${p.hours} से ${p.more ? 'ज़्यादा' : 'कम'} रहे, तो ${p.level} बेहतर है (माना हुआ: ${p.assumed})।`,
+      `अगर “${p.failure}” साल में लगभग ${p.hours} से ${p.isAbove ? 'ज़्यादा' : 'कम'} रहे, तो ${p.level} बेहतर है (माना हुआ: ${p.assumed})।`,
     ifMerged: (p) => `अगर डेटा मर्ज हो सके, तो ${p.level} भी चलेगा।`,
     ifNotMerged: 'अगर डेटा पैसे की तरह मर्ज न हो सके, तो Raft या SERIAL चाहिए, और शायद लंबी समय-सीमा भी।',
     nothing: 'किसी एक ख़राबी के घंटे बदलने से सलाह नहीं बदलती।',
@@ -108,9 +108,9 @@ export const hi: DecideMessages = {
       `हर साल के माने हुए घंटे – ${p.hours}। ये शहरों या जोड़ियों में बराबर बँटते हैं, पर तूफ़ान सब पर आता है, और धीमा replica leader होता है, वरना सबसे व्यस्त शहर का कोई replica। कोष्ठक में noise है; जो चूक किसी रन में नहीं दिखी, वह इसमें नहीं है।`,
     calm: (p) =>
       `बिना ख़राबी के भी ${p.level} में ${p.name} की ${p.of} में से ${p.missed} रिक्वेस्ट को जवाब नहीं मिला; इतनी व्यस्त key पर ये साल के ${p.hours} बनते हैं।`,
-    guaranteed: (p) => `Guarantee है; ${count(p.n)} बार चलाया, कभी नहीं टूटी`,
-    breaks: (p) => `${count(p.n)} बार चलाया; write खोए: ${p.lost}, दोहरे हुए: ${p.doubled}`,
-    'not-guaranteed': (p) => `${count(p.n)} बार चलाया, conflict नहीं हुआ, पर guarantee नहीं है`,
+    guaranteed: (p) => `Guarantee है; ${count(p.runCount)} बार चलाया, कभी नहीं टूटी`,
+    breaks: (p) => `${count(p.runCount)} बार चलाया; write खोए: ${p.lost}, दोहरे हुए: ${p.doubled}`,
+    'not-guaranteed': (p) => `${count(p.runCount)} बार चलाया, conflict नहीं हुआ, पर guarantee नहीं है`,
     'too-slow': (p) =>
       `बिना ख़राबी के भी समय-सीमा निकल जाती है: ${p.name} में ${p.writes} write और ${p.reads} read समय पर होते हैं`,
     norGuaranteed: 'गारंटी भी नहीं',
@@ -130,10 +130,10 @@ export const hi: DecideMessages = {
     p99: 'write का p99, या बंद शहर',
     worstCity:
       'हर प्रतिशत सिर्फ़ सबसे बुरे शहर का है; बाक़ी शहर चलते रह सकते हैं। जिस शहर के आधे write, या आधे read, भी न हों, वह बंद गिना जाता है, और उसका प्रतिशत उन्हीं का है।',
-    down: (p) => `${p.n} शहर बंद`,
+    down: (p) => `${p.cityCount} शहर बंद`,
     allDown: 'सब बंद',
     whyLost: (p) =>
-      `${count(p.n)} बार चलाया; खोए write सबका जोड़ हैं, और सेल का रंग इनसे नहीं बदलता। ये बिना ख़राबी के भी खो सकते हैं: दो क्लाइंट एक ही वैल्यू पढ़ते हैं, दोनों के write पक्के होते हैं, और last write wins सिर्फ़ एक को रखता है।`,
+      `${count(p.runCount)} बार चलाया; खोए write सबका जोड़ हैं, और सेल का रंग इनसे नहीं बदलता। ये बिना ख़राबी के भी खो सकते हैं: दो क्लाइंट एक ही वैल्यू पढ़ते हैं, दोनों के write पक्के होते हैं, और last write wins सिर्फ़ एक को रखता है।`,
     lostMark: 'पक्के होकर खोए write',
     lost: (p) => `${p.lost} खोए`,
     key: (p) =>
@@ -181,7 +181,7 @@ export const hi: DecideMessages = {
     noLongerFits: 'तब यह level आपकी समय-सीमा या ट्रैफ़िक के लिए ठीक नहीं बैठेगा।',
     ifLost: 'तब अगर एक साइट तबाह हो:',
     assumed: (p) =>
-      `हर ख़राबी को ${p.n} बार चलाया। माना हुआ: round trip ${p.trips} के हैं, और यह साइट और इसके लिंक बाक़ियों जितना ही ख़राब होते हैं।`,
+      `हर ख़राबी को ${p.runCount} बार चलाया। माना हुआ: round trip ${p.trips} के हैं, और यह साइट और इसके लिंक बाक़ियों जितना ही ख़राब होते हैं।`,
     residency: 'Witness के पास भी डेटा रहता है, इसलिए data residency उस पर भी लागू है।',
   },
   cell: {
@@ -194,8 +194,8 @@ export const hi: DecideMessages = {
     lost: 'खोए write',
     doubled: 'दोहरे write',
     summary: (p) =>
-      `${p.n} बार चलाया, और गिनती सबका जोड़ है। सबसे बुरे शहर की availability ${p.range} रही। एक रिक्वेस्ट में ${p.messages} मैसेज लगते हैं। ऐसे एक घंटे का ख़र्च ${p.rupees} है।`,
-    noneLost: (p) => `${p.n} बार में कोई write नहीं खोया, पर सिर्फ़ इससे guarantee नहीं बनती।`,
+      `${p.runCount} बार चलाया, और गिनती सबका जोड़ है। सबसे बुरे शहर की availability ${p.range} रही। एक रिक्वेस्ट में ${p.messages} मैसेज लगते हैं। ऐसे एक घंटे का ख़र्च ${p.rupees} है।`,
+    noneLost: (p) => `${p.runCount} बार में कोई write नहीं खोया, पर सिर्फ़ इससे guarantee नहीं बनती।`,
     see: 'होते हुए देखिए',
   },
   load: {
@@ -222,7 +222,7 @@ export const hi: DecideMessages = {
     machines: 'मशीनें',
     total: 'साल का कुल',
     breakEven: (p) =>
-      `शहरों का नेटवर्क साल में ${p.hours} से ${p.more ? 'ज़्यादा' : 'कम'} कटे, तो बात उलट जाती है।`,
+      `शहरों का नेटवर्क साल में ${p.hours} से ${p.isAbove ? 'ज़्यादा' : 'कम'} कटे, तो बात उलट जाती है।`,
     weighted: (p) =>
       `हर ख़राबी अपने घंटों से गिनी जाती है, और ज़्यादातर घंटे बिना ख़राबी के हैं। Conflict से write खोए या समय-सीमा निकले, दोनों सिर्फ़ व्यस्त key वाले ${p.percent}% ट्रैफ़िक पर गिने गए हैं; दूसरे क़दम के घंटों में ये पूरे गिने जाते हैं। Stale read और साइट के साथ मिटे write की क़ीमत शामिल नहीं है। रक़म दो सार्थक अंकों तक है।`,
     notAStep: 'तीनों क़दमों में ख़र्च नहीं देखा जाता।',
@@ -263,7 +263,7 @@ export const hi: DecideMessages = {
     assumptions: 'क्या माना गया है',
     run: 'एक रन 25 s तक का है, और ख़राबी 5 से 20 s तक रहती है। Availability और latency 8 s से गिनी जाती हैं। बिना जवाब की रिक्वेस्ट की latency अनंत मानी जाती है।',
     traffic: (p) =>
-      `रन में हर सेकंड ${p.rate} रिक्वेस्ट आती हैं, आधी write। सब शहर उन्हीं ${count(p.keys)} key पर काम करते हैं: हर key पर हर सेकंड ${p.keyRate}। रुपये और क्षमता आपकी अपनी दरों से हैं।`,
+      `रन में हर सेकंड ${p.rate} रिक्वेस्ट आती हैं, आधी write। सब शहर उन्हीं ${count(p.keyCount)} key पर काम करते हैं: हर key पर हर सेकंड ${p.keyRate}। रुपये और क्षमता आपकी अपनी दरों से हैं।`,
     failures:
       'दो शहरों का लिंक टूटे तो दूसरा रास्ता नहीं होता। धीमे replica का लिंक हर तरफ़ 50 ms ज़्यादा लेता है। तूफ़ान में देरी तीन गुनी होती है, 5% पैकेट खोते हैं, और लिंक बार-बार गिरते हैं।',
     leftOut: 'मॉडल में क्या नहीं है',
@@ -276,7 +276,7 @@ export const hi: DecideMessages = {
     repeat: 'दोबारा चलाने के लिए',
     footer: 'यह सिमुलेशन पर नापा गया है। उसी इंजन revision पर वही कमांड वही आँकड़े देती है।',
     otherKeyRate: (p) =>
-      `आपकी हर key पर ${p.keyRate} आती हैं, जो रन में मुमकिन नहीं, इसलिए असली conflict टेबल से ${p.more ? 'ज़्यादा' : 'कम'} होंगे।`,
+      `आपकी हर key पर ${p.keyRate} आती हैं, जो रन में मुमकिन नहीं, इसलिए असली conflict टेबल से ${p.isHigher ? 'ज़्यादा' : 'कम'} होंगे।`,
     provenance: (p) => `${p.date}, इंजन revision ${p.revision}`,
   },
   notes: {

@@ -57,11 +57,12 @@ export const en = {
   redo: 'Redo edit',
   run: 'Run it',
   runs: 'It can run.',
-  runsNot: (p: { n: number }) => `It cannot run yet: ${problems(p.n)} to fix.`,
+  runsNot: (p: { problemCount: number }) =>
+    `It cannot run yet: ${problems(p.problemCount)} to fix.`,
   save: 'Save as a file',
   open: 'Open a file',
-  reduced: (p: { fields: string }) =>
-    `Some parts of this system name things that no longer exist. They are left out of: ${p.fields}.`,
+  reduced: (p: { affectedFields: string }) =>
+    `Some parts of this system name things that no longer exist. They are left out of: ${p.affectedFields}.`,
   refused: (p: { reason: string }) =>
     `This file was not opened. ${p.reason} What you have here stays.`,
   /** Labels for interventions on a single message. */
@@ -96,16 +97,18 @@ export const en = {
     cuts: 'Sets of cables that make a network partition; keys 1 2 3 cut them. A removed cable leaves its sets too.',
   },
   empty: 'None yet.',
-  wentToo: (p: { what: string }) => `Removed with it: ${p.what}. Undo edit brings all back.`,
+  wentToo: (p: { alsoRemoved: string }) =>
+    `Removed with it: ${p.alsoRemoved}. Undo edit brings all back.`,
   counts: {
-    sites: (p: { n: number }) => plural(p.n, 'place', 'places'),
-    fibres: (p: { n: number }) => plural(p.n, 'cable', 'cables'),
-    hosts: (p: { n: number }) => plural(p.n, 'machine', 'machines'),
-    clients: (p: { n: number }) => plural(p.n, 'phone', 'phones'),
-    cuts: (p: { n: number }) => plural(p.n, 'named cut', 'named cuts'),
-    timeline: (p: { n: number }) => plural(p.n, 'line of the timeline', 'lines of the timeline'),
+    sites: (p: { count: number }) => plural(p.count, 'place', 'places'),
+    fibres: (p: { count: number }) => plural(p.count, 'cable', 'cables'),
+    hosts: (p: { count: number }) => plural(p.count, 'machine', 'machines'),
+    clients: (p: { count: number }) => plural(p.count, 'phone', 'phones'),
+    cuts: (p: { count: number }) => plural(p.count, 'named cut', 'named cuts'),
+    timeline: (p: { count: number }) =>
+      plural(p.count, 'line of the timeline', 'lines of the timeline'),
   },
-  wrongHere: (p: { n: number }) => `${problems(p.n)} to fix`,
+  wrongHere: (p: { problemCount: number }) => `${problems(p.problemCount)} to fix`,
   map: {
     label: 'Map of places and cables',
     place: (p: { place: string }) => `${p.place}: arrow keys move it`,
@@ -127,7 +130,8 @@ export const en = {
     part: 'Add a part',
     cut: 'Add a named cut',
   },
-  remove: (p: { what: string }) => `Remove ${p.what.charAt(0).toLowerCase()}${p.what.slice(1)}`,
+  remove: (p: { itemName: string }) =>
+    `Remove ${p.itemName.charAt(0).toLowerCase()}${p.itemName.slice(1)}`,
   things: {
     sites: (p: { name: string }) => `Place ${p.name}`,
     fibres: (p: { name: string }) => `Cable ${p.name}`,
@@ -140,10 +144,10 @@ export const en = {
     way: (p: { name: string }) => `direction ${p.name}`,
     part: (p: { name: string }) => `part ${p.name}`,
   },
-  between: (p: { a: string; b: string }) => `${p.a} – ${p.b}`,
+  between: (p: { fromPlace: string; toPlace: string }) => `${p.fromPlace} – ${p.toPlace}`,
   atPlace: (p: { place: string }) => `at ${p.place}`,
   through: (p: { place: string; host: string }) => `at ${p.place}, talks to ${p.host}`,
-  holds: (p: { n: number }) => plural(p.n, 'replica', 'replicas'),
+  holds: (p: { replicaCount: number }) => plural(p.replicaCount, 'replica', 'replicas'),
   byItself: 'Background client: sends requests by itself',
   crowdComes: 'Once it runs, Traffic in the bar adds background clients.',
   furtherSettings: 'The file has further settings for it; they are kept unchanged.',
@@ -154,11 +158,12 @@ export const en = {
   disk: 'Its disk has fsync latency',
   clockMeans: 'Timestamps follow this clock; timeouts do not. Plus is ahead, minus is behind.',
   onTop: 'Mean above the minimum, in ms',
-  about: (p: { time: string }) => `about ${p.time}`,
-  comesTo: (p: { half: string; rare: string }) => `Latency: p50 ${p.half}, p99 ${p.rare}.`,
-  part: (p: { n: number; share: string }) => `Part ${count(p.n)}: ${p.share} % of the messages`,
+  about: (p: { approximateDuration: string }) => `about ${p.approximateDuration}`,
+  comesTo: (p: { p50: string; p99: string }) => `Latency: p50 ${p.p50}, p99 ${p.p99}.`,
+  part: (p: { partNumber: number; messagePercent: string }) =>
+    `Part ${count(p.partNumber)}: ${p.messagePercent} % of the messages`,
   partTakes: 'Their latency',
-  byKey: (p: { key: string; cables: string }) => `key ${p.key}: ${p.cables}`,
+  byKey: (p: { shortcutKey: string; cables: string }) => `key ${p.shortcutKey}: ${p.cables}`,
   sides: 'What its sides are called (empty: by their places)',
   partsNobody: 'The other cables still connect every place: this cut makes no partition.',
   fields: {
@@ -246,7 +251,7 @@ export const en = {
     SERIAL: 'SERIAL: Paxos among all replicas',
     LOCAL_SERIAL: 'LOCAL_SERIAL: Paxos in its region',
     EACH_QUORUM: 'EACH_QUORUM: in every region',
-    exactly: (p: { n: number }) => `${count(p.n)} of them`,
+    exactly: (p: { replicaCount: number }) => `${count(p.replicaCount)} of them`,
   },
   noLevels: 'Raft always uses a majority quorum. What follows applies in the other modes.',
   quorums: {
@@ -305,12 +310,12 @@ export const en = {
   },
   sets: {
     rate: () => 'Waiting room: requests let in per second',
-    loss: (p: { name: string }) => `Packet loss on ${p.name}, in %`,
-    extra: (p: { name: string }) => `Added latency on ${p.name}, in ms`,
-    disk: (p: { name: string }) => `Added fsync latency at ${p.name}, in ms`,
+    loss: (p: { targetName: string }) => `Packet loss on ${p.targetName}, in %`,
+    extra: (p: { targetName: string }) => `Added latency on ${p.targetName}, in ms`,
+    disk: (p: { targetName: string }) => `Added fsync latency at ${p.targetName}, in ms`,
   },
-  moment: (p: { at: string; act: string }) => `${p.at}: ${p.act}`,
-  names: (p: { thing: string; field: string }) => `${p.thing}, “${p.field}”`,
+  moment: (p: { time: string; actionText: string }) => `${p.time}: ${p.actionText}`,
+  names: (p: { itemName: string; field: string }) => `${p.itemName}, “${p.field}”`,
   operationNames: {
     site: 'place',
     fibre: 'cable',

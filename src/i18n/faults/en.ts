@@ -100,9 +100,9 @@ export const en = {
     holdsMeans: 'Messages in that direction wait, and are delivered when you release them.',
     allSentBy: (p: { place: string }) => `All that ${p.place} sends`,
     heard: (p: { place: string }) => `All that ${p.place} receives`,
-    cell: (p: { from: string; to: string; shown: LinkState }) => {
+    cell: (p: { from: string; to: string; linkState: LinkState }) => {
       const { from, to } = p;
-      switch (p.shown) {
+      switch (p.linkState) {
         case 'hears':
           return `${from} to ${to}: reachable`;
         case 'blocked':
@@ -143,7 +143,7 @@ export const en = {
     toolHelp: 'Arrow keys move the storm, Enter starts it, Escape cancels.',
     here: 'Start it here',
     leave: 'No storm',
-    nowOver: (p: { cable: string; remaining: number }) => `${p.cable}: ${amount(p.remaining)} left`,
+    nowOver: (p: { cable: string; timeLeft: number }) => `${p.cable}: ${amount(p.timeLeft)} left`,
     none: 'No storm now.',
     now: 'Now',
   },
@@ -153,7 +153,7 @@ export const en = {
       'A roaming client: the phone moves to another place and uses the replica there. You can also drag its pin on the map.',
     usesWhich: 'It is at',
     moveTo: (p: { place: string }) => `Go to ${p.place}`,
-    menu: (p: { who: string }) => `Where ${p.who} could go`,
+    menu: (p: { clientName: string }) => `Where ${p.clientName} could go`,
     sticky:
       'A sticky session, on one replica, keeps what you saw in sight (monotonic reads). After a move you may read an older value.',
   },
@@ -163,10 +163,10 @@ export const en = {
     pause: 'Pause',
     list: 'In flight now',
     none: 'No message is in flight now.',
-    rest: (p: { messages: number }) =>
-      p.messages === 1
+    rest: (p: { messageCount: number }) =>
+      p.messageCount === 1
         ? 'One more in the background'
-        : `${count(p.messages)} more in the background`,
+        : `${count(p.messageCount)} more in the background`,
     /** Shown when the user's tap on the map hits several messages. */
     which: 'Which message?',
     drop: 'Drop it',
@@ -174,17 +174,17 @@ export const en = {
     hold: 'Hold it back',
     holdFor: (p: { duration: number }) => `Hold it for ${amount(p.duration)}`,
     release: 'Release it',
-    held: (p: { what: string }) => `Held back: ${p.what}`,
+    held: (p: { messageName: string }) => `Held back: ${p.messageName}`,
     /** Names of the messages between a client and its coordinator replica. */
     own: {
-      request: (p: { who: string }) => `${p.who}’s request`,
-      answer: (p: { who: string }) => `the answer to ${p.who}`,
+      request: (p: { clientName: string }) => `${p.clientName}’s request`,
+      answer: (p: { clientName: string }) => `the answer to ${p.clientName}`,
     },
     relayed: {
-      request: (p: HostPairNames & { who: string }) =>
-        `${p.who}’s request, forwarded from ${p.from} to ${p.to}`,
-      answer: (p: HostPairNames & { who: string }) =>
-        `the answer for ${p.who}, from ${p.from} to ${p.to}`,
+      request: (p: HostPairNames & { clientName: string }) =>
+        `${p.clientName}’s request, forwarded from ${p.from} to ${p.to}`,
+      answer: (p: HostPairNames & { clientName: string }) =>
+        `the answer for ${p.clientName}, from ${p.from} to ${p.to}`,
     },
     between: {
       request: (p: HostPairNames) => `a request from ${p.from} to ${p.to}`,
@@ -194,34 +194,39 @@ export const en = {
       beat: (p: HostPairNames) => `a heartbeat from ${p.from} to ${p.to}`,
       repair: (p: HostPairNames) => `a repair message from ${p.from} to ${p.to}`,
     },
-    serving: (p: { what: string; who: string }) => `${p.what}, for ${p.who}`,
-    notHere: (p: { what: string }) => `Not in this system: ${p.what}`,
+    serving: (p: { messageName: string; clientName: string }) =>
+      `${p.messageName}, for ${p.clientName}`,
+    notHere: (p: { messageName: string }) => `Not in this system: ${p.messageName}`,
     /** Shown when an intervention is replayed in another mode and finds no message to act on. */
-    inVain: (p: { what: string }) =>
-      `No effect in this mode: there is no such message here, or it arrived before your intervention. It was ${p.what}.`,
+    inVain: (p: { messageName: string }) =>
+      `No effect in this mode: there is no such message here, or it arrived before your intervention. It was ${p.messageName}.`,
   },
   now: {
     title: 'Active faults',
     nothing:
       'None but those shown on the cables: every replica is running, and no direction is blocked.',
-    end: (p: { what: string; how: string }) => `${p.what}: ${p.how}`,
+    end: (p: { faultText: string; repairLabel: string }) => `${p.faultText}: ${p.repairLabel}`,
     crashed: (p: { place: string }) => `${p.place} is down`,
-    paused: (p: { place: string; waiting: number }) =>
-      p.waiting === 0
+    paused: (p: { place: string; queuedCount: number }) =>
+      p.queuedCount === 0
         ? `${p.place} is paused`
-        : `${p.place} is paused · ${count(p.waiting)} queued`,
-    clock: (p: { place: string; by: number }) => `${p.place}: clock skew ${signed(p.by)}`,
-    disk: (p: { place: string; by: number }) => `${p.place}’s disk +${amount(p.by)}`,
-    loss: (p: { cable: string; share: number }) => `${p.cable}: ${share(p.share)} packet loss`,
-    extra: (p: { cable: string; by: number }) => `${p.cable} +${amount(p.by)}`,
+        : `${p.place} is paused · ${count(p.queuedCount)} queued`,
+    clock: (p: { place: string; clockSkew: number }) =>
+      `${p.place}: clock skew ${signed(p.clockSkew)}`,
+    disk: (p: { place: string; extraLatency: number }) =>
+      `${p.place}’s disk +${amount(p.extraLatency)}`,
+    loss: (p: { cable: string; lossRate: number }) =>
+      `${p.cable}: ${share(p.lossRate)} packet loss`,
+    extra: (p: { cable: string; extraLatency: number }) => `${p.cable} +${amount(p.extraLatency)}`,
     cut: (p: { cable: string }) => `${p.cable} is cut`,
-    storm: (p: { cable: string; remaining: number }) =>
-      `${p.cable} is in a storm · ${amount(p.remaining)} left`,
+    storm: (p: { cable: string; timeLeft: number }) =>
+      `${p.cable} is in a storm · ${amount(p.timeLeft)} left`,
     blocked: (p: { hostPairs: HostPairSummary }) =>
       `Blocked: messages ${directionsText(p.hostPairs)}`,
     held: (p: { hostPairs: HostPairSummary }) =>
       `Held back: messages ${directionsText(p.hostPairs)}`,
-    moved: (p: { who: string; place: string }) => `${p.who} is away from home, at ${p.place}`,
+    moved: (p: { clientName: string; place: string }) =>
+      `${p.clientName} is away from home, at ${p.place}`,
     back: 'Back home',
     right: 'Reset',
     asUsual: 'Reset',
@@ -234,26 +239,26 @@ export const en = {
     someDeaf: (p: { count: number; total: number }) => `cannot reach ${p.count} of ${p.total}`,
   },
   tag: {
-    clock: (p: { by: number }) => signed(p.by),
-    disk: (p: { by: number }) => `+${amount(p.by)}`,
-    loss: (p: { share: number }) => `${share(p.share)} loss`,
-    extra: (p: { by: number }) => `+${amount(p.by)}`,
+    clock: (p: { clockSkew: number }) => signed(p.clockSkew),
+    disk: (p: { extraLatency: number }) => `+${amount(p.extraLatency)}`,
+    loss: (p: { lossRate: number }) => `${share(p.lossRate)} loss`,
+    extra: (p: { extraLatency: number }) => `+${amount(p.extraLatency)}`,
     storm: 'storm',
   },
-  more: (p: { thing: string }) => `More for ${p.thing}`,
-  menu: (p: { thing: string }) => `What to do to ${p.thing}`,
+  more: (p: { targetName: string }) => `More for ${p.targetName}`,
+  menu: (p: { targetName: string }) => `What to do to ${p.targetName}`,
   actions: {
-    clockAhead: (p: { by: number }) => `Clock skew +${amount(p.by)}`,
+    clockAhead: (p: { clockSkew: number }) => `Clock skew +${amount(p.clockSkew)}`,
     clockRight: 'Reset the clock',
-    diskSlow: (p: { by: number }) => `Disk +${amount(p.by)}`,
+    diskSlow: (p: { extraLatency: number }) => `Disk +${amount(p.extraLatency)}`,
     diskUsual: 'Reset the disk',
     dumb: 'Block outgoing',
     heard: 'Unblock outgoing',
     deaf: 'Block incoming',
     hearing: 'Unblock incoming',
-    lose: (p: { share: number }) => `Packet loss ${share(p.share)}`,
+    lose: (p: { lossRate: number }) => `Packet loss ${share(p.lossRate)}`,
     loseNothing: 'Reset packet loss',
-    slow: (p: { by: number }) => `Latency +${amount(p.by)}`,
+    slow: (p: { extraLatency: number }) => `Latency +${amount(p.extraLatency)}`,
     quick: 'Reset latency',
     storm: (p: { duration: number }) => `Storm for ${amount(p.duration)}`,
   },
@@ -266,10 +271,10 @@ export const en = {
       'Choosing a mode on the page is different: it replays the same requests and cuts from the start.',
   },
   done: {
-    rate: (p: { rate: number }) =>
-      p.rate === 0
+    rate: (p: { admittedPerSecond: number }) =>
+      p.admittedPerSecond === 0
         ? 'The waiting room lets everybody in.'
-        : `The waiting room lets in ${p.rate} a second.`,
+        : `The waiting room lets in ${p.admittedPerSecond} a second.`,
     crash: (p: { place: string }) => `${p.place} crashed: what was not on its disk is gone.`,
     restart: (p: { place: string }) => `${p.place} restarted and recovered from its disk.`,
     pause: (p: { place: string }) =>
@@ -279,18 +284,18 @@ export const en = {
       p.offset === 0
         ? `${p.place}’s clock is right again.`
         : `${p.place}’s clock is ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'ahead' : 'behind'} now.`,
-    disk: (p: { place: string; by: number }) =>
-      p.by === 0
+    disk: (p: { place: string; extraLatency: number }) =>
+      p.extraLatency === 0
         ? `${p.place}’s disk latency is back to normal.`
-        : `Every fsync at ${p.place} takes ${amount(p.by)} longer now.`,
-    loss: (p: { cable: string; share: number }) =>
-      p.share === 0
+        : `Every fsync at ${p.place} takes ${amount(p.extraLatency)} longer now.`,
+    loss: (p: { cable: string; lossRate: number }) =>
+      p.lossRate === 0
         ? `${p.cable} has no packet loss now.`
-        : `${p.cable} has ${share(p.share)} packet loss now.`,
-    extra: (p: { cable: string; by: number }) =>
-      p.by === 0
+        : `${p.cable} has ${share(p.lossRate)} packet loss now.`,
+    extra: (p: { cable: string; extraLatency: number }) =>
+      p.extraLatency === 0
         ? `${p.cable} is back to its normal latency.`
-        : `${p.cable} has ${amount(p.by)} more latency now.`,
+        : `${p.cable} has ${amount(p.extraLatency)} more latency now.`,
     block: (p: { hostPairs: HostPairSummary }) =>
       `Messages ${directionsText(p.hostPairs)} are blocked now.`,
     unblock: (p: { hostPairs: HostPairSummary }) =>
@@ -301,21 +306,25 @@ export const en = {
       `Held messages ${directionsText(p.hostPairs)} are delivered now.`,
     storm: (p: { cables: readonly string[]; duration: number }) =>
       `A storm over ${cablesOf(p.cables)} for ${amount(p.duration)}.`,
-    move: (p: { who: string; place: string }) =>
-      `${p.who} is at ${p.place} now and uses the replica there.`,
+    move: (p: { clientName: string; place: string }) =>
+      `${p.clientName} is at ${p.place} now and uses the replica there.`,
     transfer: (p: { place: string }) => `The leader is asked to transfer leadership to ${p.place}.`,
     takeover: (p: { place: string }) =>
       `Takeover: ${p.place} becomes primary with the log that it has.`,
-    members: (p: { places: string }) => `Membership change: the voters are to be ${p.places}.`,
+    members: (p: { voterNames: string }) =>
+      `Membership change: the voters are to be ${p.voterNames}.`,
     switch: (p: { mode: string }) => `The mode from now on: ${p.mode}.`,
-    answer: (p: { who: string }) => `You answer ${p.who} next, in the machine’s place.`,
-    home: (p: { who: string; place: string }) => `${p.who} is home again, at ${p.place}.`,
-    drop: (p: { what: string }) => `Dropped: ${p.what}. It is not retransmitted.`,
-    double: (p: { what: string }) => `Duplicated: ${p.what}.`,
-    holdOne: (p: { what: string }) => `Held back: ${p.what}. It waits where it arrives.`,
-    holdFor: (p: { what: string; duration: number }) =>
-      `Held back for ${amount(p.duration)}: ${p.what}. It waits where it arrives.`,
-    releaseOne: (p: { what: string }) => `Released: ${p.what}.`,
+    answer: (p: { clientName: string }) =>
+      `You answer ${p.clientName} next, in the machine’s place.`,
+    home: (p: { clientName: string; place: string }) =>
+      `${p.clientName} is home again, at ${p.place}.`,
+    drop: (p: { messageName: string }) => `Dropped: ${p.messageName}. It is not retransmitted.`,
+    double: (p: { messageName: string }) => `Duplicated: ${p.messageName}.`,
+    holdOne: (p: { messageName: string }) =>
+      `Held back: ${p.messageName}. It waits where it arrives.`,
+    holdFor: (p: { messageName: string; duration: number }) =>
+      `Held back for ${amount(p.duration)}: ${p.messageName}. It waits where it arrives.`,
+    releaseOne: (p: { messageName: string }) => `Released: ${p.messageName}.`,
   },
   nothing: {
     rate: () => 'The waiting room has that rate already.',
@@ -338,15 +347,15 @@ export const en = {
     release: (p: { hostPairs: HostPairSummary }) =>
       `Messages ${directionsText(p.hostPairs)} are not held back.`,
     storm: 'A storm that lasts longer is over these cables already.',
-    move: (p: { who: string; place: string }) => `${p.who} is at ${p.place} already.`,
-    message: (p: { what: string }) => `No longer in flight: ${p.what}.`,
+    move: (p: { clientName: string; place: string }) => `${p.clientName} is at ${p.place} already.`,
+    message: (p: { messageName: string }) => `No longer in flight: ${p.messageName}.`,
     transfer: (p: { place: string }) =>
       `There is no other leader that could hand over to ${p.place}.`,
     takeover: (p: { place: string }) =>
       `${p.place} cannot take over: it is not running, or this mode has no leader.`,
     members: 'These are the voters already.',
     switch: 'That is the mode already.',
-    answer: (p: { who: string }) => `That answer waits for ${p.who} already.`,
+    answer: (p: { clientName: string }) => `That answer waits for ${p.clientName} already.`,
   },
   undone: {
     rate: () => 'the change of the waiting room',
@@ -367,16 +376,16 @@ export const en = {
     release: (p: { hostPairs: HostPairSummary }) =>
       `the release of messages ${directionsText(p.hostPairs)}`,
     storm: (p: { cables: readonly string[] }) => `the storm over ${cablesOf(p.cables)}`,
-    move: (p: { who: string; place: string }) => `${p.who}’s move to ${p.place}`,
-    drop: (p: { what: string }) => `the loss of ${p.what}`,
-    double: (p: { what: string }) => `the duplicate of ${p.what}`,
-    holdOne: (p: { what: string }) => `the hold on ${p.what}`,
-    releaseOne: (p: { what: string }) => `the release of ${p.what}`,
+    move: (p: { clientName: string; place: string }) => `${p.clientName}’s move to ${p.place}`,
+    drop: (p: { messageName: string }) => `the loss of ${p.messageName}`,
+    double: (p: { messageName: string }) => `the duplicate of ${p.messageName}`,
+    holdOne: (p: { messageName: string }) => `the hold on ${p.messageName}`,
+    releaseOne: (p: { messageName: string }) => `the release of ${p.messageName}`,
     transfer: (p: { place: string }) => `the transfer to ${p.place}`,
     takeover: (p: { place: string }) => `the takeover by ${p.place}`,
     members: 'the membership change',
     switch: 'the mode switch',
-    answer: (p: { who: string }) => `your answer to ${p.who}`,
+    answer: (p: { clientName: string }) => `your answer to ${p.clientName}`,
   },
 };
 

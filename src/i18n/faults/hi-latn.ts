@@ -103,8 +103,8 @@ export const hiLatn: FaultMessages = {
     holdsMeans: 'Us direction ke messages ruke rehte hain, aur aapke chhodne par pahunchte hain.',
     allSentBy: (p) => `${p.place} se jaane wale saare messages`,
     heard: (p) => `${p.place} tak aane wale saare messages`,
-    cell: ({ from, to, shown }) => {
-      switch (shown) {
+    cell: ({ from, to, linkState }) => {
+      switch (linkState) {
         case 'hears':
           return `${from} se ${to}: reachable`;
         case 'blocked':
@@ -144,7 +144,7 @@ export const hiLatn: FaultMessages = {
     toolHelp: 'Toofan ko arrow keys se hilaiye, Enter se shuru kijiye, Escape se hataiye.',
     here: 'Yahin shuru kijiye',
     leave: 'Rehne dijiye',
-    nowOver: (p) => `${p.cable}: ${amount(p.remaining)} baaki`,
+    nowOver: (p) => `${p.cable}: ${amount(p.timeLeft)} baaki`,
     none: 'Abhi koi toofan nahi.',
     now: 'Abhi',
   },
@@ -154,7 +154,7 @@ export const hiLatn: FaultMessages = {
       'Roaming client: phone doosri jagah jaata hai aur wahin ke replica se poochta hai. Map par uska pin kheench bhi sakte hain.',
     usesWhich: 'Kahan hai',
     moveTo: (p) => `${p.place} bhejiye`,
-    menu: (p) => `${p.who} ka phone kahan jaye`,
+    menu: (p) => `${p.clientName} ka phone kahan jaye`,
     sticky:
       'Sticky session, yaani ek hi replica se poochne par, jo dikha woh dikhta rehta hai (monotonic reads). Replica badalne par purani value mil sakti hai.',
   },
@@ -164,21 +164,21 @@ export const hiLatn: FaultMessages = {
     pause: 'Pause',
     list: 'Abhi raaste mein',
     none: 'Abhi raaste mein koi message nahi hai.',
-    rest: (p) => `Background mein aur: ${count(p.messages)}`,
+    rest: (p) => `Background mein aur: ${count(p.messageCount)}`,
     which: 'Kaun sa message?',
     drop: 'Drop kijiye',
     double: 'Duplicate kijiye',
     hold: 'Rokiye',
     holdFor: (p) => `${amount(p.duration)} rokiye`,
     release: 'Jaane dijiye',
-    held: (p) => `Ruka hua: ${p.what}`,
+    held: (p) => `Ruka hua: ${p.messageName}`,
     own: {
-      request: (p) => `${p.who} ki request`,
-      answer: (p) => `${p.who} ke liye jawab`,
+      request: (p) => `${p.clientName} ki request`,
+      answer: (p) => `${p.clientName} ke liye jawab`,
     },
     relayed: {
-      request: (p) => `${p.who} ki request, ${p.from} se ${p.to} tak`,
-      answer: (p) => `${p.who} ke liye jawab, ${p.from} se ${p.to} tak`,
+      request: (p) => `${p.clientName} ki request, ${p.from} se ${p.to} tak`,
+      answer: (p) => `${p.clientName} ke liye jawab, ${p.from} se ${p.to} tak`,
     },
     between: {
       request: (p) => `${p.from} se ${p.to} ko request`,
@@ -188,30 +188,30 @@ export const hiLatn: FaultMessages = {
       beat: (p) => `${p.from} se ${p.to} ko heartbeat`,
       repair: (p) => `${p.from} se ${p.to} ko repair message`,
     },
-    serving: (p) => `${p.what} (${p.who} ke liye)`,
-    notHere: (p) => `Is system mein nahi: ${p.what}`,
+    serving: (p) => `${p.messageName} (${p.clientName} ke liye)`,
+    notHere: (p) => `Is system mein nahi: ${p.messageName}`,
     inVain: (p) =>
-      `Is mode mein koi asar nahi: yahan aisa message hai hi nahi, ya pehle hi pahunch chuka tha. Message: ${p.what}.`,
+      `Is mode mein koi asar nahi: yahan aisa message hai hi nahi, ya pehle hi pahunch chuka tha. Message: ${p.messageName}.`,
   },
   now: {
     title: 'Abhi lage faults',
     nothing:
       'Cables par jo dikhta hai uske siva koi nahi: saare replicas chal rahe hain, aur koi direction block nahi hai.',
-    end: (p) => `${p.what}: ${p.how}`,
+    end: (p) => `${p.faultText}: ${p.repairLabel}`,
     crashed: (p) => `${p.place} band hai`,
     paused: (p) =>
-      p.waiting === 0
+      p.queuedCount === 0
         ? `${p.place} pause par hai`
-        : `${p.place} pause par hai · ruke messages: ${count(p.waiting)}`,
-    clock: (p) => `${p.place}: clock skew ${signed(p.by)}`,
-    disk: (p) => `${p.place} ki disk +${amount(p.by)}`,
-    loss: (p) => `${p.cable}: ${share(p.share)} packet loss`,
-    extra: (p) => `${p.cable} +${amount(p.by)}`,
+        : `${p.place} pause par hai · ruke messages: ${count(p.queuedCount)}`,
+    clock: (p) => `${p.place}: clock skew ${signed(p.clockSkew)}`,
+    disk: (p) => `${p.place} ki disk +${amount(p.extraLatency)}`,
+    loss: (p) => `${p.cable}: ${share(p.lossRate)} packet loss`,
+    extra: (p) => `${p.cable} +${amount(p.extraLatency)}`,
     cut: (p) => `${p.cable} kati hai`,
-    storm: (p) => `${p.cable} par toofan · ${amount(p.remaining)} baaki`,
+    storm: (p) => `${p.cable} par toofan · ${amount(p.timeLeft)} baaki`,
     blocked: (p) => `Block: ${messagesAlong(p.hostPairs)}`,
     held: (p) => `Ruke hue: ${messagesAlong(p.hostPairs)}`,
-    moved: (p) => `${p.who} ka phone ghar se door: ${p.place} par`,
+    moved: (p) => `${p.clientName} ka phone ghar se door: ${p.place} par`,
     back: 'Wapas ghar',
     right: 'Sahi kijiye',
     asUsual: 'Normal kijiye',
@@ -224,26 +224,26 @@ export const hiLatn: FaultMessages = {
     someDeaf: (p) => `${p.total} mein se ${p.count} tak pahunch nahi`,
   },
   tag: {
-    clock: (p) => signed(p.by),
-    disk: (p) => `+${amount(p.by)}`,
-    loss: (p) => `${share(p.share)} loss`,
-    extra: (p) => `+${amount(p.by)}`,
+    clock: (p) => signed(p.clockSkew),
+    disk: (p) => `+${amount(p.extraLatency)}`,
+    loss: (p) => `${share(p.lossRate)} loss`,
+    extra: (p) => `+${amount(p.extraLatency)}`,
     storm: 'toofan',
   },
-  more: (p) => `${p.thing}: aur options`,
-  menu: (p) => `${p.thing} ke saath kya karna hai`,
+  more: (p) => `${p.targetName}: aur options`,
+  menu: (p) => `${p.targetName} ke saath kya karna hai`,
   actions: {
-    clockAhead: (p) => `Clock skew +${amount(p.by)}`,
+    clockAhead: (p) => `Clock skew +${amount(p.clockSkew)}`,
     clockRight: 'Ghadi sahi kijiye',
-    diskSlow: (p) => `Disk +${amount(p.by)}`,
+    diskSlow: (p) => `Disk +${amount(p.extraLatency)}`,
     diskUsual: 'Disk normal',
     dumb: 'Bhejna band',
     heard: 'Bhejna chalu',
     deaf: 'Receive band',
     hearing: 'Receive chalu',
-    lose: (p) => `Packet loss ${share(p.share)}`,
+    lose: (p) => `Packet loss ${share(p.lossRate)}`,
     loseNothing: 'Packet loss band',
-    slow: (p) => `Latency +${amount(p.by)}`,
+    slow: (p) => `Latency +${amount(p.extraLatency)}`,
     quick: 'Latency normal',
     storm: (p) => `${amount(p.duration)} ka toofan`,
   },
@@ -257,9 +257,9 @@ export const hiLatn: FaultMessages = {
   },
   done: {
     rate: (p) =>
-      p.rate === 0
+      p.admittedPerSecond === 0
         ? 'Waiting room ab sabko andar jaane deta hai.'
-        : `Waiting room har second ${p.rate} ko andar jaane deta hai.`,
+        : `Waiting room har second ${p.admittedPerSecond} ko andar jaane deta hai.`,
     crash: (p) => `${p.place} crash hua: jo data disk par nahi tha, woh mit gaya.`,
     restart: (p) => `${p.place} restart hua, aur disk ke data se phir chal raha hai.`,
     pause: (p) => `${p.place} pause par hai: kuch nahi karta, par memory bachi hai.`,
@@ -269,36 +269,37 @@ export const hiLatn: FaultMessages = {
         ? `${p.place} ki ghadi phir sahi hai.`
         : `${p.place} ki ghadi ab ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'aage' : 'peeche'} hai.`,
     disk: (p) =>
-      p.by === 0
+      p.extraLatency === 0
         ? `${p.place} ki disk phir normal hai.`
-        : `${p.place} par har fsync mein ab ${amount(p.by)} zyada lagta hai.`,
+        : `${p.place} par har fsync mein ab ${amount(p.extraLatency)} zyada lagta hai.`,
     loss: (p) =>
-      p.share === 0
+      p.lossRate === 0
         ? `${p.cable} par ab packet loss nahi hai.`
-        : `${p.cable} par ab ${share(p.share)} packet loss hai.`,
+        : `${p.cable} par ab ${share(p.lossRate)} packet loss hai.`,
     extra: (p) =>
-      p.by === 0
+      p.extraLatency === 0
         ? `${p.cable} ki latency phir normal hai.`
-        : `${p.cable} ki latency ab ${amount(p.by)} zyada hai.`,
+        : `${p.cable} ki latency ab ${amount(p.extraLatency)} zyada hai.`,
     block: (p) => `${messagesAlong(p.hostPairs)} ab block hain.`,
     unblock: (p) => `${messagesAlong(p.hostPairs)} ab block nahi hain.`,
     hold: (p) => `${messagesAlong(p.hostPairs)} ab ruke rahenge. Koi khoyega nahi.`,
     release: (p) => `${messagesAlong(p.hostPairs)} chhod diye: ab pahunch rahe hain.`,
     storm: (p) => `${cablesOf(p.cables)} par ${amount(p.duration)} ka toofan.`,
-    move: (p) => `${p.who} ka phone ab ${p.place} par hai aur wahin ke replica se poochta hai.`,
-    drop: (p) => `Drop hua: ${p.what}. Koi isko dobara nahi bhejega.`,
-    double: (p) => `Message do baar bheja: ${p.what}.`,
-    holdOne: (p) => `Message roka: ${p.what}. Jahan pahunchega, wahin rukega.`,
+    move: (p) =>
+      `${p.clientName} ka phone ab ${p.place} par hai aur wahin ke replica se poochta hai.`,
+    drop: (p) => `Drop hua: ${p.messageName}. Koi isko dobara nahi bhejega.`,
+    double: (p) => `Message do baar bheja: ${p.messageName}.`,
+    holdOne: (p) => `Message roka: ${p.messageName}. Jahan pahunchega, wahin rukega.`,
     holdFor: (p) =>
-      `Message ${amount(p.duration)} roka: ${p.what}. Jahan pahunchega, wahin rukega.`,
-    releaseOne: (p) => `Message jaane diya: ${p.what}.`,
+      `Message ${amount(p.duration)} roka: ${p.messageName}. Jahan pahunchega, wahin rukega.`,
+    releaseOne: (p) => `Message jaane diya: ${p.messageName}.`,
     transfer: (p) => `Leader se kaha gaya ki leadership ${p.place} ko transfer kare.`,
     takeover: (p) =>
       `Takeover: ${p.place} ke paas jitna Raft log hai, usi ke saath woh primary banta hai.`,
-    members: (p) => `Membership change: ab voters honge ${p.places}.`,
+    members: (p) => `Membership change: ab voters honge ${p.voterNames}.`,
     switch: (p) => `Ab se mode: ${p.mode}.`,
-    answer: (p) => `${p.who} ko agla jawab machine nahi, aap denge.`,
-    home: (p) => `${p.who} ka phone phir ghar par hai: ${p.place}.`,
+    answer: (p) => `${p.clientName} ko agla jawab machine nahi, aap denge.`,
+    home: (p) => `${p.clientName} ka phone phir ghar par hai: ${p.place}.`,
   },
   nothing: {
     rate: () => 'Waiting room ki rate pehle se itni hi hai.',
@@ -317,14 +318,14 @@ export const hiLatn: FaultMessages = {
     hold: (p) => `${messagesAlong(p.hostPairs)} pehle se ruke hue hain.`,
     release: (p) => `${messagesAlong(p.hostPairs)} ruke hue nahi hain.`,
     storm: 'In cables par pehle se isse lamba toofan hai.',
-    move: (p) => `${p.who} ka phone pehle se ${p.place} par hai.`,
-    message: (p) => `Ab raaste mein nahi: ${p.what}.`,
+    move: (p) => `${p.clientName} ka phone pehle se ${p.place} par hai.`,
+    message: (p) => `Ab raaste mein nahi: ${p.messageName}.`,
     transfer: (p) => `Koi doosra leader nahi hai jo ${p.place} ko leadership de sake.`,
     takeover: (p) =>
       `${p.place} takeover nahi kar sakta: ya toh woh chal nahi raha, ya is mode mein leader nahi hota.`,
     members: 'Pehle se yahi voters hain.',
     switch: 'Pehle se yahi mode hai.',
-    answer: (p) => `${p.who} ke liye yahi jawab pehle se taiyaar hai.`,
+    answer: (p) => `${p.clientName} ke liye yahi jawab pehle se taiyaar hai.`,
   },
   undone: {
     rate: () => 'waiting room ka badlaav',
@@ -341,15 +342,15 @@ export const hiLatn: FaultMessages = {
     hold: (p) => `${messagesAlong(p.hostPairs)} rokna`,
     release: (p) => `${messagesAlong(p.hostPairs)} chhodna`,
     storm: (p) => `${cablesOf(p.cables)} par toofan`,
-    move: (p) => `${p.who} ka ${p.place} par jaana`,
-    drop: (p) => `${p.what}: drop karna`,
-    double: (p) => `${p.what}: do baar bhejna`,
-    holdOne: (p) => `${p.what}: rokna`,
-    releaseOne: (p) => `${p.what}: jaane dena`,
+    move: (p) => `${p.clientName} ka ${p.place} par jaana`,
+    drop: (p) => `${p.messageName}: drop karna`,
+    double: (p) => `${p.messageName}: do baar bhejna`,
+    holdOne: (p) => `${p.messageName}: rokna`,
+    releaseOne: (p) => `${p.messageName}: jaane dena`,
     transfer: (p) => `${p.place} ko leadership transfer`,
     takeover: (p) => `${p.place} ka takeover`,
     members: 'membership change',
     switch: 'mode ka badlaav',
-    answer: (p) => `${p.who} ko aapka jawab`,
+    answer: (p) => `${p.clientName} ko aapka jawab`,
   },
 };

@@ -99,8 +99,8 @@ export const hi: FaultMessages = {
     holdsMeans: 'उस दिशा के मैसेज रुके रहते हैं, और आपके छोड़ने पर पहुँचते हैं।',
     allSentBy: (p) => `${p.place} से जाने वाले सारे मैसेज`,
     heard: (p) => `${p.place} तक आने वाले सारे मैसेज`,
-    cell: ({ from, to, shown }) => {
-      switch (shown) {
+    cell: ({ from, to, linkState }) => {
+      switch (linkState) {
         case 'hears':
           return `${from} से ${to}: reachable`;
         case 'blocked':
@@ -140,7 +140,7 @@ export const hi: FaultMessages = {
     toolHelp: 'तूफ़ान को ऐरो बटन से हिलाइए, Enter से शुरू कीजिए, Escape से हटाइए।',
     here: 'यहीं शुरू कीजिए',
     leave: 'रहने दीजिए',
-    nowOver: (p) => `${p.cable}: ${amount(p.remaining)} बाक़ी`,
+    nowOver: (p) => `${p.cable}: ${amount(p.timeLeft)} बाक़ी`,
     none: 'अभी कोई तूफ़ान नहीं।',
     now: 'अभी',
   },
@@ -150,7 +150,7 @@ export const hi: FaultMessages = {
       'रोमिंग क्लाइंट: फ़ोन दूसरी जगह जाता है और वहीं के replica से पूछता है। मैप पर उसका पिन खींच भी सकते हैं।',
     usesWhich: 'कहाँ है',
     moveTo: (p) => `${p.place} भेजिए`,
-    menu: (p) => `${p.who} का फ़ोन कहाँ जाए`,
+    menu: (p) => `${p.clientName} का फ़ोन कहाँ जाए`,
     sticky:
       'Sticky session, यानी एक ही replica से पूछने पर, जो दिखा वह दिखता रहता है (monotonic reads)। Replica बदलने पर पुरानी वैल्यू मिल सकती है।',
   },
@@ -159,21 +159,21 @@ export const hi: FaultMessages = {
     pause: 'रोकिए',
     list: 'अभी रास्ते में',
     none: 'अभी रास्ते में कोई मैसेज नहीं है।',
-    rest: (p) => `बैकग्राउंड में और: ${count(p.messages)}`,
+    rest: (p) => `बैकग्राउंड में और: ${count(p.messageCount)}`,
     which: 'कौन सा मैसेज?',
     drop: 'ड्रॉप कीजिए',
     double: 'डुप्लिकेट कीजिए',
     hold: 'रोकिए',
     holdFor: (p) => `${amount(p.duration)} रोकिए`,
     release: 'जाने दीजिए',
-    held: (p) => `रुका हुआ: ${p.what}`,
+    held: (p) => `रुका हुआ: ${p.messageName}`,
     own: {
-      request: (p) => `${p.who} की रिक्वेस्ट`,
-      answer: (p) => `${p.who} के लिए जवाब`,
+      request: (p) => `${p.clientName} की रिक्वेस्ट`,
+      answer: (p) => `${p.clientName} के लिए जवाब`,
     },
     relayed: {
-      request: (p) => `${p.who} की रिक्वेस्ट, ${p.from} से ${p.to} तक`,
-      answer: (p) => `${p.who} के लिए जवाब, ${p.from} से ${p.to} तक`,
+      request: (p) => `${p.clientName} की रिक्वेस्ट, ${p.from} से ${p.to} तक`,
+      answer: (p) => `${p.clientName} के लिए जवाब, ${p.from} से ${p.to} तक`,
     },
     between: {
       request: (p) => `${p.from} से ${p.to} को रिक्वेस्ट`,
@@ -183,27 +183,29 @@ export const hi: FaultMessages = {
       beat: (p) => `${p.from} से ${p.to} को heartbeat`,
       repair: (p) => `${p.from} से ${p.to} को repair मैसेज`,
     },
-    serving: (p) => `${p.what} (${p.who} के लिए)`,
-    notHere: (p) => `इस सिस्टम में नहीं: ${p.what}`,
+    serving: (p) => `${p.messageName} (${p.clientName} के लिए)`,
+    notHere: (p) => `इस सिस्टम में नहीं: ${p.messageName}`,
     inVain: (p) =>
-      `इस mode में कोई असर नहीं: यहाँ ऐसा मैसेज है ही नहीं, या पहले ही पहुँच चुका था। मैसेज: ${p.what}।`,
+      `इस mode में कोई असर नहीं: यहाँ ऐसा मैसेज है ही नहीं, या पहले ही पहुँच चुका था। मैसेज: ${p.messageName}।`,
   },
   now: {
     title: 'अभी लगे fault',
     nothing: 'केबलों पर जो दिखता है उसके सिवा कोई नहीं: सारे replica चल रहे हैं, और कोई दिशा ब्लॉक नहीं है।',
-    end: (p) => `${p.what}: ${p.how}`,
+    end: (p) => `${p.faultText}: ${p.repairLabel}`,
     crashed: (p) => `${p.place} बंद है`,
     paused: (p) =>
-      p.waiting === 0 ? `${p.place} पॉज़ पर है` : `${p.place} पॉज़ पर है · रुके मैसेज: ${count(p.waiting)}`,
-    clock: (p) => `${p.place}: clock skew ${signed(p.by)}`,
-    disk: (p) => `${p.place} की डिस्क +${amount(p.by)}`,
-    loss: (p) => `${p.cable}: ${share(p.share)} packet loss`,
-    extra: (p) => `${p.cable} +${amount(p.by)}`,
+      p.queuedCount === 0
+        ? `${p.place} पॉज़ पर है`
+        : `${p.place} पॉज़ पर है · रुके मैसेज: ${count(p.queuedCount)}`,
+    clock: (p) => `${p.place}: clock skew ${signed(p.clockSkew)}`,
+    disk: (p) => `${p.place} की डिस्क +${amount(p.extraLatency)}`,
+    loss: (p) => `${p.cable}: ${share(p.lossRate)} packet loss`,
+    extra: (p) => `${p.cable} +${amount(p.extraLatency)}`,
     cut: (p) => `${p.cable} कटी है`,
-    storm: (p) => `${p.cable} पर तूफ़ान · ${amount(p.remaining)} बाक़ी`,
+    storm: (p) => `${p.cable} पर तूफ़ान · ${amount(p.timeLeft)} बाक़ी`,
     blocked: (p) => `ब्लॉक: ${messagesAlong(p.hostPairs)}`,
     held: (p) => `रुके हुए: ${messagesAlong(p.hostPairs)}`,
-    moved: (p) => `${p.who} का फ़ोन घर से दूर: ${p.place} पर`,
+    moved: (p) => `${p.clientName} का फ़ोन घर से दूर: ${p.place} पर`,
     back: 'वापस घर',
     right: 'सही कीजिए',
     asUsual: 'नॉर्मल कीजिए',
@@ -216,26 +218,26 @@ export const hi: FaultMessages = {
     someDeaf: (p) => `${p.total} में से ${p.count} तक पहुँच नहीं`,
   },
   tag: {
-    clock: (p) => signed(p.by),
-    disk: (p) => `+${amount(p.by)}`,
-    loss: (p) => `${share(p.share)} loss`,
-    extra: (p) => `+${amount(p.by)}`,
+    clock: (p) => signed(p.clockSkew),
+    disk: (p) => `+${amount(p.extraLatency)}`,
+    loss: (p) => `${share(p.lossRate)} loss`,
+    extra: (p) => `+${amount(p.extraLatency)}`,
     storm: 'तूफ़ान',
   },
-  more: (p) => `${p.thing}: और विकल्प`,
-  menu: (p) => `${p.thing} के साथ क्या करना है`,
+  more: (p) => `${p.targetName}: और विकल्प`,
+  menu: (p) => `${p.targetName} के साथ क्या करना है`,
   actions: {
-    clockAhead: (p) => `Clock skew +${amount(p.by)}`,
+    clockAhead: (p) => `Clock skew +${amount(p.clockSkew)}`,
     clockRight: 'घड़ी सही कीजिए',
-    diskSlow: (p) => `डिस्क +${amount(p.by)}`,
+    diskSlow: (p) => `डिस्क +${amount(p.extraLatency)}`,
     diskUsual: 'डिस्क नॉर्मल',
     dumb: 'भेजना बंद',
     heard: 'भेजना चालू',
     deaf: 'रिसीव बंद',
     hearing: 'रिसीव चालू',
-    lose: (p) => `Packet loss ${share(p.share)}`,
+    lose: (p) => `Packet loss ${share(p.lossRate)}`,
     loseNothing: 'Packet loss बंद',
-    slow: (p) => `Latency +${amount(p.by)}`,
+    slow: (p) => `Latency +${amount(p.extraLatency)}`,
     quick: 'Latency नॉर्मल',
     storm: (p) => `${amount(p.duration)} का तूफ़ान`,
   },
@@ -248,9 +250,9 @@ export const hi: FaultMessages = {
   },
   done: {
     rate: (p) =>
-      p.rate === 0
+      p.admittedPerSecond === 0
         ? 'वेटिंग रूम अब सबको अंदर जाने देता है।'
-        : `वेटिंग रूम हर सेकंड ${p.rate} को अंदर जाने देता है।`,
+        : `वेटिंग रूम हर सेकंड ${p.admittedPerSecond} को अंदर जाने देता है।`,
     crash: (p) => `${p.place} क्रैश हुआ: जो डेटा डिस्क पर नहीं था, वह मिट गया।`,
     restart: (p) => `${p.place} रीस्टार्ट हुआ, और डिस्क के डेटा से फिर चल रहा है।`,
     pause: (p) => `${p.place} पॉज़ पर है: कुछ नहीं करता, पर मेमोरी बची है।`,
@@ -260,34 +262,34 @@ export const hi: FaultMessages = {
         ? `${p.place} की घड़ी फिर सही है।`
         : `${p.place} की घड़ी अब ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'आगे' : 'पीछे'} है।`,
     disk: (p) =>
-      p.by === 0
+      p.extraLatency === 0
         ? `${p.place} की डिस्क फिर नॉर्मल है।`
-        : `${p.place} पर हर fsync में अब ${amount(p.by)} ज़्यादा लगता है।`,
+        : `${p.place} पर हर fsync में अब ${amount(p.extraLatency)} ज़्यादा लगता है।`,
     loss: (p) =>
-      p.share === 0
+      p.lossRate === 0
         ? `${p.cable} पर अब packet loss नहीं है।`
-        : `${p.cable} पर अब ${share(p.share)} packet loss है।`,
+        : `${p.cable} पर अब ${share(p.lossRate)} packet loss है।`,
     extra: (p) =>
-      p.by === 0
+      p.extraLatency === 0
         ? `${p.cable} की latency फिर नॉर्मल है।`
-        : `${p.cable} की latency अब ${amount(p.by)} ज़्यादा है।`,
+        : `${p.cable} की latency अब ${amount(p.extraLatency)} ज़्यादा है।`,
     block: (p) => `${messagesAlong(p.hostPairs)} अब ब्लॉक हैं।`,
     unblock: (p) => `${messagesAlong(p.hostPairs)} अब ब्लॉक नहीं हैं।`,
     hold: (p) => `${messagesAlong(p.hostPairs)} अब रुके रहेंगे। कोई खोएगा नहीं।`,
     release: (p) => `${messagesAlong(p.hostPairs)} छोड़ दिए: अब पहुँच रहे हैं।`,
     storm: (p) => `${cablesOf(p.cables)} पर ${amount(p.duration)} का तूफ़ान।`,
-    move: (p) => `${p.who} का फ़ोन अब ${p.place} पर है और वहीं के replica से पूछता है।`,
-    drop: (p) => `ड्रॉप हुआ: ${p.what}। कोई इसे दोबारा नहीं भेजेगा।`,
-    double: (p) => `मैसेज दो बार भेजा: ${p.what}।`,
-    holdOne: (p) => `मैसेज रोका: ${p.what}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
-    holdFor: (p) => `मैसेज ${amount(p.duration)} रोका: ${p.what}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
-    releaseOne: (p) => `मैसेज जाने दिया: ${p.what}।`,
+    move: (p) => `${p.clientName} का फ़ोन अब ${p.place} पर है और वहीं के replica से पूछता है।`,
+    drop: (p) => `ड्रॉप हुआ: ${p.messageName}। कोई इसे दोबारा नहीं भेजेगा।`,
+    double: (p) => `मैसेज दो बार भेजा: ${p.messageName}।`,
+    holdOne: (p) => `मैसेज रोका: ${p.messageName}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
+    holdFor: (p) => `मैसेज ${amount(p.duration)} रोका: ${p.messageName}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
+    releaseOne: (p) => `मैसेज जाने दिया: ${p.messageName}।`,
     transfer: (p) => `Leader से कहा गया कि leadership ${p.place} को सौंप दे।`,
     takeover: (p) => `Takeover: ${p.place} के पास जितना log है, उसी के साथ वह primary बनता है।`,
-    members: (p) => `Membership change: अब voter होंगे ${p.places}।`,
+    members: (p) => `Membership change: अब voter होंगे ${p.voterNames}।`,
     switch: (p) => `अब से mode: ${p.mode}।`,
-    answer: (p) => `${p.who} को अगला जवाब मशीन नहीं, आप देंगे।`,
-    home: (p) => `${p.who} का फ़ोन फिर घर पर है: ${p.place}।`,
+    answer: (p) => `${p.clientName} को अगला जवाब मशीन नहीं, आप देंगे।`,
+    home: (p) => `${p.clientName} का फ़ोन फिर घर पर है: ${p.place}।`,
   },
   nothing: {
     rate: () => 'वेटिंग रूम की दर पहले से इतनी ही है।',
@@ -306,14 +308,14 @@ export const hi: FaultMessages = {
     hold: (p) => `${messagesAlong(p.hostPairs)} पहले से रुके हुए हैं।`,
     release: (p) => `${messagesAlong(p.hostPairs)} रुके हुए नहीं हैं।`,
     storm: 'इन केबलों पर पहले से इससे लंबा तूफ़ान है।',
-    move: (p) => `${p.who} का फ़ोन पहले से ${p.place} पर है।`,
-    message: (p) => `अब रास्ते में नहीं: ${p.what}।`,
+    move: (p) => `${p.clientName} का फ़ोन पहले से ${p.place} पर है।`,
+    message: (p) => `अब रास्ते में नहीं: ${p.messageName}।`,
     transfer: (p) => `कोई दूसरा leader नहीं है जो ${p.place} को leadership सौंप सके।`,
     takeover: (p) =>
       `${p.place} takeover नहीं कर सकता: या तो वह चल नहीं रहा, या इस mode में leader नहीं होता।`,
     members: 'पहले से यही voter हैं।',
     switch: 'पहले से यही mode है।',
-    answer: (p) => `${p.who} के लिए यही जवाब पहले से तैयार है।`,
+    answer: (p) => `${p.clientName} के लिए यही जवाब पहले से तैयार है।`,
   },
   undone: {
     rate: () => 'वेटिंग रूम का बदलाव',
@@ -330,15 +332,15 @@ export const hi: FaultMessages = {
     hold: (p) => `${messagesAlong(p.hostPairs)} रोकना`,
     release: (p) => `${messagesAlong(p.hostPairs)} छोड़ना`,
     storm: (p) => `${cablesOf(p.cables)} पर तूफ़ान`,
-    move: (p) => `${p.who} का ${p.place} पर जाना`,
-    drop: (p) => `${p.what}: ड्रॉप करना`,
-    double: (p) => `${p.what}: दो बार भेजना`,
-    holdOne: (p) => `${p.what}: रोकना`,
-    releaseOne: (p) => `${p.what}: जाने देना`,
+    move: (p) => `${p.clientName} का ${p.place} पर जाना`,
+    drop: (p) => `${p.messageName}: ड्रॉप करना`,
+    double: (p) => `${p.messageName}: दो बार भेजना`,
+    holdOne: (p) => `${p.messageName}: रोकना`,
+    releaseOne: (p) => `${p.messageName}: जाने देना`,
     transfer: (p) => `${p.place} को leadership का transfer`,
     takeover: (p) => `${p.place} का takeover`,
     members: 'membership का बदलाव',
     switch: 'mode का बदलाव',
-    answer: (p) => `${p.who} को आपका जवाब`,
+    answer: (p) => `${p.clientName} को आपका जवाब`,
   },
 };

@@ -1,6 +1,6 @@
 export const en = {
   title: 'Systems',
-  lead: (p: { n: number }) => `${p.n} systems, one problem each.`,
+  lead: (p: { systemCount: number }) => `${p.systemCount} systems, one problem each.`,
   start: 'Start here',
   /** The words in the cards’ pictures. */
   pictures: {

@@ -2,7 +2,7 @@ import type { GalleryMessages } from './en.ts';
 
 export const hiLatn: GalleryMessages = {
   title: 'Systems',
-  lead: (p) => `${p.n} systems, har ek mein ek problem.`,
+  lead: (p) => `${p.systemCount} systems, har ek mein ek problem.`,
   start: 'Yahan se shuru',
   pictures: {
     dadar: 'Dadar',

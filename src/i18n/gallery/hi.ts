@@ -2,7 +2,7 @@ import type { GalleryMessages } from './en.ts';
 
 export const hi: GalleryMessages = {
   title: 'सिस्टम',
-  lead: (p) => `${p.n} सिस्टम, हर एक में एक समस्या।`,
+  lead: (p) => `${p.systemCount} सिस्टम, हर एक में एक समस्या।`,
   start: 'यहाँ से शुरू',
   pictures: {
     dadar: 'दादर',

@@ -1,14 +1,14 @@
 /** Messages about imported histories: file errors (each with its fix), check results and explanations. */
-interface At {
+interface EarlierFilePosition {
   /** A position in the file, e.g. "line 12" or "event 12". */
   readonly since: string;
 }
 
 export const en = {
   line: (p: { line: string }) => `line ${p.line}`,
-  event: (p: { event: string }) => `event ${p.event}`,
-  where: (p: { line: string; event: string | null }) =>
-    p.event === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.event}`,
+  event: (p: { eventNumber: string }) => `event ${p.eventNumber}`,
+  where: (p: { line: string; eventNumber: string | null }) =>
+    p.eventNumber === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.eventNumber}`,
   problems: {
     'unknown-format':
       'This is not a history that we can read. There are three formats: JSON lines, EDN as Jepsen writes it, and the log of a Jepsen run.',
@@ -24,7 +24,7 @@ export const en = {
       `What begins here with ${p.opener} never ends. Part of the file is missing, or a closing bracket.`,
     unopened: (p: { closer: string }) =>
       `${p.closer} closes nothing here. Take it out, or add what it should close.`,
-    mismatched: (p: { opener: string; closer: string } & At) =>
+    mismatched: (p: { opener: string; closer: string } & EarlierFilePosition) =>
       `${p.closer} cannot close the ${p.opener} of ${p.since}. One of the two is wrong, or a bracket between them is missing.`,
     'not-edn': (p: { text: string }) =>
       `${p.text} is not EDN. Write a string in quotes, and nil for no value.`,
@@ -57,13 +57,15 @@ export const en = {
       `The balances are a list of accounts 0 to ${p.last}, but this transfer names account ${p.account}. Record the balances as a map by account.`,
     'not-causal': (p: { model: string }) =>
       `Causal consistency can be checked for registers, not for a ${p.model}.`,
-    busy: (p: { process: string } & At) =>
+    busy: (p: { process: string } & EarlierFilePosition) =>
       `Process ${p.process} begins an operation while its last one (${p.since}) is open. Record how that one ended, or give each concurrent client a process of its own.`,
-    gone: (p: { process: string } & At) =>
+    gone: (p: { process: string } & EarlierFilePosition) =>
       `Process ${p.process} goes on after an operation whose outcome is unknown (${p.since}). That one may still take effect: let the client go on under a new process.`,
     'completes-nothing': (p: { process: string; type: string }) =>
       `Process ${p.process} is told “${p.type}” but had asked for nothing. Its invoke is missing.`,
-    'other-operation': (p: { process: string; asked: string; answered: string } & At) =>
+    'other-operation': (
+      p: { process: string; asked: string; answered: string } & EarlierFilePosition,
+    ) =>
       `Process ${p.process} asked for ${p.asked} (${p.since}) and is answered about ${p.answered}. One of the two lines is wrong or missing.`,
     'operation-number': (p: { number: string; f: string }) =>
       `Operation ${p.number} is ${p.f} in Porcupine’s example, and this one does not look like it. Write "get", "put" or "append" in place of the numbers.`,
@@ -130,23 +132,27 @@ export const en = {
     keyed: '[key, value] like the others',
   },
   judged: {
-    history: (p: { id: string; model: string; operations: string; verdict: string }) =>
-      `${p.id} (${p.model}, ${p.operations} ${p.operations === '1' ? 'operation' : 'operations'}): ${p.verdict}`,
-    transactions: (p: { id: string; levels: string }) => `${p.id}: ${p.levels}`,
-    /** `property` is the consistency property that was checked, such as "linearizable". */
-    ok: (p: { property: string }) => `${p.property}: one order explains every answer.`,
+    history: (p: { historyId: string; model: string; operationCount: string; verdict: string }) =>
+      `${p.historyId} (${p.model}, ${p.operationCount} ${p.operationCount === '1' ? 'operation' : 'operations'}): ${p.verdict}`,
+    transactions: (p: { historyId: string; isolationVerdicts: string }) =>
+      `${p.historyId}: ${p.isolationVerdicts}`,
+    /** `consistencyModel` is the consistency property that was checked, such as "linearizable". */
+    ok: (p: { consistencyModel: string }) =>
+      `${p.consistencyModel}: one order explains every answer.`,
     /** `at` names the event at which the history became invalid, with its line if it has one. */
-    violated: (p: { property: string; at: string }) => `not ${p.property}: a violation at ${p.at}.`,
+    violated: (p: { consistencyModel: string; violationPosition: string }) =>
+      `not ${p.consistencyModel}: a violation at ${p.violationPosition}.`,
     promised: {
       ok: (p: { models: string }) => `The promised model holds: ${p.models}.`,
       violated: (p: { models: string }) => `The promised model is violated: ${p.models}.`,
     },
-    violatedSomewhere: (p: { property: string }) =>
-      `not ${p.property}. The first violating event was not determined.`,
+    violatedSomewhere: (p: { consistencyModel: string }) =>
+      `not ${p.consistencyModel}. The first violating event was not determined.`,
     causal: 'causally consistent: nobody saw an effect without its cause.',
     unchecked: 'not checked for linearizability: CRDTs and payments are not registers.',
     converged: 'the replicas converge: the final reads show what was acknowledged.',
-    diverged: (p: { at: string }) => `the replicas do not converge, as ${p.at} shows.`,
+    diverged: (p: { violationPosition: string }) =>
+      `the replicas do not converge, as ${p.violationPosition} shows.`,
     converges: (p: { model: string }) =>
       `Its replicas do converge. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it as ${p.model} (--model ${p.model}).`,
     unknown: {
@@ -171,8 +177,8 @@ export const en = {
         'undecided, which is not a pass. Some values were written more than once, so a read does not tell which write it saw.',
     },
     /** `value` is already formatted in history notation. */
-    assumed: (p: { value: string }) =>
-      `The file gives no initial value; it was taken to be ${p.value}.`,
+    assumed: (p: { initialValue: string }) =>
+      `The file gives no initial value; it was taken to be ${p.initialValue}.`,
     /** Transaction anomalies, keyed by their names in Jepsen’s Elle. */
     anomalies: {
       'thin-air': 'a value that nobody wrote',
@@ -195,8 +201,8 @@ export const en = {
       '-process': ', if each client’s session order counts',
       '-realtime': ', if real-time order counts',
     },
-    anomaly: (p: { name: string; description: string; n: string }) =>
-      `${p.name}${p.n === '1' ? '' : ` (${p.n} times)`}: ${p.description}.`,
+    anomaly: (p: { name: string; description: string; occurrenceCount: string }) =>
+      `${p.name}${p.occurrenceCount === '1' ? '' : ` (${p.occurrenceCount} times)`}: ${p.description}.`,
     isolation: {
       'strict-serializable': 'strict serializability',
       'strong-session-serializable': 'strong session serializability',
@@ -213,74 +219,105 @@ export const en = {
       'read-committed': 'nobody sees what failed or is half done',
       'read-uncommitted': 'no dirty writes',
     },
-    holds: (p: { model: string; description: string; next: string; nextMeans: string }) =>
-      `It satisfies ${p.model} (${p.description}), but not ${p.next} (${p.nextMeans}).`,
-    holdsUnproven: (p: { model: string; description: string; next: string; nextMeans: string }) =>
-      `It does not satisfy ${p.next} (${p.nextMeans}). Nothing found rules out ${p.model} (${p.description}).`,
+    holds: (p: {
+      model: string;
+      description: string;
+      strongerModel: string;
+      strongerDescription: string;
+    }) =>
+      `It satisfies ${p.model} (${p.description}), but not ${p.strongerModel} (${p.strongerDescription}).`,
+    holdsUnproven: (p: {
+      model: string;
+      description: string;
+      strongerModel: string;
+      strongerDescription: string;
+    }) =>
+      `It does not satisfy ${p.strongerModel} (${p.strongerDescription}). Nothing found rules out ${p.model} (${p.description}).`,
     holdsNone: 'It satisfies no isolation level, not even read uncommitted.',
     levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
     level: {
-      ok: (p: { level: string }) => `${p.level} holds`,
-      violated: (p: { level: string }) => `${p.level} is violated`,
-      unknown: (p: { level: string }) => `${p.level} is undecided`,
+      ok: (p: { isolationLevel: string }) => `${p.isolationLevel} holds`,
+      violated: (p: { isolationLevel: string }) => `${p.isolationLevel} is violated`,
+      unknown: (p: { isolationLevel: string }) => `${p.isolationLevel} is undecided`,
     },
-    all: (p: { ok: string; violated: string; unknown: string; broken: string }) =>
-      `${p.ok} ok, ${p.violated} violated, ${p.unknown} undecided or not checked, ${p.broken} unreadable`,
+    all: (p: { ok: string; violated: string; unknown: string; unreadable: string }) =>
+      `${p.ok} ok, ${p.violated} violated, ${p.unknown} undecided or not checked, ${p.unreadable} unreadable`,
   },
   operation: {
     /** `what` is the operation in history notation, e.g. read x → 3. */
-    is: (p: { name: string; what: string; process: string; from: string; to: string | null }) =>
-      `${p.name} is ${p.what} by process ${p.process}, ${p.to === null ? `from event ${p.from} on` : `events ${p.from} to ${p.to}`}.`,
-    ofSession: (p: { name: string; what: string; process: string }) =>
-      `${p.name} is ${p.what} of session ${p.process}.`,
+    is: (p: {
+      operationLabel: string;
+      description: string;
+      process: string;
+      startEvent: string;
+      endEvent: string | null;
+    }) =>
+      `${p.operationLabel} is ${p.description} by process ${p.process}, ${p.endEvent === null ? `from event ${p.startEvent} on` : `events ${p.startEvent} to ${p.endEvent}`}.`,
+    ofSession: (p: { operationLabel: string; description: string; process: string }) =>
+      `${p.operationLabel} is ${p.description} of session ${p.process}.`,
     refused: 'refused',
     unanswered: 'never answered',
   },
   explanation: {
-    contradiction: (p: { a: string; b: string; after: string; before: string }) =>
-      `${p.a} must come after ${p.b}, because ${p.after}; yet ${p.a} must come before ${p.b}, because ${p.before}.`,
+    contradiction: (p: {
+      operation: string;
+      otherOperation: string;
+      afterReason: string;
+      beforeReason: string;
+    }) =>
+      `${p.operation} must come after ${p.otherOperation}, because ${p.afterReason}; yet ${p.operation} must come before ${p.otherOperation}, because ${p.beforeReason}.`,
     because: {
-      'real-time': (p: { from: string; to: string }) => `${p.from} had ended before ${p.to} began`,
-      'reads-from': (p: { from: string; to: string }) => `${p.to} saw what ${p.from} had written`,
-      session: (p: { from: string; to: string }) => `one client did ${p.from} before ${p.to}`,
-      overwrite: (p: { from: string; to: string }) =>
-        `${p.from} had not yet seen what ${p.to} wrote`,
-      update: (p: { from: string; to: string }) => `${p.to} went on from what ${p.from} had left`,
+      'real-time': (p: { earlierOperation: string; laterOperation: string }) =>
+        `${p.earlierOperation} had ended before ${p.laterOperation} began`,
+      'reads-from': (p: { earlierOperation: string; laterOperation: string }) =>
+        `${p.laterOperation} saw what ${p.earlierOperation} had written`,
+      session: (p: { earlierOperation: string; laterOperation: string }) =>
+        `one client did ${p.earlierOperation} before ${p.laterOperation}`,
+      overwrite: (p: { earlierOperation: string; laterOperation: string }) =>
+        `${p.earlierOperation} had not yet seen what ${p.laterOperation} wrote`,
+      update: (p: { earlierOperation: string; laterOperation: string }) =>
+        `${p.laterOperation} went on from what ${p.earlierOperation} had left`,
     },
-    replaced: (p: { from: string; to: string; writer: string }) =>
-      `${p.from} still saw what ${p.writer} had written before ${p.to} replaced it`,
+    replaced: (p: { earlierOperation: string; laterOperation: string; writer: string }) =>
+      `${p.earlierOperation} still saw what ${p.writer} had written before ${p.laterOperation} replaced it`,
     /** Says that operation `reader` should have seen the write `from`, but read the value written by `to`. */
-    missed: (p: { from: string; to: string; reader: string }) =>
-      `${p.reader} had to see ${p.from} and still read what ${p.to} had written`,
+    missed: (p: { earlierOperation: string; laterOperation: string; reader: string }) =>
+      `${p.reader} had to see ${p.earlierOperation} and still read what ${p.laterOperation} had written`,
     flaws: {
-      'no-subset-sum': (p: { a: string }) =>
-        `No subset of the additions made by then sums to the answer of ${p.a}.`,
-      'unexpected-element': (p: { a: string; value: string }) =>
-        `${p.a} shows ${p.value}, which nobody had added.`,
-      'diverged-element': (p: { a: string; value: string }) =>
-        `${p.a} is a final read and lacks ${p.value}, which was in the set before it began.`,
-      'unexpected-sum': (p: { a: string; value: string }) =>
-        `No part of the additions made by then gives the answer of ${p.a}; the limit is ${p.value}.`,
-      'diverged-sum': (p: { a: string; value: string }) =>
-        `${p.a} is a final read and is not the sum of the additions; the nearest possible is ${p.value}.`,
-      'thin-air': (p: { a: string }) => `${p.a} saw a value that nobody had written.`,
-      intermediate: (p: { a: string }) =>
-        `${p.a} saw a value that its writer replaced in the same transaction.`,
-      own: (p: { a: string }) => `${p.a} did not see what it had written itself.`,
-      refused: (p: { a: string; b: string }) =>
-        `${p.a} saw what ${p.b} would have written, but ${p.b} was refused.`,
-      unproven: (p: { a: string }) =>
-        `One order explains the history until ${p.a} ends, and none after that. The proof has too many operations to show.`,
-      several: (p: { a: string }) => `What ${p.a} read and wrote on one key does not fit together.`,
-      duplicate: (p: { a: string }) => `${p.a} saw the same element twice in one list.`,
-      disorder: (p: { a: string; b: string }) =>
-        `${p.a} and ${p.b} saw one list in two orders. Neither can have grown into the other.`,
-      future: (p: { a: string }) => `${p.a} saw what it wrote itself only afterwards.`,
+      'no-subset-sum': (p: { operation: string }) =>
+        `No subset of the additions made by then sums to the answer of ${p.operation}.`,
+      'unexpected-element': (p: { operation: string; evidenceValue: string }) =>
+        `${p.operation} shows ${p.evidenceValue}, which nobody had added.`,
+      'diverged-element': (p: { operation: string; evidenceValue: string }) =>
+        `${p.operation} is a final read and lacks ${p.evidenceValue}, which was in the set before it began.`,
+      'unexpected-sum': (p: { operation: string; evidenceValue: string }) =>
+        `No part of the additions made by then gives the answer of ${p.operation}; the limit is ${p.evidenceValue}.`,
+      'diverged-sum': (p: { operation: string; evidenceValue: string }) =>
+        `${p.operation} is a final read and is not the sum of the additions; the nearest possible is ${p.evidenceValue}.`,
+      'thin-air': (p: { operation: string }) =>
+        `${p.operation} saw a value that nobody had written.`,
+      intermediate: (p: { operation: string }) =>
+        `${p.operation} saw a value that its writer replaced in the same transaction.`,
+      own: (p: { operation: string }) => `${p.operation} did not see what it had written itself.`,
+      refused: (p: { operation: string; otherOperation: string }) =>
+        `${p.operation} saw what ${p.otherOperation} would have written, but ${p.otherOperation} was refused.`,
+      unproven: (p: { operation: string }) =>
+        `One order explains the history until ${p.operation} ends, and none after that. The proof has too many operations to show.`,
+      several: (p: { operation: string }) =>
+        `What ${p.operation} read and wrote on one key does not fit together.`,
+      duplicate: (p: { operation: string }) =>
+        `${p.operation} saw the same element twice in one list.`,
+      disorder: (p: { operation: string; otherOperation: string }) =>
+        `${p.operation} and ${p.otherOperation} saw one list in two orders. Neither can have grown into the other.`,
+      future: (p: { operation: string }) =>
+        `${p.operation} saw what it wrote itself only afterwards.`,
     },
-    alone: (p: { a: string }) => `Nothing that was done before ${p.a} ended explains its answer.`,
-    together: (p: { all: string }) =>
-      `No order of ${p.all} explains all of their answers; without any one of them there is an order.`,
-    fine: (p: { a: string; values: string }) => `${p.a} could rightly have answered ${p.values}.`,
+    alone: (p: { operation: string }) =>
+      `Nothing that was done before ${p.operation} ended explains its answer.`,
+    together: (p: { operationNames: string }) =>
+      `No order of ${p.operationNames} explains all of their answers; without any one of them there is an order.`,
+    fine: (p: { operation: string; validResults: string }) =>
+      `${p.operation} could rightly have answered ${p.validResults}.`,
     and: 'and',
     or: 'or',
   },

@@ -13,7 +13,7 @@ export interface ExplainedOperationLike {
 }
 
 /** An ordering constraint between two operations, by index: `from` must come before `to`. */
-interface Because {
+interface OrderingEdge {
   readonly from: number;
   readonly to: number;
   readonly why: keyof RecordMessages['explanation']['because'];
@@ -30,8 +30,8 @@ export interface ExplanationLike {
   readonly operations: readonly ExplainedOperationLike[];
   /** Why `operations[0]` must come both after and before `operations[1]`. Null if there is no such cycle. */
   readonly contradiction: {
-    readonly after: readonly Because[];
-    readonly before: readonly Because[];
+    readonly after: readonly OrderingEdge[];
+    readonly before: readonly OrderingEdge[];
   } | null;
   /** The kind of anomaly, if a read returned something that no ordering of the operations can explain. */
   readonly flaw: keyof RecordMessages['explanation']['flaws'] | null;
@@ -58,13 +58,13 @@ export function operationSentences(
   return operations.map((operation, at) => {
     const { process, at: events } = operation;
     const who = {
-      name: letter(at),
-      what: operationNotation(words, operation),
+      operationLabel: letter(at),
+      description: operationNotation(words, operation),
       process: String(process),
     };
     if (events === null) return words.operation.ofSession(who);
-    const to = events.end === Infinity ? null : String(events.end);
-    return words.operation.is({ ...who, from: String(events.call), to });
+    const endEvent = events.end === Infinity ? null : String(events.end);
+    return words.operation.is({ ...who, startEvent: String(events.call), endEvent });
   });
 }
 
@@ -75,32 +75,45 @@ export function reasonSentences(words: RecordMessages, result: ExplanationLike):
   if (validResults.length === 0) return [why];
   return [
     why,
-    say.fine({ a: letter(offendingIndex), values: list(validResults.map(notation), say.or) }),
+    say.fine({
+      operation: letter(offendingIndex),
+      validResults: list(validResults.map(notation), say.or),
+    }),
   ];
 }
 
 function reason(words: RecordMessages, result: ExplanationLike): string {
   const { operations, contradiction, flaw } = result;
   const say = words.explanation;
-  if (flaw) return say.flaws[flaw]({ a: letter(0), b: letter(1), value: notation(result.value) });
+  if (flaw)
+    return say.flaws[flaw]({
+      operation: letter(0),
+      otherOperation: letter(1),
+      evidenceValue: notation(result.value),
+    });
   if (contradiction) {
-    const because = (edges: readonly Because[]): string =>
+    const because = (edges: readonly OrderingEdge[]): string =>
       list(
         edges.map((edge) => becauseText(words, edge)),
         say.and,
       );
     const { after, before } = contradiction;
-    const [a, b] = [letter(0), letter(1)];
-    return say.contradiction({ a, b, after: because(after), before: because(before) });
+    const [operation, otherOperation] = [letter(0), letter(1)];
+    return say.contradiction({
+      operation,
+      otherOperation,
+      afterReason: because(after),
+      beforeReason: because(before),
+    });
   }
   const all = operations.map((_, at) => letter(at));
-  if (all.length === 1) return say.alone({ a: all[0]! });
-  return say.together({ all: list(all, say.and) });
+  if (all.length === 1) return say.alone({ operation: all[0]! });
+  return say.together({ operationNames: list(all, say.and) });
 }
 
-function becauseText({ explanation }: RecordMessages, because: Because): string {
+function becauseText({ explanation }: RecordMessages, because: OrderingEdge): string {
   const { from, to, why, reader, replaced } = because;
-  const edge = { from: letter(from), to: letter(to) };
+  const edge = { earlierOperation: letter(from), laterOperation: letter(to) };
   if (reader !== undefined) return explanation.missed({ ...edge, reader: letter(reader) });
   if (replaced !== undefined) return explanation.replaced({ ...edge, writer: letter(replaced) });
   return explanation.because[why](edge);

@@ -2,8 +2,9 @@ import type { RecordMessages } from './en.ts';
 
 export const hiLatn: RecordMessages = {
   line: (p) => `line ${p.line}`,
-  event: (p) => `event ${p.event}`,
-  where: (p) => (p.event === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.event}`),
+  event: (p) => `event ${p.eventNumber}`,
+  where: (p) =>
+    p.eventNumber === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.eventNumber}`,
   problems: {
     'unknown-format':
       'Aisi history hum nahi padh sakte. Teen formats chalte hain: JSON lines, Jepsen ka EDN, aur Jepsen run ki log file.',
@@ -123,20 +124,20 @@ export const hiLatn: RecordMessages = {
   },
   judged: {
     history: (p) =>
-      `${p.id} (${p.model}, ${p.operations} ${p.operations === '1' ? 'operation' : 'operations'}): ${p.verdict}`,
-    transactions: (p) => `${p.id}: ${p.levels}`,
-    ok: (p) => `${p.property} hai: ek hi order mein har jawab sahi baithta hai.`,
-    violated: (p) => `${p.property} nahi hai: ${p.at} par violation hai.`,
+      `${p.historyId} (${p.model}, ${p.operationCount} ${p.operationCount === '1' ? 'operation' : 'operations'}): ${p.verdict}`,
+    transactions: (p) => `${p.historyId}: ${p.isolationVerdicts}`,
+    ok: (p) => `${p.consistencyModel} hai: ek hi order mein har jawab sahi baithta hai.`,
+    violated: (p) => `${p.consistencyModel} nahi hai: ${p.violationPosition} par violation hai.`,
     promised: {
       ok: (p) => `History ${p.models} par khari utarti hai.`,
       violated: (p) => `History mein ${p.models} ka violation hai.`,
     },
     violatedSomewhere: (p) =>
-      `${p.property} nahi hai. Pehla violation kis event par hai, yeh tay nahi hua.`,
+      `${p.consistencyModel} nahi hai. Pehla violation kis event par hai, yeh tay nahi hua.`,
     causal: 'causally consistent hai: kisi ne asar uski wajah ke bina nahi dekha.',
     unchecked: 'linearizability ki jaanch nahi hui: CRDT aur payments register nahi hain.',
     converged: 'replicas converge karte hain: jo confirm hua, woh final reads mein dikhta hai.',
-    diverged: (p) => `replicas converge nahi karte; yeh ${p.at} mein dikhta hai.`,
+    diverged: (p) => `replicas converge nahi karte; yeh ${p.violationPosition} mein dikhta hai.`,
     converges: (p) =>
       `Iske replicas converge zaroor karte hain. Agar system sirf eventual consistency ki guarantee deta ho, jaise Maelstrom ke workloads mein, toh isko ${p.model} maankar jaanchiye (--model ${p.model}).`,
     unknown: {
@@ -160,7 +161,7 @@ export const hiLatn: RecordMessages = {
       undecided:
         'faisla nahi hua. Isko pass mat samajhiye. Kuch values ek se zyada baar likhi gayi, isliye read se pata nahi chalta ki usne kaun sa write dekha.',
     },
-    assumed: (p) => `File mein initial value nahi hai; woh ${p.value} maani gayi.`,
+    assumed: (p) => `File mein initial value nahi hai; woh ${p.initialValue} maani gayi.`,
     anomalies: {
       'thin-air': 'aisi value dikhi jo kisi ne likhi nahi',
       'duplicate-elements': 'list mein ek cheez do baar',
@@ -183,7 +184,8 @@ export const hiLatn: RecordMessages = {
       '-process': ', agar har client ka session order gina jaye',
       '-realtime': ', agar real-time order gina jaye',
     },
-    anomaly: (p) => `${p.name}${p.n === '1' ? '' : ` (${p.n} baar)`}: ${p.description}.`,
+    anomaly: (p) =>
+      `${p.name}${p.occurrenceCount === '1' ? '' : ` (${p.occurrenceCount} baar)`}: ${p.description}.`,
     isolation: {
       'strict-serializable': 'strict serializability',
       'strong-session-serializable': 'strong session serializability',
@@ -201,67 +203,75 @@ export const hiLatn: RecordMessages = {
       'read-uncommitted': 'koi dirty write nahi hota',
     },
     holds: (p) =>
-      `History ${p.model} par khari utarti hai (${p.description}), lekin ${p.next} par nahi (${p.nextMeans}).`,
+      `History ${p.model} par khari utarti hai (${p.description}), lekin ${p.strongerModel} par nahi (${p.strongerDescription}).`,
     holdsUnproven: (p) =>
-      `History ${p.next} par khari nahi utarti (${p.nextMeans}). ${p.model} (${p.description}) ke khilaaf kuch nahi mila.`,
+      `History ${p.strongerModel} par khari nahi utarti (${p.strongerDescription}). ${p.model} (${p.description}) ke khilaaf kuch nahi mila.`,
     holdsNone: 'History kisi isolation level par khari nahi utarti, read uncommitted par bhi nahi.',
     levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
     level: {
-      ok: (p) => `${p.level} sahi hai`,
-      violated: (p) => `${p.level} ka violation hai`,
-      unknown: (p) => `${p.level} ka faisla nahi hua`,
+      ok: (p) => `${p.isolationLevel} sahi hai`,
+      violated: (p) => `${p.isolationLevel} ka violation hai`,
+      unknown: (p) => `${p.isolationLevel} ka faisla nahi hua`,
     },
     all: (p) =>
-      `sahi: ${p.ok}, violation wali: ${p.violated}, bina faisle ya jaanch ke: ${p.unknown}, padhi nahi ja saki: ${p.broken}`,
+      `sahi: ${p.ok}, violation wali: ${p.violated}, bina faisle ya jaanch ke: ${p.unknown}, padhi nahi ja saki: ${p.unreadable}`,
   },
   operation: {
     is: (p) =>
-      `${p.name}: process ${p.process} ka ${p.what}, ${p.to === null ? `event ${p.from} se aage` : `event ${p.from} se ${p.to} tak`}.`,
-    ofSession: (p) => `${p.name}: session ${p.process} ka ${p.what}.`,
+      `${p.operationLabel}: process ${p.process} ka ${p.description}, ${p.endEvent === null ? `event ${p.startEvent} se aage` : `event ${p.startEvent} se ${p.endEvent} tak`}.`,
+    ofSession: (p) => `${p.operationLabel}: session ${p.process} ka ${p.description}.`,
     refused: 'mana kiya',
     unanswered: 'jawab nahi aaya',
   },
   explanation: {
     contradiction: (p) =>
-      `${p.a} ko ${p.b} ke baad aana hoga, kyunki ${p.after}; par ${p.a} ko ${p.b} se pehle bhi aana hoga, kyunki ${p.before}.`,
+      `${p.operation} ko ${p.otherOperation} ke baad aana hoga, kyunki ${p.afterReason}; par ${p.operation} ko ${p.otherOperation} se pehle bhi aana hoga, kyunki ${p.beforeReason}.`,
     because: {
-      'real-time': (p) => `${p.to} shuru hone se pehle ${p.from} khatam ho chuka tha`,
-      'reads-from': (p) => `${p.to} ne wahi dekha jo ${p.from} ne likha tha`,
-      session: (p) => `ek hi client ne pehle ${p.from} kiya, phir ${p.to}`,
-      overwrite: (p) => `${p.from} ko tab tak ${p.to} ka likha nahi dikha tha`,
-      update: (p) => `${p.to} wahan se aage badha jahan ${p.from} ne chhoda tha`,
+      'real-time': (p) =>
+        `${p.laterOperation} shuru hone se pehle ${p.earlierOperation} khatam ho chuka tha`,
+      'reads-from': (p) =>
+        `${p.laterOperation} ne wahi dekha jo ${p.earlierOperation} ne likha tha`,
+      session: (p) => `ek hi client ne pehle ${p.earlierOperation} kiya, phir ${p.laterOperation}`,
+      overwrite: (p) =>
+        `${p.earlierOperation} ko tab tak ${p.laterOperation} ka likha nahi dikha tha`,
+      update: (p) =>
+        `${p.laterOperation} wahan se aage badha jahan ${p.earlierOperation} ne chhoda tha`,
     },
     replaced: (p) =>
-      `${p.from} ne abhi bhi wahi dekha jo ${p.writer} ne likha tha, ${p.to} ke badalne se pehle`,
+      `${p.earlierOperation} ne abhi bhi wahi dekha jo ${p.writer} ne likha tha, ${p.laterOperation} ke badalne se pehle`,
     missed: (p) =>
-      `${p.reader} ko ${p.from} dikhna chahiye tha, phir bhi usne wahi padha jo ${p.to} ne likha tha`,
+      `${p.reader} ko ${p.earlierOperation} dikhna chahiye tha, phir bhi usne wahi padha jo ${p.laterOperation} ne likha tha`,
     flaws: {
       'no-subset-sum': (p) =>
-        `Tab tak ke adds mein se koi bhi chuniye, unka total ${p.a} ka jawab nahi banta.`,
-      'unexpected-element': (p) => `${p.a} mein ${p.value} dikha, jo kisi ne joda hi nahi tha.`,
+        `Tab tak ke adds mein se koi bhi chuniye, unka total ${p.operation} ka jawab nahi banta.`,
+      'unexpected-element': (p) =>
+        `${p.operation} mein ${p.evidenceValue} dikha, jo kisi ne joda hi nahi tha.`,
       'diverged-element': (p) =>
-        `${p.a} final read hai aur usmein ${p.value} nahi hai, jo uske shuru hone se pehle set mein tha.`,
+        `${p.operation} final read hai aur usmein ${p.evidenceValue} nahi hai, jo uske shuru hone se pehle set mein tha.`,
       'unexpected-sum': (p) =>
-        `Tab tak jo joda gaya, uske kisi hisse se ${p.a} ka jawab nahi banta; limit ${p.value} hai.`,
+        `Tab tak jo joda gaya, uske kisi hisse se ${p.operation} ka jawab nahi banta; limit ${p.evidenceValue} hai.`,
       'diverged-sum': (p) =>
-        `${p.a} final read hai aur total se nahi milta; sabse kareeb ka sahi jawab ${p.value} hai.`,
-      'thin-air': (p) => `${p.a} ne aisi value dekhi jo kisi ne likhi hi nahi thi.`,
+        `${p.operation} final read hai aur total se nahi milta; sabse kareeb ka sahi jawab ${p.evidenceValue} hai.`,
+      'thin-air': (p) => `${p.operation} ne aisi value dekhi jo kisi ne likhi hi nahi thi.`,
       intermediate: (p) =>
-        `${p.a} ne woh value dekhi jisko likhne wale ne usi transaction mein badal diya tha.`,
-      own: (p) => `${p.a} ne apna hi likha hua nahi dekha.`,
-      refused: (p) => `${p.a} ne woh dekha jo ${p.b} likhta, par ${p.b} ko mana kar diya gaya tha.`,
+        `${p.operation} ne woh value dekhi jisko likhne wale ne usi transaction mein badal diya tha.`,
+      own: (p) => `${p.operation} ne apna hi likha hua nahi dekha.`,
+      refused: (p) =>
+        `${p.operation} ne woh dekha jo ${p.otherOperation} likhta, par ${p.otherOperation} ko mana kar diya gaya tha.`,
       unproven: (p) =>
-        `${p.a} khatam hone tak ek order tha, uske baad koi nahi. Wajah batane mein bahut zyada operations lagenge.`,
-      several: (p) => `${p.a} ne ek hi key par jo padha aur likha, woh aapas mein mel nahi khata.`,
-      duplicate: (p) => `${p.a} ko ek list mein wahi cheez do baar dikhi.`,
+        `${p.operation} khatam hone tak ek order tha, uske baad koi nahi. Wajah batane mein bahut zyada operations lagenge.`,
+      several: (p) =>
+        `${p.operation} ne ek hi key par jo padha aur likha, woh aapas mein mel nahi khata.`,
+      duplicate: (p) => `${p.operation} ko ek list mein wahi cheez do baar dikhi.`,
       disorder: (p) =>
-        `${p.a} aur ${p.b} ko wahi list do alag order mein dikhi. Ek se doosri ban nahi sakti.`,
-      future: (p) => `${p.a} ne woh dekha jo usne khud baad mein likha.`,
+        `${p.operation} aur ${p.otherOperation} ko wahi list do alag order mein dikhi. Ek se doosri ban nahi sakti.`,
+      future: (p) => `${p.operation} ne woh dekha jo usne khud baad mein likha.`,
     },
-    alone: (p) => `${p.a} khatam hone tak jo kuch hua, usmein uska jawab kahin nahi baithta.`,
+    alone: (p) =>
+      `${p.operation} khatam hone tak jo kuch hua, usmein uska jawab kahin nahi baithta.`,
     together: (p) =>
-      `${p.all}: inke jawab kisi order mein nahi baithte; agar kisi ek ko hata dein, toh order mil jaata hai.`,
-    fine: (p) => `${p.a} ka sahi jawab ho sakta tha: ${p.values}.`,
+      `${p.operationNames}: inke jawab kisi order mein nahi baithte; agar kisi ek ko hata dein, toh order mil jaata hai.`,
+    fine: (p) => `${p.operation} ka sahi jawab ho sakta tha: ${p.validResults}.`,
     and: 'aur',
     or: 'ya',
   },

@@ -2,8 +2,9 @@ import type { RecordMessages } from './en.ts';
 
 export const hi: RecordMessages = {
   line: (p) => `लाइन ${p.line}`,
-  event: (p) => `इवेंट ${p.event}`,
-  where: (p) => (p.event === null ? `लाइन ${p.line}` : `लाइन ${p.line}, इवेंट ${p.event}`),
+  event: (p) => `इवेंट ${p.eventNumber}`,
+  where: (p) =>
+    p.eventNumber === null ? `लाइन ${p.line}` : `लाइन ${p.line}, इवेंट ${p.eventNumber}`,
   problems: {
     'unknown-format':
       'ऐसी हिस्ट्री हम नहीं पढ़ सकते। तीन फ़ॉर्मैट चलते हैं: JSON lines, Jepsen का EDN, और Jepsen रन का लॉग।',
@@ -117,19 +118,20 @@ export const hi: RecordMessages = {
     keyed: 'बाक़ी सब की तरह [key, value]',
   },
   judged: {
-    history: (p) => `${p.id} (${p.model}, ${p.operations} ऑपरेशन): ${p.verdict}`,
-    transactions: (p) => `${p.id}: ${p.levels}`,
-    ok: (p) => `${p.property} है: एक ही क्रम में हर जवाब सही बैठता है।`,
-    violated: (p) => `${p.property} नहीं है: ${p.at} पर violation है।`,
+    history: (p) => `${p.historyId} (${p.model}, ${p.operationCount} ऑपरेशन): ${p.verdict}`,
+    transactions: (p) => `${p.historyId}: ${p.isolationVerdicts}`,
+    ok: (p) => `${p.consistencyModel} है: एक ही क्रम में हर जवाब सही बैठता है।`,
+    violated: (p) => `${p.consistencyModel} नहीं है: ${p.violationPosition} पर violation है।`,
     promised: {
       ok: (p) => `हिस्ट्री ${p.models} पर खरी उतरती है।`,
       violated: (p) => `हिस्ट्री में ${p.models} का violation है।`,
     },
-    violatedSomewhere: (p) => `${p.property} नहीं है। पहला violation किस इवेंट पर है, यह तय नहीं हुआ।`,
+    violatedSomewhere: (p) =>
+      `${p.consistencyModel} नहीं है। पहला violation किस इवेंट पर है, यह तय नहीं हुआ।`,
     causal: 'causally consistent है: किसी ने असर उसकी वजह के बिना नहीं देखा।',
     unchecked: 'linearizability की जाँच नहीं हुई: CRDT और पेमेंट register नहीं हैं।',
     converged: 'replica converge करते हैं: जो पक्का हुआ, वह final read में दिखता है।',
-    diverged: (p) => `replica converge नहीं करते; यह ${p.at} में दिखता है।`,
+    diverged: (p) => `replica converge नहीं करते; यह ${p.violationPosition} में दिखता है।`,
     converges: (p) =>
       `इसके replica converge ज़रूर करते हैं। अगर सिस्टम सिर्फ़ eventual consistency की guarantee देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,
     unknown: {
@@ -151,7 +153,7 @@ export const hi: RecordMessages = {
       undecided:
         'फ़ैसला नहीं हुआ। इसे पास मत समझिए। कुछ वैल्यू एक से ज़्यादा बार लिखी गईं, इसलिए read से पता नहीं चलता कि उसने कौन-सा write देखा।',
     },
-    assumed: (p) => `फ़ाइल में शुरुआती वैल्यू नहीं है; वह ${p.value} मानी गई।`,
+    assumed: (p) => `फ़ाइल में शुरुआती वैल्यू नहीं है; वह ${p.initialValue} मानी गई।`,
     anomalies: {
       'thin-air': 'ऐसी वैल्यू दिखी जो किसी ने लिखी नहीं',
       'duplicate-elements': 'लिस्ट में एक चीज़ दो बार',
@@ -173,7 +175,8 @@ export const hi: RecordMessages = {
       '-process': ', अगर हर क्लाइंट का session order गिना जाए',
       '-realtime': ', अगर real-time order गिना जाए',
     },
-    anomaly: (p) => `${p.name}${p.n === '1' ? '' : ` (${p.n} बार)`}: ${p.description}।`,
+    anomaly: (p) =>
+      `${p.name}${p.occurrenceCount === '1' ? '' : ` (${p.occurrenceCount} बार)`}: ${p.description}।`,
     isolation: {
       'strict-serializable': 'strict serializability',
       'strong-session-serializable': 'strong session serializability',
@@ -191,64 +194,68 @@ export const hi: RecordMessages = {
       'read-uncommitted': 'कोई dirty write नहीं होता',
     },
     holds: (p) =>
-      `हिस्ट्री ${p.model} पर खरी उतरती है (${p.description}), लेकिन ${p.next} पर नहीं (${p.nextMeans})।`,
+      `हिस्ट्री ${p.model} पर खरी उतरती है (${p.description}), लेकिन ${p.strongerModel} पर नहीं (${p.strongerDescription})।`,
     holdsUnproven: (p) =>
-      `हिस्ट्री ${p.next} पर खरी नहीं उतरती (${p.nextMeans})। ${p.model} (${p.description}) के ख़िलाफ़ कुछ नहीं मिला।`,
+      `हिस्ट्री ${p.strongerModel} पर खरी नहीं उतरती (${p.strongerDescription})। ${p.model} (${p.description}) के ख़िलाफ़ कुछ नहीं मिला।`,
     holdsNone: 'हिस्ट्री किसी isolation level पर खरी नहीं उतरती, read uncommitted पर भी नहीं।',
     levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
     level: {
-      ok: (p) => `${p.level} सही है`,
-      violated: (p) => `${p.level} का violation है`,
-      unknown: (p) => `${p.level} का फ़ैसला नहीं हुआ`,
+      ok: (p) => `${p.isolationLevel} सही है`,
+      violated: (p) => `${p.isolationLevel} का violation है`,
+      unknown: (p) => `${p.isolationLevel} का फ़ैसला नहीं हुआ`,
     },
     all: (p) =>
-      `सही: ${p.ok}, violation वाली: ${p.violated}, बिना फ़ैसले या जाँच के: ${p.unknown}, पढ़ी नहीं जा सकी: ${p.broken}`,
+      `सही: ${p.ok}, violation वाली: ${p.violated}, बिना फ़ैसले या जाँच के: ${p.unknown}, पढ़ी नहीं जा सकी: ${p.unreadable}`,
   },
   operation: {
     is: (p) =>
-      `${p.name}: प्रोसेस ${p.process} का ${p.what}, ${p.to === null ? `इवेंट ${p.from} से आगे` : `इवेंट ${p.from} से ${p.to} तक`}।`,
-    ofSession: (p) => `${p.name}: सेशन ${p.process} का ${p.what}।`,
+      `${p.operationLabel}: प्रोसेस ${p.process} का ${p.description}, ${p.endEvent === null ? `इवेंट ${p.startEvent} से आगे` : `इवेंट ${p.startEvent} से ${p.endEvent} तक`}।`,
+    ofSession: (p) => `${p.operationLabel}: सेशन ${p.process} का ${p.description}।`,
     refused: 'मना किया',
     unanswered: 'जवाब नहीं आया',
   },
   explanation: {
     contradiction: (p) =>
-      `${p.a} को ${p.b} के बाद आना होगा, क्योंकि ${p.after}; पर ${p.a} को ${p.b} से पहले भी आना होगा, क्योंकि ${p.before}।`,
+      `${p.operation} को ${p.otherOperation} के बाद आना होगा, क्योंकि ${p.afterReason}; पर ${p.operation} को ${p.otherOperation} से पहले भी आना होगा, क्योंकि ${p.beforeReason}।`,
     because: {
-      'real-time': (p) => `${p.to} शुरू होने से पहले ${p.from} ख़त्म हो चुका था`,
-      'reads-from': (p) => `${p.to} ने वही देखा जो ${p.from} ने लिखा था`,
-      session: (p) => `एक ही क्लाइंट ने पहले ${p.from} किया, फिर ${p.to}`,
-      overwrite: (p) => `${p.from} को तब तक ${p.to} का लिखा नहीं दिखा था`,
-      update: (p) => `${p.to} वहाँ से आगे बढ़ा जहाँ ${p.from} ने छोड़ा था`,
+      'real-time': (p) => `${p.laterOperation} शुरू होने से पहले ${p.earlierOperation} ख़त्म हो चुका था`,
+      'reads-from': (p) => `${p.laterOperation} ने वही देखा जो ${p.earlierOperation} ने लिखा था`,
+      session: (p) => `एक ही क्लाइंट ने पहले ${p.earlierOperation} किया, फिर ${p.laterOperation}`,
+      overwrite: (p) => `${p.earlierOperation} को तब तक ${p.laterOperation} का लिखा नहीं दिखा था`,
+      update: (p) => `${p.laterOperation} वहाँ से आगे बढ़ा जहाँ ${p.earlierOperation} ने छोड़ा था`,
     },
-    replaced: (p) => `${p.from} ने अब भी वही देखा जो ${p.writer} ने लिखा था, ${p.to} के बदलने से पहले`,
+    replaced: (p) =>
+      `${p.earlierOperation} ने अब भी वही देखा जो ${p.writer} ने लिखा था, ${p.laterOperation} के बदलने से पहले`,
     missed: (p) =>
-      `${p.reader} को ${p.from} दिखना चाहिए था, फिर भी उसने वही पढ़ा जो ${p.to} ने लिखा था`,
+      `${p.reader} को ${p.earlierOperation} दिखना चाहिए था, फिर भी उसने वही पढ़ा जो ${p.laterOperation} ने लिखा था`,
     flaws: {
       'no-subset-sum': (p) =>
-        `तब तक जोड़ी गई संख्याओं में से कोई भी चुनिए, उनका जोड़ ${p.a} का जवाब नहीं बनता।`,
-      'unexpected-element': (p) => `${p.a} में ${p.value} दिखा, जो किसी ने जोड़ा ही नहीं था।`,
+        `तब तक जोड़ी गई संख्याओं में से कोई भी चुनिए, उनका जोड़ ${p.operation} का जवाब नहीं बनता।`,
+      'unexpected-element': (p) =>
+        `${p.operation} में ${p.evidenceValue} दिखा, जो किसी ने जोड़ा ही नहीं था।`,
       'diverged-element': (p) =>
-        `${p.a} final read है और उसमें ${p.value} नहीं है, जो उसके शुरू होने से पहले सेट में था।`,
+        `${p.operation} final read है और उसमें ${p.evidenceValue} नहीं है, जो उसके शुरू होने से पहले सेट में था।`,
       'unexpected-sum': (p) =>
-        `तब तक जो जोड़ा गया, उसके किसी हिस्से से ${p.a} का जवाब नहीं बनता; हद ${p.value} है।`,
+        `तब तक जो जोड़ा गया, उसके किसी हिस्से से ${p.operation} का जवाब नहीं बनता; हद ${p.evidenceValue} है।`,
       'diverged-sum': (p) =>
-        `${p.a} final read है और कुल जोड़ से नहीं मिलता; सबसे पास का सही जवाब ${p.value} है।`,
-      'thin-air': (p) => `${p.a} ने ऐसी वैल्यू देखी जो किसी ने लिखी ही नहीं थी।`,
-      intermediate: (p) => `${p.a} ने वह वैल्यू देखी जिसे लिखने वाले ने उसी ट्रांज़ैक्शन में बदल दिया था।`,
-      own: (p) => `${p.a} ने अपना ही लिखा हुआ नहीं देखा।`,
-      refused: (p) => `${p.a} ने वह देखा जो ${p.b} लिखता, पर ${p.b} को मना कर दिया गया था।`,
+        `${p.operation} final read है और कुल जोड़ से नहीं मिलता; सबसे पास का सही जवाब ${p.evidenceValue} है।`,
+      'thin-air': (p) => `${p.operation} ने ऐसी वैल्यू देखी जो किसी ने लिखी ही नहीं थी।`,
+      intermediate: (p) => `${p.operation} ने वह वैल्यू देखी जिसे लिखने वाले ने उसी ट्रांज़ैक्शन में बदल दिया था।`,
+      own: (p) => `${p.operation} ने अपना ही लिखा हुआ नहीं देखा।`,
+      refused: (p) =>
+        `${p.operation} ने वह देखा जो ${p.otherOperation} लिखता, पर ${p.otherOperation} को मना कर दिया गया था।`,
       unproven: (p) =>
-        `${p.a} ख़त्म होने तक एक क्रम था, उसके बाद कोई नहीं। वजह बताने में बहुत ज़्यादा ऑपरेशन लगेंगे।`,
-      several: (p) => `${p.a} ने एक ही key पर जो पढ़ा और लिखा, वह आपस में मेल नहीं खाता।`,
-      duplicate: (p) => `${p.a} को एक लिस्ट में वही चीज़ दो बार दिखी।`,
-      disorder: (p) => `${p.a} और ${p.b} को वही लिस्ट दो अलग क्रम में दिखी। एक से दूसरी बन नहीं सकती।`,
-      future: (p) => `${p.a} ने वह देखा जो उसने ख़ुद बाद में लिखा।`,
+        `${p.operation} ख़त्म होने तक एक क्रम था, उसके बाद कोई नहीं। वजह बताने में बहुत ज़्यादा ऑपरेशन लगेंगे।`,
+      several: (p) => `${p.operation} ने एक ही key पर जो पढ़ा और लिखा, वह आपस में मेल नहीं खाता।`,
+      duplicate: (p) => `${p.operation} को एक लिस्ट में वही चीज़ दो बार दिखी।`,
+      disorder: (p) =>
+        `${p.operation} और ${p.otherOperation} को वही लिस्ट दो अलग क्रम में दिखी। एक से दूसरी बन नहीं सकती।`,
+      future: (p) => `${p.operation} ने वह देखा जो उसने ख़ुद बाद में लिखा।`,
     },
-    alone: (p) => `${p.a} ख़त्म होने तक जो कुछ हुआ, उसमें उसका जवाब कहीं नहीं बैठता।`,
+    alone: (p) => `${p.operation} ख़त्म होने तक जो कुछ हुआ, उसमें उसका जवाब कहीं नहीं बैठता।`,
     together: (p) =>
-      `${p.all}: इनके जवाब किसी क्रम में नहीं बैठते; अगर किसी एक को हटा दें, तो क्रम मिल जाता है।`,
-    fine: (p) => `${p.a} का सही जवाब हो सकता था: ${p.values}।`,
+      `${p.operationNames}: इनके जवाब किसी क्रम में नहीं बैठते; अगर किसी एक को हटा दें, तो क्रम मिल जाता है।`,
+    fine: (p) => `${p.operation} का सही जवाब हो सकता था: ${p.validResults}।`,
     and: 'और',
     or: 'या',
   },

@@ -37,17 +37,20 @@ export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): s
     const { firstBad } = judgement;
     return firstBad === null
       ? say.converged
-      : say.diverged({ at: placeText(words, firstBad, violationLine) });
+      : say.diverged({ violationPosition: placeText(words, firstBad, violationLine) });
   }
-  const property = propertyOf(judgement.model);
+  const consistencyModel = propertyOf(judgement.model);
   if (judgement.verdict === 'ok')
-    return judgement.model === 'causal' ? say.causal : say.ok({ property });
-  if (judgement.firstBad === null) return say.violatedSomewhere({ property });
-  return say.violated({ property, at: placeText(words, judgement.firstBad, violationLine) });
+    return judgement.model === 'causal' ? say.causal : say.ok({ consistencyModel });
+  if (judgement.firstBad === null) return say.violatedSomewhere({ consistencyModel });
+  return say.violated({
+    consistencyModel,
+    violationPosition: placeText(words, judgement.firstBad, violationLine),
+  });
 }
 
 export function placeText(words: RecordMessages, event: number, line: number | null): string {
-  const eventText = words.event({ event: String(event) });
+  const eventText = words.event({ eventNumber: String(event) });
   return line === null ? eventText : `${eventText} (${words.line({ line: String(line) })})`;
 }
 
@@ -56,7 +59,9 @@ export function levelsText(
   verdicts: Readonly<Record<Level, Verdict>>,
 ): string {
   const levels = Object.entries(say.levels) as [Level, string][];
-  return levels.map(([id, level]) => say.level[verdicts[id]]({ level })).join(', ');
+  return levels
+    .map(([id, isolationLevel]) => say.level[verdicts[id]]({ isolationLevel }))
+    .join(', ');
 }
 
 export interface IsolationLike {
@@ -77,7 +82,7 @@ export function isolationSentences(
       const [, kind = name, counted = ''] = /^(.*?)(-process|-realtime)?$/.exec(name) ?? [];
       const means = say.anomalies[kind as keyof typeof say.anomalies];
       const order = say.counted[counted as keyof typeof say.counted];
-      return say.anomaly({ name, description: `${means}${order}`, n: count(n) });
+      return say.anomaly({ name, description: `${means}${order}`, occurrenceCount: count(n) });
     }),
     ...(holds === undefined ? [] : [holdsText(say, holds, isUnproven)]),
   ];
@@ -97,7 +102,7 @@ function holdsText(
   return say[isUnproven ? 'holdsUnproven' : 'holds']({
     model: say.isolation[holds],
     description: say.isolationMeans[holds],
-    next: say.isolation[next],
-    nextMeans: say.isolationMeans[next],
+    strongerModel: say.isolation[next],
+    strongerDescription: say.isolationMeans[next],
   });
 }

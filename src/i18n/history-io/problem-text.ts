@@ -14,7 +14,7 @@ export function recordProblemText(words: RecordMessages, problem: RecordProblemL
   // `since` is a second place in the file that some messages cite. Format it as a line or event number.
   const since = String(parameters['since']);
   params['since'] =
-    eventIndex === null ? words.line({ line: since }) : words.event({ event: since });
+    eventIndex === null ? words.line({ line: since }) : words.event({ eventNumber: since });
   const expected = params['expected'] ?? '';
   if (Object.hasOwn(words.expected, expected)) {
     params['expected'] = words.expected[expected as keyof RecordMessages['expected']];
@@ -61,4 +61,4 @@ const sentenceOf = (sentence: string | ((of: never) => string), texts: Texts): s
   typeof sentence === 'string' ? sentence : (sentence as (of: Texts) => string)(texts);
 
 const whereText = (words: RecordMessages, line: number, event: number | null): string =>
-  words.where({ line: String(line), event: event === null ? null : String(event) });
+  words.where({ line: String(line), eventNumber: event === null ? null : String(event) });

@@ -3,29 +3,31 @@ import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-const written = (nouns: ValueNounsEn) => ({
+const meterMessages = (nouns: ValueNounsEn) => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available means that every request to a running replica gets an answer. “Declined” is an answer; “Failed” and “Pending” are not.',
-  row: (p: { place: string; answered: number; total: number }) =>
-    `${p.place}: ${count(p.answered)} of ${count(p.total)} answered. Show these operations.`,
+  row: (p: { place: string; answered: number; requestCount: number }) =>
+    `${p.place}: ${count(p.answered)} of ${count(p.requestCount)} answered. Show these operations.`,
   formal: 'By definition, since the start',
   definitions: {
     total: 'Total availability: every running replica answers every request (the A of CAP)',
     sticky: 'Sticky availability: a client that keeps to one running replica is answered',
     majority: 'Majority availability: a client that can reach a majority is answered',
   },
-  holds: (p: { answered: number; total: number }) =>
-    `${count(p.answered)} of ${count(p.total)} answered: ${p.answered === p.total ? 'yes, so far' : 'not each time'}`,
+  holds: (p: { answered: number; requestCount: number }) =>
+    `${count(p.answered)} of ${count(p.requestCount)} answered: ${p.answered === p.requestCount ? 'yes, so far' : 'not each time'}`,
   sinceCut: 'since the partition began',
   inViolations: 'Answers that are part of a violation',
   notTried: 'not tried yet',
-  fresh: (p: { fresh: number; total: number }) =>
-    `${count(p.fresh)} of ${plural(p.total, 'read', 'reads')} of the last 10 seconds were fresh, not stale.`,
+  fresh: (p: { fresh: number; readCount: number }) =>
+    `${count(p.fresh)} of ${plural(p.readCount, 'read', 'reads')} of the last 10 seconds were fresh, not stale.`,
   sinceAgreed: (p: { since: number; switched: boolean; violationCount: number }) =>
     `Since ${p.switched ? 'the mode changed' : 'the replicas converged'} at ${moment(p.since)}: ${p.violationCount === 0 ? 'no violation' : plural(p.violationCount, 'violation', 'violations')}.`,
-  show: (p: { n: number }) =>
-    p.n === 1 ? 'Show this operation' : `Show these ${count(p.n)} operations`,
+  show: (p: { operationCount: number }) =>
+    p.operationCount === 1
+      ? 'Show this operation'
+      : `Show these ${count(p.operationCount)} operations`,
 
   means: 'Measured from this run, from its start to the moment on screen.',
 
@@ -36,28 +38,30 @@ const written = (nouns: ValueNounsEn) => ({
   payment: 'Write',
   many: 'Answered',
   through: 'Succeeded',
-  declinedToo: (p: { n: number }) =>
-    `${plural(p.n, `${nouns.changeSingular} was`, `${nouns.changePlural} were`)} declined: an answer as well, but not one of these.`,
+  declinedToo: (p: { declinedCount: number }) =>
+    `${plural(p.declinedCount, `${nouns.changeSingular} was`, `${nouns.changePlural} were`)} declined: an answer as well, but not one of these.`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',
   noneYet: 'none yet',
-  slower: (p: { kind: string; from: number }) => `${p.kind}, ${duration(p.from)} or longer`,
+  slower: (p: { operationKind: string; minLatency: number }) =>
+    `${p.operationKind}, ${duration(p.minLatency)} or longer`,
 
   stale: 'reads that returned an old value',
   staleTerm: 'Stale reads',
   staleNone: 'None so far.',
-  staleWorst: (p: { behind: number; versions: number }) =>
-    `At worst ${duration(p.behind)} old, and ${plural(p.versions, 'write', 'writes')} behind.`,
+  staleWorst: (p: { staleness: number; writesBehind: number }) =>
+    `At worst ${duration(p.staleness)} old, and ${plural(p.writesBehind, 'write', 'writes')} behind.`,
   old: 'How old',
   versions: 'Writes missed',
 
   apart: 'replicas that differ now',
   apartTerm: 'Divergence',
   apartNone: 'None: every running replica holds the newest version of every key.',
-  apartNow: (p: { replicaCount: number; total: number; records: number }) =>
-    `${count(p.replicaCount)} of ${plural(p.total, 'replica is', 'replicas are')} behind, on ${plural(p.records, 'key', 'keys')}.`,
-  apartRow: (p: { record: string; places: string }) => `${p.record}: behind at ${p.places}`,
+  apartNow: (p: { laggingCount: number; totalReplicas: number; divergentKeyCount: number }) =>
+    `${count(p.laggingCount)} of ${plural(p.totalReplicas, 'replica is', 'replicas are')} behind, on ${plural(p.divergentKeyCount, 'key', 'keys')}.`,
+  apartRow: (p: { keyName: string; laggingPlaces: string }) =>
+    `${p.keyName}: behind at ${p.laggingPlaces}`,
   list: (p: { items: readonly string[] }) => list(p.items, 'and'),
 
   healed: 'replicas agreeing again after the repair',
@@ -75,8 +79,8 @@ const written = (nouns: ValueNounsEn) => ({
   hints: 'writes kept for unreachable replicas, until hinted handoff',
   hintsTerm: 'Hints',
   hintsNone: 'None are waiting.',
-  hintRow: (p: { holder: string; owner: string; n: number }) =>
-    `${p.holder} keeps ${plural(p.n, 'hint', 'hints')} for ${p.owner}`,
+  hintRow: (p: { holder: string; intendedReplica: string; hintCount: number }) =>
+    `${p.holder} keeps ${plural(p.hintCount, 'hint', 'hints')} for ${p.intendedReplica}`,
   /** Shown after a mode switch, while the replica `holder` has acknowledged writes that a majority does not have yet. */
   hintOwn: (p: { holder: string }) =>
     `${p.holder} keeps what it had confirmed until a majority has it`,
@@ -86,10 +90,10 @@ const written = (nouns: ValueNounsEn) => ({
 
   messages: 'Messages per answer',
   messagesNone: 'Nobody was answered yet.',
-  messagesAll: (p: { n: number; total: number; perAnswer: string }) =>
-    `${p.perAnswer} of every kind: ${count(p.n)} messages for ${plural(p.total, 'answer', 'answers')}`,
-  messagesServing: (p: { n: number; perAnswer: string }) =>
-    `${p.perAnswer} that served a client’s request: ${plural(p.n, 'message', 'messages')}`,
+  messagesAll: (p: { messageCount: number; answerCount: number; messagesPerAnswer: string }) =>
+    `${p.messagesPerAnswer} of every kind: ${count(p.messageCount)} messages for ${plural(p.answerCount, 'answer', 'answers')}`,
+  messagesServing: (p: { messageCount: number; messagesPerAnswer: string }) =>
+    `${p.messagesPerAnswer} that served a client’s request: ${plural(p.messageCount, 'message', 'messages')}`,
   messagesRest: 'The rest are heartbeats, votes and repair.',
 
   sessions: 'for each phone',
@@ -113,26 +117,46 @@ const written = (nouns: ValueNounsEn) => ({
       term: 'Writes follow reads',
     },
   },
-  held: (p: { held: number; total: number }) =>
-    p.held === p.total
-      ? `Held, ${p.total === 1 ? 'the one time' : `all ${count(p.total)} times`} it was put to the test`
-      : `Held ${count(p.held)} of ${plural(p.total, 'time', 'times')}; of the rest nobody can tell`,
-  broken: (p: { broken: number; total: number }) =>
-    `Violated, ${count(p.broken)} of the ${plural(p.total, 'time', 'times')} it was put to the test`,
+  held: (p: { heldCount: number; checkCount: number }) =>
+    p.heldCount === p.checkCount
+      ? `Held, ${p.checkCount === 1 ? 'the one time' : `all ${count(p.checkCount)} times`} it was put to the test`
+      : `Held ${count(p.heldCount)} of ${plural(p.checkCount, 'time', 'times')}; of the rest nobody can tell`,
+  broken: (p: { violationCount: number; checkCount: number }) =>
+    `Violated, ${count(p.violationCount)} of the ${plural(p.checkCount, 'time', 'times')} it was put to the test`,
   vacuous: 'Not put to the test yet, so this says nothing',
   evidence: {
-    'read-your-writes': (p: { who: string; at: number; shown: string; other: string }) =>
-      `${p.who} had been told “${nouns.successText}”. At ${exactMoment(p.at)} the answer was ${p.shown}, from before that.`,
-    'monotonic-reads': (p: { who: string; at: number; shown: string; other: string }) =>
-      `${p.who} had seen something newer. At ${exactMoment(p.at)} the answer was the older ${p.shown}.`,
-    'monotonic-writes': (p: { who: string; at: number; shown: string; other: string }) =>
-      `${p.who} had seen ${nouns.nounWithArticle} by ${p.other}. At ${exactMoment(p.at)} the answer was ${p.shown}, from before an earlier one by ${p.other}.`,
-    'writes-follow-reads': (p: { who: string; at: number; shown: string; other: string }) =>
-      `${p.who} had seen ${nouns.nounWithArticle} by ${p.other}. At ${exactMoment(p.at)} the answer was ${p.shown}, older than what ${p.other} had seen before ${nouns === money ? 'paying' : 'that'}.`,
+    'read-your-writes': (p: {
+      clientName: string;
+      answeredAt: number;
+      valueShown: string;
+      writerName: string;
+    }) =>
+      `${p.clientName} had been told “${nouns.successText}”. At ${exactMoment(p.answeredAt)} the answer was ${p.valueShown}, from before that.`,
+    'monotonic-reads': (p: {
+      clientName: string;
+      answeredAt: number;
+      valueShown: string;
+      writerName: string;
+    }) =>
+      `${p.clientName} had seen something newer. At ${exactMoment(p.answeredAt)} the answer was the older ${p.valueShown}.`,
+    'monotonic-writes': (p: {
+      clientName: string;
+      answeredAt: number;
+      valueShown: string;
+      writerName: string;
+    }) =>
+      `${p.clientName} had seen ${nouns.nounWithArticle} by ${p.writerName}. At ${exactMoment(p.answeredAt)} the answer was ${p.valueShown}, from before an earlier one by ${p.writerName}.`,
+    'writes-follow-reads': (p: {
+      clientName: string;
+      answeredAt: number;
+      valueShown: string;
+      writerName: string;
+    }) =>
+      `${p.clientName} had seen ${nouns.nounWithArticle} by ${p.writerName}. At ${exactMoment(p.answeredAt)} the answer was ${p.valueShown}, older than what ${p.writerName} had seen before ${nouns === money ? 'paying' : 'that'}.`,
   },
   nothing: 'nothing',
-  answersOf: (p: { who: string; n: number }) =>
-    `Show ${p.who}’s ${plural(p.n, 'answer', 'answers')}`,
+  answersOf: (p: { clientName: string; answerCount: number }) =>
+    `Show ${p.clientName}’s ${plural(p.answerCount, 'answer', 'answers')}`,
 
   charts: {
     foot: {
@@ -146,8 +170,9 @@ const written = (nouns: ValueNounsEn) => ({
     newest: 'Back to now',
     when: 'When',
     faults: 'Faults',
-    span: (p: { from: number; to: number }) => `${p.from}–${p.to} s`,
-    named: (p: { name: string; value: string }) => `${p.name} ${p.value}`,
+    span: (p: { startSeconds: number; endSeconds: number }) =>
+      `${p.startSeconds}–${p.endSeconds} s`,
+    named: (p: { seriesName: string; value: string }) => `${p.seriesName} ${p.value}`,
     none: 'none',
     notYet: 'not measured yet',
     whole: 'nothing',
@@ -179,6 +204,6 @@ const written = (nouns: ValueNounsEn) => ({
   },
 });
 
-export type MeterMessages = ReturnType<typeof written>;
-export const about = (name: ValueKind): MeterMessages => written(valueNouns[name]);
-export const en = about('rupees');
+export type MeterMessages = ReturnType<typeof meterMessages>;
+export const forValueKind = (name: ValueKind): MeterMessages => meterMessages(valueNouns[name]);
+export const en = forValueKind('rupees');

@@ -4,12 +4,12 @@ import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): MeterMessages => ({
+const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available ka matlab hai ki chalu replica ko bheji har request ka jawab mile. “Declined” jawab hai; “Failed” aur “Pending” jawab nahi hain.',
   row: (p) =>
-    `${p.place}: ${count(p.total)} mein se ${count(p.answered)} ko jawab mila. Yeh operations dikhaiye.`,
+    `${p.place}: ${count(p.requestCount)} mein se ${count(p.answered)} ko jawab mila. Yeh operations dikhaiye.`,
   formal: 'Definition ke hisaab se, shuru se',
   definitions: {
     total: 'Total availability: har chalu replica har request ka jawab de (CAP ka A yahi hai)',
@@ -17,15 +17,18 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     majority: 'Majority availability: jo client majority tak pahunch sake, usko jawab mile',
   },
   holds: (p) =>
-    `${count(p.total)} mein se ${count(p.answered)} ko jawab mila: ${p.answered === p.total ? 'ab tak haan' : 'har baar nahi'}`,
+    `${count(p.requestCount)} mein se ${count(p.answered)} ko jawab mila: ${p.answered === p.requestCount ? 'ab tak haan' : 'har baar nahi'}`,
   sinceCut: 'partition shuru hone se ab tak',
   inViolations: 'Jo jawab kisi violation mein shaamil hain',
   notTried: 'abhi try nahi kiya',
   fresh: (p) =>
-    `Pichhle 10 seconds mein ${nouns.valueNoun} ${count(p.total)} baar padha gaya; ${count(p.fresh)} baar sabse nayi value mili.`,
+    `Pichhle 10 seconds mein ${nouns.valueNoun} ${count(p.readCount)} baar padha gaya; ${count(p.fresh)} baar sabse nayi value mili.`,
   sinceAgreed: (p) =>
     `${moment(p.since)} par ${p.switched ? 'mode badla' : 'replicas converge hue'}, uske baad: ${p.violationCount === 0 ? 'koi violation nahi' : plural(p.violationCount, 'violation')}.`,
-  show: (p) => (p.n === 1 ? 'Yeh operation dikhaiye' : `Yeh ${count(p.n)} operations dikhaiye`),
+  show: (p) =>
+    p.operationCount === 1
+      ? 'Yeh operation dikhaiye'
+      : `Yeh ${count(p.operationCount)} operations dikhaiye`,
 
   means: 'Isi run se naapa gaya, shuru se screen wale pal tak.',
 
@@ -37,18 +40,18 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   many: 'Jawab mile',
   through: 'Safal',
   declinedToo: (p) =>
-    `${plural(p.n, nouns.changeSingular, nouns.changePlural)} declined: yeh bhi jawab hai, par yahan nahi gina gaya.`,
+    `${plural(p.declinedCount, nouns.changeSingular, nouns.changePlural)} declined: yeh bhi jawab hai, par yahan nahi gina gaya.`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',
   noneYet: 'abhi koi nahi',
-  slower: (p) => `${p.kind}, ${duration(p.from)} ya zyada`,
+  slower: (p) => `${p.operationKind}, ${duration(p.minLatency)} ya zyada`,
 
   stale: 'jin reads mein purani value mili',
   staleTerm: 'Stale reads',
   staleNone: 'Ab tak koi nahi.',
   staleWorst: (p) =>
-    `Sabse kharab: ${duration(p.behind)} purana, ${plural(p.versions, 'write')} peeche.`,
+    `Sabse kharab: ${duration(p.staleness)} purana, ${plural(p.writesBehind, 'write')} peeche.`,
   old: 'Kitna purana',
   versions: 'Chhoote writes',
 
@@ -56,8 +59,8 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   apartTerm: 'Divergence',
   apartNone: 'Koi nahi: har chalu replica ke paas har key ka sabse naya version hai.',
   apartNow: (p) =>
-    `${count(p.total)} mein se ${plural(p.replicaCount, 'replica')} peeche, ${plural(p.records, 'key')} par.`,
-  apartRow: (p) => `${p.record}: ${p.places} peeche`,
+    `${count(p.totalReplicas)} mein se ${plural(p.laggingCount, 'replica')} peeche, ${plural(p.divergentKeyCount, 'key')} par.`,
+  apartRow: (p) => `${p.keyName}: ${p.laggingPlaces} peeche`,
   list: (p) => list(p.items, 'aur'),
 
   healed: 'repair ke baad replicas ka phir ek jaisa hona',
@@ -75,7 +78,7 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   hints: 'offline replicas ke liye hinted handoff tak rakhe writes',
   hintsTerm: 'Hints',
   hintsNone: 'Koi hint baaki nahi hai.',
-  hintRow: (p) => `${p.holder} ke paas ${p.owner} ke liye ${plural(p.n, 'hint')}`,
+  hintRow: (p) => `${p.holder} ke paas ${p.intendedReplica} ke liye ${plural(p.hintCount, 'hint')}`,
   hintOwn: (p) => `${p.holder} ne jo confirm kiya tha, woh majority tak pahunchne ke liye ruka hai`,
   inspect: (p) => `${p.place} ke andar dekhiye`,
 
@@ -84,8 +87,9 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   messages: 'Ek jawab ke liye messages',
   messagesNone: 'Abhi kisi ko jawab nahi mila.',
   messagesAll: (p) =>
-    `Sab milakar ${p.perAnswer}: ${count(p.total)} jawab ke liye ${plural(p.n, 'message')}`,
-  messagesServing: (p) => `Clients ki requests ke liye ${p.perAnswer}: ${plural(p.n, 'message')}`,
+    `Sab milakar ${p.messagesPerAnswer}: ${count(p.answerCount)} jawab ke liye ${plural(p.messageCount, 'message')}`,
+  messagesServing: (p) =>
+    `Clients ki requests ke liye ${p.messagesPerAnswer}: ${plural(p.messageCount, 'message')}`,
   messagesRest: 'Baaki heartbeats, votes aur repair hain.',
 
   sessions: 'har phone ke liye',
@@ -110,23 +114,25 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     },
   },
   held: (p) =>
-    p.held === p.total
-      ? `Nibhaya: ${count(p.total)} baar parkha, ${p.total === 1 ? 'sahi nikla' : 'har baar sahi'}`
-      : `${count(p.total)} mein se ${count(p.held)} baar nibhaya; baaki ka pata nahi chal sakta`,
-  broken: (p) => `${count(p.total)} baar parkha, ${count(p.broken)} baar violation hua`,
+    p.heldCount === p.checkCount
+      ? `Nibhaya: ${count(p.checkCount)} baar parkha, ${p.checkCount === 1 ? 'sahi nikla' : 'har baar sahi'}`
+      : `${count(p.checkCount)} mein se ${count(p.heldCount)} baar nibhaya; baaki ka pata nahi chal sakta`,
+  broken: (p) =>
+    `${count(p.checkCount)} baar parkha, ${count(p.violationCount)} baar violation hua`,
   vacuous: 'Abhi parkha hi nahi gaya, isliye isse kuch pata nahi chalta',
   evidence: {
     'read-your-writes': (p) =>
-      `${p.who} ko “${nouns.successText}” bataya gaya tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, usse pehle ka.`,
+      `${p.clientName} ko “${nouns.successText}” bataya gaya tha. ${exactMoment(p.answeredAt)} par jawab mila ${p.valueShown}, usse pehle ka.`,
     'monotonic-reads': (p) =>
-      `${p.who} ko isse naya dikh chuka tha. ${exactMoment(p.at)} par jawab mila purana ${p.shown}.`,
+      `${p.clientName} ko isse naya dikh chuka tha. ${exactMoment(p.answeredAt)} par jawab mila purana ${p.valueShown}.`,
     'monotonic-writes': (p) =>
-      `${p.who} ko ${p.other} ka ${nouns.changeSingular} dikh chuka tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, ${p.other} ke usse pehle wale ${nouns.changeSingular} se bhi purana.`,
+      `${p.clientName} ko ${p.writerName} ka ${nouns.changeSingular} dikh chuka tha. ${exactMoment(p.answeredAt)} par jawab mila ${p.valueShown}, ${p.writerName} ke usse pehle wale ${nouns.changeSingular} se bhi purana.`,
     'writes-follow-reads': (p) =>
-      `${p.who} ko ${p.other} ka ${nouns.changeSingular} dikh chuka tha. ${exactMoment(p.at)} par jawab mila ${p.shown}, usse purana jo ${p.other} ko ${nouns.changeSingular} se pehle dikha tha.`,
+      `${p.clientName} ko ${p.writerName} ka ${nouns.changeSingular} dikh chuka tha. ${exactMoment(p.answeredAt)} par jawab mila ${p.valueShown}, usse purana jo ${p.writerName} ko ${nouns.changeSingular} se pehle dikha tha.`,
   },
   nothing: 'kuch nahi',
-  answersOf: (p) => `${p.who} ${p.n === 1 ? 'ka' : 'ke'} ${count(p.n)} jawab dikhaiye`,
+  answersOf: (p) =>
+    `${p.clientName} ${p.answerCount === 1 ? 'ka' : 'ke'} ${count(p.answerCount)} jawab dikhaiye`,
 
   charts: {
     foot: {
@@ -140,8 +146,8 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     newest: 'Live par lautiye',
     when: 'Kab',
     faults: 'Faults',
-    span: (p) => `${p.from}–${p.to} s`,
-    named: (p) => `${p.name} ${p.value}`,
+    span: (p) => `${p.startSeconds}–${p.endSeconds} s`,
+    named: (p) => `${p.seriesName} ${p.value}`,
     none: 'koi nahi',
     notYet: 'abhi naapa nahi',
     whole: 'kuch nahi',
@@ -173,5 +179,5 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   },
 });
 
-export const about = (name: ValueKind): MeterMessages => written(valueNouns[name]);
-export const hiLatn = about('rupees');
+export const forValueKind = (name: ValueKind): MeterMessages => meterMessages(valueNouns[name]);
+export const hiLatn = forValueKind('rupees');

@@ -4,12 +4,12 @@ import { valueNouns } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): MeterMessages => ({
+const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   answeredTerm: 'Availability',
   answeredMeans:
     'Available का मतलब है कि चालू replica को भेजी हर रिक्वेस्ट का जवाब मिले। “डिक्लाइन” जवाब है; “फ़ेल” और “पेंडिंग” जवाब नहीं हैं।',
   row: (p) =>
-    `${p.place}: ${count(p.total)} में से ${count(p.answered)} को जवाब मिला। ये ऑपरेशन दिखाइए।`,
+    `${p.place}: ${count(p.requestCount)} में से ${count(p.answered)} को जवाब मिला। ये ऑपरेशन दिखाइए।`,
   formal: 'परिभाषा के हिसाब से, शुरू से',
   definitions: {
     total: 'Total availability: हर चालू replica हर रिक्वेस्ट का जवाब दे (CAP का A यही है)',
@@ -17,15 +17,16 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     majority: 'Majority availability: जो क्लाइंट majority तक पहुँच सके, उसे जवाब मिले',
   },
   holds: (p) =>
-    `${count(p.total)} में से ${count(p.answered)} को जवाब मिला: ${p.answered === p.total ? 'अब तक हाँ' : 'हर बार नहीं'}`,
+    `${count(p.requestCount)} में से ${count(p.answered)} को जवाब मिला: ${p.answered === p.requestCount ? 'अब तक हाँ' : 'हर बार नहीं'}`,
   sinceCut: 'partition शुरू होने से अब तक',
   inViolations: 'जो जवाब किसी violation में शामिल हैं',
   notTried: 'अभी आज़माया नहीं',
   fresh: (p) =>
-    `पिछले 10 सेकंड में ${nouns.valueNoun} ${count(p.total)} बार पढ़ा गया; ${count(p.fresh)} बार सबसे नई वैल्यू मिली।`,
+    `पिछले 10 सेकंड में ${nouns.valueNoun} ${count(p.readCount)} बार पढ़ा गया; ${count(p.fresh)} बार सबसे नई वैल्यू मिली।`,
   sinceAgreed: (p) =>
     `${moment(p.since)} पर ${p.switched ? 'mode बदला' : 'replica converge हुए'}, उसके बाद: ${p.violationCount === 0 ? 'कोई violation नहीं' : `${count(p.violationCount)} violation`}।`,
-  show: (p) => (p.n === 1 ? 'यह ऑपरेशन दिखाइए' : `ये ${count(p.n)} ऑपरेशन दिखाइए`),
+  show: (p) =>
+    p.operationCount === 1 ? 'यह ऑपरेशन दिखाइए' : `ये ${count(p.operationCount)} ऑपरेशन दिखाइए`,
 
   means: 'इसी रन से नापा गया, शुरू से स्क्रीन वाले पल तक।',
 
@@ -37,17 +38,18 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   many: 'जवाब मिले',
   through: 'सफल',
   declinedToo: (p) =>
-    `${count(p.n)} ${nouns.changePlural} डिक्लाइन: यह भी जवाब है, पर यहाँ नहीं गिना गया।`,
+    `${count(p.declinedCount)} ${nouns.changePlural} डिक्लाइन: यह भी जवाब है, पर यहाँ नहीं गिना गया।`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',
   noneYet: 'अभी कोई नहीं',
-  slower: (p) => `${p.kind}, ${duration(p.from)} या ज़्यादा`,
+  slower: (p) => `${p.operationKind}, ${duration(p.minLatency)} या ज़्यादा`,
 
   stale: 'जिन read में पुरानी वैल्यू मिली',
   staleTerm: 'Stale reads',
   staleNone: 'अब तक कोई नहीं।',
-  staleWorst: (p) => `सबसे ख़राब: ${duration(p.behind)} पुराना, ${count(p.versions)} write पीछे।`,
+  staleWorst: (p) =>
+    `सबसे ख़राब: ${duration(p.staleness)} पुराना, ${count(p.writesBehind)} write पीछे।`,
   old: 'कितना पुराना',
   versions: 'छूटे write',
 
@@ -55,8 +57,8 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   apartTerm: 'Divergence',
   apartNone: 'कोई नहीं: हर चालू replica के पास हर key का सबसे नया वर्ज़न है।',
   apartNow: (p) =>
-    `${count(p.total)} में से ${count(p.replicaCount)} replica पीछे, ${count(p.records)} key पर।`,
-  apartRow: (p) => `${p.record}: ${p.places} पीछे`,
+    `${count(p.totalReplicas)} में से ${count(p.laggingCount)} replica पीछे, ${count(p.divergentKeyCount)} key पर।`,
+  apartRow: (p) => `${p.keyName}: ${p.laggingPlaces} पीछे`,
   list: (p) => list(p.items, 'और'),
 
   healed: 'रिपेयर के बाद replica का फिर एक जैसा होना',
@@ -74,7 +76,7 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   hints: 'ऑफ़लाइन replica के लिए hinted handoff तक रखे write',
   hintsTerm: 'Hints',
   hintsNone: 'कोई hint बाक़ी नहीं है।',
-  hintRow: (p) => `${p.holder} के पास ${p.owner} के लिए ${count(p.n)} hint`,
+  hintRow: (p) => `${p.holder} के पास ${p.intendedReplica} के लिए ${count(p.hintCount)} hint`,
   hintOwn: (p) => `${p.holder} ने जो कन्फ़र्म किया था, वह majority तक पहुँचने के लिए रुका है`,
   inspect: (p) => `${p.place} के अंदर देखिए`,
 
@@ -82,8 +84,10 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
 
   messages: 'एक जवाब के लिए मैसेज',
   messagesNone: 'अभी किसी को जवाब नहीं मिला।',
-  messagesAll: (p) => `सब मिलाकर ${p.perAnswer}: ${count(p.total)} जवाब के लिए ${count(p.n)} मैसेज`,
-  messagesServing: (p) => `क्लाइंट की रिक्वेस्ट के लिए ${p.perAnswer}: ${count(p.n)} मैसेज`,
+  messagesAll: (p) =>
+    `सब मिलाकर ${p.messagesPerAnswer}: ${count(p.answerCount)} जवाब के लिए ${count(p.messageCount)} मैसेज`,
+  messagesServing: (p) =>
+    `क्लाइंट की रिक्वेस्ट के लिए ${p.messagesPerAnswer}: ${count(p.messageCount)} मैसेज`,
   messagesRest: 'बाक़ी heartbeat, वोट और रिपेयर हैं।',
 
   sessions: 'हर फ़ोन के लिए',
@@ -108,23 +112,24 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     },
   },
   held: (p) =>
-    p.held === p.total
-      ? `निभाया: ${count(p.total)} बार परखा, ${p.total === 1 ? 'सही निकला' : 'हर बार सही'}`
-      : `${count(p.total)} में से ${count(p.held)} बार निभाया; बाक़ी का पता नहीं चल सकता`,
-  broken: (p) => `${count(p.total)} बार परखा, ${count(p.broken)} बार violation हुआ`,
+    p.heldCount === p.checkCount
+      ? `निभाया: ${count(p.checkCount)} बार परखा, ${p.checkCount === 1 ? 'सही निकला' : 'हर बार सही'}`
+      : `${count(p.checkCount)} में से ${count(p.heldCount)} बार निभाया; बाक़ी का पता नहीं चल सकता`,
+  broken: (p) => `${count(p.checkCount)} बार परखा, ${count(p.violationCount)} बार violation हुआ`,
   vacuous: 'अभी परखा ही नहीं गया, इसलिए इससे कुछ पता नहीं चलता',
   evidence: {
     'read-your-writes': (p) =>
-      `${p.who} को “${nouns.successText}” बताया गया था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, उससे पहले का।`,
+      `${p.clientName} को “${nouns.successText}” बताया गया था। ${exactMoment(p.answeredAt)} पर जवाब मिला ${p.valueShown}, उससे पहले का।`,
     'monotonic-reads': (p) =>
-      `${p.who} को इससे नया दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला पुराना ${p.shown}।`,
+      `${p.clientName} को इससे नया दिख चुका था। ${exactMoment(p.answeredAt)} पर जवाब मिला पुराना ${p.valueShown}।`,
     'monotonic-writes': (p) =>
-      `${p.who} को ${p.other} का ${nouns.changeSingular} दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, ${p.other} के उससे पहले वाले ${nouns.changeSingular} से भी पुराना।`,
+      `${p.clientName} को ${p.writerName} का ${nouns.changeSingular} दिख चुका था। ${exactMoment(p.answeredAt)} पर जवाब मिला ${p.valueShown}, ${p.writerName} के उससे पहले वाले ${nouns.changeSingular} से भी पुराना।`,
     'writes-follow-reads': (p) =>
-      `${p.who} को ${p.other} का ${nouns.changeSingular} दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, उससे पुराना जो ${p.other} को ${nouns.changeSingular} से पहले दिखा था।`,
+      `${p.clientName} को ${p.writerName} का ${nouns.changeSingular} दिख चुका था। ${exactMoment(p.answeredAt)} पर जवाब मिला ${p.valueShown}, उससे पुराना जो ${p.writerName} को ${nouns.changeSingular} से पहले दिखा था।`,
   },
   nothing: 'कुछ नहीं',
-  answersOf: (p) => `${p.who} ${p.n === 1 ? 'का' : 'के'} ${count(p.n)} जवाब दिखाइए`,
+  answersOf: (p) =>
+    `${p.clientName} ${p.answerCount === 1 ? 'का' : 'के'} ${count(p.answerCount)} जवाब दिखाइए`,
 
   charts: {
     foot: {
@@ -138,8 +143,8 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
     newest: 'लाइव पर लौटिए',
     when: 'कब',
     faults: 'Faults',
-    span: (p) => `${p.from}–${p.to} s`,
-    named: (p) => `${p.name} ${p.value}`,
+    span: (p) => `${p.startSeconds}–${p.endSeconds} s`,
+    named: (p) => `${p.seriesName} ${p.value}`,
     none: 'कोई नहीं',
     notYet: 'अभी नापा नहीं',
     whole: 'कुछ नहीं',
@@ -171,5 +176,5 @@ const written = (nouns: ValueNounsHi): MeterMessages => ({
   },
 });
 
-export const about = (name: ValueKind): MeterMessages => written(valueNouns[name]);
-export const hi = about('rupees');
+export const forValueKind = (name: ValueKind): MeterMessages => meterMessages(valueNouns[name]);
+export const hi = forValueKind('rupees');

@@ -7,30 +7,31 @@ export const en = {
   views: { battery: 'Battery', break: 'Break it' },
   measuring: 'Measuring this run…',
   failed: 'The measuring broke off. Close this panel and open it again.',
-  more: (p: { n: number }) => `and ${count(p.n)} more`,
+  more: (p: { moreCount: number }) => `and ${count(p.moreCount)} more`,
   open: 'Open on the map',
   stop: 'Stop',
-  numberUpTo: (p: { most: number }) => `A number from 0 to ${count(p.most)}`,
+  numberUpTo: (p: { max: number }) => `A number from 0 to ${count(p.max)}`,
   monitor: {
     lead: 'What an operator would see. Suspicions come from the replicas; the other alerts from their state and the clients’ history.',
     tryFault: 'Cut a cable and watch.',
     alerts: 'Alerts',
     quiet: 'quiet',
-    raisedSince: (p: { at: string }) => `raised at ${p.at}`,
-    cleared: (p: { from: string; to: string }) => `raised at ${p.from}, cleared at ${p.to}`,
-    times: (p: { n: number }) => `raised ${count(p.n)} times`,
-    falseAlarms: (p: { n: number }) => plural(p.n, 'false alarm'),
+    raisedSince: (p: { raisedAt: string }) => `raised at ${p.raisedAt}`,
+    cleared: (p: { raisedAt: string; clearedAt: string }) =>
+      `raised at ${p.raisedAt}, cleared at ${p.clearedAt}`,
+    times: (p: { alarmCount: number }) => `raised ${count(p.alarmCount)} times`,
+    falseAlarms: (p: { alarmCount: number }) => plural(p.alarmCount, 'false alarm'),
     threshold: 'Threshold',
     window: 'Window over which violations and requests are counted',
     suspicions: 'Who suspects whom',
     nobody: 'Nobody suspects anybody.',
     suspects: (p: { observer: string; suspect: string }) => `${p.observer} suspects ${p.suspect}`,
     noMajority: (p: { observer: string }) => `${p.observer} hears no majority, and stops leading`,
-    since: (p: { at: string }) => `since ${p.at}`,
+    since: (p: { startTime: string }) => `since ${p.startTime}`,
     earlier: 'Earlier',
     truth: 'Show what really happened',
-    right: (p: { fault: string; noticed: string }) =>
-      `True: fault at ${p.fault}, noticed at ${p.noticed}`,
+    right: (p: { faultTime: string; detectedAt: string }) =>
+      `True: fault at ${p.faultTime}, noticed at ${p.detectedAt}`,
     wrong: 'False: it was up and within reach',
   },
   alerts: {
@@ -43,9 +44,10 @@ export const en = {
     errors: 'Requests unanswered',
   },
   kpis: {
-    withStalled: (p: { n: number }) =>
-      `counting ${count(p.n)} that stalled past the deadline as unanswered`,
-    withDown: (p: { n: number }) => `counting ${count(p.n)} to a replica that was down`,
+    withStalled: (p: { requestCount: number }) =>
+      `counting ${count(p.requestCount)} that stalled past the deadline as unanswered`,
+    withDown: (p: { requestCount: number }) =>
+      `counting ${count(p.requestCount)} to a replica that was down`,
     title: 'KPIs',
     headers: ['KPI', 'Measured', 'Target'],
     preset: 'Targets (assumed)',
@@ -66,49 +68,53 @@ export const en = {
   },
   report: {
     title: 'Incident report',
-    subtitle: (p: { system: string; setupName: string; seed: number; at: string }) =>
-      `${p.system} · ${p.setupName} · seed ${p.seed} · the first ${p.at}`,
-    asOf: (p: { at: string }) => `As of ${p.at}.`,
+    subtitle: (p: { system: string; setupName: string; seed: number; simulatedUntil: string }) =>
+      `${p.system} · ${p.setupName} · seed ${p.seed} · the first ${p.simulatedUntil}`,
+    asOf: (p: { simulatedUntil: string }) => `As of ${p.simulatedUntil}.`,
     trails: 'The report trails the live figures. Pause, and it catches up.',
     print: 'Print or save as PDF',
-    overdue: (p: { n: number }) => `Still waiting past the deadline: ${plural(p.n, 'request')}.`,
-    late: (p: { n: number }) => `Answered only after the deadline: ${plural(p.n, 'request')}.`,
-    outage: (p: { where: string; time: string }) =>
-      `Outage in ${p.where}: no answer for up to ${p.time}.`,
-    slow: (p: { time: string }) => `Some requests stalled for up to ${p.time}.`,
-    splitBrain: (p: { hosts: string; from: string; time: string }) =>
-      `Split brain: ${p.hosts} were primaries at once for ${p.time}, from ${p.from}.`,
-    splitBrainTotal: (p: { time: string }) => `All split brains together lasted ${p.time}.`,
-    recoveryPoint: (p: { time: string }) => `The lost writes span ${p.time} (RPO).`,
+    overdue: (p: { requestCount: number }) =>
+      `Still waiting past the deadline: ${plural(p.requestCount, 'request')}.`,
+    late: (p: { requestCount: number }) =>
+      `Answered only after the deadline: ${plural(p.requestCount, 'request')}.`,
+    outage: (p: { placeNames: string; durationText: string }) =>
+      `Outage in ${p.placeNames}: no answer for up to ${p.durationText}.`,
+    slow: (p: { durationText: string }) => `Some requests stalled for up to ${p.durationText}.`,
+    splitBrain: (p: { hosts: string; startTime: string; durationText: string }) =>
+      `Split brain: ${p.hosts} were primaries at once for ${p.durationText}, from ${p.startTime}.`,
+    splitBrainTotal: (p: { durationText: string }) =>
+      `All split brains together lasted ${p.durationText}.`,
+    recoveryPoint: (p: { durationText: string }) => `The lost writes span ${p.durationText} (RPO).`,
     noRequests: 'No request has finished yet.',
-    fine: (p: { n: number }) => `Nothing went wrong in ${plural(p.n, 'request')}.`,
-    wrong: (p: { n: number; total: number }) =>
-      `${count(p.n)} of ${plural(p.total, 'request')} went wrong.`,
+    fine: (p: { requestCount: number }) =>
+      `Nothing went wrong in ${plural(p.requestCount, 'request')}.`,
+    wrong: (p: { failedCount: number; requestCount: number }) =>
+      `${count(p.failedCount)} of ${plural(p.requestCount, 'request')} went wrong.`,
     harm: (p: { unanswered: number; inconsistent: number }) =>
       `${count(p.unanswered)} unanswered, ${count(p.inconsistent)} inconsistent`,
-    mostly: (p: { kind: string; description: string }) =>
-      `The commonest cause is “${p.kind}”. ${p.description}`,
-    broken: (p: { names: string }) => `Guarantee broken: ${p.names}.`,
-    notPromised: (p: { names: string }) =>
-      `Did not hold, and this mode does not promise it: ${p.names}.`,
-    audited: (p: { n: number }) =>
-      `${count(p.n)} of the inconsistent answers come from the audit of the money. Their order is not checked.`,
+    mostly: (p: { causeName: string; description: string }) =>
+      `The commonest cause is “${p.causeName}”. ${p.description}`,
+    broken: (p: { guaranteeNames: string }) => `Guarantee broken: ${p.guaranteeNames}.`,
+    notPromised: (p: { guaranteeNames: string }) =>
+      `Did not hold, and this mode does not promise it: ${p.guaranteeNames}.`,
+    audited: (p: { answerCount: number }) =>
+      `${count(p.answerCount)} of the inconsistent answers come from the audit of the money. Their order is not checked.`,
     why: 'Why',
     whyHeads: ['Class', 'Requests', 'Evidence'],
     total: 'All',
-    span: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
+    span: (p: { startTime: string; endTime: string }) => `${p.startTime} to ${p.endTime}`,
     who: 'Who was hit',
     whoHeads: ['Place', 'Unanswered', 'Inconsistent', 'Longest outage'],
-    requests: (p: { n: number }) => plural(p.n, 'request'),
+    requests: (p: { requestCount: number }) => plural(p.requestCount, 'request'),
     timeline: 'Timeline',
     timelineHeads: ['Time', 'What happened'],
-    noticed: (p: { after: string }) => `noticed after ${p.after}`,
+    noticed: (p: { detectionDelay: string }) => `noticed after ${p.detectionDelay}`,
     unnoticed: 'not noticed',
     alert: (p: { name: string }) => `Alert: ${p.name}`,
-    clearedAt: (p: { at: string }) => `cleared at ${p.at}`,
+    clearedAt: (p: { clearedAt: string }) => `cleared at ${p.clearedAt}`,
     stillRaised: 'still raised',
     falseAlarm: 'false alarm',
-    firstOf: (p: { who: string }) => `First hit: ${p.who}`,
+    firstOf: (p: { clientName: string }) => `First hit: ${p.clientName}`,
     repeat: 'This link repeats the run',
     footer:
       'Measured in a simulation, not on a real system. Targets and alert thresholds are assumed.',
@@ -117,13 +123,15 @@ export const en = {
     title: 'Advice',
     lead: 'The same requests and faults, rerun under other modes, levels and strategies.',
     find: 'Rerun to find what helps',
-    none: (p: { n: number }) => `No advice: none of ${plural(p.n, 'rerun')} did clearly better.`,
+    none: (p: { runCount: number }) =>
+      `No advice: none of ${plural(p.runCount, 'rerun')} did clearly better.`,
     noAlternative: 'No advice: no other mode, level or strategy fits this run.',
-    asOf: (p: { at: string }) => `Rerun up to ${p.at}.`,
+    asOf: (p: { simulatedUntil: string }) => `Rerun up to ${p.simulatedUntil}.`,
     without: { 'no-bug': 'Without the injected bug', 'no-takeover': 'Without the takeover' },
-    unanswered: (p: { from: number; to: number }) => `unanswered ${count(p.from)} → ${count(p.to)}`,
-    inconsistent: (p: { from: number; to: number }) =>
-      `inconsistent ${count(p.from)} → ${count(p.to)}`,
+    unanswered: (p: { countBefore: number; countAfter: number }) =>
+      `unanswered ${count(p.countBefore)} → ${count(p.countAfter)}`,
+    inconsistent: (p: { countBefore: number; countAfter: number }) =>
+      `inconsistent ${count(p.countBefore)} → ${count(p.countAfter)}`,
     but: 'but',
   },
   classes: {
@@ -211,8 +219,8 @@ export const en = {
     title: 'Test battery',
     lead: 'Six failures, generated for this system in place of its own, in its current mode.',
     start: 'Run the battery',
-    span: (p: { from: string; to: string; seed: number }) =>
-      `Each failure lasts from ${p.from} to ${p.to} of a run of its own (seed ${p.seed}). One run is a test, not a proof.`,
+    span: (p: { startTime: string; endTime: string; seed: number }) =>
+      `Each failure lasts from ${p.startTime} to ${p.endTime} of a run of its own (seed ${p.seed}). One run is a test, not a proof.`,
     tests: {
       'split-brain': 'Split brain',
       'latency-spike': 'Latency spike (×10)',
@@ -221,12 +229,14 @@ export const en = {
       cascade: 'Cascade of crashes',
       monsoon: 'Monsoon',
     },
-    cost: (p: { n: number; harm: string }) => `Of ${plural(p.n, 'request')}: ${p.harm}.`,
-    waiting: (p: { n: number }) => `Never let in by the waiting room: ${plural(p.n, 'request')}.`,
-    served: (p: { share: string; outage: string }) =>
-      `Availability ${p.share}, longest outage ${p.outage}.`,
-    withoutDown: (p: { n: number }) =>
-      `Both leave out ${plural(p.n, 'request')} to a replica that was down.`,
+    cost: (p: { requestCount: number; harmSummary: string }) =>
+      `Of ${plural(p.requestCount, 'request')}: ${p.harmSummary}.`,
+    waiting: (p: { requestCount: number }) =>
+      `Never let in by the waiting room: ${plural(p.requestCount, 'request')}.`,
+    served: (p: { availability: string; longestOutage: string }) =>
+      `Availability ${p.availability}, longest outage ${p.longestOutage}.`,
+    withoutDown: (p: { requestCount: number }) =>
+      `Both leave out ${plural(p.requestCount, 'request')} to a replica that was down.`,
     everywhere: 'All links between places',
     safety: 'Safety',
     verdicts: {
@@ -240,9 +250,9 @@ export const en = {
     legend:
       'Kept: every answer was consistent. Not promised: some were not, as this mode allows. Broken: a guarantee failed.',
     untested: 'This system has no such failure, or no requests.',
-    availabilityLegend: (p: { share: string; outage: string }) =>
-      `Availability is met if running replicas answer at least ${p.share} of their requests, with no outage over ${p.outage}.`,
-    unmet: (p: { names: string }) => `Required, and not met: ${p.names}.`,
+    availabilityLegend: (p: { availability: string; longestOutage: string }) =>
+      `Availability is met if running replicas answer at least ${p.availability} of their requests, with no outage over ${p.longestOutage}.`,
+    unmet: (p: { requirementNames: string }) => `Required, and not met: ${p.requirementNames}.`,
     otherRuns: {
       'one-way': 'One-way partition',
       'leader-crash': 'Crash of the leader',
@@ -256,7 +266,8 @@ export const en = {
       'no-quorum': 'The other side has no quorum of its own, so a split brain could not arise.',
       'idle-minority': 'No client asked the side that was cut off, so it could not answer wrongly.',
     },
-    progress: (p: { n: number; total: number }) => `${count(p.n)} of ${count(p.total)} runs`,
+    progress: (p: { finishedRuns: number; totalRuns: number }) =>
+      `${count(p.finishedRuns)} of ${count(p.totalRuns)} runs`,
   },
   checklist: {
     title: 'Ready for production?',
@@ -287,8 +298,8 @@ export const en = {
       safety: 'Guarantees broken',
     },
     target: (p: { limit: string }) => `target ${p.limit}`,
-    load: (p: { times: string; share: string; p99: string }) =>
-      `${p.times}× load: ${p.share}, p99 ${p.p99}`,
+    load: (p: { loadFactor: string; availability: string; p99: string }) =>
+      `${p.loadFactor}× load: ${p.availability}, p99 ${p.p99}`,
     worstRun: (p: { name: string }) => `Worst run: ${p.name}`,
     neverNoticed: 'Nothing noticed it.',
     neverConverged: 'The replicas had not converged when the run ended.',
@@ -309,17 +320,22 @@ export const en = {
     lead: 'Random runs look for the fewest and shortest faults that harm this system, in its current mode.',
     start: 'Break my system',
     goals: { violation: 'A violation', 'lost-write': 'A lost write', outage: 'An outage' },
-    outageMeans: (p: { time: string }) => `a client unanswered for ${p.time}, by cutting cables`,
-    none: (p: { n: number }) => `None in ${plural(p.n, 'run')}. That is evidence, not proof.`,
-    searching: (p: { n: number }) => `None so far, in ${plural(p.n, 'run')}.`,
+    outageMeans: (p: { durationText: string }) =>
+      `a client unanswered for ${p.durationText}, by cutting cables`,
+    none: (p: { runCount: number }) =>
+      `None in ${plural(p.runCount, 'run')}. That is evidence, not proof.`,
+    searching: (p: { runCount: number }) => `None so far, in ${plural(p.runCount, 'run')}.`,
     noFault: 'It takes no fault at all: nothing is cut.',
-    faults: (p: { n: number; runs: number }) =>
-      `${plural(p.n, 'fault is', 'faults are')} enough; ${plural(p.runs, 'run')} found none with fewer.`,
+    faults: (p: { faultCount: number; runCount: number }) =>
+      `${plural(p.faultCount, 'fault is', 'faults are')} enough; ${plural(p.runCount, 'run')} found none with fewer.`,
     deaf: 'Hears nobody',
-    race: (p: { who: string }) => `${p.who} write at the same time, from the same version.`,
-    disagree: (p: { who: string }) => `No single order explains the answers to ${p.who}.`,
-    silenced: (p: { where: string; time: string }) => `No answer for ${p.time} in: ${p.where}.`,
-    lost: (p: { who: string }) => `A confirmed write of ${p.who} is lost.`,
+    race: (p: { clientNames: string }) =>
+      `${p.clientNames} write at the same time, from the same version.`,
+    disagree: (p: { clientNames: string }) =>
+      `No single order explains the answers to ${p.clientNames}.`,
+    silenced: (p: { placeNames: string; durationText: string }) =>
+      `No answer for ${p.durationText} in: ${p.placeNames}.`,
+    lost: (p: { clientName: string }) => `A confirmed write of ${p.clientName} is lost.`,
     allowed: 'This mode does not guarantee otherwise.',
   },
   and: 'and',

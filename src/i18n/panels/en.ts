@@ -3,7 +3,7 @@ import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-const written = (nouns: ValueNounsEn) => ({
+const panelMessages = (nouns: ValueNounsEn) => ({
   manual: [
     {
       task: 'Cut the network',
@@ -42,35 +42,36 @@ const written = (nouns: ValueNounsEn) => ({
     title: 'About this run',
     broken: (p: { bugs: readonly string[] }) =>
       `Injected bugs: ${p.bugs.join(', ')}. A correct system does not do this.`,
-    real: (p: { system: string }) =>
-      `No film: a ${p.system} cluster runs in this page, message by message. Every number is measured from it.`,
+    real: (p: { protocolName: string }) =>
+      `No film: a ${p.protocolName} cluster runs in this page, message by message. Every number is measured from it.`,
     chosen: 'Chosen by us',
     seed: 'Seed',
     mode: 'Mode',
-    hash: (p: { at: number }) => `Hash at ${exactSeconds(p.at)}\u00a0s`,
-    hashMeans: (p: { at: number }) =>
-      `On the command line “simulate” prints the same with --until ${exactSeconds(p.at)}s.`,
+    hash: (p: { time: number }) => `Hash at ${exactSeconds(p.time)}\u00a0s`,
+    hashMeans: (p: { time: number }) =>
+      `On the command line “simulate” prints the same with --until ${exactSeconds(p.time)}s.`,
     revision: 'Engine revision',
     replicas: 'Replicas',
-    start: (p: { amount: number }) =>
+    start: (p: { initialValue: number }) =>
       nouns === money
-        ? `The wallet starts with ${nouns.formatAmount(p.amount)}.`
-        : nouns.initialValue(p.amount),
+        ? `The wallet starts with ${nouns.formatAmount(p.initialValue)}.`
+        : nouns.initialValue(p.initialValue),
     timeline: 'What the scenario itself does',
     acts: 'Interventions, in order',
     noActs: 'Nothing yet.',
     act: {
-      cut: (p: { at: number; what: string }) => `${moment(p.at)}: cut ${p.what}`,
-      heal: (p: { at: number; what: string }) => `${moment(p.at)}: repaired ${p.what}`,
-      pay: (p: { at: number; who: string; amount: number }) =>
-        `${moment(p.at)}: ${p.who} ${nouns.pastTense('pay', p.amount)}`,
-      check: (p: { at: number; who: string }) =>
-        `${moment(p.at)}: ${p.who} ${nouns === money ? 'checked' : 'looked'}`,
-      fault: (p: { at: number; what: string }) => `${moment(p.at)}: ${p.what}`,
-      add: (p: { at: number; who: string; amount: number }) =>
-        `${moment(p.at)}: ${p.who} ${nouns.pastTense('add', p.amount)}`,
-      set: (p: { at: number; who: string; amount: number }) =>
-        `${moment(p.at)}: ${p.who} ${nouns.pastTense('write', p.amount)}`,
+      cut: (p: { time: number; cableNames: string }) => `${moment(p.time)}: cut ${p.cableNames}`,
+      heal: (p: { time: number; cableNames: string }) =>
+        `${moment(p.time)}: repaired ${p.cableNames}`,
+      pay: (p: { time: number; clientName: string; amount: number }) =>
+        `${moment(p.time)}: ${p.clientName} ${nouns.pastTense('pay', p.amount)}`,
+      check: (p: { time: number; clientName: string }) =>
+        `${moment(p.time)}: ${p.clientName} ${nouns === money ? 'checked' : 'looked'}`,
+      fault: (p: { time: number; faultText: string }) => `${moment(p.time)}: ${p.faultText}`,
+      add: (p: { time: number; clientName: string; amount: number }) =>
+        `${moment(p.time)}: ${p.clientName} ${nouns.pastTense('add', p.amount)}`,
+      set: (p: { time: number; clientName: string; amount: number }) =>
+        `${moment(p.time)}: ${p.clientName} ${nouns.pastTense('write', p.amount)}`,
     },
     pinned:
       'The opening’s seed is picked so that the leader sits in the north. Its delays and timeouts are drawn from it; the amounts and the scripted taps are ours.',
@@ -91,7 +92,7 @@ const written = (nouns: ValueNounsEn) => ({
     on: 'Single keys switched on',
     list: {
       enter: 'the glowing button',
-      cuts: (p: { clauses: string }) => `cut: ${p.clauses}`,
+      cuts: (p: { cutShortcuts: string }) => `cut: ${p.cutShortcuts}`,
       zero: 'repair all',
       m: 'change the mode',
       pay: `${nouns.writeVerb} from the first / second phone`,
@@ -118,6 +119,6 @@ const written = (nouns: ValueNounsEn) => ({
   },
 });
 
-export type PanelMessages = ReturnType<typeof written>;
-export const about = (name: ValueKind): PanelMessages => written(valueNouns[name]);
-export const en = about('rupees');
+export type PanelMessages = ReturnType<typeof panelMessages>;
+export const forValueKind = (name: ValueKind): PanelMessages => panelMessages(valueNouns[name]);
+export const en = forValueKind('rupees');

@@ -4,7 +4,7 @@ import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): PanelMessages => ({
+const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   manual: [
     {
       task: 'Network kaatiye',
@@ -43,34 +43,34 @@ const written = (nouns: ValueNounsHi): PanelMessages => ({
     title: 'Is run ke baare mein',
     broken: (p) => `Injected bugs: ${p.bugs.join(', ')}. Sahi system aisa nahi karta.`,
     real: (p) =>
-      `Yeh recording nahi hai: is page mein ${p.system} cluster chal raha hai, ek-ek message. Har number wahin se naapa gaya hai.`,
+      `Yeh recording nahi hai: is page mein ${p.protocolName} cluster chal raha hai, ek-ek message. Har number wahin se naapa gaya hai.`,
     chosen: 'Jo humne chuna',
     seed: 'Seed',
     mode: 'Mode',
-    hash: (p) => `${exactSeconds(p.at)}\u00a0s par hash`,
+    hash: (p) => `${exactSeconds(p.time)}\u00a0s par hash`,
     hashMeans: (p) =>
-      `Command line par “simulate” --until ${exactSeconds(p.at)}s ke saath yahi hash deta hai.`,
+      `Command line par “simulate” --until ${exactSeconds(p.time)}s ke saath yahi hash deta hai.`,
     revision: 'Engine revision',
     replicas: 'Replicas',
     start: (p) =>
       nouns === money
-        ? `Wallet ${nouns.formatAmount(p.amount)} se shuru hota hai.`
-        : nouns.initialValue(p.amount),
+        ? `Wallet ${nouns.formatAmount(p.initialValue)} se shuru hota hai.`
+        : nouns.initialValue(p.initialValue),
     timeline: 'Scenario khud kya karta hai',
     acts: 'Interventions, order se',
     noActs: 'Abhi kuch nahi.',
     act: {
-      cut: (p) => `${moment(p.at)}: Cut: ${p.what}`,
-      heal: (p) => `${moment(p.at)}: Repair: ${p.what}`,
+      cut: (p) => `${moment(p.time)}: Cut: ${p.cableNames}`,
+      heal: (p) => `${moment(p.time)}: Repair: ${p.cableNames}`,
       pay: (p) =>
-        `${moment(p.at)}: ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
+        `${moment(p.time)}: ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
       check: (p) =>
-        `${moment(p.at)}: ${p.who} ka ${nouns === money ? 'balance check' : nouns.nouns.check}`,
-      fault: (p) => `${moment(p.at)}: ${p.what}`,
+        `${moment(p.time)}: ${p.clientName} ka ${nouns === money ? 'balance check' : nouns.nouns.check}`,
+      fault: (p) => `${moment(p.time)}: ${p.faultText}`,
       add: (p) =>
-        `${moment(p.at)}: ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
+        `${moment(p.time)}: ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
       set: (p) =>
-        `${moment(p.at)}: ${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}`,
+        `${moment(p.time)}: ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}`,
     },
     pinned:
       'Opening ka seed aise chuna hai ki leader north mein ho. Delays aur timeouts usi se nikalte hain; amounts aur scripted taps hamare hain.',
@@ -92,7 +92,7 @@ const written = (nouns: ValueNounsHi): PanelMessages => ({
     on: 'Ek key wale shortcuts',
     list: {
       enter: 'chamakta button',
-      cuts: (p) => `kaatiye: ${p.clauses}`,
+      cuts: (p) => `kaatiye: ${p.cutShortcuts}`,
       zero: 'sab repair',
       m: 'mode badaliye',
       pay: `pehle / doosre phone se ${nouns.actionNoun}`,
@@ -119,5 +119,5 @@ const written = (nouns: ValueNounsHi): PanelMessages => ({
   },
 });
 
-export const about = (name: ValueKind): PanelMessages => written(valueNouns[name]);
-export const hiLatn = about('rupees');
+export const forValueKind = (name: ValueKind): PanelMessages => panelMessages(valueNouns[name]);
+export const hiLatn = forValueKind('rupees');

@@ -4,7 +4,7 @@ import { valueNouns, money } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): PanelMessages => ({
+const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   manual: [
     {
       task: 'नेटवर्क काटिए',
@@ -43,30 +43,30 @@ const written = (nouns: ValueNounsHi): PanelMessages => ({
     title: 'इस रन के बारे में',
     broken: (p) => `Injected bugs: ${p.bugs.join(', ')}। सही सिस्टम ऐसा नहीं करता।`,
     real: (p) =>
-      `यह रिकॉर्डिंग नहीं है: इस पेज में ${p.system} क्लस्टर चल रहा है, एक-एक मैसेज। हर नंबर वहीं से नापा गया है।`,
+      `यह रिकॉर्डिंग नहीं है: इस पेज में ${p.protocolName} क्लस्टर चल रहा है, एक-एक मैसेज। हर नंबर वहीं से नापा गया है।`,
     chosen: 'जो हमने चुना',
     seed: 'Seed',
     mode: 'Mode',
-    hash: (p) => `${exactSeconds(p.at)}\u00a0s पर hash`,
+    hash: (p) => `${exactSeconds(p.time)}\u00a0s पर hash`,
     hashMeans: (p) =>
-      `कमांड लाइन पर “simulate” --until ${exactSeconds(p.at)}s के साथ यही hash देता है।`,
+      `कमांड लाइन पर “simulate” --until ${exactSeconds(p.time)}s के साथ यही hash देता है।`,
     revision: 'इंजन रिवीज़न',
     replicas: 'Replicas',
     start: (p) =>
       nouns === money
-        ? `वॉलेट ${nouns.formatAmount(p.amount)} से शुरू होता है।`
-        : nouns.initialValue(p.amount),
+        ? `वॉलेट ${nouns.formatAmount(p.initialValue)} से शुरू होता है।`
+        : nouns.initialValue(p.initialValue),
     timeline: 'सिनेरियो ख़ुद क्या करता है',
     acts: 'Interventions, क्रम से',
     noActs: 'अभी कुछ नहीं।',
     act: {
-      cut: (p) => `${moment(p.at)}: कट: ${p.what}`,
-      heal: (p) => `${moment(p.at)}: रिपेयर: ${p.what}`,
-      pay: (p) => `${moment(p.at)}: ${p.who} का ${nouns.changeName('pay', p.amount)}`,
-      check: (p) => `${moment(p.at)}: ${p.who} ने ${nouns.valueNoun} देखा`,
-      fault: (p) => `${moment(p.at)}: ${p.what}`,
-      add: (p) => `${moment(p.at)}: ${p.who} का ${nouns.changeName('add', p.amount)}`,
-      set: (p) => `${moment(p.at)}: ${p.who} का ${nouns.changeName('write', p.amount)}`,
+      cut: (p) => `${moment(p.time)}: कट: ${p.cableNames}`,
+      heal: (p) => `${moment(p.time)}: रिपेयर: ${p.cableNames}`,
+      pay: (p) => `${moment(p.time)}: ${p.clientName} का ${nouns.changeName('pay', p.amount)}`,
+      check: (p) => `${moment(p.time)}: ${p.clientName} ने ${nouns.valueNoun} देखा`,
+      fault: (p) => `${moment(p.time)}: ${p.faultText}`,
+      add: (p) => `${moment(p.time)}: ${p.clientName} का ${nouns.changeName('add', p.amount)}`,
+      set: (p) => `${moment(p.time)}: ${p.clientName} का ${nouns.changeName('write', p.amount)}`,
     },
     pinned:
       'शुरुआत का seed ऐसे चुना है कि leader नॉर्थ में हो। देरी और timeout उसी से निकलते हैं; रकम और तय टैप हमारे हैं।',
@@ -87,7 +87,7 @@ const written = (nouns: ValueNounsHi): PanelMessages => ({
     on: 'एक बटन वाले शॉर्टकट',
     list: {
       enter: 'चमकता बटन',
-      cuts: (p) => `काटिए: ${p.clauses}`,
+      cuts: (p) => `काटिए: ${p.cutShortcuts}`,
       zero: 'सब रिपेयर',
       m: 'mode बदलिए',
       pay: `पहले / दूसरे फ़ोन से ${nouns.actionNoun}`,
@@ -114,5 +114,5 @@ const written = (nouns: ValueNounsHi): PanelMessages => ({
   },
 });
 
-export const about = (name: ValueKind): PanelMessages => written(valueNouns[name]);
-export const hi = about('rupees');
+export const forValueKind = (name: ValueKind): PanelMessages => panelMessages(valueNouns[name]);
+export const hi = forValueKind('rupees');

@@ -1,9 +1,9 @@
 export const en = {
-  recent: ({ time }: { time: string }) => `Last ${time}`,
+  recent: ({ windowLength }: { windowLength: string }) => `Last ${windowLength}`,
   unanswered: 'unanswered',
   noAction: 'no action',
-  row: (p: { place: string; changes: number; unanswered: number }) =>
-    `${p.place}. Changes by the policy: ${p.changes}. Requests unanswered: ${p.unanswered}.`,
+  row: (p: { place: string; policyChangeCount: number; unanswered: number }) =>
+    `${p.place}. Changes by the policy: ${p.policyChangeCount}. Requests unanswered: ${p.unanswered}.`,
   latest: 'The policy’s latest changes',
   none: 'The policy has changed nothing so far.',
 };

@@ -1,8 +1,8 @@
 import { hiLatn as revisions } from '../revisions/hi-latn.ts';
 import type { ProblemMessages } from './en.ts';
 
-const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
-  perhaps === '' ? '.' : `; kya ${perhaps} likhna tha?`;
+const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
+  suggestedValue === '' ? '.' : `; kya ${suggestedValue} likhna tha?`;
 
 export const hiLatn: ProblemMessages = {
   link: (p) => `Yeh link nahi khul sakta. ${p.reason} Aapka run waisa hi hai.`,
@@ -17,33 +17,33 @@ export const hiLatn: ProblemMessages = {
   'not-json': 'Text JSON nahi hai.',
   flaws: {
     empty: 'File khaali hai.',
-    beginning: (p) => `Scenario { se shuru hota hai, “${p.found}” se nahi.`,
+    beginning: (p) => `Scenario { se shuru hota hai, “${p.foundText}” se nahi.`,
     'cut-off':
       'Sab kuch band hone se pehle hi text khatam ho jaata hai: file adhoori hai, ya koi } ya ] chhoot gaya. Poori file dobara copy kijiye.',
-    more: (p) => `Scenario “${p.found}” se pehle khatam ho jaata hai; aage ka text hataiye.`,
-    comma: (p) => `“${p.found}” se pehle comma chhoot gaya.`,
-    colon: (p) => `“${p.found}” se pehle colon (:) chhoot gaya.`,
-    closing: (p) => `Is ${p.found} se pehle ${p.found === '}' ? ']' : '}'} chhoot gaya.`,
-    nothing: (p) => `“${p.found}” se pehle koi value ya field chhoot gaya.`,
+    more: (p) => `Scenario “${p.foundText}” se pehle khatam ho jaata hai; aage ka text hataiye.`,
+    comma: (p) => `“${p.foundText}” se pehle comma chhoot gaya.`,
+    colon: (p) => `“${p.foundText}” se pehle colon (:) chhoot gaya.`,
+    closing: (p) => `Is ${p.foundText} se pehle ${p.foundText === '}' ? ']' : '}'} chhoot gaya.`,
+    nothing: (p) => `“${p.foundText}” se pehle koi value ya field chhoot gaya.`,
     'curly-quotes': 'Curly quotes (“ ”) ki jagah seedhe quotes (") likhiye.',
     'single-quotes': 'Single quotes ki jagah double quotes (") likhiye.',
     'doubled-quotes':
       'Quotes do-do baar hain, jaise spreadsheet mein hote hain. Har "" ki jagah " likhiye, aur poori line ke bahar ke quotes hataiye.',
     'inner-quotes': (p) =>
-      `Text “${p.found}” se pehle khatam ho jaata hai. Text ke andar quote ko \\" likhiye.`,
+      `Text “${p.foundText}” se pehle khatam ho jaata hai. Text ke andar quote ko \\" likhiye.`,
     'open-quotes': 'Is text ka aakhri quote usi line mein nahi hai.',
     'open-comment': 'Yeh comment khatam nahi hota; iske baad */ likhiye.',
-    'bare-name': (p) => `${p.found} ko quotes mein likhiye: "${p.found}".`,
+    'bare-name': (p) => `${p.foundText} ko quotes mein likhiye: "${p.foundText}".`,
     'bare-unit': 'Unit wala time quotes mein likhiye, jaise "15 ms".',
     number: (p) =>
-      `“${p.found}” yahan number nahi hai. 0.05 ya 15000 jaisa likhiye: point ke saath, beech mein comma ya space nahi, aage 0 ya + nahi.`,
+      `“${p.foundText}” yahan number nahi hai. 0.05 ya 15000 jaisa likhiye: point ke saath, beech mein comma ya space nahi, aage 0 ya + nahi.`,
     word: (p) =>
-      `“${p.found}” koi value nahi hai. Number, quotes mein text, true ya false likhiye.`,
+      `“${p.foundText}” koi value nahi hai. Number, quotes mein text, true ya false likhiye.`,
     escape: '\\ se yahan special character shuru hota hai. Sirf \\ ke liye \\\\ likhiye.',
   },
   'too-busy': (p) =>
-    `${p.field}: isse har second ${p.limit} se zyada messages banenge, itna hum nahi chalate.`,
-  'too-large': (p) => `${p.field} bahut bada hai; zyada se zyada ${p.most}.`,
+    `${p.fieldPath}: isse har second ${p.limit} se zyada messages banenge, itna hum nahi chalate.`,
+  'too-large': (p) => `${p.fieldPath} bahut bada hai; zyada se zyada ${p.limitText}.`,
   most: {
     characters: (p) => `${p.limit} characters`,
     items: (p) => `${p.limit} entries`,
@@ -52,11 +52,12 @@ export const hiLatn: ProblemMessages = {
     setups: (p) => `variant, strategy, mode aur settings ke ${p.limit} alag combinations`,
     here: (p) => p.limit,
   },
-  unfit: (p) => `${p.field} mein chahiye: ${p.expected}${p.received && `; ${p.received} nahi`}.`,
+  unfit: (p) =>
+    `${p.fieldPath} mein chahiye: ${p.expected}${p.received && `; ${p.received} nahi`}.`,
   expected: {
     atLeast: (p) => `kam se kam ${p.value}`,
     atMost: (p) => `zyada se zyada ${p.value}`,
-    oneOf: (p) => `inmein se ek: ${p.values}`,
+    oneOf: (p) => `inmein se ek: ${p.allowedValues}`,
     codes: {
       id: 'letters, digits, khaali jagah, - aur _, zyada se zyada 40, pehla letter ya digit',
       word: 'a se z tak ke letters, digits, - aur _, zyada se zyada 40, pehla letter ya digit',
@@ -80,10 +81,10 @@ export const hiLatn: ProblemMessages = {
       Object: 'fields ka group',
     },
   },
-  'too-few': (p) => `${p.field}: kam se kam ek chahiye.`,
-  'unknown-field': (p) => `${p.field} field ko hum nahi jaante.`,
-  missing: (p) => `${p.field} nahi mila.`,
-  duplicate: (p) => `${p.field}: “${p.id}” do baar aaya hai.`,
+  'too-few': (p) => `${p.fieldPath}: kam se kam ek chahiye.`,
+  'unknown-field': (p) => `${p.fieldPath} field ko hum nahi jaante.`,
+  missing: (p) => `${p.fieldPath} nahi mila.`,
+  duplicate: (p) => `${p.fieldPath}: “${p.id}” do baar aaya hai.`,
   whats: {
     calls: 'call',
     applied: 'call',
@@ -92,108 +93,110 @@ export const hiLatn: ProblemMessages = {
     'service-host': 'is service ka host',
     'timeline-entry': 'timeline ki entry',
   },
-  'unknown-reference': (p) => `${p.field}: ${p.what} “${p.id}” yahan nahi hai.`,
-  choices: (p) => `Inmein se chuniye: ${p.values}.`,
+  'unknown-reference': (p) => `${p.fieldPath}: ${p.entityKind} “${p.id}” yahan nahi hai.`,
+  choices: (p) => `Inmein se chuniye: ${p.allowedValues}.`,
   noChoices: 'Is scenario mein ek bhi nahi hai.',
-  unreachable: (p) => `${p.field}: “${p.id}” ko baaki se koi cable nahi jodti.`,
+  unreachable: (p) => `${p.fieldPath}: “${p.id}” ko baaki se koi cable nahi jodti.`,
   endless: (p) =>
-    `${p.field} wapas stage “${p.id}” par le jaata hai, isliye payment shayad kabhi khatam na ho. Call retry karni ho toh backoff likhiye.`,
+    `${p.fieldPath} wapas stage “${p.id}” par le jaata hai, isliye payment shayad kabhi khatam na ho. Call retry karni ho toh backoff likhiye.`,
   'not-served': (p) =>
-    `${p.field}: service “${p.service}” mein “${p.key}” naam ki aisi koi key nahi hai jis par ${p.act} chale.`,
+    `${p.fieldPath}: service “${p.service}” mein “${p.key}” naam ki aisi koi key nahi hai jis par ${p.operation} chale.`,
   'too-many-copies': (p) =>
-    `${p.field}: quorum ke liye ${p.level} replicas chahiye, par hain sirf ${p.of}.`,
-  contradicts: (p) => `${p.field} aur ${p.with} saath mein nahi ho sakte.`,
+    `${p.fieldPath}: quorum ke liye ${p.quorumSize} replicas chahiye, par hain sirf ${p.replicaCount}.`,
+  contradicts: (p) => `${p.fieldPath} aur ${p.otherField} saath mein nahi ho sakte.`,
   contradictions: {
-    above: (p) => `${p.field} ki value ${p.with} se zyada hai.`,
-    below: (p) => `${p.field} ki value ${p.with} se kam hai.`,
-    same: (p) => `${p.field} aur ${p.with} ek hi hain; do alag chahiye.`,
-    differ: (p) => `${p.field} aur ${p.with} ek hi hone chahiye.`,
-    lengths: (p) => `${p.field} aur ${p.with} mein entries barabar honi chahiye.`,
-    together: (p) => `${p.field} aur ${p.with} saath aate hain: dono likhiye, ya koi nahi.`,
-    either: (p) => `${p.field} aur ${p.with} mein se ek hi likhiye.`,
+    above: (p) => `${p.fieldPath} ki value ${p.otherField} se zyada hai.`,
+    below: (p) => `${p.fieldPath} ki value ${p.otherField} se kam hai.`,
+    same: (p) => `${p.fieldPath} aur ${p.otherField} ek hi hain; do alag chahiye.`,
+    differ: (p) => `${p.fieldPath} aur ${p.otherField} ek hi hone chahiye.`,
+    lengths: (p) => `${p.fieldPath} aur ${p.otherField} mein entries barabar honi chahiye.`,
+    together: (p) =>
+      `${p.fieldPath} aur ${p.otherField} saath aate hain: dono likhiye, ya koi nahi.`,
+    either: (p) => `${p.fieldPath} aur ${p.otherField} mein se ek hi likhiye.`,
     'serial-mixed': (p) =>
-      `${p.field} Paxos maangta hai, isliye ${p.with} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Read Paxos se tabhi ja sakta hai jab writes bhi usi Paxos se jaayein.`,
+      `${p.fieldPath} Paxos maangta hai, isliye ${p.otherField} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Read Paxos se tabhi ja sakta hai jab writes bhi usi Paxos se jaayein.`,
     'serial-sloppy': (p) =>
-      `${p.field} Paxos maangta hai, isliye ${p.with} "strict" hona chahiye: do sloppy quorums hamesha overlap nahi karte.`,
+      `${p.fieldPath} Paxos maangta hai, isliye ${p.otherField} "strict" hona chahiye: do sloppy quorums hamesha overlap nahi karte.`,
     'serial-merging': (p) =>
-      `${p.field} Paxos maangta hai, jo writes ko ek order mein rakhta hai, par ${p.with} mein CRDT hai, jo unko merge karta hai. CRDT ko alag service dijiye.`,
+      `${p.fieldPath} Paxos maangta hai, jo writes ko ek order mein rakhta hai, par ${p.otherField} mein CRDT hai, jo unko merge karta hai. CRDT ko alag service dijiye.`,
     'serial-age': (p) =>
-      `${p.field} Paxos maangta hai, jiske reads staleness nahi batate: ${p.with} hata dijiye.`,
+      `${p.fieldPath} Paxos maangta hai, jiske reads staleness nahi batate: ${p.otherField} hata dijiye.`,
     'serial-switch': (p) =>
-      `${p.field} run ke beech mein Paxos (${p.with}) par switch karta hai, jab replicas pehle se alag ho sakte hain. SERIAL aur LOCAL_SERIAL shuru se hi on hone chahiye.`,
+      `${p.fieldPath} run ke beech mein Paxos (${p.otherField}) par switch karta hai, jab replicas pehle se alag ho sakte hain. SERIAL aur LOCAL_SERIAL shuru se hi on hone chahiye.`,
     'serial-policy': (p) =>
-      `${p.field} run ke beech mein Paxos shuru ya band kar dega (${p.with}). SERIAL aur LOCAL_SERIAL poore run ke liye hote hain, isliye policy inhein na laga sakti hai, na hata sakti hai.`,
+      `${p.fieldPath} run ke beech mein Paxos shuru ya band kar dega (${p.otherField}). SERIAL aur LOCAL_SERIAL poore run ke liye hote hain, isliye policy inhein na laga sakti hai, na hata sakti hai.`,
     'no-levels': (p) =>
-      `${p.field} consistency level set karta hai, par ${p.with} Raft chalata hai, jismein levels nahi hote: har write ko majority chahiye. Yeh entry off kijiye, ya tunable mode lijiye.`,
+      `${p.fieldPath} consistency level set karta hai, par ${p.otherField} Raft chalata hai, jismein levels nahi hote: har write ko majority chahiye. Yeh entry off kijiye, ya tunable mode lijiye.`,
     'not-local': (p) =>
-      `${p.field} sirf local reads par lagta hai. ${p.with} ko "local" kijiye, ya yeh setting hata dijiye.`,
+      `${p.fieldPath} sirf local reads par lagta hai. ${p.otherField} ko "local" kijiye, ya yeh setting hata dijiye.`,
     'no-voters': (p) =>
-      `${p.field} voters badalta hai, par ${p.with} ke protocol mein voters hote hi nahi. Yeh entry off kijiye, ya cp mode lijiye.`,
+      `${p.fieldPath} voters badalta hai, par ${p.otherField} ke protocol mein voters hote hi nahi. Yeh entry off kijiye, ya cp mode lijiye.`,
     'wallets-only': (p) =>
-      `${p.field} mein blocks wala mode hai, aur blocks mein sirf wallets rehte hain. ${p.with} se baaki tarah ka data hataiye, ya doosra mode chuniye.`,
+      `${p.fieldPath} mein blocks wala mode hai, aur blocks mein sirf wallets rehte hain. ${p.otherField} se baaki tarah ka data hataiye, ya doosra mode chuniye.`,
     'nobody-keeps': (p) =>
-      `${p.field} mein "outside" hai, aur clients ${p.with} mein har machine se poochte hain: replica banne ke liye koi machine nahi bachti.`,
+      `${p.fieldPath} mein "outside" hai, aur clients ${p.otherField} mein har machine se poochte hain: replica banne ke liye koi machine nahi bachti.`,
   },
-  other: (p) => `${p.field} sahi nahi hai.`,
+  other: (p) => `${p.fieldPath} sahi nahi hai.`,
   doubts: {
     'too-fast': (p) =>
-      `${p.a}–${p.b}, ${p.km}: fibre mein ek taraf kam se kam ${p.least} lagte hain${isIt(p)}`,
+      `${p.fromPlace}–${p.toPlace}, ${p.distance}: fibre mein ek taraf kam se kam ${p.minLatency} lagte hain${isIt(p)}`,
     'no-time': (p) =>
-      `${p.given} mein jawab nahi aa sakta: round trip mein kam se kam ${p.least} lagte hain${isIt(p)}`,
+      `${p.configuredTime} mein jawab nahi aa sakta: round trip mein kam se kam ${p.minLatency} lagte hain${isIt(p)}`,
     'no-leader': (p) =>
-      `${p.given} mein leader nahi chuna ja sakta: majority tak round trip mein kam se kam ${p.least} lagte hain${isIt(p)}`,
+      `${p.configuredTime} mein leader nahi chuna ja sakta: majority tak round trip mein kam se kam ${p.minLatency} lagte hain${isIt(p)}`,
     exchanged: (p) =>
-      `${p.a} se ${p.b} ki doori ${p.km} banti hai; kya uske lat aur lon aapas mein badal gaye hain?`,
-    'too-short': (p) => `Poora run ${p.given} ka hai${isIt(p)}`,
+      `${p.fromPlace} se ${p.toPlace} ki doori ${p.distance} banti hai; kya uske lat aur lon aapas mein badal gaye hain?`,
+    'too-short': (p) => `Poora run ${p.configuredTime} ka hai${isIt(p)}`,
     'in-vain': (p) =>
-      `${p.given} par har cable repair ho jaati hai, pehli request se bhi pehle${isIt(p)}`,
-    'too-soon': (p) => `Yeh shuru hone ke ${p.given} baad hai${isIt(p)}`,
+      `${p.configuredTime} par har cable repair ho jaati hai, pehli request se bhi pehle${isIt(p)}`,
+    'too-soon': (p) => `Yeh shuru hone ke ${p.configuredTime} baad hai${isIt(p)}`,
     'heals-early': (p) =>
-      `${p.fibre} yahan repair hoti hai, par katti baad mein hai, ${p.given} par.`,
+      `${p.fibre} yahan repair hoti hai, par katti baad mein hai, ${p.configuredTime} par.`,
     'unused-text': (p) =>
-      `Text “${p.name}” kahin kaam nahi aata, isliye kabhi nahi dikhega. Kya key galat likhi hai?`,
-    'needs-setting': (p) => `“${p.name}” ka koi asar nahi hota: iske liye ${p.setting} chahiye.`,
-    overridden: (p) => `${p.setting} ke saath “${p.name}” ka koi asar nahi hota.`,
+      `Text “${p.offendingName}” kahin kaam nahi aata, isliye kabhi nahi dikhega. Kya key galat likhi hai?`,
+    'needs-setting': (p) =>
+      `“${p.offendingName}” ka koi asar nahi hota: iske liye ${p.relatedSetting} chahiye.`,
+    overridden: (p) => `${p.relatedSetting} ke saath “${p.offendingName}” ka koi asar nahi hota.`,
     'unused-host': (p) =>
-      `Host “${p.name}” kisi service mein nahi hai, isliye us par kuch nahi chalta.`,
+      `Host “${p.offendingName}” kisi service mein nahi hai, isliye us par kuch nahi chalta.`,
     'starts-late': (p) =>
-      `Yeh requests ${p.given} par shuru hoti hain, jab scenario ka duration khatam ho chuka hota hai.`,
+      `Yeh requests ${p.configuredTime} par shuru hoti hain, jab scenario ka duration khatam ho chuka hota hai.`,
     'money-text': (p) =>
-      `Text “${p.name}” ka koi asar nahi hota: is key mein paise hain, jo hamesha ₹ mein dikhte hain. Key ka kind badaliye, jaise counter, ya unit count ke saath ledger.`,
+      `Text “${p.offendingName}” ka koi asar nahi hota: is key mein paise hain, jo hamesha ₹ mein dikhte hain. Key ka kind badaliye, jaise counter, ya unit count ke saath ledger.`,
     'unknown-name': (p) =>
-      `Is sentence mein “${p.name}” ki jagah kuch nahi bharta; yeh jaisa likha hai waisa hi dikhega.`,
+      `Is sentence mein “${p.offendingName}” ki jagah kuch nahi bharta; yeh jaisa likha hai waisa hi dikhega.`,
     twice: (p) =>
-      `“${p.name}” yahan do baar hai, alag-alag value ke saath; aakhri wali maani gayi.`,
+      `“${p.offendingName}” yahan do baar hai, alag-alag value ke saath; aakhri wali maani gayi.`,
   },
   doubted: (p) =>
-    p.others === '0'
-      ? `${p.first} “${p.editor}” mein yeh field dikhega.`
-      : `${p.first} “${p.editor}” mein yeh dikhega; aise aur fields: ${p.others}.`,
+    p.otherWarningCount === '0'
+      ? `${p.firstWarning} “${p.editorLabel}” mein yeh field dikhega.`
+      : `${p.firstWarning} “${p.editorLabel}” mein yeh dikhega; aise aur fields: ${p.otherWarningCount}.`,
   skipped: (p) =>
-    `${p.n === 1 ? '1 request nahi bheji gayi:' : `${p.n} requests nahi bheji gayi. Pehli:`} ${p.who} ki, ${p.at} par. Client ek baar mein ek hi jawab ka wait karta hai, isliye requests baad mein bhejiye, ya doosre clients se.`,
+    `${p.requestCount === 1 ? '1 request nahi bheji gayi:' : `${p.requestCount} requests nahi bheji gayi. Pehli:`} ${p.clientName} ki, ${p.time} par. Client ek baar mein ek hi jawab ka wait karta hai, isliye requests baad mein bhejiye, ya doosre clients se.`,
   interventions: {
     'already-so': (p) =>
-      `${p.at} par “${p.kind}” ka koi asar nahi hota: jo yeh maangta hai, woh pehle se hi hai.`,
+      `${p.time} par “${p.interventionKind}” ka koi asar nahi hota: jo yeh maangta hai, woh pehle se hi hai.`,
     'nothing-to-undo': (p) =>
-      `${p.at} par “${p.kind}” ka koi asar nahi hota: jis fault ko yeh hatata, woh us time hai hi nahi.`,
+      `${p.time} par “${p.interventionKind}” ka koi asar nahi hota: jis fault ko yeh hatata, woh us time hai hi nahi.`,
     'no-replica': (p) =>
-      `${p.at} par “${p.kind}” ka koi asar nahi hota: ${p.hosts} par koi service nahi chalti.`,
+      `${p.time} par “${p.interventionKind}” ka koi asar nahi hota: ${p.hosts} par koi service nahi chalti.`,
     'not-running': (p) =>
-      `${p.at} par “${p.kind}” ka koi asar nahi hota: us time ${p.hosts} par kuch nahi chal raha.`,
+      `${p.time} par “${p.interventionKind}” ka koi asar nahi hota: us time ${p.hosts} par kuch nahi chal raha.`,
     'not-raft': (p) =>
-      `${p.at} par “${p.kind}” ka koi asar nahi hota: voters ya leader sirf Raft (CP) mein badalte hain, aur us time yeh service Raft nahi chala rahi.`,
+      `${p.time} par “${p.interventionKind}” ka koi asar nahi hota: voters ya leader sirf Raft (CP) mein badalte hain, aur us time yeh service Raft nahi chala rahi.`,
     'no-leader': (p) =>
-      `${p.at} par “${p.kind}” ka koi asar nahi hota: us time koi leader hi nahi hai jo kaam saunpe.`,
+      `${p.time} par “${p.interventionKind}” ka koi asar nahi hota: us time koi leader hi nahi hai jo kaam saunpe.`,
     'no-message': (p) =>
-      `${p.at} par “${p.kind}” ka koi asar nahi hota: aisa koi message raaste mein nahi hai.`,
+      `${p.time} par “${p.interventionKind}” ka koi asar nahi hota: aisa koi message raaste mein nahi hai.`,
     aborted: (p) =>
-      `${p.at} par “${p.kind}” beech mein chhod diya gaya: ${p.hosts} election timeout ke andar jawab dekar leader ke Raft log tak nahi pahuncha.`,
+      `${p.time} par “${p.interventionKind}” beech mein chhod diya gaya: ${p.hosts} election timeout ke andar jawab dekar leader ke Raft log tak nahi pahuncha.`,
     unfinished: (p) =>
-      `${p.at} par “${p.kind}” ab tak laagu nahi hua: iske liye quorum wala leader chahiye, aur naye voters ke paas poora Raft log.`,
+      `${p.time} par “${p.interventionKind}” ab tak laagu nahi hua: iske liye quorum wala leader chahiye, aur naye voters ke paas poora Raft log.`,
     'quorum-lost': (p) =>
-      `${p.at} par “${p.kind}” se service ruk gayi: change poora hone se pehle ${p.hosts} se sampark toot gaya, aur naye voters ka quorum nahi banta. Purane voters theek hain, par un par lautna Raft mein safe nahi hai. ${p.hosts} ko phir se jodiye, ya takeover kijiye.`,
+      `${p.time} par “${p.interventionKind}” se service ruk gayi: change poora hone se pehle ${p.hosts} se sampark toot gaya, aur naye voters ka quorum nahi banta. Purane voters theek hain, par un par lautna Raft mein safe nahi hai. ${p.hosts} ko phir se jodiye, ya takeover kijiye.`,
   },
-  moreWarnings: (p) => `Aisi aur warnings: ${p.n}.`,
+  moreWarnings: (p) => `Aisi aur warnings: ${p.warningCount}.`,
   revisions,
   'not-a-link': 'Yeh hamara link nahi lagta.',
   'unknown-version': 'Yeh is page ke naye version se bana hai.',

@@ -1,8 +1,8 @@
 import { hi as revisions } from '../revisions/hi.ts';
 import type { ProblemMessages } from './en.ts';
 
-const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
-  perhaps === '' ? '।' : `; क्या ${perhaps} लिखना था?`;
+const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
+  suggestedValue === '' ? '।' : `; क्या ${suggestedValue} लिखना था?`;
 
 export const hi: ProblemMessages = {
   link: (p) => `यह लिंक नहीं खुल सकता। ${p.reason} आपका रन वैसा ही है।`,
@@ -15,30 +15,31 @@ export const hi: ProblemMessages = {
   'not-json': 'टेक्स्ट JSON नहीं है।',
   flaws: {
     empty: 'फ़ाइल ख़ाली है।',
-    beginning: (p) => `सिनेरियो { से शुरू होता है, “${p.found}” से नहीं।`,
+    beginning: (p) => `सिनेरियो { से शुरू होता है, “${p.foundText}” से नहीं।`,
     'cut-off':
       'सब कुछ बंद होने से पहले ही टेक्स्ट ख़त्म हो जाता है: फ़ाइल अधूरी है, या कोई } या ] छूट गया। पूरी फ़ाइल दोबारा कॉपी कीजिए।',
-    more: (p) => `सिनेरियो “${p.found}” से पहले ख़त्म हो जाता है; आगे का टेक्स्ट हटाइए।`,
-    comma: (p) => `“${p.found}” से पहले कॉमा छूट गया।`,
-    colon: (p) => `“${p.found}” से पहले कोलन (:) छूट गया।`,
-    closing: (p) => `इस ${p.found} से पहले ${p.found === '}' ? ']' : '}'} छूट गया।`,
-    nothing: (p) => `“${p.found}” से पहले कोई वैल्यू या फ़ील्ड छूट गई।`,
+    more: (p) => `सिनेरियो “${p.foundText}” से पहले ख़त्म हो जाता है; आगे का टेक्स्ट हटाइए।`,
+    comma: (p) => `“${p.foundText}” से पहले कॉमा छूट गया।`,
+    colon: (p) => `“${p.foundText}” से पहले कोलन (:) छूट गया।`,
+    closing: (p) => `इस ${p.foundText} से पहले ${p.foundText === '}' ? ']' : '}'} छूट गया।`,
+    nothing: (p) => `“${p.foundText}” से पहले कोई वैल्यू या फ़ील्ड छूट गई।`,
     'curly-quotes': 'घुमावदार कोट (“ ”) की जगह सीधे कोट (") लिखिए।',
     'single-quotes': 'सिंगल कोट (\') की जगह डबल कोट (") लिखिए।',
     'doubled-quotes':
       'कोट दो-दो बार हैं, जैसे स्प्रेडशीट में होते हैं। हर "" की जगह " लिखिए, और पूरी लाइन के बाहर के कोट हटाइए।',
-    'inner-quotes': (p) => `टेक्स्ट “${p.found}” से पहले ख़त्म हो जाता है। टेक्स्ट के अंदर कोट को \\" लिखिए।`,
+    'inner-quotes': (p) =>
+      `टेक्स्ट “${p.foundText}” से पहले ख़त्म हो जाता है। टेक्स्ट के अंदर कोट को \\" लिखिए।`,
     'open-quotes': 'इस टेक्स्ट का आख़िरी कोट उसी लाइन में नहीं है।',
     'open-comment': 'यह कमेंट ख़त्म नहीं होता; इसके बाद */ लिखिए।',
-    'bare-name': (p) => `${p.found} को कोट में लिखिए: "${p.found}"।`,
+    'bare-name': (p) => `${p.foundText} को कोट में लिखिए: "${p.foundText}"।`,
     'bare-unit': 'यूनिट वाला समय कोट में लिखिए, जैसे "15 ms"।',
     number: (p) =>
-      `“${p.found}” यहाँ नंबर नहीं है। 0.05 या 15000 जैसा लिखिए: पॉइंट के साथ, बीच में कॉमा या स्पेस नहीं, आगे 0 या + नहीं।`,
-    word: (p) => `“${p.found}” कोई वैल्यू नहीं है। नंबर, कोट में टेक्स्ट, true या false लिखिए।`,
+      `“${p.foundText}” यहाँ नंबर नहीं है। 0.05 या 15000 जैसा लिखिए: पॉइंट के साथ, बीच में कॉमा या स्पेस नहीं, आगे 0 या + नहीं।`,
+    word: (p) => `“${p.foundText}” कोई वैल्यू नहीं है। नंबर, कोट में टेक्स्ट, true या false लिखिए।`,
     escape: '\\ से यहाँ स्पेशल कैरेक्टर शुरू होता है। सिर्फ़ \\ के लिए \\\\ लिखिए।',
   },
-  'too-busy': (p) => `${p.field}: इससे हर सेकंड ${p.limit} से ज़्यादा मैसेज बनेंगे, इतना हम नहीं चलाते।`,
-  'too-large': (p) => `${p.field} बहुत बड़ा है; ज़्यादा से ज़्यादा ${p.most}।`,
+  'too-busy': (p) => `${p.fieldPath}: इससे हर सेकंड ${p.limit} से ज़्यादा मैसेज बनेंगे, इतना हम नहीं चलाते।`,
+  'too-large': (p) => `${p.fieldPath} बहुत बड़ा है; ज़्यादा से ज़्यादा ${p.limitText}।`,
   most: {
     characters: (p) => `${p.limit} अक्षर`,
     items: (p) => `${p.limit} एंट्री`,
@@ -47,11 +48,11 @@ export const hi: ProblemMessages = {
     setups: (p) => `variant, strategy, mode और settings के ${p.limit} अलग मेल`,
     here: (p) => `${p.limit} ही`,
   },
-  unfit: (p) => `${p.field} में चाहिए: ${p.expected}${p.received && `; ${p.received} नहीं`}।`,
+  unfit: (p) => `${p.fieldPath} में चाहिए: ${p.expected}${p.received && `; ${p.received} नहीं`}।`,
   expected: {
     atLeast: (p) => `कम से कम ${p.value}`,
     atMost: (p) => `ज़्यादा से ज़्यादा ${p.value}`,
-    oneOf: (p) => `इनमें से एक: ${p.values}`,
+    oneOf: (p) => `इनमें से एक: ${p.allowedValues}`,
     codes: {
       id: 'अक्षर, अंक, ख़ाली जगह, - और _, ज़्यादा से ज़्यादा 40, पहला अक्षर या अंक',
       word: 'अंग्रेज़ी अक्षर, अंक, - और _, ज़्यादा से ज़्यादा 40, पहला अक्षर या अंक',
@@ -74,10 +75,10 @@ export const hi: ProblemMessages = {
       Object: 'फ़ील्ड का ग्रुप',
     },
   },
-  'too-few': (p) => `${p.field}: कम से कम एक चाहिए।`,
-  'unknown-field': (p) => `${p.field} फ़ील्ड को हम नहीं जानते।`,
-  missing: (p) => `${p.field} नहीं मिला।`,
-  duplicate: (p) => `${p.field}: “${p.id}” दो बार आया है।`,
+  'too-few': (p) => `${p.fieldPath}: कम से कम एक चाहिए।`,
+  'unknown-field': (p) => `${p.fieldPath} फ़ील्ड को हम नहीं जानते।`,
+  missing: (p) => `${p.fieldPath} नहीं मिला।`,
+  duplicate: (p) => `${p.fieldPath}: “${p.id}” दो बार आया है।`,
   whats: {
     calls: 'कॉल',
     applied: 'कॉल',
@@ -86,98 +87,106 @@ export const hi: ProblemMessages = {
     'service-host': 'इस सर्विस का host',
     'timeline-entry': 'timeline की एंट्री',
   },
-  'unknown-reference': (p) => `${p.field}: ${p.what} “${p.id}” यहाँ नहीं है।`,
-  choices: (p) => `इनमें से चुनिए: ${p.values}।`,
+  'unknown-reference': (p) => `${p.fieldPath}: ${p.entityKind} “${p.id}” यहाँ नहीं है।`,
+  choices: (p) => `इनमें से चुनिए: ${p.allowedValues}।`,
   noChoices: 'इस सिनेरियो में एक भी नहीं है।',
-  unreachable: (p) => `${p.field}: “${p.id}” को बाक़ी से कोई केबल नहीं जोड़ती।`,
+  unreachable: (p) => `${p.fieldPath}: “${p.id}” को बाक़ी से कोई केबल नहीं जोड़ती।`,
   endless: (p) =>
-    `${p.field} वापस stage “${p.id}” पर ले जाता है, इसलिए पेमेंट शायद कभी ख़त्म न हो। call दोबारा भेजनी हो तो backoff लिखिए।`,
+    `${p.fieldPath} वापस stage “${p.id}” पर ले जाता है, इसलिए पेमेंट शायद कभी ख़त्म न हो। call दोबारा भेजनी हो तो backoff लिखिए।`,
   'not-served': (p) =>
-    `${p.field}: सर्विस “${p.service}” में “${p.key}” नाम की ऐसी कोई key नहीं है जिस पर ${p.act} चले।`,
-  'too-many-copies': (p) => `${p.field}: quorum के लिए ${p.level} replica चाहिए, पर हैं सिर्फ़ ${p.of}।`,
-  contradicts: (p) => `${p.field} और ${p.with} साथ में नहीं हो सकते।`,
+    `${p.fieldPath}: सर्विस “${p.service}” में “${p.key}” नाम की ऐसी कोई key नहीं है जिस पर ${p.operation} चले।`,
+  'too-many-copies': (p) =>
+    `${p.fieldPath}: quorum के लिए ${p.quorumSize} replica चाहिए, पर हैं सिर्फ़ ${p.replicaCount}।`,
+  contradicts: (p) => `${p.fieldPath} और ${p.otherField} साथ में नहीं हो सकते।`,
   contradictions: {
-    above: (p) => `${p.field} की वैल्यू ${p.with} से ज़्यादा है।`,
-    below: (p) => `${p.field} की वैल्यू ${p.with} से कम है।`,
-    same: (p) => `${p.field} और ${p.with} एक ही हैं; दो अलग चाहिए।`,
-    differ: (p) => `${p.field} और ${p.with} एक ही होने चाहिए।`,
-    lengths: (p) => `${p.field} और ${p.with} में एंट्री बराबर होनी चाहिए।`,
-    together: (p) => `${p.field} और ${p.with} साथ आते हैं: दोनों लिखिए, या कोई नहीं।`,
-    either: (p) => `${p.field} और ${p.with} में से एक ही लिखिए।`,
+    above: (p) => `${p.fieldPath} की वैल्यू ${p.otherField} से ज़्यादा है।`,
+    below: (p) => `${p.fieldPath} की वैल्यू ${p.otherField} से कम है।`,
+    same: (p) => `${p.fieldPath} और ${p.otherField} एक ही हैं; दो अलग चाहिए।`,
+    differ: (p) => `${p.fieldPath} और ${p.otherField} एक ही होने चाहिए।`,
+    lengths: (p) => `${p.fieldPath} और ${p.otherField} में एंट्री बराबर होनी चाहिए।`,
+    together: (p) => `${p.fieldPath} और ${p.otherField} साथ आते हैं: दोनों लिखिए, या कोई नहीं।`,
+    either: (p) => `${p.fieldPath} और ${p.otherField} में से एक ही लिखिए।`,
     'serial-mixed': (p) =>
-      `${p.field} Paxos माँगता है, इसलिए ${p.with} का level भी वही होना चाहिए: दोनों SERIAL, या दोनों LOCAL_SERIAL। Read Paxos से तभी जा सकता है जब write भी उसी Paxos से जाएँ।`,
+      `${p.fieldPath} Paxos माँगता है, इसलिए ${p.otherField} का level भी वही होना चाहिए: दोनों SERIAL, या दोनों LOCAL_SERIAL। Read Paxos से तभी जा सकता है जब write भी उसी Paxos से जाएँ।`,
     'serial-sloppy': (p) =>
-      `${p.field} Paxos माँगता है, इसलिए ${p.with} "strict" होना चाहिए: दो sloppy quorum हमेशा overlap नहीं करते।`,
+      `${p.fieldPath} Paxos माँगता है, इसलिए ${p.otherField} "strict" होना चाहिए: दो sloppy quorum हमेशा overlap नहीं करते।`,
     'serial-merging': (p) =>
-      `${p.field} Paxos माँगता है, जो हर write को एक क्रम में रखता है, पर ${p.with} में CRDT है, जो उन्हें merge करता है। CRDT को अलग सर्विस दीजिए।`,
+      `${p.fieldPath} Paxos माँगता है, जो हर write को एक क्रम में रखता है, पर ${p.otherField} में CRDT है, जो उन्हें merge करता है। CRDT को अलग सर्विस दीजिए।`,
     'serial-age': (p) =>
-      `${p.field} Paxos माँगता है, जिसके read staleness नहीं बताते: ${p.with} हटा दीजिए।`,
+      `${p.fieldPath} Paxos माँगता है, जिसके read staleness नहीं बताते: ${p.otherField} हटा दीजिए।`,
     'serial-switch': (p) =>
-      `${p.field} रन के बीच में Paxos (${p.with}) पर स्विच करता है, जब replica पहले से अलग हो सकते हैं। SERIAL और LOCAL_SERIAL शुरू से ही चालू होने चाहिए।`,
+      `${p.fieldPath} रन के बीच में Paxos (${p.otherField}) पर स्विच करता है, जब replica पहले से अलग हो सकते हैं। SERIAL और LOCAL_SERIAL शुरू से ही चालू होने चाहिए।`,
     'serial-policy': (p) =>
-      `${p.field} रन के बीच में Paxos शुरू या बंद कर देगा (${p.with})। SERIAL और LOCAL_SERIAL पूरे रन के लिए होते हैं, इसलिए policy इन्हें न लगा सकती है, न हटा सकती है।`,
+      `${p.fieldPath} रन के बीच में Paxos शुरू या बंद कर देगा (${p.otherField})। SERIAL और LOCAL_SERIAL पूरे रन के लिए होते हैं, इसलिए policy इन्हें न लगा सकती है, न हटा सकती है।`,
     'no-levels': (p) =>
-      `${p.field} consistency level तय करता है, पर ${p.with} Raft चलाता है, जिसमें level नहीं होते: हर write को majority चाहिए। यह एंट्री बंद कीजिए, या tunable mode लीजिए।`,
+      `${p.fieldPath} consistency level तय करता है, पर ${p.otherField} Raft चलाता है, जिसमें level नहीं होते: हर write को majority चाहिए। यह एंट्री बंद कीजिए, या tunable mode लीजिए।`,
     'not-local': (p) =>
-      `${p.field} सिर्फ़ local read पर लागू होता है। ${p.with} को "local" कीजिए, या यह सेटिंग हटा दीजिए।`,
+      `${p.fieldPath} सिर्फ़ local read पर लागू होता है। ${p.otherField} को "local" कीजिए, या यह सेटिंग हटा दीजिए।`,
     'no-voters': (p) =>
-      `${p.field} voter बदलता है, पर ${p.with} के प्रोटोकॉल में voter होते ही नहीं। यह एंट्री बंद कीजिए, या cp mode लीजिए।`,
+      `${p.fieldPath} voter बदलता है, पर ${p.otherField} के प्रोटोकॉल में voter होते ही नहीं। यह एंट्री बंद कीजिए, या cp mode लीजिए।`,
     'wallets-only': (p) =>
-      `${p.field} में block वाला mode है, और block में सिर्फ़ वॉलेट रहते हैं। ${p.with} से बाक़ी तरह का डेटा हटाइए, या दूसरा mode चुनिए।`,
+      `${p.fieldPath} में block वाला mode है, और block में सिर्फ़ वॉलेट रहते हैं। ${p.otherField} से बाक़ी तरह का डेटा हटाइए, या दूसरा mode चुनिए।`,
     'nobody-keeps': (p) =>
-      `${p.field} में "outside" है, और क्लाइंट ${p.with} में हर मशीन से पूछते हैं: replica बनने के लिए कोई मशीन नहीं बचती।`,
+      `${p.fieldPath} में "outside" है, और क्लाइंट ${p.otherField} में हर मशीन से पूछते हैं: replica बनने के लिए कोई मशीन नहीं बचती।`,
   },
-  other: (p) => `${p.field} सही नहीं है।`,
+  other: (p) => `${p.fieldPath} सही नहीं है।`,
   doubts: {
-    'too-fast': (p) => `${p.a}–${p.b}, ${p.km}: फ़ाइबर में एक तरफ़ कम से कम ${p.least} लगते हैं${isIt(p)}`,
+    'too-fast': (p) =>
+      `${p.fromPlace}–${p.toPlace}, ${p.distance}: फ़ाइबर में एक तरफ़ कम से कम ${p.minLatency} लगते हैं${isIt(p)}`,
     'no-time': (p) =>
-      `${p.given} में जवाब नहीं आ सकता: round trip में कम से कम ${p.least} लगते हैं${isIt(p)}`,
+      `${p.configuredTime} में जवाब नहीं आ सकता: round trip में कम से कम ${p.minLatency} लगते हैं${isIt(p)}`,
     'no-leader': (p) =>
-      `${p.given} में leader नहीं चुना जा सकता: majority तक round trip में कम से कम ${p.least} लगते हैं${isIt(p)}`,
-    exchanged: (p) => `${p.a} से ${p.b} की दूरी ${p.km} बनती है; क्या उसके lat और lon आपस में बदल गए हैं?`,
-    'too-short': (p) => `पूरा रन ${p.given} का है${isIt(p)}`,
-    'in-vain': (p) => `${p.given} पर हर केबल रिपेयर हो जाती है, पहली रिक्वेस्ट से भी पहले${isIt(p)}`,
-    'too-soon': (p) => `यह शुरू होने के ${p.given} बाद है${isIt(p)}`,
-    'heals-early': (p) => `${p.fibre} यहाँ रिपेयर होती है, पर कटती बाद में है, ${p.given} पर।`,
+      `${p.configuredTime} में leader नहीं चुना जा सकता: majority तक round trip में कम से कम ${p.minLatency} लगते हैं${isIt(p)}`,
+    exchanged: (p) =>
+      `${p.fromPlace} से ${p.toPlace} की दूरी ${p.distance} बनती है; क्या उसके lat और lon आपस में बदल गए हैं?`,
+    'too-short': (p) => `पूरा रन ${p.configuredTime} का है${isIt(p)}`,
+    'in-vain': (p) =>
+      `${p.configuredTime} पर हर केबल रिपेयर हो जाती है, पहली रिक्वेस्ट से भी पहले${isIt(p)}`,
+    'too-soon': (p) => `यह शुरू होने के ${p.configuredTime} बाद है${isIt(p)}`,
+    'heals-early': (p) => `${p.fibre} यहाँ रिपेयर होती है, पर कटती बाद में है, ${p.configuredTime} पर।`,
     'unused-text': (p) =>
-      `टेक्स्ट “${p.name}” कहीं इस्तेमाल नहीं होता, इसलिए कभी नहीं दिखेगा। क्या key गलत लिखी है?`,
-    'needs-setting': (p) => `“${p.name}” का कोई असर नहीं होता: इसके लिए ${p.setting} चाहिए।`,
-    overridden: (p) => `${p.setting} के साथ “${p.name}” का कोई असर नहीं होता।`,
-    'unused-host': (p) => `Host “${p.name}” किसी सर्विस में नहीं है, इसलिए उस पर कुछ नहीं चलता।`,
-    'starts-late': (p) => `ये रिक्वेस्ट ${p.given} पर शुरू होती हैं, जब सिनेरियो का समय पूरा हो चुका होता है।`,
+      `टेक्स्ट “${p.offendingName}” कहीं इस्तेमाल नहीं होता, इसलिए कभी नहीं दिखेगा। क्या key गलत लिखी है?`,
+    'needs-setting': (p) =>
+      `“${p.offendingName}” का कोई असर नहीं होता: इसके लिए ${p.relatedSetting} चाहिए।`,
+    overridden: (p) => `${p.relatedSetting} के साथ “${p.offendingName}” का कोई असर नहीं होता।`,
+    'unused-host': (p) => `Host “${p.offendingName}” किसी सर्विस में नहीं है, इसलिए उस पर कुछ नहीं चलता।`,
+    'starts-late': (p) =>
+      `ये रिक्वेस्ट ${p.configuredTime} पर शुरू होती हैं, जब सिनेरियो का समय पूरा हो चुका होता है।`,
     'money-text': (p) =>
-      `टेक्स्ट “${p.name}” का कोई असर नहीं होता: इस key में पैसे हैं, जो हमेशा रुपये में दिखते हैं। Key का kind बदलिए, जैसे counter, या unit count के साथ ledger।`,
-    'unknown-name': (p) => `इस वाक्य में “${p.name}” की जगह कुछ नहीं भरता; यह जैसा लिखा है वैसा ही दिखेगा।`,
-    twice: (p) => `“${p.name}” यहाँ दो बार है, अलग-अलग वैल्यू के साथ; आख़िरी वाली मानी गई।`,
+      `टेक्स्ट “${p.offendingName}” का कोई असर नहीं होता: इस key में पैसे हैं, जो हमेशा रुपये में दिखते हैं। Key का kind बदलिए, जैसे counter, या unit count के साथ ledger।`,
+    'unknown-name': (p) =>
+      `इस वाक्य में “${p.offendingName}” की जगह कुछ नहीं भरता; यह जैसा लिखा है वैसा ही दिखेगा।`,
+    twice: (p) => `“${p.offendingName}” यहाँ दो बार है, अलग-अलग वैल्यू के साथ; आख़िरी वाली मानी गई।`,
   },
   doubted: (p) =>
-    p.others === '0'
-      ? `${p.first} “${p.editor}” में यह फ़ील्ड दिखेगी।`
-      : `${p.first} “${p.editor}” में यह दिखेगी; ऐसी और फ़ील्ड: ${p.others}।`,
+    p.otherWarningCount === '0'
+      ? `${p.firstWarning} “${p.editorLabel}” में यह फ़ील्ड दिखेगी।`
+      : `${p.firstWarning} “${p.editorLabel}” में यह दिखेगी; ऐसी और फ़ील्ड: ${p.otherWarningCount}।`,
   skipped: (p) =>
-    `${p.n === 1 ? '1 रिक्वेस्ट नहीं भेजी गई:' : `${p.n} रिक्वेस्ट नहीं भेजी गईं। पहली:`} ${p.who} की, ${p.at} पर। क्लाइंट एक बार में एक ही जवाब का इंतज़ार करता है, इसलिए रिक्वेस्ट बाद में भेजिए, या दूसरे क्लाइंट से।`,
+    `${p.requestCount === 1 ? '1 रिक्वेस्ट नहीं भेजी गई:' : `${p.requestCount} रिक्वेस्ट नहीं भेजी गईं। पहली:`} ${p.clientName} की, ${p.time} पर। क्लाइंट एक बार में एक ही जवाब का इंतज़ार करता है, इसलिए रिक्वेस्ट बाद में भेजिए, या दूसरे क्लाइंट से।`,
   interventions: {
     'already-so': (p) =>
-      `${p.at} पर “${p.kind}” का कोई असर नहीं होता: जो यह माँगता है, वह पहले से ही है।`,
+      `${p.time} पर “${p.interventionKind}” का कोई असर नहीं होता: जो यह माँगता है, वह पहले से ही है।`,
     'nothing-to-undo': (p) =>
-      `${p.at} पर “${p.kind}” का कोई असर नहीं होता: जिस ख़राबी को यह हटाता, वह उस समय है ही नहीं।`,
+      `${p.time} पर “${p.interventionKind}” का कोई असर नहीं होता: जिस ख़राबी को यह हटाता, वह उस समय है ही नहीं।`,
     'no-replica': (p) =>
-      `${p.at} पर “${p.kind}” का कोई असर नहीं होता: ${p.hosts} पर कोई सर्विस नहीं चलती।`,
+      `${p.time} पर “${p.interventionKind}” का कोई असर नहीं होता: ${p.hosts} पर कोई सर्विस नहीं चलती।`,
     'not-running': (p) =>
-      `${p.at} पर “${p.kind}” का कोई असर नहीं होता: उस समय ${p.hosts} पर कुछ नहीं चल रहा।`,
+      `${p.time} पर “${p.interventionKind}” का कोई असर नहीं होता: उस समय ${p.hosts} पर कुछ नहीं चल रहा।`,
     'not-raft': (p) =>
-      `${p.at} पर “${p.kind}” का कोई असर नहीं होता: voter या leader सिर्फ़ Raft (CP) में बदलते हैं, और उस समय यह सर्विस Raft नहीं चला रही।`,
+      `${p.time} पर “${p.interventionKind}” का कोई असर नहीं होता: voter या leader सिर्फ़ Raft (CP) में बदलते हैं, और उस समय यह सर्विस Raft नहीं चला रही।`,
     'no-leader': (p) =>
-      `${p.at} पर “${p.kind}” का कोई असर नहीं होता: उस समय कोई leader ही नहीं है जो काम सौंपे।`,
-    'no-message': (p) => `${p.at} पर “${p.kind}” का कोई असर नहीं होता: ऐसा कोई मैसेज रास्ते में नहीं है।`,
+      `${p.time} पर “${p.interventionKind}” का कोई असर नहीं होता: उस समय कोई leader ही नहीं है जो काम सौंपे।`,
+    'no-message': (p) =>
+      `${p.time} पर “${p.interventionKind}” का कोई असर नहीं होता: ऐसा कोई मैसेज रास्ते में नहीं है।`,
     aborted: (p) =>
-      `${p.at} पर “${p.kind}” बीच में छोड़ दिया गया: ${p.hosts} election timeout के अंदर जवाब देकर leader के log तक नहीं पहुँचा।`,
+      `${p.time} पर “${p.interventionKind}” बीच में छोड़ दिया गया: ${p.hosts} election timeout के अंदर जवाब देकर leader के log तक नहीं पहुँचा।`,
     unfinished: (p) =>
-      `${p.at} पर “${p.kind}” अब तक लागू नहीं हुआ: इसके लिए quorum वाला leader चाहिए, और हर नए voter के पास पूरा log।`,
+      `${p.time} पर “${p.interventionKind}” अब तक लागू नहीं हुआ: इसके लिए quorum वाला leader चाहिए, और हर नए voter के पास पूरा log।`,
     'quorum-lost': (p) =>
-      `${p.at} पर “${p.kind}” से सर्विस रुक गई: बदलाव पूरा होने से पहले ${p.hosts} से संपर्क टूट गया, और नए voter quorum नहीं बना पाते। पुराने voter ठीक हैं, पर उन पर लौटना Raft में सुरक्षित नहीं है। ${p.hosts} को वापस लाइए, या takeover कीजिए।`,
+      `${p.time} पर “${p.interventionKind}” से सर्विस रुक गई: बदलाव पूरा होने से पहले ${p.hosts} से संपर्क टूट गया, और नए voter quorum नहीं बना पाते। पुराने voter ठीक हैं, पर उन पर लौटना Raft में सुरक्षित नहीं है। ${p.hosts} को वापस लाइए, या takeover कीजिए।`,
   },
-  moreWarnings: (p) => `ऐसी और चेतावनियाँ: ${p.n}।`,
+  moreWarnings: (p) => `ऐसी और चेतावनियाँ: ${p.warningCount}।`,
   revisions,
   'not-a-link': 'यह हमारा लिंक नहीं लगता।',
   'unknown-version': 'यह इस पेज के नए वर्शन से बना है।',

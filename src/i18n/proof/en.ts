@@ -10,38 +10,38 @@ type Change = keyof ByChange<unknown>;
 
 /** Identifies an operation in a sentence, primarily by its client. */
 export interface OperationLabel {
-  readonly who: string;
-  readonly f: 'pay' | 'add' | 'write' | 'check';
+  readonly clientName: string;
+  readonly operationKind: 'pay' | 'add' | 'write' | 'check';
   /** True to shorten the label to the client's name (“Asha’s”), because the operation was just mentioned. */
-  readonly brief: boolean;
+  readonly isNameOnly: boolean;
   /** Amount in rupees and start time, set only if needed to tell a client's operations apart. */
   readonly amount: number | null;
-  readonly at: number | null;
+  readonly startedAt: number | null;
 }
 
 function named(
-  { who, f, brief, amount, at }: OperationLabel,
+  { clientName, operationKind, isNameOnly, amount, startedAt }: OperationLabel,
   { formatAmount, nouns }: ValueNounsEn,
 ): string {
-  if (brief) return `${who}’s`;
+  if (isNameOnly) return `${clientName}’s`;
   const of = amount === null ? '' : ` of ${formatAmount(amount)}`;
-  return `${who}’s ${f === 'check' ? 'read' : nouns[f]}${of}${at === null ? '' : ` at ${exactMoment(at)}`}`;
+  return `${clientName}’s ${operationKind === 'check' ? 'read' : nouns[operationKind]}${of}${startedAt === null ? '' : ` at ${exactMoment(startedAt)}`}`;
 }
 
 /**
- * Describes a missed write: the client that made it (`who`), its amount, and the client that failed to see it
+ * Describes a missed write: the client that made it (`clientName`), its amount, and the client that failed to see it
  * (`reader`).
  */
 export interface MissedWriteParams {
-  readonly who: string;
+  readonly clientName: string;
   readonly amount: number;
   readonly reader: string;
 }
 
 /** A client's edit to a list or a text. */
-interface Did {
-  readonly who: string;
-  readonly what: string;
+interface ContentEditParams {
+  readonly clientName: string;
+  readonly editedContent: string;
 }
 
 function cablesCut(fibres: readonly string[]): string {
@@ -49,118 +49,122 @@ function cablesCut(fibres: readonly string[]): string {
   return `The ${list(fibres, 'and')} ${fibres.length === 1 ? 'cable was' : 'cables were'} cut`;
 }
 
-const written = (nouns: ValueNounsEn) => ({
+const proofMessages = (nouns: ValueNounsEn) => ({
   lostCause,
   /** Messages for a run without a violation. */
   good: {
     lead: 'Linearizable: one order explains every answer. In this order, each operation sees what those before it had left.',
-    began: (p: { amount: number }) => nouns.initialValue(p.amount),
-    latest: (p: { n: number; total: number }) =>
-      `These are the latest ${count(p.n)} of ${count(p.total)}.`,
+    began: (p: { initialValue: number }) => nouns.initialValue(p.initialValue),
+    latest: (p: { shownCount: number; operationCount: number }) =>
+      `These are the latest ${count(p.shownCount)} of ${count(p.operationCount)}.`,
     unheard: 'The phone got no answer, but others saw its effect.',
     clock:
       'The order respects real time: an operation that ended before another began stands before it.',
-    failed: (p: { n: number }) =>
-      `${plural(p.n, 'refusal has', 'refusals have')} no place in it: nothing was done.`,
-    pending: (p: { n: number }) =>
-      `${plural(p.n, `${nouns.changeSingular} is`, `${nouns.changePlural} are`)} pending, and may yet find a place in it.`,
+    failed: (p: { refusedCount: number }) =>
+      `${plural(p.refusedCount, 'refusal has', 'refusals have')} no place in it: nothing was done.`,
+    pending: (p: { pendingCount: number }) =>
+      `${plural(p.pendingCount, `${nouns.changeSingular} is`, `${nouns.changePlural} are`)} pending, and may yet find a place in it.`,
     none: 'Nobody has had an answer yet, so there is nothing to check.',
   },
   /** Messages for the checks on CRDT data. `n` is the number of times that a check was applied. */
   merged: {
     lead: 'This data is a CRDT, data that merges, so linearizability is not checked. Each replica answers from the writes it has received, and they merge later.',
-    alike: (p: { n: number }) =>
-      `Strong eventual consistency (replicas with the same writes show the same): ${p.n === 0 ? 'not put to the test yet.' : `held, ${p.n === 1 ? 'the one time' : `all ${count(p.n)} times`} two replicas could be compared.`}`,
+    alike: (p: { checkCount: number }) =>
+      `Strong eventual consistency (replicas with the same writes show the same): ${p.checkCount === 0 ? 'not put to the test yet.' : `held, ${p.checkCount === 1 ? 'the one time' : `all ${count(p.checkCount)} times`} two replicas could be compared.`}`,
     unlike: (p: { at: number }) =>
       `Two replicas had received the same writes and showed different values, at ${exactMoment(p.at)}.`,
-    preserved: (p: { n: number }) =>
-      p.n === 0
+    preserved: (p: { confirmedCount: number }) =>
+      p.confirmedCount === 0
         ? 'Nothing is confirmed yet.'
-        : `Confirmed: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. Lost: none.`,
-    lost: (p: { n: number; lost: number }) =>
-      `Confirmed: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. No running replica has ${nouns.formatAmount(p.lost)} of that.`,
+        : `Confirmed: ${plural(p.confirmedCount, nouns.changeSingular, nouns.changePlural)}. Lost: none.`,
+    lost: (p: { confirmedCount: number; lostAmount: number }) =>
+      `Confirmed: ${plural(p.confirmedCount, nouns.changeSingular, nouns.changePlural)}. No running replica has ${nouns.formatAmount(p.lostAmount)} of that.`,
     latest: 'What was done last',
     stock: 'Sold, and in stock',
     enough: (p: { sold: number; available: number }) =>
       `${nouns.formatAmount(p.sold)} sold, of ${count(p.available)} in stock.`,
-    worst: (p: { below: number }) =>
-      `Each replica sold from its own view; merged, the stock stood at −${count(p.below)}.`,
+    worst: (p: { oversoldAmount: number }) =>
+      `Each replica sold from its own view; merged, the stock stood at −${count(p.oversoldAmount)}.`,
     unaware: 'Each replica sells from its own view, and none knows of this yet.',
   },
   /** Phrases for list and text edits. `what` is the item or text, such as milk or “Hello”. */
   acts: {
     add: {
-      to: (p: { what: string }) => `add ${p.what}`,
-      did: (p: Did) => `${p.who} added ${p.what}`,
+      to: (p: { editedContent: string }) => `add ${p.editedContent}`,
+      did: (p: ContentEditParams) => `${p.clientName} added ${p.editedContent}`,
     },
     off: {
-      to: (p: { what: string }) => `take ${p.what} off`,
-      did: (p: Did) => `${p.who} took ${p.what} off`,
+      to: (p: { editedContent: string }) => `take ${p.editedContent} off`,
+      did: (p: ContentEditParams) => `${p.clientName} took ${p.editedContent} off`,
     },
     write: {
-      to: (p: { what: string }) => `write “${p.what}”`,
-      did: (p: Did) => `${p.who} wrote “${p.what}”`,
+      to: (p: { editedContent: string }) => `write “${p.editedContent}”`,
+      did: (p: ContentEditParams) => `${p.clientName} wrote “${p.editedContent}”`,
     },
     erase: {
-      to: (p: { what: string }) => `letters taken out: ${p.what}`,
-      did: (p: Did) => `${p.who}: letters taken out: ${p.what}`,
+      to: (p: { editedContent: string }) => `letters taken out: ${p.editedContent}`,
+      did: (p: ContentEditParams) => `${p.clientName}: letters taken out: ${p.editedContent}`,
     },
   },
   /** Explains who loses money when an acknowledged payment is lost. */
   whoLost:
     nouns === money
       ? {
-          pay: (p: { who: string; amount: number }) =>
-            `Who lost the ${nouns.formatAmount(p.amount)}? Not ${p.who}: in the end the wallet was not charged. It is the shop, or the bank if it pays the shop. Which of the two is not part of this run.`,
-          add: (p: { who: string; amount: number }) =>
-            `Who lost the ${nouns.formatAmount(p.amount)}? ${p.who}: it went in, and the wallet does not have it.`,
+          pay: (p: { clientName: string; amount: number }) =>
+            `Who lost the ${nouns.formatAmount(p.amount)}? Not ${p.clientName}: in the end the wallet was not charged. It is the shop, or the bank if it pays the shop. Which of the two is not part of this run.`,
+          add: (p: { clientName: string; amount: number }) =>
+            `Who lost the ${nouns.formatAmount(p.amount)}? ${p.clientName}: it went in, and the wallet does not have it.`,
         }
       : null,
   picture: 'Who did what, in the order of time',
   asTable: 'The same as a table',
   bar: {
-    pay: (p: { amount: number; remaining: number }) =>
-      `${nouns.presentTense('pay', p.amount)}: yes, ${nouns.valueAfter(p.remaining)}`,
-    add: (p: { amount: number; remaining: number }) =>
-      `${nouns.presentTense('add', p.amount)}: yes, now ${nouns.formatAmount(p.remaining)}`,
+    pay: (p: { amount: number; valueAfter: number }) =>
+      `${nouns.presentTense('pay', p.amount)}: yes, ${nouns.valueAfter(p.valueAfter)}`,
+    add: (p: { amount: number; valueAfter: number }) =>
+      `${nouns.presentTense('add', p.amount)}: yes, now ${nouns.formatAmount(p.valueAfter)}`,
     write: (p: { amount: number }) => `${nouns.presentTense('write', p.amount)}: yes`,
     check: (p: { valueSeen: number }) => `reads: ${nouns.formatAmount(p.valueSeen)}`,
-    declined: (p: { amount: number; remaining: number }) =>
-      `wants to ${nouns.infinitive('pay', p.amount)}: only ${nouns.formatAmount(p.remaining)} left`,
-    refused: (p: { f: Change; amount: number }) =>
-      `wants to ${nouns.infinitive(p.f, p.amount)}: refused`,
-    noAnswer: (p: { f: Change; amount: number }) =>
-      `${nouns.presentTense(p.f, p.amount)}: no answer`,
+    declined: (p: { amount: number; valueAfter: number }) =>
+      `wants to ${nouns.infinitive('pay', p.amount)}: only ${nouns.formatAmount(p.valueAfter)} left`,
+    refused: (p: { operationKind: Change; amount: number }) =>
+      `wants to ${nouns.infinitive(p.operationKind, p.amount)}: refused`,
+    noAnswer: (p: { operationKind: Change; amount: number }) =>
+      `${nouns.presentTense(p.operationKind, p.amount)}: no answer`,
     nothing: 'reads: nothing stored',
   },
   /** Annotations appended to an operation's label in the diagram. */
   parts: { misled: 'fits nowhere', origin: 'not at fault' },
   roles: { clash: 'Clashes with the other', origin: 'Not at fault: it only stands before them' },
-  since: (p: { at: number }) => `certain from here, ${exactMoment(p.at)}`,
+  since: (p: { violationTime: number }) => `certain from here, ${exactMoment(p.violationTime)}`,
   /** Diagram label for the earliest event that proves a violation in an imported history. */
-  sinceEvent: (p: { event: string }) => `certain since event ${p.event}`,
+  sinceEvent: (p: { eventNumber: string }) => `certain since event ${p.eventNumber}`,
   process: (p: { id: string }) => `Process ${p.id}`,
   session: (p: { id: string }) => `Session ${p.id}`,
   cut: 'network partition',
   must: {
-    after: (p: { a: OperationLabel; b: OperationLabel; because: readonly string[] }) =>
-      `${named(p.a, nouns)} must come after ${named(p.b, nouns)}, because ${list(p.because, 'and')};`,
-    before: (p: { because: readonly string[] }) =>
-      `yet before it, because ${list(p.because, 'and')}.`,
+    after: (p: {
+      operation: OperationLabel;
+      otherOperation: OperationLabel;
+      reasons: readonly string[];
+    }) =>
+      `${named(p.operation, nouns)} must come after ${named(p.otherOperation, nouns)}, because ${list(p.reasons, 'and')};`,
+    before: (p: { reasons: readonly string[] }) =>
+      `yet before it, because ${list(p.reasons, 'and')}.`,
   },
   because: {
-    over: (p: { a: OperationLabel; b: OperationLabel }) =>
-      `${named(p.a, nouns)} was over before ${named(p.b, nouns)} began`,
-    saw: (p: { a: OperationLabel; b: OperationLabel }) =>
-      `${named(p.b, nouns)} saw what ${named(p.a, nouns)} had left`,
-    started: (p: { a: OperationLabel; b: OperationLabel }) =>
-      `${named(p.b, nouns)} started from what ${named(p.a, nouns)} had left`,
-    stillSaw: (p: { a: OperationLabel; b: OperationLabel; valueShown: number }) =>
-      `${named(p.a, nouns)} still saw the ${nouns.formatAmount(p.valueShown)} that ${named(p.b, nouns)} replaced`,
-    stillStarted: (p: { a: OperationLabel; b: OperationLabel; valueShown: number }) =>
-      `${named(p.a, nouns)} still started from the ${nouns.formatAmount(p.valueShown)} that ${named(p.b, nouns)} replaced`,
-    missed: (p: { a: OperationLabel; b: OperationLabel; c: OperationLabel }) =>
-      `${named(p.c, nouns)} had to know of ${named(p.a, nouns)} and still saw what ${named(p.b, nouns)} had left`,
+    over: (p: { earlier: OperationLabel; later: OperationLabel }) =>
+      `${named(p.earlier, nouns)} was over before ${named(p.later, nouns)} began`,
+    saw: (p: { earlier: OperationLabel; later: OperationLabel }) =>
+      `${named(p.later, nouns)} saw what ${named(p.earlier, nouns)} had left`,
+    started: (p: { earlier: OperationLabel; later: OperationLabel }) =>
+      `${named(p.later, nouns)} started from what ${named(p.earlier, nouns)} had left`,
+    stillSaw: (p: { earlier: OperationLabel; later: OperationLabel; valueShown: number }) =>
+      `${named(p.earlier, nouns)} still saw the ${nouns.formatAmount(p.valueShown)} that ${named(p.later, nouns)} replaced`,
+    stillStarted: (p: { earlier: OperationLabel; later: OperationLabel; valueShown: number }) =>
+      `${named(p.earlier, nouns)} still started from the ${nouns.formatAmount(p.valueShown)} that ${named(p.later, nouns)} replaced`,
+    missed: (p: { earlier: OperationLabel; later: OperationLabel; witnessRead: OperationLabel }) =>
+      `${named(p.witnessRead, nouns)} had to know of ${named(p.earlier, nouns)} and still saw what ${named(p.later, nouns)} had left`,
   },
   cause: {
     label: 'Cause',
@@ -168,11 +172,13 @@ const written = (nouns: ValueNounsEn) => ({
     died: (p: MissedWriteParams & { fibre: string; place: string }) =>
       `The message about ${nouns.changeByAuthor(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Explains a write that was never sent to a replica, because a partition had already been detected. */
-    unsent: (p: MissedWriteParams & { fibres: readonly string[]; holder: string; place: string }) =>
-      `${cablesCut(p.fibres)}, causing a network partition: ${p.holder} could not replicate ${nouns.changeByAuthor(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
+    unsent: (
+      p: MissedWriteParams & { fibres: readonly string[]; sourceReplica: string; place: string },
+    ) =>
+      `${cablesCut(p.fibres)}, causing a network partition: ${p.sourceReplica} could not replicate ${nouns.changeByAuthor(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Traffic from one host to another was blocked, but no link was cut. */
-    closed: (p: MissedWriteParams & { from: string; to: string }) =>
-      `${p.to} could not hear ${p.from}, so the replica that answered ${p.reader} did not know of ${nouns.changeByAuthor(p)}.`,
+    closed: (p: MissedWriteParams & { sender: string; receiver: string }) =>
+      `${p.receiver} could not hear ${p.sender}, so the replica that answered ${p.reader} did not know of ${nouns.changeByAuthor(p)}.`,
     apart: (p: MissedWriteParams) =>
       `A network partition separated the replicas that knew of ${nouns.changeByAuthor(p)} from the replica that answered ${p.reader}.`,
     lag: (p: MissedWriteParams & { place: string }) =>
@@ -181,7 +187,7 @@ const written = (nouns: ValueNounsEn) => ({
       `LOCAL_SERIAL, not a partition: each region runs its own Paxos. The one that answered ${p.reader} never asked the region that agreed on ${nouns.changeByAuthor(p)}. SERIAL would have.`,
     /** Two overlapping updates started from the same version. */
     concurrent: (p: MissedWriteParams) =>
-      `A race, not a partition: ${p.who} and ${p.reader} read the same value at the same time, and each wrote a result based on it. A quorum is not a lock: preventing this takes a conditional write or consensus.`,
+      `A race, not a partition: ${p.clientName} and ${p.reader} read the same value at the same time, and each wrote a result based on it. A quorum is not a lock: preventing this takes a conditional write or consensus.`,
     raced: (p: MissedWriteParams) =>
       `A race, not a partition: the replicas answered ${p.reader} before they had heard of ${nouns.changeByAuthor(p)}.`,
     /** Fallback when the missed write cannot be identified. */
@@ -210,9 +216,10 @@ const written = (nouns: ValueNounsEn) => ({
       'The log forked: replicas acknowledged writes on different branches, and only one branch survives.',
     bug: 'The protocol itself had a bug.',
   },
-  fineIf: (p: { b: string; balance: number }) =>
-    `It would have been fine, had ${p.b} been told ${nouns.formatAmount(p.balance)}.`,
-  fineIfNo: (p: { b: string }) => `It would have been fine, had ${p.b} been told no.`,
+  fineIf: (p: { clientName: string; validBalance: number }) =>
+    `It would have been fine, had ${p.clientName} been told ${nouns.formatAmount(p.validBalance)}.`,
+  fineIfNo: (p: { clientName: string }) =>
+    `It would have been fine, had ${p.clientName} been told no.`,
   show: 'Show the moment',
   /** Captions shown while the map displays the moment that caused the violation. */
   moment: {
@@ -225,10 +232,10 @@ const written = (nouns: ValueNounsEn) => ({
     /** Shown when the user has rewound to just before a violation. */
     next: (p: { reader: string }) => `The answer ${p.reader} gets next will be a violation.`,
   },
-  backTo: (p: { at: number }) => `Back to ${exactMoment(p.at)}`,
+  backTo: (p: { time: number }) => `Back to ${exactMoment(p.time)}`,
   /** Map labels for the replication message that the stale replica missed. */
   message: { died: 'lost here', flying: 'on its way', unsent: 'not told' },
-  at: (p: { at: number }) => `Certain since ${moment(p.at)}.`,
+  at: (p: { violationTime: number }) => `Certain since ${moment(p.violationTime)}.`,
   basis: {
     values: 'Checked from the clients’ answers alone.',
     versions: 'Checked from the clients’ answers, with each version’s identity.',
@@ -251,13 +258,13 @@ const written = (nouns: ValueNounsEn) => ({
       `${p.place} is at its partition limit: it may approve no more until others confirm.`,
     'share-limit': (p: { place: string }) =>
       `It is more than ${p.place}’s own share. Other replicas may still have some.`,
-    'size-limit': (p: { n: number }) =>
-      `This key is full: the simulator keeps at most ${count(p.n)} entries in it.`,
-    'timed-out': (p: { after: number }) =>
-      `No answer in ${duration(p.after)}. It may or may not have happened.`,
-    noAnswer: (p: { after: number }) => `No answer in ${duration(p.after)}.`,
-    gaveUp: (p: { after: number }) =>
-      `No quorum answered in ${duration(p.after)}, so nothing was written.`,
+    'size-limit': (p: { maxEntries: number }) =>
+      `This key is full: the simulator keeps at most ${count(p.maxEntries)} entries in it.`,
+    'timed-out': (p: { timeout: number }) =>
+      `No answer in ${duration(p.timeout)}. It may or may not have happened.`,
+    noAnswer: (p: { timeout: number }) => `No answer in ${duration(p.timeout)}.`,
+    gaveUp: (p: { timeout: number }) =>
+      `No quorum answered in ${duration(p.timeout)}, so nothing was written.`,
     overload: (p: { place: string }) =>
       `${p.place} was overloaded: its queue was full, so it refused this.`,
     mismatch: 'The value had changed in between.',
@@ -271,6 +278,6 @@ const written = (nouns: ValueNounsEn) => ({
   },
 });
 
-export type ProofMessages = ReturnType<typeof written>;
-export const about = (name: ValueKind): ProofMessages => written(valueNouns[name]);
-export const en = about('rupees');
+export type ProofMessages = ReturnType<typeof proofMessages>;
+export const forValueKind = (name: ValueKind): ProofMessages => proofMessages(valueNouns[name]);
+export const en = forValueKind('rupees');

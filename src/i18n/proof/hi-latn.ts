@@ -11,68 +11,71 @@ import { requests } from './requests/hi-latn.ts';
  * "ne" follows the name.
  */
 function named(
-  { who, f, amount, at }: OperationLabel,
+  { clientName, operationKind, amount, startedAt }: OperationLabel,
   of: 'ka' | 'ke',
   nouns: ValueNounsHi,
 ): string {
   const rupee = amount === null ? '' : `${nouns.obliqueAmount(amount)} ${of} `;
-  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : nouns.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} par)`}`;
+  return `${clientName} ${of} ${rupee}${operationKind === 'check' ? 'read' : nouns.nouns[operationKind]}${startedAt === null ? '' : ` (${exactMoment(startedAt)} par)`}`;
 }
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} cables kati thi`;
   return `${list(fibres, 'aur')} ${fibres.length === 1 ? 'cable kati thi' : 'cables kati thi'}`;
 }
 
-const written = (nouns: ValueNounsHi): ProofMessages => {
+const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   const ka = (label: OperationLabel): string => named(label, 'ka', nouns);
   const ke = (label: OperationLabel): string => named(label, 'ke', nouns);
   return {
     lostCause,
     good: {
       lead: 'Linearizable: ek hi order mein har jawab sahi baithta hai. Is order mein har operation ko wahi dikhta hai jo pehle walon ke baad bacha tha.',
-      began: (p) => nouns.initialValue(p.amount),
-      latest: (p) => `${count(p.total)} mein se aakhiri ${count(p.n)}.`,
+      began: (p) => nouns.initialValue(p.initialValue),
+      latest: (p) => `${count(p.operationCount)} mein se aakhiri ${count(p.shownCount)}.`,
       unheard: 'Phone ko jawab nahi mila, par doosron ko iska asar dikha.',
       clock:
         'Yeh order real time ke hisaab se hai: jo operation doosre ke shuru hone se pehle poora hua, woh usse pehle aata hai.',
       failed: (p) =>
-        `Jo requests fail hui, woh is order mein nahi hain, kyunki unse kuch nahi badla: ${count(p.n)}.`,
-      pending: (p) => `Is order mein abhi aa sakte hain: ${count(p.n)} pending.`,
+        `Jo requests fail hui, woh is order mein nahi hain, kyunki unse kuch nahi badla: ${count(p.refusedCount)}.`,
+      pending: (p) => `Is order mein abhi aa sakte hain: ${count(p.pendingCount)} pending.`,
       none: 'Abhi kisi ko jawab nahi mila, toh jaanchne ko kuch nahi.',
     },
     merged: {
       lead: 'Yeh data CRDT hai, yaani merge hone wala data, isliye linearizability nahi jaanchi jaati. Har replica un writes se jawab deta hai jo usko mile hain; baad mein sab merge ho jaate hain.',
       alike: (p) =>
-        `Strong eventual consistency (jin replicas ko wahi writes mile, woh wahi dikhate hain): ${p.n === 0 ? 'abhi jaanchi nahi gayi.' : `${count(p.n)} baar jaanchi, ab tak sahi.`}`,
+        `Strong eventual consistency (jin replicas ko wahi writes mile, woh wahi dikhate hain): ${p.checkCount === 0 ? 'abhi jaanchi nahi gayi.' : `${count(p.checkCount)} baar jaanchi, ab tak sahi.`}`,
       unlike: (p) =>
         `Do replicas ko wahi writes mile, phir bhi ${exactMoment(p.at)} par unki values alag thi.`,
       preserved: (p) =>
-        p.n === 0
+        p.confirmedCount === 0
           ? 'Abhi kuch confirm nahi hua.'
-          : `Confirm hue: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. Khoya: kuch nahi.`,
+          : `Confirm hue: ${plural(p.confirmedCount, nouns.changeSingular, nouns.changePlural)}. Khoya: kuch nahi.`,
       lost: (p) =>
-        `Confirm hue: ${plural(p.n, nouns.changeSingular, nouns.changePlural)}. Jo kisi chalu replica ke paas nahi: ${nouns.formatAmount(p.lost)}.`,
+        `Confirm hue: ${plural(p.confirmedCount, nouns.changeSingular, nouns.changePlural)}. Jo kisi chalu replica ke paas nahi: ${nouns.formatAmount(p.lostAmount)}.`,
       latest: 'Abhi-abhi kya hua',
       stock: 'Kitna bika, kitna stock tha',
       enough: (p) => `Kul ${nouns.formatAmount(p.available)}, biki ${count(p.sold)}.`,
       worst: (p) =>
-        `Har replica ne apni jaankari se becha; merge hone par stock −${count(p.below)} tak gaya.`,
+        `Har replica ne apni jaankari se becha; merge hone par stock −${count(p.oversoldAmount)} tak gaya.`,
       unaware:
         'Har replica apni jaankari se bechta hai. Yeh baat abhi kisi replica ko pata nahi hai.',
     },
     acts: {
       add: {
-        to: (p) => `${p.what} jodna`,
-        did: (p) => `${p.who} ne list mein joda: ${p.what}`,
+        to: (p) => `${p.editedContent} jodna`,
+        did: (p) => `${p.clientName} ne list mein joda: ${p.editedContent}`,
       },
       off: {
-        to: (p) => `${p.what} hatana`,
-        did: (p) => `${p.who} ne list se hataya: ${p.what}`,
+        to: (p) => `${p.editedContent} hatana`,
+        did: (p) => `${p.clientName} ne list se hataya: ${p.editedContent}`,
       },
-      write: { to: (p) => `“${p.what}” likhna`, did: (p) => `${p.who} ne likha: “${p.what}”` },
+      write: {
+        to: (p) => `“${p.editedContent}” likhna`,
+        did: (p) => `${p.clientName} ne likha: “${p.editedContent}”`,
+      },
       erase: {
-        to: (p) => `letters hatana: ${p.what}`,
-        did: (p) => `${p.who} ne letters hataye: ${p.what}`,
+        to: (p) => `letters hatana: ${p.editedContent}`,
+        did: (p) => `${p.clientName} ne letters hataye: ${p.editedContent}`,
       },
     },
     whoLost:
@@ -80,22 +83,22 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         ? null
         : {
             pay: (p) =>
-              `${nouns.formatAmount(p.amount)} ka nuksaan kiska? ${p.who} ka nahi: aakhir mein wallet se paise kate hi nahi. Nuksaan dukaan ka hai, ya bank ka, agar bank dukaan ko paise de. Dono mein se kiska, yeh run nahi batata.`,
+              `${nouns.formatAmount(p.amount)} ka nuksaan kiska? ${p.clientName} ka nahi: aakhir mein wallet se paise kate hi nahi. Nuksaan dukaan ka hai, ya bank ka, agar bank dukaan ko paise de. Dono mein se kiska, yeh run nahi batata.`,
             add: (p) =>
-              `${nouns.formatAmount(p.amount)} ka nuksaan kiska? ${p.who} ka: paisa daala gaya tha, par wallet mein nahi hai.`,
+              `${nouns.formatAmount(p.amount)} ka nuksaan kiska? ${p.clientName} ka: paisa daala gaya tha, par wallet mein nahi hai.`,
           },
     picture: 'Kisne kya kiya, time ke order mein',
     asTable: 'Yahi table mein',
     bar: {
-      pay: (p) => `${nouns.changeName('pay', p.amount)}: haan, ${nouns.valueAfter(p.remaining)}`,
+      pay: (p) => `${nouns.changeName('pay', p.amount)}: haan, ${nouns.valueAfter(p.valueAfter)}`,
       add: (p) =>
-        `${nouns.changeName('add', p.amount)}: haan, ab ${nouns.formatAmount(p.remaining)}`,
+        `${nouns.changeName('add', p.amount)}: haan, ab ${nouns.formatAmount(p.valueAfter)}`,
       write: (p) => `${nouns.changeName('write', p.amount)}: haan`,
       check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
-        `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === money ? nouns.valueAfter(p.remaining) : nouns.formatAmount(p.remaining)}`,
-      refused: (p) => `${nouns.attemptName(p.f, p.amount)}: mana kiya`,
-      noAnswer: (p) => `${nouns.changeName(p.f, p.amount)}: jawab nahi aaya`,
+        `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === money ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
+      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: mana kiya`,
+      noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: jawab nahi aaya`,
       nothing: `${nouns.readName}: kuch nahi mila`,
     },
     parts: { misled: 'kahin nahi baithta', origin: 'iska kasoor nahi' },
@@ -103,38 +106,39 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
       clash: 'Doosre se takrata hai',
       origin: 'Iska kasoor nahi: yeh bas unse pehle ka hai',
     },
-    since: (p) => `yahan se pakka, ${exactMoment(p.at)}`,
-    sinceEvent: (p) => `event ${p.event} se pakka`,
+    since: (p) => `yahan se pakka, ${exactMoment(p.violationTime)}`,
+    sinceEvent: (p) => `event ${p.eventNumber} se pakka`,
     process: (p) => `Process ${p.id}`,
     session: (p) => `Session ${p.id}`,
     cut: 'network partition',
     must: {
-      after: (p) => `${ke(p.a)} ko ${ke(p.b)} ke baad aana hoga, kyunki ${list(p.because, 'aur')};`,
-      before: (p) => `par usse pehle bhi, kyunki ${list(p.because, 'aur')}.`,
+      after: (p) =>
+        `${ke(p.operation)} ko ${ke(p.otherOperation)} ke baad aana hoga, kyunki ${list(p.reasons, 'aur')};`,
+      before: (p) => `par usse pehle bhi, kyunki ${list(p.reasons, 'aur')}.`,
     },
     because: {
-      over: (p) => `${ka(p.b)} shuru hone se pehle ${ka(p.a)} poora ho chuka tha`,
-      saw: (p) => `${p.b.who} ko wahi dikha jo ${ke(p.a)} ke baad bacha tha`,
-      started: (p) => `${ka(p.b)} wahin se shuru hua jahan ${ke(p.a)} ne chhoda tha`,
+      over: (p) => `${ka(p.later)} shuru hone se pehle ${ka(p.earlier)} poora ho chuka tha`,
+      saw: (p) => `${p.later.clientName} ko wahi dikha jo ${ke(p.earlier)} ke baad bacha tha`,
+      started: (p) => `${ka(p.later)} wahin se shuru hua jahan ${ke(p.earlier)} ne chhoda tha`,
       stillSaw: (p) =>
         nouns === money
-          ? `${p.a.who} ko ab bhi wahi ${nouns.formatAmount(p.valueShown)} dikhe jinko ${ka(p.b)} badal chuka tha`
-          : `${p.a.who} ko ab bhi purana ${nouns.valueNoun} dikha (${nouns.formatAmount(p.valueShown)}), jisko ${ka(p.b)} badal chuka tha`,
+          ? `${p.earlier.clientName} ko ab bhi wahi ${nouns.formatAmount(p.valueShown)} dikhe jinko ${ka(p.later)} badal chuka tha`
+          : `${p.earlier.clientName} ko ab bhi purana ${nouns.valueNoun} dikha (${nouns.formatAmount(p.valueShown)}), jisko ${ka(p.later)} badal chuka tha`,
       stillStarted: (p) =>
         nouns === money
-          ? `${ka(p.a)} ab bhi unhi ${nouns.formatAmount(p.valueShown)} se shuru hua jinko ${ka(p.b)} badal chuka tha`
-          : `${ka(p.a)} ab bhi purane se shuru hua (${nouns.formatAmount(p.valueShown)}), jisko ${ka(p.b)} badal chuka tha`,
+          ? `${ka(p.earlier)} ab bhi unhi ${nouns.formatAmount(p.valueShown)} se shuru hua jinko ${ka(p.later)} badal chuka tha`
+          : `${ka(p.earlier)} ab bhi purane se shuru hua (${nouns.formatAmount(p.valueShown)}), jisko ${ka(p.later)} badal chuka tha`,
       missed: (p) =>
-        `${p.c.who} ko ${ka(p.a)} dikhna chahiye tha, phir bhi wahi dikha jo ${ke(p.b)} ke baad bacha tha`,
+        `${p.witnessRead.clientName} ko ${ka(p.earlier)} dikhna chahiye tha, phir bhi wahi dikha jo ${ke(p.later)} ke baad bacha tha`,
     },
     cause: {
       label: 'Wajah',
       died: (p) =>
         `${nouns.changeByAuthor(p)} ka message kati hui ${p.fibre} cable mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       unsent: (p) =>
-        `${cablesCut(p.fibres)}, yaani network partition tha: ${p.holder} se ${p.place} ko ${nouns.changeByAuthor(p)} ki khabar nahi mili, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
+        `${cablesCut(p.fibres)}, yaani network partition tha: ${p.sourceReplica} se ${p.place} ko ${nouns.changeByAuthor(p)} ki khabar nahi mili, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       closed: (p) =>
-        `${p.from} ke messages ${p.to} tak nahi pahunche, isliye ${p.reader} ko jawab dene wale replica ko ${nouns.changeByAuthor(p)} ka pata nahi tha.`,
+        `${p.sender} ke messages ${p.receiver} tak nahi pahunche, isliye ${p.reader} ko jawab dene wale replica ko ${nouns.changeByAuthor(p)} ka pata nahi tha.`,
       apart: (p) =>
         `Jin replicas ko ${nouns.changeByAuthor(p)} ka pata tha aur jis replica ne ${p.reader} ko jawab diya, unke beech network partition tha.`,
       lag: (p) =>
@@ -142,7 +146,7 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
       localSerial: (p) =>
         `Wajah partition nahi, LOCAL_SERIAL hai: har region apna alag Paxos chalata hai. ${p.reader} ko jawab dene wale region ne doosre se poochha hi nahi, isliye usko ${nouns.changeByAuthor(p)} ki khabar nahi thi. SERIAL mein aisa nahi hota.`,
       concurrent: (p) =>
-        `Wajah partition nahi, race condition hai: ${p.who} aur ${p.reader} ne ek saath ek hi value padhi, aur dono ne usi ke hisaab se nayi value likh di. Quorum lock nahi hota: isko rokne ke liye conditional write ya consensus chahiye.`,
+        `Wajah partition nahi, race condition hai: ${p.clientName} aur ${p.reader} ne ek saath ek hi value padhi, aur dono ne usi ke hisaab se nayi value likh di. Quorum lock nahi hota: isko rokne ke liye conditional write ya consensus chahiye.`,
       raced: (p) =>
         `Wajah partition nahi, race condition hai: replicas ne ${p.reader} ko jawab pehle de diya, ${nouns.changeByAuthor(p)} ki khabar unko baad mein mili.`,
       late: 'Wajah partition nahi, replication lag hai: ek replica ne write milne se pehle jawab de diya.',
@@ -168,8 +172,9 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         'Log entries ka fork ban gaya: replicas ne alag-alag branches par writes confirm kiye, aur bachti sirf ek branch hai.',
       bug: 'Protocol mein hi bug tha.',
     },
-    fineIf: (p) => `Sab theek hota, agar ${p.b} ko ${nouns.formatAmount(p.balance)} bataya jaata.`,
-    fineIfNo: (p) => `Sab theek hota, agar ${p.b} ko mana kar diya jaata.`,
+    fineIf: (p) =>
+      `Sab theek hota, agar ${p.clientName} ko ${nouns.formatAmount(p.validBalance)} bataya jaata.`,
+    fineIfNo: (p) => `Sab theek hota, agar ${p.clientName} ko mana kar diya jaata.`,
     show: 'Woh pal dikhaiye',
     moment: {
       died: (p) =>
@@ -178,9 +183,9 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
       unsent: (p) => `${p.place} ko ${nouns.changeByAuthor(p)} ka pata nahi tha.`,
       next: (p) => `${p.reader} ko ab jo jawab milega, usse violation hoga.`,
     },
-    backTo: (p) => `${exactMoment(p.at)} par wapas`,
+    backTo: (p) => `${exactMoment(p.time)} par wapas`,
     message: { died: 'yahan khoya', flying: 'raaste mein', unsent: 'pata nahi chala' },
-    at: (p) => `${moment(p.at)} par pakka hua.`,
+    at: (p) => `${moment(p.violationTime)} par pakka hua.`,
     basis: {
       values: 'Sirf clients ko mile jawabon se jaancha gaya.',
       versions: 'Clients ko mile jawabon se jaancha gaya, har version ki pehchaan ke saath.',
@@ -203,11 +208,11 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
       'share-limit': (p) =>
         `Yeh ${p.place} ke apne hisse se zyada hai. Doosre replicas ke paas abhi bacha ho sakta hai.`,
       'size-limit': (p) =>
-        `Yeh key bhar gayi hai: simulator ismein ${count(p.n)} entries tak hi rakhta hai.`,
-      'timed-out': (p) => `${duration(p.after)} mein jawab nahi aaya. Hua ya nahi, pata nahi.`,
-      noAnswer: (p) => `${duration(p.after)} mein jawab nahi aaya.`,
+        `Yeh key bhar gayi hai: simulator ismein ${count(p.maxEntries)} entries tak hi rakhta hai.`,
+      'timed-out': (p) => `${duration(p.timeout)} mein jawab nahi aaya. Hua ya nahi, pata nahi.`,
+      noAnswer: (p) => `${duration(p.timeout)} mein jawab nahi aaya.`,
       gaveUp: (p) =>
-        `${duration(p.after)} mein quorum se jawab nahi aaya, isliye kuch likha nahi gaya.`,
+        `${duration(p.timeout)} mein quorum se jawab nahi aaya, isliye kuch likha nahi gaya.`,
       overload: (p) => `${p.place} par overload tha: queue bhari thi, isliye usne mana kar diya.`,
       mismatch: 'Beech mein value badal gayi thi.',
       unsupported: 'Is system mein yeh operation nahi hota.',
@@ -222,5 +227,5 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
   };
 };
 
-export const about = (name: ValueKind): ProofMessages => written(valueNouns[name]);
-export const hiLatn = about('rupees');
+export const forValueKind = (name: ValueKind): ProofMessages => proofMessages(valueNouns[name]);
+export const hiLatn = forValueKind('rupees');

@@ -11,64 +11,69 @@ import { requests } from './requests/hi.ts';
  * phrase is followed by a postposition (के, को or ने).
  */
 function named(
-  { who, f, amount, at }: OperationLabel,
+  { clientName, operationKind, amount, startedAt }: OperationLabel,
   of: 'का' | 'के',
   nouns: ValueNounsHi,
 ): string {
   const rupee = amount === null ? '' : `${nouns.obliqueAmount(amount)} ${of} `;
-  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : nouns.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} पर)`}`;
+  return `${clientName} ${of} ${rupee}${operationKind === 'check' ? 'read' : nouns.nouns[operationKind]}${startedAt === null ? '' : ` (${exactMoment(startedAt)} पर)`}`;
 }
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} केबल कटी थीं`;
   return `${list(fibres, 'और')} केबल कटी ${fibres.length === 1 ? 'थी' : 'थीं'}`;
 }
 
-const written = (nouns: ValueNounsHi): ProofMessages => {
+const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   const ka = (label: OperationLabel): string => named(label, 'का', nouns);
   const ke = (label: OperationLabel): string => named(label, 'के', nouns);
   return {
     lostCause,
     good: {
       lead: 'Linearizable: एक ही क्रम में हर जवाब सही बैठता है। इस क्रम में हर ऑपरेशन को वही दिखता है जो पहले वालों के बाद बचा था।',
-      began: (p) => nouns.initialValue(p.amount),
-      latest: (p) => `${count(p.total)} में से आख़िरी ${count(p.n)}।`,
+      began: (p) => nouns.initialValue(p.initialValue),
+      latest: (p) => `${count(p.operationCount)} में से आख़िरी ${count(p.shownCount)}।`,
       unheard: 'फ़ोन को जवाब नहीं मिला, पर दूसरों को इसका असर दिखा।',
       clock: 'यह क्रम असली समय के हिसाब से है: जो ऑपरेशन दूसरे के शुरू होने से पहले पूरा हुआ, वह उससे पहले आता है।',
-      failed: (p) => `जो रिक्वेस्ट फ़ेल हुईं, वे इस क्रम में नहीं हैं, क्योंकि उनसे कुछ नहीं बदला: ${count(p.n)}।`,
-      pending: (p) => `इस क्रम में अभी आ सकते हैं: ${count(p.n)} पेंडिंग।`,
+      failed: (p) =>
+        `जो रिक्वेस्ट फ़ेल हुईं, वे इस क्रम में नहीं हैं, क्योंकि उनसे कुछ नहीं बदला: ${count(p.refusedCount)}।`,
+      pending: (p) => `इस क्रम में अभी आ सकते हैं: ${count(p.pendingCount)} पेंडिंग।`,
       none: 'अभी किसी को जवाब नहीं मिला, तो जाँचने को कुछ नहीं।',
     },
     merged: {
       lead: 'यह डेटा CRDT है, यानी मर्ज होने वाला डेटा, इसलिए linearizability नहीं जाँची जाती। हर replica उन write से जवाब देता है जो उसे मिले हैं; बाद में सब मर्ज हो जाते हैं।',
       alike: (p) =>
-        `Strong eventual consistency (जिन replica को वही write मिले, वे वही दिखाते हैं): ${p.n === 0 ? 'अभी जाँची नहीं गई।' : `${count(p.n)} बार जाँची, अब तक सही।`}`,
+        `Strong eventual consistency (जिन replica को वही write मिले, वे वही दिखाते हैं): ${p.checkCount === 0 ? 'अभी जाँची नहीं गई।' : `${count(p.checkCount)} बार जाँची, अब तक सही।`}`,
       unlike: (p) =>
         `दो replica को वही write मिले थे, फिर भी ${exactMoment(p.at)} पर उनकी वैल्यू अलग थीं।`,
       preserved: (p) =>
-        p.n === 0
+        p.confirmedCount === 0
           ? 'अभी कुछ कन्फ़र्म नहीं हुआ।'
-          : `कन्फ़र्म हुए: ${count(p.n)} ${nouns.changePlural}। खोया: कुछ नहीं।`,
+          : `कन्फ़र्म हुए: ${count(p.confirmedCount)} ${nouns.changePlural}। खोया: कुछ नहीं।`,
       lost: (p) =>
-        `कन्फ़र्म हुए: ${count(p.n)} ${nouns.changePlural}। जो किसी चालू replica के पास नहीं: ${nouns.formatAmount(p.lost)}।`,
+        `कन्फ़र्म हुए: ${count(p.confirmedCount)} ${nouns.changePlural}। जो किसी चालू replica के पास नहीं: ${nouns.formatAmount(p.lostAmount)}।`,
       latest: 'अभी-अभी क्या हुआ',
       stock: 'कितना बिका, कितना स्टॉक था',
       enough: (p) => `कुल ${nouns.formatAmount(p.available)}, बिकीं ${count(p.sold)}।`,
-      worst: (p) => `हर replica ने अपनी जानकारी से बेचा; मर्ज होने पर स्टॉक −${count(p.below)} तक गया।`,
+      worst: (p) =>
+        `हर replica ने अपनी जानकारी से बेचा; मर्ज होने पर स्टॉक −${count(p.oversoldAmount)} तक गया।`,
       unaware: 'हर replica अपनी जानकारी से बेचता है। यह बात अभी किसी replica को पता नहीं है।',
     },
     acts: {
       add: {
-        to: (p) => `${p.what} जोड़ना`,
-        did: (p) => `${p.who} ने लिस्ट में जोड़ा: ${p.what}`,
+        to: (p) => `${p.editedContent} जोड़ना`,
+        did: (p) => `${p.clientName} ने लिस्ट में जोड़ा: ${p.editedContent}`,
       },
       off: {
-        to: (p) => `${p.what} हटाना`,
-        did: (p) => `${p.who} ने लिस्ट से हटाया: ${p.what}`,
+        to: (p) => `${p.editedContent} हटाना`,
+        did: (p) => `${p.clientName} ने लिस्ट से हटाया: ${p.editedContent}`,
       },
-      write: { to: (p) => `“${p.what}” लिखना`, did: (p) => `${p.who} ने लिखा: “${p.what}”` },
+      write: {
+        to: (p) => `“${p.editedContent}” लिखना`,
+        did: (p) => `${p.clientName} ने लिखा: “${p.editedContent}”`,
+      },
       erase: {
-        to: (p) => `अक्षर हटाना: ${p.what}`,
-        did: (p) => `${p.who} ने अक्षर हटाए: ${p.what}`,
+        to: (p) => `अक्षर हटाना: ${p.editedContent}`,
+        did: (p) => `${p.clientName} ने अक्षर हटाए: ${p.editedContent}`,
       },
     },
     whoLost:
@@ -76,57 +81,59 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         ? null
         : {
             pay: (p) =>
-              `${nouns.formatAmount(p.amount)} का नुक़सान किसका? ${p.who} का नहीं: आख़िर में वॉलेट से पैसे कटे ही नहीं। नुक़सान दुकान का है, या बैंक का, अगर बैंक दुकान को पैसे दे। दोनों में से किसका, यह रन नहीं बताता।`,
+              `${nouns.formatAmount(p.amount)} का नुक़सान किसका? ${p.clientName} का नहीं: आख़िर में वॉलेट से पैसे कटे ही नहीं। नुक़सान दुकान का है, या बैंक का, अगर बैंक दुकान को पैसे दे। दोनों में से किसका, यह रन नहीं बताता।`,
             add: (p) =>
-              `${nouns.formatAmount(p.amount)} का नुक़सान किसका? ${p.who} का: पैसे डाले गए थे, पर वॉलेट में नहीं हैं।`,
+              `${nouns.formatAmount(p.amount)} का नुक़सान किसका? ${p.clientName} का: पैसे डाले गए थे, पर वॉलेट में नहीं हैं।`,
           },
     picture: 'किसने क्या किया, समय के क्रम में',
     asTable: 'यही टेबल में',
     bar: {
-      pay: (p) => `${nouns.changeName('pay', p.amount)}: हाँ, ${nouns.valueAfter(p.remaining)}`,
-      add: (p) => `${nouns.changeName('add', p.amount)}: हाँ, अब ${nouns.formatAmount(p.remaining)}`,
+      pay: (p) => `${nouns.changeName('pay', p.amount)}: हाँ, ${nouns.valueAfter(p.valueAfter)}`,
+      add: (p) =>
+        `${nouns.changeName('add', p.amount)}: हाँ, अब ${nouns.formatAmount(p.valueAfter)}`,
       write: (p) => `${nouns.changeName('write', p.amount)}: हाँ`,
       check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
-        `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === money ? nouns.valueAfter(p.remaining) : nouns.formatAmount(p.remaining)}`,
-      refused: (p) => `${nouns.attemptName(p.f, p.amount)}: मना किया`,
-      noAnswer: (p) => `${nouns.changeName(p.f, p.amount)}: जवाब नहीं आया`,
+        `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === money ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
+      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: मना किया`,
+      noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: जवाब नहीं आया`,
       nothing: `${nouns.readName}: कुछ नहीं मिला`,
     },
     parts: { misled: 'कहीं नहीं बैठता', origin: 'इसका क़सूर नहीं' },
     roles: { clash: 'दूसरे से टकराता है', origin: 'इसका क़सूर नहीं: यह बस उनसे पहले का है' },
-    since: (p) => `यहाँ से पक्का, ${exactMoment(p.at)}`,
-    sinceEvent: (p) => `इवेंट ${p.event} से पक्का`,
+    since: (p) => `यहाँ से पक्का, ${exactMoment(p.violationTime)}`,
+    sinceEvent: (p) => `इवेंट ${p.eventNumber} से पक्का`,
     process: (p) => `प्रोसेस ${p.id}`,
     session: (p) => `सेशन ${p.id}`,
     cut: 'network partition',
     must: {
-      after: (p) => `${ke(p.a)} को ${ke(p.b)} के बाद आना होगा, क्योंकि ${list(p.because, 'और')};`,
-      before: (p) => `पर उससे पहले भी, क्योंकि ${list(p.because, 'और')}।`,
+      after: (p) =>
+        `${ke(p.operation)} को ${ke(p.otherOperation)} के बाद आना होगा, क्योंकि ${list(p.reasons, 'और')};`,
+      before: (p) => `पर उससे पहले भी, क्योंकि ${list(p.reasons, 'और')}।`,
     },
     because: {
-      over: (p) => `${ka(p.b)} शुरू होने से पहले ${ka(p.a)} पूरा हो चुका था`,
-      saw: (p) => `${p.b.who} को वही दिखा जो ${ke(p.a)} के बाद बचा था`,
-      started: (p) => `${ka(p.b)} वहीं से शुरू हुआ जहाँ ${ke(p.a)} ने छोड़ा था`,
+      over: (p) => `${ka(p.later)} शुरू होने से पहले ${ka(p.earlier)} पूरा हो चुका था`,
+      saw: (p) => `${p.later.clientName} को वही दिखा जो ${ke(p.earlier)} के बाद बचा था`,
+      started: (p) => `${ka(p.later)} वहीं से शुरू हुआ जहाँ ${ke(p.earlier)} ने छोड़ा था`,
       stillSaw: (p) =>
         nouns === money
-          ? `${p.a.who} को अब भी वही ${nouns.formatAmount(p.valueShown)} दिखे जिन्हें ${ka(p.b)} बदल चुका था`
-          : `${p.a.who} को अब भी पुराना ${nouns.valueNoun} दिखा (${nouns.formatAmount(p.valueShown)}), जिसे ${ka(p.b)} बदल चुका था`,
+          ? `${p.earlier.clientName} को अब भी वही ${nouns.formatAmount(p.valueShown)} दिखे जिन्हें ${ka(p.later)} बदल चुका था`
+          : `${p.earlier.clientName} को अब भी पुराना ${nouns.valueNoun} दिखा (${nouns.formatAmount(p.valueShown)}), जिसे ${ka(p.later)} बदल चुका था`,
       stillStarted: (p) =>
         nouns === money
-          ? `${ka(p.a)} अब भी उन्हीं ${nouns.formatAmount(p.valueShown)} से शुरू हुआ जिन्हें ${ka(p.b)} बदल चुका था`
-          : `${ka(p.a)} अब भी पुराने से शुरू हुआ (${nouns.formatAmount(p.valueShown)}), जिसे ${ka(p.b)} बदल चुका था`,
+          ? `${ka(p.earlier)} अब भी उन्हीं ${nouns.formatAmount(p.valueShown)} से शुरू हुआ जिन्हें ${ka(p.later)} बदल चुका था`
+          : `${ka(p.earlier)} अब भी पुराने से शुरू हुआ (${nouns.formatAmount(p.valueShown)}), जिसे ${ka(p.later)} बदल चुका था`,
       missed: (p) =>
-        `${p.c.who} को ${ka(p.a)} दिखना चाहिए था, फिर भी वही दिखा जो ${ke(p.b)} के बाद बचा था`,
+        `${p.witnessRead.clientName} को ${ka(p.earlier)} दिखना चाहिए था, फिर भी वही दिखा जो ${ke(p.later)} के बाद बचा था`,
     },
     cause: {
       label: 'वजह',
       died: (p) =>
         `${nouns.changeByAuthor(p)} का मैसेज कटी हुई ${p.fibre} केबल में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       unsent: (p) =>
-        `${cablesCut(p.fibres)}, यानी network partition था: ${p.holder} से ${p.place} को ${nouns.changeByAuthor(p)} की ख़बर नहीं मिली, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${cablesCut(p.fibres)}, यानी network partition था: ${p.sourceReplica} से ${p.place} को ${nouns.changeByAuthor(p)} की ख़बर नहीं मिली, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       closed: (p) =>
-        `${p.from} के मैसेज ${p.to} तक नहीं पहुँचे, इसलिए ${p.reader} को जवाब देने वाले replica को ${nouns.changeByAuthor(p)} का पता नहीं था।`,
+        `${p.sender} के मैसेज ${p.receiver} तक नहीं पहुँचे, इसलिए ${p.reader} को जवाब देने वाले replica को ${nouns.changeByAuthor(p)} का पता नहीं था।`,
       apart: (p) =>
         `जिन replica को ${nouns.changeByAuthor(p)} का पता था और जिस replica ने ${p.reader} को जवाब दिया, उनके बीच network partition था।`,
       lag: (p) =>
@@ -134,7 +141,7 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
       localSerial: (p) =>
         `वजह partition नहीं, LOCAL_SERIAL है: हर region अपना अलग Paxos चलाता है। ${p.reader} को जवाब देने वाले region ने दूसरे से पूछा ही नहीं, इसलिए उसे ${nouns.changeByAuthor(p)} की ख़बर नहीं थी। SERIAL में ऐसा नहीं होता।`,
       concurrent: (p) =>
-        `वजह partition नहीं, race condition है: ${p.who} और ${p.reader} ने एक साथ एक ही वैल्यू पढ़ी, और दोनों ने उसी के हिसाब से नई वैल्यू लिख दी। Quorum कोई lock नहीं है: इसे रोकने के लिए conditional write या consensus चाहिए।`,
+        `वजह partition नहीं, race condition है: ${p.clientName} और ${p.reader} ने एक साथ एक ही वैल्यू पढ़ी, और दोनों ने उसी के हिसाब से नई वैल्यू लिख दी। Quorum कोई lock नहीं है: इसे रोकने के लिए conditional write या consensus चाहिए।`,
       raced: (p) =>
         `वजह partition नहीं, race condition है: replica ने ${p.reader} को जवाब पहले दे दिया, ${nouns.changeByAuthor(p)} की ख़बर उन्हें बाद में मिली।`,
       late: 'वजह partition नहीं, replication lag है: एक replica ने write मिलने से पहले जवाब दे दिया।',
@@ -160,8 +167,9 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         'Log fork हो गया: replica ने अलग-अलग branch पर write पक्के किए, और बचती सिर्फ़ एक branch है।',
       bug: 'प्रोटोकॉल में ही bug था।',
     },
-    fineIf: (p) => `सब ठीक होता, अगर ${p.b} को ${nouns.formatAmount(p.balance)} बताया जाता।`,
-    fineIfNo: (p) => `सब ठीक होता, अगर ${p.b} को मना कर दिया जाता।`,
+    fineIf: (p) =>
+      `सब ठीक होता, अगर ${p.clientName} को ${nouns.formatAmount(p.validBalance)} बताया जाता।`,
+    fineIfNo: (p) => `सब ठीक होता, अगर ${p.clientName} को मना कर दिया जाता।`,
     show: 'वह पल दिखाइए',
     moment: {
       died: (p) => `${nouns.changeByAuthor(p)} का मैसेज यहीं खो गया। वह ${p.place} तक पहुँचा ही नहीं।`,
@@ -169,9 +177,9 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
       unsent: (p) => `${p.place} को ${nouns.changeByAuthor(p)} का पता नहीं था।`,
       next: (p) => `${p.reader} को अब जो जवाब मिलेगा, उससे violation होगा।`,
     },
-    backTo: (p) => `${exactMoment(p.at)} पर वापस`,
+    backTo: (p) => `${exactMoment(p.time)} पर वापस`,
     message: { died: 'यहाँ खोया', flying: 'रास्ते में', unsent: 'पता नहीं चला' },
-    at: (p) => `${moment(p.at)} पर पक्का हुआ।`,
+    at: (p) => `${moment(p.violationTime)} पर पक्का हुआ।`,
     basis: {
       values: 'सिर्फ़ क्लाइंट को मिले जवाबों से जाँचा गया।',
       versions: 'क्लाइंट को मिले जवाबों से जाँचा गया, हर वर्ज़न की पहचान के साथ।',
@@ -193,10 +201,10 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
         `${p.place} अपनी partition limit पर है: बाक़ी के पक्का करने तक और मंज़ूरी नहीं दे सकता।`,
       'share-limit': (p) =>
         `यह ${p.place} के अपने हिस्से से ज़्यादा है। दूसरे replica के पास अभी बचा हो सकता है।`,
-      'size-limit': (p) => `यह key भर गई है: सिमुलेटर इसमें ${count(p.n)} entry तक ही रखता है।`,
-      'timed-out': (p) => `${duration(p.after)} में जवाब नहीं आया। हुआ या नहीं, पता नहीं।`,
-      noAnswer: (p) => `${duration(p.after)} में जवाब नहीं आया।`,
-      gaveUp: (p) => `${duration(p.after)} में quorum से जवाब नहीं आया, इसलिए कुछ लिखा नहीं गया।`,
+      'size-limit': (p) => `यह key भर गई है: सिमुलेटर इसमें ${count(p.maxEntries)} entry तक ही रखता है।`,
+      'timed-out': (p) => `${duration(p.timeout)} में जवाब नहीं आया। हुआ या नहीं, पता नहीं।`,
+      noAnswer: (p) => `${duration(p.timeout)} में जवाब नहीं आया।`,
+      gaveUp: (p) => `${duration(p.timeout)} में quorum से जवाब नहीं आया, इसलिए कुछ लिखा नहीं गया।`,
       overload: (p) => `${p.place} पर overload था: queue भरी थी, इसलिए उसने मना कर दिया।`,
       mismatch: 'बीच में वैल्यू बदल गई थी।',
       unsupported: 'इस सिस्टम में यह ऑपरेशन नहीं होता।',
@@ -210,5 +218,5 @@ const written = (nouns: ValueNounsHi): ProofMessages => {
   };
 };
 
-export const about = (name: ValueKind): ProofMessages => written(valueNouns[name]);
-export const hi = about('rupees');
+export const forValueKind = (name: ValueKind): ProofMessages => proofMessages(valueNouns[name]);
+export const hi = forValueKind('rupees');

@@ -3,7 +3,7 @@ import type { ModeLabelTable } from './record.ts';
 const NAMES = {
   technicalName: 'Longest chain',
   protocolName: 'Nakamoto',
-  choice: 'Longest chain (Nakamoto)',
+  choiceLabel: 'Longest chain (Nakamoto)',
 };
 
 export const nakamotoNames = {

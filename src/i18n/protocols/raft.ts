@@ -6,19 +6,19 @@ export const raftNames = {
       plainName: 'Right, or refuse',
       technicalName: 'CP',
       protocolName: 'Raft',
-      choice: 'CP (Raft)',
+      choiceLabel: 'CP (Raft)',
     },
     'hi-Latn': {
       plainName: 'Sahi jawab, warna mana',
       technicalName: 'CP',
       protocolName: 'Raft',
-      choice: 'CP (Raft)',
+      choiceLabel: 'CP (Raft)',
     },
     hi: {
       plainName: 'सही जवाब, वरना मना',
       technicalName: 'CP',
       protocolName: 'Raft',
-      choice: 'CP (Raft)',
+      choiceLabel: 'CP (Raft)',
     },
   },
 } satisfies ModeLabelTable;

@@ -7,7 +7,7 @@ export interface ModeLabels {
   readonly technicalName: string;
   /** The display name of the protocol or real system that implements the mode, such as "Raft". */
   readonly protocolName: string;
-  readonly choice: string;
+  readonly choiceLabel: string;
 }
 
 export type ModeLabelTable = Readonly<Record<string, Readonly<Record<Language, ModeLabels>>>>;

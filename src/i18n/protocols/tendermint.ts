@@ -1,6 +1,6 @@
 import type { ModeLabelTable } from './record.ts';
 
-const NAMES = { technicalName: 'BFT', protocolName: 'Tendermint', choice: 'BFT (Tendermint)' };
+const NAMES = { technicalName: 'BFT', protocolName: 'Tendermint', choiceLabel: 'BFT (Tendermint)' };
 
 export const tendermintNames = {
   bft: {

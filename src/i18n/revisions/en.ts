@@ -1,19 +1,20 @@
 import { moment } from '../format.ts';
 
 export const en = {
-  made: (p: { newer: boolean }): string =>
-    p.newer ? 'Made with a newer engine.' : 'Made with an older engine.',
+  made: (p: { isNewerEngine: boolean }): string =>
+    p.isNewerEngine ? 'Made with a newer engine.' : 'Made with an older engine.',
   migrated:
     'Its “shares” used last write wins, which could sell stock twice. Here they merge, as a CRDT.',
   sameSoFar: 'Up to this moment it runs as it did.',
   same: 'Here it runs exactly as it did.',
-  /** `now` and `was` are the first violation's time in microseconds, or null if there is none. */
-  replayed: (p: { now: number | null; was: number | null }) =>
-    `Replayed here: ${p.now === null ? 'no violation' : `first violation at ${moment(p.now)}`}` +
-    (p.now === null && p.was === null
+  /** `violationAt` and `was` are the first violation's time in microseconds, or null if there is none. */
+  replayed: (p: { violationAt: number | null; originalViolationAt: number | null }) =>
+    `Replayed here: ${p.violationAt === null ? 'no violation' : `first violation at ${moment(p.violationAt)}`}` +
+    (p.violationAt === null && p.originalViolationAt === null
       ? ', as before.'
-      : ` (was ${p.was === null ? 'none' : moment(p.was)}).`),
-  since: (p: { differences: readonly string[] }) => `New since then: ${p.differences.join('; ')}.`,
+      : ` (was ${p.originalViolationAt === null ? 'none' : moment(p.originalViolationAt)}).`),
+  since: (p: { engineChanges: readonly string[] }) =>
+    `New since then: ${p.engineChanges.join('; ')}.`,
   differences: {
     'moved-phones': 'moving a client also moves its phone',
     'nearest-copies': 'reads ask the nearest replicas',

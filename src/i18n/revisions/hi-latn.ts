@@ -3,17 +3,17 @@ import type { RevisionMessages } from './en.ts';
 
 export const hiLatn: RevisionMessages = {
   made: (p) =>
-    p.newer ? 'Yeh run naye engine se bana tha.' : 'Yeh run purane engine se bana tha.',
+    p.isNewerEngine ? 'Yeh run naye engine se bana tha.' : 'Yeh run purane engine se bana tha.',
   migrated:
     'Iske “shares” par last write wins laagu tha, jisse stock do baar bik sakta tha. Yahan woh CRDT ki tarah merge hote hain.',
   sameSoFar: 'Is pal tak yeh pehle jaisa hi chala.',
   same: 'Yahan bhi bilkul waisa hi chala.',
   replayed: (p) =>
-    `Yahan phir chalaya: ${p.now === null ? 'koi violation nahi' : `pehla violation ${moment(p.now)} par`}` +
-    (p.now === null && p.was === null
+    `Yahan phir chalaya: ${p.violationAt === null ? 'koi violation nahi' : `pehla violation ${moment(p.violationAt)} par`}` +
+    (p.violationAt === null && p.originalViolationAt === null
       ? ', pehle bhi nahi tha.'
-      : ` (pehle ${p.was === null ? 'koi nahi' : `${moment(p.was)} par`} tha).`),
-  since: (p) => `Tab se naya: ${p.differences.join('; ')}.`,
+      : ` (pehle ${p.originalViolationAt === null ? 'koi nahi' : `${moment(p.originalViolationAt)} par`} tha).`),
+  since: (p) => `Tab se naya: ${p.engineChanges.join('; ')}.`,
   differences: {
     'moved-phones': 'client ko move karne par uska phone bhi wahan jaata hai',
     'nearest-copies': 'read sabse paas ke replicas se hota hai',

@@ -2,17 +2,17 @@ import { moment } from '../format.ts';
 import type { RevisionMessages } from './en.ts';
 
 export const hi: RevisionMessages = {
-  made: (p) => (p.newer ? 'यह रन नए इंजन से बना था।' : 'यह रन पुराने इंजन से बना था।'),
+  made: (p) => (p.isNewerEngine ? 'यह रन नए इंजन से बना था।' : 'यह रन पुराने इंजन से बना था।'),
   migrated:
     'इसके “shares” पर last write wins लागू था, जिससे स्टॉक दो बार बिक सकता था। यहाँ वे CRDT की तरह मर्ज होते हैं।',
   sameSoFar: 'इस पल तक यह पहले जैसा ही चला।',
   same: 'यहाँ भी बिल्कुल वैसा ही चला।',
   replayed: (p) =>
-    `यहाँ फिर चलाया: ${p.now === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.now)} पर`}` +
-    (p.now === null && p.was === null
+    `यहाँ फिर चलाया: ${p.violationAt === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.violationAt)} पर`}` +
+    (p.violationAt === null && p.originalViolationAt === null
       ? ', पहले भी नहीं था।'
-      : ` (पहले ${p.was === null ? 'कोई नहीं' : `${moment(p.was)} पर`} था)।`),
-  since: (p) => `तब से नया: ${p.differences.join('; ')}।`,
+      : ` (पहले ${p.originalViolationAt === null ? 'कोई नहीं' : `${moment(p.originalViolationAt)} पर`} था)।`),
+  since: (p) => `तब से नया: ${p.engineChanges.join('; ')}।`,
   differences: {
     'moved-phones': 'क्लाइंट की जगह बदलने पर उसका फ़ोन भी वहाँ जाता है',
     'nearest-copies': 'read सबसे पास के replica से होता है',

@@ -3,7 +3,7 @@ import { valueNouns } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
-const written = (nouns: ValueNounsEn) => ({
+const shareMessages = (nouns: ValueNounsEn) => ({
   title: 'Share this moment',
   page: {
     title: 'Share this page',
@@ -17,22 +17,24 @@ const written = (nouns: ValueNounsEn) => ({
   name: 'Title, if you like',
   starts: 'It opens',
   start: {
-    here: (p: { at: number }) => `here, at ${moment(p.at)}`,
-    earlier: (p: { early: number }) => `${wholeSeconds(p.early)} earlier`,
+    here: (p: { time: number }) => `here, at ${moment(p.time)}`,
+    earlier: (p: { leadTime: number }) => `${wholeSeconds(p.leadTime)} earlier`,
     beginning: 'at the beginning',
   },
   playing: 'Plays at once',
   may: 'Whoever opens it may',
   lock: { none: 'do anything', play: 'only play and compare' },
   language: 'In my language',
-  branches: (p: { n: number }) =>
-    p.n === 1 ? 'With the other branch' : `With the ${count(p.n)} other branches`,
-  leftOut: (p: { n: number }) =>
-    p.n === 1
+  branches: (p: { branchCount: number }) =>
+    p.branchCount === 1
+      ? 'With the other branch'
+      : `With the ${count(p.branchCount)} other branches`,
+  leftOut: (p: { branchCount: number }) =>
+    p.branchCount === 1
       ? 'The oldest branch does not fit into a link and stays here.'
-      : `The ${count(p.n)} oldest branches do not fit into a link and stay here.`,
+      : `The ${count(p.branchCount)} oldest branches do not fit into a link and stay here.`,
   link: 'Link',
-  length: (p: { length: number }) => `${count(p.length)} characters`,
+  length: (p: { linkLength: number }) => `${count(p.linkLength)} characters`,
   copy: 'Copy the link',
   copied: 'Copied.',
   copyFailed: 'The browser did not let us copy. The text is selected: copy it by hand.',
@@ -55,8 +57,8 @@ const written = (nouns: ValueNounsEn) => ({
     show: 'QR code',
     title: 'QR code of this link',
     means: 'Point a phone’s camera at it.',
-    long: (p: { length: number }) =>
-      `This link has ${count(p.length)} characters. Some phones may fail to read so dense a code; go near, or send the link.`,
+    long: (p: { linkLength: number }) =>
+      `This link has ${count(p.linkLength)} characters. Some phones may fail to read so dense a code; go near, or send the link.`,
     tooLong: 'This link is too long for a QR code. Copy it or send it instead.',
     close: 'Close',
   },
@@ -75,8 +77,8 @@ const written = (nouns: ValueNounsEn) => ({
     png: 'Save as PNG',
     svg: 'Save as SVG',
     numbers: 'The numbers',
-    numbersMean: (p: { at: number }) =>
-      `All metrics, up to ${moment(p.at)}, as CSV for any spreadsheet.`,
+    numbersMean: (p: { time: number }) =>
+      `All metrics, up to ${moment(p.time)}, as CSV for any spreadsheet.`,
     totals: 'Save the totals',
     bySecond: 'Save second by second',
     /** Heading of the column that says which of several compared runs a row belongs to. */
@@ -102,19 +104,24 @@ const written = (nouns: ValueNounsEn) => ({
   lent: {
     label: 'This link',
     /** Summarizes a shared run for a first-time viewer. */
-    sent: (p: { replicaCount: number; services?: number; payments: number; cut: boolean }) => {
+    sent: (p: {
+      replicaCount: number;
+      serviceCount?: number;
+      paymentCount: number;
+      hasPartition: boolean;
+    }) => {
       const replicaCount =
-        (p.services ?? 1) > 1
+        (p.serviceCount ?? 1) > 1
           ? 'Several services'
           : `${count(p.replicaCount)} replicas of one database`;
       const payments =
-        p.payments === 1
+        p.paymentCount === 1
           ? `one ${nouns.changeSingular}`
-          : `${count(p.payments)} ${nouns.changePlural}`;
+          : `${count(p.paymentCount)} ${nouns.changePlural}`;
       const all = [
         replicaCount,
-        ...(p.payments > 0 ? [payments] : []),
-        ...(p.cut ? ['a partition'] : []),
+        ...(p.paymentCount > 0 ? [payments] : []),
+        ...(p.hasPartition ? ['a partition'] : []),
       ];
       return `${list(all, 'and')}: watch who is told what.`;
     },
@@ -130,6 +137,6 @@ const written = (nouns: ValueNounsEn) => ({
   },
 });
 
-export type ShareMessages = ReturnType<typeof written>;
-export const about = (name: ValueKind): ShareMessages => written(valueNouns[name]);
-export const en = about('rupees');
+export type ShareMessages = ReturnType<typeof shareMessages>;
+export const forValueKind = (name: ValueKind): ShareMessages => shareMessages(valueNouns[name]);
+export const en = forValueKind('rupees');

@@ -4,7 +4,7 @@ import { valueNouns } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): ShareMessages => ({
+const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   title: 'Yeh moment share kijiye',
   page: {
     title: 'Yeh page share kijiye',
@@ -18,21 +18,24 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
   name: 'Title (zaroori nahi)',
   starts: 'Khulne par',
   start: {
-    here: (p) => `yahin se, ${moment(p.at)} par`,
-    earlier: (p) => `${wholeSeconds(p.early)} pehle se`,
+    here: (p) => `yahin se, ${moment(p.time)} par`,
+    earlier: (p) => `${wholeSeconds(p.leadTime)} pehle se`,
     beginning: 'shuru se',
   },
   playing: 'Khulte hi chal pade',
   may: 'Jo bhi khole, woh',
   lock: { none: 'sab kuch kar sake', play: 'sirf chalaye aur compare kare' },
   language: 'Meri bhasha mein',
-  branches: (p) => (p.n === 1 ? 'Doosri branch ke saath' : `Baaki ${count(p.n)} branches ke saath`),
+  branches: (p) =>
+    p.branchCount === 1
+      ? 'Doosri branch ke saath'
+      : `Baaki ${count(p.branchCount)} branches ke saath`,
   leftOut: (p) =>
-    p.n === 1
+    p.branchCount === 1
       ? 'Sabse purani branch link mein nahi aati, woh yahin rahegi.'
-      : `Sabse purani ${count(p.n)} branches link mein nahi aati, woh yahin rahengi.`,
+      : `Sabse purani ${count(p.branchCount)} branches link mein nahi aati, woh yahin rahengi.`,
   link: 'Link',
-  length: (p) => `${count(p.length)} characters`,
+  length: (p) => `${count(p.linkLength)} characters`,
   copy: 'Link copy kijiye',
   copied: 'Copy ho gaya.',
   copyFailed: 'Browser ne copy nahi karne diya. Text select ho gaya hai, khud copy kijiye.',
@@ -54,7 +57,7 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
     title: 'Is link ka QR code',
     means: 'Phone ka camera iski taraf kijiye.',
     long: (p) =>
-      `Is link mein ${count(p.length)} characters hain. Itna ghana code kuch phones shayad na padh payein; paas jaiye, ya link bhej dijiye.`,
+      `Is link mein ${count(p.linkLength)} characters hain. Itna ghana code kuch phones shayad na padh payein; paas jaiye, ya link bhej dijiye.`,
     tooLong: 'Yeh link QR code ke liye bahut lamba hai. Isko copy kijiye ya bhej dijiye.',
     close: 'Band kijiye',
   },
@@ -75,7 +78,7 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
     svg: 'SVG save kijiye',
     numbers: 'Saare numbers',
     numbersMean: (p) =>
-      `${moment(p.at)} tak ke saare metrics, kisi bhi spreadsheet ke liye, CSV mein.`,
+      `${moment(p.time)} tak ke saare metrics, kisi bhi spreadsheet ke liye, CSV mein.`,
     totals: 'Kul numbers save kijiye',
     bySecond: 'Har second ke save kijiye',
     system: 'System',
@@ -100,11 +103,13 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
     label: 'Yeh link',
     sent: (p) => {
       const payments =
-        p.payments > 0 ? [plural(p.payments, nouns.changeSingular, nouns.changePlural)] : [];
+        p.paymentCount > 0
+          ? [plural(p.paymentCount, nouns.changeSingular, nouns.changePlural)]
+          : [];
       const all = [
-        (p.services ?? 1) > 1 ? 'Kai services' : `${count(p.replicaCount)} replicas`,
+        (p.serviceCount ?? 1) > 1 ? 'Kai services' : `${count(p.replicaCount)} replicas`,
         ...payments,
-        ...(p.cut ? ['ek partition'] : []),
+        ...(p.hasPartition ? ['ek partition'] : []),
       ];
       return `${list(all, 'aur')}: dekhiye kisko kya jawab mila.`;
     },
@@ -119,5 +124,5 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
   },
 });
 
-export const about = (name: ValueKind): ShareMessages => written(valueNouns[name]);
-export const hiLatn = about('rupees');
+export const forValueKind = (name: ValueKind): ShareMessages => shareMessages(valueNouns[name]);
+export const hiLatn = forValueKind('rupees');

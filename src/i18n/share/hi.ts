@@ -4,7 +4,7 @@ import { valueNouns } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): ShareMessages => ({
+const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   title: 'यह पल शेयर कीजिए',
   page: {
     title: 'यह पेज शेयर कीजिए',
@@ -18,21 +18,22 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
   name: 'टाइटल (ज़रूरी नहीं)',
   starts: 'खुलने पर',
   start: {
-    here: (p) => `यहीं से, ${moment(p.at)} पर`,
-    earlier: (p) => `${wholeSeconds(p.early)} पहले से`,
+    here: (p) => `यहीं से, ${moment(p.time)} पर`,
+    earlier: (p) => `${wholeSeconds(p.leadTime)} पहले से`,
     beginning: 'शुरू से',
   },
   playing: 'खुलते ही चल पड़े',
   may: 'जो भी खोले, वह',
   lock: { none: 'सब कुछ कर सके', play: 'सिर्फ़ चलाए और तुलना करे' },
   language: 'मेरी भाषा में',
-  branches: (p) => (p.n === 1 ? 'दूसरी branch के साथ' : `बाक़ी ${count(p.n)} branch के साथ`),
+  branches: (p) =>
+    p.branchCount === 1 ? 'दूसरी branch के साथ' : `बाक़ी ${count(p.branchCount)} branch के साथ`,
   leftOut: (p) =>
-    p.n === 1
+    p.branchCount === 1
       ? 'सबसे पुरानी branch लिंक में नहीं आती, वह यहीं रहेगी।'
-      : `सबसे पुरानी ${count(p.n)} branch लिंक में नहीं आतीं, वे यहीं रहेंगी।`,
+      : `सबसे पुरानी ${count(p.branchCount)} branch लिंक में नहीं आतीं, वे यहीं रहेंगी।`,
   link: 'लिंक',
-  length: (p) => `${count(p.length)} अक्षर`,
+  length: (p) => `${count(p.linkLength)} अक्षर`,
   copy: 'लिंक कॉपी कीजिए',
   copied: 'कॉपी हो गया।',
   copyFailed: 'ब्राउज़र ने कॉपी नहीं करने दिया। टेक्स्ट चुना हुआ है, ख़ुद कॉपी कीजिए।',
@@ -54,7 +55,7 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
     title: 'इस लिंक का QR कोड',
     means: 'फ़ोन का कैमरा इसकी तरफ़ कीजिए।',
     long: (p) =>
-      `इस लिंक में ${count(p.length)} अक्षर हैं। इतना घना कोड कुछ फ़ोन शायद न पढ़ पाएँ; पास जाइए, या लिंक भेज दीजिए।`,
+      `इस लिंक में ${count(p.linkLength)} अक्षर हैं। इतना घना कोड कुछ फ़ोन शायद न पढ़ पाएँ; पास जाइए, या लिंक भेज दीजिए।`,
     tooLong: 'यह लिंक QR कोड के लिए बहुत लंबा है। इसे कॉपी कीजिए या भेज दीजिए।',
     close: 'बंद कीजिए',
   },
@@ -73,7 +74,7 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
     png: 'PNG सेव कीजिए',
     svg: 'SVG सेव कीजिए',
     numbers: 'सारे नंबर',
-    numbersMean: (p) => `${moment(p.at)} तक के सारे आँकड़े, किसी भी स्प्रेडशीट के लिए, CSV में।`,
+    numbersMean: (p) => `${moment(p.time)} तक के सारे आँकड़े, किसी भी स्प्रेडशीट के लिए, CSV में।`,
     totals: 'कुल नंबर सेव कीजिए',
     bySecond: 'हर सेकंड के सेव कीजिए',
     system: 'सिस्टम',
@@ -97,11 +98,11 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
   lent: {
     label: 'यह लिंक',
     sent: (p) => {
-      const payments = p.payments > 0 ? [`${count(p.payments)} ${nouns.changePlural}`] : [];
+      const payments = p.paymentCount > 0 ? [`${count(p.paymentCount)} ${nouns.changePlural}`] : [];
       const all = [
-        (p.services ?? 1) > 1 ? 'कई सर्विस' : `${count(p.replicaCount)} replica`,
+        (p.serviceCount ?? 1) > 1 ? 'कई सर्विस' : `${count(p.replicaCount)} replica`,
         ...payments,
-        ...(p.cut ? ['एक partition'] : []),
+        ...(p.hasPartition ? ['एक partition'] : []),
       ];
       return `${list(all, 'और')}: देखिए, किसको क्या जवाब मिला।`;
     },
@@ -116,5 +117,5 @@ const written = (nouns: ValueNounsHi): ShareMessages => ({
   },
 });
 
-export const about = (name: ValueKind): ShareMessages => written(valueNouns[name]);
-export const hi = about('rupees');
+export const forValueKind = (name: ValueKind): ShareMessages => shareMessages(valueNouns[name]);
+export const hi = forValueKind('rupees');

@@ -5,11 +5,12 @@ import type { ValueNounsEn } from '../datatypes/en.ts';
 
 export type OutcomeWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open' | 'absent';
 
-const written = (nouns: ValueNounsEn) => ({
+const timelineMessages = (nouns: ValueNounsEn) => ({
   title: 'Timeline',
   slider: 'Moment on screen',
-  value: (p: { at: number; total: number }) => `${exactMoment(p.at)} of ${moment(p.total)}`,
-  returnTo: (p: { at: number }) => `Return to ${exactMoment(p.at)}`,
+  value: (p: { time: number; runDuration: number }) =>
+    `${exactMoment(p.time)} of ${moment(p.runDuration)}`,
+  returnTo: (p: { time: number }) => `Return to ${exactMoment(p.time)}`,
   toNow: 'Return to now',
   /** Says that the timeline belongs to the first of several side-by-side runs. */
   ofFirst: (p: { mode: string }) => `First system: ${p.mode}`,
@@ -52,66 +53,68 @@ const written = (nouns: ValueNounsEn) => ({
   branches: 'Branches',
   onlyOne:
     'A branch is one way this run could go. There is one so far: go back, do something else, and see both here.',
-  /** Announces a new branch of the run. `missing` lists the later interventions that the branch leaves out. */
-  forked: (p: { at: number; missing: readonly string[] }) =>
-    `A new branch begins at ${exactMoment(p.at)}${p.missing.length > 0 ? `, without ${list(p.missing, 'and')}` : ''}. The one before is kept.`,
+  /** Announces a new branch of the run. `omittedActions` lists the later interventions that the branch leaves out. */
+  forked: (p: { forkTime: number; omittedActions: readonly string[] }) =>
+    `A new branch begins at ${exactMoment(p.forkTime)}${p.omittedActions.length > 0 ? `, without ${list(p.omittedActions, 'and')}` : ''}. The one before is kept.`,
   onScreen: 'On screen',
-  leftAt: (p: { at: number }) => `branches off at ${exactMoment(p.at)}`,
+  leftAt: (p: { forkTime: number }) => `branches off at ${exactMoment(p.forkTime)}`,
   otherFromStart: 'from the start',
   show: 'Open',
-  showNamed: (p: { name: string }) => `Open: ${p.name}`,
+  showNamed: (p: { branchName: string }) => `Open: ${p.branchName}`,
   compare: 'Compare',
-  compareNamed: (p: { name: string }) => `Compare with: ${p.name}`,
+  compareNamed: (p: { branchName: string }) => `Compare with: ${p.branchName}`,
   rename: 'Name',
-  renameNamed: (p: { name: string }) => `Give a name to: ${p.name}`,
+  renameNamed: (p: { branchName: string }) => `Give a name to: ${p.branchName}`,
   nameOf: 'Name of this branch',
   keep: 'Save',
-  older: (p: { n: number }) => `${plural(p.n, 'older branch', 'older branches')} not drawn`,
+  older: (p: { branchCount: number }) =>
+    `${plural(p.branchCount, 'older branch', 'older branches')} not drawn`,
   /** Names a branch by how it differs from the current run. */
   called: {
     mode: (p: { mode: string }) => `${p.mode} mode`,
     numbers: 'Other settings',
-    customers: (p: { n: number }) => (p.n === 0 ? 'No traffic' : plural(p.n, 'client', 'clients')),
+    customers: (p: { clientCount: number }) =>
+      p.clientCount === 0 ? 'No traffic' : plural(p.clientCount, 'client', 'clients'),
     seed: (p: { seed: number }) => `Seed ${p.seed}`,
     system: 'Another system',
     with: (p: { interventions: readonly string[] }) => `With ${list(p.interventions, 'and')}`,
     without: (p: { interventions: readonly string[] }) => `Without ${list(p.interventions, 'and')}`,
-    moved: (p: { intervention: string; offset: number }) =>
-      `With ${p.intervention} ${duration(Math.abs(p.offset))} ${p.offset < 0 ? 'earlier' : 'later'}`,
-    more: (p: { n: number }) => `${count(p.n)} more`,
+    moved: (p: { intervention: string; timeShift: number }) =>
+      `With ${p.intervention} ${duration(Math.abs(p.timeShift))} ${p.timeShift < 0 ? 'earlier' : 'later'}`,
+    more: (p: { moreCount: number }) => `${count(p.moreCount)} more`,
     same: 'The same interventions',
   },
 
   comparison: {
     both: 'Both side by side',
-    title: (p: { number: number }) => `How branch ${p.number} differs`,
-    at: (p: { at: number }) => `Both at ${exactMoment(p.at)}.`,
+    title: (p: { branchNumber: number }) => `How branch ${p.branchNumber} differs`,
+    at: (p: { time: number }) => `Both at ${exactMoment(p.time)}.`,
     working: 'Replaying the other branch to this moment …',
     same: 'Every answer is the same so far.',
     /** Headings for operations whose outcome differs in the other branch, by category. */
     sorts: {
-      survives: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? `this ${nouns.changeSingular} is not lost` : `these ${count(p.n)} ${nouns.changePlural} are not lost`}:`,
-      succeeds: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? `this ${nouns.changeSingular} goes through` : `these ${count(p.n)} ${nouns.changePlural} go through`}:`,
-      fails: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? `this ${nouns.changeSingular} does not go through` : `these ${count(p.n)} ${nouns.changePlural} do not go through`}:`,
-      vanishes: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? `this ${nouns.changeSingular} is confirmed, then lost` : `these ${count(p.n)} ${nouns.changePlural} are confirmed, then lost`}:`,
-      other: (p: { number: number; n: number }) =>
-        `In branch ${p.number}, ${p.n === 1 ? 'this answer differs' : `these ${count(p.n)} answers differ`}:`,
+      survives: (p: { branchNumber: number; operationCount: number }) =>
+        `In branch ${p.branchNumber}, ${p.operationCount === 1 ? `this ${nouns.changeSingular} is not lost` : `these ${count(p.operationCount)} ${nouns.changePlural} are not lost`}:`,
+      succeeds: (p: { branchNumber: number; operationCount: number }) =>
+        `In branch ${p.branchNumber}, ${p.operationCount === 1 ? `this ${nouns.changeSingular} goes through` : `these ${count(p.operationCount)} ${nouns.changePlural} go through`}:`,
+      fails: (p: { branchNumber: number; operationCount: number }) =>
+        `In branch ${p.branchNumber}, ${p.operationCount === 1 ? `this ${nouns.changeSingular} does not go through` : `these ${count(p.operationCount)} ${nouns.changePlural} do not go through`}:`,
+      vanishes: (p: { branchNumber: number; operationCount: number }) =>
+        `In branch ${p.branchNumber}, ${p.operationCount === 1 ? `this ${nouns.changeSingular} is confirmed, then lost` : `these ${count(p.operationCount)} ${nouns.changePlural} are confirmed, then lost`}:`,
+      other: (p: { branchNumber: number; operationCount: number }) =>
+        `In branch ${p.branchNumber}, ${p.operationCount === 1 ? 'this answer differs' : `these ${count(p.operationCount)} answers differ`}:`,
     },
     /** Warnings that previously partitioned replicas have not converged yet. */
     apart: {
       here: () =>
         `Here the replicas have not converged yet: ${nouns.changePlural} may still be lost.`,
-      there: (p: { number: number }) =>
-        `In branch ${p.number} the replicas have not converged yet: ${nouns.changePlural} may still be lost.`,
+      there: (p: { branchNumber: number }) =>
+        `In branch ${p.branchNumber} the replicas have not converged yet: ${nouns.changePlural} may still be lost.`,
       both: () =>
         `In both branches the replicas have not converged yet: ${nouns.changePlural} may still be lost.`,
     },
-    pay: (p: { who: string; amount: number }) => nouns.changeByAuthor(p),
-    check: (p: { who: string }) => `${p.who}’s ${nouns.nouns.check}`,
+    pay: (p: { clientName: string; amount: number }) => nouns.changeByAuthor(p),
+    check: (p: { clientName: string }) => `${p.clientName}’s ${nouns.nouns.check}`,
     here: 'here',
     there: 'there',
     outcome: {
@@ -123,14 +126,14 @@ const written = (nouns: ValueNounsEn) => ({
       open: 'no answer yet',
       absent: 'never asked',
     } satisfies Record<OutcomeWord, string>,
-    contradictions: (p: { here: number; there: number }) =>
-      `Anomalies in the whole run: ${count(p.here)} here, ${count(p.there)} there.`,
-    more: (p: { n: number }) => `and ${count(p.n)} more`,
+    contradictions: (p: { countInThisBranch: number; countInOtherBranch: number }) =>
+      `Anomalies in the whole run: ${count(p.countInThisBranch)} here, ${count(p.countInOtherBranch)} there.`,
+    more: (p: { moreCount: number }) => `and ${count(p.moreCount)} more`,
     end: 'End comparison',
     endShort: 'End',
-    endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
+    endNamed: (p: { branchName: string }) => `End comparison with: ${p.branchName}`,
     /** Labels a replica with the value that it has in the other timeline branch, if the two values differ. */
-    copy: (p: { value: number }) => `there ${nouns.formatAmount(p.value)}`,
+    copy: (p: { otherBranchValue: number }) => `there ${nouns.formatAmount(p.otherBranchValue)}`,
     copyNone: 'there nothing',
   },
 
@@ -138,18 +141,18 @@ const written = (nouns: ValueNounsEn) => ({
   interventionsHint:
     'Everything you did to this run. Move one, and the rest is replayed in a new branch. “Here” is the moment on screen.',
   here: 'Here',
-  toHere: (p: { intervention: string; at: number }) =>
-    `${p.intervention}: here, at ${exactMoment(p.at)}`,
+  toHere: (p: { intervention: string; time: number }) =>
+    `${p.intervention}: here, at ${exactMoment(p.time)}`,
   notHere: 'In another branch, not in this one',
   again: 'Do it here too',
-  againNamed: (p: { intervention: string; at: number }) =>
-    `${p.intervention}: do it here too, at ${exactMoment(p.at)}`,
-  earlier: (p: { intervention: string; offset: number }) =>
-    `${p.intervention}: ${duration(p.offset)} earlier`,
-  later: (p: { intervention: string; offset: number }) =>
-    `${p.intervention}: ${duration(p.offset)} later`,
+  againNamed: (p: { intervention: string; time: number }) =>
+    `${p.intervention}: do it here too, at ${exactMoment(p.time)}`,
+  earlier: (p: { intervention: string; timeShift: number }) =>
+    `${p.intervention}: ${duration(p.timeShift)} earlier`,
+  later: (p: { intervention: string; timeShift: number }) =>
+    `${p.intervention}: ${duration(p.timeShift)} later`,
 });
 
-export type TimeMessages = ReturnType<typeof written>;
-export const about = (name: ValueKind): TimeMessages => written(valueNouns[name]);
-export const en = about('rupees');
+export type TimeMessages = ReturnType<typeof timelineMessages>;
+export const forValueKind = (name: ValueKind): TimeMessages => timelineMessages(valueNouns[name]);
+export const en = forValueKind('rupees');

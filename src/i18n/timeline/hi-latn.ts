@@ -4,11 +4,11 @@ import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): TimeMessages => ({
+const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   title: 'Timeline',
   slider: 'Screen par kaun sa pal',
-  value: (p) => `${moment(p.total)} mein se ${exactMoment(p.at)}`,
-  returnTo: (p) => `${exactMoment(p.at)} par lautiye`,
+  value: (p) => `${moment(p.runDuration)} mein se ${exactMoment(p.time)}`,
+  returnTo: (p) => `${exactMoment(p.time)} par lautiye`,
   toNow: 'Live par lautiye',
   ofFirst: (p) => `Pehla system: ${p.mode}`,
   fold: 'Khaali time sametiye',
@@ -51,62 +51,62 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
   onlyOne:
     'Branch yaani is run ka ek raasta. Abhi ek hi hai: peeche jaiye, kuch aur kijiye, phir dono yahan dikhengi.',
   forked: (p) =>
-    `${exactMoment(p.at)} se nayi branch shuru hui. ${p.missing.length > 0 ? `Ismein nahi hai: ${list(p.missing, 'aur')}. ` : ''}Pichhli bachi hui hai.`,
+    `${exactMoment(p.forkTime)} se nayi branch shuru hui. ${p.omittedActions.length > 0 ? `Ismein nahi hai: ${list(p.omittedActions, 'aur')}. ` : ''}Pichhli bachi hui hai.`,
   onScreen: 'Screen par',
-  leftAt: (p) => `${exactMoment(p.at)} par alag`,
+  leftAt: (p) => `${exactMoment(p.forkTime)} par alag`,
   otherFromStart: 'shuru se alag',
   show: 'Kholiye',
-  showNamed: (p) => `Kholiye: ${p.name}`,
+  showNamed: (p) => `Kholiye: ${p.branchName}`,
   compare: 'Compare',
-  compareNamed: (p) => `Isse compare kijiye: ${p.name}`,
+  compareNamed: (p) => `Isse compare kijiye: ${p.branchName}`,
   rename: 'Naam',
-  renameNamed: (p) => `Isko naam dijiye: ${p.name}`,
+  renameNamed: (p) => `Isko naam dijiye: ${p.branchName}`,
   nameOf: 'Is branch ka naam',
   keep: 'Save kijiye',
-  older: (p) => `Purani branches, jo yahan nahi dikhti: ${count(p.n)}`,
+  older: (p) => `Purani branches, jo yahan nahi dikhti: ${count(p.branchCount)}`,
   called: {
     mode: (p) => `${p.mode} mode`,
     numbers: 'Doosri settings',
-    customers: (p) => (p.n === 0 ? 'Bina traffic' : plural(p.n, 'client')),
+    customers: (p) => (p.clientCount === 0 ? 'Bina traffic' : plural(p.clientCount, 'client')),
     seed: (p) => `Seed ${p.seed}`,
     system: 'Doosra system',
     with: (p) => `Yeh hua: ${list(p.interventions, 'aur')}`,
     without: (p) => `Yeh nahi hua: ${list(p.interventions, 'aur')}`,
     moved: (p) =>
-      `${duration(Math.abs(p.offset))} ${p.offset < 0 ? 'pehle' : 'baad mein'}: ${p.intervention}`,
-    more: (p) => `${count(p.n)} aur`,
+      `${duration(Math.abs(p.timeShift))} ${p.timeShift < 0 ? 'pehle' : 'baad mein'}: ${p.intervention}`,
+    more: (p) => `${count(p.moreCount)} aur`,
     same: 'Wahi interventions',
   },
 
   comparison: {
     both: 'Dono saath-saath',
-    title: (p) => `Branch ${p.number} mein kya alag hai`,
-    at: (p) => `Dono ${exactMoment(p.at)} par.`,
+    title: (p) => `Branch ${p.branchNumber} mein kya alag hai`,
+    at: (p) => `Dono ${exactMoment(p.time)} par.`,
     working: 'Doosri branch is pal tak chal rahi hai …',
     same: 'Ab tak har jawab wahi hai.',
     sorts: {
       survives: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${nouns.changeSingular} bach gaya` : `yeh ${count(p.n)} ${nouns.changePlural} bach gaye`}:`,
+        `Branch ${p.branchNumber} mein ${p.operationCount === 1 ? `yeh ${nouns.changeSingular} bach gaya` : `yeh ${count(p.operationCount)} ${nouns.changePlural} bach gaye`}:`,
       succeeds: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${nouns.changeSingular} ho gaya` : `yeh ${count(p.n)} ${nouns.changePlural} ho gaye`}:`,
+        `Branch ${p.branchNumber} mein ${p.operationCount === 1 ? `yeh ${nouns.changeSingular} ho gaya` : `yeh ${count(p.operationCount)} ${nouns.changePlural} ho gaye`}:`,
       fails: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${nouns.changeSingular} nahi hua` : `yeh ${count(p.n)} ${nouns.changePlural} nahi hue`}:`,
+        `Branch ${p.branchNumber} mein ${p.operationCount === 1 ? `yeh ${nouns.changeSingular} nahi hua` : `yeh ${count(p.operationCount)} ${nouns.changePlural} nahi hue`}:`,
       vanishes: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? `yeh ${nouns.changeSingular} confirm hokar kho gaya` : `yeh ${count(p.n)} ${nouns.changePlural} confirm hokar kho gaye`}:`,
+        `Branch ${p.branchNumber} mein ${p.operationCount === 1 ? `yeh ${nouns.changeSingular} confirm hokar kho gaya` : `yeh ${count(p.operationCount)} ${nouns.changePlural} confirm hokar kho gaye`}:`,
       other: (p) =>
-        `Branch ${p.number} mein ${p.n === 1 ? 'yeh jawab alag hai' : `yeh ${count(p.n)} jawab alag hain`}:`,
+        `Branch ${p.branchNumber} mein ${p.operationCount === 1 ? 'yeh jawab alag hai' : `yeh ${count(p.operationCount)} jawab alag hain`}:`,
     },
     apart: {
       here: () =>
         `Yahan replicas abhi converge nahi hue: ${nouns.changePlural} ab bhi kho sakte hain.`,
       there: (p) =>
-        `Branch ${p.number} mein replicas abhi converge nahi hue: ${nouns.changePlural} ab bhi kho sakte hain.`,
+        `Branch ${p.branchNumber} mein replicas abhi converge nahi hue: ${nouns.changePlural} ab bhi kho sakte hain.`,
       both: () =>
         `Dono branches mein replicas abhi converge nahi hue: ${nouns.changePlural} ab bhi kho sakte hain.`,
     },
     pay: (p) =>
-      `${p.who} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
-    check: (p) => `${p.who} ka ${nouns.nouns.check}`,
+      `${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
+    check: (p) => `${p.clientName} ka ${nouns.nouns.check}`,
     here: 'yahan',
     there: 'wahan',
     outcome: {
@@ -119,12 +119,12 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
       absent: 'poocha hi nahi',
     },
     contradictions: (p) =>
-      `Poore run ki anomalies: yahan ${count(p.here)}, wahan ${count(p.there)}.`,
-    more: (p) => `aur ${count(p.n)}`,
+      `Poore run ki anomalies: yahan ${count(p.countInThisBranch)}, wahan ${count(p.countInOtherBranch)}.`,
+    more: (p) => `aur ${count(p.moreCount)}`,
     end: 'Compare band kijiye',
     endShort: 'Band kijiye',
-    endNamed: (p) => `Isse compare band kijiye: ${p.name}`,
-    copy: (p) => `wahan ${nouns.formatAmount(p.value)}`,
+    endNamed: (p) => `Isse compare band kijiye: ${p.branchName}`,
+    copy: (p) => `wahan ${nouns.formatAmount(p.otherBranchValue)}`,
     copyNone: 'wahan kuch nahi',
   },
 
@@ -132,13 +132,13 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
   interventionsHint:
     'Is run mein aapne jo-jo kiya. Ek ko khiskane par baaki sab nayi branch mein phir chalta hai. “Yahan” matlab jo pal screen par hai.',
   here: 'Yahan',
-  toHere: (p) => `${p.intervention}: yahan, ${exactMoment(p.at)} par`,
+  toHere: (p) => `${p.intervention}: yahan, ${exactMoment(p.time)} par`,
   notHere: 'Doosri branch mein hai, ismein nahi',
   again: 'Yahan bhi',
-  againNamed: (p) => `${p.intervention}: yahan bhi, ${exactMoment(p.at)} par`,
-  earlier: (p) => `${p.intervention}: ${duration(p.offset)} pehle`,
-  later: (p) => `${p.intervention}: ${duration(p.offset)} baad mein`,
+  againNamed: (p) => `${p.intervention}: yahan bhi, ${exactMoment(p.time)} par`,
+  earlier: (p) => `${p.intervention}: ${duration(p.timeShift)} pehle`,
+  later: (p) => `${p.intervention}: ${duration(p.timeShift)} baad mein`,
 });
 
-export const about = (name: ValueKind): TimeMessages => written(valueNouns[name]);
-export const hiLatn = about('rupees');
+export const forValueKind = (name: ValueKind): TimeMessages => timelineMessages(valueNouns[name]);
+export const hiLatn = forValueKind('rupees');

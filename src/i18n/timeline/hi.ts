@@ -4,11 +4,11 @@ import { valueNouns } from '../datatypes/hi.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): TimeMessages => ({
+const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
   title: 'टाइमलाइन',
   slider: 'स्क्रीन पर कौन-सा पल',
-  value: (p) => `${moment(p.total)} में से ${exactMoment(p.at)}`,
-  returnTo: (p) => `${exactMoment(p.at)} पर लौटिए`,
+  value: (p) => `${moment(p.runDuration)} में से ${exactMoment(p.time)}`,
+  returnTo: (p) => `${exactMoment(p.time)} पर लौटिए`,
   toNow: 'लाइव पर लौटिए',
   ofFirst: (p) => `पहला सिस्टम: ${p.mode}`,
   fold: 'ख़ाली समय समेटिए',
@@ -50,60 +50,60 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
   branches: 'Branches',
   onlyOne: 'Branch यानी इस रन का एक रास्ता। अभी एक ही है: पीछे जाइए, कुछ और कीजिए, फिर दोनों यहाँ दिखेंगी।',
   forked: (p) =>
-    `${exactMoment(p.at)} से नई branch शुरू हुई। ${p.missing.length > 0 ? `इसमें नहीं है: ${list(p.missing, 'और')}। ` : ''}पिछली बची हुई है।`,
+    `${exactMoment(p.forkTime)} से नई branch शुरू हुई। ${p.omittedActions.length > 0 ? `इसमें नहीं है: ${list(p.omittedActions, 'और')}। ` : ''}पिछली बची हुई है।`,
   onScreen: 'स्क्रीन पर',
-  leftAt: (p) => `${exactMoment(p.at)} पर अलग`,
+  leftAt: (p) => `${exactMoment(p.forkTime)} पर अलग`,
   otherFromStart: 'शुरू से अलग',
   show: 'खोलिए',
-  showNamed: (p) => `खोलिए: ${p.name}`,
+  showNamed: (p) => `खोलिए: ${p.branchName}`,
   compare: 'तुलना',
-  compareNamed: (p) => `इससे तुलना कीजिए: ${p.name}`,
+  compareNamed: (p) => `इससे तुलना कीजिए: ${p.branchName}`,
   rename: 'नाम',
-  renameNamed: (p) => `इसे नाम दीजिए: ${p.name}`,
+  renameNamed: (p) => `इसे नाम दीजिए: ${p.branchName}`,
   nameOf: 'इस branch का नाम',
   keep: 'सेव कीजिए',
-  older: (p) => `पुरानी branch, जो यहाँ नहीं दिखतीं: ${count(p.n)}`,
+  older: (p) => `पुरानी branch, जो यहाँ नहीं दिखतीं: ${count(p.branchCount)}`,
   called: {
     mode: (p) => `${p.mode} mode`,
     numbers: 'दूसरी सेटिंग',
-    customers: (p) => (p.n === 0 ? 'बिना ट्रैफ़िक' : `${count(p.n)} क्लाइंट`),
+    customers: (p) => (p.clientCount === 0 ? 'बिना ट्रैफ़िक' : `${count(p.clientCount)} क्लाइंट`),
     seed: (p) => `Seed ${p.seed} वाली`,
     system: 'दूसरा सिस्टम',
     with: (p) => `यह हुआ: ${list(p.interventions, 'और')}`,
     without: (p) => `यह नहीं हुआ: ${list(p.interventions, 'और')}`,
     moved: (p) =>
-      `${duration(Math.abs(p.offset))} ${p.offset < 0 ? 'पहले' : 'बाद में'}: ${p.intervention}`,
-    more: (p) => `${count(p.n)} और`,
+      `${duration(Math.abs(p.timeShift))} ${p.timeShift < 0 ? 'पहले' : 'बाद में'}: ${p.intervention}`,
+    more: (p) => `${count(p.moreCount)} और`,
     same: 'वही interventions',
   },
 
   comparison: {
     both: 'दोनों साथ-साथ',
-    title: (p) => `Branch ${p.number} में क्या अलग है`,
-    at: (p) => `दोनों ${exactMoment(p.at)} पर।`,
+    title: (p) => `Branch ${p.branchNumber} में क्या अलग है`,
+    at: (p) => `दोनों ${exactMoment(p.time)} पर।`,
     working: 'दूसरी branch इस पल तक चल रही है …',
     same: 'अब तक हर जवाब वही है।',
     sorts: {
       survives: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? `यह ${nouns.changeSingular} बच गया` : `ये ${count(p.n)} ${nouns.changeSingular} बच गए`}:`,
+        `Branch ${p.branchNumber} में ${p.operationCount === 1 ? `यह ${nouns.changeSingular} बच गया` : `ये ${count(p.operationCount)} ${nouns.changeSingular} बच गए`}:`,
       succeeds: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? `यह ${nouns.changeSingular} हो गया` : `ये ${count(p.n)} ${nouns.changeSingular} हो गए`}:`,
+        `Branch ${p.branchNumber} में ${p.operationCount === 1 ? `यह ${nouns.changeSingular} हो गया` : `ये ${count(p.operationCount)} ${nouns.changeSingular} हो गए`}:`,
       fails: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? `यह ${nouns.changeSingular} नहीं हुआ` : `ये ${count(p.n)} ${nouns.changeSingular} नहीं हुए`}:`,
+        `Branch ${p.branchNumber} में ${p.operationCount === 1 ? `यह ${nouns.changeSingular} नहीं हुआ` : `ये ${count(p.operationCount)} ${nouns.changeSingular} नहीं हुए`}:`,
       vanishes: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? `यह ${nouns.changeSingular} कन्फ़र्म होकर खो गया` : `ये ${count(p.n)} ${nouns.changeSingular} कन्फ़र्म होकर खो गए`}:`,
+        `Branch ${p.branchNumber} में ${p.operationCount === 1 ? `यह ${nouns.changeSingular} कन्फ़र्म होकर खो गया` : `ये ${count(p.operationCount)} ${nouns.changeSingular} कन्फ़र्म होकर खो गए`}:`,
       other: (p) =>
-        `Branch ${p.number} में ${p.n === 1 ? 'यह जवाब अलग है' : `ये ${count(p.n)} जवाब अलग हैं`}:`,
+        `Branch ${p.branchNumber} में ${p.operationCount === 1 ? 'यह जवाब अलग है' : `ये ${count(p.operationCount)} जवाब अलग हैं`}:`,
     },
     apart: {
       here: () => `यहाँ replica अभी converge नहीं हुए: ${nouns.changeSingular} अब भी खो सकते हैं।`,
       there: (p) =>
-        `Branch ${p.number} में replica अभी converge नहीं हुए: ${nouns.changeSingular} अब भी खो सकते हैं।`,
+        `Branch ${p.branchNumber} में replica अभी converge नहीं हुए: ${nouns.changeSingular} अब भी खो सकते हैं।`,
       both: () =>
         `दोनों branch में replica अभी converge नहीं हुए: ${nouns.changeSingular} अब भी खो सकते हैं।`,
     },
-    pay: (p) => `${p.who} का ${nouns.changeName('pay', p.amount)}`,
-    check: (p) => `${p.who} का read`,
+    pay: (p) => `${p.clientName} का ${nouns.changeName('pay', p.amount)}`,
+    check: (p) => `${p.clientName} का read`,
     here: 'यहाँ',
     there: 'वहाँ',
     outcome: {
@@ -115,12 +115,13 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
       open: 'जवाब अभी नहीं',
       absent: 'पूछा ही नहीं',
     },
-    contradictions: (p) => `पूरे रन की anomalies: यहाँ ${count(p.here)}, वहाँ ${count(p.there)}।`,
-    more: (p) => `और ${count(p.n)}`,
+    contradictions: (p) =>
+      `पूरे रन की anomalies: यहाँ ${count(p.countInThisBranch)}, वहाँ ${count(p.countInOtherBranch)}।`,
+    more: (p) => `और ${count(p.moreCount)}`,
     end: 'तुलना बंद कीजिए',
     endShort: 'बंद कीजिए',
-    endNamed: (p) => `इससे तुलना बंद कीजिए: ${p.name}`,
-    copy: (p) => `वहाँ ${nouns.formatAmount(p.value)}`,
+    endNamed: (p) => `इससे तुलना बंद कीजिए: ${p.branchName}`,
+    copy: (p) => `वहाँ ${nouns.formatAmount(p.otherBranchValue)}`,
     copyNone: 'वहाँ कुछ नहीं',
   },
 
@@ -128,13 +129,13 @@ const written = (nouns: ValueNounsHi): TimeMessages => ({
   interventionsHint:
     'इस रन में आपने जो-जो किया। एक को खिसकाने पर बाक़ी सब नई branch में फिर चलता है। “यहाँ” मतलब जो पल स्क्रीन पर है।',
   here: 'यहाँ',
-  toHere: (p) => `${p.intervention}: यहाँ, ${exactMoment(p.at)} पर`,
+  toHere: (p) => `${p.intervention}: यहाँ, ${exactMoment(p.time)} पर`,
   notHere: 'दूसरी branch में है, इसमें नहीं',
   again: 'यहाँ भी',
-  againNamed: (p) => `${p.intervention}: यहाँ भी, ${exactMoment(p.at)} पर`,
-  earlier: (p) => `${p.intervention}: ${duration(p.offset)} पहले`,
-  later: (p) => `${p.intervention}: ${duration(p.offset)} बाद में`,
+  againNamed: (p) => `${p.intervention}: यहाँ भी, ${exactMoment(p.time)} पर`,
+  earlier: (p) => `${p.intervention}: ${duration(p.timeShift)} पहले`,
+  later: (p) => `${p.intervention}: ${duration(p.timeShift)} बाद में`,
 });
 
-export const about = (name: ValueKind): TimeMessages => written(valueNouns[name]);
-export const hi = about('rupees');
+export const forValueKind = (name: ValueKind): TimeMessages => timelineMessages(valueNouns[name]);
+export const hi = forValueKind('rupees');

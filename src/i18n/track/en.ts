@@ -2,14 +2,14 @@ import { metres, wholeSeconds } from '../format.ts';
 
 export const en = {
   closeUp: 'Close-up of the route',
-  dot: (p: { name: string }) => `${p.name}’s dot`,
-  behind: (p: { length: number }) => `${metres(p.length)} behind`,
-  old: (p: { age: number }) => `${wholeSeconds(p.age)} old`,
-  back: (p: { length: number }) => `Jumped back ${metres(p.length)}`,
-  noDot: (p: { name: string }) => `${p.name} sees no position`,
+  dot: (p: { viewerName: string }) => `${p.viewerName}’s dot`,
+  behind: (p: { distanceMetres: number }) => `${metres(p.distanceMetres)} behind`,
+  old: (p: { positionAge: number }) => `${wholeSeconds(p.positionAge)} old`,
+  back: (p: { distanceMetres: number }) => `Jumped back ${metres(p.distanceMetres)}`,
+  noDot: (p: { viewerName: string }) => `${p.viewerName} sees no position`,
   position: 'Position',
   none: 'No position',
-  sent: (p: { age: number }) => `Sent ${wholeSeconds(p.age)} ago`,
+  sent: (p: { positionAge: number }) => `Sent ${wholeSeconds(p.positionAge)} ago`,
   notSent: 'Not sent',
 };
 

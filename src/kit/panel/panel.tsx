@@ -104,12 +104,12 @@ export function SystemLabel() {
     ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
   );
   const { runIndex = 1 } = useShell();
-  const total = useApp(({ comparedRuns }) => comparedRuns.length + 1);
+  const systemCount = useApp(({ comparedRuns }) => comparedRuns.length + 1);
   const text = useLazy(isComparing ? loadCompareMessages : null);
   return (
     isComparing && (
       <small>
-        {text && `${text.system({ n: runIndex, total })}: `}
+        {text && `${text.system({ systemNumber: runIndex, systemCount })}: `}
         <RunName />
       </small>
     )

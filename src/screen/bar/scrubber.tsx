@@ -4,7 +4,7 @@ import { useActions, useApp } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { Bands, useBands } from '../../views/timeline/bands.tsx';
 import { loadCatalogues, useCreateTimelineText } from '../../wording/time-kit.ts';
-import type { Catalogues } from '../../wording/time-kit.ts';
+import type { TimelineCatalogues } from '../../wording/time-kit.ts';
 import { evenScale, timelineSpan } from '../../views/timeline/scale.ts';
 import { TimeSlider } from '../../views/timeline/slider.tsx';
 import { useForks } from '../../views/timeline/use-forks.ts';
@@ -22,7 +22,7 @@ export function Scrubber() {
   return catalogues && <LoadedScrubber catalogues={catalogues} />;
 }
 
-function LoadedScrubber({ catalogues }: { readonly catalogues: Catalogues }) {
+function LoadedScrubber({ catalogues }: { readonly catalogues: TimelineCatalogues }) {
   useForks(useCreateTimelineText(catalogues));
   const { text } = catalogues;
   const open = useApp((state) => state.panel === 'time');

@@ -27,7 +27,7 @@ export function TrafficChoice() {
   const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
   const bars = size === 0 ? 0 : now === 'heavy' ? 3 : 2;
   return (
-    <label className="tool traffic" title={text.clients({ n: size })}>
+    <label className="tool traffic" title={text.clients({ clientCount: size })}>
       <svg className="icon" viewBox="0 0 20 20" aria-hidden="true">
         {['M4 17v-4', 'M10 17V8', 'M16 17V3'].map((d, index) => (
           <path key={d} d={d} opacity={index < bars ? 1 : 0.25} />

@@ -134,22 +134,22 @@ function Qualifiers({ view }: ViewProps) {
     <>
       {overdue > 0 && (
         <Figure view={view} grade="partial" requestFilter={{ figure: 'overdue' }}>
-          {words.outcomes.count.overdue({ n: overdue })}
+          {words.outcomes.count.overdue({ count: overdue })}
         </Figure>
       )}
       {firstTry && (
         <Figure view={view} requestFilter={{ figure: 'firstTry' }}>
-          {text.firstTry({ share: availabilityText(firstTry) })}
+          {text.firstTry({ answeredPercent: availabilityText(firstTry) })}
         </Figure>
       )}
       {down > 0 && (
         <Figure view={view} requestFilter={{ figure: 'down' }}>
-          {text.notCounted}: {words.outcomes.count.down({ n: down })}
+          {text.notCounted}: {words.outcomes.count.down({ count: down })}
         </Figure>
       )}
       {worst.length > MOST_PLACES ? (
         <Figure view={view} grade={lowest} requestFilter={{ figure: 'availability' }}>
-          {text.places({ n: worst.length })}: {availabilityText(sumAvailability(worst))}
+          {text.places({ placeCount: worst.length })}: {availabilityText(sumAvailability(worst))}
         </Figure>
       ) : (
         worst.map(({ place, ...share }) => (

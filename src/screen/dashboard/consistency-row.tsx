@@ -39,7 +39,7 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
   if (outcomes.verdict === 'linearizable')
     return (
       <Figure view={view} requestFilter={{ figure: 'correct' }}>
-        {text.explained({ answers: outcomes.correct })}
+        {text.explained({ answerCount: outcomes.correct })}
       </Figure>
     );
   if (outcomes.verdict === 'noAnomaly') return text.outside;
@@ -50,11 +50,13 @@ function explanationOf(words: Messages, view: DashboardView, isLesson: boolean):
 }
 
 function Total({ view: { text, outcomes } }: ViewProps) {
-  const n = outcomes.foundAfterRepair;
+  const violationsAfterRepair = outcomes.foundAfterRepair;
   return (
     <>
       {count(outcomes.anomalies)}
-      {n > 0 && <small> {text.consistency.including({ n })}</small>}
+      {violationsAfterRepair > 0 && (
+        <small> {text.consistency.including({ violationsAfterRepair })}</small>
+      )}
     </>
   );
 }
@@ -96,7 +98,7 @@ export function ConsistencyRow({ view }: ViewProps) {
         <div className="live-sum">
           {isCounted && outcomes.verdict !== 'noAnswers' && (
             <Figure view={view} requestFilter={{ figure: 'anomalies' }}>
-              {words.outcomes.count.anomalies({ n: anomalies })}
+              {words.outcomes.count.anomalies({ count: anomalies })}
             </Figure>
           )}
         </div>
@@ -137,7 +139,7 @@ export function ConsistencyRow({ view }: ViewProps) {
           <>
             {' · '}
             <Figure view={view} requestFilter={{ figure: 'overwritten' }}>
-              {words.outcomes.count.overwritten({ n: overwritten })}
+              {words.outcomes.count.overwritten({ count: overwritten })}
             </Figure>
           </>
         )}

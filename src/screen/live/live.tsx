@@ -15,19 +15,19 @@ export function Live() {
 
 export function liveText(words: Messages, state: State): string {
   const { summary } = state;
-  const cables = Object.keys(summary.cutPositions).length;
-  if (cables === 0) return '';
+  const cutCableCount = Object.keys(summary.cutPositions).length;
+  if (cutCableCount === 0) return '';
   if (summary.groups.length < 2) {
-    return strandedText(words, state) ?? words.live.cutRerouted({ cables });
+    return strandedText(words, state) ?? words.live.cutRerouted({ cutCableCount });
   }
   return words.live.cutOff({
-    cut: cutOffName(words, state),
+    cutName: cutOffName(words, state),
     groups: summary.groups
       .toSorted((a, b) => a.replicaCount - b.replicaCount)
       .map((group) => ({
         places: group.hosts.map((host) => placeName(words, host)),
         replicaCount: group.replicaCount,
-        total: group.totalReplicas,
+        totalReplicas: group.totalReplicas,
       })),
   });
 }

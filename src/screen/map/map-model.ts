@@ -73,8 +73,9 @@ export function mapModel(
       .slice(0, MAX_PINS)
       .map((phone, index) => {
         const name = personName(words, phone.client);
-        const { movedTo, place } = whereIs(words, state, phone.client);
-        const host = movedTo ?? state.scenario.clients.find(({ id }) => id === phone.client)?.host;
+        const { movedToHost, place } = whereIs(words, state, phone.client);
+        const host =
+          movedToHost ?? state.scenario.clients.find(({ id }) => id === phone.client)?.host;
         const side = groups.length > 1 && groups.find(({ hosts }) => hosts.includes(host ?? ''));
         return {
           client: phone.client,
@@ -82,7 +83,7 @@ export function mapModel(
           initial: personInitial(words, phone.client),
           shape: index % 2 === 0 ? ('disc' as const) : ('square' as const),
           label: words.map.person({ name, place }),
-          ...(movedTo !== null && { movedToHost: movedTo }),
+          ...(movedToHost !== null && { movedToHost }),
         };
       })
       .filter(({ client }) => state.storyClients?.includes(client) ?? true),
@@ -327,9 +328,9 @@ function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][numbe
     ...(fibre.medium && { medium: fibre.medium }),
     label: words.map.cable({
       name,
-      a: placeName(words, fibre.a),
-      b: placeName(words, fibre.b),
-      cut: where !== undefined,
+      fromPlace: placeName(words, fibre.a),
+      toPlace: placeName(words, fibre.b),
+      isCut: where !== undefined,
     }),
   };
 }
@@ -362,8 +363,13 @@ function missedQuorum(state: MapState) {
 function counter(words: Messages, state: MapState): MapModel['quorumCounter'] {
   const now = state.summary.quorumProgress ?? missedQuorum(state);
   if (!now) return null;
-  const { host, have, of: total } = now;
-  return { host, have, of: total, text: words.map.gathered({ have, total }) };
+  const { host, have: replyCount, of: totalReplicas } = now;
+  return {
+    host,
+    have: replyCount,
+    of: totalReplicas,
+    text: words.map.gathered({ replyCount, totalReplicas }),
+  };
 }
 
 /** The sides of the partition that would result if the links in `cut` were cut. */

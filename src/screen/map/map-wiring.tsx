@@ -211,12 +211,15 @@ function bubbleText(
 ): readonly BubblePart[] | null {
   if (groups.length > 1) {
     return groups.map(({ name, hosts, sideColour }) => ({
-      text: words.map.groupCount({ name: sideName(words, scenario, [name]), count: hosts.length }),
+      text: words.map.groupCount({
+        name: sideName(words, scenario, [name]),
+        replicaCount: hosts.length,
+      }),
       sideColour,
     }));
   }
   if (fibres.length === 0) return null;
-  const cables = fibres.length;
+  const cutCableCount = fibres.length;
   const nearly = scenario.cuts
     .map((cut) => cut.fibres.filter((fibre) => !fibres.includes(fibre)))
     .find((left) => left.length === 1);
@@ -225,8 +228,11 @@ function bubbleText(
     {
       text:
         by === undefined
-          ? words.map.stillJoinedPlain({ cables })
-          : words.map.stillJoined({ cables, by: words.theFibre({ fibre: fibreName(words, by) }) }),
+          ? words.map.stillJoinedPlain({ cutCableCount })
+          : words.map.stillJoined({
+              cutCableCount,
+              intactCable: words.theFibre({ fibre: fibreName(words, by) }),
+            }),
     },
   ];
 }

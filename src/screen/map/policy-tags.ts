@@ -17,7 +17,7 @@ const signalsText = (
   [
     load !== undefined && `load ${Math.floor(load)}/s`,
     late !== undefined && `late ${Math.floor(100 * late)}%`,
-    silent && words.map.silent({ n: silent.length }),
+    silent && words.map.silent({ replicaCount: silent.length }),
   ]
     .filter(Boolean)
     .join(', ');

@@ -28,13 +28,13 @@ function linesOf(words: Words, now: ReplicationRole): readonly [string, string] 
   if (now.role === 'down') return [words.down, ''];
   if (now.role === 'primary')
     return now.primaries > 1
-      ? [words.splitBrain, words.primaries({ n: now.primaries })]
+      ? [words.splitBrain, words.primaries({ primaryCount: now.primaries })]
       : [words.primary, words.takesWrites];
   if (!now.lag) return [words.follower, words.noPrimary];
   const { entries } = now.lag;
   return [
     words.lag({ seconds: secondsOf(now.lag) }),
-    entries === 0 ? words.upToDate : words.behind({ n: entries }),
+    entries === 0 ? words.upToDate : words.behind({ entryCount: entries }),
   ];
 }
 

@@ -57,16 +57,16 @@ function widestStatementOf({ map }: Messages, wallet: boolean): Statement {
     full: widest(
       ...Object.values(map.statements),
       map.mustWait.full,
-      map.lost({ n: 100, wallets: wallet }),
+      map.lost({ lostWriteCount: 100, isMoney: wallet }),
       map.noneLost,
     ),
     brief: widest(
       ...Object.values(map.statementsBrief),
       map.mustWait.brief,
-      map.lostBrief({ n: 100 }),
+      map.lostBrief({ lostWriteCount: 100 }),
     ),
     ...(wallet && {
-      detail: widest(map.hides({ value }), map.paidHere({ from: 9000, paid: 900 })),
+      detail: widest(map.hides({ value }), map.paidHere({ startBalance: 9000, paid: 900 })),
     }),
   };
 }
@@ -75,7 +75,7 @@ function statementOf(
   { map }: Messages,
   { ability }: Group,
   wallets: readonly SignModel[],
-  from: number | undefined,
+  startBalance: number | undefined,
   waits: boolean,
 ): Statement | null {
   if (ability === 'none') return null;
@@ -83,9 +83,9 @@ function statementOf(
   const text = { full: map.statements[ability], brief: map.statementsBrief[ability] };
   const [first] = wallets;
   if (first?.refusalText) return first.stale ? { ...text, detail: map.hides(first) } : text;
-  if (from === undefined) return text;
-  const paid = from - Math.min(...wallets.flatMap(({ amount }) => amount ?? []));
-  return paid > 0 ? { ...text, detail: map.paidHere({ from, paid }) } : text;
+  if (startBalance === undefined) return text;
+  const paid = startBalance - Math.min(...wallets.flatMap(({ amount }) => amount ?? []));
+  return paid > 0 ? { ...text, detail: map.paidHere({ startBalance, paid }) } : text;
 }
 
 function lossOf(
@@ -93,8 +93,7 @@ function lossOf(
   { lostWriteCount, examples }: RepairedSide,
   widestStatement: Statement,
 ): Statement {
-  if (lostWriteCount === 0)
-    return { full: map.noneLost, brief: map.lostBrief({ n: lostWriteCount }) };
+  if (lostWriteCount === 0) return { full: map.noneLost, brief: map.lostBrief({ lostWriteCount }) };
   const amounts = examples
     .filter(({ op }) => op.f === 'update')
     .map((operation) => rupees(amountAsked(operation)));
@@ -104,8 +103,8 @@ function lossOf(
     )
     .findLast((text) => textWidth(text, 1) <= textWidth(widestStatement.detail ?? '', 1));
   return {
-    full: map.lost({ n: lostWriteCount, wallets: widestStatement.detail !== undefined }),
-    brief: map.lostBrief({ n: lostWriteCount }),
+    full: map.lost({ lostWriteCount, isMoney: widestStatement.detail !== undefined }),
+    brief: map.lostBrief({ lostWriteCount }),
     ...(detail && { detail }),
   };
 }
@@ -173,7 +172,7 @@ function countsOf(
   const votes = votesOf(voterSets, hosts);
   if (votes.total === totalReplicas)
     return {
-      replicaCountText: map.ofReplicas({ replicaCount, total: totalReplicas }),
+      replicaCountText: map.ofReplicas({ replicaCount, totalReplicas }),
       shortCountText: `${replicaCount}/${totalReplicas}`,
     };
   if (votes.total > 1)

@@ -211,7 +211,7 @@ export function MapTraffic(props: TrafficProps) {
           clients: clients.length,
           answered: count('answered') + count('declined'),
           refused: count('refused'),
-          unknown: count('unknown'),
+          timedOut: count('unknown'),
         });
         return (
           <g key={node} className="map-clients" data-node={node} {...AS_IMAGE} aria-label={label}>

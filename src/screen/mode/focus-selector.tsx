@@ -9,13 +9,13 @@ export function FocusSelector() {
   const { language } = useShell();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { label, names, modeHeading, things } = FOCUS_LABELS[language];
+  const { label, keyNames, modeHeading, keyNouns } = FOCUS_LABELS[language];
   const all = focusOptions(scenario);
   const { service, valueKind } = focusOf(scenario);
   const shown = all.findIndex((one) => one.service === service && one.valueKind === valueKind);
   const ofService = all
     .filter((one) => one.service === service)
-    .map(({ key }) => things[key] ?? key);
+    .map(({ key }) => keyNouns[key] ?? key);
   return (
     <div className="sight">
       <select
@@ -28,7 +28,7 @@ export function FocusSelector() {
       >
         {all.map(({ service: id, key }, index) => (
           <option key={`${id} ${key}`} value={index}>
-            {names[key] ?? key}
+            {keyNames[key] ?? key}
           </option>
         ))}
       </select>

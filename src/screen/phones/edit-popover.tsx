@@ -10,7 +10,7 @@ import './edit-popover.css';
 
 export function PhoneEditPopover({
   client,
-  name,
+  name: clientName,
 }: {
   readonly client: string;
   readonly name: string;
@@ -41,7 +41,7 @@ export function PhoneEditPopover({
         type="button"
         className="button"
         popoverTarget={id}
-        aria-label={words.phone.payLabel({ name, amount: 1 })}
+        aria-label={words.phone.payLabel({ clientName, amount: 1 })}
       >
         {words.buttons.payAmount({ amount: 1 })}
       </button>
@@ -51,11 +51,11 @@ export function PhoneEditPopover({
         popover="manual"
         tabIndex={-1}
         className="own-acts"
-        aria-label={messages.lastSeenHeading(name)}
+        aria-label={messages.lastSeenHeading(clientName)}
         onBeforeToggle={({ newState }) => setOpen(newState === 'open')}
         onToggle={({ newState }) => newState === 'open' && field.current?.focus()}
       >
-        <b>{messages.lastSeenHeading(name)}</b>
+        <b>{messages.lastSeenHeading(clientName)}</b>
         {valueKind === 'list' ? <Items client={client} /> : <Lines client={client} />}
         <LastOutcome client={client} />
         <Field client={client} field={field} />
@@ -89,9 +89,11 @@ function Versions(props: {
   const [first = ''] = all;
   return (
     <>
-      <p>{messages.differ(items.length)}</p>
-      <p className="own-acts-text">{items.map((one) => `· ${one || messages.empty}`).join('\n')}</p>
-      <p>{messages.decide}</p>
+      <p>{messages.conflictHeading(items.length)}</p>
+      <p className="own-acts-text">
+        {items.map((one) => `· ${one || messages.emptyText}`).join('\n')}
+      </p>
+      <p>{messages.resolvePrompt}</p>
       <Removable client={props.client} items={all} />
       <button
         type="button"
@@ -102,7 +104,7 @@ function Versions(props: {
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >
-        {messages.keepAll}
+        {messages.keepAllLabel}
       </button>
     </>
   );

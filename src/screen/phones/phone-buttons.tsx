@@ -39,7 +39,7 @@ export const PhoneButtons = memo(function PhoneButtons(props: PayerProps) {
       <button
         type="button"
         className="button quiet"
-        aria-label={words.phone.checkLabel({ name: props.name })}
+        aria-label={words.phone.checkLabel({ clientName: props.name })}
         onClick={() => actions.read(props.client)}
       >
         {words.phone.check}
@@ -69,7 +69,7 @@ function Pay(props: PayerProps) {
       <button
         type="button"
         className="button"
-        aria-label={words.phone.payLabel({ name: props.name, amount })}
+        aria-label={words.phone.payLabel({ clientName: props.name, amount })}
         onClick={() => actions.pay(props.client, amount)}
       >
         {words.buttons.payAmount({ amount })}

@@ -6,7 +6,7 @@ import { useApp, useShell, useMessages } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { hasFlows } from '../../wording/has-flows.ts';
 import { displayValueText, signText } from '../../kit/value-text.ts';
-import { ticketText, type Ticket } from '../../wording/phone-text.ts';
+import { ticketText, type PhoneResultText } from '../../wording/phone-text.ts';
 import { askedHost, whereIs } from '../../wording/client-location.ts';
 import { inLesson } from '../../app/player/guided.ts';
 
@@ -16,7 +16,7 @@ export interface PhoneProps {
 }
 
 /** The displayed result of a client's last operation, or "undone" if a rollback has since lost that write. */
-export function useTicket({ lastOperation, displayValue }: PhoneState): Ticket | null {
+export function useTicket({ lastOperation, displayValue }: PhoneState): PhoneResultText | null {
   const words = useMessages();
   const host = useApp(({ scenario }) => (lastOperation ? askedHost(scenario, lastOperation) : ''));
   const isUndone = useApp(({ summary }) =>
@@ -65,10 +65,17 @@ export function usePhone(phone: PhoneState) {
       Math.floor((state.playhead - (phone.asOf ?? phone.repliedAt ?? 0)) / 1_000_000),
     ]),
   );
-  const name = personName(words, phone.client);
+  const clientName = personName(words, phone.client);
   const ticket = useTicket(phone);
   const style = (pattern && { '--side': `var(--group-${pattern})` }) as CSSProperties | undefined;
-  return { name, place, style, seconds, ticket, label: words.phone.of({ name, place }) };
+  return {
+    name: clientName,
+    place,
+    style,
+    seconds,
+    ticket,
+    label: words.phone.of({ clientName, place }),
+  };
 }
 
 export function ClientBadge({ client }: { readonly client: string }) {
@@ -104,13 +111,19 @@ export function ValueAge(props: {
   );
 }
 
-export function Balance({ phone, name }: { readonly phone: PhoneState; readonly name: string }) {
+export function Balance({
+  phone,
+  name: clientName,
+}: {
+  readonly phone: PhoneState;
+  readonly name: string;
+}) {
   const words = useMessages();
   const { app } = useShell();
   const { balance, displayValue } = phone;
   if (balance === null) return <b>—</b>;
   const reply = displayValueText(words, displayValue, balance);
-  const label = words.phone.behindBalance({ name, balance });
+  const label = words.phone.behindBalance({ clientName, balance });
   return (
     <button
       type="button"

@@ -63,7 +63,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
       <div
         className="row-balance"
         data-old={isOld || undefined}
-        title={isOld ? words.phone.outOfDate({ behind: staleFor }) : undefined}
+        title={isOld ? words.phone.outOfDate({ staleness: staleFor }) : undefined}
       >
         <Balance phone={phone} name={name} />
         <small>

@@ -61,16 +61,16 @@ function PhoneCard({ phone }: PhoneProps) {
   const actions = useActions();
   const amount = useApp((state) => promptedAmount(state, phone.client));
   const isPrompted = amount !== null;
-  const { name, place, style, seconds, ticket, label } = usePhone(phone);
+  const { name: clientName, place, style, seconds, ticket, label } = usePhone(phone);
   return (
     <section className="phone" style={style} data-client={phone.client} aria-label={label}>
       <div className="phone-who">
         <ClientBadge client={phone.client} />
-        <b>{name}</b>
+        <b>{clientName}</b>
         <span className="phone-place">{place}</span>
       </div>
       <div className="phone-balance">
-        <Balance phone={phone} name={name} />
+        <Balance phone={phone} name={clientName} />
         <ValueAge repliedAt={phone.repliedAt} seconds={seconds} />
       </div>
       <div className="phone-result">
@@ -79,7 +79,7 @@ function PhoneCard({ phone }: PhoneProps) {
             type="button"
             className="button call only-wide"
             onClick={() => actions.proceed()}
-            aria-label={words.phone.payLabel({ name, amount })}
+            aria-label={words.phone.payLabel({ clientName, amount })}
           >
             {words.buttons.payAmount({ amount })}
           </button>

@@ -24,8 +24,8 @@ export function useLazyNotice(notice: Notice | null): LazyText {
   const comparisonText = useLazy(systems ? loadCompareMessages : null);
   if (notice && systems)
     return comparisonText?.busy({
-      who: personName(words, String(notice.parameters['client'])),
-      systems: systems.split(' '),
+      clientName: personName(words, String(notice.parameters['client'])),
+      waitingSystems: systems.split(' '),
     });
   return lent?.refused ?? (interventionText === null ? ofOpened : interventionText);
 }

@@ -55,12 +55,12 @@ function Row(props: {
 }) {
   const words = useMessages();
   const place = useApp((state) => whereIs(words, state, props.client).place);
-  const name = personName(words, props.client);
+  const clientName = personName(words, props.client);
   return (
-    <section className="phone-row track-phone" aria-label={words.phone.of({ name, place })}>
+    <section className="phone-row track-phone" aria-label={words.phone.of({ clientName, place })}>
       {props.badge}
       <div className="row-who">
-        <b>{name}</b>
+        <b>{clientName}</b>
         <small>{place}</small>
       </div>
       {props.children}
@@ -73,26 +73,29 @@ function TrackPhones(props: Props) {
   const { lastRead, isRefused, sinceLastWrite, key } = journey;
   const words = useMessages();
   const { intervene } = useActions();
-  const name = personName(words, track.watcher);
+  const clientName = personName(words, track.watcher);
   return (
     <>
       <Row client={track.client} badge={RIDER_ICON}>
         <div className="row-result">
-          {sinceLastWrite === null ? text.notSent : text.sent({ age: sinceLastWrite })}
+          {sinceLastWrite === null ? text.notSent : text.sent({ positionAge: sinceLastWrite })}
         </div>
       </Row>
 
       <Row client={track.watcher} badge={<i className="track-dot" />}>
-        <div className="row-result" data-old={lastRead && lastRead.age >= STALE_AFTER ? '' : undefined}>
+        <div
+          className="row-result"
+          data-old={lastRead && lastRead.age >= STALE_AFTER ? '' : undefined}
+        >
           {isRefused && <OutcomeMark kind="failed" />}
           {lastRead && <span className="only-wide">{text.position}:</span>}
-          <b>{lastRead ? text.old({ age: lastRead.age }) : text.none}</b>
+          <b>{lastRead ? text.old({ positionAge: lastRead.age }) : text.none}</b>
         </div>
         <div className="phone-acts">
           <button
             type="button"
             className="button quiet"
-            aria-label={words.phone.checkLabel({ name })}
+            aria-label={words.phone.checkLabel({ clientName })}
             onClick={() =>
               intervene({ kind: 'invoke', client: track.watcher, act: { kind: 'check', key } })
             }

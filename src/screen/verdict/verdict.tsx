@@ -64,15 +64,15 @@ function trackOf(verdict: EngineVerdict, answers: number): Track {
 function Checked({ operations }: { readonly operations: readonly OperationRecord[] }) {
   const words = useMessages();
   const actions = useActions();
-  const { answered, unknown: pending } = outcomesOf(operations);
-  if (answered === 0 && pending === 0) return null;
+  const { answered, unknown: pendingCount } = outcomesOf(operations);
+  if (answered === 0 && pendingCount === 0) return null;
   const ids = operationsWithReplies(operations).map((operation) => operation.id);
   return (
     <>
       <button type="button" className="number" onClick={() => actions.openPanel('operations', ids)}>
-        {words.verdict.checked({ answers: answered })}
+        {words.verdict.checked({ answerCount: answered })}
       </button>
-      {pending > 0 && ` · ${words.verdict.notKnownWhy({ pending })}`}
+      {pendingCount > 0 && ` · ${words.verdict.notKnownWhy({ pendingCount })}`}
     </>
   );
 }
@@ -85,13 +85,12 @@ function ViolationDetail({ detail }: { readonly detail: string }) {
   );
   const first = violations[0];
   if (!first || !showsConvergence) return detail;
-  const agreed =
-    convergedAt === null ? messages.nowAgreeShort : messages.nowAgree({ since: convergedAt });
+  const agreed = convergedAt === null ? messages.nowAgreeShort : messages.nowAgree({ convergedAt });
   return (
     <>
       {agree ? agreed : messages.nowDiffer}{' '}
       <button type="button" className="number" onClick={() => actions.openPanel('why')}>
-        {messages.thisRun({ violationCount: violations.length, first: first.time })}
+        {messages.thisRun({ violationCount: violations.length, firstViolationAt: first.time })}
       </button>
     </>
   );
@@ -117,8 +116,9 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
   const { steps } = evidence.words.verdict;
   const name = clientName(evidence, operation);
   const balance = balanceInReply(operation) ?? 0;
-  if (operation.outcome === 'declined') return steps.declined({ name, remaining: balance });
+  if (operation.outcome === 'declined')
+    return steps.declined({ clientName: name, balanceLeft: balance });
   return operation.op.f === 'read'
-    ? steps.saw({ name, valueSeen: balance })
-    : steps.paid({ name, amount: amountAsked(operation) });
+    ? steps.saw({ clientName: name, valueSeen: balance })
+    : steps.paid({ clientName: name, amount: amountAsked(operation) });
 }

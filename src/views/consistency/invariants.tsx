@@ -51,9 +51,13 @@ function standsText(
 ): string {
   const standing = standingOf(invariant);
   if (standing === 'vacuous') return ladder.standings.vacuous;
-  if (!invariant.firstViolation) return invariants.held({ n: invariant.checkedCount });
+  if (!invariant.firstViolation) return invariants.held({ checkCount: invariant.checkedCount });
   const { kind, of, found, expected } = invariant.firstViolation;
-  return invariants.breaches[kind]({ of: of ?? '', found: found ?? 0, expected: expected ?? 0 });
+  return invariants.breaches[kind]({
+    subject: of ?? '',
+    found: found ?? 0,
+    expected: expected ?? 0,
+  });
 }
 
 function InvariantEvidence({

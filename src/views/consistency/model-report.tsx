@@ -20,7 +20,7 @@ const GROUPS = ['unavailable', 'sticky', 'total'] as const;
 export function ModelReportView({
   modelReport,
   runOperations,
-  at,
+  at: checkedUntil,
 }: {
   readonly modelReport: ExplainedModelReport;
   /** The run's operations, or null for an imported history. */
@@ -34,7 +34,7 @@ export function ModelReportView({
     <div className="ladder">
       <p className="panel-lead">{linkTerms(headline(text, results))}</p>
       <p className="second">
-        {words.counts(counts)} {at !== undefined && words.upTo({ at })}
+        {words.counts(counts)} {checkedUntil !== undefined && words.upTo({ checkedUntil })}
       </p>
       <p className="second">{linkTerms(words.lead)}</p>
       <Lattice results={results} />
@@ -76,10 +76,10 @@ export function CheckingModels() {
 
 function headline({ ladder: text }: JudgeMessages, results: ExplainedModelReport['rungs']): string {
   const standings = CONSISTENCY_MODELS.map((model) => modelStatusOf(results[model]));
-  const total = standings.length;
-  const n = standings.filter((standing) => standing === 'broken').length;
-  if (n > 0) return text.broken({ n, total });
+  const modelCount = standings.length;
+  const violatedModelCount = standings.filter((standing) => standing === 'broken').length;
+  if (violatedModelCount > 0) return text.broken({ violatedModelCount, modelCount });
   const held = standings.filter((standing) => standing === 'held').length;
   if (held === 0) return text.untested;
-  return held === total ? text.allHold : text.noneBroken;
+  return held === modelCount ? text.allHold : text.noneBroken;
 }

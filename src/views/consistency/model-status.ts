@@ -19,5 +19,7 @@ export function modelStatusText(
   if (standing === 'broken' || standing === 'vacuous') return standings[standing];
   if (standing === 'unknown') return standings[result.why ?? 'other'];
   // The model holds, so say what was verified: that the replicas converged, or how many replies were checked.
-  return result.basis === 'state' ? standings.agreed : standings.held({ n: result.checked });
+  return result.basis === 'state'
+    ? standings.agreed
+    : standings.held({ answerCount: result.checked });
 }

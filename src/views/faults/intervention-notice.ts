@@ -13,6 +13,6 @@ export const noSuchMessageNotice = (intervention: NonNullable<Notice['interventi
 export function faultNoticeText(context: FaultTextContext, notice: Notice): string | null {
   const { intervention, parameters } = notice;
   return intervention?.kind === 'message' && parameters['inVain'] === 1
-    ? context.text.message.inVain({ what: messageText(context, intervention.message) })
+    ? context.text.message.inVain({ messageName: messageText(context, intervention.message) })
     : noticeOfDeed(context, notice);
 }

@@ -85,8 +85,8 @@ export function faultMapLayers(props: {
     hostActions: (host) => replicaActions(tapping, host),
     cableActions: (fibre) => linkActions(tapping, fibre),
     clientActions: (client) => clientMoveActions(tapping, client),
-    clientMenuLabel: (client) => text.phone.menu({ who: personName(words, client) }),
-    hostMenuLabel: (host) => text.menu({ thing: context.hostName(host) }),
-    cableMenuLabel: (fibre) => text.menu({ thing: context.cableName(fibre) }),
+    clientMenuLabel: (client) => text.phone.menu({ clientName: personName(words, client) }),
+    hostMenuLabel: (host) => text.menu({ targetName: context.hostName(host) }),
+    cableMenuLabel: (fibre) => text.menu({ targetName: context.cableName(fibre) }),
   };
 }

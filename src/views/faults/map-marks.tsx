@@ -217,8 +217,8 @@ export function linkFaultTexts(
   const usual = scenario.fibres.find(({ id }) => id === fibre)?.loss ?? 0;
   return [
     fault.stormUntil === null ? '' : text.tag.storm,
-    fault.extra > 0 ? text.tag.extra({ by: fault.extra }) : '',
-    fault.loss === usual ? '' : text.tag.loss({ share: fault.loss }),
+    fault.extra > 0 ? text.tag.extra({ extraLatency: fault.extra }) : '',
+    fault.loss === usual ? '' : text.tag.loss({ lossRate: fault.loss }),
   ].filter((part) => part !== '');
 }
 
@@ -241,8 +241,10 @@ export function hostFaultTexts(
   );
   return [
     where === 'plates' && mute.kind === 'partly-blocked' ? '' : muteText(text, mute),
-    fault && fault.clockOffset !== usual ? text.tag.clock({ by: fault.clockOffset - usual }) : '',
-    fault && fault.diskExtra > 0 ? text.tag.disk({ by: fault.diskExtra }) : '',
+    fault && fault.clockOffset !== usual
+      ? text.tag.clock({ clockSkew: fault.clockOffset - usual })
+      : '',
+    fault && fault.diskExtra > 0 ? text.tag.disk({ extraLatency: fault.diskExtra }) : '',
   ].filter((part) => part !== '');
 }
 

@@ -161,8 +161,8 @@ function NoSuchMessageNote({ textContext }: ToolProps) {
     ({ at, kind }) => kind === 'message' && inVain?.includes(at),
   );
   if (intervention?.kind !== 'message') return null;
-  const what = messageText(textContext, intervention.message);
-  return <p className="map-in-vain">{textContext.text.message.notHere({ what })}</p>;
+  const messageName = messageText(textContext, intervention.message);
+  return <p className="map-in-vain">{textContext.text.message.notHere({ messageName })}</p>;
 }
 
 /** Tells the user if a fault targets a message that is never sent. Notifies once per fault in each mode. */

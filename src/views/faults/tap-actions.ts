@@ -61,17 +61,20 @@ export function replicaActions(
       ? action(text.actions.hearing, { kind: 'unblock', pairs: incoming })
       : action(text.actions.deaf, { kind: 'block', pairs: incoming }),
     now.clockOffset === usual
-      ? action(text.actions.clockAhead({ by: AHEAD }), {
+      ? action(text.actions.clockAhead({ clockSkew: AHEAD }), {
           kind: 'skew',
           host,
           offset: usual + AHEAD,
         })
       : action(text.actions.clockRight, { kind: 'skew', host, offset: usual }),
     now.diskExtra === 0
-      ? action(text.actions.diskSlow({ by: SLOW_DISK }), setIntervention('disk', host, SLOW_DISK))
+      ? action(
+          text.actions.diskSlow({ extraLatency: SLOW_DISK }),
+          setIntervention('disk', host, SLOW_DISK),
+        )
       : action(text.actions.diskUsual, setIntervention('disk', host, 0)),
     {
-      label: text.more({ thing: hostName(host) }),
+      label: text.more({ targetName: hostName(host) }),
       run: () => selectTarget({ section: 'copy', host }),
     },
   ];
@@ -90,10 +93,10 @@ export function linkActions(
   });
   return [
     loss === usual
-      ? action(text.actions.lose({ share: LOSS }), setIntervention('loss', fibre, LOSS))
+      ? action(text.actions.lose({ lossRate: LOSS }), setIntervention('loss', fibre, LOSS))
       : action(text.actions.loseNothing, setIntervention('loss', fibre, usual)),
     extra === 0
-      ? action(text.actions.slow({ by: SLOWER }), setIntervention('extra', fibre, SLOWER))
+      ? action(text.actions.slow({ extraLatency: SLOWER }), setIntervention('extra', fibre, SLOWER))
       : action(text.actions.quick, setIntervention('extra', fibre, 0)),
     action(text.actions.storm({ duration: STORM }), {
       kind: 'storm',
@@ -101,7 +104,7 @@ export function linkActions(
       duration: STORM,
     }),
     {
-      label: text.more({ thing: fibreName(words, fibre) }),
+      label: text.more({ targetName: fibreName(words, fibre) }),
       run: () => selectTarget({ section: 'cable', fibre }),
     },
   ];
@@ -123,7 +126,7 @@ export function clientMoveActions(
       run: () => intervene({ kind: 'move', client, host }),
     }));
   if (moves.length <= MENU_ENTRIES) return moves;
-  const label = text.more({ thing: personName(textContext.words, client) });
+  const label = text.more({ targetName: personName(textContext.words, client) });
   return [
     ...moves.slice(0, MENU_ENTRIES - 1),
     { label, run: () => selectTarget({ section: 'phone' }) },

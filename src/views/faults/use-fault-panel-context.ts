@@ -28,8 +28,8 @@ export function hostsNow(
   { faults }: State['summary'],
   replicas: readonly ReplicaFrame[],
 ): HostNow[] {
-  const { hostAt } = placesOf(words, scenario);
-  const up = new Map(replicas.map((replica, slot) => [hostAt(slot), replica.up]));
+  const { hostOfSlot } = placesOf(words, scenario);
+  const up = new Map(replicas.map((replica, slot) => [hostOfSlot(slot), replica.up]));
   const used = new Set(Object.values(scenario.services).flatMap(({ hosts }) => hosts));
   return scenario.hosts
     .filter(({ id }) => used.has(id))

@@ -107,16 +107,16 @@ export function GridProgress(props: {
   readonly onStop: () => void;
   readonly onStart: () => void;
 }) {
-  const { text, done, total, running, onStop, onStart } = props;
+  const { text, done, total: totalRuns, running, onStop, onStart } = props;
   return (
     <div className="grid-progress">
       {/* Keep the button after measuring has finished, because removing it could drop the keyboard focus. */}
-      <QuietButton aria-disabled={done === total} onClick={running ? onStop : onStart}>
-        {done === total ? text.done : running ? text.stop : text.resume}
+      <QuietButton aria-disabled={done === totalRuns} onClick={running ? onStop : onStart}>
+        {done === totalRuns ? text.done : running ? text.stop : text.resume}
       </QuietButton>
       <label>
-        <progress value={done} max={total} />
-        <span className="second">{text.runs({ n: done, total })}</span>
+        <progress value={done} max={totalRuns} />
+        <span className="second">{text.runs({ finishedRuns: done, totalRuns })}</span>
       </label>
     </div>
   );

@@ -51,8 +51,8 @@ function readingWords({ text }: LessonTextContext, name: string) {
 export function readingName(context: LessonTextContext, name: string): string {
   const { label, of, subject, before } = readingWords(context, name);
   const { words, text } = context;
-  const reading = label({ name: (of === 'client' ? personName : placeName)(words, subject) });
-  return before ? text.before({ reading }) : reading;
+  const metricName = label({ name: (of === 'client' ? personName : placeName)(words, subject) });
+  return before ? text.before({ metricName }) : metricName;
 }
 
 export const readingMeans = (context: LessonTextContext, name: string): string =>

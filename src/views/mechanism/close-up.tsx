@@ -20,7 +20,7 @@ export function CloseUp({ track }: { readonly track: TrackSettings }) {
   const shown = (track.speed / 3.6) * SECONDS_SHOWN;
   const share = (metres: number): number => Math.max(0, 1 - (at - metres) / shown);
   const post = 10 ** Math.floor(Math.log10(shown / 2));
-  const name = personName(words, track.watcher);
+  const viewerName = personName(words, track.watcher);
   const wentBack = dot !== null && dot.furthest > dot.position;
   const style = {
     '--dot': dot ? share(dot.position) : 0.5,
@@ -38,11 +38,15 @@ export function CloseUp({ track }: { readonly track: TrackSettings }) {
     >
       <p className="track-above">
         {wentBack ? (
-          <b className="track-alert">{text.back({ length: dot.furthest - dot.position })}</b>
+          <b className="track-alert">
+            {text.back({ distanceMetres: dot.furthest - dot.position })}
+          </b>
         ) : (
           <small aria-hidden="true">{text.closeUp}</small>
         )}
-        {dot && <b className="track-metres">{text.behind({ length: at - dot.position })}</b>}
+        {dot && (
+          <b className="track-metres">{text.behind({ distanceMetres: at - dot.position })}</b>
+        )}
       </p>
       <div className="track-road" aria-hidden="true">
         {dot && <i className="track-gap" />}
@@ -54,10 +58,10 @@ export function CloseUp({ track }: { readonly track: TrackSettings }) {
       <p className="track-below">
         {dot && (
           <span>
-            {text.dot({ name })}: <b>{text.old({ age: dot.age })}</b>
+            {text.dot({ viewerName })}: <b>{text.old({ positionAge: dot.age })}</b>
           </span>
         )}
-        {isRefused && <b className="track-alert">✕ {text.noDot({ name })}</b>}
+        {isRefused && <b className="track-alert">✕ {text.noDot({ viewerName })}</b>}
       </p>
     </section>
   );

@@ -43,7 +43,7 @@ export function HeadlineFigures() {
             {labels.availability.of(side)}
           </span>
         ))}
-        {overdue > 0 && ` · ${words.outcomes.count.overdue({ n: overdue })}`}
+        {overdue > 0 && ` · ${words.outcomes.count.overdue({ count: overdue })}`}
       </Figure>
       <Figure
         term={labels.consistency.term}
@@ -51,7 +51,7 @@ export function HeadlineFigures() {
         grade={verdict.grade}
         value={verdict.text}
       >
-        {anomalies > 0 && <b>{words.outcomes.count.anomalies({ n: anomalies })}</b>}
+        {anomalies > 0 && <b>{words.outcomes.count.anomalies({ count: anomalies })}</b>}
       </Figure>
       <Figure
         term={labels.latency.term}

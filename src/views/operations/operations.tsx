@@ -45,7 +45,7 @@ export function OperationTable({
     <div className="table-place">
       {earlier > 0 && (
         <LinkButton onClick={() => setRows(rows + ROWS)}>
-          {words.operations.earlier({ n: Math.min(ROWS, earlier), total: earlier })}
+          {words.operations.earlier({ moreCount: Math.min(ROWS, earlier), hiddenCount: earlier })}
         </LinkButton>
       )}
       <table>
@@ -89,8 +89,11 @@ export function OperationTable({
                 </td>
                 <td className="right">
                   {operation.outcome === null
-                    ? words.operations.open({ from: operation.invokedAt })
-                    : words.operations.at({ from: operation.invokedAt, to: operation.finishedAt })}
+                    ? words.operations.open({ startTime: operation.invokedAt })
+                    : words.operations.at({
+                        startTime: operation.invokedAt,
+                        endTime: operation.finishedAt,
+                      })}
                 </td>
               </tr>
             );
@@ -107,7 +110,7 @@ export function askedText(
   one: Pick<OperationRecord, 'op'>,
 ): string {
   const own = contentEditOf(one);
-  if (own) return text?.acts[own.f].to(own) ?? own.what;
+  if (own) return text?.acts[own.editKind].to(own) ?? own.editedContent;
   const amount = amountAsked(one);
   if (one.op.f === 'read') return words.operations.check;
   if (one.op.f === 'update' && one.op.change.kind === 'pay')
@@ -147,7 +150,7 @@ export function whyText(
     case 'share-limit':
       return text[operation.why]({ place });
     case 'size-limit':
-      return text[operation.why]({ n: operation.reply?.limit ?? 0 });
+      return text[operation.why]({ maxEntries: operation.reply?.limit ?? 0 });
     case 'mismatch':
     case 'breaker-open':
     case 'returned':
@@ -159,7 +162,7 @@ export function whyText(
 
 /** Describes a timeout. It mentions an unknown outcome only for a write that may have taken effect. */
 function timedOutText(why: ProofMessages['why'], operation: OperationRecord): string {
-  const after = operation.finishedAt - operation.invokedAt;
-  if (operation.op.f === 'read') return why.noAnswer({ after });
-  return operation.outcome === 'failed' ? why.gaveUp({ after }) : why['timed-out']({ after });
+  const timeout = operation.finishedAt - operation.invokedAt;
+  if (operation.op.f === 'read') return why.noAnswer({ timeout });
+  return operation.outcome === 'failed' ? why.gaveUp({ timeout }) : why['timed-out']({ timeout });
 }

@@ -48,7 +48,9 @@ export function PolicyChart({
         const place = placeName(words, id);
         const label = text.row({
           place,
-          changes: here.flatMap(({ changes }) => changes.filter(({ time }) => time >= from)).length,
+          policyChangeCount: here.flatMap(({ changes }) =>
+            changes.filter(({ time }) => time >= from),
+          ).length,
           unanswered: seconds.reduce((sum, { unanswered }) => sum + unanswered, 0),
         });
         return (
@@ -108,7 +110,7 @@ export function RecentPolicy() {
   if (!setsLevels) return null;
   return (
     <div className="policy-recent" data-map-overlay="">
-      <p>{text?.recent({ time: wholeSeconds(RECENT) })} →</p>
+      <p>{text?.recent({ windowLength: wholeSeconds(RECENT) })} →</p>
       <PolicyChart from={from} x={(time) => (100 * (time - from)) / RECENT} />
     </div>
   );

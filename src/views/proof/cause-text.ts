@@ -37,7 +37,7 @@ export function missedIn(evidence: EvidenceContext, { cause }: FoundViolation): 
 }
 
 const missParams = (evidence: EvidenceContext, { write, reader }: Miss) => ({
-  who: clientName(evidence, write),
+  clientName: clientName(evidence, write),
   amount: amountAsked(write),
   reader: clientName(evidence, reader),
 });
@@ -133,7 +133,7 @@ function cutText(
   const { scenario, words } = evidence;
   if (cause.pair) {
     const [from, to] = cause.pair.map((at) => placeName(words, scenario.hosts[at]?.id ?? ''));
-    return text.closed({ ...who, from: from!, to: to! });
+    return text.closed({ ...who, sender: from!, receiver: to! });
   }
   if (readHost === null) return text.apart(who);
   const place = placeName(words, readHost);
@@ -142,7 +142,7 @@ function cutText(
     return text.died({ ...who, place, fibre: fibres[0] });
   }
   if (hostWithWrite === null || fibres.length === 0) return text.apart(who);
-  return text.unsent({ ...who, place, fibres, holder: placeName(words, hostWithWrite) });
+  return text.unsent({ ...who, place, fibres, sourceReplica: placeName(words, hostWithWrite) });
 }
 
 /**

@@ -53,7 +53,7 @@ export function MomentPlate(shown: ShownMoment) {
           if (key === 'Escape') leaveViolationMoment();
         }}
       >
-        {text.backTo({ at: playheadBeforeRewind ?? moment.at })}
+        {text.backTo({ time: playheadBeforeRewind ?? moment.at })}
       </button>
     </div>
   );

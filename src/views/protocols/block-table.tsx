@@ -15,9 +15,9 @@ export function BlockTable({
   const { inspector: text } = textContext.inspectorText.blocks;
   const requestsText = (ids: readonly number[]): string => {
     const named = ids.flatMap((id) => inspection.operations.get(id) ?? []);
-    const n = ids.length - named.length;
+    const moreCount = ids.length - named.length;
     const names = named.map((record) => operationName(textContext, record));
-    return [...names, ...(n > 0 ? [text.more({ n })] : [])].join(', ') || '—';
+    return [...names, ...(moreCount > 0 ? [text.more({ moreCount })] : [])].join(', ') || '—';
   };
   if (inside.blocks.length === 0) return null;
   return (

@@ -67,7 +67,9 @@ export function QrCode(props: {
         <>
           <img src={code} alt={text.title} />
           {!isLocalOnly(address) && (
-            <p>{url.length > EASY_SCAN_LENGTH ? text.long({ length: url.length }) : text.means}</p>
+            <p>
+              {url.length > EASY_SCAN_LENGTH ? text.long({ linkLength: url.length }) : text.means}
+            </p>
           )}
           <ReachNote address={address} />
         </>

@@ -49,10 +49,13 @@ function OtherNumbers({
     <g className="time-others" aria-hidden="true">
       {layout.signs.map(({ host, rect }) => {
         const slot = hosts.indexOf(host);
-        const value = other.values[slot];
-        if (value === undefined || value === current.values[slot]) return null;
+        const otherBranchValue = other.values[slot];
+        if (otherBranchValue === undefined || otherBranchValue === current.values[slot])
+          return null;
         const text =
-          value === null ? strings.comparison.copyNone : strings.comparison.copy({ value });
+          otherBranchValue === null
+            ? strings.comparison.copyNone
+            : strings.comparison.copy({ otherBranchValue });
         const width = textWidth(text, size) + 0.9 * size;
         const x = Math.min(rect.x, layout.width - width - 4);
         const y = rect.y + rect.height + 3;

@@ -121,7 +121,7 @@ export function TimeSlider({
       aria-valuemin={0}
       aria-valuemax={playedUntil / 1_000_000}
       aria-valuenow={playhead / 1_000_000}
-      aria-valuetext={text.value({ at: playhead, total: playedUntil })}
+      aria-valuetext={text.value({ time: playhead, runDuration: playedUntil })}
       data-held={held ? '' : undefined}
       onKeyDown={press}
       onPointerDown={(event) => {

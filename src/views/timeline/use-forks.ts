@@ -34,8 +34,11 @@ export function useForks(context: TimelineTextContext): void {
         const fork = forkIn(now, before);
         // Skip the notice while a demo is playing: the demo branched the run, not the user.
         if (fork === null || isDemoPlaying(now)) return;
-        const { at, missing } = fork;
-        const story = context.text.forked({ at, missing: interventionPhrases(context, missing) });
+        const { at: forkTime, missing } = fork;
+        const story = context.text.forked({
+          forkTime,
+          omittedActions: interventionPhrases(context, missing),
+        });
         const notice = { key: 'told', parameters: { story }, action: 'undo' } as const;
         // Use a microtask, so that this notice replaces the one set by the intervention that created the branch.
         queueMicrotask(() => app.store.setState({ notice }));

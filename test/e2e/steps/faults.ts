@@ -181,7 +181,7 @@ async function moveClient(user: UserDriver): Promise<void> {
   if (user.way === 'keyboard') {
     await pin.focus();
     await user.page.keyboard.press('Enter');
-    const menu = user.page.getByRole('group', { name: hands.phone.menu({ who: 'Asha' }) });
+    const menu = user.page.getByRole('group', { name: hands.phone.menu({ clientName: 'Asha' }) });
     return user.press(menu.getByRole('button', { name: hands.phone.moveTo({ place: 'Vashi' }) }));
   }
   await expect(user.page.locator('.map-stage[data-carries]')).toBeVisible();
@@ -288,7 +288,7 @@ function linkFault(
       await user.press(user.panel.locator('.break-row').getByRole('button', { name, exact: true }));
     },
     done: null,
-    undone: words.undone[kind]({ what: words.fibres[fibre] }),
+    undone: words.undone[kind]({ cableNames: words.fibres[fibre] }),
     nothing: hands.nothing[kind]({ cables: [fibreOf(fibre)] }),
   };
 }
@@ -340,9 +340,9 @@ export const FAULT_CASES: readonly FaultCase[] = [
     kinds: () => ['move'],
     act: moveClient,
     again: repeatMove,
-    done: hands.done.move({ who: 'Asha', place: 'Vashi' }),
-    undone: hands.undone.move({ who: 'Asha', place: 'Vashi' }),
-    nothing: hands.nothing.move({ who: 'Asha', place: 'Vashi' }),
+    done: hands.done.move({ clientName: 'Asha', place: 'Vashi' }),
+    undone: hands.undone.move({ clientName: 'Asha', place: 'Vashi' }),
+    nothing: hands.nothing.move({ clientName: 'Asha', place: 'Vashi' }),
   },
   replicaFault('crash', 'Vashi'),
   replicaFault('restart', 'Andheri'),
@@ -360,17 +360,17 @@ export const FAULT_CASES: readonly FaultCase[] = [
     'skew',
   ),
   setting('disk', 'copy', ['Worli', hands.copy.disk, /^\+200/], {
-    done: hands.done.disk({ place: 'Worli', by: 200 * MILLI }),
+    done: hands.done.disk({ place: 'Worli', extraLatency: 200 * MILLI }),
     undone: hands.undone.disk({ place: 'Worli' }),
     nothing: hands.nothing.disk({ place: 'Worli' }),
   }),
   setting('loss', 'cable', ['Harbour', hands.cable.loss, /^20/], {
-    done: hands.done.loss({ cable: HARBOUR, share: 0.2 }),
+    done: hands.done.loss({ cable: HARBOUR, lossRate: 0.2 }),
     undone: hands.undone.loss({ cable: fibreOf('harbour') }),
     nothing: hands.nothing.loss({ cable: HARBOUR }),
   }),
   setting('delay', 'cable', ['Harbour', hands.cable.extra, /^\+100/], {
-    done: hands.done.extra({ cable: HARBOUR, by: 100 * MILLI }),
+    done: hands.done.extra({ cable: HARBOUR, extraLatency: 100 * MILLI }),
     undone: hands.undone.extra({ cable: fibreOf('harbour') }),
     nothing: hands.nothing.extra({ cable: HARBOUR }),
   }),

@@ -95,7 +95,9 @@ async function expectSideLabel(
   const chip = on.chip(visit, group);
   await expect(chip).toContainText(groupName(words, group));
   // On small screens the replica count in the side's label is shortened to "n/5".
-  const expectShown = chip.filter({ hasText: words.map.ofReplicas({ replicaCount, total: 5 }) });
+  const expectShown = chip.filter({
+    hasText: words.map.ofReplicas({ replicaCount, totalReplicas: 5 }),
+  });
   await expect(expectShown.or(chip.filter({ hasText: `${replicaCount}/5` }))).toBeVisible();
   if (statement === null) {
     await expect(chip).not.toContainText(words.map.statements['cannot-decide']);
@@ -124,7 +126,12 @@ async function joinedBeats(context: OpeningContext): Promise<void> {
   await test.step('agree: Asha pays 100, Ravi sees 500', async () => {
     await expectCaption(context, words.opening.agreePays({ payer: asha, amount: 100 }));
     await actions.saw?.('agree-pays');
-    await expectShown(context, 'asha', words.outcome.paid, words.outcome.left({ remaining: 500 }));
+    await expectShown(
+      context,
+      'asha',
+      words.outcome.paid,
+      words.outcome.left({ balanceLeft: 500 }),
+    );
     await expectCaption(
       context,
       words.opening.agree({ payer: asha, amount: 100, reader: ravi, valueSeen: 500 }),
@@ -157,7 +164,10 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
   const { words, page } = visit;
   const place = placeName(words, 'nariman-point');
   await test.step('parted: the sides have two and three of the five replicas', async () => {
-    await expectCaption(context, words.opening.parted({ decide: 3, cannot: 2, total: 5 }));
+    await expectCaption(
+      context,
+      words.opening.parted({ majoritySize: 3, minoritySize: 2, totalReplicas: 5 }),
+    );
     for (const fibre of mumbai.fibres) {
       const cut = MUMBAI_CUTS[0]!.fibres.includes(fibre.id);
       await expect(on.cable(visit, fibre.id, cut)).toBeVisible();
@@ -167,9 +177,9 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     const groups = [SOUTH, NORTH].map((hosts) => ({
       places: hosts.map((host) => placeName(words, host)),
       replicaCount: hosts.length,
-      total: 5,
+      totalReplicas: 5,
     }));
-    const aloud = words.live.cutOff({ cut: words.cuts['island-city'], groups });
+    const aloud = words.live.cutOff({ cutName: words.cuts['island-city'], groups });
     await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
     await actions.saw?.('parted');
   });
@@ -190,19 +200,26 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
         .getByText(words.outcome.refusedBy({ place: called }))
         .filter({ visible: true }),
     ).toBeVisible();
-    await expect(on.counter(visit)).toContainText(words.map.gathered({ have: 2, total: 5 }));
+    await expect(on.counter(visit)).toContainText(
+      words.map.gathered({ replyCount: 2, totalReplicas: 5 }),
+    );
     await expectSideLabel(context, 'south', 2, 'cannot-decide');
     await expectSideLabel(context, 'north', 3, null);
     await actions.saw?.('refused');
     await readOn(context);
-    await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ remaining: 200 }));
+    await expectShown(
+      context,
+      'ravi',
+      words.outcome.paid,
+      words.outcome.left({ balanceLeft: 200 }),
+    );
     // Check the consistency verdict first, because on a small screen the mode selector soon takes its place.
     await expect(on.verdict(visit)).toContainText(words.verdict.fits);
-    await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 3 }));
-    const north = { side: words.inGroup.north, replicaCount: 3, total: 5 };
+    await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answerCount: 3 }));
+    const north = { side: words.inGroup.north, replicaCount: 3, totalReplicas: 5 };
     await expectCaption(
       context,
-      words.opening.decided({ name: personName(words, 'ravi'), amount: 300, ...north }),
+      words.opening.decided({ payer: personName(words, 'ravi'), amount: 300, ...north }),
     );
     await actions.saw?.('refused-paid');
     await expectBalance(context, 'ravi', 200);
@@ -227,8 +244,18 @@ async function answeredBeats(context: OpeningContext): Promise<void> {
   });
   await test.step('replay: under AP, both payments are acknowledged', async () => {
     await expectCaption(context, words.opening.replay);
-    await expectShown(context, 'asha', words.outcome.paid, words.outcome.left({ remaining: 100 }));
-    await expectShown(context, 'ravi', words.outcome.paid, words.outcome.left({ remaining: 200 }));
+    await expectShown(
+      context,
+      'asha',
+      words.outcome.paid,
+      words.outcome.left({ balanceLeft: 100 }),
+    );
+    await expectShown(
+      context,
+      'ravi',
+      words.outcome.paid,
+      words.outcome.left({ balanceLeft: 200 }),
+    );
     await expectBalance(context, 'asha', 100);
     await expectBalance(context, 'ravi', 200);
     await actions.saw?.('replay');
@@ -243,7 +270,7 @@ async function answeredBeats(context: OpeningContext): Promise<void> {
       ),
     );
     await expect(on.verdict(visit)).toContainText(
-      words.verdict.paidFromWhy({ startBalance: 500, n: 2 }),
+      words.verdict.paidFromWhy({ startBalance: 500, paymentCount: 2 }),
     );
     await expect(
       on.verdict(visit).getByRole('button', { name: words.verdict.seeWhy }),
@@ -270,15 +297,18 @@ async function settledBeats(context: OpeningContext): Promise<void> {
     await actions.repair();
   });
   await test.step('settled: the replicas converge on 200, and the payment of 400 is lost', async () => {
-    const name = personName(words, 'asha');
-    await expectCaption(context, words.opening.settled({ remaining: 200, name, amount: 400 }));
+    const payer = personName(words, 'asha');
+    await expectCaption(context, words.opening.settled({ finalBalance: 200, payer, amount: 400 }));
     await signsShow(
       context,
       mumbai.hosts.map(({ id }) => id),
       () => ({ rupees: 200 }),
     );
     for (const { id } of mumbai.fibres) await expect(on.cable(visit, id, false)).toBeVisible();
-    const lost = [words.map.lost({ n: 1, wallets: true }), words.map.lostBrief({ n: 1 })];
+    const lost = [
+      words.map.lost({ lostWriteCount: 1, isMoney: true }),
+      words.map.lostBrief({ lostWriteCount: 1 }),
+    ];
     await expect(on.chip(visit, 'south')).toContainText(new RegExp(lost.join('|')));
     // Client Asha still shows the old balance of ₹100, because she has received no reply since her payment.
     await expectBalance(context, 'asha', 100);

@@ -78,14 +78,14 @@ export const sign = ({ page, words }: Visit, host: string, facts: SignFacts): Lo
   return called(placeName(words, host)).or(called(shortPlaceName(words, host)));
 };
 
-export const cable = ({ page, words }: Visit, fibre: string, cut: boolean): Locator => {
+export const cable = ({ page, words }: Visit, fibre: string, isCut: boolean): Locator => {
   const ends = MUMBAI_FIBRES.find(({ id }) => id === fibre);
   if (!ends) throw new Error(`no cable ${fibre}`);
   const name = words.map.cable({
     name: fibreName(words, fibre),
-    a: placeName(words, ends.a),
-    b: placeName(words, ends.b),
-    cut,
+    fromPlace: placeName(words, ends.a),
+    toPlace: placeName(words, ends.b),
+    isCut,
   });
   return page.getByRole('button', { name, exact: true });
 };
@@ -93,7 +93,7 @@ export const cable = ({ page, words }: Visit, fibre: string, cut: boolean): Loca
 export const phone = ({ page, words }: Visit, person: Person): Locator =>
   page.getByRole('region', {
     name: words.phone.of({
-      name: personName(words, person),
+      clientName: personName(words, person),
       place: homeName(words, person, ''),
     }),
     exact: true,
@@ -102,7 +102,10 @@ export const phone = ({ page, words }: Visit, person: Person): Locator =>
 /** Locates the button that shows a client's balance. Clicking it opens the operation behind that balance. */
 export const balance = (on: Visit, person: Person, amount: number): Locator =>
   phone(on, person).getByRole('button', {
-    name: on.words.phone.behindBalance({ name: personName(on.words, person), balance: amount }),
+    name: on.words.phone.behindBalance({
+      clientName: personName(on.words, person),
+      balance: amount,
+    }),
     exact: true,
   });
 
@@ -110,13 +113,13 @@ export const ticket = (on: Visit, person: Person): Locator => phone(on, person).
 
 export const payButton = (on: Visit, person: Person, amount: number): Locator =>
   phone(on, person).getByRole('button', {
-    name: on.words.phone.payLabel({ name: personName(on.words, person), amount }),
+    name: on.words.phone.payLabel({ clientName: personName(on.words, person), amount }),
     exact: true,
   });
 
 export const checkButton = (on: Visit, person: Person): Locator =>
   phone(on, person).getByRole('button', {
-    name: on.words.phone.checkLabel({ name: personName(on.words, person) }),
+    name: on.words.phone.checkLabel({ clientName: personName(on.words, person) }),
     exact: true,
   });
 

@@ -118,7 +118,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     });
     const w = wordingIn('en');
     expect(batteryRunText(w, all[0]!).text).toContain(
-      w.messages.battery.waiting({ n: queuedRequests }),
+      w.messages.battery.waiting({ requestCount: queuedRequests }),
     );
   });
 

@@ -21,8 +21,8 @@ function expectStated(run: Run, what: 'waiting' | 'skipped'): void {
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const w = wordingIn(language);
     const summary = JSON.stringify(summaryOf(w, incident));
-    expect(summary).toContain(w.messages.outcomes.count[figure]({ n: stated }));
-    expect(summary).not.toContain(w.messages.report.fine({ n: requests }));
+    expect(summary).toContain(w.messages.outcomes.count[figure]({ count: stated }));
+    expect(summary).not.toContain(w.messages.report.fine({ requestCount: requests }));
     expect(
       JSON.stringify(kpiCell(w, 'availability', incident, Object.values(TARGETS)[0]!)),
     ).toContain('✕');

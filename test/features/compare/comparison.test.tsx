@@ -28,7 +28,8 @@ async function openComparison(house: RenderedApp): Promise<void> {
   expect(screen.queryByText(mistakes.isRight)).toBeNull();
 }
 
-const system = (n: number, total = 3) => within(get.region(says.system({ n, total })));
+const system = (systemNumber: number, systemCount = 3) =>
+  within(get.region(says.system({ systemNumber, systemCount })));
 
 const bars = (n: number): Record<string, string> =>
   Object.fromEntries(
@@ -152,7 +153,7 @@ test('each run in a side-by-side comparison has its own mode selector and dialog
   const house = await compared();
   const [first, second] = house.theatre.app.comparedApps();
   const { buttons } = house.words;
-  change(system(2).getByRole('combobox', { name: says.mode({ n: 2 }) }), 'tunable');
+  change(system(2).getByRole('combobox', { name: says.mode({ systemNumber: 2 }) }), 'tunable');
   house.settle();
   expect(first?.store.getState().mode).toBe('tunable');
   expect(house.state().mode).not.toBe('tunable');
@@ -199,12 +200,14 @@ test('in a side-by-side comparison, custom R and W apply to the run in Tunable m
 
 test('in the side-by-side comparison, a run that is switched to Tunable mode uses the R and W that the user chose', async () => {
   const house = await tunedComparison();
-  const expectNumbersBack = (n: number, of: number): void => {
-    const modeSelect = system(n, of).getByRole('combobox', { name: says.mode({ n }) });
+  const expectNumbersBack = (systemNumber: number, of: number): void => {
+    const modeSelect = system(systemNumber, of).getByRole('combobox', {
+      name: says.mode({ systemNumber }),
+    });
     expect(modeSelect).not.toHaveValue('tunable');
     change(modeSelect, 'tunable');
     house.settle();
-    system(n, of).getByRole('button', { name: /^Settings, .* N.5, R.2, W.1/ });
+    system(systemNumber, of).getByRole('button', { name: /^Settings, .* N.5, R.2, W.1/ });
   };
   expectNumbersBack(2, 3);
   fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2/ }));

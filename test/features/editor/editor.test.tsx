@@ -159,7 +159,7 @@ it('the editor lets a network link use each latency distribution, and shows its 
     expect(latency().kind).toBe(law);
     expect(problemsOf(draft())).toEqual([]);
   }
-  expect(panel).toHaveTextContent(en.part({ n: 1, share: '90' }));
+  expect(panel).toHaveTextContent(en.part({ partNumber: 1, messagePercent: '90' }));
   expect(panel).toHaveTextContent(/Latency: p50 2\d\sms, p99 \d/);
   // The editor shows extra digits when p50 and p99 would otherwise round to the same value.
   change(kind, 'uniform');
@@ -169,7 +169,7 @@ it('the editor lets a network link use each latency distribution, and shows its 
   change(kind, 'mixture');
   const [first] = within(panel).getAllByLabelText(en.fields.weight);
   change(first!, '3');
-  expect(panel).toHaveTextContent(en.part({ n: 1, share: '75' }));
+  expect(panel).toHaveTextContent(en.part({ partNumber: 1, messagePercent: '75' }));
   click(en.add.part, panel);
   click('Remove part 2', panel);
   expect(latency()).toMatchObject({ kind: 'mixture', parts: [{ weight: 3 }, { weight: 1 }] });
@@ -255,7 +255,7 @@ it('clicking a validation error in the scenario editor expands its section and f
 it('removing a site in the scenario editor reports the dependent items that were removed with it', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, 'Vashi');
-  const remove = en.remove({ what: en.things.sites({ name: 'Vashi' }) });
+  const remove = en.remove({ itemName: en.things.sites({ name: 'Vashi' }) });
   click(remove, panel);
   expect(panel).toHaveTextContent(
     'It can run. Removed with it: 3 cables, 1 machine and 1 named cut. Undo edit brings all back.',

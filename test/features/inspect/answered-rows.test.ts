@@ -21,7 +21,7 @@ function rowsOf(interventions: Intervention[]): [string, number, number][] {
   const simulation = simulated(run, 10 * SECOND);
   const { scenario } = simulation;
   return answeredRows(en, { scenario, summary: takeSummary(simulation, run) }).map(
-    ({ name, answered, closed }) => [name, answered, closed],
+    ({ name, answered, finishedCount }) => [name, answered, finishedCount],
   );
 }
 
@@ -71,7 +71,7 @@ test('the availability table counts a client without a local replica on the part
   const run = runOf({ interventions: [...interventions, looks('meera'), looks('lata')] });
   const simulation = simulated({ ...run, scenario }, 4 * SECOND);
   const rows = answeredRows(en, { scenario, summary: takeSummary(simulation, run, scenario) });
-  expect(Object.fromEntries(rows.map(({ name, closed }) => [name, closed]))).toEqual({
+  expect(Object.fromEntries(rows.map(({ name, finishedCount }) => [name, finishedCount]))).toEqual({
     Mumbai: 2,
     Delhi: 0,
     Bengaluru: 0,

@@ -76,10 +76,10 @@ test('arrow keys move between the tabs, and the drawer opens again where it was 
 test('each count lists as many requests as the dashboard has, also after a seek and in another mode', async () => {
   const house = await afterPartition();
   for (const figure of ['anomalies', 'staleRead', 'lostWrite', 'correct', 'requests'] as const) {
-    const n = house.state().summary.outcomes[figure];
-    click(house.words.outcomes.count[figure]({ n }), get.group('Show only'));
+    const count = house.state().summary.outcomes[figure];
+    click(house.words.outcomes.count[figure]({ count }), get.group('Show only'));
     await listedRequests(house);
-    expect(total(), figure).toBe(n);
+    expect(total(), figure).toBe(count);
   }
   const all = total();
   act(() => house.actions.seekAndPause(10 * SECOND));

@@ -55,7 +55,9 @@ describe('the glossary', () => {
     expect(filter('timestamp')).toEqual(['Last write wins (LWW)']);
     expect(filter('lost write')).toEqual(['Last write wins (LWW)']);
     expect(filter('(((')).toEqual([]);
-    expect(screen.getByText(says.found({ n: 0, total: GLOSSARY_TERMS.length }))).toBeVisible();
+    expect(
+      screen.getByText(says.found({ matchCount: 0, entryCount: GLOSSARY_TERMS.length })),
+    ).toBeVisible();
   });
 
   it('opens each entry’s example run @ci', async () => {

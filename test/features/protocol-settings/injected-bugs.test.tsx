@@ -159,9 +159,11 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
   const promise = says.promises['leader-completeness'];
   expect(workers.closed()).toBe(1);
   // One message for each run, and one with the failing run.
-  const n = workers.replies.length - 1;
-  expect(workers.replies[n - 1]).toMatchObject({ result: { kind: 'shrinking', runs: n } });
-  expect(screen.getByText(says.hunt.coming({ n, what: promise }))).toBeVisible();
+  const runNumber = workers.replies.length - 1;
+  expect(workers.replies[runNumber - 1]).toMatchObject({
+    result: { kind: 'shrinking', runs: runNumber },
+  });
+  expect(screen.getByText(says.hunt.coming({ runNumber, invariantName: promise }))).toBeVisible();
   house.until(({ playing, seekStatus }) => playing && seekStatus === null);
   const begun = house.state().playhead;
   expect(findBanner()).toHaveTextContent(name);

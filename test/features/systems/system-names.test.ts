@@ -36,7 +36,7 @@ it.each(['en', 'hi-Latn', 'hi'] as const)(
       '1,200 runs',
     ]);
     expect(words.buttons.payAmount({ amount: 6 })).toBe('Score 6');
-    expect(words.outcome.left({ remaining: 6 })).toContain('6 runs');
+    expect(words.outcome.left({ balanceLeft: 6 })).toContain('6 runs');
     expect(words.phone.check).toBe('Refresh');
   },
 );

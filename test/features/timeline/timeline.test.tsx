@@ -42,7 +42,10 @@ test('arrow, Home and End keys move the playhead without changing the run', asyn
   await user.keyboard('{End}');
   house.settle();
   expect(house.state().playhead).toBe(playhead);
-  expect(slider).toHaveAttribute('aria-valuetext', text.value({ at: playhead, total: playhead }));
+  expect(slider).toHaveAttribute(
+    'aria-valuetext',
+    text.value({ time: playhead, runDuration: playhead }),
+  );
   expect(house.state().run).toBe(run);
 });
 
@@ -82,7 +85,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     await user.click(rename);
     await user.type(within(panel).getByRole('textbox', { name: text.nameOf }), 'Plan A{Enter}');
     house.settle();
-    await press(text.showNamed({ name: 'Plan A' }));
+    await press(text.showNamed({ branchName: 'Plan A' }));
     expect(house.state().run.interventions.length).toBe(2);
     expect(within(panel).getByText('Plan A')).toBeVisible();
   },
@@ -100,8 +103,8 @@ test('cutting a link after rewinding shows a notice that a new timeline branch b
   house.settle();
   expect(await screen.findByText(/^A new branch begins at/)).toBeVisible();
   const said = text.forked({
-    at: house.state().playhead - 1,
-    missing: ['the cut of South Mumbai', 'Ravi’s ₹300'],
+    forkTime: house.state().playhead - 1,
+    omittedActions: ['the cut of South Mumbai', 'Ravi’s ₹300'],
   });
   expect(house.state().notice?.parameters['story']).toBe(said);
   actions.dismissNotice();

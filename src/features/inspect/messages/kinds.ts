@@ -109,8 +109,8 @@ export function concerns(
   scenario: Scenario,
 ): boolean {
   const { happening: note, slot, all } = line;
-  if (slot >= 0) return places.hostAt(slot) === host;
-  if (isMultiReplicaEvent(line)) return all.some((one) => places.hostAt(one) === host);
+  if (slot >= 0) return places.hostOfSlot(slot) === host;
+  if (isMultiReplicaEvent(line)) return all.some((one) => places.hostOfSlot(one) === host);
   if (note.kind !== 'cut' && note.kind !== 'healed' && note.kind !== 'died') {
     return true;
   }

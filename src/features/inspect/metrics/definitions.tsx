@@ -37,7 +37,7 @@ export function Availabilities({ metricsText, summary }: MetricsSectionProps) {
               {metricsText.row({
                 place: placeName(words, scenario.sites[place]!.id),
                 answered,
-                total: closed,
+                requestCount: closed,
               })}
             </RowButton>
           ),
@@ -55,7 +55,7 @@ export function Availabilities({ metricsText, summary }: MetricsSectionProps) {
                   ids={() => markedIds(summary, definition)}
                   fallback={metricsText.notTried}
                 >
-                  {metricsText.holds({ answered, total: closed })}
+                  {metricsText.holds({ answered, requestCount: closed })}
                 </OperationsLink>
               </dd>
             </Fragment>
@@ -93,7 +93,7 @@ export function FreshnessSection({ metricsText, summary }: MetricsSectionProps) 
       {freshness.reads > 0 && (
         <p>
           <OperationsLink count={freshness.reads} ids={() => idsOf(recentReads(summary))}>
-            {metricsText.fresh({ fresh: freshness.fresh, total: freshness.reads })}
+            {metricsText.fresh({ fresh: freshness.fresh, readCount: freshness.reads })}
           </OperationsLink>
         </p>
       )}

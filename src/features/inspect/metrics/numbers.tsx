@@ -38,7 +38,7 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
       <OperationsLink count={1} ids={() => found(kind, least)}>
         <span aria-hidden="true">{duration(least)}</span>
         <span className="sr-only">
-          {metricsText.slower({ kind: metricsText[NAMES[kind]], from: least })}
+          {metricsText.slower({ operationKind: metricsText[NAMES[kind]], minLatency: least })}
         </span>
       </OperationsLink>
     );
@@ -71,7 +71,9 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
           };
         })}
       />
-      {declined > 0 && <p className="second">{metricsText.declinedToo({ n: declined })}</p>}
+      {declined > 0 && (
+        <p className="second">{metricsText.declinedToo({ declinedCount: declined })}</p>
+      )}
     </>
   );
 }
@@ -90,7 +92,7 @@ export function Stale({ metricsText, summary }: MetricsSectionProps) {
           ids={() => markedIds(summary, 'stale')}
           fallback={metricsText.staleNone}
         >
-          {metricsText.staleWorst({ behind: worstT, versions: worstK })}
+          {metricsText.staleWorst({ staleness: worstT, writesBehind: worstK })}
         </OperationsLink>
       </p>
     </>
@@ -103,8 +105,15 @@ export function MessagesSection({ metricsText, summary }: MetricsSectionProps) {
   // The operations list shows one service and key at a time. If there are several, pass 0 to disable the link to it.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
-  const sentAll = metricsText.messagesAll({ n: sent, total: answered, perAnswer: each(sent) });
-  const sentForThem = metricsText.messagesServing({ n: serving, perAnswer: each(serving) });
+  const sentAll = metricsText.messagesAll({
+    messageCount: sent,
+    answerCount: answered,
+    messagesPerAnswer: each(sent),
+  });
+  const sentForThem = metricsText.messagesServing({
+    messageCount: serving,
+    messagesPerAnswer: each(serving),
+  });
   return (
     <>
       <Heading>{metricsText.messages}</Heading>

@@ -43,7 +43,7 @@ function Counts({
       <FactTable
         caption={panel.all}
         facts={[
-          [panel.answered, words.meters.ratio({ answered, total: ended.length })],
+          [panel.answered, words.meters.ratio({ answered, requestCount: ended.length })],
           ...counts.map(([label, n]) => [label, count(n)] as const),
         ]}
       />

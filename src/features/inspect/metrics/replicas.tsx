@@ -32,9 +32,9 @@ export function DivergenceSection({ metricsText, summary }: MetricsSectionProps)
         <>
           <p>
             {metricsText.apartNow({
-              replicaCount: replicas,
-              total: shownReplicaCount(scenario),
-              records: keys,
+              laggingCount: replicas,
+              totalReplicas: shownReplicaCount(scenario),
+              divergentKeyCount: keys,
             })}
           </p>
           <ul className="plain-list">
@@ -44,11 +44,11 @@ export function DivergenceSection({ metricsText, summary }: MetricsSectionProps)
               return (
                 <li key={`${service}/${key}`}>
                   {metricsText.apartRow({
-                    record: key,
-                    places: metricsText.list({ items: places }),
+                    keyName: key,
+                    laggingPlaces: metricsText.list({ items: places }),
                   })}{' '}
                   <OperationsLink count={ids.length} ids={() => ids}>
-                    {metricsText.show({ n: ids.length })}
+                    {metricsText.show({ operationCount: ids.length })}
                   </OperationsLink>
                 </li>
               );
@@ -82,8 +82,8 @@ export function HintsSection({ metricsText, summary }: MetricsSectionProps) {
                   ? metricsText.hintOwn({ holder: place })
                   : metricsText.hintRow({
                       holder: place,
-                      owner: placeName(words, absent),
-                      n: count,
+                      intendedReplica: placeName(words, absent),
+                      hintCount: count,
                     })}{' '}
                 <NumberButton onClick={() => actions.inspect(holding)}>
                   {metricsText.inspect({ place })}

@@ -40,14 +40,14 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
     replicas.findIndex(({ host }) => host === inspected),
   );
   const seen = replicas[selectedReplica];
-  const place = places.nameOf(seen?.host ?? inspected);
+  const place = places.hostName(seen?.host ?? inspected);
   return (
     <>
       <ReplicaPicker textContext={context} replicas={replicas} selectedReplica={selectedReplica} />
       <h3 className="sr-only">{inspectorText.inspector.title({ place })}</h3>
       {inspection && (
         <p className="second inside-means">
-          {inspectorText.inspector.means({ at: inspection.time })}
+          {inspectorText.inspector.means({ snapshotTime: inspection.time })}
         </p>
       )}
       {inspection && seen && (
@@ -56,7 +56,7 @@ function Replicas({ inspectorText }: { readonly inspectorText: InsideMessages })
             textContext: context,
             inspection,
             selectedReplica,
-            nameOf: (replica) => places.nameOf(replicas[replica]?.host ?? null),
+            nameOf: (replica) => places.hostName(replicas[replica]?.host ?? null),
           }}
           replica={seen}
         />
@@ -84,7 +84,7 @@ function ReplicaPicker({
           aria-pressed={index === selectedReplica}
           onClick={() => actions.inspect(host)}
         >
-          {textContext.places.nameOf(host)}
+          {textContext.places.hostName(host)}
         </ToggleButton>
       ))}
     </fieldset>
@@ -108,7 +108,7 @@ function Parts({
         <p className="panel-lead">
           {inspector.down({
             place: inspectorContext.nameOf(inspectorContext.selectedReplica),
-            records: replica.syncedRecords,
+            diskRecordCount: replica.syncedRecords,
           })}
         </p>
       )}

@@ -63,7 +63,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
   return (
     <figure
       className="request-chart"
-      aria-label={text.requests.chart({ from: exactMoment(from), to: exactMoment(to) })}
+      aria-label={text.requests.chart({ startTime: exactMoment(from), endTime: exactMoment(to) })}
     >
       <div className="request-lanes">
         {lanes.map((lane, index) => {
@@ -87,7 +87,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
               >
                 <b style={{ color: colours[side ?? -1] }}>
                   {client === undefined
-                    ? text.requests.clients({ n: lane.clients.length })
+                    ? text.requests.clients({ clientCount: lane.clients.length })
                     : personName(words, clients[client]?.id ?? '')}
                 </b>{' '}
                 {shortPlaceName(words, sites[place]?.id ?? '')}

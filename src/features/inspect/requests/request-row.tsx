@@ -61,12 +61,12 @@ export function RequestDetails(props: Props & ViewProps) {
     `${client}: ${asked}`,
     valueSeen != null && words.operations.saw({ valueSeen }),
     answer,
-    record?.outcome && text.took({ time: shortTime(record.finishedAt - dueAt) }),
+    record?.outcome && text.took({ latency: shortTime(record.finishedAt - dueAt) }),
   ];
   return (
     <p>
       {facts.filter(Boolean).join(' · ')} · {outcome} {finding}{' '}
-      {staleness && text.staleness({ age: shortTime(staleness.t), n: staleness.k })}
+      {staleness && text.staleness({ age: shortTime(staleness.t), writesBehind: staleness.k })}
     </p>
   );
 }

@@ -74,7 +74,7 @@ function Counts({ text, chosen }: ViewProps & { readonly chosen: RequestFilter['
           {!TOTALS.some((total) => total === figure) && (
             <i className="request-bar" data-outcome={figure} />
           )}
-          {words.outcomes.count[figure]({ n: outcomes[figure] })}
+          {words.outcomes.count[figure]({ count: outcomes[figure] })}
         </button>
       ))}
     </fieldset>
@@ -133,7 +133,7 @@ function FilterName({ text, filter, ids, list }: FilterProps & { readonly list: 
   const client = scenario.clients[filter.client ?? -1];
   const counted = figure === 'availability' || figure === 'latency' ? 'requests' : figure;
   const parts = [
-    words.outcomes.count[counted]({ n: list.total }),
+    words.outcomes.count[counted]({ count: list.total }),
     side && sideName(words, scenario, [side.name]),
     site && placeName(words, site.id),
     client && personName(words, client.id),

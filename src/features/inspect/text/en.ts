@@ -13,9 +13,9 @@ export const en = {
     filter: 'Show only',
     clear: 'Show all requests',
     none: 'No such requests so far.',
-    chart: (p: { from: string; to: string }) =>
-      `Chart: a bar for each request from ${p.from} to ${p.to}, by client. The list has the same requests.`,
-    clients: (p: { n: number }) => `${count(p.n)} clients`,
+    chart: (p: { startTime: string; endTime: string }) =>
+      `Chart: a bar for each request from ${p.startTime} to ${p.endTime}, by client. The list has the same requests.`,
+    clients: (p: { clientCount: number }) => `${count(p.clientCount)} clients`,
     columns: {
       time: 'Time',
       client: 'Client',
@@ -25,9 +25,9 @@ export const en = {
     },
     hint: 'Tall bars are writes. Select a request to see what happened to it.',
     selected: 'Selected request',
-    took: (p: { time: string }) => `took ${p.time}`,
-    staleness: (p: { age: string; n: number }) =>
-      `The value was ${p.age} out of date, and ${plural(p.n, 'write')} behind.`,
+    took: (p: { latency: string }) => `took ${p.latency}`,
+    staleness: (p: { age: string; writesBehind: number }) =>
+      `The value was ${p.age} out of date, and ${plural(p.writesBehind, 'write')} behind.`,
     latest: 'Go to the latest',
   },
 };

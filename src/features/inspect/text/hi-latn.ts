@@ -15,8 +15,8 @@ export const hiLatn: InspectMessages = {
     clear: 'Saari requests dekhiye',
     none: 'Ab tak aisi koi request nahi aayi.',
     chart: (p) =>
-      `Chart: ${p.from} se ${p.to} tak har request ka ek bar, client ke hisaab se. List mein bhi yahi requests hain.`,
-    clients: (p) => `${count(p.n)} clients`,
+      `Chart: ${p.startTime} se ${p.endTime} tak har request ka ek bar, client ke hisaab se. List mein bhi yahi requests hain.`,
+    clients: (p) => `${count(p.clientCount)} clients`,
     columns: {
       time: 'Time',
       client: 'Client',
@@ -26,8 +26,8 @@ export const hiLatn: InspectMessages = {
     },
     hint: 'Oonche bars writes hain. Koi request chuniye aur dekhiye uska kya hua.',
     selected: 'Chuni hui request',
-    took: (p) => `${p.time} lage`,
-    staleness: (p) => `Value ${p.age} purani thi, aur ${plural(p.n, 'write')} peeche.`,
+    took: (p) => `${p.latency} lage`,
+    staleness: (p) => `Value ${p.age} purani thi, aur ${plural(p.writesBehind, 'write')} peeche.`,
     latest: 'Sabse nayi dekhiye',
   },
 };

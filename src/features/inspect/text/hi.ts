@@ -15,13 +15,13 @@ export const hi: InspectMessages = {
     clear: 'सारी रिक्वेस्ट देखिए',
     none: 'अब तक ऐसी कोई रिक्वेस्ट नहीं आई।',
     chart: (p) =>
-      `चार्ट: ${p.from} से ${p.to} तक हर रिक्वेस्ट की एक पट्टी, क्लाइंट के हिसाब से। लिस्ट में भी यही रिक्वेस्ट हैं।`,
-    clients: (p) => `${count(p.n)} क्लाइंट`,
+      `चार्ट: ${p.startTime} से ${p.endTime} तक हर रिक्वेस्ट की एक पट्टी, क्लाइंट के हिसाब से। लिस्ट में भी यही रिक्वेस्ट हैं।`,
+    clients: (p) => `${count(p.clientCount)} क्लाइंट`,
     columns: { time: 'समय', client: 'क्लाइंट', request: 'रिक्वेस्ट', answer: 'जवाब', outcome: 'नतीजा' },
     hint: 'ऊँची पट्टियाँ write हैं। कोई रिक्वेस्ट चुनिए और देखिए कि उसका क्या हुआ।',
     selected: 'चुनी हुई रिक्वेस्ट',
-    took: (p) => `${p.time} लगे`,
-    staleness: (p) => `वैल्यू ${p.age} पुरानी थी, और ${count(p.n)} write पीछे।`,
+    took: (p) => `${p.latency} लगे`,
+    staleness: (p) => `वैल्यू ${p.age} पुरानी थी, और ${count(p.writesBehind)} write पीछे।`,
     latest: 'सबसे नई देखिए',
   },
 };

@@ -42,9 +42,11 @@ export function GoodRun({ text: { good: text } }: { readonly text: ProofMessages
   return (
     <>
       <p className="panel-lead">{linkTerms(text.lead)}</p>
-      {had != null && <p>{text.began({ amount: had })}</p>}
+      {had != null && <p>{text.began({ initialValue: had })}</p>}
       {shown.length < order.length && (
-        <p className="second">{text.latest({ n: shown.length, total: order.length })}</p>
+        <p className="second">
+          {text.latest({ shownCount: shown.length, operationCount: order.length })}
+        </p>
       )}
       <ol className="good-run">
         {shown.map((operation) => (
@@ -55,15 +57,18 @@ export function GoodRun({ text: { good: text } }: { readonly text: ProofMessages
               <small>
                 {operation.outcome === 'unknown'
                   ? text.unheard
-                  : words.operations.at({ from: operation.invokedAt, to: operation.finishedAt })}
+                  : words.operations.at({
+                      startTime: operation.invokedAt,
+                      endTime: operation.finishedAt,
+                    })}
               </small>
             </span>
           </li>
         ))}
       </ol>
       <p>
-        {text.clock} {failed > 0 && text.failed({ n: failed })}{' '}
-        {pending > 0 && text.pending({ n: pending })}
+        {text.clock} {failed > 0 && text.failed({ refusedCount: failed })}{' '}
+        {pending > 0 && text.pending({ pendingCount: pending })}
       </p>
     </>
   );
@@ -77,16 +82,17 @@ function stepText(evidence: EvidenceContext, operation: OperationRecord): string
   const name = clientName(evidence, operation);
   const amount = amountAsked(operation);
   const balance = balanceInReply(operation) ?? 0;
-  if (operation.outcome === 'declined') return verdict.steps.declined({ name, remaining: balance });
-  if (operation.op.f === 'read') return verdict.steps.saw({ name, valueSeen: balance });
+  if (operation.outcome === 'declined')
+    return verdict.steps.declined({ clientName: name, balanceLeft: balance });
+  if (operation.op.f === 'read') return verdict.steps.saw({ clientName: name, valueSeen: balance });
   if (operation.op.f === 'update' && operation.op.change.kind === 'pay')
-    return verdict.steps.paid({ name, amount });
+    return verdict.steps.paid({ clientName: name, amount });
   return `${name}: ${operation.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;
 }
 
 /** For a successful update, describes the balance that is left. Null for any other operation. */
 function leftText({ outcome }: Messages, operation: OperationRecord): string | null {
   if (operation.op.f !== 'update' || operation.outcome !== 'ok') return null;
-  const remaining = balanceInReply(operation);
-  return remaining === null ? null : outcome.left({ remaining });
+  const balanceLeft = balanceInReply(operation);
+  return balanceLeft === null ? null : outcome.left({ balanceLeft });
 }

@@ -142,7 +142,7 @@ function Proof({
         <summary>{strings.asTable}</summary>
         <OperationTable operations={inOrder(proof)} roles={rolesOf(strings, proof)} />
         <p className="second">
-          {strings.at({ at: violation.time })} {strings.basis[violation.basis]}
+          {strings.at({ violationTime: violation.time })} {strings.basis[violation.basis]}
         </p>
       </details>
     </>,
@@ -187,7 +187,7 @@ function LostWriteText({
       <h3>{strings.lost}</h3>
       <p>
         {evidence.words.verdict.lost({
-          a: clientName(evidence, writer),
+          writerName: clientName(evidence, writer),
           amount: amountAsked(writer),
           repaired,
         })}{' '}
@@ -206,7 +206,7 @@ function whoLostText(
   const { op } = writer;
   if (op.f !== 'update' || !strings.whoLost) return '';
   return strings.whoLost[changeVerb(op.change)]({
-    who: clientName(evidence, writer),
+    clientName: clientName(evidence, writer),
     amount: amountAsked(writer),
   });
 }

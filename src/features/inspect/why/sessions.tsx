@@ -79,7 +79,7 @@ function PhoneSession({
   readonly phone: Phone;
 }) {
   const words = useMessages();
-  const who = personName(words, phone.client);
+  const clientName = personName(words, phone.client);
   const answers = [...evidence.operations.values()].filter(
     (operation) =>
       evidence.scenario.clients[operation.client]?.id === phone.client &&
@@ -88,7 +88,7 @@ function PhoneSession({
   return (
     <div className="table-place sessions" data-client={phone.client}>
       <table>
-        <caption>{who}</caption>
+        <caption>{clientName}</caption>
         <thead>
           <tr>
             <th scope="col">{metricsText.guarantee}</th>
@@ -109,7 +109,7 @@ function PhoneSession({
                   <Evidence
                     evidence={evidence}
                     metricsText={metricsText}
-                    who={who}
+                    who={clientName}
                     status={status}
                   />
                 </td>
@@ -119,7 +119,7 @@ function PhoneSession({
         </tbody>
       </table>
       <OperationsLink count={answers.length} ids={() => answers.map(({ id }) => id)}>
-        {metricsText.answersOf({ who, n: answers.length })}
+        {metricsText.answersOf({ clientName, answerCount: answers.length })}
       </OperationsLink>
     </div>
   );
@@ -127,10 +127,11 @@ function PhoneSession({
 
 function standingText(metricsText: MeterMessages, status: Status): string {
   const { checked, undecided, violations } = status;
-  if (violations > 0) return metricsText.broken({ broken: violations, total: checked });
+  if (violations > 0)
+    return metricsText.broken({ violationCount: violations, checkCount: checked });
   return checked === 0
     ? metricsText.vacuous
-    : metricsText.held({ held: checked - undecided, total: checked });
+    : metricsText.held({ heldCount: checked - undecided, checkCount: checked });
 }
 
 function Evidence({
@@ -154,14 +155,14 @@ function Evidence({
   return (
     <small>
       {metricsText.evidence[first.guarantee]({
-        who,
-        at: first.time,
-        shown:
+        clientName: who,
+        answeredAt: first.time,
+        valueShown:
           shown == null ? metricsText.nothing : evidence.words.outcome.sees({ valueSeen: shown }),
-        other: other ? clientName(evidence, other) : who,
+        writerName: other ? clientName(evidence, other) : who,
       })}{' '}
       <OperationsLink count={ids.length} ids={() => ids}>
-        {metricsText.show({ n: ids.length })}
+        {metricsText.show({ operationCount: ids.length })}
       </OperationsLink>
     </small>
   );

@@ -3,49 +3,57 @@ import { count } from '../../../i18n/format.ts';
 
 export interface ExperimentText {
   readonly title: string;
-  readonly text: string;
+  readonly description: string;
 }
 
 const experiments = {
   'pbs-ssd': {
     title: 'How likely is a stale read? On SSDs',
-    text: 'Probabilistically bounded staleness (PBS): three replicas, with the latencies that LinkedIn measured on SSDs. A read may reach a replica before the write does.',
+    description:
+      'Probabilistically bounded staleness (PBS): three replicas, with the latencies that LinkedIn measured on SSDs. A read may reach a replica before the write does.',
   },
   'pbs-disk': {
     title: 'The same on spinning disks',
-    text: 'Writes take longer to reach the other replicas, so more reads are stale.',
+    description: 'Writes take longer to reach the other replicas, so more reads are stale.',
   },
   'pbs-exact': {
     title: 'A case that can be worked out by hand',
-    text: 'Two replicas, R = W = 1. A write arrives at once or 10 ms later, equally often. Then three reads in four are fresh.',
+    description:
+      'Two replicas, R = W = 1. A write arrives at once or 10 ms later, equally often. Then three reads in four are fresh.',
   },
   'k-staleness': {
     title: 'k-staleness: how many versions behind is a read?',
-    text: 'Three replicas. Every write goes to W of them and every read to R, chosen at random.',
+    description:
+      'Three replicas. Every write goes to W of them and every read to R, chosen at random.',
   },
   'raft-wan-300-600': {
     title: 'How long does a Raft leader election take? Across a WAN',
-    text: 'Five servers in distant cities. One-way latency is 30 to 40 ms, and election timeouts are 300 to 600 ms.',
+    description:
+      'Five servers in distant cities. One-way latency is 30 to 40 ms, and election timeouts are 300 to 600 ms.',
   },
   'raft-lan-150-200': {
     title: 'The leader crashes: election timeouts of 150 to 200 ms',
-    text: 'Four of five servers are left in one data centre. Timeouts so close together cause split votes.',
+    description:
+      'Four of five servers are left in one data centre. Timeouts so close together cause split votes.',
   },
   'raft-lan-150-300': {
     title: 'The leader crashes: election timeouts of 150 to 300 ms',
-    text: 'The same four servers, with their timeouts spread wider.',
+    description: 'The same four servers, with their timeouts spread wider.',
   },
   'split-votes': {
     title: 'Split votes: how often does nobody win an election?',
-    text: 'Four of five servers are up. The higher the latency, the more of them become candidates at once.',
+    description:
+      'Four of five servers are up. The higher the latency, the more of them become candidates at once.',
   },
   levels: {
     title: 'Which consistency levels stay available in a partition?',
-    text: 'Three replicas in Mumbai, three in Delhi, and the cable between them is cut. A client in Mumbai sends a request.',
+    description:
+      'Three replicas in Mumbai, three in Delhi, and the cable between them is cut. A client in Mumbai sends a request.',
   },
   'vector-clock': {
     title: 'What does a vector clock record?',
-    text: 'Three servers write one key; two writes are concurrent and become siblings. A version’s vector clock counts the writes of each server that it descends from.',
+    description:
+      'Three servers write one key; two writes are concurrent and become siblings. A version’s vector clock counts the writes of each server that it descends from.',
   },
 } satisfies Record<string, ExperimentText>;
 
@@ -56,29 +64,32 @@ export const en = {
   measure: 'Measure it here',
   again: 'Measure it again',
   stop: 'Stop',
-  runs: (p: { n: number; total: number }) => `${count(p.n)} of ${count(p.total)} runs`,
+  runs: (p: { finishedRuns: number; totalRuns: number }) =>
+    `${count(p.finishedRuns)} of ${count(p.totalRuns)} runs`,
   broke: 'No runs can be made here. Reload the page, then try again.',
   source: 'Source',
   headers: { what: 'What', paper: 'Paper', here: 'Here' },
   quorums: (p: { r: number; w: number }) => `R ${p.r}, W ${p.w}`,
   subjects: {
-    readTime: (p: { share: string }) => `Read latency, ${p.share}`,
-    writeTime: (p: { share: string }) => `Write latency, ${p.share}`,
+    readTime: (p: { percentile: string }) => `Read latency, ${p.percentile}`,
+    writeTime: (p: { percentile: string }) => `Write latency, ${p.percentile}`,
     freshAtOnce: 'Fresh reads, right after the write',
-    freshLater: (p: { time: string }) => `Fresh reads, ${p.time} later`,
+    freshLater: (p: { delayAfterWrite: string }) => `Fresh reads, ${p.delayAfterWrite} later`,
     newest: 'Reads that get the newest version',
-    within: (p: { n: number }) => `Reads that get one of the ${p.n} newest`,
+    within: (p: { newestVersionCount: number }) =>
+      `Reads that get one of the ${p.newestVersionCount} newest`,
     leaderMean: 'Time to elect a leader, mean',
-    leaderTime: (p: { share: string }) => `Time to elect a leader, ${p.share}`,
-    splitVote: (p: { share: string }) =>
-      `Split votes, when latency is ${p.share} of the shortest timeout`,
-    past: (p: { name: string; by: string }) => `Vector clock of ${p.name}, counter of ${p.by}`,
+    leaderTime: (p: { percentile: string }) => `Time to elect a leader, ${p.percentile}`,
+    splitVote: (p: { latencyToTimeoutRatio: string }) =>
+      `Split votes, when latency is ${p.latencyToTimeoutRatio} of the shortest timeout`,
+    past: (p: { versionName: string; serverName: string }) =>
+      `Vector clock of ${p.versionName}, counter of ${p.serverName}`,
   },
   answered: 'answered',
   refused: 'refused',
   /** Formats a 95% confidence interval. */
-  between: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
-  atLeast: (p: { from: string }) => `${p.from} or more`,
+  between: (p: { lowerBound: string; upperBound: string }) => `${p.lowerBound} to ${p.upperBound}`,
+  atLeast: (p: { lowerBound: string }) => `${p.lowerBound} or more`,
   /** Says how many results match the paper (`n`), and how many need more runs to be judged (`open`). */
   fit: (p: { n: number; total: number; open: number }) =>
     p.n === p.total

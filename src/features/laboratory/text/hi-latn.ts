@@ -7,69 +7,79 @@ export const hiLatn: LaboratoryMessages = {
   experiments: {
     'pbs-ssd': {
       title: 'Stale read ka chance kitna hai? SSD par',
-      text: 'Probabilistically bounded staleness (PBS): teen replicas, aur SSD par LinkedIn ki naapi hui latency. Ho sakta hai read kisi replica tak write se pehle pahunch jaye.',
+      description:
+        'Probabilistically bounded staleness (PBS): teen replicas, aur SSD par LinkedIn ki naapi hui latency. Ho sakta hai read kisi replica tak write se pehle pahunch jaye.',
     },
     'pbs-disk': {
       title: 'Wahi sawaal, HDD par',
-      text: 'Write ko baaki replicas tak pahunchne mein zyada time lagta hai, isliye zyada reads stale hote hain.',
+      description:
+        'Write ko baaki replicas tak pahunchne mein zyada time lagta hai, isliye zyada reads stale hote hain.',
     },
     'pbs-exact': {
       title: 'Ek case jiska hisaab kaagaz par ho jaye',
-      text: 'Do replicas, R = W = 1. Write aadhi baar turant pahunchta hai, aadhi baar 10 ms baad. Isliye chaar mein se teen reads fresh hote hain.',
+      description:
+        'Do replicas, R = W = 1. Write aadhi baar turant pahunchta hai, aadhi baar 10 ms baad. Isliye chaar mein se teen reads fresh hote hain.',
     },
     'k-staleness': {
       title: 'k-staleness: read kitne versions peeche hota hai?',
-      text: 'Teen replicas. Har write unmein se W ke paas jaata hai aur har read R ke paas; yeh random chune jaate hain.',
+      description:
+        'Teen replicas. Har write unmein se W ke paas jaata hai aur har read R ke paas; yeh random chune jaate hain.',
     },
     'raft-wan-300-600': {
       title: 'Raft ke leader election mein kitna time lagta hai? WAN par',
-      text: 'Door-door ke sheheron mein paanch servers. Ek taraf ki latency 30 se 40 ms hai, aur election timeout 300 se 600 ms.',
+      description:
+        'Door-door ke sheheron mein paanch servers. Ek taraf ki latency 30 se 40 ms hai, aur election timeout 300 se 600 ms.',
     },
     'raft-lan-150-200': {
       title: 'Leader crash: election timeout 150 se 200 ms',
-      text: 'Ek hi data centre ke paanch mein se chaar servers bache hain. Itne paas-paas ke timeouts se split vote hota hai.',
+      description:
+        'Ek hi data centre ke paanch mein se chaar servers bache hain. Itne paas-paas ke timeouts se split vote hota hai.',
     },
     'raft-lan-150-300': {
       title: 'Leader crash: election timeout 150 se 300 ms',
-      text: 'Wahi chaar servers, par unke timeouts mein zyada antar hai.',
+      description: 'Wahi chaar servers, par unke timeouts mein zyada antar hai.',
     },
     'split-votes': {
       title: 'Split vote: kitni baar election koi nahi jeetta?',
-      text: 'Paanch mein se chaar servers chalu hain. Latency jitni zyada, utne zyada servers ek saath candidate bante hain.',
+      description:
+        'Paanch mein se chaar servers chalu hain. Latency jitni zyada, utne zyada servers ek saath candidate bante hain.',
     },
     levels: {
       title: 'Partition mein kaun se consistency levels available rehte hain?',
-      text: 'Teen replicas Mumbai mein hain, teen Delhi mein, aur beech ki cable kati hai. Mumbai ka ek client request bhejta hai.',
+      description:
+        'Teen replicas Mumbai mein hain, teen Delhi mein, aur beech ki cable kati hai. Mumbai ka ek client request bhejta hai.',
     },
     'vector-clock': {
       title: 'Vector clock mein kya darj hota hai?',
-      text: 'Teen servers ek hi key likhte hain; do writes concurrent hain aur siblings ban jaate hain. Vector clock ginta hai ki version kis server ke kitne writes se bana hai.',
+      description:
+        'Teen servers ek hi key likhte hain; do writes concurrent hain aur siblings ban jaate hain. Vector clock ginta hai ki version kis server ke kitne writes se bana hai.',
     },
   },
   measure: 'Yahin naapiye',
   again: 'Phir se naapiye',
   stop: 'Rokiye',
-  runs: (p) => `${count(p.total)} mein se ${count(p.n)} baar chalaya`,
+  runs: (p) => `${count(p.totalRuns)} mein se ${count(p.finishedRuns)} baar chalaya`,
   broke: 'Yahan runs nahi chal sakte. Page reload karke phir koshish kijiye.',
   source: 'Source',
   headers: { what: 'Kya', paper: 'Paper', here: 'Yahan' },
   quorums: (p) => `R ${p.r}, W ${p.w}`,
   subjects: {
-    readTime: (p) => `Read latency, ${p.share}`,
-    writeTime: (p) => `Write latency, ${p.share}`,
+    readTime: (p) => `Read latency, ${p.percentile}`,
+    writeTime: (p) => `Write latency, ${p.percentile}`,
     freshAtOnce: 'Fresh reads, write ke turant baad',
-    freshLater: (p) => `Fresh reads, ${p.time} baad`,
+    freshLater: (p) => `Fresh reads, ${p.delayAfterWrite} baad`,
     newest: 'Reads jinmein sabse naya version mila',
-    within: (p) => `Reads jinmein ${p.n} sabse naye versions mein se ek mila`,
+    within: (p) => `Reads jinmein ${p.newestVersionCount} sabse naye versions mein se ek mila`,
     leaderMean: 'Leader chunne ka time, average',
-    leaderTime: (p) => `Leader chunne ka time, ${p.share}`,
-    splitVote: (p) => `Split votes, jab latency sabse chhote timeout ka ${p.share} ho`,
-    past: (p) => `${p.name} ke vector clock mein ${p.by} ka counter`,
+    leaderTime: (p) => `Leader chunne ka time, ${p.percentile}`,
+    splitVote: (p) =>
+      `Split votes, jab latency sabse chhote timeout ka ${p.latencyToTimeoutRatio} ho`,
+    past: (p) => `${p.versionName} ke vector clock mein ${p.serverName} ka counter`,
   },
   answered: 'jawab mila',
   refused: 'mana kiya',
-  between: (p) => `${p.from} se ${p.to}`,
-  atLeast: (p) => `${p.from} ya zyada`,
+  between: (p) => `${p.lowerBound} se ${p.upperBound}`,
+  atLeast: (p) => `${p.lowerBound} ya zyada`,
   fit: (p) =>
     p.n === p.total
       ? `Saare ${count(p.total)} numbers paper se mel khaate hain.`

@@ -77,7 +77,7 @@ function Boxes({ textContext, rows, runs }: DrawingProps<'boxes'>) {
       ? messages.payment({
           name: personName(textContext.words, payment.client),
           amount: rupees(payment.amount),
-          at: exactMoment(payment.at),
+          time: exactMoment(payment.at),
         })
       : runs[index];
   const [first = [], second = []] = rows.map(({ boxes }) => boxes);
@@ -113,7 +113,7 @@ function Grid({ textContext, hosts, rows }: DrawingProps<'grid'>) {
   const label = ({ client, did, value, hosts: own }: QuorumRow): string => {
     const name = personName(words, client);
     return did === 'reached'
-      ? messages.reached({ name, have: own.length, need: value })
+      ? messages.reached({ name, reachableCount: own.length, quorumSize: value })
       : messages[did]({ name, value: rupees(value) });
   };
   const isShared = (host: string): boolean =>
@@ -165,7 +165,7 @@ function Bars({ textContext, rows, runs }: DrawingProps<'bars'>) {
           <span>
             {runs[index]} ·{' '}
             <b data-outcome={anomalies > 0 ? 'failed' : 'ok'}>
-              {textContext.words.outcomes.count.anomalies({ n: anomalies })}
+              {textContext.words.outcomes.count.anomalies({ count: anomalies })}
             </b>
           </span>{' '}
           <i style={{ width: `${(75 * p50) / longest}%` }} /> <b>{duration(p50)}</b>

@@ -83,8 +83,11 @@ export function LessonBar() {
               {text.lesson.parts[part]}
               {task > 0 && tasks.length > 1 && ` ${task}`} ·{' '}
               {stop < 0
-                ? text.lesson.where({ n: parts.indexOf(part) + 1, total: parts.length })
-                : text.lesson.where({ n: stop + 1, total: stops.length })}
+                ? text.lesson.where({
+                    stepNumber: parts.indexOf(part) + 1,
+                    stepCount: parts.length,
+                  })
+                : text.lesson.where({ stepNumber: stop + 1, stepCount: stops.length })}
             </span>
           </button>
           {(isFree || phase === 'playing') && <PlayTool />}

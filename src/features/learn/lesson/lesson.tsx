@@ -152,7 +152,7 @@ function Refusal({
     }
     const { readings, right } = unplayable.result;
     const read = Object.keys(readings).map((name) => readingText(textContext, name, readings));
-    return `${text.notOne({ step: unplayable.step + 1, right: right.length })} ${read.join(' · ')}`;
+    return `${text.notOne({ step: unplayable.step + 1, correctOptionCount: right.length })} ${read.join(' · ')}`;
   };
   return (
     <div className="lesson" data-below="refusal">

@@ -22,7 +22,7 @@ function lostIn(
   const names = refused.map((id) => personName(words, id));
   const lost = [
     ...(oneStory ? [] : [messages.lostC]),
-    ...(names.length > 0 ? [messages.lostA({ names: list(names, words.and) })] : []),
+    ...(names.length > 0 ? [messages.lostA({ refusedClients: list(names, words.and) })] : []),
   ];
   return lost.join(' ') || messages.sound;
 }
@@ -110,7 +110,10 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
         </div>
         <p className="lesson-seeds">
           {exercise
-            ? messages.tried({ n: progress.triedAnswerIndexes.length, total: judged.length })
+            ? messages.tried({
+                triedCount: progress.triedAnswerIndexes.length,
+                combinationCount: judged.length,
+              })
             : all.bet.marking}{' '}
           {isOver && !judged.some((one) => one.worlds.every(isSound)) && <b>{messages.none}</b>}
         </p>

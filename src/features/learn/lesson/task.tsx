@@ -45,8 +45,8 @@ export function LessonTask(props: StepProps) {
         {maxInterventions !== undefined && (
           <li>
             {text.actionCount({
-              n: progress.latestJudgement?.conduct.hands ?? 0,
-              total: maxInterventions,
+              usedActions: progress.latestJudgement?.conduct.hands ?? 0,
+              maxActions: maxInterventions,
             })}
           </li>
         )}
@@ -72,7 +72,7 @@ export function LessonTask(props: StepProps) {
       <div className="lesson-aids">
         {settings >= WORTH_TRYING && (
           <button type="button" className="link" onClick={() => actions.openPanel('cells')}>
-            {text.tryAll({ n: settings })}
+            {text.tryAll({ settingCount: settings })}
           </button>
         )}
         {hint !== undefined && !progress.solution && (
@@ -122,7 +122,7 @@ function GoalLine({
       <span>
         {readingName(textContext, name)}:{' '}
         <b>{value === null ? '–' : readingValueText(textContext, name, value)}</b>{' '}
-        <small>({text.goal({ wanted: wantedText(textContext, condition) })})</small>
+        <small>({text.goal({ targetValue: wantedText(textContext, condition) })})</small>
       </span>
     </li>
   );
@@ -148,7 +148,7 @@ function TaskStatus({ textContext, progress }: StepProps) {
       {!solution &&
         !foul &&
         isSpaceTried(progress) &&
-        text.tried({ n: settingsOutcomes!.length, solvingCount })}
+        text.tried({ settingCount: settingsOutcomes!.length, solvingCount })}
     </output>
   );
 }

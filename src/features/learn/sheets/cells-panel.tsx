@@ -38,7 +38,8 @@ export function CellsPanel() {
   return (
     <Panel title={text.allSettings}>
       <output className="panel-lead">
-        {isSpaceTried(progress) && text.tried({ n: settingsOutcomes!.length, solvingCount })}
+        {isSpaceTried(progress) &&
+          text.tried({ settingCount: settingsOutcomes!.length, solvingCount })}
       </output>
       <p className="second">{text.cells}</p>
       <ol className="learn-goals">

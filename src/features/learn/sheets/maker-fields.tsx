@@ -87,10 +87,10 @@ export function MakerTask(props: LessonMakerProps) {
             const put = (...next: DraftGoal[]): void =>
               onChange({ task: { ...task, goals: task.goals.toSpliced(index, 1, ...next) } });
             return (
-              <fieldset key={index} aria-label={messages.number({ n: index + 1 })}>
+              <fieldset key={index} aria-label={messages.number({ goalNumber: index + 1 })}>
                 <ReadingField
                   textContext={textContext}
-                  label={messages.number({ n: index + 1 })}
+                  label={messages.number({ goalNumber: index + 1 })}
                   names={index === 0 ? names : ['', ...names]}
                   value={goal?.reading ?? ''}
                   onChange={(reading) => (reading === '' ? put() : put(goalOf(reading)))}
@@ -147,7 +147,7 @@ function Wanted({
           </label>
         </div>
       )}
-      <p className="second">{messages.now({ value: format(now) })}</p>
+      <p className="second">{messages.now({ measuredValue: format(now) })}</p>
     </>
   );
 }

@@ -187,7 +187,7 @@ function Outcome({
   return (
     <p role="alert">
       {problem.kind === 'too-large'
-        ? text.tooMany({ steps: LESSON_LIMITS.steps, acts: LESSON_LIMITS.acts })
+        ? text.tooMany({ maxSteps: LESSON_LIMITS.steps, maxActions: LESSON_LIMITS.acts })
         : problems && problemText(problems, { ...problem, field: problem.path })}
     </p>
   );

@@ -48,7 +48,7 @@ export function PartsPanel() {
                     { lesson, step, scenario },
                     stepResults[index]?.readings ?? null,
                   )
-                : text.later({ n: index + 1 })}
+                : text.later({ stepNumber: index + 1 })}
             </RowButton>
           </Fragment>
         );

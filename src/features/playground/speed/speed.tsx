@@ -25,7 +25,9 @@ export function SpeedPanel() {
           >
             {preset < 1 ? words.speed.slow({ factor: factor(preset) }) : factor(preset)}
             {preset < 1 && (
-              <small>{words.speed.here({ millis: `${Math.round(preset * 1000)} ms` })}</small>
+              <small>
+                {words.speed.here({ simulatedPerSecond: `${Math.round(preset * 1000)} ms` })}
+              </small>
             )}
           </Radio>
         ))}

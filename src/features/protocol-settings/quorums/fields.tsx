@@ -30,7 +30,7 @@ export function QuorumFields({ tuner }: { readonly tuner: Tuner }) {
 
 function ReplicaCount({
   count,
-  max,
+  max: maxReplicas,
   onChange,
 }: {
   readonly count: number;
@@ -44,18 +44,22 @@ function ReplicaCount({
     if (typed !== null) onChange(typed);
     setTyped(null);
   };
-  if (max <= MAX_MENU_ENTRIES)
+  if (maxReplicas <= MAX_MENU_ENTRIES)
     return (
-      <Select value={count} options={upTo(max).map((n) => [n, String(n)])} onChange={onChange} />
+      <Select
+        value={count}
+        options={upTo(maxReplicas).map((n) => [n, String(n)])}
+        onChange={onChange}
+      />
     );
   return (
     <NumberField
       value={typed ?? count}
       min={1}
-      max={max}
+      max={maxReplicas}
       isWhole
       revertsOnBlur
-      error={text.countRange({ max })}
+      error={text.countRange({ maxReplicas })}
       onChange={setTyped}
       onInvalid={() => setTyped(null)}
       onBlur={apply}
@@ -68,7 +72,7 @@ function Quorum({ tuner, field }: { readonly tuner: Tuner; readonly field: 'read
   const text = useTunableWords();
   const { quorumAnalysis, values, levels } = tuner.tunable;
   const value = values[field];
-  const max = quorumAnalysis.copies.length;
+  const maxReplicas = quorumAnalysis.copies.length;
   // TWO and THREE give way to the regional levels, because the numbers 2 and 3 mean the same.
   const offered =
     levels.length > MAX_MENU_ENTRIES
@@ -89,14 +93,14 @@ function Quorum({ tuner, field }: { readonly tuner: Tuner; readonly field: 'read
       </label>
       <div className="field">
         <NumberField
-          aria-label={text.asNumber({ letter: field === 'read' ? 'R' : 'W' })}
-          placeholder={text.orNumber({ max })}
+          aria-label={text.asNumber({ quorumLetter: field === 'read' ? 'R' : 'W' })}
+          placeholder={text.orNumber({ maxReplicas })}
           value={typeof value === 'number' ? value : null}
           min={1}
-          max={max}
+          max={maxReplicas}
           isWhole
           revertsOnBlur
-          error={text.countRange({ max })}
+          error={text.countRange({ maxReplicas })}
           onChange={set}
         />
       </div>

@@ -25,7 +25,8 @@ export function QuorumPresets({ tuner }: { readonly tuner: Tuner }) {
             </ToggleButton>
             <span id={`${id}-${preset.id}`}>
               <b>
-                {`R ${preset.read}, W ${preset.write}`}, {text.atMost({ time: preset.deadline })}.
+                {`R ${preset.read}, W ${preset.write}`},{' '}
+                {text.atMost({ maxDuration: preset.deadline })}.
               </b>{' '}
               {text.presets[preset.id].guarantee}
             </span>

@@ -97,7 +97,7 @@ function WhileCut({ quorumAnalysis }: { readonly quorumAnalysis: QuorumAnalysis 
         {text.whileCut} <small>({text.noticed})</small>
       </h3>
       {cuts.length === 0 ? (
-        <p>{text.tooFew({ write: write.need, read: read.need })}</p>
+        <p>{text.tooFew({ writeQuorum: write.need, readQuorum: read.need })}</p>
       ) : (
         <ul className="cut-lines">
           {cuts.map((cut) => (

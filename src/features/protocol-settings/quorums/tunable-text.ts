@@ -13,16 +13,18 @@ import { list } from '../../../i18n/format.ts';
 import { cutName, groupName, nameOrId, placeName } from '../../../i18n/names.ts';
 
 export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalysis): string {
-  const write = text.waits(agreement.write);
-  const read = text.asks(agreement.read);
-  const { shared, sharedAtHome, standIns, copies: replicas } = agreement;
-  if (sharedAtHome === 0) return text.misses({ write, read });
-  if (standIns) return text.standInsMiss({ write, read });
-  if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
+  const writeQuorum = text.waits(agreement.write);
+  const readQuorum = text.asks(agreement.read);
+  const { shared: overlapSize, sharedAtHome, standIns, copies: replicas } = agreement;
+  if (sharedAtHome === 0) return text.misses({ writeQuorum, readQuorum });
+  if (standIns) return text.standInsMiss({ writeQuorum, readQuorum });
+  if (overlapSize === 0)
+    return text.sharesAtHome({ writeQuorum, readQuorum, overlapSize: sharedAtHome });
   // The overlap cannot exceed the smaller quorum. If it equals that size, the text drops the words "at least".
   const all = Math.min(agreement.write.need, agreement.read.need);
-  const extent = shared === replicas.length ? 'every' : shared === all ? 'just' : 'atLeast';
-  return text.shares({ write, read, shared, extent });
+  const overlapQualifier =
+    overlapSize === replicas.length ? 'every' : overlapSize === all ? 'just' : 'atLeast';
+  return text.shares({ writeQuorum, readQuorum, overlapSize, overlapQualifier });
 }
 
 const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
@@ -35,7 +37,7 @@ function sideName(
   {
     side,
     part,
-    total,
+    total: totalReplicas,
     all,
   }: { side: SideAbility; part: HostGroupAbility; total: number; all: boolean },
 ): string {
@@ -45,9 +47,9 @@ function sideName(
       words.and,
     );
   }
-  const { copies: replicaCount, standIns } = side;
+  const { copies: replicaCount, standIns: fallbackCount } = side;
   const name = all ? text.others : groupName(words, side.name);
-  return text.side({ side: name, replicaCount, total, standIns });
+  return text.side({ sideName: name, replicaCount, totalReplicas, fallbackCount });
 }
 
 /** An unnamed partition side is described by listing up to this many sites. With more, it is called "the others". */
@@ -70,8 +72,9 @@ export function cutText(
   // Some partitions have their own opening phrase, e.g. "If the island city is cut off".
   const opening = Object.hasOwn(text.ifCut, cut.id)
     ? nameOrId(text.ifCut, cut.id)
-    : text.ifCutOther({ cut: cutName(words, cut.id) });
-  if (cut.sides.length < 2) return text.cutLine({ ifCut: opening, clauses: text.goesRound });
+    : text.ifCutOther({ cutName: cutName(words, cut.id) });
+  if (cut.sides.length < 2)
+    return text.cutLine({ conditionText: opening, sideAbilitiesText: text.goesRound });
   const others = othersOf(cut);
   const alike = new Map<Can, string[]>();
   let plural = new Set<Can>();
@@ -85,15 +88,15 @@ export function cutText(
       if (side.parts.length > 1 && part.hosts.length > 1) plural = plural.add(can);
     }
   }
-  const clauses = [...alike].map(([can, subjects], i) =>
+  const clauses = [...alike].map(([allowedOperations, subjects], i) =>
     text.can({
-      who: list(subjects, words.and),
-      can,
-      many: subjects.length > 1 || plural.has(can),
-      again: i > 0,
+      sideNames: list(subjects, words.and),
+      allowedOperations,
+      isPlural: subjects.length > 1 || plural.has(allowedOperations),
+      isRepeatedPhrase: i > 0,
     }),
   );
-  return text.cutLine({ ifCut: opening, clauses: clauses.join('; ') });
+  return text.cutLine({ conditionText: opening, sideAbilitiesText: clauses.join('; ') });
 }
 
 /** True if any of the scenario's predefined partitions leaves two or more sides each able to both read and write. */

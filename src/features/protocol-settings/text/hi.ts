@@ -6,12 +6,13 @@ export const hi: CityMessages = {
     lead: 'Replica को हर मैसेज पर कुछ समय लगता है। Queue भरनी हों, तो भारी ट्रैफ़िक चुनिए।',
     work: 'हर मैसेज का service time',
     noTime: '0 ms',
-    workFor: (p) => `${p.millis} ms`,
+    workFor: (p) => `${p.serviceTimeMs} ms`,
     workMeans:
       'अगर मैसेज replica की रफ़्तार से तेज़ आएँ, तो वे 32 की queue में इंतज़ार करते हैं। Queue भरी हो, तो रिक्वेस्ट तुरंत मना हो जाती है: यही overload है।',
     soFar: 'अब तक',
-    overload: (p) => `${count(p.total)} में से ${count(p.n)} रिक्वेस्ट overload की वजह से मना हुईं।`,
-    waiting: (p) => `सबसे लंबी queue ${p.place} पर है: ${count(p.n)} मैसेज।`,
+    overload: (p) =>
+      `${count(p.requestCount)} में से ${count(p.refusedCount)} रिक्वेस्ट overload की वजह से मना हुईं।`,
+    waiting: (p) => `सबसे लंबी queue ${p.place} पर है: ${count(p.queueLength)} मैसेज।`,
     noQueue: 'सारी queue ख़ाली हैं।',
     show: 'मना हुई रिक्वेस्ट दिखाइए',
   },

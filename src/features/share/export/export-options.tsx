@@ -42,7 +42,7 @@ function useSaving() {
 export function ExportOptions({ text, open }: ExportOptionsProps) {
   const { keep } = text;
   const { app, words, language } = useShell();
-  const at = useApp((state) => state.summary.time);
+  const time = useApp((state) => state.summary.time);
   const { save, failed } = useSaving();
   const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
   const svg = async () => {
@@ -87,7 +87,7 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
           {keep.svg}
         </QuietButton>
       </ExportGroup>
-      <ExportGroup title={keep.numbers} description={keep.numbersMean({ at })}>
+      <ExportGroup title={keep.numbers} description={keep.numbersMean({ time })}>
         <QuietButton onClick={save('csv', () => table('system', totals))}>
           {keep.totals}
         </QuietButton>

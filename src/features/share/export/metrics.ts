@@ -76,7 +76,7 @@ function outcomeRows({ words, state: { summary } }: MetricsExportSource): readon
       counts[outcome],
       requests,
       '',
-      `${windowName(words, window, summary.time, true)}: ${words.outcomes.count[outcome]({ n: counts[outcome] })}`,
+      `${windowName(words, window, summary.time, true)}: ${words.outcomes.count[outcome]({ count: counts[outcome] })}`,
     ]),
   );
 }
@@ -91,7 +91,7 @@ function meterRows({ words, metricsText, state }: MetricsExportSource): readonly
     ...answeredRows(words, state).map((row): Row => [
       `answered.${row.id}`,
       row.answered,
-      row.closed,
+      row.finishedCount,
       '',
       `${answered} ${since}: ${row.name}`,
     ]),
@@ -116,7 +116,7 @@ function meterRows({ words, metricsText, state }: MetricsExportSource): readonly
       freshness.fresh,
       freshness.reads,
       '',
-      metricsText.fresh({ ...freshness, total: freshness.reads }),
+      metricsText.fresh({ ...freshness, readCount: freshness.reads }),
     ],
   ];
 }

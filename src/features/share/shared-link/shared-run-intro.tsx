@@ -10,19 +10,19 @@ export function SharedRunIntro(props: { readonly run: Run; readonly text: ShareM
   const { dismissSharedBanner } = useActions();
   const scenario = useApp((state) => state.scenario);
   const interventions = [...scenario.timeline, ...run.interventions];
-  const payments = interventions.filter(
+  const paymentCount = interventions.filter(
     (intervention) => intervention.kind === 'invoke' && intervention.act.kind === 'change',
   ).length;
-  const cut = interventions.some(({ kind }) => kind === 'cut');
+  const hasPartition = interventions.some(({ kind }) => kind === 'cut');
   const replicaCount = mainService(scenario).hosts.length;
   return (
     <div className="lent-sent">
       <p>
         {text.sent({
           replicaCount,
-          payments,
-          cut,
-          services: Object.keys(scenario.services).length,
+          paymentCount,
+          hasPartition,
+          serviceCount: Object.keys(scenario.services).length,
         })}
       </p>
       <button type="button" className="button lent-play" onClick={() => dismissSharedBanner(true)}>

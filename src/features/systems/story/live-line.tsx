@@ -54,10 +54,10 @@ function Figures({ text }: StoryProps) {
   const { availability, overdue, firstTry } = outcomes;
   const grade = outcomeGrade(outcomes);
   const qualifier = (): string => {
-    if (overdue > 0) return words.outcomes.count.overdue({ n: overdue });
+    if (overdue > 0) return words.outcomes.count.overdue({ count: overdue });
     if (retrying > 0) return '';
     if (firstTry && firstTry.answered < firstTry.closed)
-      return labels.availability.firstTry({ share: availabilityText(firstTry) });
+      return labels.availability.firstTry({ answeredPercent: availabilityText(firstTry) });
     if (availability.closed >= COUNTS_BELOW) return labels.availability.of(availability);
     return availability.closed > 0 ? text.inTime : '';
   };

@@ -7,7 +7,7 @@ import { wasCut } from '../../../app/run/fault-status.ts';
 import { isTuned, isVoted, currentMode } from '../../../app/run/main-service.ts';
 import type { Micros } from '../../../engine/index.ts';
 import type { State } from '../../../app/state/state.ts';
-import type { DailyPrice } from './text/price/en.ts';
+import type { LatencyComparison } from './text/price/en.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import type { Screen } from '../../../kit/screen.ts';
 import { storyOf } from '../../../views/systems/story.ts';
@@ -52,7 +52,7 @@ export function nextSuggestion(
 }
 
 /** The median write latencies under CP and AP. Null unless both are known. */
-export function priceOf(state: State, { previousLatency }: PresenterState): DailyPrice | null {
+export function priceOf(state: State, { previousLatency }: PresenterState): LatencyComparison | null {
   const now = state.summary.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.

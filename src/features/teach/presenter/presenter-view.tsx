@@ -8,7 +8,7 @@ import { useApp, useScreen, useShell, useMessages } from '../../../kit/context.t
 import { useLazy } from '../../../kit/lazy.ts';
 import { loadTexts } from '../../../kit/load-system.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../../wording/time-kit.ts';
-import type { Catalogues } from '../../../wording/time-kit.ts';
+import type { TimelineCatalogues } from '../../../wording/time-kit.ts';
 import {
   presenterStore,
   priceOf,
@@ -63,7 +63,10 @@ export function PresenterView() {
   );
 }
 
-function StepCaption(props: { readonly text: PresenterMessages; readonly catalogues: Catalogues }) {
+function StepCaption(props: {
+  readonly text: PresenterMessages;
+  readonly catalogues: TimelineCatalogues;
+}) {
   const { text, catalogues } = props;
   const { screen } = useShell();
   const context = useCreateTimelineText(catalogues);

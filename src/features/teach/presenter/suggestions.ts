@@ -90,16 +90,20 @@ export function suggestionText(
 ): string {
   switch (suggestion.kind) {
     case 'pay':
-      return next.pay({ who: personName(words, suggestion.client), amount: suggestion.amount });
+      return next.pay({
+        clientName: personName(words, suggestion.client),
+        amount: suggestion.amount,
+      });
     case 'read':
-      return next.read({ who: personName(words, suggestion.client) });
+      return next.read({ clientName: personName(words, suggestion.client) });
     case 'mode':
       return next.mode({ mode: words.rules[suggestion.mode].technicalName });
     case 'cut':
-      return next.cut({ cut: cutName(words, suggestion.cut.id) });
+      return next.cut({ cutName: cutName(words, suggestion.cut.id) });
     case 'system': {
-      const { name = suggestion.name, about = '' } = texts[suggestion.name]!;
-      return next.system({ name, about });
+      const { name: systemName = suggestion.name, about: systemSummary = '' } =
+        texts[suggestion.name]!;
+      return next.system({ systemName, systemSummary });
     }
     case 'repair':
       return next.repair;

@@ -45,7 +45,7 @@ export function rupeeLines(text: DecideMessages, { plan, cells, recommendation }
       }),
       breakEven &&
         rupees.breakEven({
-          more: breakEven.more === (ranking === 'dearer'),
+          isAbove: breakEven.more === (ranking === 'dearer'),
           hours: text.hours({ hours: [...new Set(breakEven.range.map(rough))].join('–') }),
         }),
       standings[i]!.ruledOutBecause
@@ -90,11 +90,11 @@ export function trafficText(
 ): string {
   const sample = text.report.traffic({
     rate: count(requestsPerSecond),
-    keys: keyCount,
+    keyCount,
     keyRate: rough(requestsPerSecond / keyCount),
   });
   if (keyRateRatio === 1) return sample;
-  return `${sample} ${text.report.otherKeyRate({ keyRate: rough((keyRateRatio * requestsPerSecond) / keyCount), more: keyRateRatio > 1 })}`;
+  return `${sample} ${text.report.otherKeyRate({ keyRate: rough((keyRateRatio * requestsPerSecond) / keyCount), isHigher: keyRateRatio > 1 })}`;
 }
 
 /** For each consistency level, the load test results measured so far. */

@@ -115,7 +115,10 @@ export function extraSiteText(text: DecideMessages, outcome: MeasuredGrid) {
       `${extra.ifLost} ${siteLossText(text, plan, standing, row)}`,
     ],
     [
-      extra.assumed({ trips: from === to ? from : text.range({ from, to }), n: row[0]!.runs }),
+      extra.assumed({
+        trips: from === to ? from : text.range({ from, to }),
+        runCount: row[0]!.runs,
+      }),
       data === 'money' && isInIndia(witness) && extra.residency,
     ],
   ].map((all) => all.filter(Boolean).join(' '));

@@ -122,11 +122,11 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
       '',
     ] as const;
   const shares = cell.sites.flatMap(({ uptime }) => uptime ?? []);
-  const n = shares.filter((share) => share < SERVED).length;
-  const down = n === shares.length ? text.grid.allDown : text.grid.down({ n });
+  const cityCount = shares.filter((share) => share < SERVED).length;
+  const down = cityCount === shares.length ? text.grid.allDown : text.grid.down({ cityCount });
   return [
     flooredPercent(cell.availability),
-    n > 0 ? down : writeP99Text(text, plan, cell.writeP99),
+    cityCount > 0 ? down : writeP99Text(text, plan, cell.writeP99),
     lost,
     plan.decision.data === 'merges' && staleReads > 0
       ? text.grid.stale({ stale: count(staleReads) })
@@ -143,7 +143,7 @@ export function provenanceOf(text: DecideMessages, now: Date): string {
 }
 
 export const basisOf = ({ verdict }: DecideMessages, runs: number): string =>
-  (runs < DECISION_RUNS ? verdict.firstLook : verdict.result)({ n: runs });
+  (runs < DECISION_RUNS ? verdict.firstLook : verdict.result)({ runCount: runs });
 
 export const gridKey = ({ grid }: DecideMessages, { decision }: GridPlan): string =>
   grid.key({ hasStale: decision.data === 'merges' });
@@ -155,7 +155,7 @@ export function gridNotes(
 ): string {
   const losing = cells.flat().find((cell) => cell && cell.lostWrites > cell.destroyedWrites);
   return [
-    losing && text.grid.whyLost({ n: losing.runs }),
+    losing && text.grid.whyLost({ runCount: losing.runs }),
     decision.levels.includes('RAFT') &&
       text.grid.leader({ name: siteName(text, decision.sites[leaderSite]!.id) }),
     !hasPairs(decision) && text.grid.noPairs,

@@ -56,7 +56,7 @@ function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: Standing
   const { ruledOutBecause, runs, lostWrites, doubledWrites, sitesWithUnreplicatedWrites } =
     standing;
   const found = {
-    n: runs,
+    runCount: runs,
     lost: count(lostWrites),
     doubled: count(doubledWrites),
     names: siteNames(text, outcome.plan, sitesWithUnreplicatedWrites),
@@ -137,7 +137,7 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
       verdict.rival({
         level: decisionLevelName(text, closestRival.level),
         failure: text.troubles[closestRival.kind],
-        more: closestRival.more,
+        isAbove: closestRival.more,
         hours: roughHours(text, closestRival.hours),
         assumed: hoursText(text, hours[closestRival.kind]),
       }),

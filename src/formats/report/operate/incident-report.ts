@@ -32,20 +32,22 @@ function findingsOf(w: Wording, incident: Incident): string[] {
   const { requests, unansweredOrInconsistent, overdue, lateAnswers, stalls, kpis, recoveryPoint } =
     incident;
   if (!hasImpact(incident))
-    return [requests > 0 ? report.fine({ n: requests }) : report.noRequests];
+    return [requests > 0 ? report.fine({ requestCount: requests }) : report.noRequests];
   const stalled = [...new Set(stalls.map(({ site }) => site))];
   const longest = Math.max(0, ...stalls.map(({ since, until }) => until - since));
   const lines = [
-    unansweredOrInconsistent > 0 && report.wrong({ n: unansweredOrInconsistent, total: requests }),
-    longest > 0 && report.outage({ where: namesOf(w, 'place', stalled), time: duration(longest) }),
+    unansweredOrInconsistent > 0 &&
+      report.wrong({ failedCount: unansweredOrInconsistent, requestCount: requests }),
+    longest > 0 &&
+      report.outage({ placeNames: namesOf(w, 'place', stalled), durationText: duration(longest) }),
     ...splitBrainLines(w, incident),
     incident.splitBrains.length > 0 &&
       recoveryPoint > 0 &&
-      report.recoveryPoint({ time: duration(recoveryPoint) }),
-    overdue > 0 && report.overdue({ n: overdue }),
-    lateAnswers > 0 && report.late({ n: lateAnswers }),
+      report.recoveryPoint({ durationText: duration(recoveryPoint) }),
+    overdue > 0 && report.overdue({ requestCount: overdue }),
+    lateAnswers > 0 && report.late({ requestCount: lateAnswers }),
   ].filter((line) => line !== false);
-  return lines.length > 0 ? lines : [report.slow({ time: duration(kpis.longestOutage!) })];
+  return lines.length > 0 ? lines : [report.slow({ durationText: duration(kpis.longestOutage!) })];
 }
 
 /** A line for each window, with the counts that the dashboard shows for it. */
@@ -74,7 +76,7 @@ export function summaryOf(w: Wording, incident: Incident): ReportElement {
     'div.lead',
     el('p', el('strong', headline)),
     findings.map((line) => el('p', line)),
-    causes.length > 0 && el('p', report.mostly({ kind: name, description })),
+    causes.length > 0 && el('p', report.mostly({ causeName: name, description })),
     windowLines(w, incident),
     guaranteeLines(w, incident).map((line) => el('p', line)),
   );
@@ -101,14 +103,14 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
   const rows = INCIDENT_CLASSES.filter((kind) => sizes[kind] > 0).map((kind) => {
     const own = causes.filter((cause) => cause.class === kind);
     const evidence = own.map(({ reason, operations, notSent, firstAt, lastAt, sites }) => {
-      const span = report.span({ from: moment(firstAt), to: moment(lastAt) });
+      const span = report.span({ startTime: moment(firstAt), endTime: moment(lastAt) });
       const where = el('small', ` ${namesOf(w, 'place', sites)}; ${span}`);
       return el(
         'div',
         `${reasons[reason]} `,
         operations.length > 0 && counted(operations, `(${count(operations.length)})`),
         notSent > 0 &&
-          `${operations.length > 0 ? ' + ' : ''}(${w.messages.outcomes.count.notSent({ n: notSent })})`,
+          `${operations.length > 0 ? ' + ' : ''}(${w.messages.outcomes.count.notSent({ count: notSent })})`,
         where,
       );
     });
@@ -118,21 +120,22 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
   return section(
     report.why,
     table(report.whyHeads, [...rows, total]),
-    inconsistent > anomalies && el('p.note', report.audited({ n: inconsistent - anomalies })),
+    inconsistent > anomalies &&
+      el('p.note', report.audited({ answerCount: inconsistent - anomalies })),
   );
 }
 
 export function impactOf(w: Wording, { sites }: Incident): ReportElement {
-  const cell = (ids: readonly number[], n = 0) =>
+  const cell = (ids: readonly number[], count = 0) =>
     el(
-      ids.length + n > 0 ? 'td.bad' : 'td',
+      ids.length + count > 0 ? 'td.bad' : 'td',
       counted(ids),
-      n > 0 && el('small', ` + ${w.messages.outcomes.count.notSent({ n })}`),
+      count > 0 && el('small', ` + ${w.messages.outcomes.count.notSent({ count })}`),
     );
   const rows = sites.map(({ site, requests, unanswered, notSent, inconsistent, longestOutage }) => [
     [
       w.name('place', site),
-      el('small', ` ${unbroken(w.messages.report.requests({ n: requests }))}`),
+      el('small', ` ${unbroken(w.messages.report.requests({ requestCount: requests }))}`),
     ],
     cell(unanswered, notSent),
     cell(inconsistent),
@@ -152,7 +155,7 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
   for (const { intervention, noticedAt } of events) {
     const [label, to] = eventOf(w, intervention);
     const noticed = noticedAt
-      ? report.noticed({ after: duration(noticedAt - intervention.at) })
+      ? report.noticed({ detectionDelay: duration(noticedAt - intervention.at) })
       : report.unnoticed;
     const group = groups.get(`${intervention.at} ${label}`) ?? {
       at: intervention.at,
@@ -172,13 +175,15 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
       row(at, el('b', to.length > 0 ? `${label}: ${someOf(w, to)}` : label), note),
     ),
     ...causes.map(({ firstAt, reason, client }) =>
-      row(firstAt, reasons[reason], report.firstOf({ who: w.name('person', client) })),
+      row(firstAt, reasons[reason], report.firstOf({ clientName: w.name('person', client) })),
     ),
     ...alerts
       .toSorted((a, b) => urgencyOf(b) - urgencyOf(a))
       .map(({ name, raisedAt, clearedAt, isTruePositive }) => {
         const end =
-          clearedAt === null ? report.stillRaised : report.clearedAt({ at: moment(clearedAt) });
+          clearedAt === null
+            ? report.stillRaised
+            : report.clearedAt({ clearedAt: moment(clearedAt) });
         const note = isTruePositive ? end : `${report.falseAlarm}; ${end}`;
         return row(raisedAt, report.alert({ name: alertNames[name] }), note);
       }),
@@ -190,7 +195,7 @@ export function timelineOf(w: Wording, { events, alerts, causes }: Incident): Re
   return section(
     report.timeline,
     table(report.timelineHeads, rows),
-    all.length > ROWS_MAX && el('p.note', w.messages.more({ n: all.length - ROWS_MAX })),
+    all.length > ROWS_MAX && el('p.note', w.messages.more({ moreCount: all.length - ROWS_MAX })),
   );
 }
 
@@ -207,11 +212,11 @@ export function kpiCell(
   const isMet = meetsTarget(name, value, targets);
   const verdict = isMet ? `✓ ${messages.kpis.met}` : `✕ ${messages.kpis.missed}`;
   const notes = [
-    down > 0 && messages.kpis.withDown({ n: down }),
+    down > 0 && messages.kpis.withDown({ requestCount: down }),
     name === 'availability' &&
       incident.stalled > 0 &&
-      messages.kpis.withStalled({ n: incident.stalled }),
-    overdue > 0 && messages.outcomes.count.overdue({ n: overdue }),
+      messages.kpis.withStalled({ requestCount: incident.stalled }),
+    overdue > 0 && messages.outcomes.count.overdue({ count: overdue }),
   ].filter(Boolean);
   return el(
     isMet ? 'td.good' : 'td.bad',
@@ -257,7 +262,7 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
   return {
     language: facts.language,
     title: report.title,
-    subtitle: report.subtitle({ ...facts, at: moment(incident.at) }),
+    subtitle: report.subtitle({ ...facts, simulatedUntil: moment(incident.at) }),
     pages: [
       [
         summaryOf(w, incident),
@@ -266,7 +271,10 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
           section(
             messages.title,
             advice.reruns > 0 &&
-              el('p.note', `${messages.lead} ${messages.asOf({ at: moment(advice.before.at) })}`),
+              el(
+                'p.note',
+                `${messages.lead} ${messages.asOf({ simulatedUntil: moment(advice.before.at) })}`,
+              ),
             advised?.length ? bullets(advised) : el('p', noAdviceText(w, advice.reruns)),
           ),
         el(

@@ -32,7 +32,7 @@ const LISTED = 4;
 
 export function someOf({ messages }: Wording, items: readonly string[]): string {
   if (items.length <= LISTED + 1) return list(items, messages.and);
-  return `${items.slice(0, LISTED).join(', ')} ${messages.more({ n: items.length - LISTED })}`;
+  return `${items.slice(0, LISTED).join(', ')} ${messages.more({ moreCount: items.length - LISTED })}`;
 }
 
 export const namesOf = (w: Wording, kind: Parameters<Wording['name']>[0], ids: readonly string[]) =>
@@ -82,7 +82,7 @@ export function guaranteeLines(
     .map(({ name }) => name)
     .filter((name) => !violatedGuarantees.includes(name));
   const named = (ids: readonly string[]) => ({
-    names: list(
+    guaranteeNames: list(
       ids.map((id) => nameOrId(guarantees, id)),
       and,
     ),
@@ -104,10 +104,10 @@ export function splitBrainLines(w: Wording, { splitBrains, at }: Incident): stri
   return [
     report.splitBrain({
       hosts: namesOf(w, 'place', hosts),
-      from: moment(since),
-      time: duration(length),
+      startTime: moment(since),
+      durationText: duration(length),
     }),
-    ...(others.length > 0 ? [report.splitBrainTotal({ time: duration(total) })] : []),
+    ...(others.length > 0 ? [report.splitBrainTotal({ durationText: duration(total) })] : []),
   ];
 }
 
@@ -122,13 +122,13 @@ export const hasImpact = ({
   unansweredOrInconsistent + lateAnswers + overdue + kpis.longestOutage! + splitBrains.length > 0;
 
 export const noAdviceText = ({ messages: { advice } }: Wording, reruns: number): string =>
-  reruns > 0 ? advice.none({ n: reruns }) : advice.noAlternative;
+  reruns > 0 ? advice.none({ runCount: reruns }) : advice.noAlternative;
 
 export function adviceText({ messages, name }: Wording, before: Incident, advice: Advice) {
   const { kind, id, helps } = advice;
   const other = helps === 'unanswered' ? 'inconsistent' : 'unanswered';
   const change = (harm: typeof helps) =>
-    messages.advice[harm]({ from: before[harm], to: advice[harm] });
+    messages.advice[harm]({ countBefore: before[harm], countAfter: advice[harm] });
   const joint = advice[other] > before[other] ? `, ${messages.advice.but} ` : ', ';
   return {
     title:
@@ -141,26 +141,33 @@ export function adviceText({ messages, name }: Wording, before: Incident, advice
   };
 }
 
-const waitingIn = ({ messages }: Wording, { queuedRequests: n }: Incident): string[] =>
-  n > 0 ? [messages.battery.waiting({ n })] : [];
+const waitingIn = ({ messages }: Wording, { queuedRequests: requestCount }: Incident): string[] =>
+  requestCount > 0 ? [messages.battery.waiting({ requestCount })] : [];
 
 export function batteryRunText(w: Wording, one: BatteryRun) {
   const { test, failureTargets, incident, verdict } = one;
   const { battery, report } = w.messages;
   const places = failureTargets.map((id) => w.name('place', id));
   const joint = { 'one-way': ' → ', 'partial-partition': ' ↔ ' }[test as string];
-  const { requests: n, stalled, longestLiveOutage, outcomes } = incident;
+  const { requests: requestCount, stalled, longestLiveOutage, outcomes } = incident;
   const [share, { down }] = [liveShareOf(incident), outcomes.wholeRun];
   const cost = hasImpact(incident)
     ? [
-        battery.cost({ n, harm: report.harm(incident) }),
-        stalled > 0 && report.late({ n: stalled }),
+        battery.cost({ requestCount, harmSummary: report.harm(incident) }),
+        stalled > 0 && report.late({ requestCount: stalled }),
         share !== null &&
           (share < 1 || longestLiveOutage + down > 0) &&
-          battery.served({ share: percent(share), outage: duration(longestLiveOutage) }),
-        share !== null && down > 0 && battery.withoutDown({ n: down }),
+          battery.served({
+            availability: percent(share),
+            longestOutage: duration(longestLiveOutage),
+          }),
+        share !== null && down > 0 && battery.withoutDown({ requestCount: down }),
       ]
-    : [n > 0 && incident.violatedInvariants.length === 0 && report.fine({ n })];
+    : [
+        requestCount > 0 &&
+          incident.violatedInvariants.length === 0 &&
+          report.fine({ requestCount }),
+      ];
   const untested = verdict === 'untested' && whyUntested(one, incident);
   // Whether the text names the violation. A broken guarantee is always named. An invariant that was never guaranteed is
   // named only if there are no inconsistent replies to report instead.
@@ -181,8 +188,8 @@ export function batteryRunText(w: Wording, one: BatteryRun) {
 
 export const availabilityLegend = ({ messages }: Wording, targets: Targets): string =>
   messages.battery.availabilityLegend({
-    share: percent(targets.availability),
-    outage: duration(targets.longestOutage),
+    availability: percent(targets.availability),
+    longestOutage: duration(targets.longestOutage),
   });
 
 /** Names a run by its failure and what that hit. */
@@ -230,8 +237,8 @@ export function answerText(
     .filter(({ test }) => test === 'load' && name === 'capacity')
     .map(({ failureTargets, incident }) =>
       messages.load({
-        times: failureTargets[0]!,
-        share: percent(incident.kpis.availability ?? 0),
+        loadFactor: failureTargets[0]!,
+        availability: percent(incident.kpis.availability ?? 0),
         p99: incident.p99 === null ? '—' : duration(incident.p99),
       }),
     );
@@ -249,7 +256,8 @@ export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgres
   const { runsTried, counterexample, isOver, isUntested } = progress;
   const { break: messages, events, report } = w.messages;
   if (!counterexample && isUntested) return [w.messages.battery.untested];
-  if (!counterexample) return [(isOver ? messages.none : messages.searching)({ n: runsTried })];
+  if (!counterexample)
+    return [(isOver ? messages.none : messages.searching)({ runCount: runsTried })];
   const { faults, incident } = counterexample;
   const { firstViolation, causes, sites, kpis, violatedGuarantees } = incident;
   const loser = causes.find(({ reason }) => reason === 'lost-write');
@@ -257,13 +265,13 @@ export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgres
   const effects = {
     violation: firstViolation
       ? (firstViolation.isRace ? messages.race : messages.disagree)({
-          who: namesOf(w, 'person', firstViolation.clients),
+          clientNames: namesOf(w, 'person', firstViolation.clients),
         })
       : guaranteeLines(w, incident).at(-1),
-    'lost-write': loser && messages.lost({ who: w.name('person', loser.client) }),
+    'lost-write': loser && messages.lost({ clientName: w.name('person', loser.client) }),
     outage: messages.silenced({
-      time: duration(kpis.longestOutage!),
-      where: namesOf(
+      durationText: duration(kpis.longestOutage!),
+      placeNames: namesOf(
         w,
         'place',
         silenced.map(({ site }) => site),
@@ -275,10 +283,12 @@ export function findingLines(w: Wording, goal: BreakGoal, progress: BreakProgres
       ? guaranteeLines(w, incident)[0]
       : goal !== 'outage' && messages.allowed;
   const lines = [
-    faults.length === 0 ? messages.noFault : messages.faults({ n: faults.length, runs: runsTried }),
+    faults.length === 0
+      ? messages.noFault
+      : messages.faults({ faultCount: faults.length, runCount: runsTried }),
     ...faults.map(({ kind, target, from, to }) => {
       const what = `${kind === 'block' ? messages.deaf : events[kind]}: ${w.name(kind === 'cut' ? 'link' : 'place', target)}`;
-      return `${what}, ${report.span({ from: moment(from), to: moment(to) })}`;
+      return `${what}, ${report.span({ startTime: moment(from), endTime: moment(to) })}`;
     }),
     effects[goal],
     guarantee,

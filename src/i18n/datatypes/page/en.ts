@@ -8,7 +8,7 @@ import { briefly } from './brief.ts';
 import type { Partly } from './partly.ts';
 import type { Terms } from './terms.ts';
 
-interface Brief {
+interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
   /** The label of the button that writes the amount `n`. */
   readonly buttonLabel: (n: number) => string;
@@ -17,14 +17,14 @@ interface Brief {
   readonly hintClause: string;
 }
 
-const announce = (mapLabel: Brief['mapLabel']): Brief => ({
+const announce = (mapLabel: ValueKindLabels['mapLabel']): ValueKindLabels => ({
   mapLabel,
   buttonLabel: (n) => `Announce ${mapLabel(n)}`,
   amountPrompt: 'What to announce',
   hintClause: 'look up',
 });
 
-const BRIEF: Readonly<Record<ValueKind, Brief>> = {
+const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
   rupees: announce(count),
   minutes: announce((n) => `${count(n)}\u00a0min`),
   platform: announce((n) => (n === 0 ? '—' : `PF\u00a0${count(n)}`)),
@@ -67,7 +67,7 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
   },
 };
 
-export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
+export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const isBare = name === 'board' || name === 'count';
   const it = {
     ...valueNouns[name],
@@ -98,55 +98,55 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
-      payLabel: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
+      payLabel: (p) => `${p.clientName}: ${buttonLabel(p.amount)}`,
       check: read,
-      checkLabel: (p) => `${p.name}: ${read}`,
+      checkLabel: (p) => `${p.clientName}: ${read}`,
       amount: amountPrompt,
       behindBalance: (p) =>
-        `${p.name} was told ${asShown(p.balance)}. Show the operations behind it.`,
+        `${p.clientName} was told ${asShown(p.balance)}. Show the operations behind it.`,
     },
     outcome: {
       paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'Looking up …',
       paid: 'Done',
-      left: (p) => `now ${formatAmount(p.remaining)}`,
+      left: (p) => `now ${formatAmount(p.balanceLeft)}`,
       checked: 'Looked up',
       sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'not yet' : mapLabel(p.valueSeen)),
       failedPay: 'nothing was changed',
       onlyLeft: (p) =>
-        p.asked <= p.remaining
+        p.requestedAmount <= p.balanceLeft
           ? 'not so many to sell here'
-          : `only ${formatAmount(p.remaining)} left`,
+          : `only ${formatAmount(p.balanceLeft)} left`,
     },
     verdict: {
-      notKnownWhy: (p) => `${plural(p.pending, changeSingular, changePlural)} still pending`,
+      notKnownWhy: (p) => `${plural(p.pendingCount, changeSingular, changePlural)} still pending`,
       paidFrom: (p) =>
         adds
           ? `${name === 'likes' ? `${count(p.sold)} people liked it` : `${count(p.sold)} were added`}, and the count went up by 1.`
           : `${formatAmount(p.sold)} promised, there ${p.available === 1 ? 'was' : 'were'} ${count(p.available)}.`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'Both' : `All ${p.n}`} ${changePlural} started from the same ${formatAmount(p.startBalance)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order explains that.`,
+        `${p.paymentCount === 2 ? 'Both' : `All ${p.paymentCount}`} ${changePlural} started from the same ${formatAmount(p.startBalance)}, and ${p.paymentCount === 2 ? 'both' : 'all'} were told yes. No single order explains that.`,
       several: (p) =>
-        `${inWords(p.n)} ${changePlural} started from the same ${formatAmount(p.startBalance)}; all were told yes.`,
+        `${inWords(p.paymentCount)} ${changePlural} started from the same ${formatAmount(p.startBalance)}; all were told yes.`,
       double: (p) =>
-        `${p.a} and ${p.b} both started from the same ${formatAmount(p.startBalance)}; both were told yes.`,
+        `${p.firstClient} and ${p.secondClient} both started from the same ${formatAmount(p.startBalance)}; both were told yes.`,
       doubleSame: (p) =>
-        `${p.a} started twice from the same ${formatAmount(p.startBalance)}; both were told yes.`,
+        `${p.writerName} started twice from the same ${formatAmount(p.startBalance)}; both were told yes.`,
       stale: (p) =>
-        `${p.b} was told ${formatAmount(p.valueShown)}, ${duration(p.after)} after ${p.a} had made it ${formatAmount(p.valueWritten)}.`,
+        `${p.readerName} was told ${formatAmount(p.valueShown)}, ${duration(p.timeSinceWrite)} after ${p.writerName} had made it ${formatAmount(p.valueWritten)}.`,
       backwards: (p) =>
-        `${p.b} was told ${formatAmount(p.valueSeen)}, later the older ${formatAmount(p.laterValue)}.`,
+        `${p.readerName} was told ${formatAmount(p.valueSeen)}, later the older ${formatAmount(p.laterValue)}.`,
       backwardsTwo: (p) =>
-        `${p.b} was told ${formatAmount(p.laterValue)} after ${p.a} had been told ${formatAmount(p.valueSeen)}.`,
-      own: (p) => `${p.a} wrote, then read: the write was missing.`,
+        `${p.secondClient} was told ${formatAmount(p.laterValue)} after ${p.firstClient} had been told ${formatAmount(p.valueSeen)}.`,
+      own: (p) => `${p.writerName} wrote, then read: the write was missing.`,
       lost: (p) =>
-        `${it.changeByAuthor({ who: p.a, amount: p.amount })} (${formatAmount(p.amount)}) was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
+        `${it.changeByAuthor({ clientName: p.writerName, amount: p.amount })} (${formatAmount(p.amount)}) was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
       thinAir: (p) =>
-        `${p.b} was told ${formatAmount(p.valueShown)}, which nobody had ever written.`,
+        `${p.readerName} was told ${formatAmount(p.valueShown)}, which nobody had ever written.`,
       steps: {
-        paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
-        saw: (p) => `${p.name} was told ${formatAmount(p.valueSeen)}`,
-        declined: (p) => `${p.name} found only ${formatAmount(p.remaining)}`,
+        paid: (p) => `${p.clientName}: ${buttonLabel(p.amount)}`,
+        saw: (p) => `${p.clientName} was told ${formatAmount(p.valueSeen)}`,
+        declined: (p) => `${p.clientName} found only ${formatAmount(p.balanceLeft)}`,
       },
     },
     operations: {
@@ -158,7 +158,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     },
     notices: { busy: 'One thing at a time: this phone still waits for its answer.' },
     undone: {
-      check: (p) => `${p.who}’s read`,
+      check: (p) => `${p.clientName}’s read`,
       amount: (p) => it.changeByAuthor(p),
     },
   };
@@ -168,7 +168,7 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
 export const darkening: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isCutOff(p.cut)} Every side answers until its replicas are too stale.`,
-    apParts: (p) => `Network partition: ${p.parts} sides. Each answers until it is too stale.`,
+    apAll: (p) => `${isCutOff(p.cutName)} Every side answers until its replicas are too stale.`,
+    apParts: (p) => `Network partition: ${p.sideCount} sides. Each answers until it is too stale.`,
   },
 };

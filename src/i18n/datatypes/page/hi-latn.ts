@@ -7,7 +7,7 @@ import { briefly } from './brief.ts';
 import type { Partly } from './partly.ts';
 import type { Terms } from './terms.ts';
 
-interface Brief {
+interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
   readonly buttonLabel: (n: number) => string;
   readonly amountPrompt: string;
@@ -15,14 +15,14 @@ interface Brief {
   readonly hintClause: string;
 }
 
-const announce = (mapLabel: Brief['mapLabel']): Brief => ({
+const announce = (mapLabel: ValueKindLabels['mapLabel']): ValueKindLabels => ({
   mapLabel,
   buttonLabel: (n) => `Announce ${mapLabel(n)}`,
   amountPrompt: 'Kya announce karna hai',
   hintClause: 'kisi ke liye board dekhiye',
 });
 
-const BRIEF: Readonly<Record<ValueKind, Brief>> = {
+const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
   rupees: announce(count),
   minutes: announce((n) => `${count(n)}\u00a0min`),
   platform: announce((n) => (n === 0 ? '—' : `PF\u00a0${count(n)}`)),
@@ -65,7 +65,7 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
   },
 };
 
-export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
+export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const isBare = name === 'board' || name === 'count';
   const it = {
     ...valueNouns[name],
@@ -96,53 +96,55 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
-      payLabel: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
+      payLabel: (p) => `${p.clientName}: ${buttonLabel(p.amount)}`,
       check: read,
-      checkLabel: (p) => `${p.name}: ${read}`,
+      checkLabel: (p) => `${p.clientName}: ${read}`,
       amount: amountPrompt,
       behindBalance: (p) =>
-        `${p.name} ko ${asShown(p.balance)} bataya gaya. Iske peeche ke operations dikhaiye.`,
+        `${p.clientName} ko ${asShown(p.balance)} bataya gaya. Iske peeche ke operations dikhaiye.`,
     },
     outcome: {
       paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'Poocha …',
       paid: 'Ho gaya',
-      left: (p) => `ab ${formatAmount(p.remaining)}`,
+      left: (p) => `ab ${formatAmount(p.balanceLeft)}`,
       checked: 'Dekha',
       sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'abhi nahi' : mapLabel(p.valueSeen)),
       failedPay: 'kuch nahi badla',
       onlyLeft: (p) =>
-        p.asked <= p.remaining ? 'yahan itni seats nahi' : `sirf ${formatAmount(p.remaining)}`,
+        p.requestedAmount <= p.balanceLeft
+          ? 'yahan itni seats nahi'
+          : `sirf ${formatAmount(p.balanceLeft)}`,
     },
     verdict: {
-      notKnownWhy: (p) => `${plural(p.pending, changeSingular, changePlural)} abhi pending`,
+      notKnownWhy: (p) => `${plural(p.pendingCount, changeSingular, changePlural)} abhi pending`,
       paidFrom: (p) =>
         adds
           ? `${name === 'likes' ? `${count(p.sold)} logon ne like kiya` : `${count(p.sold)} jode gaye`}, count 1 hi badha.`
           : `${formatAmount(p.sold)} biki, jabki sirf ${count(p.available)} thi.`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} ${changePlural} ek hi value se shuru hue (${formatAmount(p.startBalance)}), aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
+        `${p.paymentCount === 2 ? 'Dono' : `Saare ${p.paymentCount}`} ${changePlural} ek hi value se shuru hue (${formatAmount(p.startBalance)}), aur ${p.paymentCount === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
       several: (p) =>
-        `${p.n} ${changePlural} ek hi value se shuru hue (${formatAmount(p.startBalance)}); sabko haan mili.`,
+        `${p.paymentCount} ${changePlural} ek hi value se shuru hue (${formatAmount(p.startBalance)}); sabko haan mili.`,
       double: (p) =>
-        `${p.a} aur ${p.b}, dono ek hi value se aage badhe (${formatAmount(p.startBalance)}); dono ko haan mili.`,
+        `${p.firstClient} aur ${p.secondClient}, dono ek hi value se aage badhe (${formatAmount(p.startBalance)}); dono ko haan mili.`,
       doubleSame: (p) =>
-        `${p.a} ko ek hi value se (${formatAmount(p.startBalance)}) do baar haan mili.`,
+        `${p.writerName} ko ek hi value se (${formatAmount(p.startBalance)}) do baar haan mili.`,
       stale: (p) =>
-        `${p.b} ko bataya gaya: ${formatAmount(p.valueShown)}. ${duration(p.after)} pehle ${p.a} ne usko ${formatAmount(p.valueWritten)} kar diya tha.`,
+        `${p.readerName} ko bataya gaya: ${formatAmount(p.valueShown)}. ${duration(p.timeSinceWrite)} pehle ${p.writerName} ne usko ${formatAmount(p.valueWritten)} kar diya tha.`,
       backwards: (p) =>
-        `${p.b} ko bataya gaya: ${formatAmount(p.valueSeen)}, baad mein purana: ${formatAmount(p.laterValue)}.`,
+        `${p.readerName} ko bataya gaya: ${formatAmount(p.valueSeen)}, baad mein purana: ${formatAmount(p.laterValue)}.`,
       backwardsTwo: (p) =>
-        `${p.a} ko ${formatAmount(p.valueSeen)} bataya gaya, uske baad ${p.b} ko purana: ${formatAmount(p.laterValue)}.`,
-      own: (p) => `${p.a} ne write kiya, phir read: apna hi write nahi dikha.`,
+        `${p.firstClient} ko ${formatAmount(p.valueSeen)} bataya gaya, uske baad ${p.secondClient} ko purana: ${formatAmount(p.laterValue)}.`,
+      own: (p) => `${p.writerName} ne write kiya, phir read: apna hi write nahi dikha.`,
       lost: (p) =>
-        `${p.a} ka ${it.changeName('write', p.amount)} confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica par nahi hai.`,
+        `${p.writerName} ka ${it.changeName('write', p.amount)} confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica par nahi hai.`,
       thinAir: (p) =>
-        `${p.b} ko ${formatAmount(p.valueShown)} bataya gaya, jo kisi ne kabhi likha hi nahi.`,
+        `${p.readerName} ko ${formatAmount(p.valueShown)} bataya gaya, jo kisi ne kabhi likha hi nahi.`,
       steps: {
-        paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
-        saw: (p) => `${p.name} ko bataya gaya: ${formatAmount(p.valueSeen)}`,
-        declined: (p) => `${p.name} ke liye sirf ${formatAmount(p.remaining)}`,
+        paid: (p) => `${p.clientName}: ${buttonLabel(p.amount)}`,
+        saw: (p) => `${p.clientName} ko bataya gaya: ${formatAmount(p.valueSeen)}`,
+        declined: (p) => `${p.clientName} ke liye sirf ${formatAmount(p.balanceLeft)}`,
       },
     },
     operations: {
@@ -154,8 +156,8 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     },
     notices: { busy: 'Ek baar mein ek kaam: yeh phone abhi jawab ka intezaar kar raha hai.' },
     undone: {
-      check: (p) => `${p.who} ka read`,
-      amount: (p) => `${p.who} ka ${it.changeName('write', p.amount)}`,
+      check: (p) => `${p.clientName} ka read`,
+      amount: (p) => `${p.clientName} ka ${it.changeName('write', p.amount)}`,
     },
   };
 }
@@ -164,8 +166,8 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
 export const darkening: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isApart(p.cut)} Agar replica zyada stale na ho, toh jawab deta hai.`,
+    apAll: (p) => `${isApart(p.cutName)} Agar replica zyada stale na ho, toh jawab deta hai.`,
     apParts: (p) =>
-      `Network partition: ${p.parts} hisse. Agar replica zyada stale na ho, toh jawab deta hai.`,
+      `Network partition: ${p.sideCount} hisse. Agar replica zyada stale na ho, toh jawab deta hai.`,
   },
 };

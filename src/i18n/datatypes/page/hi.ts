@@ -7,7 +7,7 @@ import { briefly } from './brief.ts';
 import type { Partly } from './partly.ts';
 import type { Terms } from './terms.ts';
 
-interface Brief {
+interface ValueKindLabels {
   readonly mapLabel: (n: number) => string;
   readonly buttonLabel: (n: number) => string;
   readonly amountPrompt: string;
@@ -15,14 +15,14 @@ interface Brief {
   readonly hintClause: string;
 }
 
-const announce = (mapLabel: Brief['mapLabel']): Brief => ({
+const announce = (mapLabel: ValueKindLabels['mapLabel']): ValueKindLabels => ({
   mapLabel,
   buttonLabel: (n) => `${mapLabel(n)} अनाउंस`,
   amountPrompt: 'क्या अनाउंस करना है',
   hintClause: 'किसी के लिए बोर्ड देखिए',
 });
 
-const BRIEF: Readonly<Record<ValueKind, Brief>> = {
+const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
   rupees: announce(count),
   minutes: announce((n) => `${count(n)}\u00a0मिनट`),
   platform: announce((n) => (n === 0 ? '—' : `PF\u00a0${count(n)}`)),
@@ -65,7 +65,7 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
   },
 };
 
-export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
+export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
   const isBare = name === 'board' || name === 'count';
   const it = {
     ...valueNouns[name],
@@ -96,51 +96,55 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
-      payLabel: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
+      payLabel: (p) => `${p.clientName}: ${buttonLabel(p.amount)}`,
       check: read,
-      checkLabel: (p) => `${p.name}: ${read}`,
+      checkLabel: (p) => `${p.clientName}: ${read}`,
       amount: amountPrompt,
-      behindBalance: (p) => `${p.name} को ${asShown(p.balance)} बताया गया। इसके पीछे के ऑपरेशन दिखाइए।`,
+      behindBalance: (p) =>
+        `${p.clientName} को ${asShown(p.balance)} बताया गया। इसके पीछे के ऑपरेशन दिखाइए।`,
     },
     outcome: {
       paying: (p) => `${buttonLabel(p.amount)} …`,
       checking: 'पूछा …',
       paid: 'हो गया',
-      left: (p) => `अब ${formatAmount(p.remaining)}`,
+      left: (p) => `अब ${formatAmount(p.balanceLeft)}`,
       checked: 'देखा',
       sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'अभी नहीं' : mapLabel(p.valueSeen)),
       failedPay: 'कुछ नहीं बदला',
       onlyLeft: (p) =>
-        p.asked <= p.remaining ? 'यहाँ इतनी सीटें नहीं' : `सिर्फ़ ${formatAmount(p.remaining)}`,
+        p.requestedAmount <= p.balanceLeft
+          ? 'यहाँ इतनी सीटें नहीं'
+          : `सिर्फ़ ${formatAmount(p.balanceLeft)}`,
     },
     verdict: {
-      notKnownWhy: (p) => `${count(p.pending)} ${changeSingular} अभी पेंडिंग`,
+      notKnownWhy: (p) => `${count(p.pendingCount)} ${changeSingular} अभी पेंडिंग`,
       paidFrom: (p) =>
         adds
           ? `${name === 'likes' ? `${count(p.sold)} लोगों ने लाइक किया` : `${count(p.sold)} जोड़े गए`}, गिनती 1 ही बढ़ी।`
           : `${formatAmount(p.sold)} बिकीं, जबकि सिर्फ़ ${count(p.available)} थीं।`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'दोनों' : `सारे ${p.n}`} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.startBalance)}), और ${p.n === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
+        `${p.paymentCount === 2 ? 'दोनों' : `सारे ${p.paymentCount}`} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.startBalance)}), और ${p.paymentCount === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
       several: (p) =>
-        `${p.n} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.startBalance)}); सबको हाँ मिली।`,
+        `${p.paymentCount} ${changeSingular} एक ही वैल्यू से शुरू हुए (${formatAmount(p.startBalance)}); सबको हाँ मिली।`,
       double: (p) =>
-        `${p.a} और ${p.b}, दोनों एक ही वैल्यू से आगे बढ़े (${formatAmount(p.startBalance)}); दोनों को हाँ मिली।`,
-      doubleSame: (p) => `${p.a} को एक ही वैल्यू से (${formatAmount(p.startBalance)}) दो बार हाँ मिली।`,
+        `${p.firstClient} और ${p.secondClient}, दोनों एक ही वैल्यू से आगे बढ़े (${formatAmount(p.startBalance)}); दोनों को हाँ मिली।`,
+      doubleSame: (p) =>
+        `${p.writerName} को एक ही वैल्यू से (${formatAmount(p.startBalance)}) दो बार हाँ मिली।`,
       stale: (p) =>
-        `${p.b} को बताया गया: ${formatAmount(p.valueShown)}। ${duration(p.after)} पहले ${p.a} ने उसे ${formatAmount(p.valueWritten)} कर दिया था।`,
+        `${p.readerName} को बताया गया: ${formatAmount(p.valueShown)}। ${duration(p.timeSinceWrite)} पहले ${p.writerName} ने उसे ${formatAmount(p.valueWritten)} कर दिया था।`,
       backwards: (p) =>
-        `${p.b} को बताया गया: ${formatAmount(p.valueSeen)}, बाद में पुराना: ${formatAmount(p.laterValue)}।`,
+        `${p.readerName} को बताया गया: ${formatAmount(p.valueSeen)}, बाद में पुराना: ${formatAmount(p.laterValue)}।`,
       backwardsTwo: (p) =>
-        `${p.a} को ${formatAmount(p.valueSeen)} बताया गया, उसके बाद ${p.b} को पुराना: ${formatAmount(p.laterValue)}।`,
-      own: (p) => `${p.a} ने write किया, फिर read: अपना ही write नहीं दिखा।`,
+        `${p.firstClient} को ${formatAmount(p.valueSeen)} बताया गया, उसके बाद ${p.secondClient} को पुराना: ${formatAmount(p.laterValue)}।`,
+      own: (p) => `${p.writerName} ने write किया, फिर read: अपना ही write नहीं दिखा।`,
       lost: (p) =>
-        `${p.a} का ${it.changeName('write', p.amount)} कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica पर नहीं है।`,
+        `${p.writerName} का ${it.changeName('write', p.amount)} कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica पर नहीं है।`,
       thinAir: (p) =>
-        `${p.b} को ${formatAmount(p.valueShown)} बताया गया, जो किसी ने कभी लिखा ही नहीं।`,
+        `${p.readerName} को ${formatAmount(p.valueShown)} बताया गया, जो किसी ने कभी लिखा ही नहीं।`,
       steps: {
-        paid: (p) => `${p.name}: ${buttonLabel(p.amount)}`,
-        saw: (p) => `${p.name} को बताया गया: ${formatAmount(p.valueSeen)}`,
-        declined: (p) => `${p.name} के लिए सिर्फ़ ${formatAmount(p.remaining)}`,
+        paid: (p) => `${p.clientName}: ${buttonLabel(p.amount)}`,
+        saw: (p) => `${p.clientName} को बताया गया: ${formatAmount(p.valueSeen)}`,
+        declined: (p) => `${p.clientName} के लिए सिर्फ़ ${formatAmount(p.balanceLeft)}`,
       },
     },
     operations: {
@@ -152,8 +156,8 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
     },
     notices: { busy: 'एक बार में एक काम: यह फ़ोन अभी जवाब का इंतज़ार कर रहा है।' },
     undone: {
-      check: (p) => `${p.who} का read`,
-      amount: (p) => `${p.who} का ${it.changeName('write', p.amount)}`,
+      check: (p) => `${p.clientName} का read`,
+      amount: (p) => `${p.clientName} का ${it.changeName('write', p.amount)}`,
     },
   };
 }
@@ -162,8 +166,8 @@ export function about(name: ValueKind, terms: Terms = {}): Partly<Messages> {
 export const darkening: Partly<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isApart(p.cut)} अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
+    apAll: (p) => `${isApart(p.cutName)} अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
     apParts: (p) =>
-      `Network partition: ${p.parts} हिस्से। अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
+      `Network partition: ${p.sideCount} हिस्से। अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
   },
 };

@@ -16,11 +16,11 @@ export async function wordsAbout(
   darkens = false,
   templates: TermTemplates = {},
 ): Promise<Messages> {
-  const { about, darkening } = await (language === 'en'
+  const { forValueKind, darkening } = await (language === 'en'
     ? import('./en.ts')
     : language === 'hi'
       ? import('./hi.ts')
       : import('./hi-latn.ts'));
-  const all = withOverrides(words, about(name, termsOf(templates)));
+  const all = withOverrides(words, forValueKind(name, termsOf(templates)));
   return darkens ? withOverrides(all, darkening) : all;
 }

@@ -9,8 +9,8 @@ export const asShipped = {
   replays: 'Replays the same interventions.',
   on: 'As shipped is on: the run uses the originals’ defaults.',
   none: 'In this mode nothing differs.',
-  setByScenario: (p: { names: string }) =>
-    `This system sets some itself, and keeps them: ${p.names}.`,
+  setByScenario: (p: { settingNames: string }) =>
+    `This system sets some itself, and keeps them: ${p.settingNames}.`,
   what: 'What',
   ours: 'Ours',
   shipped: 'As shipped',
@@ -18,7 +18,7 @@ export const asShipped = {
    * The heading of the column that holds the run's current settings, in the table that compares our defaults with those
    * of real systems.
    */
-  now: (p: { name: string }) => `${p.name}, now`,
+  now: (p: { presetName: string }) => `${p.presetName}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
   /** The label for a behaviour of the real system that the simulator describes but cannot reproduce. */
   notSimulated: 'not run here',
@@ -50,18 +50,18 @@ export const asShipped = {
     retries: 'A retried write',
   },
   values: {
-    election: (p: { min: number; max: number; heartbeat: number }) =>
-      `${span(p.min, p.max)}; ${duration(p.heartbeat)}`,
+    election: (p: { minTimeout: number; maxTimeout: number; heartbeat: number }) =>
+      `${span(p.minTimeout, p.maxTimeout)}; ${duration(p.heartbeat)}`,
     reads: {
       'read-index': 'the leader',
       lease: 'the leader, under a lease',
       follower: 'the replica asked',
       local: 'the replica asked, at once',
     },
-    snapshots: (p: { after: number }) => count(p.after),
+    snapshots: (p: { entryThreshold: number }) => count(p.entryThreshold),
     leaderless: {
-      refused: (p: { time: number }) => `refused after ${duration(p.time)}`,
-      waits: (p: { time: number }) => `waits up to ${duration(p.time)}`,
+      refused: (p: { timeout: number }) => `refused after ${duration(p.timeout)}`,
+      waits: (p: { timeout: number }) => `waits up to ${duration(p.timeout)}`,
     },
     votes: { heeded: 'raises the term', ignored: 'ignored' },
     disk: { stays: 'stays', replaced: 'is replaced' },
@@ -73,12 +73,13 @@ export const asShipped = {
       all: 'all N replicas',
       'random-quorum': 'R random replicas',
     },
-    log: (p: { after: number }) => (p.after === 0 ? 'at once' : `within ${duration(p.after)}`),
+    log: (p: { syncInterval: number }) =>
+      p.syncInterval === 0 ? 'at once' : `within ${duration(p.syncInterval)}`,
     stamp: { coordinator: 'the coordinator’s', client: 'the client’s' },
     trees: (p: { interval: number }) =>
       p.interval === 0 ? 'manually' : `every ${duration(p.interval)}`,
-    backoff: (p: { most: number | undefined }) =>
-      p.most === undefined ? 'exponential' : `0 to ${duration(p.most)}`,
+    backoff: (p: { maxBackoff: number | undefined }) =>
+      p.maxBackoff === undefined ? 'exponential' : `0 to ${duration(p.maxBackoff)}`,
     partialAccept: { retry: 'tries again', unknown: 'outcome unknown' },
     hints: {
       return: (p: { interval: number }) => `once it is back; again after ${duration(p.interval)}`,

@@ -1,23 +1,23 @@
 /** Text about the longest-chain and Tendermint protocols. */
 import { plural } from '../../format.ts';
 
-interface Event {
+interface BlockEventParams {
   readonly place: string;
   /** The names of all replicas at which the event happened. */
   readonly places: string;
   /** The display name of the client operation that the event is about. */
-  readonly what: string;
+  readonly operationName: string;
   readonly height: number;
   readonly round: number;
   readonly requests: number;
   readonly discarded: number;
   readonly votes: number;
 }
-interface Sent {
-  readonly from: string;
-  readonly to: string;
+interface MessageEndpoints {
+  readonly sender: string;
+  readonly receiver: string;
 }
-interface Signed extends Sent {
+interface BlockVoteParams extends MessageEndpoints {
   readonly height: number;
   readonly round: number;
   readonly hash: string;
@@ -25,53 +25,53 @@ interface Signed extends Sent {
 
 export const blocks = {
   log: {
-    'block-mined': (p: Event) =>
+    'block-mined': (p: BlockEventParams) =>
       `${p.place} mines block ${p.height}, with ${plural(p.requests, 'request')}.`,
-    'block-reorg': (p: Event) =>
+    'block-reorg': (p: BlockEventParams) =>
       `Reorg at ${p.places}: a longer chain has arrived, of height ${p.height}. Blocks discarded: ${p.discarded}.`,
-    'block-confirmed': (p: Event) =>
-      `${p.place} confirms ${p.what}: enough blocks now stand on block ${p.height}.`,
-    'block-read': (p: Event) =>
-      `${p.place} answers ${p.what} alone, from its confirmed blocks up to height ${p.height}.`,
-    'block-conflict': (p: Event) =>
-      `Dropped at ${p.places}: ${p.what}. The chain has already spent that money.`,
-    'block-proposed': (p: Event) =>
+    'block-confirmed': (p: BlockEventParams) =>
+      `${p.place} confirms ${p.operationName}: enough blocks now stand on block ${p.height}.`,
+    'block-read': (p: BlockEventParams) =>
+      `${p.place} answers ${p.operationName} alone, from its confirmed blocks up to height ${p.height}.`,
+    'block-conflict': (p: BlockEventParams) =>
+      `Dropped at ${p.places}: ${p.operationName}. The chain has already spent that money.`,
+    'block-proposed': (p: BlockEventParams) =>
       `${p.place} proposes block ${p.height} in round ${p.round}, with ${plural(p.requests, 'request')}.`,
-    'block-locked': (p: Event) =>
+    'block-locked': (p: BlockEventParams) =>
       `${p.votes} prevotes for block ${p.height} in round ${p.round}: it is locked and precommitted at ${p.places}.`,
-    'block-decided': (p: Event) =>
+    'block-decided': (p: BlockEventParams) =>
       `${p.votes} precommits for block ${p.height} in round ${p.round}: it is decided at ${p.places}.`,
-    'block-next-round': (p: Event) =>
+    'block-next-round': (p: BlockEventParams) =>
       `Block ${p.height} is not decided yet. Round ${p.round} begins at ${p.places}, with the next proposer.`,
-    'block-equivocated': (p: Event) =>
+    'block-equivocated': (p: BlockEventParams) =>
       `${p.place} equivocates: it proposes two different blocks for height ${p.height}, one to each half of the replicas.`,
   },
   messages: {
-    transaction: (p: Sent & { what: string }) =>
-      `${p.from} passes ${p.what} to ${p.to}, to be put into a block.`,
-    blocks: (p: Sent & { first: number; last: number }) =>
-      `${p.from} sends ${p.to} ${p.first === p.last ? `block ${p.last}` : `blocks ${p.first} to ${p.last}`}.`,
-    tip: (p: Sent & { height: number }) =>
-      `${p.from} tells ${p.to} that its chain has height ${p.height}.`,
-    'get-blocks': (p: Sent) =>
-      `${p.from} asks ${p.to} for the blocks after the last one that both have.`,
-    proposal: (p: Signed) =>
-      `${p.from} proposes ${p.hash} to ${p.to} as block ${p.height}, in round ${p.round}.`,
-    prevote: (p: Signed) =>
-      `${p.from} sends ${p.to} its prevote for ${p.hash}: height ${p.height}, round ${p.round}.`,
-    precommit: (p: Signed) =>
-      `${p.from} sends ${p.to} its precommit for ${p.hash}: height ${p.height}, round ${p.round}.`,
-    gossip: (p: Sent & { height: number }) =>
-      `${p.from} tells ${p.to} that it is at height ${p.height}, and passes on the votes that it has for it.`,
-    commit: (p: Sent) =>
-      `${p.from} sends ${p.to} the blocks that it lacks, each with the precommits that decided it.`,
+    transaction: (p: MessageEndpoints & { operationName: string }) =>
+      `${p.sender} passes ${p.operationName} to ${p.receiver}, to be put into a block.`,
+    blocks: (p: MessageEndpoints & { firstHeight: number; lastHeight: number }) =>
+      `${p.sender} sends ${p.receiver} ${p.firstHeight === p.lastHeight ? `block ${p.lastHeight}` : `blocks ${p.firstHeight} to ${p.lastHeight}`}.`,
+    tip: (p: MessageEndpoints & { height: number }) =>
+      `${p.sender} tells ${p.receiver} that its chain has height ${p.height}.`,
+    'get-blocks': (p: MessageEndpoints) =>
+      `${p.sender} asks ${p.receiver} for the blocks after the last one that both have.`,
+    proposal: (p: BlockVoteParams) =>
+      `${p.sender} proposes ${p.hash} to ${p.receiver} as block ${p.height}, in round ${p.round}.`,
+    prevote: (p: BlockVoteParams) =>
+      `${p.sender} sends ${p.receiver} its prevote for ${p.hash}: height ${p.height}, round ${p.round}.`,
+    precommit: (p: BlockVoteParams) =>
+      `${p.sender} sends ${p.receiver} its precommit for ${p.hash}: height ${p.height}, round ${p.round}.`,
+    gossip: (p: MessageEndpoints & { height: number }) =>
+      `${p.sender} tells ${p.receiver} that it is at height ${p.height}, and passes on the votes that it has for it.`,
+    commit: (p: MessageEndpoints) =>
+      `${p.sender} sends ${p.receiver} the blocks that it lacks, each with the precommits that decided it.`,
   },
   inspector: {
-    chain: (p: { height: number; confirmed: number }) =>
-      `Its chain has height ${p.height}. It answers clients from the blocks up to height ${p.confirmed}.`,
+    chain: (p: { height: number; confirmedHeight: number }) =>
+      `Its chain has height ${p.height}. It answers clients from the blocks up to height ${p.confirmedHeight}.`,
     idle: (p: { height: number }) => `It waits for a request to put into block ${p.height}.`,
-    voting: (p: { height: number; round: number; step: string; need: number }) =>
-      `It works on block ${p.height}: round ${p.round}, step ${p.step}. It needs ${p.need} matching votes.`,
+    voting: (p: { height: number; round: number; step: string; quorumSize: number }) =>
+      `It works on block ${p.height}: round ${p.round}, step ${p.step}. It needs ${p.quorumSize} matching votes.`,
     byzantine:
       'This replica is Byzantine: it sends each other replica the vote that one wants to hear.',
     mempool: 'Requests that wait for a block (mempool)',
@@ -85,7 +85,7 @@ export const blocks = {
     voter: 'From',
     blocks: 'Newest blocks',
     headers: ['Height', 'Made by', 'Requests'],
-    more: (p: { n: number }) => `${p.n} more`,
+    more: (p: { moreCount: number }) => `${p.moreCount} more`,
   },
   modelCard: {
     nakamoto: {

@@ -4,39 +4,39 @@ import { valueNouns, money } from '../../datatypes/en.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
 import type { ValueNounsEn } from '../../datatypes/en.ts';
 
-interface At {
+interface ReplicaParams {
   readonly place: string;
 }
-interface About extends At {
+interface OperationParams extends ReplicaParams {
   /** The operation's display name, including its client. */
-  readonly what: string;
+  readonly operationName: string;
 }
-interface Calling extends About {
-  readonly other: string;
+interface ServiceCallParams extends OperationParams {
+  readonly calleeName: string;
 }
 /** Parameters of an event that several replicas logged. */
 interface SeveralReplicas {
   readonly places: string;
-  readonly many: boolean;
+  readonly isPlural: boolean;
 }
-interface Others extends At {
+interface PeerParams extends ReplicaParams {
   /** The display names of one or more other sites or hosts. */
-  readonly others: string;
+  readonly peerNames: string;
 }
 
-const written = (nouns: ValueNounsEn) => ({
+const eventLogMessages = (nouns: ValueNounsEn) => ({
   lostCause,
   means:
     'Newest first, up to the moment on screen. Press a line to go there. Looking changes nothing.',
   onScreen: 'On screen',
-  backTo: (p: { at: number }) => `Back to ${fineMoment(p.at)}`,
-  newer: (p: { n: number }) => `${count(p.n)} newer: show`,
+  backTo: (p: { time: number }) => `Back to ${fineMoment(p.time)}`,
+  newer: (p: { eventCount: number }) => `${count(p.eventCount)} newer: show`,
   none: 'Nothing yet.',
   noneOf: 'Nothing of this kind so far.',
   letGo: (p: { retainedCount: number }) =>
     `Older events were dropped; the newest ${count(p.retainedCount)} are kept.`,
-  times: (p: { n: number }) => `${count(p.n)} times`,
-  until: (p: { to: number }) => `until ${fineMoment(p.to)}`,
+  times: (p: { repeatCount: number }) => `${count(p.repeatCount)} times`,
+  until: (p: { endTime: number }) => `until ${fineMoment(p.endTime)}`,
   place: 'Place',
   everywhere: 'Everywhere',
   show: 'Show',
@@ -49,13 +49,13 @@ const written = (nouns: ValueNounsEn) => ({
     verdicts: 'Verdicts',
   },
   whose: {
-    pay: (p: { name: string; amount: number }) =>
-      `${p.name}’s ${nouns.changeName('pay', p.amount)}`,
-    check: (p: { name: string }) => `${p.name}’s read`,
-    add: (p: { name: string; amount: number }) =>
-      `${p.name}’s ${nouns.changeName('add', p.amount)}`,
-    write: (p: { name: string; amount: number }) =>
-      `${p.name}’s ${nouns.changeName('write', p.amount)}`,
+    pay: (p: { clientName: string; amount: number }) =>
+      `${p.clientName}’s ${nouns.changeName('pay', p.amount)}`,
+    check: (p: { clientName: string }) => `${p.clientName}’s read`,
+    add: (p: { clientName: string; amount: number }) =>
+      `${p.clientName}’s ${nouns.changeName('add', p.amount)}`,
+    write: (p: { clientName: string; amount: number }) =>
+      `${p.clientName}’s ${nouns.changeName('write', p.amount)}`,
     crowd: 'background clients’ requests',
     noOp: 'the no-op of its term',
     brought: 'a replica’s value from the previous mode',
@@ -64,85 +64,92 @@ const written = (nouns: ValueNounsEn) => ({
   },
   events: {
     'became-pre-candidate': (p: SeveralReplicas) =>
-      `${p.places} ${p.many ? 'hear no leader and start' : 'hears no leader and starts'} a PreVote.`,
-    'became-candidate': (p: At & { term: number }) =>
+      `${p.places} ${p.isPlural ? 'hear no leader and start' : 'hears no leader and starts'} a PreVote.`,
+    'became-candidate': (p: ReplicaParams & { term: number }) =>
       `${p.place} becomes a candidate and requests votes (term ${p.term}).`,
-    'became-leader': (p: At & { term: number; votes: number; total: number }) =>
-      `${p.place} is elected leader with ${p.votes} of ${p.total} votes (term ${p.term}).`,
+    'became-leader': (p: ReplicaParams & { term: number; votes: number; totalReplicas: number }) =>
+      `${p.place} is elected leader with ${p.votes} of ${p.totalReplicas} votes (term ${p.term}).`,
     'stepped-down': {
-      'higher-term': (p: At) => `${p.place} steps down as leader: a higher term has begun.`,
-      'lost-majority': (p: At) => `${p.place} steps down as leader: it no longer hears a majority.`,
-      transfer: (p: At) => `${p.place} steps down as leader: it has handed over.`,
-      takeover: (p: At) => `${p.place} steps down as leader because of a takeover.`,
-      removed: (p: At) => `${p.place} steps down as leader: it is no longer a voting member.`,
+      'higher-term': (p: ReplicaParams) =>
+        `${p.place} steps down as leader: a higher term has begun.`,
+      'lost-majority': (p: ReplicaParams) =>
+        `${p.place} steps down as leader: it no longer hears a majority.`,
+      transfer: (p: ReplicaParams) => `${p.place} steps down as leader: it has handed over.`,
+      takeover: (p: ReplicaParams) => `${p.place} steps down as leader because of a takeover.`,
+      removed: (p: ReplicaParams) =>
+        `${p.place} steps down as leader: it is no longer a voting member.`,
     },
-    'lost-leader': (p: SeveralReplicas & { other: string }) =>
-      `Election timeout: ${p.places} ${p.many ? 'have' : 'has'} not heard from the leader, ${p.other}.`,
-    'granted-vote': (p: SeveralReplicas & { other: string; term: number }) =>
-      `${p.places} ${p.many ? 'vote' : 'votes'} for ${p.other} (term ${p.term}).`,
+    'lost-leader': (p: SeveralReplicas & { peerName: string }) =>
+      `Election timeout: ${p.places} ${p.isPlural ? 'have' : 'has'} not heard from the leader, ${p.peerName}.`,
+    'granted-vote': (p: SeveralReplicas & { peerName: string; term: number }) =>
+      `${p.places} ${p.isPlural ? 'vote' : 'votes'} for ${p.peerName} (term ${p.term}).`,
     'refused-vote': {
-      'old-term': (p: SeveralReplicas & { other: string }) =>
-        `${p.places} ${p.many ? 'deny' : 'denies'} ${p.other} a vote: the candidate’s term is over.`,
-      'already-voted': (p: SeveralReplicas & { other: string }) =>
-        `${p.places} ${p.many ? 'deny' : 'denies'} ${p.other} a vote: ${p.many ? 'they have' : 'it has'} already voted in this term.`,
-      'log-behind': (p: SeveralReplicas & { other: string }) =>
-        `${p.places} ${p.many ? 'deny' : 'denies'} ${p.other} a vote: the candidate’s log is behind.`,
-      'hears-leader': (p: SeveralReplicas & { other: string }) =>
-        `${p.places} ${p.many ? 'deny' : 'denies'} ${p.other} a vote: ${p.many ? 'they still hear' : 'it still hears'} a leader.`,
+      'old-term': (p: SeveralReplicas & { peerName: string }) =>
+        `${p.places} ${p.isPlural ? 'deny' : 'denies'} ${p.peerName} a vote: the candidate’s term is over.`,
+      'already-voted': (p: SeveralReplicas & { peerName: string }) =>
+        `${p.places} ${p.isPlural ? 'deny' : 'denies'} ${p.peerName} a vote: ${p.isPlural ? 'they have' : 'it has'} already voted in this term.`,
+      'log-behind': (p: SeveralReplicas & { peerName: string }) =>
+        `${p.places} ${p.isPlural ? 'deny' : 'denies'} ${p.peerName} a vote: the candidate’s log is behind.`,
+      'hears-leader': (p: SeveralReplicas & { peerName: string }) =>
+        `${p.places} ${p.isPlural ? 'deny' : 'denies'} ${p.peerName} a vote: ${p.isPlural ? 'they still hear' : 'it still hears'} a leader.`,
     },
-    appended: (p: About & { index: number }) =>
-      `${p.place} appends ${p.what} as log entry ${p.index}.`,
+    appended: (p: OperationParams & { logIndex: number }) =>
+      `${p.place} appends ${p.operationName} as log entry ${p.logIndex}.`,
     transfer: {
-      began: (p: At & { other: string }) =>
-        `${p.place} starts to transfer leadership to ${p.other}.`,
-      aborted: (p: At & { other: string }) => `${p.place} gives up the transfer to ${p.other}.`,
+      began: (p: ReplicaParams & { peerName: string }) =>
+        `${p.place} starts to transfer leadership to ${p.peerName}.`,
+      aborted: (p: ReplicaParams & { peerName: string }) =>
+        `${p.place} gives up the transfer to ${p.peerName}.`,
     },
-    'took-over': (p: Others & { index: number }) =>
-      `Takeover: ${p.place} declares its log committed up to entry ${p.index}. The voters are now ${p.others}.`,
-    rejoined: (p: At & { other: string; index: number }) =>
-      `${p.place} learns of the takeover and installs a snapshot from ${p.other} (log entry ${p.index}). Any writes that it does not contain are rolled back.`,
-    'changed-members': (p: Others & { index: number; joint: boolean }) =>
+    'took-over': (p: PeerParams & { logIndex: number }) =>
+      `Takeover: ${p.place} declares its log committed up to entry ${p.logIndex}. The voters are now ${p.peerNames}.`,
+    rejoined: (p: ReplicaParams & { peerName: string; logIndex: number }) =>
+      `${p.place} learns of the takeover and installs a snapshot from ${p.peerName} (log entry ${p.logIndex}). Any writes that it does not contain are rolled back.`,
+    'changed-members': (p: PeerParams & { logIndex: number; joint: boolean }) =>
       p.joint
-        ? `${p.place} starts a membership change to ${p.others}, by joint consensus (log entry ${p.index}).`
-        : `${p.place} appends the new membership: ${p.others} (log entry ${p.index}).`,
-    committed: (p: At & { index: number }) =>
-      `A majority holds log entry ${p.index}, so ${p.place} commits it.`,
+        ? `${p.place} starts a membership change to ${p.peerNames}, by joint consensus (log entry ${p.logIndex}).`
+        : `${p.place} appends the new membership: ${p.peerNames} (log entry ${p.logIndex}).`,
+    committed: (p: ReplicaParams & { logIndex: number }) =>
+      `A majority holds log entry ${p.logIndex}, so ${p.place} commits it.`,
     'refused-entries': {
-      'old-term': (p: At & { index: number }) =>
+      'old-term': (p: ReplicaParams & { logIndex: number }) =>
         `${p.place} rejects log entries from a leader whose term is over.`,
-      gap: (p: At & { index: number }) =>
-        `${p.place} lacks log entries up to ${p.index} and asks for them.`,
-      conflict: (p: At & { index: number }) =>
-        `${p.place} reports that its log entry ${p.index} conflicts with the leader’s.`,
+      gap: (p: ReplicaParams & { logIndex: number }) =>
+        `${p.place} lacks log entries up to ${p.logIndex} and asks for them.`,
+      conflict: (p: ReplicaParams & { logIndex: number }) =>
+        `${p.place} reports that its log entry ${p.logIndex} conflicts with the leader’s.`,
     },
-    truncated: (p: At & { from: number; to: number }) =>
-      p.from === p.to
-        ? `${p.place} truncates log entry ${p.from}: it conflicts with the leader’s log.`
-        : `${p.place} truncates log entries ${p.from} to ${p.to}: they conflict with the leader’s log.`,
-    compacted: (p: At & { index: number }) =>
-      `${p.place} compacts its log: a snapshot replaces the entries before ${p.index}.`,
-    'sent-snapshot': (p: At & { other: string; index: number }) =>
-      `${p.other} lacks entries that ${p.place} no longer has, and gets a snapshot up to entry ${p.index}.`,
-    'installed-snapshot': (p: At & { index: number }) =>
-      `${p.place} installs the leader’s snapshot, up to log entry ${p.index}.`,
-    'read-index': (p: About & { index: number }) =>
-      `ReadIndex: ${p.place} confirms it still leads before it answers ${p.what} (log entry ${p.index}).`,
-    'leased-read': (p: About & { index: number }) =>
-      `Lease read: ${p.place} answers ${p.what} alone, as no other leader can have been elected yet (as of log entry ${p.index}).`,
-    'follower-read': (p: About & { index: number }) =>
-      `Follower read: ${p.place} answers ${p.what} itself, as the leader confirmed log entry ${p.index}.`,
-    'local-read': (p: About & { index: number }) =>
-      `Local read: ${p.place} answers ${p.what} from log entry ${p.index} and asks nobody, so it may be stale.`,
-    forwarded: (p: About & { other: string }) =>
-      `${p.place} forwards ${p.what} to the leader, ${p.other}.`,
-    gathering: (p: At & { have: number; total: number; need: number }) =>
-      `${p.place} knows no leader and probes the replicas: it reaches ${p.have} of ${p.total}, and a majority is ${p.need}.`,
+    truncated: (p: ReplicaParams & { firstIndex: number; lastIndex: number }) =>
+      p.firstIndex === p.lastIndex
+        ? `${p.place} truncates log entry ${p.firstIndex}: it conflicts with the leader’s log.`
+        : `${p.place} truncates log entries ${p.firstIndex} to ${p.lastIndex}: they conflict with the leader’s log.`,
+    compacted: (p: ReplicaParams & { logIndex: number }) =>
+      `${p.place} compacts its log: a snapshot replaces the entries before ${p.logIndex}.`,
+    'sent-snapshot': (p: ReplicaParams & { peerName: string; logIndex: number }) =>
+      `${p.peerName} lacks entries that ${p.place} no longer has, and gets a snapshot up to entry ${p.logIndex}.`,
+    'installed-snapshot': (p: ReplicaParams & { logIndex: number }) =>
+      `${p.place} installs the leader’s snapshot, up to log entry ${p.logIndex}.`,
+    'read-index': (p: OperationParams & { logIndex: number }) =>
+      `ReadIndex: ${p.place} confirms it still leads before it answers ${p.operationName} (log entry ${p.logIndex}).`,
+    'leased-read': (p: OperationParams & { logIndex: number }) =>
+      `Lease read: ${p.place} answers ${p.operationName} alone, as no other leader can have been elected yet (as of log entry ${p.logIndex}).`,
+    'follower-read': (p: OperationParams & { logIndex: number }) =>
+      `Follower read: ${p.place} answers ${p.operationName} itself, as the leader confirmed log entry ${p.logIndex}.`,
+    'local-read': (p: OperationParams & { logIndex: number }) =>
+      `Local read: ${p.place} answers ${p.operationName} from log entry ${p.logIndex} and asks nobody, so it may be stale.`,
+    forwarded: (p: OperationParams & { peerName: string }) =>
+      `${p.place} forwards ${p.operationName} to the leader, ${p.peerName}.`,
+    gathering: (
+      p: ReplicaParams & { reachableCount: number; totalReplicas: number; quorumSize: number },
+    ) =>
+      `${p.place} knows no leader and probes the replicas: it reaches ${p.reachableCount} of ${p.totalReplicas}, and a majority is ${p.quorumSize}.`,
     refused: {
-      noLeader: (p: About) => `${p.place} refuses ${p.what}: it found no leader.`,
-      other: (p: About) => `${p.place} refuses ${p.what}.`,
+      noLeader: (p: OperationParams) =>
+        `${p.place} refuses ${p.operationName}: it found no leader.`,
+      other: (p: OperationParams) => `${p.place} refuses ${p.operationName}.`,
     },
-    'duplicate-answered': (p: About) =>
-      `${p.place} has already applied ${p.what}, and gives the retry the same answer.`,
+    'duplicate-answered': (p: OperationParams) =>
+      `${p.place} has already applied ${p.operationName}, and gives the retry the same answer.`,
     calls: {
       acts: {
         take: 'debit the money',
@@ -153,69 +160,75 @@ const written = (nouns: ValueNounsEn) => ({
         undo: 'roll back',
         other: 'do its part',
       },
-      asks: (p: Calling & { action: string }) =>
-        `${p.place} asks ${p.other} to ${p.action}, for ${p.what}.`,
-      again: (p: Calling & { action: string }) =>
-        `${p.place} asks ${p.other} again, with the same idempotency key, to ${p.action}, for ${p.what}.`,
-      yes: (p: Calling) => `${p.other} says yes to ${p.place}, about ${p.what}.`,
-      no: (p: Calling) => `${p.other} says no to ${p.place}, about ${p.what}.`,
-      silent: (p: Calling) =>
-        `${p.place} hears nothing from ${p.other} about ${p.what}: the outcome is unknown.`,
+      asks: (p: ServiceCallParams & { action: string }) =>
+        `${p.place} asks ${p.calleeName} to ${p.action}, for ${p.operationName}.`,
+      again: (p: ServiceCallParams & { action: string }) =>
+        `${p.place} asks ${p.calleeName} again, with the same idempotency key, to ${p.action}, for ${p.operationName}.`,
+      yes: (p: ServiceCallParams) =>
+        `${p.calleeName} says yes to ${p.place}, about ${p.operationName}.`,
+      no: (p: ServiceCallParams) =>
+        `${p.calleeName} says no to ${p.place}, about ${p.operationName}.`,
+      silent: (p: ServiceCallParams) =>
+        `${p.place} hears nothing from ${p.calleeName} about ${p.operationName}: the outcome is unknown.`,
       breaker: {
-        open: (p: At & { other: string }) =>
-          `Circuit breaker open: ${p.place} turns away whatever needs ${p.other}.`,
-        'half-open': (p: At & { other: string }) =>
-          `Circuit breaker half-open: ${p.place} lets one request try ${p.other}.`,
-        closed: (p: At & { other: string }) =>
-          `Circuit breaker closed: ${p.other} has answered, and ${p.place} lets everything in again.`,
+        open: (p: ReplicaParams & { calleeName: string }) =>
+          `Circuit breaker open: ${p.place} turns away whatever needs ${p.calleeName}.`,
+        'half-open': (p: ReplicaParams & { calleeName: string }) =>
+          `Circuit breaker half-open: ${p.place} lets one request try ${p.calleeName}.`,
+        closed: (p: ReplicaParams & { calleeName: string }) =>
+          `Circuit breaker closed: ${p.calleeName} has answered, and ${p.place} lets everything in again.`,
       },
     },
     coordinated: {
-      read: (p: About & { others: string }) =>
-        `Coordinator ${p.place} asks ${p.others} for their versions, for ${p.what}.`,
-      readAlone: (p: About) => `Coordinator ${p.place} uses only its local version, for ${p.what}.`,
-      write: (p: About & { others: string }) =>
-        `Coordinator ${p.place} replicates ${p.what} to ${p.others}.`,
-      writeAlone: (p: About) =>
-        `Coordinator ${p.place} stores ${p.what}, and knows no live replica to send it to.`,
+      read: (p: OperationParams & { peerNames: string }) =>
+        `Coordinator ${p.place} asks ${p.peerNames} for their versions, for ${p.operationName}.`,
+      readAlone: (p: OperationParams) =>
+        `Coordinator ${p.place} uses only its local version, for ${p.operationName}.`,
+      write: (p: OperationParams & { peerNames: string }) =>
+        `Coordinator ${p.place} replicates ${p.operationName} to ${p.peerNames}.`,
+      writeAlone: (p: OperationParams) =>
+        `Coordinator ${p.place} stores ${p.operationName}, and knows no live replica to send it to.`,
     },
-    unavailable: (p: About & { have: number; need: number }) =>
-      `No quorum: ${p.place} needs ${p.need} live replicas and sees ${p.have}, so it refuses ${p.what}.`,
+    unavailable: (p: OperationParams & { reachableCount: number; quorumSize: number }) =>
+      `No quorum: ${p.place} needs ${p.quorumSize} live replicas and sees ${p.reachableCount}, so it refuses ${p.operationName}.`,
     acknowledged: {
-      others: (p: About & { others: string }) =>
-        `${p.place} has its quorum for ${p.what}: ${p.others}.`,
-      alone: (p: About) => `${p.place} needs no other replica for ${p.what}.`,
+      others: (p: OperationParams & { peerNames: string }) =>
+        `${p.place} has its quorum for ${p.operationName}: ${p.peerNames}.`,
+      alone: (p: OperationParams) => `${p.place} needs no other replica for ${p.operationName}.`,
     },
-    'timed-out': (p: About & { answered: number }) =>
-      `${p.place} times out waiting for a quorum for ${p.what}: ${p.answered} answered.`,
-    'hint-stored': (p: About & { others: string }) =>
-      `${p.place} stores a hint of ${p.what} for ${p.others}.`,
-    'hint-handed-off': (p: At & { other: string; notes: number }) =>
-      `Hinted handoff: ${p.place} delivers ${p.notes === 1 ? 'a hint' : `${count(p.notes)} hints`} to ${p.other}.`,
-    'no-hint': (p: About & { others: string }) =>
-      `${p.place} stores no hint of ${p.what} for ${p.others}: the hint window has passed.`,
-    'read-repaired': (p: About & { others: string }) =>
-      `Read repair: ${p.place} found a stale version and sends ${p.what} to ${p.others}.`,
-    superseded: (p: SeveralReplicas & { winner: string; loser: string }) =>
-      `Last write wins: ${p.places} ${p.many ? 'keep' : 'keeps'} ${p.winner} and ${p.many ? 'discard' : 'discards'} ${p.loser}.`,
+    'timed-out': (p: OperationParams & { replyCount: number }) =>
+      `${p.place} times out waiting for a quorum for ${p.operationName}: ${p.replyCount} answered.`,
+    'hint-stored': (p: OperationParams & { peerNames: string }) =>
+      `${p.place} stores a hint of ${p.operationName} for ${p.peerNames}.`,
+    'hint-handed-off': (p: ReplicaParams & { peerName: string; hintCount: number }) =>
+      `Hinted handoff: ${p.place} delivers ${p.hintCount === 1 ? 'a hint' : `${count(p.hintCount)} hints`} to ${p.peerName}.`,
+    'no-hint': (p: OperationParams & { peerNames: string }) =>
+      `${p.place} stores no hint of ${p.operationName} for ${p.peerNames}: the hint window has passed.`,
+    'read-repaired': (p: OperationParams & { peerNames: string }) =>
+      `Read repair: ${p.place} found a stale version and sends ${p.operationName} to ${p.peerNames}.`,
+    superseded: (p: SeveralReplicas & { winningVersion: string; discardedVersion: string }) =>
+      `Last write wins: ${p.places} ${p.isPlural ? 'keep' : 'keeps'} ${p.winningVersion} and ${p.isPlural ? 'discard' : 'discards'} ${p.discardedVersion}.`,
     'anti-entropy-round': (p: SeveralReplicas) =>
-      `Anti-entropy: ${p.places} ${p.many ? 'compare' : 'compares'} Merkle trees with other replicas.`,
-    'anti-entropy-found-difference': (p: At & { other: string; records: number }) =>
-      `Anti-entropy: ${p.place} and ${p.other} differ in ${p.records === 1 ? 'one key' : `${count(p.records)} keys`}, and exchange their versions.`,
-    suspected: (p: Others) => `${p.place} gets no heartbeat from ${p.others}, and marks them down.`,
-    'alive-again': (p: Others) => `${p.place} hears ${p.others} again.`,
+      `Anti-entropy: ${p.places} ${p.isPlural ? 'compare' : 'compares'} Merkle trees with other replicas.`,
+    'anti-entropy-found-difference': (
+      p: ReplicaParams & { peerName: string; differingKeyCount: number },
+    ) =>
+      `Anti-entropy: ${p.place} and ${p.peerName} differ in ${p.differingKeyCount === 1 ? 'one key' : `${count(p.differingKeyCount)} keys`}, and exchange their versions.`,
+    suspected: (p: PeerParams) =>
+      `${p.place} gets no heartbeat from ${p.peerNames}, and marks them down.`,
+    'alive-again': (p: PeerParams) => `${p.place} hears ${p.peerNames} again.`,
     policy: {
-      changed: (p: At & { seen: string; action: string }) =>
-        p.seen === ''
+      changed: (p: ReplicaParams & { observedCondition: string; action: string }) =>
+        p.observedCondition === ''
           ? `Policy: ${p.place} ${p.action}.`
-          : `Policy: ${p.place} sees ${p.seen}, and ${p.action}.`,
-      load: (p: { n: number }) => `${count(p.n)} requests a second`,
+          : `Policy: ${p.place} sees ${p.observedCondition}, and ${p.action}.`,
+      load: (p: { requestsPerSecond: number }) => `${count(p.requestsPerSecond)} requests a second`,
       late: (p: { percent: number }) => `${p.percent}% of replies late`,
-      silent: (p: { others: string }) => `no message from ${p.others}`,
+      silent: (p: { peerNames: string }) => `no message from ${p.peerNames}`,
       noneSilent: 'no silent replica',
       level: (p: { level: string }) => `switches to ${p.level}`,
       refuses: 'refuses its clients',
-      members: (p: { others: string }) => `asks for the voters ${p.others}`,
+      members: (p: { peerNames: string }) => `asks for the voters ${p.peerNames}`,
       takesOver: 'takes over',
       returns: 'returns to the service’s own settings',
     },
@@ -223,30 +236,32 @@ const written = (nouns: ValueNounsEn) => ({
     healed: (p: { cables: string }) => `Repaired: ${p.cables}.`,
     switched: (p: { mode: string }) => `The mode changes to ${p.mode}.`,
     died: {
-      cut: (p: { message: string; cables: string }) =>
-        `${p.message} was lost at a cut cable: ${p.cables}.`,
-      loss: (p: { message: string }) => `${p.message} was lost on the way.`,
-      resent: (p: { message: string }) => `${p.message} was lost on the way, and is retransmitted.`,
-      down: (p: { message: string; other: string }) =>
-        `${p.message} reached ${p.other} while it was down.`,
-      overload: (p: { message: string; other: string }) =>
-        `${p.message} was rejected by ${p.other}: its queue was full.`,
-      block: (p: { message: string }) => `${p.message} was lost in a one-way partition.`,
-      switch: (p: { message: string }) => `${p.message} came too late: the mode had changed.`,
+      cut: (p: { messageName: string; cables: string }) =>
+        `${p.messageName} was lost at a cut cable: ${p.cables}.`,
+      loss: (p: { messageName: string }) => `${p.messageName} was lost on the way.`,
+      resent: (p: { messageName: string }) =>
+        `${p.messageName} was lost on the way, and is retransmitted.`,
+      down: (p: { messageName: string; receiver: string }) =>
+        `${p.messageName} reached ${p.receiver} while it was down.`,
+      overload: (p: { messageName: string; receiver: string }) =>
+        `${p.messageName} was rejected by ${p.receiver}: its queue was full.`,
+      block: (p: { messageName: string }) => `${p.messageName} was lost in a one-way partition.`,
+      switch: (p: { messageName: string }) =>
+        `${p.messageName} came too late: the mode had changed.`,
     },
     touched: {
-      drop: (p: { message: string }) => `${p.message} was dropped by an intervention.`,
-      double: (p: { message: string }) => `${p.message} is duplicated by an intervention.`,
-      hold: (p: { message: string }) => `${p.message} is held back by an intervention.`,
-      release: (p: { message: string }) => `${p.message} is released.`,
+      drop: (p: { messageName: string }) => `${p.messageName} was dropped by an intervention.`,
+      double: (p: { messageName: string }) => `${p.messageName} is duplicated by an intervention.`,
+      hold: (p: { messageName: string }) => `${p.messageName} is held back by an intervention.`,
+      release: (p: { messageName: string }) => `${p.messageName} is released.`,
     },
     messages: {
-      request: (p: { what: string }) => `The request for ${p.what}`,
-      copy: (p: { what: string }) => `Replication of ${p.what}`,
-      vote: (p: { what: string }) => `A probe for ${p.what}`,
-      answer: (p: { what: string }) => `A reply about ${p.what}`,
-      beat: (p: { what: string }) => `A heartbeat for ${p.what}`,
-      repair: (p: { what: string }) => `A repair with ${p.what}`,
+      request: (p: { operationName: string }) => `The request for ${p.operationName}`,
+      copy: (p: { operationName: string }) => `Replication of ${p.operationName}`,
+      vote: (p: { operationName: string }) => `A probe for ${p.operationName}`,
+      answer: (p: { operationName: string }) => `A reply about ${p.operationName}`,
+      beat: (p: { operationName: string }) => `A heartbeat for ${p.operationName}`,
+      repair: (p: { operationName: string }) => `A repair with ${p.operationName}`,
     },
     background: {
       request: 'A request',
@@ -256,35 +271,38 @@ const written = (nouns: ValueNounsEn) => ({
       beat: 'A heartbeat',
       repair: 'A repair message',
     },
-    crashed: (p: At & { lost: number }) =>
-      p.lost === 0
+    crashed: (p: ReplicaParams & { lostWriteCount: number }) =>
+      p.lostWriteCount === 0
         ? `${p.place} crashed. Its memory is gone, its disk is not.`
-        : `${p.place} crashed before fsync, and lost ${count(p.lost)} of its latest records.`,
-    restarted: (p: At) => `${p.place} restarts and recovers from its disk.`,
+        : `${p.place} crashed before fsync, and lost ${count(p.lostWriteCount)} of its latest records.`,
+    restarted: (p: ReplicaParams) => `${p.place} restarts and recovers from its disk.`,
     invoked: {
-      pay: (p: At & { name: string; amount: number }) =>
-        `${p.name} asks ${p.place} to ${nouns.infinitive('pay', p.amount)}.`,
-      check: (p: At & { name: string }) => `${p.name} asks ${p.place} for ${nouns.valueNoun}.`,
-      add: (p: At & { name: string; amount: number }) =>
-        `${p.name} asks ${p.place} to ${nouns.infinitive('add', p.amount)}.`,
-      write: (p: At & { name: string; amount: number }) =>
-        `${p.name} asks ${p.place} to ${nouns === money ? `set ${nouns.formatAmount(p.amount)}` : nouns.infinitive('write', p.amount)}.`,
-      crowdPays: (p: At) => `Clients ask ${p.place} to ${nouns.writeVerb}.`,
-      crowdChecks: (p: At) =>
+      pay: (p: ReplicaParams & { clientName: string; amount: number }) =>
+        `${p.clientName} asks ${p.place} to ${nouns.infinitive('pay', p.amount)}.`,
+      check: (p: ReplicaParams & { clientName: string }) =>
+        `${p.clientName} asks ${p.place} for ${nouns.valueNoun}.`,
+      add: (p: ReplicaParams & { clientName: string; amount: number }) =>
+        `${p.clientName} asks ${p.place} to ${nouns.infinitive('add', p.amount)}.`,
+      write: (p: ReplicaParams & { clientName: string; amount: number }) =>
+        `${p.clientName} asks ${p.place} to ${nouns === money ? `set ${nouns.formatAmount(p.amount)}` : nouns.infinitive('write', p.amount)}.`,
+      crowdPays: (p: ReplicaParams) => `Clients ask ${p.place} to ${nouns.writeVerb}.`,
+      crowdChecks: (p: ReplicaParams) =>
         `Clients ask ${p.place} for ${nouns === money ? 'balances' : nouns.valueNoun}.`,
     },
     answered: {
-      namedClient: (p: { name: string; reply: string }) => `${p.name} is told: ${p.reply}.`,
-      nothing: (p: { name: string }) =>
-        `${p.name}’s request times out: it may or may not have happened.`,
-      crowd: (p: At & { reply: string }) => `Clients at ${p.place} are told: ${p.reply}.`,
-      crowdNothing: (p: At) => `Clients’ requests at ${p.place} time out.`,
+      namedClient: (p: { clientName: string; reply: string }) =>
+        `${p.clientName} is told: ${p.reply}.`,
+      nothing: (p: { clientName: string }) =>
+        `${p.clientName}’s request times out: it may or may not have happened.`,
+      crowd: (p: ReplicaParams & { reply: string }) =>
+        `Clients at ${p.place} are told: ${p.reply}.`,
+      crowdNothing: (p: ReplicaParams) => `Clients’ requests at ${p.place} time out.`,
     },
-    'write-lost': (p: { name: string; amount: number; cause: string }) =>
-      `Lost write: ${nouns.changeByAuthor({ who: p.name, amount: p.amount })} was confirmed, and no replica has it. ${p.cause}`,
+    'write-lost': (p: { clientName: string; amount: number; cause: string }) =>
+      `Lost write: ${nouns.changeByAuthor({ clientName: p.clientName, amount: p.amount })} was confirmed, and no replica has it. ${p.cause}`,
     reunited: 'All replicas have converged.',
   },
 });
 
-export type FeedWords = ReturnType<typeof written>;
-export const about = (name: ValueKind): FeedWords => written(valueNouns[name]);
+export type FeedWords = ReturnType<typeof eventLogMessages>;
+export const forValueKind = (name: ValueKind): FeedWords => eventLogMessages(valueNouns[name]);

@@ -1,19 +1,19 @@
 import { asShipped } from './as-shipped.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
-import { about as feedAbout } from './feed.ts';
+import { forValueKind as feedForValueKind } from './feed.ts';
 import { blocks } from './blocks.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
 
-export const about = (name: ValueKind) => ({
+export const forValueKind = (name: ValueKind) => ({
   asShipped,
-  feed: feedAbout(name),
+  feed: feedForValueKind(name),
   inspector,
   modelCard,
   paxos,
   blocks,
 });
-export const en = about('rupees');
+export const en = forValueKind('rupees');
 
 export type InsideMessages = typeof en;

@@ -2,11 +2,11 @@ import { count, fineMoment, plural } from '../../format.ts';
 
 export const inspector = {
   title: (p: { place: string }) => `Replica inspector: ${p.place}`,
-  means: (p: { at: number }) =>
-    `This replica’s local state at ${fineMoment(p.at)}. No other replica can see it.`,
+  means: (p: { snapshotTime: number }) =>
+    `This replica’s local state at ${fineMoment(p.snapshotTime)}. No other replica can see it.`,
   which: 'Replica',
-  down: (p: { place: string; records: number }) =>
-    `${p.place} is down. Its memory is gone; its disk keeps ${plural(p.records, 'record')}.`,
+  down: (p: { place: string; diskRecordCount: number }) =>
+    `${p.place} is down. Its memory is gone; its disk keeps ${plural(p.diskRecordCount, 'record')}.`,
   state: 'Raft state',
   lead: (p: { role: string; term: number }) => `${p.role} in term ${p.term}.`,
   roles: {
@@ -37,8 +37,8 @@ export const inspector = {
     conflicting: 'conflicts',
     missing: 'missing',
   },
-  cell: (p: { what: string; term: number; state: string }) =>
-    `term ${p.term}, ${p.what}, ${p.state}`,
+  cell: (p: { logEntryText: string; term: number; commitStatus: string }) =>
+    `term ${p.term}, ${p.logEntryText}, ${p.commitStatus}`,
   entries: 'Log entries',
   what: 'What',
   kinds: { configuration: 'membership', 'no-op': 'no-op, start of a term' },
@@ -53,7 +53,7 @@ export const inspector = {
   writtenBy: 'Written by',
   stamp: 'Timestamp, set by',
   start: 'from the start',
-  more: (p: { n: number }) => `and ${count(p.n)} more`,
+  more: (p: { moreCount: number }) => `and ${count(p.moreCount)} more`,
   hints: 'Hints for unreachable replicas',
   noHints: 'None: no write is waiting for hinted handoff.',
   heldFor: 'For',

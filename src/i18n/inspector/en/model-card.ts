@@ -30,8 +30,8 @@ export const modelCard = {
       },
       sessions:
         'Client sessions: each operation takes effect at most once, as replies are remembered per client (§8, dissertation 6.3)',
-      snapshots: (p: { after: number }) =>
-        `Log compaction: after ${count(p.after)} entries a snapshot replaces the older half of the log (§7)`,
+      snapshots: (p: { entryThreshold: number }) =>
+        `Log compaction: after ${count(p.entryThreshold)} entries a snapshot replaces the older half of the log (§7)`,
       membership: {
         joint:
           'Membership changes by joint consensus: the old and the new members decide together in between (§6)',
@@ -122,7 +122,7 @@ export const modelCard = {
       readTimeout: 'Coordinator’s read timeout',
       writeTimeout: 'Coordinator’s write timeout',
       speculative: 'Speculative retry of a slow read after',
-      share: (p: { share: number }) => `the p${p.share} latency of recent reads`,
+      share: (p: { percentile: number }) => `the p${p.percentile} latency of recent reads`,
       heartbeat: 'Heartbeat interval, between all pairs',
       suspectAfter: 'Failure detector timeout',
       hints: 'Hinted handoff',

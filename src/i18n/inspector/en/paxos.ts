@@ -1,56 +1,58 @@
-interface Attempt {
-  readonly place: string;
+interface PaxosAttemptParams {
+  readonly proposerName: string;
   /** The name of the operation. */
-  readonly what: string;
+  readonly operationName: string;
   readonly ballot: string;
 }
-interface Sent {
-  readonly from: string;
-  readonly to: string;
-  readonly what: string;
+interface PaxosMessageParams {
+  readonly sender: string;
+  readonly receiver: string;
+  readonly operationName: string;
   readonly ballot: string;
 }
 
 export const paxos = {
   log: {
-    prepared: (p: Attempt) =>
-      `Prepare: ${p.place} starts Paxos for ${p.what}, and asks the replicas to promise ballot ${p.ballot}.`,
-    preparedAgain: (p: Attempt) =>
-      `Prepare: ${p.place} tries ${p.what} again, with the higher ballot ${p.ballot}.`,
-    promised: (p: Attempt & { majority: string }) =>
-      `Promise: a majority (${p.majority}) promises ${p.place} to accept no ballot below ${p.ballot}.`,
-    finishing: (p: Attempt & { version: string }) =>
-      `${p.place} finds ${p.version} accepted, but not committed. It may have been chosen, so ${p.place} finishes it first.`,
-    recognised: (p: Attempt) =>
-      `${p.place} finds that ${p.what} is already decided, and does not apply it twice.`,
-    proposed: (p: Attempt & { read: string }) =>
-      `Read: the latest version is ${p.read}. Propose: ${p.place} builds ${p.what} on it, with ballot ${p.ballot}.`,
-    proposedEmpty: (p: Attempt & { read: string }) =>
-      `Read: the latest version is ${p.read}. Propose: ${p.place} has nothing to write for ${p.what}, as it only reads or is declined. Its empty proposal shuts out any unfinished one with a lower ballot.`,
-    chosen: (p: Attempt & { majority: string; version: string }) =>
-      `Accepted by a majority (${p.majority}): ${p.version} is chosen. ${p.place} sends Commit.`,
-    partlyAccepted: (p: Attempt & { higher: string }) =>
-      `Reject: only a minority accepts ${p.place}’s ballot ${p.ballot}; the others have promised ${p.higher}. Another proposer may still finish it, so the outcome of ${p.what} is unknown.`,
-    lost: (p: Attempt & { higher: string }) =>
-      `Reject: ${p.place} loses with ballot ${p.ballot}, because the higher ballot ${p.higher} has been promised. The winner may change the value, so ${p.place} waits a random time and starts ${p.what} again.`,
+    prepared: (p: PaxosAttemptParams) =>
+      `Prepare: ${p.proposerName} starts Paxos for ${p.operationName}, and asks the replicas to promise ballot ${p.ballot}.`,
+    preparedAgain: (p: PaxosAttemptParams) =>
+      `Prepare: ${p.proposerName} tries ${p.operationName} again, with the higher ballot ${p.ballot}.`,
+    promised: (p: PaxosAttemptParams & { promiserNames: string }) =>
+      `Promise: a majority (${p.promiserNames}) promises ${p.proposerName} to accept no ballot below ${p.ballot}.`,
+    finishing: (p: PaxosAttemptParams & { version: string }) =>
+      `${p.proposerName} finds ${p.version} accepted, but not committed. It may have been chosen, so ${p.proposerName} finishes it first.`,
+    recognised: (p: PaxosAttemptParams) =>
+      `${p.proposerName} finds that ${p.operationName} is already decided, and does not apply it twice.`,
+    proposed: (p: PaxosAttemptParams & { latestVersion: string }) =>
+      `Read: the latest version is ${p.latestVersion}. Propose: ${p.proposerName} builds ${p.operationName} on it, with ballot ${p.ballot}.`,
+    proposedEmpty: (p: PaxosAttemptParams & { latestVersion: string }) =>
+      `Read: the latest version is ${p.latestVersion}. Propose: ${p.proposerName} has nothing to write for ${p.operationName}, as it only reads or is declined. Its empty proposal shuts out any unfinished one with a lower ballot.`,
+    chosen: (p: PaxosAttemptParams & { acceptorNames: string; version: string }) =>
+      `Accepted by a majority (${p.acceptorNames}): ${p.version} is chosen. ${p.proposerName} sends Commit.`,
+    partlyAccepted: (p: PaxosAttemptParams & { higherBallot: string }) =>
+      `Reject: only a minority accepts ${p.proposerName}’s ballot ${p.ballot}; the others have promised ${p.higherBallot}. Another proposer may still finish it, so the outcome of ${p.operationName} is unknown.`,
+    lost: (p: PaxosAttemptParams & { higherBallot: string }) =>
+      `Reject: ${p.proposerName} loses with ballot ${p.ballot}, because the higher ballot ${p.higherBallot} has been promised. The winner may change the value, so ${p.proposerName} waits a random time and starts ${p.operationName} again.`,
   },
   messages: {
-    'paxos-prepare': (p: Sent) =>
-      `Prepare: ${p.from} asks ${p.to} to promise ballot ${p.ballot}, for ${p.what}.`,
-    'paxos-promise': (p: Sent) =>
-      `Promise: ${p.from} tells ${p.to} that it will accept no ballot below ${p.ballot}, and what it accepted last.`,
-    'paxos-reject': (p: Sent & { higher: string }) =>
-      `Reject: ${p.from} refuses ballot ${p.ballot} of ${p.to}, because it has promised the higher ballot ${p.higher}.`,
-    'paxos-read': (p: Sent) => `Read: ${p.from} asks ${p.to} for its version, for ${p.what}.`,
-    'paxos-read-reply': (p: Sent & { version: string }) =>
-      `${p.from} tells ${p.to} its version: ${p.version}.`,
-    'paxos-propose': (p: Sent & { version: string }) =>
-      `Propose: ${p.from} asks ${p.to} to accept ${p.version}, with ballot ${p.ballot}.`,
-    'paxos-accepted': (p: Sent) =>
-      `Accepted: ${p.from} tells ${p.to} that the proposal with ballot ${p.ballot} is on its disk.`,
-    'paxos-commit': (p: Sent & { version: string }) =>
-      `Commit: ${p.from} tells ${p.to} that ${p.version} is chosen, and to store it.`,
-    'paxos-commit-ack': (p: Sent) => `${p.from} acknowledges the Commit to ${p.to}.`,
+    'paxos-prepare': (p: PaxosMessageParams) =>
+      `Prepare: ${p.sender} asks ${p.receiver} to promise ballot ${p.ballot}, for ${p.operationName}.`,
+    'paxos-promise': (p: PaxosMessageParams) =>
+      `Promise: ${p.sender} tells ${p.receiver} that it will accept no ballot below ${p.ballot}, and what it accepted last.`,
+    'paxos-reject': (p: PaxosMessageParams & { higherBallot: string }) =>
+      `Reject: ${p.sender} refuses ballot ${p.ballot} of ${p.receiver}, because it has promised the higher ballot ${p.higherBallot}.`,
+    'paxos-read': (p: PaxosMessageParams) =>
+      `Read: ${p.sender} asks ${p.receiver} for its version, for ${p.operationName}.`,
+    'paxos-read-reply': (p: PaxosMessageParams & { version: string }) =>
+      `${p.sender} tells ${p.receiver} its version: ${p.version}.`,
+    'paxos-propose': (p: PaxosMessageParams & { version: string }) =>
+      `Propose: ${p.sender} asks ${p.receiver} to accept ${p.version}, with ballot ${p.ballot}.`,
+    'paxos-accepted': (p: PaxosMessageParams) =>
+      `Accepted: ${p.sender} tells ${p.receiver} that the proposal with ballot ${p.ballot} is on its disk.`,
+    'paxos-commit': (p: PaxosMessageParams & { version: string }) =>
+      `Commit: ${p.sender} tells ${p.receiver} that ${p.version} is chosen, and to store it.`,
+    'paxos-commit-ack': (p: PaxosMessageParams) =>
+      `${p.sender} acknowledges the Commit to ${p.receiver}.`,
   },
   emptyProposal: 'an empty proposal',
   inspector: {
@@ -66,8 +68,8 @@ export const paxos = {
     request: 'Request',
     ballot: 'Ballot',
     round: 'Round',
-    waiting: (p: { round: string; have: number; need: number }) =>
-      `${p.round}: ${p.have} of ${p.need} answers`,
+    waiting: (p: { phaseName: string; replyCount: number; quorumSize: number }) =>
+      `${p.phaseName}: ${p.replyCount} of ${p.quorumSize} answers`,
     backOff: 'Lost to a higher ballot; tries again after a random wait',
   },
   modelCard: {

@@ -7,11 +7,11 @@ export const blocks: BlockWords = {
     'block-reorg': (p) =>
       `${p.places} par reorg: height ${p.height} ki zyada lambi chain aa gayi. Hataye gaye blocks: ${p.discarded}.`,
     'block-confirmed': (p) =>
-      `${p.place} par confirm: ${p.what}. Block ${p.height} ke upar ab kaafi blocks ban chuke hain.`,
+      `${p.place} par confirm: ${p.operationName}. Block ${p.height} ke upar ab kaafi blocks ban chuke hain.`,
     'block-read': (p) =>
-      `${p.place} height ${p.height} tak ke confirmed blocks se akele jawab deta hai: ${p.what}.`,
+      `${p.place} height ${p.height} tak ke confirmed blocks se akele jawab deta hai: ${p.operationName}.`,
     'block-conflict': (p) =>
-      `${p.places} par radd: ${p.what}. Chain mein woh paise pehle hi kharch ho chuke hain.`,
+      `${p.places} par radd: ${p.operationName}. Chain mein woh paise pehle hi kharch ho chuke hain.`,
     'block-proposed': (p) =>
       `${p.place} round ${p.round} mein block ${p.height} propose karta hai. Usmein requests: ${p.requests}.`,
     'block-locked': (p) =>
@@ -24,29 +24,30 @@ export const blocks: BlockWords = {
       `${p.place} equivocate karta hai: height ${p.height} ke liye aadhe replicas ko ek block bhejta hai, aadhon ko doosra.`,
   },
   messages: {
-    transaction: (p) => `${p.from} block mein daalne ke liye ${p.to} ko bhejta hai: ${p.what}.`,
+    transaction: (p) =>
+      `${p.sender} block mein daalne ke liye ${p.receiver} ko bhejta hai: ${p.operationName}.`,
     blocks: (p) =>
-      `${p.from}, ${p.to} ko ${p.first === p.last ? `block ${p.last}` : `${p.first} se ${p.last} tak ke blocks`} bhejta hai.`,
-    tip: (p) => `${p.from}, ${p.to} ko batata hai ki uski chain ki height ${p.height} hai.`,
+      `${p.sender}, ${p.receiver} ko ${p.firstHeight === p.lastHeight ? `block ${p.lastHeight}` : `${p.firstHeight} se ${p.lastHeight} tak ke blocks`} bhejta hai.`,
+    tip: (p) => `${p.sender}, ${p.receiver} ko batata hai ki uski chain ki height ${p.height} hai.`,
     'get-blocks': (p) =>
-      `${p.from}, ${p.to} se dono ke aakhri common block ke baad wale blocks maangta hai.`,
+      `${p.sender}, ${p.receiver} se dono ke aakhri common block ke baad wale blocks maangta hai.`,
     proposal: (p) =>
-      `${p.from} round ${p.round} mein ${p.to} ko block ${p.height} ke liye ${p.hash} propose karta hai.`,
+      `${p.sender} round ${p.round} mein ${p.receiver} ko block ${p.height} ke liye ${p.hash} propose karta hai.`,
     prevote: (p) =>
-      `${p.from}, ${p.to} ko ${p.hash} ke liye apna prevote bhejta hai: height ${p.height}, round ${p.round}.`,
+      `${p.sender}, ${p.receiver} ko ${p.hash} ke liye apna prevote bhejta hai: height ${p.height}, round ${p.round}.`,
     precommit: (p) =>
-      `${p.from}, ${p.to} ko ${p.hash} ke liye apna precommit bhejta hai: height ${p.height}, round ${p.round}.`,
+      `${p.sender}, ${p.receiver} ko ${p.hash} ke liye apna precommit bhejta hai: height ${p.height}, round ${p.round}.`,
     gossip: (p) =>
-      `${p.from}, ${p.to} ko batata hai ki woh height ${p.height} par hai, aur uske liye mile votes aage bhejta hai.`,
+      `${p.sender}, ${p.receiver} ko batata hai ki woh height ${p.height} par hai, aur uske liye mile votes aage bhejta hai.`,
     commit: (p) =>
-      `${p.from}, ${p.to} ko chhoote hue blocks bhejta hai, har ek ke saath usko decide karne wale precommits.`,
+      `${p.sender}, ${p.receiver} ko chhoote hue blocks bhejta hai, har ek ke saath usko decide karne wale precommits.`,
   },
   inspector: {
     chain: (p) =>
-      `Iski chain ki height ${p.height} hai. Clients ko yeh height ${p.confirmed} tak ke blocks se jawab deta hai.`,
+      `Iski chain ki height ${p.height} hai. Clients ko yeh height ${p.confirmedHeight} tak ke blocks se jawab deta hai.`,
     idle: (p) => `Yeh block ${p.height} mein daalne ke liye request ka wait kar raha hai.`,
     voting: (p) =>
-      `Yeh block ${p.height} par kaam kar raha hai: round ${p.round}, step ${p.step}. Isko ek jaise ${p.need} votes chahiye.`,
+      `Yeh block ${p.height} par kaam kar raha hai: round ${p.round}, step ${p.step}. Isko ek jaise ${p.quorumSize} votes chahiye.`,
     byzantine:
       'Yeh replica Byzantine hai: har replica ko wahi vote bhejta hai jo woh sunna chahta hai.',
     mempool: 'Block ke wait mein requests (mempool)',
@@ -60,7 +61,7 @@ export const blocks: BlockWords = {
     voter: 'Kisne diya',
     blocks: 'Sabse naye blocks',
     headers: ['Height', 'Kisne banaya', 'Requests'],
-    more: (p) => `${p.n} aur`,
+    more: (p) => `${p.moreCount} aur`,
   },
   modelCard: {
     nakamoto: {

@@ -5,18 +5,18 @@ import { valueNouns, money } from '../../datatypes/hi-latn.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): FeedWords => ({
+const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
   lostCause,
   means:
     'Sabse naya upar, screen wale pal tak. Us pal par jaane ke liye line dabaiye. Dekhne se kuch nahi badalta.',
   onScreen: 'Screen par',
-  backTo: (p) => `${fineMoment(p.at)} par wapas`,
-  newer: (p) => `${count(p.n)} naye events dikhaiye`,
+  backTo: (p) => `${fineMoment(p.time)} par wapas`,
+  newer: (p) => `${count(p.eventCount)} naye events dikhaiye`,
   none: 'Abhi kuch nahi hua.',
   noneOf: 'Is tarah ka ab tak kuch nahi.',
   letGo: (p) => `Purane events hata diye gaye; sabse naye ${count(p.retainedCount)} rakhe hain.`,
-  times: (p) => `${count(p.n)} baar`,
-  until: (p) => `${fineMoment(p.to)} tak`,
+  times: (p) => `${count(p.repeatCount)} baar`,
+  until: (p) => `${fineMoment(p.endTime)} tak`,
   place: 'Jagah',
   everywhere: 'Sab jagah',
   show: 'Kya dikhana hai',
@@ -30,14 +30,14 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
   },
   whose: {
     pay: (p) =>
-      `${p.name} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
-    check: (p) => `${p.name} ka read`,
+      `${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)}`,
+    check: (p) => `${p.clientName} ka read`,
     add: (p) =>
-      `${p.name} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
+      `${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka deposit` : nouns.changeName('add', p.amount)}`,
     write: (p) =>
       nouns === money
-        ? `${p.name} ki ${nouns.formatAmount(p.amount)} ki entry`
-        : `${p.name} ka ${nouns.changeName('write', p.amount)}`,
+        ? `${p.clientName} ki ${nouns.formatAmount(p.amount)} ki entry`
+        : `${p.clientName} ka ${nouns.changeName('write', p.amount)}`,
     crowd: 'background clients ki requests',
     noOp: 'apne term ki no-op entry',
     brought: 'ek replica ki pichhle mode wali value',
@@ -49,7 +49,7 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
       `${p.places} ko leader se koi khabar nahi mili, isliye PreVote shuru hua.`,
     'became-candidate': (p) => `${p.place} candidate bankar votes maangta hai (term ${p.term}).`,
     'became-leader': (p) =>
-      `${p.place} ${p.total} mein se ${plural(p.votes, 'vote')} paakar leader bana (term ${p.term}).`,
+      `${p.place} ${p.totalReplicas} mein se ${plural(p.votes, 'vote')} paakar leader bana (term ${p.term}).`,
     'stepped-down': {
       'higher-term': (p) => `${p.place} ab leader nahi: naya term shuru ho gaya.`,
       'lost-majority': (p) => `${p.place} ab leader nahi: majority se contact toot gaya.`,
@@ -58,67 +58,68 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
       removed: (p) => `${p.place} ab leader nahi: woh voting member nahi raha.`,
     },
     'lost-leader': (p) =>
-      `Election timeout: ${p.places} ko leader, ${p.other}, se koi khabar nahi mili.`,
+      `Election timeout: ${p.places} ko leader, ${p.peerName}, se koi khabar nahi mili.`,
     'granted-vote': (p) =>
-      `${p.places} ${p.other} ko vote ${p.many ? 'dete hain' : 'deta hai'} (term ${p.term}).`,
+      `${p.places} ${p.peerName} ko vote ${p.isPlural ? 'dete hain' : 'deta hai'} (term ${p.term}).`,
     'refused-vote': {
       'old-term': (p) =>
-        `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: woh term beet chuka.`,
+        `${p.places} ${p.peerName} ko vote nahi ${p.isPlural ? 'dete' : 'deta'}: woh term beet chuka.`,
       'already-voted': (p) =>
-        `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: is term ka vote pehle hi diya ja chuka hai.`,
+        `${p.places} ${p.peerName} ko vote nahi ${p.isPlural ? 'dete' : 'deta'}: is term ka vote pehle hi diya ja chuka hai.`,
       'log-behind': (p) =>
-        `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: candidate ka Raft log peeche hai.`,
+        `${p.places} ${p.peerName} ko vote nahi ${p.isPlural ? 'dete' : 'deta'}: candidate ka Raft log peeche hai.`,
       'hears-leader': (p) =>
-        `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: leader se khabar mil rahi hai.`,
+        `${p.places} ${p.peerName} ko vote nahi ${p.isPlural ? 'dete' : 'deta'}: leader se khabar mil rahi hai.`,
     },
-    appended: (p) => `${p.place} log entry ${p.index} jodta hai: ${p.what}.`,
+    appended: (p) => `${p.place} log entry ${p.logIndex} jodta hai: ${p.operationName}.`,
     transfer: {
-      began: (p) => `${p.place} leadership ${p.other} ko transfer karna shuru karta hai.`,
-      aborted: (p) => `${p.place} ${p.other} ko leadership dene ki koshish chhod deta hai.`,
+      began: (p) => `${p.place} leadership ${p.peerName} ko transfer karna shuru karta hai.`,
+      aborted: (p) => `${p.place} ${p.peerName} ko leadership dene ki koshish chhod deta hai.`,
     },
     'took-over': (p) =>
-      `Takeover: ${p.place} log entry ${p.index} tak sab kuch committed maan leta hai. Ab voters hain: ${p.others}.`,
+      `Takeover: ${p.place} log entry ${p.logIndex} tak sab kuch committed maan leta hai. Ab voters hain: ${p.peerNames}.`,
     rejoined: (p) =>
-      `${p.place} ko takeover ka pata chalta hai, aur woh ${p.other} ka snapshot le leta hai (log entry ${p.index}). Jo writes usmein nahi hain, unka rollback ho jaata hai.`,
+      `${p.place} ko takeover ka pata chalta hai, aur woh ${p.peerName} ka snapshot le leta hai (log entry ${p.logIndex}). Jo writes usmein nahi hain, unka rollback ho jaata hai.`,
     'changed-members': (p) =>
       p.joint
-        ? `${p.place} joint consensus se membership badalna shuru karta hai. Naye members: ${p.others} (log entry ${p.index}).`
-        : `${p.place} nayi membership likhta hai: ${p.others} (log entry ${p.index}).`,
+        ? `${p.place} joint consensus se membership badalna shuru karta hai. Naye members: ${p.peerNames} (log entry ${p.logIndex}).`
+        : `${p.place} nayi membership likhta hai: ${p.peerNames} (log entry ${p.logIndex}).`,
     committed: (p) =>
-      `Log entry ${p.index} majority ke paas hai, isliye ${p.place} usko commit karta hai.`,
+      `Log entry ${p.logIndex} majority ke paas hai, isliye ${p.place} usko commit karta hai.`,
     'refused-entries': {
       'old-term': (p) => `${p.place} aise leader ki entries nahi leta jiska term beet chuka.`,
       gap: (p) =>
-        `${p.place} ke paas ${p.index} tak ki log entries poori nahi hain, isliye woh unko maangta hai.`,
+        `${p.place} ke paas ${p.logIndex} tak ki log entries poori nahi hain, isliye woh unko maangta hai.`,
       conflict: (p) =>
-        `${p.place} batata hai ki uski log entry ${p.index} leader ki entry se alag hai.`,
+        `${p.place} batata hai ki uski log entry ${p.logIndex} leader ki entry se alag hai.`,
     },
     truncated: (p) =>
-      p.from === p.to
-        ? `${p.place} apni log entry ${p.from} hata deta hai: leader ki entry alag hai.`
-        : `${p.place} apni log entries ${p.from} se ${p.to} hata deta hai: leader ki entries alag hain.`,
-    compacted: (p) => `${p.place} ${p.index} se pehle ki entries ki jagah ek snapshot rakhta hai.`,
+      p.firstIndex === p.lastIndex
+        ? `${p.place} apni log entry ${p.firstIndex} hata deta hai: leader ki entry alag hai.`
+        : `${p.place} apni log entries ${p.firstIndex} se ${p.lastIndex} hata deta hai: leader ki entries alag hain.`,
+    compacted: (p) =>
+      `${p.place} ${p.logIndex} se pehle ki entries ki jagah ek snapshot rakhta hai.`,
     'sent-snapshot': (p) =>
-      `${p.other} ko jo entries chahiye, woh ${p.place} ke paas ab nahi: woh entry ${p.index} tak ka snapshot bhejta hai.`,
+      `${p.peerName} ko jo entries chahiye, woh ${p.place} ke paas ab nahi: woh entry ${p.logIndex} tak ka snapshot bhejta hai.`,
     'installed-snapshot': (p) =>
-      `${p.place} entry ${p.index} tak sab kuch leader ke snapshot se le leta hai.`,
+      `${p.place} entry ${p.logIndex} tak sab kuch leader ke snapshot se le leta hai.`,
     'read-index': (p) =>
-      `ReadIndex: ${p.place} jawab dene se pehle pakka karta hai ki woh ab bhi leader hai: ${p.what} (entry ${p.index} tak).`,
+      `ReadIndex: ${p.place} jawab dene se pehle pakka karta hai ki woh ab bhi leader hai: ${p.operationName} (entry ${p.logIndex} tak).`,
     'leased-read': (p) =>
-      `Lease read: ${p.place} bina pooche jawab deta hai, kyunki abhi koi aur leader chuna nahi ja sakta: ${p.what} (log entry ${p.index} tak).`,
+      `Lease read: ${p.place} bina pooche jawab deta hai, kyunki abhi koi aur leader chuna nahi ja sakta: ${p.operationName} (log entry ${p.logIndex} tak).`,
     'follower-read': (p) =>
-      `Follower read: ${p.place} khud jawab deta hai: ${p.what}. Leader ne log entry ${p.index} tak confirm kiya hai.`,
+      `Follower read: ${p.place} khud jawab deta hai: ${p.operationName}. Leader ne log entry ${p.logIndex} tak confirm kiya hai.`,
     'local-read': (p) =>
-      `Local read: ${p.place} kisi se pooche bina, log entry ${p.index} se jawab deta hai: ${p.what}. Jawab stale ho sakta hai.`,
-    forwarded: (p) => `${p.place} apne leader, ${p.other}, ko bhejta hai: ${p.what}.`,
+      `Local read: ${p.place} kisi se pooche bina, log entry ${p.logIndex} se jawab deta hai: ${p.operationName}. Jawab stale ho sakta hai.`,
+    forwarded: (p) => `${p.place} apne leader, ${p.peerName}, ko bhejta hai: ${p.operationName}.`,
     gathering: (p) =>
-      `${p.place} ko leader ka pata nahi, isliye sabse poochta hai: ${p.total} mein se ${p.have} replicas tak pahunch hai, majority ke liye ${p.need} chahiye.`,
+      `${p.place} ko leader ka pata nahi, isliye sabse poochta hai: ${p.totalReplicas} mein se ${p.reachableCount} replicas tak pahunch hai, majority ke liye ${p.quorumSize} chahiye.`,
     refused: {
-      noLeader: (p) => `${p.place} ne mana kiya: ${p.what}. Koi leader nahi mila.`,
-      other: (p) => `${p.place} ne mana kiya: ${p.what}.`,
+      noLeader: (p) => `${p.place} ne mana kiya: ${p.operationName}. Koi leader nahi mila.`,
+      other: (p) => `${p.place} ne mana kiya: ${p.operationName}.`,
     },
     'duplicate-answered': (p) =>
-      `${p.place} yeh pehle hi apply kar chuka hai, isliye retry ko wahi jawab deta hai: ${p.what}.`,
+      `${p.place} yeh pehle hi apply kar chuka hai, isliye retry ko wahi jawab deta hai: ${p.operationName}.`,
     calls: {
       acts: {
         take: 'paise kaatiye',
@@ -129,91 +130,96 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
         undo: 'rollback kijiye',
         other: 'apna hissa kijiye',
       },
-      asks: (p) => `${p.place} ${p.other} se kehta hai, “${p.action}”: ${p.what}.`,
+      asks: (p) => `${p.place} ${p.calleeName} se kehta hai, “${p.action}”: ${p.operationName}.`,
       again: (p) =>
-        `${p.place} usi idempotency key ke saath ${p.other} se phir kehta hai, “${p.action}”: ${p.what}.`,
-      yes: (p) => `${p.place} ko ${p.other} se haan mili: ${p.what}.`,
-      no: (p) => `${p.place} ko ${p.other} se na mili: ${p.what}.`,
+        `${p.place} usi idempotency key ke saath ${p.calleeName} se phir kehta hai, “${p.action}”: ${p.operationName}.`,
+      yes: (p) => `${p.place} ko ${p.calleeName} se haan mili: ${p.operationName}.`,
+      no: (p) => `${p.place} ko ${p.calleeName} se na mili: ${p.operationName}.`,
       silent: (p) =>
-        `${p.place} ko ${p.other} se jawab nahi mila, isliye nateeja pata nahi: ${p.what}.`,
+        `${p.place} ko ${p.calleeName} se jawab nahi mila, isliye nateeja pata nahi: ${p.operationName}.`,
       breaker: {
-        open: (p) => `Circuit breaker open: ${p.place} ${p.other} wali har request mana karta hai.`,
+        open: (p) =>
+          `Circuit breaker open: ${p.place} ${p.calleeName} wali har request mana karta hai.`,
         'half-open': (p) =>
-          `Circuit breaker half-open: ${p.place} ek request se ${p.other} ko try karta hai.`,
+          `Circuit breaker half-open: ${p.place} ek request se ${p.calleeName} ko try karta hai.`,
         closed: (p) =>
-          `Circuit breaker closed: ${p.other} ne jawab diya, ${p.place} phir sab requests leta hai.`,
+          `Circuit breaker closed: ${p.calleeName} ne jawab diya, ${p.place} phir sab requests leta hai.`,
       },
     },
     coordinated: {
-      read: (p) => `Coordinator ${p.place} ${p.others} se unka version maangta hai: ${p.what}.`,
-      readAlone: (p) => `Coordinator ${p.place} sirf apna local version padhta hai: ${p.what}.`,
-      write: (p) => `Coordinator ${p.place} ${p.others} ko write bhejta hai: ${p.what}.`,
+      read: (p) =>
+        `Coordinator ${p.place} ${p.peerNames} se unka version maangta hai: ${p.operationName}.`,
+      readAlone: (p) =>
+        `Coordinator ${p.place} sirf apna local version padhta hai: ${p.operationName}.`,
+      write: (p) =>
+        `Coordinator ${p.place} ${p.peerNames} ko write bhejta hai: ${p.operationName}.`,
       writeAlone: (p) =>
-        `Coordinator ${p.place} write sirf apne paas rakhta hai, kyunki koi aur replica chalu nahi dikhta: ${p.what}.`,
+        `Coordinator ${p.place} write sirf apne paas rakhta hai, kyunki koi aur replica chalu nahi dikhta: ${p.operationName}.`,
     },
     unavailable: (p) =>
-      `Quorum nahi hai: ${p.place} ko ${p.need} chalu replicas chahiye, par ginti ${p.have} hai. Mana kiya: ${p.what}.`,
+      `Quorum nahi hai: ${p.place} ko ${p.quorumSize} chalu replicas chahiye, par ginti ${p.reachableCount} hai. Mana kiya: ${p.operationName}.`,
     acknowledged: {
-      others: (p) => `${p.place} ka quorum poora hua (${p.others}): ${p.what}.`,
-      alone: (p) => `${p.place} ko kisi aur replica ki zaroorat nahi: ${p.what}.`,
+      others: (p) => `${p.place} ka quorum poora hua (${p.peerNames}): ${p.operationName}.`,
+      alone: (p) => `${p.place} ko kisi aur replica ki zaroorat nahi: ${p.operationName}.`,
     },
     'timed-out': (p) =>
-      `${p.place} par quorum ke intezaar mein timeout hua (mile jawab: ${p.answered}): ${p.what}.`,
-    'hint-stored': (p) => `${p.place} ${p.others} ke liye hint rakhta hai: ${p.what}.`,
+      `${p.place} par quorum ke intezaar mein timeout hua (mile jawab: ${p.replyCount}): ${p.operationName}.`,
+    'hint-stored': (p) => `${p.place} ${p.peerNames} ke liye hint rakhta hai: ${p.operationName}.`,
     'hint-handed-off': (p) =>
-      `Hinted handoff: ${p.place} ${p.other} ko ${plural(p.notes, 'hint')} saunpta hai.`,
+      `Hinted handoff: ${p.place} ${p.peerName} ko ${plural(p.hintCount, 'hint')} saunpta hai.`,
     'no-hint': (p) =>
-      `${p.place} ${p.others} ke liye hint nahi rakhta, kyunki hint window beet chuki hai: ${p.what}.`,
+      `${p.place} ${p.peerNames} ke liye hint nahi rakhta, kyunki hint window beet chuki hai: ${p.operationName}.`,
     'read-repaired': (p) =>
-      `Read repair: ${p.place} ko stale version mila, isliye ${p.others} ko naya version bhejta hai: ${p.what}.`,
-    superseded: (p) => `${p.places} par last write wins. Rakha: ${p.winner}. Hataya: ${p.loser}.`,
+      `Read repair: ${p.place} ko stale version mila, isliye ${p.peerNames} ko naya version bhejta hai: ${p.operationName}.`,
+    superseded: (p) =>
+      `${p.places} par last write wins. Rakha: ${p.winningVersion}. Hataya: ${p.discardedVersion}.`,
     'anti-entropy-round': (p) =>
-      `Anti-entropy: ${p.places} doosre replicas se Merkle tree ${p.many ? 'milate hain' : 'milata hai'}.`,
+      `Anti-entropy: ${p.places} doosre replicas se Merkle tree ${p.isPlural ? 'milate hain' : 'milata hai'}.`,
     'anti-entropy-found-difference': (p) =>
-      `Anti-entropy: ${p.place} aur ${p.other} ki ${plural(p.records, 'key')} mein fark hai. Dono ek doosre ko apne versions bhejte hain.`,
+      `Anti-entropy: ${p.place} aur ${p.peerName} ki ${plural(p.differingKeyCount, 'key')} mein fark hai. Dono ek doosre ko apne versions bhejte hain.`,
     suspected: (p) =>
-      `${p.place} ko ${p.others} se heartbeat nahi mila, isliye unko band maan liya.`,
-    'alive-again': (p) => `${p.place} ko ${p.others} se phir khabar mili.`,
+      `${p.place} ko ${p.peerNames} se heartbeat nahi mila, isliye unko band maan liya.`,
+    'alive-again': (p) => `${p.place} ko ${p.peerNames} se phir khabar mili.`,
     cut: (p) => `Cable kati: ${p.cables}.`,
     policy: {
       changed: (p) =>
-        p.seen === ''
+        p.observedCondition === ''
           ? `Policy: ${p.place} ${p.action}.`
-          : `Policy: ${p.place} ne dekha ki ${p.seen}. Ab woh ${p.action}.`,
-      load: (p) => `har second ${count(p.n)} requests aa rahi hain`,
+          : `Policy: ${p.place} ne dekha ki ${p.observedCondition}. Ab woh ${p.action}.`,
+      load: (p) => `har second ${count(p.requestsPerSecond)} requests aa rahi hain`,
       late: (p) => `${p.percent}% jawab late hain`,
-      silent: (p) => `${p.others} se koi message nahi aa raha`,
+      silent: (p) => `${p.peerNames} se koi message nahi aa raha`,
       noneSilent: 'koi replica chup nahi hai',
       level: (p) => `${p.level} par chalta hai`,
       refuses: 'apne clients ko mana karta hai',
-      members: (p) => `${p.others} ko voters banane ko kehta hai`,
+      members: (p) => `${p.peerNames} ko voters banane ko kehta hai`,
       takesOver: 'takeover karta hai',
       returns: 'service ki apni settings par lautta hai',
     },
     healed: (p) => `Cable repair hui: ${p.cables}.`,
     switched: (p) => `Mode badalkar ${p.mode} hua.`,
     died: {
-      cut: (p) => `${p.message}: kati cable par gum (${p.cables}).`,
-      loss: (p) => `${p.message}: raaste mein gum.`,
-      resent: (p) => `${p.message}: raaste mein gum, dobara bhejna hoga.`,
-      down: (p) => `${p.message}: ${p.other} band mila.`,
-      overload: (p) => `${p.message}: ${p.other} ne mana kiya, kyunki queue bhari thi.`,
-      block: (p) => `${p.message}: ek-tarfa partition mein gum.`,
-      switch: (p) => `${p.message}: pahunchne mein der hui, mode badal chuka tha.`,
+      cut: (p) => `${p.messageName}: kati cable par gum (${p.cables}).`,
+      loss: (p) => `${p.messageName}: raaste mein gum.`,
+      resent: (p) => `${p.messageName}: raaste mein gum, dobara bhejna hoga.`,
+      down: (p) => `${p.messageName}: ${p.receiver} band mila.`,
+      overload: (p) => `${p.messageName}: ${p.receiver} ne mana kiya, kyunki queue bhari thi.`,
+      block: (p) => `${p.messageName}: ek-tarfa partition mein gum.`,
+      switch: (p) => `${p.messageName}: pahunchne mein der hui, mode badal chuka tha.`,
     },
     touched: {
-      drop: (p) => `${p.message}: intervention se drop kiya gaya.`,
-      double: (p) => `${p.message}: intervention se do baar bheja gaya.`,
-      hold: (p) => `${p.message}: intervention se roka gaya.`,
-      release: (p) => `${p.message}: rok hati.`,
+      drop: (p) => `${p.messageName}: intervention se drop kiya gaya.`,
+      double: (p) => `${p.messageName}: intervention se do baar bheja gaya.`,
+      hold: (p) => `${p.messageName}: intervention se roka gaya.`,
+      release: (p) => `${p.messageName}: rok hati.`,
     },
     messages: {
-      request: (p) => `Request, ${p.what}`,
-      copy: (p) => `Replication, ${p.what}`,
-      vote: (p) => `Probe, ${p.what}`,
-      answer: (p) => `Jawab, ${p.what}`,
-      beat: (p) => `Heartbeat, ${p.what}`,
-      repair: (p) => `Repair, ${p.what}`,
+      request: (p) => `Request, ${p.operationName}`,
+      copy: (p) => `Replication, ${p.operationName}`,
+      vote: (p) => `Probe, ${p.operationName}`,
+      answer: (p) => `Jawab, ${p.operationName}`,
+      beat: (p) => `Heartbeat, ${p.operationName}`,
+      repair: (p) => `Repair, ${p.operationName}`,
     },
     background: {
       request: 'Ek request',
@@ -224,33 +230,33 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
       repair: 'Repair ka message',
     },
     crashed: (p) =>
-      p.lost === 0
+      p.lostWriteCount === 0
         ? `${p.place} crash hua. Memory mit gayi, disk bachi hai.`
-        : `${p.place} fsync se pehle crash hua. Jo naye records disk tak nahi pahunche: ${count(p.lost)}.`,
+        : `${p.place} fsync se pehle crash hua. Jo naye records disk tak nahi pahunche: ${count(p.lostWriteCount)}.`,
     restarted: (p) => `${p.place} restart hua; data disk se recover hua.`,
     invoked: {
       pay: (p) =>
-        `${p.name} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} pay` : nouns.changeName('pay', p.amount)}.`,
+        `${p.clientName} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} pay` : nouns.changeName('pay', p.amount)}.`,
       check: (p) =>
-        `${p.name} ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
+        `${p.clientName} ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
       add: (p) =>
-        `${p.name} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} deposit` : nouns.changeName('add', p.amount)}.`,
+        `${p.clientName} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} deposit` : nouns.changeName('add', p.amount)}.`,
       write: (p) =>
-        `${p.name} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}.`,
+        `${p.clientName} ki request, ${p.place} par: ${nouns === money ? `${nouns.formatAmount(p.amount)} write` : nouns.changeName('write', p.amount)}.`,
       crowdPays: (p) => `Clients ki requests, ${p.place} par: ${nouns.changeSingular}.`,
       crowdChecks: (p) =>
         `Clients ka read, ${p.place} par: ${nouns === money ? 'balance kitna' : 'abhi kya'} hai?`,
     },
     answered: {
-      namedClient: (p) => `${p.name} ko bataya gaya: ${p.reply}.`,
-      nothing: (p) => `${p.name} ki request timeout hui: kaam hua ya nahi, pata nahi.`,
+      namedClient: (p) => `${p.clientName} ko bataya gaya: ${p.reply}.`,
+      nothing: (p) => `${p.clientName} ki request timeout hui: kaam hua ya nahi, pata nahi.`,
       crowd: (p) => `${p.place} ke clients ko bataya gaya: ${p.reply}.`,
       crowdNothing: (p) => `${p.place} ke clients ki requests timeout hui.`,
     },
     'write-lost': (p) =>
-      `Lost write: ${p.name} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)} confirm hua tha, par ab kisi replica ke paas nahi hai. ${p.cause}`,
+      `Lost write: ${p.clientName} ka ${nouns === money ? `${nouns.formatAmount(p.amount)} ka payment` : nouns.changeName('pay', p.amount)} confirm hua tha, par ab kisi replica ke paas nahi hai. ${p.cause}`,
     reunited: 'Saare replicas converge ho gaye.',
   },
 });
 
-export const about = (name: ValueKind): FeedWords => written(valueNouns[name]);
+export const forValueKind = (name: ValueKind): FeedWords => eventLogMessages(valueNouns[name]);

@@ -4,10 +4,10 @@ import type { InspectorWords } from '../en/inspector.ts';
 export const inspector: InspectorWords = {
   title: (p) => `Replica inspector: ${p.place}`,
   means: (p) =>
-    `${fineMoment(p.at)} par is replica ka local state. Koi aur replica isko nahi dekh sakta.`,
+    `${fineMoment(p.snapshotTime)} par is replica ka local state. Koi aur replica isko nahi dekh sakta.`,
   which: 'Replica',
   down: (p) =>
-    `${p.place} band hai. Memory mit gayi; disk par bacha hai: ${plural(p.records, 'record')}.`,
+    `${p.place} band hai. Memory mit gayi; disk par bacha hai: ${plural(p.diskRecordCount, 'record')}.`,
   state: 'Raft state',
   lead: (p) => `Term ${p.term} mein ${p.role}.`,
   roles: {
@@ -38,7 +38,7 @@ export const inspector: InspectorWords = {
     conflicting: 'conflict hai',
     missing: 'nahi hai',
   },
-  cell: (p) => `term ${p.term}, ${p.what}, ${p.state}`,
+  cell: (p) => `term ${p.term}, ${p.logEntryText}, ${p.commitStatus}`,
   entries: 'Log entries',
   what: 'Kya',
   kinds: { configuration: 'membership', 'no-op': 'no-op, term ki shuruaat' },
@@ -53,7 +53,7 @@ export const inspector: InspectorWords = {
   writtenBy: 'Kisne likha',
   stamp: 'Timestamp, kisne lagaya',
   start: 'shuru se',
-  more: (p) => `aur ${count(p.n)}`,
+  more: (p) => `aur ${count(p.moreCount)}`,
   hints: 'Offline replicas ke liye hints',
   noHints: 'Koi nahi: kisi write ka hinted handoff baaki nahi hai.',
   heldFor: 'Kiske liye',

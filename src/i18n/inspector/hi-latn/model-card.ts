@@ -31,7 +31,7 @@ export const modelCard: ModelCardWords = {
       sessions:
         'Client sessions: har operation zyada se zyada ek baar apply hota hai, kyunki har client ka jawab yaad rakha jaata hai (§8, dissertation 6.3)',
       snapshots: (p) =>
-        `Compaction: ${count(p.after)} entries ke baad Raft log ke purane aadhe hisse ki jagah snapshot le leta hai (§7)`,
+        `Compaction: ${count(p.entryThreshold)} entries ke baad Raft log ke purane aadhe hisse ki jagah snapshot le leta hai (§7)`,
       membership: {
         joint:
           'Joint consensus se membership change: beech mein purane aur naye members milkar tay karte hain (§6)',
@@ -125,7 +125,7 @@ export const modelCard: ModelCardWords = {
       readTimeout: 'Coordinator ka read timeout',
       writeTimeout: 'Coordinator ka write timeout',
       speculative: 'Slow read ka speculative retry kab',
-      share: (p) => `haal ke reads ki p${p.share} latency ke baad`,
+      share: (p) => `haal ke reads ki p${p.percentile} latency ke baad`,
       heartbeat: 'Har jodi ke beech heartbeat interval',
       suspectAfter: 'Failure detector ka timeout',
       hints: 'Hinted handoff',

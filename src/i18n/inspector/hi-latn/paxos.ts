@@ -3,42 +3,44 @@ import type { PaxosWords } from '../en/paxos.ts';
 export const paxos: PaxosWords = {
   log: {
     prepared: (p) =>
-      `Prepare: ${p.place} Paxos shuru karta hai, aur replicas se ballot ${p.ballot} ka promise maangta hai: ${p.what}.`,
+      `Prepare: ${p.proposerName} Paxos shuru karta hai, aur replicas se ballot ${p.ballot} ka promise maangta hai: ${p.operationName}.`,
     preparedAgain: (p) =>
-      `Prepare: ${p.place} bade ballot ${p.ballot} ke saath phir koshish karta hai: ${p.what}.`,
+      `Prepare: ${p.proposerName} bade ballot ${p.ballot} ke saath phir koshish karta hai: ${p.operationName}.`,
     promised: (p) =>
-      `Promise: majority (${p.majority}) ${p.place} se vaada karti hai ki ${p.ballot} se chhota ballot accept nahi karegi.`,
+      `Promise: majority (${p.promiserNames}) ${p.proposerName} se vaada karti hai ki ${p.ballot} se chhota ballot accept nahi karegi.`,
     finishing: (p) =>
-      `${p.place} ko ek proposal milta hai jo accept hua hai, par commit nahi: ${p.version}. Ho sakta hai woh chuna ja chuka ho, isliye ${p.place} pehle usko poora karta hai.`,
+      `${p.proposerName} ko ek proposal milta hai jo accept hua hai, par commit nahi: ${p.version}. Ho sakta hai woh chuna ja chuka ho, isliye ${p.proposerName} pehle usko poora karta hai.`,
     recognised: (p) =>
-      `${p.place} dekhta hai ki is request ka faisla ho chuka hai, isliye isko dobara apply nahi karta: ${p.what}.`,
+      `${p.proposerName} dekhta hai ki is request ka faisla ho chuka hai, isliye isko dobara apply nahi karta: ${p.operationName}.`,
     proposed: (p) =>
-      `Read: sabse naya version hai ${p.read}. Propose: ${p.place} usi ke aadhar par ballot ${p.ballot} ka proposal bhejta hai: ${p.what}.`,
+      `Read: sabse naya version hai ${p.latestVersion}. Propose: ${p.proposerName} usi ke aadhar par ballot ${p.ballot} ka proposal bhejta hai: ${p.operationName}.`,
     proposedEmpty: (p) =>
-      `Read: sabse naya version hai ${p.read}. Propose: ${p.place} ko kuch likhna nahi hai (${p.what}), kyunki yeh sirf read hai ya decline hoga. Uska khaali proposal chhote ballot waale adhoore proposals ko rok deta hai.`,
+      `Read: sabse naya version hai ${p.latestVersion}. Propose: ${p.proposerName} ko kuch likhna nahi hai (${p.operationName}), kyunki yeh sirf read hai ya decline hoga. Uska khaali proposal chhote ballot waale adhoore proposals ko rok deta hai.`,
     chosen: (p) =>
-      `Accepted: majority (${p.majority}) ne accept kiya, isliye yeh proposal chuna gaya: ${p.version}. ${p.place} Commit bhejta hai.`,
+      `Accepted: majority (${p.acceptorNames}) ne accept kiya, isliye yeh proposal chuna gaya: ${p.version}. ${p.proposerName} Commit bhejta hai.`,
     partlyAccepted: (p) =>
-      `Reject: ${p.place} ka ballot ${p.ballot} sirf minority ne accept kiya; baaki ${p.higher} ko promise de chuke hain. Koi doosra proposer isko ab bhi poora kar sakta hai, isliye nateeja pata nahi: ${p.what}.`,
+      `Reject: ${p.proposerName} ka ballot ${p.ballot} sirf minority ne accept kiya; baaki ${p.higherBallot} ko promise de chuke hain. Koi doosra proposer isko ab bhi poora kar sakta hai, isliye nateeja pata nahi: ${p.operationName}.`,
     lost: (p) =>
-      `Reject: ${p.place} ka ballot ${p.ballot} haar gaya, kyunki bade ballot ${p.higher} ko promise mil chuka hai. Jeetne wala value badal sakta hai, isliye ${p.place} random der rukkar shuru se koshish karega: ${p.what}.`,
+      `Reject: ${p.proposerName} ka ballot ${p.ballot} haar gaya, kyunki bade ballot ${p.higherBallot} ko promise mil chuka hai. Jeetne wala value badal sakta hai, isliye ${p.proposerName} random der rukkar shuru se koshish karega: ${p.operationName}.`,
   },
   messages: {
     'paxos-prepare': (p) =>
-      `Prepare: ${p.from} ${p.to} se ballot ${p.ballot} ka promise maangta hai: ${p.what}.`,
+      `Prepare: ${p.sender} ${p.receiver} se ballot ${p.ballot} ka promise maangta hai: ${p.operationName}.`,
     'paxos-promise': (p) =>
-      `Promise: ${p.from} ${p.to} se vaada karta hai ki ${p.ballot} se chhota ballot accept nahi karega, aur batata hai ki pichhli baar kya accept kiya tha.`,
+      `Promise: ${p.sender} ${p.receiver} se vaada karta hai ki ${p.ballot} se chhota ballot accept nahi karega, aur batata hai ki pichhli baar kya accept kiya tha.`,
     'paxos-reject': (p) =>
-      `Reject: ${p.from} ${p.to} ka ballot ${p.ballot} nahi maanta, kyunki woh bade ballot ${p.higher} ko promise de chuka hai.`,
-    'paxos-read': (p) => `Read: ${p.from} ${p.to} se uska version maangta hai: ${p.what}.`,
-    'paxos-read-reply': (p) => `${p.from} ${p.to} ko apna version batata hai: ${p.version}.`,
+      `Reject: ${p.sender} ${p.receiver} ka ballot ${p.ballot} nahi maanta, kyunki woh bade ballot ${p.higherBallot} ko promise de chuka hai.`,
+    'paxos-read': (p) =>
+      `Read: ${p.sender} ${p.receiver} se uska version maangta hai: ${p.operationName}.`,
+    'paxos-read-reply': (p) =>
+      `${p.sender} ${p.receiver} ko apna version batata hai: ${p.version}.`,
     'paxos-propose': (p) =>
-      `Propose: ${p.from} ${p.to} se ballot ${p.ballot} ka proposal accept karne ko kehta hai: ${p.version}.`,
+      `Propose: ${p.sender} ${p.receiver} se ballot ${p.ballot} ka proposal accept karne ko kehta hai: ${p.version}.`,
     'paxos-accepted': (p) =>
-      `Accepted: ${p.from} ${p.to} ko batata hai ki ballot ${p.ballot} ka proposal uski disk par hai.`,
+      `Accepted: ${p.sender} ${p.receiver} ko batata hai ki ballot ${p.ballot} ka proposal uski disk par hai.`,
     'paxos-commit': (p) =>
-      `Commit: ${p.from} ${p.to} se chuna hua version rakhne ko kehta hai: ${p.version}.`,
-    'paxos-commit-ack': (p) => `${p.from} ${p.to} ko Commit ka ack bhejta hai.`,
+      `Commit: ${p.sender} ${p.receiver} se chuna hua version rakhne ko kehta hai: ${p.version}.`,
+    'paxos-commit-ack': (p) => `${p.sender} ${p.receiver} ko Commit ka ack bhejta hai.`,
   },
   emptyProposal: 'khaali proposal',
   inspector: {
@@ -54,7 +56,7 @@ export const paxos: PaxosWords = {
     request: 'Request',
     ballot: 'Ballot',
     round: 'Round',
-    waiting: (p) => `${p.round}: ${p.need} mein se ${p.have} jawab`,
+    waiting: (p) => `${p.phaseName}: ${p.quorumSize} mein se ${p.replyCount} jawab`,
     backOff: 'Bade ballot se haara; random der rukkar phir koshish karega',
   },
   modelCard: {

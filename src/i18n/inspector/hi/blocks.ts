@@ -6,10 +6,11 @@ export const blocks: BlockWords = {
     'block-reorg': (p) =>
       `${p.places} पर reorg: height ${p.height} की ज़्यादा लंबी chain आ गई। हटाए गए block: ${p.discarded}।`,
     'block-confirmed': (p) =>
-      `${p.place} पर कन्फ़र्म: ${p.what}। Block ${p.height} के ऊपर अब काफ़ी block बन चुके हैं।`,
+      `${p.place} पर कन्फ़र्म: ${p.operationName}। Block ${p.height} के ऊपर अब काफ़ी block बन चुके हैं।`,
     'block-read': (p) =>
-      `${p.place} height ${p.height} तक के कन्फ़र्म block से अकेले जवाब देता है: ${p.what}।`,
-    'block-conflict': (p) => `${p.places} पर रद्द: ${p.what}। Chain में वे पैसे पहले ही ख़र्च हो चुके हैं।`,
+      `${p.place} height ${p.height} तक के कन्फ़र्म block से अकेले जवाब देता है: ${p.operationName}।`,
+    'block-conflict': (p) =>
+      `${p.places} पर रद्द: ${p.operationName}। Chain में वे पैसे पहले ही ख़र्च हो चुके हैं।`,
     'block-proposed': (p) =>
       `${p.place} round ${p.round} में block ${p.height} का प्रस्ताव रखता है। उसमें रिक्वेस्ट: ${p.requests}।`,
     'block-locked': (p) =>
@@ -22,27 +23,30 @@ export const blocks: BlockWords = {
       `${p.place} दोहरी बात करता है (equivocation): height ${p.height} के लिए आधे replica को एक block भेजता है, आधों को दूसरा।`,
   },
   messages: {
-    transaction: (p) => `${p.from} block में डालने के लिए ${p.to} को भेजता है: ${p.what}।`,
+    transaction: (p) =>
+      `${p.sender} block में डालने के लिए ${p.receiver} को भेजता है: ${p.operationName}।`,
     blocks: (p) =>
-      `${p.from}, ${p.to} को ${p.first === p.last ? `block ${p.last}` : `${p.first} से ${p.last} तक के block`} भेजता है।`,
-    tip: (p) => `${p.from}, ${p.to} को बताता है कि उसकी chain की height ${p.height} है।`,
-    'get-blocks': (p) => `${p.from}, ${p.to} से दोनों के आख़िरी साझा block के बाद वाले block माँगता है।`,
+      `${p.sender}, ${p.receiver} को ${p.firstHeight === p.lastHeight ? `block ${p.lastHeight}` : `${p.firstHeight} से ${p.lastHeight} तक के block`} भेजता है।`,
+    tip: (p) => `${p.sender}, ${p.receiver} को बताता है कि उसकी chain की height ${p.height} है।`,
+    'get-blocks': (p) =>
+      `${p.sender}, ${p.receiver} से दोनों के आख़िरी साझा block के बाद वाले block माँगता है।`,
     proposal: (p) =>
-      `${p.from} round ${p.round} में ${p.to} को block ${p.height} के लिए ${p.hash} का प्रस्ताव भेजता है।`,
+      `${p.sender} round ${p.round} में ${p.receiver} को block ${p.height} के लिए ${p.hash} का प्रस्ताव भेजता है।`,
     prevote: (p) =>
-      `${p.from}, ${p.to} को ${p.hash} के लिए अपना prevote भेजता है: height ${p.height}, round ${p.round}।`,
+      `${p.sender}, ${p.receiver} को ${p.hash} के लिए अपना prevote भेजता है: height ${p.height}, round ${p.round}।`,
     precommit: (p) =>
-      `${p.from}, ${p.to} को ${p.hash} के लिए अपना precommit भेजता है: height ${p.height}, round ${p.round}।`,
+      `${p.sender}, ${p.receiver} को ${p.hash} के लिए अपना precommit भेजता है: height ${p.height}, round ${p.round}।`,
     gossip: (p) =>
-      `${p.from}, ${p.to} को बताता है कि वह height ${p.height} पर है, और उसके लिए मिले वोट आगे भेजता है।`,
-    commit: (p) => `${p.from}, ${p.to} को छूटे हुए block भेजता है, हर एक के साथ उसे तय करने वाले precommit।`,
+      `${p.sender}, ${p.receiver} को बताता है कि वह height ${p.height} पर है, और उसके लिए मिले वोट आगे भेजता है।`,
+    commit: (p) =>
+      `${p.sender}, ${p.receiver} को छूटे हुए block भेजता है, हर एक के साथ उसे तय करने वाले precommit।`,
   },
   inspector: {
     chain: (p) =>
-      `इसकी chain की height ${p.height} है। क्लाइंट को यह height ${p.confirmed} तक के block से जवाब देता है।`,
+      `इसकी chain की height ${p.height} है। क्लाइंट को यह height ${p.confirmedHeight} तक के block से जवाब देता है।`,
     idle: (p) => `यह block ${p.height} में डालने के लिए रिक्वेस्ट का इंतज़ार कर रहा है।`,
     voting: (p) =>
-      `यह block ${p.height} पर काम कर रहा है: round ${p.round}, step ${p.step}। इसे एक जैसे ${p.need} वोट चाहिए।`,
+      `यह block ${p.height} पर काम कर रहा है: round ${p.round}, step ${p.step}। इसे एक जैसे ${p.quorumSize} वोट चाहिए।`,
     byzantine: 'यह replica Byzantine है: हर replica को वही वोट भेजता है जो वह सुनना चाहता है।',
     mempool: 'Block के इंतज़ार में रिक्वेस्ट (mempool)',
     stale: 'इसकी chain से बाहर के block',
@@ -55,7 +59,7 @@ export const blocks: BlockWords = {
     voter: 'किसने दिया',
     blocks: 'सबसे नए block',
     headers: ['Height और hash', 'किसने बनाया', 'रिक्वेस्ट'],
-    more: (p) => `${p.n} और`,
+    more: (p) => `${p.moreCount} और`,
   },
   modelCard: {
     nakamoto: {

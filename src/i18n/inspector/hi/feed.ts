@@ -5,17 +5,17 @@ import { valueNouns, money } from '../../datatypes/hi.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): FeedWords => ({
+const eventLogMessages = (nouns: ValueNounsHi): FeedWords => ({
   lostCause,
   means: 'सबसे नया ऊपर, स्क्रीन वाले पल तक। उस पल पर जाने के लिए लाइन दबाइए। देखने से कुछ नहीं बदलता।',
   onScreen: 'स्क्रीन पर',
-  backTo: (p) => `${fineMoment(p.at)} पर वापस`,
-  newer: (p) => `${count(p.n)} नए इवेंट दिखाइए`,
+  backTo: (p) => `${fineMoment(p.time)} पर वापस`,
+  newer: (p) => `${count(p.eventCount)} नए इवेंट दिखाइए`,
   none: 'अभी कुछ नहीं हुआ।',
   noneOf: 'इस तरह का अब तक कुछ नहीं।',
   letGo: (p) => `पुराने इवेंट हटा दिए गए; सबसे नए ${count(p.retainedCount)} रखे हैं।`,
-  times: (p) => `${count(p.n)} बार`,
-  until: (p) => `${fineMoment(p.to)} तक`,
+  times: (p) => `${count(p.repeatCount)} बार`,
+  until: (p) => `${fineMoment(p.endTime)} तक`,
   place: 'जगह',
   everywhere: 'सब जगह',
   show: 'क्या दिखाना है',
@@ -28,13 +28,13 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
     verdicts: 'फ़ैसले',
   },
   whose: {
-    pay: (p) => `${p.name} का ${nouns.changeName('pay', p.amount)}`,
-    check: (p) => `${p.name} का read`,
-    add: (p) => `${p.name} का ${nouns.changeName('add', p.amount)}`,
+    pay: (p) => `${p.clientName} का ${nouns.changeName('pay', p.amount)}`,
+    check: (p) => `${p.clientName} का read`,
+    add: (p) => `${p.clientName} का ${nouns.changeName('add', p.amount)}`,
     write: (p) =>
       nouns === money
-        ? `${p.name} की ${nouns.formatAmount(p.amount)} की entry`
-        : `${p.name} का ${nouns.changeName('write', p.amount)}`,
+        ? `${p.clientName} की ${nouns.formatAmount(p.amount)} की entry`
+        : `${p.clientName} का ${nouns.changeName('write', p.amount)}`,
     crowd: 'बैकग्राउंड क्लाइंट की रिक्वेस्ट',
     noOp: 'अपने term की no-op entry',
     brought: 'एक replica की पिछले mode वाली वैल्यू',
@@ -45,7 +45,7 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
     'became-pre-candidate': (p) => `${p.places} को leader से कोई ख़बर नहीं मिली, इसलिए PreVote शुरू हुआ।`,
     'became-candidate': (p) => `${p.place} candidate बनकर वोट माँगता है (term ${p.term})।`,
     'became-leader': (p) =>
-      `${p.place} ${p.total} में से ${p.votes} वोट पाकर leader बना (term ${p.term})।`,
+      `${p.place} ${p.totalReplicas} में से ${p.votes} वोट पाकर leader बना (term ${p.term})।`,
     'stepped-down': {
       'higher-term': (p) => `${p.place} अब leader नहीं: नया term शुरू हो गया।`,
       'lost-majority': (p) => `${p.place} अब leader नहीं: majority से संपर्क टूट गया।`,
@@ -54,64 +54,66 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
       removed: (p) => `${p.place} अब leader नहीं: वह voting member नहीं रहा।`,
     },
     'lost-leader': (p) =>
-      `Election timeout: ${p.places} को leader, ${p.other}, से कोई ख़बर नहीं मिली।`,
+      `Election timeout: ${p.places} को leader, ${p.peerName}, से कोई ख़बर नहीं मिली।`,
     'granted-vote': (p) =>
-      `${p.places} ${p.other} को वोट ${p.many ? 'देते हैं' : 'देता है'} (term ${p.term})।`,
+      `${p.places} ${p.peerName} को वोट ${p.isPlural ? 'देते हैं' : 'देता है'} (term ${p.term})।`,
     'refused-vote': {
       'old-term': (p) =>
-        `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: वह term बीत चुका।`,
+        `${p.places} ${p.peerName} को वोट नहीं ${p.isPlural ? 'देते' : 'देता'}: वह term बीत चुका।`,
       'already-voted': (p) =>
-        `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: इस term का वोट पहले ही दिया जा चुका है।`,
+        `${p.places} ${p.peerName} को वोट नहीं ${p.isPlural ? 'देते' : 'देता'}: इस term का वोट पहले ही दिया जा चुका है।`,
       'log-behind': (p) =>
-        `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: candidate का log पीछे है।`,
+        `${p.places} ${p.peerName} को वोट नहीं ${p.isPlural ? 'देते' : 'देता'}: candidate का log पीछे है।`,
       'hears-leader': (p) =>
-        `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: leader से ख़बर मिल रही है।`,
+        `${p.places} ${p.peerName} को वोट नहीं ${p.isPlural ? 'देते' : 'देता'}: leader से ख़बर मिल रही है।`,
     },
-    appended: (p) => `${p.place} log entry ${p.index} जोड़ता है: ${p.what}।`,
+    appended: (p) => `${p.place} log entry ${p.logIndex} जोड़ता है: ${p.operationName}।`,
     transfer: {
-      began: (p) => `${p.place} leadership ${p.other} को सौंपना शुरू करता है।`,
-      aborted: (p) => `${p.place} ${p.other} को leadership सौंपने की कोशिश छोड़ देता है।`,
+      began: (p) => `${p.place} leadership ${p.peerName} को सौंपना शुरू करता है।`,
+      aborted: (p) => `${p.place} ${p.peerName} को leadership सौंपने की कोशिश छोड़ देता है।`,
     },
     'took-over': (p) =>
-      `Takeover: ${p.place} log entry ${p.index} तक सब कुछ committed मान लेता है। अब voter हैं: ${p.others}।`,
+      `Takeover: ${p.place} log entry ${p.logIndex} तक सब कुछ committed मान लेता है। अब voter हैं: ${p.peerNames}।`,
     rejoined: (p) =>
-      `${p.place} को takeover का पता चलता है, और वह ${p.other} का snapshot ले लेता है (log entry ${p.index})। जो write उसमें नहीं हैं, उनका rollback हो जाता है।`,
+      `${p.place} को takeover का पता चलता है, और वह ${p.peerName} का snapshot ले लेता है (log entry ${p.logIndex})। जो write उसमें नहीं हैं, उनका rollback हो जाता है।`,
     'changed-members': (p) =>
       p.joint
-        ? `${p.place} joint consensus से membership बदलना शुरू करता है। नए member: ${p.others} (log entry ${p.index})।`
-        : `${p.place} नई membership लिखता है: ${p.others} (log entry ${p.index})।`,
-    committed: (p) => `Log entry ${p.index} majority के पास है, इसलिए ${p.place} उसे commit करता है।`,
+        ? `${p.place} joint consensus से membership बदलना शुरू करता है। नए member: ${p.peerNames} (log entry ${p.logIndex})।`
+        : `${p.place} नई membership लिखता है: ${p.peerNames} (log entry ${p.logIndex})।`,
+    committed: (p) =>
+      `Log entry ${p.logIndex} majority के पास है, इसलिए ${p.place} उसे commit करता है।`,
     'refused-entries': {
       'old-term': (p) => `${p.place} ऐसे leader की entry नहीं लेता जिसका term बीत चुका।`,
-      gap: (p) => `${p.place} के पास ${p.index} तक की log entry पूरी नहीं हैं, इसलिए वह उन्हें माँगता है।`,
-      conflict: (p) => `${p.place} बताता है कि उसकी log entry ${p.index} leader की entry से अलग है।`,
+      gap: (p) => `${p.place} के पास ${p.logIndex} तक की log entry पूरी नहीं हैं, इसलिए वह उन्हें माँगता है।`,
+      conflict: (p) =>
+        `${p.place} बताता है कि उसकी log entry ${p.logIndex} leader की entry से अलग है।`,
     },
     truncated: (p) =>
-      p.from === p.to
-        ? `${p.place} अपनी log entry ${p.from} हटा देता है: leader की entry अलग है।`
-        : `${p.place} अपनी log entry ${p.from} से ${p.to} हटा देता है: leader की entry अलग हैं।`,
-    compacted: (p) => `${p.place} ${p.index} से पहले की entry की जगह एक snapshot रखता है।`,
+      p.firstIndex === p.lastIndex
+        ? `${p.place} अपनी log entry ${p.firstIndex} हटा देता है: leader की entry अलग है।`
+        : `${p.place} अपनी log entry ${p.firstIndex} से ${p.lastIndex} हटा देता है: leader की entry अलग हैं।`,
+    compacted: (p) => `${p.place} ${p.logIndex} से पहले की entry की जगह एक snapshot रखता है।`,
     'sent-snapshot': (p) =>
-      `${p.other} को जो entry चाहिए, वे ${p.place} के पास अब नहीं: वह entry ${p.index} तक का snapshot भेजता है।`,
+      `${p.peerName} को जो entry चाहिए, वे ${p.place} के पास अब नहीं: वह entry ${p.logIndex} तक का snapshot भेजता है।`,
     'installed-snapshot': (p) =>
-      `${p.place} entry ${p.index} तक सब कुछ leader के snapshot से ले लेता है।`,
+      `${p.place} entry ${p.logIndex} तक सब कुछ leader के snapshot से ले लेता है।`,
     'read-index': (p) =>
-      `ReadIndex: ${p.place} जवाब देने से पहले पक्का करता है कि वह अब भी leader है: ${p.what} (entry ${p.index} तक)।`,
+      `ReadIndex: ${p.place} जवाब देने से पहले पक्का करता है कि वह अब भी leader है: ${p.operationName} (entry ${p.logIndex} तक)।`,
     'leased-read': (p) =>
-      `Lease read: ${p.place} बिना पूछे जवाब देता है, क्योंकि अभी कोई और leader चुना नहीं जा सकता: ${p.what} (log entry ${p.index} तक)।`,
+      `Lease read: ${p.place} बिना पूछे जवाब देता है, क्योंकि अभी कोई और leader चुना नहीं जा सकता: ${p.operationName} (log entry ${p.logIndex} तक)।`,
     'follower-read': (p) =>
-      `Follower read: ${p.place} ख़ुद जवाब देता है: ${p.what}। Leader ने log entry ${p.index} तक कन्फ़र्म किया है।`,
+      `Follower read: ${p.place} ख़ुद जवाब देता है: ${p.operationName}। Leader ने log entry ${p.logIndex} तक कन्फ़र्म किया है।`,
     'local-read': (p) =>
-      `Local read: ${p.place} किसी से पूछे बिना, log entry ${p.index} से जवाब देता है: ${p.what}। जवाब stale हो सकता है।`,
-    forwarded: (p) => `${p.place} अपने leader, ${p.other}, को भेजता है: ${p.what}।`,
+      `Local read: ${p.place} किसी से पूछे बिना, log entry ${p.logIndex} से जवाब देता है: ${p.operationName}। जवाब stale हो सकता है।`,
+    forwarded: (p) => `${p.place} अपने leader, ${p.peerName}, को भेजता है: ${p.operationName}।`,
     gathering: (p) =>
-      `${p.place} को leader का पता नहीं, इसलिए सबसे पूछता है: ${p.total} में से ${p.have} replica तक पहुँच है, majority के लिए ${p.need} चाहिए।`,
+      `${p.place} को leader का पता नहीं, इसलिए सबसे पूछता है: ${p.totalReplicas} में से ${p.reachableCount} replica तक पहुँच है, majority के लिए ${p.quorumSize} चाहिए।`,
     refused: {
-      noLeader: (p) => `${p.place} ने मना किया: ${p.what}। कोई leader नहीं मिला।`,
-      other: (p) => `${p.place} ने मना किया: ${p.what}।`,
+      noLeader: (p) => `${p.place} ने मना किया: ${p.operationName}। कोई leader नहीं मिला।`,
+      other: (p) => `${p.place} ने मना किया: ${p.operationName}।`,
     },
     'duplicate-answered': (p) =>
-      `${p.place} यह पहले ही लागू कर चुका है, इसलिए retry को वही जवाब देता है: ${p.what}।`,
+      `${p.place} यह पहले ही लागू कर चुका है, इसलिए retry को वही जवाब देता है: ${p.operationName}।`,
     calls: {
       acts: {
         take: 'पैसे काटिए',
@@ -122,89 +124,91 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
         undo: 'rollback कीजिए',
         other: 'अपना हिस्सा कीजिए',
       },
-      asks: (p) => `${p.place} ${p.other} से कहता है, “${p.action}”: ${p.what}।`,
+      asks: (p) => `${p.place} ${p.calleeName} से कहता है, “${p.action}”: ${p.operationName}।`,
       again: (p) =>
-        `${p.place} उसी idempotency key के साथ ${p.other} से फिर कहता है, “${p.action}”: ${p.what}।`,
-      yes: (p) => `${p.place} को ${p.other} से हाँ मिली: ${p.what}।`,
-      no: (p) => `${p.place} को ${p.other} से ना मिली: ${p.what}।`,
-      silent: (p) => `${p.place} को ${p.other} से जवाब नहीं मिला, इसलिए नतीजा पता नहीं: ${p.what}।`,
+        `${p.place} उसी idempotency key के साथ ${p.calleeName} से फिर कहता है, “${p.action}”: ${p.operationName}।`,
+      yes: (p) => `${p.place} को ${p.calleeName} से हाँ मिली: ${p.operationName}।`,
+      no: (p) => `${p.place} को ${p.calleeName} से ना मिली: ${p.operationName}।`,
+      silent: (p) =>
+        `${p.place} को ${p.calleeName} से जवाब नहीं मिला, इसलिए नतीजा पता नहीं: ${p.operationName}।`,
       breaker: {
-        open: (p) => `Circuit breaker open: ${p.place} ${p.other} वाली हर रिक्वेस्ट मना करता है।`,
+        open: (p) => `Circuit breaker open: ${p.place} ${p.calleeName} वाली हर रिक्वेस्ट मना करता है।`,
         'half-open': (p) =>
-          `Circuit breaker half-open: ${p.place} एक रिक्वेस्ट से ${p.other} को आज़माता है।`,
+          `Circuit breaker half-open: ${p.place} एक रिक्वेस्ट से ${p.calleeName} को आज़माता है।`,
         closed: (p) =>
-          `Circuit breaker closed: ${p.other} ने जवाब दिया, ${p.place} फिर सब रिक्वेस्ट लेता है।`,
+          `Circuit breaker closed: ${p.calleeName} ने जवाब दिया, ${p.place} फिर सब रिक्वेस्ट लेता है।`,
       },
     },
     coordinated: {
-      read: (p) => `Coordinator ${p.place} ${p.others} से उनका वर्ज़न माँगता है: ${p.what}।`,
-      readAlone: (p) => `Coordinator ${p.place} सिर्फ़ अपना लोकल वर्ज़न पढ़ता है: ${p.what}।`,
-      write: (p) => `Coordinator ${p.place} ${p.others} को write भेजता है: ${p.what}।`,
+      read: (p) => `Coordinator ${p.place} ${p.peerNames} से उनका वर्ज़न माँगता है: ${p.operationName}।`,
+      readAlone: (p) => `Coordinator ${p.place} सिर्फ़ अपना लोकल वर्ज़न पढ़ता है: ${p.operationName}।`,
+      write: (p) => `Coordinator ${p.place} ${p.peerNames} को write भेजता है: ${p.operationName}।`,
       writeAlone: (p) =>
-        `Coordinator ${p.place} write सिर्फ़ अपने पास रखता है, क्योंकि कोई और replica चालू नहीं दिखता: ${p.what}।`,
+        `Coordinator ${p.place} write सिर्फ़ अपने पास रखता है, क्योंकि कोई और replica चालू नहीं दिखता: ${p.operationName}।`,
     },
     unavailable: (p) =>
-      `Quorum नहीं है: ${p.place} को ${p.need} चालू replica चाहिए, पर गिनती ${p.have} है। मना किया: ${p.what}।`,
+      `Quorum नहीं है: ${p.place} को ${p.quorumSize} चालू replica चाहिए, पर गिनती ${p.reachableCount} है। मना किया: ${p.operationName}।`,
     acknowledged: {
-      others: (p) => `${p.place} का quorum पूरा हुआ (${p.others}): ${p.what}।`,
-      alone: (p) => `${p.place} को किसी और replica की ज़रूरत नहीं: ${p.what}।`,
+      others: (p) => `${p.place} का quorum पूरा हुआ (${p.peerNames}): ${p.operationName}।`,
+      alone: (p) => `${p.place} को किसी और replica की ज़रूरत नहीं: ${p.operationName}।`,
     },
     'timed-out': (p) =>
-      `${p.place} पर quorum के इंतज़ार में timeout हुआ (मिले जवाब: ${p.answered}): ${p.what}।`,
-    'hint-stored': (p) => `${p.place} ${p.others} के लिए hint रखता है: ${p.what}।`,
+      `${p.place} पर quorum के इंतज़ार में timeout हुआ (मिले जवाब: ${p.replyCount}): ${p.operationName}।`,
+    'hint-stored': (p) => `${p.place} ${p.peerNames} के लिए hint रखता है: ${p.operationName}।`,
     'hint-handed-off': (p) =>
-      `Hinted handoff: ${p.place} ${p.other} को ${count(p.notes)} hint सौंपता है।`,
+      `Hinted handoff: ${p.place} ${p.peerName} को ${count(p.hintCount)} hint सौंपता है।`,
     'no-hint': (p) =>
-      `${p.place} ${p.others} के लिए hint नहीं रखता, क्योंकि hint window बीत चुकी है: ${p.what}।`,
+      `${p.place} ${p.peerNames} के लिए hint नहीं रखता, क्योंकि hint window बीत चुकी है: ${p.operationName}।`,
     'read-repaired': (p) =>
-      `Read repair: ${p.place} को stale वर्ज़न मिला, इसलिए ${p.others} को नया वर्ज़न भेजता है: ${p.what}।`,
-    superseded: (p) => `${p.places} पर last write wins। रखा: ${p.winner}। हटाया: ${p.loser}।`,
+      `Read repair: ${p.place} को stale वर्ज़न मिला, इसलिए ${p.peerNames} को नया वर्ज़न भेजता है: ${p.operationName}।`,
+    superseded: (p) =>
+      `${p.places} पर last write wins। रखा: ${p.winningVersion}। हटाया: ${p.discardedVersion}।`,
     'anti-entropy-round': (p) =>
-      `Anti-entropy: ${p.places} दूसरे replica से Merkle tree ${p.many ? 'मिलाते हैं' : 'मिलाता है'}।`,
+      `Anti-entropy: ${p.places} दूसरे replica से Merkle tree ${p.isPlural ? 'मिलाते हैं' : 'मिलाता है'}।`,
     'anti-entropy-found-difference': (p) =>
-      `Anti-entropy: ${p.place} और ${p.other} की ${count(p.records)} key में फ़र्क़ है। दोनों एक-दूसरे को अपने वर्ज़न भेजते हैं।`,
-    suspected: (p) => `${p.place} को ${p.others} से heartbeat नहीं मिला, इसलिए उन्हें बंद मान लिया।`,
-    'alive-again': (p) => `${p.place} को ${p.others} से फिर ख़बर मिली।`,
+      `Anti-entropy: ${p.place} और ${p.peerName} की ${count(p.differingKeyCount)} key में फ़र्क़ है। दोनों एक-दूसरे को अपने वर्ज़न भेजते हैं।`,
+    suspected: (p) => `${p.place} को ${p.peerNames} से heartbeat नहीं मिला, इसलिए उन्हें बंद मान लिया।`,
+    'alive-again': (p) => `${p.place} को ${p.peerNames} से फिर ख़बर मिली।`,
     cut: (p) => `केबल कटी: ${p.cables}।`,
     policy: {
       changed: (p) =>
-        p.seen === ''
+        p.observedCondition === ''
           ? `Policy: ${p.place} ${p.action}।`
-          : `Policy: ${p.place} ने देखा कि ${p.seen}। अब वह ${p.action}।`,
-      load: (p) => `हर सेकंड ${count(p.n)} रिक्वेस्ट आ रही हैं`,
+          : `Policy: ${p.place} ने देखा कि ${p.observedCondition}। अब वह ${p.action}।`,
+      load: (p) => `हर सेकंड ${count(p.requestsPerSecond)} रिक्वेस्ट आ रही हैं`,
       late: (p) => `${p.percent}% जवाबों में देर हो रही है`,
-      silent: (p) => `${p.others} से कोई मैसेज नहीं आ रहा`,
+      silent: (p) => `${p.peerNames} से कोई मैसेज नहीं आ रहा`,
       noneSilent: 'कोई replica चुप नहीं है',
       level: (p) => `${p.level} पर चलता है`,
       refuses: 'अपने क्लाइंट को मना करता है',
-      members: (p) => `${p.others} को voter बनाने को कहता है`,
+      members: (p) => `${p.peerNames} को voter बनाने को कहता है`,
       takesOver: 'takeover करता है',
       returns: 'सर्विस की अपनी सेटिंग पर लौटता है',
     },
     healed: (p) => `केबल रिपेयर हुई: ${p.cables}।`,
     switched: (p) => `Mode बदलकर ${p.mode} हुआ।`,
     died: {
-      cut: (p) => `${p.message}: कटी केबल पर गुम (${p.cables})।`,
-      loss: (p) => `${p.message}: रास्ते में गुम।`,
-      resent: (p) => `${p.message}: रास्ते में गुम, दोबारा भेजना होगा।`,
-      down: (p) => `${p.message}: ${p.other} बंद मिला।`,
-      overload: (p) => `${p.message}: ${p.other} ने मना किया, क्योंकि queue भरी थी।`,
-      block: (p) => `${p.message}: एकतरफ़ा partition में गुम।`,
-      switch: (p) => `${p.message}: पहुँचने में देर हुई, mode बदल चुका था।`,
+      cut: (p) => `${p.messageName}: कटी केबल पर गुम (${p.cables})।`,
+      loss: (p) => `${p.messageName}: रास्ते में गुम।`,
+      resent: (p) => `${p.messageName}: रास्ते में गुम, दोबारा भेजना होगा।`,
+      down: (p) => `${p.messageName}: ${p.receiver} बंद मिला।`,
+      overload: (p) => `${p.messageName}: ${p.receiver} ने मना किया, क्योंकि queue भरी थी।`,
+      block: (p) => `${p.messageName}: एकतरफ़ा partition में गुम।`,
+      switch: (p) => `${p.messageName}: पहुँचने में देर हुई, mode बदल चुका था।`,
     },
     touched: {
-      drop: (p) => `${p.message}: intervention से ड्रॉप किया गया।`,
-      double: (p) => `${p.message}: intervention से दो बार भेजा गया।`,
-      hold: (p) => `${p.message}: intervention से रोका गया।`,
-      release: (p) => `${p.message}: रोक हटी।`,
+      drop: (p) => `${p.messageName}: intervention से ड्रॉप किया गया।`,
+      double: (p) => `${p.messageName}: intervention से दो बार भेजा गया।`,
+      hold: (p) => `${p.messageName}: intervention से रोका गया।`,
+      release: (p) => `${p.messageName}: रोक हटी।`,
     },
     messages: {
-      request: (p) => `रिक्वेस्ट, ${p.what}`,
-      copy: (p) => `Replication, ${p.what}`,
-      vote: (p) => `Probe, ${p.what}`,
-      answer: (p) => `जवाब, ${p.what}`,
-      beat: (p) => `Heartbeat, ${p.what}`,
-      repair: (p) => `रिपेयर, ${p.what}`,
+      request: (p) => `रिक्वेस्ट, ${p.operationName}`,
+      copy: (p) => `Replication, ${p.operationName}`,
+      vote: (p) => `Probe, ${p.operationName}`,
+      answer: (p) => `जवाब, ${p.operationName}`,
+      beat: (p) => `Heartbeat, ${p.operationName}`,
+      repair: (p) => `रिपेयर, ${p.operationName}`,
     },
     background: {
       request: 'एक रिक्वेस्ट',
@@ -215,31 +219,31 @@ const written = (nouns: ValueNounsHi): FeedWords => ({
       repair: 'रिपेयर का मैसेज',
     },
     crashed: (p) =>
-      p.lost === 0
+      p.lostWriteCount === 0
         ? `${p.place} क्रैश हुआ। मेमोरी मिट गई, डिस्क बची है।`
-        : `${p.place} fsync से पहले क्रैश हुआ। जो नए रिकॉर्ड डिस्क तक नहीं पहुँचे: ${count(p.lost)}।`,
+        : `${p.place} fsync से पहले क्रैश हुआ। जो नए रिकॉर्ड डिस्क तक नहीं पहुँचे: ${count(p.lostWriteCount)}।`,
     restarted: (p) => `${p.place} फिर चालू हुआ; डेटा डिस्क से रिकवर हुआ।`,
     invoked: {
-      pay: (p) => `${p.name} की रिक्वेस्ट, ${p.place} पर: ${nouns.changeName('pay', p.amount)}।`,
+      pay: (p) => `${p.clientName} की रिक्वेस्ट, ${p.place} पर: ${nouns.changeName('pay', p.amount)}।`,
       check: (p) =>
-        `${p.name} का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
-      add: (p) => `${p.name} की रिक्वेस्ट, ${p.place} पर: ${nouns.changeName('add', p.amount)}।`,
+        `${p.clientName} का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
+      add: (p) => `${p.clientName} की रिक्वेस्ट, ${p.place} पर: ${nouns.changeName('add', p.amount)}।`,
       write: (p) =>
-        `${p.name} की रिक्वेस्ट, ${p.place} पर: ${nouns === money ? `${nouns.formatAmount(p.amount)} लिखना` : nouns.changeName('write', p.amount)}।`,
+        `${p.clientName} की रिक्वेस्ट, ${p.place} पर: ${nouns === money ? `${nouns.formatAmount(p.amount)} लिखना` : nouns.changeName('write', p.amount)}।`,
       crowdPays: (p) => `क्लाइंट की रिक्वेस्ट, ${p.place} पर: ${nouns.changeSingular}।`,
       crowdChecks: (p) =>
         `क्लाइंट का read, ${p.place} पर: ${nouns === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
     },
     answered: {
-      namedClient: (p) => `${p.name} को बताया गया: ${p.reply}।`,
-      nothing: (p) => `${p.name} की रिक्वेस्ट timeout हुई: काम हुआ या नहीं, पता नहीं।`,
+      namedClient: (p) => `${p.clientName} को बताया गया: ${p.reply}।`,
+      nothing: (p) => `${p.clientName} की रिक्वेस्ट timeout हुई: काम हुआ या नहीं, पता नहीं।`,
       crowd: (p) => `${p.place} के क्लाइंट को बताया गया: ${p.reply}।`,
       crowdNothing: (p) => `${p.place} के क्लाइंट की रिक्वेस्ट timeout हुईं।`,
     },
     'write-lost': (p) =>
-      `Lost write: ${p.name} का ${nouns.changeName('pay', p.amount)} कन्फ़र्म हुआ था, पर अब किसी replica के पास नहीं है। ${p.cause}`,
+      `Lost write: ${p.clientName} का ${nouns.changeName('pay', p.amount)} कन्फ़र्म हुआ था, पर अब किसी replica के पास नहीं है। ${p.cause}`,
     reunited: 'सारे replica converge हो गए।',
   },
 });
 
-export const about = (name: ValueKind): FeedWords => written(valueNouns[name]);
+export const forValueKind = (name: ValueKind): FeedWords => eventLogMessages(valueNouns[name]);

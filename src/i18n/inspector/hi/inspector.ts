@@ -3,9 +3,10 @@ import type { InspectorWords } from '../en/inspector.ts';
 
 export const inspector: InspectorWords = {
   title: (p) => `Replica inspector: ${p.place}`,
-  means: (p) => `${fineMoment(p.at)} पर इस replica का local state। कोई और replica इसे नहीं देख सकता।`,
+  means: (p) =>
+    `${fineMoment(p.snapshotTime)} पर इस replica का local state। कोई और replica इसे नहीं देख सकता।`,
   which: 'Replica',
-  down: (p) => `${p.place} बंद है। मेमोरी मिट गई; डिस्क पर बचे रिकॉर्ड: ${count(p.records)}।`,
+  down: (p) => `${p.place} बंद है। मेमोरी मिट गई; डिस्क पर बचे रिकॉर्ड: ${count(p.diskRecordCount)}।`,
   state: 'Raft state',
   lead: (p) => `Term ${p.term} में ${p.role}।`,
   roles: {
@@ -36,7 +37,7 @@ export const inspector: InspectorWords = {
     conflicting: 'conflict है',
     missing: 'नहीं है',
   },
-  cell: (p) => `term ${p.term}, ${p.what}, ${p.state}`,
+  cell: (p) => `term ${p.term}, ${p.logEntryText}, ${p.commitStatus}`,
   entries: 'Log entries',
   what: 'क्या',
   kinds: { configuration: 'membership', 'no-op': 'no-op, term की शुरुआत' },
@@ -51,7 +52,7 @@ export const inspector: InspectorWords = {
   writtenBy: 'किसने लिखा',
   stamp: 'Timestamp, किसने लगाया',
   start: 'शुरू से',
-  more: (p) => `और ${count(p.n)}`,
+  more: (p) => `और ${count(p.moreCount)}`,
   hints: 'ऑफ़लाइन replica के लिए hints',
   noHints: 'कोई नहीं: किसी write का hinted handoff बाक़ी नहीं है।',
   heldFor: 'किसके लिए',

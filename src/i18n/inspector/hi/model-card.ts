@@ -31,7 +31,7 @@ export const modelCard: ModelCardWords = {
       sessions:
         'Client sessions: हर ऑपरेशन ज़्यादा से ज़्यादा एक बार लागू होता है, क्योंकि हर क्लाइंट का जवाब याद रखा जाता है (§8, dissertation 6.3)',
       snapshots: (p) =>
-        `Log compaction: ${count(p.after)} entry के बाद log के पुराने आधे हिस्से की जगह snapshot ले लेता है (§7)`,
+        `Log compaction: ${count(p.entryThreshold)} entry के बाद log के पुराने आधे हिस्से की जगह snapshot ले लेता है (§7)`,
       membership: {
         joint: 'Joint consensus से membership बदलती है: बीच में पुराने और नए member मिलकर तय करते हैं (§6)',
         'single-server': 'Membership बदलती है, एक बार में एक सर्वर (dissertation 4.1)',
@@ -117,7 +117,7 @@ export const modelCard: ModelCardWords = {
       readTimeout: 'Coordinator का read timeout',
       writeTimeout: 'Coordinator का write timeout',
       speculative: 'धीमे read का speculative retry कब',
-      share: (p) => `हाल के read की p${p.share} latency के बाद`,
+      share: (p) => `हाल के read की p${p.percentile} latency के बाद`,
       heartbeat: 'हर जोड़ी के बीच heartbeat interval',
       suspectAfter: 'Failure detector का timeout',
       hints: 'Hinted handoff',

@@ -3,41 +3,42 @@ import type { PaxosWords } from '../en/paxos.ts';
 export const paxos: PaxosWords = {
   log: {
     prepared: (p) =>
-      `Prepare: ${p.place} Paxos शुरू करता है, और हर replica से ballot ${p.ballot} का promise माँगता है: ${p.what}।`,
+      `Prepare: ${p.proposerName} Paxos शुरू करता है, और हर replica से ballot ${p.ballot} का promise माँगता है: ${p.operationName}।`,
     preparedAgain: (p) =>
-      `Prepare: ${p.place} बड़े ballot ${p.ballot} के साथ फिर कोशिश करता है: ${p.what}।`,
+      `Prepare: ${p.proposerName} बड़े ballot ${p.ballot} के साथ फिर कोशिश करता है: ${p.operationName}।`,
     promised: (p) =>
-      `Promise: majority (${p.majority}) ${p.place} से वादा करती है कि ${p.ballot} से छोटा ballot accept नहीं करेगी।`,
+      `Promise: majority (${p.promiserNames}) ${p.proposerName} से वादा करती है कि ${p.ballot} से छोटा ballot accept नहीं करेगी।`,
     finishing: (p) =>
-      `${p.place} को एक proposal मिलता है जो accept हुआ है, पर commit नहीं: ${p.version}। हो सकता है वह चुना जा चुका हो, इसलिए ${p.place} पहले उसे पूरा करता है।`,
+      `${p.proposerName} को एक proposal मिलता है जो accept हुआ है, पर commit नहीं: ${p.version}। हो सकता है वह चुना जा चुका हो, इसलिए ${p.proposerName} पहले उसे पूरा करता है।`,
     recognised: (p) =>
-      `${p.place} देखता है कि इस रिक्वेस्ट का फ़ैसला हो चुका है, इसलिए इसे दोबारा apply नहीं करता: ${p.what}।`,
+      `${p.proposerName} देखता है कि इस रिक्वेस्ट का फ़ैसला हो चुका है, इसलिए इसे दोबारा apply नहीं करता: ${p.operationName}।`,
     proposed: (p) =>
-      `Read: सबसे नया वर्ज़न है ${p.read}। Propose: ${p.place} उसी के आधार पर ballot ${p.ballot} का proposal भेजता है: ${p.what}।`,
+      `Read: सबसे नया वर्ज़न है ${p.latestVersion}। Propose: ${p.proposerName} उसी के आधार पर ballot ${p.ballot} का proposal भेजता है: ${p.operationName}।`,
     proposedEmpty: (p) =>
-      `Read: सबसे नया वर्ज़न है ${p.read}। Propose: ${p.place} को कुछ लिखना नहीं है (${p.what}), क्योंकि यह सिर्फ़ read है या decline होगा। उसका ख़ाली proposal छोटे ballot वाले अधूरे proposal को रोक देता है।`,
+      `Read: सबसे नया वर्ज़न है ${p.latestVersion}। Propose: ${p.proposerName} को कुछ लिखना नहीं है (${p.operationName}), क्योंकि यह सिर्फ़ read है या decline होगा। उसका ख़ाली proposal छोटे ballot वाले अधूरे proposal को रोक देता है।`,
     chosen: (p) =>
-      `Accepted: majority (${p.majority}) ने accept किया, इसलिए यह proposal चुना गया: ${p.version}। ${p.place} Commit भेजता है।`,
+      `Accepted: majority (${p.acceptorNames}) ने accept किया, इसलिए यह proposal चुना गया: ${p.version}। ${p.proposerName} Commit भेजता है।`,
     partlyAccepted: (p) =>
-      `Reject: ${p.place} का ballot ${p.ballot} सिर्फ़ minority ने accept किया; बाक़ी ${p.higher} को promise दे चुके हैं। कोई दूसरा proposer इसे अब भी पूरा कर सकता है, इसलिए नतीजा पता नहीं: ${p.what}।`,
+      `Reject: ${p.proposerName} का ballot ${p.ballot} सिर्फ़ minority ने accept किया; बाक़ी ${p.higherBallot} को promise दे चुके हैं। कोई दूसरा proposer इसे अब भी पूरा कर सकता है, इसलिए नतीजा पता नहीं: ${p.operationName}।`,
     lost: (p) =>
-      `Reject: ${p.place} का ballot ${p.ballot} हार गया, क्योंकि बड़े ballot ${p.higher} को promise मिल चुका है। जीतने वाला वैल्यू बदल सकता है, इसलिए ${p.place} रैंडम देर रुककर शुरू से कोशिश करेगा: ${p.what}।`,
+      `Reject: ${p.proposerName} का ballot ${p.ballot} हार गया, क्योंकि बड़े ballot ${p.higherBallot} को promise मिल चुका है। जीतने वाला वैल्यू बदल सकता है, इसलिए ${p.proposerName} रैंडम देर रुककर शुरू से कोशिश करेगा: ${p.operationName}।`,
   },
   messages: {
     'paxos-prepare': (p) =>
-      `Prepare: ${p.from} ${p.to} से ballot ${p.ballot} का promise माँगता है: ${p.what}।`,
+      `Prepare: ${p.sender} ${p.receiver} से ballot ${p.ballot} का promise माँगता है: ${p.operationName}।`,
     'paxos-promise': (p) =>
-      `Promise: ${p.from} ${p.to} से वादा करता है कि ${p.ballot} से छोटा ballot accept नहीं करेगा, और बताता है कि पिछली बार क्या accept किया था।`,
+      `Promise: ${p.sender} ${p.receiver} से वादा करता है कि ${p.ballot} से छोटा ballot accept नहीं करेगा, और बताता है कि पिछली बार क्या accept किया था।`,
     'paxos-reject': (p) =>
-      `Reject: ${p.from} ${p.to} का ballot ${p.ballot} नहीं मानता, क्योंकि वह बड़े ballot ${p.higher} को promise दे चुका है।`,
-    'paxos-read': (p) => `Read: ${p.from} ${p.to} से उसका वर्ज़न माँगता है: ${p.what}।`,
-    'paxos-read-reply': (p) => `${p.from} ${p.to} को अपना वर्ज़न बताता है: ${p.version}।`,
+      `Reject: ${p.sender} ${p.receiver} का ballot ${p.ballot} नहीं मानता, क्योंकि वह बड़े ballot ${p.higherBallot} को promise दे चुका है।`,
+    'paxos-read': (p) => `Read: ${p.sender} ${p.receiver} से उसका वर्ज़न माँगता है: ${p.operationName}।`,
+    'paxos-read-reply': (p) => `${p.sender} ${p.receiver} को अपना वर्ज़न बताता है: ${p.version}।`,
     'paxos-propose': (p) =>
-      `Propose: ${p.from} ${p.to} से ballot ${p.ballot} का proposal accept करने को कहता है: ${p.version}।`,
+      `Propose: ${p.sender} ${p.receiver} से ballot ${p.ballot} का proposal accept करने को कहता है: ${p.version}।`,
     'paxos-accepted': (p) =>
-      `Accepted: ${p.from} ${p.to} को बताता है कि ballot ${p.ballot} का proposal उसकी डिस्क पर है।`,
-    'paxos-commit': (p) => `Commit: ${p.from} ${p.to} से चुना हुआ वर्ज़न रखने को कहता है: ${p.version}।`,
-    'paxos-commit-ack': (p) => `${p.from} ${p.to} को Commit का ack भेजता है।`,
+      `Accepted: ${p.sender} ${p.receiver} को बताता है कि ballot ${p.ballot} का proposal उसकी डिस्क पर है।`,
+    'paxos-commit': (p) =>
+      `Commit: ${p.sender} ${p.receiver} से चुना हुआ वर्ज़न रखने को कहता है: ${p.version}।`,
+    'paxos-commit-ack': (p) => `${p.sender} ${p.receiver} को Commit का ack भेजता है।`,
   },
   emptyProposal: 'ख़ाली proposal',
   inspector: {
@@ -53,7 +54,7 @@ export const paxos: PaxosWords = {
     request: 'रिक्वेस्ट',
     ballot: 'Ballot',
     round: 'राउंड',
-    waiting: (p) => `${p.round}: ${p.need} में से ${p.have} जवाब`,
+    waiting: (p) => `${p.phaseName}: ${p.quorumSize} में से ${p.replyCount} जवाब`,
     backOff: 'बड़े ballot से हारा; रैंडम देर रुककर फिर कोशिश करेगा',
   },
   modelCard: {

@@ -11,11 +11,11 @@ interface Candidate {
 export const en = {
   /** At most 40 characters, to fit one line. */
   headline: {
-    oneWallet: (p: { n: number }) => `One wallet, ${plural(p.n, 'replica')}.`,
-    sharedWallet: (p: { clients: number; n: number }) =>
-      `${p.clients} customers, one wallet, ${plural(p.n, 'replica')}.`,
-    busiest: (p: { n: number }) => `The busiest of ${p.n} wallets.`,
-    oneOf: (p: { n: number }) => `The map shows one of ${p.n} wallets.`,
+    oneWallet: (p: { replicaCount: number }) => `One wallet, ${plural(p.replicaCount, 'replica')}.`,
+    sharedWallet: (p: { clients: number; replicaCount: number }) =>
+      `${p.clients} customers, one wallet, ${plural(p.replicaCount, 'replica')}.`,
+    busiest: (p: { walletCount: number }) => `The busiest of ${p.walletCount} wallets.`,
+    oneOf: (p: { walletCount: number }) => `The map shows one of ${p.walletCount} wallets.`,
     lag: 'Replication lag causes stale reads.',
     race: 'A quorum is not a lock.',
     anomalies: 'Some answers were wrong.',
@@ -23,17 +23,18 @@ export const en = {
     overloaded: 'Overload: requests are refused.',
     rareHeartbeats: 'Heartbeats come too rarely.',
     partition: 'The network is partitioned.',
-    balances: (p: { n: number }) => `One wallet, ${inWords(p.n).toLowerCase()} balances.`,
+    balances: (p: { balanceCount: number }) =>
+      `One wallet, ${inWords(p.balanceCount).toLowerCase()} balances.`,
     majority: 'Only the majority answers.',
     quorum: 'No quorum, no answer.',
     nobody: 'No side can answer.',
     onlyReads: 'Reads go on; payments stop.',
     someOnlyRead: 'Some replicas can only read.',
     splitBrain: 'More than one leader.',
-    down: (p: { n: number }) =>
-      `${inWords(p.n)} ${p.n === 1 ? 'replica is' : 'replicas are'} out of action.`,
-    restGoOn: (p: { n: number }) =>
-      `${inWords(p.n)} ${p.n === 1 ? 'replica' : 'replicas'} failed; the rest go on.`,
+    down: (p: { downCount: number }) =>
+      `${inWords(p.downCount)} ${p.downCount === 1 ? 'replica is' : 'replicas are'} out of action.`,
+    restGoOn: (p: { downCount: number }) =>
+      `${inWords(p.downCount)} ${p.downCount === 1 ? 'replica' : 'replicas'} failed; the rest go on.`,
     tooFew: 'Too few replicas to answer.',
     stranded: 'Clients are cut off.',
     oneWay: 'Messages get through one way.',
@@ -51,9 +52,10 @@ export const en = {
     vote: (p: Candidate) => `${p.name} asks for votes.`,
     elected: (p: Candidate) => `${p.name} is the new leader.`,
     repaired: 'All is repaired.',
-    lost: (p: { n: number }) => `Repaired, but ${plural(p.n, 'payment is', 'payments are')} lost.`,
-    someWrong: (p: { n: number }) =>
-      `Repaired. ${plural(p.n, 'answer was', 'answers were')} wrong.`,
+    lost: (p: { lostWriteCount: number }) =>
+      `Repaired, but ${plural(p.lostWriteCount, 'payment is', 'payments are')} lost.`,
+    someWrong: (p: { wrongAnswerCount: number }) =>
+      `Repaired. ${plural(p.wrongAnswerCount, 'answer was', 'answers were')} wrong.`,
     noneWrong: 'Repaired. No answer was wrong.',
   },
   /** Lines below a headline, in addition to those of `free`. */
@@ -63,25 +65,26 @@ export const en = {
     contendedWrites:
       'Payments from one wallet interrupt each other’s Paxos rounds, and miss their deadline.',
     overloaded: 'More arrives than a replica can process, so its queue is full.',
-    rareHeartbeats: (p: { heartbeat: number; min: number }) =>
-      `The leader sends one every ${duration(p.heartbeat)}, but a follower may give up on it after ${duration(p.min)}.`,
+    rareHeartbeats: (p: { heartbeat: number; minTimeout: number }) =>
+      `The leader sends one every ${duration(p.heartbeat)}, but a follower may give up on it after ${duration(p.minTimeout)}.`,
     someOnlyRead:
       'Network partition. A side with only a read quorum refuses writes, and its reads may be stale.',
     otherWallets:
       'Every side answers alone. This run’s traffic uses other wallets than the one on the map.',
-    replicas: (p: { n: number }) => `${p.n} replicas`,
-    unheard: (p: { from: string; to: string }) => `Nothing from ${p.from} reaches ${p.to}.`,
+    replicas: (p: { replicaCount: number }) => `${p.replicaCount} replicas`,
+    unheard: (p: { sender: string; receiver: string }) =>
+      `Nothing from ${p.sender} reaches ${p.receiver}.`,
     suspected: 'A silent replica is taken for down, and is sent no writes.',
     unanswered: 'Some requests went unanswered.',
     wrong: 'Some answers were wrong.',
     unansweredAndWrong: 'Some answers were missing, some wrong.',
     lagGoesOn: 'Replication lag still causes anomalies.',
-    paidFromStale: (p: { name: string; amount: number; startBalance: number }) =>
-      `${p.name}’s ${rupees(p.amount)} was paid from ${rupees(p.startBalance)}, a balance that left out a confirmed payment.`,
-    lostUpdate: (p: { what: string }) => `Lost update: ${p.what}`,
+    paidFromStale: (p: { clientName: string; amount: number; startBalance: number }) =>
+      `${p.clientName}’s ${rupees(p.amount)} was paid from ${rupees(p.startBalance)}, a balance that left out a confirmed payment.`,
+    lostUpdate: (p: { explanation: string }) => `Lost update: ${p.explanation}`,
     allConfirmed: 'Every payment was confirmed.',
-    waiting: (p: { min: number; max: number }) =>
-      `After ${duration(p.min)} to ${duration(p.max)} without a heartbeat, a follower starts an election.`,
+    waiting: (p: { minTimeout: number; maxTimeout: number }) =>
+      `After ${duration(p.minTimeout)} to ${duration(p.maxTimeout)} without a heartbeat, a follower starts an election.`,
     'pre-vote': (p: Candidate) =>
       `A follower that hears no leader first asks whether ${p.need} replicas would vote for it (PreVote).`,
     rivals: (p: Candidate) =>
@@ -93,10 +96,10 @@ export const en = {
     catchingUp: 'The replicas can talk again, and have yet to converge.',
     lastWriteWins:
       'Last write wins: the replicas kept the newest balance, and dropped whatever it did not include.',
-    toDownReplica: (p: { n: number; isMore: boolean }) =>
-      `${plural(p.n, p.isMore ? 'more request' : 'request')} went to a replica that was down.`,
-    price: (p: { n: number }) =>
-      `The price was availability: ${plural(p.n, 'request')} went unanswered.`,
+    toDownReplica: (p: { requestCount: number; isAdditional: boolean }) =>
+      `${plural(p.requestCount, p.isAdditional ? 'more request' : 'request')} went to a replica that was down.`,
+    price: (p: { requestCount: number }) =>
+      `The price was availability: ${plural(p.requestCount, 'request')} went unanswered.`,
   },
 };
 

@@ -4,10 +4,10 @@ import type { CaptionMessages } from './en.ts';
 
 export const hiLatn: CaptionMessages = {
   headline: {
-    oneWallet: (p) => `Ek wallet, ${plural(p.n, 'replica')}.`,
-    sharedWallet: (p) => `${p.clients} customers, ek wallet, ${plural(p.n, 'replica')}.`,
-    busiest: (p) => `${p.n} mein se sabse busy wallet.`,
-    oneOf: (p) => `Map par ${p.n} mein se ek wallet hai.`,
+    oneWallet: (p) => `Ek wallet, ${plural(p.replicaCount, 'replica')}.`,
+    sharedWallet: (p) => `${p.clients} customers, ek wallet, ${plural(p.replicaCount, 'replica')}.`,
+    busiest: (p) => `${p.walletCount} mein se sabse busy wallet.`,
+    oneOf: (p) => `Map par ${p.walletCount} mein se ek wallet hai.`,
     lag: 'Replication lag se stale reads.',
     race: 'Quorum koi lock nahi hai.',
     anomalies: 'Kuch jawab galat mile.',
@@ -15,15 +15,16 @@ export const hiLatn: CaptionMessages = {
     overloaded: 'Overload: requests mana ho rahi hain.',
     rareHeartbeats: 'Heartbeats mein gap bahut lamba hai.',
     partition: 'Network kat gaya hai.',
-    balances: (p) => `Ek wallet, ${inWords(p.n).toLowerCase()} balance.`,
+    balances: (p) => `Ek wallet, ${inWords(p.balanceCount).toLowerCase()} balance.`,
     majority: 'Jawab sirf majority deti hai.',
     quorum: 'Quorum nahi, toh jawab nahi.',
     nobody: 'Kisi taraf jawab nahi milega.',
     onlyReads: 'Reads chalu, payments band.',
     someOnlyRead: 'Kuch replicas par sirf reads chalenge.',
     splitBrain: 'Ek se zyada leader hain.',
-    down: (p) => `${p.n === 1 ? 'Ek replica band hai' : `${p.n} replicas band hain`}.`,
-    restGoOn: (p) => `${plural(p.n, 'replica')} band, baaki chal rahe hain.`,
+    down: (p) =>
+      `${p.downCount === 1 ? 'Ek replica band hai' : `${p.downCount} replicas band hain`}.`,
+    restGoOn: (p) => `${plural(p.downCount, 'replica')} band, baaki chal rahe hain.`,
     tooFew: 'Jawab dene ke liye replicas kam hain.',
     stranded: 'Clients ka connection kat gaya.',
     oneWay: 'Messages ek hi taraf pahunchte hain.',
@@ -41,8 +42,9 @@ export const hiLatn: CaptionMessages = {
     vote: (p) => `${p.name} vote maang raha hai.`,
     elected: (p) => `${p.name} naya leader hai.`,
     repaired: 'Kharabi theek ho gayi.',
-    lost: (p) => `Repair hua, par ${plural(p.n, 'payment')} gayab.`,
-    someWrong: (p) => `Repair hua. ${plural(p.n, 'jawab galat mila', 'jawab galat mile')}.`,
+    lost: (p) => `Repair hua, par ${plural(p.lostWriteCount, 'payment')} gayab.`,
+    someWrong: (p) =>
+      `Repair hua. ${plural(p.wrongAnswerCount, 'jawab galat mila', 'jawab galat mile')}.`,
     noneWrong: 'Repair hua. Koi jawab galat nahi tha.',
   },
   caption: {
@@ -53,24 +55,24 @@ export const hiLatn: CaptionMessages = {
     overloaded:
       'Replica jitna nipta sakta hai usse zyada kaam aa raha hai, isliye uski queue bhar gayi.',
     rareHeartbeats: (p) =>
-      `Leader har ${duration(p.heartbeat)} mein heartbeat bhejta hai, par follower ka timeout ${duration(p.min)} mein hi ho sakta hai.`,
+      `Leader har ${duration(p.heartbeat)} mein heartbeat bhejta hai, par follower ka timeout ${duration(p.minTimeout)} mein hi ho sakta hai.`,
     someOnlyRead:
       'Network partition. Jahan sirf read quorum hai, wahan writes mana hain aur reads stale ho sakte hain.',
     otherWallets:
       'Har taraf apna-apna jawab. Is run ka traffic doosre wallets par hai, jo map par nahi hain.',
-    replicas: (p) => `${p.n} replicas`,
-    unheard: (p) => `${p.from} ke messages ${p.to} tak nahi pahunchte.`,
+    replicas: (p) => `${p.replicaCount} replicas`,
+    unheard: (p) => `${p.sender} ke messages ${p.receiver} tak nahi pahunchte.`,
     suspected: 'Chup replica ko band maankar usko writes nahi bheje jaate.',
     unanswered: 'Kuch requests ko jawab nahi mila.',
     wrong: 'Kuch jawab galat mile.',
     unansweredAndWrong: 'Kuch jawab mile nahi, kuch galat mile.',
     lagGoesOn: 'Replication lag se anomalies ab bhi hoti hain.',
     paidFromStale: (p) =>
-      `${p.name} ke ${rupees(p.amount)} jis ${rupees(p.startBalance)} se kate, us balance mein ek confirm hua payment gina hi nahi tha.`,
-    lostUpdate: (p) => `Lost update: ${p.what}`,
+      `${p.clientName} ke ${rupees(p.amount)} jis ${rupees(p.startBalance)} se kate, us balance mein ek confirm hua payment gina hi nahi tha.`,
+    lostUpdate: (p) => `Lost update: ${p.explanation}`,
     allConfirmed: 'Har payment confirm hua tha.',
     waiting: (p) =>
-      `${duration(p.min)} se ${duration(p.max)} tak heartbeat na mile, toh follower election shuru karta hai.`,
+      `${duration(p.minTimeout)} se ${duration(p.maxTimeout)} tak heartbeat na mile, toh follower election shuru karta hai.`,
     'pre-vote': (p) =>
       `Leader ki khabar na mile, toh follower pehle poochta hai ki ${p.need} votes milenge ya nahi (PreVote).`,
     rivals: (p) =>
@@ -83,7 +85,8 @@ export const hiLatn: CaptionMessages = {
     lastWriteWins:
       'Last write wins: replicas ne sabse naya balance rakha; jo payment usmein nahi tha, woh mit gaya.',
     toDownReplica: (p) =>
-      `${p.isMore ? 'Iske alawa ' : ''}${plural(p.n, 'request')} ko replica band mila.`,
-    price: (p) => `Keemat availability ne chukayi: ${plural(p.n, 'request')} ko jawab nahi mila.`,
+      `${p.isAdditional ? 'Iske alawa ' : ''}${plural(p.requestCount, 'request')} ko replica band mila.`,
+    price: (p) =>
+      `Keemat availability ne chukayi: ${plural(p.requestCount, 'request')} ko jawab nahi mila.`,
   },
 };

@@ -4,10 +4,10 @@ import type { CaptionMessages } from './en.ts';
 
 export const hi: CaptionMessages = {
   headline: {
-    oneWallet: (p) => `एक वॉलेट, ${p.n} replica।`,
-    sharedWallet: (p) => `${p.clients} ग्राहक, एक वॉलेट, ${p.n} replica।`,
-    busiest: (p) => `${p.n} में से सबसे व्यस्त वॉलेट।`,
-    oneOf: (p) => `नक़्शे पर ${p.n} में से एक वॉलेट है।`,
+    oneWallet: (p) => `एक वॉलेट, ${p.replicaCount} replica।`,
+    sharedWallet: (p) => `${p.clients} ग्राहक, एक वॉलेट, ${p.replicaCount} replica।`,
+    busiest: (p) => `${p.walletCount} में से सबसे व्यस्त वॉलेट।`,
+    oneOf: (p) => `नक़्शे पर ${p.walletCount} में से एक वॉलेट है।`,
     lag: 'Replication lag से stale read।',
     race: 'Quorum कोई lock नहीं है।',
     anomalies: 'कुछ जवाब ग़लत मिले।',
@@ -15,15 +15,15 @@ export const hi: CaptionMessages = {
     overloaded: 'Overload: रिक्वेस्ट मना हो रही हैं।',
     rareHeartbeats: 'Heartbeat का अंतराल बहुत लंबा है।',
     partition: 'नेटवर्क कट गया है।',
-    balances: (p) => `एक वॉलेट, ${inWords(p.n)} बैलेंस।`,
+    balances: (p) => `एक वॉलेट, ${inWords(p.balanceCount)} बैलेंस।`,
     majority: 'जवाब सिर्फ़ majority देती है।',
     quorum: 'Quorum नहीं, तो जवाब नहीं।',
     nobody: 'किसी तरफ़ जवाब नहीं मिलेगा।',
     onlyReads: 'Read चालू, पेमेंट बंद।',
     someOnlyRead: 'कुछ replica पर सिर्फ़ read चलेंगे।',
     splitBrain: 'एक से ज़्यादा leader हैं।',
-    down: (p) => `${inWords(p.n)} replica बंद ${p.n === 1 ? 'है' : 'हैं'}।`,
-    restGoOn: (p) => `${inWords(p.n)} replica बंद, बाक़ी चल रहे हैं।`,
+    down: (p) => `${inWords(p.downCount)} replica बंद ${p.downCount === 1 ? 'है' : 'हैं'}।`,
+    restGoOn: (p) => `${inWords(p.downCount)} replica बंद, बाक़ी चल रहे हैं।`,
     tooFew: 'जवाब देने के लिए replica कम हैं।',
     stranded: 'ग्राहकों का संपर्क कट गया।',
     oneWay: 'मैसेज एक ही तरफ़ पहुँचते हैं।',
@@ -41,8 +41,9 @@ export const hi: CaptionMessages = {
     vote: (p) => `${p.name} वोट माँग रहा है।`,
     elected: (p) => `${p.name} नया leader है।`,
     repaired: 'ख़राबी ठीक हो गई।',
-    lost: (p) => `रिपेयर हुआ, पर ${count(p.n)} पेमेंट ग़ायब।`,
-    someWrong: (p) => `रिपेयर हुआ। ${count(p.n)} जवाब ग़लत ${p.n === 1 ? 'था' : 'थे'}।`,
+    lost: (p) => `रिपेयर हुआ, पर ${count(p.lostWriteCount)} पेमेंट ग़ायब।`,
+    someWrong: (p) =>
+      `रिपेयर हुआ। ${count(p.wrongAnswerCount)} जवाब ग़लत ${p.wrongAnswerCount === 1 ? 'था' : 'थे'}।`,
     noneWrong: 'रिपेयर हुआ। कोई जवाब ग़लत नहीं था।',
   },
   caption: {
@@ -51,23 +52,23 @@ export const hi: CaptionMessages = {
     contendedWrites: 'एक वॉलेट के पेमेंट एक-दूसरे का Paxos round तोड़ देते हैं, और समय निकल जाता है।',
     overloaded: 'Replica जितना निपटा सकता है उससे ज़्यादा काम आ रहा है, इसलिए उसकी queue भर गई।',
     rareHeartbeats: (p) =>
-      `Leader हर ${duration(p.heartbeat)} में heartbeat भेजता है, पर follower का timeout ${duration(p.min)} में ही हो सकता है।`,
+      `Leader हर ${duration(p.heartbeat)} में heartbeat भेजता है, पर follower का timeout ${duration(p.minTimeout)} में ही हो सकता है।`,
     someOnlyRead:
       'Network partition: जहाँ सिर्फ़ read quorum है, वहाँ write मना हैं और read stale हो सकते हैं।',
     otherWallets: 'हर तरफ़ अपना-अपना जवाब। इस रन का ट्रैफ़िक दूसरे वॉलेट पर है, जो नक़्शे पर नहीं हैं।',
-    replicas: (p) => `${inWords(p.n)} replica`,
-    unheard: (p) => `${p.from} के मैसेज ${p.to} तक नहीं पहुँचते।`,
+    replicas: (p) => `${inWords(p.replicaCount)} replica`,
+    unheard: (p) => `${p.sender} के मैसेज ${p.receiver} तक नहीं पहुँचते।`,
     suspected: 'चुप replica को बंद मानकर उसे write नहीं भेजे जाते।',
     unanswered: 'कुछ रिक्वेस्ट को जवाब नहीं मिला।',
     wrong: 'कुछ जवाब ग़लत मिले।',
     unansweredAndWrong: 'कुछ जवाब मिले नहीं, कुछ ग़लत मिले।',
     lagGoesOn: 'Replication lag से anomaly अब भी होती हैं।',
     paidFromStale: (p) =>
-      `${p.name} के ${rupees(p.amount)} जिस ${rupees(p.startBalance)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,
-    lostUpdate: (p) => `Lost update हुआ: ${p.what}`,
+      `${p.clientName} के ${rupees(p.amount)} जिस ${rupees(p.startBalance)} से कटे, उस बैलेंस में एक पक्का पेमेंट गिना ही नहीं था।`,
+    lostUpdate: (p) => `Lost update हुआ: ${p.explanation}`,
     allConfirmed: 'हर पेमेंट पक्का बताया गया था।',
     waiting: (p) =>
-      `${duration(p.min)} से ${duration(p.max)} तक heartbeat न मिले, तो follower चुनाव शुरू करता है।`,
+      `${duration(p.minTimeout)} से ${duration(p.maxTimeout)} तक heartbeat न मिले, तो follower चुनाव शुरू करता है।`,
     'pre-vote': (p) =>
       `Leader की ख़बर न मिले, तो follower पहले पूछता है कि ${p.need} वोट मिलेंगे या नहीं (PreVote)।`,
     rivals: (p) =>
@@ -76,7 +77,8 @@ export const hi: CaptionMessages = {
     elected: (p) => `इसने ${p.need} वोट से term ${p.term} जीता। इसके follower फिर जवाब दे सकते हैं।`,
     catchingUp: 'Replica फिर जुड़ गए हैं, पर अभी सबकी वैल्यू एक नहीं हुई।',
     lastWriteWins: 'Last write wins: सबसे नया बैलेंस रखा गया; जो पेमेंट उसमें नहीं था, वह मिट गया।',
-    toDownReplica: (p) => `${p.isMore ? 'इसके अलावा ' : ''}${count(p.n)} रिक्वेस्ट को replica बंद मिला।`,
-    price: (p) => `क़ीमत availability ने चुकाई: ${count(p.n)} रिक्वेस्ट को जवाब नहीं मिला।`,
+    toDownReplica: (p) =>
+      `${p.isAdditional ? 'इसके अलावा ' : ''}${count(p.requestCount)} रिक्वेस्ट को replica बंद मिला।`,
+    price: (p) => `क़ीमत availability ने चुकाई: ${count(p.requestCount)} रिक्वेस्ट को जवाब नहीं मिला।`,
   },
 };

@@ -24,28 +24,30 @@ export const en = {
     heavy: 'Heavy',
     /** Shown instead of "Off" as the traffic level if the scenario's scripted clients still send requests. */
     scripted: 'Scripted',
-    clients: (p: { n: number }) => `${p.n} background clients`,
+    clients: (p: { clientCount: number }) => `${p.clientCount} background clients`,
   },
   speed: {
     label: 'Speed',
     slowMotion: 'Slow motion',
     slow: (p: { factor: string }) => `Slow motion ${p.factor}`,
-    here: (p: { millis: string }) => `1 s here = ${p.millis} there`,
+    here: (p: { simulatedPerSecond: string }) => `1 s here = ${p.simulatedPerSecond} there`,
     waiting: 'waiting for you',
     auto: 'Auto',
     autoMeans: 'Slows down for your own requests, and for the playground’s elections.',
   },
   notices: {
-    rerouted: (p: { via: string; extra: number }) =>
-      `Rerouted via ${p.via}, +${duration(p.extra)}.`,
-    reroutedOneMore: (p: { via: string; extra: number; joins: string }) =>
-      `Rerouted via ${p.via}, +${duration(p.extra)}. One more cable joins ${p.joins}.`,
-    undone: (p: { what: string }) => `Undone: ${p.what}. As if it never happened.`,
+    rerouted: (p: { via: string; extraLatency: number }) =>
+      `Rerouted via ${p.via}, +${duration(p.extraLatency)}.`,
+    reroutedOneMore: (p: { via: string; extraLatency: number; joinedRegion: string }) =>
+      `Rerouted via ${p.via}, +${duration(p.extraLatency)}. One more cable joins ${p.joinedRegion}.`,
+    undone: (p: { actionName: string }) => `Undone: ${p.actionName}. As if it never happened.`,
     changesNothing: 'That would change nothing, so nothing was recorded.',
-    mended: (p: { storm: boolean }) =>
-      `All is whole again and works as usual.${p.storm ? ' The storm passes by itself.' : ''}`,
-    nothingBroken: (p: { storm: boolean }): string =>
-      p.storm ? 'Nothing to repair but the storm: it passes by itself.' : 'Nothing is broken now.',
+    mended: (p: { hasStorm: boolean }) =>
+      `All is whole again and works as usual.${p.hasStorm ? ' The storm passes by itself.' : ''}`,
+    nothingBroken: (p: { hasStorm: boolean }): string =>
+      p.hasStorm
+        ? 'Nothing to repair but the storm: it passes by itself.'
+        : 'Nothing is broken now.',
     otherStroke:
       'That stroke leaves South Mumbai joined, or cuts more. Drag across the three glowing cables.',
     'in-the-past': 'That moment has passed.',
@@ -62,7 +64,8 @@ export const en = {
     notFetched: 'This part could not be fetched. Check the connection and open it again.',
     idle: 'Paused after three minutes without input.',
     finished: 'The run has reached its end. Start again, or undo.',
-    unknown: (p: { key: string }) => `Something happened that has no sentence yet (${p.key}).`,
+    unknown: (p: { noticeKey: string }) =>
+      `Something happened that has no sentence yet (${p.noticeKey}).`,
   },
   undone: {
     other: 'the last action',
@@ -76,10 +79,10 @@ export const en = {
     run: 'the other run',
     mend: 'the repair of everything',
     together: 'all that was done at one moment',
-    cut: (p: { what: string }) => `the cut of ${p.what}`,
-    heal: (p: { what: string }) => `the repair of ${p.what}`,
-    check: (p: { who: string }) => `${p.who}’s check`,
-    amount: (p: { who: string; amount: number }) => `${p.who}’s ${rupees(p.amount)}`,
+    cut: (p: { cableNames: string }) => `the cut of ${p.cableNames}`,
+    heal: (p: { cableNames: string }) => `the repair of ${p.cableNames}`,
+    check: (p: { clientName: string }) => `${p.clientName}’s check`,
+    amount: (p: { clientName: string; amount: number }) => `${p.clientName}’s ${rupees(p.amount)}`,
   },
   inside: {
     inspect: 'Look inside',

@@ -24,26 +24,26 @@ export const hiLatn: ControlMessages = {
     light: 'Halka',
     heavy: 'Bhaari',
     scripted: 'Scripted',
-    clients: (p) => `${p.n} background clients`,
+    clients: (p) => `${p.clientCount} background clients`,
   },
   speed: {
     label: 'Speed',
     slowMotion: 'Slow motion',
     slow: (p) => `Slow motion ${p.factor}`,
-    here: (p) => `yahan 1 s = wahan ${p.millis}`,
+    here: (p) => `yahan 1 s = wahan ${p.simulatedPerSecond}`,
     waiting: 'aapka intezaar',
     auto: 'Auto',
     autoMeans: 'Aapki requests aur playground ke elections ke dauraan dheema chalta hai.',
   },
   notices: {
-    rerouted: (p) => `Ab ${p.via} ke raaste, +${duration(p.extra)}.`,
+    rerouted: (p) => `Ab ${p.via} ke raaste, +${duration(p.extraLatency)}.`,
     reroutedOneMore: (p) =>
-      `Ab ${p.via} ke raaste, +${duration(p.extra)}. ${p.joins} ko ab bhi ek cable jode hue hai.`,
-    undone: (p) => `Undo: ${p.what}. Jaise hua hi na ho.`,
+      `Ab ${p.via} ke raaste, +${duration(p.extraLatency)}. ${p.joinedRegion} ko ab bhi ek cable jode hue hai.`,
+    undone: (p) => `Undo: ${p.actionName}. Jaise hua hi na ho.`,
     mended: (p) =>
-      `Sab phir se theek hai aur chal raha hai.${p.storm ? ' Toofan apne aap guzar jayega.' : ''}`,
+      `Sab phir se theek hai aur chal raha hai.${p.hasStorm ? ' Toofan apne aap guzar jayega.' : ''}`,
     nothingBroken: (p) =>
-      p.storm
+      p.hasStorm
         ? 'Toofan ke siva kuch toota nahi, aur woh apne aap guzar jayega.'
         : 'Abhi kuch toota nahi hai.',
     changesNothing: 'Isse kuch nahi badalta, isliye record nahi hua.',
@@ -65,7 +65,7 @@ export const hiLatn: ControlMessages = {
     notFetched: 'Yeh hissa nahi aa paya. Connection dekhiye aur phir kholiye.',
     idle: 'Teen minute se aapne kuch nahi kiya, isliye run pause kar diya.',
     finished: 'Run khatam ho gaya. Phir se shuru kijiye, ya undo.',
-    unknown: (p) => `Kuch hua jiske liye abhi shabd nahi hain (${p.key}).`,
+    unknown: (p) => `Kuch hua jiske liye abhi shabd nahi hain (${p.noticeKey}).`,
   },
   undone: {
     other: 'pichhla kaam',
@@ -79,10 +79,10 @@ export const hiLatn: ControlMessages = {
     run: 'doosra run',
     mend: 'sabka repair',
     together: 'jo ek hi pal mein hua',
-    cut: (p) => `${p.what} ka cut`,
-    heal: (p) => `${p.what} ka repair`,
-    check: (p) => `${p.who} ka balance check`,
-    amount: (p) => `${p.who} ka ${rupees(p.amount)} ka payment`,
+    cut: (p) => `${p.cableNames} ka cut`,
+    heal: (p) => `${p.cableNames} ka repair`,
+    check: (p) => `${p.clientName} ka balance check`,
+    amount: (p) => `${p.clientName} ka ${rupees(p.amount)} ka payment`,
   },
   inside: {
     inspect: 'Andar dekhiye',

@@ -15,47 +15,49 @@ export const en = {
     localSerial: 'No partition, yet anomalies: at LOCAL_SERIAL each region runs its own Paxos.',
     race: 'No partition, but two writes can read the same value, and then one overwrites the other.',
     outOfAction: (p: {
-      names: string;
-      many: boolean;
+      placeNames: string;
+      isPlural: boolean;
       workingCount: number;
-      total: number;
+      totalReplicas: number;
       /** True if only some of the replicas can vote. `workingCount` and `of` then count only the voting replicas. */
-      voting: boolean;
-      tooFew: boolean;
+      countsVotersOnly: boolean;
+      lacksQuorum: boolean;
     }) =>
-      `${p.names} ${p.many ? 'are' : 'is'} out of action: ${p.workingCount} of ${p.total} replicas${p.voting ? ' with a vote' : ''} work${p.tooFew ? ', too few to decide' : ''}.`,
+      `${p.placeNames} ${p.isPlural ? 'are' : 'is'} out of action: ${p.workingCount} of ${p.totalReplicas} replicas${p.countsVotersOnly ? ' with a vote' : ''} work${p.lacksQuorum ? ', too few to decide' : ''}.`,
     notAllHear: 'Not every replica hears every other.',
     rough: 'No cable is cut, but some are slow or lose messages.',
-    rerouted: (p: { cables: number }) => `${cablesCut(p.cables)}: messages go the long way round.`,
+    rerouted: (p: { cutCableCount: number }) =>
+      `${cablesCut(p.cutCableCount)}: messages go the long way round.`,
     /** The message for a partition that cuts off only sites without replicas, so all replicas stay connected. */
-    stranded: (p: { names: string; many: boolean }) =>
-      `${isCutOff(p.names)} Whoever is there reaches no replica.`,
-    cpOneSide: (p: { cut: string; without: string }) =>
-      `${partition(p.cut)} ${noMajority(p.without)} and must refuse.`,
-    cpCutOff: (p: { cut: string }) => `${partition(p.cut)} That side must refuse.`,
-    sharded: (p: { cut: string }) =>
-      `${partition(p.cut)} Each side serves the shards that it holds.`,
+    stranded: (p: { placeNames: string; isPlural: boolean }) =>
+      `${isCutOff(p.placeNames)} Whoever is there reaches no replica.`,
+    cpOneSide: (p: { cutName: string; minoritySide: string }) =>
+      `${partition(p.cutName)} ${noMajority(p.minoritySide)} and must refuse.`,
+    cpCutOff: (p: { cutName: string }) => `${partition(p.cutName)} That side must refuse.`,
+    sharded: (p: { cutName: string }) =>
+      `${partition(p.cutName)} Each side serves the shards that it holds.`,
     cpNobody: 'Network partition. No side has a majority, so every side must refuse.',
-    apAll: (p: { cut: string }) => `${partition(p.cut)} Every side answers alone.`,
-    apParts: (p: { parts: number }) =>
-      `The network is partitioned into ${inWords(p.parts).toLowerCase()} sides. Each answers alone.`,
-    splitBrain: (p: { names: string }) =>
-      `Split brain: ${p.names} each act as primary. Only one’s writes will survive.`,
-    localReads: (p: { cut: string }) =>
-      `${partition(p.cut)} Writes need a majority; local reads may be stale.`,
-    mistaken: (p: { cut: string }) =>
-      `${partition(p.cut)} With this bug, no side’s answer is sure.`,
-    tunable: (p: { cut: string }) => `${partition(p.cut)} Only a side with a quorum answers.`,
-    tunableRace: (p: { cut: string }) =>
-      `${partition(p.cut)} Only a quorum answers, and a quorum is not a lock.`,
+    apAll: (p: { cutName: string }) => `${partition(p.cutName)} Every side answers alone.`,
+    apParts: (p: { sideCount: number }) =>
+      `The network is partitioned into ${inWords(p.sideCount).toLowerCase()} sides. Each answers alone.`,
+    splitBrain: (p: { primaryNames: string }) =>
+      `Split brain: ${p.primaryNames} each act as primary. Only one’s writes will survive.`,
+    localReads: (p: { cutName: string }) =>
+      `${partition(p.cutName)} Writes need a majority; local reads may be stale.`,
+    mistaken: (p: { cutName: string }) =>
+      `${partition(p.cutName)} With this bug, no side’s answer is sure.`,
+    tunable: (p: { cutName: string }) =>
+      `${partition(p.cutName)} Only a side with a quorum answers.`,
+    tunableRace: (p: { cutName: string }) =>
+      `${partition(p.cutName)} Only a quorum answers, and a quorum is not a lock.`,
     tunableChecks: 'No side has a write quorum, so payments are refused. Reads are still answered.',
     tooStale: 'Network partition. A replica refuses once its data may be too stale.',
     everySideWaits: 'Network partition. No side has a quorum, so every side must wait.',
     tunableNobody: 'Network partition. No side has a quorum, so every side must refuse.',
     replaying: 'Same requests and cuts, replayed.',
     replayingMoment: 'Replaying to this moment …',
-    replayed: (p: { reached: number; to: number }) =>
-      `Replaying: ${wholeSeconds(p.reached)} of ${wholeSeconds(p.to)}`,
+    replayed: (p: { reachedTime: number; targetTime: number }) =>
+      `Replaying: ${wholeSeconds(p.reachedTime)} of ${wholeSeconds(p.targetTime)}`,
     stillBefore: 'Till then you see the run before.',
   },
   rules: modeLabelsIn('en'),
@@ -69,18 +71,18 @@ export const en = {
   },
   live: {
     cutOff: (p: {
-      cut: string;
-      groups: readonly { places: readonly string[]; replicaCount: number; total: number }[];
+      cutName: string;
+      groups: readonly { places: readonly string[]; replicaCount: number; totalReplicas: number }[];
     }) =>
       [
-        `${p.cut} cut off.`,
+        `${p.cutName} cut off.`,
         ...p.groups.map(
           (g, i) =>
-            `${list(g.places, 'and')}, ${g.replicaCount} of ${g.total}${i === 0 ? ' replicas' : ''}.`,
+            `${list(g.places, 'and')}, ${g.replicaCount} of ${g.totalReplicas}${i === 0 ? ' replicas' : ''}.`,
         ),
       ].join(' '),
-    cutRerouted: (p: { cables: number }) =>
-      `${cablesCut(p.cables)}. Messages go round; nobody is cut off.`,
+    cutRerouted: (p: { cutCableCount: number }) =>
+      `${cablesCut(p.cutCableCount)}. Messages go round; nobody is cut off.`,
     someCut: 'The network',
   },
   tunable: {

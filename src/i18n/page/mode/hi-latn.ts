@@ -20,24 +20,26 @@ export const hiLatn: ModeMessages = {
       'Partition nahi, phir bhi anomalies: LOCAL_SERIAL par har region apna alag Paxos chalata hai.',
     race: 'Partition nahi hai, par do writes ek hi value padh sakte hain, phir ek write doosre ko mita deta hai.',
     outOfAction: (p) =>
-      `${p.names} band. ${p.voting ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.total} mein se ${p.workingCount}${p.tooFew ? ', tay karne ke liye kam' : ''}.`,
+      `${p.placeNames} band. ${p.countsVotersOnly ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.totalReplicas} mein se ${p.workingCount}${p.lacksQuorum ? ', tay karne ke liye kam' : ''}.`,
     notAllHear: 'Kuch replicas ke beech messages nahi pahunch rahe.',
     rough: 'Koi cable kati nahi, par kuch dheemi hain ya messages kho deti hain.',
     rerouted: (p) =>
-      `${cablesCut(p.cables)}, messages lambe raaste se ja rahe hain. Sab ab bhi jude hain.`,
-    stranded: (p) => `${p.names} baaki se alag. Wahan se kisi replica tak pahunch nahi.`,
-    cpOneSide: (p) => `${partition(p.cut)} ${p.without} ke paas majority nahi, isliye wahan mana.`,
-    cpCutOff: (p) => `${partition(p.cut)} Wahan mana karna padta hai.`,
-    sharded: (p) => `${partition(p.cut)} Har taraf apne hisse ke data se jawab milta hai.`,
+      `${cablesCut(p.cutCableCount)}, messages lambe raaste se ja rahe hain. Sab ab bhi jude hain.`,
+    stranded: (p) => `${p.placeNames} baaki se alag. Wahan se kisi replica tak pahunch nahi.`,
+    cpOneSide: (p) =>
+      `${partition(p.cutName)} ${p.minoritySide} ke paas majority nahi, isliye wahan mana.`,
+    cpCutOff: (p) => `${partition(p.cutName)} Wahan mana karna padta hai.`,
+    sharded: (p) => `${partition(p.cutName)} Har taraf apne hisse ke data se jawab milta hai.`,
     cpNobody: 'Network partition. Majority kisi taraf nahi, isliye har taraf mana.',
-    apAll: (p) => `${partition(p.cut)} Har taraf apna-apna jawab milta hai.`,
-    apParts: (p) => `Network partition: ${p.parts} hisse. Har hissa akele jawab deta hai.`,
-    splitBrain: (p) => `Split brain: ${p.names} ek saath primary hain. Writes sirf ek ke bachenge.`,
+    apAll: (p) => `${partition(p.cutName)} Har taraf apna-apna jawab milta hai.`,
+    apParts: (p) => `Network partition: ${p.sideCount} hisse. Har hissa akele jawab deta hai.`,
+    splitBrain: (p) =>
+      `Split brain: ${p.primaryNames} ek saath primary hain. Writes sirf ek ke bachenge.`,
     localReads: (p) =>
-      `${partition(p.cut)} Write ko majority chahiye; local read stale ho sakta hai.`,
-    mistaken: (p) => `${partition(p.cut)} Is bug ke rehte kisi taraf ka jawab pakka nahi.`,
-    tunable: (p) => `${partition(p.cut)} Jawab wahin milega jahan quorum hai.`,
-    tunableRace: (p) => `${partition(p.cut)} Jawab quorum deta hai, par quorum koi lock nahi.`,
+      `${partition(p.cutName)} Write ko majority chahiye; local read stale ho sakta hai.`,
+    mistaken: (p) => `${partition(p.cutName)} Is bug ke rehte kisi taraf ka jawab pakka nahi.`,
+    tunable: (p) => `${partition(p.cutName)} Jawab wahin milega jahan quorum hai.`,
+    tunableRace: (p) => `${partition(p.cutName)} Jawab quorum deta hai, par quorum koi lock nahi.`,
     tunableChecks:
       'Write quorum kisi taraf nahi, isliye payment mana. Balance phir bhi dikhta hai.',
     tooStale: 'Network partition. Data zyada stale ho sakta ho, toh replica mana karta hai.',
@@ -45,7 +47,8 @@ export const hiLatn: ModeMessages = {
     tunableNobody: 'Network partition. Quorum kisi taraf nahi, isliye har taraf mana.',
     replaying: 'Wahi requests, wahi cuts, phir se chale.',
     replayingMoment: 'Yahan tak dobara chala rahe hain …',
-    replayed: (p) => `Dobara chal raha hai: ${seconds(p.to)} mein se ${seconds(p.reached)}`,
+    replayed: (p) =>
+      `Dobara chal raha hai: ${seconds(p.targetTime)} mein se ${seconds(p.reachedTime)}`,
     stillBefore: 'Tab tak pichhla run dikh raha hai.',
   },
   rules: modeLabelsIn('hi-Latn'),
@@ -59,14 +62,14 @@ export const hiLatn: ModeMessages = {
   live: {
     cutOff: (p) =>
       [
-        apart(p.cut),
+        apart(p.cutName),
         ...p.groups.map(
           (g) =>
-            `${list(g.places, 'aur')}: ${g.total} mein se ${plural(g.replicaCount, 'replica')}.`,
+            `${list(g.places, 'aur')}: ${g.totalReplicas} mein se ${plural(g.replicaCount, 'replica')}.`,
         ),
       ].join(' '),
     cutRerouted: (p) =>
-      `${cablesCut(p.cables)}. Messages ghoom kar jaate hain; sab ab bhi jude hain.`,
+      `${cablesCut(p.cutCableCount)}. Messages ghoom kar jaate hain; sab ab bhi jude hain.`,
     someCut: 'Network',
   },
   tunable: {

@@ -15,10 +15,10 @@ export const en = {
     agreeRefused: (p: { payer: string }) => `${p.payer}’s payment was refused. Nothing was paid.`,
     cut: 'Now cut South Mumbai off. Drag across the three glowing cables.',
     severed: 'Nothing crosses: a network partition.',
-    parted: (p: { decide: number; cannot: number; total: number }) =>
-      `Nothing crosses: a network partition. ${inWords(p.decide)} of ${inWords(p.total).toLowerCase()}, a majority, can still decide. ${inWords(p.cannot)} cannot.`,
-    partedNobody: (p: { total: number }) =>
-      `Nothing crosses: a network partition. No side has a majority of the ${inWords(p.total).toLowerCase()}, so none can decide.`,
+    parted: (p: { majoritySize: number; minoritySize: number; totalReplicas: number }) =>
+      `Nothing crosses: a network partition. ${inWords(p.majoritySize)} of ${inWords(p.totalReplicas).toLowerCase()}, a majority, can still decide. ${inWords(p.minoritySize)} cannot.`,
+    partedNobody: (p: { totalReplicas: number }) =>
+      `Nothing crosses: a network partition. No side has a majority of the ${inWords(p.totalReplicas).toLowerCase()}, so none can decide.`,
     partedLeaderLost: 'The leader is in the minority. The majority elects a new one.',
     ask: 'Asha is in the south. Let her pay.',
     refused: (p: { place: string }) =>
@@ -28,23 +28,23 @@ export const en = {
       `No answer: ${p.place} reached no majority in time, and will not guess.`,
     engineersCp: '(This mode is CP: refuse rather than be wrong.)',
     decided: (p: {
-      name: string;
+      payer: string;
       amount: number;
       side: string;
       replicaCount: number;
-      total: number;
+      totalReplicas: number;
     }) =>
-      `${p.name}’s ${rupees(p.amount)} is paid: ${p.side} has ${inWords(p.replicaCount).toLowerCase()} of ${inWords(p.total).toLowerCase()} replicas, a majority.`,
+      `${p.payer}’s ${rupees(p.amount)} is paid: ${p.side} has ${inWords(p.replicaCount).toLowerCase()} of ${inWords(p.totalReplicas).toLowerCase()} replicas, a majority.`,
     engineersAp: '(This mode is AP: always answer.)',
     rule: 'Same partition, same taps. What if it always answered?',
     replay: 'Same network. Only the mode changed.',
     bothAcknowledged: 'Each side said yes alone: split brain, a consistency violation.',
     repair: 'Now repair the cables.',
     repairing: 'The partition is over. The replicas exchange what they missed.',
-    settled: (p: { remaining: number; name: string; amount: number }) =>
-      `Last write wins: the replicas settle on ${rupees(p.remaining)}. ${p.name}’s ${rupees(p.amount)} was confirmed, then overwritten.`,
-    settledNothingLost: (p: { remaining: number }) =>
-      `The replicas settle on ${rupees(p.remaining)}. Nothing that was confirmed got lost.`,
+    settled: (p: { finalBalance: number; payer: string; amount: number }) =>
+      `Last write wins: the replicas settle on ${rupees(p.finalBalance)}. ${p.payer}’s ${rupees(p.amount)} was confirmed, then overwritten.`,
+    settledNothingLost: (p: { finalBalance: number }) =>
+      `The replicas settle on ${rupees(p.finalBalance)}. Nothing that was confirmed got lost.`,
     end: 'In a network partition you can have every answer right (CP), or every request answered (AP).',
     endNot: 'Not both. That is CAP.',
     letters: [
@@ -58,8 +58,9 @@ export const en = {
     left: 'Left in the end?',
     yes: 'Yes',
     no: 'No',
-    right: (p: { right: string }) => `You were right: ${p.right}.`,
-    wrong: (p: { said: string; right: string }) => `You said: ${p.said}. The run says: ${p.right}.`,
+    right: (p: { correctAnswer: string }) => `You were right: ${p.correctAnswer}.`,
+    wrong: (p: { userGuess: string; correctAnswer: string }) =>
+      `You said: ${p.userGuess}. The run says: ${p.correctAnswer}.`,
   },
   buttons: {
     next: 'Next',

@@ -15,9 +15,9 @@ export const hiLatn: OpeningMessages = {
     cut: 'South Mumbai ko alag kijiye. Teenon chamakti cables ke upar se ungli kheenchiye.',
     severed: 'Network kat gaya: yeh partition hai.',
     parted: (p) =>
-      `Network kat gaya: yeh partition hai. ${inWords(p.total)} mein se ${inWords(p.decide).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.cannot).toLowerCase()} nahi.`,
+      `Network kat gaya: yeh partition hai. ${inWords(p.totalReplicas)} mein se ${inWords(p.majoritySize).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.minoritySize).toLowerCase()} nahi.`,
     partedNobody: (p) =>
-      `Network kat gaya: yeh partition hai. ${inWords(p.total)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
+      `Network kat gaya: yeh partition hai. ${inWords(p.totalReplicas)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
     partedLeaderLost: 'Leader minority mein reh gaya. Majority naya leader chunegi.',
     ask: 'Ab south mein Asha ke phone se payment kijiye.',
     refused: (p) => `${p.place} ko majority nahi mili, isliye usne payment se mana kar diya.`,
@@ -25,7 +25,7 @@ export const hiLatn: OpeningMessages = {
     refusedPending: (p) => `Jawab nahi aaya: ${p.place} ko time par majority nahi mili.`,
     engineersCp: '(Yeh CP mode hai: sahi jawab, warna mana.)',
     decided: (p) =>
-      `${p.name} ka ${rupees(p.amount)} ka payment ho gaya: ${p.side} mein ${p.total} mein se ${p.replicaCount} replicas hain, yaani majority.`,
+      `${p.payer} ka ${rupees(p.amount)} ka payment ho gaya: ${p.side} mein ${p.totalReplicas} mein se ${p.replicaCount} replicas hain, yaani majority.`,
     engineersAp: '(Yeh AP mode hai: jawab zaroor.)',
     rule: 'Wahi partition, wahi taps. Agar database hamesha jawab de, toh kya hoga?',
     replay: 'Network wahi hai. Sirf mode badla hai.',
@@ -33,9 +33,9 @@ export const hiLatn: OpeningMessages = {
     repair: 'Ab cables repair kijiye.',
     repairing: 'Partition khatam hua. Replicas aapas mein hisaab mila rahe hain.',
     settled: (p) =>
-      `Last write wins: ab har replica mein ${rupees(p.remaining)} hain. ${p.name} ka ${rupees(p.amount)} ka payment confirm hokar bhi mit gaya.`,
+      `Last write wins: ab har replica mein ${rupees(p.finalBalance)} hain. ${p.payer} ka ${rupees(p.amount)} ka payment confirm hokar bhi mit gaya.`,
     settledNothingLost: (p) =>
-      `Ab har replica mein ${rupees(p.remaining)} hain. Jo confirm hua tha, woh sab bacha hai.`,
+      `Ab har replica mein ${rupees(p.finalBalance)} hain. Jo confirm hua tha, woh sab bacha hai.`,
     end: 'Network partition mein ya toh har jawab sahi hoga (CP), ya har request ka jawab milega (AP).',
     endNot: 'Dono saath nahi. Yahi CAP hai.',
     letters: [
@@ -49,8 +49,8 @@ export const hiLatn: OpeningMessages = {
     left: 'Aakhir mein kitna?',
     yes: 'Haan',
     no: 'Nahi',
-    right: (p) => `Aapne sahi kaha: ${p.right}.`,
-    wrong: (p) => `Aapne kaha: ${p.said}. Nateeja: ${p.right}.`,
+    right: (p) => `Aapne sahi kaha: ${p.correctAnswer}.`,
+    wrong: (p) => `Aapne kaha: ${p.userGuess}. Nateeja: ${p.correctAnswer}.`,
   },
   buttons: {
     next: 'Aage',

@@ -15,9 +15,9 @@ export const hi: OpeningMessages = {
     cut: 'अब साउथ मुंबई को अलग कीजिए। तीनों चमकती केबलों के ऊपर से उँगली खींचिए।',
     severed: 'नेटवर्क कट गया: यह partition है।',
     parted: (p) =>
-      `नेटवर्क कट गया: यह partition है। ${inWords(p.total)} में से ${inWords(p.decide)} (majority) फ़ैसला ले सकते हैं, बाक़ी ${inWords(p.cannot)} नहीं।`,
+      `नेटवर्क कट गया: यह partition है। ${inWords(p.totalReplicas)} में से ${inWords(p.majoritySize)} (majority) फ़ैसला ले सकते हैं, बाक़ी ${inWords(p.minoritySize)} नहीं।`,
     partedNobody: (p) =>
-      `नेटवर्क कट गया: यह partition है। ${inWords(p.total)} की majority किसी तरफ़ नहीं, इसलिए कोई फ़ैसला नहीं ले सकता।`,
+      `नेटवर्क कट गया: यह partition है। ${inWords(p.totalReplicas)} की majority किसी तरफ़ नहीं, इसलिए कोई फ़ैसला नहीं ले सकता।`,
     partedLeaderLost: 'Leader छोटे हिस्से में रह गया। Majority नया leader चुनेगी।',
     ask: 'अब साउथ में आशा के फ़ोन से पेमेंट कीजिए।',
     refused: (p) => `${p.place} को majority नहीं मिली, इसलिए उसने पेमेंट से मना कर दिया।`,
@@ -25,7 +25,7 @@ export const hi: OpeningMessages = {
     refusedPending: (p) => `जवाब नहीं आया: ${p.place} को समय पर majority नहीं मिली।`,
     engineersCp: '(यह CP mode है: सही जवाब, वरना मना।)',
     decided: (p) =>
-      `${p.name} का ${rupees(p.amount)} का पेमेंट हो गया: ${p.side} में ${p.total} में से ${p.replicaCount} replica हैं, यानी majority।`,
+      `${p.payer} का ${rupees(p.amount)} का पेमेंट हो गया: ${p.side} में ${p.totalReplicas} में से ${p.replicaCount} replica हैं, यानी majority।`,
     engineersAp: '(यह AP mode है: जवाब ज़रूर।)',
     rule: 'वही partition, वही टैप। अगर डेटाबेस हमेशा जवाब दे, तो क्या होगा?',
     replay: 'नेटवर्क वही है। सिर्फ़ mode बदला है।',
@@ -33,9 +33,9 @@ export const hi: OpeningMessages = {
     repair: 'अब केबल रिपेयर कीजिए।',
     repairing: 'Partition ख़त्म हुआ। Replica आपस में हिसाब मिला रहे हैं।',
     settled: (p) =>
-      `Last write wins: अब हर replica में ${rupees(p.remaining)} हैं। ${p.name} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म होकर भी मिट गया।`,
+      `Last write wins: अब हर replica में ${rupees(p.finalBalance)} हैं। ${p.payer} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म होकर भी मिट गया।`,
     settledNothingLost: (p) =>
-      `अब हर replica में ${rupees(p.remaining)} हैं। जो कन्फ़र्म हुआ था, वह सब बचा है।`,
+      `अब हर replica में ${rupees(p.finalBalance)} हैं। जो कन्फ़र्म हुआ था, वह सब बचा है।`,
     end: 'Network partition में या तो हर जवाब सही होगा (CP), या हर रिक्वेस्ट का जवाब मिलेगा (AP)।',
     endNot: 'दोनों साथ नहीं। यही CAP है।',
     letters: [
@@ -49,8 +49,8 @@ export const hi: OpeningMessages = {
     left: 'आख़िर में कितना?',
     yes: 'हाँ',
     no: 'नहीं',
-    right: (p) => `आपने सही कहा: ${p.right}।`,
-    wrong: (p) => `आपने कहा: ${p.said}। नतीजा: ${p.right}।`,
+    right: (p) => `आपने सही कहा: ${p.correctAnswer}।`,
+    wrong: (p) => `आपने कहा: ${p.userGuess}। नतीजा: ${p.correctAnswer}।`,
   },
   buttons: {
     next: 'आगे',

@@ -1,6 +1,6 @@
 import { count, plural, wholeSeconds } from '../../format.ts';
 
-type Count = { n: number };
+type Count = { count: number };
 
 export const en = {
   outcomes: {
@@ -16,10 +16,10 @@ export const en = {
         one: 'During the fault',
         several: 'During the faults',
       },
-      ended: (p: { length: number }) => `${wholeSeconds(p.length)}, ended`,
-      since: (p: { since: number }) => `Since ${wholeSeconds(p.since)}`,
-      between: (p: { since: number; until: number }) =>
-        `From ${wholeSeconds(p.since)} to ${wholeSeconds(p.until)}`,
+      ended: (p: { duration: number }) => `${wholeSeconds(p.duration)}, ended`,
+      since: (p: { startTime: number }) => `Since ${wholeSeconds(p.startTime)}`,
+      between: (p: { startTime: number; endTime: number }) =>
+        `From ${wholeSeconds(p.startTime)} to ${wholeSeconds(p.endTime)}`,
     },
     verdict: {
       linearizable: 'Linearizable',
@@ -33,28 +33,28 @@ export const en = {
       converged: 'Converged',
       oversold: 'Oversold',
       overdrawn: 'Overdrawn',
-      diverged: (p: Count) => (p.n === 0 ? 'Diverged' : `${plural(p.n, 'replica')} behind`),
+      diverged: (p: Count) => (p.count === 0 ? 'Diverged' : `${plural(p.count, 'replica')} behind`),
     },
     answered: (p: { answered: number; closed: number }) =>
       `${count(p.answered)} of ${count(p.closed)} answered`,
     count: {
-      requests: (p: Count) => plural(p.n, 'request'),
-      correct: (p: Count) => `${count(p.n)} correct`,
-      anomalies: (p: Count) => plural(p.n, 'anomaly', 'anomalies'),
-      staleRead: (p: Count) => plural(p.n, 'stale read'),
-      lostWrite: (p: Count) => plural(p.n, 'lost write'),
+      requests: (p: Count) => plural(p.count, 'request'),
+      correct: (p: Count) => `${count(p.count)} correct`,
+      anomalies: (p: Count) => plural(p.count, 'anomaly', 'anomalies'),
+      staleRead: (p: Count) => plural(p.count, 'stale read'),
+      lostWrite: (p: Count) => plural(p.count, 'lost write'),
       otherAnomaly: (p: Count) =>
-        `${plural(p.n, 'answer that fits', 'answers that fit')} no single order`,
-      unchecked: (p: Count) => `${count(p.n)} not checked`,
-      refused: (p: Count) => `${count(p.n)} refused`,
-      timedOut: (p: Count) => `${count(p.n)} timed out`,
-      notSent: (p: Count) => `${count(p.n)} not sent`,
-      later: (p: Count) => `${count(p.n)} after the repair`,
-      overwritten: (p: Count) => `${count(p.n)} overwritten`,
-      down: (p: Count) => `${count(p.n)} to a replica that was down`,
-      firstTry: (p: Count) => `${count(p.n)} answered at the first try`,
-      waiting: (p: Count) => `${count(p.n)} waiting`,
-      overdue: (p: Count) => `${count(p.n)} waiting past the deadline`,
+        `${plural(p.count, 'answer that fits', 'answers that fit')} no single order`,
+      unchecked: (p: Count) => `${count(p.count)} not checked`,
+      refused: (p: Count) => `${count(p.count)} refused`,
+      timedOut: (p: Count) => `${count(p.count)} timed out`,
+      notSent: (p: Count) => `${count(p.count)} not sent`,
+      later: (p: Count) => `${count(p.count)} after the repair`,
+      overwritten: (p: Count) => `${count(p.count)} overwritten`,
+      down: (p: Count) => `${count(p.count)} to a replica that was down`,
+      firstTry: (p: Count) => `${count(p.count)} answered at the first try`,
+      waiting: (p: Count) => `${count(p.count)} waiting`,
+      overdue: (p: Count) => `${count(p.count)} waiting past the deadline`,
     },
   },
 };

@@ -160,22 +160,23 @@ export const en = {
       primary: 'primary',
       takesWrites: 'takes the writes',
       splitBrain: 'SPLIT BRAIN',
-      primaries: (p: { n: number }) => `${p.n} primaries at once`,
+      primaries: (p: { primaryCount: number }) => `${p.primaryCount} primaries at once`,
       follower: 'follower',
       hasPrimary: 'has a primary',
       noPrimary: 'has no primary',
       lag: (p: { seconds: string }) => `follower, lag ${p.seconds} s`,
       lagBrief: (p: { seconds: string }) => `lag ${p.seconds} s`,
       noPrimaryBrief: 'no primary',
-      behind: (p: { n: number }) => `${plural(p.n, 'entry', 'entries')} behind`,
+      behind: (p: { entryCount: number }) => `${plural(p.entryCount, 'entry', 'entries')} behind`,
       upToDate: 'up to date',
       down: 'down',
     },
-    ofReplicas: (p: { replicaCount: number; total: number }) =>
-      `${p.replicaCount} of ${p.total} replicas`,
+    ofReplicas: (p: { replicaCount: number; totalReplicas: number }) =>
+      `${p.replicaCount} of ${p.totalReplicas} replicas`,
     /** Shown instead of "n of m replicas" when only some of the replicas are Raft voters. */
     ofVotes: (p: { have: number; total: number }) => `${p.have} of ${p.total} votes`,
-    gathered: (p: { have: number; total: number }) => `${p.have} of ${p.total}`,
+    gathered: (p: { replyCount: number; totalReplicas: number }) =>
+      `${p.replyCount} of ${p.totalReplicas}`,
     statements: {
       none: '',
       'can-decide': 'has a quorum',
@@ -187,11 +188,11 @@ export const en = {
     refuses: 'Refuses',
     timesOut: 'Times out',
     hides: (p: { value: string }) => `hides its old ${p.value}`,
-    paidHere: (p: { from: number; paid: number }) =>
-      `${rupees(p.from)} − ${rupees(p.paid)} paid here`,
-    lost: (p: { n: number; wallets: boolean }) =>
-      `${plural(p.n, p.wallets ? 'payment' : 'write')} lost`,
-    lostBrief: (p: { n: number }) => `${p.n} lost`,
+    paidHere: (p: { startBalance: number; paid: number }) =>
+      `${rupees(p.startBalance)} − ${rupees(p.paid)} paid here`,
+    lost: (p: { lostWriteCount: number; isMoney: boolean }) =>
+      `${plural(p.lostWriteCount, p.isMoney ? 'payment' : 'write')} lost`,
+    lostBrief: (p: { lostWriteCount: number }) => `${p.lostWriteCount} lost`,
     noneLost: 'nothing lost',
     statementsBrief: {
       'can-decide': 'is serving',
@@ -214,12 +215,13 @@ export const en = {
       clients: number;
       answered: number;
       refused: number;
-      unknown: number;
+      timedOut: number;
     }) =>
-      `${plural(p.clients, 'client', 'clients')} at ${p.place}. Last requests: ${p.answered} answered, ${p.refused} refused, ${p.unknown} timed out`,
+      `${plural(p.clients, 'client', 'clients')} at ${p.place}. Last requests: ${p.answered} answered, ${p.refused} refused, ${p.timedOut} timed out`,
     queue: (p: { place: string; length: number }) => `Queue at ${p.place}: ${p.length}`,
     queueBrief: (p: { length: number }) => `queue ${p.length}`,
-    silent: (p: { n: number }) => `${p.n} ${p.n === 1 ? 'replica' : 'replicas'} silent`,
+    silent: (p: { replicaCount: number }) =>
+      `${p.replicaCount} ${p.replicaCount === 1 ? 'replica' : 'replicas'} silent`,
     differ: 'differ',
     brief: (p: { as: string; items: readonly string[] }) => p.items.join(' '),
     /** Shown on the map instead of a train departure board's value while the board's replica refuses reads. */
@@ -227,14 +229,14 @@ export const en = {
     noCopy: 'no replica',
     city: (p: { place: string; replicaCount: number; replicaValues: string }) =>
       `${p.place}, ${plural(p.replicaCount, 'replica', 'replicas')}. ${p.replicaValues}`,
-    cable: (p: { name: string; a: string; b: string; cut: boolean }) =>
-      `${p.name}, ${p.a} to ${p.b}${p.cut ? ', cut. Repair it' : '. Cut it'}`,
+    cable: (p: { name: string; fromPlace: string; toPlace: string; isCut: boolean }) =>
+      `${p.name}, ${p.fromPlace} to ${p.toPlace}${p.isCut ? ', cut. Repair it' : '. Cut it'}`,
     person: (p: { name: string; place: string }) => `${p.name}, at ${p.place}`,
-    stillJoined: (p: { cables: number; by: string }) =>
-      `${plural(p.cables, 'cable', 'cables')} · still joined by ${p.by}`,
-    stillJoinedPlain: (p: { cables: number }) =>
-      `${plural(p.cables, 'cable', 'cables')} · still joined`,
-    groupCount: (p: { name: string; count: number }) => `${p.name} ${p.count}`,
+    stillJoined: (p: { cutCableCount: number; intactCable: string }) =>
+      `${plural(p.cutCableCount, 'cable', 'cables')} · still joined by ${p.intactCable}`,
+    stillJoinedPlain: (p: { cutCableCount: number }) =>
+      `${plural(p.cutCableCount, 'cable', 'cables')} · still joined`,
+    groupCount: (p: { name: string; replicaCount: number }) => `${p.name} ${p.replicaCount}`,
     cutCable: (p: { cable: string }) => `Cut ${p.cable}`,
     repairCable: (p: { cable: string }) => `Repair ${p.cable}`,
     request: (p: { amount: number }) => `pay ${rupees(p.amount)}`,

@@ -1,5 +1,5 @@
 /** Who made a write, where and when. */
-type Write = { who: string; place: string; at: string };
+type Write = { clientName: string; place: string; time: string };
 
 export const requests = {
   names: {
@@ -15,23 +15,24 @@ export const requests = {
   },
   /** Short enough for one row of the list. */
   brief: {
-    missed: (p: Write) => `Missed ${p.who}’s write in ${p.place}`,
+    missed: (p: Write) => `Missed ${p.clientName}’s write in ${p.place}`,
     conflicts: (p: Write) => `Conflicts with a write in ${p.place}`,
-    replaced: (p: Write) => `${p.who}’s write replaced it`,
+    replaced: (p: Write) => `${p.clientName}’s write replaced it`,
     neverWritten: 'Nobody wrote this value',
     notSent: 'The client was still waiting',
   },
   expected: (p: Write & { value: string }) =>
-    `It missed ${p.who}’s write in ${p.place} at ${p.at}, which made the value there ${p.value}.`,
-  expectedWrite: (p: Write) => `It missed ${p.who}’s write in ${p.place} at ${p.at}.`,
+    `It missed ${p.clientName}’s write in ${p.place} at ${p.time}, which made the value there ${p.value}.`,
+  expectedWrite: (p: Write) => `It missed ${p.clientName}’s write in ${p.place} at ${p.time}.`,
   conflicts: (p: Write & { value: string }) =>
-    `Conflicts with the ${p.value} that ${p.who} wrote at ${p.at}: one copy would not show both.`,
+    `Conflicts with the ${p.value} that ${p.clientName} wrote at ${p.time}: one copy would not show both.`,
   sameValue: 'Two writes started from the same value.',
   neverWritten: 'A value was read that no successful write had made.',
   lost: 'It was confirmed, so it should have been kept.',
-  replaced: (p: Write) => `${p.who}’s write at ${p.at} replaced it without having seen it.`,
+  replaced: (p: Write) =>
+    `${p.clientName}’s write at ${p.time} replaced it without having seen it.`,
   overwritten: (p: Write) =>
-    `Overwritten by ${p.who}’s concurrent write at ${p.at}, as one copy could have done too.`,
+    `Overwritten by ${p.clientName}’s concurrent write at ${p.time}, as one copy could have done too.`,
   down: 'The client’s replica was down.',
   notSent: 'It was due while the client was still waiting for an earlier answer.',
   queued: 'Still in the waiting room.',

@@ -13,23 +13,24 @@ export const requests: typeof en = {
     waiting: 'Intezaar mein',
   },
   brief: {
-    missed: (p) => `${p.place} mein ${p.who} ka write nahi dikha`,
+    missed: (p) => `${p.place} mein ${p.clientName} ka write nahi dikha`,
     conflicts: (p) => `${p.place} ke write se conflict`,
-    replaced: (p) => `${p.who} ke write ne jagah le li`,
+    replaced: (p) => `${p.clientName} ke write ne jagah le li`,
     neverWritten: 'Yeh value kisi ne nahi likhi',
     notSent: 'Client pehle se intezaar mein tha',
   },
   expected: (p) =>
-    `${p.who} ne ${p.at} par ${p.place} mein value ${p.value} kar di thi. Woh write isko nahi dikha.`,
-  expectedWrite: (p) => `${p.who} ne ${p.at} par ${p.place} mein jo likha, woh isko nahi dikha.`,
+    `${p.clientName} ne ${p.time} par ${p.place} mein value ${p.value} kar di thi. Woh write isko nahi dikha.`,
+  expectedWrite: (p) =>
+    `${p.clientName} ne ${p.time} par ${p.place} mein jo likha, woh isko nahi dikha.`,
   conflicts: (p) =>
-    `${p.who} ne ${p.at} par ${p.value} likha tha, usse yeh takrata hai: ek hi copy dono nahi dikha sakti.`,
+    `${p.clientName} ne ${p.time} par ${p.value} likha tha, usse yeh takrata hai: ek hi copy dono nahi dikha sakti.`,
   sameValue: 'Do writes ek hi value se shuru hue.',
   neverWritten: 'Aisi value padhi gayi jo kisi successful write ne likhi hi nahi thi.',
   lost: 'Yeh confirm hua tha, isliye bacha rehna chahiye tha.',
-  replaced: (p) => `${p.who} ke ${p.at} wale write ne isko dekhe bina iski jagah le li.`,
+  replaced: (p) => `${p.clientName} ke ${p.time} wale write ne isko dekhe bina iski jagah le li.`,
   overwritten: (p) =>
-    `${p.who} ke ${p.at} wale concurrent write ne isko overwrite kiya, jo ek copy par bhi ho sakta tha.`,
+    `${p.clientName} ke ${p.time} wale concurrent write ne isko overwrite kiya, jo ek copy par bhi ho sakta tha.`,
   down: 'Client ka replica band tha.',
   notSent: 'Iski baari aayi tab client pichhle jawab ka intezaar kar raha tha.',
   queued: 'Abhi waiting room mein hai.',

@@ -6,7 +6,8 @@ export const en = {
   stop: 'Stop',
   resume: 'Continue',
   done: 'Done',
-  runs: ({ n, total }: { n: number; total: number }) => `${n} of ${total} runs`,
+  runs: ({ finishedRuns, totalRuns }: { finishedRuns: number; totalRuns: number }) =>
+    `${finishedRuns} of ${totalRuns} runs`,
   broke: 'The measuring broke off. Press Continue to try again.',
 };
 

@@ -8,6 +8,6 @@ export const hiLatn: GridMessages = {
   stop: 'Rokiye',
   resume: 'Jaari rakhiye',
   done: 'Ho gaya',
-  runs: ({ n, total }) => `${total} mein se ${n} run`,
+  runs: ({ finishedRuns, totalRuns }) => `${totalRuns} mein se ${finishedRuns} run`,
   broke: 'Naapna beech mein ruk gaya. Phir koshish ke liye “Jaari rakhiye” dabaiye.',
 };

@@ -8,6 +8,6 @@ export const hi: GridMessages = {
   stop: 'रोकिए',
   resume: 'जारी रखिए',
   done: 'हो गया',
-  runs: ({ n, total }) => `${total} में से ${n} रन`,
+  runs: ({ finishedRuns, totalRuns }) => `${totalRuns} में से ${finishedRuns} रन`,
   broke: 'नापना बीच में रुक गया। फिर कोशिश के लिए “जारी रखिए” दबाइए।',
 };

@@ -70,7 +70,7 @@ const readings = {
 
 export const en = {
   readings: readings as Record<keyof typeof readings, readonly [(p: Named) => string, string]>,
-  before: (p: { reading: string }) => `${p.reading} (run before)`,
+  before: (p: { metricName: string }) => `${p.metricName} (run before)`,
   values: {
     yes: 'yes',
     no: 'no',
@@ -97,7 +97,7 @@ export const en = {
     untitled: 'Lesson',
     back: 'Back',
     parts: { see: 'See', bet: 'Bet', do: 'Do', say: 'Say' },
-    where: (p: { n: number; total: number }) => `${p.n} of ${p.total}`,
+    where: (p: { stepNumber: number; stepCount: number }) => `${p.stepNumber} of ${p.stepCount}`,
     leave: 'Leave lesson',
     skip: 'Skip ahead',
     skipTask: 'Skip',
@@ -108,10 +108,10 @@ export const en = {
     sayIt: 'Say it aloud:',
     otherwise: 'This run came out otherwise.',
     refused: 'This lesson cannot be played.',
-    notOne: (p: { step: number; right: number }) =>
-      `Step ${p.step}: exactly one option of a bet must be right. Right in this run: ${p.right}.`,
+    notOne: (p: { step: number; correctOptionCount: number }) =>
+      `Step ${p.step}: exactly one option of a bet must be right. Right in this run: ${p.correctOptionCount}.`,
     failed: 'It could not be run on this device.',
-    later: (p: { n: number }) => `Step ${p.n}, after the bet`,
+    later: (p: { stepNumber: number }) => `Step ${p.stepNumber}, after the bet`,
     stepLink: 'Link to this step',
     solutionLink: 'Link to my solution',
     solutionMeans: 'Whoever opens it sees it played and judged again.',
@@ -129,22 +129,23 @@ export const en = {
   task: {
     yours: 'Your turn.',
     scan: 'Solve it on your phone',
-    goal: (p: { wanted: string }) => `goal: ${p.wanted}`,
+    goal: (p: { targetValue: string }) => `goal: ${p.targetValue}`,
     met: 'Met',
     open: 'Not met',
     solved: 'Solved.',
     hint: 'Hint',
     again: 'Start again',
     means: 'What the numbers mean',
-    actionCount: (p: { n: number; total: number }) => `Actions: ${p.n} of at most ${p.total}`,
+    actionCount: (p: { usedActions: number; maxActions: number }) =>
+      `Actions: ${p.usedActions} of at most ${p.maxActions}`,
     notFree: 'This task does not allow that change. Undo it, or start again.',
     tooMany: 'That is too many actions. Undo some, or start again.',
-    tryAll: (p: { n: number }) => `Try all ${p.n}`,
+    tryAll: (p: { settingCount: number }) => `Try all ${p.settingCount}`,
     allSettings: 'All settings',
-    tried: (p: { n: number; solvingCount: number }) =>
+    tried: (p: { settingCount: number; solvingCount: number }) =>
       p.solvingCount === 0
-        ? `${p.n} settings tried, none reaches the goal.`
-        : `${p.n} settings tried. The goal is reached by ${p.solvingCount}.`,
+        ? `${p.settingCount} settings tried, none reaches the goal.`
+        : `${p.settingCount} settings tried. The goal is reached by ${p.solvingCount}.`,
     cells: 'A mark for each line of the goal. Press a setting to see its run.',
   },
   desk: {
@@ -156,8 +157,10 @@ export const en = {
     onMap: 'On the map',
     showIt: 'Play this world',
     lostC: 'Consistency is lost: no order explains that balance.',
-    lostA: (p: { names: string }) => `Availability is lost: a replica refused ${p.names}.`,
-    tried: (p: { n: number; total: number }) => `Tried: ${p.n} of ${p.total}.`,
+    lostA: (p: { refusedClients: string }) =>
+      `Availability is lost: a replica refused ${p.refusedClients}.`,
+    tried: (p: { triedCount: number; combinationCount: number }) =>
+      `Tried: ${p.triedCount} of ${p.combinationCount}.`,
     none: 'None keeps both C and A.',
   },
   menu: {
@@ -174,7 +177,8 @@ export const en = {
     file: 'Open a lesson file',
     notALesson: 'This file is no lesson.',
     finished: 'Finished',
-    finishedOf: (p: { n: number; total: number }) => `${p.n} of ${p.total} finished`,
+    finishedOf: (p: { finishedCount: number; lessonCount: number }) =>
+      `${p.finishedCount} of ${p.lessonCount} finished`,
   },
   recap: {
     title: 'Recap',
@@ -220,12 +224,12 @@ export const en = {
     task: 'Set a task',
     taskText: 'The task, in your words',
     taskMeans: 'Readers begin with a fresh run. Yours, as it stands now, must reach the goal.',
-    number: (p: { n: number }) => `Goal ${p.n}`,
+    number: (p: { goalNumber: number }) => `Goal ${p.goalNumber}`,
     noNumber: 'None',
     compare: 'Must be',
     compares: { '>=': 'at least', '<=': 'at most', is: 'exactly' },
     value: 'Value',
-    now: (p: { value: string }) => `In your run: ${p.value}`,
+    now: (p: { measuredValue: string }) => `In your run: ${p.measuredValue}`,
     unsolved: 'You can share the task once your own run reaches its goal.',
     solvedAtStart: 'This goal holds before the reader does anything. Choose another.',
     nothing: '“Nothing” also holds before anybody has asked. Choose another goal.',
@@ -233,8 +237,8 @@ export const en = {
     share: 'Share the lesson',
     tryIt: 'Try it',
     save: 'Save as a file',
-    tooMany: (p: { steps: number; acts: number }) =>
-      `A lesson holds ${p.steps} steps at most, and a step ${p.acts} actions.`,
+    tooMany: (p: { maxSteps: number; maxActions: number }) =>
+      `A lesson holds ${p.maxSteps} steps at most, and a step ${p.maxActions} actions.`,
     tooLong: 'It is too long for a link. Send the file; Learn opens it.',
   },
 };

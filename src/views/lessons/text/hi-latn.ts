@@ -62,7 +62,7 @@ export const hiLatn: LessonUiMessages = {
       'Jo shart hamesha sach rehni chahiye, woh is run mein kitni baar tooti.',
     ],
   },
-  before: (p) => `${p.reading} (pichhla run)`,
+  before: (p) => `${p.metricName} (pichhla run)`,
   values: {
     yes: 'haan',
     no: 'nahi',
@@ -89,7 +89,7 @@ export const hiLatn: LessonUiMessages = {
     untitled: 'Lesson',
     back: 'Peeche',
     parts: { see: 'Dekhiye', bet: 'Bataiye', do: 'Kijiye', say: 'Kahiye' },
-    where: (p) => `${p.n}/${p.total}`,
+    where: (p) => `${p.stepNumber}/${p.stepCount}`,
     leave: 'Lesson band',
     skip: 'Seedhe nateeja',
     skipTask: 'Skip',
@@ -101,9 +101,9 @@ export const hiLatn: LessonUiMessages = {
     otherwise: 'Is run ka nateeja alag nikla.',
     refused: 'Yeh lesson nahi chal sakta.',
     notOne: (p) =>
-      `Step ${p.step}: sawaal ka theek ek option sahi hona chahiye. Is run mein sahi options: ${p.right}.`,
+      `Step ${p.step}: sawaal ka theek ek option sahi hona chahiye. Is run mein sahi options: ${p.correctOptionCount}.`,
     failed: 'Is device par yeh chal nahi paya.',
-    later: (p) => `Step ${p.n}, sawaal ke baad`,
+    later: (p) => `Step ${p.stepNumber}, sawaal ke baad`,
     stepLink: 'Is step ka link',
     solutionLink: 'Mere solution ka link',
     solutionMeans: 'Link kholne par run dobara chalega aur dobara jaancha jayega.',
@@ -120,22 +120,22 @@ export const hiLatn: LessonUiMessages = {
   task: {
     yours: 'Aapki baari.',
     scan: 'Apne phone par kijiye',
-    goal: (p) => `chahiye: ${p.wanted}`,
+    goal: (p) => `chahiye: ${p.targetValue}`,
     met: 'Poora',
     open: 'Baaki',
     solved: 'Ho gaya!',
     hint: 'Hint',
     again: 'Phir se',
     means: 'In numbers ka matlab',
-    actionCount: (p) => `Actions: ${p.n}, limit ${p.total}`,
+    actionCount: (p) => `Actions: ${p.usedActions}, limit ${p.maxActions}`,
     notFree: 'Is task mein yeh badlav nahi chalega. Undo kijiye, ya phir se shuru kijiye.',
     tooMany: 'Actions zyada ho gaye. Kuch undo kijiye, ya phir se shuru kijiye.',
-    tryAll: (p) => `Sab ${p.n} try kijiye`,
+    tryAll: (p) => `Sab ${p.settingCount} try kijiye`,
     allSettings: 'Saari settings',
     tried: (p) =>
       p.solvingCount === 0
-        ? `${p.n} settings try hui, kisi se goal poora nahi hota.`
-        : `${p.n} settings try hui. Goal poora karne wali: ${p.solvingCount}.`,
+        ? `${p.settingCount} settings try hui, kisi se goal poora nahi hota.`
+        : `${p.settingCount} settings try hui. Goal poora karne wali: ${p.solvingCount}.`,
     cells: 'Goal ki har line ke liye ek nishaan. Kisi setting ka run dekhne ke liye usko dabaiye.',
   },
   desk: {
@@ -147,8 +147,8 @@ export const hiLatn: LessonUiMessages = {
     onMap: 'Map par yahi hai',
     showIt: 'Yeh duniya chalaiye',
     lostC: 'Consistency tooti: yeh balance kisi order mein nahi baithta.',
-    lostA: (p) => `Availability tooti: replica ne ${p.names} ko mana kiya.`,
-    tried: (p) => `${p.total} mein se ${p.n} try hue.`,
+    lostA: (p) => `Availability tooti: replica ne ${p.refusedClients} ko mana kiya.`,
+    tried: (p) => `${p.combinationCount} mein se ${p.triedCount} try hue.`,
     none: 'Kisi mein C aur A dono nahi bachte.',
   },
   menu: {
@@ -165,7 +165,7 @@ export const hiLatn: LessonUiMessages = {
     file: 'Lesson ki file kholiye',
     notALesson: 'Yeh file lesson nahi hai.',
     finished: 'Poora hua',
-    finishedOf: (p) => `${p.total} mein se ${p.n} poore`,
+    finishedOf: (p) => `${p.lessonCount} mein se ${p.finishedCount} poore`,
   },
   recap: {
     title: 'Recap',
@@ -213,12 +213,12 @@ export const hiLatn: LessonUiMessages = {
     taskText: 'Task, aapke shabdon mein',
     taskMeans:
       'Students ko naya run milega. Aapka run, jaisa abhi hai, goal tak pahunchna chahiye.',
-    number: (p) => `Goal ${p.n}`,
+    number: (p) => `Goal ${p.goalNumber}`,
     noNumber: 'Koi nahi',
     compare: 'Kaisa ho',
     compares: { '>=': 'kam se kam', '<=': 'zyada se zyada', is: 'theek itna' },
     value: 'Value',
-    now: (p) => `Aapke run mein: ${p.value}`,
+    now: (p) => `Aapke run mein: ${p.measuredValue}`,
     unsolved: 'Task tab share hoga jab aapka apna run goal tak pahunche.',
     solvedAtStart: 'Yeh goal bina kuch kiye hi poora hai. Doosra chuniye.',
     nothing: '“Kuch nahi” toh kisi ke poochne se pehle bhi sach hai. Doosra goal chuniye.',
@@ -227,7 +227,7 @@ export const hiLatn: LessonUiMessages = {
     tryIt: 'Chalakar dekhiye',
     save: 'File save kijiye',
     tooMany: (p) =>
-      `Ek lesson mein zyada se zyada ${p.steps} steps, aur ek step mein ${p.acts} actions aa sakte hain.`,
+      `Ek lesson mein zyada se zyada ${p.maxSteps} steps, aur ek step mein ${p.maxActions} actions aa sakte hain.`,
     tooLong: 'Link ke liye yeh bahut lamba hai. File bhejiye; woh “Seekhiye” mein khulti hai.',
   },
 };

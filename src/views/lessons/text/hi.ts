@@ -41,7 +41,7 @@ export const hi: LessonUiMessages = {
       'जो शर्त हमेशा सच रहनी चाहिए, वह इस रन में कितनी बार टूटी।',
     ],
   },
-  before: (p) => `${p.reading} (पिछला रन)`,
+  before: (p) => `${p.metricName} (पिछला रन)`,
   values: {
     yes: 'हाँ',
     no: 'नहीं',
@@ -68,7 +68,7 @@ export const hi: LessonUiMessages = {
     untitled: 'पाठ',
     back: 'पीछे',
     parts: { see: 'देखिए', bet: 'बताइए', do: 'कीजिए', say: 'कहिए' },
-    where: (p) => `${p.n}/${p.total}`,
+    where: (p) => `${p.stepNumber}/${p.stepCount}`,
     leave: 'पाठ बंद',
     skip: 'सीधे नतीजा',
     skipTask: 'छोड़िए',
@@ -80,9 +80,9 @@ export const hi: LessonUiMessages = {
     otherwise: 'इस रन का नतीजा अलग निकला।',
     refused: 'यह पाठ नहीं चल सकता।',
     notOne: (p) =>
-      `स्टेप ${p.step}: सवाल का ठीक एक विकल्प सही होना चाहिए। इस रन में सही विकल्प: ${p.right}।`,
+      `स्टेप ${p.step}: सवाल का ठीक एक विकल्प सही होना चाहिए। इस रन में सही विकल्प: ${p.correctOptionCount}।`,
     failed: 'इस डिवाइस पर यह चल नहीं पाया।',
-    later: (p) => `स्टेप ${p.n}, सवाल के बाद`,
+    later: (p) => `स्टेप ${p.stepNumber}, सवाल के बाद`,
     stepLink: 'इस स्टेप का लिंक',
     solutionLink: 'मेरे हल का लिंक',
     solutionMeans: 'लिंक खोलने पर रन दोबारा चलेगा और दोबारा जाँचा जाएगा।',
@@ -99,22 +99,22 @@ export const hi: LessonUiMessages = {
   task: {
     yours: 'आपकी बारी।',
     scan: 'अपने फ़ोन पर कीजिए',
-    goal: (p) => `चाहिए: ${p.wanted}`,
+    goal: (p) => `चाहिए: ${p.targetValue}`,
     met: 'पूरा',
     open: 'बाक़ी',
     solved: 'हो गया!',
     hint: 'इशारा',
     again: 'फिर से',
     means: 'इन नंबरों का मतलब',
-    actionCount: (p) => `ऐक्शन: ${p.n}, सीमा ${p.total}`,
+    actionCount: (p) => `ऐक्शन: ${p.usedActions}, सीमा ${p.maxActions}`,
     notFree: 'इस काम में यह बदलाव नहीं चलेगा। Undo कीजिए, या फिर से शुरू कीजिए।',
     tooMany: 'ऐक्शन ज़्यादा हो गए। कुछ Undo कीजिए, या फिर से शुरू कीजिए।',
-    tryAll: (p) => `सब ${p.n} आज़माइए`,
+    tryAll: (p) => `सब ${p.settingCount} आज़माइए`,
     allSettings: 'सारी सेटिंग',
     tried: (p) =>
       p.solvingCount === 0
-        ? `${p.n} सेटिंग आज़माईं, किसी से लक्ष्य पूरा नहीं होता।`
-        : `${p.n} सेटिंग आज़माईं। लक्ष्य पूरा करने वाली: ${p.solvingCount}।`,
+        ? `${p.settingCount} सेटिंग आज़माईं, किसी से लक्ष्य पूरा नहीं होता।`
+        : `${p.settingCount} सेटिंग आज़माईं। लक्ष्य पूरा करने वाली: ${p.solvingCount}।`,
     cells: 'लक्ष्य की हर लाइन के लिए एक निशान। किसी सेटिंग का रन देखने के लिए उसे दबाइए।',
   },
   desk: {
@@ -126,8 +126,8 @@ export const hi: LessonUiMessages = {
     onMap: 'नक़्शे पर यही है',
     showIt: 'यह दुनिया चलाइए',
     lostC: 'Consistency टूटी: यह बैलेंस किसी क्रम में नहीं बैठता।',
-    lostA: (p) => `Availability टूटी: replica ने ${p.names} को मना किया।`,
-    tried: (p) => `${p.total} में से ${p.n} आज़माए।`,
+    lostA: (p) => `Availability टूटी: replica ने ${p.refusedClients} को मना किया।`,
+    tried: (p) => `${p.combinationCount} में से ${p.triedCount} आज़माए।`,
     none: 'किसी में C और A दोनों नहीं बचते।',
   },
   menu: {
@@ -144,7 +144,7 @@ export const hi: LessonUiMessages = {
     file: 'पाठ की फ़ाइल खोलिए',
     notALesson: 'यह फ़ाइल पाठ नहीं है।',
     finished: 'पूरा हुआ',
-    finishedOf: (p) => `${p.total} में से ${p.n} पूरे`,
+    finishedOf: (p) => `${p.lessonCount} में से ${p.finishedCount} पूरे`,
   },
   recap: {
     title: 'सारांश',
@@ -186,12 +186,12 @@ export const hi: LessonUiMessages = {
     task: 'काम दीजिए',
     taskText: 'काम, आपके शब्दों में',
     taskMeans: 'छात्रों को नया रन मिलेगा। आपका रन, जैसा अभी है, लक्ष्य तक पहुँचना चाहिए।',
-    number: (p) => `लक्ष्य ${p.n}`,
+    number: (p) => `लक्ष्य ${p.goalNumber}`,
     noNumber: 'कोई नहीं',
     compare: 'कैसा हो',
     compares: { '>=': 'कम से कम', '<=': 'ज़्यादा से ज़्यादा', is: 'ठीक इतना' },
     value: 'मान',
-    now: (p) => `आपके रन में: ${p.value}`,
+    now: (p) => `आपके रन में: ${p.measuredValue}`,
     unsolved: 'काम तब शेयर होगा जब आपका अपना रन लक्ष्य तक पहुँचे।',
     solvedAtStart: 'यह लक्ष्य बिना कुछ किए ही पूरा है। दूसरा चुनिए।',
     nothing: '“कुछ नहीं” तो किसी के पूछने से पहले भी सच है। दूसरा लक्ष्य चुनिए।',
@@ -199,7 +199,8 @@ export const hi: LessonUiMessages = {
     share: 'पाठ शेयर कीजिए',
     tryIt: 'चलाकर देखिए',
     save: 'फ़ाइल सेव कीजिए',
-    tooMany: (p) => `एक पाठ में ज़्यादा से ज़्यादा ${p.steps} स्टेप, और एक स्टेप में ${p.acts} ऐक्शन आ सकते हैं।`,
+    tooMany: (p) =>
+      `एक पाठ में ज़्यादा से ज़्यादा ${p.maxSteps} स्टेप, और एक स्टेप में ${p.maxActions} ऐक्शन आ सकते हैं।`,
     tooLong: 'लिंक के लिए यह बहुत लंबा है। फ़ाइल भेजिए; वह “सीखिए” में खुलती है।',
   },
 };

@@ -78,7 +78,7 @@ function Versions({ inspectorContext, inspection }: DynamoProps) {
         }))}
       />
       {keys > versions.length && (
-        <p className="second">{inspector.more({ n: keys - versions.length })}</p>
+        <p className="second">{inspector.more({ moreCount: keys - versions.length })}</p>
       )}
     </>
   );
@@ -109,7 +109,7 @@ function Hints({ inspectorContext, inspection }: DynamoProps) {
         />
       )}
       {hintCount > hints.length && (
-        <p className="second">{inspector.more({ n: hintCount - hints.length })}</p>
+        <p className="second">{inspector.more({ moreCount: hintCount - hints.length })}</p>
       )}
     </>
   );
@@ -144,7 +144,7 @@ function AllReplicas({ inspectorContext }: { readonly inspectorContext: Inspecto
         }))}
       />
       {keys.length > COMPARED && (
-        <p className="second">{inspector.more({ n: keys.length - COMPARED })}</p>
+        <p className="second">{inspector.more({ moreCount: keys.length - COMPARED })}</p>
       )}
     </>
   );

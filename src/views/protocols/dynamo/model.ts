@@ -93,7 +93,7 @@ function dynamoFacts(
     [settings.hintWindow, duration(config.hintWindow)],
     [settings.antiEntropy, antiEntropyInterval === 0 ? card.off : duration(antiEntropyInterval)],
     [settings.stamp, settings.stamps[config.stamp]],
-    [asShipped.names.log, asShipped.values.log({ after: syncInterval })],
+    [asShipped.names.log, asShipped.values.log({ syncInterval })],
   ];
 }
 
@@ -101,7 +101,8 @@ function speculative(
   { off, dynamo }: InsideMessages['modelCard'],
   retry: DynamoConfig['speculativeRetry'],
 ): string {
-  if (typeof retry === 'string') return dynamo.settings.share({ share: Number.parseFloat(retry) });
+  if (typeof retry === 'string')
+    return dynamo.settings.share({ percentile: Number.parseFloat(retry) });
   return retry === 0 ? off : duration(retry);
 }
 
@@ -121,12 +122,12 @@ export const dynamoModel: Omit<ProtocolUi, 'Inspector'> = {
       fanout: values.fanout[config.readFanout],
       detector: duration(config.suspectAfter),
       speculation: speculative(modelCard, config.speculativeRetry),
-      log: values.log({ after: model.syncInterval }),
+      log: values.log({ syncInterval: model.syncInterval }),
       stamp: values.stamp[config.stamp],
       clock: values.clock[config.bareClock ? 'bare' : 'raised'],
       trees: values.trees({ interval: config.antiEntropyInterval }),
       hints: values.hints[config.handOffAt]({ interval: config.hintInterval }),
-      backoff: values.backoff({ most: config.contentionBackoff }),
+      backoff: values.backoff({ maxBackoff: config.contentionBackoff }),
       contention: duration(config.contentionTimeout ?? config.writeTimeout),
       partialAccept: values.partialAccept[config.partialAccept ?? 'retry'],
       retries: values.retries[whose],

@@ -44,7 +44,7 @@ export function Acceptors({
         rows={rows}
       />
       {acceptorCount > rows.length && (
-        <p className="second">{inspector.more({ n: acceptorCount - rows.length })}</p>
+        <p className="second">{inspector.more({ moreCount: acceptorCount - rows.length })}</p>
       )}
     </>
   );
@@ -54,7 +54,7 @@ export function Proposers({ inspectorContext, inspection: { proposers } }: Dynam
   const { feed, paxos } = inspectorContext.textContext.inspectorText;
   const text = paxos.inspector;
   if (proposers.length === 0) return null;
-  const rows = proposers.map(({ operation, ballot, round, have, need }) => {
+  const rows = proposers.map(({ operation, ballot, round, have: replyCount, need: quorumSize }) => {
     const record = inspectorContext.inspection.operations.get(operation);
     return {
       id: operation,
@@ -63,7 +63,7 @@ export function Proposers({ inspectorContext, inspection: { proposers } }: Dynam
         ballotNumber(ballot),
         round === 'back-off'
           ? text.backOff
-          : text.waiting({ round: ROUND_NAMES[round], have, need }),
+          : text.waiting({ phaseName: ROUND_NAMES[round], replyCount, quorumSize }),
       ],
     };
   });

@@ -11,7 +11,7 @@ export function NakamotoParts({ inspectorContext, inspection }: PartsProps) {
   const height = inside.blocks[0]?.height ?? 0;
   return (
     <>
-      <p className="panel-lead">{text.chain({ height, confirmed: inside.confirmed })}</p>
+      <p className="panel-lead">{text.chain({ height, confirmedHeight: inside.confirmed })}</p>
       <FactTable
         caption={inspector.state}
         facts={[

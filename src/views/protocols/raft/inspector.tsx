@@ -200,7 +200,7 @@ function Cell({
 }) {
   const { inspector } = inspectorContext.textContext.inspectorText;
   const { entry } = cell;
-  const state = inspector.states[cell.state];
+  const commitStatus = inspector.states[cell.state];
   return (
     <td>
       <span className={`cell cell-${cell.state}`} aria-hidden="true">
@@ -208,8 +208,12 @@ function Cell({
       </span>
       <span className="sr-only">
         {entry
-          ? inspector.cell({ what: entryName(inspectorContext, entry), term: entry.term, state })
-          : state}
+          ? inspector.cell({
+              logEntryText: entryName(inspectorContext, entry),
+              term: entry.term,
+              commitStatus,
+            })
+          : commitStatus}
       </span>
     </td>
   );

@@ -18,7 +18,7 @@ function raftRuns(
       executed.log,
       executed.reads[reads],
       executed.sessions,
-      executed.snapshots({ after: snapshotAfter }),
+      executed.snapshots({ entryThreshold: snapshotAfter }),
       executed.membership[membership],
       executed.disk,
       executed.gather,
@@ -48,18 +48,18 @@ export const raftModel: Omit<ProtocolUi, 'Inspector'> = {
   facts: ({ modelCard }, { config }) => raftFacts(modelCard, config as RaftConfig),
   describeDefaults: ({ asShipped: { values } }, { model }, whose) => {
     const {
-      electionTimeoutMin: min,
-      electionTimeoutMax: max,
+      electionTimeoutMin: minTimeout,
+      electionTimeoutMax: maxTimeout,
       ...config
     } = model.config as RaftConfig;
     return {
-      election: values.election({ min, max, heartbeat: config.heartbeat }),
+      election: values.election({ minTimeout, maxTimeout, heartbeat: config.heartbeat }),
       reads: values.reads[config.reads],
-      snapshots: values.snapshots({ after: config.snapshotAfter }),
+      snapshots: values.snapshots({ entryThreshold: config.snapshotAfter }),
       leaderless:
         config.requestTimeout > 0
-          ? values.leaderless.waits({ time: config.requestTimeout })
-          : values.leaderless.refused({ time: config.gather }),
+          ? values.leaderless.waits({ timeout: config.requestTimeout })
+          : values.leaderless.refused({ timeout: config.gather }),
       votes: values.votes[config.stickyLeader && config.checkQuorum ? 'ignored' : 'heeded'],
       disk: values.disk[config.diskStallsLeader ? 'replaced' : 'stays'],
       retries: values.retries[whose],

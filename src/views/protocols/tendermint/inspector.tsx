@@ -21,7 +21,9 @@ export function TendermintParts({ inspectorContext, inspection }: PartsProps) {
   return (
     <>
       <p className="panel-lead">
-        {inside.round < 0 ? text.idle(inside) : text.voting({ ...inside, need: inside.quorum })}
+        {inside.round < 0
+          ? text.idle(inside)
+          : text.voting({ ...inside, quorumSize: inside.quorum })}
       </p>
       {inside.isByzantine && <p>{text.byzantine}</p>}
       <FactTable

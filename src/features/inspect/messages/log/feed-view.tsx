@@ -103,7 +103,7 @@ function Filters(props: {
   const { kinds, textContext } = props;
   const { feed } = textContext.inspectorText;
   const places = textContext.scenario.hosts.map(
-    ({ id }) => [id, textContext.places.nameOf(id)] as const,
+    ({ id }) => [id, textContext.places.hostName(id)] as const,
   );
   const toggle = (kind: FeedKind) => {
     const next = new Set(kinds);
@@ -151,11 +151,11 @@ function OnScreen({
         {feed.onScreen} <b>{fineMoment(playhead)}</b>
       </span>
       {newerCount > 0 && (
-        <LinkButton onClick={onRelease}>{feed.newer({ n: newerCount })}</LinkButton>
+        <LinkButton onClick={onRelease}>{feed.newer({ eventCount: newerCount })}</LinkButton>
       )}
       {cameFrom !== null && cameFrom > playhead && (
         <LinkButton onClick={() => actions.seekAndPause(cameFrom)}>
-          {feed.backTo({ at: cameFrom })}
+          {feed.backTo({ time: cameFrom })}
         </LinkButton>
       )}
     </div>
@@ -193,8 +193,9 @@ const Line = memo(function FeedLine({
             <small>
               {' '}
               <span className="feed-count">{`×${count(repeats)}`}</span>
-              <span className="sr-only"> {feed.times({ n: repeats })}</span>{' '}
-              {fineMoment(line.last) !== fineMoment(line.first) && feed.until({ to: line.last })}
+              <span className="sr-only"> {feed.times({ repeatCount: repeats })}</span>{' '}
+              {fineMoment(line.last) !== fineMoment(line.first) &&
+                feed.until({ endTime: line.last })}
             </small>
           )}
         </span>

@@ -64,8 +64,8 @@ export function Silences({
   textContext,
 }: DiagramLayerProps) {
   const perMicro = (scale.right - scale.left) / diagram.filter.span;
-  const wideOf = (duration: number): number =>
-    textWidth(textContext.text.quiet({ duration }), SIZE * fontSizePx, 400);
+  const wideOf = (skippedDuration: number): number =>
+    textWidth(textContext.text.quiet({ skippedDuration }), SIZE * fontSizePx, 400);
   return (
     <g className="st-axis" style={{ fontSize: SIZE * fontSizePx }}>
       {scale.collapsedGaps.map(({ x1, x2, duration }) => (
@@ -74,9 +74,9 @@ export function Silences({
           {duration * perMicro > MUCH * (x2 - x1) && <path d={zigzag((x1 + x2) / 2, rows.axisY)} />}
         </g>
       ))}
-      {silencesOf(scale, wideOf, fontSizePx).map(({ x, duration }) => (
+      {silencesOf(scale, wideOf, fontSizePx).map(({ x, duration: skippedDuration }) => (
         <text key={x} x={x} y={rows.axisY - 0.2 * fontSizePx}>
-          {textContext.text.quiet({ duration })}
+          {textContext.text.quiet({ skippedDuration })}
         </text>
       ))}
     </g>

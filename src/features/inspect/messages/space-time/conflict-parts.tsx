@@ -72,8 +72,8 @@ export function ConflictCaptions({
         <p key={`${a.id} ${b.id}`}>
           <b>
             {textContext.text.clash({
-              a: operationName(textContext, a),
-              b: operationName(textContext, b),
+              firstOperation: operationName(textContext, a),
+              secondOperation: operationName(textContext, b),
             })}
           </b>{' '}
           {undelivered &&

@@ -28,11 +28,13 @@ export function shortText(
   const { events: text } = context.inspectorText.feed;
   const { messageClass, serves } = message;
   if (serves === 0) return text.background[messageClass];
-  return text.messages[messageClass]({ what: operationNameById(context, operations, serves) });
+  return text.messages[messageClass]({
+    operationName: operationNameById(context, operations, serves),
+  });
 }
 
 export const endsText = (context: DiagramTextContext, { from, to }: DiagramMessage): string =>
-  context.text.between({ from: endName(context, from), to: endName(context, to) });
+  context.text.between({ sender: endName(context, from), receiver: endName(context, to) });
 
 /** One-line summary, e.g. "BKC to Worli: A copy of Asha's payment of ₹400". */
 export const lineText = (
@@ -50,22 +52,22 @@ export function shortDeliveryText(
 
 export function deliveryText(context: DiagramTextContext, message: DiagramMessage): string {
   const { delivery } = context.text;
-  const { sentAt, dueAt, endedAt: at, drop } = message;
-  const to = endName(context, message.to);
+  const { sentAt, dueAt, endedAt: deliveredAt, drop } = message;
+  const receiver = endName(context, message.to);
   switch (message.fate) {
     case 'flying':
-      return delivery.flying({ due: dueAt });
+      return delivery.flying({ dueAt });
     case 'waiting':
-      return delivery.waiting({ to });
+      return delivery.waiting({ receiver });
     case 'delivered':
-      return delivery.delivered({ at, duration: at - sentAt });
+      return delivery.delivered({ deliveredAt, latency: deliveredAt - sentAt });
     case 'died': {
       if (!drop) return '';
       const { words, scenario } = context;
       const cable = words.theFibre({
         fibre: fibreName(words, scenario.fibres[drop.fibre]?.id ?? ''),
       });
-      return delivery[drop.why]({ at, to, cable });
+      return delivery[drop.why]({ lostAt: deliveredAt, receiver, cable });
     }
   }
 }
@@ -82,19 +84,22 @@ class PayloadDescriber {
   private readonly textContext: DiagramTextContext;
   private readonly message: DiagramMessage;
   private readonly operations: OperationsById;
-  private readonly endpoints: { readonly from: string; readonly to: string };
+  private readonly endpoints: { readonly sender: string; readonly receiver: string };
 
   constructor(context: DiagramTextContext, message: DiagramMessage, operations: OperationsById) {
     this.textContext = context;
     this.message = message;
     this.operations = operations;
-    this.endpoints = { from: endName(context, message.from), to: endName(context, message.to) };
+    this.endpoints = {
+      sender: endName(context, message.from),
+      receiver: endName(context, message.to),
+    };
   }
 
   request({ id }: Request): string {
     return this.textContext.text.payloads.request({
       ...this.endpoints,
-      what: this.operationName(id),
+      operationName: this.operationName(id),
     });
   }
 
@@ -107,7 +112,7 @@ class PayloadDescriber {
     const { headline, detail } = ticketText(
       words,
       answered,
-      places.hostAt(this.message.from) ?? '',
+      places.hostOfSlot(this.message.from) ?? '',
     );
     const details = [headline, detail].filter((part) => part !== '').join(', ');
     return text.payloads.reply({ ...this.endpoints, reply: details });
@@ -135,29 +140,36 @@ class PayloadDescriber {
       case 'append-entries':
         return this.entries(message);
       case 'append-entries-reply': {
-        const { index, refused } = message;
+        const { index: logIndex, refused } = message;
         return refused
-          ? text.notAppended({ ...endpoints, index })
-          : text.appended({ ...endpoints, index });
+          ? text.notAppended({ ...endpoints, logIndex })
+          : text.appended({ ...endpoints, logIndex });
       }
       case 'install-snapshot':
-        return text.snapshot({ ...endpoints, index: message.snapshot.index });
+        return text.snapshot({ ...endpoints, logIndex: message.snapshot.index });
       case 'forward':
-        return text.forward({ ...endpoints, what: this.operationName(message.request.id) });
+        return text.forward({
+          ...endpoints,
+          operationName: this.operationName(message.request.id),
+        });
       case 'forward-reply': {
         const ok = message.reply.outcome === 'ok';
-        return text.forwardReply({ ...endpoints, what: this.operationName(message.id), ok });
+        return text.forwardReply({
+          ...endpoints,
+          operationName: this.operationName(message.id),
+          ok,
+        });
       }
       case 'read-index':
         return text.readIndex({
           ...endpoints,
-          what: this.operationName(message.id),
-          index: message.index,
+          operationName: this.operationName(message.id),
+          logIndex: message.index,
         });
       case 'timeout-now':
         return text.timeoutNow(endpoints);
       case 'not-leader':
-        return text.notLeader({ ...endpoints, what: this.operationName(message.id) });
+        return text.notLeader({ ...endpoints, operationName: this.operationName(message.id) });
       case 'heartbeat':
       case 'pass-on':
       case 'pass-back':
@@ -183,12 +195,15 @@ class PayloadDescriber {
       case 'paxos-commit-ack':
         return this.paxos(message);
       case 'transaction':
-        return blocks.transaction({ ...endpoints, what: this.operationName(message.request.id) });
+        return blocks.transaction({
+          ...endpoints,
+          operationName: this.operationName(message.request.id),
+        });
       case 'blocks':
         return blocks.blocks({
           ...endpoints,
-          first: message.blocks[0]!.height,
-          last: message.blocks.at(-1)!.height,
+          firstHeight: message.blocks[0]!.height,
+          lastHeight: message.blocks.at(-1)!.height,
         });
       case 'tip':
       case 'gossip':
@@ -212,24 +227,29 @@ class PayloadDescriber {
   }: RaftMessage & { kind: 'append-entries' }): string {
     const { payloads: text } = this.textContext.text;
     if (entries.length === 0)
-      return text.heartbeat({ ...this.endpoints, term, committed: leaderCommit });
+      return text.heartbeat({ ...this.endpoints, term, commitIndex: leaderCommit });
     const names = entries.map((entry) =>
       entry.kind === 'command' ? this.operationName(entry.request.id) : text.entries[entry.kind],
     );
     const operationNames = list([...new Set(names)], this.textContext.words.and);
-    const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
-    return text.append({ ...this.endpoints, operationNames, first, last, term });
+    const [firstIndex, lastIndex] = [prevLogIndex + 1, prevLogIndex + entries.length];
+    return text.append({ ...this.endpoints, operationNames, firstIndex, lastIndex, term });
   }
 
   private paxos(message: PaxosMessage): string {
     const { places, inspectorText } = this.textContext;
     const { messages: text, emptyProposal } = inspectorText.paxos;
-    const nameOf = (replica: number) => places.nameOf(places.hostOf(this.message.to, replica));
+    const nameOf = (replica: number) =>
+      places.hostName(places.hostOfPeer(this.message.to, replica));
     const ballot = ballotNumber(message.ballot);
-    const sent = { ...this.endpoints, what: this.operationName(message.operation), ballot };
+    const sent = {
+      ...this.endpoints,
+      operationName: this.operationName(message.operation),
+      ballot,
+    };
     switch (message.kind) {
       case 'paxos-reject':
-        return text[message.kind]({ ...sent, higher: ballotText(message.promised, nameOf) });
+        return text[message.kind]({ ...sent, higherBallot: ballotText(message.promised, nameOf) });
       case 'paxos-read-reply':
         return text[message.kind]({
           ...sent,
@@ -257,28 +277,35 @@ class PayloadDescriber {
       case 'heartbeat':
         return text.alive(endpoints);
       case 'pass-on':
-        return text.passOn({ ...endpoints, what: this.operationName(message.request.id) });
+        return text.passOn({ ...endpoints, operationName: this.operationName(message.request.id) });
       case 'pass-back': {
         const { outcome } = message.reply;
         return text.forwardReply({
           ...endpoints,
-          what: this.operationName(message.id),
+          operationName: this.operationName(message.id),
           ok: outcome === 'ok',
         });
       }
       case 'read-request':
-        return text.readRequest({ ...endpoints, what: this.operationName(message.operation) });
+        return text.readRequest({
+          ...endpoints,
+          operationName: this.operationName(message.operation),
+        });
       case 'read-reply':
         return text.readReply({ ...endpoints, ...this.version(message) });
       case 'copy': {
-        const owner = textContext.places.hostOf(this.message.to, message.owner);
+        const owner = textContext.places.hostOfPeer(this.message.to, message.owner);
         const version = this.version(message);
-        return owner === textContext.places.hostAt(this.message.to)
+        return owner === textContext.places.hostOfSlot(this.message.to)
           ? text.copy({ ...endpoints, ...version })
-          : text.hint({ ...endpoints, ...version, owner: textContext.places.nameOf(owner) });
+          : text.hint({
+              ...endpoints,
+              ...version,
+              intendedReplica: textContext.places.hostName(owner),
+            });
       }
       case 'copy-ack':
-        return text.copied({ ...endpoints, what: this.operationName(message.operation) });
+        return text.copied({ ...endpoints, operationName: this.operationName(message.operation) });
       case 'read-repair':
         return text.repair({ ...endpoints, ...this.version(message) });
       case 'read-repair-ack':

@@ -14,7 +14,7 @@ function idNames({
   places,
 }: DiagramTextContext): Readonly<Record<string, string>> {
   return Object.fromEntries([
-    ...scenario.hosts.map(({ id }) => [id, places.nameOf(id)]),
+    ...scenario.hosts.map(({ id }) => [id, places.hostName(id)]),
     ...scenario.clients.map(({ id }) => [id, personName(words, id)]),
   ]);
 }

@@ -98,7 +98,9 @@ function MessagePart({
       <h3>{text.why}</h3>
       <ol className="st-chain">
         <li>{rootCauseText(textContext, details, operations)}</li>
-        {omittedCauseCount > 0 && <li>{text.began.earlier({ n: omittedCauseCount })}</li>}
+        {omittedCauseCount > 0 && (
+          <li>{text.began.earlier({ messageCount: omittedCauseCount })}</li>
+        )}
         {causes.map((link) => (
           <Link key={link.id} {...links} message={link} />
         ))}
@@ -188,11 +190,16 @@ function rootCauseText(
     case 'attempt': {
       const record = operations.get(origin.id);
       if (!record) return operationNameById(context, operations, origin.id);
-      const who = personName(context.words, context.scenario.clients[record.client]?.id ?? '');
-      const what = operationNameById(context, operations, origin.id);
+      const clientName = personName(
+        context.words,
+        context.scenario.clients[record.client]?.id ?? '',
+      );
+      const operationName = operationNameById(context, operations, origin.id);
       const started = began[record.byHand ? 'hand' : 'workload'];
-      const text = started({ who, what, at: record.invokedAt });
-      return origin.attempt === 0 ? text : `${text} ${began.again({ n: origin.attempt + 1 })}`;
+      const text = started({ clientName, operationName, startedAt: record.invokedAt });
+      return origin.attempt === 0
+        ? text
+        : `${text} ${began.again({ attemptNumber: origin.attempt + 1 })}`;
     }
   }
 }

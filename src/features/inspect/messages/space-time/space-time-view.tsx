@@ -73,7 +73,7 @@ function SpaceTime({ inside: inspectorText, text }: Awaited<ReturnType<typeof lo
           </ToggleButton>
         </Tools>
         {failed && <p role="alert">{text.failed}</p>}
-        {reached !== null && <p className="second">{text.reading({ at: reached })}</p>}
+        {reached !== null && <p className="second">{text.reading({ replayedUntil: reached })}</p>}
         {diagram && !asTable && (
           <DiagramViewport
             textContext={context}
@@ -212,7 +212,7 @@ function LeftOutLine({ textContext, diagram }: DiagramProps) {
   const { leftOut } = diagram;
   const kinds = ['hiddenClients', 'hiddenKinds', 'repeats', 'overLimit'] as const;
   const sentences = kinds.flatMap((kind) =>
-    leftOut[kind] === 0 ? [] : [text[kind]({ n: leftOut[kind] })],
+    leftOut[kind] === 0 ? [] : [text[kind]({ messageCount: leftOut[kind] })],
   );
   return <p className="second st-left-out">{sentences.join(' ')}</p>;
 }

@@ -47,7 +47,7 @@ export function MarkTable(props: ControlProps & DiagramProps) {
       </table>
       {marks.length > shown && (
         <LinkButton onClick={() => setShown(shown + PAGE)}>
-          {text.more({ n: Math.min(PAGE, marks.length - shown) })}
+          {text.more({ moreCount: Math.min(PAGE, marks.length - shown) })}
         </LinkButton>
       )}
     </div>

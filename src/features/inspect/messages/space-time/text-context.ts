@@ -12,7 +12,7 @@ export interface DiagramTextContext extends Feed {
 
 /** The display name of a message's endpoint. `end` is a replica's index, or -(c + 1) for client c. */
 export function endName({ words, scenario, places }: DiagramTextContext, end: number): string {
-  if (end >= 0) return places.nameOf(places.hostAt(end));
+  if (end >= 0) return places.hostName(places.hostOfSlot(end));
   return personName(words, scenario.clients[-1 - end]?.id ?? '');
 }
 
@@ -20,7 +20,7 @@ export function endName({ words, scenario, places }: DiagramTextContext, end: nu
 export function shortEndName(context: DiagramTextContext, end: number): string {
   if (end < 0) return endName(context, end);
   const { words, scenario, places } = context;
-  const host = places.hostAt(end);
+  const host = places.hostOfSlot(end);
   const site = scenario.hosts.find(({ id }) => id === host)?.site ?? '';
   // Abbreviate a replica's name only if it equals its site's name, because only site names have short forms.
   return endName(context, end) === placeName(words, site)

@@ -107,7 +107,7 @@ function MarkSlider({
       max={last}
       value={at < 0 ? last : at}
       aria-label={textContext.text.label}
-      aria-valuetext={mark ? markText(mark) : textContext.text.marks({ n: marks.length })}
+      aria-valuetext={mark ? markText(mark) : textContext.text.marks({ markCount: marks.length })}
       disabled={marks.length === 0}
       onChange={(event) => {
         const next = marks[Number(event.target.value)];

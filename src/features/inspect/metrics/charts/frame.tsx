@@ -63,8 +63,11 @@ function cellsOf(
 }
 
 function spanText({ metricsText, columns }: SharedChartState, column: number): string {
-  const from = (column * columns.columnDuration) / 1_000_000;
-  return metricsText.charts.span({ from, to: from + columns.columnDuration / 1_000_000 });
+  const startSeconds = (column * columns.columnDuration) / 1_000_000;
+  return metricsText.charts.span({
+    startSeconds,
+    endSeconds: startSeconds + columns.columnDuration / 1_000_000,
+  });
 }
 
 function faultsIn({ metricsText, columns, bands }: SharedChartState, column: number): string {
@@ -137,7 +140,7 @@ function PlotView(props: ChartFrameProps) {
     columns.elapsedCount - 1,
   );
   const values = cellsOf(props, column).map((value, i) =>
-    metricsText.charts.named({ name: series[i]!.name, value }),
+    metricsText.charts.named({ seriesName: series[i]!.name, value }),
   );
   const faults = faultsIn(shared, column);
   const readout = [
@@ -187,7 +190,7 @@ function PlotView(props: ChartFrameProps) {
       <p className="chart-says">
         <b>{readout[0]}</b> {readout.slice(1).join(' · ')}{' '}
         <OperationsLink count={closed.length} ids={() => idsOf(closed)}>
-          {metricsText.show({ n: closed.length })}
+          {metricsText.show({ operationCount: closed.length })}
         </OperationsLink>{' '}
         {shared.selectedColumn !== null && (
           <NumberButton onClick={() => shared.onSelectColumn(null)}>

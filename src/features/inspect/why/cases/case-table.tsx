@@ -83,9 +83,11 @@ function Group({ text, format, group }: Printing & { readonly group: CaseGroup }
       {listed.length > FEW && (
         <tr>
           <td>
-            {isOpen && rest > 0 && <span>{text.unlisted({ n: rest })} </span>}
+            {isOpen && rest > 0 && <span>{text.unlisted({ moreCount: rest })} </span>}
             <LinkButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-              {isOpen ? text.fewer : text.more({ n: listed.length - FEW, total: rest })}
+              {isOpen
+                ? text.fewer
+                : text.more({ moreCount: listed.length - FEW, hiddenCount: rest })}
             </LinkButton>
           </td>
           <td>{rest > 0 && (format ? format(group.amount - total(shown)) : count(rest))}</td>
@@ -124,8 +126,8 @@ function Lines({ text, format, item }: Printing & { readonly item: Case }) {
           {outcome !== null && outcome !== 'ok' && `, ${text.outcomes[outcome]}`}{' '}
         </span>
       ))}
-      {before !== undefined && <span>{text.before({ amount: before })} </span>}
-      {postedAt !== undefined && <span>{text.postedAt({ at: postedAt })} </span>}
+      {before !== undefined && <span>{text.before({ balanceBefore: before })} </span>}
+      {postedAt !== undefined && <span>{text.postedAt({ batchTime: postedAt })} </span>}
       {service === undefined ? (
         <small>{key}</small>
       ) : (

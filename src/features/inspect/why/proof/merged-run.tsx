@@ -27,18 +27,22 @@ export function MergedRun() {
 function MergedVerdict({ text }: { readonly text: ProofMessages }) {
   const summary = useApp((state) => state.summary);
   const { merged } = text;
-  const { unlike, compared = 0, lost = 0 } = summary.meters;
+  const { unlike, compared = 0, lost: lostAmount = 0 } = summary.meters;
   const confirmed = summary.operations.filter(
     ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
   );
-  const n = confirmed.length;
+  const confirmedCount = confirmed.length;
   return (
     <>
       <Stock text={text} />
       <p>{merged.lead}</p>
       <ul>
-        <li>{unlike ? merged.unlike(unlike) : merged.alike({ n: compared })}</li>
-        <li>{lost > 0 ? merged.lost({ n, lost }) : merged.preserved({ n })}</li>
+        <li>{unlike ? merged.unlike(unlike) : merged.alike({ checkCount: compared })}</li>
+        <li>
+          {lostAmount > 0
+            ? merged.lost({ confirmedCount, lostAmount })
+            : merged.preserved({ confirmedCount })}
+        </li>
       </ul>
       <Latest text={text} />
     </>
@@ -51,12 +55,12 @@ export function Stock({ text }: { readonly text: ProofMessages }) {
   const { stockSales } = summary;
   if (!stockSales) return null;
   const { merged } = text;
-  const { belowZero: below = 0 } = summary.meters;
+  const { belowZero: oversoldAmount = 0 } = summary.meters;
   if (stockSales.sold <= stockSales.available) return <p>{merged.enough(stockSales)}</p>;
   return (
     <>
       <p className="panel-lead">{words.verdict.paidFrom(stockSales)}</p>
-      <p>{below > 0 ? merged.worst({ below }) : merged.unaware}</p>
+      <p>{oversoldAmount > 0 ? merged.worst({ oversoldAmount }) : merged.unaware}</p>
     </>
   );
 }
@@ -79,22 +83,25 @@ function linesOf(
     const who = clientName(evidence, operation);
     const own = operation.outcome === 'ok' ? contentEditOf(operation) : null;
     const before = typing.get(operation.client);
-    if (own?.f === 'write') {
-      const what = (before?.what ?? '') + own.what;
+    if (own?.editKind === 'write') {
+      const editedContent = (before?.what ?? '') + own.editedContent;
       const at = before?.at ?? lines.length;
-      typing.set(operation.client, { at, what });
-      lines[at] = { operation, text: acts.write.did({ who, what: what.trim() }) };
+      typing.set(operation.client, { at, what: editedContent });
+      lines[at] = {
+        operation,
+        text: acts.write.did({ clientName: who, editedContent: editedContent.trim() }),
+      };
       continue;
     }
     typing.delete(operation.client);
     const balance = balanceInReply(operation) ?? 0;
     const text = own
-      ? acts[own.f].did({ who, what: own.what })
+      ? acts[own.editKind].did({ clientName: who, editedContent: own.editedContent })
       : operation.outcome === 'declined'
-        ? steps.declined({ name: who, remaining: balance })
+        ? steps.declined({ clientName: who, balanceLeft: balance })
         : operation.op.f === 'read'
-          ? steps.saw({ name: who, valueSeen: balance })
-          : steps.paid({ name: who, amount: amountAsked(operation) });
+          ? steps.saw({ clientName: who, valueSeen: balance })
+          : steps.paid({ clientName: who, amount: amountAsked(operation) });
     lines.push({ operation, text });
   }
   return lines;
@@ -126,7 +133,10 @@ function Latest({ text: strings }: { readonly text: ProofMessages }) {
             <span>
               <b>{text}</b>
               <small>
-                {words.operations.at({ from: operation.invokedAt, to: operation.finishedAt })}
+                {words.operations.at({
+                  startTime: operation.invokedAt,
+                  endTime: operation.finishedAt,
+                })}
               </small>
             </span>
           </li>

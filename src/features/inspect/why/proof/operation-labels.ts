@@ -7,7 +7,7 @@ import type { EvidenceContext } from '../../../../wording/evidence.ts';
 
 export type OperationLabeler = (operation: OperationRecord) => OperationLabel;
 
-const kindOf = ({ op }: OperationRecord): OperationLabel['f'] => {
+const kindOf = ({ op }: OperationRecord): OperationLabel['operationKind'] => {
   if (op.f === 'read') return 'check';
   return op.f === 'update' ? changeVerb(op.change) : 'write';
 };
@@ -17,18 +17,18 @@ export function operationLabeler(
   operations: readonly OperationRecord[],
 ): OperationLabeler {
   return (operation) => {
-    const f = kindOf(operation);
+    const operationKind = kindOf(operation);
     const alike = operations.filter(
-      (other) => other.client === operation.client && kindOf(other) === f,
+      (other) => other.client === operation.client && kindOf(other) === operationKind,
     );
     const same = alike.filter((other) => amountAsked(other) === amountAsked(operation));
-    const pays = f !== 'check';
+    const pays = operationKind !== 'check';
     return {
-      who: clientName(evidence, operation),
-      f,
-      brief: false,
+      clientName: clientName(evidence, operation),
+      operationKind,
+      isNameOnly: false,
       amount: alike.length > 1 && pays ? amountAsked(operation) : null,
-      at: same.length > 1 && (alike.length > 1 || !pays) ? operation.invokedAt : null,
+      startedAt: same.length > 1 && (alike.length > 1 || !pays) ? operation.invokedAt : null,
     };
   };
 }

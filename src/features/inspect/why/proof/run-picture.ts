@@ -42,7 +42,7 @@ export function runPicture(drawn: {
       marker: last
         ? {
             at: at(last.finishedAt, last.finishedIndex),
-            text: text.since({ at: violation.time }),
+            text: text.since({ violationTime: violation.time }),
           }
         : null,
       band: cut && { from: at(cut.from), to: at(cut.to), text: text.cut },
@@ -58,17 +58,17 @@ function barText({ bar }: ProofMessages, operation: OperationRecord): string {
   const left = balanceInReply(operation);
   if (operation.op.f === 'read')
     return left === null ? bar.nothing : bar.check({ valueSeen: left });
-  const f = operation.op.f === 'update' ? changeVerb(operation.op.change) : 'write';
+  const operationKind = operation.op.f === 'update' ? changeVerb(operation.op.change) : 'write';
   switch (operation.outcome) {
     case 'ok':
-      return bar[f]({ amount, remaining: left ?? 0 });
+      return bar[operationKind]({ amount, valueAfter: left ?? 0 });
     case 'declined':
-      return bar.declined({ amount, remaining: left ?? 0 });
+      return bar.declined({ amount, valueAfter: left ?? 0 });
     case 'failed':
-      return bar.refused({ f, amount });
+      return bar.refused({ operationKind, amount });
     case 'unknown':
     case null:
-      return bar.noAnswer({ f, amount });
+      return bar.noAnswer({ operationKind, amount });
   }
 }
 

@@ -124,13 +124,17 @@ function mustText(
   const involved = new Set(
     [...after, ...before].flatMap(({ from, to, reader = from }) => [from, to, reader]),
   );
-  const brief = involved.size === 2 && a.client !== b.client;
-  const briefly: OperationLabeler = (operation) => ({ ...name(operation), brief });
+  const isNameOnly = involved.size === 2 && a.client !== b.client;
+  const briefly: OperationLabeler = (operation) => ({ ...name(operation), isNameOnly });
   const reasons = (steps: readonly Because[]): string[] =>
     steps.map((step) => reason(text, briefly, operations, step));
   return {
-    after: text.must.after({ a: name(a), b: name(b), because: reasons(after) }),
-    before: text.must.before({ because: reasons(before) }),
+    after: text.must.after({
+      operation: name(a),
+      otherOperation: name(b),
+      reasons: reasons(after),
+    }),
+    before: text.must.before({ reasons: reasons(before) }),
   };
 }
 
@@ -141,21 +145,22 @@ function reason(
   { from, to, why, reader }: Because,
 ): string {
   const [x, y] = [operations[from]!, operations[to]!];
-  const [a, b] = [name(x), name(y)];
+  const [earlier, later] = [name(x), name(y)];
   switch (why) {
     case 'real-time':
     case 'session':
-      return text.over({ a, b });
+      return text.over({ earlier, later });
     case 'reads-from':
-      return text.saw({ a, b });
+      return text.saw({ earlier, later });
     case 'update':
-      return text.started({ a, b });
+      return text.started({ earlier, later });
     case 'overwrite': {
-      if (reader !== undefined) return text.missed({ a, b, c: name(operations[reader]!) });
+      if (reader !== undefined)
+        return text.missed({ earlier, later, witnessRead: name(operations[reader]!) });
       const valueShown = x.seen?.data ?? 0;
       return x.op.f === 'read'
-        ? text.stillSaw({ a, b, valueShown })
-        : text.stillStarted({ a, b, valueShown });
+        ? text.stillSaw({ earlier, later, valueShown })
+        : text.stillStarted({ earlier, later, valueShown });
     }
   }
 }

@@ -12,10 +12,10 @@ export function validReplyText(
   const blamed = evidence.operations.get(violation.blame);
   if (!blamed) return null;
   const b = clientName(evidence, blamed);
-  if (violation.kind === 'fork') return text.fineIfNo({ b });
+  if (violation.kind === 'fork') return text.fineIfNo({ clientName: b });
   const fine = validVersion(evidence.operations, violation);
   const rupees = fine && dataOf(evidence, fine.id);
-  return rupees === null ? null : text.fineIf({ b, balance: rupees });
+  return rupees === null ? null : text.fineIf({ clientName: b, validBalance: rupees });
 }
 
 /**

@@ -193,8 +193,10 @@ const synonyms: Readonly<Partial<Record<Term, string>>> = { lww: 'lost writes' }
 export const en = {
   synonyms,
   filter: 'Find a term',
-  found: (p: { n: number; total: number }): string =>
-    p.n === 0 ? 'No entry has that. Try a shorter word.' : `${p.n} of ${p.total} entries`,
+  found: (p: { matchCount: number; entryCount: number }): string =>
+    p.matchCount === 0
+      ? 'No entry has that. Try a shorter word.'
+      : `${p.matchCount} of ${p.entryCount} entries`,
   source: 'Source:',
   watch: 'In the run:',
   show: 'Show it',

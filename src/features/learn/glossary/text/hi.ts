@@ -12,7 +12,8 @@ export const hi: GlossaryMessages = {
     latency: 'लेटेंसी देरी',
   },
   filter: 'शब्द खोजिए',
-  found: ({ n, total }) => (n === 0 ? 'ऐसा कुछ नहीं मिला। छोटा शब्द लिखिए।' : `${total} में से ${n} शब्द`),
+  found: ({ matchCount, entryCount }) =>
+    matchCount === 0 ? 'ऐसा कुछ नहीं मिला। छोटा शब्द लिखिए।' : `${entryCount} में से ${matchCount} शब्द`,
   source: 'स्रोत:',
   watch: 'रन में:',
   show: 'चलाकर देखिए',

@@ -23,7 +23,8 @@ export const en = {
     lead: 'A short election timeout replaces a lost leader sooner, but may also replace one that is only slow. Keep the heartbeat well below it.',
     timeout: 'Election timeout',
     timeoutMeans: 'how long a follower waits for the leader',
-    range: (p: { min: number; max: number }) => `${duration(p.min)} to ${duration(p.max)}`,
+    range: (p: { minTimeout: number; maxTimeout: number }) =>
+      `${duration(p.minTimeout)} to ${duration(p.maxTimeout)}`,
     heartbeat: 'Heartbeat',
     heartbeatMeans: 'how often the leader says that it is alive',
     replays:
@@ -73,17 +74,24 @@ export const en = {
   waits: (p: { need: number; where: Where }) =>
     ofReplicas(plural(p.need, 'replica', 'replicas'), p.where),
   asks: (p: { need: number; where: Where }) => ofReplicas(count(p.need), p.where),
-  shares: (p: { write: string; read: string; shared: number; extent: Extent }) => {
-    const some = inWords(p.shared).toLowerCase();
-    const shared = { every: 'every replica', just: some, atLeast: `at least ${some}` }[p.extent];
-    return `A write waits for ${p.write}, a read asks ${p.read}: the quorums overlap in ${shared}.`;
+  shares: (p: {
+    writeQuorum: string;
+    readQuorum: string;
+    overlapSize: number;
+    overlapQualifier: Extent;
+  }) => {
+    const some = inWords(p.overlapSize).toLowerCase();
+    const shared = { every: 'every replica', just: some, atLeast: `at least ${some}` }[
+      p.overlapQualifier
+    ];
+    return `A write waits for ${p.writeQuorum}, a read asks ${p.readQuorum}: the quorums overlap in ${shared}.`;
   },
-  sharesAtHome: (p: { write: string; read: string; shared: number }) =>
-    `A write waits for ${p.write}, a read asks ${p.read}: within a region the quorums overlap in at least ${inWords(p.shared).toLowerCase()}; across regions they may not overlap.`,
-  misses: (p: { write: string; read: string }) =>
-    `A write waits for ${p.write}, a read asks ${p.read}: the quorums may not overlap.`,
-  standInsMiss: (p: { write: string; read: string }) =>
-    `A write waits for ${p.write}, a read asks ${p.read}: in a sloppy quorum a fallback may take the write, so they may not overlap.`,
+  sharesAtHome: (p: { writeQuorum: string; readQuorum: string; overlapSize: number }) =>
+    `A write waits for ${p.writeQuorum}, a read asks ${p.readQuorum}: within a region the quorums overlap in at least ${inWords(p.overlapSize).toLowerCase()}; across regions they may not overlap.`,
+  misses: (p: { writeQuorum: string; readQuorum: string }) =>
+    `A write waits for ${p.writeQuorum}, a read asks ${p.readQuorum}: the quorums may not overlap.`,
+  standInsMiss: (p: { writeQuorum: string; readQuorum: string }) =>
+    `A write waits for ${p.writeQuorum}, a read asks ${p.readQuorum}: in a sloppy quorum a fallback may take the write, so they may not overlap.`,
   serial: {
     SERIAL:
       'SERIAL is linearizable: every read and write goes through Paxos, so two payments never start from the same balance.',
@@ -114,26 +122,37 @@ export const en = {
     'western-suburbs': 'If the western suburbs are cut off',
     'navi-mumbai': 'If Navi Mumbai is cut off',
   },
-  ifCutOther: (p: { cut: string }) => `If ${p.cut} is cut off`,
-  cutLine: (p: { ifCut: string; clauses: string }) => `${p.ifCut}: ${p.clauses}.`,
+  ifCutOther: (p: { cutName: string }) => `If ${p.cutName} is cut off`,
+  cutLine: (p: { conditionText: string; sideAbilitiesText: string }) =>
+    `${p.conditionText}: ${p.sideAbilitiesText}.`,
   others: 'everybody else',
   goesRound: 'messages are rerouted, so there is no partition',
-  side: (p: { side: string; replicaCount: number; total: number; standIns: number }) =>
-    p.standIns === 0
-      ? `${p.side} (${p.replicaCount} of ${p.total})`
-      : `${p.side} (${p.replicaCount} of ${p.total}, ${plural(p.standIns, 'fallback', 'fallbacks')})`,
-  can: (p: { who: string; can: Can; many: boolean; again: boolean }) =>
-    `${p.who} can ${p.can === 'both' && p.again ? 'do both' : { both: 'write and read', read: 'read, but not write', write: 'write, but not read', neither: 'neither write nor read' }[p.can]}`,
+  side: (p: {
+    sideName: string;
+    replicaCount: number;
+    totalReplicas: number;
+    fallbackCount: number;
+  }) =>
+    p.fallbackCount === 0
+      ? `${p.sideName} (${p.replicaCount} of ${p.totalReplicas})`
+      : `${p.sideName} (${p.replicaCount} of ${p.totalReplicas}, ${plural(p.fallbackCount, 'fallback', 'fallbacks')})`,
+  can: (p: {
+    sideNames: string;
+    allowedOperations: Can;
+    isPlural: boolean;
+    isRepeatedPhrase: boolean;
+  }) =>
+    `${p.sideNames} can ${p.allowedOperations === 'both' && p.isRepeatedPhrase ? 'do both' : { both: 'write and read', read: 'read, but not write', write: 'write, but not read', neither: 'neither write nor read' }[p.allowedOperations]}`,
   payNeedsBoth: 'A payment reads, then writes: it needs both quorums.',
   storiesPart: 'If more than one side accepts payments, the replicas can diverge.',
-  tooFew: (p: { write: number; read: number }) =>
-    `A side with fewer than ${plural(p.write, 'replica', 'replicas')} cannot write; with fewer than ${count(p.read)} it cannot read.`,
+  tooFew: (p: { writeQuorum: number; readQuorum: number }) =>
+    `A side with fewer than ${plural(p.writeQuorum, 'replica', 'replicas')} cannot write; with fewer than ${count(p.readQuorum)} it cannot read.`,
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
-  asNumber: (p: { letter: string }) => `${p.letter} as a number of replicas`,
-  orNumber: (p: { max: number }) => `or 1–${p.max}`,
-  countRange: (p: { max: number }) => `Type a whole number from 1 to ${p.max}.`,
+  asNumber: (p: { quorumLetter: string }) => `${p.quorumLetter} as a number of replicas`,
+  orNumber: (p: { maxReplicas: number }) => `or 1–${p.maxReplicas}`,
+  countRange: (p: { maxReplicas: number }) => `Type a whole number from 1 to ${p.maxReplicas}.`,
   stands: 'who counts when a replica is unreachable',
   quorumTerm: 'Quorum type',
   strict: 'only the key’s own replicas',
@@ -169,8 +188,9 @@ export const en = {
   deadlineTerm: 'Timeout',
   retries: 'after a refusal, within the timeout',
   retriesTerm: 'Retries',
-  atMost: (p: { time: number }) => `at most ${duration(p.time)}`,
-  times: (p: { times: number }) => (p.times === 0 ? 'never' : plural(p.times, 'time', 'times')),
+  atMost: (p: { maxDuration: number }) => `at most ${duration(p.maxDuration)}`,
+  times: (p: { retryCount: number }) =>
+    p.retryCount === 0 ? 'never' : plural(p.retryCount, 'time', 'times'),
   differs: 'differs by phone',
   byHand: (p: { defaultValue: string }) => `Set by you. The mode’s default: ${p.defaultValue}.`,
   byService: (p: { defaultValue: string }) =>

@@ -4,8 +4,8 @@ import type { TunableMessages } from './en.ts';
 
 const replicasInWords = (n: number): string =>
   `${inWords(n).toLowerCase()} ${n === 1 ? 'replica' : 'replicas'}`;
-const quorums = (p: { write: string; read: string }): string =>
-  `Write ${p.write} ka wait karta hai, read ${p.read} se poochta hai`;
+const quorums = (p: { writeQuorum: string; readQuorum: string }): string =>
+  `Write ${p.writeQuorum} ka wait karta hai, read ${p.readQuorum} se poochta hai`;
 
 export const hiLatn: TunableMessages = {
   tabs: {
@@ -25,7 +25,7 @@ export const hiLatn: TunableMessages = {
     lead: 'Election timeout chhota ho toh naya leader jaldi milta hai, par dheeme leader ko bhi band samjha ja sakta hai. Heartbeat ko isse kaafi kam rakhiye.',
     timeout: 'Election timeout',
     timeoutMeans: 'follower kitni der leader ka wait kare',
-    range: (p) => `${duration(p.min)} se ${duration(p.max)}`,
+    range: (p) => `${duration(p.minTimeout)} se ${duration(p.maxTimeout)}`,
     heartbeat: 'Heartbeat',
     heartbeatMeans: 'leader kitni der mein apni khabar de',
     replays:
@@ -74,12 +74,14 @@ export const hiLatn: TunableMessages = {
   waits: (p) => ofReplicas(plural(p.need, 'replica'), p.where),
   asks: (p) => ofReplicas(count(p.need), p.where),
   shares: (p) => {
-    const some = replicasInWords(p.shared);
-    const shared = { every: 'har replica', just: some, atLeast: `kam se kam ${some}` }[p.extent];
+    const some = replicasInWords(p.overlapSize);
+    const shared = { every: 'har replica', just: some, atLeast: `kam se kam ${some}` }[
+      p.overlapQualifier
+    ];
     return `${quorums(p)}: ${shared} par overlap pakka hai.`;
   },
   sharesAtHome: (p) =>
-    `${quorums(p)}: ek hi region mein kam se kam ${replicasInWords(p.shared)} par overlap pakka hai; alag regions ke beech pakka nahi.`,
+    `${quorums(p)}: ek hi region mein kam se kam ${replicasInWords(p.overlapSize)} par overlap pakka hai; alag regions ke beech pakka nahi.`,
   misses: (p) => `${quorums(p)}: quorums ka overlap pakka nahi.`,
   standInsMiss: (p) =>
     `${quorums(p)}: sloppy quorum mein write koi fallback le sakta hai, isliye overlap pakka nahi.`,
@@ -113,31 +115,31 @@ export const hiLatn: TunableMessages = {
     'western-suburbs': 'Agar western suburbs kat jaye',
     'navi-mumbai': 'Agar Navi Mumbai kat jaye',
   },
-  ifCutOther: (p) => `Agar ${p.cut} kat jaye`,
-  cutLine: (p) => `${p.ifCut}: ${p.clauses}.`,
+  ifCutOther: (p) => `Agar ${p.cutName} kat jaye`,
+  cutLine: (p) => `${p.conditionText}: ${p.sideAbilitiesText}.`,
   others: 'baaki sab',
   goesRound: 'messages doosre raaste se jaate hain, isliye partition nahi hota',
   side: (p) =>
-    p.standIns === 0
-      ? `${p.side} (${p.total} mein se ${p.replicaCount})`
-      : `${p.side} (${p.total} mein se ${p.replicaCount}, aur ${plural(p.standIns, 'fallback')})`,
+    p.fallbackCount === 0
+      ? `${p.sideName} (${p.totalReplicas} mein se ${p.replicaCount})`
+      : `${p.sideName} (${p.totalReplicas} mein se ${p.replicaCount}, aur ${plural(p.fallbackCount, 'fallback')})`,
   can: (p) => {
-    const verb = p.many ? 'sakte hain' : 'sakta hai';
-    if (p.can === 'neither') return `${p.who} na write kar ${verb}, na read`;
-    if (p.can === 'read') return `${p.who} sirf read kar ${verb}, write nahi`;
-    if (p.can === 'write') return `${p.who} sirf write kar ${verb}, read nahi`;
-    return `${p.who} ${p.again ? 'dono' : 'write aur read dono'} kar ${verb}`;
+    const verb = p.isPlural ? 'sakte hain' : 'sakta hai';
+    if (p.allowedOperations === 'neither') return `${p.sideNames} na write kar ${verb}, na read`;
+    if (p.allowedOperations === 'read') return `${p.sideNames} sirf read kar ${verb}, write nahi`;
+    if (p.allowedOperations === 'write') return `${p.sideNames} sirf write kar ${verb}, read nahi`;
+    return `${p.sideNames} ${p.isRepeatedPhrase ? 'dono' : 'write aur read dono'} kar ${verb}`;
   },
   payNeedsBoth: 'Payment pehle read karta hai, phir write: usko dono quorums chahiye.',
   storiesPart: 'Agar ek se zyada sides payment lein, toh replicas diverge ho sakte hain.',
   tooFew: (p) =>
-    `Jis taraf ${count(p.write)} se kam replicas hon, wahan write nahi hota; jahan ${count(p.read)} se kam hon, wahan read nahi hota.`,
+    `Jis taraf ${count(p.writeQuorum)} se kam replicas hon, wahan write nahi hota; jahan ${count(p.readQuorum)} se kam hon, wahan read nahi hota.`,
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
-  asNumber: (p) => `${p.letter}, replicas ki ginti mein`,
-  orNumber: (p) => `ya 1–${p.max}`,
-  countRange: (p) => `1 se ${p.max} tak ka number likhiye, bina decimal ke.`,
+  asNumber: (p) => `${p.quorumLetter}, replicas ki ginti mein`,
+  orNumber: (p) => `ya 1–${p.maxReplicas}`,
+  countRange: (p) => `1 se ${p.maxReplicas} tak ka number likhiye, bina decimal ke.`,
   stands: 'replica offline ho, toh kaun gina jaye',
   quorumTerm: 'Quorum ka type',
   strict: 'sirf key ke apne replicas',
@@ -173,8 +175,8 @@ export const hiLatn: TunableMessages = {
   deadlineTerm: 'Timeout',
   retries: 'mana hone par, timeout ke andar',
   retriesTerm: 'Retries',
-  atMost: (p) => `zyada se zyada ${duration(p.time)}`,
-  times: (p) => (p.times === 0 ? 'kabhi nahi' : `${count(p.times)} baar`),
+  atMost: (p) => `zyada se zyada ${duration(p.maxDuration)}`,
+  times: (p) => (p.retryCount === 0 ? 'kabhi nahi' : `${count(p.retryCount)} baar`),
   differs: 'har phone par alag',
   byHand: (p) => `Aapne set kiya hai. Mode ka default: ${p.defaultValue}.`,
   asShipped: (p) => `Yeh asli system ka default hai. Hamara: ${p.defaultValue}.`,

@@ -2,8 +2,8 @@ import { count, duration } from '../../../../i18n/format.ts';
 import { inWords, ofReplicas } from '../../../../i18n/grammar/hi.ts';
 import type { TunableMessages } from './en.ts';
 
-const quorums = (p: { write: string; read: string }): string =>
-  `Write ${p.write} का इंतज़ार करता है, read ${p.read} से पूछता है`;
+const quorums = (p: { writeQuorum: string; readQuorum: string }): string =>
+  `Write ${p.writeQuorum} का इंतज़ार करता है, read ${p.readQuorum} से पूछता है`;
 
 export const hi: TunableMessages = {
   tabs: {
@@ -22,7 +22,7 @@ export const hi: TunableMessages = {
     lead: 'Election timeout छोटा हो तो नया leader जल्दी मिलता है, पर धीमे leader को भी बंद समझा जा सकता है। Heartbeat को इससे काफ़ी कम रखिए।',
     timeout: 'Election timeout की अवधि',
     timeoutMeans: 'follower कितनी देर leader का इंतज़ार करे',
-    range: (p) => `${duration(p.min)} से ${duration(p.max)}`,
+    range: (p) => `${duration(p.minTimeout)} से ${duration(p.maxTimeout)}`,
     heartbeat: 'Heartbeat का अंतराल',
     heartbeatMeans: 'leader कितनी देर में अपनी ख़बर दे',
     replays:
@@ -70,12 +70,14 @@ export const hi: TunableMessages = {
   waits: (p) => ofReplicas(`${count(p.need)} replica`, p.where),
   asks: (p) => ofReplicas(count(p.need), p.where),
   shares: (p) => {
-    const some = `${inWords(p.shared)} replica`;
-    const shared = { every: 'हर replica', just: some, atLeast: `कम से कम ${some}` }[p.extent];
+    const some = `${inWords(p.overlapSize)} replica`;
+    const shared = { every: 'हर replica', just: some, atLeast: `कम से कम ${some}` }[
+      p.overlapQualifier
+    ];
     return `${quorums(p)}: ${shared} पर overlap पक्का है।`;
   },
   sharesAtHome: (p) =>
-    `${quorums(p)}: एक ही रीजन में कम से कम ${inWords(p.shared)} replica पर overlap पक्का है; अलग रीजन के बीच पक्का नहीं।`,
+    `${quorums(p)}: एक ही रीजन में कम से कम ${inWords(p.overlapSize)} replica पर overlap पक्का है; अलग रीजन के बीच पक्का नहीं।`,
   misses: (p) => `${quorums(p)}: quorum का overlap पक्का नहीं।`,
   standInsMiss: (p) =>
     `${quorums(p)}: sloppy quorum में write कोई fallback ले सकता है, इसलिए overlap पक्का नहीं।`,
@@ -109,31 +111,31 @@ export const hi: TunableMessages = {
     'western-suburbs': 'अगर वेस्टर्न सबर्ब कट जाए',
     'navi-mumbai': 'अगर नवी मुंबई कट जाए',
   },
-  ifCutOther: (p) => `अगर ${p.cut} कट जाए`,
-  cutLine: (p) => `${p.ifCut}: ${p.clauses}।`,
+  ifCutOther: (p) => `अगर ${p.cutName} कट जाए`,
+  cutLine: (p) => `${p.conditionText}: ${p.sideAbilitiesText}।`,
   others: 'बाक़ी सब',
   goesRound: 'मैसेज दूसरे रास्ते से जाते हैं, इसलिए partition नहीं होता',
   side: (p) =>
-    p.standIns === 0
-      ? `${p.side} (${p.total} में से ${p.replicaCount})`
-      : `${p.side} (${p.total} में से ${p.replicaCount}, और ${p.standIns} fallback)`,
+    p.fallbackCount === 0
+      ? `${p.sideName} (${p.totalReplicas} में से ${p.replicaCount})`
+      : `${p.sideName} (${p.totalReplicas} में से ${p.replicaCount}, और ${p.fallbackCount} fallback)`,
   can: (p) => {
-    const verb = p.many ? 'सकते हैं' : 'सकता है';
-    if (p.can === 'neither') return `${p.who} न write कर ${verb}, न read`;
-    if (p.can === 'read') return `${p.who} सिर्फ़ read कर ${verb}, write नहीं`;
-    if (p.can === 'write') return `${p.who} सिर्फ़ write कर ${verb}, read नहीं`;
-    return `${p.who} ${p.again ? 'दोनों' : 'write और read दोनों'} कर ${verb}`;
+    const verb = p.isPlural ? 'सकते हैं' : 'सकता है';
+    if (p.allowedOperations === 'neither') return `${p.sideNames} न write कर ${verb}, न read`;
+    if (p.allowedOperations === 'read') return `${p.sideNames} सिर्फ़ read कर ${verb}, write नहीं`;
+    if (p.allowedOperations === 'write') return `${p.sideNames} सिर्फ़ write कर ${verb}, read नहीं`;
+    return `${p.sideNames} ${p.isRepeatedPhrase ? 'दोनों' : 'write और read दोनों'} कर ${verb}`;
   },
   payNeedsBoth: 'पेमेंट पहले read करता है, फिर write: उसे दोनों quorum चाहिए।',
   storiesPart: 'अगर एक से ज़्यादा हिस्से पेमेंट लें, तो replica diverge हो सकते हैं।',
   tooFew: (p) =>
-    `जिस तरफ़ ${count(p.write)} से कम replica हों, वहाँ write नहीं होता; जहाँ ${count(p.read)} से कम हों, वहाँ read नहीं होता।`,
+    `जिस तरफ़ ${count(p.writeQuorum)} से कम replica हों, वहाँ write नहीं होता; जहाँ ${count(p.readQuorum)} से कम हों, वहाँ read नहीं होता।`,
 
   write: 'Write quorum (W)',
   read: 'Read quorum (R)',
-  asNumber: (p) => `${p.letter}, replica की गिनती में`,
-  orNumber: (p) => `या 1–${p.max}`,
-  countRange: (p) => `1 से ${p.max} तक की संख्या लिखिए, बिना दशमलव के।`,
+  asNumber: (p) => `${p.quorumLetter}, replica की गिनती में`,
+  orNumber: (p) => `या 1–${p.maxReplicas}`,
+  countRange: (p) => `1 से ${p.maxReplicas} तक की संख्या लिखिए, बिना दशमलव के।`,
   stands: 'replica ऑफ़लाइन हो, तो कौन गिना जाए',
   quorumTerm: 'Quorum का प्रकार',
   strict: 'सिर्फ़ key के अपने replica',
@@ -169,8 +171,8 @@ export const hi: TunableMessages = {
   deadlineTerm: 'Timeout',
   retries: 'मना होने पर, timeout के अंदर',
   retriesTerm: 'Retry',
-  atMost: (p) => `ज़्यादा से ज़्यादा ${duration(p.time)}`,
-  times: (p) => (p.times === 0 ? 'कभी नहीं' : `${count(p.times)} बार`),
+  atMost: (p) => `ज़्यादा से ज़्यादा ${duration(p.maxDuration)}`,
+  times: (p) => (p.retryCount === 0 ? 'कभी नहीं' : `${count(p.retryCount)} बार`),
   differs: 'हर फ़ोन पर अलग',
   byHand: (p) => `आपने सेट किया है। Mode का डिफ़ॉल्ट: ${p.defaultValue}।`,
   asShipped: (p) => `यह असली सिस्टम का डिफ़ॉल्ट है। हमारा: ${p.defaultValue}।`,

@@ -4,21 +4,22 @@ import { valueNouns } from '../../../../i18n/datatypes/hi.ts';
 import type { ValueKind } from '../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../i18n/datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): PresenterMessages => ({
+const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   leave: 'बाहर',
   again: 'फिर से शुरू।',
   begins: 'शुरुआत यहीं से है।',
   next: {
-    cut: (p) => `अब कट: ${p.cut}।`,
-    pay: (p) => `अब ${p.who} का ${nouns.changeName('pay', p.amount)}।`,
-    read: (p) => `अब ${p.who} का सवाल।`,
+    cut: (p) => `अब कट: ${p.cutName}।`,
+    pay: (p) => `अब ${p.clientName} का ${nouns.changeName('pay', p.amount)}।`,
+    read: (p) => `अब ${p.clientName} का सवाल।`,
     mode: (p) => `अब वही टैप, mode “${p.mode}”।`,
-    system: (p) => `अब: ${p.name}। ${p.about}`,
+    system: (p) => `अब: ${p.systemName}। ${p.systemSummary}`,
     repair: 'अब सब कुछ रिपेयर।',
     story: 'अब पूरी कहानी, शुरू से।',
   },
   dailyPrice: dailyPriceOf(nouns),
 });
 
-export const about = (name: ValueKind): PresenterMessages => written(valueNouns[name]);
-export const hi = about('rupees');
+export const forValueKind = (name: ValueKind): PresenterMessages =>
+  presenterMessages(valueNouns[name]);
+export const hi = forValueKind('rupees');

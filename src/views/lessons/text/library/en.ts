@@ -339,9 +339,10 @@ export const figures = {
   same: 'the same',
   replicas: 'Replicas',
   overlap: 'Quorums overlap',
-  payment: (p: Named & { amount: string; at: string }) => `${p.name} pays ${p.amount} at ${p.at}`,
-  reached: (p: Named & { have: number; need: number }) =>
-    `${p.name} reaches ${p.have}, needs ${p.need}`,
+  payment: (p: Named & { amount: string; time: string }) =>
+    `${p.name} pays ${p.amount} at ${p.time}`,
+  reached: (p: Named & { reachableCount: number; quorumSize: number }) =>
+    `${p.name} reaches ${p.reachableCount}, needs ${p.quorumSize}`,
   read: (p: Named & { value: string }) => `${p.name} reads ${p.value}`,
   wrote: (p: Named & { value: string }) => `${p.name} writes ${p.value}`,
   /** Letters between asterisks are highlighted. */

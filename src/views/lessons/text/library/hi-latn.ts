@@ -352,8 +352,8 @@ export const figures: FigureMessages = {
   same: 'ek jaisa',
   replicas: 'Replicas',
   overlap: 'Quorum overlap',
-  payment: (p) => `${p.name} ne ${p.at} par ${p.amount} diye`,
-  reached: (p) => `${p.name} ki pahunch ${p.have} tak, chahiye ${p.need}`,
+  payment: (p) => `${p.name} ne ${p.time} par ${p.amount} diye`,
+  reached: (p) => `${p.name} ki pahunch ${p.reachableCount} tak, chahiye ${p.quorumSize}`,
   read: (p) => `${p.name}: read ${p.value}`,
   wrote: (p) => `${p.name}: write ${p.value}`,
   pacelc:

@@ -317,8 +317,8 @@ export const figures: FigureMessages = {
   same: 'एक जैसा',
   replicas: 'Replica',
   overlap: 'Quorum overlap',
-  payment: (p) => `${p.name} ने ${p.at} पर ${p.amount} दिए`,
-  reached: (p) => `${p.name} की पहुँच ${p.have} तक, चाहिए ${p.need}`,
+  payment: (p) => `${p.name} ने ${p.time} पर ${p.amount} दिए`,
+  reached: (p) => `${p.name} की पहुँच ${p.reachableCount} तक, चाहिए ${p.quorumSize}`,
   read: (p) => `${p.name}: read ${p.value}`,
   wrote: (p) => `${p.name}: write ${p.value}`,
   pacelc:

@@ -3,24 +3,24 @@ import { valueNouns } from '../../../../../i18n/datatypes/en.ts';
 import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
 import type { ValueNounsEn } from '../../../../../i18n/datatypes/en.ts';
 
-interface Ends {
-  readonly from: string;
-  readonly to: string;
+interface MessageEndpoints {
+  readonly sender: string;
+  readonly receiver: string;
 }
-interface About extends Ends {
+interface OperationParams extends MessageEndpoints {
   /** The operation's name, e.g. "Asha's payment of ₹400". */
-  readonly what: string;
+  readonly operationName: string;
 }
 /** Text parameters for a message that carries a version: its `value`, and the operation that wrote it (`version`). */
-interface Version extends Ends {
+interface VersionParams extends MessageEndpoints {
   readonly value: number | null;
   readonly version: string;
 }
-interface At {
+interface ReplicaParams {
   readonly place: string;
 }
 
-const written = (nouns: ValueNounsEn) => ({
+const spaceTimeMessages = (nouns: ValueNounsEn) => ({
   means:
     'Time runs to the right. Each slanted line is a message: press one to see why it was sent.',
   label: 'Space-time diagram',
@@ -43,10 +43,11 @@ const written = (nouns: ValueNounsEn) => ({
   everybody: 'Everybody',
   whole: 'Show everything again',
   cut: 'partition',
-  /** `a` and `b` name the two conflicting operations, e.g. "Asha's payment of ₹400". */
-  clash: (p: { a: string; b: string }) => `${p.a} and ${p.b} cannot both be right.`,
+  /** `a` and `secondOperation` name the two conflicting operations, e.g. "Asha's payment of ₹400". */
+  clash: (p: { firstOperation: string; secondOperation: string }) =>
+    `${p.firstOperation} and ${p.secondOperation} cannot both be right.`,
   /** Says that the replica at `place` had not yet received the first of two conflicting operations. */
-  unheard: (p: At) => `${p.place} had not heard of the first.`,
+  unheard: (p: ReplicaParams) => `${p.place} had not heard of the first.`,
   neverArrived: 'never arrived',
   neverSent: 'never sent',
   faults: {
@@ -58,23 +59,26 @@ const written = (nouns: ValueNounsEn) => ({
   },
   down: 'down',
   paused: 'paused',
-  quiet: (p: { duration: number }) => `${duration(p.duration)} skipped`,
+  quiet: (p: { skippedDuration: number }) => `${duration(p.skippedDuration)} skipped`,
   empty: 'Nothing of this was sent so far.',
   /** Shown during playback when nothing new has happened, so the diagram still shows earlier events. */
   since: 'Nothing was done since: this is what happened last.',
-  reading: (p: { at: number }) => `Playing the run again, up to ${fineMoment(p.at)}`,
+  reading: (p: { replayedUntil: number }) =>
+    `Playing the run again, up to ${fineMoment(p.replayedUntil)}`,
   failed: 'This run could not be played again. Close the picture and open it once more.',
   leftOut: {
-    hiddenClients: (p: { n: number }) =>
-      `${count(p.n)} messages of clients without a line are hidden.`,
-    hiddenKinds: (p: { n: number }) => `${count(p.n)} messages are hidden: their kind is off.`,
-    repeats: (p: { n: number }) => `${count(p.n)} repeats are hidden.`,
-    overLimit: (p: { n: number }) => `${count(p.n)} more did not fit.`,
+    hiddenClients: (p: { messageCount: number }) =>
+      `${count(p.messageCount)} messages of clients without a line are hidden.`,
+    hiddenKinds: (p: { messageCount: number }) =>
+      `${count(p.messageCount)} messages are hidden: their kind is off.`,
+    repeats: (p: { messageCount: number }) => `${count(p.messageCount)} repeats are hidden.`,
+    overLimit: (p: { messageCount: number }) => `${count(p.messageCount)} more did not fit.`,
   },
-  marks: (p: { n: number }) => `${count(p.n)} marks. The arrow keys go from one to the next.`,
-  between: (p: Ends) => `${p.from} to ${p.to}`,
+  marks: (p: { markCount: number }) =>
+    `${count(p.markCount)} marks. The arrow keys go from one to the next.`,
+  between: (p: MessageEndpoints) => `${p.sender} to ${p.receiver}`,
   headers: { when: 'When', what: 'What' },
-  more: (p: { n: number }) => `Show ${count(p.n)} more`,
+  more: (p: { moreCount: number }) => `Show ${count(p.moreCount)} more`,
   go: 'Go to this moment',
   only: 'Only what belongs to it',
   release: 'Clear the selection',
@@ -93,60 +97,68 @@ const written = (nouns: ValueNounsEn) => ({
     failed: 'It could not be written. Try it once more.',
   },
   began: {
-    hand: (p: { who: string; what: string; at: number }) =>
-      `${fineMoment(p.at)}: somebody pressed a button on ${p.who}’s phone. That is ${p.what}.`,
-    workload: (p: { who: string; what: string; at: number }) =>
-      `${fineMoment(p.at)}: ${p.who} sent a request. That is ${p.what}.`,
-    again: (p: { n: number }) => `This is attempt ${p.n}: the one before was refused.`,
-    boot: (p: At) => `${p.place} started.`,
+    hand: (p: { clientName: string; operationName: string; startedAt: number }) =>
+      `${fineMoment(p.startedAt)}: somebody pressed a button on ${p.clientName}’s phone. That is ${p.operationName}.`,
+    workload: (p: { clientName: string; operationName: string; startedAt: number }) =>
+      `${fineMoment(p.startedAt)}: ${p.clientName} sent a request. That is ${p.operationName}.`,
+    again: (p: { attemptNumber: number }) =>
+      `This is attempt ${p.attemptNumber}: the one before was refused.`,
+    boot: (p: ReplicaParams) => `${p.place} started.`,
     unknown: 'A timer fired.',
     timers: {
-      election: (p: At) => `Election timeout: ${p.place} had not heard from a leader for too long.`,
-      heartbeat: (p: At) => `A timer fired: ${p.place} was due to send a heartbeat.`,
-      gather: (p: At) => `Timeout: ${p.place} had probed for a leader long enough.`,
-      call: (p: At) => `Timeout: ${p.place} had waited long enough for another service’s reply.`,
-      request: (p: At) => `Timeout: a request at ${p.place} had waited long enough for a leader.`,
-      batch: (p: At) => `A timer fired: by ${p.place}’s clock the next batch is due.`,
-      policy: (p: At) => `A timer fired: ${p.place} evaluated its policy.`,
-      ship: (p: At) => `A timer fired: ${p.place} was due to ship its log to a learner.`,
-      'health-check': (p: At) => `A timer fired: ${p.place} was due to send health checks.`,
-      mine: (p: At) => `A timer fired: ${p.place} found the proof of work for a block.`,
-      announce: (p: At) => `A timer fired: ${p.place} was due to announce its height.`,
-      propose: (p: At) => `Timeout: ${p.place} had waited long enough for a proposal.`,
-      prevote: (p: At) => `Timeout: the prevotes at ${p.place} did not agree in time.`,
-      precommit: (p: At) => `Timeout: the precommits at ${p.place} did not agree in time.`,
-      gossip: (p: At) => `A timer fired: ${p.place} was due to pass on its votes.`,
-      tend: (p: At) =>
+      election: (p: ReplicaParams) =>
+        `Election timeout: ${p.place} had not heard from a leader for too long.`,
+      heartbeat: (p: ReplicaParams) => `A timer fired: ${p.place} was due to send a heartbeat.`,
+      gather: (p: ReplicaParams) => `Timeout: ${p.place} had probed for a leader long enough.`,
+      call: (p: ReplicaParams) =>
+        `Timeout: ${p.place} had waited long enough for another service’s reply.`,
+      request: (p: ReplicaParams) =>
+        `Timeout: a request at ${p.place} had waited long enough for a leader.`,
+      batch: (p: ReplicaParams) => `A timer fired: by ${p.place}’s clock the next batch is due.`,
+      policy: (p: ReplicaParams) => `A timer fired: ${p.place} evaluated its policy.`,
+      ship: (p: ReplicaParams) => `A timer fired: ${p.place} was due to ship its log to a learner.`,
+      'health-check': (p: ReplicaParams) =>
+        `A timer fired: ${p.place} was due to send health checks.`,
+      mine: (p: ReplicaParams) => `A timer fired: ${p.place} found the proof of work for a block.`,
+      announce: (p: ReplicaParams) => `A timer fired: ${p.place} was due to announce its height.`,
+      propose: (p: ReplicaParams) => `Timeout: ${p.place} had waited long enough for a proposal.`,
+      prevote: (p: ReplicaParams) => `Timeout: the prevotes at ${p.place} did not agree in time.`,
+      precommit: (p: ReplicaParams) =>
+        `Timeout: the precommits at ${p.place} did not agree in time.`,
+      gossip: (p: ReplicaParams) => `A timer fired: ${p.place} was due to pass on its votes.`,
+      tend: (p: ReplicaParams) =>
         `A timer fired: ${p.place} gives part of its share to replicas that have less.`,
-      hints: (p: At) => `A timer fired: ${p.place} tries hinted handoff for the hints it holds.`,
-      paxos: (p: At) =>
+      hints: (p: ReplicaParams) =>
+        `A timer fired: ${p.place} tries hinted handoff for the hints it holds.`,
+      paxos: (p: ReplicaParams) =>
         `A timer fired: ${p.place} had lost to a higher ballot, and its random wait was over.`,
-      'anti-entropy': (p: At) =>
+      'anti-entropy': (p: ReplicaParams) =>
         `A timer fired: it was ${p.place}’s turn for anti-entropy with another replica.`,
-      operation: (p: At) => `Timeout: coordinator ${p.place} had waited long enough for replies.`,
+      operation: (p: ReplicaParams) =>
+        `Timeout: coordinator ${p.place} had waited long enough for replies.`,
     },
-    earlier: (p: { n: number }) =>
-      p.n === 1
+    earlier: (p: { messageCount: number }) =>
+      p.messageCount === 1
         ? 'Then one message that is no longer kept.'
-        : `Then ${count(p.n)} messages that are no longer kept.`,
+        : `Then ${count(p.messageCount)} messages that are no longer kept.`,
   },
   delivery: {
-    flying: (p: { due: number }) => `In flight, due at ${fineMoment(p.due)}.`,
-    waiting: (p: { to: string }) => `It has reached ${p.to}, and waits there.`,
-    delivered: (p: { at: number; duration: number }) =>
-      `Delivered at ${fineMoment(p.at)}, after ${duration(p.duration)}.`,
-    cut: (p: { at: number; cable: string }) =>
-      `Lost at ${fineMoment(p.at)} on ${p.cable}, which was cut.`,
-    loss: (p: { at: number }) => `Lost on the way at ${fineMoment(p.at)}.`,
-    resent: (p: { at: number }) =>
-      `Lost on the way at ${fineMoment(p.at)}. Its sender notices, and retransmits it.`,
-    down: (p: { at: number; to: string }) =>
-      `Reached ${p.to} at ${fineMoment(p.at)}, while it was down.`,
-    overload: (p: { at: number; to: string }) =>
-      `Rejected by ${p.to} at ${fineMoment(p.at)}: its queue was full.`,
-    block: (p: { at: number }) => `Lost in a one-way partition at ${fineMoment(p.at)}.`,
-    switch: (p: { at: number }) =>
-      `Came too late, at ${fineMoment(p.at)}: the mode had changed, and nobody could read it.`,
+    flying: (p: { dueAt: number }) => `In flight, due at ${fineMoment(p.dueAt)}.`,
+    waiting: (p: { receiver: string }) => `It has reached ${p.receiver}, and waits there.`,
+    delivered: (p: { deliveredAt: number; latency: number }) =>
+      `Delivered at ${fineMoment(p.deliveredAt)}, after ${duration(p.latency)}.`,
+    cut: (p: { lostAt: number; cable: string }) =>
+      `Lost at ${fineMoment(p.lostAt)} on ${p.cable}, which was cut.`,
+    loss: (p: { lostAt: number }) => `Lost on the way at ${fineMoment(p.lostAt)}.`,
+    resent: (p: { lostAt: number }) =>
+      `Lost on the way at ${fineMoment(p.lostAt)}. Its sender notices, and retransmits it.`,
+    down: (p: { lostAt: number; receiver: string }) =>
+      `Reached ${p.receiver} at ${fineMoment(p.lostAt)}, while it was down.`,
+    overload: (p: { lostAt: number; receiver: string }) =>
+      `Rejected by ${p.receiver} at ${fineMoment(p.lostAt)}: its queue was full.`,
+    block: (p: { lostAt: number }) => `Lost in a one-way partition at ${fineMoment(p.lostAt)}.`,
+    switch: (p: { lostAt: number }) =>
+      `Came too late, at ${fineMoment(p.lostAt)}: the mode had changed, and nobody could read it.`,
   },
   /** A message's outcome in a word or two, for lists. */
   shortDelivery: {
@@ -162,70 +174,85 @@ const written = (nouns: ValueNounsEn) => ({
     switch: 'too late',
   },
   payloads: {
-    request: (p: About) => `${p.from} asks ${p.to} for ${p.what}.`,
-    reply: (p: Ends & { reply: string }) => `${p.from} answers ${p.to}: ${p.reply}.`,
-    replyUnknown: (p: Ends) => `${p.from} cannot tell ${p.to} whether it happened.`,
-    forward: (p: About) => `${p.from} takes ${p.to} for the leader, and forwards ${p.what}.`,
-    forwardReply: (p: About & { ok: boolean }) =>
+    request: (p: OperationParams) => `${p.sender} asks ${p.receiver} for ${p.operationName}.`,
+    reply: (p: MessageEndpoints & { reply: string }) =>
+      `${p.sender} answers ${p.receiver}: ${p.reply}.`,
+    replyUnknown: (p: MessageEndpoints) =>
+      `${p.sender} cannot tell ${p.receiver} whether it happened.`,
+    forward: (p: OperationParams) =>
+      `${p.sender} takes ${p.receiver} for the leader, and forwards ${p.operationName}.`,
+    forwardReply: (p: OperationParams & { ok: boolean }) =>
       p.ok
-        ? `${p.from} tells ${p.to}: yes to ${p.what}.`
-        : `${p.from} tells ${p.to}: no to ${p.what}.`,
-    readIndex: (p: About & { index: number }) =>
-      `ReadIndex: ${p.from} is still leader. ${p.to} may answer ${p.what} itself, once it has log entry ${p.index}.`,
-    timeoutNow: (p: Ends) =>
-      `TimeoutNow: leader ${p.from} tells ${p.to} to start an election at once.`,
-    notLeader: (p: About) =>
-      `${p.from} tells ${p.to} that it is not the leader. It did nothing with ${p.what}.`,
-    append: (p: Ends & { operationNames: string; first: number; last: number; term: number }) =>
-      `AppendEntries: leader ${p.from} (term ${p.term}) sends ${p.to} log ${p.first === p.last ? `entry ${p.last}` : `entries ${p.first} to ${p.last}`}: ${p.operationNames}.`,
-    heartbeat: (p: Ends & { term: number; committed: number }) =>
-      `Heartbeat: ${p.from} tells ${p.to} that it is still leader (term ${p.term}), and that the commit index is ${p.committed}.`,
-    snapshot: (p: Ends & { index: number }) =>
-      `InstallSnapshot: ${p.from} no longer has the log entries that ${p.to} lacks, and sends a snapshot up to entry ${p.index}.`,
-    appended: (p: Ends & { index: number }) =>
-      `${p.from} tells ${p.to} that their logs match up to entry ${p.index}.`,
-    notAppended: (p: Ends & { index: number }) =>
-      `${p.from} rejects AppendEntries from ${p.to}: its log does not match at entry ${p.index}.`,
-    vote: (p: Ends & { term: number }) =>
-      `RequestVote: candidate ${p.from} (term ${p.term}) asks ${p.to} for its vote.`,
-    voted: (p: Ends & { term: number; granted: boolean }) =>
-      `${p.from} ${p.granted ? 'grants' : 'denies'} ${p.to} its vote (term ${p.term}).`,
-    preVote: (p: Ends) =>
-      `PreVote: ${p.from} hears no leader, and asks ${p.to} whether it could win an election.`,
-    preVoted: (p: Ends & { granted: boolean }) =>
-      `${p.from} ${p.granted ? 'grants' : 'denies'} ${p.to} its PreVote.`,
-    healthCheck: (p: Ends) =>
-      `${p.from} tells ${p.to} that it is alive: a health check for the policy.`,
-    canYouHear: (p: Ends) => `${p.from} knows no leader, and probes whether it can reach ${p.to}.`,
-    hearYou: (p: Ends) => `${p.from} answers the probe from ${p.to}.`,
-    alive: (p: Ends) => `Heartbeat: ${p.from} tells ${p.to} that it is alive.`,
-    passOn: (p: About) =>
-      `${p.from} is not a replica of this key, and forwards to ${p.to}: ${p.what}.`,
-    readRequest: (p: About) => `${p.from} asks ${p.to} for its version, for ${p.what}.`,
-    readReply: (p: Version) =>
+        ? `${p.sender} tells ${p.receiver}: yes to ${p.operationName}.`
+        : `${p.sender} tells ${p.receiver}: no to ${p.operationName}.`,
+    readIndex: (p: OperationParams & { logIndex: number }) =>
+      `ReadIndex: ${p.sender} is still leader. ${p.receiver} may answer ${p.operationName} itself, once it has log entry ${p.logIndex}.`,
+    timeoutNow: (p: MessageEndpoints) =>
+      `TimeoutNow: leader ${p.sender} tells ${p.receiver} to start an election at once.`,
+    notLeader: (p: OperationParams) =>
+      `${p.sender} tells ${p.receiver} that it is not the leader. It did nothing with ${p.operationName}.`,
+    append: (
+      p: MessageEndpoints & {
+        operationNames: string;
+        firstIndex: number;
+        lastIndex: number;
+        term: number;
+      },
+    ) =>
+      `AppendEntries: leader ${p.sender} (term ${p.term}) sends ${p.receiver} log ${p.firstIndex === p.lastIndex ? `entry ${p.lastIndex}` : `entries ${p.firstIndex} to ${p.lastIndex}`}: ${p.operationNames}.`,
+    heartbeat: (p: MessageEndpoints & { term: number; commitIndex: number }) =>
+      `Heartbeat: ${p.sender} tells ${p.receiver} that it is still leader (term ${p.term}), and that the commit index is ${p.commitIndex}.`,
+    snapshot: (p: MessageEndpoints & { logIndex: number }) =>
+      `InstallSnapshot: ${p.sender} no longer has the log entries that ${p.receiver} lacks, and sends a snapshot up to entry ${p.logIndex}.`,
+    appended: (p: MessageEndpoints & { logIndex: number }) =>
+      `${p.sender} tells ${p.receiver} that their logs match up to entry ${p.logIndex}.`,
+    notAppended: (p: MessageEndpoints & { logIndex: number }) =>
+      `${p.sender} rejects AppendEntries from ${p.receiver}: its log does not match at entry ${p.logIndex}.`,
+    vote: (p: MessageEndpoints & { term: number }) =>
+      `RequestVote: candidate ${p.sender} (term ${p.term}) asks ${p.receiver} for its vote.`,
+    voted: (p: MessageEndpoints & { term: number; granted: boolean }) =>
+      `${p.sender} ${p.granted ? 'grants' : 'denies'} ${p.receiver} its vote (term ${p.term}).`,
+    preVote: (p: MessageEndpoints) =>
+      `PreVote: ${p.sender} hears no leader, and asks ${p.receiver} whether it could win an election.`,
+    preVoted: (p: MessageEndpoints & { granted: boolean }) =>
+      `${p.sender} ${p.granted ? 'grants' : 'denies'} ${p.receiver} its PreVote.`,
+    healthCheck: (p: MessageEndpoints) =>
+      `${p.sender} tells ${p.receiver} that it is alive: a health check for the policy.`,
+    canYouHear: (p: MessageEndpoints) =>
+      `${p.sender} knows no leader, and probes whether it can reach ${p.receiver}.`,
+    hearYou: (p: MessageEndpoints) => `${p.sender} answers the probe from ${p.receiver}.`,
+    alive: (p: MessageEndpoints) => `Heartbeat: ${p.sender} tells ${p.receiver} that it is alive.`,
+    passOn: (p: OperationParams) =>
+      `${p.sender} is not a replica of this key, and forwards to ${p.receiver}: ${p.operationName}.`,
+    readRequest: (p: OperationParams) =>
+      `${p.sender} asks ${p.receiver} for its version, for ${p.operationName}.`,
+    readReply: (p: VersionParams) =>
       p.value === null
-        ? `${p.from} tells ${p.to} that it holds nothing.`
-        : `${p.from} tells ${p.to} that it holds ${nouns.formatAmount(p.value)}, written by ${p.version}.`,
-    copy: (p: Version) =>
-      `${p.from} replicates a write to ${p.to}: ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
-    hint: (p: Version & { owner: string }) =>
-      `${p.from} leaves a hint with ${p.to} for ${p.owner}, which does not answer: ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
-    copied: (p: About) => `${p.from} acknowledges to ${p.to} that it has stored ${p.what}.`,
-    repair: (p: Version) =>
-      `Read repair: ${p.from} saw that ${p.to} is stale, and sends it ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
-    repaired: (p: Ends) => `${p.from} acknowledges the read repair to ${p.to}.`,
-    handoff: (p: Ends & { operationNames: string }) =>
-      `Hinted handoff: ${p.from} delivers to ${p.to} the hints it kept for it: ${p.operationNames}.`,
-    handedOff: (p: Ends & { operationNames: string }) =>
-      `${p.from} has the hints, and ${p.to} may delete them: ${p.operationNames}.`,
-    compare: (p: Ends) => `Anti-entropy: ${p.from} compares Merkle trees with ${p.to}.`,
-    exchange: (p: Ends & { operationNames: string }) =>
-      `Anti-entropy: ${p.from} and ${p.to} differ, so ${p.from} sends its versions: ${p.operationNames}.`,
+        ? `${p.sender} tells ${p.receiver} that it holds nothing.`
+        : `${p.sender} tells ${p.receiver} that it holds ${nouns.formatAmount(p.value)}, written by ${p.version}.`,
+    copy: (p: VersionParams) =>
+      `${p.sender} replicates a write to ${p.receiver}: ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
+    hint: (p: VersionParams & { intendedReplica: string }) =>
+      `${p.sender} leaves a hint with ${p.receiver} for ${p.intendedReplica}, which does not answer: ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
+    copied: (p: OperationParams) =>
+      `${p.sender} acknowledges to ${p.receiver} that it has stored ${p.operationName}.`,
+    repair: (p: VersionParams) =>
+      `Read repair: ${p.sender} saw that ${p.receiver} is stale, and sends it ${nouns.formatAmount(p.value ?? 0)}, written by ${p.version}.`,
+    repaired: (p: MessageEndpoints) => `${p.sender} acknowledges the read repair to ${p.receiver}.`,
+    handoff: (p: MessageEndpoints & { operationNames: string }) =>
+      `Hinted handoff: ${p.sender} delivers to ${p.receiver} the hints it kept for it: ${p.operationNames}.`,
+    handedOff: (p: MessageEndpoints & { operationNames: string }) =>
+      `${p.sender} has the hints, and ${p.receiver} may delete them: ${p.operationNames}.`,
+    compare: (p: MessageEndpoints) =>
+      `Anti-entropy: ${p.sender} compares Merkle trees with ${p.receiver}.`,
+    exchange: (p: MessageEndpoints & { operationNames: string }) =>
+      `Anti-entropy: ${p.sender} and ${p.receiver} differ, so ${p.sender} sends its versions: ${p.operationNames}.`,
     entries: { 'no-op': 'the no-op of its term', configuration: 'the membership' },
     nothing: 'nothing',
   },
 });
 
-export type SpaceTimeMessages = ReturnType<typeof written>;
-export const about = (name: ValueKind): SpaceTimeMessages => written(valueNouns[name]);
-export const en = about('rupees');
+export type SpaceTimeMessages = ReturnType<typeof spaceTimeMessages>;
+export const forValueKind = (name: ValueKind): SpaceTimeMessages =>
+  spaceTimeMessages(valueNouns[name]);
+export const en = forValueKind('rupees');

@@ -4,7 +4,7 @@ import { valueNouns } from '../../../../../i18n/datatypes/hi-latn.ts';
 import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../../i18n/datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
+const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   means:
     'Time daayein chalta hai. Har tirchhi line ek message hai: dabaiye, dikhega kyun bheja gaya.',
   label: 'Space-time diagram',
@@ -27,7 +27,7 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   everybody: 'Sabke',
   whole: 'Phir sab dikhaiye',
   cut: 'partition',
-  clash: (p) => `${p.a} aur ${p.b}: dono ek saath sahi nahi ho sakte.`,
+  clash: (p) => `${p.firstOperation} aur ${p.secondOperation}: dono ek saath sahi nahi ho sakte.`,
   unheard: (p) => `${p.place} ko pehle wale ka pata nahi tha.`,
   neverArrived: 'pahuncha hi nahi',
   neverSent: 'bheja hi nahi',
@@ -40,21 +40,22 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
   down: 'band',
   paused: 'ruka hua',
-  quiet: (p) => `${duration(p.duration)} chhode`,
+  quiet: (p) => `${duration(p.skippedDuration)} chhode`,
   empty: 'Aisa ab tak kuch nahi bheja gaya.',
   since: 'Iske baad kisi ne kuch nahi kiya: aakhir mein yahi hua tha.',
-  reading: (p) => `Run phir se chal raha hai, ${fineMoment(p.at)} tak pahuncha`,
+  reading: (p) => `Run phir se chal raha hai, ${fineMoment(p.replayedUntil)} tak pahuncha`,
   failed: 'Yeh run phir se nahi chal paya. Picture band karke dobara kholiye.',
   leftOut: {
-    hiddenClients: (p) => `Jin clients ki line nahi hai, unke chhupe messages: ${count(p.n)}.`,
-    hiddenKinds: (p) => `Chhupe messages, jinka type off hai: ${count(p.n)}.`,
-    repeats: (p) => `Chhupe repeats: ${count(p.n)}.`,
-    overLimit: (p) => `Jin messages ki jagah nahi thi: ${count(p.n)}.`,
+    hiddenClients: (p) =>
+      `Jin clients ki line nahi hai, unke chhupe messages: ${count(p.messageCount)}.`,
+    hiddenKinds: (p) => `Chhupe messages, jinka type off hai: ${count(p.messageCount)}.`,
+    repeats: (p) => `Chhupe repeats: ${count(p.messageCount)}.`,
+    overLimit: (p) => `Jin messages ki jagah nahi thi: ${count(p.messageCount)}.`,
   },
-  marks: (p) => `${count(p.n)} nishaan. Arrow keys se ek se doosre par jaiye.`,
-  between: (p) => `${p.from} se ${p.to}`,
+  marks: (p) => `${count(p.markCount)} nishaan. Arrow keys se ek se doosre par jaiye.`,
+  between: (p) => `${p.sender} se ${p.receiver}`,
   headers: { when: 'Kab', what: 'Kya' },
-  more: (p) => `${count(p.n)} aur dikhaiye`,
+  more: (p) => `${count(p.moreCount)} aur dikhaiye`,
   go: 'Is pal par jaiye',
   only: 'Sirf isse juda hua',
   release: 'Selection hataiye',
@@ -75,9 +76,10 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
   began: {
     hand: (p) =>
-      `${fineMoment(p.at)}: kisi ne ${p.who} ke phone par button dabaya. Yahi hai ${p.what}.`,
-    workload: (p) => `${fineMoment(p.at)}: ${p.who} ne request bheji. Yahi hai ${p.what}.`,
-    again: (p) => `Yeh koshish ${p.n} hai, pichhli ko mana kiya gaya tha.`,
+      `${fineMoment(p.startedAt)}: kisi ne ${p.clientName} ke phone par button dabaya. Yahi hai ${p.operationName}.`,
+    workload: (p) =>
+      `${fineMoment(p.startedAt)}: ${p.clientName} ne request bheji. Yahi hai ${p.operationName}.`,
+    again: (p) => `Yeh koshish ${p.attemptNumber} hai, pichhli ko mana kiya gaya tha.`,
     boot: (p) => `${p.place} chalu hua.`,
     unknown: 'Ek timer poora hua.',
     timers: {
@@ -106,21 +108,21 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
         `Ek timer poora hua: doosre replica ke saath anti-entropy ki baari ${p.place} ki thi.`,
       operation: (p) => `Timeout: coordinator ${p.place} jawabon ka kaafi intezaar kar chuka tha.`,
     },
-    earlier: (p) => `Phir ${plural(p.n, 'message')}, ab rakhe nahi hain.`,
+    earlier: (p) => `Phir ${plural(p.messageCount, 'message')}, ab rakhe nahi hain.`,
   },
   delivery: {
-    flying: (p) => `Raaste mein hai, ${fineMoment(p.due)} par pahunchega.`,
-    waiting: (p) => `${p.to} pahunch gaya, wahan intezaar kar raha hai.`,
-    delivered: (p) => `${fineMoment(p.at)} par pahuncha, ${duration(p.duration)} mein.`,
-    cut: (p) => `${fineMoment(p.at)} par kho gaya: ${p.cable} kati hui thi.`,
-    loss: (p) => `${fineMoment(p.at)} par raaste mein kho gaya.`,
+    flying: (p) => `Raaste mein hai, ${fineMoment(p.dueAt)} par pahunchega.`,
+    waiting: (p) => `${p.receiver} pahunch gaya, wahan intezaar kar raha hai.`,
+    delivered: (p) => `${fineMoment(p.deliveredAt)} par pahuncha, ${duration(p.latency)} mein.`,
+    cut: (p) => `${fineMoment(p.lostAt)} par kho gaya: ${p.cable} kati hui thi.`,
+    loss: (p) => `${fineMoment(p.lostAt)} par raaste mein kho gaya.`,
     resent: (p) =>
-      `${fineMoment(p.at)} par raaste mein kho gaya. Jawab na aane par dobara bheja jayega.`,
-    down: (p) => `${fineMoment(p.at)} par ${p.to} pahuncha, jab woh band tha.`,
-    overload: (p) => `${p.to} ne ${fineMoment(p.at)} par mana kiya: queue bhari thi.`,
-    block: (p) => `${fineMoment(p.at)} par ek-tarfa partition mein kho gaya.`,
+      `${fineMoment(p.lostAt)} par raaste mein kho gaya. Jawab na aane par dobara bheja jayega.`,
+    down: (p) => `${fineMoment(p.lostAt)} par ${p.receiver} pahuncha, jab woh band tha.`,
+    overload: (p) => `${p.receiver} ne ${fineMoment(p.lostAt)} par mana kiya: queue bhari thi.`,
+    block: (p) => `${fineMoment(p.lostAt)} par ek-tarfa partition mein kho gaya.`,
     switch: (p) =>
-      `Der se, ${fineMoment(p.at)} par pahuncha: mode badal chuka tha, isliye kisi ne nahi padha.`,
+      `Der se, ${fineMoment(p.lostAt)} par pahuncha: mode badal chuka tha, isliye kisi ne nahi padha.`,
   },
   shortDelivery: {
     flying: 'raaste mein',
@@ -135,66 +137,72 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     switch: 'der se pahuncha',
   },
   payloads: {
-    request: (p) => `${p.to} ko request: ${p.what}.`,
-    reply: (p) => `${p.from} ka ${p.to} ko jawab: ${p.reply}.`,
-    replyUnknown: (p) => `${p.from} ${p.to} ko nahi bata sakta ki hua ya nahi.`,
-    forward: (p) => `${p.from} ${p.to} ko leader maanta hai aur aage bhejta hai: ${p.what}.`,
+    request: (p) => `${p.receiver} ko request: ${p.operationName}.`,
+    reply: (p) => `${p.sender} ka ${p.receiver} ko jawab: ${p.reply}.`,
+    replyUnknown: (p) => `${p.sender} ${p.receiver} ko nahi bata sakta ki hua ya nahi.`,
+    forward: (p) =>
+      `${p.sender} ${p.receiver} ko leader maanta hai aur aage bhejta hai: ${p.operationName}.`,
     forwardReply: (p) =>
-      `${p.from} ka ${p.to} ko jawab “${p.ok ? 'haan' : 'nahi'}” hai: ${p.what}.`,
+      `${p.sender} ka ${p.receiver} ko jawab “${p.ok ? 'haan' : 'nahi'}” hai: ${p.operationName}.`,
     readIndex: (p) =>
-      `ReadIndex: ${p.from} ab bhi leader hai. Log entry ${p.index} milte hi ${p.to} khud jawab de sakta hai: ${p.what}.`,
+      `ReadIndex: ${p.sender} ab bhi leader hai. Log entry ${p.logIndex} milte hi ${p.receiver} khud jawab de sakta hai: ${p.operationName}.`,
     timeoutNow: (p) =>
-      `TimeoutNow: leader ${p.from} ${p.to} se kehta hai ki turant election shuru kare.`,
+      `TimeoutNow: leader ${p.sender} ${p.receiver} se kehta hai ki turant election shuru kare.`,
     notLeader: (p) =>
-      `${p.from} ${p.to} ko batata hai ki woh leader nahi. Usne kuch nahi kiya: ${p.what}.`,
+      `${p.sender} ${p.receiver} ko batata hai ki woh leader nahi. Usne kuch nahi kiya: ${p.operationName}.`,
     append: (p) =>
-      `AppendEntries: leader ${p.from} (term ${p.term}) ${p.to} ko log entry ${p.first === p.last ? p.last : `${p.first} se ${p.last}`} bhejta hai: ${p.operationNames}.`,
+      `AppendEntries: leader ${p.sender} (term ${p.term}) ${p.receiver} ko log entry ${p.firstIndex === p.lastIndex ? p.lastIndex : `${p.firstIndex} se ${p.lastIndex}`} bhejta hai: ${p.operationNames}.`,
     heartbeat: (p) =>
-      `Heartbeat: ${p.from} ${p.to} ko batata hai ki woh ab bhi leader hai (term ${p.term}) aur commit index ${p.committed} hai.`,
+      `Heartbeat: ${p.sender} ${p.receiver} ko batata hai ki woh ab bhi leader hai (term ${p.term}) aur commit index ${p.commitIndex} hai.`,
     snapshot: (p) =>
-      `InstallSnapshot: ${p.to} ko jo log entries chahiye, woh ${p.from} ke paas ab nahi hain, isliye woh entry ${p.index} tak ka snapshot bhejta hai.`,
+      `InstallSnapshot: ${p.receiver} ko jo log entries chahiye, woh ${p.sender} ke paas ab nahi hain, isliye woh entry ${p.logIndex} tak ka snapshot bhejta hai.`,
     appended: (p) =>
-      `${p.from} ${p.to} ko batata hai ki entry ${p.index} tak dono ke Raft logs mel khaate hain.`,
+      `${p.sender} ${p.receiver} ko batata hai ki entry ${p.logIndex} tak dono ke Raft logs mel khaate hain.`,
     notAppended: (p) =>
-      `${p.from} ${p.to} ka AppendEntries nahi leta: entry ${p.index} par uska Raft log mel nahi khaata.`,
-    vote: (p) => `RequestVote: candidate ${p.from} (term ${p.term}) ${p.to} se vote maangta hai.`,
+      `${p.sender} ${p.receiver} ka AppendEntries nahi leta: entry ${p.logIndex} par uska Raft log mel nahi khaata.`,
+    vote: (p) =>
+      `RequestVote: candidate ${p.sender} (term ${p.term}) ${p.receiver} se vote maangta hai.`,
     voted: (p) =>
-      `${p.from} ${p.to} ko vote ${p.granted ? 'deta hai' : 'nahi deta'} (term ${p.term}).`,
+      `${p.sender} ${p.receiver} ko vote ${p.granted ? 'deta hai' : 'nahi deta'} (term ${p.term}).`,
     preVote: (p) =>
-      `PreVote: ${p.from} ko leader ki khabar nahi hai, isliye ${p.to} se poochta hai ki vote milega ya nahi.`,
-    preVoted: (p) => `${p.from} ${p.to} ko PreVote ${p.granted ? 'deta hai' : 'nahi deta'}.`,
+      `PreVote: ${p.sender} ko leader ki khabar nahi hai, isliye ${p.receiver} se poochta hai ki vote milega ya nahi.`,
+    preVoted: (p) =>
+      `${p.sender} ${p.receiver} ko PreVote ${p.granted ? 'deta hai' : 'nahi deta'}.`,
     healthCheck: (p) =>
-      `${p.from} ${p.to} ko batata hai ki woh chalu hai: yeh policy ka health check hai.`,
+      `${p.sender} ${p.receiver} ko batata hai ki woh chalu hai: yeh policy ka health check hai.`,
     canYouHear: (p) =>
-      `${p.from} ko leader ka pata nahi, isliye probe karta hai ki ${p.to} tak pahunch hai ya nahi.`,
-    hearYou: (p) => `${p.from} ${p.to} ke probe ka jawab deta hai.`,
-    alive: (p) => `Heartbeat: ${p.from} ${p.to} ko batata hai ki woh chalu hai.`,
+      `${p.sender} ko leader ka pata nahi, isliye probe karta hai ki ${p.receiver} tak pahunch hai ya nahi.`,
+    hearYou: (p) => `${p.sender} ${p.receiver} ke probe ka jawab deta hai.`,
+    alive: (p) => `Heartbeat: ${p.sender} ${p.receiver} ko batata hai ki woh chalu hai.`,
     passOn: (p) =>
-      `${p.from} is key ka replica nahi hai, isliye ${p.to} ko aage bhejta hai: ${p.what}.`,
-    readRequest: (p) => `${p.from} ${p.to} se uska version maangta hai: ${p.what}.`,
+      `${p.sender} is key ka replica nahi hai, isliye ${p.receiver} ko aage bhejta hai: ${p.operationName}.`,
+    readRequest: (p) =>
+      `${p.sender} ${p.receiver} se uska version maangta hai: ${p.operationName}.`,
     readReply: (p) =>
       p.value === null
-        ? `${p.from} ${p.to} ko batata hai ki uske paas kuch nahi.`
-        : `${p.from} ${p.to} ko batata hai ki uske paas ${nouns.formatAmount(p.value)} hai: ${p.version}.`,
+        ? `${p.sender} ${p.receiver} ko batata hai ki uske paas kuch nahi.`
+        : `${p.sender} ${p.receiver} ko batata hai ki uske paas ${nouns.formatAmount(p.value)} hai: ${p.version}.`,
     copy: (p) =>
-      `${p.from} ${p.to} ko write replicate karta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
+      `${p.sender} ${p.receiver} ko write replicate karta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
     hint: (p) =>
-      `${p.owner} jawab nahi deta, isliye ${p.from} uske liye ${p.to} ke paas hint chhodta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
-    copied: (p) => `${p.from} ${p.to} ko ack bhejta hai ki write rakh liya: ${p.what}.`,
+      `${p.intendedReplica} jawab nahi deta, isliye ${p.sender} uske liye ${p.receiver} ke paas hint chhodta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
+    copied: (p) =>
+      `${p.sender} ${p.receiver} ko ack bhejta hai ki write rakh liya: ${p.operationName}.`,
     repair: (p) =>
-      `Read repair: ${p.from} ne dekha ki ${p.to} stale hai, isliye usko nayi value bhejta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
-    repaired: (p) => `${p.from} ${p.to} ko read repair ka ack bhejta hai.`,
+      `Read repair: ${p.sender} ne dekha ki ${p.receiver} stale hai, isliye usko nayi value bhejta hai, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}.`,
+    repaired: (p) => `${p.sender} ${p.receiver} ko read repair ka ack bhejta hai.`,
     handoff: (p) =>
-      `Hinted handoff: ${p.from} ${p.to} ko uske liye rakhe hints saunpta hai: ${p.operationNames}.`,
+      `Hinted handoff: ${p.sender} ${p.receiver} ko uske liye rakhe hints saunpta hai: ${p.operationNames}.`,
     handedOff: (p) =>
-      `${p.from} ko hints mil gaye, ab ${p.to} unko hata sakta hai: ${p.operationNames}.`,
-    compare: (p) => `Anti-entropy: ${p.from} ${p.to} se Merkle tree milata hai.`,
+      `${p.sender} ko hints mil gaye, ab ${p.receiver} unko hata sakta hai: ${p.operationNames}.`,
+    compare: (p) => `Anti-entropy: ${p.sender} ${p.receiver} se Merkle tree milata hai.`,
     exchange: (p) =>
-      `Anti-entropy: ${p.from} aur ${p.to} ka data alag hai, isliye ${p.from} apne versions bhejta hai: ${p.operationNames}.`,
+      `Anti-entropy: ${p.sender} aur ${p.receiver} ka data alag hai, isliye ${p.sender} apne versions bhejta hai: ${p.operationNames}.`,
     entries: { 'no-op': 'apne term ki no-op entry', configuration: 'members ki list' },
     nothing: 'kuch nahi',
   },
 });
 
-export const about = (name: ValueKind): SpaceTimeMessages => written(valueNouns[name]);
-export const hiLatn = about('rupees');
+export const forValueKind = (name: ValueKind): SpaceTimeMessages =>
+  spaceTimeMessages(valueNouns[name]);
+export const hiLatn = forValueKind('rupees');

@@ -4,7 +4,7 @@ import { valueNouns } from '../../../../../i18n/datatypes/hi.ts';
 import type { ValueKind } from '../../../../../i18n/datatypes/record.ts';
 import type { ValueNounsHi } from '../../../../../i18n/datatypes/hi.ts';
 
-const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
+const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   means: 'समय दाईं ओर चलता है। हर तिरछी लाइन एक मैसेज है: दबाइए, दिखेगा क्यों भेजा गया।',
   label: 'Space-time diagram',
   farther: 'ज़्यादा समय दिखाइए',
@@ -26,7 +26,7 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   everybody: 'सबके',
   whole: 'फिर सब दिखाइए',
   cut: 'partition',
-  clash: (p) => `${p.a} और ${p.b}: दोनों एक साथ सही नहीं हो सकते।`,
+  clash: (p) => `${p.firstOperation} और ${p.secondOperation}: दोनों एक साथ सही नहीं हो सकते।`,
   unheard: (p) => `${p.place} को पहले वाले का पता नहीं था।`,
   neverArrived: 'पहुँचा ही नहीं',
   neverSent: 'भेजा ही नहीं',
@@ -39,21 +39,21 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
   down: 'बंद',
   paused: 'रुका हुआ',
-  quiet: (p) => `${duration(p.duration)} छोड़े`,
+  quiet: (p) => `${duration(p.skippedDuration)} छोड़े`,
   empty: 'ऐसा अब तक कुछ नहीं भेजा गया।',
   since: 'इसके बाद किसी ने कुछ नहीं किया: आख़िर में यही हुआ था।',
-  reading: (p) => `रन फिर से चल रहा है, ${fineMoment(p.at)} तक पहुँचा`,
+  reading: (p) => `रन फिर से चल रहा है, ${fineMoment(p.replayedUntil)} तक पहुँचा`,
   failed: 'यह रन फिर से नहीं चल पाया। तस्वीर बंद करके दोबारा खोलिए।',
   leftOut: {
-    hiddenClients: (p) => `जिन क्लाइंट की लाइन नहीं है, उनके छिपे मैसेज: ${count(p.n)}।`,
-    hiddenKinds: (p) => `छिपे मैसेज, जिनका टाइप बंद है: ${count(p.n)}।`,
-    repeats: (p) => `छिपे दोहराव: ${count(p.n)}।`,
-    overLimit: (p) => `जिन मैसेज की जगह नहीं थी: ${count(p.n)}।`,
+    hiddenClients: (p) => `जिन क्लाइंट की लाइन नहीं है, उनके छिपे मैसेज: ${count(p.messageCount)}।`,
+    hiddenKinds: (p) => `छिपे मैसेज, जिनका टाइप बंद है: ${count(p.messageCount)}।`,
+    repeats: (p) => `छिपे दोहराव: ${count(p.messageCount)}।`,
+    overLimit: (p) => `जिन मैसेज की जगह नहीं थी: ${count(p.messageCount)}।`,
   },
-  marks: (p) => `${count(p.n)} निशान। ऐरो बटन से एक से दूसरे पर जाइए।`,
-  between: (p) => `${p.from} से ${p.to}`,
+  marks: (p) => `${count(p.markCount)} निशान। ऐरो बटन से एक से दूसरे पर जाइए।`,
+  between: (p) => `${p.sender} से ${p.receiver}`,
   headers: { when: 'कब', what: 'क्या' },
-  more: (p) => `${count(p.n)} और दिखाइए`,
+  more: (p) => `${count(p.moreCount)} और दिखाइए`,
   go: 'इस पल पर जाइए',
   only: 'सिर्फ़ इससे जुड़ा हुआ',
   release: 'चुना हुआ हटाइए',
@@ -73,9 +73,11 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     failed: 'लिखा नहीं जा सका। एक बार और कोशिश कीजिए।',
   },
   began: {
-    hand: (p) => `${fineMoment(p.at)}: किसी ने ${p.who} के फ़ोन पर बटन दबाया। यही है ${p.what}।`,
-    workload: (p) => `${fineMoment(p.at)}: ${p.who} ने रिक्वेस्ट भेजी। यही है ${p.what}।`,
-    again: (p) => `यह कोशिश ${p.n} है, पिछली को मना किया गया था।`,
+    hand: (p) =>
+      `${fineMoment(p.startedAt)}: किसी ने ${p.clientName} के फ़ोन पर बटन दबाया। यही है ${p.operationName}।`,
+    workload: (p) =>
+      `${fineMoment(p.startedAt)}: ${p.clientName} ने रिक्वेस्ट भेजी। यही है ${p.operationName}।`,
+    again: (p) => `यह कोशिश ${p.attemptNumber} है, पिछली को मना किया गया था।`,
     boot: (p) => `${p.place} चालू हुआ।`,
     unknown: 'एक टाइमर पूरा हुआ।',
     timers: {
@@ -101,19 +103,19 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
         `एक टाइमर पूरा हुआ: दूसरे replica के साथ anti-entropy की बारी ${p.place} की थी।`,
       operation: (p) => `Timeout: coordinator ${p.place} जवाबों का काफ़ी इंतज़ार कर चुका था।`,
     },
-    earlier: (p) => `फिर जो मैसेज अब रखे नहीं हैं: ${count(p.n)}।`,
+    earlier: (p) => `फिर जो मैसेज अब रखे नहीं हैं: ${count(p.messageCount)}।`,
   },
   delivery: {
-    flying: (p) => `रास्ते में है, ${fineMoment(p.due)} पर पहुँचेगा।`,
-    waiting: (p) => `${p.to} पहुँच गया, वहाँ इंतज़ार कर रहा है।`,
-    delivered: (p) => `${fineMoment(p.at)} पर पहुँचा, ${duration(p.duration)} में।`,
-    cut: (p) => `${fineMoment(p.at)} पर खो गया: ${p.cable} कटी हुई थी।`,
-    loss: (p) => `${fineMoment(p.at)} पर रास्ते में खो गया।`,
-    resent: (p) => `${fineMoment(p.at)} पर रास्ते में खो गया। जवाब न आने पर दोबारा भेजा जाएगा।`,
-    down: (p) => `${fineMoment(p.at)} पर ${p.to} पहुँचा, जब वह बंद था।`,
-    overload: (p) => `${p.to} ने ${fineMoment(p.at)} पर मना किया: queue भरी थी।`,
-    block: (p) => `${fineMoment(p.at)} पर एकतरफ़ा partition में खो गया।`,
-    switch: (p) => `देर से, ${fineMoment(p.at)} पर पहुँचा: mode बदल चुका था, इसलिए किसी ने नहीं पढ़ा।`,
+    flying: (p) => `रास्ते में है, ${fineMoment(p.dueAt)} पर पहुँचेगा।`,
+    waiting: (p) => `${p.receiver} पहुँच गया, वहाँ इंतज़ार कर रहा है।`,
+    delivered: (p) => `${fineMoment(p.deliveredAt)} पर पहुँचा, ${duration(p.latency)} में।`,
+    cut: (p) => `${fineMoment(p.lostAt)} पर खो गया: ${p.cable} कटी हुई थी।`,
+    loss: (p) => `${fineMoment(p.lostAt)} पर रास्ते में खो गया।`,
+    resent: (p) => `${fineMoment(p.lostAt)} पर रास्ते में खो गया। जवाब न आने पर दोबारा भेजा जाएगा।`,
+    down: (p) => `${fineMoment(p.lostAt)} पर ${p.receiver} पहुँचा, जब वह बंद था।`,
+    overload: (p) => `${p.receiver} ने ${fineMoment(p.lostAt)} पर मना किया: queue भरी थी।`,
+    block: (p) => `${fineMoment(p.lostAt)} पर एकतरफ़ा partition में खो गया।`,
+    switch: (p) => `देर से, ${fineMoment(p.lostAt)} पर पहुँचा: mode बदल चुका था, इसलिए किसी ने नहीं पढ़ा।`,
   },
   shortDelivery: {
     flying: 'रास्ते में',
@@ -128,58 +130,67 @@ const written = (nouns: ValueNounsHi): SpaceTimeMessages => ({
     switch: 'देर से पहुँचा',
   },
   payloads: {
-    request: (p) => `${p.to} को रिक्वेस्ट: ${p.what}।`,
-    reply: (p) => `${p.from} का ${p.to} को जवाब: ${p.reply}।`,
-    replyUnknown: (p) => `${p.from} ${p.to} को नहीं बता सकता कि हुआ या नहीं।`,
-    forward: (p) => `${p.from} ${p.to} को leader मानता है और आगे भेजता है: ${p.what}।`,
-    forwardReply: (p) => `${p.from} का ${p.to} को जवाब “${p.ok ? 'हाँ' : 'नहीं'}” है: ${p.what}।`,
+    request: (p) => `${p.receiver} को रिक्वेस्ट: ${p.operationName}।`,
+    reply: (p) => `${p.sender} का ${p.receiver} को जवाब: ${p.reply}।`,
+    replyUnknown: (p) => `${p.sender} ${p.receiver} को नहीं बता सकता कि हुआ या नहीं।`,
+    forward: (p) => `${p.sender} ${p.receiver} को leader मानता है और आगे भेजता है: ${p.operationName}।`,
+    forwardReply: (p) =>
+      `${p.sender} का ${p.receiver} को जवाब “${p.ok ? 'हाँ' : 'नहीं'}” है: ${p.operationName}।`,
     readIndex: (p) =>
-      `ReadIndex: ${p.from} अब भी leader है। Log entry ${p.index} मिलते ही ${p.to} ख़ुद जवाब दे सकता है: ${p.what}।`,
-    timeoutNow: (p) => `TimeoutNow: leader ${p.from} ${p.to} से कहता है कि तुरंत election शुरू करे।`,
-    notLeader: (p) => `${p.from} ${p.to} को बताता है कि वह leader नहीं। उसने कुछ नहीं किया: ${p.what}।`,
+      `ReadIndex: ${p.sender} अब भी leader है। Log entry ${p.logIndex} मिलते ही ${p.receiver} ख़ुद जवाब दे सकता है: ${p.operationName}।`,
+    timeoutNow: (p) =>
+      `TimeoutNow: leader ${p.sender} ${p.receiver} से कहता है कि तुरंत election शुरू करे।`,
+    notLeader: (p) =>
+      `${p.sender} ${p.receiver} को बताता है कि वह leader नहीं। उसने कुछ नहीं किया: ${p.operationName}।`,
     append: (p) =>
-      `AppendEntries: leader ${p.from} (term ${p.term}) ${p.to} को log entry ${p.first === p.last ? p.last : `${p.first} से ${p.last}`} भेजता है: ${p.operationNames}।`,
+      `AppendEntries: leader ${p.sender} (term ${p.term}) ${p.receiver} को log entry ${p.firstIndex === p.lastIndex ? p.lastIndex : `${p.firstIndex} से ${p.lastIndex}`} भेजता है: ${p.operationNames}।`,
     heartbeat: (p) =>
-      `Heartbeat: ${p.from} ${p.to} को बताता है कि वह अब भी leader है (term ${p.term}) और commit index ${p.committed} है।`,
+      `Heartbeat: ${p.sender} ${p.receiver} को बताता है कि वह अब भी leader है (term ${p.term}) और commit index ${p.commitIndex} है।`,
     snapshot: (p) =>
-      `InstallSnapshot: ${p.to} को जो log entry चाहिए, वे ${p.from} के पास अब नहीं हैं, इसलिए वह entry ${p.index} तक का snapshot भेजता है।`,
-    appended: (p) => `${p.from} ${p.to} को बताता है कि entry ${p.index} तक दोनों के log मेल खाते हैं।`,
+      `InstallSnapshot: ${p.receiver} को जो log entry चाहिए, वे ${p.sender} के पास अब नहीं हैं, इसलिए वह entry ${p.logIndex} तक का snapshot भेजता है।`,
+    appended: (p) =>
+      `${p.sender} ${p.receiver} को बताता है कि entry ${p.logIndex} तक दोनों के log मेल खाते हैं।`,
     notAppended: (p) =>
-      `${p.from} ${p.to} का AppendEntries नहीं लेता: entry ${p.index} पर उसका log मेल नहीं खाता।`,
-    vote: (p) => `RequestVote: candidate ${p.from} (term ${p.term}) ${p.to} से वोट माँगता है।`,
-    voted: (p) => `${p.from} ${p.to} को वोट ${p.granted ? 'देता है' : 'नहीं देता'} (term ${p.term})।`,
+      `${p.sender} ${p.receiver} का AppendEntries नहीं लेता: entry ${p.logIndex} पर उसका log मेल नहीं खाता।`,
+    vote: (p) => `RequestVote: candidate ${p.sender} (term ${p.term}) ${p.receiver} से वोट माँगता है।`,
+    voted: (p) =>
+      `${p.sender} ${p.receiver} को वोट ${p.granted ? 'देता है' : 'नहीं देता'} (term ${p.term})।`,
     preVote: (p) =>
-      `PreVote: ${p.from} को leader की ख़बर नहीं है, इसलिए ${p.to} से पूछता है कि वोट मिलेगा या नहीं।`,
-    preVoted: (p) => `${p.from} ${p.to} को PreVote ${p.granted ? 'देता है' : 'नहीं देता'}।`,
-    healthCheck: (p) => `${p.from} ${p.to} को बताता है कि वह चालू है: यह policy का health check है।`,
+      `PreVote: ${p.sender} को leader की ख़बर नहीं है, इसलिए ${p.receiver} से पूछता है कि वोट मिलेगा या नहीं।`,
+    preVoted: (p) => `${p.sender} ${p.receiver} को PreVote ${p.granted ? 'देता है' : 'नहीं देता'}।`,
+    healthCheck: (p) =>
+      `${p.sender} ${p.receiver} को बताता है कि वह चालू है: यह policy का health check है।`,
     canYouHear: (p) =>
-      `${p.from} को leader का पता नहीं, इसलिए probe करता है कि ${p.to} तक पहुँच है या नहीं।`,
-    hearYou: (p) => `${p.from} ${p.to} के probe का जवाब देता है।`,
-    alive: (p) => `Heartbeat: ${p.from} ${p.to} को बताता है कि वह चालू है।`,
-    passOn: (p) => `${p.from} इस key का replica नहीं है, इसलिए ${p.to} को आगे भेजता है: ${p.what}।`,
-    readRequest: (p) => `${p.from} ${p.to} से उसका वर्ज़न माँगता है: ${p.what}।`,
+      `${p.sender} को leader का पता नहीं, इसलिए probe करता है कि ${p.receiver} तक पहुँच है या नहीं।`,
+    hearYou: (p) => `${p.sender} ${p.receiver} के probe का जवाब देता है।`,
+    alive: (p) => `Heartbeat: ${p.sender} ${p.receiver} को बताता है कि वह चालू है।`,
+    passOn: (p) =>
+      `${p.sender} इस key का replica नहीं है, इसलिए ${p.receiver} को आगे भेजता है: ${p.operationName}।`,
+    readRequest: (p) => `${p.sender} ${p.receiver} से उसका वर्ज़न माँगता है: ${p.operationName}।`,
     readReply: (p) =>
       p.value === null
-        ? `${p.from} ${p.to} को बताता है कि उसके पास कुछ नहीं।`
-        : `${p.from} ${p.to} को बताता है कि उसके पास ${nouns.formatAmount(p.value)} है: ${p.version}।`,
+        ? `${p.sender} ${p.receiver} को बताता है कि उसके पास कुछ नहीं।`
+        : `${p.sender} ${p.receiver} को बताता है कि उसके पास ${nouns.formatAmount(p.value)} है: ${p.version}।`,
     copy: (p) =>
-      `${p.from} ${p.to} को write replicate करता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
+      `${p.sender} ${p.receiver} को write replicate करता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
     hint: (p) =>
-      `${p.owner} जवाब नहीं देता, इसलिए ${p.from} उसके लिए ${p.to} के पास hint छोड़ता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
-    copied: (p) => `${p.from} ${p.to} को ack भेजता है कि write रख लिया: ${p.what}।`,
+      `${p.intendedReplica} जवाब नहीं देता, इसलिए ${p.sender} उसके लिए ${p.receiver} के पास hint छोड़ता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
+    copied: (p) => `${p.sender} ${p.receiver} को ack भेजता है कि write रख लिया: ${p.operationName}।`,
     repair: (p) =>
-      `Read repair: ${p.from} ने देखा कि ${p.to} stale है, इसलिए उसे नई वैल्यू भेजता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
-    repaired: (p) => `${p.from} ${p.to} को read repair का ack भेजता है।`,
+      `Read repair: ${p.sender} ने देखा कि ${p.receiver} stale है, इसलिए उसे नई वैल्यू भेजता है, ${nouns.formatAmount(p.value ?? 0)}: ${p.version}।`,
+    repaired: (p) => `${p.sender} ${p.receiver} को read repair का ack भेजता है।`,
     handoff: (p) =>
-      `Hinted handoff: ${p.from} ${p.to} को उसके लिए रखे hint सौंपता है: ${p.operationNames}।`,
-    handedOff: (p) => `${p.from} को hint मिल गए, अब ${p.to} उन्हें हटा सकता है: ${p.operationNames}।`,
-    compare: (p) => `Anti-entropy: ${p.from} ${p.to} से Merkle tree मिलाता है।`,
+      `Hinted handoff: ${p.sender} ${p.receiver} को उसके लिए रखे hint सौंपता है: ${p.operationNames}।`,
+    handedOff: (p) =>
+      `${p.sender} को hint मिल गए, अब ${p.receiver} उन्हें हटा सकता है: ${p.operationNames}।`,
+    compare: (p) => `Anti-entropy: ${p.sender} ${p.receiver} से Merkle tree मिलाता है।`,
     exchange: (p) =>
-      `Anti-entropy: ${p.from} और ${p.to} का डेटा अलग है, इसलिए ${p.from} अपने वर्ज़न भेजता है: ${p.operationNames}।`,
+      `Anti-entropy: ${p.sender} और ${p.receiver} का डेटा अलग है, इसलिए ${p.sender} अपने वर्ज़न भेजता है: ${p.operationNames}।`,
     entries: { 'no-op': 'अपने term की no-op entry', configuration: 'members की लिस्ट' },
     nothing: 'कुछ नहीं',
   },
 });
 
-export const about = (name: ValueKind): SpaceTimeMessages => written(valueNouns[name]);
-export const hi = about('rupees');
+export const forValueKind = (name: ValueKind): SpaceTimeMessages =>
+  spaceTimeMessages(valueNouns[name]);
+export const hi = forValueKind('rupees');

@@ -3,7 +3,7 @@ import { duration } from '../../../../../i18n/format.ts';
 import type { ValueNouns } from '../../../../../i18n/datatypes/record.ts';
 
 /** Payment latency in microseconds under CP (`cpLatency`) and under AP (`apLatency`). */
-export interface DailyPrice {
+export interface LatencyComparison {
   readonly cpLatency: number;
   readonly apLatency: number;
   /** True if the network was partitioned earlier but has healed. */
@@ -18,7 +18,7 @@ function after(first: string, micros: number): string {
 
 export const dailyPriceOf =
   ({ changeSingular }: Pick<ValueNouns, 'changeSingular'>) =>
-  ({ cpLatency, apLatency, wasPartitioned }: DailyPrice): string => {
+  ({ cpLatency, apLatency, wasPartitioned }: LatencyComparison): string => {
     const slow = duration(cpLatency);
     const today = wasPartitioned ? 'The partition is over.' : 'No partition.';
     return `${today} CP still costs latency: ${slow} per ${changeSingular}, against ${after(slow, apLatency)} for AP.`;

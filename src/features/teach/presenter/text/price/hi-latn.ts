@@ -1,10 +1,10 @@
 import { duration } from '../../../../../i18n/format.ts';
 import type { ValueNouns } from '../../../../../i18n/datatypes/record.ts';
-import type { DailyPrice } from './en.ts';
+import type { LatencyComparison } from './en.ts';
 
 export const dailyPriceOf =
   ({ changeSingular }: Pick<ValueNouns, 'changeSingular'>) =>
-  ({ cpLatency, apLatency, wasPartitioned }: DailyPrice): string => {
+  ({ cpLatency, apLatency, wasPartitioned }: LatencyComparison): string => {
     const today = wasPartitioned ? 'Ab partition nahi.' : 'Koi partition nahi.';
     return `${today} Phir bhi har ${changeSingular} ki latency CP mein ${duration(cpLatency)} hai, AP mein ${duration(apLatency)}.`;
   };

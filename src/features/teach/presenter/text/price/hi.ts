@@ -1,10 +1,10 @@
 import { duration } from '../../../../../i18n/format.ts';
 import type { ValueNouns } from '../../../../../i18n/datatypes/record.ts';
-import type { DailyPrice } from './en.ts';
+import type { LatencyComparison } from './en.ts';
 
 export const dailyPriceOf =
   ({ changeSingular }: Pick<ValueNouns, 'changeSingular'>) =>
-  ({ cpLatency, apLatency, wasPartitioned }: DailyPrice): string => {
+  ({ cpLatency, apLatency, wasPartitioned }: LatencyComparison): string => {
     const today = wasPartitioned ? 'अब partition नहीं।' : 'कोई partition नहीं।';
     return `${today} फिर भी हर ${changeSingular} की latency CP में ${duration(cpLatency)} है, AP में ${duration(apLatency)}।`;
   };
