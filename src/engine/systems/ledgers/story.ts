@@ -43,7 +43,7 @@ export const STORY_READINGS: Readings = {
   'chain-undone': { ...READINGS.undone, strategy: 'chain' },
   'chain-double-spends': { ...READINGS['double-spends'], strategy: 'chain' },
   'phones-paid': { measure: 'amount', manual: true, outcome: 'ok', unit: 'rupees' },
-  'time-to-confirm': { measure: 'latency', percentile: 100, operation: 'write', unit: 'ms' },
+  'confirmed-after': { measure: 'latency', percentile: 100, operation: 'write', unit: 'ms' },
   waiting: { measure: 'open', unit: 'count' },
   unserved: { op: 'plus', of: [{ measure: 'open' }, { measure: 'unanswered' }], unit: 'count' },
 };
@@ -80,7 +80,7 @@ export const STORY: SystemStory = {
   chapters: [
     {
       id: 'cut',
-      columns: [mustBeZero('undone'), ideallyZero('unserved'), { reading: 'time-to-confirm' }],
+      columns: [mustBeZero('undone'), ideallyZero('unserved'), { reading: 'confirmed-after' }],
     },
     {
       id: 'liar',
