@@ -160,7 +160,7 @@ function forkText(
     };
   }
   const sold = payments.reduce((sum, operation) => sum + amountAsked(operation), 0);
-  const [writerName, secondClient] = [clientName(evidence, first), clientName(evidence, second)];
+  const [firstClient, secondClient] = [clientName(evidence, first), clientName(evidence, second)];
   if (sold > available) {
     return {
       headline: verdict.paidFrom({ sold, available }),
@@ -168,9 +168,9 @@ function forkText(
     };
   }
   const two =
-    writerName === secondClient
-      ? verdict.doubleSame({ writerName, startBalance: available })
-      : verdict.double({ firstClient: writerName, secondClient, startBalance: available });
+    firstClient === secondClient
+      ? verdict.doubleSame({ writerName: firstClient, startBalance: available })
+      : verdict.double({ firstClient, secondClient, startBalance: available });
   return {
     headline: paymentCount > 2 ? verdict.several({ paymentCount, startBalance: available }) : two,
     detail: verdict.noOrder,

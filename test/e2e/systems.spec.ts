@@ -117,7 +117,7 @@ test('on a phone, a story goes step by step, its table unfolds, and a reload res
   await expect(page.getByText(text['try.later.rule'])).toBeInViewport({ timeout: 60_000 });
   await on.button({ page }, story.previousStep).click();
   await expect(page.getByText(text['try.later.3'])).toBeInViewport();
-  await on.button({ page }, story.position({ n: 1, of: 4 })).click();
+  await on.button({ page }, story.position({ strategyNumber: 1, strategyCount: 4 })).click();
   await expect(page.getByRole('radio', { name: text['try.room'] })).toBeInViewport();
   await expectAccessible(page);
   await page.reload();

@@ -51,7 +51,7 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
   const sentences = useSentences();
   const isCompact = useBreakpoint('compact');
   const steps = plan.steps.map((one, index) => ({
-    name: text.step({ n: index + 1 }),
+    name: text.step({ stepNumber: index + 1 }),
     caption: sentences(one),
     time: timeText(one.at),
   }));

@@ -50,7 +50,7 @@ export function StrategyTable({
                 aria-expanded={isUnfolded}
                 onClick={() => setUnfolded(!isUnfolded)}
               >
-                {position > 0 ? text.position({ n: position, of: rows.length }) : text.strategies}
+                {position > 0 ? text.position({ strategyNumber: position, strategyCount: rows.length }) : text.strategies}
                 <ToolIcon kind="down" />
               </button>
             ) : (

@@ -52,7 +52,7 @@ export function shortDeliveryText(
 
 export function deliveryText(context: DiagramTextContext, message: DiagramMessage): string {
   const { delivery } = context.text;
-  const { sentAt, dueAt, endedAt: deliveredAt, drop } = message;
+  const { sentAt, dueAt, endedAt, drop } = message;
   const receiver = endName(context, message.to);
   switch (message.fate) {
     case 'flying':
@@ -60,14 +60,14 @@ export function deliveryText(context: DiagramTextContext, message: DiagramMessag
     case 'waiting':
       return delivery.waiting({ receiver });
     case 'delivered':
-      return delivery.delivered({ deliveredAt, latency: deliveredAt - sentAt });
+      return delivery.delivered({ deliveredAt: endedAt, latency: endedAt - sentAt });
     case 'died': {
       if (!drop) return '';
       const { words, scenario } = context;
       const cable = words.theFibre({
         fibre: fibreName(words, scenario.fibres[drop.fibre]?.id ?? ''),
       });
-      return delivery[drop.why]({ lostAt: deliveredAt, receiver, cable });
+      return delivery[drop.why]({ lostAt: endedAt, receiver, cable });
     }
   }
 }
