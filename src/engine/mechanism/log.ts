@@ -187,7 +187,9 @@ export function logOf(source: Source, mechanism: LogMechanism): LogSnapshot {
   const authorsOf = (writes: readonly OperationRecord[], start: number) =>
     writes
       .flatMap(({ byHand, client }, at) =>
-        byHand ? { position: start + at + 1, client: simulation.scenario.clients[client]!.id } : [],
+        byHand && !simulation.scenario.clients[client]!.workload
+          ? { position: start + at + 1, client: simulation.scenario.clients[client]!.id }
+          : [],
       )
       .slice(-MAX_AUTHORS);
   const rows = logs.map((log): LogRow => {

@@ -45,8 +45,12 @@ const plan = (machines: Setting[], ...steps: Intervention[]): Variant => ({
 });
 
 export const PHASE_VARIANTS = {
-  // The reads follow once the transfer is over: under their load it would be aborted.
-  'at-once-slow': plan(SLOW_MACHINES, writesTo(NEW, PHASE), ...readsTo(NEW, PHASE + SECOND / 2)),
+  // A change of voters, because a transfer to machines this slow times out.
+  'at-once-slow': plan(
+    SLOW_MACHINES,
+    { kind: 'members', at: PHASE, service: SERVICE, hosts: NEW },
+    ...readsTo(NEW, PHASE),
+  ),
   'reads-first-slow': plan(SLOW_MACHINES, ...readsTo(NEW, PHASE), ...readsTo(OLD, 2 * PHASE)),
   phases: plan(
     [],
