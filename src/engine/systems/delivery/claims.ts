@@ -16,7 +16,7 @@ const metres = (time: Measurement): NamedReading => ({
   of: [time, 3600 / TRACK.speed],
   unit: 'metres',
 });
-const behind = (percentile: number, filter: Filter) =>
+export const behind = (percentile: number, filter: Filter) =>
   metres({ measure: 'valueAge', percentile, ...filter });
 
 const asha = { client: TRACK.watcher };

@@ -1,4 +1,4 @@
-import { mustBeZero } from '../controls.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { TRACK, sendsEvery } from './scenario.ts';
 
@@ -17,6 +17,6 @@ export const CONTROLS: Controls = {
   scoreboard: [
     { reading: 'worst', related: ['median'] },
     mustBeZero('back', 'standstill'),
-    mustBeZero('refused'),
+    ideallyZero('refused'),
   ],
 };

@@ -2,15 +2,15 @@ import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS, VARIANTS } from './claims.ts';
 import { CONTROLS } from './controls.ts';
 import { TRACK, delivery } from './scenario.ts';
-import { STORY } from './story.ts';
+import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const DELIVERY: SystemRecord = {
   scenario: delivery,
   teaches: 'staleness',
   mechanism: { view: 'values' },
   track: TRACK,
-  variants: VARIANTS,
-  readings: READINGS,
+  variants: { ...VARIANTS, ...STORY_VARIANTS },
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
   ...CONTROLS,
   ...STORY,

@@ -1,65 +1,82 @@
+import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
 import type { Action, SystemStory, Try } from '../story.ts';
-import { CUT, HANDOVER, HEAL, SKEW, STORM, TRACK, sendsEvery } from './scenario.ts';
+import type { Variant } from '../system.ts';
+import { behind } from './claims.ts';
+import { CUT, HANDOVER, HEAL, SKEW, TRACK, delivery } from './scenario.ts';
 
-const strategy = (name: string): Action => ({ kind: 'strategy', name });
-const FAST: Action = { kind: 'speed', factor: 3 };
+const asha = { client: TRACK.watcher };
+
+export const STORY_READINGS: Readings = {
+  'stale-reads': { measure: 'staleReads', ...asha, unit: 'count' },
+  // She reads every 3 s, so this is her latest answer.
+  'behind-now': behind(100, { ...asha, last: ms(3000) }),
+  'reads-in-cut': { measure: 'requests', ...asha, from: 'partition', unit: 'count' },
+  'reads-after-repair': { measure: 'requests', ...asha, from: 'heal', unit: 'count' },
+};
+
+export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+  // Only Imran and Asha are active, so that every count on the page is theirs.
+  'one-ride': {
+    settings: ['rider', 'customer'].map((role) => ({
+      path: `clients.${role}-*.workload.start`,
+      value: delivery.duration,
+    })),
+  },
+};
+
 // Cut the links off-centre, or the cut's label on the map would cover the delivery rider's marker.
 const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
-const stormy = STORM.fibres.filter((id) => id !== 'western-line');
 
-/** Builds a demo in which a partition separates a delivery rider from his customer. `first` lists the setup actions. */
-const partition = (id: string, first: Action[]): Try => ({
+/** The demos end on one of Asha's reads, where the table and the close-up show the same distance. */
+const partition = (id: string, strategy: string, symptom: string): Try => ({
   id,
-  from: ms(6000),
+  strategy,
+  variant: 'one-ride',
+  from: ms(12_000),
   steps: [
-    ...[...first, FAST].map((action) => step(0, action)),
-    step(6000, cut, `try.${id}.1`),
-    step(20_000, null, `try.${id}.2`),
-    step(32_000),
+    { action: cut, say: 'say.cut' },
+    on(`try.${id}.2`, [symptom, '>=', 2]),
+    on(`try.${id}.3`, ['reads-in-cut', '>=', 10]),
   ],
+  endings: [{ say: `end.${id}` }],
 });
 
-/** Builds a demo of clock skew during a partition, with the same faults as the `partition` variant. */
-function skewedClock(id: string, first: Action[]): Try {
-  const from = CUT.at - ms(4000);
-  const after = ({ at }: { readonly at: number }): number => (at - from) / 1000;
-  return {
-    id,
-    from,
-    steps: [
-      ...[...first, FAST].map((action) => step(0, action)),
-      step(after(CUT), cut),
-      step(after(SKEW), { kind: 'skew', host: SKEW.host, offset: SKEW.offset }, 'say.skew'),
-      step(after(HANDOVER) + 9000, null, 'say.handover'),
-      step(after(HEAL), { kind: 'heal', fibres: HEAL.fibres }),
-      step(after(HEAL) + 5000, null, `try.${id}.1`),
-      step(after(HEAL) + 10_000),
-    ],
-  };
-}
+/** Has the same faults as the `partition` variant. */
+const skewedClock = (id: string): Try => ({
+  id,
+  chapter: 'clock',
+  strategy: id,
+  variant: 'one-ride',
+  from: CUT.at,
+  steps: [
+    { action: cut },
+    {
+      after: SKEW.at - CUT.at,
+      action: { kind: 'skew', host: SKEW.host, offset: SKEW.offset },
+      say: 'say.skew',
+    },
+    { after: HANDOVER.at - CUT.at, ...on(`try.${id}.2`, ['behind-now', '<=', 40]) },
+    { after: HEAL.at - CUT.at, action: { kind: 'repair' } },
+    on(`try.${id}.3`, ['reads-after-repair', '>=', 2]),
+  ],
+  endings: [{ say: `end.${id}` }],
+});
+
+const BEHIND = { reading: 'behind-now', goal: ['behind-now', '<=', 40] } as const;
 
 export const STORY: SystemStory = {
+  chapters: [
+    { id: 'cut', columns: [BEHIND, ideallyZero('stale-reads'), ideallyZero('refused')] },
+    { id: 'clock', columns: [mustBeZero('back'), BEHIND] },
+  ],
   tries: [
-    partition('stale', []),
-    partition('refuse', [strategy('majority')]),
-    skewedClock('clock', []),
-    {
-      ...skewedClock('sequence', [strategy('sequence')]),
-      endings: [{ if: [['back', 'is', 0]], say: 'end.never-back' }],
-    },
-    {
-      id: 'rain',
-      from: ms(20_000),
-      steps: [
-        step(0, { kind: 'settings', settings: sendsEvery(TRACK.client, 20) }),
-        step(0, FAST),
-        step(1000, { kind: 'storm', fibres: stormy, duration: STORM.duration }),
-        step(15_000, null, 'try.rain.1'),
-        step(36_000),
-      ],
-    },
+    partition('stale', 'clock', 'stale-reads'),
+    partition('refuse', 'majority', 'refused'),
+    skewedClock('clock'),
+    skewedClock('sequence'),
   ],
   endings: [
     { if: [['back', '>=', 1]], say: 'end.back' },

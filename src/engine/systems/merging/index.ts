@@ -3,7 +3,7 @@ import { CLAIMS, READINGS } from './claims.ts';
 import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { BACKWARDS } from './people.ts';
 import { merging, timelineWith } from './scenario.ts';
-import { STORY, STORY_READINGS } from './story.ts';
+import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 export const MERGING: SystemRecord = {
   scenario: merging,
@@ -15,6 +15,7 @@ export const MERGING: SystemRecord = {
     backwards: { only: { service: 'shared' }, timeline: timelineWith(BACKWARDS) },
     seats: { only: { service: 'seats' } },
     'one-city': { only: { service: 'seats', site: 'mumbai' } },
+    ...STORY_VARIANTS,
   },
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
   ...CONTROLS,

@@ -1,11 +1,12 @@
-import type { ChangeFields } from '../../model.ts';
 import type { Reading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Action, Ending, SystemStory } from '../story.ts';
-import { APART, CITIES, CUT, LIKED_UNTIL, SEATS } from './scenario.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { Action, Ending, SystemStory, Try } from '../story.ts';
+import type { Variant } from '../system.ts';
+import { APART, CITIES, SEATS } from './scenario.ts';
 
-/** The shopping item that the demo uses. Background clients never change this item. */
+/** The item and the lines that the deprecated summary looks for. */
 const ITEM = 'candles';
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 
@@ -32,39 +33,41 @@ export const STORY_READINGS: Readings = {
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEATS),
   'lists-with-candles': citiesWith('list', ITEM),
   'pages-with-both-lines': citiesWith('page', ...Object.values(LINES)),
+  'likes-unseen': { ...likes, minority: true, unit: 'count' },
+  'seats-empty': { op: 'max', of: [{ measure: 'stored', key: 'seats' }, 0], unit: 'count' },
+};
+
+/** Short bursts that fall wholly within a demo's partition keep the sums small and exact. Bengaluru has no buyers. */
+const BURSTS = [
+  { path: 'clients.fan-*.workload.end', value: ms(3000) },
+  { path: 'clients.buyer-*.workload.end', value: ms(14_200) },
+  { path: 'clients.buyer-bengaluru-*.workload.end', value: ms(60_000) },
+  { path: 'clients.buyer-bengaluru-*.workload.start', value: ms(59_999) },
+];
+
+export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+  burst: { timeline: [], settings: BURSTS },
+  'burst-cp': { timeline: [], settings: [...BURSTS, { path: 'services.likes.mode', value: 'cp' }] },
 };
 
 const cut: Action = { kind: 'cut', fibres: APART };
-const repair: Action = { kind: 'repair' };
-const writes = (client: string, key: string, name: string, fields: ChangeFields): Action => ({
-  kind: 'invoke',
-  client,
-  act: { kind: 'change', key, change: { kind: 'act', name, fields } },
-});
-const buys = (client: string): Action => ({
-  kind: 'invoke',
-  client,
-  act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount: 1 } },
-});
 
-/** How long the demos' partition lasts, in ms: long enough for the replicas' counts of "likes" to differ by hundreds. */
-const ALONE = 6000;
-/** A demo start time 1.5 s before the partition. The scripted list and document edits have not begun by then. */
-const EARLY = CUT.from - ms(1500);
-/** A demo start time just before the seat sale begins; later in the run no seats are left. */
-const BEFORE_SALE = ms(11_500);
-/** Demos that show the final count of "likes" start here, 5 s before clients stop sending likes. */
-const BEFORE_NIGHT = LIKED_UNTIL - ms(5000);
-
-const LIKES = {
-  view: { service: 'likes', key: 'likes' },
-  host: 'delhi-1',
-  endings: [
-    { if: [['likes-spread', '>=', 1]], say: 'end.diverged' },
-    { if: [['likes-lost', 'is', 0]], say: 'end.converged' },
-    { say: 'end.converged-lost' },
+/** Parts the cities just before the burst on `key`, and joins them after it. */
+const apart = (id: string, key: 'likes' | 'seats', effect: string): Try => ({
+  id,
+  chapter: key,
+  variant: 'burst',
+  from: ms(key === 'likes' ? 700 : 11_500),
+  view: { service: key, key },
+  steps: [
+    { action: cut, say: `try.${id}.1` },
+    { wait: ms(3200), ...on(`try.${id}.2`, [effect, '>=', 1]) },
+    { wait: ms(500), action: { kind: 'repair' } },
+    { wait: ms(2500), ...on(`try.${id}.3`, ['convergence', '>=', 0]) },
   ],
-} as const;
+  ...(key === 'seats' && { mechanism: { view: 'values', id: key } }),
+  endings: [{ say: `end.${id}` }],
+});
 
 const SEAT_ENDINGS: readonly Ending[] = [
   { if: [['seats-oversold', '>=', 1]], say: 'end.oversold' },
@@ -72,67 +75,23 @@ const SEAT_ENDINGS: readonly Ending[] = [
 ];
 
 export const STORY: SystemStory = {
+  chapters: [
+    {
+      id: 'likes',
+      columns: [
+        mustBeZero('likes-lost'),
+        ideallyZero('likes-refused'),
+        ideallyZero('likes-unseen'),
+      ],
+    },
+    { id: 'seats', columns: [mustBeZero('seats-oversold'), ideallyZero('seats-empty')] },
+  ],
   tries: [
-    { id: 'alone', from: EARLY, ...LIKES, steps: [step(0, cut)] },
-    {
-      id: 'together',
-      from: BEFORE_NIGHT,
-      ...LIKES,
-      steps: [step(0, cut), step(ALONE, repair, 'try.together.1')],
-    },
-    {
-      id: 'later-wins',
-      from: BEFORE_NIGHT,
-      ...LIKES,
-      steps: [
-        step(0, { kind: 'strategy', name: 'later-wins' }),
-        step(0, cut),
-        step(ALONE, repair, 'try.later-wins.1'),
-      ],
-    },
-    {
-      id: 'list',
-      from: EARLY,
-      view: { service: 'shared', key: 'list' },
-      host: 'mumbai-1',
-      steps: [
-        step(0, writes('meera', 'list', 'add', { item: ITEM })),
-        step(1000, cut, 'try.list.1'),
-        step(1500, writes('meera', 'list', 'remove', { item: ITEM })),
-        step(2500, writes('kabir', 'list', 'add', { item: ITEM })),
-        step(4000, repair, 'try.list.2'),
-      ],
-      endings: [
-        { say: 'end.list', continues: true },
-        { if: [['lists-with-candles', 'is', CITIES.length]], say: 'end.add-wins' },
-      ],
-    },
-    {
-      id: 'page',
-      from: EARLY,
-      view: { service: 'shared', key: 'page' },
-      host: 'mumbai-1',
-      steps: [
-        step(0, cut),
-        step(500, writes('meera', 'page', 'write', { text: `${LINES.meera} ` })),
-        step(500, writes('kabir', 'page', 'write', { text: `${LINES.kabir} ` })),
-        // Wait 5.5 s before healing, so that the scripted client in each city has also typed into the shared document.
-        step(5500, repair, 'try.page.1'),
-      ],
-      endings: [{ say: 'end.page' }],
-    },
-    {
-      id: 'seats',
-      from: BEFORE_SALE,
-      view: { service: 'seats', key: 'seats' },
-      host: 'delhi-1',
-      steps: [
-        step(0, cut),
-        ...['imran', 'priya', 'joseph'].map((buyer) => step(700, buys(buyer))),
-        step(4000, repair, 'try.seats.1'),
-      ],
-      endings: SEAT_ENDINGS,
-    },
+    { ...apart('later-wins', 'likes', 'likes-ok'), strategy: 'later-wins' },
+    { ...apart('majority', 'likes', 'likes-refused'), variant: 'burst-cp' },
+    apart('together', 'likes', 'likes-ok'),
+    apart('seats', 'seats', 'seats-oversold'),
+    { ...apart('shared-out', 'seats', 'buyers-refused'), strategy: 'shared-out' },
   ],
   endings: [
     { if: [['likes-lost', 'is', 0]], say: 'end.likes', continues: true },

@@ -1,8 +1,10 @@
 import type { Filter, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Ending, SystemStory, TryStep } from '../story.ts';
-import { ACCOUNT, CARD, CUT, NORTH_OFF, WALLET, pays } from './scenario.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import { on } from '../story.ts';
+import type { Action, Ending, SystemStory, Try } from '../story.ts';
+import type { Variant } from '../system.ts';
+import { ACCOUNT, CARD, NORTH_OFF, WALLET, pays } from './scenario.ts';
 
 const wallet = { service: 'wallet', operation: 'write' } as const;
 const count = (measure: 'requests' | 'ok', filter: Filter) =>
@@ -37,24 +39,18 @@ export const STORY_READINGS: Readings = {
   'family-neft-delay': { measure: 'postingDelay', key: ACCOUNT, unit: 'ms' },
 };
 
-const under = (name: string) => step(0, { kind: 'strategy', name });
-const cut = step(0, { kind: 'cut', fibres: NORTH_OFF });
-/** A demo step that keeps playback at 1× speed, instead of slowing down for every retry. */
-const realTime = step(0, { kind: 'speed', factor: 1 });
-const repair = { kind: 'repair' } as const;
+export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+  // Other customers start after the demos end, so that every count on the page is Kabir's and Divya's.
+  family: {
+    timeline: [],
+    settings: [{ path: 'clients.customer-*.workload.start', value: ms(25_000) }],
+  },
+};
 
-/**
- * Settings common to the wallet demos. At the start time, 2 s, every service has a leader and no background payment is
- * imminent.
- */
-const WALLETS = { from: ms(2000), view: { service: 'wallet', key: WALLET }, host: 'delhi' };
-
-const FAMILY: readonly Ending[] = [
-  { say: 'end.family', continues: true },
-  { if: [['family-overdraft-rupees', '>=', 1]], say: 'end.family-owes', continues: true },
-  { if: [['family-lost-rupees', '>=', 1]], say: 'end.family-lost', continues: true },
-  { if: [['family-unanswered', '>=', 1]], say: 'end.family-refused' },
-];
+const cut: Action = { kind: 'cut', fibres: NORTH_OFF };
+const repair: Action = { kind: 'repair' };
+/** Every service has a leader this long after the start, or after a cut. */
+const ELECTION = ms(2000);
 
 const WALLET_ENDINGS: readonly Ending[] = [
   { if: [['wallet-requests', 'is', 0]], say: 'end.no-payments', continues: true },
@@ -63,87 +59,67 @@ const WALLET_ENDINGS: readonly Ending[] = [
   { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
 ];
 
-/** A demo in which two clients pay during a partition. The first payment waits for a leader election. */
-const bothPay = (id: string, ...first: readonly TryStep[]) => ({
+const bothPay = (id: string): Try => ({
   id,
-  ...WALLETS,
+  from: ELECTION,
+  view: { service: 'wallet', key: WALLET },
   steps: [
-    ...first,
-    cut,
-    step(2000, pays('divya', 200)),
-    step(3000, pays('kabir', 200), `try.${id}.1`),
-    step(6500, repair, `try.${id}.2`),
+    { action: cut, say: `try.${id}.1` },
+    { wait: ELECTION, action: pays('divya', 200) },
+    { wait: ms(500), action: pays('kabir', 200), say: `try.${id}.2` },
+    { wait: ms(1000), when: [['family-requests', '>=', 2]], action: repair },
+    { wait: ms(1000), ...on(`try.${id}.3`, ['convergence', '>=', 0]) },
   ],
-  endings: FAMILY,
+  endings: [{ say: `end.${id}` }],
+});
+
+const throughBank = (id: string, view: NonNullable<Try['view']>, price: string): Try => ({
+  id,
+  chapter: 'bank',
+  variant: 'family',
+  // The partition spans the batch at 10 s.
+  from: ms(6000),
+  view,
+  mechanism: { view: 'values', id },
+  steps: [
+    { action: cut },
+    { wait: ELECTION, action: pays(`divya-${id}`, 400), say: `try.${id}.1` },
+    { wait: ms(1000), action: pays(`kabir-${id}`, 300), say: `try.${id}.2` },
+    { wait: ms(4000), action: repair },
+    {
+      when: [
+        [price, '>=', 1],
+        ['neft-unposted', 'is', 0],
+      ],
+    },
+    { wait: ms(1000), say: `try.${id}.3` },
+  ],
+  endings: [{ say: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
+  chapters: [
+    {
+      id: 'wallet',
+      columns: [
+        mustBeZero('wallet-overdrawn'),
+        mustBeZero('wallet-never-debited'),
+        ideallyZero('family-unanswered'),
+      ],
+    },
+    {
+      id: 'bank',
+      columns: [mustBeZero('family-card-declined-rupees'), ideallyZero('family-neft-delay')],
+    },
+  ],
   tries: [
     bothPay('both'),
-    bothPay('later-wins', under('later-wins')),
-    {
-      id: 'shared-out',
-      ...WALLETS,
-      steps: [
-        under('shared-out'),
-        cut,
-        step(2000, pays('divya', 50)),
-        step(3000, pays('kabir', 200), 'try.shared-out.1'),
-        step(6500, repair),
-      ],
-      endings: FAMILY,
-    },
-    bothPay('majority', under('majority')),
-    {
-      id: 'card',
-      ...WALLETS,
-      view: { service: 'cards', key: CARD },
-      steps: [
-        realTime,
-        cut,
-        step(2000, pays('divya-card', 400)),
-        step(3000, pays('kabir-card', 300), 'try.card.1'),
-        step(8500, repair, 'try.card.2'),
-      ],
-      endings: [
-        { if: [['family-card-declined-rupees', '>=', 1]], say: 'end.card-declined' },
-        { say: 'end.card' },
-      ],
-    },
-    {
-      id: 'neft',
-      // This start time makes the demo's two bank transfers settle in different batches, at 10 s and 20 s.
-      from: ms(6000),
-      view: { service: 'neft', key: ACCOUNT },
-      host: 'delhi',
-      steps: [
-        realTime,
-        cut,
-        step(1500, pays('divya-neft', 400)),
-        step(2000, pays('kabir-neft', 300), 'try.neft.1'),
-        step(7000, repair, 'try.neft.2'),
-        step(10_000),
-      ],
-      endings: [
-        { if: [['family-neft-delay', '>=', 0]], say: 'end.neft-late' },
-        { say: 'end.neft' },
-      ],
-    },
-    {
-      id: 'crowd',
-      ...WALLETS,
-      // With the default seed, clients in Delhi and Bengaluru jointly overdraw this wallet.
-      view: { service: 'wallet', key: `${WALLET}-32` },
-      from: CUT.from,
-      steps: [
-        step(0, { kind: 'speed', factor: 4 }),
-        cut,
-        step((CUT.to - CUT.from) / 1000, repair, 'try.crowd.1'),
-        // Keep playing past 60 s, when a batch settles the remaining bank transfers.
-        step(36_000),
-      ],
-      endings: WALLET_ENDINGS,
-    },
+    ...['later-wins', 'shared-out', 'majority'].map((strategy) => ({
+      ...bothPay(strategy),
+      strategy,
+    })),
+    throughBank('card', { service: 'cards', key: CARD }, 'family-card-declined-rupees'),
+    throughBank('neft', { service: 'neft', key: ACCOUNT }, 'family-neft-delay'),
   ],
   endings: [...WALLET_ENDINGS, { if: [['minority-requests', '>=', 1]], say: 'end.minority' }],
 };

@@ -4,7 +4,7 @@ import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
 import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { CONTROL, announcer, trains } from './scenario.ts';
-import { STORY, STORY_READINGS } from './story.ts';
+import { STORY, STORY_READINGS, STORY_VARIANTS } from './story.ts';
 
 const announce = (at: number, client: string, platform: number): Intervention => ({
   kind: 'invoke',
@@ -28,6 +28,7 @@ export const TRAINS: SystemRecord = {
       ],
     },
     control: { timeline: trains.timeline.map((act) => ({ ...act, fibres: [CONTROL] })) },
+    ...STORY_VARIANTS,
   },
   readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
   ...CONTROLS,

@@ -1,8 +1,9 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { SystemStory } from '../story.ts';
-import { CONTROL, NORTH } from './scenario.ts';
+import { ideallyZero } from '../controls.ts';
+import type { Action, SystemStory, Try, TryStep } from '../story.ts';
+import type { Variant } from '../system.ts';
+import { NORTH, announcer, trains } from './scenario.ts';
 
 const reads = { operation: 'read', unit: 'count' } as const;
 const cutOff = { ...reads, minority: true } as const;
@@ -20,55 +21,45 @@ export const STORY_READINGS: Readings = {
   'partition-time': { measure: 'partitionTime', unit: 'ms' },
 };
 
-const kabirReads = {
+export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+  // The control room is silent, so that the boards change only when the announcer speaks.
+  quiet: {
+    timeline: [],
+    settings: [{ path: 'clients.control-room.workload.start', value: trains.duration }],
+  },
+};
+
+const key = 'expected';
+const kabirReads: Action = { kind: 'invoke', client: 'kabir', act: { kind: 'check', key } };
+const announceDelay: Action = {
   kind: 'invoke',
-  client: 'kabir',
-  act: { kind: 'check', key: 'expected' },
-} as const;
-const cut = (fibre: string) => step(0, { kind: 'cut', fibres: [fibre] });
+  client: announcer.id,
+  act: { kind: 'change', key, change: { kind: 'set', amount: 15 } },
+};
 
-/** A wait (ms) after the cut, long enough for a train's arrival time to be updated during the partition. */
-const LATER = 7000;
-/** Time (ms) to wait after the cut, so that the two northern replicas have detected the partition. */
-const NOTICED = 300;
-
-const BOARDS = {
+const lateTrain = (id: string, when: NonNullable<TryStep['when']>): Try => ({
+  id,
+  strategy: id,
+  variant: 'quiet',
   from: ms(5000),
-  view: { service: 'boards', key: 'expected' },
+  view: { service: 'boards', key },
   host: 'borivali',
-} as const;
+  steps: [
+    { action: { kind: 'cut', fibres: [NORTH] }, say: `try.${id}.1` },
+    // The south may have to elect a leader first.
+    { wait: ms(2000), action: announceDelay, say: `try.${id}.2` },
+    // Every row ends at the same time, past the staleness bound of 10 s.
+    { after: ms(16_000), when, action: kabirReads, say: `try.${id}.3` },
+  ],
+  endings: [{ say: `end.${id}` }],
+});
 
 export const STORY: SystemStory = {
+  chapters: [{ id: 'late', columns: ['stale-reads', 'blank-boards'].map(ideallyZero) }],
   tries: [
-    { id: 'wait', ...BOARDS, steps: [cut(NORTH), step(NOTICED, kabirReads, 'try.wait.1')] },
-    {
-      id: 'guess',
-      ...BOARDS,
-      steps: [
-        step(0, { kind: 'mode', mode: 'ap' }),
-        cut(NORTH),
-        step(LATER, kabirReads, 'try.guess.1'),
-      ],
-    },
-    {
-      id: 'say-how-old',
-      ...BOARDS,
-      steps: [
-        step(0, { kind: 'strategy', name: 'say-how-old' }),
-        cut(NORTH),
-        step(LATER, kabirReads, 'try.say-how-old.1'),
-        // The partition has outlasted the 10 s staleness bound, so both sides refuse reads that might miss a write.
-        step(11_500, kabirReads, 'try.say-how-old.2'),
-      ],
-      endings: [{ say: 'end.bounded' }],
-    },
-    {
-      id: 'control',
-      ...BOARDS,
-      host: 'dadar',
-      steps: [cut(CONTROL), step(LATER, kabirReads, 'try.control.1')],
-      endings: [{ if: [['minority-writes-ok', 'is', 0]], say: 'end.control' }],
-    },
+    lateTrain('guess', [['minority-stale-reads', '>=', 1]]),
+    lateTrain('wait', [['minority-reads-refused', '>=', 1]]),
+    lateTrain('say-how-old', [['minority-reads-refused', '>=', 1]]),
   ],
   endings: [
     { if: [['minority-reads', 'is', 0]], say: 'end.no-reads' },

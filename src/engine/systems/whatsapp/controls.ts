@@ -1,5 +1,5 @@
 import { ms } from '../../scenario/common.ts';
-import { mustBeZero, toggle } from '../controls.ts';
+import { ideallyZero, mustBeZero, toggle } from '../controls.ts';
 import type { Controls } from '../controls.ts';
 import { ASHA, WITHDRAW } from './scenario.ts';
 
@@ -11,7 +11,7 @@ export const CONTROLS: Controls = {
   views: [{ ...ASHA, amounts: [1] }],
   scoreboard: [
     mustBeZero('missing', 'stalest'),
-    mustBeZero('own-refused'),
+    ideallyZero('own-refused'),
     { reading: 'answered-now', related: ['unanswered', 'withdrawn'] },
   ],
   grid: {

@@ -1,13 +1,29 @@
+import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { step } from '../story.ts';
-import type { Action, SystemStory, Try, TryStep } from '../story.ts';
-import { ASHA, BACKBONE, MUMBAI_OFF, WITHDRAW } from './scenario.ts';
+import { ideallyZero, mustBeZero } from '../controls.ts';
+import type { Action, SystemStory, Try } from '../story.ts';
+import type { Variant } from '../system.ts';
+import { ASHA, BACKBONE, WITHDRAW, whatsapp } from './scenario.ts';
 
-/**
- * The demos start just after a batch is replicated to distant regions, so that they end before the next batch, 20 s
- * later.
- */
-const from = ms(21_000);
+export const STORY_READINGS: Readings = {
+  'friend-missing': { measure: 'staleReads', client: 'ravi', unit: 'count' },
+  'asha-slowest': { measure: 'latency', percentile: 100, client: 'asha', unit: 'ms' },
+};
+
+/** Only Asha and Ravi are active, so that every count on the page is theirs. */
+const QUIET = ['author', 'friends'].map((role) => ({
+  path: `clients.${role}-*.workload.start`,
+  value: whatsapp.duration,
+}));
+
+export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
+  quiet: { settings: QUIET },
+  'quiet-withdrawn': { settings: [...QUIET, ...WITHDRAW] },
+};
+
+/** The demos end before the first batch goes to distant regions, at 20 s. */
+const from = ms(3000);
+const wait = ms(1500);
 const { key } = ASHA;
 const posts: Action = {
   kind: 'invoke',
@@ -15,44 +31,57 @@ const posts: Action = {
   act: { kind: 'change', key, change: { kind: 'add', amount: 1 } },
 };
 const reads = (client: string): Action => ({ kind: 'invoke', client, act: { kind: 'check', key } });
-const backboneFails: Action = { kind: 'cut', fibres: BACKBONE.fibres };
+const travels: Action = { kind: 'move', client: 'asha', host: 'kolkata' };
 
-/** A demo in which client Asha posts in Mumbai, then reads her own posts from Kolkata. */
-const journey = (id: string, ...first: TryStep[]): Try => ({
+const journey = (id: string, strategy: string): Try => ({
   id,
+  strategy,
+  variant: 'quiet',
   from,
   steps: [
-    ...first,
-    step(1500, posts, `try.${id}.1`),
-    step(5000, { kind: 'move', client: 'asha', host: 'kolkata' }),
-    step(6500, reads('asha'), `try.${id}.2`),
+    { action: posts, say: `try.${id}.1` },
+    { wait, action: travels },
+    { wait, action: reads('asha'), say: `try.${id}.2` },
+    { wait, action: reads('ravi'), say: `try.${id}.3` },
   ],
+  endings: [{ say: `end.${id}` }],
+});
+
+const outage = (id: string, variant: string): Try => ({
+  id,
+  chapter: 'outage',
+  strategy: 'session',
+  variant,
+  from,
+  mechanism: { view: 'lanes', id: 'outage', manual: true },
+  steps: [
+    { action: { kind: 'cut', fibres: BACKBONE.fibres }, say: `try.${id}.1` },
+    { wait: ms(2500), action: posts },
+    { wait, action: reads('ravi'), say: `try.${id}.2` },
+    { wait, action: travels },
+    { wait, action: reads('asha'), say: `try.${id}.3` },
+  ],
+  endings: [{ say: `end.${id}` }],
 });
 
 export const STORY: SystemStory = {
+  chapters: [
+    {
+      id: 'journey',
+      columns: [
+        mustBeZero('missing'),
+        ideallyZero('friend-missing'),
+        { reading: 'asha-slowest', goal: ['asha-slowest', '<=', 10] },
+      ],
+    },
+    { id: 'outage', columns: [ideallyZero('unanswered'), ideallyZero('friend-missing')] },
+  ],
   tries: [
-    journey('vanishes', step(0, { kind: 'strategy', name: 'eventual' })),
-    journey('session'),
-    journey('cut', step(500, { kind: 'cut', fibres: MUMBAI_OFF.fibres })),
-    {
-      id: 'october',
-      from,
-      steps: [
-        step(0, { kind: 'settings', settings: WITHDRAW }),
-        step(1500, backboneFails, 'try.october.1'),
-        step(5000, posts, 'try.october.2'),
-      ],
-    },
-    {
-      id: 'routes-stay',
-      from,
-      steps: [
-        step(1500, backboneFails),
-        step(3500, posts, 'try.routes-stay.1'),
-        step(6000, reads('ravi'), 'try.routes-stay.2'),
-      ],
-      endings: [{ if: [['home-answered', '>=', 0]], say: 'end.routes-stay' }],
-    },
+    journey('vanishes', 'eventual'),
+    journey('session', 'session'),
+    journey('majority', 'majority'),
+    outage('october', 'quiet-withdrawn'),
+    outage('routes-stay', 'quiet'),
   ],
   endings: [
     { if: [['withdrawn', '>=', 1]], say: 'end.withdrawn' },
