@@ -70,7 +70,7 @@ const BEHIND = { reading: 'behind-now', goal: ['behind-now', '<=', 40] } as cons
 export const STORY: SystemStory = {
   chapters: [
     { id: 'cut', columns: [BEHIND, ideallyZero('stale-reads'), ideallyZero('refused')] },
-    { id: 'clock', columns: [mustBeZero('back'), BEHIND] },
+    { id: 'clock', columns: [mustBeZero('back'), BEHIND, ideallyZero('stale-reads')] },
   ],
   tries: [
     partition('stale', 'clock', 'stale-reads'),

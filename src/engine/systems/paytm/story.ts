@@ -78,7 +78,7 @@ const throughBank = (id: string, view: NonNullable<Try['view']>, price: string):
   chapter: 'bank',
   variant: 'family',
   // The partition spans the batch at 10 s.
-  from: ms(6000),
+  from: ms(4000),
   view,
   mechanism: { view: 'values', id },
   steps: [

@@ -1,7 +1,6 @@
 export const endings = {
-  stale: /^Asha was always answered, with a position up to 2\d\d\sm behind Imran\.$/,
-  refuse: /^Asha was refused 1[01] times/,
-  clock: /^The dot jumped 1(04|39)\sm back: /,
-  sequence: /^The dot never went back\./,
-  rain: /^Asha was always answered, with a position up to 1[2-6]\d\sm behind Imran\.$/,
+  stale: /the dot is 2\d\d\sm behind Imran\.$/,
+  refuse: /no answer 10 times\.$/,
+  clock: /the dot jumped 139\sm back\.$/,
+  sequence: /one writer only/,
 };

@@ -1,6 +1,5 @@
 export const endings = {
-  wait: /^The minority side was unavailable: [1-9]\d* reads refused/,
-  guess: /^The minority side stayed available: .* [1-9]\d* of them stale\.$/,
-  'say-how-old': /^Of \d+ reads .* [1-9]\d* were answered .* [1-9]\d* were refused/,
-  control: /^The control room tried [1-9]\d* writes?; none got through\./,
+  guess: /the old time was shown 4\d times\.$/,
+  wait: /: 5\d looks at a board got no answer\.$/,
+  'say-how-old': /: 2\d stale reads, then 5\d unanswered\.$/,
 };
