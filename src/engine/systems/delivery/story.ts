@@ -13,6 +13,7 @@ export const STORY_READINGS: Readings = {
   'stale-reads': { measure: 'staleReads', ...asha, unit: 'count' },
   // She reads every 3 s, so this is her latest answer.
   'behind-now': behind(100, { ...asha, last: ms(3000) }),
+  'behind-in-cut': behind(100, { ...asha, from: 'partition', to: 'heal' }),
   'reads-in-cut': { measure: 'requests', ...asha, from: 'partition', unit: 'count' },
   'reads-after-repair': { measure: 'requests', ...asha, from: 'heal', unit: 'count' },
 };
@@ -70,7 +71,14 @@ const BEHIND = { reading: 'behind-now', goal: ['behind-now', '<=', 40] } as cons
 export const STORY: SystemStory = {
   chapters: [
     { id: 'cut', columns: [BEHIND, ideallyZero('stale-reads'), ideallyZero('refused')] },
-    { id: 'clock', columns: [mustBeZero('back'), BEHIND, ideallyZero('stale-reads')] },
+    {
+      id: 'clock',
+      columns: [
+        { reading: 'behind-in-cut', goal: ['behind-in-cut', '<=', 40] },
+        mustBeZero('back'),
+        BEHIND,
+      ],
+    },
   ],
   tries: [
     partition('stale', 'clock', 'stale-reads'),

@@ -38,7 +38,7 @@ export const text = {
   'try.sequence.2': 'Imran writes to Andheri. His phone numbers each write.',
   'try.sequence.3': 'Repaired. The higher number wins: no jump back.',
   'try.sequence.rule': 'A single writer needs no server’s clock.',
-  'end.sequence': 'The price: one writer only, and stale reads in a cut.',
+  'end.sequence': 'The price: one writer only, and it still lags in a cut.',
   'end.answered': 'Asha was always answered, with a position up to {worst} behind Imran.',
   'end.refused': 'Asha was refused {refused|time|times}: no stale read, but no position either.',
   'end.back': 'The dot jumped {back} back: an older position won.',
@@ -66,7 +66,8 @@ export const text = {
   'slider.interval.every-10': 'Every 10 s',
   'slider.interval.every-20': 'Every 20 s',
   'slider.interval.every-60': 'Every 60 s',
-  'reading.behind-now': 'Dot behind by',
+  'reading.behind-now': 'Dot behind now',
+  'reading.behind-in-cut': 'Behind in the cut',
   'reading.stale-reads': 'Stale reads',
   'reading.worst': 'Stalest read',
   'reading.worst.gloss':

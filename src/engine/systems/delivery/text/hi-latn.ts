@@ -67,7 +67,8 @@ export const text = {
   'slider.interval.every-10': 'Har 10 s',
   'slider.interval.every-20': 'Har 20 s',
   'slider.interval.every-60': 'Har 60 s',
-  'reading.behind-now': 'Dot kitna peeche',
+  'reading.behind-now': 'Dot ab peeche',
+  'reading.behind-in-cut': 'Cut mein peeche',
   'reading.stale-reads': 'Stale reads',
   'reading.worst': 'Sabse stale read',
   'reading.worst.gloss':
