@@ -1,3 +1,4 @@
+import { inLesson } from '../../app/player/guided.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import type { State } from '../../app/state/state.ts';
 import { LazyMechanism } from '../../views/mechanism/lazy-mechanism.tsx';
@@ -9,14 +10,15 @@ const hasMechanism = ({ scenario, summary }: State): boolean =>
   (summary.blockTree ?? summary.flows ?? scenario.waitingRoom) !== undefined ||
   focusOf(scenario).isSumOfWrites;
 
-/** For a scenario without a system. A system's page has its own place for the view. */
+/** The view under any map but a system's, whose page has its own place for it. */
 export function MechanismPlace() {
   const { system } = useShell();
-  const isWanted = useApp((state) =>
-    state.comparedRuns.length > 0
-      ? state.summary.blockTree !== undefined
-      : !system && hasMechanism(state),
-  );
+  const isWanted = useApp((state) => {
+    const { blockTree, flows } = state.summary;
+    if (state.comparedRuns.length > 0) return blockTree !== undefined;
+    // A lesson reveals a sum itself, after its bet.
+    return inLesson(state) ? (blockTree ?? flows) !== undefined : !system && hasMechanism(state);
+  });
   return (
     isWanted && (
       <div className="mechanism-place">
