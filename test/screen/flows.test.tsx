@@ -26,6 +26,7 @@ async function openUpi(): Promise<RenderedApp> {
   await find.button('Meera: Pay Divya ₹300');
   await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/));
   await find.button(/^Delhi bank.*Kabir’s account/);
+  await waitFor(() => expect(trail()).toBeInTheDocument());
   return house;
 }
 

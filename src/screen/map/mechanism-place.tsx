@@ -16,8 +16,13 @@ export function MechanismPlace() {
   const isWanted = useApp((state) => {
     const { blockTree, flows } = state.summary;
     if (state.comparedRuns.length > 0) return blockTree !== undefined;
+    // `system` loads later than the run, and the view must not appear here in the meantime.
+    const isPlain =
+      typeof state.run.scenario !== 'string' && state.run.scenario.system === undefined;
     // A lesson reveals a sum itself, after its bet.
-    return inLesson(state) ? (blockTree ?? flows) !== undefined : !system && hasMechanism(state);
+    return inLesson(state)
+      ? (blockTree ?? flows) !== undefined
+      : isPlain && !system && hasMechanism(state);
   });
   return (
     isWanted && (

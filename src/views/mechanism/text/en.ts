@@ -79,14 +79,14 @@ export const en = {
     rival: (n: number) => `${count(n)} only here`,
     confirmed: (n: number) => `${count(n)} confirmed`,
     everywhere: (n: number) => `${count(n)} copied to all`,
-    notEverywhere: (n: number) => `${count(n)} not copied`,
+    notEverywhere: (n: number) => `${count(n)} at only some`,
     chain: 'The chain that each side follows',
     blockKey: 'One box is one block',
     depth: (n: number) =>
       `A hollow block is not confirmed yet: it needs ${plural(n, 'block')} on top.`,
     everybody: 'All replicas',
     blocks: (n: number) => plural(n, 'block'),
-    votes: (have: number, need: number) => `${have} of ${need} votes needed`,
+    votes: (have: number, need: number) => `has only ${have} of ${need} votes`,
     undone: (n: number) => `${plural(n, 'payment')} undone`,
   },
   lanes: {

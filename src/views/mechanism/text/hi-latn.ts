@@ -80,7 +80,7 @@ export const hiLatn: MechanismMessages = {
     rival: (n) => `${count(n)} sirf yahan`,
     confirmed: (n) => `${count(n)} confirm`,
     everywhere: (n) => `${count(n)} sabke paas`,
-    notEverywhere: (n) => `${count(n)} copy nahi hue`,
+    notEverywhere: (n) => `${count(n)} kuch ke paas`,
     chain: 'Kaun si side kis chain par hai',
     blockKey: 'Ek dabba, ek block',
     depth: (n) => `Khaali block abhi confirm nahi hai: uske upar ${plural(n, 'block')} chahiye.`,

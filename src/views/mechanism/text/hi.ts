@@ -80,7 +80,7 @@ export const hi: MechanismMessages = {
     rival: (n) => `${count(n)} सिर्फ़ यहाँ`,
     confirmed: (n) => `${count(n)} कन्फ़र्म`,
     everywhere: (n) => `${count(n)} सबके पास`,
-    notEverywhere: (n) => `${count(n)} कॉपी नहीं हुए`,
+    notEverywhere: (n) => `${count(n)} कुछ के पास`,
     chain: 'कौन सा हिस्सा किस chain पर है',
     blockKey: 'एक डिब्बा, एक block',
     depth: (n) => `खाली block अभी कन्फ़र्म नहीं है: उसके ऊपर ${plural(n, 'block')} चाहिए।`,
