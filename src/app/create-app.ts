@@ -101,7 +101,7 @@ class Application implements AppParts {
       ...panelActions(this),
       ...preferenceActions(this),
     };
-    this.actions = withLockGuard(this, this.idle.watch(actions));
+    this.actions = withLockGuard(this, this.idle.wrapActions(actions));
     this.store.subscribe((now, before) => {
       if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
         this.session.setSubscriptions(now);
@@ -142,7 +142,7 @@ class Application implements AppParts {
     this.session.tick(elapsedMs, { ...limits, isSuspended });
     this.comparisons?.tick(elapsedMs);
     if (!this.isDrawingCut) this.player.tick(elapsedMs);
-    this.linkRestore.check();
+    this.linkRestore.applyWhenLoaded();
     this.replays.tick(elapsedMs);
     if (this.state.page === null) this.idle.tick(elapsedMs);
     if (inOpening(this.state) && isScriptOver(this.state)) this.opener.openingSeen = true;

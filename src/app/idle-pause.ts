@@ -27,7 +27,7 @@ export class IdlePause {
     this.store = store;
   }
 
-  watch(actions: Actions): Actions {
+  wrapActions(actions: Actions): Actions {
     const watched = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
       name,
       (...all: unknown[]) => {

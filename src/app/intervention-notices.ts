@@ -15,7 +15,7 @@ export class InterventionNotices {
     this.reportedCount = 0;
   }
 
-  check(): void {
+  showNewWarning(): void {
     const { summary, notice, guided } = this.store.getState();
     const { count = 0, warning } = summary.interventionWarnings ?? {};
     // Seeking back lowers the count.

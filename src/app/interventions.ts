@@ -27,7 +27,7 @@ export class InterventionController {
     return this.app.store.getState();
   }
 
-  private patch(state: Partial<State>): void {
+  private updateState(state: Partial<State>): void {
     this.app.store.setState(state);
   }
 
@@ -64,11 +64,11 @@ export class InterventionController {
     this.pending = null;
     const { undoHistory } = this.state;
     if (pending && undoHistory.undone.length > 0)
-      this.patch({ undoHistory: { ...undoHistory, undone: [] } });
+      this.updateState({ undoHistory: { ...undoHistory, undone: [] } });
     if (!pending) return;
     // If the user rewound and then repaired a fault, resume playback so that the replicas can reconnect.
     if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
-      this.patch({ playing: true });
+      this.updateState({ playing: true });
     const { run, scenario } = this.state;
     const stormParameters = this.stormParameters();
     this.app.replays.whenCodeLoads(({ interventionNotice }) => {
@@ -80,15 +80,15 @@ export class InterventionController {
   readonly pay = (client: string, amount: number): void => {
     const { valueKind, isBehindFlows } = focusOf(this.state.scenario);
     const kind = isBehindFlows ? 'pay' : CHANGES[valueKind];
-    if (kind) this.change(client, { kind, amount });
+    if (kind) this.changeValue(client, { kind, amount });
   };
 
-  readonly change = (client: string, change: Asked | Replacement): void => {
+  readonly changeValue = (client: string, change: Asked | Replacement): void => {
     const key = this.keyOf(client);
     if (key !== undefined) this.invoke({ client, act: { kind: 'change', key, change } });
   };
 
-  readonly check = (client: string): void => {
+  readonly readValue = (client: string): void => {
     const key = this.keyOf(client);
     if (key !== undefined) this.invoke({ client, act: { kind: 'check', key } });
   };
@@ -109,7 +109,7 @@ export class InterventionController {
     if (this.app.player.intercept(interventions[0]!)) return;
     if (!this.mayActNow(() => this.submit(interventions))) return;
     // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
-    this.patch({ notice: null, sharedRun: null });
+    this.updateState({ notice: null, sharedRun: null });
     if (this.app.session.intervene(interventions)) this.pending = this.pendingOf(interventions[0]!);
   }
 
@@ -126,7 +126,7 @@ export class InterventionController {
     }
     this.submit(requests.map((request) => ({ kind: 'invoke', ...request })));
     // Resume playback, or the requests would never complete.
-    this.patch({ playing: true });
+    this.updateState({ playing: true });
   }
 
   private keyOf(client: string): string | undefined {
@@ -148,7 +148,7 @@ export class InterventionController {
   readonly repairAll = (): void => {
     if (this.app.player.intercept({ kind: 'repair' })) return;
     if (!this.mayActNow(this.repairAll)) return;
-    this.patch({ notice: null });
+    this.updateState({ notice: null });
     if (this.app.session.repairAll()) this.pending = this.pendingOf(null);
   };
 
@@ -209,7 +209,7 @@ export class InterventionController {
     const { canRedo, notice } = this.state;
     if (!canRedo) return;
     replays.redo(() => session.redo());
-    if (notice?.key === 'undone') this.patch({ notice: null });
+    if (notice?.key === 'undone') this.updateState({ notice: null });
   };
 
   readonly actions = {
@@ -219,8 +219,8 @@ export class InterventionController {
     repairAll: this.repairAll,
     pay: this.pay,
     payTogether: this.payTogether,
-    change: this.change,
-    read: this.check,
+    change: this.changeValue,
+    read: this.readValue,
     undo: this.undo,
     redo: this.redo,
   };

@@ -29,7 +29,7 @@ export class LinkRestore {
     this.interventions = new InterventionNotices(store);
   }
 
-  expect(link: LinkContent, run: Run): void {
+  setPending(link: LinkContent, run: Run): void {
     this.pending = { link, run };
     this.isReload = false;
     this.skipped.enable();
@@ -68,11 +68,11 @@ export class LinkRestore {
    * Once a share link's run has been replayed, warns if the result differs from the sender's, and starts playback if
    * the share link asks for it.
    */
-  check(): void {
+  applyWhenLoaded(): void {
     const { store, session, pending } = this;
     // Wait until the worker is idle: while it is loading, the run summary still describes the previous run.
-    if (!session.busy) this.skipped.check();
-    if (!session.busy) this.interventions.check();
+    if (!session.busy) this.skipped.notifyIfSkipped();
+    if (!session.busy) this.interventions.showNewWarning();
     if (!pending || !session.isUpToDate) return;
     const { link, run } = pending;
     this.pending = null;

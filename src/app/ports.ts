@@ -1,5 +1,5 @@
 import type { OpenChannel } from '../worker/client/channel.ts';
-import type { Device } from './compare/power-budget.ts';
+import type { NavigatorWithPower } from './compare/power-budget.ts';
 import type { LazyModule } from './lazy-module.ts';
 import type { Playground } from './state/destinations.ts';
 import type { ListableStorage, Storage } from './state/storage.ts';
@@ -35,6 +35,6 @@ export interface AppPorts {
   /** The map on which the URL asks to start a new run. Ignored if the URL also holds a run. */
   readonly playground?: Playground | null;
   /** The device's cores and battery state. If absent, the app does not prefetch the run in other consistency modes. */
-  readonly device?: Device;
+  readonly device?: NavigatorWithPower;
   readonly lazyCode: LazyModule<LazyCode>;
 }

@@ -183,21 +183,21 @@ export class Replays {
       });
   }
 
-  private applyUndoStep({ to, changes: undoHistory, change }: UndoStep): void {
+  private applyUndoStep({ targetVersion, changes: undoHistory, change }: UndoStep): void {
     const { store, session, save } = this.app;
     // When switching runs, clear what a share link or lesson set for the old run, such as its title.
     if (change.kind === 'run') this.app.player.stop();
     const own = change.kind === 'run' ? UNSHARED_RUN_STATE : {};
     store.setState({
-      savedTunableSettings: to.savedTunableSettings,
+      savedTunableSettings: targetVersion.savedTunableSettings,
       undoHistory,
       notice: null,
       ...own,
     });
-    session.load(to.run, to.playhead, {
+    session.load(targetVersion.run, targetVersion.playhead, {
       savesBranch: true,
-      playedUntil: to.playedUntil,
-      undone: to.undone,
+      playedUntil: targetVersion.playedUntil,
+      undone: targetVersion.undone,
     });
     save();
   }

@@ -99,12 +99,12 @@ export class RunOpener {
     if (lesson && hasPanel('learn')) this.app.player.play(lessonPlaceholder(lesson));
     // Use the current engine revision, even if another revision created the share link.
     const run = { ...link.run, engineRevision: ENGINE_REVISION };
-    this.app.linkRestore.expect(link, run);
+    this.app.linkRestore.setPending(link, run);
     this.app.replays.replaceRun('run', { run, savedTunableSettings: [] }, link.playhead, {
       savesBranch,
       hidesMetrics: true,
     });
-    this.app.actions.compare(link.compare.map((run) => ({ run, savedTunableSettings: [] })));
+    this.app.actions.compare(link.comparedRuns.map((run) => ({ run, savedTunableSettings: [] })));
     if (link.branches.length > 0)
       this.app.lazyCode.whenLoaded(({ withLinkBranches }) =>
         this.app.session.setBranches(withLinkBranches(this.state.branches, link.branches)),

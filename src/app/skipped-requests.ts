@@ -23,7 +23,7 @@ export class SkippedRequests {
     this.reportedCount = null;
   }
 
-  check(): void {
+  notifyIfSkipped(): void {
     if (this.reportedCount === null) return;
     const { summary, notice, guided } = this.store.getState();
     const { skippedRequests } = summary;

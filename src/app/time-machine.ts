@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRunPart, isSameExceptInterventions } from '../engine/index.ts';
 import type { Intervention, Micros, Run } from '../engine/index.ts';
-import type { RunQueryResult, Stepped } from '../worker/shared/messages.ts';
+import type { RunQueryResult, StepQueryResult } from '../worker/shared/messages.ts';
 import { saveBranch } from '../worker/shared/branches.ts';
 import type { Branch } from '../worker/shared/summary-types.ts';
 import { branchTree, divergenceTime } from './run/branch-tree.ts';
@@ -50,7 +50,7 @@ export class TimeMachine {
    */
   private countsRequest: (TimelineRequest & { kind: 'marks' }) | null = null;
   private countedUntil: Micros = -1;
-  private readonly subscriptions = new WantedReadings();
+  private readonly wantedReadings = new WantedReadings();
   /** The intervention that the user last moved to another time, and the run that resulted. */
   private lastMoved: { readonly intervention: Intervention; readonly run: Run } | null = null;
   /** The playback position at which the run was last compared with another branch, or -1 if it has not been. */
@@ -67,7 +67,8 @@ export class TimeMachine {
       // Seeking or resuming playback cancels pending requests to step to another event.
       const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);
       if (leaves) this.cancelSteps();
-      if (moved && now.timelineResults?.lastStep?.at === null) this.patch({ lastStep: null });
+      if (moved && now.timelineResults?.lastStep?.at === null)
+        this.updateResults({ lastStep: null });
       if (now.timelineResults?.comparedBranchId == null) return;
       // Keep comparing branches while the timeline or Share panel is open. Switching to any other panel ends it.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
@@ -91,7 +92,7 @@ export class TimeMachine {
         this.refreshCounts(this.state);
         return;
       case 'readings':
-        this.subscriptions.change(request);
+        this.wantedReadings.change(request);
         this.requestReadings(this.state);
         return;
       case 'step':
@@ -106,12 +107,13 @@ export class TimeMachine {
         return;
       case 'compare':
         this.comparedAt = -1;
-        this.patch({ comparedBranchId: request.branch, comparison: null });
+        this.updateResults({ comparedBranchId: request.branch, comparison: null });
         return;
       case 'shift':
       case 'again':
         if (this.state.lock !== 'none') session.showNotice({ key: 'locked', parameters: {} });
-        else if (request.kind === 'shift') this.moveIntervention(request.intervention, request.by);
+        else if (request.kind === 'shift')
+          this.moveIntervention(request.intervention, request.timeShift);
         else this.reapplyIntervention(request.intervention);
     }
   }
@@ -120,7 +122,7 @@ export class TimeMachine {
     return this.ports.store.getState();
   }
 
-  private patch(results: Partial<TimelineResults>): void {
+  private updateResults(results: Partial<TimelineResults>): void {
     this.ports.store.setState({
       timelineResults: { ...(this.state.timelineResults ?? NOTHING), ...results },
     });
@@ -138,24 +140,24 @@ export class TimeMachine {
     this.cancelSteps();
     this.comparedAt = -1;
     this.countedUntil = -1;
-    this.subscriptions.invalidate();
+    this.wantedReadings.invalidate();
     const { timelineResults } = this.state;
     const readings = isSameSystem ? (timelineResults?.readings ?? null) : null;
     if (timelineResults)
-      this.patch({ eventCounts: null, lastStep: null, comparison: null, readings });
+      this.updateResults({ eventCounts: null, lastStep: null, comparison: null, readings });
   }
 
   private onQueryResult(found: RunQueryResult): void {
     switch (found.kind) {
       case 'marks':
         this.countedUntil = found.completeUntil;
-        this.patch({ eventCounts: found });
+        this.updateResults({ eventCounts: found });
         return;
       case 'step':
         this.onStepResult(found);
         return;
       case 'readings':
-        this.patch({
+        this.updateResults({
           readings: found.values,
           cases: found.cases,
           requests: found.requests,
@@ -164,18 +166,19 @@ export class TimeMachine {
         return;
       case 'differ':
         if (found.branch === this.state.timelineResults?.comparedBranchId)
-          this.patch({ comparison: found });
+          this.updateResults({ comparison: found });
         return;
       case 'failed':
         this.stepQueue = [];
-        if (found.queryKind === 'differ') this.patch({ comparedBranchId: null });
+        if (found.queryKind === 'differ') this.updateResults({ comparedBranchId: null });
         this.ports.session.showNotice({ key: 'notFetched', parameters: {} });
     }
   }
 
   /** Refreshes the timeline's activity counts: about once a second while playing, immediately when paused. */
   private refreshCounts({ playedUntil, playing, speed }: State): void {
-    const pause = playing && this.countedUntil >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
+    const pause =
+      playing && this.countedUntil >= 0 ? BETWEEN_MARKS * Math.max(1, speed.multiplier) : 0;
     // Do not refresh the timeline's counts while a new run is loading, as that would delay its first frame.
     if (
       !this.countsRequest ||
@@ -190,23 +193,23 @@ export class TimeMachine {
   private requestReadings(state: State): void {
     // Clear the metrics during a seek, or they would appear to belong to the new time.
     if (state.seekStatus !== null) {
-      this.subscriptions.invalidate();
-      if (this.state.timelineResults?.readings) this.patch({ readings: null });
+      this.wantedReadings.invalidate();
+      if (this.state.timelineResults?.readings) this.updateResults({ readings: null });
       return;
     }
     // Until a seek ends, the worker would answer for the earlier time that it has reached.
-    if (this.ports.session.busy) return this.subscriptions.invalidate();
+    if (this.ports.session.busy) return this.wantedReadings.invalidate();
     const { summary, speed, guided } = state;
     // A script's pace is slow enough for the readings to follow every picture.
     const playing = state.playing && guided === null;
-    const query = this.subscriptions.dueQuery({ playhead: summary.time, playing, speed });
+    const query = this.wantedReadings.dueQuery({ playhead: summary.time, playing, speed });
     if (query) this.ports.session.client.query(query);
   }
 
-  private step({ by, direction }: TimelineRequest & { kind: 'step' }): void {
+  private step({ stride, direction }: TimelineRequest & { kind: 'step' }): void {
     const from = this.ports.session.playhead;
     const requestId = ++this.stepRequestId;
-    this.ports.session.client.query({ kind: 'step', requestId, by, direction, from });
+    this.ports.session.client.query({ kind: 'step', requestId, stride, direction, from });
   }
 
   private cancelSteps(): void {
@@ -216,7 +219,10 @@ export class TimeMachine {
     this.ports.session.client.query({ kind: 'no-step' });
   }
 
-  private onStepResult({ requestId, ...lastStep }: Stepped & { readonly requestId: number }): void {
+  private onStepResult({
+    requestId,
+    ...lastStep
+  }: StepQueryResult & { readonly requestId: number }): void {
     // A new intervention must apply at the displayed time, so cancel any steps that would move the playhead.
     if (this.ports.session.intervening) this.cancelSteps();
     if (requestId !== this.stepRequestId) return;
@@ -224,7 +230,7 @@ export class TimeMachine {
     this.stepQueue = [];
     const leads = lastStep.at ?? lastStep.fallbackTime;
     if (leads !== null) this.ports.session.seekAndPause(leads);
-    this.patch({ lastStep });
+    this.updateResults({ lastStep });
     this.stepQueue = waiting;
     const [next] = waiting;
     if (next) this.step(next);
@@ -241,7 +247,7 @@ export class TimeMachine {
     replays.replaceRun('run', { run, savedTunableSettings: [] }, playhead, {
       playedUntil: shownUntil,
     });
-    this.patch({ comparedBranchId: null });
+    this.updateResults({ comparedBranchId: null });
   }
 
   private renameBranch(id: number | null, given: string): void {
@@ -265,7 +271,7 @@ export class TimeMachine {
   private compare({ timelineResults, playhead, playing, speed }: State): void {
     const branch = timelineResults && this.branch(timelineResults.comparedBranchId ?? 0);
     const moved = Math.abs(playhead - this.comparedAt);
-    const pause = playing ? WHILE_PLAYING * Math.min(1, speed.factor) : 0;
+    const pause = playing ? WHILE_PLAYING * Math.min(1, speed.multiplier) : 0;
     if (!branch || moved === 0 || moved < pause) return;
     this.comparedAt = playhead;
     this.ports.session.client.query({

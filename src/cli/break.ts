@@ -28,13 +28,13 @@ export async function breakScenario(
   cli: CliWords,
 ): Promise<CommandResult> {
   const options = optionsFrom(values, cli);
-  const { runs: maxRuns, from } = seedOptions(cli, values, BREAK_RUNS);
+  const { runs: maxRuns, from: firstSeed } = seedOptions(cli, values, BREAK_RUNS);
   const goals = values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS)];
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const progress = await runTasks(
     'break',
-    goals.map((goal) => ({ run: chosen.run, goal, maxRuns, from })),
+    goals.map((goal) => ({ run: chosen.run, goal, maxRuns, firstSeed })),
     (finishedRuns) =>
       w.messages.battery.progress({ finishedRuns, totalRuns: goals.length * maxRuns }),
   );

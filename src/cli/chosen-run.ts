@@ -22,7 +22,7 @@ import { warningsOf } from './warnings.ts';
 export interface ChosenRun {
   readonly run: Run;
   readonly scenario: Scenario;
-  readonly end: Micros;
+  readonly endTime: Micros;
   readonly readings: Readings;
   readonly warnings: readonly Warning[];
   readonly locationOf: Source['locationOf'];
@@ -59,8 +59,8 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
     );
   }
   // A saved run may extend past the scenario's duration; simulate up to the saved time.
-  const end = options.until ?? Math.max(scenario.value.duration, source.savedPlayhead);
-  const warnings = warningsOf(run, scenario.value, end, options, source, words);
+  const endTime = options.until ?? Math.max(scenario.value.duration, source.savedPlayhead);
+  const warnings = warningsOf(run, scenario.value, endTime, options, source, words);
   const all = {
     ...COMMON_READINGS,
     ...(options.readings && FAILOVER_READINGS),
@@ -69,7 +69,14 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
   const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));
-  return { run, scenario: scenario.value, end, readings, warnings, locationOf: source.locationOf };
+  return {
+    run,
+    scenario: scenario.value,
+    endTime,
+    readings,
+    warnings,
+    locationOf: source.locationOf,
+  };
 }
 
 export function printed(

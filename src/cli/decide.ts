@@ -50,7 +50,7 @@ import {
 } from '../formats/scenario/decision-file.ts';
 import { withTable } from '../formats/scenario/decision-file.ts';
 import { failed } from '../formats/scenario/decision-notes.ts';
-import type { DecisionNote, Noted } from '../formats/scenario/decision-notes.ts';
+import type { DecisionNote, ResultWithNotes } from '../formats/scenario/decision-notes.ts';
 import { readRoundTripTable, tableNotes } from '../formats/scenario/round-trip-table.ts';
 import { decodeDecision, encodeDecision } from '../formats/link/decision.ts';
 import { OVERRIDES, withOverrides } from './decide-overrides.ts';
@@ -93,7 +93,7 @@ function fileOf(
   sites: readonly string[] | undefined,
   words: CliWords,
   warnings: DecisionNote[],
-): Noted<DecisionFile> {
+): ResultWithNotes<DecisionFile> {
   const link = /(?:^|[?&])decide=([^&#]*)/.exec(what)?.[1];
   const text = link === undefined ? fileText(what, words) : decodeDecision(link);
   if (text === null) return failed('bad-link');
@@ -152,7 +152,7 @@ function plainText(
   warnings: readonly WordedNote[],
 ): string {
   const { plan, cells, runs } = outcome;
-  const { headline, why, details } = recommendationText(text, outcome);
+  const { headline, reasoning, details } = recommendationText(text, outcome);
   const grid = (isSiteLoss: boolean) =>
     columnsIn(plan, isSiteLoss).map((i) => [
       columnName(text, plan.decision, plan.columns[i]!),
@@ -168,7 +168,7 @@ function plainText(
     [
       `${basisOf(text, runs)}: ${headline}`,
       text.never[plan.decision.data],
-      why,
+      reasoning,
       ...details.map((one) => one.join(': ')),
       ...warnings.filter(isResidencyNote).map((one) => decisionNoteText(text, one)),
     ],
@@ -228,7 +228,7 @@ export async function decide(
   if (values.load && values.csv)
     throw new UsageError(words.usage.notBoth({ option: '--load', otherOption: '--csv' }));
   const runs = integerOption(words, '--runs', values.runs ?? String(DECISION_RUNS), 1, RUNS_MAX);
-  const valueOf = <T>(read: Noted<T>): T => {
+  const valueOf = <T>(read: ResultWithNotes<T>): T => {
     if (read.ok) return read.value;
     const advice = read.problem.kind === 'too-many-sites' ? ` ${text.cli.useSites}` : '';
     const problem = decisionProblemText(text, words.problems, read.problem);

@@ -109,7 +109,7 @@ export async function incidentOutput(
   options: SimulateOptions,
   report: RunReport,
 ) {
-  const { run, scenario, end: until } = chosen;
+  const { run, scenario, endTime: until } = chosen;
   const w = wordingIn(options.language);
   const [[incident]] = (await runTasks('incident', [{ run, until }])) as [[Incident]];
   const { unansweredOrInconsistent } = incident;
@@ -143,7 +143,7 @@ export async function incidentOutput(
     targets,
     advice:
       unansweredOrInconsistent > 0
-        ? { list, reruns: reruns.flat().filter(Boolean).length, before: incident }
+        ? { list, rerunCount: reruns.flat().filter(Boolean).length, before: incident }
         : null,
     link: report.link,
   });

@@ -22,8 +22,8 @@ export function withAliases(node: SchemaNode, aliases: Aliases, pointer = '#'): 
   }
   for (const keyword of ['items', 'additionalProperties'] as const) {
     const item = node[keyword];
-    if (aliases.each && typeof item === 'object')
-      result[keyword] = withAliases(item, aliases.each, `${pointer}/${keyword}`);
+    if (aliases.itemAliases && typeof item === 'object')
+      result[keyword] = withAliases(item, aliases.itemAliases, `${pointer}/${keyword}`);
   }
   return result;
 }

@@ -33,10 +33,10 @@ export async function simulate(
     return options.json ? json(all.map(listed)) : listText(all, cli);
   }
   const chosen = chosenRun(options.source, options, cli);
-  const { run, end, readings, warnings } = chosen;
+  const { run, endTime, readings, warnings } = chosen;
   if (options.printScenario) return printed(scenarioText(run), warnings, [], cli);
   if (options.runs !== null) {
-    const question = { until: end, readings, readingsOnly: options.readings !== null };
+    const question = { until: endTime, readings, readingsOnly: options.readings !== null };
     const { report: many, warnings: remarks } = await simulateBatch(run, question, options.runs);
     const ofRuns = remarks.flatMap(({ seed, runs, ...found }) =>
       [
@@ -77,12 +77,12 @@ function listed(scenario: Scenario): object {
 }
 
 function simulateOne(
-  { run, end, readings }: ChosenRun,
+  { run, endTime, readings }: ChosenRun,
   options: SimulateOptions,
   words: CliWords,
 ): RunReport {
   const trace = options.tracePath === null ? null : new ChromeTrace();
-  const { simulation, report } = simulateRun(run, end, trace, readings);
+  const { simulation, report } = simulateRun(run, endTime, trace, readings);
   if (options.historyPath !== null) {
     const format = options.historyPath.endsWith('.edn') ? 'edn' : 'jsonl';
     write(

@@ -20,7 +20,7 @@ export interface SwarmResult {
 
 export interface SwarmRequest {
   readonly profile: Profile;
-  readonly from: number;
+  readonly firstSeed: number;
   readonly runs: number;
   /** If set, ignore violations of other properties. Used to check that an injected bug violates this one. */
   readonly onlyProperty: string | undefined;
@@ -29,10 +29,10 @@ export interface SwarmRequest {
 }
 
 /** Resolves to each seed's failure or null, in order. With `untilFound`, the list ends at the first failure. */
-function trySeeds({ profile, from, runs, onlyProperty }: SwarmRequest, untilFound: boolean) {
+function trySeeds({ profile, firstSeed, runs, onlyProperty }: SwarmRequest, untilFound: boolean) {
   const inputs = {
     length: runs,
-    at: (index: number) => [from + index, profile, onlyProperty] as const,
+    at: (index: number) => [firstSeed + index, profile, onlyProperty] as const,
   };
   const runner = createTaskRunner();
   const results: (SwarmFailure | null)[] = [];

@@ -34,16 +34,16 @@ export async function bugTable(
   };
 }
 
-async function rowOf(bug: Bug, from: number, runs: number): Promise<Row> {
+async function rowOf(bug: Bug, firstSeed: number, runs: number): Promise<Row> {
   const { name, protocol, promise: property, profile } = bug;
   const search = await swarmOf(
-    { profile, from, runs, onlyProperty: property, linksFirstFailure: false },
+    { profile, firstSeed, runs, onlyProperty: property, linksFirstFailure: false },
     true,
   );
   const seed = search.firstFailure?.seed ?? null;
   const control = {
     profile: withoutBug(profile),
-    from: seed ?? from,
+    firstSeed: seed ?? firstSeed,
     runs: runs + 1,
     onlyProperty: undefined,
   };

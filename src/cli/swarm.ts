@@ -64,7 +64,12 @@ export async function swarm(
   const json = values.json ?? false;
   if (values['list-bugs']) return listed(bugs(words), json);
   if (values['list-promises']) return listed(properties(words), json);
-  const { runs, from } = seedOptions(words, values, values.table ? TABLE_RUNS : RUNS, RUNS_MAX);
+  const { runs, from: firstSeed } = seedOptions(
+    words,
+    values,
+    values.table ? TABLE_RUNS : RUNS,
+    RUNS_MAX,
+  );
   const named = values.bug && choice(words, '--bug', values.bug, BUG_NAMES);
   const protocol = values.protocol && choice(words, '--protocol', values.protocol, PROTOCOLS);
   const bug = BUGS.find(({ name }) => name === named);
@@ -78,7 +83,7 @@ export async function swarm(
     const bugs = BUGS.filter(
       (each) => (!bug || each === bug) && (!protocol || each.protocol === protocol),
     );
-    return bugTable(bugs, from, runs, json, words);
+    return bugTable(bugs, firstSeed, runs, json, words);
   }
   // Use the faults that best expose the chosen bug. `--sound` runs the same faults without the bug.
   const injectBug = bug !== undefined && !values.sound;
@@ -88,7 +93,7 @@ export async function swarm(
   const onlyProperty = injectBug ? bug.promise : undefined;
   const request = {
     profile: { ...aimed, modes },
-    from,
+    firstSeed,
     runs,
     onlyProperty,
     linksFirstFailure: true,

@@ -20,16 +20,19 @@ const unique = (nodes: readonly Node[]): Node[] => [
 
 /** Merges union alternatives that differ only in their `measure` field, which becomes an enum. */
 function mergedByMeasure(options: readonly Node[]): Node[] {
-  const groups = new Map<string, { option: Node; fields: Node; names: unknown[] }>();
-  for (const option of options) {
-    const { measure, ...fields } = option['properties'] as Record<string, Node>;
-    const alike = JSON.stringify(fields);
-    if (!groups.has(alike)) groups.set(alike, { option, fields, names: [] });
-    groups.get(alike)!.names.push(measure!['const']);
+  const groups = new Map<
+    string,
+    { firstSchema: Node; sharedFields: Node; measureNames: unknown[] }
+  >();
+  for (const firstSchema of options) {
+    const { measure, ...sharedFields } = firstSchema['properties'] as Record<string, Node>;
+    const alike = JSON.stringify(sharedFields);
+    if (!groups.has(alike)) groups.set(alike, { firstSchema, sharedFields, measureNames: [] });
+    groups.get(alike)!.measureNames.push(measure!['const']);
   }
-  return [...groups.values()].map(({ option, fields, names }) => ({
-    ...option,
-    properties: { measure: { enum: names }, ...fields },
+  return [...groups.values()].map(({ firstSchema, sharedFields, measureNames }) => ({
+    ...firstSchema,
+    properties: { measure: { enum: measureNames }, ...sharedFields },
   }));
 }
 

@@ -7,7 +7,7 @@ import { runTasks } from './tasks.ts';
 
 export interface EvaluatedClaim {
   readonly claim: Claim;
-  readonly result: Borne;
+  readonly evaluation: Borne;
 }
 
 export async function claimsOf(
@@ -23,6 +23,6 @@ export async function claimsOf(
   const measured = (await runTasks('claims', inputs)).flat();
   return claims.map((claim) => {
     const values = measured.flatMap((one) => one.get(claim.id) ?? []);
-    return { claim, result: borneOut(claim, values) };
+    return { claim, evaluation: borneOut(claim, values) };
   });
 }

@@ -104,14 +104,14 @@ export async function systems(
       );
     });
     const code = transcripts.every(({ isComplete }) => isComplete) ? 0 : 1;
-    return { text: transcripts.map(({ text }) => text).join('\n'), code, stderr };
+    return { text: transcripts.map(({ text }) => text).join('\n'), exitCode: code, stderr };
   }
   if (own?.record.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
   const rows: Row[] = [];
   for (const system of chosen) {
     const { name } = system.scenario;
     const text = await textOf(system, language);
-    for (const { claim, result } of await claimsOf(system, from, runs)) {
+    for (const { claim, evaluation } of await claimsOf(system, from, runs)) {
       const { id, range, mean } = claim;
       rows.push({
         system: name,
@@ -122,7 +122,7 @@ export async function systems(
         range,
         ...(mean && { meanRange: mean }),
         runs,
-        ...result,
+        ...evaluation,
       });
     }
   }

@@ -106,7 +106,7 @@ export * from './decision/extra-site.ts';
 export { twoFigures } from './decision/estimate.ts';
 export type { Estimate } from './decision/estimate.ts';
 export type { GridColumn } from './decision/failures.ts';
-export type { Standing } from './decision/standing.ts';
+export type { LevelRanking } from './decision/standing.ts';
 export { parseDecisionFile } from './decision/schema.ts';
 export type { LoadPoint } from './decision/load.ts';
 export type { RunFigures } from './decision/measure.ts';

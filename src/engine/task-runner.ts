@@ -64,11 +64,11 @@ interface Job {
 /** Runs one job at a time: a task for each of a list of inputs, assigned in order to the first free worker. */
 export class TaskRunner<Tasks extends TaskTable> {
   private readonly options: TaskRunnerOptions;
-  private readonly busy = new Map<
+  private readonly busyWorkers = new Map<
     TaskWorker,
     { readonly inputIndex: number; resultCount: number }
   >();
-  private readonly idle: TaskWorker[] = [];
+  private readonly idleWorkers: TaskWorker[] = [];
   private job: Job | null = null;
 
   constructor(options: TaskRunnerOptions) {
@@ -81,11 +81,11 @@ export class TaskRunner<Tasks extends TaskTable> {
     inputs: Inputs<TaskInput<Tasks[Name]>>,
     listener: TaskListener<TaskResult<Tasks[Name]>>,
   ): void {
-    if (this.busy.size > 0) this.stop();
+    if (this.busyWorkers.size > 0) this.stop();
     const job = (this.job = { name, inputs, listener, nextInput: 0 });
     try {
       while (job.nextInput < Math.min(this.options.maxWorkers, inputs.length))
-        this.assign(job, this.idle.pop() ?? this.open());
+        this.assign(job, this.idleWorkers.pop() ?? this.startWorker());
     } catch (error) {
       // Report it later, like any other failure, so that the caller can finish setting up.
       void Promise.resolve().then(() => this.job === job && this.fail(error));
@@ -115,17 +115,17 @@ export class TaskRunner<Tasks extends TaskTable> {
 
   /** Terminates the workers at once. The listener is not called again. */
   readonly stop = (): void => {
-    const workers = [...this.busy.keys(), ...this.idle.splice(0)];
-    this.busy.clear();
+    const workers = [...this.busyWorkers.keys(), ...this.idleWorkers.splice(0)];
+    this.busyWorkers.clear();
     this.job = null;
     for (const worker of workers) worker.close();
   };
 
-  private open(): TaskWorker {
+  private startWorker(): TaskWorker {
     const worker = this.options.openWorker(
       (reply) => this.receive(worker, reply),
       (reason) => {
-        if (this.busy.has(worker) || this.idle.includes(worker)) this.fail(reason);
+        if (this.busyWorkers.has(worker) || this.idleWorkers.includes(worker)) this.fail(reason);
       },
     );
     return worker;
@@ -133,13 +133,13 @@ export class TaskRunner<Tasks extends TaskTable> {
 
   private assign(job: Job, worker: TaskWorker): void {
     const inputIndex = job.nextInput++;
-    this.busy.set(worker, { inputIndex, resultCount: 0 });
+    this.busyWorkers.set(worker, { inputIndex, resultCount: 0 });
     worker.send({ name: job.name, input: job.inputs.at(inputIndex) });
   }
 
   private receive(worker: TaskWorker, reply: TaskReply): void {
     const { job } = this;
-    const task = this.busy.get(worker);
+    const task = this.busyWorkers.get(worker);
     // A closed worker's last messages may still arrive.
     if (!job || !task) return;
     if (reply.kind === 'result')
@@ -147,10 +147,10 @@ export class TaskRunner<Tasks extends TaskTable> {
     else if (reply.kind === 'failed') this.fail(new Error(reply.message));
     else if (job.nextInput < job.inputs.length) this.assign(job, worker);
     else {
-      this.busy.delete(worker);
-      if (this.options.keepAlive) this.idle.push(worker);
+      this.busyWorkers.delete(worker);
+      if (this.options.keepAlive) this.idleWorkers.push(worker);
       else worker.close();
-      if (this.busy.size === 0) job.listener.onDone?.();
+      if (this.busyWorkers.size === 0) job.listener.onDone?.();
     }
   }
 

@@ -4,7 +4,7 @@
  */
 type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 
-interface Entry {
+interface OverlayHistoryState {
   readonly above?: number;
   readonly visit?: number;
   /** The number of open overlays that stay open across navigation, such as presenter view. */
@@ -17,7 +17,7 @@ interface Entry {
   readonly panel?: string;
 }
 
-interface Open {
+interface OpenOverlay {
   /** Closes the overlay. For a stack of panels, `left` is the number of panels that stay open. */
   readonly close: (left: number) => void;
   /** The panels stacked in this overlay. Each takes one browser history entry. */
@@ -25,7 +25,7 @@ interface Open {
   readonly reopen?: (panel: string) => void;
 }
 
-const entry = (): Entry => (history.state as Entry | null) ?? {};
+const entry = (): OverlayHistoryState => (history.state as OverlayHistoryState | null) ?? {};
 
 /** Number of browser history entries that overlays have pushed on top of the current run's entry. */
 export const above = (): number => entry().above ?? 0;
@@ -33,10 +33,10 @@ export const above = (): number => entry().above ?? 0;
 /** The number of overlays, such as panels, that should be open according to the current browser history entry. */
 const counted = (): number => above() + (entry().inherited ?? 0);
 
-const open = new Map<OverlayKind, Open>();
-const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
+const open = new Map<OverlayKind, OpenOverlay>();
+const steps = (): OpenOverlay['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel when the user presses the browser's Forward button. Undefined until a panel has been opened. */
-let reopen: Open['reopen'];
+let reopen: OpenOverlay['reopen'];
 /** Identifies the browser history entry that a pending `history.go` is leaving. Null if none is pending. */
 let leaving: string | null = null;
 const here = (): string => `${entry().visit} ${above()}`;
@@ -93,7 +93,10 @@ function onPopState(): void {
   settle();
 }
 
-export function enterOverlay(place: OverlayKind, how: Partial<Open> & Pick<Open, 'close'>): void {
+export function enterOverlay(
+  place: OverlayKind,
+  how: Partial<OpenOverlay> & Pick<OpenOverlay, 'close'>,
+): void {
   addEventListener('popstate', onPopState);
   open.set(place, { panels: [undefined], ...how });
   reopen = how.reopen ?? reopen;

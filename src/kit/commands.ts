@@ -75,7 +75,7 @@ const pays =
 const steps =
   (direction: 1 | -1): KeyHandler =>
   ({ app: { actions } }) =>
-    actions.requestTimeline({ kind: 'step', by: 'decision', direction });
+    actions.requestTimeline({ kind: 'step', stride: 'decision', direction });
 
 function nextMode({ app: { store, actions } }: KeyContext): void {
   const state = store.getState();

@@ -102,7 +102,7 @@ export interface InspectView {
   /** The ids by which `openPanel` leads here from elsewhere. Choosing the view opens the first. */
   readonly panels?: readonly PanelId[];
   /** A view that does not apply to the run gives way to the first of its tab that does. */
-  readonly applies?: (state: State, shell: ShellContext) => boolean;
+  readonly isAvailable?: (state: State, shell: ShellContext) => boolean;
   /** Called when the user chooses the view in the drawer. */
   readonly onChoose?: (shell: ShellContext) => void;
   readonly load: Load<ComponentType>;

@@ -10,7 +10,7 @@ import './page.css';
 /** A full page below the header. The class `panel` gives its content the same typography as a sheet's. */
 export function Page(props: {
   readonly title: string;
-  readonly lead?: ReactNode;
+  readonly introduction?: ReactNode;
   readonly navigation?: ReactNode;
   readonly children: ReactNode;
 }) {
@@ -36,7 +36,7 @@ export function Page(props: {
       <div className="panel-inside">
         <div className="page-head">
           <h2 id="page-title">{props.title}</h2>
-          {props.lead !== undefined && <p>{props.lead}</p>}
+          {props.introduction !== undefined && <p>{props.introduction}</p>}
           {props.navigation}
           {(isEmbedded || isPresenting) && (
             <>

@@ -5,19 +5,21 @@ import type { KeyboardEvent } from 'react';
 export function Tabs(props: {
   readonly className: string;
   readonly label: string;
-  readonly controls: string;
+  readonly panelId: string;
   readonly names: readonly string[];
-  readonly selected: number;
+  readonly selectedIndex: number;
   readonly onSelect: (index: number) => void;
 }) {
-  const { names, selected, onSelect } = props;
+  const { names, selectedIndex, onSelect } = props;
   const selectedTab = useRef<HTMLButtonElement>(null);
   // Also after a link in one tab has led to another, and has gone with its view.
   useEffect(() => {
-    if (selected >= 0) selectedTab.current?.focus({ preventScroll: true });
-  }, [selected]);
+    if (selectedIndex >= 0) selectedTab.current?.focus({ preventScroll: true });
+  }, [selectedIndex]);
   const onKeyDown = (event: KeyboardEvent): void => {
-    const next = { ArrowLeft: selected - 1, ArrowRight: selected + 1, Home: 0, End: -1 }[event.key];
+    const next = { ArrowLeft: selectedIndex - 1, ArrowRight: selectedIndex + 1, Home: 0, End: -1 }[
+      event.key
+    ];
     if (next === undefined || event.altKey) return;
     event.preventDefault();
     onSelect((next + names.length) % names.length);
@@ -27,12 +29,12 @@ export function Tabs(props: {
       {names.map((name, index) => (
         <button
           key={index}
-          ref={index === selected ? selectedTab : null}
+          ref={index === selectedIndex ? selectedTab : null}
           type="button"
           role="tab"
-          aria-selected={index === selected}
-          aria-controls={props.controls}
-          tabIndex={index === selected ? 0 : -1}
+          aria-selected={index === selectedIndex}
+          aria-controls={props.panelId}
+          tabIndex={index === selectedIndex ? 0 : -1}
           onClick={() => onSelect(index)}
           onKeyDown={onKeyDown}
         >

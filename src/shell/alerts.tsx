@@ -10,7 +10,7 @@ export function AppAlerts() {
   const { app, words } = useShell();
   const hasWorkAlert = useStore(
     app.work.status,
-    ({ unsaved, conflict }) => unsaved.length > 0 || conflict !== null,
+    ({ unsavedItems, conflictingItem }) => unsavedItems.length > 0 || conflictingItem !== null,
   );
   const { reload } = useStore(newerBuild);
   const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);

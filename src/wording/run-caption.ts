@@ -46,7 +46,7 @@ const namesOf = (words: Messages, hosts: readonly string[]): string =>
 
 function splitBrainCaption(words: Messages, { summary }: CaptionedRun): Headlined | null {
   const primaries = Object.entries(summary.replication ?? {}).flatMap(([host, now]) =>
-    now.role === 'primary' && now.primaries > 1 ? [host] : [],
+    now.role === 'primary' && now.primaryCount > 1 ? [host] : [],
   );
   if (primaries.length === 0) return null;
   return [
@@ -91,7 +91,7 @@ function loadCaption(
 /** What each working replica must refuse for want of a quorum. */
 const refusalsOf = (state: CaptionedRun) =>
   without(mainService(state.scenario).hosts, outOfAction(state)).map(
-    (host) => state.summary.refusing?.[host],
+    (host) => state.summary.refusedByHost?.[host],
   );
 
 function partitionCaption(words: Messages, state: CaptionedRun): Headlined | null {

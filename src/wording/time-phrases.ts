@@ -2,7 +2,7 @@ import type { LogEvent, Intervention, Run } from '../engine/index.ts';
 import { runDifference, modeOfRun } from '../app/run/branch-tree.ts';
 import type { BranchNode } from '../app/run/branch-tree.ts';
 import { isTuned } from '../app/run/main-service.ts';
-import type { Stepped } from '../app/state/state.ts';
+import type { StepQueryResult } from '../app/state/state.ts';
 import { exactMoment, list } from '../i18n/format.ts';
 import type { TimeMessages } from '../i18n/timeline/en.ts';
 import { cutName, fibreName, personName } from '../i18n/names.ts';
@@ -143,11 +143,11 @@ function interventionDifference(
       return called.without({ interventions: interventionPhrases(context, less) });
     const [far] = moved
       .filter(({ intervention }) => counts(intervention))
-      .toSorted((a, b) => Math.abs(b.by) - Math.abs(a.by));
+      .toSorted((a, b) => Math.abs(b.timeShift) - Math.abs(a.timeShift));
     if (far)
       return called.moved({
         intervention: interventionPhrase(context, far.intervention),
-        timeShift: far.by,
+        timeShift: far.timeShift,
       });
   }
   return null;
@@ -169,7 +169,7 @@ function lineText({ eventLogContext, faultContext }: TimelineTextContext, line: 
 /** Describes the log events at time `at`, or the interventions at that time if nothing was logged. */
 export function steppedText(
   context: TimelineTextContext,
-  { at, lines }: Stepped,
+  { at, lines }: StepQueryResult,
   interventions: readonly Intervention[],
 ): string {
   // Dropped messages already show as crosses on the map, so mention them only if nothing else happened.

@@ -159,11 +159,11 @@ describe('playback speed and stepping', () => {
     const harness = freePlay();
     harness.app.actions.setSpeed(10);
     harness.frames(60);
-    expect(harness.state().speed).toMatchObject({ auto: false, factor: 10 });
+    expect(harness.state().speed).toMatchObject({ auto: false, multiplier: 10 });
     expect(harness.state().playhead).toBeGreaterThan(8_000_000);
     harness.app.actions.setSpeed('auto');
     harness.frames(60);
-    expect(harness.state().speed).toMatchObject({ auto: true, reason: 'calm', factor: 1 });
+    expect(harness.state().speed).toMatchObject({ auto: true, reason: 'calm', multiplier: 1 });
     harness.app.actions.play(false);
     harness.until((state) => state.summary.time === state.playhead);
     const { run, playhead, summary } = harness.state();

@@ -81,7 +81,9 @@ describe('undo and redo of interventions and of changes to mode, settings or see
     harness.until((state) => state.mode === 'cp' && isShown(state));
     harness.frames(20);
     // Undo keeps the AP run as a saved branch, so leave branches out when comparing the share links.
-    expect(decodeLink(actions.link({ branches: false }).fragment)).toEqual(decodeLink(link));
+    expect(decodeLink(actions.link({ includesBranches: false }).fragment)).toEqual(
+      decodeLink(link),
+    );
     expect(harness.address.fragment).toBe(actions.link({}).fragment);
   });
 

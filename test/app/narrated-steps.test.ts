@@ -6,7 +6,7 @@ test('in presenter view, stepping back stops at the run’s start, and stepping 
   const { app, state } = harness;
   const settle = (): void => harness.frames(40);
   const step = (direction: 1 | -1) => {
-    app.actions.requestTimeline({ kind: 'step', by: 'narrated', direction });
+    app.actions.requestTimeline({ kind: 'step', stride: 'narrated', direction });
     settle();
     return state().timelineResults?.lastStep?.at;
   };

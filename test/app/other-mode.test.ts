@@ -211,7 +211,7 @@ describe('the chart line that shows the same run under another consistency mode'
     ],
     [
       'in a lesson',
-      ({ app }) => app.player.play(lessonPlaceholder({ of: 'sunny', step: 0, talk: 0 })),
+      ({ app }) => app.player.play(lessonPlaceholder({ source: 'sunny', step: 0, talkMinutes: 0 })),
     ],
     ['in the opening', ({ app }) => app.actions.startOpening()],
     ['in the UPI system', ({ app }) => app.actions.openScenario('upi')],

@@ -15,7 +15,14 @@ function playing(steps: readonly Step[], more: Partial<Script> = {}, frameMs = 1
   const harness = freePlay({ frameMs });
   onTestFinished(harness.app.stop);
   const { player } = harness.app;
-  player.play({ kind: 'demo', id: 'test', input: 'free', read: openingReadings, steps, ...more });
+  player.play({
+    kind: 'demo',
+    id: 'test',
+    inputMode: 'free',
+    read: openingReadings,
+    steps,
+    ...more,
+  });
   return { ...harness, player };
 }
 
@@ -23,7 +30,7 @@ test('a step ends when its condition holds, at the same time at any frame rate a
   const pay: Step = {
     id: 'pay',
     actions: [lessonPayment('asha', 100)],
-    until: { conditions: [['asha.says', 'is', 'ok']], every: 20_000 },
+    until: { conditions: [['asha.says', 'is', 'ok']], checkInterval: 20_000 },
   };
   const ends = [30, 200, 100].map((frameMs) => {
     const { until, state, player } = playing([LOAD, pay, END], {}, frameMs);

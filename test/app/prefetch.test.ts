@@ -3,7 +3,7 @@ import { MODES, createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Simulation } from '../../src/engine/index.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { PowerBudget } from '../../src/app/compare/power-budget.ts';
-import type { Device } from '../../src/app/compare/power-budget.ts';
+import type { NavigatorWithPower } from '../../src/app/compare/power-budget.ts';
 import type { State } from '../../src/app/state/state.ts';
 import { takeInspection } from '../../src/worker/run/inspection.ts';
 import { takeSummary } from '../../src/worker/run/summary.ts';
@@ -13,15 +13,15 @@ import type { AppHarnessOptions } from './app-harness.ts';
 
 const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
-const LAPTOP: Device = { hardwareConcurrency: 2 };
+const LAPTOP: NavigatorWithPower = { hardwareConcurrency: 2 };
 /**
  * Milliseconds that the fake clock advances each time it is read. This makes simulation seem slow, and only then does
  * the app prefetch the other consistency modes.
  */
 const LOOK_MS = 0.2;
-const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
+const SAVING: NavigatorWithPower = { ...LAPTOP, connection: { saveData: true } };
 
-const onBattery = (battery: { charging: boolean; level: number }): Device => ({
+const onBattery = (battery: { charging: boolean; level: number }): NavigatorWithPower => ({
   ...LAPTOP,
   getBattery: () => Promise.resolve(battery),
 });

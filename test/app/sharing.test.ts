@@ -46,7 +46,7 @@ describe('a share link', () => {
     const here = { ...LINK_DEFAULTS, run, playhead, prefixHash: summary.prefixHash };
     expect(linkOf(harness)).toEqual(here);
     expect(
-      linkOf(harness, { title: '  Two sides ', playing: true, lock: 'play', language: true }),
+      linkOf(harness, { title: '  Two sides ', startsPlaying: true, lock: 'play', language: true }),
     ).toEqual({ ...here, title: 'Two sides', playing: true, lock: 'play', language: 'en' });
     expect(linkOf(harness, { title: ' ' })).toEqual(here);
   });
@@ -58,7 +58,7 @@ describe('a share link', () => {
     harness.until((state) => state.mode === 'ap' && state.branches.length === 1);
     const [left] = harness.state().branches;
     expect(linkOf(harness).branches).toEqual([expect.objectContaining({ run: left!.run })]);
-    expect(linkOf(harness, { branches: false }).branches).toEqual([]);
+    expect(linkOf(harness, { includesBranches: false }).branches).toEqual([]);
   });
 });
 
@@ -131,7 +131,7 @@ describe('opening a share link', () => {
     const sender = opened({ run: paid, playhead: 2 * SECOND });
     sender.until((state) => state.summary.time === 2 * SECOND);
     sender.frames(30);
-    const link = linkOf(sender, { playing: true });
+    const link = linkOf(sender, { startsPlaying: true });
     expect(link.prefixHash).not.toBeNull();
     const harness = opened(link);
     harness.until((state) => state.playing);
@@ -213,7 +213,11 @@ describe('opening a share link', () => {
       () => actions.setScenarioField('crowd.size', 12),
       actions.reseed,
       () =>
-        actions.requestTimeline({ kind: 'shift', intervention: run.interventions[0]!, by: 1000 }),
+        actions.requestTimeline({
+          kind: 'shift',
+          intervention: run.interventions[0]!,
+          timeShift: 1000,
+        }),
       actions.undo,
       actions.redo,
     ];
@@ -240,7 +244,7 @@ describe('opening a share link', () => {
       run: paid,
       playhead: 2 * SECOND,
       lock: 'play',
-      compare: [{ ...paid, mode: 'cp' }],
+      comparedRuns: [{ ...paid, mode: 'cp' }],
     });
     const { actions } = harness.app;
     harness.until((state) => state.summary.time === 2 * SECOND && state.comparedRuns.length === 1);

@@ -34,18 +34,18 @@ test('stepping back along the timeline jumps to the previous violation or fault'
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { summary, run } = harness.state();
-  actions.requestTimeline({ kind: 'step', by: 'contradiction', direction: -1 });
+  actions.requestTimeline({ kind: 'step', stride: 'contradiction', direction: -1 });
   settle(harness);
   expect(harness.state().playhead).toBe(summary.violations[0]!.time);
   expect(
     harness.state().timelineResults?.lastStep?.lines.map(({ happening }) => happening.kind),
   ).toContain('contradiction');
-  actions.requestTimeline({ kind: 'step', by: 'fault', direction: -1 });
+  actions.requestTimeline({ kind: 'step', stride: 'fault', direction: -1 });
   settle(harness);
   expect(harness.state().playhead).toBe(run.interventions[0]!.at);
-  actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
+  actions.requestTimeline({ kind: 'step', stride: 'fault', direction: 1 });
   settle(harness);
-  expect(harness.state().timelineResults?.lastStep).toMatchObject({ by: 'fault', at: null });
+  expect(harness.state().timelineResults?.lastStep).toMatchObject({ stride: 'fault', at: null });
   expect(harness.state().playhead).toBe(run.interventions[0]!.at);
   expect(harness.state().run).toEqual(run);
 });
@@ -216,10 +216,13 @@ test('comparing two timeline branches lists the payments whose outcomes differ, 
   const { comparison } = harness.state().timelineResults!;
   expect(comparison?.time).toBe(harness.state().playhead);
   expect(comparison?.operations.map(({ outcomes }) => outcomes)).toEqual([['unknown', 'ok']]);
-  expect(comparison?.current.violationCount).toBe(0);
-  expect(comparison?.other.violationCount).toBe(1);
+  expect(comparison?.inCurrentRun.violationCount).toBe(0);
+  expect(comparison?.inOtherRun.violationCount).toBe(1);
   // `isDiverged` is true if that branch's replicas have not yet converged.
-  expect([comparison?.current.isDiverged, comparison?.other.isDiverged]).toEqual([false, true]);
+  expect([comparison?.inCurrentRun.isDiverged, comparison?.inOtherRun.isDiverged]).toEqual([
+    false,
+    true,
+  ]);
   actions.seekAndPause(harness.state().run.interventions[1]!.at - 1);
   harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);
   expect(harness.state().timelineResults?.comparison?.operations).toEqual([]);
@@ -231,7 +234,7 @@ test('comparing two timeline branches lists the payments whose outcomes differ, 
   settle(harness);
   const [, left] = branchesOf(harness.state());
   actions.requestTimeline({ kind: 'compare', branch: left!.branchIds[0]! });
-  const apartHere = () => harness.state().timelineResults?.comparison?.current.isDiverged;
+  const apartHere = () => harness.state().timelineResults?.comparison?.inCurrentRun.isDiverged;
   harness.until(() => apartHere() === true);
   actions.play(true);
   harness.until(() => apartHere() === false);
@@ -241,7 +244,7 @@ test('moving an intervention to an earlier time creates a new branch of the run'
   const harness = partitionedRun();
   const { run, playhead } = harness.state();
   const intervention = run.interventions[0]!;
-  harness.app.actions.requestTimeline({ kind: 'shift', intervention, by: -200_000 });
+  harness.app.actions.requestTimeline({ kind: 'shift', intervention, timeShift: -200_000 });
   settle(harness);
   const shifted = harness.state();
   expect(shifted.run.interventions).toEqual([
@@ -251,7 +254,7 @@ test('moving an intervention to an earlier time creates a new branch of the run'
   expect(shifted.playhead).toBe(playhead);
   for (const moved of [1, 2]) {
     const [on] = harness.state().run.interventions;
-    harness.app.actions.requestTimeline({ kind: 'shift', intervention: on!, by: -200_000 });
+    harness.app.actions.requestTimeline({ kind: 'shift', intervention: on!, timeShift: -200_000 });
     settle(harness);
     expect(harness.state().run.interventions[0]!.at).toBe(intervention.at - 200_000 * (moved + 1));
     expect(branchesOf(harness.state()).length).toBe(2);
@@ -292,7 +295,7 @@ test('when branches are compared, two heals that list the same links in differen
     setupDifference: null,
     onlyInCurrent: [],
     onlyInOther: [],
-    moved: [{ intervention: here.interventions[0], by: 500_000 }],
+    moved: [{ intervention: here.interventions[0], timeShift: 500_000 }],
   });
 });
 
@@ -361,7 +364,7 @@ test('if the user reschedules an intervention while a new one is still being app
   const { actions } = harness.app;
   const intervention = harness.state().run.interventions[0]!;
   actions.intervene({ kind: 'crash', host: 'bkc' });
-  actions.requestTimeline({ kind: 'shift', intervention, by: -100_000 });
+  actions.requestTimeline({ kind: 'shift', intervention, timeShift: -100_000 });
   settle(harness);
   expect(kindsOf(harness.state())).toEqual(['cut', 'pause', 'crash']);
   expect(harness.state().run.interventions[0]).toEqual({
@@ -374,7 +377,7 @@ test('a request to step back to the previous fault waits until a pending interve
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   actions.intervene({ kind: 'crash', host: 'bkc' });
-  actions.requestTimeline({ kind: 'step', by: 'fault', direction: -1 });
+  actions.requestTimeline({ kind: 'step', stride: 'fault', direction: -1 });
   settle(harness);
   const { playhead, run } = harness.state();
   expect(kindsOf(harness.state())).toEqual(['cut', 'pause', 'crash']);
@@ -433,7 +436,7 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
       ({ scenario, seekStatus }) => scenario.timeline.length > 0 && seekStatus === null,
     );
     harness.frames(1500);
-    actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
+    actions.requestTimeline({ kind: 'step', stride: 'fault', direction: 1 });
     harness.frames(3);
     expect(harness.state().timelineResults?.lastStep ?? null).toBe(null);
     interrupt(harness);

@@ -137,7 +137,7 @@ describe('playback speed with background traffic', () => {
       const cut = state().scenario.cuts[0]!;
       app.actions.cut(cut.fibres);
       const factors = new Set<number>();
-      app.store.subscribe(({ speed }) => factors.add(speed.factor));
+      app.store.subscribe(({ speed }) => factors.add(speed.multiplier));
       watch(harness, 5000);
       const { summary, scenario, run } = state();
       const closed = summary.operations.filter(
@@ -170,7 +170,7 @@ describe('playback speed with background traffic', () => {
       }
       for (const phase of ['waiting', 'pre-vote', 'vote', 'elected'])
         expect(frames.get(phase), phase).toBeGreaterThanOrEqual(15);
-      expect(state().speed.factor).toBe(1);
+      expect(state().speed.multiplier).toBe(1);
     },
   );
 
@@ -178,7 +178,7 @@ describe('playback speed with background traffic', () => {
     const { app, state, until } = playground();
     app.actions.pay('asha', 100);
     until(({ speed }) => speed.reason === 'hand', 2000);
-    expect(state().speed.factor).toBeLessThan(0.1);
+    expect(state().speed.multiplier).toBeLessThan(0.1);
   });
 });
 

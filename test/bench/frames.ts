@@ -72,11 +72,11 @@ function inFlight(): number {
 /** Profiles playback in a browser. The JS expression `ready` must be true before playback, and `after` after it. */
 async function measurePlayback(
   built: BuiltPage,
-  [run, ...compare]: readonly [Run, ...Run[]],
+  [run, ...comparedRuns]: readonly [Run, ...Run[]],
   ready: string,
   after = ready,
 ): Promise<PageProfile> {
-  const link = { run, playhead: FROM, playing: true, compare };
+  const link = { run, playhead: FROM, playing: true, comparedRuns };
   const page = await openLink(built, link, COUNT_COMMITS);
   await waitFor(page, `${HASH} !== '' && ${ready}`, 'the run');
   const seen = await watch(page, SECONDS);

@@ -42,7 +42,7 @@ function seekTargets(): readonly Micros[] {
 function hosted(): RunHost {
   const checkpoint = { run: RUN, playhead: END, playedUntil: END, branches: [], undone: [] };
   const host = new RunHost(checkpoint, { createSimulation, wallMs: () => performance.now() });
-  while (host.ahead.now < END) host.simulateAhead(8);
+  while (host.lookaheadSimulation.now < END) host.simulateAhead(8);
   return host;
 }
 
@@ -72,7 +72,7 @@ export function seekTimes(): BenchRow {
   const details = {
     medianMs: tenths(times[SEEKS / 2]!),
     maxMs: tenths(times.at(-1)!),
-    events: host.ahead.events,
+    events: host.lookaheadSimulation.events,
     keyframes: host.keyframeTimes.length,
     recordingOverhead: Math.round(overhead * 1000) / 1000,
     heapMB: Math.round(held),

@@ -6,7 +6,7 @@ import { Trace } from '../../src/engine/kernel/trace.ts';
 class NoTrace extends Trace {
   override event(): void {}
   override message(): void {}
-  protected override fold(): void {}
+  protected override foldIntoHash(): void {}
 }
 
 class NoHistory extends History {

@@ -203,8 +203,8 @@ test('on a phone, the metrics of three compared runs stay aligned even if one ru
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await presetLanguage(page, 'hi', true);
-  const compare = [runOf('ap'), runOf('tunable')];
-  await page.goto(`./#${fragmentOf(runOf('cp'), 3_900_000, { compare })}`);
+  const comparedRuns = [runOf('ap'), runOf('tunable')];
+  await page.goto(`./#${fragmentOf(runOf('cp'), 3_900_000, { comparedRuns })}`);
   await expect(page.locator('.lanes-ends .lane-verdict[data-grade=good]')).toHaveCount(2);
   await expect(page.locator('.lanes-ends .lane-verdict[data-grade=bad]')).toHaveCount(1);
   const tops = await page

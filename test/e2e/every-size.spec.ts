@@ -70,7 +70,7 @@ const STATES: readonly (readonly [name: string, Run, at: number, Partial<LinkCon
   ['partition in AP mode', runOf('ap'), 3_900_000],
   ['partition in tunable mode', runOf('tunable'), 3_900_000],
   ['three-way partition', runOf('ap', { interventions: THREE_SIDES }), 3_900_000],
-  ['side by side', runOf('cp'), 3_900_000, { compare: [runOf('ap')] }],
+  ['side by side', runOf('cp'), 3_900_000, { comparedRuns: [runOf('ap')] }],
 ];
 
 /** A run with many kinds of fault, so that panels show their longest content. */
@@ -281,7 +281,7 @@ test.describe('layout at every screen and font size', () => {
         await page.goto('about:blank');
         await openFreePlay(page, `./#${fragmentOf(run, at, more)}`);
         await expect(page.locator('.lent-sent')).toBeVisible();
-        if (more?.compare) await expect(page.locator('.lane')).toHaveCount(2);
+        if (more?.comparedRuns) await expect(page.locator('.lane')).toHaveCount(2);
         else await expect(dashboard({ page, language })).toBeVisible();
         found.push(...(await atEverySize(page, state)));
       }

@@ -225,9 +225,9 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
         }
       };
       await presetLanguage(page, language, true);
-      for (const [step, { bet, exercise, figure, plays, say }] of lesson.steps.entries()) {
+      for (const [stepIndex, { bet, exercise, figure, plays, say }] of lesson.steps.entries()) {
         if (!bet && !exercise && !figure) continue;
-        await page.goto(`/#${fragmentOf({ lesson, step })}`);
+        await page.goto(`/#${fragmentOf({ lesson, stepIndex })}`);
         const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
         await expect(page.locator('.lesson-caption')).toContainText(
           words[lesson.id]![say!]!.split('{')[0]!,

@@ -122,9 +122,9 @@ test('the 20-minute presentation can be run from start to end with a presentatio
     await isAt(1);
     if (key) await page.keyboard.press(key);
   }
-  for (const [index, { lesson, step }] of stops.entries()) {
+  for (const [index, { lesson, stepIndex }] of stops.entries()) {
     await isAt(index + 1);
-    const { gate, bet: asked } = lesson.steps[step]!;
+    const { gate, bet: asked } = lesson.steps[stepIndex]!;
     if (asked) await expect(page.locator('.lesson-options')).toBeInViewport({ ratio: 1 });
     if (asked || gate) await page.keyboard.press('PageDown');
     if (asked) await expect(page.getByText(bet.runResult)).toBeInViewport({ timeout: 60_000 });

@@ -4,11 +4,11 @@ import { en } from '../../src/i18n/decide/en.ts';
 import { en as problems } from '../../src/i18n/problems/en.ts';
 import { decisionProblemText, decisionNoteText } from '../../src/formats/report/decision/text.ts';
 import * as files from '../../src/formats/scenario/decision-file.ts';
-import type { Noted } from '../../src/formats/scenario/decision-notes.ts';
+import type { ResultWithNotes } from '../../src/formats/scenario/decision-notes.ts';
 import { readRoundTripTable } from '../../src/formats/scenario/round-trip-table.ts';
 import { decodeDecision, encodeDecision } from '../../src/formats/link/decision.ts';
 
-function valueOf<T>(read: Noted<T>): T {
+function valueOf<T>(read: ResultWithNotes<T>): T {
   if (read.ok) return read.value;
   throw new Error(decisionProblemText(en, problems, read.problem));
 }

@@ -98,7 +98,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
       expect(report.money).toMatchObject({ made: 0, spentCredits });
       const spent = { measure: 'cancelledCreditSpent' } as const;
       expect(evaluate(spent, simulation).value).toBe(spentCredits[0]?.rupees ?? 0);
-      expect(casesOf(spent, simulation).flatMap(({ listed }) => listed)).toMatchObject(
+      expect(casesOf(spent, simulation).flatMap(({ listedCases }) => listedCases)).toMatchObject(
         spentCredits.map(({ account, rupees }) => ({ key: account, amount: rupees })),
       );
       expect(simulation.flows!.payments()!.money!.spentCredits).toEqual(spentCredits);

@@ -15,7 +15,7 @@ test('in a dual-write migration, the total of the lost payments equals the diffe
   const [lost] = casesOf(MIGRATION.readings['lost']!, simulation);
   expect(lost!.count).toBeGreaterThan(250);
   expect(lost!.amount).toBe(stored('new') - stored('old'));
-  for (const { key, operations, amount } of lost!.listed) {
+  for (const { key, operations, amount } of lost!.listedCases) {
     expect(operations).toMatchObject([
       { client: key.replace('wallet', 'customer'), outcome: 'ok', amount },
     ]);

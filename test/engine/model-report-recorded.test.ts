@@ -129,8 +129,11 @@ describe('checking that all reads after the last write agree', () => {
 
   test('gives a verdict only if at least two reads follow the last write', () => {
     const one = agreement('A r x 0\nA w x 1\nB r x 1');
-    expect(one).toEqual({ verdict: 'unknown', checked: 0, operations: [] });
-    expect(agreement('A w x 1\nA r x 1\nB r x 1')).toMatchObject({ verdict: 'ok', checked: 2 });
+    expect(one).toEqual({ verdict: 'unknown', checkedCount: 0, operations: [] });
+    expect(agreement('A w x 1\nA r x 1\nB r x 1')).toMatchObject({
+      verdict: 'ok',
+      checkedCount: 2,
+    });
     expect(agreement('A w x 1\nA r x 1\nB r x 0').operations).toEqual([1, 2]);
     expect(agreement('A w x 1\nA r x 1\nB r x 0\nA r x 1').operations).toEqual([2, 3]);
   });

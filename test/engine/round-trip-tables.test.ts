@@ -3,7 +3,7 @@ import { en } from '../../src/i18n/decide/en.ts';
 import { en as problems } from '../../src/i18n/problems/en.ts';
 import { decisionProblemText } from '../../src/formats/report/decision/text.ts';
 import { isDecisionText } from '../../src/formats/scenario/decision-file.ts';
-import type { Noted } from '../../src/formats/scenario/decision-notes.ts';
+import type { ResultWithNotes } from '../../src/formats/scenario/decision-notes.ts';
 import {
   readRoundTripTable,
   roundTripsAmong,
@@ -11,7 +11,7 @@ import {
 import { roundTripIn } from '../../src/formats/scenario/table/cell.ts';
 import { searchSites } from '../../src/formats/scenario/table/sites.ts';
 
-function valueOf<T>(result: Noted<T>): T {
+function valueOf<T>(result: ResultWithNotes<T>): T {
   if (result.ok) return result.value;
   throw new Error(decisionProblemText(en, problems, result.problem));
 }

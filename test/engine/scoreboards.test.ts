@@ -49,7 +49,7 @@ it('the `money-created` metric equals the increase in the sum of all bank balanc
   expect(value('timed-out')).toBe(count(({ outcome }) => outcome === 'unknown'));
   const [group] = cases('money-created');
   expect(group!.count).toBeGreaterThan(CASES_MAX);
-  expect(group!.listed).toHaveLength(CASES_MAX);
+  expect(group!.listedCases).toHaveLength(CASES_MAX);
 });
 
 it('a system’s metrics count money in transit and pending payments during a partition', () => {

@@ -38,9 +38,13 @@ test('a lost acknowledged write violates strong eventual consistency, but not ev
   const copies = { due: true, converged: true, forgotten: [] };
   const refused = { ...write, id: 1, outcome: 'failed' } as const;
   const held = convergenceOfReplicas([...records, refused], copies);
-  expect(held['strong-eventual']).toEqual({ verdict: 'ok', checked: 2, operations: [] });
+  expect(held['strong-eventual']).toEqual({ verdict: 'ok', checkedCount: 2, operations: [] });
   const lost = convergenceOfReplicas(records, { ...copies, forgotten: [update.id] });
-  expect(lost['strong-eventual']).toEqual({ verdict: 'violated', checked: 2, operations: [2] });
+  expect(lost['strong-eventual']).toEqual({
+    verdict: 'violated',
+    checkedCount: 2,
+    operations: [2],
+  });
   expect(lost.eventual.verdict).toBe('ok');
 });
 

@@ -1,9 +1,9 @@
-import type { Dice } from '../../src/engine/swarm/dice.ts';
+import type { SeededRandom } from '../../src/engine/swarm/dice.ts';
 
 /** Characters that are special in URLs, JSON, EDN or logs, plus some unexpected ones. */
 const SPECIAL_CHARACTERS = Array.from('{}[]()"\\:;,#_-+.0189eEaZ \n\t\0%=/é₹😀');
 
-export function corruptText(text: string, dice: Dice): string {
+export function corruptText(text: string, dice: SeededRandom): string {
   let corrupted = text;
   for (let left = dice.between(1, 3); left > 0; left--) {
     const at = dice.integerBelow(corrupted.length + 1);
@@ -65,7 +65,10 @@ const NASTY: readonly unknown[] = [
 type Holder = Record<string, unknown>;
 
 /** Picks a random object or array nested in `data`, and one of its keys. Goes deeper with an 80% chance at each level. */
-function somewhere(data: unknown, dice: Dice): readonly [holder: Holder, name: string] | null {
+function somewhere(
+  data: unknown,
+  dice: SeededRandom,
+): readonly [holder: Holder, name: string] | null {
   let found: readonly [Holder, string] | null = null;
   for (let at = data; typeof at === 'object' && at !== null;) {
     const names = Object.keys(at);
@@ -78,7 +81,7 @@ function somewhere(data: unknown, dice: Dice): readonly [holder: Holder, name: s
 }
 
 /** Applies one to three random mutations to parsed JSON, in place, and returns it. */
-export function corruptData(data: unknown, dice: Dice): unknown {
+export function corruptData(data: unknown, dice: SeededRandom): unknown {
   for (let left = dice.between(1, 3); left > 0; left--) {
     const place = somewhere(data, dice);
     if (!place) return data;

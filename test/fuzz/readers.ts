@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { BUILT_IN, LIMITS, builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { loadText, runOf, systemOf, valuesOf } from '../../src/engine/internal.ts';
-import type { Dice } from '../../src/engine/swarm/dice.ts';
+import type { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
@@ -23,9 +23,9 @@ import { NOTATIONS, historyArbitrary, read } from '../formats/history/history-fi
 import { corruptData, corruptText } from './corrupt.ts';
 
 interface Reader {
-  readonly damaged: (dice: Dice) => string;
+  readonly damaged: (dice: SeededRandom) => string;
   /** Parses the input and returns a short label for the result. Throws if the result is unexpected. */
-  readonly answer: (text: string, dice: Dice) => string;
+  readonly answer: (text: string, dice: SeededRandom) => string;
 }
 
 const DRAWN = Array.from({ length: 12 }, (_, i) => drawRun(i + 1, DEFAULT_PROFILE));
@@ -56,7 +56,7 @@ const KINDS: Readonly<Record<LinkProblem['kind'], true>> = {
   damaged: true,
 };
 
-function answerOf(opened: OpenResult, dice: Dice): string {
+function answerOf(opened: OpenResult, dice: SeededRandom): string {
   if (!opened.ok) {
     const { kind, field } = opened.notice.parameters;
     if (!Object.hasOwn(KINDS, String(kind)) || typeof field !== 'string')

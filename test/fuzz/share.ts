@@ -3,7 +3,7 @@
  * parser, FROM and TO bound the seeds, and the first MEASURED inputs are profiled.
  */
 import { Session } from 'node:inspector/promises';
-import { Dice } from '../../src/engine/swarm/dice.ts';
+import { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { READERS } from './readers.ts';
 import type { ReaderName } from './readers.ts';
 
@@ -30,7 +30,7 @@ const crashes: string[] = [];
 let crashed = 0;
 
 function attempt(seed: number): void {
-  const dice = new Dice(seed);
+  const dice = new SeededRandom(seed);
   const text = damaged(dice);
   try {
     const given = answer(text, dice);
@@ -59,7 +59,7 @@ async function mostWork(seeds: number): Promise<ShardResult['work']> {
   await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
   let work = { most: 0, seed: first };
   for (let seed = first; seed < first + seeds; seed++) {
-    const dice = new Dice(seed);
+    const dice = new SeededRandom(seed);
     const text = damaged(dice);
     await entered(session);
     try {

@@ -29,7 +29,7 @@ async function place(reference: Rect, size: Dimensions, options: PlacementOption
 test('a centred popup moves only as far as the edge requires', async () => {
   const point = { x: 10, y: 200, width: 0, height: 0 };
   expect(
-    await place(point, { width: 100, height: 40 }, { sides: 'centre', margin: 6 }),
+    await place(point, { width: 100, height: 40 }, { preferredSides: 'centre', margin: 6 }),
   ).toMatchObject({ x: 6, y: 180 });
 });
 
@@ -49,7 +49,7 @@ test('a popup stays within the viewport, and avoids covering its target whenever
     const popup = await place(
       target,
       { width, height },
-      { sides: ['bottom', 'top', 'right', 'left'], gap: 4 },
+      { preferredSides: ['bottom', 'top', 'right', 'left'], gap: 4 },
     );
     expect(Math.min(popup.x, popup.y)).toBeGreaterThanOrEqual(0);
     expect(popup.x + width).toBeLessThanOrEqual(VIEWPORT.width);

@@ -81,8 +81,8 @@ test('a run from an older engine is left unchanged if it needs no migration', ()
 test('a share link from an older engine has its side-by-side comparison runs migrated too', () => {
   const compared = [[0, 0, 0, [[`${STOCK}.kind`, 'shares']]]];
   const link = decodeLink(linkOf([COUNTER, 0, 0, 1, 0, 0, 4, 0, 0, 0, compared]));
-  const { migrated, compare = [] } = link.ok ? link.value : {};
-  expect([migrated, compare.map(stockOf)]).toEqual([true, [MERGED]]);
+  const { migrated, comparedRuns = [] } = link.ok ? link.value : {};
+  expect([migrated, comparedRuns.map(stockOf)]).toEqual([true, [MERGED]]);
 });
 
 test.each([

@@ -139,7 +139,7 @@ describe.each(VIEWPORTS)(
                 ]),
               ]
             : [];
-          expect(probes.some((p) => shape !== undefined && insidePolygon(p, shape.ring))).toBe(
+          expect(probes.some((p) => shape !== undefined && insidePolygon(p, shape.polygon))).toBe(
             true,
           );
         }

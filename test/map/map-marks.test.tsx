@@ -139,10 +139,10 @@ test('in a lesson, the map marks replicas as unavailable only after the user has
   const step = lesson.steps.findIndex(({ bet }) => bet);
   const shell = await show(appAt('cp', { interventions: [CUT] }, 5e6));
   const steps = scenesOf(lesson).map((scene, index) =>
-    compileLessonStep({ lesson, step: index }, scene, 0),
+    compileLessonStep({ lesson, stepIndex: index }, scene, 0),
   );
   const markedAt = (index: number, progress: Partial<Guided>): number => {
-    const guided = guidedAt({ kind: 'lesson', id: lesson.id, input: 'locked', steps }, index);
+    const guided = guidedAt({ kind: 'lesson', id: lesson.id, inputMode: 'locked', steps }, index);
     act(() => shell.app.store.setState({ guided: { ...guided, ...progress } }));
     return screen.queryAllByRole('button', { name: /Refuses/ }).length;
   };
@@ -326,7 +326,7 @@ describe('under light traffic', () => {
   });
 
   test('a run that opens paused shows messages away from their senders, standing still', () => {
-    const speed = { auto: false, factor: 1, reason: 'chosen' } as const;
+    const speed = { auto: false, multiplier: 1, reason: 'chosen' } as const;
     const { app } = appAt('ap', { settings, interventions: [CUT] }, 5e6, { speed, playing: false });
     const source = createFrameSource(app, en);
     const { dots } = source()!;
@@ -336,7 +336,7 @@ describe('under light traffic', () => {
   });
 
   test('no sampled message sets out from a site whose replica is down', () => {
-    const speed = { auto: false, factor: 1, reason: 'chosen' } as const;
+    const speed = { auto: false, multiplier: 1, reason: 'chosen' } as const;
     const interventions: Intervention[] = [{ kind: 'crash', at: 2e6, host: 'bkc' }];
     const { app, simulation, state } = appAt('ap', { settings, interventions }, 3e6, {
       speed,
@@ -366,7 +366,7 @@ describe('under light traffic', () => {
   });
 
   test('at full speed, real messages stay on the map for a second, and none passes a cut', () => {
-    const speed = { auto: false, factor: 1, reason: 'chosen' } as const;
+    const speed = { auto: false, multiplier: 1, reason: 'chosen' } as const;
     const { app, simulation, state } = appAt('ap', { settings, interventions: [CUT] }, 3e6, {
       speed,
       playing: true,
@@ -430,8 +430,8 @@ test('racks and idle clients appear when a city is opened or the map is zoomed',
 });
 
 test('messages on the map are labelled with their type, such as RequestVote, in slow motion but not at full speed', () => {
-  const names = (mode: Mode, factor: number) => {
-    const speed = { auto: false, factor, reason: 'chosen' } as const;
+  const names = (mode: Mode, multiplier: number) => {
+    const speed = { auto: false, multiplier, reason: 'chosen' } as const;
     const { app, simulation } = appAt(mode, { settings: [crowd(12)] }, 0, { speed, playing: true });
     const source = createFrameSource({ ...app, frame: () => takePicture(simulation) }, en);
     const seen = new Set<string | undefined>();

@@ -21,8 +21,8 @@ export const MODEL: MapModel = {
     label: `Cable ${fibre}`,
   })),
   clients: [
-    { client: 'asha', initial: 'A', shape: 'disc', label: 'Asha at Churchgate' },
-    { client: 'ravi', initial: 'R', shape: 'square', label: 'Ravi at Andheri' },
+    { client: 'asha', initialLetter: 'A', shape: 'disc', label: 'Asha at Churchgate' },
+    { client: 'ravi', initialLetter: 'R', shape: 'square', label: 'Ravi at Andheri' },
   ],
   sideLabels: [],
   quorumCounter: null,

@@ -8,10 +8,10 @@ export function misplacedNodes(layout: MapLayout, sides: readonly HullSide[]): s
   const hulls = hullsOf(layout, sides);
   return Object.entries(layout.nodes).flatMap(([node, at]) =>
     sides.flatMap(({ hosts }, side) => {
-      const { ring, lines, radius } = hulls[side]!;
+      const { polygon, lines, radius } = hulls[side]!;
       const isCovered =
-        insidePolygon(at, ring) ||
-        [[...ring, ...ring.slice(0, 1)], ...lines].some((line) =>
+        insidePolygon(at, polygon) ||
+        [[...polygon, ...polygon.slice(0, 1)], ...lines].some((line) =>
           line.slice(1).some((p, i) => nearestOnSegment(at, line[i]!, p).distance < radius),
         );
       return isCovered === hosts.includes(node) ? [] : [node];

@@ -7,7 +7,7 @@ import type { Experiment, LatencySpec, Published, Scenario } from '../../src/eng
 import { sampleDelay } from '../../src/engine/kernel/delay.ts';
 import { quorumSystem } from '../../src/engine/laboratory/quorum-system.ts';
 import { loadScenario } from '../../src/engine/scenario/schema.ts';
-import { Dice } from '../../src/engine/swarm/dice.ts';
+import { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { runOf } from '../engine/runs.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
@@ -60,7 +60,7 @@ function wars({ read, write, legs, copies, after }: Model): Outcome {
   };
 }
 
-const dice = new Dice(2012);
+const dice = new SeededRandom(2012);
 const sampler = (latency: LatencySpec) => (): number =>
   sampleDelay(latency, dice.integerBelow(2 ** 32) / 2 ** 32) / 1000;
 

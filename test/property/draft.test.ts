@@ -210,8 +210,8 @@ test('when a host or wallet is removed from a draft scenario, its clients move t
 test('the sides of a predefined partition keep their names when a host is added to the scenario', () => {
   const names = (draft: Scenario, id: string): unknown => {
     const cut = draft.cuts.find((each) => each.id === id)!;
-    return cutSides(draft, cut).map(({ hosts, group }) => [
-      group === null ? null : cut.groups[group]?.name,
+    return cutSides(draft, cut).map(({ hosts, groupIndex }) => [
+      groupIndex === null ? null : cut.groups[groupIndex]?.name,
       hosts.length,
     ]);
   };
@@ -266,7 +266,7 @@ test('a partition added in the scenario editor is valid, and its sides can be na
     const name = withSideName(cut, least!, 'alone');
     expect(problemsOf({ ...scenario, cuts: [name] })).toEqual([]);
     expect(name.groups).toEqual([{ name: 'alone', hosts: least!.hosts }]);
-    expect(withSideName(name, { ...least!, group: 0 }, '')).toEqual(cut);
+    expect(withSideName(name, { ...least!, groupIndex: 0 }, '')).toEqual(cut);
   }
   const island = { ...smallDraft(), fibres: [] };
   expect(newCut(island)).toBeNull();

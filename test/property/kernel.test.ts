@@ -313,7 +313,7 @@ test('postponing a timer adds no event to the queue', () => {
   expect(queued).toEqual([150, 1149]);
   expect(timers.onQueuedEvent(1149, 0, [replica], queue)).toMatchObject({
     name: 'election',
-    firings: 1,
+    firingCount: 1,
   });
 });
 

@@ -13,7 +13,7 @@ import {
 } from '../../src/engine/internal.ts';
 import type { Outcomes, RunOutcomes } from '../../src/engine/internal.ts';
 import { OutcomeCounter } from '../../src/engine/analysis/outcomes.ts';
-import { Dice } from '../../src/engine/swarm/dice.ts';
+import { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { drawFaults, repairOf } from '../../src/engine/swarm/faults.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
@@ -119,7 +119,7 @@ function expectRecount(observed: ObservedRun): void {
 
 /** Asks for the counts at drawn moments, as the worker does, and recounts them at each of `moments`. */
 function expectRecounts(run: Run, moments: readonly number[]): void {
-  const [observed, dice] = [new ObservedRun(run), new Dice(run.seed)];
+  const [observed, dice] = [new ObservedRun(run), new SeededRandom(run.seed)];
   for (const moment of moments) {
     while (observed.simulation.now < moment * SECOND) {
       countOutcomes(observed.simulation);
@@ -153,7 +153,7 @@ test.each(SETUPS)(
     const breakable = { fibres: fibres.map(({ id }) => id), hosts };
     const end = IS_FULL ? 20 : 5;
     const faults = drawFaults(
-      new Dice(seed),
+      new SeededRandom(seed),
       breakable,
       { ...DEFAULT_PROFILE, pace: SECOND / 2 },
       end * SECOND,

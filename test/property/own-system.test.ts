@@ -82,7 +82,7 @@ test.each([
   { kind: 'site', id: 'delhi' },
   { kind: 'client', id: 'kabir' },
   { kind: 'service', id: 'boards' },
-  { kind: 'wallet', id: 'runs', service: 'boards' },
+  { kind: 'wallet', id: 'runs', serviceId: 'boards' },
 ] as const)('a system’s demos are updated when a $what is renamed', (thing) => {
   const draft = withName(DRAFT, thing, 'other');
   expect(reducedIn(draft)).toEqual([]);

@@ -158,9 +158,9 @@ const link: fc.Arbitrary<LinkContent> = run.chain((first) =>
       fc.record({ name: text, run: otherOf(first), leftAt: moment, shownUntil: moment }),
       { maxLength: 3 },
     ),
-    compare: fc.array(otherOf(first), { maxLength: COMPARED_MAX }),
+    comparedRuns: fc.array(otherOf(first), { maxLength: COMPARED_MAX }),
     title: text,
-    lesson: fc.constantFrom(null, { of: 'pending', step: 3, talk: 20 }),
+    lesson: fc.constantFrom(null, { source: 'pending', step: 3, talkMinutes: 20 }),
     playing: fc.boolean(),
     lock: fc.constantFrom('none', 'play'),
     shown: fc.constantFrom(null, { service: 'main', key: 'wallet' }),
@@ -244,7 +244,7 @@ describe('encoding and decoding a share link', () => {
 
   test('a share link stays short with several branches and compared runs, by storing only how they differ from the main run', () => {
     const { run: first, playhead } = busy(5);
-    const compare: Run[] = [
+    const comparedRuns: Run[] = [
       { ...first, mode: 'cp' },
       { ...first, mode: 'ap' },
     ];
@@ -254,18 +254,20 @@ describe('encoding and decoding a share link', () => {
       leftAt: at,
       shownUntil: playhead,
     }));
-    expect(encoded({ ...busy(5), compare, branches }).length).toBeLessThanOrEqual(240);
+    expect(encoded({ ...busy(5), comparedRuns, branches }).length).toBeLessThanOrEqual(240);
   });
 
   test('encoding fails if the compared runs are too many or invalid, or if the title is too long', () => {
     const { run: first } = busy(2);
-    const compare = Array<Run>(COMPARED_MAX + 1).fill(first);
-    expect(encodeLink({ ...busy(2), compare })).toMatchObject({ problem: { field: 'compare' } });
+    const comparedRuns = Array<Run>(COMPARED_MAX + 1).fill(first);
+    expect(encodeLink({ ...busy(2), comparedRuns })).toMatchObject({
+      problem: { field: 'compare' },
+    });
     expect(encodeLink({ ...busy(2), title: 'x'.repeat(81) })).toMatchObject({
       problem: { kind: 'too-large', field: 'title' },
     });
     const lost = { ...first, scenario: 'pune' };
-    expect(encodeLink({ ...busy(2), compare: [first, lost] })).toMatchObject({
+    expect(encodeLink({ ...busy(2), comparedRuns: [first, lost] })).toMatchObject({
       problem: { kind: 'unknown-reference', field: 'compare.1.scenario' },
     });
   });

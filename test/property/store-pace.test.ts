@@ -4,10 +4,10 @@ import type { Intervention } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { STANDING, slowMotionFactor, lastChange, nextPace } from '../../src/app/run/pace.ts';
 import type { Pace, PaceInput } from '../../src/app/run/pace.ts';
-import type { Outlook } from '../../src/worker/shared/messages.ts';
+import type { Lookahead } from '../../src/worker/shared/messages.ts';
 import { forAll } from '../for-all.ts';
 
-const QUIET: Outlook = {
+const QUIET: Lookahead = {
   until: 10_000_000,
   userOperationOpen: false,
   userMessageInFlight: false,
@@ -32,7 +32,7 @@ function play(
       ...at(playhead),
     };
     pace = nextPace(pace, input, 16);
-    playhead += 16_000 * pace.factor;
+    playhead += 16_000 * pace.multiplier;
   }
   return { pace, playhead };
 }
@@ -52,22 +52,24 @@ test('while a user’s operation is in flight, playback drops to 1/25 speed at o
 
 test('with background traffic, a user’s request triggers slow motion, unless the scenario’s requests take seconds', () => {
   const waiting = { lookahead: { ...QUIET, userOperationOpen: true }, hasBackgroundTraffic: true };
-  expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
-  expect(play(STANDING, 1000, () => ({ ...waiting, hasSlowRequests: true })).pace.factor).toBe(1);
+  expect(play(STANDING, 1000, () => waiting).pace.multiplier).toBe(1 / 25);
+  expect(play(STANDING, 1000, () => ({ ...waiting, hasSlowRequests: true })).pace.multiplier).toBe(
+    1,
+  );
 });
 
 test('the first simulated second after a network change plays at quarter speed', () => {
   const { playhead, pace } = play(STANDING, 3900, () => ({ changedAt: 0 }));
-  expect(pace.speed).toMatchObject({ factor: 1 / 4, reason: 'aftermath' });
+  expect(pace.speed).toMatchObject({ multiplier: 1 / 4, reason: 'aftermath' });
   expect(playhead).toBeLessThan(1_000_000);
   const later = play(STANDING, 5000, () => ({ changedAt: 0 }));
-  expect(later.pace.speed).toMatchObject({ factor: 1, reason: 'calm' });
+  expect(later.pace.speed).toMatchObject({ multiplier: 1, reason: 'calm' });
 });
 
 test('playback returns from slow motion to normal speed gradually, over 300 ms', () => {
-  const slow: Pace = { ...STANDING, factor: 1 / 25 };
-  expect(play(slow, 16, () => ({})).pace.factor).toBeLessThan(0.1);
-  expect(play(slow, 320, () => ({})).pace.factor).toBe(1);
+  const slow: Pace = { ...STANDING, multiplier: 1 / 25 };
+  expect(play(slow, 16, () => ({})).pace.multiplier).toBeLessThan(0.1);
+  expect(play(slow, 320, () => ({})).pace.multiplier).toBe(1);
 });
 
 test('playback takes at most about 2.5 s of real time to reach the next scheduled event', () => {
@@ -91,13 +93,13 @@ test('playback slows down as it approaches the next event of a request that the 
     lookahead: { ...QUIET, nextMoment: moment, nextUserMoment: now < moment ? moment : null },
   }));
   expect(playhead).toBeLessThan(moment + 20_000);
-  expect(pace.factor).toBeLessThan(1 / 4);
+  expect(pace.multiplier).toBeLessThan(1 / 4);
 });
 
 test('a playback speed that the user chose is never adjusted automatically', () => {
   const chosen: Pace = {
-    speed: { auto: false, factor: 10, reason: 'chosen' },
-    factor: 10,
+    speed: { auto: false, multiplier: 10, reason: 'chosen' },
+    multiplier: 10,
     fastForward: null,
   };
   const { pace } = play(chosen, 500, () => ({
@@ -121,13 +123,15 @@ test('`lastChange` returns the time of the most recent link cut or heal, and ign
 
 test('playback fast-forwards through idle periods only when there is no background traffic', () => {
   const far = { ...QUIET, nextMoment: 20_000_000 };
-  expect(play(STANDING, 1000, () => ({ lookahead: far })).pace.factor).toBeGreaterThan(4);
+  expect(play(STANDING, 1000, () => ({ lookahead: far })).pace.multiplier).toBeGreaterThan(4);
   expect(
-    play(STANDING, 1000, () => ({ lookahead: far, hasBackgroundTraffic: true })).pace.factor,
+    play(STANDING, 1000, () => ({ lookahead: far, hasBackgroundTraffic: true })).pace.multiplier,
   ).toBe(1);
 });
 
 test('while a client waits on a slow request and nothing is about to happen, playback runs at double speed', () => {
   const lookahead = { ...QUIET, userOperationOpen: true };
-  expect(play(STANDING, 1000, () => ({ lookahead, hasSlowRequests: true })).pace.factor).toBe(2);
+  expect(play(STANDING, 1000, () => ({ lookahead, hasSlowRequests: true })).pace.multiplier).toBe(
+    2,
+  );
 });

@@ -132,7 +132,7 @@ describe.each(VIEWPORTS)(
     test('the whole outline of India is inside the viewport', () => {
       const points = layout.lands
         .filter(({ kind }) => kind === 'country')
-        .flatMap(({ ring }) => ring);
+        .flatMap(({ polygon }) => polygon);
       expect(points.length).toBeGreaterThan(100);
       expect(points.filter(({ x, y }) => x < 0 || y < 0 || x > width || y > height)).toHaveLength(
         0,

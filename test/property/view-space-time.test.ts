@@ -34,7 +34,7 @@ describe('the space-time diagram’s time axis', () => {
       if (at < 1_000_000 || at > 61_300_000) return;
       // In the collapsed idle period, one pixel covers 1.2 s.
       const pixel = at > 1_100_000 && at < 61_100_000 ? 1_200_000 : 1000;
-      expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThanOrEqual(pixel);
+      expect(Math.abs(scale.timeAtX(scale.x(at)) - at)).toBeLessThanOrEqual(pixel);
     });
   });
 

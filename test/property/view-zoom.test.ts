@@ -168,10 +168,10 @@ describe('the map layout after zooming', () => {
       const seen = seenAt(view, whole, p);
       fc.pre(holds({ x: 0, y: 0, width: whole.width, height: whole.height }, seen));
       // The unzoomed coast is simplified by a pixel or two, so skip points near it.
-      const rings = whole.lands.flatMap(({ ring }) => ring);
+      const rings = whole.lands.flatMap(({ polygon }) => polygon);
       fc.pre(rings.every((corner) => distance(corner, p) > 12));
       const onLand = (layout: MapLayout, q: Point): boolean =>
-        layout.lands.some(({ ring }) => insidePolygon(q, ring));
+        layout.lands.some(({ polygon }) => insidePolygon(q, polygon));
       expect(onLand(closer, seen)).toBe(onLand(whole, p));
     });
   });

@@ -30,7 +30,7 @@ test('a released decision opens whole, from its file and from its link', () => {
 test('a released recorded lesson opens whole, from its file and from its link, and its question keeps its answer', () => {
   const file = released('lesson.json');
   const link = decodeLink(released('lesson.link').slice(1));
-  for (const lesson of [readLessonText(file), parseLesson(link.ok && link.value.lesson?.of)]) {
+  for (const lesson of [readLessonText(file), parseLesson(link.ok && link.value.lesson?.source)]) {
     if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem));
     expect(lesson.value).toMatchObject(JSON.parse(file));
     expect([...walkLesson(lesson.value)].map(({ right }) => right)).toEqual([[], [2], [], []]);

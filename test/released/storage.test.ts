@@ -5,7 +5,7 @@ import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { draft as decisionDraft } from '../../src/features/decide/jobs.ts';
 import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.ts';
-import { Finished } from '../../src/app/lesson/finished.ts';
+import { FinishedLessons } from '../../src/app/lesson/finished.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';
 import { released } from './fixture.ts';
 
@@ -61,7 +61,7 @@ test('released drafts of a topology and of a lesson come back whole, and a finis
   const items = app.work.list().toSorted((a, b) => a.kind.localeCompare(b.kind));
   expect(items.map(({ kind }) => kind)).toEqual(['demo', 'topology']);
   expect(readDemo(items[0]!.text)?.recording?.run.interventions).toEqual(state.run.interventions);
-  const finished = new Finished(storage);
+  const finished = new FinishedLessons(storage);
   expect(LESSONS.filter((one) => finished.has(one)).map(({ id }) => id)).toEqual(['pending']);
 });
 

@@ -53,7 +53,7 @@ test('the mode selector and quorum settings apply to the service being viewed', 
   await house.eventually(() => expect(modes()).toEqual(['ap', 'cp']));
   const { run, savedTunableSettings, scenario } = house.state();
   expect(tunableOf(run, savedTunableSettings, scenario.shown)).toMatchObject({
-    service: 'shared',
+    serviceId: 'shared',
     mode: 'cp',
   });
   act(() =>

@@ -7,7 +7,7 @@ import type { RaftTypes } from '../../src/engine/protocol/raft/state.ts';
 import { evaluate } from '../../src/engine/reading/evaluate.ts';
 import { createSimulation } from '../../src/engine/run/create.ts';
 import type { Simulation } from '../../src/engine/simulation/simulation.ts';
-import { Dice } from '../../src/engine/swarm/dice.ts';
+import { SeededRandom } from '../../src/engine/swarm/dice.ts';
 import { END, REPAIRED_AT, drawRun } from '../../src/engine/swarm/draw.ts';
 import type { SwarmRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
@@ -46,7 +46,7 @@ function withTimeline(run: SwarmRun, added: readonly object[]): SwarmRun {
 }
 
 /** Draws a random run in which some hosts are Raft learners, most of which receive the log only periodically. */
-function withLearners(seed: number, dice: Dice, profile: Partial<Profile>): SwarmRun {
+function withLearners(seed: number, dice: SeededRandom, profile: Partial<Profile>): SwarmRun {
   const run = drawRun(seed, { ...RAFT, ...profile });
   const { hosts, raft } = run.scenario.services['main']!;
   raft!.members = hosts.slice(0, dice.between(1, hosts.length));
@@ -62,7 +62,7 @@ function report(name: string, totals: object): void {
 
 describe('random Raft runs with log shipping and forced failovers (takeovers)', () => {
   function drawn(seed: number): SwarmRun {
-    const dice = new Dice(seed, 20);
+    const dice = new SeededRandom(seed, 20);
     const run = withLearners(seed, dice, { transfers: dice.oneOf([0, 5 * S]) });
     const service = run.scenario.services['main']!;
     // Use ledger keys: a ledger lists every applied payment, so its final state shows which are missing.
@@ -165,7 +165,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
 
 describe('Raft with random leadership transfers and no forced takeover', () => {
   function check(seed: number, tamper?: Tamper) {
-    const dice = new Dice(seed, 21);
+    const dice = new SeededRandom(seed, 21);
     const profile = { transfers: dice.oneOf([S / 4, S, 3 * S]), stops: null };
     const run =
       seed % 2 === 0 ? drawRun(seed, { ...RAFT, ...profile }) : withLearners(seed, dice, profile);
@@ -216,7 +216,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
 describe('Raft reads served from a replica’s local state, in random runs', () => {
   /** Generates a random run with local reads, clock offsets but no drift, and clients that move between replicas. */
   function drawn(seed: number, settings: object): SwarmRun {
-    const dice = new Dice(seed, 22);
+    const dice = new SeededRandom(seed, 22);
     const run = withLearners(seed, dice, {
       transfers: dice.oneOf([0, 5 * S]),
       gap: 250 * MS,

@@ -98,8 +98,8 @@ describe('the diagram that proves a linearizability violation in a simulated run
         // The ordering arrow must point from the conflicting operation (`clash`) to the operation that got the wrong
         // reply (`misled`).
         const [one] = diagram.arrows.filter(({ relation }) => relation === 'after');
-        expect(diagram.bars[one!.to]!.role).toBe('misled');
-        expect(diagram.bars[one!.from]!.role).toBe('clash');
+        expect(diagram.bars[one!.toBar]!.role).toBe('misled');
+        expect(diagram.bars[one!.fromBar]!.role).toBe('clash');
         for (const context of [EN, HI, HI_LATN]) {
           expectNoOverlap(proofOf(context, simulation, violation).diagram);
         }
@@ -192,10 +192,13 @@ it('the diagram that proves a violation has an equivalent text list for screen r
   const bar = { note: '', role: 'other' } as const;
   const picture = buildProofDiagram(
     [
-      { who: 'Ravi', bar: { ...bar, text: 'checks: ₹600', start: 4, end: 5, role: 'misled' } },
-      { who: 'Asha', bar: { ...bar, text: 'pays ₹100', start: 1, end: 2 } },
+      {
+        clientName: 'Ravi',
+        bar: { ...bar, text: 'checks: ₹600', start: 4, end: 5, role: 'misled' },
+      },
+      { clientName: 'Asha', bar: { ...bar, text: 'pays ₹100', start: 1, end: 2 } },
     ],
-    [{ from: 1, to: 0, relation: 'after' }],
+    [{ fromBar: 1, toBar: 0, relation: 'after' }],
     { marker: { at: 5, text: 'certain from here' }, band: { from: 0, to: Infinity, text: 'cut' } },
   );
   render(<ProofPicture diagram={picture} label="Who did what" />);

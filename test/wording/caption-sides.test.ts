@@ -182,8 +182,8 @@ test('on the map, a host that no service uses is labelled as having no replica',
 test('the map is redrawn when only a replica’s role or lag has changed', () => {
   const { summary } = pageOf(mumbai, []).state;
   const stable = stableMapSummary();
-  stable({ ...summary, replication: { bkc: { role: 'primary', primaries: 2 } } });
-  const after = { ...summary, replication: { bkc: { role: 'primary', primaries: 1 } } } as const;
+  stable({ ...summary, replication: { bkc: { role: 'primary', primaryCount: 2 } } });
+  const after = { ...summary, replication: { bkc: { role: 'primary', primaryCount: 1 } } } as const;
   expect(stable(after)).toBe(after);
 });
 

@@ -15,13 +15,13 @@ const UNTIL = 12_000_000;
 const PORTS = { createSimulation, wallMs: () => 0 };
 const FILTER: DiagramFilter = {
   until: 0,
-  span: 400_000,
+  visibleDuration: 400_000,
   clientIndices: [0, 1],
-  kinds: ['request', 'copy', 'answer', 'vote', 'repair'],
+  messageClasses: ['request', 'copy', 'answer', 'vote', 'repair'],
   onlyEndpoint: null,
   onlyOperation: 0,
   hidesRepeats: true,
-  selection: null,
+  selectedItem: null,
 };
 
 function buildDiagram(builder: DiagramBuilder, filter: Partial<DiagramFilter>): Diagram {
@@ -84,8 +84,8 @@ describe('the space-time diagram builder', () => {
     for (const hidesRepeats of [true, false]) {
       const { messages, leftOut, stretches } = buildDiagram(builder, {
         until: UNTIL,
-        span: 500_000,
-        kinds: all,
+        visibleDuration: 500_000,
+        messageClasses: all,
         hidesRepeats,
       });
       expect(messages.length).toBeLessThanOrEqual(MOST_DRAWN);
@@ -118,7 +118,7 @@ describe('the space-time diagram builder', () => {
         pay(12_000_000, 'ravi', 100),
       ],
     });
-    const filter = { until: 12_500_000, span: 1_000_000 };
+    const filter = { until: 12_500_000, visibleDuration: 1_000_000 };
     const [short, long] = [true, false].map((hidesRepeats) =>
       fresh(run, { ...filter, hidesRepeats }),
     );
@@ -126,7 +126,7 @@ describe('the space-time diagram builder', () => {
     expect([payments(short!), payments(long!)]).toEqual([2, 1]);
     expect(short!.leftOut.repeats).toBeGreaterThan(300);
     expect(long!.leftOut.repeats).toBe(0);
-    const asked = fresh(run, { ...filter, kinds: ['beat'] });
+    const asked = fresh(run, { ...filter, messageClasses: ['beat'] });
     expect(asked.messages.length).toBeGreaterThan(100);
   });
 });

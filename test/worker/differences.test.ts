@@ -36,7 +36,7 @@ function bruteForce(here: HistoryPrefix, there: HistoryPrefix): string[] {
 
 const linesOf = (operations: ReturnType<typeof differingOperations>): string[] =>
   operations
-    .map(({ current: a, other: b, outcomes }) => {
+    .map(({ inCurrentRun: a, inOtherRun: b, outcomes }) => {
       const { client, invokedAt } = (a ?? b)!;
       return `${client} ${invokedAt} ${outcomes.join(' ')}`;
     })

@@ -157,7 +157,7 @@ test('the worker does not resend unchanged log events to the main thread', () =>
   const host = watched(runWith('cp', []));
   const sender = new FeedSender();
   const first = sender.pack(feedAt(host, 1_000_000));
-  expect(first.changed.length).toBe(first.length);
+  expect(first.changed.length).toBe(first.totalLength);
   const next = sender.pack(feedAt(host, 1_050_000));
   expect(next.changed.length).toBeLessThan(3);
 });

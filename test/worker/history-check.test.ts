@@ -30,8 +30,8 @@ describe('checking a history file', () => {
     const judge = createHistoryCheck(openCheckHarness().open);
     judge.check(fileOf(`${line('good', 1)}${line('stale', 0)}${line('half', 1).slice(0, 40)}\n`));
     expect(judge.store.getState().progress).not.toBeNull();
-    const { histories, counts, failure } = await until(judge, atRest);
-    expect(counts).toEqual({ ok: 1, violated: 1, broken: 1, unknown: 0 });
+    const { histories, countByFinding, failure } = await until(judge, atRest);
+    expect(countByFinding).toEqual({ ok: 1, violated: 1, broken: 1, unknown: 0 });
     expect(failure).toBeNull();
     expect(histories.map(({ indexInFile, finding }) => [indexInFile, finding])).toEqual([
       [0, 'ok'],
@@ -48,14 +48,14 @@ describe('checking a history file', () => {
       '[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]\n';
     judge.check(fileOf(nil, 'jepsen.edn'));
     const first = await until(judge, atRest);
-    expect(first.counts.ok).toBe(1);
+    expect(first.countByFinding.ok).toBe(1);
     expect(first.histories[0]?.compatibleModels).toContain('register');
     judge.selectHistory(0);
     judge.checkAs('register');
     expect(atRest(judge.store.getState())).toBe(false);
     // The model inferred for a Jepsen file allows a read of nil after a write. The `register` model does not.
-    const { counts, histories } = await until(judge, atRest);
-    expect(counts).toMatchObject({ ok: 0, violated: 1 });
+    const { countByFinding, histories } = await until(judge, atRest);
+    expect(countByFinding).toMatchObject({ ok: 0, violated: 1 });
     expect(histories[0]).toMatchObject({
       finding: 'violated',
       compatibleModels: first.histories[0]?.compatibleModels,
@@ -68,8 +68,8 @@ describe('checking a history file', () => {
     const harness = openCheckHarness(1);
     const judge = createHistoryCheck(harness.open);
     judge.check(fileOf(`${line('good', 1).repeat(9_999)}${line('the last', 0)}`));
-    const { histories, counts } = await until(judge, atRest);
-    expect(counts).toMatchObject({ ok: 9_999, violated: 1 });
+    const { histories, countByFinding } = await until(judge, atRest);
+    expect(countByFinding).toMatchObject({ ok: 9_999, violated: 1 });
     expect(histories.length).toBeLessThan(2_000);
     expect(histories.slice(0, -1).every(({ indexInFile }, i) => indexInFile === i)).toBe(true);
     expect(histories.at(-1)).toMatchObject({ indexInFile: 9_999, finding: 'violated' });
@@ -98,8 +98,8 @@ describe('checking a history file', () => {
     await until(judge, atRest);
     judge.selectHistory(0);
     const stale = (await until(judge, atRest)).report;
-    expect(stale?.modelReport?.rungs.linearizable).toMatchObject({ verdict: 'violated' });
-    expect(stale?.modelReport?.rungs['monotonic-reads'].verdict).toBe('ok');
+    expect(stale?.modelReport?.resultByModel.linearizable).toMatchObject({ verdict: 'violated' });
+    expect(stale?.modelReport?.resultByModel['monotonic-reads'].verdict).toBe('ok');
     judge.selectHistory(1);
     const { modelReport, invariants } = (await until(judge, atRest)).report!;
     expect(modelReport).toBeNull();
@@ -130,8 +130,8 @@ describe('checking a history file', () => {
     const file = fileOf([line('good', 1), line('stale', 0)].join('\n'));
     judge.check(file);
     harness.kill();
-    const { counts, histories } = await until(judge, atRest);
-    expect(counts).toEqual({ ok: 1, violated: 1, broken: 0, unknown: 0 });
+    const { countByFinding, histories } = await until(judge, atRest);
+    expect(countByFinding).toEqual({ ok: 1, violated: 1, broken: 0, unknown: 0 });
     expect(histories).toHaveLength(2);
     judge.check(file);
     harness.kill();

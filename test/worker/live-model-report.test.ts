@@ -34,7 +34,7 @@ test('the consistency report is recomputed only after new operations', async () 
   const stop = watchConsistency(app, (climbed) => heard.push(climbed), open);
   await vi.advanceTimersByTimeAsync(10_000);
   expect(heard).toHaveLength(1);
-  expect(heard[0]?.report.modelReport?.rungs.linearizable).toMatchObject({
+  expect(heard[0]?.report.modelReport?.resultByModel.linearizable).toMatchObject({
     verdict: 'ok',
     checked: 1,
   });
@@ -47,7 +47,7 @@ test('the consistency report is recomputed only after new operations', async () 
   pay(2);
   await vi.advanceTimersByTimeAsync(10_000);
   expect(heard.at(-1)?.operations).toBe(state().summary.operations);
-  expect(heard.at(-1)?.report.modelReport?.rungs.linearizable.checked).toBe(2);
+  expect(heard.at(-1)?.report.modelReport?.resultByModel.linearizable.checked).toBe(2);
   const changes = asked.flatMap((one) => (one.kind === 'operations' ? one.delta.changed : []));
   expect(new Set(changes.map(([at]) => at))).toEqual(new Set([1]));
 

@@ -63,7 +63,9 @@ test('the displayed simulation and the look-ahead simulation share one copy of t
     host.frame(time, Infinity);
   }
   now += 1000;
-  expect(host.frame(END, Infinity).summary?.operations[2000]).toBe(host.ahead.operations.at(2000));
+  expect(host.frame(END, Infinity).summary?.operations[2000]).toBe(
+    host.lookaheadSimulation.operations.at(2000),
+  );
 });
 
 test('the longer the history, the fewer simulation snapshots (keyframes) are kept for seeking', () => {
@@ -91,7 +93,7 @@ test('the time allowed for the worker to reply grows with the size of the histor
     type: 'reached',
     runId: 1,
     time: 0,
-    cost: { replayMs: 0, operations: 100_000, until: 0 },
+    cost: { replayMs: 0, operationCount: 100_000, simulatedUntil: 0 },
   });
   client.tick(10_000);
   expect(hearers).toHaveLength(1);

@@ -46,7 +46,7 @@ interface Search {
 }
 
 /** Searches for the next event of kind `by` after `from`. The run has already been played up to `from + back`. */
-function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
+function searched(run: Run, from: number, stride: Stride = 'fault', back = 0): Search {
   let wall = 0;
   const ports = { createSimulation, wallMs: () => wall++ };
   const host = new RunHost({ ...checkpointAt(run, from), playedUntil: from + back }, ports);
@@ -59,7 +59,7 @@ function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Searc
     if (total + simulated > 300_000_000) throw new Error('never ends');
     advanceSimulation(simulation, run.interventions, target);
   });
-  scholar.begin({ kind: 'step', requestId: 1, by, direction: 1, from });
+  scholar.begin({ kind: 'step', requestId: 1, stride, direction: 1, from });
   for (let more = true; more;) {
     simulated = 0;
     more = scholar.work(8);
@@ -79,7 +79,7 @@ test('the search for the next event finds a distant event without blocking the w
   expect(found).toEqual({
     kind: 'step',
     requestId: 1,
-    by: 'fault',
+    stride: 'fault',
     direction: 1,
     at,
     lines,

@@ -9,7 +9,7 @@ import { checkpointOf } from '../../worker/shared/messages.ts';
 import type {
   InterventionResult,
   UntimedIntervention,
-  Outlook,
+  Lookahead,
   RunCheckpoint,
 } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
@@ -71,7 +71,7 @@ export class ComparisonRun implements App {
   readonly save: () => void;
   private readonly ports: ComparisonRunPorts;
   private readonly view: RunView;
-  readonly subscriptions = new WantedReadings();
+  readonly wantedReadings = new WantedReadings();
   private measured = NOTHING_MEASURED;
   /** Time of the last frame shown for the current run; -1 if none yet. */
   private shownAt: Micros = -1;
@@ -112,7 +112,7 @@ export class ComparisonRun implements App {
         // A new run has finished loading: publish the state updates buffered meanwhile, together with its first frame.
         if (ended) this.publish(ended.deferredState);
         this.view.frames.notify(frame);
-        this.measure();
+        this.requestReadings();
       },
       // A side-by-side run is only ever queried for metrics, so ignore other kinds of result.
       onQueryResult: (found) => {
@@ -146,7 +146,7 @@ export class ComparisonRun implements App {
     });
   }
 
-  get lookahead(): Outlook | null {
+  get lookahead(): Lookahead | null {
     return this.view.lookahead;
   }
 
@@ -230,11 +230,11 @@ export class ComparisonRun implements App {
     if (this.view.settledAt !== playhead || this.isBehind)
       this.view.client.requestFrame(playhead, true);
     else this.seekMs = 0;
-    if (!this.isBehind) this.measure();
+    if (!this.isBehind) this.requestReadings();
   }
 
-  private measure(): void {
-    const query = this.subscriptions.dueQuery({
+  private requestReadings(): void {
+    const query = this.wantedReadings.dueQuery({
       ...this.ports.mainApp.store.getState(),
       playhead: this.shownAt,
     });
@@ -269,7 +269,7 @@ export class ComparisonRun implements App {
 
   private invalidate(): void {
     this.shownAt = -1;
-    this.subscriptions.invalidate();
+    this.wantedReadings.invalidate();
     this.view.reset();
   }
 

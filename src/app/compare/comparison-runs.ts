@@ -2,7 +2,7 @@
 import { isSameRun } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
-import type { UntimedIntervention, Outlook } from '../../worker/shared/messages.ts';
+import type { UntimedIntervention, Lookahead } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
 import { COMPARED_MAX } from '../../formats/link/others.ts';
 import { syncInterventions, syncComparedRun, hasSameScenario } from './sync-run.ts';
@@ -27,7 +27,7 @@ const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
   a !== null && b !== null ? Math.min(a, b) : (a ?? b);
 
 /** Merges two runs' upcoming activity, so that automatic playback speed suits the busier run. */
-const combineOutlooks = (a: Outlook, b: Outlook): Outlook => ({
+const combineOutlooks = (a: Lookahead, b: Lookahead): Lookahead => ({
   until: Math.min(a.until, b.until),
   userOperationOpen: a.userOperationOpen || b.userOperationOpen,
   userMessageInFlight: a.userMessageInFlight || b.userMessageInFlight,
@@ -219,7 +219,7 @@ export class ComparisonRuns {
       },
       requestTimeline: (request) =>
         request.kind === 'readings'
-          ? compared.subscriptions.change(request)
+          ? compared.wantedReadings.change(request)
           : actions.requestTimeline(request),
       reportPanelLoadFailure: () => {
         compared.store.setState({ panel: null });

@@ -1,7 +1,7 @@
 /** Limits background simulation to what the device can afford, judging by its battery, save-data flag and frame rate. */
 
 /** A subset of `navigator`. `connection` and `getBattery` are Chromium-only, and `getBattery` needs a secure origin. */
-export interface Device {
+export interface NavigatorWithPower {
   readonly hardwareConcurrency: number;
   readonly connection?: { readonly saveData?: boolean };
   readonly getBattery?: () => Promise<Battery>;
@@ -31,7 +31,7 @@ const NEEDS = [
 ] as const;
 
 export class PowerBudget {
-  private readonly device: Device;
+  private readonly device: NavigatorWithPower;
   private battery: Battery | null = null;
   /**
    * Moving average of the frame time. It starts high, to hold off background simulations until the battery status is
@@ -39,7 +39,7 @@ export class PowerBudget {
    */
   private frameMs = 2 * SLOW_FRAME_MS;
 
-  constructor(device: Device) {
+  constructor(device: NavigatorWithPower) {
     this.device = device;
     void this.askBattery();
   }

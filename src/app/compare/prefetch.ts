@@ -14,7 +14,7 @@ import type { State } from '../state/state.ts';
 import { Alternatives } from './alternatives.ts';
 import { PrefetchedRun } from './prefetched-run.ts';
 import { PowerBudget } from './power-budget.ts';
-import type { Device } from './power-budget.ts';
+import type { NavigatorWithPower } from './power-budget.ts';
 import { inOpening, inLesson } from '../player/guided.ts';
 
 /** Other modes are prefetched only if a replay takes at least this long, or if the dashboard charts them. */
@@ -54,7 +54,7 @@ export class ModePrefetcher {
   private runs: PrefetchedRun[] = [];
   private alternatives: Alternatives | null = null;
   /** Prefetched runs that failed recently, with the time left until each is retried. */
-  private failed: { readonly run: Run; retryMs: number }[] = [];
+  private failedRuns: { readonly run: Run; retryMs: number }[] = [];
   private paintFrames = 0;
   private playhead = 0;
 
@@ -62,7 +62,7 @@ export class ModePrefetcher {
     store: StoreApi<State>,
     session: RunSession,
     openChannel: OpenChannel,
-    device: Device,
+    device: NavigatorWithPower,
   ) {
     this.store = store;
     this.session = session;
@@ -81,7 +81,7 @@ export class ModePrefetcher {
   tick(elapsedMs: number): void {
     const { playhead, outgoingRun, checkpoint } = this.session;
     this.budget.recordFrame(elapsedMs);
-    this.failed = this.failed.filter((one) => (one.retryMs -= elapsedMs) > 0);
+    this.failedRuns = this.failedRuns.filter((one) => (one.retryMs -= elapsedMs) > 0);
     for (const { client } of this.runs) client.tick(elapsedMs);
     // Pause prefetching while the main run is loading.
     if (checkpoint && !outgoingRun) this.advanceRuns(elapsedMs);
@@ -107,17 +107,18 @@ export class ModePrefetcher {
   private advanceRuns(elapsedMs: number): void {
     const { session, budget } = this;
     const state = this.store.getState();
-    const { cost, focus } = session.client;
-    const rate = (cost.operations * SECOND) / Math.max(SECOND, cost.until);
+    const { simulationCost, focus } = session.client;
+    const rate =
+      (simulationCost.operationCount * SECOND) / Math.max(SECOND, simulationCost.simulatedUntil);
     const stride = Math.ceil((PART_OPERATIONS * SECOND) / Math.max(1, rate));
     const drawn = isDrawn(state) ? 1 : 0;
     const ranks = Math.min(
-      budget.affordableRuns(cost.operations, rate),
+      budget.affordableRuns(simulationCost.operationCount, rate),
       mayChoose(state) ? 2 : drawn,
     );
     const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
       const isNeeded = rank < drawn;
-      const mayStart = isNeeded || (cost.replayMs >= WORTH_MS && !budget.isOverloaded);
+      const mayStart = isNeeded || (simulationCost.replayMs >= WORTH_MS && !budget.isOverloaded);
       if (!mayStart && this.runs.length <= rank) return [];
       const run = this.alternativesOf(state.run).atRank(rank)?.run;
       return run && !this.hasFailed(run) ? [{ run, isNeeded, mayStart }] : [];
@@ -133,7 +134,7 @@ export class ModePrefetcher {
       if (!one) continue;
       if (one.hasFailed || (one.failure === 'died' && !isNeeded)) {
         const retryMs = one.failure === 'notFetched' ? RETRY_MS : Infinity;
-        if (one.hasLoaded(run)) this.failed = [...this.failed.slice(-1), { run, retryMs }];
+        if (one.hasLoaded(run)) this.failedRuns = [...this.failedRuns.slice(-1), { run, retryMs }];
         one.client.close();
         continue;
       }
@@ -146,7 +147,7 @@ export class ModePrefetcher {
   }
 
   private hasFailed(run: Run): boolean {
-    return this.failed.some((one) => isSameExceptInterventions(one.run, run));
+    return this.failedRuns.some((one) => isSameExceptInterventions(one.run, run));
   }
 
   private otherMode(state: State): State['otherMode'] {
@@ -191,7 +192,7 @@ export class ModePrefetcher {
     const isComplete =
       !subscriptions.eventLog && !subscriptions.inspector && focus === client.focus;
     const snapshot = isComplete ? host.snapshotOf(checkpoint.run, checkpoint.playhead) : null;
-    host.adopt(shown, view.latest);
+    host.adopt(shown, view.latestSummary);
     view.switchTo(client, checkpoint, snapshot);
     if (snapshot) this.paintFrames = PAINT_FRAMES;
     return true;
@@ -201,5 +202,8 @@ export class ModePrefetcher {
 export const createPrefetcher = (
   store: StoreApi<State>,
   session: RunSession,
-  { openChannel, device }: { readonly openChannel: OpenChannel; readonly device?: Device },
+  {
+    openChannel,
+    device,
+  }: { readonly openChannel: OpenChannel; readonly device?: NavigatorWithPower },
 ): ModePrefetcher | undefined => device && new ModePrefetcher(store, session, openChannel, device);

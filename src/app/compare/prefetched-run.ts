@@ -23,8 +23,8 @@ export class PrefetchedRun {
   /** `died` if the worker died and was restarted, the failure if the run failed, and otherwise null. */
   failure: 'died' | RunFailure | null = null;
   /** The run being prefetched. Null at first, and again just after the worker is replaced. */
-  private target: Run | null = null;
-  private latest: SummaryOfRun | null = null;
+  private targetRun: Run | null = null;
+  private latestSummary: SummaryOfRun | null = null;
   private snapshot: Partial<PrefetchedSnapshot> = {};
   /** The simulated time of the worker's latest frame. `settled` is true once its run summary has arrived too. */
   private latestFrame = { time: 0, settled: false };
@@ -39,13 +39,13 @@ export class PrefetchedRun {
       this.snapshot = { scenario };
     },
     onSummary: (summary) => {
-      if (!this.target) return;
+      if (!this.targetRun) return;
       this.snapshot = { ...this.snapshot, summary };
-      this.latest = { run: this.target, focus: this.client.focus, summary };
+      this.latestSummary = { run: this.targetRun, focus: this.client.focus, summary };
       countAhead(summary);
     },
     onFrame: (frame, lookahead, settled) => {
-      this.latestFrame = { time: frame.time, settled: settled && this.target !== null };
+      this.latestFrame = { time: frame.time, settled: settled && this.targetRun !== null };
       this.snapshot = { ...this.snapshot, frame, lookahead };
       if (this.targetsPlayhead) this.sinceCaughtUpMs = 0;
     },
@@ -74,10 +74,10 @@ export class PrefetchedRun {
   /** Switches to prefetching `run`, reusing the previous run's work where possible. */
   follow(run: Run, shown: Shown): void {
     const { client } = this;
-    if (run === this.target && shown === client.focus) return;
+    if (run === this.targetRun && shown === client.focus) return;
     const isHosted = this.hasLoaded(run);
     const checkpoint = checkpointOf(run, 0);
-    this.target = run;
+    this.targetRun = run;
     this.latestFrame = { time: isHosted ? this.latestFrame.time : 0, settled: false };
     this.sinceCaughtUpMs = Infinity;
     client.focus = shown;
@@ -99,21 +99,21 @@ export class PrefetchedRun {
 
   /** Returns the latest prefetched summary if it is also valid for `run`, i.e. the two runs have not yet diverged. */
   summaryOf(run: Run, shown: Shown): RunSummary | null {
-    const { latest } = this;
-    if (!latest || latest.focus !== shown) return null;
-    if (latest.run === run) return latest.summary;
+    const { latestSummary } = this;
+    if (!latestSummary || latestSummary.focus !== shown) return null;
+    if (latestSummary.run === run) return latestSummary.summary;
     const isSameSoFar =
-      isSameExceptInterventions(latest.run, run) &&
-      latest.summary.time <= sameUntil(latest.run.interventions, run.interventions);
-    return isSameSoFar ? latest.summary : null;
+      isSameExceptInterventions(latestSummary.run, run) &&
+      latestSummary.summary.time <= sameUntil(latestSummary.run.interventions, run.interventions);
+    return isSameSoFar ? latestSummary.summary : null;
   }
 
   /** Returns the prefetched snapshot of `run` at `time`, or null if it is missing or incomplete. */
   snapshotOf(run: Run, time: Micros): PrefetchedSnapshot | null {
     const { scenario, summary, frame, lookahead } = this.snapshot;
-    const { latestFrame, target } = this;
+    const { latestFrame, targetRun } = this;
     const isHere =
-      latestFrame.settled && latestFrame.time === time && target && isSameRun(target, run);
+      latestFrame.settled && latestFrame.time === time && targetRun && isSameRun(targetRun, run);
     return isHere && scenario && summary && frame && lookahead
       ? { scenario, summary, frame, lookahead }
       : null;
@@ -124,8 +124,8 @@ export class PrefetchedRun {
     this.client = client;
     client.listener = this.listener;
     this.failure = client.hasFailed ? 'broke' : null;
-    this.target = null;
-    this.latest = latest;
+    this.targetRun = null;
+    this.latestSummary = latest;
     this.snapshot = {};
     this.latestFrame = { time: latest?.summary.time ?? 0, settled: false };
   }

@@ -12,7 +12,7 @@ const same = (a: readonly string[], b: readonly string[]): boolean =>
 export interface CutSide {
   readonly hosts: readonly string[];
   /** Index of this side in the partition's named `groups`, or null if it is not one of them. */
-  readonly group: number | null;
+  readonly groupIndex: number | null;
 }
 
 /** The sides of a cut, smallest first. There is only one if the remaining links connect all hosts. */
@@ -20,20 +20,24 @@ export function cutSides(draft: Scenario, { fibres, groups }: NamedCut): CutSide
   return sidesOf(draft, fibres)
     .map(({ hosts }) => {
       const group = groups.findIndex((each) => same(each.hosts, hosts));
-      return { hosts, group: group < 0 ? null : group };
+      return { hosts, groupIndex: group < 0 ? null : group };
     })
     .sort((a, b) => a.hosts.length - b.hosts.length);
 }
 
 /** Names one side of a partition. An empty name restores the default label, which is made from the side's sites. */
-export function withSideName(cut: NamedCut, { hosts, group }: CutSide, name: string): NamedCut {
+export function withSideName(
+  cut: NamedCut,
+  { hosts, groupIndex }: CutSide,
+  name: string,
+): NamedCut {
   const named = { name, hosts: [...hosts] };
-  if (group === null) {
+  if (groupIndex === null) {
     if (name === '') return cut;
     const groups = [...cut.groups, named].sort((a, b) => a.hosts.length - b.hosts.length);
     return { ...cut, groups };
   }
-  return { ...cut, groups: cut.groups.toSpliced(group, 1, ...(name === '' ? [] : [named])) };
+  return { ...cut, groups: cut.groups.toSpliced(groupIndex, 1, ...(name === '' ? [] : [named])) };
 }
 
 const isSide = (group: Group, sides: readonly CutSide[]): boolean =>

@@ -39,7 +39,7 @@ export interface HistoryCheckState {
   readonly failure: CheckFailure | null;
   /** Results in file order. Only the first few histories with each verdict are kept. */
   readonly histories: readonly JudgedHistory[];
-  readonly counts: Readonly<Record<HistoryFinding, number>>;
+  readonly countByFinding: Readonly<Record<HistoryFinding, number>>;
   /** Position of the history whose details are shown, or null to show the list. */
   readonly selectedIndex: number | null;
   /** Index of the history that the user last viewed before going back to the list. */
@@ -67,7 +67,7 @@ const NOTHING: HistoryCheckState = {
   stopped: false,
   failure: null,
   histories: [],
-  counts: { violated: 0, broken: 0, unknown: 0, ok: 0 },
+  countByFinding: { violated: 0, broken: 0, unknown: 0, ok: 0 },
   selectedIndex: null,
   lastViewedIndex: null,
   reportProgress: null,
@@ -114,11 +114,11 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
       question,
       (message) => {
         if (message.kind !== 'judged') return;
-        const { histories, counts, fractionRead, fractionExplained } = message;
+        const { histories, countByFinding, fractionRead, fractionExplained } = message;
         store.setState((now) => ({
           progress: { fractionRead, fractionExplained },
           histories: histories.length > 0 ? [...now.histories, ...histories] : now.histories,
-          counts,
+          countByFinding,
         }));
       },
       (failure) => {
@@ -195,16 +195,16 @@ export function createHistoryCheck(open: OpenJudge): HistoryCheck {
 
 /** Replaces a history's result after a recheck, and updates the counts of each kind of result. */
 function replaced(
-  { histories, counts }: HistoryCheckState,
+  { histories, countByFinding }: HistoryCheckState,
   again: JudgedHistory,
 ): Partial<HistoryCheckState> {
   const before = histories.find(({ indexInFile }) => indexInFile === again.indexInFile);
   if (!before) return {};
   const now = { ...again, compatibleModels: before.compatibleModels };
-  const others = { ...counts, [before.finding]: counts[before.finding] - 1 };
+  const others = { ...countByFinding, [before.finding]: countByFinding[before.finding] - 1 };
   return {
     histories: histories.map((each) => (each === before ? now : each)),
-    counts: { ...others, [now.finding]: others[now.finding] + 1 },
+    countByFinding: { ...others, [now.finding]: others[now.finding] + 1 },
   };
 }
 

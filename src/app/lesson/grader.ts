@@ -6,9 +6,9 @@ import type { OpenTaskWorker } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { App } from '../state/app.ts';
 import { CLOSED, UNTRIED, stepOf } from './progress.ts';
-import type { Grading, Unplayable } from './progress.ts';
+import type { Grading, UnplayableReason } from './progress.ts';
 import { referee } from './referee.ts';
-import type { Stop } from './talks.ts';
+import type { LessonStepRef } from './talks.ts';
 
 export class Grader {
   readonly store = createStore<Grading>(() => CLOSED);
@@ -30,10 +30,10 @@ export class Grader {
     return this.store.getState();
   }
 
-  beginAttempt({ lesson, step }: Stop, talkMinutes: number): void {
+  beginAttempt({ lesson, stepIndex }: LessonStepRef, talkMinutes: number): void {
     this.endAttempt();
     if (lesson !== this.state.lesson || this.state.refusalReason) this.gradeSteps(lesson);
-    this.store.setState({ ...UNTRIED, step, talkMinutes });
+    this.store.setState({ ...UNTRIED, stepIndex, talkMinutes });
   }
 
   /** Call once the step has played. */
@@ -41,7 +41,7 @@ export class Grader {
     const { app, openWorker, store } = this;
     const { exercise } = stepOf(this.state)!;
     if (!exercise || exercise.answers) return this.tryOtherSeeds();
-    const scene = this.state.scenes[this.state.step]!;
+    const scene = this.state.scenes[this.state.stepIndex]!;
     this.stopStepTasks.push(
       referee({
         app,
@@ -55,10 +55,10 @@ export class Grader {
   }
 
   tryAllSettings(): void {
-    const { lesson, step, settingsOutcomes } = this.state;
+    const { lesson, stepIndex, settingsOutcomes } = this.state;
     if (!lesson || settingsOutcomes) return;
     this.store.setState({ settingsOutcomes: [] });
-    this.stepRunner().start('lessonSettings', [{ lesson, step }], {
+    this.stepRunner().start('lessonSettings', [{ lesson, stepIndex }], {
       onResult: (cell) =>
         this.store.setState({ settingsOutcomes: [...(this.state.settingsOutcomes ?? []), cell] }),
       onError: this.onError,
@@ -70,8 +70,8 @@ export class Grader {
    * without. By default, plays a run that refutes the answer, if there is one.
    */
   tryProofAnswer(position: number, pays?: boolean): void {
-    const { stepResults, step, triedAnswerIndexes } = this.state;
-    const { worlds } = stepResults[step]!.desk!.judged[position]!;
+    const { stepResults, stepIndex, triedAnswerIndexes } = this.state;
+    const { worlds } = stepResults[stepIndex]!.desk!.judged[position]!;
     const isMeant =
       pays === undefined
         ? (one: ProofWorld) => !isSound(one)
@@ -87,7 +87,7 @@ export class Grader {
     );
   }
 
-  refuse(refusalReason: Unplayable): void {
+  refuse(refusalReason: UnplayableReason): void {
     this.stopTasks();
     this.store.setState({ refusalReason });
     this.onUnplayable();
@@ -106,11 +106,11 @@ export class Grader {
     const runner = createTaskRunner({ openWorker: this.openWorker });
     this.stopLessonTask = runner.stop;
     runner.start('lessonSteps', [lesson], {
-      onResult: (result, _, step) => {
+      onResult: (result, _, stepIndex) => {
         this.store.setState({ stepResults: [...this.state.stepResults, result] });
-        if (lesson.steps[step]!.bet && result.right.length !== 1)
-          this.refuse({ kind: 'bet', step, result });
-        else if (step === this.state.step) {
+        if (lesson.steps[stepIndex]!.bet && result.right.length !== 1)
+          this.refuse({ kind: 'bet', stepIndex, result });
+        else if (stepIndex === this.state.stepIndex) {
           if (this.app.store.getState().guided?.phase === 'done') this.tryOtherSeeds();
           this.tryLinkedAnswer();
         }
@@ -121,7 +121,7 @@ export class Grader {
 
   private tryLinkedAnswer(): void {
     const { linkedAnswer } = this;
-    const judged = this.state.stepResults[this.state.step]?.desk?.judged;
+    const judged = this.state.stepResults[this.state.stepIndex]?.desk?.judged;
     if (!linkedAnswer || !judged) return;
     this.linkedAnswer = null;
     for (const [position, { worlds }] of judged.entries()) {
@@ -132,11 +132,11 @@ export class Grader {
 
   /** Counts the seeds under which the step's prediction has the same answer. */
   private tryOtherSeeds(): void {
-    const { lesson, step, stepResults } = this.state;
-    const correctOption = stepResults[step]?.right[0];
+    const { lesson, stepIndex, stepResults } = this.state;
+    const correctOption = stepResults[stepIndex]?.right[0];
     if (!lesson || correctOption === undefined) return;
-    this.stepRunner().start('lessonSeeds', [{ lesson, step, correctOption }], {
-      onResult: (otherSeeds) => this.store.setState({ otherSeeds }),
+    this.stepRunner().start('lessonSeeds', [{ lesson, stepIndex, correctOption }], {
+      onResult: (otherSeedResults) => this.store.setState({ otherSeedResults }),
       // The lesson can go on without this remark.
       onError: () => undefined,
     });

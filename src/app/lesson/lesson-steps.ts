@@ -3,12 +3,12 @@ import type { Lesson, LessonStep, Scene } from '../../engine/index.ts';
 import type { Step } from '../player/script.ts';
 import type { LessonPlace } from '../state/state.ts';
 import { builtInLesson, stopBeside } from './talks.ts';
-import type { Stop } from './talks.ts';
+import type { LessonStepRef } from './talks.ts';
 
-export const lessonPlaceOf = (lesson: Lesson, step: number, talk = 0): LessonPlace => ({
-  of: builtInLesson(lesson.id) === lesson ? lesson.id : lesson,
+export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): LessonPlace => ({
+  source: builtInLesson(lesson.id) === lesson ? lesson.id : lesson,
   step,
-  talk,
+  talkMinutes,
 });
 
 /** True if the step only shows text and leaves the run unchanged. */
@@ -20,21 +20,25 @@ const followsAtOnce = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
 /** A scene's run already holds the step's interventions, so the step has no actions of its own. */
-export function compileLessonStep(stop: Stop, { run, from, until }: Scene, talk: number): Step {
-  const { lesson, step: index } = stop;
+export function compileLessonStep(
+  stop: LessonStepRef,
+  { run, from, until }: Scene,
+  talkMinutes: number,
+): Step {
+  const { lesson, stepIndex: index } = stop;
   const { say, gate, bet, exercise } = lesson.steps[index]!;
   const id = `${lesson.id}/${index}`;
   const isExercise = exercise !== undefined && !exercise.answers;
-  const next = stopBeside(stop, talk, 1);
+  const next = stopBeside(stop, talkMinutes, 1);
   const leadsOn =
     gate &&
     !bet &&
     !isExercise &&
     next?.lesson === lesson &&
-    followsAtOnce(lesson.steps[next.step]!);
+    followsAtOnce(lesson.steps[next.stepIndex]!);
   return {
     id,
-    lessonPlace: lessonPlaceOf(lesson, index, talk),
+    lessonPlace: lessonPlaceOf(lesson, index, talkMinutes),
     start: { run, at: from },
     ...(gate && { prompt: 'next' }),
     ...(bet && { prompt: 'answer', question: id }),

@@ -8,17 +8,17 @@ import { OPENING_SCENARIO } from '../run/first-run.ts';
 import type { App } from '../state/app.ts';
 import { perApp } from '../state/per-app.ts';
 import type { LessonPlace, State } from '../state/state.ts';
-import { Finished } from './finished.ts';
+import { FinishedLessons } from './finished.ts';
 import { Grader } from './grader.ts';
 import { compileLessonStep, isRemark } from './lesson-steps.ts';
 import { builtInLesson, closingPanel, indexOfStop, stopBeside, stopsOf } from './talks.ts';
-import type { Stop } from './talks.ts';
+import type { LessonStepRef } from './talks.ts';
 import { inLesson, currentLessonPlace, lessonPlaceholder } from '../player/guided.ts';
 
-function lessonAt({ of }: LessonPlace): Parsed<Lesson> {
-  if (typeof of !== 'string') return parseLesson(of);
-  const value = builtInLesson(of);
-  const parameters = { what: 'lesson', id: of.slice(0, 40) };
+function lessonAt({ source }: LessonPlace): Parsed<Lesson> {
+  if (typeof source !== 'string') return parseLesson(source);
+  const value = builtInLesson(source);
+  const parameters = { what: 'lesson', id: source.slice(0, 40) };
   const problem = { kind: 'unknown-reference', path: 'lesson', parameters } as const;
   return value ? { ok: true, value } : { ok: false, problem };
 }
@@ -28,15 +28,15 @@ const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
 /** A step that the talk leaves out is played alone, so that the talk takes over again at its next step. */
-function stopsAround(stop: Stop, talk: number): readonly Stop[] {
+function stopsAround(stop: LessonStepRef, talkMinutes: number): readonly LessonStepRef[] {
   const { lesson } = stop;
-  if (talk === 0) return lesson.steps.map((_, step) => ({ lesson, step }));
-  return indexOfStop(stopsOf(talk), stop) < 0 ? [stop] : stopsOf(talk);
+  if (talkMinutes === 0) return lesson.steps.map((_, stepIndex) => ({ lesson, stepIndex }));
+  return indexOfStop(stopsOf(talkMinutes), stop) < 0 ? [stop] : stopsOf(talkMinutes);
 }
 
 class Lessons {
   readonly grader: Grader;
-  readonly finished: Finished;
+  readonly finished: FinishedLessons;
   private readonly app: App;
   private script: Script | null = null;
   private beforePreview: Pick<State, 'run' | 'playhead'> | null = null;
@@ -44,7 +44,7 @@ class Lessons {
   constructor(app: App, openWorker: OpenTaskWorker) {
     this.app = app;
     this.grader = new Grader(app, openWorker, () => this.showRefusal());
-    this.finished = new Finished(app.storage);
+    this.finished = new FinishedLessons(app.storage);
     // A link sets its lesson first and then its run, so wait for both.
     const follow = (): void => queueMicrotask(() => this.openLinkedLesson());
     app.store.subscribe((now, before) => now.guided?.script !== before.guided?.script && follow());
@@ -52,18 +52,18 @@ class Lessons {
   }
 
   /** Adds a history entry, so that the browser's Back returns to the previous screen. */
-  start(stop: Stop, talk = 0): void {
+  start(stop: LessonStepRef, talkMinutes = 0): void {
     const { store, actions } = this.app;
     if (inLesson(store.getState())) actions.pushHistoryEntry();
     else actions.openScenario(OPENING_SCENARIO);
     actions.openPanel(null);
-    this.open(stop, talk);
+    this.open(stop, talkMinutes);
   }
 
   /** Plays a lesson that the user is writing. Leaving it returns to their run and the lesson maker. */
   preview(lesson: Lesson): void {
     const { run, playhead } = this.app.store.getState();
-    this.start({ lesson, step: 0 });
+    this.start({ lesson, stepIndex: 0 });
     this.beforePreview = { run, playhead };
   }
 
@@ -78,16 +78,17 @@ class Lessons {
     actions.openPanel('maker');
   }
 
-  private open(stop: Stop, talk: number, keepRun = false): void {
+  private open(stop: LessonStepRef, talkMinutes: number, keepRun = false): void {
     if (stop.lesson !== this.grader.store.getState().lesson) this.beforePreview = null;
-    const stops = stopsAround(stop, talk);
+    const stops = stopsAround(stop, talkMinutes);
     this.script = {
       kind: 'lesson',
-      id: talk > 0 ? `talk-${talk}` : stop.lesson.id,
-      input: 'locked',
-      steps: stops.map((each) => this.gradedStep(each, talk)),
+      id: talkMinutes > 0 ? `talk-${talkMinutes}` : stop.lesson.id,
+      inputMode: 'locked',
+      steps: stops.map((each) => this.gradedStep(each, talkMinutes)),
       onStateChange: (now, before) => this.keepToScene(now, before),
-      onEnd: (direction) => this.goBeyond(stops.at(direction > 0 ? -1 : 0)!, talk, direction),
+      onEnd: (direction) =>
+        this.goBeyond(stops.at(direction > 0 ? -1 : 0)!, talkMinutes, direction),
       onExit: this.onExit,
     };
     this.app.player.play(this.script, indexOfStop(stops, stop), keepRun);
@@ -99,16 +100,16 @@ class Lessons {
     this.grader.close();
   };
 
-  private gradedStep(stop: Stop, talk: number): Step {
+  private gradedStep(stop: LessonStepRef, talkMinutes: number): Step {
     const { store, actions } = this.app;
-    const written = stop.lesson.steps[stop.step]!;
-    const scene = scenesOf(stop.lesson)[stop.step]!;
-    const step = compileLessonStep(stop, scene, talk);
+    const written = stop.lesson.steps[stop.stepIndex]!;
+    const scene = scenesOf(stop.lesson)[stop.stepIndex]!;
+    const step = compileLessonStep(stop, scene, talkMinutes);
     return {
       ...step,
       keepsRun: () => this.commentsOnRun(stop),
       onEnter: ({ keptRun }) => {
-        this.grader.beginAttempt(stop, talk);
+        this.grader.beginAttempt(stop, talkMinutes);
         store.setState({ notice: null, sharedRun: null });
         if (!scene.shown) return undefined;
         const { window, ...focus } = scene.shown;
@@ -117,7 +118,7 @@ class Lessons {
         return window && (() => actions.setFocus(focus));
       },
       onDone: ({ keptRun }) => {
-        this.finished.record(stop, talk);
+        this.finished.recordStep(stop, talkMinutes);
         if (step.isExercise && !keptRun && needsTime(written)) store.setState({ playing: true });
         this.grader.judgeAttempt();
       },
@@ -125,23 +126,23 @@ class Lessons {
   }
 
   /** A remark is about what is on screen if it follows the learner's solution, or a step that the talk leaves out. */
-  private commentsOnRun(next: Stop): boolean {
-    const { lesson, step, solution } = this.grader.store.getState();
-    const written = next.lesson.steps[next.step]!;
-    const isOffScript = solution !== null || next.step > step + 1;
+  private commentsOnRun(next: LessonStepRef): boolean {
+    const { lesson, stepIndex, solution } = this.grader.store.getState();
+    const written = next.lesson.steps[next.stepIndex]!;
+    const isOffScript = solution !== null || next.stepIndex > stepIndex + 1;
     return next.lesson === lesson && isOffScript && isRemark(written) && !written.holds;
   }
 
-  private goBeyond(edge: Stop, talk: number, direction: 1 | -1): void {
+  private goBeyond(edge: LessonStepRef, talkMinutes: number, direction: 1 | -1): void {
     const { actions, player } = this.app;
-    const next = stopBeside(edge, talk, direction);
+    const next = stopBeside(edge, talkMinutes, direction);
     if (next) {
       actions.pushHistoryEntry();
-      this.open(next, talk, direction > 0 && this.commentsOnRun(next));
-    } else if (direction < 0 && talk > 0) actions.openPanel('intro');
+      this.open(next, talkMinutes, direction > 0 && this.commentsOnRun(next));
+    } else if (direction < 0 && talkMinutes > 0) actions.openPanel('intro');
     else if (direction < 0) player.restartStep();
     else if (builtInLesson(edge.lesson.id) === edge.lesson)
-      actions.openPanel(closingPanel(edge.lesson, talk));
+      actions.openPanel(closingPanel(edge.lesson, talkMinutes));
     else this.leave();
   }
 
@@ -165,11 +166,15 @@ class Lessons {
     const parsed = lessonAt(place);
     if (!parsed.ok) return this.grader.refuse({ kind: 'unfit', problem: parsed.problem });
     const lesson = parsed.value;
-    const step = Math.min(place.step, lesson.steps.length - 1);
-    const scene = scenesOf(lesson)[step]!;
-    const { exercise } = lesson.steps[step]!;
+    const stepIndex = Math.min(place.step, lesson.steps.length - 1);
+    const scene = scenesOf(lesson)[stepIndex]!;
+    const { exercise } = lesson.steps[stepIndex]!;
     const isChanged = playhead > scene.until || !isAlike(run, scene.run);
-    this.open({ lesson, step }, place.talk, !!exercise && !exercise.answers && isChanged);
+    this.open(
+      { lesson, stepIndex },
+      place.talkMinutes,
+      !!exercise && !exercise.answers && isChanged,
+    );
     if (exercise?.answers) this.grader.linkedAnswer = run;
   }
 

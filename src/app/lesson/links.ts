@@ -4,15 +4,18 @@ import { LESSON_ALIASES } from '../../formats/scenario/alias-tables.ts';
 import { readWithAliases } from '../../formats/scenario/aliases.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import { lessonPlaceOf } from './lesson-steps.ts';
-import type { Attempt } from './progress.ts';
-import type { Stop } from './talks.ts';
+import type { StepAttempt } from './progress.ts';
+import type { LessonStepRef } from './talks.ts';
 
 /** The URL fragment that opens a lesson step or an attempt at its exercise; '' if it would be too long. */
-export function fragmentOf({ lesson, step }: Stop, tried: Attempt['solution'] = null): string {
-  const { run, from } = scenesOf(lesson)[step]!;
+export function fragmentOf(
+  { lesson, stepIndex }: LessonStepRef,
+  tried: StepAttempt['solution'] = null,
+): string {
+  const { run, from } = scenesOf(lesson)[stepIndex]!;
   const link = encodeLink({
     ...(tried ?? { run, playhead: from }),
-    lesson: lessonPlaceOf(lesson, step),
+    lesson: lessonPlaceOf(lesson, stepIndex),
   });
   return link.ok ? link.value : '';
 }

@@ -14,15 +14,15 @@ import type {
 } from '../../engine/index.ts';
 import type { Guided } from '../player/script.ts';
 
-export type Unplayable =
+export type UnplayableReason =
   | { readonly kind: 'unfit'; readonly problem: Problem }
   /** Error: this lesson step's prediction question does not have exactly one correct option. */
-  | { readonly kind: 'bet'; readonly step: number; readonly result: StepResult }
+  | { readonly kind: 'bet'; readonly stepIndex: number; readonly result: StepResult }
   | { readonly kind: 'failed' };
 
 /** The learner's progress within one visit to a lesson step. */
-export interface Attempt {
-  readonly otherSeeds: { readonly same: number; readonly runs: number } | null;
+export interface StepAttempt {
+  readonly otherSeedResults: { readonly same: number; readonly runs: number } | null;
   /** The latest metrics of the learner's run (`readings`), and whether it follows the exercise's rules (`conduct`). */
   readonly latestJudgement: {
     readonly readings: LessonReadings;
@@ -38,27 +38,27 @@ export interface Attempt {
   readonly shownProofRun: ProofWorld | null;
 }
 
-export interface Grading extends Attempt {
+export interface Grading extends StepAttempt {
   /** Null if no lesson is open or the opened one is invalid. */
   readonly lesson: Lesson | null;
   readonly scenes: readonly Scene[];
-  readonly step: number;
+  readonly stepIndex: number;
   /** The length in minutes of the classroom presentation in progress, or 0 if there is none. */
   readonly talkMinutes: number;
   /** Grading results of the steps simulated so far, in order. */
   readonly stepResults: readonly StepResult[];
-  readonly refusalReason: Unplayable | null;
+  readonly refusalReason: UnplayableReason | null;
 }
 
-export type LessonProgress = Grading & Pick<Guided, 'phase' | 'chosenOption' | 'visit'>;
+export type LessonProgress = Grading & Pick<Guided, 'phase' | 'chosenOption' | 'stepGeneration'>;
 
 export function progressOf(grading: Grading, guided: Guided | null): LessonProgress {
-  const { phase = 'waiting', chosenOption = null, visit = 0 } = guided ?? {};
-  return { ...grading, phase, chosenOption, visit };
+  const { phase = 'waiting', chosenOption = null, stepGeneration = 0 } = guided ?? {};
+  return { ...grading, phase, chosenOption, stepGeneration };
 }
 
-export const UNTRIED: Attempt = {
-  otherSeeds: null,
+export const UNTRIED: StepAttempt = {
+  otherSeedResults: null,
   latestJudgement: null,
   solution: null,
   settingsOutcomes: null,
@@ -70,13 +70,14 @@ export const CLOSED: Grading = {
   ...UNTRIED,
   lesson: null,
   scenes: [],
-  step: 0,
+  stepIndex: 0,
   talkMinutes: 0,
   stepResults: [],
   refusalReason: null,
 };
 
-export const stepOf = ({ lesson, step }: Grading): LessonStep | undefined => lesson?.steps[step];
+export const stepOf = ({ lesson, stepIndex }: Grading): LessonStep | undefined =>
+  lesson?.steps[stepIndex];
 
 export const isSpaceTried = (progress: LessonProgress): boolean =>
   progress.settingsOutcomes?.length ===
@@ -84,11 +85,11 @@ export const isSpaceTried = (progress: LessonProgress): boolean =>
 
 /** True if the exercise is solved, or every option has been tried without a solution. */
 export function isDone(progress: LessonProgress): boolean {
-  const { solution, settingsOutcomes, triedAnswerIndexes, stepResults, step } = progress;
+  const { solution, settingsOutcomes, triedAnswerIndexes, stepResults, stepIndex } = progress;
   const isHopeless = isSpaceTried(progress) && !settingsOutcomes?.some(({ solves }) => solves);
   return (
     solution !== null ||
     isHopeless ||
-    triedAnswerIndexes.length === stepResults[step]?.desk?.judged.length
+    triedAnswerIndexes.length === stepResults[stepIndex]?.desk?.judged.length
   );
 }

@@ -4,14 +4,14 @@ import type { OpenTaskWorker } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { App } from '../state/app.ts';
 import type { State } from '../state/state.ts';
-import type { Attempt } from './progress.ts';
+import type { StepAttempt } from './progress.ts';
 
 interface RefereeOptions {
   readonly app: App;
   readonly openWorker: OpenTaskWorker;
   readonly exercise: Exercise;
   readonly scene: Scene;
-  readonly onJudged: (result: Pick<Attempt, 'latestJudgement' | 'solution'>) => void;
+  readonly onJudged: (result: Pick<StepAttempt, 'latestJudgement' | 'solution'>) => void;
   readonly onError: () => void;
 }
 
@@ -26,7 +26,7 @@ export function referee({
 }: RefereeOptions): () => void {
   let asked: Pick<State, 'run' | 'playhead'> | null = null;
   let isWaiting = false;
-  let solution: Attempt['solution'] = null;
+  let solution: StepAttempt['solution'] = null;
   const names = readingsFor(exercise);
   const runner = createTaskRunner({ openWorker, keepAlive: true });
   const checkGoal = (): void => {

@@ -33,41 +33,48 @@ export const SHEET = [
 
 export type SheetRow = (typeof SHEET)[number];
 
-export interface Stop {
+export interface LessonStepRef {
   readonly lesson: Lesson;
-  readonly step: number;
+  readonly stepIndex: number;
 }
 
-export const minutesOf = (row: SheetRow, talk: number): number =>
-  row.minutes[TALKS.findIndex((each) => each === talk)] ?? 0;
+export const minutesOf = (row: SheetRow, talkMinutes: number): number =>
+  row.minutes[TALKS.findIndex((each) => each === talkMinutes)] ?? 0;
 
-export const talkRows = (talk: number): readonly SheetRow[] =>
-  SHEET.filter((row) => minutesOf(row, talk) > 0);
+export const talkRows = (talkMinutes: number): readonly SheetRow[] =>
+  SHEET.filter((row) => minutesOf(row, talkMinutes) > 0);
 
-const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
-  steps.map((step) => ({ lesson: builtInLesson(lesson!)!, step }));
+const stopsIn = ({ lesson, steps }: SheetRow): readonly LessonStepRef[] =>
+  steps.map((stepIndex) => ({ lesson: builtInLesson(lesson!)!, stepIndex }));
 
-/** The lesson steps of the presentation that lasts `talk` minutes. Empty if there is none. */
-export const stopsOf = (talk: number): readonly Stop[] => talkRows(talk).flatMap(stopsIn);
+/** The lesson steps of the presentation that lasts `talkMinutes` minutes. Empty if there is none. */
+export const stopsOf = (talkMinutes: number): readonly LessonStepRef[] =>
+  talkRows(talkMinutes).flatMap(stopsIn);
 
 /**
- * The panel to open after the last lesson. `talk` is the classroom presentation's length in minutes, or 0 if there is
+ * The panel to open after the last lesson. `talkMinutes` is the classroom presentation's length in minutes, or 0 if there is
  * none.
  */
-export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'cap' =>
-  talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'cap';
+export const closingPanel = (lesson: Lesson, talkMinutes: number): 'recap' | 'cap' =>
+  talkMinutes === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'cap';
 
-export const indexOfStop = (stops: readonly Stop[], { lesson, step }: Stop): number =>
-  stops.findIndex((stop) => stop.lesson === lesson && stop.step === step);
+export const indexOfStop = (
+  stops: readonly LessonStepRef[],
+  { lesson, stepIndex }: LessonStepRef,
+): number => stops.findIndex((stop) => stop.lesson === lesson && stop.stepIndex === stepIndex);
 
 /** The next (1) or previous (-1) step, which may be in another lesson. */
-export function stopBeside(stop: Stop, talk: number, direction: 1 | -1): Stop | null {
-  const { lesson, step } = stop;
-  const stops = stopsOf(talk);
+export function stopBeside(
+  stop: LessonStepRef,
+  talkMinutes: number,
+  direction: 1 | -1,
+): LessonStepRef | null {
+  const { lesson, stepIndex } = stop;
+  const stops = stopsOf(talkMinutes);
   const here = indexOfStop(stops, stop);
   if (here >= 0) return stops[here + direction] ?? null;
-  if (lesson.steps[step + direction]) return { lesson, step: step + direction };
-  if (closingPanel(lesson, talk) === 'recap') return null;
+  if (lesson.steps[stepIndex + direction]) return { lesson, stepIndex: stepIndex + direction };
+  if (closingPanel(lesson, talkMinutes) === 'recap') return null;
   const next = direction > 0 && NUMBERED.includes(lesson) && NUMBERED[NUMBERED.indexOf(lesson) + 1];
-  return next ? { lesson: next, step: 0 } : null;
+  return next ? { lesson: next, stepIndex: 0 } : null;
 }

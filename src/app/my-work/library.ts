@@ -42,12 +42,13 @@ const newItem = (content: WorkContent): WorkItem => ({
 });
 
 export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
-  const status = createStore<WorkStatus>(() => ({ unsaved: [], conflict: null }));
+  const status = createStore<WorkStatus>(() => ({ unsavedItems: [], conflictingItem: null }));
   /** Refused writes, each with the stored text that it was to replace. */
   const pending = new Map<string, { item: WorkItem; replaces: string | undefined }>();
   const stored = (id: string) => orNull(() => parseItem(id, storage.getItem(PREFIX + id)));
   const find = (id: string) => pending.get(id)?.item ?? stored(id);
-  const publish = () => status.setState({ unsaved: [...pending.values()].map(({ item }) => item) });
+  const publish = () =>
+    status.setState({ unsavedItems: [...pending.values()].map(({ item }) => item) });
 
   function write(item: WorkItem): WorkItem {
     const replaces = stored(item.id)?.text;
@@ -66,9 +67,9 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
   }
 
   function writeCopy(item: WorkItem): WorkItem {
-    const conflict = write({ ...item, id: newId(), isCopy: true });
-    status.setState({ conflict });
-    return conflict;
+    const conflictingItem = write({ ...item, id: newId(), isCopy: true });
+    status.setState({ conflictingItem });
+    return conflictingItem;
   }
 
   function list(): WorkItem[] {
@@ -111,7 +112,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
       orNull(() => storage.removeItem(PREFIX + id));
       publish();
       // There may be space now.
-      for (const item of status.getState().unsaved) write(item);
+      for (const item of status.getState().unsavedItems) write(item);
     },
     restore: write,
   };

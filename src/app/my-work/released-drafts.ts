@@ -28,7 +28,7 @@ export function importReleasedDrafts(work: WorkLibrary, storage: Storage): void 
       const text = storage.getItem(key);
       if (!text) return;
       const item = work.add(contentOf(text));
-      if (!work.status.getState().unsaved.includes(item)) storage.setItem(key, '');
+      if (!work.status.getState().unsavedItems.includes(item)) storage.setItem(key, '');
       setResumed(storage, form, item.id);
     });
   move('cap-local-draft', 'editor', (text) => scenarioContent(JSON.parse(text) as Scenario));

@@ -167,7 +167,7 @@ export function mergeSaved(stored: Saved, before: Saved, now: Saved): Saved {
 
 export function savedFrom(state: State, openingSeen: boolean, fragment: string | null): Saved {
   const { language, theme, sound, singleKeys, showOtherMode, playhead } = state;
-  const speed = state.speed.auto ? null : state.speed.factor;
+  const speed = state.speed.auto ? null : state.speed.multiplier;
   const choices = { language, theme, sound, singleKeys, showOtherMode };
   return { ...choices, openingSeen, speed, fragment, playhead };
 }

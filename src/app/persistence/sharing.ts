@@ -67,14 +67,15 @@ export function offerOf(
     firstContradiction: found !== null && found <= playhead ? found : null,
     language: choice.language === true ? state.language : null,
     title: title?.trim() || null,
-    playing: choice.playing ?? false,
+    playing: choice.startsPlaying ?? false,
     lock: choice.lock ?? state.lock,
-    compare: state.comparedRuns,
+    comparedRuns: state.comparedRuns,
     shown: chosenFocus(state),
     lesson: currentLessonPlace(state),
   };
   const { playedUntil } = state;
-  const branches = choice.branches === false ? [] : otherBranches(run, playedUntil, state.branches);
+  const branches =
+    choice.includesBranches === false ? [] : otherBranches(run, playedUntil, state.branches);
   let count = Math.min(branches.length, BRANCHES_MAX);
   for (;;) {
     const newest = branches.slice(branches.length - count);

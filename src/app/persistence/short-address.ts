@@ -17,6 +17,6 @@ export function readShortFragment(fragment: string): LinkContent | null {
     ...LINK_DEFAULTS,
     run: scene.run,
     playhead: scene.from,
-    lesson: { of: lesson.id, step, talk: 0 },
+    lesson: { source: lesson.id, step, talkMinutes: 0 },
   };
 }

@@ -24,10 +24,10 @@ export const currentLessonPlace = ({ guided }: PlayerState): LessonPlace | null 
   guided?.step.lessonPlace ?? null;
 
 export const isInputPrompted = ({ guided }: PlayerState): boolean =>
-  guided?.script.input === 'prompted';
+  guided?.script.inputMode === 'prompted';
 
 export const isInputLocked = ({ guided }: PlayerState): boolean =>
-  guided?.script.input === 'locked' && guided.stopAt !== null;
+  guided?.script.inputMode === 'locked' && guided.stopAt !== null;
 
 /** Until the opening first asks for something, it plays without any lazy-loaded code. */
 export const isBeforeFirstPrompt = ({ guided }: PlayerState): boolean =>
@@ -62,7 +62,7 @@ export function guidedAt(script: Script, index: number): Guided {
     script,
     index,
     step,
-    visit: 0,
+    stepGeneration: 0,
     phase: 'waiting',
     prompt: step.prompt ?? null,
     caption: step.caption ?? null,
@@ -76,6 +76,6 @@ export function guidedAt(script: Script, index: number): Guided {
 export const lessonPlaceholder = (lessonPlace: LessonPlace): Script => ({
   kind: 'lesson',
   id: 'placeholder',
-  input: 'locked',
+  inputMode: 'locked',
   steps: [{ id: 'placeholder', prompt: 'answer', lessonPlace }],
 });

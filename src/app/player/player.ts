@@ -32,7 +32,7 @@ export class Player {
   private checkpoints: Checkpoint[] = [];
   private queuedCaptions: Step[] = [];
   private cleanups: (() => void)[] = [];
-  private visits = 0;
+  private stepGeneration = 0;
   /** Real time since the step's conditions first held. */
   private resultShownMs = 0;
   /** Simulated time added to the step because its conditions did not hold. */
@@ -58,7 +58,7 @@ export class Player {
   /** With `keepRun`, the step is shown as done, over the run on screen. */
   play(script: Script, index = 0, keepRun = false): void {
     this.exit(script);
-    this.enter(guidedAt(script, index), keepRun);
+    this.enterStep(guidedAt(script, index), keepRun);
   }
 
   /** Returns to free play, on the run that is on screen. */
@@ -71,7 +71,7 @@ export class Player {
     const { guided } = this.state;
     if (!guided) return;
     this.forgetProgress();
-    this.enter(guidedAt(guided.script, index), false);
+    this.enterStep(guidedAt(guided.script, index), false);
   }
 
   restartStep(): void {
@@ -91,15 +91,15 @@ export class Player {
       if (!this.takesInput()) return;
     }
     if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
-    else if (guided.phase === 'playing') this.hurry(guided);
+    else if (guided.phase === 'playing') this.skipWaiting(guided);
     else this.move(guided, 1);
   }
 
   /** Goes back a step. Returns false if the run is the user's, who goes back on the timeline. */
   back(): boolean {
     const { guided } = this.state;
-    if (!guided || guided.script.input === 'free') return false;
-    if (guided.script.input === 'locked') this.move(guided, -1);
+    if (!guided || guided.script.inputMode === 'free') return false;
+    if (guided.script.inputMode === 'locked') this.move(guided, -1);
     else if (this.takesInput()) this.restore(this.checkpoints.pop());
     return true;
   }
@@ -107,7 +107,7 @@ export class Player {
   /** Offers the user's action to the prompt. Returns false if input is not prompted, and the caller should apply it. */
   intercept(action: Action): boolean {
     const { guided, scenario } = this.state;
-    if (guided?.script.input !== 'prompted') return false;
+    if (guided?.script.inputMode !== 'prompted') return false;
     if (!this.takesInput() || guided.phase !== 'waiting') return true;
     const accepted = guided.step.accept?.(action, scenario);
     if (accepted === true) this.answerPrompt(guided, guided.step.actions);
@@ -130,7 +130,7 @@ export class Player {
   /** Call when the language changes. A script that has played by itself so far starts over, so that none of it is missed. */
   restartIfUntouched(): void {
     const { guided } = this.state;
-    if (guided?.script.input !== 'prompted' || this.isBusy()) return;
+    if (guided?.script.inputMode !== 'prompted' || this.isBusy()) return;
     if (guided.caption === guided.script.steps[0]!.caption) this.resultShownMs = 0;
     else if (this.checkpoints.length === 0) this.goTo(0);
   }
@@ -165,22 +165,22 @@ export class Player {
     this.next();
   }
 
-  private enter(entered: Guided, keptRun: boolean): void {
+  private enterStep(entered: Guided, keptRun: boolean): void {
     const { step } = entered;
     const { start } = step;
     this.leaveStep();
-    const visit = this.visits;
+    const stepGeneration = this.stepGeneration;
     if (step.caption !== undefined) this.queuedCaptions.push(step);
     if (step.prompt) this.hasPendingPress = false;
     const caption = this.dueCaption(start ? null : entered.caption);
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
     const phase = step.prompt && !keptRun ? 'waiting' : 'playing';
-    this.publish({ ...entered, visit, phase, caption, stopAt });
+    this.publish({ ...entered, stepGeneration, phase, caption, stopAt });
     if (start) this.load(keptRun ? null : start);
     this.runHook(step.onEnter, keptRun);
-    if (visit !== this.visits) return;
-    if (keptRun) this.finish(true);
-    else if (!step.prompt) this.act(step.actions);
+    if (stepGeneration !== this.stepGeneration) return;
+    if (keptRun) this.finishStep(true);
+    else if (!step.prompt) this.performActions(step.actions);
   }
 
   private load(start: StepStart | null): void {
@@ -201,11 +201,11 @@ export class Player {
   private answerPrompt(guided: Guided, actions: Step['actions']): void {
     this.saveCheckpoint(guided);
     this.app.store.setState({ notice: null });
-    this.act(actions);
+    this.performActions(actions);
   }
 
-  private act(actions: Step['actions'] = []): void {
-    const { step, stopAt: previousStop, visit } = this.state.guided!;
+  private performActions(actions: Step['actions'] = []): void {
+    const { step, stopAt: previousStop, stepGeneration } = this.state.guided!;
     const { until } = step;
     const from = previousStop ?? this.session.playhead;
     // An intervention takes effect one microsecond after the playhead.
@@ -213,8 +213,8 @@ export class Player {
     const stopAt = until?.at ?? actedAt + (until?.after ?? 0);
     this.update({ phase: 'playing', stopAt });
     for (const action of actions) this.perform(action);
-    if (visit !== this.visits) return;
-    if (!until) this.finish(false);
+    if (stepGeneration !== this.stepGeneration) return;
+    if (!until) this.finishStep(false);
     else if (step.start && (stopAt > from || step.pauseMs))
       this.app.store.setState({ playing: true });
   }
@@ -233,9 +233,9 @@ export class Player {
     else throw new Error(`a script with prompted input cannot perform "${action.kind}"`);
   }
 
-  private hurry(guided: Guided): void {
+  private skipWaiting(guided: Guided): void {
     const { stopAt, step, script } = guided;
-    const isPrompted = script.input === 'prompted';
+    const isPrompted = script.inputMode === 'prompted';
     // The step only loads its run. The second click of a double click must not skip what follows.
     if (!isPrompted && stopAt === step.start?.at) return;
     // Seeking now would make queued actions take effect at the later time.
@@ -248,22 +248,22 @@ export class Player {
   }
 
   private finishOrExtend({ step, stopAt }: Guided, isMet: boolean): void {
-    const { every = TEST_EVERY, timeout = TIMEOUT } = step.until ?? {};
-    if (isMet || this.overtime >= timeout) return this.finish(false);
-    this.overtime += every;
-    this.update({ stopAt: stopAt! + every });
+    const { checkInterval = TEST_EVERY, timeout = TIMEOUT } = step.until ?? {};
+    if (isMet || this.overtime >= timeout) return this.finishStep(false);
+    this.overtime += checkInterval;
+    this.update({ stopAt: stopAt! + checkInterval });
   }
 
-  private finish(keptRun: boolean): void {
-    const { step, script, visit } = this.state.guided!;
+  private finishStep(keptRun: boolean): void {
+    const { step, script, stepGeneration } = this.state.guided!;
     this.update({ phase: 'done', ...(step.isExercise && { stopAt: null }) });
-    if (step.pauseMs === Infinity && script.input !== 'prompted') {
+    if (step.pauseMs === Infinity && script.inputMode !== 'prompted') {
       // A press that was meant to skip the wait must not skip the result too.
       this.hasPendingPress = false;
       this.app.store.setState({ playing: false, playheadBeforeRewind: null });
     }
     this.runHook(step.onDone, keptRun);
-    if (visit === this.visits) this.moveOnIfRead();
+    if (stepGeneration === this.stepGeneration) this.moveOnIfRead();
   }
 
   private moveOnIfRead(): void {
@@ -287,11 +287,11 @@ export class Player {
     if (this.state.isPresenterPaced && guided.step.pauseMs) this.saveCheckpoint(guided);
     if (step.lessonPlace) this.app.actions.pushHistoryEntry();
     const keptRun = direction > 0 && step.keepsRun?.() === true;
-    this.enter({ ...guided, index, step, chosenOption: this.answerFor(step) }, keptRun);
+    this.enterStep({ ...guided, index, step, chosenOption: this.answerFor(step) }, keptRun);
   }
 
   private saveCheckpoint(guided: Guided): void {
-    if (guided.script.input === 'prompted')
+    if (guided.script.inputMode === 'prompted')
       this.checkpoints.push({ guided, run: this.state.run, at: this.session.playhead });
   }
 
@@ -304,7 +304,7 @@ export class Player {
     this.publish({
       ...guided,
       phase,
-      visit: this.visits,
+      stepGeneration: this.stepGeneration,
       chosenOption: this.answerFor(guided.step),
     });
   }
@@ -354,7 +354,7 @@ export class Player {
   }
 
   private leaveStep(): void {
-    this.visits += 1;
+    this.stepGeneration += 1;
     this.resultShownMs = 0;
     this.overtime = 0;
     for (const cleanup of this.cleanups.splice(0)) cleanup();

@@ -36,7 +36,7 @@ interface StepEnd {
   readonly after?: Micros;
   /** The step plays on until these hold. They are tested at fixed times, so the frame rate cannot change the run. */
   readonly conditions?: readonly Condition[];
-  readonly every?: Micros;
+  readonly checkInterval?: Micros;
   readonly timeout?: Micros;
 }
 
@@ -94,7 +94,7 @@ export interface Script {
    * What becomes of the user's changes to the run. `free`: they apply. `locked`: they are refused, but for an exercise.
    * `prompted`: they can only answer a prompt, Undo goes back a step, and nothing can be skipped.
    */
-  readonly input: 'free' | 'locked' | 'prompted';
+  readonly inputMode: 'free' | 'locked' | 'prompted';
   /** The readings that conditions name, at the playhead. Null while they are being measured. */
   readonly read?: (state: State, frame: Frame, previous: ReadingValues) => ReadingValues | null;
   /** Words the caption for the main column and for exported pictures. */
@@ -117,7 +117,7 @@ export interface Guided {
   readonly index: number;
   readonly step: Step;
   /** Changes whenever a step is entered, even the same one again. */
-  readonly visit: number;
+  readonly stepGeneration: number;
   readonly phase: Phase;
   readonly prompt: Prompt | null;
   readonly caption: string | null;

@@ -2,7 +2,7 @@
  * The state stored in a browser history entry. `visit` identifies the page view, and stays the same when an overlay
  * opens. `run` identifies the loaded run. Back and Forward reload the run only if `run` differs.
  */
-interface Entry {
+interface HistoryEntryState {
   readonly visit?: number;
   readonly run?: number;
   /** True if the opening, which has no URL of its own, was playing at this entry. */
@@ -11,9 +11,9 @@ interface Entry {
   readonly lasting?: number;
 }
 
-const entry = (): Entry => (history.state as Entry | null) ?? {};
+const entry = (): HistoryEntryState => (history.state as HistoryEntryState | null) ?? {};
 
-let shown: Entry = {};
+let shown: HistoryEntryState = {};
 let lastNumber = 0;
 
 /** Returns a number that is unique across reloads, even for calls within the same millisecond. */
@@ -37,7 +37,7 @@ export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothi
   return visit === before.visit ? 'nothing' : 'page';
 }
 
-function push(address: string | undefined, same: Pick<Entry, 'run'>): void {
+function push(address: string | undefined, same: Pick<HistoryEntryState, 'run'>): void {
   const { lasting = 0 } = entry();
   history.pushState({ ...same, lasting, inherited: lasting }, '', address);
   syncHistoryEntry();

@@ -18,7 +18,7 @@ export interface ServiceDefaults {
 }
 
 export interface DefaultsComparison {
-  readonly service: string;
+  readonly serviceId: string;
   readonly ours: ServiceDefaults;
   readonly shipped: ServiceDefaults;
   readonly originals: readonly Original[];
@@ -57,7 +57,7 @@ export function compareDefaults(run: Run): readonly DefaultsComparison[] {
     const overridden = own.flatMap(({ service, original }) => (service === id ? [original] : []));
     const originals = UPSTREAM_DEFAULTS.filter(({ modes }) => modes.includes(mode));
     return {
-      service: id,
+      serviceId: id,
       ours,
       shipped: theirs,
       originals,

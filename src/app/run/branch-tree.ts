@@ -128,7 +128,7 @@ export interface RunDifference {
   readonly setupDifference: 'scenario' | 'mode' | 'settings' | 'seed' | null;
   readonly onlyInCurrent: readonly Intervention[];
   readonly onlyInOther: readonly Intervention[];
-  readonly moved: readonly { readonly intervention: Intervention; readonly by: Micros }[];
+  readonly moved: readonly { readonly intervention: Intervention; readonly timeShift: Micros }[];
 }
 
 /** A key for comparing interventions. It ignores their time, the order of their links and where each link is cut. */
@@ -149,7 +149,7 @@ export function runDifference(here: Run, there: Run): RunDifference {
     const at = left.findIndex((other) => untimedKey(other) === untimedKey(intervention));
     if (at < 0) return true;
     const [other] = left.splice(at, 1);
-    moved.push({ intervention, by: other!.at - intervention.at });
+    moved.push({ intervention, timeShift: other!.at - intervention.at });
     return false;
   });
   return { setupDifference, onlyInCurrent: alone, onlyInOther: left, moved };

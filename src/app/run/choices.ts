@@ -23,7 +23,7 @@ export interface Control {
   readonly ordered?: boolean;
   readonly options: readonly ControlOption[];
   /** The scenario whose values apply to any setting that the chosen option leaves unset. */
-  readonly base: Scenario;
+  readonly baseScenario: Scenario;
   readonly original?: Scenario | undefined;
 }
 
@@ -50,16 +50,16 @@ function choicesOf(
   ids: readonly string[],
   scenario: Scenario,
 ): Control {
-  const base = record?.scenario ?? scenario;
+  const baseScenario = record?.scenario ?? scenario;
   const options = ids.map((id): ControlOption => {
-    const settings = strategyIn(base, id);
+    const settings = strategyIn(baseScenario, id);
     if (settings) return { id, settings, strategy: id };
     const mode = MODES.find((each) => each === id);
     return mode
       ? { id, mode, settings: [{ path: modePath(scenario), value: mode }] }
       : { id, settings: [] };
   });
-  return { sliderId: null, options, base, original: record?.original };
+  return { sliderId: null, options, baseScenario, original: record?.original };
 }
 
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
@@ -82,18 +82,18 @@ export const optionForMode = (control: Control, scenario: Scenario, mode: Mode) 
   );
 
 export function slidersOf(record: ShownRecord, scenario: Scenario): Control[] {
-  const { scenario: base, original } = record;
+  const { scenario: baseScenario, original } = record;
   const sliders = viewIn(record, scenario)?.sliders ?? record.sliders ?? [];
   return sliders.map(({ id: sliderId, ordered = false, steps }) => ({
     sliderId,
     ordered,
     original,
-    base,
+    baseScenario,
     options: steps.map(({ id, settings }) => {
       const strategy = settings.find(({ path }) => path === STRATEGY)?.value.toString();
       if (strategy === undefined) return { id, settings };
       const own = settings.filter(({ path }) => path !== STRATEGY);
-      return { id, strategy, settings: [...(strategyIn(base, strategy) ?? []), ...own] };
+      return { id, strategy, settings: [...(strategyIn(baseScenario, strategy) ?? []), ...own] };
     }),
   }));
 }
@@ -106,16 +106,17 @@ const pathsOf = ({ options }: Control): string[] => [
  * True if the base scenario already has the value that one of the control's options sets at `path`. The user may have
  * saved the scenario with that option selected, so the value may not be the true default.
  */
-const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
+const isWrittenIn = ({ baseScenario, options }: Control, path: string): boolean =>
   options.some(({ settings }) =>
     settings.some(
-      (setting) => setting.path === path && isSameRunPart(setting.value, valueAt(base, path)),
+      (setting) =>
+        setting.path === path && isSameRunPart(setting.value, valueAt(baseScenario, path)),
     ),
   );
 
 /** The default value of the scenario field at `path`, used when the selected option does not set it. */
 const usualValue = (control: Control, path: string): unknown =>
-  valueAt((isWrittenIn(control, path) && control.original) || control.base, path);
+  valueAt((isWrittenIn(control, path) && control.original) || control.baseScenario, path);
 
 const valueUnder = (control: Control, { settings }: ControlOption, path: string): unknown =>
   settings.findLast((setting) => setting.path === path)?.value ?? usualValue(control, path);
@@ -131,7 +132,7 @@ export function optionInForce(control: Control, state: Chosen): ControlOption | 
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
     // Look in the run's settings first, because `scenario` omits any timeline event that a setting has disabled.
     const setting = set.findLast((candidate) => candidate.path === path);
-    return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
+    return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.baseScenario, path);
   };
   const holds = (option: ControlOption, path: string): boolean =>
     // An unset flag counts as false.
@@ -174,7 +175,7 @@ export function changesTo(
   const isSet = (path: string): boolean => option.settings.some((setting) => setting.path === path);
   const resets = paths.map((path): SettingChange => {
     const usual = usualValue(control, path);
-    const isRestored = !isSet(path) && !isSameRunPart(usual, valueAt(control.base, path));
+    const isRestored = !isSet(path) && !isSameRunPart(usual, valueAt(control.baseScenario, path));
     return { path, value: (isRestored ? (usual as Setting['value'] | undefined) : null) ?? null };
   });
   const changes = [...resets, ...own].filter(({ path }) => !setsMode || path !== ofMode);

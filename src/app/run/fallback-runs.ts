@@ -4,10 +4,10 @@ import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 export class FallbackRuns {
   /** Up to two checkpoints: one taken before this run was loaded, and one before the last intervention. */
   private checkpoints: readonly RunCheckpoint[] = [];
-  private fresh: RunCheckpoint | null;
+  private freshCheckpoint: RunCheckpoint | null;
 
   constructor(fresh: RunCheckpoint) {
-    this.fresh = fresh;
+    this.freshCheckpoint = fresh;
   }
 
   /** Remembers the current run (`before`) to fall back to if its replacement crashes. Call it before loading a run. */
@@ -24,8 +24,8 @@ export class FallbackRuns {
     const checkpoint = this.checkpoints.at(-1);
     this.checkpoints = this.checkpoints.slice(0, -1);
     if (checkpoint) return { checkpoint, isFresh: false };
-    const { fresh } = this;
-    this.fresh = null;
-    return fresh && { checkpoint: fresh, isFresh: true };
+    const { freshCheckpoint } = this;
+    this.freshCheckpoint = null;
+    return freshCheckpoint && { checkpoint: freshCheckpoint, isFresh: true };
   }
 }

@@ -3,7 +3,7 @@
  * slows after a cut, repair or mode change, and fast-forwards while idle.
  */
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Outlook } from '../../worker/shared/messages.ts';
+import type { Lookahead } from '../../worker/shared/messages.ts';
 import { agreesOnBlocks, raftTiming } from '../../engine/internal.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
@@ -22,14 +22,14 @@ export interface Pace {
   /** The speed shown in the UI. The actual speed (`factor`) ramps towards it. */
   readonly speed: Speed;
   /** Current speed in simulated seconds per real second. */
-  readonly factor: number;
+  readonly multiplier: number;
   /** Set while an idle period is fast-forwarded: when the period ends, and the playback speed until then. */
-  readonly fastForward: { readonly until: Micros; readonly factor: number } | null;
+  readonly fastForward: { readonly until: Micros; readonly multiplier: number } | null;
 }
 
 export interface PaceInput extends Tempo {
   readonly playhead: Micros;
-  readonly lookahead: Outlook | null;
+  readonly lookahead: Lookahead | null;
   /** Time of the last cut, repair or mode change at or before the playhead. */
   readonly changedAt: Micros | null;
   /** The speed for an election in progress, if playback should follow it. */
@@ -46,8 +46,8 @@ export interface Tempo {
 }
 
 export const STANDING: Pace = {
-  speed: { auto: true, factor: 1, reason: 'calm' },
-  factor: 1,
+  speed: { auto: true, multiplier: 1, reason: 'calm' },
+  multiplier: 1,
   fastForward: null,
 };
 
@@ -96,7 +96,10 @@ export const tempoOf = (scenario: Scenario): Tempo => ({
 const TIMEOUT_SECONDS = 2;
 
 /** A speed that leaves a second or two for each stage's sentence. */
-export function electionSpeed(scenario: Scenario, stage: NonNullable<Outlook['election']>): number {
+export function electionSpeed(
+  scenario: Scenario,
+  stage: NonNullable<Lookahead['election']>,
+): number {
   if (stage === 'voting') return slowMotionFactor(scenario);
   const { electionTimeoutMin } = raftTiming(focusOf(scenario).settings.raft);
   return 1 / Math.ceil((TIMEOUT_SECONDS * 1e6) / electionTimeoutMin);
@@ -116,7 +119,7 @@ export function lastChange(
 }
 
 /** The target playback speed, before smoothing and fast-forwarding are applied. */
-function wanted(input: PaceInput): Pick<Speed, 'factor' | 'reason'> {
+function wanted(input: PaceInput): Pick<Speed, 'multiplier' | 'reason'> {
   const { lookahead, changedAt, playhead } = input;
   if (
     input.hasSlowRequests &&
@@ -124,19 +127,19 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'reason'> {
     lookahead?.userOperationOpen &&
     !lookahead.userMessageInFlight
   ) {
-    return { factor: PATIENT_FACTOR, reason: 'wait' };
+    return { multiplier: PATIENT_FACTOR, reason: 'wait' };
   }
   if (
     lookahead &&
     (lookahead.userMessageInFlight || (lookahead.userOperationOpen && !input.hasSlowRequests))
   ) {
-    return { factor: input.userRequestSpeed, reason: 'hand' };
+    return { multiplier: input.userRequestSpeed, reason: 'hand' };
   }
-  if (input.electionFactor) return { factor: input.electionFactor, reason: 'election' };
+  if (input.electionFactor) return { multiplier: input.electionFactor, reason: 'election' };
   if (changedAt !== null && playhead - changedAt < AFTERMATH) {
-    return { factor: AFTERMATH_FACTOR, reason: 'aftermath' };
+    return { multiplier: AFTERMATH_FACTOR, reason: 'aftermath' };
   }
-  return { factor: 1, reason: 'calm' };
+  return { multiplier: 1, reason: 'calm' };
 }
 
 /**
@@ -162,21 +165,21 @@ function shorten(pace: Pace, input: PaceInput, factor: number): Pace['fastForwar
   const until = lookahead.nextMoment;
   if (until === null) return null;
   const needed = (until - playhead) / 1e6 / LONGEST_WAIT_SECONDS;
-  return needed > factor ? { until, factor: needed } : null;
+  return needed > factor ? { until, multiplier: needed } : null;
 }
 
 /** Updates the playback speed after `elapsedMs` of real time. A speed that the user chose stays unchanged. */
 export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace {
-  if (!pace.speed.auto) return { ...pace, factor: pace.speed.factor };
+  if (!pace.speed.auto) return { ...pace, multiplier: pace.speed.multiplier };
   const base = wanted(input);
-  const fastForward = shorten(pace, input, base.factor);
-  const target = fastForward ? fastForward.factor : base.factor;
+  const fastForward = shorten(pace, input, base.multiplier);
+  const target = fastForward ? fastForward.multiplier : base.multiplier;
   const reason = fastForward ? 'wait' : base.reason;
   const nextHand = input.lookahead?.nextUserMoment ?? null;
   // Speed up gradually, but slow down at once. Also slow down ahead of the next event in a user's request.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
-  const ramped = Math.min(target, pace.factor * Math.exp(step));
+  const ramped = Math.min(target, pace.multiplier * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;
-  const factor = Math.max(Math.min(ramped, brake), Math.min(target, input.userRequestSpeed));
-  return { speed: { auto: true, factor: target, reason }, factor, fastForward };
+  const multiplier = Math.max(Math.min(ramped, brake), Math.min(target, input.userRequestSpeed));
+  return { speed: { auto: true, multiplier: target, reason }, multiplier, fastForward };
 }

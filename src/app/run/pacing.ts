@@ -1,6 +1,6 @@
 import { LIMITS } from '../../engine/index.ts';
 import type { Intervention, Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Outlook } from '../../worker/shared/messages.ts';
+import type { Lookahead } from '../../worker/shared/messages.ts';
 import {
   STANDING,
   electionSpeed,
@@ -35,11 +35,11 @@ const OWED_MS = 100;
 /** Elections after one fault are slowed for at most this much real time, since votes can split again and again. */
 const ELECTIONS_MS = 15_000;
 
-interface Here {
+interface PlaybackPosition {
   readonly playhead: Micros;
   readonly scenario: Scenario;
   readonly interventions: readonly Intervention[];
-  readonly lookahead: Outlook;
+  readonly lookahead: Lookahead;
   readonly inLesson: boolean;
   /** True if the caption narrates elections. */
   readonly inPlayground: boolean;
@@ -57,11 +57,11 @@ export class Pacing {
     return this.pace.speed;
   }
 
-  setSpeed(factor: number | 'auto'): void {
+  setSpeed(multiplier: number | 'auto'): void {
     this.pace =
-      factor === 'auto'
-        ? { ...STANDING, factor: this.pace.factor }
-        : { speed: { auto: false, factor, reason: 'chosen' }, factor, fastForward: null };
+      multiplier === 'auto'
+        ? { ...STANDING, multiplier: this.pace.multiplier }
+        : { speed: { auto: false, multiplier, reason: 'chosen' }, multiplier, fastForward: null };
   }
 
   /** Call when the run is replaced. If the mode or settings changed, playback slows down briefly after `playhead`. */
@@ -83,7 +83,7 @@ export class Pacing {
   }
 
   private followElection(
-    { playhead, scenario, lookahead, inPlayground }: Here,
+    { playhead, scenario, lookahead, inPlayground }: PlaybackPosition,
     change: Micros | null,
   ) {
     if (!inPlayground || !lookahead.election) return {};
@@ -98,7 +98,7 @@ export class Pacing {
       : {};
   }
 
-  advance(here: Here): Micros {
+  advance(here: PlaybackPosition): Micros {
     const { playhead, scenario, interventions, lookahead, inLesson } = here;
     const change = lastChange([...scenario.timeline, ...interventions], playhead);
     const { modeChangedAt } = this;
@@ -117,6 +117,6 @@ export class Pacing {
       ...this.followElection(here, change),
     };
     this.pace = nextPace(this.pace, input, this.unplayedMs);
-    return this.unplayedMs * 1000 * this.pace.factor;
+    return this.unplayedMs * 1000 * this.pace.multiplier;
   }
 }

@@ -12,7 +12,7 @@ interface PendingAction {
 
 export class InterventionRetry {
   private inFlight: PendingAction | null = null;
-  private lost: PendingAction | null = null;
+  private lostAction: PendingAction | null = null;
 
   remember(at: Micros, resend: () => void): void {
     this.inFlight = { at, resend, isRetry: false };
@@ -23,12 +23,12 @@ export class InterventionRetry {
   }
 
   reset(): void {
-    this.inFlight = this.lost = null;
+    this.inFlight = this.lostAction = null;
   }
 
   /** Call when the worker dies. Marks the in-flight intervention for a retry, unless it already was a retry. */
   onWorkerDied(): void {
-    if (this.inFlight?.isRetry === false) this.lost = this.inFlight;
+    if (this.inFlight?.isRetry === false) this.lostAction = this.inFlight;
     this.inFlight = null;
   }
 
@@ -37,10 +37,10 @@ export class InterventionRetry {
    * Otherwise drops it.
    */
   retryAt(now: Micros): void {
-    const { lost } = this;
-    this.lost = null;
-    if (lost?.at !== now) return;
-    this.inFlight = { ...lost, isRetry: true };
-    lost.resend();
+    const { lostAction } = this;
+    this.lostAction = null;
+    if (lostAction?.at !== now) return;
+    this.inFlight = { ...lostAction, isRetry: true };
+    lostAction.resend();
   }
 }

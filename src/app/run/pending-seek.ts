@@ -7,27 +7,30 @@ const SLOW_SEEK_MS = 300;
 
 export class PendingSeek {
   /** The time to seek to. If null, the seek ends at the first frame that arrives. */
-  readonly to: Micros | null;
+  readonly targetTime: Micros | null;
   /** True if the seek loads a different run. It then waits for that run's summary as well as a frame. */
   readonly loadsNewRun: boolean;
   deferredState: Partial<State> = {};
-  replayed: Metrics | null = null;
+  replayedMetrics: Metrics | null = null;
   private elapsedMs = 0;
 
   constructor(to: Micros | null, loadsNewRun: boolean) {
-    this.to = to;
+    this.targetTime = to;
     this.loadsNewRun = loadsNewRun;
   }
 
   /** True if a frame at this time completes the seek. Intermediate frames are not shown. */
   endsWith(time: Micros, settled: boolean): boolean {
-    return (this.to === null || time === this.to) && (!this.loadsNewRun || settled);
+    return (this.targetTime === null || time === this.targetTime) && (!this.loadsNewRun || settled);
   }
 
   /** The metrics to show during a seek. They cover the part of the run replayed so far. */
   replayProgress(shown: State['scenario']): State['replayProgress'] {
     return (
-      this.replayed && { scenario: this.deferredState.scenario ?? shown, metrics: this.replayed }
+      this.replayedMetrics && {
+        scenario: this.deferredState.scenario ?? shown,
+        metrics: this.replayedMetrics,
+      }
     );
   }
 

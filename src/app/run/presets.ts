@@ -5,7 +5,7 @@
 import type { Micros } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';
 import { changeOf, clientTimeoutChanges } from './tunable.ts';
-import type { ModeValues, Tunable } from './tunable.ts';
+import type { ModeValues, TunableService } from './tunable.ts';
 import { modeFieldPath } from './tuning.ts';
 
 const REPLICAS = 5;
@@ -28,13 +28,16 @@ const PRESETS: readonly QuorumPreset[] = [
  * The quorum presets that a service can use. Every preset needs five replicas per key, and the `payments` preset also
  * needs the SERIAL level.
  */
-export function presetsFor({ quorumAnalysis: { kept: factor }, levels }: Tunable): QuorumPreset[] {
+export function presetsFor({
+  quorumAnalysis: { kept: factor },
+  levels,
+}: TunableService): QuorumPreset[] {
   if (factor.where !== 'anywhere' || factor.most < REPLICAS) return [];
   return PRESETS.filter(({ write }) => typeof write === 'number' || levels.includes(write));
 }
 
-export const presetChanges = (tunable: Tunable, preset: QuorumPreset): SettingChange[] => [
-  { path: modeFieldPath(tunable.service, 'dynamo.n'), value: REPLICAS },
+export const presetChanges = (tunable: TunableService, preset: QuorumPreset): SettingChange[] => [
+  { path: modeFieldPath(tunable.serviceId, 'dynamo.n'), value: REPLICAS },
   changeOf(tunable, 'read', preset.read),
   changeOf(tunable, 'write', preset.write),
   changeOf(tunable, 'quorum', 'strict'),
@@ -42,7 +45,7 @@ export const presetChanges = (tunable: Tunable, preset: QuorumPreset): SettingCh
 ];
 
 export const isPresetInForce = (
-  { mode, editedMode, values, quorumAnalysis, clientTimeouts }: Tunable,
+  { mode, editedMode, values, quorumAnalysis, clientTimeouts }: TunableService,
   { read, write, deadline }: QuorumPreset,
 ): boolean =>
   mode === editedMode &&
@@ -50,4 +53,4 @@ export const isPresetInForce = (
   values.read === read &&
   values.write === write &&
   values.quorum === 'strict' &&
-  (clientTimeouts.clients.length === 0 || clientTimeouts.deadline === deadline);
+  (clientTimeouts.clientIds.length === 0 || clientTimeouts.deadline === deadline);

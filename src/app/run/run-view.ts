@@ -4,7 +4,7 @@ import type { EngineListener } from '../../worker/client/listener.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
-import type { Outlook, RunCheckpoint } from '../../worker/shared/messages.ts';
+import type { Lookahead, RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { RunSummary, State } from '../state/state.ts';
 import { Frames } from './frames.ts';
 import { PendingSeek } from './pending-seek.ts';
@@ -34,7 +34,7 @@ export interface PrefetchedSnapshot {
   readonly scenario: Scenario;
   readonly summary: RunSummary;
   readonly frame: Frame;
-  readonly lookahead: Outlook;
+  readonly lookahead: Lookahead;
 }
 
 export class RunView {
@@ -45,7 +45,7 @@ export class RunView {
   private outgoingCheckpoint: RunCheckpoint | null = null;
   readonly frames = new Frames();
   /** The worker's preview of upcoming events, or null while unknown. */
-  lookahead: Outlook | null = null;
+  lookahead: Lookahead | null = null;
   /** The time of the last frame for which the run summary and all open panels were up to date; -1 if none. */
   settledAt: Micros = -1;
   /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
@@ -54,7 +54,7 @@ export class RunView {
   /** The simulated time that the pending seek has reached so far. */
   simulatedUntil: Micros = 0;
   /** The latest summary of the run's state received from the worker, even if it is not on screen yet. */
-  latest: SummaryOfRun | null = null;
+  latestSummary: SummaryOfRun | null = null;
   private pendingUpdates: Partial<State> | null = null;
   private readonly ports: ViewPorts;
 
@@ -65,7 +65,7 @@ export class RunView {
       onFrame: (frame, lookahead, settled) => this.handleFrame(frame, lookahead, settled),
       onSummary: (summary) => {
         const { checkpoint, focus, isPendingFrameStale } = this.client;
-        this.latest =
+        this.latestSummary =
           checkpoint && !isPendingFrameStale ? { run: checkpoint.run, focus, summary } : null;
         this.queueUpdates({ summary });
       },
@@ -76,7 +76,7 @@ export class RunView {
         // Report metrics during a seek only if the run is new or edited. Otherwise the charts already on screen are
         // still valid.
         if (!metrics || !this.seek || !(this.seek.loadsNewRun || this.isFrameOutdated)) return;
-        this.seek.replayed = metrics;
+        this.seek.replayedMetrics = metrics;
         ports.onProgress?.();
       },
       onWorkerReplaced: () => {
@@ -154,7 +154,7 @@ export class RunView {
     this.lookahead = null;
   }
 
-  private handleFrame(frame: Frame, lookahead: Outlook, settled: boolean): void {
+  private handleFrame(frame: Frame, lookahead: Lookahead, settled: boolean): void {
     this.isFrameOutdated = false;
     if (this.client.isShown) this.outgoingCheckpoint = null;
     if (settled) this.settledAt = frame.time;

@@ -1,5 +1,5 @@
 import type { Micros, InterventionRefusal } from '../../engine/index.ts';
-import type { Outlook, RunCheckpoint } from '../../worker/shared/messages.ts';
+import type { Lookahead, RunCheckpoint } from '../../worker/shared/messages.ts';
 
 /** Conditions that can slow or stop playback even when the user has not paused it. */
 export interface Limits {
@@ -9,7 +9,7 @@ export interface Limits {
   /** True if a compared run has not reached the playhead, so playback must wait. */
   readonly isComparedRunBehind?: boolean;
   /** Merges this run's upcoming events (`own`) with those of the runs shown beside it. */
-  readonly mergeLookahead?: (own: Outlook) => Outlook;
+  readonly mergeLookahead?: (own: Lookahead) => Lookahead;
 }
 
 export interface LoadOptions {

@@ -36,10 +36,10 @@ export interface ModeValues {
  */
 type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
 
-export interface Tunable {
-  readonly service: string;
+export interface TunableService {
+  readonly serviceId: string;
   /** The key whose replicas are shown, since placement can differ by key. */
-  readonly key: string;
+  readonly shownKey: string;
   /**
    * The run's current consistency mode. It can differ from `rule`, the mode whose settings the quorum panel shows.
    * Editing a setting switches the run to `rule`.
@@ -58,7 +58,7 @@ export interface Tunable {
 
 /** The deadline and retry count of the user-controlled clients. Each is null if the clients differ on it. */
 interface ClientTimeouts {
-  readonly clients: readonly string[];
+  readonly clientIds: readonly string[];
   readonly deadline: Micros | null;
   readonly retries: number | null;
   readonly isSetByUser: boolean;
@@ -72,7 +72,7 @@ export function tunableOf(
   run: Run,
   savedTunableSettings: Run['settings'],
   focus?: Scenario['shown'],
-): Tunable | null {
+): TunableService | null {
   const now = resolveScenario(run);
   const shown = switched(run, 'tunable', savedTunableSettings, focus).run;
   const under = resolveScenario(shown);
@@ -93,11 +93,11 @@ export function tunableOf(
     if (written[field] !== modeDefaults[field]) return 'service';
     return values[field] === modeDefaults[field] ? 'rule' : 'shipped';
   };
-  const key = phoneKey(under.value, id);
-  const quorumAnalysis = quorumAnalysisOf(under.value, id, key);
+  const shownKey = phoneKey(under.value, id);
+  const quorumAnalysis = quorumAnalysisOf(under.value, id, shownKey);
   return {
-    service: id,
-    key,
+    serviceId: id,
+    shownKey,
     mode,
     editedMode: settings.mode,
     values,
@@ -186,7 +186,7 @@ function clientTimeoutsOf(
   const same = <T>(values: readonly T[]): T | null =>
     new Set(values).size === 1 ? values[0]! : null;
   return {
-    clients: phones.map(({ id }) => id),
+    clientIds: phones.map(({ id }) => id),
     deadline: same(phones.map(({ deadline }) => deadline)),
     retries: same(phones.map(({ retries }) => retries ?? 0)),
     isSetByUser: phones.some(
@@ -196,19 +196,22 @@ function clientTimeoutsOf(
 }
 
 /** The setting changes that restore the defaults of the mode, the replica count and the clients' timeouts. */
-export function resetOf({ service, clientTimeouts }: Tunable): SettingChange[] {
+export function resetOf({ serviceId, clientTimeouts }: TunableService): SettingChange[] {
   return [
-    ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(service, field)),
-    ...clientTimeouts.clients.flatMap((id) => [`clients.${id}.deadline`, `clients.${id}.retries`]),
+    ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(serviceId, field)),
+    ...clientTimeouts.clientIds.flatMap((id) => [
+      `clients.${id}.deadline`,
+      `clients.${id}.retries`,
+    ]),
   ].map((path) => ({ path, value: null }));
 }
 
 export function changeOf<F extends ModeField>(
-  { service }: Tunable,
+  { serviceId }: TunableService,
   field: F,
   value: ModeValues[F],
 ): SettingChange {
-  return { path: modeFieldPath(service, field), value };
+  return { path: modeFieldPath(serviceId, field), value };
 }
 
 /**
@@ -216,7 +219,7 @@ export function changeOf<F extends ModeField>(
  * same level, and Paxos needs strict quorums.
  */
 export function levelChanges(
-  tunable: Tunable,
+  tunable: TunableService,
   field: 'read' | 'write',
   level: ModeValues['read'],
 ): SettingChange[] {
@@ -234,7 +237,7 @@ export function levelChanges(
 
 /** Sets the replica count, lowering any read or write level that would exceed it. */
 export function replicaCountChanges(
-  { service, values, quorumAnalysis }: Tunable,
+  { serviceId, values, quorumAnalysis }: TunableService,
   count: number,
 ): SettingChange[] {
   const { kept: factor, copies: replicas } = quorumAnalysis;
@@ -244,15 +247,15 @@ export function replicaCountChanges(
     return (typeof asked === 'number' ? asked : (NUMBERS[asked] ?? 0)) > all;
   });
   return [
-    { path: modeFieldPath(service, replicaCountField(quorumAnalysis)), value: count },
-    ...tooMany.map((field) => ({ path: modeFieldPath(service, field), value: all })),
+    { path: modeFieldPath(serviceId, replicaCountField(quorumAnalysis)), value: count },
+    ...tooMany.map((field) => ({ path: modeFieldPath(serviceId, field), value: all })),
   ];
 }
 
 export function clientTimeoutChanges(
-  { clientTimeouts }: Tunable,
+  { clientTimeouts }: TunableService,
   field: 'deadline' | 'retries',
   value: number,
 ): SettingChange[] {
-  return clientTimeouts.clients.map((id) => ({ path: `clients.${id}.${field}`, value }));
+  return clientTimeouts.clientIds.map((id) => ({ path: `clients.${id}.${field}`, value }));
 }

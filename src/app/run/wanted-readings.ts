@@ -31,7 +31,7 @@ export class WantedReadings {
     playing,
     speed,
   }: Pick<State, 'playhead' | 'playing' | 'speed'>): RunQuery | null {
-    const pause = playing ? WHILE_PLAYING * speed.factor : 0;
+    const pause = playing ? WHILE_PLAYING * speed.multiplier : 0;
     const moved = Math.abs(playhead - (this.askedAt ?? Infinity));
     if (this.subscribed.length === 0 || moved === 0 || moved < pause) return null;
     this.askedAt = playhead;

@@ -4,12 +4,12 @@ import { isInputPrompted } from '../player/guided.ts';
 /** True if the opening advances one network hop per button press, as it does with reduced motion. */
 export const isHopByHop = (state: State): boolean => isInputPrompted(state) && state.reducedMotion;
 
-interface Watched {
+interface PanelSubscriptions {
   readonly eventLog: boolean;
   readonly inspector: boolean;
 }
 
-export const watchedBy = (state: State): Watched => ({
+export const watchedBy = (state: State): PanelSubscriptions => ({
   eventLog: state.panel === 'feed' || isHopByHop(state),
   inspector: state.panel === 'inspector',
 });
@@ -17,7 +17,7 @@ export const watchedBy = (state: State): Watched => ({
 export const closedBy = ({
   eventLog,
   inspector,
-}: Watched): Partial<Pick<State, 'eventLog' | 'inspection'>> => ({
+}: PanelSubscriptions): Partial<Pick<State, 'eventLog' | 'inspection'>> => ({
   ...(eventLog ? {} : { eventLog: null }),
   ...(inspector ? {} : { inspection: null }),
 });

@@ -33,7 +33,7 @@ export interface RunChanges {
 
 export interface UndoStep {
   readonly change: RunChange;
-  readonly to: RunVersion;
+  readonly targetVersion: RunVersion;
   readonly changes: RunChanges;
 }
 
@@ -56,7 +56,7 @@ export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoSte
   if (now.run.interventions.length > 0 && !sameInterventions(last.after.run, now.run)) return null;
   const change = { ...last, after: now };
   const changes = { done: done.slice(0, -1), undone: [...undone, change] };
-  return { change, changes, to: landing(last, last.before, now) };
+  return { change, changes, targetVersion: landing(last, last.before, now) };
 }
 
 /** Redoes the last undone change. Null if there is none, or if an intervention must be redone first. */
@@ -64,11 +64,13 @@ export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoSt
   const change = undone.at(-1);
   if (!change || !sameInterventions(change.before.run, now.run)) return null;
   const changes = { done: [...done, change], undone: undone.slice(0, -1) };
-  return { change, changes, to: landing(change, change.after, now) };
+  return { change, changes, targetVersion: landing(change, change.after, now) };
 }
 
 /** Undoes one change after another until the current run is `run`. Returns null if the undo stack runs out first. */
 export function stepBackTo(run: Run, changes: RunChanges, now: RunVersion): UndoStep | null {
   const step = stepBack(changes, now);
-  return !step || step.to.run === run ? step : stepBackTo(run, step.changes, step.to);
+  return !step || step.targetVersion.run === run
+    ? step
+    : stepBackTo(run, step.changes, step.targetVersion);
 }

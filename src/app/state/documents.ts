@@ -17,10 +17,10 @@ export type Start = 'earlier' | 'beginning' | 'here';
 export interface ShareLinkOptions {
   readonly title?: string;
   readonly start?: Start;
-  readonly playing?: boolean;
+  readonly startsPlaying?: boolean;
   readonly lock?: Lock;
   readonly language?: boolean;
-  readonly branches?: boolean;
+  readonly includesBranches?: boolean;
 }
 
 export interface ShareLinkResult {

@@ -18,7 +18,7 @@ export type {
   Comparison,
   UntimedIntervention,
   TimelineCounts,
-  Stepped,
+  StepQueryResult,
   OperationDifference,
   ComparedOutcome,
   StepKind,

@@ -1,6 +1,11 @@
 import type { Intervention, Micros } from '../../engine/index.ts';
 import type { CaseGroup, MechanismSnapshot, RequestList } from '../../engine/internal.ts';
-import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/shared/messages.ts';
+import type {
+  Comparison,
+  TimelineCounts,
+  StepQueryResult,
+  Stride,
+} from '../../worker/shared/messages.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 
 export type TimelineRequest =
@@ -14,21 +19,21 @@ export type TimelineRequest =
       readonly isSubscribed: boolean;
     }
   /** Moves the playhead to the next or previous event of the kind `by`. */
-  | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
+  | { readonly kind: 'step'; readonly stride: Stride; readonly direction: 1 | -1 }
   /** Switches to a saved branch of the run. The playhead stays where it is if the branch was played that far. */
   | { readonly kind: 'open'; readonly branch: number }
   /** Renames a branch, or the current branch if `branch` is null. An empty `name` restores the default name. */
   | { readonly kind: 'name'; readonly branch: number | null; readonly name: string }
   | { readonly kind: 'compare'; readonly branch: number | null }
   /** Moves one intervention later by `by`, or earlier if negative. */
-  | { readonly kind: 'shift'; readonly intervention: Intervention; readonly by: Micros }
+  | { readonly kind: 'shift'; readonly intervention: Intervention; readonly timeShift: Micros }
   /** Copies the intervention `intervention` from a saved alternative run into the current run, keeping its time. */
   | { readonly kind: 'again'; readonly intervention: Intervention };
 
 export interface TimelineResults {
   readonly eventCounts: TimelineCounts | null;
   /** The result of the last jump to a next or previous event. Cleared when the playhead moves again. */
-  readonly lastStep: Stepped | null;
+  readonly lastStep: StepQueryResult | null;
   /** Id of the saved alternative run that the current run is being compared with, or null. */
   readonly comparedBranchId: number | null;
   readonly comparison: Comparison | null;
@@ -48,7 +53,7 @@ export interface TimelineResults {
 export interface Speed {
   readonly auto: boolean;
   /** Simulated seconds per real second. While the speed is changing gradually, this is the target. */
-  readonly factor: number;
+  readonly multiplier: number;
   /** Why this speed was chosen. Selects the label of the speed button. */
   readonly reason: 'hand' | 'election' | 'aftermath' | 'wait' | 'calm' | 'chosen';
 }

@@ -29,9 +29,9 @@ export interface WorkDocument {
 
 export interface WorkStatus {
   /** Items that the storage refused. They last only as long as this tab. */
-  readonly unsaved: readonly WorkItem[];
+  readonly unsavedItems: readonly WorkItem[];
   /** The copy that the latest conflict between two tabs made, until the user has seen it. */
-  readonly conflict: WorkItem | null;
+  readonly conflictingItem: WorkItem | null;
 }
 
 export interface WorkLibrary {

@@ -28,7 +28,7 @@ export interface RequestList {
   readonly window: OutcomeWindow;
   readonly total: number;
   /** The position of the first of `requests`, which are in the order in which they were due. */
-  readonly from: number;
+  readonly offset: number;
   readonly requests: readonly ListedRequest[];
   /** The position of the user's own latest request, or -1. */
   readonly latestManualIndex: number;
@@ -66,7 +66,7 @@ export function listRequests(
   return {
     window,
     total: found.length,
-    from: first,
+    offset: first,
     requests: found.slice(first, first + limit).map((one) => ({
       ...judge.describe(one, isSent(one) ? one.outcome === null : isOfWaiting(figure)),
       siteIndex: one.place,

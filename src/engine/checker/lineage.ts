@@ -13,17 +13,17 @@ export type VersionRelation = 'same' | 'ancestor' | 'descendant' | 'none';
  * A node in the version ancestry tree. It is immutable, because cloned checkers share nodes. A root's `parent` and
  * `skipAncestor` point to the root itself.
  */
-class Node {
+class LineageNode {
   readonly version: VersionId;
   readonly depth: number;
-  readonly parent: Node;
-  readonly skipAncestor: Node;
-  readonly root: Node;
+  readonly parent: LineageNode;
+  readonly skipAncestor: LineageNode;
+  readonly root: LineageNode;
   /** The top of this node's first-child path: climb while the node is a first child. Speeds up `isAncestorOf`. */
-  readonly line: Node;
+  readonly line: LineageNode;
   private isCarriedOn = false;
 
-  constructor(version: VersionId, parent: Node | null) {
+  constructor(version: VersionId, parent: LineageNode | null) {
     this.version = version;
     this.parent = parent ?? this;
     this.depth = parent ? parent.depth + 1 : 0;
@@ -34,7 +34,7 @@ class Node {
   }
 
   /** True if `later`, a node of the same tree that is at least as deep, descends from this node. */
-  isAncestorOf(later: Node): boolean {
+  isAncestorOf(later: LineageNode): boolean {
     let node = later;
     while (node.line !== this.line) {
       if (node.line.depth <= this.depth) return false;
@@ -46,7 +46,7 @@ class Node {
 }
 
 /** Returns the skew-binary jump pointer for a new child of `parent`. A jump pointer is a shortcut to an ancestor. */
-function jumpFrom(parent: Node): Node {
+function jumpFrom(parent: LineageNode): LineageNode {
   const { skipAncestor, depth } = parent;
   return depth - skipAncestor.depth === skipAncestor.depth - skipAncestor.skipAncestor.depth
     ? skipAncestor.skipAncestor
@@ -54,7 +54,7 @@ function jumpFrom(parent: Node): Node {
 }
 
 export class Lineage {
-  private nodes = new ByOperation<Node>();
+  private nodes = new ByOperation<LineageNode>();
   /** For each version whose parent is still unknown, its descendants. Parents are listed before their children. */
   private descendantsOfOrphans = new Map<VersionId, VersionId[]>();
 
@@ -97,8 +97,8 @@ export class Lineage {
     return copy;
   }
 
-  private addRoot(version: VersionId): Node {
-    const node = new Node(version, null);
+  private addRoot(version: VersionId): LineageNode {
+    const node = new LineageNode(version, null);
     this.nodes.set(version, node);
     return node;
   }
@@ -110,7 +110,7 @@ export class Lineage {
       under = this.addRoot(parent);
       this.descendantsOfOrphans.set(parent, []);
     }
-    this.nodes.set(version, new Node(version, under));
+    this.nodes.set(version, new LineageNode(version, under));
     this.descendantsOfOrphans.get(under.root.version)?.push(version);
   }
 }

@@ -170,7 +170,11 @@ function judged(
   }
   const sessions = replay.checkSessions(models, holds('weak-causal'));
   for (const guarantee of SESSION_GUARANTEES) results[guarantee] = result(sessions[guarantee]);
-  const { first, worst, reads: measured } = recencyOf(replay.events, replay.lookup, bounds);
+  const {
+    first,
+    worstStaleness,
+    readCount: measured,
+  } = recencyOf(replay.events, replay.lookup, bounds);
   results['bounded-staleness'] = result({
     verdict: first === null ? 'ok' : 'violated',
     checked: measured,
@@ -185,7 +189,7 @@ function judged(
       concurrent: concurrentPairs(records),
       pending: records.filter(({ outcome }) => outcome === null || outcome === 'unknown').length,
     },
-    worst,
+    worst: worstStaleness,
   };
 }
 
@@ -205,9 +209,9 @@ function agreement(
   replicas: ReplicaConvergence | undefined,
 ): Record<'eventual' | 'strong-eventual', ModelResult> {
   const basis = replicas ? 'state' : 'values';
-  const result = ({ verdict, checked, operations }: ConvergenceResult): ModelResult => {
+  const result = ({ verdict, checkedCount, operations }: ConvergenceResult): ModelResult => {
     const why = verdict === 'unknown' ? 'unsettled' : null;
-    return { verdict, why, basis, checked, operations, proof: null };
+    return { verdict, why, basis, checked: checkedCount, operations, proof: null };
   };
   if (replicas) {
     const found = convergenceOfReplicas(records, replicas);

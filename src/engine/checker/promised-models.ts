@@ -8,7 +8,7 @@ import { SerialOrder, stepsFor } from './search/serial-order.ts';
 import { SEARCHES, rulesOut, weaker } from './serial/anomalies.ts';
 import type { AnomalyName, Counted, Isolation } from './serial/anomalies.ts';
 import { dependenciesOf } from './serial/judge.ts';
-import { Lists } from './serial/list-append.ts';
+import { ListAppendAnalysis } from './serial/list-append.ts';
 import { transactionOf } from './steps.ts';
 import { judgeIsolation, witnessOf } from './transactional.ts';
 import type { IsolationJudgement } from './transactional.ts';
@@ -39,7 +39,7 @@ function orderedSnapshots({ model, init, events }: RecordedHistory, order: Count
     const { edgeFilter } = SEARCHES.find(
       ({ name, counted }) => name === 'G-nonadjacent' && counted === order,
     )!;
-    const graph = dependenciesOf(transactions, new Lists(transactions, init), true);
+    const graph = dependenciesOf(transactions, new ListAppendAnalysis(transactions, init), true);
     return graph.components(edgeFilter).cyclicComponents.length > 0 ? 'violated' : 'ok';
   }
   const units = unitsOf(transactions, init);

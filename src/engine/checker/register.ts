@@ -23,7 +23,7 @@ import {
   unseen,
   widen,
 } from './zones.ts';
-import type { Block, Cluster } from './zones.ts';
+import type { Block, VersionCluster } from './zones.ts';
 
 export class RegisterChecker {
   private clusters = new VersionChains();
@@ -98,7 +98,7 @@ export class RegisterChecker {
 
   private onCompletion(
     event: HistoryEvent,
-    own: Cluster | undefined,
+    own: VersionCluster | undefined,
     call: number,
   ): Violation | null {
     if (event.type === 'fail') return own ? this.onFailedWrite(event, own) : null;
@@ -134,7 +134,11 @@ export class RegisterChecker {
    * Fast path that appends an update's version (`own`) to a chain. Requires that the update read the chain's last
    * version (`front`) and that nothing has read `own` yet.
    */
-  private appendToChain(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
+  private appendToChain(
+    event: HistoryEvent,
+    front: VersionCluster,
+    own: VersionCluster,
+  ): Violation | null {
     const blockId = this.blocks.get(front.blockId)!;
     own.firstCompletionIndex = event.index;
     own.firstCompletedOp = event.operation;
@@ -146,11 +150,11 @@ export class RegisterChecker {
   }
 
   /** Handles a write that did not take effect. It is a violation if its version was already observed. */
-  private onFailedWrite(event: HistoryEvent, own: Cluster): Violation | null {
+  private onFailedWrite(event: HistoryEvent, own: VersionCluster): Violation | null {
     own.writeOutcome = 'unknown';
     if (own.blockId !== 0) return thinAir(event, own.version, this.effectEdges(own.version));
     this.clusters.delete(own.version);
-    this.retire(own, true, null, NO_PROOF);
+    this.retireCluster(own, true, null, NO_PROOF);
     return null;
   }
 
@@ -175,7 +179,7 @@ export class RegisterChecker {
       blockId.isFirstCompletedRead = byRead;
     }
     if (widen(cluster, call, event.operation)) {
-      const chain: Cluster[] = [];
+      const chain: VersionCluster[] = [];
       for (
         let after = this.clusters.successorOf(cluster);
         after;
@@ -193,7 +197,7 @@ export class RegisterChecker {
   private recordUpdate(
     event: HistoryEvent,
     seen: VersionId,
-    behind: Cluster,
+    behind: VersionCluster,
     call: number,
   ): Violation | null {
     const glued = this.joinChains(event, seen, behind, call);
@@ -203,7 +207,7 @@ export class RegisterChecker {
   private joinChains(
     event: HistoryEvent,
     seen: VersionId,
-    behind: Cluster,
+    behind: VersionCluster,
     call: number,
   ): Violation | null {
     const front = this.findObservedVersion(event, seen, call);
@@ -232,7 +236,8 @@ export class RegisterChecker {
     }
     front.nextVersion = behind.version;
     behind.previous = seen;
-    for (let c: Cluster | undefined = behind; c; c = this.clusters.successorOf(c)) c.blockId = u.id;
+    for (let c: VersionCluster | undefined = behind; c; c = this.clusters.successorOf(c))
+      c.blockId = u.id;
     this.blocks.delete(x.id);
     joinBlocks(u, x);
     return null;
@@ -242,7 +247,11 @@ export class RegisterChecker {
    * Starts a `Block` (a chain of consecutive versions) for a version that is observed for the first time. If a CAS
    * wrote that version, chains it after the version that the CAS expected.
    */
-  private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
+  private ensureBlock(
+    event: HistoryEvent,
+    cluster: VersionCluster,
+    call: number,
+  ): Violation | null {
     if (cluster.blockId !== 0) return null;
     cluster.blockId = ++this.blockCount;
     this.blocks.set(cluster.blockId, singletonBlock(cluster.blockId, cluster));
@@ -277,7 +286,7 @@ export class RegisterChecker {
     event: HistoryEvent,
     version: VersionId,
     call: number,
-  ): Cluster | Violation | null {
+  ): VersionCluster | Violation | null {
     const cluster = this.clusters.get(version);
     if (cluster) return cluster;
     if (this.preSwitch?.isFirstSighting(version)) {
@@ -330,7 +339,7 @@ export class RegisterChecker {
     return this.clusters.proofOfEffect(version, this.retired);
   }
 
-  private setInitial(version: VersionId): Cluster {
+  private setInitial(version: VersionId): VersionCluster {
     const cluster = initialCluster(version, ++this.blockCount);
     this.initialVersion = version;
     this.clusters.set(version, cluster);
@@ -343,7 +352,7 @@ export class RegisterChecker {
     const pendingWrites = new VersionChains();
     for (const cluster of this.clusters.values()) {
       if (cluster.writeOutcome === 'ok') {
-        this.retire(cluster, false, null, NO_PROOF);
+        this.retireCluster(cluster, false, null, NO_PROOF);
       } else {
         const { version, invokeIndex, writeOutcome, expectedVersion } = cluster;
         pendingWrites.set(version, unseen(version, invokeIndex, writeOutcome, expectedVersion));
@@ -395,7 +404,7 @@ export class RegisterChecker {
       olderOp: block.firstCompletedOp,
     };
     for (let c = this.clusters.get(block.tail); c; c = this.clusters.predecessorOf(c))
-      this.drop(c, proof);
+      this.dropCluster(c, proof);
     this.blocks.delete(block.id);
   }
 
@@ -414,16 +423,16 @@ export class RegisterChecker {
       olderOp: 0,
     };
     for (let c = this.clusters.predecessorOf(earliest); c; c = this.clusters.predecessorOf(c))
-      this.drop(c, proof);
+      this.dropCluster(c, proof);
   }
 
-  private drop(cluster: Cluster, proof: RetirementProof): void {
+  private dropCluster(cluster: VersionCluster, proof: RetirementProof): void {
     this.clusters.delete(cluster.version);
-    this.retire(cluster, false, cluster.nextVersion, proof);
+    this.retireCluster(cluster, false, cluster.nextVersion, proof);
   }
 
-  private retire(
-    cluster: Cluster,
+  private retireCluster(
+    cluster: VersionCluster,
     writeFailed: boolean,
     nextVersion: VersionId | null,
     proof: RetirementProof,

@@ -10,7 +10,7 @@ import { ISOLATION, rulesOut, strongestDespite, weaker } from './serial/anomalie
 import type { Isolation } from './serial/anomalies.ts';
 import { hasAnomaly, isolationOf } from './serial/judge.ts';
 import type { Anomaly } from './serial/judge.ts';
-import { Lists } from './serial/list-append.ts';
+import { ListAppendAnalysis } from './serial/list-append.ts';
 import { readsApartFromWrites, unitsOf } from './search/reads-from.ts';
 import { RwRegisters } from './serial/rw-register.ts';
 import { transactionOf } from './steps.ts';
@@ -42,7 +42,9 @@ const recordsOf = (
   { model, init }: RecordedHistory,
   transactions: readonly RecordedTransaction[],
 ) =>
-  model === 'list-append' ? new Lists(transactions, init) : new RwRegisters(transactions, init);
+  model === 'list-append'
+    ? new ListAppendAnalysis(transactions, init)
+    : new RwRegisters(transactions, init);
 
 /** Checks strict serializability, as Jepsen does, and reports the strongest isolation level not ruled out. */
 export function judgeIsolation(
@@ -84,13 +86,13 @@ function judgeByGraphAndSearch(
   const records = recordsOf(history, transactions);
   const { length } = operations;
   const judged = { model, operations: length, steps: length, firstBad: null, witness: null };
-  if (records instanceof Lists && !records.isUnambiguous) {
+  if (records instanceof ListAppendAnalysis && !records.isUnambiguous) {
     return { ...judged, verdict: 'unknown', why: 'undecided', anomalies: [] };
   }
   const { anomalies, holds } = isolationOf(transactions, records, !isUntimed);
   // If every key's version order is known (`isWhole`), then so is every dependency. An acyclic graph then proves that a
   // valid order exists, and no search is needed.
-  const isUnambiguous = records instanceof Lists || records.hasTotalOrder;
+  const isUnambiguous = records instanceof ListAppendAnalysis || records.hasTotalOrder;
   const strongestLevel = (most: Isolation | null) =>
     isUnambiguous ? { holds: most } : strongestSatisfied(transactions, init, most);
   const [simplest] = anomalies;

@@ -8,7 +8,7 @@ import type { Estimate } from './estimate.ts';
 import { planGrid } from './grid.ts';
 import type { CellSummary, GridCells, GridPlan } from './grid.ts';
 import { standingOf } from './standing.ts';
-import type { Standing } from './standing.ts';
+import type { LevelRanking } from './standing.ts';
 
 /** The most seeds with which the extra site is measured, so that it adds little to the grid's time. */
 export const EXTRA_SITE_RUNS = 4;
@@ -66,7 +66,7 @@ export function planExtraSite(decision: DecisionInput, level: DecisionLevel): Gr
 export interface ExtraSite {
   readonly plan: GridPlan;
   readonly row: readonly CellSummary[];
-  readonly standing: Standing;
+  readonly standing: LevelRanking;
   /** Rupees a year: for its machines, and saved on unanswered requests and late reversals. */
   readonly yearlyCost: number;
   readonly yearlySaving: Estimate;

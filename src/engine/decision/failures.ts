@@ -2,7 +2,7 @@
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { apart, cutOff } from '../scenario/failures.ts';
-import type { Place } from '../scenario/failures.ts';
+import type { FailureDomain } from '../scenario/failures.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
 import { DESTROYED_AT, FAILURE_SPAN, hasPairs } from './decision.ts';
 import type { DecisionInput, FailureKind } from './decision.ts';
@@ -37,14 +37,18 @@ export function columnsOf(decision: DecisionInput): GridColumn[] {
   ];
 }
 
-function placeOf({ sites, hosts }: Scenario, site: number): Place {
+function placeOf({ sites, hosts }: Scenario, site: number): FailureDomain {
   const { id } = sites[site]!;
   const own = sites.filter(({ region }) => region === id).map((one) => one.id);
   return { id, sites: own, hosts: hosts.flatMap((one) => (own.includes(one.site) ? one.id : [])) };
 }
 
 /** If all traffic went to the lost data centre, a client elsewhere keeps writing, so that recovery can be timed. */
-function probesOf(decision: DecisionInput, { clients }: Scenario, lost: Place): Intervention[] {
+function probesOf(
+  decision: DecisionInput,
+  { clients }: Scenario,
+  lost: FailureDomain,
+): Intervention[] {
   const survivors = clients.filter(({ host }) => !lost.hosts.includes(host));
   if (survivors.length === 0 || survivors.some(({ workload }) => workload)) return [];
   const gap = Math.max(SECOND / 2, decision.deadline + 1);

@@ -56,7 +56,13 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
     return { clientCount: rate === 0 ? 0 : clients, meanRequestInterval };
   });
   const serviceMicros = serviceMicrosOf(decision);
-  const shape = { traffic, keyCount: keyCountOf(traffic), readShare: 0, serviceMicros, end: TO };
+  const shape = {
+    traffic,
+    keyCount: keyCountOf(traffic),
+    readShare: 0,
+    serviceMicros,
+    endTime: TO,
+  };
   const run = levelRun(decision, level, shape);
   if (!resolveScenario(run).ok) return null;
   const simulation = createSimulation(run, { measured: false });

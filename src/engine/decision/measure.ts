@@ -18,7 +18,7 @@ import { FAILURE_SPAN, GRID_RUN_END, SETTLED_AT, sumBy } from './decision.ts';
 import { replicaSitesOf } from './scenario.ts';
 import { siteLossOf } from './site-loss.ts';
 import type { Recovery } from './site-loss.ts';
-import { Tally, isDuring } from './tally.ts';
+import { MessageTally, isDuring } from './tally.ts';
 
 export interface SiteFigures {
   /** The latency in ms of each read between `SETTLED_AT` and the end of the failure; Infinity if unanswered. */
@@ -64,7 +64,7 @@ export interface GridTask {
 }
 
 /** The lost writes: acknowledged writes from which no replica's final version descends. */
-function lostWritesIn(simulation: Simulation, { parentVersions }: Tally): OperationRecord[] {
+function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL]);
   /**
    * For each key, the time back to which its final version's ancestry can be traced. Earlier writes may be ancestors
@@ -136,7 +136,10 @@ const isTimedOutWrite = (one: OperationRecord): boolean =>
   !isRead(one) && one.outcome === 'unknown';
 
 /** Reads and writes weigh half each, whatever the run happened to draw. */
-function workOf(requests: readonly OperationRecord[], { requestsByReplica }: Tally): number[] {
+function workOf(
+  requests: readonly OperationRecord[],
+  { requestsByReplica }: MessageTally,
+): number[] {
   const reads = requests.filter(isRead).length;
   const weights = new Map(
     requests.map((one) => [one.id, 0.5 / (isRead(one) ? reads : requests.length - reads)]),
@@ -146,7 +149,7 @@ function workOf(requests: readonly OperationRecord[], { requestsByReplica }: Tal
 
 function figuresOf(
   simulation: Simulation,
-  tally: Tally,
+  tally: MessageTally,
   sites: number,
   isCalm: boolean,
 ): RunFigures {
@@ -162,7 +165,7 @@ function figuresOf(
     const all = history.filter(({ place, byHand: isManual }) => place === site && !isManual);
     const exposed = all.filter(({ invokedAt }) => isDuring(invokedAt));
     const settled = exposed.filter((one) => one.invokedAt >= SETTLED_AT && isDuring(one.deadline));
-    const contended = settled.filter(({ id }) => tally.contended.has(id));
+    const contended = settled.filter(({ id }) => tally.contendedOperations.has(id));
     const destroyedWrites = all.filter((one) => loss?.destroyed.has(one)).length;
     // Answered reads do not end an outage of writes.
     const isReadOnly = settled.some(isServed) && settled.filter(isServed).every(isRead);
@@ -187,7 +190,7 @@ function figuresOf(
   };
   return {
     sites: Array.from({ length: sites }, (_, site) => ofSite(site)),
-    messages: tally.messages,
+    messages: tally.messageCount,
     lostMerges: merges && !loss ? lostIn(simulation) : 0,
     recovery: loss?.recovery ?? null,
   };
@@ -207,7 +210,7 @@ export function* measureFailures({
   siteCount,
   interventionsByColumn,
 }: GridTask): Generator<RunFigures> {
-  const tally = new Tally(replicaSitesOf(run.scenario as Scenario));
+  const tally = new MessageTally(replicaSitesOf(run.scenario as Scenario));
   const start = createSimulation(run, { measured: false, observers: () => [tally] });
   let nth = 0;
   for (const branch of branchesOf(start, interventionsByColumn, FAILURE_SPAN.to)) {

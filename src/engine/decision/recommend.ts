@@ -2,34 +2,34 @@
 import type { DecisionLevel } from './decision.ts';
 import type { GridCells, GridPlan } from './grid.ts';
 import { standingsOf } from './standing.ts';
-import type { Standing } from './standing.ts';
+import type { LevelRanking } from './standing.ts';
 import { TROUBLES, columnHoursOf, downtimeOf, hoursLeftFor, unansweredOf } from './year.ts';
 import type { Crossing } from './year.ts';
 
 export interface Recommendation {
   /** Each consistency level's assessment, in the order of the grid's rows. */
-  readonly standings: readonly Standing[];
-  readonly chosen: Standing | null;
+  readonly standings: readonly LevelRanking[];
+  readonly chosen: LevelRanking | null;
   /** The other levels that were about as available, so that latency decided. */
-  readonly tied: readonly Standing[];
+  readonly tied: readonly LevelRanking[];
   /** The level that wins after the smallest change in the assumed hours of one kind of failure, if any does. */
   readonly closestRival: (Crossing & { readonly level: DecisionLevel }) | null;
   /** The most available level that lacks only the guarantee. Null unless it is more available than the chosen one. */
-  readonly mostAvailableUnsafe: Standing | null;
+  readonly mostAvailableUnsafe: LevelRanking | null;
   /** If no consistency level meets the requirements: the two levels with the fewest lost writes and double spends. */
-  readonly leastUnsafe: readonly Standing[];
+  readonly leastUnsafe: readonly LevelRanking[];
 }
 
 const MINUTE = 1 / 60;
 
 /** The hours of failure are only assumptions, so a level must be better by 20% and a minute, and beyond the noise. */
-const beats = ({ downHours: own }: Standing, { downHours: other }: Standing): boolean =>
+const beats = ({ downHours: own }: LevelRanking, { downHours: other }: LevelRanking): boolean =>
   own.value < 0.8 * other.value - MINUTE && own.high < other.low;
 
-const byHours = (a: Standing, b: Standing): number => a.downHours.value - b.downHours.value;
+const byHours = (a: LevelRanking, b: LevelRanking): number => a.downHours.value - b.downHours.value;
 
 /** The levels that no other one beats, the quickest first. */
-const bestOf = (fitting: readonly Standing[]): Standing[] =>
+const bestOf = (fitting: readonly LevelRanking[]): LevelRanking[] =>
   fitting
     .filter((one) => !fitting.some((other) => beats(other, one)))
     .toSorted((a, b) => a.writeP99 - b.writeP99 || byHours(a, b));
@@ -58,8 +58,8 @@ function firstChange(
 function rivalOf(
   plan: GridPlan,
   cells: GridCells,
-  standings: readonly Standing[],
-  chosen: Standing,
+  standings: readonly LevelRanking[],
+  chosen: LevelRanking,
 ) {
   const { hours } = plan.decision;
   const fitting = standings.flatMap((one, row) =>
@@ -87,7 +87,7 @@ export function recommend(plan: GridPlan, cells: GridCells): Recommendation {
   const standings = standingsOf(plan, cells);
   const [chosen, ...tied] = bestOf(standings.filter(({ ruledOutBecause }) => !ruledOutBecause));
   if (!chosen) {
-    const harm = (one: Standing): number => one.lostWrites + one.doubledWrites;
+    const harm = (one: LevelRanking): number => one.lostWrites + one.doubledWrites;
     const leastUnsafe = standings
       .toSorted((a, b) => harm(a) - harm(b) || byHours(a, b))
       .slice(0, 2);

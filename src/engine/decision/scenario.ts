@@ -126,13 +126,13 @@ export interface RunShape {
   readonly readShare: number;
   readonly serviceMicros?: Micros;
   /** When the clients stop; absent means never. */
-  readonly end?: Micros;
+  readonly endTime?: Micros;
 }
 
 /** Builds a fault-free run at consistency `level`. Its `sites` list starts with the data centres, in order. */
 export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: RunShape): Run {
   const { data, deadline } = decision;
-  const { traffic, readShare, serviceMicros, end } = shape;
+  const { traffic, readShare, serviceMicros, endTime } = shape;
   const [order, homes] = [canonicalOrderOf(decision), homeSitesOf(decision)];
   const { hubs, hostsAt, sites, fibres } = networkOf(decision, order);
   const prefix = KEY_PREFIX[data];
@@ -153,7 +153,7 @@ export function levelRun(decision: DecisionInput, level: DecisionLevel, shape: R
     const workload = {
       kind: 'open-loop' as const,
       start: SECOND,
-      ...(end !== undefined && { end }),
+      ...(endTime !== undefined && { end: endTime }),
       gapMin,
       gapMax: Math.round(2 * meanRequestInterval - gapMin),
       keys,

@@ -2,7 +2,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../measure/availability.ts';
 import { DESTROYED_AT, FAILURE_SPAN } from './decision.ts';
-import type { Tally } from './tally.ts';
+import type { MessageTally } from './tally.ts';
 
 export interface Recovery {
   /** RPO: the age, at the destruction, of the oldest confirmed write that was destroyed. 0 if none was. */
@@ -20,7 +20,7 @@ function recoveryMsOf(writes: readonly OperationRecord[]): number {
 
 export function siteLossOf(
   history: readonly OperationRecord[],
-  { siteOf, replicatedOffSite }: Tally,
+  { siteOf, replicatedOffSite }: MessageTally,
   lostSite: number,
 ): { destroyed: Set<OperationRecord>; recovery: Recovery } {
   const writes = history.filter(({ op }) => op.f !== 'read');

@@ -7,10 +7,10 @@ import type { CellSummary, GridCells, GridPlan } from './grid.ts';
 import { isConflictFree, soleHoldersOf, usesPaxos } from './placement.ts';
 import { columnHoursOf, downtimeOf, unansweredOf } from './year.ts';
 
-export interface Standing {
+export interface LevelRanking {
   readonly level: DecisionLevel;
   /** Why it was ruled out, or null. `site-loss`: it can lose writes with a data centre, and another level cannot. */
-  readonly ruledOutBecause: 'breaks' | 'not-guaranteed' | 'site-loss' | Standing['shortfall'];
+  readonly ruledOutBecause: 'breaks' | 'not-guaranteed' | 'site-loss' | LevelRanking['shortfall'];
   /**
    * Why it cannot serve the traffic even with no failure, safe or not. `too-slow`: over half of some city's reads, or
    * of its writes, miss the deadline. `hot-keys`: a key gets requests faster than Paxos finishes them.
@@ -59,7 +59,7 @@ function shortfallOf(
   plan: GridPlan,
   level: DecisionLevel,
   calm: CellSummary,
-): Standing['shortfall'] {
+): LevelRanking['shortfall'] {
   if (calm.availability < SERVED) return 'too-slow';
   if (usesPaxos(level) && hasHotKeys(plan, calm)) return 'hot-keys';
   return capacityOf(plan.decision, calm) <= totalRateOf(plan.decision) ? 'over-capacity' : null;
@@ -69,7 +69,7 @@ export function standingOf(
   plan: GridPlan,
   level: DecisionLevel,
   row: readonly CellSummary[],
-): Standing {
+): LevelRanking {
   const { decision } = plan;
   const calm = row[0]!;
   const lostWrites = sumBy(row, (cell) => cell.lostWrites);
@@ -96,7 +96,7 @@ export function standingOf(
   };
 }
 
-export function standingsOf(plan: GridPlan, cells: GridCells): Standing[] {
+export function standingsOf(plan: GridPlan, cells: GridCells): LevelRanking[] {
   const standings = plan.rows.map(({ level }, row) => standingOf(plan, level, cells[row]!));
   // If no level survives a lost site, the placement is at fault; and data that merges is meant to be written locally.
   // In both cases the risk is a warning.

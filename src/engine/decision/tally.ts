@@ -8,12 +8,12 @@ export const isDuring = (at: Micros): boolean => at >= FAILURE_SPAN.from && at <
  * Records what a run's history lacks. Its `clone` makes no copy: it goes back to the moment of the first clone and
  * returns `this`. That is safe because a run's branches all start there, and are simulated one at a time.
  */
-export class Tally implements Observer {
-  messages = 0;
+export class MessageTally implements Observer {
+  messageCount = 0;
   /** Maps each write to the version it read. The history does not record this for unacknowledged writes. */
   readonly parentVersions = new Map<VersionId, VersionId>();
   /** The requests that Paxos delayed because another request was using their key. */
-  readonly contended = new Set<OperationId>();
+  readonly contendedOperations = new Set<OperationId>();
   /** For each replica, the request behind each message that it had to process. Heartbeats and votes cost no time. */
   requestsByReplica: OperationId[][] = [];
   /** The writes that had reached a second data centre by `DESTROYED_AT`. */
@@ -26,10 +26,10 @@ export class Tally implements Observer {
     this.siteOf = siteOf;
   }
 
-  clone(): Tally {
-    this.messages = 0;
+  clone(): MessageTally {
+    this.messageCount = 0;
     this.parentVersions.clear();
-    this.contended.clear();
+    this.contendedOperations.clear();
     this.requestsByReplica = this.siteOf.map(() => []);
     this.replicatedOffSite = new Set((this.replicatedAtFork ??= this.replicatedOffSite));
     return this;
@@ -37,7 +37,7 @@ export class Tally implements Observer {
 
   sent({ serves, sentAt, messageClass, payload }: Flight): void {
     if (serves === 0) return;
-    if (isDuring(sentAt)) this.messages++;
+    if (isDuring(sentAt)) this.messageCount++;
     const version = messageClass === 'copy' && (payload as { version?: HeldVersion }).version;
     if (version && version.seen) this.parentVersions.set(version.value.id, version.seen.id);
   }
@@ -56,6 +56,6 @@ export class Tally implements Observer {
     note: { readonly kind: string; readonly operation?: OperationId },
   ): void {
     if (note.kind === 'paxos-lost' || note.kind === 'paxos-finishing')
-      this.contended.add(note.operation!);
+      this.contendedOperations.add(note.operation!);
   }
 }

@@ -22,7 +22,7 @@ const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
 /** An event log line into which repeated events can still be merged. Mutable for speed, so never exposed. */
-interface Entry {
+interface EventLogEntry {
   /** Identifies the event log that may mutate this entry. Any other log that shares it must copy it first. */
   readonly ownerToken: object;
   readonly sequenceNumber: number;
@@ -54,7 +54,7 @@ interface Attached {
 export class EventLog implements Observer {
   private readonly world: World;
   private attached: Attached | null = null;
-  private entries: Entry[] = [];
+  private entries: EventLogEntry[] = [];
   /** Each entry's event kind and replica index packed into one number, to find repeats quickly. */
   private repeatKeys: number[] = [];
   private entriesCreated = 0;
@@ -244,7 +244,7 @@ export class EventLog implements Observer {
     event: Happening,
     manualIds: readonly OperationId[],
     record: OperationRecord | undefined,
-  ): Entry | null {
+  ): EventLogEntry | null {
     const { entries, repeatKeys } = this;
     const oldest = Math.max(0, repeatKeys.length - FOLD_REACH * this.world.services.length);
     for (let i = repeatKeys.length - 1; i >= oldest; i--) {
@@ -280,7 +280,7 @@ export class EventLog implements Observer {
     return history?.at(history.length - 1)?.byHand === false;
   }
 
-  private lineOf(entry: Entry): LogEvent {
+  private lineOf(entry: EventLogEntry): LogEvent {
     const {
       sequenceNumber,
       firstAt,

@@ -5,7 +5,7 @@
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
 import type { Transport } from './transport.ts';
-import { Pairs } from './pairs.ts';
+import { HostPairFaults } from './pairs.ts';
 import type { HostPair } from './pairs.ts';
 import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
@@ -22,7 +22,7 @@ export interface DueTimer {
 export type Backlog = readonly (Transit | DueTimer)[];
 
 export class DeliveryFilter {
-  readonly pairs: Pairs;
+  readonly pairs: HostPairFaults;
   private readonly core: Core;
   private readonly transport: Transport;
   /** Messages queued by a `hold` fault between two hosts, in arrival order. */
@@ -32,7 +32,7 @@ export class DeliveryFilter {
   constructor(core: Core, transport: Transport, hosts: number, original?: DeliveryFilter) {
     this.core = core;
     this.transport = transport;
-    this.pairs = original?.pairs.clone() ?? new Pairs(hosts);
+    this.pairs = original?.pairs.clone() ?? new HostPairFaults(hosts);
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
     this.pausedBacklogs =
       original?.pausedBacklogs.map((backlog) =>

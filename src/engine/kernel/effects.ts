@@ -42,7 +42,7 @@ const AFTER_SYNC = 2 ** 16;
 export class Effects implements Out<ProtocolTypes> {
   /** Reused buffer: only the first `count` items belong to the current step. */
   readonly buffer: (Transit | Note)[] = [];
-  count = 0;
+  bufferedCount = 0;
   private readonly host: HostPort;
   /** Undefined if this engine build does not support calls between services. */
   private readonly calls: Calls | undefined;
@@ -63,7 +63,7 @@ export class Effects implements Out<ProtocolTypes> {
    * Starts collecting the effects of one input to `replica`. `afterSync` is true if that input is a finished disk sync.
    */
   begin(replica: Replica, reason: Reason, afterSync: boolean): void {
-    this.count = 0;
+    this.bufferedCount = 0;
     this.recipientMask = 0;
     this.replica = replica;
     this.reason = reason;
@@ -77,7 +77,14 @@ export class Effects implements Out<ProtocolTypes> {
     const ordinal = this.markRecipient(slot)
       ? this.nextOrdinal(slot, messageClass)
       : this.firstOrdinal;
-    this.buffer[this.count++] = messageTo(to, replica, message, messageClass, this.reason, ordinal);
+    this.buffer[this.bufferedCount++] = messageTo(
+      to,
+      replica,
+      message,
+      messageClass,
+      this.reason,
+      ordinal,
+    );
   }
 
   setTimer(timer: string, min: Micros, max: Micros, mean?: Micros): void {
@@ -94,7 +101,7 @@ export class Effects implements Out<ProtocolTypes> {
     if (asker === undefined) return;
     replica.open.delete(id);
     if (asker >= 0) this.markRecipient(asker);
-    this.buffer[this.count++] = answerTo(asker, replica, id, reply, this.reason);
+    this.buffer[this.bufferedCount++] = answerTo(asker, replica, id, reply, this.reason);
   }
 
   persist(record: ProtocolTypes['Record'], wait = true): void {
@@ -110,14 +117,14 @@ export class Effects implements Out<ProtocolTypes> {
   }
 
   note(note: Note): void {
-    if (this.recordsNotes) this.buffer[this.count++] = note;
+    if (this.recordsNotes) this.buffer[this.bufferedCount++] = note;
   }
 
   call(service: string, request: Request, attempt: number, era: number): void {
     if (!this.calls) throw new Error('services call each other with the whole engine only');
     const transit = this.calls(this.currentReplica(), service, request, attempt, era);
     this.markRecipient(transit.to);
-    this.buffer[this.count++] = transit;
+    this.buffer[this.bufferedCount++] = transit;
   }
 
   /**
@@ -133,7 +140,7 @@ export class Effects implements Out<ProtocolTypes> {
   /** The sequence number for the next message to `to` in this message class. Numbering restarts with each input. */
   private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;
-    for (let i = 0; i < this.count; i++) {
+    for (let i = 0; i < this.bufferedCount; i++) {
       const effect = this.buffer[i]!;
       if (effect instanceof Transit && effect.to === to && effect.messageClass === messageClass) {
         count++;

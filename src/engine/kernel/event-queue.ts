@@ -18,7 +18,7 @@ export class EventQueue {
   /** True if a pop left the root empty. The next push fills the root directly, which saves a heap operation. */
   private isRootVacant = false;
   private baseTime: Micros = 0;
-  private sequence = 0;
+  private nextSequence = 0;
   /** Events too far ahead for the heap (at or after `baseTime + HORIZON`), in insertion order. */
   private farFutureEvents: { readonly time: Micros; readonly value: number }[] = [];
 
@@ -33,8 +33,8 @@ export class EventQueue {
       this.farFutureEvents.push({ time, value });
       return;
     }
-    if (this.sequence === SEQUENCES) this.renumber();
-    const key = ahead * SEQUENCES + this.sequence++;
+    if (this.nextSequence === SEQUENCES) this.renumber();
+    const key = ahead * SEQUENCES + this.nextSequence++;
     if (this.isRootVacant) {
       this.isRootVacant = false;
       this.siftDown(key, value);
@@ -64,7 +64,7 @@ export class EventQueue {
     copy.heapEnd = this.heapEnd;
     copy.isRootVacant = this.isRootVacant;
     copy.baseTime = this.baseTime;
-    copy.sequence = this.sequence;
+    copy.nextSequence = this.nextSequence;
     copy.farFutureEvents = this.farFutureEvents.slice();
     return copy;
   }
@@ -132,7 +132,7 @@ export class EventQueue {
   private refillHeap(): void {
     if (this.farFutureEvents.length === 0) throw new RangeError('the event queue is empty');
     this.baseTime = this.earliestFarFutureTime();
-    this.sequence = 0;
+    this.nextSequence = 0;
     const waiting = this.farFutureEvents;
     this.farFutureEvents = [];
     // Push in insertion order, so that ties keep their order.
@@ -151,14 +151,14 @@ export class EventQueue {
       this.fillRoot();
     }
     let rank = 0;
-    this.sequence = 0;
+    this.nextSequence = 0;
     for (let i = 0; i < count; i++) {
       rank = i > 0 && ticks[i] === ticks[i - 1] ? rank + 1 : 0;
       if (rank + 1 >= SEQUENCES) throw new RangeError('too many events at one microsecond');
       // The events are written back in sorted order. A sorted array is already a valid heap, so no sifting is needed.
       this.keys[ROOT + i] = ticks[i]! * SEQUENCES + rank;
       this.values[ROOT + i] = order[i]!;
-      this.sequence = Math.max(this.sequence, rank + 1);
+      this.nextSequence = Math.max(this.nextSequence, rank + 1);
     }
     this.heapEnd = ROOT + count;
   }

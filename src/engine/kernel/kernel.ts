@@ -48,7 +48,7 @@ export class Kernel implements ClientOut {
   private readonly freeAlarms: number[];
   /** Pending interventions, sorted by time. Those at the same time keep the order in which they were listed. */
   private pendingInterventions: readonly ResolvedIntervention[];
-  private started: boolean;
+  private hasStarted: boolean;
 
   /** Creates a stopped kernel at time 0. Attach observers before calling `start`. Only `clone` passes `original`. */
   constructor(spec: KernelSpec, original?: Kernel) {
@@ -83,7 +83,7 @@ export class Kernel implements ClientOut {
     this.freeAlarms = original?.freeAlarms.slice() ?? [];
     this.pendingInterventions =
       original?.pendingInterventions ?? spec.interventions.toSorted((a, b) => a.at - b.at);
-    this.started = original?.started ?? false;
+    this.hasStarted = original?.hasStarted ?? false;
   }
 
   get observers(): readonly Observer[] {
@@ -168,8 +168,8 @@ export class Kernel implements ClientOut {
 
   /** Boots the replicas in index order and starts the clients at time 0. Call once, before `runUntil`. */
   start(): void {
-    if (this.started) throw new Error('the kernel has started already');
-    this.started = true;
+    if (this.hasStarted) throw new Error('the kernel has started already');
+    this.hasStarted = true;
     for (const replica of this.replicaSet.all) this.replicaSet.boot(replica);
     this.clients.start(0, this);
   }
@@ -180,7 +180,7 @@ export class Kernel implements ClientOut {
   }
 
   runUntil(t: Micros): void {
-    if (!this.started) throw new Error('the kernel has not started');
+    if (!this.hasStarted) throw new Error('the kernel has not started');
     const { core } = this;
     for (;;) {
       const eventAt = core.queue.nextTime();

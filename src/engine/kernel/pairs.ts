@@ -6,15 +6,15 @@ export type PairFault = 'block' | 'hold';
 
 const BIT: Readonly<Record<PairFault, number>> = { block: 1, hold: 2 };
 
-export class Pairs {
+export class HostPairFaults {
   private readonly hostCount: number;
-  private readonly faults: Uint8Array;
+  private readonly faultFlags: Uint8Array;
   /** Number of active faults, for a fast path when there are none. */
   private activeFaultCount = 0;
 
-  constructor(hostCount: number, original?: Pairs) {
+  constructor(hostCount: number, original?: HostPairFaults) {
     this.hostCount = hostCount;
-    this.faults = original?.faults.slice() ?? new Uint8Array(hostCount * hostCount);
+    this.faultFlags = original?.faultFlags.slice() ?? new Uint8Array(hostCount * hostCount);
     this.activeFaultCount = original?.activeFaultCount ?? 0;
   }
 
@@ -23,13 +23,13 @@ export class Pairs {
   }
 
   has(fault: PairFault, from: number, to: number): boolean {
-    return (this.faults[from * this.hostCount + to]! & BIT[fault]) !== 0;
+    return (this.faultFlags[from * this.hostCount + to]! & BIT[fault]) !== 0;
   }
 
   /** Turns a fault on or off. Returns false if nothing changed. */
   set(fault: PairFault, [from, to]: HostPair, on: boolean): boolean {
     if (this.has(fault, from, to) === on) return false;
-    this.faults[from * this.hostCount + to]! ^= BIT[fault];
+    this.faultFlags[from * this.hostCount + to]! ^= BIT[fault];
     this.activeFaultCount += on ? 1 : -1;
     return true;
   }
@@ -37,14 +37,14 @@ export class Pairs {
   list(fault: PairFault): HostPair[] {
     const pairs: HostPair[] = [];
     if (!this.any) return pairs;
-    this.faults.forEach((bits, place) => {
+    this.faultFlags.forEach((bits, place) => {
       if ((bits & BIT[fault]) === 0) return;
       pairs.push([Math.floor(place / this.hostCount), place % this.hostCount]);
     });
     return pairs;
   }
 
-  clone(): Pairs {
-    return new Pairs(this.hostCount, this);
+  clone(): HostPairFaults {
+    return new HostPairFaults(this.hostCount, this);
   }
 }

@@ -171,7 +171,7 @@ export class Replicas implements HostPort {
     core.traced(TRACED.timeout, replica.slot);
     const hash = hashText(timer.name);
     core.trace.integer(hash);
-    const cause = timerCause(replica.slot, hash, timer.firings);
+    const cause = timerCause(replica.slot, hash, timer.firingCount);
     const now = this.clocks.wallClock(replica);
     const steady = this.clocks.monotonicClock(replica);
     const input = { kind: 'timeout', now, steady, timer: timer.name } as const;
@@ -382,7 +382,7 @@ export class Replicas implements HostPort {
     replica.step(input, effects);
     core.stepped(replica.slot, input);
     if (replica.unsynced) this.requestSync(replica);
-    for (let i = 0; i < effects.count; i++) this.applyEffect(replica, effects.buffer[i]!);
+    for (let i = 0; i < effects.bufferedCount; i++) this.applyEffect(replica, effects.buffer[i]!);
   }
 
   private applyEffect(replica: Replica, effect: Transit | Note): void {

@@ -22,10 +22,10 @@ interface Timer {
   queuedAt: Micros;
   /** How many events in the event queue belong to this timer, including ones for outdated deadlines. */
   queuedEventCount: number;
-  firings: number;
+  firingCount: number;
 }
 
-export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firings'>>;
+export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firingCount'>>;
 export type QueueTimer = (at: Micros, timer: number) => void;
 
 /**
@@ -111,7 +111,7 @@ export class Timers {
 
   private markFired(timer: Timer, replica: Replica, index: number): void {
     timer.deadline = Infinity;
-    timer.firings++;
+    timer.firingCount++;
     this.forgetIdle(replica, index);
   }
 
@@ -131,7 +131,7 @@ export class Timers {
       deadline: Infinity,
       queuedAt: Infinity,
       queuedEventCount: 0,
-      firings: 0,
+      firingCount: 0,
     };
     replica.timers.set(name, index);
     return index;

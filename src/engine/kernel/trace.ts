@@ -70,7 +70,7 @@ export class Trace {
     words[0] = kind;
     const end = put(1, time);
     words[end] = entity;
-    this.fold(end + 1);
+    this.foldIntoHash(end + 1);
   }
 
   /** Hashes a message's delivery or loss. `numbers`: the payload's numeric fields, if precomputed. */
@@ -89,16 +89,16 @@ export class Trace {
     if (numbers) end = this.putAll(end, numbers);
     else if (isClientLeg(transit)) end = this.putDeeply(end, payload);
     else end = this.putNumbers(end, payload as Fields);
-    this.fold(end);
+    this.foldIntoHash(end);
   }
 
   integer(x: number): void {
     words[0] = x;
-    this.fold(1);
+    this.foldIntoHash(1);
   }
 
   whole(x: number): void {
-    this.fold(put(0, x));
+    this.foldIntoHash(put(0, x));
   }
 
   text(text: string): void {
@@ -107,10 +107,10 @@ export class Trace {
 
   /** Hashes plain data recursively. */
   deeply(value: unknown): void {
-    this.fold(this.putDeeply(0, value));
+    this.foldIntoHash(this.putDeeply(0, value));
   }
 
-  protected fold(end: number): void {
+  protected foldIntoHash(end: number): void {
     const { hashHalves: lanes } = this;
     let low = lanes[0]!;
     let high = lanes[1]!;
@@ -128,7 +128,7 @@ export class Trace {
   /** Folds the buffer into the trace hash if it is nearly full. Returns the index at which to write the next number. */
   private flushIfFull(end: number): number {
     if (end < WORDS - 2) return end;
-    this.fold(end);
+    this.foldIntoHash(end);
     return 0;
   }
 

@@ -5,7 +5,7 @@ import { countOutcomes } from '../analysis/outcomes.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { paidBy } from '../reading/debits.ts';
 import { displayedAt, runningReplicas, sidesNow } from '../reading/replica-view.ts';
-import type { Observed } from './short-forms.ts';
+import type { ObservedRun } from './short-forms.ts';
 import type { FigureKind } from './types.ts';
 
 export interface FigureBox {
@@ -53,23 +53,25 @@ export type FigureData =
       }[];
     };
 
-const hostsOf = ({ simulation, service }: Observed) => simulation.scenario.services[service]!.hosts;
-const hostOf = (seen: Observed, one: OperationRecord): string => hostsOf(seen)[one.replica]!;
-const clientOf = ({ simulation }: Observed, one: OperationRecord): string =>
+const hostsOf = ({ simulation, service }: ObservedRun) =>
+  simulation.scenario.services[service]!.hosts;
+const hostOf = (seen: ObservedRun, one: OperationRecord): string => hostsOf(seen)[one.replica]!;
+const clientOf = ({ simulation }: ObservedRun, one: OperationRecord): string =>
   simulation.scenario.clients[one.client]!.id;
-const requestsIn = ({ history, key }: Observed) => history.filter(({ op }) => op.key === key);
-const paymentsIn = (seen: Observed) => requestsIn(seen).filter((one) => one.byHand && paidBy(one));
-const sideOf = (seen: Observed, host: string): readonly string[] =>
+const requestsIn = ({ history, key }: ObservedRun) => history.filter(({ op }) => op.key === key);
+const paymentsIn = (seen: ObservedRun) =>
+  requestsIn(seen).filter((one) => one.byHand && paidBy(one));
+const sideOf = (seen: ObservedRun, host: string): readonly string[] =>
   hostsOf(seen).filter((other) =>
     sidesNow(seen.simulation).some(({ hosts }) => hosts.includes(host) && hosts.includes(other)),
   );
 
-function valueOf({ simulation, service, key }: Observed, content?: Content | null) {
+function valueOf({ simulation, service, key }: ObservedRun, content?: Content | null) {
   if (!content || content.data === null) return null;
   return { data: content.data, shown: simulation.show(service, key, content) };
 }
 
-function linkOf(seen: Observed, from: string, to: string): 'whole' | 'cut' | 'out' | 'in' {
+function linkOf(seen: ObservedRun, from: string, to: string): 'whole' | 'cut' | 'out' | 'in' {
   const passes = (a: string, b: string): boolean =>
     sideOf(seen, a).includes(b) &&
     !seen.simulation.faults.blocked.some((pair) => pair[0] === a && pair[1] === b);
@@ -77,13 +79,13 @@ function linkOf(seen: Observed, from: string, to: string): 'whole' | 'cut' | 'ou
   return passes(to, from) ? 'in' : 'cut';
 }
 
-const replicaBox = (seen: Observed, host: string): FigureBox => ({
+const replicaBox = (seen: ObservedRun, host: string): FigureBox => ({
   is: 'replica',
   of: host,
   value: valueOf(seen, displayedAt(seen.simulation, seen, host)),
 });
 
-function reach(seen: Observed): FigureData {
+function reach(seen: ObservedRun): FigureData {
   const hosts = hostsOf(seen);
   const { read, write } = seen.simulation.scenario.services[seen.service]!;
   const majority = Math.floor(hosts.length / 2) + 1;
@@ -106,7 +108,7 @@ function reach(seen: Observed): FigureData {
   return { as: 'grid', hosts, rows };
 }
 
-function quorums(seen: Observed): FigureData {
+function quorums(seen: ObservedRun): FigureData {
   // Raft has no separate read and write quorums, so draw its majority instead.
   if (
     runningReplicas(seen.simulation, seen.service).some(
@@ -117,7 +119,7 @@ function quorums(seen: Observed): FigureData {
   const hosts = hostsOf(seen);
   // Replay with protocol events on: the diagram needs the replicas that acknowledged each write.
   const noted = createSimulation(
-    { ...seen.simulation.run, interventions: [...seen.acts] },
+    { ...seen.simulation.run, interventions: [...seen.interventions] },
     { notes: true },
   );
   noted.runUntil(seen.simulation.now);
@@ -144,7 +146,7 @@ function quorums(seen: Observed): FigureData {
 }
 
 /** Diagram data: for each acknowledged payment, the values it read and wrote, and whether the write survived. */
-function writes(seen: Observed): FigureData {
+function writes(seen: ObservedRun): FigureData {
   const { agree, lostWrites } = seen.measures;
   const confirmed = paymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
   const rows = confirmed.map((one): BoxRow => {
@@ -169,7 +171,7 @@ function writes(seen: Observed): FigureData {
   return { as: 'boxes', rows };
 }
 
-function sum(seen: Observed): FigureData {
+function sum(seen: ObservedRun): FigureData {
   const { sites } = seen.simulation.scenario;
   const changes = requestsIn(seen).filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
   const boxes = [...new Set(changes.map(({ place }) => place))]
@@ -185,7 +187,7 @@ function sum(seen: Observed): FigureData {
 }
 
 /** Builds a lesson diagram that compares the latest write with the values on the other side of the partition. */
-function newest(seen: Observed): FigureData {
+function newest(seen: ObservedRun): FigureData {
   const last = requestsIn(seen).findLast(({ op, outcome }) => op.f === 'write' && outcome);
   if (last?.op.f !== 'write') return { as: 'boxes', rows: [] };
   const from = hostOf(seen, last);
@@ -205,7 +207,7 @@ function newest(seen: Observed): FigureData {
  * Builds a diagram with one row per run. Each row shows the path from the paying client to the reading client, or to
  * the leader if there is no read.
  */
-function paths(runs: readonly Observed[]): FigureData {
+function paths(runs: readonly ObservedRun[]): FigureData {
   const [payer] = runs.flatMap(paymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };
   const rows = runs.map((seen): BoxRow => {
@@ -236,7 +238,7 @@ function paths(runs: readonly Observed[]): FigureData {
   return { as: 'boxes', rows };
 }
 
-const latency = (runs: readonly Observed[]): FigureData => ({
+const latency = (runs: readonly ObservedRun[]): FigureData => ({
   as: 'bars',
   rows: runs.map(({ measures, simulation }) => ({
     p50: measures.latency.write.p50 ?? 0,
@@ -248,8 +250,8 @@ const latency = (runs: readonly Observed[]): FigureData => ({
 /** Computes a lesson diagram's data. `before` supplies the previous run for diagrams that compare two. */
 export function figureDataOf(
   kind: FigureKind,
-  seen: Observed,
-  before: () => Observed | null,
+  seen: ObservedRun,
+  before: () => ObservedRun | null,
 ): FigureData {
   if (kind !== 'paths' && kind !== 'latency')
     return { reach, quorums, writes, sum, newest }[kind](seen);

@@ -19,9 +19,9 @@ import type { ReadingValue, LessonReadings } from './types.ts';
 import { countSoundReplies, proofSetupIn } from './cap-proof.ts';
 import type { ProofSetup } from './cap-proof.ts';
 
-export interface Observed extends ScenarioFocus {
+export interface ObservedRun extends ScenarioFocus {
   readonly simulation: Simulation;
-  readonly acts: readonly Intervention[];
+  readonly interventions: readonly Intervention[];
   readonly history: readonly OperationRecord[];
   readonly measures: Measures;
 }
@@ -33,19 +33,19 @@ function lookedIn({ shown, services, clients }: Scenario): ScenarioFocus {
 }
 
 /** Captures the simulation's state for evaluating a lesson's metrics. It is valid until the simulation advances. */
-export function observe(simulation: Simulation, { run, shown }: RunMoment): Observed {
+export function observe(simulation: Simulation, { run, shown }: RunMoment): ObservedRun {
   const { service, key } = shown ?? lookedIn(simulation.scenario);
   const history = simulation.history.filter((one) => one.service === service);
   const measures = simulation.measures({ service, has: () => true });
-  return { simulation, service, key, acts: run.interventions, history, measures };
+  return { simulation, service, key, interventions: run.interventions, history, measures };
 }
 
 /** The setup for the CAP proof exercise, from the current run (`seen`) or else the previous one (`left`). */
-export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
+export const stakesOf = (seen: ObservedRun, left: ObservedRun | null): ProofSetup | null =>
   proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
-function lastCut({ simulation: { scenario, now }, acts }: Observed): number {
-  const cuts = [...scenario.timeline, ...acts].filter(
+function lastCut({ simulation: { scenario, now }, interventions }: ObservedRun): number {
+  const cuts = [...scenario.timeline, ...interventions].filter(
     ({ kind, at }) => kind === 'cut' && at <= now,
   );
   return Math.max(0, ...cuts.map(({ at }) => at));
@@ -92,14 +92,14 @@ const SHORT_FORMS = {
   },
   'write.p50Ms': ({ service }) => ({ ...MEDIAN, service, operation: 'write' }),
   'read.p50Ms': ({ service }) => ({ ...MEDIAN, service, operation: 'read' }),
-} satisfies { [Kind in ReadingKind]?: (seen: Observed, id: string) => Reading };
+} satisfies { [Kind in ReadingKind]?: (seen: ObservedRun, id: string) => Reading };
 
 const isShortForm = (kind: ReadingKind): kind is keyof typeof SHORT_FORMS => kind in SHORT_FORMS;
 
 /**
  * Evaluates a lesson metric. Milliseconds are rounded to the nearest whole number, and percentages are rounded down.
  */
-function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): number | null {
+function valueOf(kind: keyof typeof SHORT_FORMS, seen: ObservedRun, id = ''): number | null {
   const { value } = evaluate(SHORT_FORMS[kind](seen, id), seen.simulation);
   const { unit } = LESSON_READINGS[kind];
   if (value === null) return null;
@@ -107,7 +107,12 @@ function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): numbe
   return unit === 'ms' ? Math.round(value) : value;
 }
 
-function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | null): ReadingValue {
+function read(
+  kind: ReadingKind,
+  seen: ObservedRun,
+  id: string,
+  left: ObservedRun | null,
+): ReadingValue {
   const { simulation, measures, history } = seen;
   const isWhole = (): boolean => sidesNow(simulation).length === 1;
   if (isShortForm(kind)) return valueOf(kind, seen, id);
@@ -146,8 +151,8 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
  */
 export function readAll(
   names: readonly string[],
-  seen: Observed,
-  left: Observed | null,
+  seen: ObservedRun,
+  left: ObservedRun | null,
 ): LessonReadings {
   const readOne = (name: string): ReadingValue => {
     const reading = readingOf(name);

@@ -7,7 +7,7 @@ import { conditionsOf } from './goals.ts';
 import { figureDataOf } from './figures.ts';
 import type { FigureData } from './figures.ts';
 import { observe, readAll, stakesOf } from './short-forms.ts';
-import type { Observed } from './short-forms.ts';
+import type { ObservedRun } from './short-forms.ts';
 import { settingCombinations, withSettings } from './exercise-rules.ts';
 import { scenesOf } from './scenes.ts';
 import type { Scene, RunMoment } from './scenes.ts';
@@ -17,48 +17,58 @@ import type { ProofAttempt, ProofSetup } from './cap-proof.ts';
 
 /** Simulates lesson runs, continuing the last simulation if the requested run only extends it. */
 class LessonRunner {
-  private last: { readonly run: Run; readonly simulation: Simulation } | null = null;
+  private lastSimulated: { readonly run: Run; readonly simulation: Simulation } | null = null;
 
   /** Simulates `run` up to `until`. The result is valid until the next call. Throws if the run is invalid. */
-  at({ run, until, shown }: RunMoment): Observed {
-    const { last } = this;
+  simulateTo({ run, until, shown }: RunMoment): ObservedRun {
+    const { lastSimulated } = this;
     const goesOn =
-      last &&
-      isSameExceptInterventions(last.run, run) &&
-      last.simulation.now <= Math.min(until, sameUntil(last.run.interventions, run.interventions));
-    const simulation = goesOn ? last.simulation : createSimulation({ ...run, interventions: [] });
+      lastSimulated &&
+      isSameExceptInterventions(lastSimulated.run, run) &&
+      lastSimulated.simulation.now <=
+        Math.min(until, sameUntil(lastSimulated.run.interventions, run.interventions));
+    const simulation = goesOn
+      ? lastSimulated.simulation
+      : createSimulation({ ...run, interventions: [] });
     for (const act of run.interventions) {
       if (act.at <= simulation.now || act.at > until) continue;
       simulation.runUntil(act.at - 1);
       simulation.replay(act);
     }
     simulation.runUntil(until);
-    this.last = { run, simulation };
+    this.lastSimulated = { run, simulation };
     return observe(simulation, { run, until, shown });
   }
 }
 
 export class LessonEvaluator {
-  private readonly current = new LessonRunner();
-  private readonly previous = new LessonRunner();
+  private readonly currentRunner = new LessonRunner();
+  private readonly previousRunner = new LessonRunner();
 
   /** Evaluates the named metrics. The previous run, `before`, is simulated only if a metric needs it. */
   read(names: readonly string[], moment: RunMoment, before: RunMoment | null): LessonReadings {
     const compares = names.some((name) => /^(before\.|dearerMs|faultless)/.test(name));
-    const seen = this.current.at(moment);
-    return readAll(names, seen, before && compares ? this.previous.at(before) : null);
+    const seen = this.currentRunner.simulateTo(moment);
+    return readAll(names, seen, before && compares ? this.previousRunner.simulateTo(before) : null);
   }
 
   hashAt(moment: RunMoment): string {
-    return this.current.at(moment).simulation.traceHash();
+    return this.currentRunner.simulateTo(moment).simulation.traceHash();
   }
 
   drawing(kind: FigureKind, { before, ...moment }: Scene): FigureData {
-    return figureDataOf(kind, this.current.at(moment), () => before && this.previous.at(before));
+    return figureDataOf(
+      kind,
+      this.currentRunner.simulateTo(moment),
+      () => before && this.previousRunner.simulateTo(before),
+    );
   }
 
   proofSetup({ before, ...moment }: Scene): ProofSetup | null {
-    return stakesOf(this.current.at(moment), before && this.previous.at(before));
+    return stakesOf(
+      this.currentRunner.simulateTo(moment),
+      before && this.previousRunner.simulateTo(before),
+    );
   }
 
   /** @deprecated Use `proofSetup`. */

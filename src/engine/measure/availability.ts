@@ -5,10 +5,11 @@ import { MARK } from './measures.ts';
 import type { Availability, Measures } from './measures.ts';
 
 type Formal = 'total' | 'sticky' | 'majority';
-type Count = { answered: number; closed: number };
+type RequestCount = { answered: number; closed: number };
 const NO_OPERATION: OperationId = 0;
-const none = (): Count => ({ answered: 0, closed: 0 });
-const copied = (counts: readonly Count[]): Count[] => counts.map((count) => ({ ...count }));
+const none = (): RequestCount => ({ answered: 0, closed: 0 });
+const copied = (counts: readonly RequestCount[]): RequestCount[] =>
+  counts.map((count) => ({ ...count }));
 
 export function isServed(record: OperationRecord): boolean {
   return record.outcome === 'ok' || record.outcome === 'declined';
@@ -17,8 +18,12 @@ export function isServed(record: OperationRecord): boolean {
 export class AvailabilityMeter {
   private operations = { invoked: 0, ok: 0, declined: 0, failed: 0, unknown: 0 };
   private pendingCount = 0;
-  private bySite: Count[] = [];
-  private byDefinition: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
+  private bySite: RequestCount[] = [];
+  private byDefinition: Record<Formal, RequestCount> = {
+    total: none(),
+    sticky: none(),
+    majority: none(),
+  };
   /**
    * Both arrays are indexed by client. `pendingByClient` holds the client's pending operation. `marksByClient` has one
    * bit (`MARK`) for each availability metric that counts that operation.
@@ -65,7 +70,7 @@ export class AvailabilityMeter {
   }
 
   measures(places: number): Pick<Measures, 'operations' | 'byPlace' | 'formal'> {
-    const all = (counts: readonly Count[]): Availability[] =>
+    const all = (counts: readonly RequestCount[]): Availability[] =>
       Array.from({ length: places }, (_, place) => ({ ...(counts[place] ?? none()) }));
     return {
       // Pending operations count as unknown, so that the outcomes add up to `invoked`.
@@ -96,12 +101,12 @@ export class AvailabilityMeter {
   }
 }
 
-function add(counts: Count[], place: number, yes: boolean): void {
+function add(counts: RequestCount[], place: number, yes: boolean): void {
   while (counts.length <= place) counts.push(none());
   close(counts[place]!, yes);
 }
 
-function close(count: Count, yes: boolean): void {
+function close(count: RequestCount, yes: boolean): void {
   count.closed++;
   if (yes) count.answered++;
 }

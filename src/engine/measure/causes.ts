@@ -9,7 +9,7 @@ import type { History } from '../history/recorder.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
-import type { Propagation, Carrier } from './propagation.ts';
+import type { Propagation, CarrierMessage } from './propagation.ts';
 import { CutIntervals } from './cut-intervals.ts';
 import { FaultIntervals } from './fault-intervals.ts';
 import type { FaultInterval } from './fault-intervals.ts';
@@ -21,7 +21,7 @@ import type { OrderOf } from './violation-subject.ts';
 import type { World } from './world.ts';
 
 /** A write's coordinator and start time. `storesKey` is true if the coordinator also stores the key. */
-interface Origin {
+interface RequestOrigin {
   readonly slot: Slot;
   readonly at: Micros;
   readonly storesKey: boolean;
@@ -37,7 +37,7 @@ interface Outage {
 const SUSPICION: Micros = 1_000_000;
 
 /** Each kind of cause with the message outcomes that imply it, in order of precedence. */
-const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['status'][]])[] = [
+const FATES: readonly (readonly [ViolationCause['kind'], ...CarrierMessage['status'][]])[] = [
   ['crash', 'down'],
   ['cut', 'cut', 'block'],
   ['loss', 'loss'],
@@ -54,7 +54,7 @@ interface Candidate {
 }
 
 interface MissedWrite {
-  readonly reader: OperationRecord;
+  readonly staleRead: OperationRecord;
   readonly write: OperationRecord;
   readonly history: History;
   readonly propagation: Propagation;
@@ -62,9 +62,9 @@ interface MissedWrite {
   readonly depth: number;
 }
 
-export class Causes {
+export class ViolationCauseTracker {
   private readonly world: World;
-  private origins = new ByOperation<Origin>();
+  private origins = new ByOperation<RequestOrigin>();
   private answerTimes = new ByOperation<Micros>();
   /** When each version first appeared on a replica, which is always its coordinator. */
   private firstStoredTimes = new ByOperation<Micros>();
@@ -94,8 +94,8 @@ export class Causes {
     );
   }
 
-  clone(): Causes {
-    const copy = new Causes(
+  clone(): ViolationCauseTracker {
+    const copy = new ViolationCauseTracker(
       this.world,
       this.cutIntervals.clone(),
       this.faultIntervals.clone(),
@@ -121,7 +121,7 @@ export class Causes {
     ]);
   }
 
-  invoked(id: OperationId, origin: Origin): void {
+  invoked(id: OperationId, origin: RequestOrigin): void {
     if (!this.origins.get(id)) this.origins.set(id, origin);
   }
 
@@ -178,24 +178,31 @@ export class Causes {
     propagation: Propagation,
     orderOf: OrderOf,
   ): ViolationCause {
-    const { reader, missedVersion } = readerOf(violation, history, orderOf);
+    const { reader: staleRead, missedVersion } = readerOf(violation, history, orderOf);
     const write = missedVersion === undefined ? undefined : history.operation(missedVersion);
     if (violation.kind === 'thin-air') return { kind: 'bug' };
     // A local Raft read may be stale by design, so a violation that involves one is not a bug.
     const hasLocalRead = violation.operations.some((id) => this.localReads.has(id));
-    if (!reader) return { kind: hasLocalRead ? 'lag' : 'bug' };
-    const replica = this.leases.expiredLeaderOf(reader.id);
+    if (!staleRead) return { kind: hasLocalRead ? 'lag' : 'bug' };
+    const replica = this.leases.expiredLeaderOf(staleRead.id);
     if (replica !== undefined && missedVersion !== undefined) {
-      const at = this.answeredAt(reader);
-      return { kind: 'skew', lease: true, missed: missedVersion, reader: reader.id, replica, at };
+      const at = this.answeredAt(staleRead);
+      return {
+        kind: 'skew',
+        lease: true,
+        missed: missedVersion,
+        reader: staleRead.id,
+        replica,
+        at,
+      };
     }
-    const local = write && this.localReads.causeOf(reader, write, this.world, this);
+    const local = write && this.localReads.causeOf(staleRead, write, this.world, this);
     if (local) return local;
     // In a linearizable service a violation is a bug, unless it involves a local read, which may be stale.
-    if (!this.servicesWithoutConsensus.has(reader.service))
+    if (!this.servicesWithoutConsensus.has(staleRead.service))
       return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
-    return this.causeOfMiss({ reader, write, history, propagation, orderOf, depth: 0 });
+    return this.causeOfMiss({ staleRead, write, history, propagation, orderOf, depth: 0 });
   }
 
   private serviceOf({ service }: OperationRecord): World['services'][number] | undefined {
@@ -203,20 +210,22 @@ export class Causes {
   }
 
   private causeOfMiss(miss: MissedWrite): ViolationCause {
-    const { reader, write } = miss;
-    const slots = this.serviceOf(reader)?.slots ?? [];
-    const answering = reader.reply?.answeredBy.length ? reader.reply.answeredBy : [reader.replica];
+    const { staleRead, write } = miss;
+    const slots = this.serviceOf(staleRead)?.slots ?? [];
+    const answering = staleRead.reply?.answeredBy.length
+      ? staleRead.reply.answeredBy
+      : [staleRead.replica];
     let first: Candidate | null = null;
     for (const replica of new Set(answering)) {
       const slot = slots[replica];
       if (slot === undefined) continue;
       const { cause, dueAt } = this.causeAt(miss, slot);
       if (!first || dueAt < first.dueAt) {
-        const at = this.answeredAt(reader);
-        first = { cause: { missed: write.id, reader: reader.id, replica, at, ...cause }, dueAt };
+        const at = this.answeredAt(staleRead);
+        first = { cause: { missed: write.id, reader: staleRead.id, replica, at, ...cause }, dueAt };
       }
     }
-    return first?.cause ?? { kind: 'lag', missed: write.id, reader: reader.id };
+    return first?.cause ?? { kind: 'lag', missed: write.id, reader: staleRead.id };
   }
 
   private answeredAt(reader: OperationRecord): Micros {
@@ -224,12 +233,12 @@ export class Causes {
   }
 
   private causeAt(miss: MissedWrite, slot: Slot): Candidate {
-    const { reader, write, propagation } = miss;
-    const answeredAt = this.answeredAt(reader);
+    const { staleRead, write, propagation } = miss;
+    const answeredAt = this.answeredAt(staleRead);
     const towards = propagation
       .carriersOf(write.id)
       .filter(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
-    const ended = (...fates: Carrier['status'][]): Carrier | undefined =>
+    const ended = (...fates: CarrierMessage['status'][]): CarrierMessage | undefined =>
       towards.find(({ status, at }) => fates.includes(status) && at <= answeredAt);
     for (const [kind, ...fates] of FATES) {
       const carrier = ended(...fates);
@@ -257,27 +266,36 @@ export class Causes {
         dueAt: arrived.scheduledArrival,
       };
     }
-    const { hold } = earliest;
-    if (hold && !arrived && (earliest.status === 'flying' || earliest.at > answeredAt)) {
-      const lag = Math.max(0, answeredAt - hold.since);
-      return { cause: { kind: 'lag', lag, waited: hold.why, ...sent }, dueAt };
+    const { wait } = earliest;
+    if (wait && !arrived && (earliest.status === 'flying' || earliest.at > answeredAt)) {
+      const lag = Math.max(0, answeredAt - wait.since);
+      return { cause: { kind: 'lag', lag, waited: wait.reason, ...sent }, dueAt };
     }
     // An overdue message may still be queued at the receiver. So treat a message in flight as arriving at its due time
     // or at the read's reply, whichever is later.
     const arrival = earliest.status === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
-    if (arrival < reader.invokedAt) {
-      return { cause: this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
+    if (arrival < staleRead.invokedAt) {
+      return {
+        cause: this.causeOfOverwrite(miss, slot, staleRead.seen?.id ?? null, earliest),
+        dueAt,
+      };
     }
     // `lag` is how late the write arrived. It counts from the read's reply if the write arrived after that reply, and
     // otherwise from the read's start.
-    const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
+    const lag = arrival - (arrival > answeredAt ? answeredAt : staleRead.invokedAt);
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
-    const asked = Math.max(reader.invokedAt, earliest.sentAt);
+    const asked = Math.max(staleRead.invokedAt, earliest.sentAt);
     const at = arrival > answeredAt ? answeredAt : Math.floor((asked + arrival) / 2);
-    return { cause: { kind: 'lag', lag, ...sent, at, ...(hold && { waited: hold.why }) }, dueAt };
+    return {
+      cause: { kind: 'lag', lag, ...sent, at, ...(wait && { waited: wait.reason }) },
+      dueAt,
+    };
   }
 
-  private messageDetails({ messageId, from }: Carrier): Pick<ViolationCause, 'flight' | 'sender'> {
+  private messageDetails({
+    messageId,
+    from,
+  }: CarrierMessage): Pick<ViolationCause, 'flight' | 'sender'> {
     return { flight: messageId, sender: this.world.slots[from]!.replica };
   }
 
@@ -286,7 +304,7 @@ export class Causes {
     droppedOnLink,
     from,
     to,
-  }: Carrier): Pick<ViolationCause, 'fibre' | 'pair'> {
+  }: CarrierMessage): Pick<ViolationCause, 'fibre' | 'pair'> {
     if (status === 'block') return { pair: [this.hostOf(from), this.hostOf(to)] };
     return status === 'cut' && droppedOnLink >= 0 ? { fibre: droppedOnLink } : {};
   }
@@ -299,15 +317,15 @@ export class Causes {
     miss: MissedWrite,
     slot: Slot,
     by: VersionId | null,
-    carrier?: Carrier,
+    carrier?: CarrierMessage,
   ): ViolationCause {
-    const { reader, write, history, orderOf, depth } = miss;
+    const { staleRead, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.messageDetails(carrier) : {};
-    if (winner?.id === reader.id) {
+    if (winner?.id === staleRead.id) {
       // The missed write lost to the version that this same read-modify-write created. So the write arrived after the
       // operation's read phase: blame replication lag.
-      const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
+      const lag = Math.max(0, (carrier?.at ?? staleRead.invokedAt) - staleRead.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
     // No other write replaced the missed one, so the replica never applied it. At most, it stored the write as a hint.
@@ -320,14 +338,14 @@ export class Causes {
     if (depth >= DEPTH) return { kind: 'lag', ...flight };
     const [early, late] =
       winner.invokedIndex < write.invokedIndex ? [winner, write] : [write, winner];
-    return this.causeOfMiss({ ...miss, reader: late, write: early, depth: depth + 1 });
+    return this.causeOfMiss({ ...miss, staleRead: late, write: early, depth: depth + 1 });
   }
 
   /**
    * The replica that coordinated a write, and when the write began. For Raft, the coordinator is assumed to be the
    * replica that the client contacted.
    */
-  private originOf(write: OperationRecord): Origin | undefined {
+  private originOf(write: OperationRecord): RequestOrigin | undefined {
     const service = this.serviceOf(write);
     const slot = service?.agreesBy === 'log' ? service.slots[write.replica] : undefined;
     const presumed =
@@ -336,21 +354,21 @@ export class Causes {
   }
 
   private causeOfUnsent(miss: MissedWrite, slot: Slot): ViolationCause {
-    const { reader, write } = miss;
+    const { staleRead, write } = miss;
     const origin = this.originOf(write);
     if (origin?.slot !== slot || !origin.storesKey) return this.outOfReach(miss, slot);
     // The same replica handled the missed write and the read. If it crashed between them, blame the crash.
-    if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
+    if (this.crashedSince(slot, origin.at, this.answeredAt(staleRead))) return { kind: 'crash' };
     const at = this.firstStoredTimes.get(write.id) ?? 0;
     // The read began before the write was applied, so blame replication lag.
-    if (at > reader.invokedAt) return { kind: 'lag', lag: at - reader.invokedAt };
-    return this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null);
+    if (at > staleRead.invokedAt) return { kind: 'lag', lag: at - staleRead.invokedAt };
+    return this.causeOfOverwrite(miss, slot, staleRead.seen?.id ?? null);
   }
 
-  private outOfReach({ reader, write, propagation }: MissedWrite, slot: Slot): ViolationCause {
+  private outOfReach({ staleRead, write, propagation }: MissedWrite, slot: Slot): ViolationCause {
     const origin = this.originOf(write);
     if (!origin) return { kind: 'lag' };
-    const answeredAt = this.answeredAt(reader);
+    const answeredAt = this.answeredAt(staleRead);
     const carried = propagation.carriersOf(write.id);
     const unseen = this.origins.get(write.id) ? Infinity : origin.at;
     const madeAt = this.firstStoredTimes.get(write.id) ?? unseen;
@@ -360,7 +378,7 @@ export class Causes {
     const carriers = carried.map(({ to }) => to);
     const holders = [...(origin.storesKey ? [origin.slot] : []), ...carriers];
     // Look for faults in two time windows: around the time of the write, and while the read was running.
-    const readWindow = [reader.invokedAt - SUSPICION, answeredAt] as const;
+    const readWindow = [staleRead.invokedAt - SUSPICION, answeredAt] as const;
     const moments = [[origin.at - SUSPICION, origin.at + SUSPICION] as const, readWindow];
     const others = [...new Set([origin.slot, ...carriers])].filter((other) => other !== slot);
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);

@@ -11,20 +11,22 @@ export interface FaultInterval {
 }
 
 export class FaultIntervals {
-  private list: readonly FaultInterval[];
+  private intervals: readonly FaultInterval[];
 
   constructor(list: readonly FaultInterval[] = []) {
-    this.list = list;
+    this.intervals = list;
   }
 
   /** Records the start of a fault, unless it is already open: every replica on a paused host reports the same pause. */
   began(kind: FaultInterval['kind'], from: number, to: number, since: Micros): void {
-    if (this.list.some((each) => isOpen(each, kind, from, to))) return;
-    this.list = [...this.list, { kind, from, to, since, until: Infinity }];
+    if (this.intervals.some((each) => isOpen(each, kind, from, to))) return;
+    this.intervals = [...this.intervals, { kind, from, to, since, until: Infinity }];
   }
 
   ended(what: FaultInterval['kind'], from: number, to: number, until: Micros): void {
-    this.list = this.list.map((each) => (isOpen(each, what, from, to) ? { ...each, until } : each));
+    this.intervals = this.intervals.map((each) =>
+      isOpen(each, what, from, to) ? { ...each, until } : each,
+    );
   }
 
   /** Finds a fault between two hosts, in either direction, that overlaps [`since`, `until`]. */
@@ -35,7 +37,7 @@ export class FaultIntervals {
     since: Micros,
     until: Micros,
   ): FaultInterval | undefined {
-    return this.list.find(
+    return this.intervals.find(
       (each) =>
         each.kind === what &&
         ((each.from === a && each.to === b) || (each.from === b && each.to === a)) &&
@@ -45,7 +47,7 @@ export class FaultIntervals {
   }
 
   clone(): FaultIntervals {
-    return new FaultIntervals(this.list);
+    return new FaultIntervals(this.intervals);
   }
 }
 

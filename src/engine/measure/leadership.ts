@@ -18,10 +18,10 @@ export interface Leaders {
   readonly longest: Micros;
 }
 
-interface Tally {
+interface LeadershipTally {
   hasLog: boolean;
   hadLog: boolean;
-  elections: number;
+  electionCount: number;
   /** The winner of the latest election. `lastLedAt` is the last time it was known to be leading. */
   leader: Slot | null;
   lastLedAt: Micros;
@@ -42,7 +42,7 @@ export class LeadershipMeter implements Observer {
   private readonly world: World;
   private readonly replicas: () => readonly ReplicaView[];
   private readonly reachability: ReplicaReachability;
-  private readonly tallies: readonly Tally[];
+  private readonly tallies: readonly LeadershipTally[];
 
   constructor(world: World, replicas: () => readonly ReplicaView[]) {
     this.world = world;
@@ -53,7 +53,7 @@ export class LeadershipMeter implements Observer {
       return {
         hasLog,
         hadLog: hasLog,
-        elections: 0,
+        electionCount: 0,
         leader: null,
         lastLedAt: 0,
         leaderlessSince: hasLog ? 0 : null,
@@ -68,7 +68,7 @@ export class LeadershipMeter implements Observer {
 
   until(now: Micros): readonly Leaders[] {
     return this.tallies.flatMap(
-      ({ hadLog, elections, leaderlessSince, leaderlessDurations }, service) => {
+      ({ hadLog, electionCount, leaderlessSince, leaderlessDurations }, service) => {
         if (!hadLog) return [];
         const all =
           leaderlessSince === null
@@ -76,7 +76,7 @@ export class LeadershipMeter implements Observer {
             : [...leaderlessDurations, now - leaderlessSince];
         return {
           service: this.world.services[service]!.name,
-          changes: Math.max(0, elections - 1),
+          changes: Math.max(0, electionCount - 1),
           leaderless: all.reduce((sum, gap) => sum + gap, 0),
           longest: all.reduce((most, gap) => Math.max(most, gap), 0),
         };
@@ -93,7 +93,7 @@ export class LeadershipMeter implements Observer {
       tally.leaderlessSince ??= tally.lastLedAt;
     if (isElected) tally.leader = slot;
     this.updateLeaders(now);
-    if (isElected && tally.elections++ === 0) tally.leaderlessDurations.length = 0;
+    if (isElected && tally.electionCount++ === 0) tally.leaderlessDurations.length = 0;
   }
 
   delivered({ from, service, messageClass, dueAt }: Flight): void {
@@ -146,7 +146,7 @@ export class LeadershipMeter implements Observer {
     const { role, term } = protocol.facts(state);
     if (role !== 'leader') return false;
     const following = this.reachability
-      .from(slot, replicas)
+      .reachableFrom(slot, replicas)
       .filter((other) => other.state && other.protocol.facts(other.state).term <= term);
     return formsMajority(following, '');
   }

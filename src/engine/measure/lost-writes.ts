@@ -12,7 +12,7 @@ import { CALLERS, appended, clientOf } from '../model.ts';
 import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../model.ts';
 import { Ancestry } from './ancestry.ts';
 import type { Propagation } from './propagation.ts';
-import type { Causes } from './causes.ts';
+import type { ViolationCauseTracker } from './causes.ts';
 import { learnHeld, learnLog } from './log-ancestry.ts';
 import type { LostWrite } from './measures.ts';
 import { CrashedState } from './crashed-state.ts';
@@ -23,7 +23,7 @@ import type { LiveRunState, World } from './world.ts';
 const NONE: readonly VersionId[] = [];
 const NO_SLOTS: readonly Slot[] = [];
 
-interface Switched {
+interface ModeSwitchRecord {
   readonly at: Micros;
   readonly agreesBy: AgreesBy;
 }
@@ -31,7 +31,7 @@ interface Switched {
 export class LostWrites {
   private readonly world: World;
   private replicasByService: ReadonlyMap<string, readonly Slot[]>;
-  private switches: ReadonlyMap<string, Switched> = new Map();
+  private switches: ReadonlyMap<string, ModeSwitchRecord> = new Map();
   private ancestry = new Ancestry();
   /** For each replica, by index, the latest version of each key that it is known to hold. */
   private versionsByReplica: Map<Key, VersionId>[];
@@ -247,7 +247,7 @@ export class LostWrites {
     now: Micros,
     watched: LiveRunState,
     propagation: Propagation,
-    causes: Causes,
+    causes: ViolationCauseTracker,
   ): void {
     if (this.toRecheck.size > 0) this.recheckSuspects(now, watched, propagation, causes);
   }
@@ -256,7 +256,7 @@ export class LostWrites {
     now: Micros,
     watched: LiveRunState,
     propagation: Propagation,
-    causes: Causes,
+    causes: ViolationCauseTracker,
   ): void {
     const toRecheck = [...this.toRecheck];
     this.toRecheck.clear();
@@ -380,7 +380,7 @@ export class LostWrites {
     replaced: readonly VersionId[],
     holders: readonly VersionId[],
     watched: LiveRunState,
-    causes: Causes,
+    causes: ViolationCauseTracker,
   ): LostWrite {
     // Name the version that replaced the lost write: one with a later timestamp, or else the newest one stored.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
@@ -400,7 +400,7 @@ export class LostWrites {
     replacedBy: VersionId,
     byStamp: boolean,
     history: History,
-    causes: Causes,
+    causes: ViolationCauseTracker,
   ): LostWrite['cause'] {
     if (write.invokedAt < (this.switches.get(write.service)?.at ?? 0)) return 'mode-switch';
     if (!byStamp) {

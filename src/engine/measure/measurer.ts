@@ -411,7 +411,7 @@ export class Measurer implements Observer {
   }
 
   reachedFrom(slot: Slot): readonly ReplicaView[] {
-    return this.reachability.from(slot, this.attached().replicas);
+    return this.reachability.reachableFrom(slot, this.attached().replicas);
   }
 
   attached(): LiveRunState {

@@ -18,7 +18,7 @@ import type {
   VersionId,
 } from '../model.ts';
 import { Propagation } from './propagation.ts';
-import { Causes } from './causes.ts';
+import { ViolationCauseTracker } from './causes.ts';
 import { LostWrites } from './lost-writes.ts';
 import type { LostWrite, ViolationCause } from './measures.ts';
 import { hasForked, rolledBack } from './rollbacks.ts';
@@ -38,7 +38,7 @@ export interface VersionNote {
 export class MissedWrites {
   private readonly world: World;
   private propagation = new Propagation();
-  private causes: Causes;
+  private causes: ViolationCauseTracker;
   private lostWrites: LostWrites;
   /** A message that carries written values and has been delivered to a replica, but not yet processed. */
   private unprocessedMessage: Flight | null = null;
@@ -50,7 +50,7 @@ export class MissedWrites {
 
   constructor(world: World) {
     this.world = world;
-    this.causes = new Causes(world);
+    this.causes = new ViolationCauseTracker(world);
     this.lostWrites = new LostWrites(world);
   }
 

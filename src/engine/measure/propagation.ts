@@ -7,13 +7,13 @@ import type { Micros, VersionId } from '../model.ts';
 /** What became of a message. `beaten` means that it arrived, but the replica kept another version. */
 type CarrierStatus = 'flying' | 'arrived' | 'beaten' | LossReason;
 
-/** A message's wait at its destination, caused by a `hold` fault or a paused host. */
-export interface Wait {
-  readonly why: 'held' | 'paused';
+/** A message's wait at its destination, caused by a `wait` fault or a paused host. */
+export interface DeliveryWait {
+  readonly reason: 'held' | 'paused';
   readonly since: Micros;
 }
 
-export interface Carrier {
+export interface CarrierMessage {
   readonly messageId: number;
   readonly from: Slot;
   readonly to: Slot;
@@ -25,14 +25,14 @@ export interface Carrier {
   /** Index of the link on which the message was dropped, or -1. */
   droppedOnLink: number;
   supersededBy: VersionId | null;
-  hold: Wait | null;
+  wait: DeliveryWait | null;
 }
 
 /** The messages that carry one version between replicas. */
 interface VersionCarriers {
   /** Identifies this record's owner, for copy-on-write. Anyone else must copy the record before changing it. */
   readonly ownerToken: object;
-  readonly carriers: Carrier[];
+  readonly carriers: CarrierMessage[];
 }
 
 /**
@@ -54,12 +54,12 @@ const FLAGS = 4;
 /** Upper bound on the number of replicas. */
 const SLOT_LIMIT = 2 ** 12;
 
-const isPlain = ({ status, at, scheduledArrival, hold }: Carrier): boolean =>
-  (status === 'arrived' || status === 'beaten') && at === scheduledArrival && hold === null;
+const isPlain = ({ status, at, scheduledArrival, wait }: CarrierMessage): boolean =>
+  (status === 'arrived' || status === 'beaten') && at === scheduledArrival && wait === null;
 
-function pack(carriers: readonly Carrier[]): Packed {
+function pack(carriers: readonly CarrierMessage[]): Packed {
   const numbers: number[] = [];
-  let last: Carrier | undefined;
+  let last: CarrierMessage | undefined;
   for (const carrier of carriers) {
     const { messageId, from, to, sentAt, scheduledArrival, supersededBy } = carrier;
     const isApart = last?.messageId !== messageId - 1 || last.sentAt !== sentAt;
@@ -75,8 +75,8 @@ function pack(carriers: readonly Carrier[]): Packed {
   return numbers.slice();
 }
 
-function unpack(numbers: Packed): Carrier[] {
-  const carriers: Carrier[] = [];
+function unpack(numbers: Packed): CarrierMessage[] {
+  const carriers: CarrierMessage[] = [];
   let [id, sentAt] = [0, 0];
   for (let i = 0; i < numbers.length;) {
     const [head, dueAt] = [numbers[i++]!, numbers[i++]!];
@@ -107,7 +107,7 @@ export class Propagation {
   /** Time of the latest random packet loss, keyed by "from/to". */
   private lastPacketLossAt = new Map<string, Micros>();
 
-  carriersOf(version: VersionId): readonly Carrier[] {
+  carriersOf(version: VersionId): readonly CarrierMessage[] {
     const known = this.carriers.get(version) ?? [];
     return 'ownerToken' in known ? known.carriers : unpack(known);
   }
@@ -139,10 +139,10 @@ export class Propagation {
   }
 
   /** Records that a message has arrived but is held undelivered. If it was already waiting, its start time is kept. */
-  waiting(flight: Flight, why: Wait['why'], now: Micros): void {
+  waiting(flight: Flight, reason: DeliveryWait['reason'], now: Micros): void {
     for (const version of flight.carries) {
       const carrier = this.carrier(version, flight);
-      if (carrier) carrier.hold = { why, since: carrier.hold?.since ?? now };
+      if (carrier) carrier.wait = { reason, since: carrier.wait?.since ?? now };
     }
   }
 
@@ -165,7 +165,7 @@ export class Propagation {
     return copy;
   }
 
-  private carrier(version: VersionId, { id }: Flight): Carrier | undefined {
+  private carrier(version: VersionId, { id }: Flight): CarrierMessage | undefined {
     return latestOf(this.writable(version).carriers, id);
   }
 
@@ -180,7 +180,7 @@ export class Propagation {
 }
 
 /** Copies field by field, because in V8 a spread would change the object's shape and slow down property access. */
-function copied(carrier: Carrier): Carrier {
+function copied(carrier: CarrierMessage): CarrierMessage {
   const {
     messageId,
     from,
@@ -191,7 +191,7 @@ function copied(carrier: Carrier): Carrier {
     at,
     droppedOnLink,
     supersededBy,
-    hold,
+    wait,
   } = carrier;
   return {
     messageId,
@@ -203,7 +203,7 @@ function copied(carrier: Carrier): Carrier {
     at,
     droppedOnLink,
     supersededBy,
-    hold,
+    wait,
   };
 }
 
@@ -213,7 +213,7 @@ function carrierOf({
   to,
   sentAt,
   dueAt: scheduledArrival,
-}: Pick<Flight, 'id' | 'from' | 'to' | 'sentAt' | 'dueAt'>): Carrier {
+}: Pick<Flight, 'id' | 'from' | 'to' | 'sentAt' | 'dueAt'>): CarrierMessage {
   return {
     messageId: id,
     from,
@@ -224,19 +224,19 @@ function carrierOf({
     at: sentAt,
     droppedOnLink: -1,
     supersededBy: null,
-    hold: null,
+    wait: null,
   };
 }
 
 /** Makes room in `carriers` for a new message to replica `to`, so that it lists at most `REPEATS` of them. */
-function dropRepeat(carriers: Carrier[], to: Slot): void {
+function dropRepeat(carriers: CarrierMessage[], to: Slot): void {
   let repeats = 0;
   for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {
     if (carriers[place]!.to === to && ++repeats === REPEATS) carriers.splice(place, 1);
   }
 }
 
-function latestOf(carriers: readonly Carrier[], flight: number): Carrier | undefined {
+function latestOf(carriers: readonly CarrierMessage[], flight: number): CarrierMessage | undefined {
   for (let i = carriers.length - 1; i >= 0; i--)
     if (carriers[i]!.messageId === flight) return carriers[i];
   return undefined;

@@ -43,7 +43,7 @@ export class ReplicaReachability {
     this.reachableCache = [];
   }
 
-  from(slot: Slot, replicas: readonly ReplicaView[]): readonly ReplicaView[] {
+  reachableFrom(slot: Slot, replicas: readonly ReplicaView[]): readonly ReplicaView[] {
     return (this.reachableCache[slot] ??= this.findReachable(slot, replicas));
   }
 

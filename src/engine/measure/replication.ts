@@ -12,7 +12,7 @@ export interface ReplicationLag {
   readonly time: Micros;
 }
 
-interface Observed {
+interface ObservedReplicas {
   readonly now: Micros;
   operation(id: OperationId): OperationRecord | undefined;
 }
@@ -36,7 +36,7 @@ export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly Repli
 export function lagOf(
   replica: ReplicaView,
   replicas: readonly ReplicaView[],
-  run: Observed,
+  run: ObservedReplicas,
 ): ReplicationLag | null {
   const commitOf = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).commitIndex;
   const [primary] = replicas

@@ -8,7 +8,7 @@ import type { Measures, Period, SecondSummary } from './measures.ts';
 import { siteComponents } from './world.ts';
 import type { World } from './world.ts';
 
-interface Count {
+interface RequestCount {
   answered: number;
   closed: number;
 }
@@ -17,17 +17,20 @@ interface OpenSecond {
   readonly at: Micros;
   violations: number;
   readonly writeLatencies: Micros[];
-  readonly requests: (Count & { readonly period: number; readonly side: number })[];
+  readonly requests: (RequestCount & { readonly period: number; readonly side: number })[];
 }
 
 /** The current period of unchanged connectivity. Each side of a partition is identified by its lowest site index. */
 interface OpenPeriod {
   readonly since: Micros;
-  readonly cut: readonly number[];
+  readonly cutFibres: readonly number[];
   /** For each site, the id of the side of the partition that it is on. */
   readonly sideOf: readonly number[];
-  readonly sides: readonly (Count & { readonly id: number; readonly hasReplicas: boolean })[];
-  readonly byPlace: readonly Count[];
+  readonly sides: readonly (RequestCount & {
+    readonly id: number;
+    readonly hasReplicas: boolean;
+  })[];
+  readonly byPlace: readonly RequestCount[];
 }
 
 const openSecond = (at: Micros): OpenSecond => ({
@@ -40,7 +43,7 @@ const openSecond = (at: Micros): OpenSecond => ({
 const shallowCopies = <T extends object>(list: readonly T[]): T[] =>
   list.map((one) => ({ ...one }));
 
-function count(into: Count, yes: boolean): void {
+function count(into: RequestCount, yes: boolean): void {
   into.closed++;
   if (yes) into.answered++;
 }
@@ -50,9 +53,12 @@ function closedSecond({ at, violations, writeLatencies, requests }: OpenSecond):
   return { at, violations, writeP50, requests: shallowCopies(requests) };
 }
 
-function closedPeriod({ since, cut, sides, byPlace }: OpenPeriod, until: Micros | null): Period {
+function closedPeriod(
+  { since, cutFibres, sides, byPlace }: OpenPeriod,
+  until: Micros | null,
+): Period {
   const counts = sides.map(({ id, answered, closed }) => ({ id, answered, closed }));
-  return { since, until, cut, sides: counts, byPlace: shallowCopies(byPlace) };
+  return { since, until, cut: cutFibres, sides: counts, byPlace: shallowCopies(byPlace) };
 }
 
 export class SeriesMeter {
@@ -124,12 +130,18 @@ export class SeriesMeter {
     };
   }
 
-  private openPeriod(since: Micros, cut: number[], sideOf: readonly number[]): OpenPeriod {
+  private openPeriod(since: Micros, cutFibres: number[], sideOf: readonly number[]): OpenPeriod {
     const sides = [...new Set(sideOf)].map((id) => {
       const hasReplicas = this.world.slots.some(({ site }) => sideOf[site] === id);
       return { id, hasReplicas, answered: 0, closed: 0 };
     });
-    return { since, cut, sideOf, sides, byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })) };
+    return {
+      since,
+      cutFibres,
+      sideOf,
+      sides,
+      byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })),
+    };
   }
 
   /**

@@ -12,7 +12,7 @@ import {
   select,
   shownRequest,
 } from './source.ts';
-import type { ShownRequest, Source } from './source.ts';
+import type { ShownRequest, MechanismSource } from './source.ts';
 import { MAX_ROWS } from './types.ts';
 import type { LanesMechanism } from './types.ts';
 
@@ -43,7 +43,7 @@ const MAX_TRACED = 2;
 
 type Group = readonly [name: string | null, requests: readonly OperationRecord[]];
 
-function groupsOf(source: Source, mechanism: LanesMechanism, most: number): Group[] {
+function groupsOf(source: MechanismSource, mechanism: LanesMechanism, most: number): Group[] {
   const { simulation } = source;
   if (mechanism.lanes)
     return mechanism.lanes.map((lane) => [lane.id, select(source, { ...mechanism, ...lane })]);
@@ -61,7 +61,7 @@ function groupsOf(source: Source, mechanism: LanesMechanism, most: number): Grou
     .filter(([, own]) => own.length > 0);
 }
 
-export function lanesOf(source: Source, mechanism: LanesMechanism): LanesSnapshot {
+export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): LanesSnapshot {
   const { simulation } = source;
   const isTraced = mechanism.by === 'replica';
   const most = isTraced ? MAX_TRACED : MAX_ROWS;

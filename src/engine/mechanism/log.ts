@@ -16,7 +16,7 @@ import {
   select,
   shownRequest,
 } from './source.ts';
-import type { ShownRequest, Source } from './source.ts';
+import type { ShownRequest, MechanismSource } from './source.ts';
 import { MAX_ROWS } from './types.ts';
 import type { LogMechanism } from './types.ts';
 
@@ -52,7 +52,7 @@ export interface LogSnapshot {
   readonly lost: number;
 }
 
-interface Holder extends Pick<LogRow, 'role' | 'isCutOff'> {
+interface LogHolder extends Pick<LogRow, 'role' | 'isCutOff'> {
   readonly place: string;
   readonly branch: number;
   readonly side: number;
@@ -61,7 +61,7 @@ interface Holder extends Pick<LogRow, 'role' | 'isCutOff'> {
 
 const MAX_AUTHORS = 2;
 
-function replicaHolders({ simulation, service }: Source): Holder[] {
+function replicaHolders({ simulation, service }: MechanismSource): LogHolder[] {
   const { scenario, run, now } = simulation;
   const replicas = replicasOf(simulation, service);
   const latest = latestPartitionOf(simulation);
@@ -72,7 +72,7 @@ function replicaHolders({ simulation, service }: Source): Holder[] {
   const hasSwitched = past.some(
     (one) => one.kind === 'switch' && (one.service ?? service) === service,
   );
-  const holdings = (host: string, replica: ReplicaView): Holder['has'] => {
+  const holdings = (host: string, replica: ReplicaView): LogHolder['has'] => {
     const { branches } = replica.protocol;
     if (branches && !hasSwitched) {
       const log = new Set(branches.operations(replica, 0));
@@ -106,7 +106,7 @@ function replicaHolders({ simulation, service }: Source): Holder[] {
 }
 
 /** For a flow, such as a dual write: the services that it writes to. */
-function calleeHolders({ simulation, service, key }: Source): Holder[] | undefined {
+function calleeHolders({ simulation, service, key }: MechanismSource): LogHolder[] | undefined {
   const { tableOf, effectOf } = flowStateOf(simulation);
   const table = tableOf(service, key);
   if (!table) return undefined;
@@ -123,7 +123,7 @@ function calleeHolders({ simulation, service, key }: Source): Holder[] | undefin
     }));
 }
 
-function holdersOf(source: Source, { hosts }: LogMechanism): Holder[] {
+function holdersOf(source: MechanismSource, { hosts }: LogMechanism): LogHolder[] {
   const callees = calleeHolders(source);
   if (callees?.length) return callees;
   const all = replicaHolders(source);
@@ -143,7 +143,7 @@ function rangesOf(start: number, lengths: Partial<Record<LogRange['state'], numb
 }
 
 /** Splits each holder's writes into those on the winning branch and those on a rival one. */
-function compared(holders: readonly Holder[], surviving: readonly OperationRecord[]) {
+function compared(holders: readonly LogHolder[], surviving: readonly OperationRecord[]) {
   const logs = holders.map((holder) => ({ ...holder, writes: surviving.filter(holder.has) }));
   const main = logs.toSorted(
     (a, b) => b.branch - a.branch || b.writes.length - a.writes.length,
@@ -167,7 +167,7 @@ function compared(holders: readonly Holder[], surviving: readonly OperationRecor
   });
 }
 
-export function logOf(source: Source, mechanism: LogMechanism): LogSnapshot {
+export function logOf(source: MechanismSource, mechanism: LogMechanism): LogSnapshot {
   const { simulation } = source;
   const requests = select(source, mechanism);
   const { isLost } = findingsOf(simulation);

@@ -5,7 +5,7 @@ import type { Micros } from '../model.ts';
 import { matches, timeOf } from '../reading/select.ts';
 import { valueKindOfKey } from '../scenario/value-kind.ts';
 import { findingsOf, isUnanswered, select } from './source.ts';
-import type { Source } from './source.ts';
+import type { MechanismSource } from './source.ts';
 import type { QueueMechanism } from './types.ts';
 
 const NO_REQUESTS = {
@@ -47,7 +47,7 @@ const LOAD_BARS = 32;
 /** A queue counts as full for this long after it turned a request away. */
 const FULL_FOR: Micros = 250_000;
 
-function stockOf(source: Source, { service = source.service }: QueueMechanism) {
+function stockOf(source: MechanismSource, { service = source.service }: QueueMechanism) {
   const { simulation, key } = source;
   return Object.entries(simulation.scenario.services).flatMap(([id, settings]) => {
     const initial = settings.initial[key];
@@ -60,7 +60,7 @@ function stockOf(source: Source, { service = source.service }: QueueMechanism) {
   });
 }
 
-function loadOf({ simulation }: Source, requests: readonly OperationRecord[]) {
+function loadOf({ simulation }: MechanismSource, requests: readonly OperationRecord[]) {
   const { now, flows } = simulation;
   const since = requests[0]?.invokedAt ?? now;
   let barLength = SECOND / 4;
@@ -81,7 +81,7 @@ function loadOf({ simulation }: Source, requests: readonly OperationRecord[]) {
   };
 }
 
-export function queueOf(source: Source, mechanism: QueueMechanism): QueueSnapshot {
+export function queueOf(source: MechanismSource, mechanism: QueueMechanism): QueueSnapshot {
   const { simulation } = source;
   const { scenario, congestion, flows, now } = simulation;
   const { service = source.service, operation } = mechanism;

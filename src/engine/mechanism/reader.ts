@@ -6,7 +6,7 @@ import { logOf } from './log.ts';
 import type { LogSnapshot } from './log.ts';
 import { queueOf } from './queue.ts';
 import type { QueueSnapshot } from './queue.ts';
-import type { Replay, Source } from './source.ts';
+import type { Replay, MechanismSource } from './source.ts';
 import type { Mechanism } from './types.ts';
 import { valuesOf } from './values.ts';
 import type { ValuesSnapshot } from './values.ts';
@@ -37,7 +37,7 @@ export class MechanismReader {
       this.cache.set(name, value);
       return value;
     };
-    const source: Source = { simulation, service, key, replay: this.replay, cached };
+    const source: MechanismSource = { simulation, service, key, replay: this.replay, cached };
     if (mechanism.view === 'queue') return queueOf(source, mechanism);
     if (mechanism.view === 'log') return logOf(source, mechanism);
     return mechanism.view === 'lanes' ? lanesOf(source, mechanism) : valuesOf(source, mechanism);

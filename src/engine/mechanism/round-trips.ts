@@ -4,7 +4,7 @@ import type { Flight } from '../kernel/ports.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { latestPartitionOf, regionOf, replicasOf, hostOf } from './source.ts';
-import type { Source } from './source.ts';
+import type { MechanismSource } from './source.ts';
 
 /** Times count from the request's start. */
 interface RoundTrip {
@@ -28,7 +28,10 @@ const AFTER_ANSWER: Micros = 200_000;
 const MAX_TRIPS = 8;
 
 /** The messages between replicas for `record`, and its reply. Each call replays only the time that is new. */
-function messagesOf({ simulation, replay, cached }: Source, record: OperationRecord): Flight[] {
+function messagesOf(
+  { simulation, replay, cached }: MechanismSource,
+  record: OperationRecord,
+): Flight[] {
   const { id, invokedAt, finishedAt, outcome } = record;
   const { past, flights, causes } = cached(`messages ${id}`, () => ({
     past: replay.simulationAt(invokedAt),
@@ -57,7 +60,7 @@ const isReply = ({ messageClass, kind }: Flight): boolean =>
   messageClass === 'answer' || /-(reply|ack)$/.test(kind);
 const isForward = ({ kind }: Flight): boolean => kind === 'forward' || kind === 'pass-on';
 
-export function replicaLanes(source: Source, record: OperationRecord): ReplicaLane[] {
+export function replicaLanes(source: MechanismSource, record: OperationRecord): ReplicaLane[] {
   const { simulation } = source;
   const { now } = simulation;
   const { invokedAt, service, outcome } = record;

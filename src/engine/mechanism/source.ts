@@ -16,7 +16,7 @@ export interface Replay {
   advance(simulation: Simulation, time: Micros): void;
 }
 
-export interface Source {
+export interface MechanismSource {
   readonly simulation: Simulation;
   /** The service and key on display. */
   readonly service: string;
@@ -45,7 +45,7 @@ export interface ShownRequest {
   readonly seen: ShownValue | null;
 }
 
-export const select = ({ simulation, service }: Source, filter: MechanismFilter) =>
+export const select = ({ simulation, service }: MechanismSource, filter: MechanismFilter) =>
   selectOperations(simulation, { service, ...filter });
 
 export const isUnanswered = ({ outcome }: OperationRecord): boolean =>

@@ -16,7 +16,7 @@ import {
   shownRequest,
   shownValue,
 } from './source.ts';
-import type { ShownRequest, ShownValue, Source } from './source.ts';
+import type { ShownRequest, ShownValue, MechanismSource } from './source.ts';
 import type { ValuesMechanism } from './types.ts';
 
 export interface ValueSide {
@@ -65,7 +65,7 @@ const RECENT = 5;
 
 type Held = ReadonlyMap<string, Value>;
 
-function heldIn(simulation: Simulation, { service, key }: Source): Held {
+function heldIn(simulation: Simulation, { service, key }: MechanismSource): Held {
   const owners = simulation.keepers(service, key);
   return new Map(
     [...replicasOf(simulation, service)].flatMap(([host, { slot }]) => {
@@ -75,14 +75,14 @@ function heldIn(simulation: Simulation, { service, key }: Source): Held {
   );
 }
 
-const show = ({ simulation, service, key }: Source, value: Value | undefined) =>
+const show = ({ simulation, service, key }: MechanismSource, value: Value | undefined) =>
   value ? shownValue(simulation, service, key, value) : null;
 
-const areEqual = (source: Source, values: Iterable<Value>): boolean =>
+const areEqual = (source: MechanismSource, values: Iterable<Value>): boolean =>
   new Set([...values].map((value) => JSON.stringify(show(source, value)))).size <= 1;
 
 /** Under steady writes replicas are never quite equal, so this asks whether the partition's differences are gone. */
-function hasMerged(source: Source, apart: Held, now: Held): boolean {
+function hasMerged(source: MechanismSource, apart: Held, now: Held): boolean {
   const { simulation, service, key } = source;
   if (simulation.requests.measurer.world.merges?.(service, key))
     return [...now.values()].every((value) =>
@@ -93,7 +93,7 @@ function hasMerged(source: Source, apart: Held, now: Held): boolean {
 }
 
 function partitionOf(
-  source: Source,
+  source: MechanismSource,
   requests: readonly OperationRecord[],
   now: Held,
   initial: number,
@@ -150,7 +150,7 @@ function partitionOf(
 }
 
 /** The requests that use the key. One that reaches it through a flow, such as a checkout, stands for its call. */
-function requestsOn({ simulation, service, key }: Source): OperationRecord[] {
+function requestsOn({ simulation, service, key }: MechanismSource): OperationRecord[] {
   const { tableOf } = flowStateOf(simulation);
   return simulation.history.flatMap((record): OperationRecord | never[] => {
     const { op } = record;
@@ -168,7 +168,7 @@ function requestsOn({ simulation, service, key }: Source): OperationRecord[] {
   });
 }
 
-export function valuesOf(source: Source, { hosts }: ValuesMechanism): ValuesSnapshot {
+export function valuesOf(source: MechanismSource, { hosts }: ValuesMechanism): ValuesSnapshot {
   const { simulation, service, key } = source;
   const requests = requestsOn(source);
   const now = heldIn(simulation, source);

@@ -22,10 +22,10 @@ const FLAP_SHARE = 0.1;
 
 const FLAP = purpose('flap');
 
-interface Setting {
+interface FibreSetting {
   readonly since: Micros;
   readonly loss: number;
-  readonly extra: Micros;
+  readonly extraDelay: Micros;
 }
 interface Storm {
   readonly from: Micros;
@@ -33,17 +33,18 @@ interface Storm {
 }
 
 export class Conditions {
-  private readonly initial: readonly Setting[];
+  private readonly initialSettings: readonly FibreSetting[];
   /** By link: its loss and delay settings over time. The inner lists are immutable, so clones share them. */
-  private readonly settings: (readonly Setting[])[];
-  private readonly storms: (readonly Storm[])[];
+  private readonly settingsByFibre: (readonly FibreSetting[])[];
+  private readonly stormsByFibre: (readonly Storm[])[];
   /** By link: true if it is lossless and was never changed, which allows a fast path. */
   private readonly isUnimpairedByLink: boolean[];
 
   constructor(fibres: readonly { readonly loss: number }[], original?: Conditions) {
-    this.initial = original?.initial ?? fibres.map(({ loss }) => ({ since: 0, loss, extra: 0 }));
-    this.settings = original?.settings.slice() ?? fibres.map(() => []);
-    this.storms = original?.storms.slice() ?? fibres.map(() => []);
+    this.initialSettings =
+      original?.initialSettings ?? fibres.map(({ loss }) => ({ since: 0, loss, extraDelay: 0 }));
+    this.settingsByFibre = original?.settingsByFibre.slice() ?? fibres.map(() => []);
+    this.stormsByFibre = original?.stormsByFibre.slice() ?? fibres.map(() => []);
     this.isUnimpairedByLink =
       original?.isUnimpairedByLink.slice() ?? fibres.map(({ loss }) => loss === 0);
   }
@@ -55,21 +56,24 @@ export class Conditions {
   set(now: Micros, fibre: number, what: 'loss' | 'extra', value: number): void {
     this.isUnimpairedByLink[fibre] = false;
     const current = this.settingAt(fibre, now);
-    this.settings[fibre] = [...this.settings[fibre]!, { ...current, since: now, [what]: value }];
+    this.settingsByFibre[fibre] = [
+      ...this.settingsByFibre[fibre]!,
+      { ...current, since: now, [what]: value },
+    ];
   }
 
   addStorm(from: Micros, fibre: number, until: Micros): void {
     this.isUnimpairedByLink[fibre] = false;
-    this.storms[fibre] = [...this.storms[fibre]!, { from, until }];
+    this.stormsByFibre[fibre] = [...this.stormsByFibre[fibre]!, { from, until }];
   }
 
   at(now: Micros, fibre: number): FibreCondition {
-    const { loss, extra } = this.settingAt(fibre, now);
+    const { loss, extraDelay } = this.settingAt(fibre, now);
     let stormUntil: Micros | null = null;
-    for (const { from, until } of this.storms[fibre]!) {
+    for (const { from, until } of this.stormsByFibre[fibre]!) {
       if (from <= now && now < until) stormUntil = Math.max(stormUntil ?? 0, until);
     }
-    return { loss, extra, stormUntil };
+    return { loss, extra: extraDelay, stormUntil };
   }
 
   /**
@@ -78,9 +82,9 @@ export class Conditions {
    */
   crossingTime(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
     if (this.isUnimpaired(fibre)) return usual + onTheWire;
-    const { extra } = this.settingAt(fibre, enter);
-    if (!this.isStormy(fibre, enter)) return usual + onTheWire + extra;
-    return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extra;
+    const { extraDelay } = this.settingAt(fibre, enter);
+    if (!this.isStormy(fibre, enter)) return usual + onTheWire + extraDelay;
+    return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extraDelay;
   }
 
   lossProbability(fibre: number, enter: Micros): number {
@@ -98,16 +102,17 @@ export class Conditions {
     return new Conditions([], this);
   }
 
-  private settingAt(fibre: number, at: Micros): Setting {
-    const settings = this.settings[fibre]!;
+  private settingAt(fibre: number, at: Micros): FibreSetting {
+    const settings = this.settingsByFibre[fibre]!;
     for (let i = settings.length - 1; i >= 0; i--) {
       if (settings[i]!.since <= at) return settings[i]!;
     }
-    return this.initial[fibre]!;
+    return this.initialSettings[fibre]!;
   }
 
   private isStormy(fibre: number, at: Micros): boolean {
-    for (const { from, until } of this.storms[fibre]!) if (from <= at && at < until) return true;
+    for (const { from, until } of this.stormsByFibre[fibre]!)
+      if (from <= at && at < until) return true;
     return false;
   }
 }

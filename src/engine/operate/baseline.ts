@@ -14,15 +14,15 @@ const P99_TIMES = 3;
 
 export class Baseline {
   private readonly observedRun: Simulation;
-  private readonly end: Micros | undefined;
+  private readonly endTime: Micros | undefined;
   private readonly longestDeadline: Micros;
   private run: Run | null = null;
   private faultFreeRun: Simulation | null = null;
-  private p99 = { at: -1, byOrigin: new Map<string, Micros>() };
+  private p99Cache = { at: -1, byOrigin: new Map<string, Micros>() };
 
   constructor(observedRun: Simulation, end?: Micros) {
     this.observedRun = observedRun;
-    this.end = end;
+    this.endTime = end;
     this.longestDeadline = Math.max(
       0,
       ...observedRun.scenario.clients.map(({ deadline }) => deadline),
@@ -34,9 +34,9 @@ export class Baseline {
     // The p99 is of answers within their deadline, so short deadlines settle it without a second simulation.
     if (P99_TIMES * this.longestDeadline <= least) return least;
     const { now, run } = this.observedRun;
-    if (this.p99.at !== now || this.run !== run)
-      this.p99 = { at: now, byOrigin: this.measureP99() };
-    return Math.max(least, P99_TIMES * (this.p99.byOrigin.get(originOf(request)) ?? 0));
+    if (this.p99Cache.at !== now || this.run !== run)
+      this.p99Cache = { at: now, byOrigin: this.measureP99() };
+    return Math.max(least, P99_TIMES * (this.p99Cache.byOrigin.get(originOf(request)) ?? 0));
   }
 
   private measureP99(): Map<string, Micros> {
@@ -46,7 +46,11 @@ export class Baseline {
       this.run = run;
       this.faultFreeRun = createSimulation(
         { ...calmOf(run).run, interventions },
-        { measured: false, chronicle: false, ...(this.end !== undefined && { end: this.end }) },
+        {
+          measured: false,
+          chronicle: false,
+          ...(this.endTime !== undefined && { end: this.endTime }),
+        },
       );
     }
     const simulation = this.faultFreeRun;

@@ -3,7 +3,7 @@ import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import { apart, cutOff, longLinksOf, placesIn, stormOver } from '../scenario/failures.ts';
-import type { FailureSpan, Place } from '../scenario/failures.ts';
+import type { FailureSpan, FailureDomain } from '../scenario/failures.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import { typicalOf } from '../analysis/typical.ts';
@@ -173,7 +173,7 @@ export function planBattery(given: Run): BatteryPlan {
       ...(test === 'split-brain' && { split }),
     });
   };
-  const ids = (some: readonly Place[]): string[] => some.map(({ id }) => id);
+  const ids = (some: readonly FailureDomain[]): string[] => some.map(({ id }) => id);
   add('split-brain', side, other ? partition : []);
   add('latency-spike', [], spike(scenario, span));
   for (const place of other ? all : [])

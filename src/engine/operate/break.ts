@@ -4,7 +4,7 @@ import type { Micros } from '../model.ts';
 import { cutOff, placesIn } from '../scenario/failures.ts';
 import type { FailureSpan } from '../scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
-import { Dice } from '../swarm/dice.ts';
+import { SeededRandom } from '../swarm/dice.ts';
 import { calmOf, phonesOf, phoneRequestOf, trafficStartOf, resolvedWith } from './calm.ts';
 import { OUTAGE } from './goals.ts';
 import type { BreakProgress, BreakQuestion, Fault, Finding, BreakGoal } from './goals.ts';
@@ -12,7 +12,7 @@ import { incidentOf } from './incident.ts';
 import type { Incident } from './incident.ts';
 import { Watch } from './watch.ts';
 
-interface Trial {
+interface FaultTrial {
   readonly seed: number;
   /** The faults to inject. Each affects one link or host, so their count measures a counterexample's size. */
   readonly faults: readonly Fault[];
@@ -50,7 +50,7 @@ function interventionsOf({ kind, target, from, to }: Fault, { hosts }: Scenario)
   ];
 }
 
-const between = (dice: Dice, min: Micros, max: Micros): Micros =>
+const between = (dice: SeededRandom, min: Micros, max: Micros): Micros =>
   GRAIN * dice.between(min / GRAIN, max / GRAIN);
 
 /**
@@ -58,7 +58,7 @@ const between = (dice: Dice, min: Micros, max: Micros): Micros =>
  * trivial way to reach that goal.
  */
 function drawFaults(
-  dice: Dice,
+  dice: SeededRandom,
   scenario: Scenario,
   goal: BreakGoal,
   span: FailureSpan,
@@ -103,7 +103,7 @@ const RETRY = 5 * GRAIN;
 
 /** Generates simultaneous client requests. Unless the goal is an outage, they share a key, to provoke a conflict. */
 function drawRequests(
-  dice: Dice,
+  dice: SeededRandom,
   scenario: Scenario,
   goal: BreakGoal,
   span: FailureSpan,
@@ -138,8 +138,8 @@ function draw(
   seed: number,
   most: number,
   start: Micros,
-): Trial {
-  const dice = new Dice(seed);
+): FaultTrial {
+  const dice = new SeededRandom(seed);
   const from = start + between(dice, FIRST, LAST_START);
   const span = {
     from,
@@ -167,9 +167,13 @@ const clientOf = (one: Intervention): string => ('client' in one ? one.client : 
  * client's counted requests and shortens all faults together. Otherwise idle time or two separate failovers could look
  * like one long outage.
  */
-function shrunk(found: Trial, goal: BreakGoal, reached: (trial: Trial) => Incident | null): Trial {
+function shrunk(
+  found: FaultTrial,
+  goal: BreakGoal,
+  reached: (trial: FaultTrial) => Incident | null,
+): FaultTrial {
   let trial = found;
-  const accepts = (change: Partial<Trial>, requests?: number): void => {
+  const accepts = (change: Partial<FaultTrial>, requests?: number): void => {
     const incident = reached({ ...trial, ...change });
     if (incident && sentIn(incident) === (requests ?? sentIn(incident)))
       trial = { ...trial, ...change };
@@ -216,7 +220,7 @@ export function* searchForBreak({
   run: given,
   goal,
   maxRuns,
-  from = 1,
+  firstSeed = 1,
 }: BreakQuestion): Generator<BreakProgress> {
   const withTraffic = calmOf(given);
   // If two user-controlled clients share a key, they are enough to cause a conflict. In that case, turn off the
@@ -233,9 +237,9 @@ export function* searchForBreak({
    * Returns a trial's end time. In a search for an outage, that is just before the first repair, so the fault stays
    * visible.
    */
-  const endOf = ({ faults }: Trial): Micros =>
+  const endOf = ({ faults }: FaultTrial): Micros =>
     Math.min(start + END, ...(goal === 'outage' ? faults.map(({ to }) => to - 1) : []));
-  const runOf = ({ seed, faults, requests }: Trial): Run => ({
+  const runOf = ({ seed, faults, requests }: FaultTrial): Run => ({
     ...base,
     seed,
     interventions: [...faults.flatMap((one) => interventionsOf(one, scenario)), ...requests].sort(
@@ -243,7 +247,7 @@ export function* searchForBreak({
     ),
   });
   let hadRequests = false;
-  const reached = (trial: Trial): Incident | null => {
+  const reached = (trial: FaultTrial): Incident | null => {
     const incident = incidentOf(new Watch(runOf(trial)).runUntil(endOf(trial)));
     hadRequests ||= incident.requests > 0;
     return REACHED[goal](incident) ? incident : null;
@@ -251,7 +255,7 @@ export function* searchForBreak({
   let counterexample: Finding | null = null;
   for (let runsTried = 1; runsTried <= maxRuns; runsTried++) {
     const most: number = counterexample ? counterexample.faults.length - 1 : Infinity;
-    const drawn = draw(scenario, goal, from + runsTried - 1, most, start);
+    const drawn = draw(scenario, goal, firstSeed + runsTried - 1, most, start);
     if (reached(drawn)) {
       const trial = shrunk(drawn, goal, reached);
       const { faults, requests } = trial;

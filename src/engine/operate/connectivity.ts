@@ -7,7 +7,7 @@ import type { World } from '../measure/world.ts';
 import type { Micros } from '../model.ts';
 
 /** A period in which neither reachability nor leadership changes. */
-export interface Epoch {
+export interface ConnectivityPeriod {
   readonly since: Micros;
   readonly componentOfSite: readonly number[];
   /** By run-wide replica index: whether the replica is up and not paused. */
@@ -38,7 +38,7 @@ export class Connectivity implements Observer {
   private readonly replicas: () => readonly ReplicaView[];
   private readonly reachability: ReplicaReachability;
   private readonly blockedPairs = new Map<string, HostPair>();
-  private readonly epochs: Epoch[];
+  private readonly epochs: ConnectivityPeriod[];
 
   constructor(world: World, replicas: () => readonly ReplicaView[]) {
     this.world = world;
@@ -60,11 +60,11 @@ export class Connectivity implements Observer {
     throw new Error('connectivity is recorded for one run, and for no branch of it');
   }
 
-  get current(): Epoch {
+  get current(): ConnectivityPeriod {
     return this.epochs.at(-1)!;
   }
 
-  during(from: Micros, to: Micros): readonly Epoch[] {
+  during(from: Micros, to: Micros): readonly ConnectivityPeriod[] {
     const indexAt = (time: Micros) => lastAtOrBefore(this.epochs, time, ({ since }) => since);
     return this.epochs.slice(indexAt(from), indexAt(to) + 1);
   }
@@ -73,7 +73,7 @@ export class Connectivity implements Observer {
    * Returns the start of the latest continuous period in which `holds` was true. Null if there is no such period, or it
    * had ended by time `after`.
    */
-  startOfLatestPeriod(holds: (epoch: Epoch) => boolean, after: Micros): Micros | null {
+  startOfLatestPeriod(holds: (epoch: ConnectivityPeriod) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);
     if (last < 0 || (this.epochs[last + 1]?.since ?? Infinity) <= after) return null;
     return this.epochs[this.epochs.findLastIndex((one, at) => at < last && !holds(one)) + 1]!.since;
@@ -81,7 +81,7 @@ export class Connectivity implements Observer {
 
   /** True if replica `to` is live and can exchange messages with replica `from` in both directions. */
   reaches(
-    { componentOfSite, isLiveByReplica, blockedPairs }: Epoch,
+    { componentOfSite, isLiveByReplica, blockedPairs }: ConnectivityPeriod,
     from: Slot,
     to: Slot,
   ): boolean {
@@ -125,7 +125,7 @@ export class Connectivity implements Observer {
       state !== undefined &&
       !paused &&
       protocol.facts(state).role === 'leader' &&
-      formsMajority(reachability.from(slot, replicas), '');
+      formsMajority(reachability.reachableFrom(slot, replicas), '');
     if (this.current.since === since) epochs.pop();
     epochs.push({
       since,

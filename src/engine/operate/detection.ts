@@ -38,7 +38,7 @@ function reasonAt(
   { request, state, settledAt }: DueRequest,
   time: Micros,
 ): UnansweredReason {
-  if (!isSent(request)) return watch.skipped.get(request) ?? 'client-busy';
+  if (!isSent(request)) return watch.skippedRequests.get(request) ?? 'client-busy';
   if (state === 'unanswered' && settledAt <= time)
     return watch.outOfReach.get(request.id) ?? whyWithinReach(watch, request);
   if (request.invokedAt > time) return 'client-busy';

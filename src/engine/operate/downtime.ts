@@ -26,7 +26,9 @@ function countedSince(watch: Watch, one: DueRequest, excluded: Reasons): Micros 
   const { request, state, dueAt, settledAt } = one;
   if (excluded.length === 0) return dueAt;
   if (state === 'unanswered') {
-    const reason = isSent(request) ? watch.outOfReach.get(request.id) : watch.skipped.get(request);
+    const reason = isSent(request)
+      ? watch.outOfReach.get(request.id)
+      : watch.skippedRequests.get(request);
     if (excluded.includes(reason)) return null;
     if (!isSent(request) || request.invokedAt === dueAt) return dueAt;
   }

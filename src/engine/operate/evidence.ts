@@ -20,7 +20,7 @@ export interface RequestEvidence {
   readonly calls: (readonly [from: Slot, to: Slot])[];
 }
 
-export class Evidence implements Observer {
+export class EvidenceObserver implements Observer {
   private readonly connectivity: Connectivity;
   private readonly requests = new Map<OperationId, RequestEvidence>();
   /** The times of each kind of `MessageFault`, such as a lost message or heartbeat, per service and in order. */

@@ -15,7 +15,7 @@ export interface BreakQuestion {
   readonly goal: BreakGoal;
   readonly maxRuns: number;
   /** The first seed that the search tries. */
-  readonly from?: number;
+  readonly firstSeed?: number;
 }
 
 /** A cut link, or a host that is crashed, paused, or blocked from receiving the other hosts' messages. */

@@ -72,7 +72,7 @@ function classify(
   if (state === 'answered') return found ? ['chosen-availability', found.anomaly] : null;
   const reason = isSent(request)
     ? (watch.outOfReach.get(request.id) ?? whyWithinReach(watch, request))
-    : watch.skipped.get(request)!;
+    : watch.skippedRequests.get(request)!;
   return [UNANSWERED[reason], reason];
 }
 

@@ -1,13 +1,13 @@
 /** Plans the battery's split brain: the leader on one side, and on the other a quorum that can replace it. */
 import { apart, cutOff } from '../scenario/failures.ts';
-import type { FailureSpan, Place } from '../scenario/failures.ts';
+import type { FailureSpan, FailureDomain } from '../scenario/failures.ts';
 import { sidesOf } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
 export interface Split {
   /** The hosts that are cut off. */
-  readonly minority: readonly string[];
+  readonly minorityHosts: readonly string[];
   /** False if the other hosts cannot go on alone, whichever way the leader is cut off. */
   readonly leavesQuorum: boolean;
 }
@@ -19,7 +19,7 @@ export interface Split {
 export function planSplit(
   simulation: Simulation,
   { service, host: leader }: { readonly service: string; readonly host: string },
-  places: readonly Place[],
+  places: readonly FailureDomain[],
   span: FailureSpan,
 ): Split & { failureTargets: string[]; faults: Intervention[] } {
   const { scenario } = simulation;
@@ -33,31 +33,31 @@ export function planSplit(
       voters.every((group) => 2 * group.filter((id) => own.includes(id)).length > group.length)
     );
   };
-  const cutAround = (side: readonly Place[]) => {
+  const cutAround = (side: readonly FailureDomain[]) => {
     const faults = cutOff(scenario, side, span);
-    const minority = side.flatMap(({ hosts }) => hosts);
+    const minorityHosts = side.flatMap(({ hosts }) => hosts);
     const links = faults.flatMap((one) => (one.kind === 'cut' ? one.fibres : []));
     const parts = sidesOf(scenario, links).filter(({ hosts }) =>
       hosts.some((id) => peers.includes(id)),
     );
     const leavesQuorum =
       parts.length === 2 && parts.some(({ hosts }) => !hosts.includes(leader) && isQuorum(hosts));
-    return { failureTargets: side.map(({ id }) => id), faults, minority, leavesQuorum };
+    return { failureTargets: side.map(({ id }) => id), faults, minorityHosts, leavesQuorum };
   };
   // Places with clients come first: a deposed leader that nobody asks cannot answer wrongly.
-  const hasClients = ({ hosts }: Place): number =>
+  const hasClients = ({ hosts }: FailureDomain): number =>
     Number(scenario.clients.some(({ host }) => hosts.includes(host)));
   const side = places.slice(0, 1);
   for (const place of places.slice(1).sort((a, b) => hasClients(b) - hasClients(a))) {
-    const { minority, leavesQuorum } = cutAround([...side, place]);
-    const held = peers.filter((id) => minority.includes(id));
+    const { minorityHosts, leavesQuorum } = cutAround([...side, place]);
+    const held = peers.filter((id) => minorityHosts.includes(id));
     if (leavesQuorum && 2 * held.length <= peers.length) side.push(place);
   }
   const cut = cutAround(side);
   const others = peers.filter((id) => id !== leader);
   if (cut.leavesQuorum || !isQuorum(others)) return cut;
   // The leader's place is a hub, or holds too many replicas. Blocking its host leaves the others their routes.
-  const group = (hosts: string[]): Place => ({ id: '', sites: [], hosts });
+  const group = (hosts: string[]): FailureDomain => ({ id: '', sites: [], hosts });
   const faults = apart(group([leader]), group(others), span);
-  return { failureTargets: [leader], faults, minority: [leader], leavesQuorum: true };
+  return { failureTargets: [leader], faults, minorityHosts: [leader], leavesQuorum: true };
 }

@@ -12,7 +12,7 @@ export interface SplitBrainPeriod {
   readonly until: Micros | null;
 }
 
-export class Primaries implements Observer {
+export class SplitBrainObserver implements Observer {
   splitBrains: readonly SplitBrainPeriod[] = [];
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];

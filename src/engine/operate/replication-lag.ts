@@ -5,7 +5,7 @@ import { branchOf, onSurvivingBranch } from '../measure/branches.ts';
 import { versionsOn } from '../measure/world.ts';
 import type { HeldVersion, Micros } from '../model.ts';
 
-interface Target {
+interface CatchUpTarget {
   readonly since: Micros;
   readonly isReached: (replica: ReplicaView) => boolean;
 }
@@ -19,7 +19,7 @@ function covers(held: HeldVersion | undefined, wanted: HeldVersion): boolean {
 const appliedBy = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).lastApplied;
 
 /** Returns a function that tests whether a replica has all the data that the running replicas hold now. */
-function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
+function targetOf(running: readonly ReplicaView[]): CatchUpTarget['isReached'] {
   if (running[0]!.protocol.agreesBy !== 'versions') {
     const surviving = onSurvivingBranch(running);
     const [branch, furthest] = [branchOf(surviving[0]!), Math.max(...surviving.map(appliedBy))];
@@ -42,7 +42,7 @@ function targetOf(running: readonly ReplicaView[]): Target['isReached'] {
 
 export class LagSampler implements Observer {
   /** By service and replica: the sampled states of the service that the replica has not reached yet, oldest first. */
-  private readonly targets: Map<Slot, Target[]>[] = [];
+  private readonly targets: Map<Slot, CatchUpTarget[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();
 
   clone(): never {
@@ -66,7 +66,7 @@ export class LagSampler implements Observer {
       const hinted = new Set(
         running.flatMap(({ protocol, state }) => protocol.hintsFor(state!).map((one) => one.owner)),
       );
-      const targets = (this.targets[running[0]!.service] ??= new Map<Slot, Target[]>());
+      const targets = (this.targets[running[0]!.service] ??= new Map<Slot, CatchUpTarget[]>());
       for (const replica of running) {
         const { slot, id } = replica;
         const all = [...(targets.get(slot) ?? []), { since: now, isReached }];

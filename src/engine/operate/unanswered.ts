@@ -6,15 +6,15 @@ import type { AnyRequest } from '../measure/outcomes/judge.ts';
 import type { Key, Micros, OperationId } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { UnansweredReason } from './classes.ts';
-import type { Connectivity, Epoch } from './connectivity.ts';
-import type { Evidence, MessageFault } from './evidence.ts';
+import type { Connectivity, ConnectivityPeriod } from './connectivity.ts';
+import type { EvidenceObserver, MessageFault } from './evidence.ts';
 import type { Suspicions } from './suspicions.ts';
 import { TICK } from './targets.ts';
 
 interface RunObservers {
   readonly simulation: Simulation;
   readonly connectivity: Connectivity;
-  readonly evidence: Evidence;
+  readonly evidence: EvidenceObserver;
   readonly suspicions: Suspicions;
   readonly ticks: readonly {
     readonly queueDelayByService: readonly number[];
@@ -41,7 +41,7 @@ function slotOf({ connectivity }: RunObservers, { service, replica }: Attempt): 
  */
 function lackOf(
   { simulation, connectivity }: RunObservers,
-  epoch: Epoch,
+  epoch: ConnectivityPeriod,
   slot: Slot,
   key: Key,
   isRead: boolean,
@@ -90,7 +90,7 @@ export function whyOutOfReach(watched: RunObservers, record: Attempt): Unanswere
     if (calls.some(isCutOff)) return 'service-unreachable';
   }
   if (record.why === 'timed-out' && messageFaults.has('lost')) return 'messages-lost';
-  const isPartitioned = (epoch: Epoch): boolean =>
+  const isPartitioned = (epoch: ConnectivityPeriod): boolean =>
     slots.some((_, other) => !connectivity.reaches(epoch, slot, other));
   return isLimit(record) && epochs.some(isPartitioned) ? 'partition-limit' : null;
 }

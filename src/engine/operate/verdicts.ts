@@ -51,7 +51,7 @@ export function whyUntested({ test, split }: BatteryCase, { coverage, splitBrain
   if (!isChecked) return 'no-checker';
   if (!split) return null;
   if (!split.leavesQuorum && splitBrains.length === 0) return 'no-quorum';
-  return split.minority.some((host) => askedHosts.includes(host)) ? null : 'idle-minority';
+  return split.minorityHosts.some((host) => askedHosts.includes(host)) ? null : 'idle-minority';
 }
 
 function verdictOf(one: BatteryCase, incident: Incident): BatteryVerdict {

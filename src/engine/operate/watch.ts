@@ -12,8 +12,8 @@ import type { Run } from '../scenario/types.ts';
 import { Baseline } from './baseline.ts';
 import type { UnansweredReason } from './classes.ts';
 import { Connectivity } from './connectivity.ts';
-import { Evidence } from './evidence.ts';
-import { Primaries } from './primaries.ts';
+import { EvidenceObserver } from './evidence.ts';
+import { SplitBrainObserver } from './primaries.ts';
 import { LagSampler } from './replication-lag.ts';
 import { Suspicions } from './suspicions.ts';
 import { TICK } from './targets.ts';
@@ -34,12 +34,12 @@ export class Watch {
   /** Requests left unanswered because another replica or service was unreachable, each with its reason. */
   readonly outOfReach = new Map<OperationId, UnansweredReason>();
   /** Requests that were never sent, each with its reason. */
-  readonly skipped = new Map<UnsentRequest, UnansweredReason>();
+  readonly skippedRequests = new Map<UnsentRequest, UnansweredReason>();
   readonly baseline: Baseline;
-  primaries!: Primaries;
+  primaries!: SplitBrainObserver;
   connectivity!: Connectivity;
   suspicions!: Suspicions;
-  evidence!: Evidence;
+  evidence!: EvidenceObserver;
   leadership!: LeadershipMeter;
   audit: Audit | null = null;
   private readonly lag = new LagSampler();
@@ -56,9 +56,9 @@ export class Watch {
       observers: (replicas, { scenario, world }) => {
         this.connectivity = new Connectivity(world, replicas);
         this.suspicions = new Suspicions(this.connectivity, replicas);
-        this.evidence = new Evidence(this.connectivity);
+        this.evidence = new EvidenceObserver(this.connectivity);
         this.leadership = new LeadershipMeter(world, replicas);
-        this.primaries = new Primaries(scenario, replicas);
+        this.primaries = new SplitBrainObserver(scenario, replicas);
         this.audit = hasAccounts(scenario) ? new Audit(scenario, replicas) : null;
         const { connectivity, suspicions, evidence, leadership, primaries, lag, audit } = this;
         return [
@@ -93,10 +93,10 @@ export class Watch {
     const { operations } = simulation;
     const { skipped } = this.log;
     const judgeSkippedBefore = (time: Micros): void => {
-      while (this.skipped.size < skipped.length) {
-        const request = skipped.at(this.skipped.size)!;
+      while (this.skippedRequests.size < skipped.length) {
+        const request = skipped.at(this.skippedRequests.size)!;
         if (request.dueAt >= time) return;
-        this.skipped.set(
+        this.skippedRequests.set(
           request,
           whySkipped(this, request, this.latestOperation.get(request.client) ?? 0),
         );

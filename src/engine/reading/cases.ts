@@ -17,7 +17,7 @@ import type { DiscrepancyFilter, Reading } from './types.ts';
 export const CASES_MAX = 50;
 
 interface CaseOperation {
-  readonly id: number;
+  readonly operationId: number;
   readonly client: string;
   readonly site: string;
   readonly at: Micros;
@@ -34,18 +34,18 @@ export interface Case {
   readonly operations: readonly CaseOperation[];
   readonly amount: number;
   /** For an overdraft, the account's balance before the payments that overdrew it. */
-  readonly before?: number | undefined;
+  readonly balanceBefore?: number | undefined;
   /** When the payment was applied to the account. Set only for a payment that was applied late. */
   readonly postedAt?: Micros | undefined;
 }
 
 export interface CaseGroup {
   readonly kind: NonNullable<DiscrepancyFilter['kind']> | 'unanswered' | null;
-  /** The number of cases in the group, including those left out of `listed`. `amount` includes them too. */
+  /** The number of cases in the group, including those left out of `listedCases`. `amount` includes them too. */
   readonly count: number;
   readonly amount: number;
   /** The cases to display, in time order, except that those with a manual or scripted request come first. */
-  readonly listed: readonly Case[];
+  readonly listedCases: readonly Case[];
 }
 
 interface Found extends Omit<Case, 'operations'> {
@@ -102,7 +102,7 @@ function find(reading: Reading, run: Simulation): Found[] {
         key: one.key,
         operations: one.payments.map(({ id }) => record(id)),
         amount: one.rupees,
-        before: one.from,
+        balanceBefore: one.from,
         postedAt: one.paidAt,
       }));
     case 'availability':
@@ -136,7 +136,7 @@ function find(reading: Reading, run: Simulation): Found[] {
 export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
   const { clients, sites } = run.scenario;
   const described = (one: OperationRecord): CaseOperation => ({
-    id: one.id,
+    operationId: one.id,
     client: clients[one.client]!.id,
     site: sites[one.place]!.id,
     at: one.invokedAt,
@@ -148,16 +148,16 @@ export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
   const found = find(reading, run);
   return [...new Set(found.map(({ kind }) => kind))].map((kind) => {
     const all = found.filter((one) => one.kind === kind);
-    const listed = [...all.filter(isOwn), ...all.filter((one) => !isOwn(one))]
+    const listedCases = [...all.filter(isOwn), ...all.filter((one) => !isOwn(one))]
       .slice(0, CASES_MAX)
-      .map(({ service, key, amount, before, postedAt, operations }) => ({
+      .map(({ service, key, amount, balanceBefore, postedAt, operations }) => ({
         service,
         key,
         amount,
-        before,
+        balanceBefore,
         postedAt,
         operations: operations.slice(0, CASES_MAX).map(described),
       }));
-    return { kind, count: all.length, amount: sum(all.map(({ amount }) => amount)), listed };
+    return { kind, count: all.length, amount: sum(all.map(({ amount }) => amount)), listedCases };
   });
 }

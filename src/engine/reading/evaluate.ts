@@ -4,7 +4,7 @@ import { createSimulation } from '../run/create.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Run } from '../scenario/types.ts';
 import { MEASURES, OBSERVED, sum } from './measures.ts';
-import type { Measurement, Operand, OtherRun, Reading, Readings, Result } from './types.ts';
+import type { Measurement, Operand, OtherRun, Reading, Readings, ReadingResult } from './types.ts';
 import { otherRun } from './other-run.ts';
 
 /** Named metrics available in every scenario. */
@@ -56,7 +56,11 @@ const fromTheStart: OtherRuns = (measurement, simulation) => {
  * Evaluates a metric without changing the simulation. Throws if the metric refers to a strategy that the scenario
  * lacks.
  */
-export function evaluate(reading: Operand, simulation: Simulation, under = fromTheStart): Result {
+export function evaluate(
+  reading: Operand,
+  simulation: Simulation,
+  under = fromTheStart,
+): ReadingResult {
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
     const run = isOfOtherRun(reading) ? under(reading, simulation) : simulation;

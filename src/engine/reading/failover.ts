@@ -4,10 +4,10 @@ import { lagOf } from '../measure/replication.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { runningReplicas } from './replica-view.ts';
 import { matches, selectOperations } from './select.ts';
-import type { Filter, Parameters, Result } from './types.ts';
+import type { Filter, MeasureParameters, ReadingResult } from './types.ts';
 
 export const FAILOVER_MEASURES = {
-  recoveryPoint(run: Simulation, filter: Filter): Result {
+  recoveryPoint(run: Simulation, filter: Filter): ReadingResult {
     const ids = new Set(run.measures().lostWrites.map(({ version }) => version));
     const lost = selectOperations(run, filter).filter(({ id }) => ids.has(id));
     const first = lost.reduce((at, { invokedAt }) => Math.min(at, invokedAt), Infinity);
@@ -15,7 +15,7 @@ export const FAILOVER_MEASURES = {
     return { value: Math.max(0, last - first) / 1000, operations: lost.map(({ id }) => id) };
   },
 
-  longestOutage(run: Simulation, filter: Filter): Result {
+  longestOutage(run: Simulation, filter: Filter): ReadingResult {
     // A request that is still being retried past its deadline has failed so far.
     const requests = selectOperations(run, filter).map((one) =>
       one.outcome === null && run.now > one.deadline
@@ -27,14 +27,17 @@ export const FAILOVER_MEASURES = {
     return { value, operations: unanswered.map(({ id }) => id) };
   },
 
-  splitBrainTime(run: Simulation, { service }: Parameters['splitBrainTime']): Result {
+  splitBrainTime(run: Simulation, { service }: MeasureParameters['splitBrainTime']): ReadingResult {
     const times = Object.entries(run.measures().splitBrains ?? {})
       .filter(([id]) => matches(service, id))
       .map(([, { past, since }]) => past + run.now - (since ?? run.now));
     return { value: Math.max(0, ...times) / 1000, operations: [] };
   },
 
-  replicationLag(run: Simulation, { service, host }: Parameters['replicationLag']): Result {
+  replicationLag(
+    run: Simulation,
+    { service, host }: MeasureParameters['replicationLag'],
+  ): ReadingResult {
     const running = runningReplicas(run, service);
     const all = running.map(({ replica }) => replica);
     const lags = running.flatMap(

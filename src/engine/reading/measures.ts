@@ -23,7 +23,7 @@ import { displayedAt, runningReplicas, sidesNow } from './replica-view.ts';
 import { READ_VALUE_MEASURES } from './read-values.ts';
 import { keysOf, latencyOf, matches, selectOperations, timeOf } from './select.ts';
 import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
-import type { Parameters, ReplicaFilter, Result } from './types.ts';
+import type { MeasureParameters, ReplicaFilter, ReadingResult } from './types.ts';
 
 type Operations = readonly OperationRecord[];
 
@@ -31,13 +31,13 @@ const kindsOf = kindsAmong(KINDS);
 
 export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-const result = (value: number | null, operations: Operations = []): Result => ({
+const result = (value: number | null, operations: Operations = []): ReadingResult => ({
   value,
   operations: operations.map(({ id }) => id),
 });
-const counted = (operations: Operations): Result => result(operations.length, operations);
+const counted = (operations: Operations): ReadingResult => result(operations.length, operations);
 
-function longest(all: Operations, timeOfOne: (one: OperationRecord) => Micros): Result {
+function longest(all: Operations, timeOfOne: (one: OperationRecord) => Micros): ReadingResult {
   if (all.length === 0) return result(null);
   const worst = all.reduce((a, b) => (timeOfOne(b) > timeOfOne(a) ? b : a));
   return result(timeOfOne(worst) / 1000, [worst]);
@@ -146,7 +146,11 @@ export const OBSERVED: readonly Measure[] = [
  * if the metric asks about another mode or configuration.
  */
 export const MEASURES: {
-  readonly [M in Measure]: (run: Simulation, given: Parameters[M], own: Simulation) => Result;
+  readonly [M in Measure]: (
+    run: Simulation,
+    given: MeasureParameters[M],
+    own: Simulation,
+  ) => ReadingResult;
 } = {
   ...FAILOVER_MEASURES,
   requests: (run, filter) => counted(finished(run, filter)),

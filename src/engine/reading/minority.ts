@@ -4,12 +4,12 @@ import type { Micros } from '../model.ts';
 import { sidesOf } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
-interface Span {
+interface MinorityPeriod {
   readonly from: Micros;
   readonly hosts: ReadonlySet<string>;
 }
 
-function spansOf({ run, scenario, now }: Simulation): readonly Span[] {
+function spansOf({ run, scenario, now }: Simulation): readonly MinorityPeriod[] {
   const cut = new Set<string>();
   return [...scenario.timeline, ...run.interventions]
     .filter((one) => one.kind === 'cut' || one.kind === 'heal')

@@ -5,7 +5,7 @@ import type { Micros } from '../model.ts';
 import { hasPolicy } from '../scenario/references/policies.ts';
 import type { PolicyChange, Simulation } from '../simulation/simulation.ts';
 import { matches } from './select.ts';
-import type { Parameters, PolicyFilter } from './types.ts';
+import type { MeasureParameters, PolicyFilter } from './types.ts';
 
 /**
  * A policy rule counts as needless if the run without the policy has no failed request this soon after the rule fired.
@@ -57,7 +57,7 @@ function outagesOf(failures: readonly Micros[]): { from: Micros; to: Micros }[] 
 export function countVerdicts(
   run: Simulation,
   companion: Simulation,
-  { verdict, ...filter }: Parameters['policyVerdicts'],
+  { verdict, ...filter }: MeasureParameters['policyVerdicts'],
 ): number | null {
   if (!Object.values(run.scenario.services).some(hasPolicy)) return null;
   let count = 0;

@@ -3,7 +3,7 @@ import type { OperationRecord } from '../history/history.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { selectOperations } from './select.ts';
-import type { Filter, Parameters, Result } from './types.ts';
+import type { Filter, MeasureParameters, ReadingResult } from './types.ts';
 
 const valueOf = ({ seen }: OperationRecord): number => seen!.data!;
 
@@ -19,9 +19,9 @@ const readsOf = (run: Simulation, filter: Filter): OperationRecord[] =>
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>
-  (run: Simulation, filter: Filter): Result => {
+  (run: Simulation, filter: Filter): ReadingResult => {
     const firsts = new Map<string, OperationRecord>();
-    let found: Result = { value: 0, operations: [] };
+    let found: ReadingResult = { value: 0, operations: [] };
     for (const read of readsOf(run, filter)) {
       const name = `${read.client} ${read.service}/${read.op.key}`;
       const since = firsts.get(name);
@@ -34,7 +34,7 @@ const largest =
 
 export const READ_VALUE_MEASURES = {
   /** A percentile of the age of the values read, in ms. Assumes that each write stores its own time as the value. */
-  valueAge(run: Simulation, filter: Parameters['valueAge']): Result {
+  valueAge(run: Simulation, filter: MeasureParameters['valueAge']): ReadingResult {
     const reads = readsOf(run, filter);
     const ages = reads.map((read) => read.finishedAt / 1000 - valueOf(read));
     if (reads.length === 0) return { value: null, operations: [] };

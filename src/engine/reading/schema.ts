@@ -19,7 +19,7 @@ import { mode } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { matches } from './select.ts';
 import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES, POLICY_VERDICTS } from './types.ts';
-import type { Measure, OtherRun, Parameters, Reading, Readings } from './types.ts';
+import type { Measure, OtherRun, MeasureParameters, Reading, Readings } from './types.ts';
 
 /** The most measurements that one metric may combine, e.g. in a sum. */
 export const MEASURES_MAX = 32;
@@ -91,7 +91,7 @@ const discrepancy = { ...keys, kind, above: optional(amount) };
 const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash', 'rollback'] as const;
 
 /** Each measure's parameter schema. Typed so that omitting a measure or a field does not compile. */
-const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
+const TAKES: { readonly [M in Measure]: Entries<MeasureParameters[M]> } = {
   ...(Object.fromEntries(OPERATION_MEASURES.map((measure) => [measure, filter])) as Record<
     (typeof OPERATION_MEASURES)[number],
     typeof filter

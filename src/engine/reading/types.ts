@@ -98,7 +98,7 @@ export interface DiscrepancyFilter extends KeyFilter {
 export type PolicyFilter = Pick<ReplicaFilter, 'service' | 'host'>;
 export const POLICY_VERDICTS = ['needless', 'late', 'blind'] as const;
 
-export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
+export interface MeasureParameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
   latency: Filter & { readonly percentile: number };
   valueAge: Filter & { readonly percentile: number };
   lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
@@ -143,7 +143,7 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   elapsed: { readonly since: Moment };
 }
 
-export type Measure = keyof Parameters;
+export type Measure = keyof MeasureParameters;
 
 /** Measures a metric on a rerun with another mode or strategy, but the same seed and interventions. */
 export interface OtherRun {
@@ -152,7 +152,7 @@ export interface OtherRun {
 }
 
 export type Measurement = {
-  [M in Measure]: { readonly measure: M } & OtherRun & Parameters[M];
+  [M in Measure]: { readonly measure: M } & OtherRun & MeasureParameters[M];
 }[Measure];
 
 export type Reading =
@@ -181,7 +181,7 @@ export type NamedReading = Reading & {
 
 export type Readings = Readonly<Record<string, NamedReading>>;
 
-export interface Result {
+export interface ReadingResult {
   /** Null if there is nothing to measure, such as the latency of zero operations. */
   readonly value: number | null;
   /**

@@ -46,13 +46,17 @@ function reachableModes(mode: Mode): readonly string[] {
   return [mode, ...firsts];
 }
 
-interface Shipped {
+interface UpstreamDefaults {
   readonly id: UpstreamDefaultId;
   readonly protocol: string;
   readonly fields: UpstreamFields;
 }
 
-function upstreamDefaultsFor(modes: readonly string[], scenario: Scenario, id: string): Shipped[] {
+function upstreamDefaultsFor(
+  modes: readonly string[],
+  scenario: Scenario,
+  id: string,
+): UpstreamDefaults[] {
   const service = resolveService(id, scenario.services[id]!);
   return RECORDS.flatMap(({ name, originals }) => {
     const setup = protocolSetup(service, scenario, { protocol: name });

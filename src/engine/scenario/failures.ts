@@ -3,7 +3,7 @@ import type { Micros } from '../model.ts';
 import type { Fibre, Intervention, Scenario } from './types.ts';
 
 /** A data centre that has hosts: a region in a multi-region scenario, otherwise a site. */
-export interface Place {
+export interface FailureDomain {
   readonly id: string;
   readonly sites: readonly string[];
   readonly hosts: readonly string[];
@@ -15,7 +15,7 @@ export interface FailureSpan {
 }
 
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
-export function placesIn({ sites, hosts }: Scenario): Place[] {
+export function placesIn({ sites, hosts }: Scenario): FailureDomain[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   const byRegion = new Set(used.map(({ region }) => region)).size > 1;
   const placeOf = ({ id, region }: Scenario['sites'][number]) => (byRegion ? (region ?? id) : id);
@@ -29,12 +29,12 @@ export function placesIn({ sites, hosts }: Scenario): Place[] {
   });
 }
 
-const leaves = ({ sites }: Place, { a, b }: Fibre): boolean =>
+const leaves = ({ sites }: FailureDomain, { a, b }: Fibre): boolean =>
   sites.includes(a) !== sites.includes(b);
 
 export function cutOff(
   { fibres: all }: Scenario,
-  places: readonly Place[],
+  places: readonly FailureDomain[],
   { from, to }: FailureSpan,
 ): Intervention[] {
   const side = { id: '', hosts: [], sites: places.flatMap(({ sites }) => sites) };
@@ -48,8 +48,8 @@ export function cutOff(
 
 /** Blocks all traffic between two data centres. Unlike a cut link, a block cannot be routed around. */
 export function apart(
-  one: Place,
-  other: Place,
+  one: FailureDomain,
+  other: FailureDomain,
   { from, to }: FailureSpan,
   isOneWay = false,
 ): Intervention[] {

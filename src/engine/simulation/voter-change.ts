@@ -54,7 +54,7 @@ export function missingVoters(
   const replicas = replicasOf(kernel, request.service);
   const sides = replicas
     .filter(({ up, paused }) => up && !paused)
-    .map(({ slot }) => reach.from(slot, kernel.replicas));
+    .map(({ slot }) => reach.reachableFrom(slot, kernel.replicas));
   if (sides.some((side) => hasQuorum(side, votersOf(side)))) return [];
   const healthy = sides.find((side) => hasQuorum(side, previousVoters));
   if (!healthy) return [];

@@ -3,7 +3,7 @@ import { SECOND } from '../model.ts';
 import type { Key, Micros, OperationId } from '../model.ts';
 import type { LedgerBlock } from '../protocol/blocks.ts';
 import type { ClientSettings, Scenario, ServiceSettings } from '../scenario/types.ts';
-import type { Dice } from './dice.ts';
+import type { SeededRandom } from './dice.ts';
 
 /** Initial balance, low enough that many payments compete for the last rupees. */
 const BALANCE = 40;
@@ -17,7 +17,7 @@ const PATIENCE = 8 * SECOND;
 export function withBlocks(
   scenario: Scenario,
   own: Partial<ServiceSettings>,
-  dice: Dice,
+  dice: SeededRandom,
   [repairedAt, recoveredAt]: readonly [Micros, Micros],
 ): Scenario {
   const { mode, hosts, initial } = scenario.services['main']!;

@@ -3,7 +3,7 @@ import { mix32 } from '../causality/hash.ts';
 
 const GOLDEN = 0x9e3779b9;
 
-export class Dice {
+export class SeededRandom {
   private state: number;
 
   constructor(seed: number, stream = 0) {

@@ -20,7 +20,7 @@ import type {
 } from '../scenario/types.ts';
 import { isSerial } from '../validation/level.ts';
 import { withBlocks } from './blocks.ts';
-import { Dice } from './dice.ts';
+import { SeededRandom } from './dice.ts';
 import {
   drawCrdtEdits,
   drawMembershipChanges,
@@ -75,14 +75,14 @@ function drawSites(size: number): Site[] {
 /**
  * Picks a random link latency, low enough that a round trip across three links is shorter than any election timeout.
  */
-function drawLatency(dice: Dice): LatencySpec {
+function drawLatency(dice: SeededRandom): LatencySpec {
   const min = dice.between(1, 10) * MS;
   if (dice.chance(25)) return { kind: 'exponential', min, mean: 2 * MS };
   return { kind: 'uniform', min, max: min + dice.between(0, 10) * MS };
 }
 
 /** A ring with random chords: one cut forces a reroute, and several can cause a partition. */
-function drawFibres(dice: Dice, sites: readonly Site[]): Fibre[] {
+function drawFibres(dice: SeededRandom, sites: readonly Site[]): Fibre[] {
   const last = sites.length - 1;
   const fibres: Fibre[] = [];
   sites.forEach(({ id: a }, i) => {
@@ -95,15 +95,15 @@ function drawFibres(dice: Dice, sites: readonly Site[]): Fibre[] {
   return fibres;
 }
 
-function withDuplication(dice: Dice, fibres: readonly Fibre[]): Fibre[] {
+function withDuplication(dice: SeededRandom, fibres: readonly Fibre[]): Fibre[] {
   if (!dice.chance(30)) return [...fibres];
   const duplication = dice.between(1, 20) / 100;
   return fibres.map((fibre) => ({ ...fibre, duplication }));
 }
 
 function drawHosts(
-  dice: Dice,
-  more: Dice,
+  dice: SeededRandom,
+  more: SeededRandom,
   mode: Mode,
   sites: readonly Site[],
   { disk, clocks, drifts }: Profile,
@@ -127,7 +127,7 @@ function drawHosts(
  * Randomly chooses optional Dynamo and client behaviours for a test run. Under Raft, clients retry or delete only if
  * the `Profile` says so.
  */
-function drawOptions(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
+function drawOptions(dice: SeededRandom, mode: Mode, { removes, retryAfter }: Profile) {
   const dynamo = !isLogged(mode);
   const asksAgain = retryAfter ?? (dynamo && dice.chance(30) ? dice.between(50, 200) * MS : 0);
   const blind = removes ?? (dynamo && dice.chance(20));
@@ -146,7 +146,7 @@ function drawOptions(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
 type DrawnOptions = ReturnType<typeof drawOptions>;
 
 function drawClients(
-  dice: Dice,
+  dice: SeededRandom,
   sites: readonly Site[],
   profile: Profile,
   options: DrawnOptions,
@@ -185,7 +185,7 @@ function drawClients(
 
 const LEVELS: readonly ConsistencyLevelName[] = ['ONE', 'ONE', 'TWO', 'QUORUM', 'QUORUM', 'ALL'];
 
-function drawRaft(dice: Dice, more: Dice): RaftScenarioSettings {
+function drawRaft(dice: SeededRandom, more: SeededRandom): RaftScenarioSettings {
   return {
     preVote: dice.chance(75),
     checkQuorum: dice.chance(75),
@@ -196,7 +196,7 @@ function drawRaft(dice: Dice, more: Dice): RaftScenarioSettings {
   };
 }
 
-function drawDynamo(dice: Dice, hosts: number): DynamoScenarioSettings {
+function drawDynamo(dice: SeededRandom, hosts: number): DynamoScenarioSettings {
   return {
     n: dice.between(Math.min(2, hosts), hosts),
     hintedHandoff: dice.chance(80),
@@ -206,8 +206,8 @@ function drawDynamo(dice: Dice, hosts: number): DynamoScenarioSettings {
 }
 
 function serviceOf(
-  dice: Dice,
-  more: Dice,
+  dice: SeededRandom,
+  more: SeededRandom,
   mode: Mode,
   hosts: readonly Host[],
   given: Profile,
@@ -239,7 +239,7 @@ function serviceOf(
 /** The CRDT type of each key. The clients' workloads update the counter; scripted requests edit the set and text. */
 const MERGING = { red: 'counter', green: 'set', blue: 'text' } as const;
 
-function merged(scenario: Scenario, dice: Dice): Scenario {
+function merged(scenario: Scenario, dice: SeededRandom): Scenario {
   const { main } = scenario.services;
   const keys = Object.fromEntries(
     Object.entries(MERGING).map(([key, kind]) => [key, { kind, join: 'merge' as const }]),
@@ -268,7 +268,7 @@ function merged(scenario: Scenario, dice: Dice): Scenario {
 const PLACES = { log: [3, 3, 5, 5, 4, 7], versions: [2, 3, 4, 5, 5], blocks: [4, 4, 4, 5, 7] };
 
 /** Draws random settings for both blockchain protocols; the service's mode selects one of them. */
-function onBlocks(scenario: Scenario, dice: Dice, profile: Profile): Scenario {
+function onBlocks(scenario: Scenario, dice: SeededRandom, profile: Profile): Scenario {
   const own = {
     nakamoto: { blockInterval: 300 * MS, confirmations: dice.between(1, 3) },
     tendermint: {
@@ -281,26 +281,31 @@ function onBlocks(scenario: Scenario, dice: Dice, profile: Profile): Scenario {
 
 /** Deterministic: the same seed and profile give the same run on every platform. */
 export function drawRun(seed: number, profile: Profile): SwarmRun {
-  const dice = new Dice(seed);
+  const dice = new SeededRandom(seed);
   // A separate random stream for clock drift, some Raft options and membership changes, so that these draws do not
   // change the sites, clients or faults of a seed.
-  const more = new Dice(seed, 2);
+  const more = new SeededRandom(seed, 2);
   const mode = dice.oneOf(profile.modes);
   const places = dice.oneOf(PLACES[modePreset(mode).agreesBy]);
   const sites = drawSites(profile.places ?? places);
-  const fibres = withDuplication(new Dice(seed, 3), drawFibres(dice, sites));
+  const fibres = withDuplication(new SeededRandom(seed, 3), drawFibres(dice, sites));
   const hosts = drawHosts(dice, more, mode, sites, profile);
   const ids = { fibres: fibres.map(({ id }) => id), hosts: hosts.map(({ id }) => id) };
-  const options = drawOptions(new Dice(seed, 1), mode, profile);
+  const options = drawOptions(new SeededRandom(seed, 1), mode, profile);
   const pace = profile.changes ?? more.oneOf([0, 0, 2, 8]) * SECOND;
   const changes = isLogged(mode)
     ? drawMembershipChanges(more, ids.hosts, pace, REPAIRED_AT, profile.rolling)
     : [];
   // Mode switches use a separate random stream. More than half of the runs have no switch.
-  const rare = new Dice(seed, 4);
+  const rare = new SeededRandom(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
   const switches = drawModeSwitches(rare, mode, agreesOnBlocks(mode) ? 0 : times, REPAIRED_AT);
-  const transfers = drawTransfers(new Dice(seed, 12), ids.hosts, profile.transfers, REPAIRED_AT);
+  const transfers = drawTransfers(
+    new SeededRandom(seed, 12),
+    ids.hosts,
+    profile.transfers,
+    REPAIRED_AT,
+  );
   const meant = [...changes, ...switches, ...transfers];
   const scenario: Scenario = {
     version: 1,
@@ -308,7 +313,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     duration: END,
     detectionDelay: dice.oneOf([50, 200, 200, 1000]) * MS,
     // Half of all runs use datagrams, so that lossy links really lose messages; TCP would retransmit them.
-    ...(new Dice(seed, 5).chance(50) && { transport: 'datagram' }),
+    ...(new SeededRandom(seed, 5).chance(50) && { transport: 'datagram' }),
     sites,
     fibres,
     hosts,
@@ -323,7 +328,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   const clientIds = scenario.clients.map(({ id }) => id);
   // Faults on individual messages. Each takes effect when its target message is sent.
   const touches = drawMessageFaults(
-    new Dice(seed, 6),
+    new SeededRandom(seed, 6),
     ids.hosts,
     clientIds,
     profile.touches,
@@ -331,19 +336,19 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   );
   scenario.timeline.unshift(...touches);
   const ofWallets = isSerial(profile.service.write)
-    ? withContention(scenario, new Dice(seed, 11), REPAIRED_AT, RECOVERED_AT)
+    ? withContention(scenario, new SeededRandom(seed, 11), REPAIRED_AT, RECOVERED_AT)
     : agreesOnBlocks(mode)
-      ? onBlocks(scenario, new Dice(seed, 48), profile)
+      ? onBlocks(scenario, new SeededRandom(seed, 48), profile)
       : scenario;
-  const run = profile.merging ? merged(scenario, new Dice(seed, 7)) : ofWallets;
+  const run = profile.merging ? merged(scenario, new SeededRandom(seed, 7)) : ofWallets;
   const drawn: SwarmRun = {
-    scenario: profile.paying ? withPayments(run, REPAIRED_AT, new Dice(seed, 9)) : run,
+    scenario: profile.paying ? withPayments(run, REPAIRED_AT, new SeededRandom(seed, 9)) : run,
     settings: [],
     seed,
     interventions: [],
     engineRevision: ENGINE_REVISION,
   };
   if (profile.nemesis === 0) return drawn;
-  const timeline = withNemesis(drawn, new Dice(seed, 10), profile.nemesis, REPAIRED_AT);
+  const timeline = withNemesis(drawn, new SeededRandom(seed, 10), profile.nemesis, REPAIRED_AT);
   return { ...drawn, scenario: { ...drawn.scenario, timeline } };
 }

@@ -1,7 +1,7 @@
 import type { Micros } from '../model.ts';
 import { MODES } from '../protocol/modes.ts';
 import type { Intervention, MessageName, Mode } from '../scenario/types.ts';
-import type { Dice } from './dice.ts';
+import type { SeededRandom } from './dice.ts';
 import { DEFAULT_FAULT_WEIGHTS } from './profile.ts';
 import type { FaultKind, Profile, FaultWeights } from './profile.ts';
 
@@ -17,7 +17,7 @@ type Pair = [from: string, to: string];
 export const pairsOf = (hosts: readonly string[]): Pair[] =>
   hosts.flatMap((from) => hosts.filter((to) => to !== from).map((to): Pair => [from, to]));
 
-function drawKind(dice: Dice, weights: FaultWeights): FaultKind | null {
+function drawKind(dice: SeededRandom, weights: FaultWeights): FaultKind | null {
   const kinds = Object.entries(weights) as [FaultKind, number][];
   const sum = kinds.reduce((all, [, weight]) => all + weight, 0);
   let left = dice.integerBelow(Math.max(1, sum));
@@ -25,7 +25,7 @@ function drawKind(dice: Dice, weights: FaultWeights): FaultKind | null {
 }
 
 /** Crashes one host, or all as in a power failure. Often restarts them before peers can notice. */
-function drawCrash(dice: Dice, { hosts }: FaultTargets, at: number): Intervention[] {
+function drawCrash(dice: SeededRandom, { hosts }: FaultTargets, at: number): Intervention[] {
   const down = dice.chance(20) ? hosts : [dice.oneOf(hosts)];
   const back = at + dice.between(1, dice.oneOf([10, 50, 700])) * MS;
   const soon = dice.chance(60);
@@ -37,7 +37,7 @@ function drawCrash(dice: Dice, { hosts }: FaultTargets, at: number): Interventio
 
 /** Randomly either injects or repairs a fault of this kind, so that faults come and go throughout the run. */
 function drawFault(
-  dice: Dice,
+  dice: SeededRandom,
   { fibres, hosts }: FaultTargets,
   kind: FaultKind,
   at: number,
@@ -71,7 +71,7 @@ function drawFault(
 }
 
 export function drawFaults(
-  dice: Dice,
+  dice: SeededRandom,
   breakable: FaultTargets,
   profile: Profile,
   end: number,
@@ -101,7 +101,7 @@ export function drawFaults(
 }
 
 export function drawMembershipChanges(
-  dice: Dice,
+  dice: SeededRandom,
   hosts: readonly string[],
   pace: Micros,
   end: Micros,
@@ -118,7 +118,7 @@ export function drawMembershipChanges(
 }
 
 export function drawTransfers(
-  dice: Dice,
+  dice: SeededRandom,
   hosts: readonly string[],
   pace: Micros,
   end: Micros,
@@ -133,7 +133,7 @@ export function drawTransfers(
 }
 
 export function drawModeSwitches(
-  dice: Dice,
+  dice: SeededRandom,
   mode: Mode,
   times: number,
   end: Micros,
@@ -159,7 +159,7 @@ const OF_CLIENTS: readonly MessageName['class'][] = ['request', 'answer'];
 
 /** Randomly generates `times` faults that drop, duplicate or temporarily hold individual messages. */
 export function drawMessageFaults(
-  dice: Dice,
+  dice: SeededRandom,
   hosts: readonly string[],
   clients: readonly string[],
   times: number,
@@ -183,7 +183,7 @@ const ITEMS = ['diyas', 'lamps', 'sweets', 'rangoli', 'flowers'];
 
 /** Draws random edits to the set and text CRDTs, about two per second. */
 export function drawCrdtEdits(
-  dice: Dice,
+  dice: SeededRandom,
   clients: readonly string[],
   until: number,
 ): Intervention[] {

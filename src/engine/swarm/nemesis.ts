@@ -6,23 +6,23 @@ import type { Observer } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
-import type { Dice } from './dice.ts';
+import type { SeededRandom } from './dice.ts';
 import { pairsOf } from './faults.ts';
 
 class Elections implements Observer {
-  won = 0;
+  wonCount = 0;
 
   clone(): Elections {
-    return Object.assign(new Elections(), { won: this.won });
+    return Object.assign(new Elections(), { wonCount: this.wonCount });
   }
 
   noted(_now: Micros, _slot: number, { kind }: { readonly kind: string }): void {
-    if (kind === 'became-leader') this.won++;
+    if (kind === 'became-leader') this.wonCount++;
   }
 }
 
 /** Replaces the current partition with a random two-way split. One side may be empty. */
-function partition(dice: Dice, hosts: readonly string[], at: Micros): Intervention[] {
+function partition(dice: SeededRandom, hosts: readonly string[], at: Micros): Intervention[] {
   const side = hosts.filter(() => dice.chance(50));
   const all = pairsOf(hosts);
   const pairs = all.filter(([from, to]) => side.includes(from) !== side.includes(to));
@@ -33,7 +33,7 @@ function partition(dice: Dice, hosts: readonly string[], at: Micros): Interventi
 /** Until `end`, adds a random partition after each election, and whenever `patience` elapses without an election. */
 export function withNemesis(
   run: Run & { readonly scenario: Scenario },
-  dice: Dice,
+  dice: SeededRandom,
   patience: Micros,
   end: Micros,
 ): Intervention[] {
@@ -41,8 +41,8 @@ export function withNemesis(
   const simulation = createSimulation(run, { measured: false, observers: () => [elections] });
   const hosts = run.scenario.hosts.map(({ id }) => id);
   for (;;) {
-    const [{ won }, until] = [elections, simulation.now + patience];
-    while (elections.won === won && simulation.now < until)
+    const [{ wonCount }, until] = [elections, simulation.now + patience];
+    while (elections.wonCount === wonCount && simulation.now < until)
       simulation.runUntil(Math.min(simulation.nextAt(), until));
     const at = simulation.now + 1;
     if (at >= end) break;

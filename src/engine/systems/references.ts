@@ -90,7 +90,7 @@ function* trackProblems(track: TrackSettings, { sites, clients }: Scenario): Fou
   yield* unique([track.fromSite, track.toSite], () => 'track.toSite');
 }
 
-class Checker {
+class ReferenceChecker {
   private readonly system: SystemRecord;
   private readonly resolver: SetupResolver;
   /** The system's base scenario, followed by one scenario for each valid strategy and variant. */
@@ -104,14 +104,14 @@ class Checker {
 
   failures(): ValidationFailure[] {
     try {
-      return [...this.all()].filter((one) => !!one);
+      return [...this.checkAll()].filter((one) => !!one);
     } catch (error) {
       if (!(error instanceof TooManySetups)) throw error;
       return [refused('too-large', '', { limit: SETUPS_MAX, of: 'setups' })];
     }
   }
 
-  private *all(): Found {
+  private *checkAll(): Found {
     const { scenario, variants, preview, endings, text = {} } = this.system;
     const plain = this.resolve({});
     if (!plain.ok) return yield below('scenario', plain);
@@ -121,23 +121,23 @@ class Checker {
       if (one.ok) this.scenarios.push(one.value);
     }
     for (const [name, variant] of Object.entries(variants)) {
-      const problem = this.variant(name, variant);
+      const problem = this.checkVariant(name, variant);
       if (problem) this.unsound.add(name);
       yield problem;
     }
-    yield* this.controls(this.system);
-    yield* this.tries();
-    yield* this.endings(endings, 'endings');
-    yield* this.readings();
-    yield* this.grid();
+    yield* this.checkControls(this.system);
+    yield* this.checkDemos();
+    yield* this.checkEndings(endings, 'endings');
+    yield* this.checkReadings();
+    yield* this.checkGrid();
     yield* mechanismProblems(this.system, idsIn(this.scenarios));
     if (this.system.track) yield* trackProblems(this.system.track, plain.value);
-    if (preview) yield this.setup(preview, 'preview');
-    yield* this.claims();
+    if (preview) yield this.checkSetup(preview, 'preview');
+    yield* this.checkClaims();
     for (const [language, sentences] of Object.entries(text)) {
       for (const [key, template] of Object.entries(sentences)) {
         for (const name of readingsInTemplate(template))
-          yield this.reading(name, `text.${language}.${key}`);
+          yield this.checkReading(name, `text.${language}.${key}`);
       }
     }
   }
@@ -147,7 +147,7 @@ class Checker {
     return this.resolver.resolve(this.system, { settings }, variant);
   }
 
-  private reading(name: string, path: string) {
+  private checkReading(name: string, path: string) {
     return among('reading', name, Object.keys(this.system.readings), path);
   }
 
@@ -159,7 +159,7 @@ class Checker {
    * Checks that the variant and strategy in `setup` exist and give a valid scenario. Errors already reported for the
    * variant are not repeated.
    */
-  private setup(setup: Setup, path: string) {
+  private checkSetup(setup: Setup, path: string) {
     const { variant, strategy } = setup;
     const problem =
       among('variant', variant, Object.keys(this.system.variants), `${path}.variant`) ||
@@ -169,7 +169,7 @@ class Checker {
     return !run.ok && below(path, run);
   }
 
-  private view({ service, key }: ScenarioFocus, path: string) {
+  private checkView({ service, key }: ScenarioFocus, path: string) {
     const { services } = this.scenarios[0]!;
     return (
       among('service', service, Object.keys(services), `${path}.service`) ||
@@ -177,32 +177,32 @@ class Checker {
     );
   }
 
-  private condition([name, , to]: Condition, path: string) {
-    const problem = this.reading(name, `${path}.0`);
+  private checkCondition([name, , to]: Condition, path: string) {
+    const problem = this.checkReading(name, `${path}.0`);
     if (problem || typeof to !== 'string') return problem;
     // A string operand must name a metric. Reject outcome names such as `ok`, which would be ambiguous here.
     if (OUTCOMES.includes(to))
       return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
-    return this.reading(to, `${path}.2`);
+    return this.checkReading(to, `${path}.2`);
   }
 
-  private say(key: string | undefined, path: string) {
+  private checkTextKey(key: string | undefined, path: string) {
     const keys = Object.values(this.system.text ?? {}).flatMap((text) => Object.keys(text));
     if (key === undefined || keys.includes(key)) return null;
     const alike = keys.filter((one) => one.split('.')[0] === key.split('.')[0]);
     return among('text', key, [...new Set(alike.length > 0 ? alike : keys)], `${path}.say`);
   }
 
-  private *controls(controls: Controls, path = ''): Found {
+  private *checkControls(controls: Controls, path = ''): Found {
     const { choices = [], scoreboard = [], views = [], sliders = [] } = controls;
     const offered = [...this.strategies, ...MODES, DEFAULT_CHOICE];
     yield* unique(choices, (i) => `${path}choices.${i}`);
     for (const [i, choice] of choices.entries())
       yield among('strategy', choice, offered, `${path}choices.${i}`);
-    yield* this.columns(scoreboard, `${path}scoreboard`);
+    yield* this.checkColumns(scoreboard, `${path}scoreboard`);
     for (const [i, view] of views.entries()) {
-      yield this.view(view, `views.${i}`);
-      yield* this.controls(view, `views.${i}.`);
+      yield this.checkView(view, `views.${i}`);
+      yield* this.checkControls(view, `views.${i}.`);
     }
     yield* unique(idsOf(sliders), (i) => `${path}sliders.${i}.id`);
     for (const [i, { steps }] of sliders.entries()) {
@@ -214,58 +214,59 @@ class Checker {
     }
   }
 
-  private *endings(endings: readonly Ending[] | undefined, path: string): Found {
+  private *checkEndings(endings: readonly Ending[] | undefined, path: string): Found {
     for (const [i, ending] of (endings ?? []).entries()) {
       for (const [j, one] of (ending.if ?? []).entries())
-        yield this.condition(one, `${path}.${i}.if.${j}`);
-      yield this.say(ending.say, `${path}.${i}`);
+        yield this.checkCondition(one, `${path}.${i}.if.${j}`);
+      yield this.checkTextKey(ending.say, `${path}.${i}`);
     }
   }
 
-  private *columns(columns: readonly ScoreboardRow[], path: string): Found {
+  private *checkColumns(columns: readonly ScoreboardRow[], path: string): Found {
     for (const [i, { reading, must, goal, related = [] }] of columns.entries()) {
       const column = `${path}.${i}`;
       yield (
-        this.reading(reading, `${column}.reading`) ||
-        (must && this.condition(must, `${column}.must`)) ||
-        (goal && this.condition(goal, `${column}.goal`))
+        this.checkReading(reading, `${column}.reading`) ||
+        (must && this.checkCondition(must, `${column}.must`)) ||
+        (goal && this.checkCondition(goal, `${column}.goal`))
       );
-      for (const [j, name] of related.entries()) yield this.reading(name, `${column}.related.${j}`);
+      for (const [j, name] of related.entries())
+        yield this.checkReading(name, `${column}.related.${j}`);
     }
   }
 
-  private *tries(): Found {
+  private *checkDemos(): Found {
     const { tries = [], chapters = [] } = this.system;
     yield* unique(idsOf(chapters), (i) => `chapters.${i}.id`);
     for (const [i, { columns }] of chapters.entries())
-      yield* this.columns(columns, `chapters.${i}.columns`);
+      yield* this.checkColumns(columns, `chapters.${i}.columns`);
     yield* unique(idsOf(tries), (i) => `tries.${i}.id`);
     for (const [i, demo] of tries.entries()) {
       const { view, host, chapter, variant, endings } = demo;
-      yield view && this.view(view, `tries.${i}.view`);
+      yield view && this.checkView(view, `tries.${i}.view`);
       yield among('host', host, idsOf(this.scenarios[0]!.hosts), `tries.${i}.host`);
       yield among('chapter', chapter, idsOf(chapters), `tries.${i}.chapter`);
       const problem =
         among('variant', variant, this.playableVariants, `tries.${i}.variant`) ||
-        this.setup(demo, `tries.${i}`);
+        this.checkSetup(demo, `tries.${i}`);
       yield problem;
-      if (!problem && !this.unsound.has(variant)) yield* this.steps(demo, `tries.${i}.steps`);
-      yield* this.endings(endings, `tries.${i}.endings`);
+      if (!problem && !this.unsound.has(variant)) yield* this.checkSteps(demo, `tries.${i}.steps`);
+      yield* this.checkEndings(endings, `tries.${i}.endings`);
     }
   }
 
-  private *steps(demo: Try, path: string): Found {
-    const { steps, variant } = demo;
+  private *checkSteps(demo: Try, path: string): Found {
+    const { steps, variant: checkVariant } = demo;
     const scenario = this.resolve(demo);
     if (!scenario.ok) return;
-    const state = { run: runOf(this.system, demo, 1), scenario: scenario.value, variant };
+    const state = { run: runOf(this.system, demo, 1), scenario: scenario.value, checkVariant };
     for (const [i, { after = Infinity, when = [], action, say }] of steps.entries()) {
       const step = `${path}.${i}`;
       if (after < (steps[i - 1]?.after ?? 0))
         yield fieldConflict(`${step}.after`, 'below', `${path}.${i - 1}.after`);
-      for (const [j, one] of when.entries()) yield this.condition(one, `${step}.when.${j}`);
-      yield action && this.action(action, state, `${step}.action`);
-      yield this.say(say, step);
+      for (const [j, one] of when.entries()) yield this.checkCondition(one, `${step}.when.${j}`);
+      yield action && this.checkAction(action, state, `${step}.action`);
+      yield this.checkTextKey(say, step);
     }
   }
 
@@ -277,14 +278,14 @@ class Checker {
   }
 
   /** Validates one action of a demo. If it changes the mode or settings, `state` is updated. */
-  private action(
+  private checkAction(
     action: Action,
-    state: { run: Run; scenario: Scenario; variant: string | undefined },
+    state: { run: Run; scenario: Scenario; checkVariant: string | undefined },
     path: string,
   ) {
     const change = (more: Partial<Run>, field: string) => {
       const run = { ...state.run, ...more };
-      const scenario = this.resolver.resolve(this.system, run, state.variant);
+      const scenario = this.resolver.resolve(this.system, run, state.checkVariant);
       if (scenario.ok) Object.assign(state, { run, scenario: scenario.value });
       return at(`${path}.${field}`, scenario);
     };
@@ -305,15 +306,15 @@ class Checker {
    * Validates a step that waits by polling a metric. The metric may not come from another mode or strategy, because
    * each poll would then simulate a second run.
    */
-  private poll({ reading }: Poll, path: string) {
-    const problem = this.reading(reading, `${path}.reading`);
+  private checkPoll({ reading }: Poll, path: string) {
+    const problem = this.checkReading(reading, `${path}.reading`);
     if (problem) return problem;
     const other = measurementsIn(this.system.readings[reading]!).find(isOfOtherRun);
     const field = other?.strategy === undefined ? 'mode' : 'strategy';
     return other && fieldConflict(path, 'either', `readings.${reading}.${field}`);
   }
 
-  private variant(name: string, { only = {}, settings = [], crashLeader }: Variant) {
+  private checkVariant(name: string, { only = {}, settings = [], crashLeader }: Variant) {
     const path = `variants.${name}`;
     const draft = JSON.parse(JSON.stringify(this.system.scenario)) as Scenario;
     for (const [index, one] of settings.entries()) {
@@ -324,7 +325,7 @@ class Checker {
     if (!changed.ok) return below(`${path}.settings`, changed);
     const problem =
       checkNames(only, idsIn([this.system.scenario]), `${path}.only`) ||
-      (crashLeader && this.poll(crashLeader.when, `${path}.crashLeader.when`));
+      (crashLeader && this.checkPoll(crashLeader.when, `${path}.crashLeader.when`));
     if (problem) return problem;
     const run = this.resolve({ variant: name });
     if (!run.ok) return below(path, run);
@@ -334,7 +335,7 @@ class Checker {
     return null;
   }
 
-  private *readings(): Found {
+  private *checkReadings(): Found {
     const all = Object.entries(this.system.readings);
     const priced = all.flatMap(([name, { price }]) => (price === undefined ? [] : name));
     const ids = new Map([...allIds(this.scenarios), ['priceOf', priced]]);
@@ -345,20 +346,20 @@ class Checker {
     }
   }
 
-  private *grid(): Found {
+  private *checkGrid(): Found {
     const { grid } = this.system;
     if (!grid) return;
     const columns = this.playableVariants;
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
       ...grid.columns.map((id, i) => among('variant', id, columns, `grid.columns.${i}`)),
-      ...grid.cell.map((id, i) => this.reading(id, `grid.cell.${i}`)),
+      ...grid.cell.map((id, i) => this.checkReading(id, `grid.cell.${i}`)),
     ];
     yield* wrong;
     if (wrong.some(Boolean)) return;
     for (const strategy of grid.rows)
       for (const variant of grid.columns) {
-        yield this.setup({ strategy, variant }, 'grid');
+        yield this.checkSetup({ strategy, variant }, 'grid');
         if (grid.at === undefined || this.unsound.has(variant)) continue;
         const run = this.resolve({ strategy, variant });
         if (run.ok && grid.at > run.value.duration)
@@ -366,7 +367,7 @@ class Checker {
       }
   }
 
-  private *claims(): Found {
+  private *checkClaims(): Found {
     const { claims, readings } = this.system;
     yield* unique(idsOf(claims), (i) => `claims.${i}.id`);
     for (const [index, claim] of claims.entries()) {
@@ -375,9 +376,9 @@ class Checker {
         (f) => claim[f] && claim[f][0] > claim[f][1],
       );
       const problem =
-        this.reading(claim.reading, `${path}.reading`) ||
-        this.setup(claim, path) ||
-        (typeof claim.at === 'object' && this.poll(claim.at, `${path}.at`)) ||
+        this.checkReading(claim.reading, `${path}.reading`) ||
+        this.checkSetup(claim, path) ||
+        (typeof claim.at === 'object' && this.checkPoll(claim.at, `${path}.at`)) ||
         (reversed && fieldConflict(`${path}.${reversed}.0`, 'above', `${path}.${reversed}.1`));
       yield problem;
       if (problem || this.unsound.has(claim.variant)) continue;
@@ -402,7 +403,7 @@ export function referenceProblems(
   system: SystemRecord,
   resolver: SetupResolver,
 ): readonly Problem[] {
-  const checker = new Checker(system, resolver);
+  const checker = new ReferenceChecker(system, resolver);
   const own = scenarioProblems(system.scenario);
   const found =
     own.length > 0

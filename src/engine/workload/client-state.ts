@@ -49,11 +49,11 @@ export interface ClientState {
   /** The sequence number of this client's next operation, whether from the user or the workload. */
   nextOrdinal: number;
   /** Number of workload operations so far. `nextArrivalAt` is the time of the next one. */
-  arrivals: number;
+  arrivalCount: number;
   nextArrivalAt: Micros;
   /** Jepsen-style process number, replaced after each unknown outcome. */
   process: number;
-  pending: OpenOperation | null;
+  pendingOperation: OpenOperation | null;
   /** An operation that the client will retry under a new id once its backoff delay has passed, or null. */
   awaitingRetry: OpenOperation | null;
   /** The client's current site and coordinator. Changed by a `move` intervention. */

@@ -66,14 +66,14 @@ export class SimulatedClients implements ClientPort {
     this.states =
       original?.states.map((state) => ({
         ...state,
-        pending: state.pending && { ...state.pending },
+        pendingOperation: state.pendingOperation && { ...state.pendingOperation },
       })) ??
       configs.map(({ place: site, slot: coordinator, replica }, client) => ({
         nextOrdinal: 0,
-        arrivals: 0,
+        arrivalCount: 0,
         nextArrivalAt: 0,
         process: client,
-        pending: null,
+        pendingOperation: null,
         awaitingRetry: null,
         site,
         coordinator,
@@ -88,12 +88,12 @@ export class SimulatedClients implements ClientPort {
   }
 
   openOperation(client: ClientId): OperationId | null {
-    return this.state(client).pending?.id ?? null;
+    return this.state(client).pendingOperation?.id ?? null;
   }
 
   get retrying(): ClientId[] {
-    return this.states.flatMap(({ pending, awaitingRetry }, client) =>
-      awaitingRetry || pending?.retryCount ? [client] : [],
+    return this.states.flatMap(({ pendingOperation, awaitingRetry }, client) =>
+      awaitingRetry || pendingOperation?.retryCount ? [client] : [],
     );
   }
 
@@ -121,13 +121,15 @@ export class SimulatedClients implements ClientPort {
       const { follows } = this.config(client);
       if (follows) this.scheduleReadBack(now, client, operationId(follows.client, ordinal), out);
       else this.onArrival(now, client, out);
-    } else if (state.pending?.ordinal === ordinal) {
-      const { pending } = state;
+    } else if (state.pendingOperation?.ordinal === ordinal) {
+      const { pendingOperation } = state;
       if (alarm === 'deadline') {
-        if (now >= pending.deadline) this.endAttempt(now, client, pending, TIMED_OUT, out);
-      } else if (now >= pending.nextAttemptAt) {
-        if (pending.deadline === Infinity) this.startAttempt(now, client, pending, out);
-        else this.send(now, client, pending, out);
+        if (now >= pendingOperation.deadline)
+          this.endAttempt(now, client, pendingOperation, TIMED_OUT, out);
+      } else if (now >= pendingOperation.nextAttemptAt) {
+        if (pendingOperation.deadline === Infinity)
+          this.startAttempt(now, client, pendingOperation, out);
+        else this.send(now, client, pendingOperation, out);
       }
     } else if (
       state.awaitingRetry?.ordinal === ordinal &&
@@ -143,18 +145,22 @@ export class SimulatedClients implements ClientPort {
   }
 
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void {
-    const { pending } = this.state(client);
+    const { pendingOperation } = this.state(client);
     // Ignore duplicate replies, and late ones whose operation has already ended as "unknown".
-    if (pending?.id !== id || pending.refusedAttempts === pending.attempts) return;
+    if (
+      pendingOperation?.id !== id ||
+      pendingOperation.refusedAttempts === pendingOperation.attempts
+    )
+      return;
     if (reply.outcome === 'failed') {
-      pending.refusedAttempts++;
-      if (this.scheduleRetry(now, client, pending, out)) return;
+      pendingOperation.refusedAttempts++;
+      if (this.scheduleRetry(now, client, pendingOperation, out)) return;
       // Keep waiting while another attempt is unanswered, because that attempt may still take effect.
-      if (pending.refusedAttempts < pending.attempts) return;
+      if (pendingOperation.refusedAttempts < pendingOperation.attempts) return;
     }
-    this.endAttempt(now, client, pending, reply, out);
-    if (reply.outcome === 'ok' && pending.op.f !== 'read')
-      this.notifyFollowers(now, client, pending, out);
+    this.endAttempt(now, client, pendingOperation, reply, out);
+    if (reply.outcome === 'ok' && pendingOperation.op.f !== 'read')
+      this.notifyFollowers(now, client, pendingOperation, out);
   }
 
   /**
@@ -248,8 +254,8 @@ export class SimulatedClients implements ClientPort {
   }
 
   private isBusy(client: ClientId): boolean {
-    const { pending, awaitingRetry } = this.state(client);
-    return pending !== null || awaitingRetry !== null;
+    const { pendingOperation, awaitingRetry } = this.state(client);
+    return pendingOperation !== null || awaitingRetry !== null;
   }
 
   /** True if the client can take a user's request: it is idle and has no request in the waiting room (`room`). */
@@ -271,8 +277,8 @@ export class SimulatedClients implements ClientPort {
       this.log.skipped.push(this.unsent(now, client, op));
       return;
     }
-    const { pending } = this.state(client);
-    if (pending) this.complete(now, client, pending, TIMED_OUT);
+    const { pendingOperation } = this.state(client);
+    if (pendingOperation) this.complete(now, client, pendingOperation, TIMED_OUT);
     this.startAttempt(now, client, this.recordInvocation(now, client, op, false), out);
   }
 
@@ -287,27 +293,27 @@ export class SimulatedClients implements ClientPort {
       now,
       (client, ticket) => typeof ticket === 'number' || !this.isBusy(client),
       (client, ticket) => {
-        const { pending } = this.state(client);
+        const { pendingOperation } = this.state(client);
         if (typeof ticket !== 'number') {
           const admitted = this.recordInvocation(now, client, ticket.op, false);
           this.log.queuedAt.set(admitted.id, ticket.dueAt);
           return this.startAttempt(now, client, admitted, out);
         }
         // A mode switch may have ended the user's operation while it was queued. If so, do not send it.
-        if (pending?.id === ticket) this.startAttempt(now, client, pending, out);
+        if (pendingOperation?.id === ticket) this.startAttempt(now, client, pendingOperation, out);
       },
     );
     if (at !== null) out.setAlarm(0, at, ADMIT);
   }
 
   sentAgain(id: OperationId): void {
-    const { pending } = this.state(clientOf(id));
-    if (pending?.id === id && pending.attempts > 0) pending.attempts++;
+    const { pendingOperation } = this.state(clientOf(id));
+    if (pendingOperation?.id === id && pendingOperation.attempts > 0) pendingOperation.attempts++;
   }
 
   isOver(id: OperationId): boolean {
-    const { pending, nextOrdinal } = this.state(clientOf(id));
-    return ordinalOf(id) < nextOrdinal && pending?.id !== id;
+    const { pendingOperation, nextOrdinal } = this.state(clientOf(id));
+    return ordinalOf(id) < nextOrdinal && pendingOperation?.id !== id;
   }
 
   move(
@@ -320,13 +326,13 @@ export class SimulatedClients implements ClientPort {
   /** At a mode switch, pending reads fail and pending writes end as `unknown`, so none spans two protocols. */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void {
     this.states.forEach((state, client) => {
-      const { pending, coordinator } = state;
+      const { pendingOperation, coordinator } = state;
       if (!isThere(coordinator)) return;
       // Reset the session: a log position from the old protocol is meaningless in the new one.
       state.highestLogPosition = null;
-      if (!pending) return;
-      const outcome = pending.op.f === 'read' ? 'failed' : 'unknown';
-      this.complete(now, client, pending, { outcome, why: 'switched', answeredBy: [] });
+      if (!pendingOperation) return;
+      const outcome = pendingOperation.op.f === 'read' ? 'failed' : 'unknown';
+      this.complete(now, client, pendingOperation, { outcome, why: 'switched', answeredBy: [] });
     });
   }
 
@@ -339,9 +345,9 @@ export class SimulatedClients implements ClientPort {
     const { workload } = this.config(client);
     if (!workload) throw new Error(`client ${client} has no workload`);
     const draw = (purpose: string, c: ClientId, i: number): number => out.draw(purpose, c, i);
-    this.request(now, client, drawOperation(workload, client, state.arrivals, now, draw), out);
-    state.nextArrivalAt = nextArrival(workload, client, state.arrivals, now, draw);
-    state.arrivals++;
+    this.request(now, client, drawOperation(workload, client, state.arrivalCount, now, draw), out);
+    state.nextArrivalAt = nextArrival(workload, client, state.arrivalCount, now, draw);
+    state.arrivalCount++;
     this.scheduleArrival(client, workload, out);
   }
 
@@ -379,7 +385,7 @@ export class SimulatedClients implements ClientPort {
       byHand: isManual,
       replica: state.replica,
     });
-    return (state.pending = unsentOperation(state, id, op, now));
+    return (state.pendingOperation = unsentOperation(state, id, op, now));
   }
 
   private startAttempt(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
@@ -406,7 +412,7 @@ export class SimulatedClients implements ClientPort {
 
   private complete(now: Micros, client: ClientId, open: OpenOperation, reply: Reply): void {
     const state = this.state(client);
-    state.pending = null;
+    state.pendingOperation = null;
     const shown = contentIn(reply);
     if (shown) state.lastSeenContent = { ...state.lastSeenContent, [open.op.key]: shown };
     advanceSession(state, reply);

@@ -3,22 +3,26 @@ import { SECOND } from '../model.ts';
 import type { ClientId, Micros } from '../model.ts';
 
 /** An immutable linked list, so that cloning the waiting room does not copy a long queue. */
-type List<T> = { readonly ticket: T; readonly number: number; readonly next: List<T> } | null;
+type TicketList<T> = {
+  readonly ticket: T;
+  readonly number: number;
+  readonly next: TicketList<T>;
+} | null;
 
 /**
  * One client's queued requests, as a two-list queue: `front` is oldest first, `back` newest first. `front` is empty
  * only if both are.
  */
-interface Line<T> {
-  readonly front: List<T>;
-  readonly back: List<T>;
+interface TicketQueue<T> {
+  readonly front: TicketList<T>;
+  readonly back: TicketList<T>;
 }
 
 const EMPTY = { front: null, back: null };
 
-function lineOf<T>(front: List<T>, back: List<T>): Line<T> {
+function lineOf<T>(front: TicketList<T>, back: TicketList<T>): TicketQueue<T> {
   if (front) return { front, back };
-  let reversed: List<T> = null;
+  let reversed: TicketList<T> = null;
   for (let at = back; at; at = at.next) reversed = { ...at, next: reversed };
   return { front: reversed, back: null };
 }
@@ -31,7 +35,7 @@ export class WaitingRoom<T> {
   rate = 0;
   waiting = 0;
   private ticketsIssued = 0;
-  private queuesByClient: Line<T>[] = [];
+  private queuesByClient: TicketQueue<T>[] = [];
   private lastAdmittedAt = -Infinity;
   /** When the pending admission timer fires; Infinity if there is none. */
   private alarmAt = Infinity;

@@ -25,25 +25,25 @@ import { settingsTabFor } from '../../screen/mode/mode.tsx';
 interface ColumnProps {
   readonly text: CompareMessages;
   readonly index: number;
-  readonly total: number;
+  readonly columnCount: number;
   /** The name of this run's branch, if the compared runs differ in their interventions. Otherwise null. */
   readonly branchName: ReactNode;
 }
 
 export function ComparisonColumn(place: ColumnProps) {
-  const { text, index, total: systemCount } = place;
+  const { text, index, columnCount } = place;
   const blank = useApp(({ seekStatus }) => seekStatus === 'blank');
   const shown = useMoment();
   const broke = useApp(({ fatalError }) => index > 0 && fatalError !== null);
   return (
     <section
       className="lane"
-      aria-label={text.system({ systemNumber: index + 1, systemCount })}
+      aria-label={text.system({ systemNumber: index + 1, systemCount: columnCount })}
       data-blank={blank ? '' : undefined}
     >
       <Head {...place} />
       <div className="map">
-        <LiveMap runName={text.system({ systemNumber: index + 1, systemCount })} />
+        <LiveMap runName={text.system({ systemNumber: index + 1, systemCount: columnCount })} />
         {index === 0 && <Trouble />}
         <div className="lane-said">
           {!blank && <Replaying />}
@@ -60,7 +60,7 @@ export function ComparisonColumn(place: ColumnProps) {
   );
 }
 
-function Head({ text, index, total, branchName }: ColumnProps) {
+function Head({ text, index, columnCount, branchName }: ColumnProps) {
   const words = useMessages();
   const actions = useActions();
   const mode = useApp(currentMode);
@@ -90,7 +90,7 @@ function Head({ text, index, total, branchName }: ColumnProps) {
       >
         {text.numbers}
       </button>
-      {index > 0 && total > 2 && (
+      {index > 0 && columnCount > 2 && (
         <button
           type="button"
           className="tool"

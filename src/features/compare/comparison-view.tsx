@@ -56,7 +56,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
               <ComparisonColumn
                 text={text}
                 index={i}
-                total={apps.length}
+                columnCount={apps.length}
                 branchName={
                   differ.interventions && runs[i] ? (
                     <BranchName {...{ text, branches }} run={runs[i]} onScreen={run} />

@@ -41,25 +41,25 @@ export function ComparisonRows(props: {
     <div className="lane-rows">
       {name}
       <AvailabilityRows {...part} />
-      <ConsistencyRows {...part} scale={scales.count} />
+      <ConsistencyRows {...part} axisMax={scales.count} />
       <div>
-        <LatencyRows {...part} scale={scales.latency} />
+        <LatencyRows {...part} axisMax={scales.latency} />
         {props.children}
       </div>
     </div>
   );
 }
 
-function Group(props: {
-  readonly term: string;
-  readonly beside: ReactNode;
+function MetricGroup(props: {
+  readonly glossaryTerm: string;
+  readonly headingExtra: ReactNode;
   readonly note?: string;
   readonly children: ReactNode;
 }) {
   return (
     <div className="lane-group">
       <p>
-        <b>{props.term}</b> {props.beside}
+        <b>{props.glossaryTerm}</b> {props.headingExtra}
       </p>
       <dl>{props.children}</dl>
       {props.note && <small className="lane-note">{props.note}</small>}
@@ -70,17 +70,17 @@ function Group(props: {
 /** The number of characters that fit in the label column at its default width. */
 const SHORT_LABEL = 13;
 
-function Bar(props: {
+function MetricBar(props: {
   readonly label: string;
   readonly colour?: string;
-  readonly share: number;
+  readonly filledFraction: number;
   readonly grade?: Grade;
-  readonly minor?: boolean;
+  readonly isSecondary?: boolean;
   readonly children: ReactNode;
 }) {
-  const { label, colour, share, grade, minor, children } = props;
+  const { label, colour, filledFraction, grade, isSecondary, children } = props;
   return (
-    <div className="lane-bar" data-grade={grade} data-minor={minor ? '' : undefined}>
+    <div className="lane-bar" data-grade={grade} data-minor={isSecondary ? '' : undefined}>
       <dt
         style={{ color: colour }}
         title={label}
@@ -90,7 +90,7 @@ function Bar(props: {
       </dt>
       <dd>
         <span className="lane-bar-track">
-          <span style={{ width: `${100 * Math.min(1, share)}%` }} />
+          <span style={{ width: `${100 * Math.min(1, filledFraction)}%` }} />
         </span>
         <b>{children}</b>
       </dd>
@@ -107,13 +107,13 @@ function AvailabilityRows({ text, metrics, outcomes }: Part) {
   const { sides } = outcomes;
   const bar = (label: string, figure: Availability, colour?: string) => {
     const grade = outcomeGrade(outcomes, figure);
-    const share = figure.answered / Math.max(1, figure.closed);
+    const filledFraction = figure.answered / Math.max(1, figure.closed);
     return (
-      <Bar key={label} {...{ label, grade, share }} {...(colour && { colour })}>
+      <MetricBar key={label} {...{ label, grade, filledFraction }} {...(colour && { colour })}>
         <GradeMark grade={grade} />
         {availabilityText(figure)}
         {grade !== 'none' && <span className="sr-only">, {availability.grades[grade]}</span>}
-      </Bar>
+      </MetricBar>
     );
   };
   const beside = (
@@ -127,21 +127,26 @@ function AvailabilityRows({ text, metrics, outcomes }: Part) {
     </>
   );
   return (
-    <Group
-      term={availability.term}
-      beside={beside}
+    <MetricGroup
+      glossaryTerm={availability.term}
+      headingExtra={beside}
       note={availabilityNotes(words, outcomes).join(' · ')}
     >
       {sides.map((side) => bar(sideName(words, scenario, [side.name]), side, sideColour(side)))}
       {sides.length === 0 && bar(availability.all, outcomes.availability)}
-    </Group>
+    </MetricGroup>
   );
 }
 
 const countsAnomalies = ({ scenario, summary }: ComparedSystem): boolean =>
   focusOf(scenario).isRegister || summary.wholeRun.anomalies > 0;
 
-function ConsistencyRows({ text, metrics, outcomes, scale }: Part & { readonly scale: number }) {
+function ConsistencyRows({
+  text,
+  metrics,
+  outcomes,
+  axisMax,
+}: Part & { readonly axisMax: number }) {
   const words = useMessages();
   const seeWhy = useSeeWhy(metrics);
   const scenario = useApp((state) => state.scenario);
@@ -168,40 +173,43 @@ function ConsistencyRows({ text, metrics, outcomes, scale }: Part & { readonly s
   );
   const note = overwritten > 0 ? words.outcomes.count.overwritten({ count: overwritten }) : '';
   return (
-    <Group term={text.rows.consistency.term} beside={verdict} note={note}>
+    <MetricGroup glossaryTerm={text.rows.consistency.term} headingExtra={verdict} note={note}>
       {(hasRows ? (['anomalies', ...ANOMALY_OUTCOMES] as const) : []).map((figure, index) => (
-        <Bar
+        <MetricBar
           key={figure}
           label={text.anomalies[figure]}
-          share={outcomes[figure] / scale}
+          filledFraction={outcomes[figure] / axisMax}
           grade={outcomes[figure] > 0 ? 'bad' : isCounted ? 'good' : 'none'}
-          minor={index > 0}
+          isSecondary={index > 0}
         >
           {isCounted ? count(outcomes[figure]) : '–'}
-        </Bar>
+        </MetricBar>
       ))}
-    </Group>
+    </MetricGroup>
   );
 }
 
-function LatencyRows({ text, outcomes, scale }: Part & { readonly scale: number }) {
+function LatencyRows({ text, outcomes, axisMax }: Part & { readonly axisMax: number }) {
   const { latency } = text.rows;
   const isStretched = useApp(({ scenario }) => hasStretchedDelays(scenario));
   return (
-    <Group term={latency.term} beside={isStretched && <small>{latency.stretched}</small>}>
+    <MetricGroup
+      glossaryTerm={latency.term}
+      headingExtra={isStretched && <small>{latency.stretched}</small>}
+    >
       {(['p50', 'p99'] as const).map((quantile, index) => {
         const micros = outcomes.latency[quantile];
         return (
-          <Bar
+          <MetricBar
             key={quantile}
             label={latency[quantile]}
-            share={(micros ?? 0) / scale}
-            minor={index > 0}
+            filledFraction={(micros ?? 0) / axisMax}
+            isSecondary={index > 0}
           >
             {micros === null ? '–' : shortTime(micros)}
-          </Bar>
+          </MetricBar>
         );
       })}
-    </Group>
+    </MetricGroup>
   );
 }

@@ -18,22 +18,22 @@ export function SystemTabs({ apps, ...tabProps }: TabProps & { readonly apps: re
     <div className="lanes-turns only-phone">
       {apps.map((each, index) => (
         <Shell key={index} value={{ ...shell, app: each, mainApp: shell.app }}>
-          <SystemTab {...tabProps} index={index} total={apps.length} />
+          <SystemTab {...tabProps} index={index} columnCount={apps.length} />
         </Shell>
       ))}
     </div>
   );
 }
 
-function SystemTab(props: TabProps & { readonly index: number; readonly total: number }) {
-  const { text, visibleIndex, onSelect, index, total: systemCount } = props;
+function SystemTab(props: TabProps & { readonly index: number; readonly columnCount: number }) {
+  const { text, visibleIndex, onSelect, index, columnCount } = props;
   const systemNumber = index + 1;
   const isVisible = index === visibleIndex;
   return (
     <div className="lane-turn" data-current={isVisible ? '' : undefined}>
       <button type="button" aria-current={isVisible} onClick={() => onSelect(index)}>
         <ComparedModeName />
-        <span className="sr-only">{`, ${text.system({ systemNumber, systemCount })}`}</span>
+        <span className="sr-only">{`, ${text.system({ systemNumber, systemCount: columnCount })}`}</span>
       </button>
       {isVisible && (
         <span className="lane-choice">

@@ -65,8 +65,8 @@ function Decide({ text, gridText, problems }: DecideProps) {
   useState(() => openAddressed(app));
   const isWide = !useBreakpoint('narrow');
   const { file: typed, table: pasted, selectedSites, problem: unread } = useStore(draft.store);
-  const { file, resolved, problem, plan, outcome } = useDecisionGrid(typed, unread);
-  const { cells, done, status } = useStore(playableRuns.store);
+  const { file, resolved, problem, plan, outcome: measuredGrid } = useDecisionGrid(typed, unread);
+  const { cells, doneCount, status } = useStore(playableRuns.store);
   const imported = useMemo(
     () => (pasted ? tableNotes(pasted, selectedSites) : []),
     [pasted, selectedSites],
@@ -115,11 +115,15 @@ function Decide({ text, gridText, problems }: DecideProps) {
         {notices}
         {plan && (
           <>
-            <VerdictCard text={text} outcome={outcome} never={text.never[plan.decision.data]} />
+            <VerdictCard
+              text={text}
+              measuredGrid={measuredGrid}
+              never={text.never[plan.decision.data]}
+            />
             <GridProgress
               text={gridText}
-              done={done}
-              total={DECISION_RUNS * plan.rows.length * plan.columns.length}
+              doneCount={doneCount}
+              totalCount={DECISION_RUNS * plan.rows.length * plan.columns.length}
               running={status === 'running'}
               onStop={playableRuns.stop}
               onStart={() => playableRuns.measure(plan)}
@@ -128,18 +132,23 @@ function Decide({ text, gridText, problems }: DecideProps) {
             <DecisionGrid {...{ text, gridText, plan, cells, isWide }} isSiteLoss={false} />
             <h3>{text.siteLoss.title}</h3>
             <DecisionGrid {...{ text, gridText, plan, cells, isWide }} isSiteLoss />
-            {outcome && <Steps text={text} outcome={outcome} />}
-            {outcome && <ExtraSiteSection text={text} outcome={outcome} />}
+            {measuredGrid && <Steps text={text} measuredGrid={measuredGrid} />}
+            {measuredGrid && <ExtraSiteSection text={text} measuredGrid={measuredGrid} />}
             <Fold title={text.load.title}>
               <LoadSection text={text} gridText={gridText} decision={plan.decision} />
             </Fold>
             <Fold title={text.rupees.title}>
-              <Rupees text={text} outcome={outcome} prices={typed.prices} />
+              <Rupees text={text} measuredGrid={measuredGrid} prices={typed.prices} />
             </Fold>
             <Fold title={text.take.title}>
-              <TakeAlong text={text} outcome={outcome} file={file} warnings={warnings} />
+              <ReportDownloads
+                text={text}
+                measuredGrid={measuredGrid}
+                file={file}
+                warnings={warnings}
+              />
             </Fold>
-            {outcome && <Paper {...{ text, outcome, file, warnings }} />}
+            {measuredGrid && <Paper {...{ text, measuredGrid, file, warnings }} />}
           </>
         )}
       </div>
@@ -149,30 +158,30 @@ function Decide({ text, gridText, problems }: DecideProps) {
 
 interface Part {
   readonly text: DecideMessages;
-  readonly outcome: MeasuredGrid | null;
+  readonly measuredGrid: MeasuredGrid | null;
 }
 
-function VerdictCard({ text, outcome, never }: Part & { readonly never: string }) {
+function VerdictCard({ text, measuredGrid, never }: Part & { readonly never: string }) {
   const isRunning = useStore(playableRuns.store, ({ status }) => status === 'running');
-  const verdict = outcome && recommendationText(text, outcome);
+  const verdict = measuredGrid && recommendationText(text, measuredGrid);
   return (
     <section
       className="decide-verdict"
       aria-label={text.verdict.label}
-      data-none={outcome?.recommendation.chosen === null ? '' : undefined}
+      data-none={measuredGrid?.recommendation.chosen === null ? '' : undefined}
     >
       <div className="decide-heading">
         <div aria-live="polite">
           <h3>
             {verdict?.headline ?? (isRunning ? text.verdict.measuring : text.verdict.stopped)}
           </h3>
-          {outcome && <small>{basisOf(text, outcome.runs)}</small>}
+          {measuredGrid && <small>{basisOf(text, measuredGrid.runs)}</small>}
         </div>
-        <Button disabled={!outcome} onClick={() => print()}>
+        <Button disabled={!measuredGrid} onClick={() => print()}>
           {text.take.print}
         </Button>
       </div>
-      {linkTerms(<p>{[never, verdict?.why].filter(Boolean).join(' ')}</p>)}
+      {linkTerms(<p>{[never, verdict?.reasoning].filter(Boolean).join(' ')}</p>)}
       {verdict?.details.map(([label, detail]) => (
         <p key={label}>
           <b>{label}:</b> {detail}
@@ -182,12 +191,12 @@ function VerdictCard({ text, outcome, never }: Part & { readonly never: string }
   );
 }
 
-function Steps({ text, outcome }: Part & { readonly outcome: MeasuredGrid }) {
+function Steps({ text, measuredGrid }: Part & { readonly measuredGrid: MeasuredGrid }) {
   return (
     <>
       <h3>{text.steps.title}</h3>
-      <Scrolling label={text.steps.title}>{rendered(stepsTable(text, outcome))}</Scrolling>
-      <p className="second">{stepNotes(text, outcome)}</p>
+      <Scrolling label={text.steps.title}>{rendered(stepsTable(text, measuredGrid))}</Scrolling>
+      <p className="second">{stepNotes(text, measuredGrid)}</p>
     </>
   );
 }
@@ -202,8 +211,8 @@ function Fold({ title, children }: { readonly title: string; readonly children: 
   );
 }
 
-function Rupees({ text, outcome, prices }: Part & { readonly prices: Prices }) {
-  const year = outcome && rupeeLines(text, outcome);
+function Rupees({ text, measuredGrid, prices }: Part & { readonly prices: Prices }) {
+  const year = measuredGrid && rupeeLines(text, measuredGrid);
   return (
     <>
       {year && (
@@ -227,9 +236,9 @@ function Rupees({ text, outcome, prices }: Part & { readonly prices: Prices }) {
   );
 }
 
-function TakeAlong({
+function ReportDownloads({
   text,
-  outcome,
+  measuredGrid,
   file,
   warnings,
 }: Part & { readonly file: DecisionFile; readonly warnings: readonly WordedNote[] }) {
@@ -242,11 +251,11 @@ function TakeAlong({
   return (
     <div className="panel-buttons">
       {save(strings.file, 'decision.json', () => decisionText(file))}
-      {save(strings.csv, 'decision-results.csv', outcome && (() => decisionCsv(outcome)))}
+      {save(strings.csv, 'decision-results.csv', measuredGrid && (() => decisionCsv(measuredGrid)))}
       {save(
         strings.json,
         'decision-results.json',
-        outcome && (() => `${JSON.stringify(decisionData(outcome, warnings))}\n`),
+        measuredGrid && (() => `${JSON.stringify(decisionData(measuredGrid, warnings))}\n`),
       )}
     </div>
   );
@@ -254,20 +263,26 @@ function TakeAlong({
 
 function Paper(props: {
   readonly text: DecideMessages;
-  readonly outcome: MeasuredGrid;
+  readonly measuredGrid: MeasuredGrid;
   readonly file: DecisionFile;
   readonly warnings: readonly WordedNote[];
 }) {
-  const { text, outcome, file, warnings } = props;
+  const { text, measuredGrid, file, warnings } = props;
   const { language } = useShell();
   const load = useStore(loadRuns.store, ({ key, points, status }) =>
-    status === 'done' && key === loadKeyOf(outcome.plan.decision) ? points : null,
+    status === 'done' && key === loadKeyOf(measuredGrid.plan.decision) ? points : null,
   );
   const [date] = useState(() => new Date());
   const encodedDecision = useMemo(() => encodeDecision(file), [file]);
   return (
     <PrintedReport
-      report={decisionReport(text, outcome, { language, date, warnings, load, encodedDecision })}
+      report={decisionReport(text, measuredGrid, {
+        language,
+        date,
+        warnings,
+        load,
+        encodedDecision,
+      })}
     />
   );
 }

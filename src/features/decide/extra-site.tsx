@@ -1,7 +1,12 @@
 /** Measures the recommended level with one more data centre, and offers to add it. */
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { EXTRA_SITE_RUNS, extraSiteOf, planExtraSite, type GridCells } from '../../engine/internal.ts';
+import {
+  EXTRA_SITE_RUNS,
+  extraSiteOf,
+  planExtraSite,
+  type GridCells,
+} from '../../engine/internal.ts';
 import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { extraSiteText } from '../../formats/report/decision/site-loss.ts';
 import type { MeasuredGrid } from '../../formats/report/decision/text.ts';
@@ -32,16 +37,16 @@ export function useExtraSite(grid: MeasuredGrid | null): MeasuredGrid | null {
 
 export function ExtraSiteSection(props: {
   readonly text: DecideMessages;
-  readonly outcome: MeasuredGrid;
+  readonly measuredGrid: MeasuredGrid;
 }) {
-  const { text, outcome } = props;
-  const extra = extraSiteText(text, outcome);
+  const { text, measuredGrid } = props;
+  const extra = extraSiteText(text, measuredGrid);
   return (
     extra && (
       <section className="decide-extra" aria-label={text.extra.title}>
         <div className="decide-heading">
           <h3>{text.extra.title}</h3>
-          <QuietButton onClick={() => draft.addWitness(outcome.extraSite!.plan.decision)}>
+          <QuietButton onClick={() => draft.addWitness(measuredGrid.extraSite!.plan.decision)}>
             {text.extra.add}
           </QuietButton>
         </div>

@@ -101,13 +101,13 @@ export function LoadSection(props: {
           text={text}
           title={text.load.answered}
           points={points}
-          value={({ answered }) => answered}
+          valueOfPoint={({ answered }) => answered}
         />
         <LoadChart
           text={text}
           title={text.load.p99Answered}
           points={points}
-          value={({ p99 }) => p99 ?? 0}
+          valueOfPoint={({ p99 }) => p99 ?? 0}
         />
       </div>
       <Scrolling label={text.load.ceiling}>{rendered(table(head, rows))}</Scrolling>
@@ -120,16 +120,18 @@ function LoadChart(props: {
   readonly text: DecideMessages;
   readonly title: string;
   readonly points: LoadPoints;
-  readonly value: (point: LoadPoint) => number;
+  readonly valueOfPoint: (point: LoadPoint) => number;
 }) {
-  const { text, title, value } = props;
-  const ceilings = props.points.map((all) => ceilingOf(all.filter((point) => value(point) > 0)));
+  const { text, title, valueOfPoint } = props;
+  const ceilings = props.points.map((all) =>
+    ceilingOf(all.filter((point) => valueOfPoint(point) > 0)),
+  );
   const all = ceilings.flatMap(({ points }) => points);
   const x = logAxis(
     all.map(({ offered }) => offered),
     [BOX.left, BOX.width - BOX.right],
   );
-  const pointOf = (point: LoadPoint) => ({ at: point.offered, value: value(point) });
+  const pointOf = (point: LoadPoint) => ({ at: point.offered, value: valueOfPoint(point) });
   return (
     <figure className="decide-chart">
       <figcaption>{title}</figcaption>
@@ -137,7 +139,7 @@ function LoadChart(props: {
         width={BOX.width}
         height={BOX.height}
         x={{ ...x, title: text.load.offered }}
-        y={logAxis(all.map(value), [BOX.height - BOX.bottom, BOX.top])}
+        y={logAxis(all.map(valueOfPoint), [BOX.height - BOX.bottom, BOX.top])}
         series={ceilings.map(({ points, top }, i) => ({
           ...styleOf(i),
           points: points.map(pointOf),

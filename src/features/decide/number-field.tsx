@@ -3,7 +3,7 @@ import type { DecideMessages } from '../../i18n/decide/en.ts';
 import { count } from '../../i18n/format.ts';
 import { NumberField, type NumberFieldProps } from '../../kit/number-field.tsx';
 
-interface Props extends NumberFieldProps {
+interface DecisionNumberProps extends NumberFieldProps {
   readonly text: DecideMessages;
   readonly label: string;
   /** A note beside the label. Without a note, the label is hidden too, except from screen readers. */
@@ -12,7 +12,13 @@ interface Props extends NumberFieldProps {
 }
 
 /** A labelled answer. Invalid text does not outlast the focus, so that the form shows what the results are for. */
-export function DecisionField({ text, label, hint, range: [min, max], ...field }: Props) {
+export function DecisionField({
+  text,
+  label,
+  hint,
+  range: [min, max],
+  ...field
+}: DecisionNumberProps) {
   const id = useId();
   const error = text.answers[field.isWhole ? 'wholeRange' : 'range']({
     least: String(min),

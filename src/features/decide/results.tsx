@@ -74,8 +74,8 @@ export function DecisionGrid(props: {
       <Grid
         text={gridText}
         caption={text.grid.lead}
-        rows={rows}
-        columns={columns}
+        rowHeadings={rows}
+        columnHeadings={columns}
         labels={labels}
         cell={(a, b) => {
           const one = cellAt(a, b) ?? undefined;
@@ -83,15 +83,15 @@ export function DecisionGrid(props: {
             one &&
             cellFigures(text, plan, one).map((figure, i) => ({
               text: figure,
-              failed: i === 2 && figure !== '',
+              isFailure: i === 2 && figure !== '',
             }))
           );
         }}
-        tone={(a, b) => {
+        cellTone={(a, b) => {
           const one = cellAt(a, b);
           return one ? toneOf(one) : undefined;
         }}
-        opened={turned(row, column)}
+        openCell={turned(row, column)}
         onOpen={(a, b) => {
           const [i, j] = turned(a, b);
           setOpened(

@@ -7,7 +7,7 @@ import { cutName, fibreName, placeName } from '../../i18n/names.ts';
 import { useMessages } from '../../kit/context.ts';
 import { useEditor } from './context.ts';
 import { InputField, NameField, PicksField, useOptions, useSet } from './fields.tsx';
-import { AddButton, Item, Section } from './folds.tsx';
+import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 import { useAppend } from './topology-sections.tsx';
 
 /** The scenario's first nine named partitions can be triggered with the keys 1 to 9. */
@@ -19,12 +19,12 @@ export function NamedCuts() {
   const append = useAppend();
   const next = newCut(draft);
   return (
-    <Section name="cuts" count={draft.cuts.length}>
+    <CollapsibleSection name="cuts" itemCount={draft.cuts.length}>
       {draft.cuts.length === 0 && <p>{text.empty}</p>}
       {draft.cuts.map((cut, i) => {
         const cables = cut.fibres.map((id) => fibreName(words, id)).join(', ');
         return (
-          <Item
+          <CollapsibleItem
             key={i}
             path={`cuts.${i}`}
             title={cutName(words, cut.id)}
@@ -32,7 +32,7 @@ export function NamedCuts() {
             removeFrom={(now) => removeEntity(now, 'cut', cut.id)}
           >
             <Cut index={i} cut={cut} />
-          </Item>
+          </CollapsibleItem>
         );
       })}
       <AddButton
@@ -40,7 +40,7 @@ export function NamedCuts() {
         disabled={next === null}
         onAdd={() => next && append('cuts', next)}
       />
-    </Section>
+    </CollapsibleSection>
   );
 }
 
@@ -100,15 +100,15 @@ function SideName(props: {
   const { editor } = useEditor();
   const { index, cut, side } = props;
   const path =
-    side.group === null
+    side.groupIndex === null
       ? `cuts.${index}.sides.${side.hosts.join('+')}`
-      : `cuts.${index}.groups.${side.group}.name`;
+      : `cuts.${index}.groups.${side.groupIndex}.name`;
   const places = side.hosts.map((host) => placeName(words, host));
   return (
     <InputField
       path={path}
       label={list(places, words.and)}
-      value={side.group === null ? '' : (cut.groups[side.group]?.name ?? '')}
+      value={side.groupIndex === null ? '' : (cut.groups[side.groupIndex]?.name ?? '')}
       onChange={({ target }) =>
         editor.edit(`cuts.${index}.${side.hosts.join('+')}`, (now) =>
           withValue(now, ['cuts', index], withSideName(cut, side, target.value)),

@@ -19,7 +19,7 @@ import { EditorContext, useEditor, useEditing } from './context.ts';
 import type { EditorContextValue } from './context.ts';
 import { Documents } from './documents.tsx';
 import { EditorNumberField, EditorTextField, fieldId } from './fields.tsx';
-import { Section } from './folds.tsx';
+import { CollapsibleSection } from './folds.tsx';
 import { ClientsSection } from './phones-part.tsx';
 import { scenarioWarningText, draftProblemText } from '../../wording/problem-text.ts';
 import { Button, LinkButton, QuietButton } from '../../kit/buttons.tsx';
@@ -114,12 +114,12 @@ function GeneralSection() {
   const { text } = useEditor();
   const { fields } = text;
   return (
-    <Section name="whole" paths={['name', 'duration', 'detectionDelay']}>
+    <CollapsibleSection name="whole" fieldPaths={['name', 'duration', 'detectionDelay']}>
       <EditorTextField path="name" label={fields.name} />
       <EditorNumberField path="duration" label={fields.duration} unit="s" />
       <p className="second">{text.durationMeans}</p>
       <EditorNumberField path="detectionDelay" label={fields.detectionDelay} unit="ms" />
-    </Section>
+    </CollapsibleSection>
   );
 }
 

@@ -17,10 +17,10 @@ function useErrorCount(paths: readonly string[]): number {
   ).length;
 }
 
-function ErrorCount({ n: problemCount }: { readonly n: number }) {
+function ErrorCount({ count }: { readonly count: number }) {
   const { text } = useEditor();
   return (
-    problemCount > 0 && <em className="edit-count-wrong">{text.wrongHere({ problemCount })}</em>
+    count > 0 && <em className="edit-count-wrong">{text.wrongHere({ problemCount: count })}</em>
   );
 }
 
@@ -34,22 +34,22 @@ function useFold(path: string) {
   return { open, onToggle };
 }
 
-export function Section(props: {
+export function CollapsibleSection(props: {
   readonly name: SectionName;
-  readonly count?: number;
+  readonly itemCount?: number;
   /** Field paths whose validation errors are attributed to this section. Defaults to the section's name. */
-  readonly paths?: readonly string[];
+  readonly fieldPaths?: readonly string[];
   readonly children: ReactNode;
 }) {
   const { text } = useEditor();
   const fold = useFold(props.name);
-  const wrong = useErrorCount(props.paths ?? [props.name]);
+  const wrong = useErrorCount(props.fieldPaths ?? [props.name]);
   return (
     <details className="edit-section" {...fold}>
       <summary id={fieldId(props.name)}>
         <b>{text.sections[props.name]}</b>{' '}
-        {props.count !== undefined && <span className="second">{count(props.count)}</span>}{' '}
-        <ErrorCount n={wrong} />
+        {props.itemCount !== undefined && <span className="second">{count(props.itemCount)}</span>}{' '}
+        <ErrorCount count={wrong} />
       </summary>
       {fold.open && (
         <div className="edit-section-inside">
@@ -61,7 +61,7 @@ export function Section(props: {
   );
 }
 
-export function Item(props: {
+export function CollapsibleItem(props: {
   /** The item's path in the draft scenario, such as "fibres.2". */
   readonly path: string;
   readonly detail: string;
@@ -85,7 +85,8 @@ export function Item(props: {
   return (
     <details className="edit-item" {...fold}>
       <summary id={fieldId(props.path)}>
-        <span>{props.title ?? thing}</span> <small>{props.detail}</small> <ErrorCount n={wrong} />
+        <span>{props.title ?? thing}</span> <small>{props.detail}</small>{' '}
+        <ErrorCount count={wrong} />
       </summary>
       {fold.open && (
         <fieldset className="edit-item-inside" aria-label={thing}>

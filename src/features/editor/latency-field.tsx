@@ -48,7 +48,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
           optional={latency.kind === 'exponential' && name === 'min'}
         />
       ))}
-      {latency.kind === 'mixture' && <Parts path={path} parts={latency.parts} />}
+      {latency.kind === 'mixture' && <MixtureFields path={path} parts={latency.parts} />}
       {!within && <LatencySummary path={path} latency={latency} />}
     </fieldset>
   );
@@ -56,7 +56,7 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
 
 type Mixed = Extract<LatencySpec, { kind: 'mixture' }>['parts'];
 
-function Parts({ path, parts }: { readonly path: string; readonly parts: Mixed }) {
+function MixtureFields({ path, parts }: { readonly path: string; readonly parts: Mixed }) {
   const { text } = useEditor();
   const set = useSet();
   const all = parts.reduce((sum, { weight }) => sum + weight, 0);

@@ -14,7 +14,7 @@ import {
   useOptions,
   useSet,
 } from './fields.tsx';
-import { AddButton, Item, Section } from './folds.tsx';
+import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 import { LatencyField } from './latency-field.tsx';
 import { useAppend } from './topology-sections.tsx';
 
@@ -40,10 +40,14 @@ export function ClientsSection() {
     });
   };
   return (
-    <Section name="clients" count={draft.clients.length} paths={['clients', 'crowd']}>
+    <CollapsibleSection
+      name="clients"
+      itemCount={draft.clients.length}
+      fieldPaths={['clients', 'crowd']}
+    >
       {draft.clients.length === 0 && <p>{text.empty}</p>}
       {draft.clients.map((client, i) => (
-        <Item
+        <CollapsibleItem
           key={i}
           path={`clients.${i}`}
           title={personName(words, client.id)}
@@ -54,11 +58,11 @@ export function ClientsSection() {
           removeFrom={(now) => removeEntity(now, 'client', client.id)}
         >
           <Client index={i} client={client} />
-        </Item>
+        </CollapsibleItem>
       ))}
       <AddButton label={text.add.client} disabled={host === undefined} onAdd={add} />
       {draft.crowd && <p className="second">{text.crowdComes}</p>}
-    </Section>
+    </CollapsibleSection>
   );
 }
 

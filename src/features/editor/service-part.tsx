@@ -16,7 +16,7 @@ import {
   PicksField,
   useOptions,
 } from './fields.tsx';
-import { AddButton, Item, Section } from './folds.tsx';
+import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 
 export function Services() {
   const { editor, draft, text } = useEditor();
@@ -33,9 +33,9 @@ export function Services() {
   };
   const { rules } = useMessages();
   return (
-    <Section name="services" count={all.length}>
+    <CollapsibleSection name="services" itemCount={all.length}>
       {all.map(([id, settings], i) => (
-        <Item
+        <CollapsibleItem
           key={i}
           path={`services.${id}`}
           detail={`${rules[settings.mode]?.choiceLabel ?? settings.mode}, ${text.holds({ replicaCount: settings.hosts.length })}`}
@@ -44,10 +44,10 @@ export function Services() {
           })}
         >
           <Service id={id} settings={settings} />
-        </Item>
+        </CollapsibleItem>
       ))}
       <AddButton label={text.add.service} onAdd={add} />
-    </Section>
+    </CollapsibleSection>
   );
 }
 
@@ -165,7 +165,7 @@ function Wallet({ id, name }: { readonly id: string; readonly name: string }) {
   const text = useMessagesAt(path);
   return (
     <div className="edit-row">
-      <NameField entity={{ kind: 'wallet', id: name, service: id }} label={text.fields.key} />
+      <NameField entity={{ kind: 'wallet', id: name, serviceId: id }} label={text.fields.key} />
       <EditorNumberField path={path} label={text.fields.initial} unit="none" />
       <LinkButton onClick={() => editor.edit(null, (now) => withoutWallet(now, id, name))}>
         {text.remove({ itemName: text.things.wallet({ name }) })}

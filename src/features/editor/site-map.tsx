@@ -34,8 +34,8 @@ const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
 /** How far the pointer must move, in SVG units, before a press becomes a drag. */
 const SLOP = 4;
 
-interface Grip {
-  readonly from: { readonly x: number; readonly y: number };
+interface SiteDrag {
+  readonly pressPoint: { readonly x: number; readonly y: number };
   /** Offset from the pointer to the site's centre, so that the site does not jump to the pointer. */
   readonly pointerOffset: { readonly x: number; readonly y: number };
   dragged: boolean;
@@ -171,7 +171,7 @@ function SiteHandle(props: {
   const { editor, draft, text } = useEditor();
   const { index, frame, at } = props;
   const site = draft.sites[index];
-  const grip = useRef<Grip | null>(null);
+  const grip = useRef<SiteDrag | null>(null);
   if (!site) return null;
   const name = placeName(words, site.id);
   const hosts = draft.hosts.filter((host) => host.site === site.id).length;
@@ -192,14 +192,18 @@ function SiteHandle(props: {
     if (!event.isPrimary || event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     const { x, y } = pointer(event);
-    grip.current = { from: { x, y }, pointerOffset: { x: at.x - x, y: at.y - y }, dragged: false };
+    grip.current = {
+      pressPoint: { x, y },
+      pointerOffset: { x: at.x - x, y: at.y - y },
+      dragged: false,
+    };
     editor.endUndoStep();
   };
   const drag = (event: PointerEvent<SVGGElement>) => {
     const held = grip.current;
     if (!held || !event.currentTarget.hasPointerCapture(event.pointerId)) return;
     const { x, y } = pointer(event);
-    if (!held.dragged && Math.hypot(x - held.from.x, y - held.from.y) < SLOP) return;
+    if (!held.dragged && Math.hypot(x - held.pressPoint.x, y - held.pressPoint.y) < SLOP) return;
     held.dragged = true;
     const keep = (value: number, most: number) => Math.min(most - 4, Math.max(4, value));
     moveTo(keep(x + held.pointerOffset.x, MAP.width), keep(y + held.pointerOffset.y, MAP.height));

@@ -20,7 +20,7 @@ import {
   useOptions,
   useSet,
 } from './fields.tsx';
-import { AddButton, Item, Section } from './folds.tsx';
+import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 import {
   EDITOR_INTERVENTION_KINDS,
   defaultIntervention,
@@ -39,10 +39,10 @@ export function Timeline() {
   const last = Math.max(0, ...draft.timeline.map(({ at }) => (Number.isFinite(at) ? at : 0)));
   const next = suggestIntervention(draft, last + 2 * SECOND);
   return (
-    <Section name="timeline" count={draft.timeline.length}>
+    <CollapsibleSection name="timeline" itemCount={draft.timeline.length}>
       {draft.timeline.length === 0 && <p>{text.empty}</p>}
       {draft.timeline.map((act, i) => (
-        <Item
+        <CollapsibleItem
           key={i}
           path={`timeline.${i}`}
           title={text.moment({
@@ -53,14 +53,14 @@ export function Timeline() {
           removeFrom={(now) => withValue(now, ['timeline', i], undefined)}
         >
           <InterventionFields index={i} intervention={act} />
-        </Item>
+        </CollapsibleItem>
       ))}
       <AddButton
         label={text.add.act}
         disabled={next === null}
         onAdd={() => next && append('timeline', next)}
       />
-    </Section>
+    </CollapsibleSection>
   );
 }
 
@@ -139,11 +139,11 @@ function KindFields({
     case 'restart':
     case 'pause':
     case 'resume':
-      return <Machine path={path} />;
+      return <HostField path={path} />;
     case 'skew':
       return (
         <>
-          <Machine path={path} />
+          <HostField path={path} />
           <EditorNumberField path={`${path}.offset`} label={text.fields.offset} unit="ms" />
         </>
       );
@@ -151,16 +151,16 @@ function KindFields({
     case 'unblock':
     case 'hold':
     case 'release':
-      return <Pairs path={path} pairs={intervention.pairs} />;
+      return <HostPairFields path={path} pairs={intervention.pairs} />;
     case 'set':
-      return <Setting path={path} intervention={intervention} />;
+      return <FibreSettingFields path={path} intervention={intervention} />;
     case 'members':
-      return <Members path={path} intervention={intervention} />;
+      return <MembershipFields path={path} intervention={intervention} />;
     case 'transfer':
     case 'takeover':
-      return <NewLeader path={path} intervention={intervention} />;
+      return <NewLeaderFields path={path} intervention={intervention} />;
     case 'switch':
-      return <Switch path={path} />;
+      return <ModeSwitchFields path={path} />;
     case 'move':
     case 'invoke':
     case 'answer':
@@ -178,7 +178,7 @@ function KindFields({
 
 const MESSAGE_ACTIONS = ['drop', 'double', 'hold', 'release'] as const;
 
-function Machine({ path }: { readonly path: string }) {
+function HostField({ path }: { readonly path: string }) {
   const { draft, text } = useEditor();
   const hosts = useOptions()(draft.hosts);
   return <ChoiceField path={`${path}.host`} label={text.fields.host} options={hosts} />;
@@ -197,7 +197,7 @@ function ServiceField(props: { readonly path: string; readonly onChoose?: (id: s
   );
 }
 
-function Pairs({
+function HostPairFields({
   path,
   pairs,
 }: {
@@ -261,7 +261,7 @@ const DEFAULT_VALUES: Readonly<Record<SetWhat, number>> = {
   rate: 25,
 };
 
-function Setting({
+function FibreSettingFields({
   path,
   intervention,
 }: {
@@ -307,7 +307,7 @@ function Setting({
   );
 }
 
-function Members({
+function MembershipFields({
   path,
   intervention,
 }: {
@@ -333,7 +333,7 @@ function Members({
   );
 }
 
-function NewLeader({
+function NewLeaderFields({
   path,
   intervention,
 }: {
@@ -371,7 +371,7 @@ function NewLeader({
   );
 }
 
-function Switch({ path }: { readonly path: string }) {
+function ModeSwitchFields({ path }: { readonly path: string }) {
   const words = useMessages();
   const { text } = useEditor();
   return (

@@ -16,7 +16,7 @@ import {
   EditorNumberField,
   useOptions,
 } from './fields.tsx';
-import { AddButton, Item, Section } from './folds.tsx';
+import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
 import { LatencyField, OptionalLatency } from './latency-field.tsx';
 import { SiteMap } from './site-map.tsx';
 
@@ -55,10 +55,10 @@ export function Sites() {
     setChosen(OWN);
   };
   return (
-    <Section name="sites" count={draft.sites.length}>
+    <CollapsibleSection name="sites" itemCount={draft.sites.length}>
       <SiteMap />
       {draft.sites.map(({ id, lon, lat }, i) => (
-        <Item
+        <CollapsibleItem
           key={i}
           path={`sites.${i}`}
           title={placeName(words, id)}
@@ -69,7 +69,7 @@ export function Sites() {
           <EditorNumberField path={`sites.${i}.lon`} label={text.fields.lon} unit="none" />
           <EditorNumberField path={`sites.${i}.lat`} label={text.fields.lat} unit="none" />
           <EditorTextField path={`sites.${i}.region`} label={text.fields.region} optional />
-        </Item>
+        </CollapsibleItem>
       ))}
       <div className="edit-add">
         <label className="field edit-field">
@@ -82,7 +82,7 @@ export function Sites() {
         </label>
         <AddButton label={text.add.site} onAdd={add} />
       </div>
-    </Section>
+    </CollapsibleSection>
   );
 }
 
@@ -124,7 +124,11 @@ export function Fibres() {
   const ends = unjoined(draft);
   const add = () => ends && append('fibres', defaultLink(draft, ...ends));
   return (
-    <Section name="fibres" count={draft.fibres.length} paths={['fibres', 'paths']}>
+    <CollapsibleSection
+      name="fibres"
+      itemCount={draft.fibres.length}
+      fieldPaths={['fibres', 'paths']}
+    >
       {draft.fibres.length === 0 && <p>{text.empty}</p>}
       {draft.fibres.map((fibre, i) => {
         const path = `fibres.${i}`;
@@ -133,7 +137,7 @@ export function Fibres() {
           toPlace: placeName(words, fibre.b),
         });
         return (
-          <Item
+          <CollapsibleItem
             key={i}
             path={path}
             title={fibreName(words, fibre.id)}
@@ -165,14 +169,14 @@ export function Fibres() {
               defaultLatency={fibre.latency}
             />
             {fibre.classes && <p className="second">{text.furtherSettings}</p>}
-          </Item>
+          </CollapsibleItem>
         );
       })}
       <AddButton label={text.add.fibre} disabled={!ends} onAdd={add} />
       {(draft.paths ?? draft.remoteExtra) !== undefined && (
         <p className="second">{text.furtherSettings}</p>
       )}
-    </Section>
+    </CollapsibleSection>
   );
 }
 
@@ -199,10 +203,10 @@ export function Hosts() {
     });
   };
   return (
-    <Section name="hosts" count={draft.hosts.length}>
+    <CollapsibleSection name="hosts" itemCount={draft.hosts.length}>
       {draft.hosts.length === 0 && <p>{text.empty}</p>}
       {draft.hosts.map((host, i) => (
-        <Item
+        <CollapsibleItem
           key={i}
           path={`hosts.${i}`}
           title={placeName(words, host.id)}
@@ -236,9 +240,9 @@ export function Hosts() {
             label={text.fields.disk}
             defaultLatency={{ kind: 'uniform', min: 1000, max: 5000 }}
           />
-        </Item>
+        </CollapsibleItem>
       ))}
       <AddButton label={text.add.host} disabled={at === undefined} onAdd={add} />
-    </Section>
+    </CollapsibleSection>
   );
 }

@@ -13,23 +13,23 @@ const ROWS = 20;
 
 export function HistoryList() {
   const { historyCheck, text } = useHistoryCheck();
-  const { counts, histories, progress } = useStore(historyCheck.store);
-  const n = ORDER.reduce((sum, finding) => sum + counts[finding], 0);
+  const { countByFinding, histories, progress } = useStore(historyCheck.store);
+  const n = ORDER.reduce((sum, finding) => sum + countByFinding[finding], 0);
   if (n === 0) return null;
   return (
     <>
       <p className="panel-lead" aria-live="polite">
-        {progress === null && text.headline(counts)}
+        {progress === null && text.headline(countByFinding)}
       </p>
       {ORDER.map((finding) => {
         const own = histories.filter((each) => each.finding === finding);
-        return own.length > 0 && <Group key={finding} finding={finding} histories={own} />;
+        return own.length > 0 && <HistoryGroup key={finding} finding={finding} histories={own} />;
       })}
     </>
   );
 }
 
-function Group({
+function HistoryGroup({
   finding,
   histories,
 }: {
@@ -37,7 +37,10 @@ function Group({
   readonly histories: readonly JudgedHistory[];
 }) {
   const { historyCheck, text } = useHistoryCheck();
-  const historyCount = useStore(historyCheck.store, ({ counts }) => counts[finding]);
+  const historyCount = useStore(
+    historyCheck.store,
+    ({ countByFinding }) => countByFinding[finding],
+  );
   const last = useStore(historyCheck.store, ({ lastViewedIndex }) => lastViewedIndex);
   const at = histories.findIndex(({ indexInFile }) => indexInFile === last);
   const [rows, setRows] = useState(Math.max(ROWS, at + 1));

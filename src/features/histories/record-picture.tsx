@@ -37,7 +37,7 @@ export function recordPicture(
       const { process, at } = operation;
       const whose = at ? strings.process : strings.session;
       return {
-        who: whose({ id: String(process) }),
+        clientName: whose({ id: String(process) }),
         bar: {
           text: `${letter(place)}: ${operationNotation(records, operation)}`,
           note: noteOf(strings, roleOf(place)),

@@ -45,9 +45,9 @@ function Drawer({ text }: ViewProps) {
       <Tabs
         className="inspect-tabs"
         label={words.bar.inspect}
-        controls={id}
+        panelId={id}
         names={tabs.map((one) => one.name[language])}
-        selected={at}
+        selectedIndex={at}
         onSelect={(index) => chooseTab(tabs[index]!)}
       />
       <ToolButton

@@ -2,18 +2,18 @@ import type { ReactNode } from 'react';
 
 export function Heading({
   children,
-  term,
+  glossaryTerm,
 }: {
   readonly children: ReactNode;
-  readonly term?: string;
+  readonly glossaryTerm?: string;
 }) {
   return (
     <h3>
-      {term === undefined ? (
+      {glossaryTerm === undefined ? (
         children
       ) : (
         <>
-          {term} <small>({children})</small>
+          {glossaryTerm} <small>({children})</small>
         </>
       )}
     </h3>

@@ -20,7 +20,7 @@ export function useThrottledRun(): RunView {
     if (last && last.summary === summary && last.run === run) return last;
     const same = last?.scenario === scenario && last.run === run && state.playing;
     const since = summary.time - (last?.summary.time ?? 0);
-    const soon = since >= 0 && since < PAUSE * state.speed.factor;
+    const soon = since >= 0 && since < PAUSE * state.speed.multiplier;
     if (last && same && soon && summary.operations.length > MANY) return last;
     return (held.current = { scenario, summary, run });
   });

@@ -17,7 +17,9 @@ export function useViews() {
   const panel = useApp((state) => state.panel);
   const isOpening = useApp(inOpening);
   const offered = useApp(
-    useShallow((state) => allViews.filter(({ applies }) => applies?.(state, shell) ?? true)),
+    useShallow((state) =>
+      allViews.filter(({ isAvailable }) => isAvailable?.(state, shell) ?? true),
+    ),
   );
   const last = useStore(store, (state) => state.view);
   const wanted =

@@ -32,23 +32,23 @@ export function LaboratoryPanel() {
       <div className="laboratory">
         <p>{text.lead}</p>
         {EXPERIMENTS.map((experiment) => (
-          <Fold
+          <Collapsible
             key={experiment.id}
             title={text.experiments[experiment.id]?.title ?? experiment.id}
             {...fold(experiment.id)}
           >
             <Repeated {...{ text, laboratory, experiment }} />
-          </Fold>
+          </Collapsible>
         ))}
-        <Fold title={text.own.title} {...fold(CUSTOM_EXPERIMENT)}>
+        <Collapsible title={text.own.title} {...fold(CUSTOM_EXPERIMENT)}>
           <OwnSystemPart text={text} laboratory={laboratory} />
-        </Fold>
+        </Collapsible>
       </div>
     </Panel>
   );
 }
 
-function Fold(props: {
+function Collapsible(props: {
   readonly title: string;
   readonly open: boolean;
   readonly onToggle: (open: boolean) => void;
@@ -85,14 +85,14 @@ function Repeated(props: {
   const progress = useStore(laboratory.store, ({ progressById }) => progressById[id]);
   useEffect(() => {
     const known = laboratory.store.getState().progressById[id];
-    if (!known || known.runs < known.total) laboratory.measure(id);
+    if (!known || known.runs < known.totalRuns) laboratory.measure(id);
     return laboratory.stop;
   }, [laboratory, id]);
   const description = text.experiments[id];
   return (
     <>
       <p>{description?.description}</p>
-      <Running {...{ text, laboratory, id }} begin={() => laboratory.measure(id)} />
+      <Running {...{ text, laboratory, id }} onStart={() => laboratory.measure(id)} />
       <Results
         text={text}
         title={description?.title ?? id}

@@ -71,7 +71,7 @@ export function OwnSystemPart(props: {
       <Running
         {...{ text, laboratory }}
         id={CUSTOM_EXPERIMENT}
-        begin={() => laboratory.measure(system)}
+        onStart={() => laboratory.measure(system)}
       />
       <FreshnessCurve text={text} rows={published} measured={measured} />
       <Results text={text} title={own.title} rows={published} measured={measured} />

@@ -7,15 +7,15 @@ export function Running(props: {
   readonly text: LaboratoryMessages;
   readonly laboratory: Laboratory;
   readonly id: string;
-  readonly begin: () => void;
+  readonly onStart: () => void;
 }) {
-  const { text, laboratory, id, begin } = props;
+  const { text, laboratory, id, onStart } = props;
   const { runningId, progressById, hasFailed } = useStore(laboratory.store);
-  const { runs, total: totalRuns } = progressById[id] ?? { runs: 0, total: 0 };
+  const { runs, totalRuns } = progressById[id] ?? { runs: 0, totalRuns: 0 };
   const running = runningId === id;
   return (
     <div className="lab-running">
-      <QuietButton onClick={running ? laboratory.stop : begin}>
+      <QuietButton onClick={running ? laboratory.stop : onStart}>
         {running ? text.stop : runs > 0 ? text.again : text.measure}
       </QuietButton>
       {totalRuns > 0 && (

@@ -15,7 +15,7 @@ export const CUSTOM_EXPERIMENT = 'own';
 
 export interface ExperimentProgress {
   readonly runs: number;
-  readonly total: number;
+  readonly totalRuns: number;
   readonly measured: readonly Measured[];
 }
 
@@ -47,11 +47,11 @@ export function createLaboratory(runner = createTaskRunner()): Laboratory {
   const measure = (experiment: string | CustomQuorumSystem): void => {
     const known = EXPERIMENTS.find(({ id }) => id === experiment);
     const id = known?.id ?? CUSTOM_EXPERIMENT;
-    const total =
+    const totalRuns =
       (typeof experiment === 'string' ? known : customExperiment(experiment))?.runs ?? 0;
-    const report = (progress: Omit<ExperimentProgress, 'total'>): void =>
+    const report = (progress: Omit<ExperimentProgress, 'totalRuns'>): void =>
       store.setState(({ progressById }) => ({
-        progressById: { ...progressById, [id]: { total, ...progress } },
+        progressById: { ...progressById, [id]: { totalRuns, ...progress } },
       }));
     report({ runs: 0, measured: [] });
     store.setState({ runningId: id, hasFailed: false });

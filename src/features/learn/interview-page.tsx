@@ -59,7 +59,7 @@ export function InterviewPage() {
   const context = useLessonTextContext();
   return (
     context && (
-      <LearnPage title={context.text.interview.title} lead={context.text.interview.means}>
+      <LearnPage title={context.text.interview.title} introduction={context.text.interview.means}>
         {(Object.keys(INTERVIEW_DEMOS) as QuestionId[]).map((asked) => (
           <Question key={asked} textContext={context} questionId={asked} />
         ))}
@@ -87,7 +87,8 @@ function Question({
   const [id, say] = 'system' in demo ? [demo.system] : demo;
   const lesson = builtInLesson(id);
   const show = (): void => {
-    if (lesson) lessons.start({ lesson, step: lesson.steps.findIndex((one) => one.say === say) });
+    if (lesson)
+      lessons.start({ lesson, stepIndex: lesson.steps.findIndex((one) => one.say === say) });
     else openSystem(app, id);
   };
   return (

@@ -12,7 +12,7 @@ const LESSONS = { id: 'learn', title: { en: 'Lessons', 'hi-Latn': 'Lessons', hi:
 /** The frame of Learn's pages, with the links between them. */
 export function LearnPage(props: {
   readonly title: string;
-  readonly lead?: string;
+  readonly introduction?: string;
   readonly children: ReactNode;
 }) {
   const { language } = useShell();

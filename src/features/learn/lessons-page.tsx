@@ -44,7 +44,7 @@ export function LessonsPage() {
             </>
           }
           hint={lessonTextOf(context, lesson, 'aim') ?? ''}
-          onPress={() => lessons.start({ lesson, step: 0 })}
+          onPress={() => lessons.start({ lesson, stepIndex: 0 })}
         />
       ))}
     </div>
@@ -61,7 +61,9 @@ export function LessonsPage() {
       <CoreTerms label={menu.coreTerms} />
       <PageSection title={menu.basics} hint={tally(BEGINNER_PATH) ?? menu.startMeans}>
         <div className="panel-buttons lessons-start">
-          <Button onClick={() => lessons.start({ lesson: next, step: 0 })}>{menu.start}</Button>
+          <Button onClick={() => lessons.start({ lesson: next, stepIndex: 0 })}>
+            {menu.start}
+          </Button>
         </div>
         {cards(BEGINNER_PATH)}
       </PageSection>
@@ -92,7 +94,7 @@ function LessonFile({ textContext }: LessonTextProps) {
       return;
     }
     const read = readLessonText(text);
-    if (read.ok) lessons.start({ lesson: read.value, step: 0 });
+    if (read.ok) lessons.start({ lesson: read.value, stepIndex: 0 });
     else setProblem(read.problem);
   };
   return (

@@ -13,11 +13,11 @@ const askBeforeLeaving = (event: Event): void => event.preventDefault();
 export function WorkAlerts() {
   const text = useLazy(loadWork);
   const { status } = useShell().app.work;
-  const { unsaved, conflict } = useStore(status);
+  const { unsavedItems, conflictingItem } = useStore(status);
   // A further edit makes a new object, so its warning returns.
   const [downloaded, setDownloaded] = useState<readonly WorkItem[]>([]);
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
-  const onlyHere = unsaved.filter((item) => !downloaded.includes(item));
+  const onlyHere = unsavedItems.filter((item) => !downloaded.includes(item));
   const atRisk = onlyHere.findLast(({ id }) => !dismissed.includes(id));
   const wouldLoseWork = onlyHere.length > 0;
   useEffect(() => {
@@ -40,10 +40,10 @@ export function WorkAlerts() {
     );
   }
   return (
-    conflict && (
+    conflictingItem && (
       <Banner
-        message={text.conflict({ name: nameOf(text, conflict) })}
-        onClose={() => status.setState({ conflict: null })}
+        message={text.conflict({ name: nameOf(text, conflictingItem) })}
+        onClose={() => status.setState({ conflictingItem: null })}
       />
     )
   );

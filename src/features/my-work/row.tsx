@@ -23,8 +23,8 @@ export function WorkRow(props: {
 }) {
   const { text, item, form } = props;
   const { app, language } = useShell();
-  const isUnsaved = useStore(app.work.status, ({ unsaved }) =>
-    unsaved.some(({ id }) => id === item.id),
+  const isUnsaved = useStore(app.work.status, ({ unsavedItems }) =>
+    unsavedItems.some(({ id }) => id === item.id),
   );
   const [typed, setTyped] = useState<string | null>(null);
   const [problem, setProblem] = useState<OpenProblem | null>(null);

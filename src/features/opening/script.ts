@@ -155,7 +155,7 @@ const LATER_STEPS: readonly Step[] = [
 export const openingScript = (seed: number): Script => ({
   kind: 'opening',
   id: 'opening',
-  input: 'prompted',
+  inputMode: 'prompted',
   steps: [firstStep(seed), ...LATER_STEPS],
   read: openingReadings,
   captionText: openingCaption,

@@ -65,7 +65,7 @@ function Verdicts(
  * A button that opens the run of one fault test, just before the fault is repaired. If the test restarts replicas or
  * found a violation, the run opens at its end instead.
  */
-function Open(
+function OpenRunButton(
   props: ViewProps & { plan: BatteryPlan; batteryRun: BatteryRun; description: string },
 ) {
   const { wording, plan, batteryRun, description } = props;
@@ -100,9 +100,9 @@ export function BatteryView(props: ViewProps) {
         {...props}
         job="battery"
         label={strings.start}
-        start={operate.runBattery}
-        done={all.length}
-        total={plan?.cases.length ?? 0}
+        onStart={operate.runBattery}
+        doneCount={all.length}
+        totalCount={plan?.cases.length ?? 0}
       />
       {isDone && (
         <p className="operate-head operate-overall">
@@ -129,7 +129,7 @@ export function BatteryView(props: ViewProps) {
                           {text}
                         </small>
                       </span>
-                      <Open
+                      <OpenRunButton
                         {...props}
                         plan={plan}
                         batteryRun={one}
@@ -182,7 +182,7 @@ function Checklist({ plan, runs, ...props }: ChecklistProps) {
               {checklist.questions[one.name]} <small>{answerText(wording, one, plan, runs)}</small>
             </span>
             {one.run && (
-              <Open
+              <OpenRunButton
                 {...props}
                 plan={plan}
                 batteryRun={one.run}

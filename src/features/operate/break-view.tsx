@@ -9,7 +9,7 @@ export function BreakView(props: ViewProps) {
   const { wording, operate, state } = props;
   const { break: text } = wording.messages;
   const { openPanel } = useActions();
-  const goals = state.search?.goals ?? [];
+  const goals = state.breakSearch?.goals ?? [];
   const done = goals.reduce(
     (sum, { runsTried, isOver }) => sum + (isOver ? BREAK_RUNS : runsTried),
     0,
@@ -21,9 +21,9 @@ export function BreakView(props: ViewProps) {
         {...props}
         job="break"
         label={text.start}
-        start={operate.searchForBreaks}
-        done={done}
-        total={goals.length * BREAK_RUNS}
+        onStart={operate.searchForBreaks}
+        doneCount={done}
+        totalCount={goals.length * BREAK_RUNS}
       />
       {goals.map((progress, at) => {
         const goal = GOALS[at]!;

@@ -38,17 +38,17 @@ function AsOf({ wording, at }: Pick<ViewProps, 'wording'> & { readonly at: numbe
 
 export function IncidentView(props: ViewProps) {
   const { wording, operate, state } = props;
-  const { live, targets } = state;
+  const { liveIncident, targets } = state;
   const shell = useShell();
   const scenario = useApp((now) => now.scenario.name);
   const { name: setupName } = useRunName();
   const { url } = usePageAddress();
   const fragment = useMemo(
-    () => live && linkTo({ run: live.run, until: live.incident.at }),
-    [live],
+    () => liveIncident && linkTo({ run: liveIncident.run, until: liveIncident.incident.at }),
+    [liveIncident],
   );
-  if (!live) return !state.failed && <p>{wording.messages.measuring}</p>;
-  const { run, incident } = live;
+  if (!liveIncident) return !state.failed && <p>{wording.messages.measuring}</p>;
+  const { run, incident } = liveIncident;
   const { advice: strings } = wording.messages;
   // Use the cached advice (from rerunning the incident with other settings) only if it was computed for this run, at or
   // before the current time.
@@ -56,10 +56,10 @@ export function IncidentView(props: ViewProps) {
     state.advice?.run === run && state.advice.before.at <= incident.at ? state.advice : null;
   const done = reruns?.incidents.filter((one) => one !== undefined).length ?? 0;
   const advice =
-    reruns && done === reruns.others.length
+    reruns && done === reruns.otherReruns.length
       ? {
-          list: adviceOf(reruns.before, reruns.others, reruns.incidents),
-          reruns: reruns.incidents.filter(Boolean).length,
+          list: adviceOf(reruns.before, reruns.otherReruns, reruns.incidents),
+          rerunCount: reruns.incidents.filter(Boolean).length,
           before: reruns.before,
         }
       : null;
@@ -94,16 +94,16 @@ export function IncidentView(props: ViewProps) {
             {...props}
             job="advice"
             label={strings.find}
-            start={operate.advise}
-            done={done}
-            total={reruns?.others.length ?? 0}
+            onStart={operate.advise}
+            doneCount={done}
+            totalCount={reruns?.otherReruns.length ?? 0}
           />
           {advice && <AdviceList wording={wording} advice={advice} />}
           <output className="second">
             {advice &&
               (advice.list.length > 0
                 ? strings.asOf({ simulatedUntil: moment(advice.before.at) })
-                : noAdviceText(wording, advice.reruns))}
+                : noAdviceText(wording, advice.rerunCount))}
           </output>
         </>
       )}

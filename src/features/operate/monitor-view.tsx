@@ -22,9 +22,9 @@ const UNITS = {
 export function MonitorView(props: ViewProps) {
   const { wording, operate, state } = props;
   const { monitor: text, alerts: names } = wording.messages;
-  const { thresholds, live } = state;
-  if (!live) return !state.failed && <p>{wording.messages.measuring}</p>;
-  const { incident } = live;
+  const { thresholds, liveIncident } = state;
+  if (!liveIncident) return !state.failed && <p>{wording.messages.measuring}</p>;
+  const { incident } = liveIncident;
   const threshold = (name: keyof typeof thresholds, label: string) => (
     <LimitField
       wording={wording}

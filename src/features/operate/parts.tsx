@@ -35,29 +35,30 @@ export function OpenButton(props: {
 /** Starts or stops a job. A single button does both, so that it keeps the keyboard focus. */
 export function JobButton(
   props: ViewProps & {
-    readonly job: OperateState['running'];
+    readonly job: OperateState['runningJob'];
     readonly label: string;
-    readonly start: () => void;
-    readonly done: number;
-    readonly total: number;
+    readonly onStart: () => void;
+    readonly doneCount: number;
+    readonly totalCount: number;
   },
 ) {
-  const { wording, operate, state, done, total: totalRuns } = props;
-  const isRunning = state.running === props.job;
+  const { wording, operate, state, doneCount, totalCount } = props;
+  const isRunning = state.runningJob === props.job;
   return (
     <div className="grid-progress">
       <button
         type="button"
         className="button quiet"
-        onClick={isRunning ? operate.stop : props.start}
+        onClick={isRunning ? operate.stop : props.onStart}
       >
         {isRunning ? wording.messages.stop : props.label}
       </button>
-      {(isRunning || done < totalRuns) && (
+      {(isRunning || doneCount < totalCount) && (
         <label>
-          <progress value={done} max={totalRuns || 1} />
+          <progress value={doneCount} max={totalCount || 1} />
           <span className="second">
-            {totalRuns > 0 && wording.messages.battery.progress({ finishedRuns: done, totalRuns })}
+            {totalCount > 0 &&
+              wording.messages.battery.progress({ finishedRuns: doneCount, totalRuns: totalCount })}
           </span>
         </label>
       )}

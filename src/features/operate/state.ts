@@ -20,13 +20,13 @@ export interface OperateState {
   readonly targets: Targets;
   readonly showsInjectedFaults: boolean;
   /** The displayed run and its incident report. */
-  readonly live: { readonly run: Run; readonly incident: Incident } | null;
-  readonly running: 'advice' | 'battery' | 'break' | null;
+  readonly liveIncident: { readonly run: Run; readonly incident: Incident } | null;
+  readonly runningJob: 'advice' | 'battery' | 'break' | null;
   readonly failed: boolean;
   readonly advice: {
     readonly run: Run;
     readonly before: Incident;
-    readonly others: readonly Rerun[];
+    readonly otherReruns: readonly Rerun[];
     readonly incidents: Incidents;
   } | null;
   readonly battery: {
@@ -35,7 +35,7 @@ export interface OperateState {
     readonly incidents: Incidents;
   } | null;
   /** Progress of the search for faults that break `run`. `goals` has one entry for each of `GOALS`, in order. */
-  readonly search: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
+  readonly breakSearch: { readonly run: Run; readonly goals: readonly BreakProgress[] } | null;
 }
 
 /** True if both runs have the same scenario, mode and settings, ignoring seeds and interventions. */
@@ -48,11 +48,14 @@ const isSameSystem = (a: Run, b: Run): boolean =>
  * Returns the stored results of the fault test suite (`battery`) and the fault search. Each is null unless `run` has
  * the same scenario, mode and settings as a tested run.
  */
-export function resultsFor(run: Run, { battery, search }: OperateState) {
+export function resultsFor(run: Run, { battery, breakSearch }: OperateState) {
   const [tested, searched] = [
     battery ? [battery.run, ...(battery.plan?.cases ?? []).map((one) => one.run)] : [],
-    search
-      ? [search.run, ...search.goals.flatMap(({ counterexample }) => counterexample?.run ?? [])]
+    breakSearch
+      ? [
+          breakSearch.run,
+          ...breakSearch.goals.flatMap(({ counterexample }) => counterexample?.run ?? []),
+        ]
       : [],
   ];
   const has = (runs: readonly Run[], one?: Run): boolean =>
@@ -61,7 +64,7 @@ export function resultsFor(run: Run, { battery, search }: OperateState) {
     (has(tested, searched[0]) || has(searched, tested[0])) && has([...tested, ...searched], run);
   return {
     battery: isShared || has(tested, run) ? battery : null,
-    search: isShared || has(searched, run) ? search : null,
+    breakSearch: isShared || has(searched, run) ? breakSearch : null,
   };
 }
 
@@ -71,9 +74,14 @@ export function resultsFor(run: Run, { battery, search }: OperateState) {
  */
 const [REST_MS, REST_TIMES, REST_MAX_MS] = [200, 3, 2000];
 
-/** Keeps the `live` incident report in sync with the run on screen. Returns a cleanup function. */
+/** Keeps the `liveIncident` incident report in sync with the run on screen. Returns a cleanup function. */
 function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): () => void {
-  let asked: { run: Run; until: number; thresholds: Thresholds; ms: number } | null = null;
+  let lastRequest: {
+    run: Run;
+    until: number;
+    thresholds: Thresholds;
+    requestedAtMs: number;
+  } | null = null;
   let isBusy = false;
   const runner = createTaskRunner({ keepAlive: true });
   let rest: ReturnType<typeof setTimeout> | undefined;
@@ -81,12 +89,14 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
     const { run, summary, seekStatus } = app.store.getState();
     const { thresholds } = store.getState();
     const isSame =
-      asked?.run === run && asked.until === summary.time && asked.thresholds === thresholds;
+      lastRequest?.run === run &&
+      lastRequest.until === summary.time &&
+      lastRequest.thresholds === thresholds;
     if (isBusy || isSame || seekStatus !== null) return;
     isBusy = true;
-    asked = { run, until: summary.time, thresholds, ms: performance.now() };
+    lastRequest = { run, until: summary.time, thresholds, requestedAtMs: performance.now() };
     runner.start('liveIncident', [{ run, until: summary.time, thresholds }], {
-      onResult: (incident) => store.setState({ live: { run, incident } }),
+      onResult: (incident) => store.setState({ liveIncident: { run, incident } }),
       onDone: scheduleRefresh,
       onError: () => {
         // Stay busy: the panel reports the failure until it is opened again.
@@ -97,7 +107,10 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
     });
   };
   const scheduleRefresh = (): void => {
-    const pause = Math.min(REST_TIMES * (performance.now() - asked!.ms), REST_MAX_MS);
+    const pause = Math.min(
+      REST_TIMES * (performance.now() - lastRequest!.requestedAtMs),
+      REST_MAX_MS,
+    );
     rest = setTimeout(
       () => {
         isBusy = false;
@@ -106,7 +119,7 @@ function followRun(app: App, store: StoreApi<OperateState>, stop: () => void): (
       Math.max(REST_MS, pause),
     );
   };
-  store.setState({ live: null, failed: false });
+  store.setState({ liveIncident: null, failed: false });
   const subscriptions = [app.store.subscribe(askIfChanged), store.subscribe(askIfChanged)];
   askIfChanged();
   return () => {
@@ -122,20 +135,20 @@ function createOperate(app: App) {
     thresholds: THRESHOLDS,
     targets: TARGETS.fintech,
     showsInjectedFaults: false,
-    live: null,
-    running: null,
+    liveIncident: null,
+    runningJob: null,
     failed: false,
     advice: null,
     battery: null,
-    search: null,
+    breakSearch: null,
   }));
   const runner = createTaskRunner();
 
   const stop = (): void => {
     runner.stop();
-    store.setState({ running: null });
+    store.setState({ runningJob: null });
   };
-  const onError = (): void => store.setState({ running: null, failed: true });
+  const onError = (): void => store.setState({ runningJob: null, failed: true });
 
   function measureIncidents(runs: readonly TimedRun[], show: (incidents: Incidents) => void): void {
     let incidents: Incidents = runs.map(() => undefined);
@@ -150,20 +163,20 @@ function createOperate(app: App) {
   }
 
   function advise(): void {
-    const { live } = store.getState();
-    if (!live) return;
-    const { run, incident: before } = live;
-    const others = alternativesTo(run, app.store.getState().scenario);
-    const reruns = others.map((other) => ({ run: other.run, until: before.at }));
-    const advice = { run, before, others, incidents: others.map(() => undefined) };
-    store.setState({ running: 'advice', failed: false, advice });
+    const { liveIncident } = store.getState();
+    if (!liveIncident) return;
+    const { run, incident: before } = liveIncident;
+    const otherReruns = alternativesTo(run, app.store.getState().scenario);
+    const reruns = otherReruns.map((other) => ({ run: other.run, until: before.at }));
+    const advice = { run, before, otherReruns, incidents: otherReruns.map(() => undefined) };
+    store.setState({ runningJob: 'advice', failed: false, advice });
     measureIncidents(reruns, (incidents) => store.setState({ advice: { ...advice, incidents } }));
   }
 
   function runBattery(): void {
     const { run } = app.store.getState();
     store.setState({
-      running: 'battery',
+      runningJob: 'battery',
       failed: false,
       battery: { run, plan: null, incidents: [] },
     });
@@ -183,10 +196,10 @@ function createOperate(app: App) {
       counterexample: null,
       isOver: false,
     }));
-    const show = () => store.setState({ search: { run, goals: [...goals] } });
+    const show = () => store.setState({ breakSearch: { run, goals: [...goals] } });
     const questions = GOALS.map((goal) => ({ run, goal, maxRuns: BREAK_RUNS }));
     show();
-    store.setState({ running: 'break', failed: false });
+    store.setState({ runningJob: 'break', failed: false });
     runner.start('break', questions, {
       onResult: (progress, at) => {
         goals[at] = progress;

@@ -16,16 +16,16 @@ export function BugSearchControl(props: {
   const { hunt: searchText, promises } = text;
   const { app, words } = useShell();
   const search = bugSearchOf(app);
-  const { bug: sought, runs, isShrinking, failure } = useStore(search.store);
+  const { bug: sought, runCount, isShrinking, failure } = useStore(search.store);
   useEffect(() => search.stop, [search]);
   const propertyText = (property: string): string => promises[property as keyof typeof promises];
   const begin = () => {
     search.begin(bug, {
       beforeViolation: (runNumber, property) =>
         searchText.coming({ runNumber, invariantName: propertyText(property) }),
-      atViolation: ({ property, violation: { evidence } }) =>
+      atViolation: ({ violatedProperty, violation: { evidence } }) =>
         [
-          searchText.now({ invariantName: propertyText(property) }),
+          searchText.now({ invariantName: propertyText(violatedProperty) }),
           evidence && evidenceText(words, text, evidence),
         ]
           .filter(Boolean)
@@ -39,12 +39,12 @@ export function BugSearchControl(props: {
         {searching ? searchText.stop : searchText.show}
       </QuietButton>
       {searching && !isShrinking && (
-        <p className="second">{searchText.tried({ runCount: runs })}</p>
+        <p className="second">{searchText.tried({ runCount: runCount })}</p>
       )}
       {!searching && failure === null && <p className="second">{searchText.means}</p>}
       {/* Only the result is in the live region, so that screen readers do not announce every attempt. */}
       <output className="second">
-        {searching && isShrinking && searchText.broken({ runNumber: runs })}
+        {searching && isShrinking && searchText.broken({ runNumber: runCount })}
         {!searching && failure && searchText.failed[failure]}
       </output>
     </div>

@@ -50,7 +50,7 @@ function Card({ inspectorText }: { readonly inspectorText: InsideMessages }) {
       />
       {card.hasIndiaCables && <p className="second">{words.india}</p>}
       <h3>{words.networkLeftOut}</h3>
-      <Points points={left} />
+      <BulletList points={left} />
     </>,
   );
 }
@@ -77,18 +77,18 @@ function Service({
         <small>({rules[service.mode].technicalName})</small>
       </h3>
       <h4>{words.executed}</h4>
-      <Points points={runs.simulated} />
+      <BulletList points={runs.simulated} />
       <h4>{words.follows}</h4>
       <p>{runs.reference}</p>
       <h4>{words.leftOut}</h4>
-      <Points points={runs.leftOut} />
+      <BulletList points={runs.leftOut} />
       <h4>{words.timeOuts}</h4>
       <FactTable caption={words.timeOuts} facts={facts(inspectorText, service)} />
     </section>
   );
 }
 
-function Points({ points }: { readonly points: readonly string[] }) {
+function BulletList({ points }: { readonly points: readonly string[] }) {
   return (
     <ul className="model-points">
       {points.map((point) => (

@@ -50,9 +50,9 @@ export function ProtocolSettings() {
         <Tabs
           className="settings-tabs"
           label={words.mode.settings}
-          controls={id}
+          panelId={id}
           names={tabs.map((tab) => text.tabs[tab])}
-          selected={tabs.indexOf(selected)}
+          selectedIndex={tabs.indexOf(selected)}
           onSelect={(index) => app.actions.openPanel(tabs[index]!)}
         />
         <WithPinnedFigures>

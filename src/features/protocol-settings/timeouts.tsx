@@ -96,7 +96,7 @@ function RaftTimeouts() {
 function ClientTimeouts() {
   const text = useTunableWords();
   const tuner = useTuner();
-  if (!tuner || tuner.tunable.clientTimeouts.clients.length === 0) return null;
+  if (!tuner || tuner.tunable.clientTimeouts.clientIds.length === 0) return null;
   const field = (
     name: 'deadline' | 'retries',
     offered: readonly number[],

@@ -40,7 +40,7 @@ export function UpstreamDefaultsSection({
       )}
       {beside.map((each) => (
         <Service
-          key={each.service}
+          key={each.serviceId}
           inspectorText={inspectorText}
           comparison={each}
           usesUpstream={on}
@@ -50,25 +50,29 @@ export function UpstreamDefaultsSection({
   );
 }
 
-interface Row {
+interface DefaultsRow {
   readonly original: Original;
-  readonly ours: string | undefined;
-  readonly shipped: string | undefined;
+  readonly simulatorDefault: string | undefined;
+  readonly upstreamDefault: string | undefined;
 }
 
 /** Lists the settings whose simulator default differs from the real system's. Omits those that the scenario sets. */
 function rowsOf(
   inspectorText: InsideMessages,
   { ours, shipped, originals }: DefaultsComparison,
-): readonly Row[] {
+): readonly DefaultsRow[] {
   const { describeDefaults } = PROTOCOL_UI[ours.model.protocol]!;
   const [here, there] = [
     describeDefaults(inspectorText, ours, 'ours'),
     describeDefaults(inspectorText, shipped, 'shipped'),
   ];
   return originals
-    .map((original) => ({ original, ours: here[original.id], shipped: there[original.id] }))
-    .filter((row) => row.ours !== row.shipped);
+    .map((original) => ({
+      original,
+      simulatorDefault: here[original.id],
+      upstreamDefault: there[original.id],
+    }))
+    .filter((row) => row.simulatorDefault !== row.upstreamDefault);
 }
 
 function Service(props: {
@@ -88,7 +92,7 @@ function Service(props: {
       ) : (
         <Table
           words={words}
-          systemName={comparison.service}
+          systemName={comparison.serviceId}
           rows={rows}
           usesUpstream={usesUpstream}
         />
@@ -103,7 +107,7 @@ function Service(props: {
 function Table(props: {
   readonly words: InsideMessages['asShipped'];
   readonly systemName: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly DefaultsRow[];
   readonly usesUpstream: boolean;
 }) {
   const { words, systemName, rows, usesUpstream } = props;
@@ -133,12 +137,13 @@ function Table(props: {
                   {words.flatters[who]}
                 </th>
               </tr>
-              {flattering.map(({ original, ours, shipped }) => (
+              {flattering.map(({ original, simulatorDefault, upstreamDefault }) => (
                 <tr key={original.id}>
                   <th scope="row">{words.names[original.id]}</th>
-                  <td>{ours}</td>
+                  <td>{simulatorDefault}</td>
                   <td>
-                    {shipped} {whose.size > 1 && <small>{words.whose[original.whose]}</small>}
+                    {upstreamDefault}{' '}
+                    {whose.size > 1 && <small>{words.whose[original.whose]}</small>}
                     {original.sets === null && <small>{words.notSimulated}</small>}
                   </td>
                 </tr>

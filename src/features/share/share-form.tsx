@@ -46,7 +46,7 @@ export function ShareForm({ text, options, onChoose }: Form) {
         names={starts}
         value={options.start}
         // Turn on autoplay if the link starts at an earlier point in the run than the current time.
-        onChange={(start) => change({ start, playing: start !== 'here' })}
+        onChange={(start) => change({ start, startsPlaying: start !== 'here' })}
       />
       <Radios
         legend={text.may}
@@ -56,7 +56,10 @@ export function ShareForm({ text, options, onChoose }: Form) {
         onChange={(lock) => change({ lock })}
       />
       <div className="share-choices">
-        <Checkbox checked={options.playing} onChange={(playing) => change({ playing })}>
+        <Checkbox
+          checked={options.startsPlaying}
+          onChange={(startsPlaying) => change({ startsPlaying })}
+        >
           {text.playing}
         </Checkbox>
         <Checkbox
@@ -67,7 +70,10 @@ export function ShareForm({ text, options, onChoose }: Form) {
           {text.language}
         </Checkbox>
         {branches > 0 && (
-          <Checkbox checked={options.branches} onChange={(on) => change({ branches: on })}>
+          <Checkbox
+            checked={options.includesBranches}
+            onChange={(on) => change({ includesBranches: on })}
+          >
             {text.branches({ branchCount: branches })}
           </Checkbox>
         )}

@@ -46,11 +46,11 @@ function Share({ text }: { readonly text: ShareMessages }) {
   const [chosen, choose] = useState<ShareOptions>({
     title: known ?? '',
     start: 'here',
-    playing: false,
+    startsPlaying: false,
     lock,
     language: false,
     // Other timeline branches make the QR code denser, so include them by default only when comparing runs.
-    branches: comparing,
+    includesBranches: comparing,
   });
   const { fragment, omittedBranchCount } = actions.link(chosen);
   const tooLarge = fragment === '';

@@ -53,7 +53,7 @@ export function SystemsPage() {
   return (
     <Page
       title={text.title}
-      lead={text.lead({ systemCount: BUILT_IN_SYSTEMS.length })}
+      introduction={text.lead({ systemCount: BUILT_IN_SYSTEMS.length })}
       navigation={topics}
     >
       {GROUPS.map(({ topic, names }) => (

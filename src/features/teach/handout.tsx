@@ -6,7 +6,7 @@ import { readingsIn, scenesOf } from '../../engine/index.ts';
 import { fragmentOf } from '../../app/lesson/links.ts';
 import { gradeLessons } from '../../app/lesson/questions.ts';
 import { minutesOf, talkRows } from '../../app/lesson/talks.ts';
-import type { Stop } from '../../app/lesson/talks.ts';
+import type { LessonStepRef } from '../../app/lesson/talks.ts';
 import {
   betQuestionText,
   optionText,
@@ -26,31 +26,31 @@ const TASKS = 2;
 const HASH_SHOWN = 8;
 
 type Marks = ReadonlyMap<Lesson, readonly StepResult[]>;
-const stepAt = ({ lesson, step }: Stop) => lesson.steps[step]!;
+const stepAt = ({ lesson, stepIndex }: LessonStepRef) => lesson.steps[stepIndex]!;
 
 /** Picks up to `TASKS` exercises for the handout: first those in the presentation, then others from the same lessons. */
-function tasksOf(stops: readonly Stop[]): readonly Stop[] {
+function tasksOf(stops: readonly LessonStepRef[]): readonly LessonStepRef[] {
   const others = [...new Set(stops.map(({ lesson }) => lesson))]
-    .flatMap((lesson) => lesson.steps.map((_, step) => ({ lesson, step })))
+    .flatMap((lesson) => lesson.steps.map((_, stepIndex) => ({ lesson, stepIndex })))
     .filter((one) => !stops.some((stop) => stepAt(stop) === stepAt(one)));
   return [...stops, ...others].filter((stop) => stepAt(stop).exercise).slice(0, TASKS);
 }
 
-/** Renders the handout and prints it. Passing a new `asked` object prints it again. */
+/** Renders the handout and prints it. Passing a new `printRequest` object prints it again. */
 export function Handout(
   props: LessonTextProps & {
     readonly talkMinutes: number;
-    readonly stops: readonly Stop[];
-    readonly asked: { readonly forTeacher: boolean };
+    readonly stops: readonly LessonStepRef[];
+    readonly printRequest: { readonly forTeacher: boolean };
   },
 ) {
-  const { textContext, talkMinutes, stops, asked } = props;
+  const { textContext, talkMinutes, stops, printRequest } = props;
   const { handout: messages } = textContext.text;
   const { openWorker } = useLessons().grader;
   const [ready, setReady] = useState<{
-    asked: typeof asked;
-    marks: Marks | null;
-    page: string;
+    printRequest: typeof printRequest;
+    gradedResults: Marks | null;
+    pageUrl: string;
   } | null>(null);
   const bets = stops.filter((stop) => stepAt(stop).bet);
   const marked = useEffectEvent(async (): Promise<Marks | null> => {
@@ -58,11 +58,11 @@ export function Handout(
     return lessons.length > 0 ? gradeLessons(openWorker, lessons).catch(() => null) : new Map();
   });
   useEffect(() => {
-    const marks = asked.forTeacher ? marked() : Promise.resolve(null);
+    const marks = printRequest.forTeacher ? marked() : Promise.resolve(null);
     void Promise.all([marks, findPageAddress()]).then(([found, { url }]) =>
-      setReady({ asked, marks: found, page: url }),
+      setReady({ printRequest, gradedResults: found, pageUrl: url }),
     );
-  }, [asked]);
+  }, [printRequest]);
   useEffect(() => {
     if (!ready) return;
     const codes = [...document.querySelectorAll<HTMLImageElement>('.handout img')];
@@ -74,24 +74,24 @@ export function Handout(
       <section>
         <h1>{talkMinutes > 0 ? messages.title : titleOf(textContext, first.lesson)}</h1>
         <div className="handout-front">
-          <PaperMap textContext={textContext} scene={scenesOf(first.lesson)[first.step]!} />
+          <PaperMap textContext={textContext} scene={scenesOf(first.lesson)[first.stepIndex]!} />
           <div className="handout-tasks">
             <h2>{messages.tasks}</h2>
             {tasksOf(stops).map((stop, index) => (
-              <Task key={index} textContext={textContext} stop={stop} page={ready?.page} />
+              <Task key={index} textContext={textContext} stop={stop} pageUrl={ready?.pageUrl} />
             ))}
           </div>
         </div>
         <Bets textContext={textContext} bets={bets} />
       </section>
       <HandoutBack textContext={textContext} />
-      {ready?.asked.forTeacher && (
+      {ready?.printRequest.forTeacher && (
         <section>
           <h1>{messages.notes}</h1>
           {talkMinutes > 0 && <Sheet textContext={textContext} talkMinutes={talkMinutes} />}
           <h2>{messages.answers}</h2>
-          {ready.marks ? (
-            <Answers {...{ textContext, bets }} marks={ready.marks} />
+          {ready.gradedResults ? (
+            <Answers {...{ textContext, bets }} gradedResults={ready.gradedResults} />
           ) : (
             <p>{messages.failed}</p>
           )}
@@ -102,7 +102,9 @@ export function Handout(
   );
   return (
     <>
-      <output>{ready?.asked !== asked && asked.forTeacher && messages.working}</output>
+      <output>
+        {ready?.printRequest !== printRequest && printRequest.forTeacher && messages.working}
+      </output>
       {paper}
     </>
   );
@@ -111,23 +113,23 @@ export function Handout(
 function Task({
   textContext,
   stop,
-  page,
-}: LessonTextProps & { readonly stop: Stop; readonly page: string | undefined }) {
-  const short = shortFragmentOf(stop.lesson, stop.step);
+  pageUrl,
+}: LessonTextProps & { readonly stop: LessonStepRef; readonly pageUrl: string | undefined }) {
+  const short = shortFragmentOf(stop.lesson, stop.stepIndex);
   const fragment = short ?? fragmentOf(stop);
-  const address = `${page}#${fragment}`;
+  const address = `${pageUrl}#${fragment}`;
   const text =
     lessonTextOf(textContext, stop.lesson, stepAt(stop).say) ?? textContext.text.task.yours;
   return (
     <figure>
-      {page && fragment !== '' && address.length <= QR_MAX_LENGTH && (
+      {pageUrl && fragment !== '' && address.length <= QR_MAX_LENGTH && (
         <img src={qrDataUrl(address)} alt={address} />
       )}
       <figcaption>
         {text}
-        {page && short && (
+        {pageUrl && short && (
           <code>
-            {page}
+            {pageUrl}
             <span>#{short}</span>
           </code>
         )}
@@ -136,7 +138,10 @@ function Task({
   );
 }
 
-function Bets({ textContext, bets }: LessonTextProps & { readonly bets: readonly Stop[] }) {
+function Bets({
+  textContext,
+  bets,
+}: LessonTextProps & { readonly bets: readonly LessonStepRef[] }) {
   const { handout: messages } = textContext.text;
   if (bets.length === 0) return null;
   return (
@@ -182,16 +187,16 @@ function Bets({ textContext, bets }: LessonTextProps & { readonly bets: readonly
 function Answers({
   textContext,
   bets,
-  marks,
-}: LessonTextProps & { bets: readonly Stop[]; marks: Marks }) {
+  gradedResults,
+}: LessonTextProps & { bets: readonly LessonStepRef[]; gradedResults: Marks }) {
   return (
     <ol>
       {bets.map((stop, index) => {
         const { lesson } = stop;
         const bet = stepAt(stop).bet!;
-        const { right, hash, readings } = marks.get(lesson)![stop.step]!;
+        const { right, hash, readings } = gradedResults.get(lesson)![stop.stepIndex]!;
         const option = bet.options[right[0]!];
-        const { seed } = scenesOf(lesson)[stop.step]!.run;
+        const { seed } = scenesOf(lesson)[stop.stepIndex]!.run;
         return (
           <li key={index}>
             {betQuestionText(textContext, lesson, bet)}{' '}

@@ -111,7 +111,7 @@ function Notes({
   const isTalk = typeof lessonOrTalk === 'number';
   const stops = isTalk
     ? stopsOf(lessonOrTalk)
-    : lessonOrTalk.steps.map((_, step) => ({ lesson: lessonOrTalk, step }));
+    : lessonOrTalk.steps.map((_, stepIndex) => ({ lesson: lessonOrTalk, stepIndex }));
   const hint = isTalk
     ? `${text.talk}, ${text.minutes({ minutes: lessonOrTalk })}`
     : titleOf(context, lessonOrTalk);
@@ -130,7 +130,7 @@ function Notes({
           textContext={context}
           talkMinutes={isTalk ? lessonOrTalk : 0}
           stops={stops}
-          asked={printed}
+          printRequest={printed}
         />
       )}
       <p className="second">{text.before}</p>

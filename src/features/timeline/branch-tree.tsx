@@ -6,7 +6,7 @@ import { useActions, useApp } from '../../kit/context.ts';
 import { useTimelineText } from '../../wording/time-kit.ts';
 import { branchDisplayNames } from '../../wording/time-phrases.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
-import type { Scale } from '../../views/timeline/scale.ts';
+import type { TimelineScale } from '../../views/timeline/scale.ts';
 
 /** Only this many of the newest branches are drawn, to keep the tree readable. */
 const MAX_BRANCHES = 7;
@@ -19,7 +19,7 @@ export function BranchTree({
   scale,
 }: {
   readonly branchNodes: readonly BranchNode[];
-  readonly scale: Scale;
+  readonly scale: TimelineScale;
 }) {
   const context = useTimelineText();
   const { text } = context;
@@ -48,7 +48,7 @@ function Tree({
   scale,
 }: {
   readonly branchNodes: readonly BranchNode[];
-  readonly scale: Scale;
+  readonly scale: TimelineScale;
 }) {
   const x = (at: Micros): number => scale.x(at) * 10;
   const y = (row: number): number => (row + 0.5) * ROW;

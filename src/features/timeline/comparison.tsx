@@ -66,8 +66,8 @@ function ComparisonResult({
   const { comparison } = useTimelineText().text;
   const sorts = sorted(found.operations);
   const [countInThisBranch, countInOtherBranch] = [
-    found.current.violationCount,
-    found.other.violationCount,
+    found.inCurrentRun.violationCount,
+    found.inOtherRun.violationCount,
   ];
   const apart = divergedIn(found);
   return (
@@ -81,7 +81,7 @@ function ComparisonResult({
               <p className="panel-lead">
                 {comparison.sorts[sort]({ branchNumber, operationCount: sorts[sort].length })}
               </p>
-              <Operations list={sorts[sort]} />
+              <Operations differences={sorts[sort]} />
             </div>
           ),
       )}
@@ -94,20 +94,20 @@ function ComparisonResult({
 }
 
 /** Which of the two compared runs still has diverged replicas, and so may yet lose more writes. */
-function divergedIn({ current, other }: Comparison): 'here' | 'there' | 'both' | null {
-  if (current.isDiverged) return other.isDiverged ? 'both' : 'here';
-  return other.isDiverged ? 'there' : null;
+function divergedIn({ inCurrentRun, inOtherRun }: Comparison): 'here' | 'there' | 'both' | null {
+  if (inCurrentRun.isDiverged) return inOtherRun.isDiverged ? 'both' : 'here';
+  return inOtherRun.isDiverged ? 'there' : null;
 }
 
-function Operations({ list }: { readonly list: readonly OperationDifference[] }) {
+function Operations({ differences }: { readonly differences: readonly OperationDifference[] }) {
   const { text, eventLogContext } = useTimelineText();
   const { comparison } = text;
   const { outcome } = comparison;
   const [most, setMost] = useState(MOST);
   return (
     <ul className="plain-list">
-      {list.slice(0, most).map(({ current, other, outcomes }) => {
-        const record = (current ?? other)!;
+      {differences.slice(0, most).map(({ inCurrentRun, inOtherRun, outcomes }) => {
+        const record = (inCurrentRun ?? inOtherRun)!;
         const clientName = personName(
           eventLogContext.words,
           eventLogContext.scenario.clients[record.client]?.id ?? '',
@@ -128,10 +128,10 @@ function Operations({ list }: { readonly list: readonly OperationDifference[] })
           </li>
         );
       })}
-      {list.length > most && (
+      {differences.length > most && (
         <li>
           <LinkButton onClick={() => setMost(most + MORE)}>
-            {comparison.more({ moreCount: list.length - most })}
+            {comparison.more({ moreCount: differences.length - most })}
           </LinkButton>
         </li>
       )}

@@ -12,7 +12,8 @@ export const SORTS = ['survives', 'succeeds', 'fails', 'vanishes', 'other'] as c
 type Sort = (typeof SORTS)[number];
 export type Sorted = Readonly<Record<Sort, readonly OperationDifference[]>>;
 
-const recordOf = ({ current, other }: OperationDifference) => (current ?? other)!;
+const recordOf = ({ inCurrentRun, inOtherRun }: OperationDifference) =>
+  (inCurrentRun ?? inOtherRun)!;
 
 function isSameRequest(a: OperationDifference, b: OperationDifference): boolean {
   const [operation, other] = [recordOf(a), recordOf(b)];
@@ -28,10 +29,10 @@ function isSameRequest(a: OperationDifference, b: OperationDifference): boolean 
  * the same in both runs.
  */
 export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
-  const left = operations.filter(({ current }) => current === null);
+  const left = operations.filter(({ inCurrentRun }) => inCurrentRun === null);
   const pairs = operations.flatMap((one): readonly OperationDifference[] => {
-    if (one.current === null) return [];
-    if (one.other !== null) return [one];
+    if (one.inCurrentRun === null) return [];
+    if (one.inOtherRun !== null) return [one];
     const distance = (other: OperationDifference): number =>
       Math.abs(recordOf(other).invokedAt - recordOf(one).invokedAt);
     const [nearest] = left
@@ -42,7 +43,7 @@ export function paired(operations: readonly OperationDifference[]): readonly Ope
     const outcomes = [one.outcomes[0], nearest.outcomes[1]] as const;
     return outcomes[0] === outcomes[1]
       ? []
-      : [{ current: one.current, other: nearest.other, outcomes }];
+      : [{ inCurrentRun: one.inCurrentRun, inOtherRun: nearest.inOtherRun, outcomes }];
   });
   return [...pairs, ...left].toSorted((a, b) => recordOf(a).invokedAt - recordOf(b).invokedAt);
 }

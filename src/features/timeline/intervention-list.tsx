@@ -69,7 +69,8 @@ function InterventionRow({ intervention }: { readonly intervention: Intervention
     useShallow((state) => [state.playhead, state.playedUntil]),
   );
   const what = capital(interventionPhrase(context, intervention));
-  const shift = (by: Micros) => () => requestTimeline({ kind: 'shift', intervention, by });
+  const shift = (timeShift: Micros) => () =>
+    requestTimeline({ kind: 'shift', intervention, timeShift });
   return (
     <li>
       <span>

@@ -5,12 +5,12 @@ import { useActions } from '../../kit/context.ts';
 import { Bands, useBands } from '../../views/timeline/bands.tsx';
 import { useTimelineText } from '../../wording/time-kit.ts';
 import { COLUMNS } from '../../views/timeline/scale.ts';
-import type { Scale } from '../../views/timeline/scale.ts';
+import type { TimelineScale } from '../../views/timeline/scale.ts';
 import { useMarks } from './use-marks.ts';
 
 const KINDS: readonly StepKind[] = ['contradiction', 'fault', 'decision', 'event'];
 
-export function StepRows({ scale }: { readonly scale: Scale }) {
+export function StepRows({ scale }: { readonly scale: TimelineScale }) {
   const { text } = useTimelineText();
   const { requestTimeline } = useActions();
   const marks = useMarks(scale);
@@ -28,12 +28,12 @@ export function StepRows({ scale }: { readonly scale: Scale }) {
             </span>
             <StepButton
               label={text.before[kind]}
-              onStep={() => requestTimeline({ kind: 'step', by: kind, direction: -1 })}
-              back
+              onStep={() => requestTimeline({ kind: 'step', stride: kind, direction: -1 })}
+              isBackward
             />
             <StepButton
               label={text.after[kind]}
-              onStep={() => requestTimeline({ kind: 'step', by: kind, direction: 1 })}
+              onStep={() => requestTimeline({ kind: 'step', stride: kind, direction: 1 })}
             />
             <span className="time-marks" aria-hidden="true">
               {kind === 'fault' && <Bands bands={bands} scale={scale} text={text} />}
@@ -60,12 +60,12 @@ export function StepRows({ scale }: { readonly scale: Scale }) {
 function StepButton(props: {
   readonly label: string;
   readonly onStep: () => void;
-  readonly back?: boolean;
+  readonly isBackward?: boolean;
 }) {
   return (
     <button
       type="button"
-      className={props.back === true ? 'time-step time-step-back' : 'time-step'}
+      className={props.isBackward === true ? 'time-step time-step-back' : 'time-step'}
       aria-label={props.label}
       title={props.label}
       onClick={props.onStep}

@@ -25,7 +25,7 @@ import {
   foldedScale,
   timelineSpan,
 } from '../../views/timeline/scale.ts';
-import type { Scale } from '../../views/timeline/scale.ts';
+import type { TimelineScale } from '../../views/timeline/scale.ts';
 import { TimeSlider } from '../../views/timeline/slider.tsx';
 import { StepRows } from './step-rows.tsx';
 import { useStepText } from '../../views/timeline/use-step-text.ts';
@@ -102,7 +102,7 @@ function StartAgain() {
   );
 }
 
-function Ticks({ scale: { ticks } }: { readonly scale: Scale }) {
+function Ticks({ scale: { ticks } }: { readonly scale: TimelineScale }) {
   const whole = ticks.every(({ time }) => time % 1_000_000 === 0);
   return (
     <div className="time-ticks" aria-hidden="true">

@@ -1,17 +1,17 @@
 import { useEffect } from 'react';
 import type { TimelineCounts, State } from '../../app/state/state.ts';
 import { useActions, useApp } from '../../kit/context.ts';
-import type { Scale } from '../../views/timeline/scale.ts';
+import type { TimelineScale } from '../../views/timeline/scale.ts';
 
 type Counts = TimelineCounts['counts'];
 
 /** Event counts per timeline column, up to the furthest time played. */
-export function useMarks({ columnEdges }: Scale): Counts | null {
+export function useMarks({ columnEdges }: TimelineScale): Counts | null {
   useMarking(columnEdges);
   return useApp((state) => countsBy(state, columnEdges));
 }
 
-function useMarking(columnEdges: Scale['columnEdges']): void {
+function useMarking(columnEdges: TimelineScale['columnEdges']): void {
   const { requestTimeline } = useActions();
   useEffect(() => {
     requestTimeline({ kind: 'marks', columnEdges });
@@ -19,7 +19,7 @@ function useMarking(columnEdges: Scale['columnEdges']): void {
   }, [requestTimeline, columnEdges]);
 }
 
-function countsBy({ timelineResults }: State, edges: Scale['columnEdges']): Counts | null {
+function countsBy({ timelineResults }: State, edges: TimelineScale['columnEdges']): Counts | null {
   const eventCounts = timelineResults?.eventCounts;
   // Compare by value, because arrays from the worker are clones.
   const same =

@@ -156,7 +156,7 @@ const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
 const STEPS_TO_LOCATE = 200_000;
 
 function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedRecord {
-  const { id, line, lines, initialCandidates } = record;
+  const { id, line, eventLines, initialCandidates } = record;
   const breachesOf = (history: RecordedHistory): readonly FirstBreach[] =>
     Object.values(judgeRecordedDomain(history)).flatMap(({ first }) => first ?? []);
   const likely = breachesOf(record.history);
@@ -188,12 +188,14 @@ function judgeHistory(record: HistoryRecord, options: RecordOptions): JudgedReco
     breaches: history === record.history ? likely : breachesOf(history),
     ...('requestedModels' in judgement && { requestedModels: judgement.requestedModels }),
     explanation,
-    violationLine: lineOf(lines, firstBad),
+    violationLine: lineOf(eventLines, firstBad),
     satisfiedEventualModel: verdict === 'ok' ? null : convergentModel(history),
     warnings: [
       ...record.warnings,
       ...initialWarnings(initialCandidates, init, verdict),
-      ...(verdict === 'violated' ? timeoutWarnings(record.timeoutIndexes, lines, explanation) : []),
+      ...(verdict === 'violated'
+        ? timeoutWarnings(record.timeoutIndexes, eventLines, explanation)
+        : []),
       ...answerWarnings(history, judgement, options),
     ],
   };
@@ -280,7 +282,7 @@ const IMPLIED: ModelVerdict = { verdict: 'ok', why: null, proof: null };
 
 /** Checks a register history for causal consistency, using each session's order and ignoring real time. */
 function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord {
-  const { id, line, lines, warnings } = record;
+  const { id, line, eventLines, warnings } = record;
   const history = withBestInitialState(record, options);
   const { events } = history;
   const judge = (until: number): ModelVerdict | null =>
@@ -306,7 +308,7 @@ function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord
     judgement: unsearched('causal', verdict, operations.length, bad),
     explanation:
       proof && withFailedWrite(explainCausal(proof, operations), operations, history.init),
-    violationLine: lineOf(lines, bad),
+    violationLine: lineOf(eventLines, bad),
     warnings: [...warnings, ...initialWarnings(record.initialCandidates, history.init, verdict)],
   };
 }

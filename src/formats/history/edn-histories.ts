@@ -12,7 +12,7 @@ import { RecordError, inputExcerpt } from './problem.ts';
 import { broken, buildRecord } from './record.ts';
 import type { HistoryParser, ReadOptions, ReadRecord } from './record.ts';
 
-interface Header extends Partial<HistoryMetadata> {
+interface HistoryHeader extends Partial<HistoryMetadata> {
   /** Expected event count, for detecting a file truncated between two events. */
   readonly events?: unknown;
 }
@@ -22,7 +22,7 @@ interface OpenHistory {
   readonly line: number;
   /** The history's opening bracket, or null if its events are not in a list. */
   readonly openingBracket: string | null;
-  readonly header: Header;
+  readonly header: HistoryHeader;
   /** The history's first error. Parsing continues only to find where the history ends. */
   firstError: ReadRecord | null;
 }
@@ -102,7 +102,7 @@ export class EdnHistories implements HistoryParser {
       builder: new HistoryBuilder(),
       line: this.text.lineNumber,
       openingBracket,
-      header: Object.assign({}, ...header) as Header,
+      header: Object.assign({}, ...header) as HistoryHeader,
       firstError: null,
     };
     return this.current;
@@ -141,7 +141,7 @@ export class EdnHistories implements HistoryParser {
 }
 
 /** Parses history metadata from a comment. Returns {} for any other comment. */
-function headerOf(comment: string): Header {
+function headerOf(comment: string): HistoryHeader {
   const map = /^;+\s*(\{.*\})\s*$/.exec(comment)?.[1];
   if (map === undefined) return {};
   try {

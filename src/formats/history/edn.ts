@@ -56,7 +56,7 @@ const CHARACTERS = new Map(
 
 export class EdnText {
   private text = '';
-  private at = 0;
+  private offset = 0;
   private ended = false;
   /** Line number of `text[linesCountedTo]`. */
   private line: number;
@@ -74,10 +74,10 @@ export class EdnText {
   }
 
   push(text: string): void {
-    this.lineAt(this.at);
-    this.text = this.text.slice(this.at) + text;
+    this.lineAt(this.offset);
+    this.text = this.text.slice(this.offset) + text;
     this.linesCountedTo = 0;
-    this.at = 0;
+    this.offset = 0;
   }
 
   end(): void {
@@ -85,19 +85,19 @@ export class EdnText {
   }
 
   get lineNumber(): number {
-    return this.lineAt(this.at);
+    return this.lineAt(this.offset);
   }
 
   get rest(): string {
-    return this.text.slice(this.at);
+    return this.text.slice(this.offset);
   }
 
   /** Returns the next value's first character, '' at the end, or null if more input is needed. */
   peek(): string | null {
     return this.parseOrRewind(() => {
       this.skip(0);
-      if (!this.ended && this.at === this.text.length) throw new NeedMoreInput();
-      return this.text.charAt(this.at);
+      if (!this.ended && this.offset === this.text.length) throw new NeedMoreInput();
+      return this.text.charAt(this.offset);
     });
   }
 
@@ -107,13 +107,13 @@ export class EdnText {
    */
   enterList(): boolean | null {
     return this.parseOrRewind(() => {
-      const from = this.at;
+      const from = this.offset;
       if (!/[[(]/.test(this.text.charAt(from))) return false;
-      this.at++;
+      this.offset++;
       this.skip(0);
-      if (!this.ended && this.at === this.text.length) throw new NeedMoreInput();
-      if (/^[^[({#\])]/.test(this.text.slice(this.at, this.at + 1))) {
-        this.at = from;
+      if (!this.ended && this.offset === this.text.length) throw new NeedMoreInput();
+      if (/^[^[({#\])]/.test(this.text.slice(this.offset, this.offset + 1))) {
+        this.offset = from;
         return false;
       }
       return true;
@@ -122,24 +122,24 @@ export class EdnText {
 
   /** Consumes the closing bracket of the list opened on line `since`. Call after `peek`. */
   leaveList(opener: string, since: number): void {
-    if (this.text[this.at] !== CLOSES[opener]) this.throwMismatchedBracket(opener, since);
-    this.at++;
+    if (this.text[this.offset] !== CLOSES[opener]) this.throwMismatchedBracket(opener, since);
+    this.offset++;
   }
 
   private throwMismatchedBracket(opener: string, since: number): never {
-    const closer = this.text.charAt(this.at);
+    const closer = this.text.charAt(this.offset);
     throw new RecordError('mismatched', this.lineNumber, { opener, closer, since });
   }
 
   /** Returns the next value, or null if more input is needed. */
   next(): { readonly value: Edn } | null {
-    return this.parseOrRewind(() => ({ value: this.value(0) }));
+    return this.parseOrRewind(() => ({ value: this.readValue(0) }));
   }
 
   /** Runs the parser function `read`. If the input ends too early, rewinds for a later retry and returns null. */
   private parseOrRewind<T>(read: () => T): T | null {
-    const { at } = this;
-    const size = this.text.length - at;
+    const { offset } = this;
+    const size = this.text.length - offset;
     if (!this.ended && size < Math.min(this.retryAtLength, RECORD_LIMITS.event)) return null;
     const comments = this.comments.length;
     try {
@@ -148,7 +148,7 @@ export class EdnText {
       return found;
     } catch (error) {
       if (!(error instanceof NeedMoreInput)) throw error;
-      this.at = at;
+      this.offset = offset;
       this.comments.length = comments;
     }
     if (size > RECORD_LIMITS.event) {
@@ -174,37 +174,37 @@ export class EdnText {
   }
 
   private match(pattern: RegExp): string | null {
-    pattern.lastIndex = this.at;
+    pattern.lastIndex = this.offset;
     const found = pattern.exec(this.text)?.[0];
     if (found === undefined) return null;
-    this.at += found.length;
+    this.offset += found.length;
     return found;
   }
 
   private skip(depth: number): void {
     for (;;) {
-      let code = this.text.charCodeAt(this.at);
-      while (code === 32 || code === 44 || code === 10) code = this.text.charCodeAt(++this.at);
+      let code = this.text.charCodeAt(this.offset);
+      while (code === 32 || code === 44 || code === 10) code = this.text.charCodeAt(++this.offset);
       // Fast path: stop at ASCII that cannot start whitespace or a comment (34 is `"`, 35 `#`, 59 `;`).
       if (code === 34 || (code > 35 && code !== 59 && code < 128)) return;
       this.match(SPACE);
-      if (this.text[this.at] === ';') {
+      if (this.text[this.offset] === ';') {
         const comment = this.match(COMMENT)!;
-        if (this.at === this.text.length && !this.ended) throw new NeedMoreInput();
+        if (this.offset === this.text.length && !this.ended) throw new NeedMoreInput();
         if (depth === 0) this.comments.push(comment);
-      } else if (this.text.startsWith('#_', this.at)) {
-        this.at += 2;
-        this.value(depth + 1);
+      } else if (this.text.startsWith('#_', this.offset)) {
+        this.offset += 2;
+        this.readValue(depth + 1);
       } else return;
     }
   }
 
-  private value(depth: number): Edn {
+  private readValue(depth: number): Edn {
     if (depth > RECORD_LIMITS.depth) {
-      throw new RecordError('too-deep', this.lineAt(this.at), { limit: RECORD_LIMITS.depth });
+      throw new RecordError('too-deep', this.lineAt(this.offset), { limit: RECORD_LIMITS.depth });
     }
     this.skip(depth);
-    const from = this.at;
+    const from = this.offset;
     const whole = this.wholeNumber();
     if (whole !== null) return whole;
     const first = this.text[from];
@@ -212,20 +212,20 @@ export class EdnText {
       if (!this.ended) throw new NeedMoreInput();
       throw new RecordError('breaks-off', this.lineAt(from));
     }
-    if (first === '{') return this.map(depth);
-    if (first === '[' || first === '(') return this.items(depth);
+    if (first === '{') return this.readMap(depth);
+    if (first === '[' || first === '(') return this.readItems(depth);
     if (first === '"') return this.string();
-    if (first === '\\') return this.character();
+    if (first === '\\') return this.readCharacter();
     if (first === '}' || first === ']' || first === ')') {
       throw new RecordError('unopened', this.lineAt(from), { closer: first });
     }
     if (this.text.startsWith('#{', from)) {
-      this.at++;
-      return this.items(depth);
+      this.offset++;
+      return this.readItems(depth);
     }
     const token = this.match(TOKEN)!;
-    if (this.at === this.text.length && !this.ended) throw new NeedMoreInput();
-    if (token.startsWith('#') && !token.startsWith('##')) return this.value(depth + 1);
+    if (this.offset === this.text.length && !this.ended) throw new NeedMoreInput();
+    if (token.startsWith('#') && !token.startsWith('##')) return this.readValue(depth + 1);
     const known = atom(token);
     return known === undefined ? this.throwBadToken(token, from) : known;
   }
@@ -235,14 +235,14 @@ export class EdnText {
    * has over 15 digits, or may continue in the next chunk of input.
    */
   private wholeNumber(): number | null {
-    const { text, at: from } = this;
+    const { text, offset: from } = this;
     let [at, value] = [from, 0];
     let code = text.charCodeAt(at);
     if (code === 48) return null;
     for (; code >= 48 && code <= 57; code = text.charCodeAt(++at)) value = 10 * value + code - 48;
     const isOver = code === 32 || code === 93 || code === 44 || code === 125;
     if (at === from || at - from > 15 || !isOver) return null;
-    this.at = at;
+    this.offset = at;
     return value;
   }
 
@@ -250,26 +250,26 @@ export class EdnText {
     throw new RecordError('not-edn', this.lineAt(from), { text: inputExcerpt(token) });
   }
 
-  private items(depth: number): Edn[] {
-    const from = this.at++;
+  private readItems(depth: number): Edn[] {
+    const from = this.offset++;
     const items: Edn[] = [];
-    while (!this.consumeClosingBracket(from, depth)) items.push(this.value(depth + 1));
+    while (!this.consumeClosingBracket(from, depth)) items.push(this.readValue(depth + 1));
     return items;
   }
 
-  private map(depth: number): Edn {
-    const from = this.at++;
+  private readMap(depth: number): Edn {
+    const from = this.offset++;
     const fields = new Map<string, Edn>();
     while (!this.consumeClosingBracket(from, depth)) {
-      const key = this.value(depth + 1);
+      const key = this.readValue(depth + 1);
       const name = ednKeyName(key);
       if (fields.has(name)) {
-        throw new RecordError('twice', this.lineAt(this.at), { field: inputExcerpt(name) });
+        throw new RecordError('twice', this.lineAt(this.offset), { field: inputExcerpt(name) });
       }
       if (this.consumeClosingBracket(from, depth)) {
-        throw new RecordError('odd-map', this.lineAt(this.at), { field: inputExcerpt(name) });
+        throw new RecordError('odd-map', this.lineAt(this.offset), { field: inputExcerpt(name) });
       }
-      fields.set(name, this.value(depth + 1));
+      fields.set(name, this.readValue(depth + 1));
     }
     return Object.fromEntries(fields);
   }
@@ -277,37 +277,37 @@ export class EdnText {
   /** Consumes a closing bracket if one is next. Throws unless it matches the opening bracket at position `from`. */
   private consumeClosingBracket(from: number, depth: number): boolean {
     this.skip(depth + 1);
-    const here = this.text[this.at];
+    const here = this.text[this.offset];
     if (here === undefined) this.throwUnclosed(from);
     if (here !== '}' && here !== ']' && here !== ')') return false;
     const opener = this.text[from]!;
     if (here !== CLOSES[opener]) this.throwMismatchedBracket(opener, this.lineAt(from));
-    this.at++;
+    this.offset++;
     return true;
   }
 
   private string(): string {
-    const from = this.at++;
+    const from = this.offset++;
     let text = '';
     for (;;) {
       text += this.match(PLAIN) ?? '';
-      const next = this.text[this.at++];
+      const next = this.text[this.offset++];
       if (next === '"') return text;
-      const escape = next === undefined ? undefined : this.text[this.at++];
+      const escape = next === undefined ? undefined : this.text[this.offset++];
       if (escape === undefined) this.throwUnclosed(from);
       if (escape === 'u') {
-        if (this.text.length < this.at + 4) this.throwUnclosed(from);
-        const digits = this.text.slice(this.at, (this.at += 4));
+        if (this.text.length < this.offset + 4) this.throwUnclosed(from);
+        const digits = this.text.slice(this.offset, (this.offset += 4));
         if (!/^[\da-fA-F]{4}$/.test(digits)) this.throwBadToken(`\\u${digits}`, from);
         text += String.fromCharCode(Number.parseInt(digits, 16));
       } else text += ESCAPES.get(escape) ?? this.throwBadToken(`\\${escape}`, from);
     }
   }
 
-  private character(): string {
-    const from = this.at;
+  private readCharacter(): string {
+    const from = this.offset;
     const token = this.match(CHARACTER);
-    if (this.at === this.text.length && !this.ended) throw new NeedMoreInput();
+    if (this.offset === this.text.length && !this.ended) throw new NeedMoreInput();
     const name = token?.slice(1) ?? '';
     if (/^.$/su.test(name)) return name;
     const code = /^u([\da-fA-F]{4})$/.exec(name)?.[1];

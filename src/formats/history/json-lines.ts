@@ -164,7 +164,7 @@ export class JsonLines implements HistoryParser {
       const warnings = built.warnings.map((one) =>
         one.line === null ? one : { ...one, line, eventIndex: one.line },
       );
-      return { kind: 'history', id, line, ...built, warnings, lines: null };
+      return { kind: 'history', id, line, ...built, warnings, eventLines: null };
     } catch (error) {
       if (!(error instanceof RecordError)) throw error;
       const { kind, line: event, parameters } = error.problem;

@@ -93,7 +93,7 @@ function versionOf(part: string, version: unknown, line: number): number | undef
   throw wrongType(line, `${part}.Version`, 'number', version);
 }
 
-export interface Answer {
+export interface PorcupineResponse {
   readonly status: Status;
   readonly value: unknown;
   readonly version: number | undefined;
@@ -153,7 +153,7 @@ function outcomeOf(
   stated: readonly StatusField[],
   reads: boolean,
   { line, warnings }: PorcupinePlace,
-): Pick<Answer, 'status' | 'alternativeStatus'> {
+): Pick<PorcupineResponse, 'status' | 'alternativeStatus'> {
   const status = CAUTION.find((each) => stated.some((one) => one.status === each)) ?? 'ok';
   const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isFlag));
   if (status === 'unknown' || unread.length === 0) return { status };
@@ -169,7 +169,7 @@ export function answerOf(
   output: unknown,
   operationFields: PorcupineFields,
   place: PorcupinePlace,
-): Answer {
+): PorcupineResponse {
   const { line, warnings } = place;
   const reads = isRead(request);
   const isEcho = (value: unknown): boolean =>

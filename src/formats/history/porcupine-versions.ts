@@ -3,12 +3,12 @@
  * (0 for a new key), into strict compare-and-set on `[value, version]` pairs.
  */
 import { isRead } from './porcupine-fields.ts';
-import type { Answer, PorcupineRequest } from './porcupine-fields.ts';
+import type { PorcupineResponse, PorcupineRequest } from './porcupine-fields.ts';
 import { RecordError } from './problem.ts';
 
-export interface Exchange {
+export interface RequestAndResponse {
   readonly request: PorcupineRequest;
-  readonly answer: Answer;
+  readonly answer: PorcupineResponse;
   readonly line: number;
 }
 
@@ -23,10 +23,12 @@ export interface TranslatedOperation {
 const nameOf = (...parts: readonly unknown[]): string => JSON.stringify(parts);
 
 /** Translates versioned gets and puts to compare-and-set operations. `exchanges` must be in call order. */
-export function asCompareAndSet(exchanges: readonly Exchange[]): readonly TranslatedOperation[] {
+export function asCompareAndSet(
+  exchanges: readonly RequestAndResponse[],
+): readonly TranslatedOperation[] {
   const puts = exchanges.filter(({ request }) => !isRead(request));
   const gets = exchanges.filter(({ request, answer }) => isRead(request) && answer.status === 'ok');
-  const made = (status: Answer['status']) =>
+  const made = (status: PorcupineResponse['status']) =>
     puts
       .filter(({ answer }) => answer.status === status)
       .map(({ request: { key, value, version = 0 } }) => [key, version + 1, value ?? ''] as const);
@@ -76,7 +78,10 @@ export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Transl
   });
 }
 
-function readOf({ answer: { status, value, version }, line }: Exchange): TranslatedOperation {
+function readOf({
+  answer: { status, value, version },
+  line,
+}: RequestAndResponse): TranslatedOperation {
   const read = { f: 'read', invokedValue: null, returnedValue: null };
   if (status === 'mismatch') throw new RecordError('unsuited-status', line);
   if (status === 'unknown' || status === 'fail') return { ...read, type: 'fail' };

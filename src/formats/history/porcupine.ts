@@ -13,9 +13,9 @@ import {
   STATUS_FIELDS,
   warnOfOthers,
 } from './porcupine-fields.ts';
-import type { Answer, PorcupineFields, PorcupineRequest } from './porcupine-fields.ts';
+import type { PorcupineResponse, PorcupineFields, PorcupineRequest } from './porcupine-fields.ts';
 import { asCompareAndSet } from './porcupine-versions.ts';
-import type { Exchange, TranslatedOperation } from './porcupine-versions.ts';
+import type { RequestAndResponse, TranslatedOperation } from './porcupine-versions.ts';
 import { RecordError, inputExcerpt, wrongType } from './problem.ts';
 
 export function isPorcupine(value: unknown): boolean {
@@ -40,21 +40,21 @@ const compared = ([a, b]: Time, [c, d]: Time): number => (a < c ? -1 : a > c ? 1
 interface Operation {
   readonly client: string;
   readonly request: PorcupineRequest;
-  readonly from: Time;
+  readonly callTime: Time;
   readonly callLine: number;
-  answer: Answer;
-  to: Time | null;
+  answer: PorcupineResponse;
+  returnTime: Time | null;
   line: number;
 }
 
-const UNANSWERED: Answer = { status: 'unknown', value: null, version: undefined };
+const UNANSWERED: PorcupineResponse = { status: 'unknown', value: null, version: undefined };
 
 export class PorcupineHistory {
   readonly builder: HistoryBuilder;
   private readonly operations: Operation[] = [];
   /** Calls that have not returned, by `Id`. */
   private readonly pendingCalls = new Map<string, Operation>();
-  private events = 0n;
+  private eventCount = 0n;
 
   constructor(builder: HistoryBuilder) {
     this.builder = builder;
@@ -82,8 +82,9 @@ export class PorcupineHistory {
     operation.answer = answerOf(operation.request, output, fields, place);
     const { status, alternativeStatus } = operation.answer;
     if (status === 'unknown' && !alternativeStatus) return;
-    operation.to = parseTime('Return', end, line);
-    if (compared(operation.to, operation.from) < 0) throw new RecordError('returns-first', line);
+    operation.returnTime = parseTime('Return', end, line);
+    if (compared(operation.returnTime, operation.callTime) < 0)
+      throw new RecordError('returns-first', line);
   }
 
   private addEvent(fields: PorcupineFields, line: number): void {
@@ -91,7 +92,7 @@ export class PorcupineHistory {
     const id = inputExcerpt(fields['id']);
     const returns = KINDS.get(inputExcerpt(kind).toLowerCase());
     if (returns === undefined) throw wrongType(line, 'Kind', 'kind', kind);
-    const now: Time = [this.events++, 0];
+    const now: Time = [this.eventCount++, 0];
     const open = this.pendingCalls.get(id);
     if (returns !== (open !== undefined)) throw new RecordError('unpaired', line, { id });
     if (!open) {
@@ -100,43 +101,51 @@ export class PorcupineHistory {
     }
     this.pendingCalls.delete(id);
     open.answer = answerOf(open.request, value, {}, { line, warnings: this.builder.warnings });
-    open.to = now;
+    open.returnTime = now;
     open.line = line;
   }
 
   private begin(
     { clientid }: PorcupineFields,
     input: unknown,
-    from: Time,
+    callTime: Time,
     line: number,
   ): Operation {
     const request = requestOf(input, { line, warnings: this.builder.warnings });
     const client = inputExcerpt(clientid ?? '');
-    const operation = { client, request, from, callLine: line, answer: UNANSWERED, to: null, line };
+    const operation = {
+      client,
+      request,
+      callTime,
+      callLine: line,
+      answer: UNANSWERED,
+      returnTime: null,
+      line,
+    };
     this.operations.push(operation);
     return operation;
   }
 
   /** Feeds the events to the history builder, and returns the metadata inferred from the operations. */
   finish(): Partial<HistoryMetadata> {
-    const operations = this.operations.toSorted((a, b) => compared(a.from, b.from));
+    const operations = this.operations.toSorted((a, b) => compared(a.callTime, b.callTime));
     const isVersioned = operations.some(({ request }) => request.version !== undefined);
     const translated = isVersioned ? asCompareAndSet(operations) : operations.map(asWritten);
     if (!isVersioned) this.warnOfAssumptions();
     const processes = new Processes();
     const moments: { at: Time; isCompletion: boolean; line: number; event: RawEvent }[] = [];
-    operations.forEach(({ client, request, from, to, callLine, line }, at) => {
+    operations.forEach(({ client, request, callTime, returnTime, callLine, line }, at) => {
       const { f, invokedValue, type, returnedValue } = translated[at]!;
       // An operation with an unknown outcome (`info`) never ends. If the outcome is known but there is no return time,
       // the operation had no effect, so end it at its call time.
-      const end = type === 'info' ? null : (to ?? from);
+      const end = type === 'info' ? null : (returnTime ?? callTime);
       const about = {
-        process: processes.assignProcess(client, from, end),
+        process: processes.assignProcess(client, callTime, end),
         f,
         key: request.key ?? undefined,
       };
       const call = { ...about, type: 'invoke', value: invokedValue };
-      moments.push({ at: from, isCompletion: false, line: callLine, event: call });
+      moments.push({ at: callTime, isCompletion: false, line: callLine, event: call });
       if (end === null) return;
       moments.push({
         at: end,
@@ -176,7 +185,11 @@ export class PorcupineHistory {
 }
 
 /** Translates a Porcupine request and its answer into an operation on a key-value store without version numbers. */
-function asWritten({ request, answer: { status, value }, line }: Exchange): TranslatedOperation {
+function asWritten({
+  request,
+  answer: { status, value },
+  line,
+}: RequestAndResponse): TranslatedOperation {
   const { f } = request;
   const reads = isRead(request);
   if (status === 'mismatch' || (status === 'absent' && !reads)) {

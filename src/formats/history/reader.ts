@@ -36,7 +36,7 @@ export class RecordReader {
     const format = this.options.format ?? formatOf(content);
     if (format !== null) {
       const notation = new NOTATIONS[format](this.options);
-      this.parser = /^\s*(?:```|~~~)/.test(text) ? new Unfenced(notation) : notation;
+      this.parser = /^\s*(?:```|~~~)/.test(text) ? new CodeFenceStripper(notation) : notation;
       return this.parser.push(text);
     }
     const kind = text.trim() === '' ? 'no-history' : 'unknown-format';
@@ -48,7 +48,7 @@ export class RecordReader {
 /** Leading Markdown code fences and comments, which format detection skips. */
 const REMARKS = /^(?:\s*(?:```|~~~|\/\/|#\s)[^\r\n]*[\r\n]+)+/;
 
-class Unfenced implements HistoryParser {
+class CodeFenceStripper implements HistoryParser {
   private readonly parser: HistoryParser;
   private partialLine = '';
 

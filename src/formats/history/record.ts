@@ -11,7 +11,7 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
   | (BuiltHistory & {
       readonly kind: 'history';
       /** Source line of each event, or null if the history is on a single line. */
-      readonly lines: readonly number[] | null;
+      readonly eventLines: readonly number[] | null;
       /**
        * An alternative version of this history, in which unrecognized statuses count as replies rather than timeouts.
        * Set only if the file has such statuses.
@@ -60,7 +60,7 @@ export function buildRecord(
   };
   try {
     const built = builder.build(asked, origin, line);
-    return { kind: 'history', id: name, line, ...built, lines: builder.lineNumbers };
+    return { kind: 'history', id: name, line, ...built, eventLines: builder.lineNumbers };
   } catch (error) {
     return broken(error, name);
   }

@@ -202,7 +202,7 @@ export function unpackInterventions(
 
 class Reader {
   isCorrupt = false;
-  private at = 0;
+  private offset = 0;
   private readonly numbers: readonly number[];
 
   constructor(numbers: readonly number[]) {
@@ -210,24 +210,24 @@ class Reader {
   }
 
   get done(): boolean {
-    return this.at >= this.numbers.length;
+    return this.offset >= this.numbers.length;
   }
 
   next(): number {
-    const value = this.numbers[this.at++];
+    const value = this.numbers[this.offset++];
     if (value === undefined) this.isCorrupt = true;
     return value ?? 0;
   }
 
   /** Reads the next `count` numbers. Checks `count` first, since a corrupt share link could make it huge. */
   nextNumbers(count: number): number[] {
-    const left = this.numbers.length - this.at;
+    const left = this.numbers.length - this.offset;
     if (!Number.isInteger(count) || count < 0 || count > left) {
       this.isCorrupt = true;
       return [];
     }
-    this.at += count;
-    return this.numbers.slice(this.at - count, this.at);
+    this.offset += count;
+    return this.numbers.slice(this.offset - count, this.offset);
   }
 
   text(): string {

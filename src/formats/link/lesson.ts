@@ -4,10 +4,10 @@ import type { LinkResult } from './problem.ts';
 
 export interface LessonPlace {
   /** The id of a built-in lesson, or a custom lesson's JSON. */
-  readonly of: string | object;
+  readonly source: string | object;
   readonly step: number;
   /** If the lesson is part of a planned presentation, that presentation's length in minutes; otherwise 0. */
-  readonly talk: number;
+  readonly talkMinutes: number;
 }
 
 const MOST = 1000;
@@ -15,12 +15,12 @@ const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= MOST;
 
 export const packLesson = (place: LessonPlace | null): unknown =>
-  place === null ? 0 : [place.of, place.step, place.talk];
+  place === null ? 0 : [place.source, place.step, place.talkMinutes];
 
 export function readLesson(packed: unknown): LinkResult<LessonPlace | null> {
   if (packed === 0) return { ok: true, value: null };
-  const [of, step, talk]: readonly unknown[] = Array.isArray(packed) ? packed : [];
-  const isLesson = typeof of === 'string' || (typeof of === 'object' && of !== null);
-  if (!isLesson || !isCount(step) || !isCount(talk)) return linkFailure('damaged', 'lesson');
-  return { ok: true, value: { of, step, talk } };
+  const [source, step, talkMinutes]: readonly unknown[] = Array.isArray(packed) ? packed : [];
+  const isLesson = typeof source === 'string' || (typeof source === 'object' && source !== null);
+  if (!isLesson || !isCount(step) || !isCount(talkMinutes)) return linkFailure('damaged', 'lesson');
+  return { ok: true, value: { source, step, talkMinutes } };
 }

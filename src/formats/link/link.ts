@@ -38,7 +38,7 @@ export interface LinkContent {
   /** Saved branches, newest last. */
   readonly branches: readonly LinkBranch[];
   /** Runs compared side by side with the main run. */
-  readonly compare: readonly Run[];
+  readonly comparedRuns: readonly Run[];
   readonly title: string | null;
   readonly playing: boolean;
   readonly lock: Lock;
@@ -54,7 +54,7 @@ export const LINK_DEFAULTS: Omit<LinkContent, 'run' | 'playhead'> = {
   firstContradiction: null,
   language: null,
   branches: [],
-  compare: [],
+  comparedRuns: [],
   title: null,
   playing: false,
   lock: 'none',
@@ -104,7 +104,7 @@ export function encodeLink(
   const first = { run: link.run, packed: run.value };
   const branches = packBranches(link.branches, first);
   if (!branches.ok) return branches;
-  const compare = packCompared(link.compare, first);
+  const compare = packCompared(link.comparedRuns, first);
   if (!compare.ok) return compare;
   const title = readText('title', link.title ?? 0);
   if (!title.ok) return title;
@@ -203,7 +203,7 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
     firstContradiction: firstContradiction === 0 ? null : firstContradiction - 1,
     language: LINK_LANGUAGES[language - 1] ?? null,
     branches: branches.value,
-    compare: compare.value,
+    comparedRuns: compare.value,
     title: title.value,
     playing: playing === 1,
     lock: LOCKS[lock]!,

@@ -14,7 +14,7 @@ const object = (fields: Fields): Aliases => ({
     ]),
   ),
 });
-const each = (fields: Fields): Aliases => ({ each: object(fields) });
+const each = (fields: Fields): Aliases => ({ itemAliases: object(fields) });
 const value = (alias: string, released: string): Aliases => ({
   resolveText: (text) => (text === alias ? released : text),
 });
@@ -36,7 +36,7 @@ function systemFields(textKey: (key: string) => string): Fields {
     sliders,
     views: each({ sliders }),
     variants: each({ settings, timeline: interventions }),
-    text: { each: { resolveKey: textKey, each: {} } },
+    text: { itemAliases: { resolveKey: textKey, itemAliases: {} } },
   };
 }
 
@@ -56,7 +56,7 @@ export const SCENARIO_ALIASES: Aliases = object({
   }),
   timeline: interventions,
   invariants: each({ promisedIn: 'guaranteedIn' }),
-  strategies: { each: settings },
+  strategies: { itemAliases: settings },
   system: object(systemFields(unchanged)),
 });
 
@@ -104,7 +104,7 @@ const sentence: Aliases = {
 export const LESSON_ALIASES = object({
   run: RUN_ALIASES,
   starts: 'startsAt',
-  words: { alias: 'text', each: { each: sentence } },
+  words: { alias: 'text', itemAliases: { itemAliases: sentence } },
   steps: each({
     say: 'caption',
     again: 'restart',
@@ -121,7 +121,7 @@ export const LESSON_ALIASES = object({
     }),
     exercise: object({
       goal: conditions,
-      may: { alias: 'allowed', each: value('changeMode', 'rule') },
+      may: { alias: 'allowed', itemAliases: value('changeMode', 'rule') },
       hands: 'maxInterventions',
       notes: each({ if: conditions, say: 'caption' }),
       offers: { alias: 'buttons', ...interventions },

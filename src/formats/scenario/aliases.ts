@@ -14,7 +14,7 @@ export interface Aliases {
   /** By released name. */
   readonly fields?: Readonly<Record<string, Aliases>>;
   /** Applies to each item of a list, or each value of a record whose keys the user chooses. */
-  readonly each?: Aliases;
+  readonly itemAliases?: Aliases;
   /** For a string that names something, such as a setting's path: returns its released spelling. */
   readonly resolveText?: (text: string) => string;
   /** The same for each key of a record. */
@@ -22,8 +22,8 @@ export interface Aliases {
 }
 
 /** Finds the field that `written` names, in any letter case. `name` is `written` unless that is an alias. */
-function lookUp({ fields = {}, each, resolveKey }: Aliases, written: string) {
-  if (each) return { name: resolveKey?.(written) ?? written, aliases: each };
+function lookUp({ fields = {}, itemAliases, resolveKey }: Aliases, written: string) {
+  if (itemAliases) return { name: resolveKey?.(written) ?? written, aliases: itemAliases };
   const typed = folded(written);
   for (const [name, aliases] of Object.entries(fields)) {
     if (typed === name.toLowerCase()) return { name: written, aliases };

@@ -11,7 +11,7 @@ import type { DecisionInput, DecisionFile } from '../../engine/internal.ts';
 import { DECISION_ALIASES } from './alias-tables.ts';
 import { readWithAliases } from './aliases.ts';
 import { failed } from './decision-notes.ts';
-import type { DecisionNote, Noted } from './decision-notes.ts';
+import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { TOO_LONG } from './json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
 import type { RoundTripTable } from './round-trip-table.ts';
@@ -48,7 +48,7 @@ export const isDecisionText = (text: string): boolean =>
   ) ||
   (/"(?:kind|sites|version)" ?:/i.test(text) && !jsonRows(text).ok);
 
-export function readDecisionFile(text: string): Noted<DecisionFile> {
+export function readDecisionFile(text: string): ResultWithNotes<DecisionFile> {
   if (text.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
   return readWithAliases(text, DECISION_ALIASES, parseDecisionFile);
 }
@@ -71,7 +71,7 @@ export function withTable(
   file: DecisionFile,
   table: RoundTripTable,
   chosen: readonly string[],
-): Noted<DecisionFile> {
+): ResultWithNotes<DecisionFile> {
   const read = roundTripsAmong(table, chosen);
   if (!read.ok) return read;
   const sites = read.value.names.map((id) => ({
@@ -99,7 +99,7 @@ function problemOf({ sites, levels, roundTripsMs, hours }: DecisionFile) {
   return isSquare ? null : failed('matrix-shape', { n });
 }
 
-export interface Resolved {
+export interface ResolvedDecision {
   readonly decision: DecisionInput;
   readonly warnings: readonly DecisionNote[];
 }
@@ -107,7 +107,7 @@ export interface Resolved {
 /**
  * Validates the file. Each pair of sites gets one round-trip time: the mean of A to B and B to A, if both are given.
  */
-export function resolveDecision(written: DecisionFile): Noted<Resolved> {
+export function resolveDecision(written: DecisionFile): ResultWithNotes<ResolvedDecision> {
   const parsed = parseDecisionFile(written);
   if (!parsed.ok) return parsed;
   const problem = problemOf(parsed.value);

@@ -52,7 +52,7 @@ export interface DecisionNote {
 }
 
 /** A parsed value or an error. The error is a `Problem` if a type or range is wrong, and otherwise a `DecisionNote`. */
-export type Noted<T> =
+export type ResultWithNotes<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: DecisionNote | Problem };
 

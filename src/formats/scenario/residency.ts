@@ -2,12 +2,13 @@
 import { isInIndia, sumBy } from '../../engine/internal.ts';
 import type { DecisionInput } from '../../engine/internal.ts';
 import { failed } from './decision-notes.ts';
-import type { DecisionNote, Noted } from './decision-notes.ts';
+import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 
 /** Under `keepInIndia`, a site abroad keeps its clients and loses its replicas, so a witness abroad is left out. */
-export function withResidency(
-  decision: DecisionInput,
-): Noted<{ readonly decision: DecisionInput; readonly warnings: readonly DecisionNote[] }> {
+export function withResidency(decision: DecisionInput): ResultWithNotes<{
+  readonly decision: DecisionInput;
+  readonly warnings: readonly DecisionNote[];
+}> {
   const { sites: all, data, levels, keepInIndia } = decision;
   const abroad = all.filter((site) => !isInIndia(site));
   const parameters = { names: abroad.map(({ id }) => id).join(', ') };

@@ -2,10 +2,10 @@
 import { LIMITS } from '../../engine/index.ts';
 import { DECISION_LIMITS, foldedName } from '../../engine/internal.ts';
 import { failed } from './decision-notes.ts';
-import type { DecisionNote, Noted } from './decision-notes.ts';
+import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { TOO_LONG } from './json.ts';
 import { timeIn } from './table/cell.ts';
-import type { Entries, Entry } from './table/entries.ts';
+import type { LatencyEntries, LatencyEntry } from './table/entries.ts';
 import { readGrid } from './table/grid.ts';
 import { isJson, jsonRows } from './table/json-rows.ts';
 import { readPairs } from './table/pairs.ts';
@@ -13,14 +13,14 @@ import { rowsOf } from './table/rows.ts';
 import { mismatchAmong, searchSites, sitesNamed, sitesOf } from './table/sites.ts';
 import type { TableSite } from './table/sites.ts';
 
-export interface RoundTripTable extends Pick<Entries, 'skippedNames' | 'notes' | 'isGrid'> {
+export interface RoundTripTable extends Pick<LatencyEntries, 'skippedNames' | 'notes' | 'isGrid'> {
   readonly sites: readonly TableSite[];
   readonly names: readonly string[];
 }
 
 const JSON_SYNTAX = /["'] ?:|[[{] ?["']|^[ \t]*[\]}]|\d ?[\]}],/m;
 
-export function readRoundTripTable(written: string): Noted<RoundTripTable> {
+export function readRoundTripTable(written: string): ResultWithNotes<RoundTripTable> {
   if (written.length > LIMITS.text) return { ok: false, problem: TOO_LONG };
   const text = written.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   if (!isJson(text)) return tableOf(rowsOf(text));
@@ -32,7 +32,9 @@ export function readRoundTripTable(written: string): Noted<RoundTripTable> {
   return titled.ok ? titled : json;
 }
 
-function tableOf(split: ReturnType<typeof jsonRows | typeof rowsOf>): Noted<RoundTripTable> {
+function tableOf(
+  split: ReturnType<typeof jsonRows | typeof rowsOf>,
+): ResultWithNotes<RoundTripTable> {
   if (!split.ok) return split;
   const { rows, notes } = Array.isArray(split.value)
     ? { rows: split.value, notes: [] }
@@ -41,7 +43,7 @@ function tableOf(split: ReturnType<typeof jsonRows | typeof rowsOf>): Noted<Roun
   if (!read.ok) return read;
   const { entries, skippedNames, isGrid } = read.value;
   const unclear = entries.find(({ scale }) => scale.direction === 'unclear');
-  if (unclear) return failed('which-direction', { line: unclear.at.line });
+  if (unclear) return failed('which-direction', { line: unclear.position.line });
   const sites = sitesOf(read.value);
   if (!sites.ok) return sites;
   const names = sites.value.map(({ name }) => name);
@@ -58,7 +60,10 @@ function tableOf(split: ReturnType<typeof jsonRows | typeof rowsOf>): Noted<Roun
   };
 }
 
-function chosenSites(table: RoundTripTable, chosen: readonly string[]): Noted<TableSite[]> {
+function chosenSites(
+  table: RoundTripTable,
+  chosen: readonly string[],
+): ResultWithNotes<TableSite[]> {
   const limit = DECISION_LIMITS.sites;
   if (chosen.length > limit) return failed('too-many-sites', { n: chosen.length, limit });
   const listed = (all: readonly TableSite[]): string =>
@@ -92,7 +97,7 @@ export interface RoundTrips {
 export function roundTripsAmong(
   table: RoundTripTable,
   chosen: readonly string[],
-): Noted<RoundTrips> {
+): ResultWithNotes<RoundTrips> {
   const found = chosenSites(table, chosen);
   if (!found.ok) return found;
   const sites = found.value;
@@ -100,8 +105,8 @@ export function roundTripsAmong(
   /** The first example of each conversion. */
   const conversions = new Map<DecisionNote['kind'], DecisionNote>();
   const cell = (from: TableSite, to: TableSite): number | null => {
-    const about = ({ at, text }: Entry) => ({
-      line: at.line,
+    const about = ({ position, text }: LatencyEntry) => ({
+      line: position.line,
       from: from.name,
       to: to.name,
       text: text.slice(0, 40),

@@ -26,7 +26,7 @@ export interface LinearLayoutOptions {
   readonly width: number;
   readonly plotHeight: number;
   /** Height left free above the plot. */
-  readonly headroom?: number;
+  readonly topPadding?: number;
   /** The series' labels, which need space to the right of the plot. */
   readonly labels?: readonly string[];
   readonly xMax: number;
@@ -37,11 +37,11 @@ export interface LinearLayoutOptions {
 
 /** Two linear axes from zero, and the edges of the plot between them. */
 export function linearLayout(options: LinearLayoutOptions) {
-  const { width, headroom = 0, labels = [], hasWholeValues } = options;
+  const { width, topPadding = 0, labels = [], hasWholeValues } = options;
   const { left } = MARGIN;
   const labelWidth = Math.max(MARGIN.right, ...labels.map((label) => widthOf(label) + 10));
   const right = Math.max(left + 40, width - labelWidth);
-  const top = MARGIN.top + headroom;
+  const top = MARGIN.top + topPadding;
   const bottom = top + options.plotHeight;
   const x = scaleLinear([0, options.xMax], [left, right]);
   const yMax = Math.max(options.yMax, hasWholeValues ? 2 : 1);

@@ -20,8 +20,8 @@ export function Dropdown(props: {
   const button = useRef<HTMLButtonElement>(null);
   usePopup(list, { isOpen: open, trigger: () => button.current, onClose: () => setOpen(false) });
   usePlacement(list, open ? button : null, {
-    sides: ['bottom-start', 'top-start'],
-    shrinks: true,
+    preferredSides: ['bottom-start', 'top-start'],
+    shrinksToFit: true,
     ...props.placement,
   });
   return (

@@ -3,33 +3,33 @@ import type { Boundary, ComputePositionConfig, Placement } from '@floating-ui/do
 
 export interface PlacementOptions {
   /** Sides of the anchor, of which the first with enough room is taken; or `centre`, on top of the anchor. */
-  readonly sides: readonly [Placement, ...Placement[]] | 'centre';
+  readonly preferredSides: readonly [Placement, ...Placement[]] | 'centre';
   /** Pixels between the popup and its anchor. */
   readonly gap?: number;
   /** Pixels between the popup and the edge of the visible area. */
   readonly margin?: number;
   /** Where no side has enough room, the popup gets `--available-height` instead of covering its anchor. */
-  readonly shrinks?: boolean;
+  readonly shrinksToFit?: boolean;
 }
 
 export function positionConfig(
-  { sides, gap = 0, margin = 4, shrinks = false }: PlacementOptions,
+  { preferredSides, gap = 0, margin = 4, shrinksToFit = false }: PlacementOptions,
   boundary: Boundary = 'clippingAncestors',
 ): Pick<ComputePositionConfig, 'placement' | 'middleware'> {
   const area = { boundary, padding: margin };
-  const keepInside = shift({ ...area, crossAxis: !shrinks });
-  if (sides === 'centre') {
+  const keepInside = shift({ ...area, crossAxis: !shrinksToFit });
+  if (preferredSides === 'centre') {
     const centre = offset(({ rects }) => -(rects.reference.height + rects.floating.height) / 2);
     return { placement: 'bottom', middleware: [centre, keepInside] };
   }
-  const [placement, ...fallbackPlacements] = sides;
+  const [placement, ...fallbackPlacements] = preferredSides;
   return {
     placement,
     middleware: [
       offset(gap),
       flip({ ...area, fallbackPlacements, crossAxis: false }),
       keepInside,
-      shrinks &&
+      shrinksToFit &&
         size({
           ...area,
           apply: ({ elements, availableHeight }) =>

@@ -5,7 +5,7 @@ const spot = (side: SignSpot['side'], dx: number, dy: number): SignSpot => ({ si
 
 export const FIVE_CITIES: {
   readonly signs: MapAtlas['signs'];
-  readonly pins: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
+  readonly pinOffsets: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
   /** Custom curvatures for links that would overlap each other if drawn with the default one. */
   readonly curvatures: Readonly<Record<string, number>>;
 } = {
@@ -16,6 +16,6 @@ export const FIVE_CITIES: {
     bengaluru: { wide: spot('west', -1.6, 1.2), phone: spot('west', -0.6, 0.4) },
     chennai: { wide: spot('east', 0.4, -0.4), phone: spot('east', 0.6, -0.5) },
   },
-  pins: { delhi: { dx: -2.2, dy: -0.6 }, bengaluru: { dx: 0.6, dy: 2.2 } },
+  pinOffsets: { delhi: { dx: -2.2, dy: -0.6 }, bengaluru: { dx: 0.6, dy: 2.2 } },
   curvatures: { 'mumbai-delhi': -0.08, 'delhi-bengaluru': 0.1 },
 };

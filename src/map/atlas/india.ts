@@ -38,7 +38,7 @@ export interface CityDrawing {
   readonly sign: Shapes<SignSpot>;
   /** Direction in which the city's hosts fan out on the map, in degrees anticlockwise from east. */
   readonly hostFanAngle: Shapes<number>;
-  readonly pin: Shapes<{ readonly dx: number; readonly dy: number }>;
+  readonly pinOffset: Shapes<{ readonly dx: number; readonly dy: number }>;
 }
 
 const always = <T>(value: T): Shapes<T> => ({ wide: value, phone: value, low: value });
@@ -49,28 +49,28 @@ export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   mumbai: {
     sign: onPhones({ side: 'west', dx: -2, dy: 0 }, { side: 'west', dx: -1.2, dy: 0 }),
     hostFanAngle: always(205),
-    pin: onPhones({ dx: 2.6, dy: 0.5 }, { dx: 2, dy: 0.5 }),
+    pinOffset: onPhones({ dx: 2.6, dy: 0.5 }, { dx: 2, dy: 0.5 }),
   },
   delhi: {
     sign: onPhones({ side: 'east', dx: 3.6, dy: -3.4 }, { side: 'east', dx: 1.4, dy: -1.8 }),
     hostFanAngle: onPhones(100, 132),
-    pin: onPhones({ dx: -2.7, dy: 0.9 }, { dx: -2.7, dy: 1.5 }),
+    pinOffset: onPhones({ dx: -2.7, dy: 0.9 }, { dx: -2.7, dy: 1.5 }),
   },
   bengaluru: {
     sign: onPhones({ side: 'east', dx: 2.8, dy: 0 }, { side: 'east', dx: 1.4, dy: -1.6 }),
     hostFanAngle: always(280),
-    pin: always({ dx: -2.6, dy: 0.4 }),
+    pinOffset: always({ dx: -2.6, dy: 0.4 }),
   },
   hyderabad: {
     // On wide screens the value label goes east: to the west it would cover the link to Mumbai.
     sign: onPhones({ side: 'east', dx: 0.6, dy: 0.6 }, { side: 'west', dx: 0, dy: 0 }),
     hostFanAngle: always(270),
-    pin: always({ dx: 2.15, dy: -1.55 }),
+    pinOffset: always({ dx: 2.15, dy: -1.55 }),
   },
   indore: {
     sign: always({ side: 'east', dx: 0, dy: 0 }),
     hostFanAngle: always(0),
-    pin: onPhones({ dx: 0.9, dy: -1.9 }, { dx: 0.7, dy: -1.5 }),
+    pinOffset: onPhones({ dx: 0.9, dy: -1.9 }, { dx: 0.7, dy: -1.5 }),
   },
 };
 
@@ -81,7 +81,9 @@ export interface BankDrawing {
     Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>
   >;
   readonly signs: Readonly<Record<string, Shapes<SignSpot>>>;
-  readonly pins: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
+  readonly pinOffsets: Readonly<
+    Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>
+  >;
   readonly curvatures: Readonly<Record<string, number>>;
 }
 
@@ -109,7 +111,7 @@ export const BANK_DRAWING: BankDrawing = {
     'switch-hyderabad': { ...always(spot('east', 1.8, -1.4)), wide: spot('east', 1.4, -1.8) },
     'switch-chennai': { ...always(spot('east', 0.6, -0.6)), wide: spot('east', 0, 0.6) },
   },
-  pins: {
+  pinOffsets: {
     mumbai: always({ dx: -0.3, dy: 3.2 }),
     delhi: { ...always({ dx: -0.8, dy: -2.3 }), low: { dx: 2.2, dy: 3.3 } },
     bengaluru: always({ dx: 1, dy: 2.4 }),

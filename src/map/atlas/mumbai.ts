@@ -56,16 +56,16 @@ export interface MapAtlas {
   readonly clients: Readonly<
     Record<
       string,
-      { readonly at: LonLat; readonly pin: { readonly dx: number; readonly dy: number } }
+      { readonly at: LonLat; readonly pinOffset: { readonly dx: number; readonly dy: number } }
     >
   >;
   readonly landRings: readonly LandRing[];
   readonly lakes: readonly (readonly LonLat[])[];
   /** Number of smoothing passes over the outlines. Defaults to 2. */
   readonly smoothingPasses?: number;
-  /** Layout overrides for phones (`phone`) and for short, wide viewports (`low`). */
+  /** Layout overrides for phones (`phone`) and for short, wide viewports (`shortScreen`). */
   readonly phone?: Partial<Pick<MapAtlas, 'signs' | 'hostOffsets' | 'clients'>>;
-  readonly low?: MapAtlas['phone'];
+  readonly shortScreen?: MapAtlas['phone'];
 }
 
 /** Decodes a delta-encoded ring given in ten-thousandths of a degree. */
@@ -147,8 +147,8 @@ export const MUMBAI: MapAtlas = {
     },
   },
   clients: {
-    asha: { at: [72.8272, 18.9352], pin: { dx: 2, dy: 1.9 } },
-    ravi: { at: [72.8464, 19.1197], pin: { dx: 1.95, dy: -1.7 } },
+    asha: { at: [72.8272, 18.9352], pinOffset: { dx: 2, dy: 1.9 } },
+    ravi: { at: [72.8464, 19.1197], pinOffset: { dx: 1.95, dy: -1.7 } },
   },
   landRings: [
     {

@@ -26,9 +26,9 @@ function placements(
     ([id, spots]) =>
       [id, { wide: spots.wide, phone: spots[shape === 'low' ? 'low' : 'phone'] }] as const,
   );
-  const people = Object.entries(atlas.clients).map(([id, { at, pin }]) => {
+  const people = Object.entries(atlas.clients).map(([id, { at, pinOffset }]) => {
     const site = clients.find((client) => client.id === id)?.site ?? '';
-    return [id, { at, pin: BANK_DRAWING.pins[site]?.[shape] ?? pin }] as const;
+    return [id, { at, pinOffset: BANK_DRAWING.pinOffsets[site]?.[shape] ?? pinOffset }] as const;
   });
   return {
     hostOffsets: { ...atlas.hostOffsets, ...Object.fromEntries(racks) },
@@ -45,5 +45,5 @@ export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas =
   }),
   ...placements(atlas, scenario, 'wide'),
   phone: placements(atlas, scenario, 'phone'),
-  low: placements(atlas, scenario, 'low'),
+  shortScreen: placements(atlas, scenario, 'low'),
 });

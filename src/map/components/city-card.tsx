@@ -13,7 +13,7 @@ const MARKS = { running: '●', refusing: '⊖', 'read-only': '◐', paused: '�
 function useCardAt({ rect }: SignBox) {
   const card = useRef<HTMLDivElement>(null);
   usePlacement(card, rect, {
-    sides: ['bottom-start', 'top-start', 'right-start', 'left-start'],
+    preferredSides: ['bottom-start', 'top-start', 'right-start', 'left-start'],
     gap: 8,
     margin: 8,
   });

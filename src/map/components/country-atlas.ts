@@ -158,6 +158,6 @@ function personOf(
   shape: Shape,
 ): MapAtlas['clients'][string] {
   const own: LonLat | null = lon === undefined || lat === undefined ? null : [lon, lat];
-  const drawn = alone(site) ? undefined : CITY_DRAWINGS[site]?.pin[shape];
-  return { at: own ?? siteAt.get(site) ?? [0, 0], pin: drawn ?? PIN };
+  const drawn = alone(site) ? undefined : CITY_DRAWINGS[site]?.pinOffset[shape];
+  return { at: own ?? siteAt.get(site) ?? [0, 0], pinOffset: drawn ?? PIN };
 }

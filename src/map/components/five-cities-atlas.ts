@@ -7,12 +7,12 @@ export const hasFiveCities = ({ hosts }: Scenario): boolean =>
   Object.keys(FIVE_CITIES.signs).every((city) => hosts.some(({ id }) => id === city));
 
 export function withFiveCities(atlas: SignedAtlas, scenario: Scenario): SignedAtlas {
-  const { pins, curvatures } = FIVE_CITIES;
+  const { pinOffsets, curvatures } = FIVE_CITIES;
   const signs = { ...atlas.signs, ...FIVE_CITIES.signs };
   const clients = Object.fromEntries(
-    Object.entries(atlas.clients).map(([id, { at, pin }]) => {
+    Object.entries(atlas.clients).map(([id, { at, pinOffset }]) => {
       const site = scenario.clients.find((client) => client.id === id)?.site ?? '';
-      return [id, { at, pin: pins[site] ?? pin }];
+      return [id, { at, pinOffset: pinOffsets[site] ?? pinOffset }];
     }),
   );
   const cables = atlas.cables.map((cable) => {

@@ -5,10 +5,10 @@ import './look-here.css';
 
 export const highlightSign = (host: string): HighlightLayers => ({
   cableOverlay: () => null,
-  signOverlay: (layout) => <Ring layout={layout} host={host} />,
+  signOverlay: (layout) => <HighlightRing layout={layout} host={host} />,
 });
 
-function Ring({ layout, host }: { readonly layout: MapLayout; readonly host: string }) {
+function HighlightRing({ layout, host }: { readonly layout: MapLayout; readonly host: string }) {
   const sign = layout.signs.find((one) => one.host === host);
   if (!sign) return null;
   return <rect className="look-here" aria-hidden="true" {...grown(sign.rect, 2)} rx={6} />;

@@ -57,17 +57,17 @@ export const queueSize = (layout: Scale, longest: string): ViewportSize => ({
 export const QueueTag = memo(function QueueTag(props: {
   readonly layout: Scale;
   readonly rect: Rect;
-  readonly length: number;
+  readonly queueLength: number;
   readonly text: string;
   readonly label?: string;
 }) {
-  const { layout, rect, length } = props;
+  const { layout, rect, queueLength } = props;
   const step = stepOf(layout);
   const { x, y, height: h } = rect;
   return (
     <g
       className="map-queue"
-      data-long={length >= LONG_QUEUE ? '' : undefined}
+      data-long={queueLength >= LONG_QUEUE ? '' : undefined}
       {...AS_IMAGE}
       aria-label={props.label}
     >
@@ -75,7 +75,7 @@ export const QueueTag = memo(function QueueTag(props: {
       {Array.from({ length: BOXES }, (_, i) => (
         <rect
           key={i}
-          className={i < length ? 'map-queue-box' : 'map-queue-free'}
+          className={i < queueLength ? 'map-queue-box' : 'map-queue-free'}
           x={x + (0.25 + i * step) * h}
           y={y + 0.2 * h}
           width={0.7 * step * h}

@@ -9,13 +9,17 @@ export function MapHulls({ layout, sides }: { layout: MapLayout; sides: readonly
   return useMemo(
     () =>
       hullsOf(layout, JSON.parse(key) as HullSide[]).map(
-        ({ sideColour, ring, lines, radius }, i) => (
+        ({ sideColour, polygon, lines, radius }, i) => (
           <path
             key={i}
             className="map-hull"
             data-colour={sideColour}
-            d={ring.length > 0 ? pathOf(ring, true) : lines.map((line) => pathOf(line)).join('')}
-            fillOpacity={ring.length > 0 ? 1 : 0}
+            d={
+              polygon.length > 0
+                ? pathOf(polygon, true)
+                : lines.map((line) => pathOf(line)).join('')
+            }
+            fillOpacity={polygon.length > 0 ? 1 : 0}
             strokeWidth={2 * radius}
           />
         ),

@@ -6,11 +6,11 @@ export const MapLand = memo(function MapLand({ layout }: { layout: MapLayout }) 
   return (
     <>
       <rect className="map-sea" width="100%" height="100%" />
-      {layout.lands.map(({ id, kind, ring }) => (
-        <path key={id} className={`map-land map-land-${kind}`} d={pathOf(ring, true)} />
+      {layout.lands.map(({ id, kind, polygon }) => (
+        <path key={id} className={`map-land map-land-${kind}`} d={pathOf(polygon, true)} />
       ))}
-      {layout.lakes.map(({ ring }, i) => (
-        <path key={i} className="map-lake" d={pathOf(ring, true)} />
+      {layout.lakes.map(({ polygon }, i) => (
+        <path key={i} className="map-lake" d={pathOf(polygon, true)} />
       ))}
     </>
   );

@@ -20,7 +20,7 @@ export function MapPeople({
   // Presenter view enlarges each client's map pin and the initial inside it.
   const r = (layout.isPresenterView ? 1 : 0.82) * layout.unitPx;
   const letter = (layout.isPresenterView ? 1.5 : 1.12) * r;
-  return clients.map(({ client, initial, shape, label, side }) => {
+  return clients.map(({ client, initialLetter, shape, label, side }) => {
     const spot = layout.clients.find((person) => person.client === client);
     if (!spot) return null;
     const held = draggedPin?.client === client ? draggedPin : null;
@@ -70,7 +70,7 @@ export function MapPeople({
           <circle className="map-person-pin" cx={pin.x} cy={pin.y} r={r} />
         )}
         <text x={pin.x} y={pin.y + 0.36 * letter} fontSize={letter} aria-hidden="true">
-          {initial}
+          {initialLetter}
         </text>
       </g>
     );

@@ -19,10 +19,10 @@ export interface MapSceneProps {
   readonly model: MapModel;
   readonly sides: readonly HullSide[];
   readonly plates: Plates;
-  readonly drawing: boolean;
+  readonly isDrawingCut: boolean;
   /** The links crossed by the cut that the user is drawing: link id -> crossing point along the link (0 to 1000). */
   readonly strokeCrossings: ReadonlyMap<string, number>;
-  readonly dimmed: ReadonlySet<string>;
+  readonly dimmedHosts: ReadonlySet<string>;
   readonly cutTooltip: readonly BubblePart[] | null;
   readonly showsCutHint: boolean;
   readonly reducedMotion: boolean;
@@ -41,12 +41,12 @@ export interface MapSceneProps {
 
 /** Draws the map's layers from the bottom up, with messages layered between the cables and the nodes. */
 export function MapScene(props: MapSceneProps) {
-  const { viewport, model, dimmed, drawing, cutTooltip, plates, tagLayerRef } = props;
+  const { viewport, model, dimmedHosts, isDrawingCut, cutTooltip, plates, tagLayerRef } = props;
   const { layout } = viewport;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
   const drawn = useLazyMapPart(
     drawnPlates,
-    drawing ||
+    isDrawingCut ||
       props.sides.length > 1 ||
       plates.sideLabels.length > 0 ||
       plates.quorumCounter !== null,
@@ -81,16 +81,16 @@ export function MapScene(props: MapSceneProps) {
         <MapSigns
           layout={layout}
           signs={model.signs}
-          dimmed={dimmed}
+          dimmedHosts={dimmedHosts}
           onFocusHost={props.onFocusHost}
           onEnterHost={props.onEnterHost}
         />
-        <MapLeaders occupied={plates.sideLabels} layout={layout} signs={model.signs} />
+        <MapLeaders occupiedAreas={plates.sideLabels} layout={layout} signs={model.signs} />
         {Object.entries(model.lags ?? {}).map(([host, lag]) => {
           const at = layout.nodes[host];
           return at && <LagRing key={host} at={at} unitPx={layout.unitPx} lag={lag} />;
         })}
-        <MapNodes layout={layout} dimmed={dimmed} />
+        <MapNodes layout={layout} dimmedHosts={dimmedHosts} />
         <MapPlaceNames layout={layout} />
         <g ref={tagLayerRef} />
         {props.signOverlay}
@@ -104,7 +104,7 @@ export function MapScene(props: MapSceneProps) {
             rect={plates.quorumCounter}
           />
         )}
-        {props.showsCutHint && asked.length > 0 && !drawing && (
+        {props.showsCutHint && asked.length > 0 && !isDrawingCut && (
           <LazyGhost viewport={viewport} fibres={asked} reducedMotion={props.reducedMotion} />
         )}
         <g ref={bubbleRef}>

@@ -42,7 +42,7 @@ export const useLayout = (
         value,
         widestValue,
         replicas,
-        age,
+        ageText,
         note,
         widestBadgeText,
         status,
@@ -54,7 +54,7 @@ export const useLayout = (
         leaderBadgeText: widestBadgeText,
         status: status && { lines: status.lines.length, widestText: status.widestText },
         replicaCount: replicas?.length ?? 1,
-        ...((age ?? note) !== undefined && { showsAge: true, note }),
+        ...((ageText ?? note) !== undefined && { showsAge: true, note }),
       }),
     ),
   );

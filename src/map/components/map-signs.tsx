@@ -147,7 +147,8 @@ export function SignBoard({
   const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
   const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
   const corner = isFolded ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
-  const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unitPx, layout.isPresenterView);
+  const line =
+    (sign.ageText ?? sign.note) === undefined ? 0 : ageLine(unitPx, layout.isPresenterView);
   const statusLine = sign.status ? ageLine(unitPx, layout.isPresenterView) : 0;
   const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
   const centreY = (band + valueEnd - line) / 2;
@@ -206,7 +207,7 @@ export function SignBoard({
           y={valueEnd - 0.45 * line}
           fontSize={letterIn(line)}
         >
-          {sign.age ?? sign.note}
+          {sign.ageText ?? sign.note}
         </text>
       )}
       <LagBar box={box} unitPx={unitPx} lag={sign.status?.lag} />
@@ -261,13 +262,13 @@ export function LeaderTag(props: {
 export function MapSigns({
   layout,
   signs,
-  dimmed,
+  dimmedHosts,
   onFocusHost,
   onEnterHost,
 }: {
   layout: MapLayout;
   signs: readonly SignModel[];
-  dimmed: ReadonlySet<string>;
+  dimmedHosts: ReadonlySet<string>;
   onFocusHost: (host: string | null) => void;
   onEnterHost: (host: string) => void;
 }) {
@@ -276,7 +277,7 @@ export function MapSigns({
     const sign = signs.find(({ host }) => host === box.host);
     if (!sign) return null;
     const [node, foot] = box.connectorLine;
-    const faded = sign.dimmed || dimmed.has(sign.host);
+    const faded = sign.dimmed || dimmedHosts.has(sign.host);
     return (
       <g
         key={box.host}
@@ -316,11 +317,11 @@ export function MapSigns({
 export function MapLeaders({
   layout,
   signs,
-  occupied,
+  occupiedAreas,
 }: {
   layout: MapLayout;
   signs: readonly SignModel[];
-  occupied: readonly { readonly rect: Rect }[];
+  occupiedAreas: readonly { readonly rect: Rect }[];
 }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);
@@ -330,7 +331,7 @@ export function MapLeaders({
           key={box.host}
           layout={layout}
           box={
-            occupied.some(({ rect }) => overlaps(rect, box.leaderBadge))
+            occupiedAreas.some(({ rect }) => overlaps(rect, box.leaderBadge))
               ? { ...box, leaderBadge: flagInBand(box) }
               : box
           }

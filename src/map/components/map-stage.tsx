@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import type { ComponentType, ReactNode, RefObject } from 'react';
 import { MUMBAI } from '../atlas/mumbai.ts';
 import type { MapAtlas } from '../atlas/mumbai.ts';
-import type { Details } from '../render/collapsed.ts';
+import type { CollapsibleItems } from '../render/collapsed.ts';
 import type { Rect } from '../render/geometry.ts';
 import type { PreviewGroup } from '../render/groups.ts';
 import type { LayoutKind, MapLayout, PresenterScale, ViewportSize } from '../render/layout.ts';
@@ -52,10 +52,10 @@ export interface MapStageProps {
   /** Called at most once a frame when a gesture or keyboard focus moves the map. If absent, the view is fixed. */
   readonly onView?: (view: MapViewTransform) => void;
   /** Clients and places that take no part. If set, they and the racks of healthy cities are drawn only on demand. */
-  readonly idleDetails?: Details | undefined;
+  readonly collapsibleItems?: CollapsibleItems | undefined;
   readonly resetZoomLabel?: string;
   /** Areas of the map covered by the page's overlays, in map pixels. */
-  readonly reserved?: readonly Rect[];
+  readonly reservedAreas?: readonly Rect[];
   /** Changing this value makes the canvas painter re-read its colours. */
   readonly theme?: string;
   readonly reducedMotion?: boolean;
@@ -102,7 +102,7 @@ export interface MapStageProps {
 export interface TrafficProps {
   readonly layout: MapLayout;
   readonly signs: MapModel['signs'];
-  readonly occupied: readonly Rect[];
+  readonly occupiedAreas: readonly Rect[];
   /** The SVG group in which text badges are drawn, above the messages and nodes. */
   readonly tagLayer: SVGGElement | null;
 }
@@ -186,9 +186,16 @@ const both = (first: ReactNode, second: ReactNode): ReactNode => (
 );
 
 function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | null>) {
-  const { atlas = MUMBAI, view = WHOLE, reserved, layers, highlights } = props;
+  const { atlas = MUMBAI, view = WHOLE, reservedAreas, layers, highlights } = props;
   const size = useViewportSize(stage, props.initialSize);
-  const laidOut = useLayout(atlas, size, props.model, props.kind, props.presenterScale, reserved);
+  const laidOut = useLayout(
+    atlas,
+    size,
+    props.model,
+    props.kind,
+    props.presenterScale,
+    reservedAreas,
+  );
   const viewport = useMapViewport(
     useMovedClients(laidOut, props.model.clients, layers?.withMovedClients),
     view,
@@ -197,7 +204,7 @@ function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | nul
     stage,
     viewport.layout,
     props.model,
-    highlights ? undefined : props.idleDetails,
+    highlights ? undefined : props.collapsibleItems,
   );
   return { viewport, layout, showDetails };
 }
@@ -205,14 +212,14 @@ function useStageLayout(props: MapStageProps, stage: RefObject<HTMLElement | nul
 /** The partition's current sides or, while the user is drawing a cut, the sides that it would create. */
 function partitionOf(model: MapModel, layout: MapLayout, stroke: Stroke, preview: StrokePreview) {
   const strokeCrossings = new Map(stroke.marks.map((mark) => [mark.fibre, mark.positionPerMille]));
-  const usesPreview = stroke.drawing || model.repairedLinks || model.sideLabels.length < 2;
+  const usesPreview = stroke.isDrawingCut || model.repairedLinks || model.sideLabels.length < 2;
   const groups = usesPreview ? preview.groups : model.sideLabels;
   const cut = new Set([...cutPlaces(model.cables).keys(), ...strokeCrossings.keys()]);
   return { strokeCrossings, sides: withPlaces(groups, layout, cut) };
 }
 
 export function MapStage(props: MapStageProps) {
-  const { reducedMotion = false, showsCutHint = false, reserved = NO_RECTS } = props;
+  const { reducedMotion = false, showsCutHint = false, reservedAreas = NO_RECTS } = props;
   const targets = usePainterTargets();
   const probe = useRef<HTMLSpanElement>(null);
   const stage = useRef<HTMLDivElement>(null);
@@ -246,14 +253,14 @@ export function MapStage(props: MapStageProps) {
   });
   const { strokeCrossings, sides } = partitionOf(model, layout, stroke, shown);
   const resetButton = resetZoomButtonRect(layout, resetZoomLabel);
-  const plates = usePlates(viewport, model, [reserved, resetButton]);
+  const plates = usePlates(viewport, model, [reservedAreas, resetButton]);
   const occupied = occupiedAreas(layout, model, plates);
   usePainter(targets, probe, {
     layout,
     frameSource: props.frameSource,
-    occupied,
+    occupiedAreas: occupied,
     stroke,
-    cuts: placesOn(layout, stroke.marks),
+    cutPoints: placesOn(layout, stroke.marks),
     reducedMotion,
     theme: props.theme,
   });
@@ -262,7 +269,7 @@ export function MapStage(props: MapStageProps) {
       ref={stage}
       className={`map-stage map-${layout.kind}${reducedMotion ? ' map-still' : ''}`}
       aria-label={props.label}
-      data-drawing={stroke.drawing || undefined}
+      data-drawing={stroke.isDrawingCut || undefined}
       data-carries={pinDrag.ready || undefined}
       {...useMapGestures(stage, viewport, onView, stroke, pinDrag)}
     >
@@ -270,9 +277,14 @@ export function MapStage(props: MapStageProps) {
       <MapScene
         {...{ model, sides, plates, strokeCrossings, targets, tagLayerRef, reducedMotion }}
         {...{ viewport: { ...viewport, layout }, showsCutHint }}
-        drawing={stroke.drawing}
-        dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
-        cutTooltip={stroke.drawing ? (props.cutTooltip?.(shown) ?? null) : null}
+        isDrawingCut={stroke.isDrawingCut}
+        dimmedHosts={unreachable(
+          layout,
+          focused,
+          new Set(cutBefore.keys()),
+          layers?.blockedPeersOf,
+        )}
+        cutTooltip={stroke.isDrawingCut ? (props.cutTooltip?.(shown) ?? null) : null}
         onPick={pick('cable')}
         onFocusHost={(host) => {
           setFocused(host);
@@ -281,7 +293,11 @@ export function MapStage(props: MapStageProps) {
         onEnterHost={pick('sign')}
         draggedPin={pinDrag.draggedPin}
         onEnterPerson={props.onMoveClient && pick('person')}
-        traffic={Traffic && <Traffic {...{ layout, occupied, tagLayer }} signs={model.signs} />}
+        traffic={
+          Traffic && (
+            <Traffic {...{ layout, occupiedAreas: occupied, tagLayer }} signs={model.signs} />
+          )
+        }
         cableOverlay={both(layers?.cableOverlay(layout), highlights?.cableOverlay(layout))}
         signOverlay={both(
           layers?.signOverlay(layout, occupied),
@@ -291,13 +307,13 @@ export function MapStage(props: MapStageProps) {
       {layers?.topOverlay(layout)}
       <LazyOpened
         {...{ layout, model, picked }}
-        focused={stroke.drawing ? null : focused}
+        focused={stroke.isDrawingCut ? null : focused}
         actions={props}
         onDone={() => setPicked(null)}
       />
       <ResetZoomButton
         layout={layout}
-        label={stroke.drawing ? undefined : resetZoomLabel}
+        label={stroke.isDrawingCut ? undefined : resetZoomLabel}
         onPress={() => onView?.(WHOLE)}
       />
     </section>

@@ -79,8 +79,8 @@ export function ActionMenu({
     menu,
     at,
     'width' in at && at.width > 0
-      ? { sides: ['bottom', 'top', 'right', 'left'], gap: 4 }
-      : { sides: 'centre', margin: 6 },
+      ? { preferredSides: ['bottom', 'top', 'right', 'left'], gap: 4 }
+      : { preferredSides: 'centre', margin: 6 },
   );
   const close = usePopup(menu, {
     initialFocus: 'first-button',

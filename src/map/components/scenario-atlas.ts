@@ -82,10 +82,10 @@ export function signOn(west: boolean): Record<'wide' | 'phone', SignSpot> {
 function personOf(
   { lon, lat, host }: ClientSettings,
   { hosts, offMapDistancesKm }: DrawnHostPositions,
-  pin: MapAtlas['clients'][string]['pin'],
+  pinOffset: MapAtlas['clients'][string]['pinOffset'],
 ): MapAtlas['clients'][string] {
   const known = lon !== undefined && lat !== undefined && offMapDistancesKm[host] === undefined;
-  return { at: known ? [lon, lat] : (hosts[host] ?? [0, 0]), pin };
+  return { at: known ? [lon, lat] : (hosts[host] ?? [0, 0]), pinOffset };
 }
 
 /** Opposite corners of a square `span` degrees wide, centred on `places`. */

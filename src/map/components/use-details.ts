@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { RefObject } from 'react';
 import { collapsedLayout, detailsOf } from '../render/collapsed.ts';
-import type { Details } from '../render/collapsed.ts';
+import type { CollapsibleItems } from '../render/collapsed.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { MapModel } from '../render/map-model.ts';
 
@@ -13,7 +13,7 @@ export function useDetails(
   stage: RefObject<HTMLElement | null>,
   full: MapLayout,
   model: MapModel,
-  idle: Details | undefined,
+  idle: CollapsibleItems | undefined,
 ): readonly [MapLayout, (isShown: boolean) => void] {
   const [isShown, show] = useState(false);
   useEffect(() => {
@@ -29,7 +29,7 @@ export function useDetails(
   }, [stage]);
   const key = idle && !isShown && full.zoom === 1 && JSON.stringify(detailsOf(full, model, idle));
   const layout = useMemo(
-    () => (key ? collapsedLayout(full, JSON.parse(key) as Details) : full),
+    () => (key ? collapsedLayout(full, JSON.parse(key) as CollapsibleItems) : full),
     [full, key],
   );
   return [layout, show];

@@ -36,14 +36,14 @@ export const useMapGestures = (
   stage: RefObject<HTMLElement | null>,
   { view, layout }: MapViewport,
   onView: ((view: MapViewTransform) => void) | undefined,
-  { drawing, cancel, handlers }: Stroke,
+  { isDrawingCut, cancel, handlers }: Stroke,
   pinDrag: PinDragHandlers,
 ): MapHandlers => {
   const moves = useViewMoves(stage, {
     view,
     onView,
     size: layout,
-    drawing: drawing || pinDrag.draggedPin !== null,
+    isDrawingCut: isDrawingCut || pinDrag.draggedPin !== null,
   });
   return {
     onPointerDown: (event) => {

@@ -44,10 +44,10 @@ interface PainterInput {
   readonly layout: MapLayout;
   readonly frameSource: FrameSource | undefined;
   /** Areas occupied by labels and overlays, which message labels avoid. */
-  readonly occupied: readonly Rect[];
+  readonly occupiedAreas: readonly Rect[];
   readonly stroke: Stroke;
   /** Points where the line that the user is drawing has cut cables so far. */
-  readonly cuts: readonly Point[];
+  readonly cutPoints: readonly Point[];
   readonly reducedMotion: boolean;
   readonly theme: string | undefined;
 }
@@ -75,12 +75,12 @@ const cleared = (
 
 const moveBubble = (input: PainterInput, bubble: SVGGElement | null): void => {
   const held = input.stroke.current();
-  const tip = held?.line.at(-1);
+  const tip = held?.points.at(-1);
   const plate = bubble?.querySelector<SVGGElement>('.map-bubble');
   const plates = drawnPlates.getIfLoaded();
   if (!bubble || !plate || !plates || !held || !tip) return;
   const size = { width: Number(plate.dataset['width']), height: Number(plate.dataset['height']) };
-  const { x, y } = plates.bubbleCorner(input.layout, size, tip, input.cuts, held.pointer);
+  const { x, y } = plates.bubbleCorner(input.layout, size, tip, input.cutPoints, held.pointer);
   bubble.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
 };
 
@@ -135,7 +135,7 @@ const createPainter = (
     return routes.routes;
   };
   const paintDots = (now: number): void => {
-    const { frameSource, layout, reducedMotion, occupied } = latest.current;
+    const { frameSource, layout, reducedMotion, occupiedAreas } = latest.current;
     const frame = frameSource?.() ?? null;
     if (frame?.epoch !== epoch) {
       lostMessages.clear();
@@ -150,7 +150,7 @@ const createPainter = (
     const palette = colours.current();
     const content =
       nothing ||
-      (frame?.isPaused ? JSON.stringify([dots, dropMarks, labelledDots, occupied]) : now);
+      (frame?.isPaused ? JSON.stringify([dots, dropMarks, labelledDots, occupiedAreas]) : now);
     // An export swaps the context to capture the picture.
     const next = [content, layout, palette, reducedMotion, canvas?.getContext('2d')];
     if (next.every((input, i) => input === inputs[i])) return;
@@ -161,7 +161,7 @@ const createPainter = (
         ctx,
         layout,
         routesNow(layout),
-        { dots, dropMarks, labelledDots, occupied },
+        { dots, dropMarks, labelledDots, occupiedAreas },
         palette,
         reducedMotion,
       );
@@ -173,7 +173,7 @@ const createPainter = (
     hadTrail = held !== null;
     const ctx = cleared(targets.trailRef.current, layout);
     const palette = colours.current();
-    if (ctx && held && palette) paintTrail(ctx, held.line, layout.unitPx, palette);
+    if (ctx && held && palette) paintTrail(ctx, held.points, layout.unitPx, palette);
     moveBubble(latest.current, targets.bubbleRef.current);
   };
   const paint = (now: number): void => {

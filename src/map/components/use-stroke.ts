@@ -16,7 +16,7 @@ const REACH = { mouse: 12, finger: 22 } as const;
 const EDGE = 32;
 const SAMPLE_EVERY = 2;
 
-interface Options {
+interface StrokeOptions {
   readonly enabled: boolean;
   readonly layout: MapLayout;
   readonly uncutCables: readonly CableCurve[];
@@ -28,19 +28,22 @@ interface Options {
   readonly onTapSign: (host: string) => void;
 }
 
-interface Press {
+interface PointerPress {
   readonly id: number;
   readonly pointer: PointerKind;
   readonly from: Point;
   /** The points of the line drawn so far. Empty until the pointer has moved far enough to start drawing. */
-  readonly line: Point[];
+  readonly points: Point[];
 }
 
 export interface Stroke {
-  readonly drawing: boolean;
+  readonly isDrawingCut: boolean;
   readonly marks: readonly CableCutMark[];
   /** Returns the cut line drawn so far. The painter reads it once a frame. */
-  readonly current: () => { readonly line: readonly Point[]; readonly pointer: PointerKind } | null;
+  readonly current: () => {
+    readonly points: readonly Point[];
+    readonly pointer: PointerKind;
+  } | null;
   readonly cancel: () => void;
   readonly handlers: PointerHandlers;
 }
@@ -65,17 +68,17 @@ const sameMarks = (a: readonly CableCutMark[], b: readonly CableCutMark[]): bool
     (mark, i) => mark.fibre === b[i]?.fibre && mark.positionPerMille === b[i]?.positionPerMille,
   );
 
-const becomesLine = ({ pointer, from }: Press, at: Point, width: number): boolean => {
+const becomesLine = ({ pointer, from }: PointerPress, at: Point, width: number): boolean => {
   const atEdge = from.x < EDGE || from.x > width - EDGE;
   return distance(from, at) >= SLACK[pointer] && !(pointer === 'finger' && atEdge);
 };
 
 const marksOn = (
   { nodes, offsetNodeIds }: MapLayout,
-  { line, pointer }: Press,
+  { points, pointer }: PointerPress,
   cables: readonly CableCurve[],
 ): CableCutMark[] =>
-  sparingRacks(strokeCuts(line, cables, Object.values(nodes), pointer), cables, offsetNodeIds);
+  sparingRacks(strokeCuts(points, cables, Object.values(nodes), pointer), cables, offsetNodeIds);
 
 const cableUnder = (
   at: Point,
@@ -95,7 +98,7 @@ const signUnder = (target: EventTarget): string | null =>
 
 /** Handles a tap on a replica's label or, failing that, on a cable. Taps on messages are handled elsewhere. */
 const tap = (
-  { layout, onTap, onTapSign }: Options,
+  { layout, onTap, onTapSign }: StrokeOptions,
   event: ReactPointerEvent<HTMLElement>,
   pointer: PointerKind,
 ): void => {
@@ -106,10 +109,10 @@ const tap = (
   else if (fibre !== null) onTap(fibre);
 };
 
-export const useStroke = (options: Options): Stroke => {
-  const press = useRef<Press | null>(null);
+export const useStroke = (options: StrokeOptions): Stroke => {
+  const press = useRef<PointerPress | null>(null);
   const shown = useRef<readonly CableCutMark[]>([]);
-  const [drawing, setDrawing] = useState(false);
+  const [isDrawingCut, setDrawing] = useState(false);
   const [marks, setMarks] = useState<readonly CableCutMark[]>([]);
 
   const show = (next: readonly CableCutMark[]): void => {
@@ -125,7 +128,7 @@ export const useStroke = (options: Options): Stroke => {
     setDrawing(false);
   };
   const cancel = (): void => {
-    const wasLine = (press.current?.line.length ?? 0) > 0;
+    const wasLine = (press.current?.points.length ?? 0) > 0;
     finish();
     if (wasLine) options.onCancel();
   };
@@ -134,46 +137,46 @@ export const useStroke = (options: Options): Stroke => {
     latestCancel.current = cancel;
   });
   useEffect(() => {
-    if (!drawing) return undefined;
+    if (!isDrawingCut) return undefined;
     const onKey = (event: KeyboardEvent): void => {
       if (event.key === 'Escape') latestCancel.current();
     };
     addEventListener('keydown', onKey);
     return () => removeEventListener('keydown', onKey);
-  }, [drawing]);
+  }, [isDrawingCut]);
 
-  const marksNow = (held: Press, cables = options.uncutCables) =>
+  const marksNow = (held: PointerPress, cables = options.uncutCables) =>
     marksOn(options.layout, held, cables);
 
   const onPointerDown = (event: ReactPointerEvent<HTMLElement>): void => {
     if (press.current) return cancel();
     if (event.button !== 0) return;
     const pointer = event.pointerType === 'touch' ? 'finger' : 'mouse';
-    press.current = { id: event.pointerId, pointer, from: positionIn(event), line: [] };
+    press.current = { id: event.pointerId, pointer, from: positionIn(event), points: [] };
   };
 
   const onPointerMove = (event: ReactPointerEvent<HTMLElement>): void => {
     const held = press.current;
     if (!held || held.id !== event.pointerId || !options.enabled) return;
     const at = positionIn(event);
-    const { line } = held;
-    if (line.length === 0) {
+    const { points } = held;
+    if (points.length === 0) {
       if (!becomesLine(held, at, options.layout.width)) return;
-      line.push(held.from);
+      points.push(held.from);
       event.currentTarget.setPointerCapture(event.pointerId);
       setDrawing(true);
       options.onStart();
     }
-    const last = line.at(-1);
+    const last = points.at(-1);
     if (last && distance(last, at) < SAMPLE_EVERY) return;
-    line.push(at);
+    points.push(at);
     show(marksNow(held));
   };
 
   const onPointerUp = (event: ReactPointerEvent<HTMLElement>): void => {
     const held = press.current;
     if (!held || held.id !== event.pointerId) return;
-    if (held.line.length === 0) {
+    if (held.points.length === 0) {
       finish();
       tap(options, event, held.pointer);
       return;
@@ -191,11 +194,11 @@ export const useStroke = (options: Options): Stroke => {
   };
 
   return {
-    drawing,
+    isDrawingCut,
     marks,
     current: () => {
       const held = press.current;
-      return held && held.line.length > 0 ? held : null;
+      return held && held.points.length > 0 ? held : null;
     },
     cancel,
     handlers: { onPointerDown, onPointerMove, onPointerUp, onPointerCancel },

@@ -17,12 +17,12 @@ const MOST_AT_ONCE = 0.6;
 
 type Change = (view: MapViewTransform) => MapViewTransform;
 
-interface Options {
+interface PanZoomOptions {
   readonly view: MapViewTransform;
   /** Receives the new view after a zoom or pan. If undefined, the map cannot be zoomed or panned. */
   readonly onView: ((view: MapViewTransform) => void) | undefined;
   readonly size: ViewportSize;
-  readonly drawing: boolean;
+  readonly isDrawingCut: boolean;
 }
 
 type ConsumingHandler = (event: ReactPointerEvent<HTMLElement>) => boolean;
@@ -81,12 +81,12 @@ const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSi
 /** Handles the wheel on the map with a non-passive listener, so that it can stop the page from scrolling or zooming. */
 const useWheel = (
   stage: RefObject<HTMLElement | null>,
-  { size, drawing }: Options,
+  { size, isDrawingCut }: PanZoomOptions,
   change: (change: Change) => void,
 ): void => {
-  const latest = useRef({ size, drawing, change });
+  const latest = useRef({ size, drawing: isDrawingCut, change });
   useLayoutEffect(() => {
-    latest.current = { size, drawing, change };
+    latest.current = { size, drawing: isDrawingCut, change };
   });
   useEffect(() => {
     const element = stage.current;
@@ -130,7 +130,10 @@ const pinched = (before: readonly Point[], after: readonly Point[], size: Viewpo
 };
 
 /** Turns wheel and pointer events into zooming and panning. Runs before the handlers that draw cuts. */
-export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Options): ViewMoves => {
+export const useViewMoves = (
+  stage: RefObject<HTMLElement | null>,
+  options: PanZoomOptions,
+): ViewMoves => {
   const { view, size } = options;
   const pointers = useRef<PointerState>({ fingers: new Map(), isMultiTouch: false, drag: null });
   const change = useOncePerFrame(view, options.onView);
@@ -151,7 +154,7 @@ export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Opti
       return held.isMultiTouch;
     }
     const drags = event.button === 1 || (event.button === 0 && event.shiftKey && !isWholeMap(view));
-    if (!drags || options.drawing) return false;
+    if (!drags || options.isDrawingCut) return false;
     event.preventDefault();
     event.currentTarget.setPointerCapture(event.pointerId);
     held.drag = { id: event.pointerId, at: share(event) };

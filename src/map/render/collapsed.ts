@@ -2,13 +2,17 @@ import type { MapLayout } from './layout.ts';
 import type { MapModel } from './map-model.ts';
 
 /** The nodes and clients that the map leaves out until the user looks closer. */
-export interface Details {
+export interface CollapsibleItems {
   readonly nodes: readonly string[];
   readonly clients: readonly string[];
 }
 
 /** Finds the racks of cities where nothing is wrong, and the places where only `idle` clients live. */
-export function detailsOf(layout: MapLayout, model: MapModel, idle: Details): Details {
+export function detailsOf(
+  layout: MapLayout,
+  model: MapModel,
+  idle: CollapsibleItems,
+): CollapsibleItems {
   const isQuiet = (node: string): boolean => {
     const links = layout.cables.filter(({ a, b }) => a === node || b === node);
     const link = model.cables.find(({ fibre }) => fibre === links[0]?.fibre);
@@ -31,7 +35,10 @@ export function detailsOf(layout: MapLayout, model: MapModel, idle: Details): De
 }
 
 /** Merges each of the `nodes` into the node at the other end of its link. Nothing else moves. */
-export function collapsedLayout(layout: MapLayout, { nodes, clients }: Details): MapLayout {
+export function collapsedLayout(
+  layout: MapLayout,
+  { nodes, clients }: CollapsibleItems,
+): MapLayout {
   if (nodes.length + clients.length === 0) return layout;
   const links = layout.cables.filter(({ a, b }) => nodes.includes(a) || nodes.includes(b));
   const pairs = links.map(({ a, b }): [string, string] => (nodes.includes(a) ? [a, b] : [b, a]));

@@ -16,7 +16,7 @@ export interface Marker {
 /** A map transform: point `p` of the projected plane is drawn at `scale * p + shift`. */
 export interface MapFit {
   readonly scale: number;
-  readonly shift: Point;
+  readonly offset: Point;
 }
 
 /** To make room for value labels, the drawn network may shrink to this fraction of its size, but no further. */
@@ -31,10 +31,10 @@ const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
 /** The largest map scale allowed, in pixels per radian. At this scale a single street would fill the viewport. */
 const LARGEST = 2 ** 24;
 
-const placed = ({ anchor, rect }: Marker, { scale, shift }: MapFit): Rect => ({
+const placed = ({ anchor, rect }: Marker, { scale, offset }: MapFit): Rect => ({
   ...rect,
-  x: scale * anchor.x + shift.x + rect.x,
-  y: scale * anchor.y + shift.y + rect.y,
+  x: scale * anchor.x + offset.x + rect.x,
+  y: scale * anchor.y + offset.y + rect.y,
 });
 
 function boundsOf(markers: readonly Marker[], scale: number): Rect {
@@ -74,16 +74,16 @@ export function fitMarkers(
   const [withSigns, bare] = [largestScale(markers, area), largestScale(fixed, area)];
   const largest = Math.max(withSigns, LEAST_FOR_SIGNS * bare);
   const solid = markers.filter(({ mayBeCovered }) => !mayBeCovered);
-  let best = { fit: { scale: largest, shift: { x: 0, y: 0 } }, cost: Infinity };
+  let best = { fit: { scale: largest, offset: { x: 0, y: 0 } }, cost: Infinity };
   for (const share of SHRINK) {
     const scale = share * largest;
     const bounds = boundsOf(scale > withSigns ? fixed : markers, scale);
     for (const position of POSITIONS) {
-      const shift = {
+      const offset = {
         x: area.x - bounds.x + position.x * (area.width - bounds.width),
         y: area.y - bounds.y + position.y * (area.height - bounds.height),
       };
-      const fit = { scale, shift };
+      const fit = { scale, offset };
       let cost = 0;
       for (const marker of solid) {
         const rect = placed(marker, fit);

@@ -7,10 +7,10 @@ import type { ChipModel, SideColour } from './map-model.ts';
 
 export type HullSide = Pick<ChipModel, 'hosts' | 'sideColour'>;
 
-/** Covers `ring`, and everything within `radius` of `ring` and of `lines`. */
+/** Covers `polygon`, and everything within `radius` of `polygon` and of `lines`. */
 export interface Hull {
   readonly sideColour: SideColour;
-  readonly ring: readonly Point[];
+  readonly polygon: readonly Point[];
   readonly lines: readonly (readonly Point[])[];
   readonly radius: number;
 }
@@ -40,13 +40,16 @@ export function hullsOf(
       HULL_RADIUS.least * unitPx,
       Math.min(HULL_RADIUS[kind] * unitPx, 0.48 * apart),
     );
-    const ring = (polygonHull(points.map(({ x, y }) => [x, y])) ?? []).map(([x, y]) => ({ x, y }));
+    const polygon = (polygonHull(points.map(({ x, y }) => [x, y])) ?? []).map(([x, y]) => ({
+      x,
+      y,
+    }));
     const covers = (node: Point): boolean =>
-      insidePolygon(node, ring) ||
-      ring.some((p, i) => nearestOnSegment(node, ring.at(i - 1)!, p).distance < radius);
+      insidePolygon(node, polygon) ||
+      polygon.some((p, i) => nearestOnSegment(node, polygon.at(i - 1)!, p).distance < radius);
     // A convex hull may take in another side's node. The shape then only follows the side's links.
-    return ring.length === 0 || foreign.some(covers)
-      ? { sideColour, radius, ring: [], lines }
-      : { sideColour, radius, ring, lines: [] };
+    return polygon.length === 0 || foreign.some(covers)
+      ? { sideColour, radius, polygon: [], lines }
+      : { sideColour, radius, polygon, lines: [] };
   });
 }

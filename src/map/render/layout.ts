@@ -59,7 +59,7 @@ export interface SignBox {
 
 /** A closed outline: `ring` is thinned for normal drawing, `smoothedRing` has full detail for zooming. */
 export interface Outline {
-  readonly ring: readonly Point[];
+  readonly polygon: readonly Point[];
   readonly smoothedRing: readonly Point[];
 }
 
@@ -172,7 +172,7 @@ const fitProjection = (
     })),
     ...Object.values(atlas.clients).map((person) => ({
       anchor: plane(person.at),
-      rect: squareAround(offset(person.pin), 0.9 * unitPx),
+      rect: squareAround(offset(person.pinOffset), 0.9 * unitPx),
     })),
     ...signs.map(({ sign, defaultSpot }) => ({
       anchor: at(sign.text.host),
@@ -200,7 +200,7 @@ const fitProjection = (
   const [x, y] = [margin.x * unitPx, margin.y * unitPx];
   const area = { x, y, width: viewport.width - 2 * x, height: viewport.height - 2 * y };
   const overlays = viewport.overlays.map((overlay) => grown(overlay, viewport.minLabelGap / 2));
-  const { scale, shift } = fitMarkers(markers, area, overlays);
+  const { scale, offset: shift } = fitMarkers(markers, area, overlays);
   return (place) => {
     const point = plane(place);
     return { x: scale * point.x + shift.x, y: scale * point.y + shift.y };
@@ -237,7 +237,7 @@ const landShapes = (
   const outline = (points: readonly LonLat[]): Outline => {
     const ring = smoothed(clockwise(points.map(project)), atlas.smoothingPasses ?? 2);
     return {
-      ring: thinned(clipped(ring, frame), COAST_GAP),
+      polygon: thinned(clipped(ring, frame), COAST_GAP),
       smoothedRing: clipped(smoothed(ring, 1), frame),
     };
   };
@@ -247,8 +247,8 @@ const landShapes = (
     ...outline(ring.points),
   }));
   return {
-    lands: lands.filter(({ ring }) => ring.length > 2),
-    lakes: atlas.lakes.map(outline).filter(({ ring }) => ring.length > 2),
+    lands: lands.filter(({ polygon }) => polygon.length > 2),
+    lakes: atlas.lakes.map(outline).filter(({ polygon }) => polygon.length > 2),
   };
 };
 
@@ -322,12 +322,12 @@ function arrange(
     defaultSpot,
     placeAt: (spot) => placeSign(sign, nodes[sign.text.host]!, spot, unitPx, size, measures),
   }));
-  const pinned = Object.entries(atlas.clients).map(([client, { at, pin }]) => {
+  const pinned = Object.entries(atlas.clients).map(([client, { at, pinOffset }]) => {
     const anchor = project(at);
     return {
       client,
       anchor,
-      pin: { x: anchor.x + pin.dx * unitPx, y: anchor.y + pin.dy * unitPx },
+      pin: { x: anchor.x + pinOffset.dx * unitPx, y: anchor.y + pinOffset.dy * unitPx },
     };
   });
   const clients = clearPins(pinned, { ...viewport, nodes });
@@ -368,7 +368,7 @@ export const layOut = (
 ): MapLayout => {
   const kind = given ?? (presenter === 'part' ? 'phone' : kindFor(size));
   const low = kind === 'phone' && size.height < LOW * size.width;
-  const atlas = { ...drawn, ...(kind === 'phone' && drawn.phone), ...(low && drawn.low) };
+  const atlas = { ...drawn, ...(kind === 'phone' && drawn.phone), ...(low && drawn.shortScreen) };
   // To allow for a larger browser font, compute the drawing unit for a smaller viewport, then scale it up.
   const { fontScale = 1 } = size;
   const normalized = { width: size.width / fontScale, height: size.height / fontScale };

@@ -32,8 +32,8 @@ export interface SignModel {
   /** If set, the label is sized to fit this text instead of `value`. */
   readonly widestValue?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
-  readonly age?: string;
-  /** A short caption, such as the owner's name, shown instead of `age`. */
+  readonly ageText?: string;
+  /** A short caption, such as the owner's name, shown instead of `ageText`. */
   readonly note?: string;
   /** The replica's role and lag, shown at the bottom of its label. */
   readonly status?: StatusLines & {
@@ -76,7 +76,7 @@ export interface CableModel {
 
 export interface PersonModel {
   readonly client: string;
-  readonly initial: string;
+  readonly initialLetter: string;
   readonly shape: 'disc' | 'square';
   readonly label: string;
   /** The host that the client was moved to. Undefined if it is at its original site. */
@@ -89,7 +89,7 @@ export interface PlaceModel {
   readonly name: string;
 }
 
-export interface Statement {
+export interface LabelVariants {
   readonly full: string;
   readonly brief: string;
   /** Shown instead of `full` where there is room. */
@@ -104,11 +104,11 @@ export interface ChipModel {
   /** The replica count in short form, e.g. "2/5". */
   readonly shortCountText: string;
   /** What this side of the partition can do, in full and brief form. Null if there is nothing to show. */
-  readonly statement: Statement | null;
+  readonly statement: LabelVariants | null;
   /**
    * The longest possible `statement`. Space is reserved for it, so that the label does not move when the text changes.
    */
-  readonly widestStatement: Statement;
+  readonly widestStatement: LabelVariants;
   /** Set if the partition is repaired: whether this side's writes were lost or kept. */
   readonly writesOutcome?: 'lost' | 'kept';
   readonly hosts: readonly string[];

@@ -5,7 +5,7 @@ const LEAST_MS = 700;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
 /** Maps the text of each message label on the map to its last position and the time when it appeared. */
-export type NamesShown = Map<string, { readonly dot: DotModel; readonly since: number }>;
+export type NamesShown = Map<string, { readonly dot: DotModel; readonly shownSince: number }>;
 
 /**
  * Chooses up to `most` in-flight messages to label on the map, no two with the same name. `shown` remembers the labels
@@ -18,10 +18,10 @@ export function namedAt(
   most: number,
 ): DotModel[] {
   const named = dots.filter(({ name, isDropped }) => name !== undefined && !isDropped);
-  for (const [name, { dot, since }] of shown) {
+  for (const [name, { dot, shownSince }] of shown) {
     const moved = named.find(({ id }) => id === dot.id);
-    if (moved) shown.set(name, { dot: moved, since });
-    else if (now - since > LEAST_MS) shown.delete(name);
+    if (moved) shown.set(name, { dot: moved, shownSince });
+    else if (now - shownSince > LEAST_MS) shown.delete(name);
   }
   // Label background messages, such as heartbeats, only while no user-triggered message is in flight.
   const isBusy = dots.some(
@@ -33,7 +33,7 @@ export function namedAt(
   for (const weight of isBusy ? WEIGHTS.slice(0, 2) : WEIGHTS) {
     for (const dot of named) {
       if (dot.prominence !== weight || shown.size >= most || shown.has(dot.name!)) continue;
-      shown.set(dot.name!, { dot, since: now });
+      shown.set(dot.name!, { dot, shownSince: now });
     }
   }
   return [...shown.values()].map(({ dot }) => dot);

@@ -52,7 +52,7 @@ export type PaintContext = Pick<
   | 'textBaseline'
   | 'translate'
 >;
-type Place = Point & { readonly angle: number };
+type PointWithAngle = Point & { readonly angle: number };
 
 const RADIUS = { hero: 0.62, related: 0.41, sampled: 0.36, background: 0.17 } as const;
 const DEAD_RADIUS = 0.5;
@@ -82,7 +82,7 @@ export const routesOf = (layout: MapLayout): Routes => ({
   ),
 });
 
-const placeOnLeg = (leg: readonly Point[], where: number): Place => {
+const placeOnLeg = (leg: readonly Point[], where: number): PointWithAngle => {
   const a = leg[0] ?? { x: 0, y: 0 };
   const b = leg.at(-1) ?? a;
   const middle = leg.length > 2 ? (leg[1] ?? b) : lerpPoint(a, b, 0.5);
@@ -92,7 +92,7 @@ const placeOnLeg = (leg: readonly Point[], where: number): Place => {
   return { ...at, angle: Math.atan2(to.y - from.y, to.x - from.x) };
 };
 
-export const messagePosition = (routes: Routes, dot: DotModel): Place | null => {
+export const messagePosition = (routes: Routes, dot: DotModel): PointWithAngle | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
   const leg = 'client' in dot.at ? routes.accessLinks.get(dot.at.client) : undefined;
   const at = cable
@@ -116,7 +116,12 @@ const REQUEST = [
 ] as const;
 
 /** Starts a canvas path for a message's marker. Uses no transforms, which are too slow for thousands of messages. */
-const trace = (ctx: PaintContext, shape: DotModel['shape'], at: Place, r: number): void => {
+const trace = (
+  ctx: PaintContext,
+  shape: DotModel['shape'],
+  at: PointWithAngle,
+  r: number,
+): void => {
   const { x, y } = at;
   ctx.beginPath();
   if (shape === 'copy') {
@@ -140,7 +145,7 @@ const trace = (ctx: PaintContext, shape: DotModel['shape'], at: Place, r: number
 
 const paintShape = (
   ctx: PaintContext,
-  at: Place,
+  at: PointWithAngle,
   shape: DotModel['shape'],
   r: number,
   palette: Palette,
@@ -191,7 +196,7 @@ const drawnAt = (
   routes: Routes,
   dot: DotModel,
   unit: number,
-): (Place & { unitPx: number }) | null => {
+): (PointWithAngle & { unitPx: number }) | null => {
   const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
   const least = dot.dropPosition === undefined ? LEAST_SAMPLED : LEAST_SAMPLED_LOST;
   if (cable && dot.prominence === 'sampled' && cable.length < least * unit) return null;
@@ -211,7 +216,7 @@ const drawnAt = (
 /** A tail shows a message's direction, also in a still picture. */
 const paintTail = (
   ctx: PaintContext,
-  { x, y, angle }: Place,
+  { x, y, angle }: PointWithAngle,
   r: number,
   palette: Palette,
 ): void => {
@@ -229,7 +234,7 @@ const paintTail = (
 const paintDeath = (
   ctx: PaintContext,
   unit: number,
-  at: Place,
+  at: PointWithAngle,
   death: DroppedMessageCross,
   palette: Palette,
 ): void => {
@@ -291,7 +296,7 @@ const labelCorner = (
 
 /** A text label on the map. `isName` is set for protocol message names, which are drawn less prominently. */
 interface Label {
-  readonly at: Place;
+  readonly at: PointWithAngle;
   readonly text: string;
   readonly isName?: boolean;
 }
@@ -367,7 +372,7 @@ export const paintMessages = (
     readonly dots: readonly DotModel[];
     readonly dropMarks: readonly DroppedMessageCross[];
     readonly labelledDots?: readonly DotModel[];
-    readonly occupied?: readonly Rect[];
+    readonly occupiedAreas?: readonly Rect[];
   },
   palette: Palette,
   still: boolean,
@@ -407,6 +412,6 @@ export const paintMessages = (
     const at = messagePosition(routes, dot);
     if (at && dot.name) labels.push({ at, text: dot.name, isName: true });
   }
-  const taken = [...(frame.occupied ?? [])];
+  const taken = [...(frame.occupiedAreas ?? [])];
   for (const label of labels) paintLabel(ctx, layout, label, palette, taken);
 };

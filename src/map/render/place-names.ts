@@ -19,7 +19,7 @@ export function withPlaceNames(bare: MapLayout, places: readonly PlaceModel[]): 
           subjectRects: [pointRect(near)],
           unrelatedRects: layout.signs.map(({ connectorLine }) => pointRect(connectorLine[0])),
           maxDistance: units * layout.unitPx,
-          avoid: [
+          obstacles: [
             ...obstaclesOf(layout),
             ...layout.overlays,
             ...layout.signs.map(({ leaderBadge }) => leaderBadge),

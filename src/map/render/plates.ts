@@ -6,7 +6,7 @@ import { distanceToRect, gapBetween, grown, holds, overlaps, squareAround } from
 import { HULL_RADIUS } from './hulls.ts';
 import { plateType } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
-import type { ChipModel, MapModel, Statement } from './map-model.ts';
+import type { ChipModel, MapModel, LabelVariants } from './map-model.ts';
 import { freeSpot, obstaclesOf, pointRect } from './spots.ts';
 import { textWidth } from './text-width.ts';
 
@@ -21,7 +21,7 @@ export interface ChipForm {
   /** The number of lines that the name takes. */
   readonly nameLines: 0 | 1 | 2;
   readonly count: 'replicaCountText' | 'shortCountText';
-  readonly line: keyof Statement | null;
+  readonly line: keyof LabelVariants | null;
 }
 
 export interface PlacedChip {
@@ -136,9 +136,9 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   );
   // Background clients stand around the nodes.
   const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.7 * layout.unitPx));
-  const outline = layout.lands.find(({ kind }) => kind === 'country')?.ring ?? [];
+  const outline = layout.lands.find(({ kind }) => kind === 'country')?.polygon ?? [];
   const roomy = {
-    avoid: isSmall ? taken : [...taken, ...flags, ...crowds],
+    obstacles: isSmall ? taken : [...taken, ...flags, ...crowds],
     clearOf: thinned(outline, 0.5 * layout.unitPx),
   };
   const fullest = forms.filter(({ line, nameLines }) => nameLines > 0 && line === forms[0]!.line);
@@ -156,13 +156,13 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   const inner =
     layout.kind === 'phone' ? forms.filter(({ nameLines }) => nameLines === 1) : fullest;
   const tries = [
-    ...fullest.map((form) => ({ form, ...roomy, avoid: taken, among: aligned(form) })),
-    ...inner.map((form) => ({ form, avoid: taken, admits: isInside })),
+    ...fullest.map((form) => ({ form, ...roomy, obstacles: taken, among: aligned(form) })),
+    ...inner.map((form) => ({ form, obstacles: taken, isAllowed: isInside })),
     ...[
       ...fullest.map((form) => ({ form, ...roomy })),
-      ...forms.map((form) => ({ form, avoid: taken })),
-    ].flatMap((one) => [{ ...one, admits: isOffEdge }, one]),
-    { form: FORMS.at(-1)!, avoid: taken, mayCrossCables: true },
+      ...forms.map((form) => ({ form, obstacles: taken })),
+    ].flatMap((one) => [{ ...one, isAllowed: isOffEdge }, one]),
+    { form: FORMS.at(-1)!, obstacles: taken, mayCrossCables: true },
   ];
   for (const { form, ...rules } of tries) {
     const rect = freeSpot(layout, { ...request, ...rules, size: chipSize(layout, chip, form) });
@@ -204,7 +204,7 @@ export function placeCounter(
     subjectRects: [pointRect(node)],
     unrelatedRects: [],
     maxDistance: COUNTER_REACH * unitPx,
-    avoid: [...obstaclesOf(layout), ...taken],
+    obstacles: [...obstaclesOf(layout), ...taken],
   });
 }
 

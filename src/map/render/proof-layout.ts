@@ -15,8 +15,8 @@ export interface ProofBar {
 
 export interface ProofArrow {
   /** The arrow says that operation `from` must come before `to`. Both are indices into the diagram's operation bars. */
-  readonly from: number;
-  readonly to: number;
+  readonly fromBar: number;
+  readonly toBar: number;
   readonly relation: 'after' | 'before';
 }
 
@@ -167,9 +167,9 @@ function tracksOf(
   { arrows }: ProofShape,
   half: ProofArrow['relation'],
 ): ReadonlyMap<ProofArrow, number> {
-  const span = ({ from, to }: ProofArrow): readonly [number, number] => [
-    Math.min(from, to),
-    Math.max(from, to),
+  const span = ({ fromBar, toBar }: ProofArrow): readonly [number, number] => [
+    Math.min(fromBar, toBar),
+    Math.max(fromBar, toBar),
   ];
   const tracks = new Map<ProofArrow, number>();
   const own = arrows
@@ -184,12 +184,12 @@ function tracksOf(
 }
 
 function placedArrow(
-  { from, to, relation }: ProofArrow,
+  { fromBar, toBar, relation }: ProofArrow,
   bars: readonly PlacedBar[],
   x: number,
   size: number,
 ): PlacedArrow {
-  const [a, b] = [bars[from]!, bars[to]!];
+  const [a, b] = [bars[fromBar]!, bars[toBar]!];
   const side = relation === 'after' ? 1 : -1;
   const end = ({ x1, x2 }: PlacedBar): number => (side > 0 ? x2 : x1) + side * 0.35 * size;
   // Offset outgoing and incoming arrows so that they do not overlap.

@@ -11,7 +11,7 @@ export interface TimeScale {
   readonly left: number;
   readonly right: number;
   readonly x: (time: number) => number;
-  readonly time: (x: number) => number;
+  readonly timeAtX: (x: number) => number;
   readonly ticks: readonly { readonly x: number; readonly time: number }[];
   /** Interval between ticks, in microseconds. */
   readonly tickInterval: number;
@@ -52,7 +52,7 @@ export function timeScale(
     if (!on) return last.x2 + (time - last.to) * perMicro;
     return on.x1 + ((time - on.from) * (on.x2 - on.x1)) / (on.to - on.from);
   };
-  const time = (at: number): number => {
+  const timeAtX = (at: number): number => {
     if (!first || !last) return 0;
     const on = placed.find(({ x2 }) => at <= x2) ?? last;
     const share = Math.min(1, Math.max(0, (at - on.x1) / (on.x2 - on.x1)));
@@ -76,7 +76,7 @@ export function timeScale(
   const collapsedGaps = placed.flatMap(({ from, to, x1, x2, folded }) =>
     folded ? [{ x1, x2, duration: to - from }] : [],
   );
-  return { left, right, x, time, ticks, tickInterval, collapsedGaps };
+  return { left, right, x, timeAtX, ticks, tickInterval, collapsedGaps };
 }
 
 /** Idle periods shorter than this (in microseconds) get no label. */
@@ -143,7 +143,7 @@ export function layoutDiagramRows(
   return { rows, height: axisY + FOOT * letter, axisY };
 }
 
-export interface Slant {
+export interface MessageArrow {
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
@@ -171,7 +171,7 @@ export function slantOf(
   scale: TimeScale,
   [y1, y2, cutY]: readonly [from: number, to: number, cutY: number | null],
   until: number,
-): Slant {
+): MessageArrow {
   const { sentAt, dueAt, endedAt, fate: delivery, isDroppedAtReceiver } = message;
   const [x1, down] = [scale.x(sentAt), Math.sign(y2 - y1)];
   const share = Math.min(1, (Math.min(endedAt, until) - sentAt) / Math.max(1, dueAt - sentAt));
@@ -195,7 +195,7 @@ const HEAD_LONG = 8;
 const HEAD_WIDE = 3.6;
 
 /** Returns SVG path data for a message. The arrowhead is separate because it is filled. */
-export function slantPath({ x1, y1, x2, y2, end }: Slant): {
+export function slantPath({ x1, y1, x2, y2, end }: MessageArrow): {
   linePath: string;
   arrowheadPath: string;
 } {
@@ -215,12 +215,12 @@ export function slantPath({ x1, y1, x2, y2, end }: Slant): {
 
 const r = (value: number): number => Math.round(value * 10) / 10;
 
-export function crossingOf({ x1, y1, x2, y2 }: Slant, y: number): number | null {
+export function crossingOf({ x1, y1, x2, y2 }: MessageArrow, y: number): number | null {
   if (y < Math.min(y1, y2) || y > Math.max(y1, y2) || y1 === y2) return null;
   return x1 + ((x2 - x1) * (y - y1)) / (y2 - y1);
 }
 
-export function distanceTo({ x1, y1, x2, y2 }: Slant, x: number, y: number): number {
+export function distanceTo({ x1, y1, x2, y2 }: MessageArrow, x: number, y: number): number {
   const [dx, dy] = [x2 - x1, y2 - y1];
   const along = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);
   const share = Math.min(1, Math.max(0, along));

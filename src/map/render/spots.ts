@@ -51,7 +51,7 @@ export interface SpotRequest {
   readonly unrelatedRects: readonly Rect[];
   /** Maximum distance in pixels from the nearest thing in `subjectRects`. Undefined means unlimited. */
   readonly maxDistance?: number;
-  readonly avoid: readonly Rect[];
+  readonly obstacles: readonly Rect[];
   /** Points of a line that must stay in view, such as a country's outline. */
   readonly clearOf?: readonly Point[];
   /** The hosts of the partition's side that the label describes. */
@@ -59,7 +59,7 @@ export interface SpotRequest {
   /** If set, only these top left corners are tried, in order. */
   readonly among?: readonly Point[];
   /** A further condition on the label's place. */
-  readonly admits?: (rect: Rect) => boolean;
+  readonly isAllowed?: (rect: Rect) => boolean;
   readonly mayCrossCables?: boolean;
 }
 
@@ -68,7 +68,7 @@ export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
   const { subjectRects, unrelatedRects, maxDistance = Infinity } = request;
   const { width, height } = request.size;
   const { minLabelGap } = layout;
-  const obstacles = request.avoid.map((rect) => grown(rect, minLabelGap));
+  const obstacles = request.obstacles.map((rect) => grown(rect, minLabelGap));
   const lines = [
     ...(request.clearOf ?? []),
     ...layout.signs.flatMap(({ connectorLine }) => along(connectorLine)),
@@ -77,7 +77,7 @@ export function freeSpot(layout: MapLayout, request: SpotRequest): Rect | null {
     if (obstacles.some((obstacle) => overlaps(obstacle, rect))) return false;
     const far = reach(subjectRects, rect);
     if (far > maxDistance || reach(unrelatedRects, rect) < far) return false;
-    if (request.admits?.(rect) === false) return false;
+    if (request.isAllowed?.(rect) === false) return false;
     if (lines.some((p) => holds(rect, p))) return false;
     return request.mayCrossCables === true || !onCable(layout, rect, request.sideHosts);
   };

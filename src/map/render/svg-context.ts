@@ -1,7 +1,7 @@
 /** A canvas-like 2D context that emits SVG. It implements only what the painters use; every arc is a full circle. */
 import type { PaintContext } from './paint.ts';
 
-interface Pen {
+interface DrawingState {
   readonly transform: string;
   readonly globalAlpha: number;
 }
@@ -28,7 +28,7 @@ export class SvgContext implements PaintContext {
   markup = '';
   private path = '';
   private transform = '';
-  private readonly saved: Pen[] = [];
+  private readonly saved: DrawingState[] = [];
 
   /** Resets the transform and ignores the painter's device pixel scale, which SVG does not need. */
   setTransform(): void {

@@ -84,7 +84,7 @@ const settler = (shown: MapLayout, reserved: readonly Rect[]): Settle => {
           near: middleOf(own),
           subjectRects: own.map(pointRect),
           unrelatedRects: foreign.map(pointRect),
-          avoid: taken,
+          obstacles: taken,
         });
     if (spot) taken.push(spot);
     return spot;

@@ -45,7 +45,7 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
   const frame = frameOf(whole);
   const closer = <T extends Outline>(outline: T): T => ({
     ...outline,
-    ring: thinned(clipped(outline.smoothedRing.map(seen), frame), COAST_GAP),
+    polygon: thinned(clipped(outline.smoothedRing.map(seen), frame), COAST_GAP),
   });
   return {
     ...whole,
@@ -60,8 +60,8 @@ export const zoomedLayout = (whole: MapLayout, view: MapViewTransform): MapLayou
         pin: { x: pin.x + at.x - anchor.x, y: pin.y + at.y - anchor.y },
       };
     }),
-    lands: whole.lands.map(closer).filter(({ ring }) => ring.length > 2),
-    lakes: whole.lakes.map(closer).filter(({ ring }) => ring.length > 2),
+    lands: whole.lands.map(closer).filter(({ polygon }) => polygon.length > 2),
+    lakes: whole.lakes.map(closer).filter(({ polygon }) => polygon.length > 2),
     placeLabels: whole.placeLabels.map((name) => {
       const was = whole.nodes[name.node]!;
       const at = seen(was);

@@ -114,7 +114,7 @@ export function FreeBar() {
       {isFolded ? (
         <Dropdown
           className="bar-menu"
-          placement={{ sides: ['top-end'], gap: isCompact ? 0 : 8 }}
+          placement={{ preferredSides: ['top-end'], gap: isCompact ? 0 : 8 }}
           label={
             <>
               <ToolIcon kind="more" />
@@ -159,7 +159,8 @@ export function SpeedChip({ className = '' }: { readonly className?: string }) {
   const speed = useApp((state) => state.speed);
   // Time is stopped while the opening waits for the user, so show "waiting" instead of a speed.
   const waiting = useApp((state) => inOpening(state) && promptOf(state) !== null);
-  const now = speed.auto && speed.factor < 1 ? words.speed.slowMotion : factor(speed.factor);
+  const now =
+    speed.auto && speed.multiplier < 1 ? words.speed.slowMotion : factor(speed.multiplier);
   return (
     <button
       type="button"

@@ -15,7 +15,7 @@ export function Clock({ text }: { readonly text: TimeMessages }) {
       state.playhead < state.playedUntil &&
         state.seekStatus === null &&
         state.violationMoment === null,
-      state.speed.factor,
+      state.speed.multiplier,
     ]),
   );
   return (

@@ -45,7 +45,7 @@ export function AvailabilityRow({ view }: ViewProps) {
   const service = useCountedService(view.scenario);
   return (
     <section className="live-row" data-row="availability" aria-label={text.term}>
-      <RowHeading term={text.term} gloss={text.gloss} />
+      <RowHeading glossaryTerm={text.term} gloss={text.gloss} />
       <div className="live-lanes" data-sides={sides.length > 2 ? 'many' : sides.length}>
         {sides.length === 0 && <Lane view={view} />}
         {sides.toReversed().map((side) => (

@@ -85,7 +85,7 @@ export function ConsistencyRow({ view }: ViewProps) {
     <section className="live-row" data-row="consistency" aria-label={strings.term}>
       <div className="live-figures">
         <RowHeading
-          term={strings.term}
+          glossaryTerm={strings.term}
           gloss={
             merges ? strings[isTotallyOrdered ? 'orderedGloss' : 'mergingGloss'] : registerGloss
           }

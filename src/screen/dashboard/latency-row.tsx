@@ -20,7 +20,7 @@ export function LatencyRow({ view }: ViewProps) {
   return (
     <section className="live-row" data-row="latency" aria-label={text.term}>
       <div className="live-figures">
-        <RowHeading term={text.term} gloss={text.gloss} />
+        <RowHeading glossaryTerm={text.term} gloss={text.gloss} />
         {p50 === null || p99 === null ? (
           <p className="live-none">{text.noAnswers}</p>
         ) : (

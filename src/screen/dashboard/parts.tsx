@@ -8,17 +8,17 @@ import type { Grade } from '../../wording/figures.ts';
 import type { ViewProps } from './view.ts';
 
 export const RowHeading = memo(function RowHeading({
-  term,
+  glossaryTerm,
   gloss,
 }: {
-  readonly term: string;
+  readonly glossaryTerm: string;
   readonly gloss: string;
 }) {
   // On a phone a link this small would catch taps meant for the figure below it.
   const isCompact = useBreakpoint('compact');
   return (
     <h2>
-      {isCompact ? term : linkTerms(term)} <small>{gloss}</small>
+      {isCompact ? glossaryTerm : linkTerms(glossaryTerm)} <small>{gloss}</small>
     </h2>
   );
 });

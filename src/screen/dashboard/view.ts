@@ -48,7 +48,7 @@ export function useView(text: DashboardMessages): DashboardView {
         ? state.otherMode
         : null,
       state.playedUntil,
-      state.speed.factor,
+      state.speed.multiplier,
       isVoted(currentMode(state)),
       state.showWholeRun,
     ]),

@@ -21,7 +21,7 @@ export function WindowMenu({ view }: ViewProps) {
   return (
     <Dropdown
       className="live-menu"
-      placement={isCompact ? { sides: ['top-start', 'bottom-start'] } : {}}
+      placement={isCompact ? { preferredSides: ['top-start', 'bottom-start'] } : {}}
       label={
         <>
           {windowName(words, outcomes.window, metrics.time, isWholeRun)}

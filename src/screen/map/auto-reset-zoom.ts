@@ -13,7 +13,10 @@ export function autoResetZoom(app: App, screen: StoreApi<Screen>): () => void {
   return app.store.subscribe((now, before) => {
     const otherPlaces =
       now.scenario !== before.scenario && now.scenario.name !== before.scenario.name;
-    if (otherPlaces || (needsWholeMap(now) && now.guided?.visit !== before.guided?.visit)) {
+    if (
+      otherPlaces ||
+      (needsWholeMap(now) && now.guided?.stepGeneration !== before.guided?.stepGeneration)
+    ) {
       screen.setState({ mapView: WHOLE });
     }
   });

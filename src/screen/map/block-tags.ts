@@ -18,13 +18,13 @@ export function blockTags(
     const { host, tally, tip, isByzantine } = replica;
     // On a small map, only Byzantine replicas get a badge; the blockchain diagram already shows votes and heights.
     if (isSmall && !isByzantine) return [];
-    const [tone, full] = isByzantine
+    const [tone, fullText] = isByzantine
       ? (['bad', text.byzantine] as const)
       : tally
         ? (['wait', text.votes(tally)] as const)
         : (['plain', text.height(blockTree.blocks[tip]!.height)] as const);
     // A small map may have no room beside the replica's label, so the badge names its place.
-    const label = isSmall ? text.lies(sign.shortName) : full;
-    return [{ id: `blocks ${sign.host}`, host, tone, text: label, full }];
+    const label = isSmall ? text.lies(sign.shortName) : fullText;
+    return [{ id: `blocks ${sign.host}`, host, tone, text: label, fullText }];
   });
 }

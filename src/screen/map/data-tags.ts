@@ -12,18 +12,18 @@ export interface DataTag {
   readonly host: string;
   /** The text as drawn; shorter than `full` on a small map. */
   readonly text: string;
-  readonly full: string;
+  readonly fullText: string;
   readonly tone: Tone;
 }
 
 const signed = (amount: number, isMoney: boolean): string =>
   (amount < 0 ? '−' : '+') + (isMoney ? rupees : count)(Math.abs(amount));
 
-const tag = (id: string, host: string, tone: Tone, full: string, text = full): DataTag => ({
+const tag = (id: string, host: string, tone: Tone, fullText: string, text = fullText): DataTag => ({
   id,
   host,
   tone,
-  full,
+  fullText,
   text,
 });
 
@@ -112,16 +112,16 @@ function moneyTags(
     const tone = about === 'inFlight' ? 'wait' : 'bad';
     tags.set('', tag('money', leader, tone, text.map[about](Math.abs(inFlight))));
   }
-  for (const [host, { service, key, valueKind, value }] of Object.entries(serviceSigns)) {
-    if (valueKind === 'unfinished' || value === null || tags.has(service)) continue;
+  for (const [host, { serviceId, key, valueKind, value }] of Object.entries(serviceSigns)) {
+    if (valueKind === 'unfinished' || value === null || tags.has(serviceId)) continue;
     // Each badge shows a service's change in value since the start. To save space, a small map shows them only for
     // money, and hides them while any link has a fault.
     if (isSmall && (valueKind !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
-    const change = value - (scenario.services[service]?.initial[key] ?? 0);
+    const change = value - (scenario.services[serviceId]?.initial[key] ?? 0);
     if (change !== 0)
       tags.set(
-        service,
-        tag(`change ${service}`, host, 'plain', signed(change, valueKind === 'rupees')),
+        serviceId,
+        tag(`change ${serviceId}`, host, 'plain', signed(change, valueKind === 'rupees')),
       );
   }
   return [...tags.values()];
@@ -193,5 +193,5 @@ export function dataTags(
     ...sumTags(flowContext, summary, isSmall),
   ]
     .filter((one) => one !== undefined)
-    .map((one) => (isSmall ? one : { ...one, text: one.full }));
+    .map((one) => (isSmall ? one : { ...one, text: one.fullText }));
 }

@@ -34,7 +34,7 @@ export function createFrameSource(
     const frame = app.frame();
     if (!frame) return null;
     const { scenario, summary, speed, guided, playing } = app.store.getState();
-    const { factor: playbackSpeed } = speed;
+    const { multiplier: playbackSpeed } = speed;
     const isSampled = playbackSpeed >= SAMPLED_FROM;
     // Playing time, not wall time, so that the sample stands still with the run.
     const playedMs = Math.max(0, frame.time - last) / 1000 / playbackSpeed;

@@ -152,7 +152,7 @@ function pin(words: Messages): ReactNode {
   };
   const person = {
     client: '',
-    initial: personInitial(words, 'asha'),
+    initialLetter: personInitial(words, 'asha'),
     shape: 'disc',
     label: '',
   } as const;
@@ -213,7 +213,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
         <QueueTag
           layout={SAMPLE_LAYOUT}
           rect={centred(queueSize(SAMPLE_LAYOUT, '00'))}
-          length={5}
+          queueLength={5}
           text="5"
         />
       );
@@ -240,7 +240,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
       return (
         <>
           <MapHulls layout={SIDES_LAYOUT} sides={SIDES} />
-          <MapNodes layout={SIDES_LAYOUT} dimmed={NONE} />
+          <MapNodes layout={SIDES_LAYOUT} dimmedHosts={NONE} />
         </>
       );
   }
@@ -252,7 +252,7 @@ function onCable(mark: CableMark): ReactNode {
       return (
         <>
           {cable('normal')}
-          <MapNodes layout={SAMPLE_LAYOUT} dimmed={NONE} />
+          <MapNodes layout={SAMPLE_LAYOUT} dimmedHosts={NONE} />
         </>
       );
     case 'satellite':

@@ -80,7 +80,7 @@ export function mapModel(
         return {
           client: phone.client,
           ...(side && { side: side.sideColour }),
-          initial: personInitial(words, phone.client),
+          initialLetter: personInitial(words, phone.client),
           shape: index % 2 === 0 ? ('disc' as const) : ('square' as const),
           label: words.map.person({ name, place }),
           ...(movedToHost !== null && { movedToHost }),
@@ -157,11 +157,11 @@ const lampOf = (
 /** Which requests a host's replica does not answer, the word for that, and whether its clients are left waiting. */
 function refusalAt(state: MapState, host: string, slot: number) {
   const { dynamo, raft } = focusOf(state.scenario).settings;
-  const { readStatuses, refusing, unanswered } = state.summary;
+  const { readStatuses, refusedByHost, unansweredByHost } = state.summary;
   const isTooStale =
     (dynamo?.darkAfter ?? raft?.maxAge) !== undefined && readStatuses?.[slot] === null;
-  const lacks = isRevealed(state, 'refusals') ? refusing?.[host] : undefined;
-  const fails = isRevealed(state, 'refusals') && !lacks ? unanswered?.[host] : undefined;
+  const lacks = isRevealed(state, 'refusals') ? refusedByHost?.[host] : undefined;
+  const fails = isRevealed(state, 'refusals') && !lacks ? unansweredByHost?.[host] : undefined;
   return {
     refuses: isTooStale || fails ? 'all' : lacks,
     word: fails ?? 'refuses',
@@ -286,7 +286,7 @@ function signContentOf(
   words: Messages,
   { displayValues, readStatuses = [] }: MapState['summary'],
   { slot, value: storedValue, initial, holdsKey, isDown }: ReplicaValue,
-): Pick<SignModel, 'value' | 'widestValue' | 'age'> & {
+): Pick<SignModel, 'value' | 'widestValue' | 'ageText'> & {
   readonly isDark: boolean;
   readonly spokenValue: string;
 } {
@@ -297,7 +297,8 @@ function signContentOf(
   // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
   const isDark = readStatus === null && !isDown;
   const isAged = readStatuses.some((each) => each?.age !== undefined);
-  const age = readStatus?.age === undefined ? '' : words.phone.agoShort({ age: readStatus.age });
+  const ageText =
+    readStatus?.age === undefined ? '' : words.phone.agoShort({ age: readStatus.age });
   // A host without a value shows a dash (down, or key deleted), or "no replica" if it never stores the key.
   const none = holdsKey ? '—' : words.map.noCopy;
   const held = storedValue === null ? none : amount;
@@ -308,9 +309,9 @@ function signContentOf(
   return {
     value,
     ...(widestValue !== undefined && { widestValue }),
-    ...(isAged && { age }),
+    ...(isAged && { ageText }),
     isDark,
-    spokenValue: [isDark ? value : fullText, age].filter((part) => part !== '').join(', '),
+    spokenValue: [isDark ? value : fullText, ageText].filter((part) => part !== '').join(', '),
   };
 }
 

@@ -98,7 +98,7 @@ export function LiveMap({ runName }: { readonly runName?: string }) {
   const isPresenterView = useScreen((all) => all.isPresenterView);
   useEffect(() => autoResetZoom(app, screen), [app, screen]);
   const replicas = useReplicas(app);
-  const { isPhoneLayout, reserved } = useMapSurroundings(place, layoutStepOf(state));
+  const { isPhoneLayout, reservedAreas } = useMapSurroundings(place, layoutStepOf(state));
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
   const hasPolicy = useApp(hasPolicyChart);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
@@ -140,7 +140,7 @@ export function LiveMap({ runName }: { readonly runName?: string }) {
       <MapStage
         model={faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model}
         atlas={atlas}
-        idleDetails={idle}
+        collapsibleItems={idle}
         label={runName === undefined ? label : `${runName}: ${label}`}
         initialSize={WIDE_VIEWPORT}
         view={mapView}
@@ -154,7 +154,7 @@ export function LiveMap({ runName }: { readonly runName?: string }) {
         showsCutHint={promptOf(state) === 'cut'}
         frameSource={frameSource}
         Traffic={traffic?.MapTraffic}
-        reserved={reserved}
+        reservedAreas={reservedAreas}
         groupsOf={groupsOf}
         cutTooltip={(preview) => bubbleText(words, preview, state.scenario)}
         onStrokeStart={() => hold(true)}

@@ -21,9 +21,9 @@ const headStart = (flight: FlightFrame): number =>
     ? hopOf(flight) + 1
     : (flight.isDropped ? 0.7 : 0.45) * hopOf(flight);
 
-interface Sampled {
+interface SampledMessage {
   readonly flight: FlightFrame;
-  readonly since: number;
+  readonly sampledAt: number;
   readonly lostAt: number | null;
 }
 
@@ -69,12 +69,12 @@ function leavesDownSite(
 }
 
 export class MessageSample {
-  private readonly lanes = new Map<number, Sampled>();
+  private readonly sampleByLane = new Map<number, SampledMessage>();
   private now = 0;
   private isNew = true;
 
   clear(): void {
-    this.lanes.clear();
+    this.sampleByLane.clear();
     this.isNew = true;
   }
 
@@ -86,7 +86,7 @@ export class MessageSample {
     network: Network,
     isPaused: boolean,
   ): DotModel[] {
-    const { lanes } = this;
+    const { sampleByLane } = this;
     const { fibres } = scenario;
     this.now += ms;
     // A run that is opened or sought while paused shows its messages under way, not hidden under their senders.
@@ -100,28 +100,28 @@ export class MessageSample {
       if (isStill && !flight.isDropped && flight.prominence !== 'background') continue;
       const lane = flight.direction * (flight.fibre + 1);
       // Two messages under way would meet in the middle of a still picture's link.
-      if (isStill && !flight.isDropped && lanes.get(-lane)?.lostAt === null) continue;
-      const held = lanes.get(lane);
+      if (isStill && !flight.isDropped && sampleByLane.get(-lane)?.lostAt === null) continue;
+      const held = sampleByLane.get(lane);
       // A message that was sampled in flight may turn out to be lost.
       const isHeld = held?.flight.id === flight.id;
       const isFree =
         !held ||
-        (flight.messageClass === 'copy' && this.now - ms - held.since > hopOf(held.flight));
+        (flight.messageClass === 'copy' && this.now - ms - held.sampledAt > hopOf(held.flight));
       const lostAt = isHeld || isFree ? lossOf(flight, scenario, network) : undefined;
       if (lostAt !== undefined && (isHeld || !leavesDownSite(flight, frame, scenario)))
-        lanes.set(lane, {
+        sampleByLane.set(lane, {
           flight,
-          since: isHeld ? held.since : this.now - (isStill ? headStart(flight) : 0),
+          sampledAt: isHeld ? held.sampledAt : this.now - (isStill ? headStart(flight) : 0),
           lostAt,
         });
     }
     const dots: DotModel[] = [];
-    for (const [lane, { flight, since, lostAt: dropPosition }] of lanes) {
+    for (const [lane, { flight, sampledAt, lostAt: dropPosition }] of sampleByLane) {
       const { id, direction } = flight;
-      const age = this.now - since;
+      const age = this.now - sampledAt;
       const fibre = fibres[flight.fibre]?.id;
       if (fibre === undefined || crossesCut(flight) || age > hopOf(flight) + REST_MS) {
-        lanes.delete(lane);
+        sampleByLane.delete(lane);
         continue;
       }
       const start = direction === 1 ? 0 : 1000;

@@ -44,9 +44,15 @@ export function policyTags(
         const alike = latest.filter((_, index) => names[index] === level);
         const seen = alike[0]?.rule && alike[0].seen && signalsText(words, alike[0].seen);
         const short = alike.length < latest.length ? `${alike.length}× ${level}` : level;
-        const full = seen ? `${seen}: ${short}` : short;
+        const fullText = seen ? `${seen}: ${short}` : short;
         const tone = alike[0]?.rule ? 'active' : 'plain';
-        return { id: `policy ${host} ${level}`, host, tone, full, text: isSmall ? short : full };
+        return {
+          id: `policy ${host} ${level}`,
+          host,
+          tone,
+          fullText,
+          text: isSmall ? short : fullText,
+        };
       });
     },
   );

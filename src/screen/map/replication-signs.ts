@@ -27,8 +27,8 @@ export const lagsOf = (signs: readonly SignModel[]): Readonly<Record<string, num
 function linesOf(words: Words, now: ReplicationRole): readonly [string, string] {
   if (now.role === 'down') return [words.down, ''];
   if (now.role === 'primary')
-    return now.primaries > 1
-      ? [words.splitBrain, words.primaries({ primaryCount: now.primaries })]
+    return now.primaryCount > 1
+      ? [words.splitBrain, words.primaries({ primaryCount: now.primaryCount })]
       : [words.primary, words.takesWrites];
   if (!now.lag) return [words.follower, words.noPrimary];
   const { entries } = now.lag;
@@ -73,8 +73,8 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
 
 /** Saves space on a small map: hides a follower's replication lag if its label already shows the age of its data. */
 export function withOneAge(sign: SignModel): SignModel {
-  const { status, age, isLeader } = sign;
-  if (!status || age === undefined || isLeader) return sign;
+  const { status, ageText, isLeader } = sign;
+  if (!status || ageText === undefined || isLeader) return sign;
   return {
     ...sign,
     status: { ...status, lines: [] },
@@ -85,8 +85,8 @@ export function withOneAge(sign: SignModel): SignModel {
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
   { role: 'follower', lag: null },
-  { role: 'primary', primaries: 1 },
-  { role: 'primary', primaries: 2 },
+  { role: 'primary', primaryCount: 1 },
+  { role: 'primary', primaryCount: 2 },
 ];
 
 export function withReplication(
@@ -108,14 +108,14 @@ export function withReplication(
         widestText: widest(LONGEST.flatMap((role) => linesOf(words, role))),
       };
   // The text shown above the status line. Screen readers should read the status after it.
-  const above = `: ${[sign.value, sign.age ?? sign.note].filter(Boolean).join(', ')}`;
+  const above = `: ${[sign.value, sign.ageText ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {
     ...sign,
     status: { lines, widestText, brief, priority: rankOf(now), ...gaugeOf(now) },
     widestBadgeText: words.primary,
     ...(sign.isLeader && { leaderBadgeText: words.primary }),
-    ...(now.role === 'primary' && now.primaries > 1 && { isRivalPrimary: true }),
+    ...(now.role === 'primary' && now.primaryCount > 1 && { isRivalPrimary: true }),
     ariaLabel: sign.ariaLabel.includes(above)
       ? sign.ariaLabel.replace(above, () => above + added)
       : sign.ariaLabel + added,

@@ -49,19 +49,19 @@ export function serviceSign(
     const stale = sign.stale && !focus.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
-  const { widestValue: _, age: __, ...rest } = sign;
-  const { mapLabel } = termsOf({ value: flowContext.systemText[`value.${own.service}`] });
+  const { widestValue: _, ageText: __, ...rest } = sign;
+  const { mapLabel } = termsOf({ value: flowContext.systemText[`value.${own.serviceId}`] });
   const format = mapLabel ?? (own.valueKind === 'rupees' ? rupees : count);
   const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
   if (own.valueKind !== 'unfinished') {
-    const isAccount = own.key.startsWith(`${own.service}:`);
+    const isAccount = own.key.startsWith(`${own.serviceId}:`);
     const isPersonal = mapLabel && scenario.clients.some(({ key }) => key === own.key);
     const note = isAccount
       ? text.map.account(ownerOf(flowContext, own.key))
       : isPersonal
         ? ownerOf(flowContext, own.key)
-        : placeName(words, own.service);
+        : placeName(words, own.serviceId);
     const unreachableWarning = isCutOff(scenario, summary, sign.host) && text.map.cutOff;
     return described(
       {
@@ -77,12 +77,12 @@ export function serviceSign(
   const name = placeName(words, sign.host);
   // Omit the leader badge for a service with a single replica, which is always the leader.
   const { leaderBadgeText: ___, ...unled } = { ...base, isLeader: false };
-  const isAlone = scenario.services[own.service]!.hosts.length === 1;
+  const isAlone = scenario.services[own.serviceId]!.hosts.length === 1;
   const titled = {
     ...(isAlone ? unled : base),
     isFlow: true,
     name,
-    shortName: short ? shortPlaceName(words, own.service) : name,
+    shortName: short ? shortPlaceName(words, own.serviceId) : name,
   };
   if (!short) return described({ ...titled, note }, `${value}, ${note}`);
   const small = described(

@@ -2,7 +2,7 @@
 import type { Scenario } from '../../engine/index.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
-import type { ChipModel, SignModel, Statement } from '../../map/render/map-model.ts';
+import type { ChipModel, SignModel, LabelVariants } from '../../map/render/map-model.ts';
 import { textWidth } from '../../map/render/text-width.ts';
 import { focusOf } from '../../app/run/focus.ts';
 import type { Group, RunSummary, State } from '../../app/state/state.ts';
@@ -51,7 +51,7 @@ const widest = (...texts: readonly string[]): string =>
   texts.reduce((most, text) => (textWidth(text, 1) > textWidth(most, 1) ? text : most));
 
 /** The widest texts that a side's label has in any mode, so that one place serves them all. */
-function widestStatementOf({ map }: Messages, wallet: boolean): Statement {
+function widestStatementOf({ map }: Messages, wallet: boolean): LabelVariants {
   const value = rupees(9000);
   return {
     full: widest(
@@ -77,7 +77,7 @@ function statementOf(
   wallets: readonly SignModel[],
   startBalance: number | undefined,
   waits: boolean,
-): Statement | null {
+): LabelVariants | null {
   if (ability === 'none') return null;
   if (ability === 'cannot-decide' && waits) return map.mustWait;
   const text = { full: map.statements[ability], brief: map.statementsBrief[ability] };
@@ -90,11 +90,11 @@ function statementOf(
 
 function lossOf(
   { map }: Messages,
-  { lostWriteCount, examples }: RepairedSide,
-  widestStatement: Statement,
-): Statement {
+  { lostWriteCount, exampleWrites }: RepairedSide,
+  widestStatement: LabelVariants,
+): LabelVariants {
   if (lostWriteCount === 0) return { full: map.noneLost, brief: map.lostBrief({ lostWriteCount }) };
-  const amounts = examples
+  const amounts = exampleWrites
     .filter(({ op }) => op.f === 'update')
     .map((operation) => rupees(amountAsked(operation)));
   const detail = amounts

@@ -91,7 +91,7 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
  * place before the queues.
  */
 function usePlaces(
-  { layout, occupied }: TrafficProps,
+  { layout, occupiedAreas }: TrafficProps,
   queued: readonly string[],
   texts: readonly DataTag[],
   first: number,
@@ -100,7 +100,7 @@ function usePlaces(
   const moved = useApp(({ summary }) => JSON.stringify(summary.faults.moved));
   // Mask the digits, so that a badge does not move when only its number changes.
   const shapes = texts.map(({ host, text }) => [host, text.replace(/\d/g, '0')]);
-  const key = JSON.stringify([occupied, queued, shapes]);
+  const key = JSON.stringify([occupiedAreas, queued, shapes]);
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
     plates.push(...layout.signs.flatMap((sign) => [sign.rect, buttonCentre(sign, layout)]));
@@ -222,17 +222,17 @@ export function MapTraffic(props: TrafficProps) {
         );
       })}
       {queued.map((host, i) => {
-        const [rect, length] = [queueRects[i], queues.get(host) ?? 0];
-        const label = words.map.queue({ place: placeName(words, host), length });
-        const text = words.map.queueBrief({ length });
-        return rect && <QueueTag key={host} {...{ layout, rect, length, label, text }} />;
+        const [rect, queueLength] = [queueRects[i], queues.get(host) ?? 0];
+        const label = words.map.queue({ place: placeName(words, host), length: queueLength });
+        const text = words.map.queueBrief({ length: queueLength });
+        return rect && <QueueTag key={host} {...{ layout, rect, queueLength, label, text }} />;
       })}
       {props.tagLayer && createPortal(<TrackPlace part={layout} />, props.tagLayer)}
       {props.tagLayer &&
         createPortal(
-          texts.map(({ id, host, text, full, tone }, i) => {
+          texts.map(({ id, host, text, fullText, tone }, i) => {
             const rect = textRects[i];
-            const label = `${placeName(words, host)}: ${full}`;
+            const label = `${placeName(words, host)}: ${fullText}`;
             return rect && <TextTag key={id} {...{ id, layout, rect, text, tone, label }} />;
           }),
           props.tagLayer,

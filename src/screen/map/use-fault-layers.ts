@@ -74,7 +74,7 @@ export function useFaultLayers(
         scenario: state.scenario,
         operations: NO_OPERATIONS,
         words,
-        playbackSpeed: app.store.getState().speed.factor,
+        playbackSpeed: app.store.getState().speed.multiplier,
       }),
     onSelectTarget: (aim) => {
       screen.setState({ faultSelection: { ...screen.getState().faultSelection, ...aim } });

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/shallow';
-import type { Details } from '../../map/render/collapsed.ts';
+import type { CollapsibleItems } from '../../map/render/collapsed.ts';
 import type { MapModel } from '../../map/render/map-model.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import { useApp, useScreen } from '../../kit/context.ts';
@@ -9,7 +9,7 @@ import { shownPhones } from '../../kit/screen.ts';
  * The playground's clients that have no phone on screen and have done nothing, and the places where only they live.
  * Undefined if the map must show everything, as it must to mark a fault between two hosts.
  */
-export function useIdle({ places = [], clients: people }: MapModel): Details | undefined {
+export function useIdle({ places = [], clients: people }: MapModel): CollapsibleItems | undefined {
   const scenario = useApp((state) => state.scenario);
   const shown = useScreen(
     useShallow((all) => shownPhones(all, people).map(({ client }) => client)),

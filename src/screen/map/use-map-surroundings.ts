@@ -6,12 +6,12 @@ import { fontScaleOf } from '../../map/components/use-viewport-size.ts';
 
 export interface MapSurroundings {
   readonly isPhoneLayout: boolean;
-  readonly reserved: readonly Rect[];
+  readonly reservedAreas: readonly Rect[];
 }
 
 const OVERLAYS = '[data-map-overlay], .corner';
 
-const NOTHING: MapSurroundings = { isPhoneLayout: false, reserved: [] };
+const NOTHING: MapSurroundings = { isPhoneLayout: false, reservedAreas: [] };
 
 /** Measures the elements around the map, and repeats that on each resize and each step of the opening. */
 export function useMapSurroundings(
@@ -39,7 +39,7 @@ export function useMapSurroundings(
         width > 0 && kindFor({ width, height, fontScale: fontScaleOf(area) }) === 'phone';
       const next: MapSurroundings = {
         isPhoneLayout,
-        reserved: [...area.parentElement!.querySelectorAll(OVERLAYS)]
+        reservedAreas: [...area.parentElement!.querySelectorAll(OVERLAYS)]
           .map(inStage)
           .filter((rect) => rect.width > 1),
       };

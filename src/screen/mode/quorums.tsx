@@ -1,6 +1,6 @@
 import { isSerial } from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
-import type { Tunable } from '../../app/run/tunable.ts';
+import type { TunableService } from '../../app/run/tunable.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
@@ -11,7 +11,7 @@ import { GradeMark } from '../../views/meters/grade-mark.tsx';
 /** Says whether quorums overlap. Even if R + W > N, sloppy or region-local quorums may miss each other. */
 function overlapOf(
   { tunable: messages }: Messages,
-  { quorumAnalysis, values }: Tunable,
+  { quorumAnalysis, values }: TunableService,
   hasBug: boolean,
 ) {
   const { shared, standIns, read, write, copies: replicas } = quorumAnalysis;

@@ -11,12 +11,12 @@ import {
   resetOf,
   tunableOf,
 } from '../../app/run/tunable.ts';
-import type { ModeValues, Tunable } from '../../app/run/tunable.ts';
+import type { ModeValues, TunableService } from '../../app/run/tunable.ts';
 import type { ModeField } from '../../app/run/tuning.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 
 export interface Tuner {
-  readonly tunable: Tunable;
+  readonly tunable: TunableService;
   readonly set: <F extends ModeField>(field: F, value: ModeValues[F]) => void;
   readonly setLevel: (field: 'read' | 'write', level: ModeValues['read']) => void;
   readonly setReplicationFactor: (count: number) => void;

@@ -72,7 +72,7 @@ export function DestinationMenu({ className = '' }: { readonly className?: strin
   return (
     <Dropdown
       className={`link-menu destination-menu ${className}`}
-      placement={{ sides: ['bottom-end'], margin: 12 }}
+      placement={{ preferredSides: ['bottom-end'], margin: 12 }}
       label={
         <>
           <span className="sr-only">{navigation.menu}:</span> {title}

@@ -29,10 +29,10 @@ export function PhoneEditPopover({
     onClose: () => popup.current?.hidePopover(),
   });
   usePlacement(popup, isOpen ? opener : null, {
-    sides: ['top-end'],
+    preferredSides: ['top-end'],
     gap: 6,
     margin: 8,
-    shrinks: true,
+    shrinksToFit: true,
   });
   return (
     <>

@@ -94,7 +94,7 @@ export function ClientBadge({ client }: { readonly client: string }) {
 export function ValueAge(props: {
   readonly repliedAt: number | null;
   readonly seconds: number;
-  readonly short?: boolean;
+  readonly isCompact?: boolean;
 }) {
   const { repliedAt, seconds } = props;
   const { phone: text } = useMessages();
@@ -102,7 +102,7 @@ export function ValueAge(props: {
   if (repliedAt > 0 && seconds < 1) return <span>{text.now}</span>;
   const age = { age: seconds * 1_000_000 };
   const short = repliedAt === 0 ? text.fromStartShort : text.agoShort(age);
-  if (props.short) return short;
+  if (props.isCompact) return short;
   return (
     <span>
       <span className="only-wide">{repliedAt === 0 ? text.fromStart : text.ago(age)}</span>

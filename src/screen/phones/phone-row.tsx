@@ -17,7 +17,11 @@ import type { PhoneProps } from './phone-parts.tsx';
 const MIN_STALENESS_SHOWN = 1_000_000;
 
 /** The row of a client that makes multi-step payments. A narrow screen shows only the `followed` client. */
-export function FlowRow({ phone, index, followed }: PhoneProps & { readonly followed: boolean }) {
+export function FlowRow({
+  phone,
+  index,
+  isFollowed,
+}: PhoneProps & { readonly isFollowed: boolean }) {
   const { name, place, label } = usePhone(phone);
   const { client } = phone;
   const flow = useLazy(loadFlowPhone);
@@ -25,7 +29,7 @@ export function FlowRow({ phone, index, followed }: PhoneProps & { readonly foll
     <section
       className="phone-row"
       data-flow=""
-      data-followed={followed ? '' : undefined}
+      data-followed={isFollowed ? '' : undefined}
       data-client={client}
       aria-label={label}
     >
@@ -67,7 +71,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
       >
         <Balance phone={phone} name={name} />
         <small>
-          <ValueAge repliedAt={phone.repliedAt} seconds={seconds} short />
+          <ValueAge repliedAt={phone.repliedAt} seconds={seconds} isCompact />
         </small>
       </div>
       <div className="row-result">

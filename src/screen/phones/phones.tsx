@@ -50,7 +50,7 @@ function FlowPhones() {
   return (
     <div className="phone-rows">
       {shown.map((phone, index) => (
-        <FlowRow key={index} phone={phone} index={index} followed={phone.client === followed} />
+        <FlowRow key={index} phone={phone} index={index} isFollowed={phone.client === followed} />
       ))}
     </div>
   );

@@ -3,7 +3,7 @@ import type { Intervention, Micros, Run, Scenario } from '../../engine/index.ts'
 const BAND_KINDS = ['cut', 'down', 'paused', 'blocked', 'held', 'storm', 'slow', 'skew'] as const;
 type BandKind = (typeof BAND_KINDS)[number];
 
-export interface Band {
+export interface TimeBand {
   readonly kind: BandKind;
   readonly from: Micros;
   /** The end time, or the playhead if the fault is still active. */
@@ -19,7 +19,7 @@ interface FaultChange {
 }
 
 /** For each kind of fault, the intervals up to `now` in which at least one such fault was active. */
-export function bandsOf(scenario: Scenario, run: Run, now: Micros): readonly Band[] {
+export function bandsOf(scenario: Scenario, run: Run, now: Micros): readonly TimeBand[] {
   const interventions = [...scenario.timeline, ...run.interventions].toSorted(
     (a, b) => a.at - b.at,
   );
@@ -46,8 +46,8 @@ function withoutNoOpPauses(interventions: readonly Intervention[]): readonly Int
   });
 }
 
-function spans(kind: BandKind, changes: readonly FaultChange[], now: Micros): readonly Band[] {
-  const found: Band[] = [];
+function spans(kind: BandKind, changes: readonly FaultChange[], now: Micros): readonly TimeBand[] {
+  const found: TimeBand[] = [];
   const broken = new Set<string>();
   let from = 0;
   for (const { at, target, isActive } of changes) {

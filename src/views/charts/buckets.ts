@@ -6,7 +6,7 @@ const COLUMNS_MAX = 60;
 /** The minimum column count, so that a run that has just started is not drawn as one wide column. */
 const COLUMNS_MIN = 8;
 
-export interface Columns {
+export interface TimeBuckets {
   readonly now: Micros;
   /** Column width in µs: a power-of-two number of seconds, so that metric samples fall on column edges. */
   readonly columnDuration: Micros;
@@ -15,7 +15,7 @@ export interface Columns {
   readonly drawnCount: number;
 }
 
-export function columnsOf(now: Micros): Columns {
+export function columnsOf(now: Micros): TimeBuckets {
   let columnDuration = SECOND;
   while (now / columnDuration > COLUMNS_MAX) columnDuration *= 2;
   const elapsedCount = Math.max(1, Math.ceil(now / columnDuration));
@@ -23,12 +23,12 @@ export function columnsOf(now: Micros): Columns {
 }
 
 /** The column containing a time. A time on an edge belongs to the earlier column. */
-export function columnAt({ columnDuration }: Columns, at: Micros): number {
+export function columnAt({ columnDuration }: TimeBuckets, at: Micros): number {
   return Math.max(0, Math.ceil(at / columnDuration) - 1);
 }
 
 export function closedByColumn(
-  columns: Columns,
+  columns: TimeBuckets,
   operations: readonly OperationRecord[],
 ): readonly (readonly OperationRecord[])[] {
   const closed: OperationRecord[][] = Array.from({ length: columns.elapsedCount }, () => []);

@@ -1,12 +1,12 @@
 import type { Measures, OperationRecord } from '../../engine/index.ts';
 import { isServed } from '../../engine/internal.ts';
 import { closedByColumn, columnAt, quantileOf } from './buckets.ts';
-import type { Columns } from './buckets.ts';
+import type { TimeBuckets } from './buckets.ts';
 
 /** One value per column; null where there is no data. */
 export type Values = readonly (number | null)[];
 
-export interface Strip {
+export interface AvailabilityStrip {
   readonly id: string;
   readonly name: string;
   readonly answered: readonly number[];
@@ -19,7 +19,7 @@ interface Row {
   readonly operations: readonly OperationRecord[];
 }
 
-export function stripsOf(columns: Columns, rows: readonly Row[]): readonly Strip[] {
+export function stripsOf(columns: TimeBuckets, rows: readonly Row[]): readonly AvailabilityStrip[] {
   return rows.map(({ id, name, operations }) => {
     const closed = closedByColumn(columns, operations);
     return {
@@ -33,7 +33,7 @@ export function stripsOf(columns: Columns, rows: readonly Row[]): readonly Strip
 
 /** The p50 (`p50`) and p99 (`p99`) latency of the successful operations ending in each column, in microseconds. */
 export function latencySeries(
-  columns: Columns,
+  columns: TimeBuckets,
   operations: readonly OperationRecord[],
 ): { readonly p50: Values; readonly p99: Values } {
   const took = closedByColumn(columns, operations).map((each) =>
@@ -51,7 +51,7 @@ type Samples = Measures['samples'];
 
 /** Returns the messages per second in each chart column. The newest column covers only the time sampled so far. */
 export function messagesOf(
-  columns: Columns,
+  columns: TimeBuckets,
   { list }: Samples,
 ): { readonly sent: Values; readonly serving: Values; readonly dropped: Values } {
   const rate = (of: (sample: Samples['list'][number]) => number): Values =>
@@ -71,7 +71,7 @@ export function messagesOf(
 
 /** Per chart column, the peak number of lagging replicas and of diverged keys. */
 export function divergenceSeries(
-  columns: Columns,
+  columns: TimeBuckets,
   { list }: Samples,
 ): { readonly replicasBehind: Values; readonly divergedKeys: Values } {
   const replicasBehind: (number | null)[] = Array.from(

@@ -28,7 +28,7 @@ export function InvariantResults({
             id={each.invariant}
             status={standingOf(each)}
             name={words.names[each.invariant].name}
-            term={words.terms[each.invariant]}
+            glossaryTerm={words.terms[each.invariant]}
             description={words.names[each.invariant].means}
             statusText={standsText(text, each)}
           >
@@ -61,7 +61,7 @@ function standsText(
 }
 
 function InvariantEvidence({
-  invariant: { operations, details: operationDetails },
+  invariant: { operationIds, details: operationDetails },
   runOperations,
 }: {
   readonly invariant: InvariantReport;
@@ -72,7 +72,7 @@ function InvariantEvidence({
     <details>
       <summary>{text.ladder.evidence}</summary>
       {runOperations ? (
-        <OperationTable operations={operations.flatMap((place) => runOperations[place] ?? [])} />
+        <OperationTable operations={operationIds.flatMap((place) => runOperations[place] ?? [])} />
       ) : (
         <OperationSentences operations={operationDetails} />
       )}

@@ -32,7 +32,7 @@ const PLACES: Readonly<Record<ConsistencyModel, readonly [x: number, y: number]>
 /** Maximum line length of a model's name, in characters. */
 const LINE = 12;
 
-export function Lattice({ results }: { readonly results: ExplainedModelReport['rungs'] }) {
+export function Lattice({ results }: { readonly results: ExplainedModelReport['resultByModel'] }) {
   const { text } = useHistoryCheck();
   return (
     <svg
@@ -54,7 +54,7 @@ export function Lattice({ results }: { readonly results: ExplainedModelReport['r
       </defs>
       {CONSISTENCY_MODELS.flatMap((model) =>
         WEAKER[model].map((weaker) => (
-          <Track key={`${model} ${weaker}`} from={PLACES[model]} to={PLACES[weaker]} />
+          <LatticeEdge key={`${model} ${weaker}`} from={PLACES[model]} to={PLACES[weaker]} />
         )),
       )}
       <g className="lattice-cut">
@@ -87,7 +87,13 @@ export function Lattice({ results }: { readonly results: ExplainedModelReport['r
 
 type Place = readonly [x: number, y: number];
 
-function Track({ from: [x1, y1], to: [x2, y2] }: { readonly from: Place; readonly to: Place }) {
+function LatticeEdge({
+  from: [x1, y1],
+  to: [x2, y2],
+}: {
+  readonly from: Place;
+  readonly to: Place;
+}) {
   const half = (y1 + y2) / 2;
   return (
     <path className="lattice-track" d={`M${x1} ${y1}C${x1} ${half} ${x2} ${half} ${x2} ${y2}`} />

@@ -28,7 +28,7 @@ export function ModelReportView({
   readonly at?: Micros;
 }) {
   const { text } = useHistoryCheck();
-  const { rungs: results, counts } = modelReport;
+  const { resultByModel: results, counts } = modelReport;
   const words = text.ladder;
   return (
     <div className="ladder">
@@ -50,7 +50,7 @@ export function ModelReportView({
                 id={model}
                 status={modelStatusOf(results[model])}
                 name={words.models[model].name}
-                term={words.terms[model]}
+                glossaryTerm={words.terms[model]}
                 description={words.models[model].means}
                 statusText={modelStatusText(text, results[model])}
               >
@@ -74,7 +74,10 @@ export function CheckingModels() {
   );
 }
 
-function headline({ ladder: text }: JudgeMessages, results: ExplainedModelReport['rungs']): string {
+function headline(
+  { ladder: text }: JudgeMessages,
+  results: ExplainedModelReport['resultByModel'],
+): string {
   const standings = CONSISTENCY_MODELS.map((model) => modelStatusOf(results[model]));
   const modelCount = standings.length;
   const violatedModelCount = standings.filter((standing) => standing === 'broken').length;

@@ -59,7 +59,7 @@ export function faultMapLayers(props: {
       <CableMarks layout={layout} textContext={context} summary={summary} />
     ),
     signOverlay: (layout, occupied) => (
-      <FaultTags layout={layout} occupied={occupied} textContext={context} summary={summary} />
+      <FaultTags layout={layout} occupiedAreas={occupied} textContext={context} summary={summary} />
     ),
     topOverlay: (layout) =>
       pendingStormDuration === null ? (

@@ -265,13 +265,13 @@ function muteText(
 }
 
 /** Draws a text label on each faulty link and replica, above the messages. */
-export function FaultTags(props: MarksProps & { readonly occupied: readonly Rect[] }) {
-  const { layout, textContext, summary, occupied } = props;
+export function FaultTags(props: MarksProps & { readonly occupiedAreas: readonly Rect[] }) {
+  const { layout, textContext, summary, occupiedAreas } = props;
   const size = tagSize(layout);
   const small = layout.kind === 'phone';
   const height = 1.7 * size;
   const boxOf = (text: string) => ({ width: textWidth(text, size) + 0.9 * size, height });
-  const taken = [...occupied, ...layout.signs.map(({ rect }) => rect)];
+  const taken = [...occupiedAreas, ...layout.signs.map(({ rect }) => rect)];
   const tags: { key: string; text: string; rect: Rect }[] = [];
   const put = (key: string, text: string, rect: Rect): void => {
     taken.push(rect);

@@ -21,7 +21,7 @@ import './message-tool.css';
 /** Hit radius in pixels: a 28 px target for a mouse, 44 px for a finger. */
 const REACH = { mouse: 14, finger: 22 } as const;
 
-interface Spot {
+interface MessagePosition {
   readonly flight: FlightFrame;
   readonly at: Point;
 }
@@ -50,7 +50,11 @@ function placeBeside(layout: MapLayout, routes: Routes, dot: DotModel): Point | 
 }
 
 /** Hit targets for the visible messages, except those covered by a replica label or client pin. */
-function spotsOn(layout: MapLayout, frame: Frame, dots: readonly DotModel[]): readonly Spot[] {
+function spotsOn(
+  layout: MapLayout,
+  frame: Frame,
+  dots: readonly DotModel[],
+): readonly MessagePosition[] {
   const routes = routesOf(layout);
   const flights = new Map(frame.flights.map((flight) => [flight.id, flight]));
   return dots.flatMap((dot) => {
@@ -72,12 +76,12 @@ export function MessageTool(props: ToolProps) {
       ) : (
         <NotifyNoSuchMessage app={props.app} />
       )}
-      <Spots {...props} />
+      <MessagePositions {...props} />
     </>
   );
 }
 
-function Spots(props: ToolProps) {
+function MessagePositions(props: ToolProps) {
   const { layout, dotsOf } = props;
   const frame = usePausedFrame();
   const spots = useMemo(
@@ -137,11 +141,12 @@ function Spots(props: ToolProps) {
 function offered(
   { textContext, app }: ToolProps,
   frame: Frame,
-  chosen: readonly Spot[],
+  chosen: readonly MessagePosition[],
   pick: (ids: readonly number[]) => void,
 ): MapAction {
   const { operations } = app.store.getState().summary;
-  const textOf = ({ flight }: Spot): string => flightText(textContext, flight, operations);
+  const textOf = ({ flight }: MessagePosition): string =>
+    flightText(textContext, flight, operations);
   const isOne = chosen.length === 1;
   const [first, ...secondaryActions] = isOne
     ? messageActions(textContext, app, frame, chosen[0]!.flight)

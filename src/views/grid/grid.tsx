@@ -2,29 +2,30 @@ import type { GridMessages } from './text/en.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import './grid.css';
 
-interface Figure {
+interface CellFigure {
   readonly text: string;
-  readonly failed: boolean;
+  readonly isFailure: boolean;
 }
 
 /** A cell's values, one per metric label. Undefined if not measured yet; null if the run failed. */
-export type Cell = readonly Figure[] | null | undefined;
+export type Cell = readonly CellFigure[] | null | undefined;
 
-interface Props {
+interface ResultGridProps {
   readonly text: GridMessages;
   readonly caption: string;
-  readonly rows: readonly string[];
-  readonly columns: readonly string[];
+  readonly rowHeadings: readonly string[];
+  readonly columnHeadings: readonly string[];
   readonly labels: readonly string[];
   readonly cell: (row: number, column: number) => Cell;
-  readonly tone?: (row: number, column: number) => 'good' | 'fair' | 'bad' | undefined;
+  readonly cellTone?: (row: number, column: number) => 'good' | 'fair' | 'bad' | undefined;
   /** The cell whose details are shown beside the grid, if any. */
-  readonly opened?: readonly [row: number, column: number];
+  readonly openCell?: readonly [row: number, column: number];
   readonly onOpen: (row: number, column: number) => void;
 }
 
-export function Grid(props: Props) {
-  const { text, caption, rows, columns, labels, cell, tone, opened, onOpen } = props;
+export function Grid(props: ResultGridProps) {
+  const { text, caption, rowHeadings, columnHeadings, labels, cell, cellTone, openCell, onOpen } =
+    props;
   return (
     <div className="grid">
       <table>
@@ -40,7 +41,7 @@ export function Grid(props: Props) {
         <thead>
           <tr>
             <td>{'\u00a0'}</td>
-            {columns.map((name, column) => (
+            {columnHeadings.map((name, column) => (
               <th key={column} scope="col">
                 {name}
               </th>
@@ -48,19 +49,19 @@ export function Grid(props: Props) {
           </tr>
         </thead>
         <tbody>
-          {rows.map((name, row) => (
+          {rowHeadings.map((name, row) => (
             <tr key={row}>
               <th scope="row">{name}</th>
-              {columns.map((_, column) => (
+              {columnHeadings.map((_, column) => (
                 <td key={column}>
                   <button
                     type="button"
                     disabled={cell(row, column) === null}
-                    data-tone={tone?.(row, column)}
-                    aria-pressed={opened && opened[0] === row && opened[1] === column}
+                    data-tone={cellTone?.(row, column)}
+                    aria-pressed={openCell && openCell[0] === row && openCell[1] === column}
                     onClick={() => onOpen(row, column)}
                   >
-                    <span className="sr-only">{`${name}, ${columns[column]}.`}</span>{' '}
+                    <span className="sr-only">{`${name}, ${columnHeadings[column]}.`}</span>{' '}
                     <Figures text={text} cell={cell(row, column)} labels={labels} />
                   </button>
                 </td>
@@ -74,7 +75,7 @@ export function Grid(props: Props) {
 }
 
 /** A cell's values. An empty cell renders the same number of lines, to avoid a layout shift. */
-function Figures(props: Pick<Props, 'text' | 'labels'> & { readonly cell: Cell }) {
+function Figures(props: Pick<ResultGridProps, 'text' | 'labels'> & { readonly cell: Cell }) {
   const { text: strings, cell, labels } = props;
   return (
     <>
@@ -83,15 +84,15 @@ function Figures(props: Pick<Props, 'text' | 'labels'> & { readonly cell: Cell }
           key={i}
           aria-hidden="true"
           title={label}
-          data-failed={cell?.[i]?.failed ? '' : undefined}
+          data-failed={cell?.[i]?.isFailure ? '' : undefined}
         >
           {cell?.[i]?.text ?? (cell === null ? '—' : '·')}
         </span>
       ))}
       <span className="sr-only">
         {cell
-          ?.flatMap(({ text, failed }, i) =>
-            text === '' ? [] : `${labels[i]}: ${text}${failed ? ` (${strings.failed})` : ''}`,
+          ?.flatMap(({ text, isFailure }, i) =>
+            text === '' ? [] : `${labels[i]}: ${text}${isFailure ? ` (${strings.failed})` : ''}`,
           )
           .join('. ') ?? (cell === null ? strings.noRun : strings.waiting)}
       </span>
@@ -101,22 +102,24 @@ function Figures(props: Pick<Props, 'text' | 'labels'> & { readonly cell: Cell }
 
 export function GridProgress(props: {
   readonly text: GridMessages;
-  readonly done: number;
-  readonly total: number;
+  readonly doneCount: number;
+  readonly totalCount: number;
   readonly running: boolean;
   readonly onStop: () => void;
   readonly onStart: () => void;
 }) {
-  const { text, done, total: totalRuns, running, onStop, onStart } = props;
+  const { text, doneCount, totalCount, running, onStop, onStart } = props;
   return (
     <div className="grid-progress">
       {/* Keep the button after measuring has finished, because removing it could drop the keyboard focus. */}
-      <QuietButton aria-disabled={done === totalRuns} onClick={running ? onStop : onStart}>
-        {done === totalRuns ? text.done : running ? text.stop : text.resume}
+      <QuietButton aria-disabled={doneCount === totalCount} onClick={running ? onStop : onStart}>
+        {doneCount === totalCount ? text.done : running ? text.stop : text.resume}
       </QuietButton>
       <label>
-        <progress value={done} max={totalRuns} />
-        <span className="second">{text.runs({ finishedRuns: done, totalRuns })}</span>
+        <progress value={doneCount} max={totalCount} />
+        <span className="second">
+          {text.runs({ finishedRuns: doneCount, totalRuns: totalCount })}
+        </span>
       </label>
     </div>
   );

@@ -1,8 +1,8 @@
-/** Lays out a blockchain's blocks in rows: a shared trunk, then one row (`Lane`) per fork or partition side. */
+/** Lays out a blockchain's blocks in rows: a shared trunk, then one row (`ChainLane`) per fork or partition side. */
 import type { VoteTally } from '../../engine/internal.ts';
 import type { BlockTree, RunSummary, TreeBlock } from '../../worker/shared/summary-types.ts';
 
-export interface Lane {
+export interface ChainLane {
   /** The replicas that follow this fork or, if it was discarded, those that produced its blocks. */
   readonly hosts: readonly string[];
   readonly isDiscarded: boolean;
@@ -15,7 +15,7 @@ export interface Lane {
 
 export interface BlockLanes {
   readonly trunk: readonly TreeBlock[];
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly ChainLane[];
 }
 
 const LANES_MAX = 3;
@@ -35,14 +35,14 @@ function pathTo({ blocks }: BlockTree, tip: number): TreeBlock[] {
  * Groups replicas into the block diagram's rows. Replicas share a row if they can receive from the same hosts and are
  * on the same fork.
  */
-function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
+function followedLanes(tree: BlockTree, { groups, faults }: Network): ChainLane[] {
   const sideOf = (host: string): string =>
     JSON.stringify([
       groups.findIndex(({ hosts }) => hosts.includes(host)),
       faults.blocked.flatMap(([from, to]) => (to === host ? from : [])).toSorted(),
     ]);
   const heightAt = (tip: number): number => tree.blocks[tip]!.height;
-  const lanes: (Lane & { readonly hosts: string[] })[] = [];
+  const lanes: (ChainLane & { readonly hosts: string[] })[] = [];
   const correct = tree.replicas.filter(({ isByzantine }) => !isByzantine);
   for (const { host, tip, confirmed, tally } of correct.toSorted(
     (a, b) => heightAt(b.tip) - heightAt(a.tip),
@@ -59,7 +59,7 @@ function followedLanes(tree: BlockTree, { groups, faults }: Network): Lane[] {
 }
 
 /** The longest recent fork that no replica follows any more. */
-function discardedLane(tree: BlockTree, followed: readonly Lane[]): Lane[] {
+function discardedLane(tree: BlockTree, followed: readonly ChainLane[]): ChainLane[] {
   const live = new Set(followed.flatMap(({ blocks }) => blocks));
   const highest = Math.max(...followed.map(({ height }) => height));
   const [longest] = Object.values(tree.blocks)
@@ -92,7 +92,7 @@ export function blockLanes(
   rankOf: (host: string) => number,
 ): BlockLanes {
   const followed = followedLanes(tree, network).toSorted((a, b) => b.hosts.length - a.hosts.length);
-  const rank = ({ hosts }: Lane): number =>
+  const rank = ({ hosts }: ChainLane): number =>
     hosts.reduce((sum, host) => sum + rankOf(host), 0) / hosts.length;
   const shown = [...followed, ...(followed.length > 0 ? discardedLane(tree, followed) : [])]
     .slice(0, LANES_MAX)

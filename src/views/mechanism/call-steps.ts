@@ -6,7 +6,7 @@ import type { MarkKind } from '../../kit/icons/icons.tsx';
 import { callName, callState } from '../../wording/flow-text.ts';
 import type { FlowWords } from '../../wording/flow-text.ts';
 
-interface Step {
+interface CallStep {
   readonly id: string;
   /** The step's column in the diagram, from 1. An undo or commit shares the column of the step it applies to. */
   readonly column: number;
@@ -18,7 +18,7 @@ interface Step {
   /** The call's status icon. Absent if the call has not been made yet. */
   readonly mark?: MarkKind;
   readonly name: string;
-  readonly service: string;
+  readonly serviceId: string;
   readonly state: string;
   readonly details: readonly string[];
 }
@@ -42,11 +42,11 @@ export function trailSteps(
   trail: Trail | undefined,
   plan: FlowTable | undefined,
   now: Micros,
-): Step[] {
+): CallStep[] {
   const { calls = [], stage = null } = trail ?? {};
   const planned = plan ? planOf(plan) : [];
   const columns = [...new Set([...planned, ...calls.map(({ name, of }) => of ?? name)])];
-  const made = calls.map((call): Step => {
+  const made = calls.map((call): CallStep => {
     const { name, act: intervention, of } = call;
     const isFollowed = calls.some((other) => other.of === name);
     const { mark, state, details } = callState(flowContext, call, now);
@@ -65,7 +65,7 @@ export function trailSteps(
             ? 'followed'
             : 'step',
       name: callName(flowContext, plan ? { ...call, isMoney: false } : call),
-      service: placeName(flowContext.words, call.service),
+      serviceId: placeName(flowContext.words, call.service),
     };
   });
   if (!plan) return made;
@@ -73,7 +73,7 @@ export function trailSteps(
   const open = (stage !== null && plan.stages[stage]!.call) || [];
   const toCome = planned
     .filter((name) => !calls.some((call) => call.name === name))
-    .map((name): Step => {
+    .map((name): CallStep => {
       const { act: intervention, service = '' } = plan.calls[name]!;
       const state = open.includes(name) ? 'waiting' : ahead.includes(name) ? 'later' : 'skipped';
       return {
@@ -81,7 +81,7 @@ export function trailSteps(
         column: columns.indexOf(name) + 1,
         role: 'step',
         name: callName(flowContext, { name, act: intervention, amount: 0, isMoney: false }),
-        service: placeName(flowContext.words, service),
+        serviceId: placeName(flowContext.words, service),
         state: flowContext.text.trail.planned[state],
         details: [],
       };

@@ -105,7 +105,7 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
           const own = steps.filter((step) => step.column === column);
           return (
             <li key={column}>
-              <RowName name={own[0]!.service} />
+              <RowName name={own[0]!.serviceId} />
               <span className="lanes-track">
                 {own.map(
                   ({ id, mark }) =>

@@ -5,7 +5,7 @@ import { placeName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
 import { cityIn } from '../../wording/sides.ts';
 import { blockLanes } from './block-lanes.ts';
-import type { Lane } from './block-lanes.ts';
+import type { ChainLane } from './block-lanes.ts';
 import { latitudeOf } from './labels.ts';
 import type { Labels } from './labels.ts';
 import { Logs } from './log-view.tsx';
@@ -13,7 +13,7 @@ import type { DrawnLog } from './log-view.tsx';
 import { Frame, RowName } from './parts.tsx';
 
 /** Names a fork after its cities, or after its only host if the rest of that city follows another. */
-function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: Lane): string {
+function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: ChainLane): string {
   const cityOf = cityIn(scenario);
   const cities = scenario.hosts
     .filter(({ id }) => hosts.includes(id))
@@ -24,7 +24,7 @@ function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: Lane): stri
 }
 
 function rangesOf(
-  { height, blocks, confirmed, isDiscarded, tally }: Lane,
+  { height, blocks, confirmed, isDiscarded, tally }: ChainLane,
   isFirst: boolean,
 ): LogRange[] {
   const fork = height - blocks.length;
@@ -53,7 +53,7 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
     // `lostWrites` does not say which fork a write was on, so the fork's own writes bound the count.
     const undone = Math.min(
       summary.lostWrites.length,
-      blocks.reduce((sum, { writes }) => sum + writes, 0),
+      blocks.reduce((sum, { writeCount }) => sum + writeCount, 0),
     );
     return {
       ranges: rangesOf(lane, lane === followed[0]),

@@ -28,7 +28,7 @@ export function HeadlineFigures() {
   return (
     <section className="headline-figures" aria-label={labels.headline}>
       <Figure
-        term={labels.availability.term}
+        glossaryTerm={labels.availability.term}
         figure="availability"
         grade={outcomeGrade(outcomes)}
         value={availabilityText(availability)}
@@ -46,7 +46,7 @@ export function HeadlineFigures() {
         {overdue > 0 && ` · ${words.outcomes.count.overdue({ count: overdue })}`}
       </Figure>
       <Figure
-        term={labels.consistency.term}
+        glossaryTerm={labels.consistency.term}
         figure={anomalies > 0 ? 'anomalies' : 'requests'}
         grade={verdict.grade}
         value={verdict.text}
@@ -54,7 +54,7 @@ export function HeadlineFigures() {
         {anomalies > 0 && <b>{words.outcomes.count.anomalies({ count: anomalies })}</b>}
       </Figure>
       <Figure
-        term={labels.latency.term}
+        glossaryTerm={labels.latency.term}
         figure="latency"
         grade="none"
         value={latency.p50 === null ? '–' : shortTime(latency.p50)}
@@ -67,7 +67,7 @@ export function HeadlineFigures() {
 }
 
 function Figure(props: {
-  readonly term: string;
+  readonly glossaryTerm: string;
   readonly figure: RequestFilter['figure'];
   readonly grade: Grade;
   readonly value: string;
@@ -76,7 +76,7 @@ function Figure(props: {
   const { openRequests } = useActions();
   return (
     <button type="button" onClick={() => openRequests({ figure: props.figure })}>
-      <span>{props.term}</span>{' '}
+      <span>{props.glossaryTerm}</span>{' '}
       <strong data-grade={props.grade}>
         <GradeMark grade={props.grade} />
         {props.value}

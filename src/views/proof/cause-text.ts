@@ -12,40 +12,43 @@ import { clientName } from '../../wording/evidence.ts';
 import type { EvidenceContext } from '../../wording/evidence.ts';
 import { amountAsked } from '../../wording/phone-text.ts';
 
-interface Miss {
-  readonly write: OperationRecord;
+interface MissedWritePair {
+  readonly missedWrite: OperationRecord;
   readonly reader: OperationRecord;
   readonly readHost: string | null;
   readonly hostWithWrite: string | null;
 }
 
 /** The write that was missed in a violation, and the operation that missed it. Null if either is unknown. */
-export function missedIn(evidence: EvidenceContext, { cause }: FoundViolation): Miss | null {
-  const write = evidence.operations.get(cause.missed ?? -1);
+export function missedIn(
+  evidence: EvidenceContext,
+  { cause }: FoundViolation,
+): MissedWritePair | null {
+  const missedWrite = evidence.operations.get(cause.missed ?? -1);
   const reader = evidence.operations.get(cause.reader ?? -1);
-  if (!write || !reader) return null;
+  if (!missedWrite || !reader) return null;
   // Replica indices are relative to the operation's service.
   const hosts = evidence.scenario.services[reader.service]?.hosts ?? [];
   const hostOf = (replica: number | undefined) =>
     replica === undefined ? null : (hosts[replica] ?? null);
   return {
-    write,
+    missedWrite,
     reader,
     readHost: hostOf(cause.replica),
     hostWithWrite: hostOf(cause.holder ?? cause.sender),
   };
 }
 
-const missParams = (evidence: EvidenceContext, { write, reader }: Miss) => ({
-  clientName: clientName(evidence, write),
-  amount: amountAsked(write),
+const missParams = (evidence: EvidenceContext, { missedWrite, reader }: MissedWritePair) => ({
+  clientName: clientName(evidence, missedWrite),
+  amount: amountAsked(missedWrite),
   reader: clientName(evidence, reader),
 });
 
 /** True if both operations ran at LOCAL_SERIAL, with coordinators in different regions. */
 function isSeparatePaxos(
   { scenario }: EvidenceContext,
-  { write, reader }: Miss,
+  { missedWrite, reader }: MissedWritePair,
   interventions: readonly Intervention[],
 ): boolean {
   const service = scenario.services[reader.service];
@@ -57,16 +60,17 @@ function isSeparatePaxos(
     const host = scenario.hosts.find(({ id }) => id === service.hosts[replica]);
     return scenario.sites.find(({ id }) => id === host?.site)?.region;
   };
-  return [write, reader].every(isLocalSerial) && regionOf(write) !== regionOf(reader);
+  return [missedWrite, reader].every(isLocalSerial) && regionOf(missedWrite) !== regionOf(reader);
 }
 
 /** True if two updates overlapped in time and started from the same version. No size of quorum prevents that. */
-function isWriteRace({ write, reader }: Miss): boolean {
-  const areUpdates = [write, reader].every(
+function isWriteRace({ missedWrite, reader }: MissedWritePair): boolean {
+  const areUpdates = [missedWrite, reader].every(
     ({ op, outcome }) => op.f === 'update' && outcome === 'ok',
   );
-  const overlap = reader.invokedAt < write.finishedAt && write.invokedAt < reader.finishedAt;
-  return areUpdates && overlap && write.seen?.id === reader.seen?.id;
+  const overlap =
+    reader.invokedAt < missedWrite.finishedAt && missedWrite.invokedAt < reader.finishedAt;
+  return areUpdates && overlap && missedWrite.seen?.id === reader.seen?.id;
 }
 
 export function causeText(
@@ -100,7 +104,7 @@ export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolatio
   const { kind, pair } = violation.cause;
   const missed = missedIn(evidence, violation);
   if (kind !== 'cut' || pair || !missed) return false;
-  return [missed.write, missed.reader].every(
+  return [missed.missedWrite, missed.reader].every(
     ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
   );
 }
@@ -126,7 +130,8 @@ function cutText(
   { cause: text }: ProofMessages,
   evidence: EvidenceContext,
   violation: FoundViolation,
-  params: Pick<Miss, 'readHost' | 'hostWithWrite'> & Parameters<ProofMessages['cause']['apart']>[0],
+  params: Pick<MissedWritePair, 'readHost' | 'hostWithWrite'> &
+    Parameters<ProofMessages['cause']['apart']>[0],
 ): string {
   const { cause } = violation;
   const { readHost, hostWithWrite, ...who } = params;

@@ -62,8 +62,8 @@ export function MomentPlate(shown: ShownMoment) {
 /** Map layers that highlight a violation's links and replicas while the playhead is at `shown.moment`. */
 export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
   cableOverlay: (layout) => <HighlightedCables {...{ shown, layout }} />,
-  signOverlay: (layout, occupied) => (
-    <HighlightedReplicas {...{ shown, layout, occupied, frame }} />
+  signOverlay: (layout, occupiedAreas) => (
+    <HighlightedReplicas {...{ shown, layout, occupiedAreas, frame }} />
   ),
 });
 
@@ -93,9 +93,9 @@ function HighlightedCables({ shown, layout }: Marks) {
 function HighlightedReplicas({
   shown,
   layout,
-  occupied,
+  occupiedAreas,
   frame,
-}: Marks & { readonly occupied: readonly Rect[]; readonly frame: App['frame'] }) {
+}: Marks & { readonly occupiedAreas: readonly Rect[]; readonly frame: App['frame'] }) {
   const evidence = useEvidence(shown);
   const isThere = useIsThere(shown);
   const { text, moment } = shown;
@@ -117,9 +117,9 @@ function HighlightedReplicas({
       ))}
       {at && (
         <Plate
-          text={`${rupees(amountAsked(missed.write))} · ${message ? end : text.message.unsent}`}
+          text={`${rupees(amountAsked(missed.missedWrite))} · ${message ? end : text.message.unsent}`}
           at={at}
-          occupied={occupied}
+          occupiedAreas={occupiedAreas}
           layout={layout}
         />
       )}
@@ -168,15 +168,15 @@ function Message({ at, isDropped, layout }: Seen & { readonly layout: MapLayout 
 function Plate(props: {
   readonly text: string;
   readonly at: Point;
-  readonly occupied: readonly Rect[];
+  readonly occupiedAreas: readonly Rect[];
   readonly layout: MapLayout;
 }) {
-  const { text, at, occupied, layout } = props;
+  const { text, at, occupiedAreas, layout } = props;
   const size = plateType(layout, 0.78);
   const box = { width: textWidth(text, size) + 0.9 * size, height: 1.7 * size };
   const rect = placeLabelNear(layout, at, box, [
     ...obstaclesOf(layout),
-    ...occupied,
+    ...occupiedAreas,
     squareAround(at, layout.unitPx),
   ]);
   const middle = centreOf(rect);

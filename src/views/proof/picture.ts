@@ -17,11 +17,11 @@ export interface ProofDiagramModel extends ProofShape {
  * Two chains of ordering steps that contradict each other: `after` shows that one operation must follow another, and
  * `before` that it must precede it. A step refers to operations by their index in the proof.
  */
-interface Contradicting {
-  readonly after: readonly Step[];
-  readonly before: readonly Step[];
+interface ContradictingOrders {
+  readonly after: readonly OrderStep[];
+  readonly before: readonly OrderStep[];
 }
-interface Step {
+interface OrderStep {
   readonly from: number;
   readonly to: number;
   readonly reader?: number;
@@ -32,11 +32,15 @@ interface Step {
  * `blame` is the index of the operation that revealed the violation.
  */
 export function proofRoles(
-  contradiction: Contradicting | null,
+  contradiction: ContradictingOrders | null,
   blame: number,
 ): { readonly roleOf: (place: number) => PictureBar['role']; readonly arrows: ProofArrow[] } {
-  const arrowsOf = (relation: keyof Contradicting): ProofArrow[] =>
-    (contradiction?.[relation] ?? []).map(({ from, to }) => ({ from, to, relation }));
+  const arrowsOf = (relation: keyof ContradictingOrders): ProofArrow[] =>
+    (contradiction?.[relation] ?? []).map(({ from: fromBar, to: toBar }) => ({
+      fromBar,
+      toBar,
+      relation,
+    }));
   const steps = contradiction ? [...contradiction.after, ...contradiction.before] : [];
   const involved = new Set(steps.flatMap(({ from, to, reader = from }) => [from, to, reader]));
   return {
@@ -52,28 +56,28 @@ export function proofRoles(
 export const noteOf = ({ parts }: ProofMessages, part: PictureBar['role']): string =>
   part === 'misled' || part === 'origin' ? parts[part] : '';
 
-interface Drawn {
-  readonly who: string;
+interface DrawnOperation {
+  readonly clientName: string;
   readonly bar: Omit<PictureBar, 'row'>;
 }
 
 /** Builds the diagram, one row per client. Each arrow's `from` and `to` are indices into `drawn`. */
 export function buildProofDiagram(
-  drawn: readonly Drawn[],
+  drawn: readonly DrawnOperation[],
   arrows: readonly ProofArrow[],
   notes: Pick<ProofShape, 'marker' | 'band'>,
 ): ProofDiagramModel {
   const byTime = drawn.toSorted((a, b) => a.bar.start - b.bar.start);
-  const rows = [...new Set(byTime.map(({ who }) => who))];
-  const order = rows.flatMap((row) => byTime.filter(({ who }) => who === row));
+  const rows = [...new Set(byTime.map(({ clientName }) => clientName))];
+  const order = rows.flatMap((row) => byTime.filter(({ clientName }) => clientName === row));
   const placeOf = (place: number): number => order.indexOf(drawn[place]!);
   return {
     ...notes,
     rows,
-    bars: order.map(({ who, bar }) => ({ ...bar, row: rows.indexOf(who) })),
-    arrows: arrows.map(({ from, to, relation }) => ({
-      from: placeOf(from),
-      to: placeOf(to),
+    bars: order.map(({ clientName, bar }) => ({ ...bar, row: rows.indexOf(clientName) })),
+    arrows: arrows.map(({ fromBar, toBar, relation }) => ({
+      fromBar: placeOf(fromBar),
+      toBar: placeOf(toBar),
       relation,
     })),
   };

@@ -13,13 +13,13 @@ import { ReachNote } from './reach-note.tsx';
 /** Lazy-loads the QR code component and its library, since few users need them. */
 const loadCode = (async () => (await import('./share-qr.tsx')).QrCode) satisfies Load<unknown>;
 
-interface Shared {
+interface SharedLink {
   readonly text: ShareMessages;
   readonly fragment: string;
   readonly title: string;
 }
 
-export function ShareLink(props: Shared & { readonly query?: string }) {
+export function ShareLink(props: SharedLink & { readonly query?: string }) {
   const { text, title } = props;
   const words = useMessages();
   const [coded, setCoded] = useState(false);
@@ -49,7 +49,7 @@ export function ShareLink(props: Shared & { readonly query?: string }) {
   );
 }
 
-export function ShareEmbed({ text, fragment, title }: Shared) {
+export function ShareEmbed({ text, fragment, title }: SharedLink) {
   const words = useMessages();
   const address = usePageAddress();
   return (

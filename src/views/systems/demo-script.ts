@@ -69,7 +69,7 @@ export function demoScript(
   return {
     kind: 'demo',
     id: demo.id,
-    input: 'free',
+    inputMode: 'free',
     steps: [...steps, { id: 'ending', prompt: 'exit', onEnter: () => actions.play(false) }],
     onStateChange(now, before) {
       const { index, prompt } = now.guided!;

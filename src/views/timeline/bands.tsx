@@ -2,11 +2,11 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { bandsOf } from '../charts/bands.ts';
-import type { Band } from '../charts/bands.ts';
+import type { TimeBand } from '../charts/bands.ts';
 import { useApp } from '../../kit/context.ts';
-import type { Scale } from './scale.ts';
+import type { TimelineScale } from './scale.ts';
 
-export function useBands(): readonly Band[] {
+export function useBands(): readonly TimeBand[] {
   const [scenario, run, playedUntil] = useApp(
     useShallow((state) => [state.scenario, state.run, state.playedUntil]),
   );
@@ -18,8 +18,8 @@ export function Bands({
   scale,
   text,
 }: {
-  readonly bands: readonly Band[];
-  readonly scale: Scale;
+  readonly bands: readonly TimeBand[];
+  readonly scale: TimelineScale;
   /** The texts for labelling the timeline's fault intervals. If omitted, they are unlabelled. */
   readonly text?: TimeMessages;
 }) {

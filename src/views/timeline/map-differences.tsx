@@ -42,15 +42,15 @@ function OtherNumbers({
     }),
   );
   if (!comparison || !isCurrent) return null;
-  const { current, other } = comparison;
+  const { inCurrentRun, inOtherRun } = comparison;
   const hosts = Object.values(scenario.services).flatMap((service) => service.hosts);
   const size = plateType(layout, 0.78);
   return (
     <g className="time-others" aria-hidden="true">
       {layout.signs.map(({ host, rect }) => {
         const slot = hosts.indexOf(host);
-        const otherBranchValue = other.values[slot];
-        if (otherBranchValue === undefined || otherBranchValue === current.values[slot])
+        const otherBranchValue = inOtherRun.values[slot];
+        if (otherBranchValue === undefined || otherBranchValue === inCurrentRun.values[slot])
           return null;
         const text =
           otherBranchValue === null

@@ -12,11 +12,11 @@ export const FARTHEST = 0.95;
 /** Number of columns into which the timeline groups events: about as many as the eye can tell apart. */
 export const COLUMNS = 120;
 
-export interface Scale {
+export interface TimelineScale {
   readonly span: Micros;
   /** Maps a time to a position, in percent of the timeline's width. */
   readonly x: (at: Micros) => number;
-  readonly time: (x: number) => Micros;
+  readonly timeAtX: (x: number) => Micros;
   readonly ticks: readonly { readonly x: number; readonly time: Micros }[];
   readonly collapsedGaps: readonly { readonly x1: number; readonly x2: number }[];
   /** The times at the column boundaries. */
@@ -29,14 +29,14 @@ export const timelineSpan = (playedUntil: Micros): Micros =>
 
 const within = (x: number): number => Math.min(100, Math.max(0, x));
 
-const edgesOf = (time: Scale['time']): readonly Micros[] =>
+const edgesOf = (time: TimelineScale['timeAtX']): readonly Micros[] =>
   Array.from({ length: COLUMNS + 1 }, (_, i) => time((i / COLUMNS) * 100));
 
-export function evenScale(span: Micros): Scale {
+export function evenScale(span: Micros): TimelineScale {
   const x = (at: Micros): number => within((at / span) * 100);
-  const time = (place: number): Micros => Math.round((place / 100) * span);
-  const ticks = [0, 20, 40, 60, 80, 100].map((place) => ({ x: place, time: time(place) }));
-  return { span, x, time, ticks, collapsedGaps: [], columnEdges: edgesOf(time) };
+  const timeAtX = (place: number): Micros => Math.round((place / 100) * span);
+  const ticks = [0, 20, 40, 60, 80, 100].map((place) => ({ x: place, time: timeAtX(place) }));
+  return { span, x, timeAtX, ticks, collapsedGaps: [], columnEdges: edgesOf(timeAtX) };
 }
 
 /** Time (µs) before and after each intervention that the timeline never collapses. It is enough to show a reply. */
@@ -62,12 +62,12 @@ function stretchesOf(span: Micros, moments: readonly Micros[]): readonly AxisStr
 }
 
 /** Returns a scale that is linear around `moments` and collapses the idle time between them. */
-export function foldedScale(span: Micros, moments: readonly Micros[]): Scale {
+export function foldedScale(span: Micros, moments: readonly Micros[]): TimelineScale {
   const stretches = stretchesOf(span, moments);
   const totalWidth = stretches.reduce((sum, { width }) => sum + width, 0);
   const scale = timeScale(stretches, totalWidth, { left: 0, right: 100, label: LABEL });
   const x = (at: Micros): number => within(scale.x(at));
-  return { ...scale, span, x, columnEdges: edgesOf(scale.time) };
+  return { ...scale, span, x, columnEdges: edgesOf(scale.timeAtX) };
 }
 
 /** Returns the times of the interventions in all branches, and of the scenario's scripted events so far. */

@@ -6,7 +6,7 @@ import type { Micros } from '../../engine/index.ts';
 import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { useActions, useApp, useShell } from '../../kit/context.ts';
 import { FARTHEST } from './scale.ts';
-import type { Scale } from './scale.ts';
+import type { TimelineScale } from './scale.ts';
 
 /** Seek steps for the arrow keys (FINE) and for Page Up and Page Down (COARSE). */
 const FINE: Micros = 100_000;
@@ -37,7 +37,7 @@ const STEP = 200;
  */
 function useThumb(
   line: RefObject<HTMLElement | null>,
-  scale: Scale,
+  scale: TimelineScale,
   glides: boolean,
 ): RefObject<HTMLSpanElement | null> {
   const { app } = useShell();
@@ -71,7 +71,7 @@ export function TimeSlider({
   children,
 }: {
   readonly text: TimeMessages;
-  readonly scale: Scale;
+  readonly scale: TimelineScale;
   readonly className: string;
   /** If set, a tap calls this instead of seeking, and only a drag seeks. For timelines too thin to tap accurately. */
   readonly onTap?: () => void;
@@ -91,7 +91,7 @@ export function TimeSlider({
   const drag = ({ clientX }: PointerEvent): void => {
     const { left, width } = line.current!.getBoundingClientRect();
     const place = Math.min(100, Math.max(0, ((clientX - left) / width) * 100));
-    seekAndPause(Math.min(scale.time(place), Math.round(FARTHEST * scale.span)));
+    seekAndPause(Math.min(scale.timeAtX(place), Math.round(FARTHEST * scale.span)));
   };
   const moves = (event: PointerEvent): void => {
     if (!held || (down.current !== null && Math.abs(event.clientX - down.current) < TAP)) return;

@@ -12,7 +12,7 @@ import { isDemoPlaying } from '../../app/player/guided.ts';
 
 interface Fork {
   readonly at: Micros;
-  readonly missing: readonly Intervention[];
+  readonly missingInterventions: readonly Intervention[];
 }
 
 /** The branch that an intervention created between the states `before` and `now`, or null. */
@@ -23,7 +23,7 @@ function forkIn(now: State, before: State): Fork | null {
   // Report only branches created by an intervention. Undo, mode changes and new runs have their own notices.
   const intervened = now.run.interventions.at(-1)?.at === now.playhead;
   if (!intervened || at <= 0 || left.shownUntil <= at + 1) return null;
-  return { at, missing: runDifference(now.run, left.run).onlyInOther };
+  return { at, missingInterventions: runDifference(now.run, left.run).onlyInOther };
 }
 
 export function useForks(context: TimelineTextContext): void {
@@ -34,10 +34,10 @@ export function useForks(context: TimelineTextContext): void {
         const fork = forkIn(now, before);
         // Skip the notice while a demo is playing: the demo branched the run, not the user.
         if (fork === null || isDemoPlaying(now)) return;
-        const { at: forkTime, missing } = fork;
+        const { at, missingInterventions } = fork;
         const story = context.text.forked({
-          forkTime,
-          omittedActions: interventionPhrases(context, missing),
+          forkTime: at,
+          omittedActions: interventionPhrases(context, missingInterventions),
         });
         const notice = { key: 'told', parameters: { story }, action: 'undo' } as const;
         // Use a microtask, so that this notice replaces the one set by the intervention that created the branch.

@@ -27,7 +27,7 @@ export interface ExplainedModelResult extends Omit<ModelResult, 'proof'> {
 }
 
 export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
-  readonly rungs: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
+  readonly resultByModel: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
 }
 
 /** Checks a run against each consistency model. Omits the values read and written: the main thread has them. */
@@ -59,11 +59,14 @@ export function explainedReportOfRun(
     explainCausal(proof, operations),
   );
   if (history === all) return report;
-  const rungs = Object.entries(report.rungs).map(([model, result]) => [
+  const rungs = Object.entries(report.resultByModel).map(([model, result]) => [
     model,
     { ...result, operations: result.operations.map((at) => positions[at]!) },
   ]);
-  return { ...report, rungs: Object.fromEntries(rungs) as ExplainedModelReport['rungs'] };
+  return {
+    ...report,
+    resultByModel: Object.fromEntries(rungs) as ExplainedModelReport['resultByModel'],
+  };
 }
 
 /** Checks an imported history against each consistency model. Null unless it is a readable history of registers. */
@@ -85,8 +88,8 @@ export function explainedReportOfImported(
   const found = report && withExplanations(report, (proof) => explainCausal(proof, operations));
   if (!found) return null;
   // Reuse the explanation from the linearizability check that has already run.
-  const linearizable = { ...found.rungs.linearizable, explanation };
-  return { ...found, rungs: { ...found.rungs, linearizable } };
+  const linearizable = { ...found.resultByModel.linearizable, explanation };
+  return { ...found, resultByModel: { ...found.resultByModel, linearizable } };
 }
 
 function withExplanations(
@@ -97,5 +100,8 @@ function withExplanations(
     model,
     { ...result, explanation: proof && explain(proof) },
   ]);
-  return { ...rest, rungs: Object.fromEntries(explained) as ExplainedModelReport['rungs'] };
+  return {
+    ...rest,
+    resultByModel: Object.fromEntries(explained) as ExplainedModelReport['resultByModel'],
+  };
 }

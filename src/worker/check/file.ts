@@ -22,7 +22,7 @@ const MAX_REPORTED = 1000;
 
 class ProgressReporter {
   private readonly ports: JudgePorts;
-  private readonly counts: Record<HistoryFinding, number> = {
+  private readonly countByFinding: Record<HistoryFinding, number> = {
     violated: 0,
     broken: 0,
     unknown: 0,
@@ -39,7 +39,7 @@ class ProgressReporter {
 
   add(history: JudgedHistory): void {
     const { finding } = history;
-    if (this.counts[finding]++ < MAX_REPORTED) this.histories.push(history);
+    if (this.countByFinding[finding]++ < MAX_REPORTED) this.histories.push(history);
   }
 
   /** Sends progress to the page if a report is due or the batch is full. Throttled to keep the page responsive. */
@@ -49,13 +49,13 @@ class ProgressReporter {
   }
 
   flush(fractionExplained: number): void {
-    const { histories, counts, fractionRead } = this;
+    const { histories, countByFinding, fractionRead } = this;
     this.histories = [];
     this.lastPostMs = this.ports.wallMs();
     this.ports.post({
       kind: 'judged',
       histories,
-      counts: { ...counts },
+      countByFinding: { ...countByFinding },
       fractionRead,
       fractionExplained,
     });

@@ -12,8 +12,8 @@ export interface InvariantReport {
   readonly checkedCount: number;
   readonly firstViolation: Pick<First, 'kind' | 'of' | 'found' | 'expected'> | null;
   /** History indices of the operations that show the first violation. */
-  readonly operations: readonly number[];
-  /** Full records of `operations`, for an imported history. Empty for a simulated run. */
+  readonly operationIds: readonly number[];
+  /** Full records of `operationIds`, for an imported history. Empty for a simulated run. */
   readonly details: readonly ExplainedRecordOperation[];
 }
 
@@ -34,14 +34,14 @@ function toReports(
 ): readonly InvariantReport[] {
   return Object.entries(judged).map(
     ([invariant, { verdict, checked: checkedCount, first: firstViolation }]) => {
-      const operations = firstViolation ? [...firstViolation.blame, firstViolation.at] : [];
+      const operationIds = firstViolation ? [...firstViolation.blame, firstViolation.at] : [];
       return {
         invariant: invariant as DomainInvariantKey,
         verdict,
         checkedCount,
         firstViolation,
-        operations,
-        details: describe(operations),
+        operationIds,
+        details: describe(operationIds),
       };
     },
   );

@@ -75,9 +75,9 @@ export type CheckFailure = 'unreadable' | 'broke';
 export type FromJudge =
   | {
       readonly kind: 'judged';
-      /** The histories checked since the last message, up to a limit per verdict. `counts` has the totals. */
+      /** The histories checked since the last message, up to a limit per verdict. `countByFinding` has the totals. */
       readonly histories: readonly JudgedHistory[];
-      readonly counts: Readonly<Record<HistoryFinding, number>>;
+      readonly countByFinding: Readonly<Record<HistoryFinding, number>>;
       /**
        * Progress from 0 to 1. `fractionRead` is the share of the file read so far; `fractionExplained` that of the current
        * history for which a valid order has been found.

@@ -8,7 +8,7 @@ import type { EngineListener } from './listener.ts';
 import type { WorkerChannel, OpenChannel } from './channel.ts';
 import { withFocus } from '../shared/focus.ts';
 import type {
-  Cost,
+  SimulationCost,
   FromWorker,
   UntimedIntervention,
   RunId,
@@ -19,7 +19,7 @@ import type {
 import { SummaryReceiver } from '../shared/summary-delta.ts';
 import { Watchdog } from './watchdog.ts';
 
-const FREE: Cost = { replayMs: 0, operations: 0, until: 0 };
+const FREE: SimulationCost = { replayMs: 0, operationCount: 0, simulatedUntil: 0 };
 
 interface Hosted {
   /** Unique per load, so that replies about a replaced run are ignored. */
@@ -35,12 +35,12 @@ export class EngineClient {
   private readonly openChannel: OpenChannel;
   /** Receives the run's events. Replaced when a prefetched run becomes the displayed one. */
   listener: EngineListener;
-  private current: Hosted | null = null;
+  private currentRun: Hosted | null = null;
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
-  private previous: Hosted | null = null;
+  private previousRun: Hosted | null = null;
   private channel: WorkerChannel | null = null;
   /** Messages to the worker that are deferred until the next animation frame. Null when not deferring. */
-  private unsent: Parameters<WorkerChannel['post']>[] | null = null;
+  private unsentMessages: Parameters<WorkerChannel['post']>[] | null = null;
   private lastRunId = 0;
   private lastRequestId = 0;
   private lastAnsweredId = 0;
@@ -62,7 +62,7 @@ export class EngineClient {
   /** The service and key that the user chose to view, or null. Resent for every new worker and run. */
   focus: Scenario['shown'] | null = null;
 
-  cost = FREE;
+  simulationCost = FREE;
   /** True if the worker has abandoned the current run after an error. */
   hasFailed = false;
 
@@ -73,19 +73,19 @@ export class EngineClient {
   }
 
   get checkpoint(): RunCheckpoint | null {
-    return this.current?.checkpoint ?? null;
+    return this.currentRun?.checkpoint ?? null;
   }
 
   get previousCheckpoint(): RunCheckpoint | null {
-    return this.previous?.checkpoint ?? null;
+    return this.previousRun?.checkpoint ?? null;
   }
 
   get isShown(): boolean {
-    return this.current?.hasBeenShown === true;
+    return this.currentRun?.hasBeenShown === true;
   }
 
   private get runId(): number {
-    return this.current?.runId ?? 0;
+    return this.currentRun?.runId ?? 0;
   }
 
   /** True while an intervention, undo or redo awaits its reply. */
@@ -100,30 +100,30 @@ export class EngineClient {
 
   load(checkpoint: RunCheckpoint): void {
     this.pendingQueries.clear();
-    this.cost = FREE;
+    this.simulationCost = FREE;
     if (!this.channel) {
       this.watchdog.recovered();
       this.connect();
     }
-    const { current, previous } = this;
-    if (previous?.checkpoint.run === checkpoint.run) {
+    const { currentRun, previousRun } = this;
+    if (previousRun?.checkpoint.run === checkpoint.run) {
       // The user returned to the previous run before the new one finished loading, so resume the previous run.
       this.post({ type: 'drop', runId: this.runId });
-      this.previous = null;
-      this.makeCurrent(previous, { type: 'resume', runId: previous.runId });
+      this.previousRun = null;
+      this.makeCurrent(previousRun, { type: 'resume', runId: previousRun.runId });
       return;
     }
     // Keep the old run in the worker, so that returning to it is fast. Drop it instead if it was never shown, or if an
     // intervention on it is still pending.
     const retain = this.isShown && !this.intervening;
-    if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
-    if (retain) this.previous = current;
+    if (currentRun) this.post({ type: retain ? 'rest' : 'drop', runId: currentRun.runId });
+    if (retain) this.previousRun = currentRun;
     this.postLoad(checkpoint);
   }
 
   /** Loads another checkpoint of the same run, reusing the simulation up to where the interventions differ. */
   reload(checkpoint: RunCheckpoint): void {
-    this.postLoad(checkpoint, this.runId, this.current?.scenario);
+    this.postLoad(checkpoint, this.runId, this.currentRun?.scenario);
   }
 
   /** Stops the worker from simulating ahead; it then simulates only for requested frames. */
@@ -136,7 +136,7 @@ export class EngineClient {
    * worker are deferred so that the browser can paint first.
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
-    if (isShown) this.unsent ??= [];
+    if (isShown) this.unsentMessages ??= [];
     this.dropPrevious();
     this.pendingQueries.clear();
     this.reload(checkpoint);
@@ -188,8 +188,8 @@ export class EngineClient {
   }
 
   setBranches(branches: readonly Branch[]): void {
-    if (!this.current) return;
-    this.current.checkpoint = { ...this.current.checkpoint, branches };
+    if (!this.currentRun) return;
+    this.currentRun.checkpoint = { ...this.currentRun.checkpoint, branches };
     this.post({ type: 'branches', runId: this.runId, branches });
   }
 
@@ -216,12 +216,13 @@ export class EngineClient {
 
   /** Call on every animation frame. Sends deferred messages, and replaces the worker if a reply is long overdue. */
   tick(elapsedMs: number): void {
-    const { unsent } = this;
-    this.unsent = null;
-    for (const args of unsent ?? []) this.post(...args);
+    const { unsentMessages } = this;
+    this.unsentMessages = null;
+    for (const args of unsentMessages ?? []) this.post(...args);
     if (this.isShown) this.watchdog.addUptime(elapsedMs);
     const isWaiting = this.isAwaitingFrame || this.intervening;
-    if (isWaiting && this.watchdog.timesOut(elapsedMs, this.cost.operations)) this.replaceWorker();
+    if (isWaiting && this.watchdog.timesOut(elapsedMs, this.simulationCost.operationCount))
+      this.replaceWorker();
   }
 
   close(): void {
@@ -230,18 +231,18 @@ export class EngineClient {
   }
 
   private markShown(): void {
-    if (this.current) this.current.hasBeenShown = true;
+    if (this.currentRun) this.currentRun.hasBeenShown = true;
     this.dropPrevious();
   }
 
   private dropPrevious(): void {
-    if (this.previous) this.post({ type: 'drop', runId: this.previous.runId });
-    this.previous = null;
+    if (this.previousRun) this.post({ type: 'drop', runId: this.previousRun.runId });
+    this.previousRun = null;
   }
 
   private connect(): void {
     this.watchdog.onWorkerStarted();
-    this.unsent = null;
+    this.unsentMessages = null;
     try {
       const channel = this.openChannel(
         (message) => {
@@ -258,7 +259,7 @@ export class EngineClient {
   }
 
   private post(message: ToWorker, transfer: ArrayBuffer[] = []): void {
-    if (this.unsent) this.unsent.push([message, transfer]);
+    if (this.unsentMessages) this.unsentMessages.push([message, transfer]);
     else this.channel?.post(message, transfer);
   }
 
@@ -280,7 +281,7 @@ export class EngineClient {
   }
 
   private makeCurrent(hosted: Hosted, message: ToWorker): void {
-    this.current = hosted;
+    this.currentRun = hosted;
     this.hasFailed = false;
     this.lastAnsweredId = this.lastRequestId;
     this.isFramePending = false;
@@ -301,11 +302,11 @@ export class EngineClient {
       return;
     }
     this.connect();
-    this.cost = FREE;
-    this.previous = null;
-    if (!this.current) return;
-    this.diedAt = this.current.checkpoint.playhead;
-    this.postLoad(this.current.checkpoint);
+    this.simulationCost = FREE;
+    this.previousRun = null;
+    if (!this.currentRun) return;
+    this.diedAt = this.currentRun.checkpoint.playhead;
+    this.postLoad(this.currentRun.checkpoint);
     for (const query of this.pendingQueries.values()) this.query(query);
     this.listener.onWorkerReplaced();
   }
@@ -315,28 +316,28 @@ export class EngineClient {
     this.watchdog.onMessage(message.type === 'fetching');
     const summary =
       message.type === 'frame' && message.summary && this.summaryReceiver.unpack(message.summary);
-    const { current } = this;
-    if (!current || message.runId !== current.runId) return;
+    const { currentRun } = this;
+    if (!currentRun || message.runId !== currentRun.runId) return;
     switch (message.type) {
       case 'loaded':
         this.loading = false;
-        this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
+        this.listener.onLoaded(withFocus((currentRun.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
         // A frame that arrives during a load may answer an outdated request, so ignore it.
         if (this.loading) return;
         if (summary) this.listener.onSummary(summary);
-        this.onFrameMessage(current, message);
+        this.onFrameMessage(currentRun, message);
         return;
       case 'reached':
         this.isFramePending = false;
-        this.cost = message.cost;
+        this.simulationCost = message.cost;
         this.listener.onSeekProgress(message.time, message.metrics);
         return;
       case 'intervened':
         if (message.requestId !== this.lastRequestId) return;
         this.lastAnsweredId = this.lastRequestId;
-        if (!message.result.refusal) current.checkpoint = message.result.checkpoint;
+        if (!message.result.refusal) currentRun.checkpoint = message.result.checkpoint;
         this.listener.onIntervened(message.result);
         return;
       case 'found':
@@ -358,7 +359,7 @@ export class EngineClient {
   private onFrameMessage(current: Hosted, message: FromWorker & { type: 'frame' }): void {
     this.isFramePending = false;
     const frame = decodeFrame(message.packedFrame);
-    this.cost = message.cost;
+    this.simulationCost = message.cost;
     // A new worker has recovered once it is `AHEAD` past where the last one died, or past the playhead after a rewind.
     const hasCaughtUp = message.lookahead.until >= Math.min(this.diedAt, frame.time) + AHEAD;
     if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();

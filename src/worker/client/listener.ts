@@ -4,14 +4,14 @@ import type {
   InterventionResult,
   RunFailure,
   RunQueryResult,
-  Outlook,
+  Lookahead,
 } from '../shared/messages.ts';
 import type { Metrics } from '../shared/metrics.ts';
 import type { Feed, ServiceInspection, RunSummary } from '../shared/summary-types.ts';
 
 export interface EngineListener {
   readonly onLoaded: (scenario: Scenario) => void;
-  readonly onFrame: (frame: Frame, lookahead: Outlook, settled: boolean) => void;
+  readonly onFrame: (frame: Frame, lookahead: Lookahead, settled: boolean) => void;
   readonly onSummary: (summary: RunSummary) => void;
   readonly onEventLog: (feed: Feed) => void;
   readonly onInspection: (inside: ServiceInspection) => void;

@@ -22,7 +22,7 @@ export function blockTreeOf(
       blocks[block.id] = {
         ...block,
         producer: services[service]!.hosts[by] ?? '',
-        writes: writes.length,
+        writeCount: writes.length,
         userClients: payers.flatMap(({ id, workload }) => (workload ? [] : id)),
       };
     }

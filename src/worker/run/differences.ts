@@ -6,7 +6,7 @@ import type {
   ComparedOutcome,
   OperationDifference,
   ComparedRunState,
-  Differences,
+  BranchDifferences,
 } from '../shared/messages.ts';
 import type { OperationId, OperationRecord, Simulation } from '../../engine/index.ts';
 import { countOutcomes } from '../../engine/internal.ts';
@@ -48,19 +48,19 @@ export function differingOperations(
   return pairs
     .toSorted((a, b) => at(a) - at(b))
     .map(([a, b]) => ({
-      current: a,
-      other: b,
+      inCurrentRun: a,
+      inOtherRun: b,
       outcomes: [comparedOutcomeOf(a, here), comparedOutcomeOf(b, there)] as const,
     }))
     .filter(({ outcomes }) => outcomes[0] !== outcomes[1]);
 }
 
 /** Compares two simulations, which must be at the same simulated time. */
-export function differences(here: Simulation, there: Simulation): Differences {
+export function differences(here: Simulation, there: Simulation): BranchDifferences {
   return {
     operations: differingOperations(historyPrefixOf(here), historyPrefixOf(there)),
-    current: standingOf(here),
-    other: standingOf(there),
+    inCurrentRun: standingOf(here),
+    inOtherRun: standingOf(there),
   };
 }
 

@@ -4,7 +4,7 @@ import type { Micros, RaftInspection, Simulation } from '../../engine/index.ts';
 import { raftTiming } from '../../engine/internal.ts';
 import { focusOf } from '../shared/focus.ts';
 import { hasVoterMajority, votesOf } from '../shared/groups.ts';
-import type { Outlook } from '../shared/messages.ts';
+import type { Lookahead } from '../shared/messages.ts';
 import type { Election } from '../shared/situation.ts';
 
 /** How long a leader counts as newly elected. */
@@ -72,7 +72,7 @@ export function electionOf(simulation: Simulation): Election | null {
   return { phase: isCandidate(first) ? voting : 'pre-vote', host, term, votes: votes.length, need };
 }
 
-export function electionOutlook(simulation: Simulation): Pick<Outlook, 'election'> {
+export function electionOutlook(simulation: Simulation): Pick<Lookahead, 'election'> {
   const phase = electionOf(simulation)?.phase;
   if (phase === undefined || phase === 'elected') return {};
   // After a split vote the candidates only wait for their next timeout.

@@ -23,17 +23,17 @@ function serviceSignsOf(simulation: Simulation, focus: Focus, flows: FlowsSeen |
   const ids = Object.keys(scenario.services);
   const signs = new Map<string, ServiceSign>();
   for (const { slot, host: index, service: at } of replicas) {
-    const [host, service] = [scenario.hosts[index]!.id, ids[at]!];
+    const [host, serviceId] = [scenario.hosts[index]!.id, ids[at]!];
     const isWanted = focus.settings.hosts.includes(host)
-      ? focus.isFlow && service === focus.service
+      ? focus.isFlow && serviceId === focus.service
       : !signs.has(host);
-    const key = isWanted ? shownKeyOf(scenario, service, focus.key) : undefined;
+    const key = isWanted ? shownKeyOf(scenario, serviceId, focus.key) : undefined;
     if (key === undefined) continue;
-    const settings = scenario.services[service]!;
+    const settings = scenario.services[serviceId]!;
     const valueKind = isFlow(settings, key) ? 'unfinished' : valueKindOfKey(settings, key);
     const value =
       valueKind === 'unfinished' ? flows?.unfinished[slot] : simulation.held(slot, key)?.data;
-    signs.set(host, { service, key, valueKind, value: value ?? null });
+    signs.set(host, { serviceId, key, valueKind, value: value ?? null });
   }
   return signs.size > 0 && { serviceSigns: Object.fromEntries(signs) };
 }

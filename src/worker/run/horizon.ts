@@ -3,11 +3,11 @@
  * changes and planned interventions.
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/index.ts';
-import type { Outlook } from '../shared/messages.ts';
+import type { Lookahead } from '../shared/messages.ts';
 import { electionOutlook } from './election.ts';
 import { userOperationMap, servesUserOperation } from './picture.ts';
 
-class Moments {
+class EventTimes {
   private times: Micros[] = [];
 
   add(time: Micros): void {
@@ -32,8 +32,8 @@ const AFTERMATH: Micros = 1_000_000;
 const LEADERS_EVERY: Micros = 20_000;
 
 export class Horizon {
-  private readonly userMoments = new Moments();
-  private readonly otherMoments = new Moments();
+  private readonly userMoments = new EventTimes();
+  private readonly otherMoments = new EventTimes();
   /** Sorted times of the planned client requests. `nextRequest` indexes the first one not yet reached. */
   private requestTimes: readonly Micros[] = [];
   private nextRequest = 0;
@@ -85,7 +85,7 @@ export class Horizon {
     if (now <= this.watchUntil) this.watchFlights(simulation);
   }
 
-  lookahead(shown: Simulation, until: Micros): Outlook {
+  lookahead(shown: Simulation, until: Micros): Lookahead {
     const userOps = userOperationMap(shown);
     const flights = userOps.size > 0 ? shown.flights(0) : [];
     return {

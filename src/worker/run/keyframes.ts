@@ -3,7 +3,7 @@ import type { Micros, Simulation } from '../../engine/index.ts';
 
 interface Keyframe {
   readonly time: Micros;
-  readonly events: number;
+  readonly eventCount: number;
   readonly simulation: Simulation;
 }
 
@@ -29,12 +29,12 @@ export class Keyframes {
   /** Keyframes in time order. The first is the run's start and is never dropped. */
   private keyframes: Keyframe[];
   private msPerEvent = 0;
-  private readonly total = { events: 0, ms: 0 };
+  private readonly totalCost = { eventCount: 0, ms: 0 };
   private cloneMs = 0;
 
   constructor(beginning: Simulation) {
     this.keyframes = [
-      { time: beginning.now, events: beginning.events, simulation: beginning.clone() },
+      { time: beginning.now, eventCount: beginning.events, simulation: beginning.clone() },
     ];
   }
 
@@ -44,13 +44,13 @@ export class Keyframes {
 
   recordCost(events: number, ms: number): void {
     if (events > 0) this.msPerEvent += (ms / events - this.msPerEvent) * 0.2;
-    this.total.events += events;
-    this.total.ms += ms;
+    this.totalCost.eventCount += events;
+    this.totalCost.ms += ms;
   }
 
   costOf(events: number): number {
-    const { total } = this;
-    return (total.ms / Math.max(1, total.events)) * events;
+    const { totalCost } = this;
+    return (totalCost.ms / Math.max(1, totalCost.eventCount)) * events;
   }
 
   /**
@@ -60,11 +60,11 @@ export class Keyframes {
   saveIfDue(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
     const last = this.keyframes.at(-1);
     if (!last || simulation.now <= last.time) return beforeMs;
-    if (simulation.events - last.events < this.spacing()) return beforeMs;
+    if (simulation.events - last.eventCount < this.spacing()) return beforeMs;
     const copy = simulation.clone();
     const afterMs = wallMs();
     this.cloneMs += (afterMs - beforeMs - this.cloneMs) * 0.5;
-    this.keyframes.push({ time: simulation.now, events: simulation.events, simulation: copy });
+    this.keyframes.push({ time: simulation.now, eventCount: simulation.events, simulation: copy });
     const most =
       MAX_KEYFRAMES -
       Math.max(0, simulation.operations.length - LARGE_HISTORY) / OPERATIONS_PER_CLONE;
@@ -89,7 +89,7 @@ export class Keyframes {
     if (this.msPerEvent <= 0) return SPACING_MAX;
     const events = Math.max(REPLAY_MS, this.cloneMs / CLONE_SHARE) / this.msPerEvent;
     // In a long run, space keyframes further apart, since closer ones would soon be discarded anyway.
-    const longRunSpacing = (2 * (this.keyframes.at(-1)?.events ?? 0)) / MAX_KEYFRAMES;
+    const longRunSpacing = (2 * (this.keyframes.at(-1)?.eventCount ?? 0)) / MAX_KEYFRAMES;
     return Math.min(SPACING_MAX, Math.max(SPACING_MIN, longRunSpacing, Math.round(events)));
   }
 
@@ -99,7 +99,7 @@ export class Keyframes {
     for (let i = 1; i < this.keyframes.length - 1; i++) {
       const [left, right] = [this.keyframes[i - 1], this.keyframes[i + 1]];
       if (!left || !right) continue;
-      const gap = right.events - left.events;
+      const gap = right.eventCount - left.eventCount;
       if (gap < best) [best, drop] = [gap, i];
     }
     this.keyframes.splice(drop, 1);

@@ -100,21 +100,24 @@ export class QueryRunner {
     else if (query.kind === 'readings') yield* this.evaluateReadings(query);
     else if (query.kind === 'differ') yield* this.compareBranch(query);
     else if (query.direction < 0) {
-      const at = nextStep(stepsOf(this.host.ahead)[query.by], query.from, -1);
-      if (at === null) this.reportNoStep(query, query.by === 'narrated' ? 0 : null);
+      const at = nextStep(stepsOf(this.host.lookaheadSimulation)[query.stride], query.from, -1);
+      if (at === null) this.reportNoStep(query, query.stride === 'narrated' ? 0 : null);
       else this.reportStep(query, at, this.host.simulationAt(at));
     } else yield* this.findStep(query);
   }
 
   private countEvents({ kind, columnEdges }: Of<'marks'>): void {
-    const { ahead, checkpoint } = this.host;
+    const { lookaheadSimulation, checkpoint } = this.host;
     // Discard the timeline's collected events if the run has changed or the simulation has gone back in time.
-    if (this.eventTimesCache?.run !== checkpoint.run || ahead.now < this.eventTimesCache.until) {
+    if (
+      this.eventTimesCache?.run !== checkpoint.run ||
+      lookaheadSimulation.now < this.eventTimesCache.until
+    ) {
       this.eventTimesCache = { run: checkpoint.run, steps: new StepKeeper(), until: 0 };
     }
-    this.eventTimesCache.until = ahead.now;
-    const steps = this.eventTimesCache.steps.read(ahead);
-    const completeUntil = Math.min(ahead.now, checkpoint.playedUntil);
+    this.eventTimesCache.until = lookaheadSimulation.now;
+    const steps = this.eventTimesCache.steps.read(lookaheadSimulation);
+    const completeUntil = Math.min(lookaheadSimulation.now, checkpoint.playedUntil);
     this.report({
       kind,
       columnEdges,
@@ -125,7 +128,7 @@ export class QueryRunner {
 
   private *evaluateReadings({ kind, time, readings }: Of<'readings'>): Work {
     const { host } = this;
-    const at = Math.min(time, host.ahead.now);
+    const at = Math.min(time, host.lookaheadSimulation.now);
     const requests = readings.map((json) => JSON.parse(json) as Wanted);
     const ofValues = requests.filter(
       (one): one is Reading => !('casesOf' in one || 'requestsOf' in one || 'mechanism' in one),
@@ -167,27 +170,27 @@ export class QueryRunner {
   }
 
   private *findStep(query: Of<'step'>): Work {
-    const { by, from } = query;
+    const { stride, from } = query;
     const { host } = this;
     const end = host.checkpoint.playedUntil + SEARCHED;
     const reader = new StepReader();
-    const known = nextStep(reader.read(host.ahead)[by], from, 1);
+    const known = nextStep(reader.read(host.lookaheadSimulation)[stride], from, 1);
     if (known !== null) {
       this.reportStep(query, known, host.simulationAt(known));
       return;
     }
-    const ahead = host.ahead.clone();
+    const ahead = host.lookaheadSimulation.clone();
     while (ahead.now < end) {
       const before = ahead.clone();
       yield* this.simulateTo(ahead, Math.min(end, ahead.now + LOOK_EVERY));
-      const at = nextStep(reader.read(ahead)[by], from, 1);
+      const at = nextStep(reader.read(ahead)[stride], from, 1);
       if (at !== null) {
         yield* this.simulateTo(before, at);
         this.reportStep(query, at, before);
         return;
       }
     }
-    this.reportNoStep(query, by === 'narrated' ? yield* this.settledTime(from, ahead) : null);
+    this.reportNoStep(query, stride === 'narrated' ? yield* this.settledTime(from, ahead) : null);
   }
 
   /**
@@ -215,17 +218,17 @@ export class QueryRunner {
    * reached that time.
    */
   private reportStep(query: Of<'step'>, at: Micros, there: Simulation): void {
-    const { kind, requestId, by, direction } = query;
+    const { kind, requestId, stride, direction } = query;
     const lines = there.chronicle.filter(({ last }) => last === at);
-    this.report({ kind, requestId, by, direction, at, lines, fallbackTime: null });
+    this.report({ kind, requestId, stride, direction, at, lines, fallbackTime: null });
   }
 
   /** Reports that there is no next or previous event to step to. */
   private reportNoStep(
-    { kind, requestId, by, direction }: Of<'step'>,
+    { kind, requestId, stride, direction }: Of<'step'>,
     fallbackTime: Micros | null,
   ): void {
-    this.report({ kind, requestId, by, direction, at: null, lines: [], fallbackTime });
+    this.report({ kind, requestId, stride, direction, at: null, lines: [], fallbackTime });
   }
 
   private *compareBranch({ kind, branch, run, time }: Of<'differ'>): Work {
@@ -239,8 +242,9 @@ export class QueryRunner {
     }
     const { host } = this.comparedBranch;
     while (host.simulateTowards(time, HALT_MS) < time) yield;
-    const { ahead } = this.host;
-    const here = time <= ahead.now ? this.host.simulationAt(time) : ahead.clone();
+    const { lookaheadSimulation } = this.host;
+    const here =
+      time <= lookaheadSimulation.now ? this.host.simulationAt(time) : lookaheadSimulation.clone();
     yield* this.simulateTo(here, time);
     this.report({ kind, branch, time, ...differences(here, host.simulationAt(time)) });
   }

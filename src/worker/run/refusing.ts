@@ -9,7 +9,7 @@ export function refusingIn(
   simulation: Simulation,
   scenario: Scenario,
   groups: readonly Group[],
-): Pick<RunSummary, 'refusing'> {
+): Pick<RunSummary, 'refusedByHost'> {
   const { service, key, settings } = focusOf(scenario);
   const silent = new Set(
     simulation.replicas
@@ -17,13 +17,13 @@ export function refusingIn(
       .map(({ host }) => scenario.hosts[host]!.id),
   );
   const index = Object.keys(scenario.services).indexOf(service);
-  const refusing: Record<string, 'all' | 'writes'> = {};
+  const refusedByHost: Record<string, 'all' | 'writes'> = {};
   for (const { state, host, service: own } of simulation.replicas)
-    if (own === index && ruleOf(state)?.refuse) refusing[scenario.hosts[host]!.id] = 'all';
+    if (own === index && ruleOf(state)?.refuse) refusedByHost[scenario.hosts[host]!.id] = 'all';
   // Skip the quorum check if all replicas are running and connected. Also skip it if a bug is injected, as the bug may
   // let a replica reply without a quorum.
   if ((groups.length < 2 && silent.size === 0) || enabledBugs(scenario).length > 0)
-    return Object.keys(refusing).length > 0 ? { refusing } : {};
+    return Object.keys(refusedByHost).length > 0 ? { refusedByHost } : {};
   for (const { hosts } of groups) {
     const live = settings.hosts.filter((host) => hosts.includes(host) && !silent.has(host));
     if (live.length === 0) continue;
@@ -34,9 +34,9 @@ export function refusingIn(
     for (const [position, host] of live.entries()) {
       const { read, write } = powers?.[position] ?? { read: decides, write: decides };
       // A payment reads before it writes, so without a read quorum everything is refused.
-      if (!read) refusing[host] = 'all';
-      else if (!write) refusing[host] ??= 'writes';
+      if (!read) refusedByHost[host] = 'all';
+      else if (!write) refusedByHost[host] ??= 'writes';
     }
   }
-  return { refusing };
+  return { refusedByHost };
 }

@@ -26,7 +26,7 @@ export function repairedSidesOf(
     .sort((a, b) => Number(b.byHand) - Number(a.byHand) || a.invokedAt - b.invokedAt);
   const sides = groupsIn(simulation, cut, scenario).map((group) => {
     const own = lost.filter(({ replica }) => group.hosts.includes(settings.hosts[replica]!));
-    return { ...group, lostWriteCount: own.length, examples: own.slice(0, EXAMPLES) };
+    return { ...group, lostWriteCount: own.length, exampleWrites: own.slice(0, EXAMPLES) };
   });
   return sides.length > 1 ? { recentRepair: { cut, sides } } : {};
 }

@@ -25,7 +25,10 @@ export function replicationOf(
     const host = settings.hosts[replica.id]!;
     if (!replica.state) return [host, { role: 'down' }];
     if (simulation.facts(replica.slot)?.role === 'leader')
-      return [host, { role: 'primary', primaries: rivals.includes(replica) ? rivals.length : 1 }];
+      return [
+        host,
+        { role: 'primary', primaryCount: rivals.includes(replica) ? rivals.length : 1 },
+      ];
     const lag = lagOf(replica, replicas, simulation);
     return [
       host,

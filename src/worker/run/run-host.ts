@@ -27,7 +27,7 @@ import { withFocus } from '../shared/focus.ts';
 import { repairInterventions } from '../../engine/internal.ts';
 import type {
   InterventionResult,
-  Cost,
+  SimulationCost,
   FrameAnswer,
   UntimedIntervention,
   RunCheckpoint,
@@ -76,7 +76,7 @@ export class RunHost {
   private keyframes: Keyframes;
   private readonly horizon = new Horizon();
   private readonly eventLog = new PanelSampler((simulation) => simulation.chronicle);
-  private readonly inspection = new PanelSampler((simulation) =>
+  private readonly panelSampler = new PanelSampler((simulation) =>
     takeInspection(simulation, this.focusedScenario),
   );
   private summaryThrottle = new SummaryThrottle();
@@ -108,7 +108,7 @@ export class RunHost {
   }
 
   /** The look-ahead simulation. Read or clone it, but never run it. */
-  get ahead(): Simulation {
+  get lookaheadSimulation(): Simulation {
     return this.aheadSimulation;
   }
 
@@ -117,9 +117,13 @@ export class RunHost {
     return this.displayedSimulation;
   }
 
-  get cost(): Cost {
+  get simulationCost(): SimulationCost {
     const { events, operations, now } = this.aheadSimulation;
-    return { replayMs: this.keyframes.costOf(events), operations: operations.length, until: now };
+    return {
+      replayMs: this.keyframes.costOf(events),
+      operationCount: operations.length,
+      simulatedUntil: now,
+    };
   }
 
   get focusedScenario(): Scenario {
@@ -170,7 +174,7 @@ export class RunHost {
     this.playhead = Math.min(this.playhead, until);
     this.displayAt(this.playhead);
     this.playedUntil = Math.max(this.playedUntil, this.playhead);
-    const { eventLog, inspection, displayedSimulation, focusedScenario } = this;
+    const { eventLog, panelSampler, displayedSimulation, focusedScenario } = this;
     return {
       packedFrame: encodeFrame(takePicture(displayedSimulation, focusedScenario), spare),
       summary: this.summaryThrottle.next(
@@ -180,11 +184,11 @@ export class RunHost {
         focusedScenario,
       ),
       eventLog: eventLog.sample(displayedSimulation, this.ports.wallMs),
-      inspection: inspection.sample(displayedSimulation, this.ports.wallMs),
+      inspection: panelSampler.sample(displayedSimulation, this.ports.wallMs),
       isUpToDate:
         this.summaryThrottle.isUpToDate(displayedSimulation.now) &&
         eventLog.isUpToDate(displayedSimulation.now) &&
-        inspection.isUpToDate(displayedSimulation.now),
+        panelSampler.isUpToDate(displayedSimulation.now),
       lookahead: this.horizon.lookahead(displayedSimulation, this.aheadSimulation.now),
     };
   }
@@ -192,7 +196,7 @@ export class RunHost {
   setFocus(focus: Scenario['shown'] | null): void {
     this.focus = focus;
     this.summaryThrottle.invalidate();
-    this.inspection.invalidate();
+    this.panelSampler.invalidate();
   }
 
   /** Sets whether frames include the event log. */
@@ -202,13 +206,13 @@ export class RunHost {
 
   /** Sets whether frames include the replicas' internal state. */
   subscribeInspector(open: boolean): void {
-    this.inspection.setOpen(open);
+    this.panelSampler.setOpen(open);
   }
 
   resendAll(): void {
     this.summaryThrottle.invalidate();
     this.eventLog.invalidate();
-    this.inspection.invalidate();
+    this.panelSampler.invalidate();
   }
 
   /** Applies interventions just after `time`, as one undo step. Intervening in the past forks the timeline. */

@@ -47,7 +47,7 @@ function progressOf(hosted: HostedRun, nowMs: number): { metrics?: Metrics } {
   hosted.progressMs ??= nowMs;
   if (nowMs - hosted.progressMs < PROGRESS_MS) return {};
   hosted.progressMs = nowMs;
-  return { metrics: measureMetrics(hosted.host.ahead, hosted.host.focusedScenario) };
+  return { metrics: measureMetrics(hosted.host.lookaheadSimulation, hosted.host.focusedScenario) };
 }
 
 function answerFrame(
@@ -57,9 +57,18 @@ function answerFrame(
 ): void {
   const { host } = hosted;
   const reached = isSeek ? host.simulateTowards(time, FRAME_MS) : time;
-  const { cost } = host;
+  const { simulationCost } = host;
   if (reached < time) {
-    post({ type: 'reached', runId, time: reached, cost, ...progressOf(hosted, wallMs()) }, []);
+    post(
+      {
+        type: 'reached',
+        runId,
+        time: reached,
+        cost: simulationCost,
+        ...progressOf(hosted, wallMs()),
+      },
+      [],
+    );
     return;
   }
   hosted.progressMs = undefined;
@@ -68,7 +77,7 @@ function answerFrame(
     frame.packedFrame.buffer instanceof ArrayBuffer ? [frame.packedFrame.buffer] : [];
   const summary = frame.summary && hosted.summarySender.pack(frame.summary, host.checkpoint.run);
   const eventLog = frame.eventLog && hosted.eventLog.pack(frame.eventLog);
-  post({ type: 'frame', runId, ...frame, summary, eventLog, cost }, transfer);
+  post({ type: 'frame', runId, ...frame, summary, eventLog, cost: simulationCost }, transfer);
 }
 
 type ChangeRequest = Extract<ToWorker, { readonly requestId: number }>;

@@ -20,14 +20,14 @@ function intervalFor({ operations }: Simulation, scenario: Scenario): number {
 }
 
 export class SummaryThrottle {
-  private key = '';
+  private lastKey = '';
   private checkedAt: Micros = -1;
   private checkedMs = -Infinity;
   private sentMs = -Infinity;
   private frameAt: Micros = -1;
 
   invalidate(): void {
-    this.key = '';
+    this.lastKey = '';
     this.checkedAt = -1;
   }
 
@@ -36,7 +36,7 @@ export class SummaryThrottle {
   }
 
   next(shown: Simulation, run: Run, wallMs: number, scenario: Scenario): RunSummary | null {
-    const { checkedAt, checkedMs, sentMs, key, frameAt } = this;
+    const { checkedAt, checkedMs, sentMs, lastKey, frameAt } = this;
     const { now } = shown;
     this.frameAt = now;
     if (checkedAt === now || wallMs - checkedMs < intervalFor(shown, scenario)) return null;
@@ -45,9 +45,9 @@ export class SummaryThrottle {
     this.checkedMs = wallMs;
     // Skip an unchanged summary unless a refresh is due. Never skip while paused (`frameAt === now`), so that the
     // displayed counts are exact.
-    if (nextKey === key && frameAt !== now && wallMs - sentMs < REFRESH_EVERY_MS) return null;
+    if (nextKey === lastKey && frameAt !== now && wallMs - sentMs < REFRESH_EVERY_MS) return null;
     this.checkedAt = now;
-    this.key = nextKey;
+    this.lastKey = nextKey;
     this.sentMs = wallMs;
     return summary;
   }

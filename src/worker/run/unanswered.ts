@@ -11,7 +11,7 @@ const IN_A_ROW = 3;
 export function unansweredIn(
   { operations, faults, now }: Simulation,
   { service, settings }: Focus,
-): Pick<RunSummary, 'unanswered'> {
+): Pick<RunSummary, 'unansweredByHost'> {
   if (faults.blocked.length + faults.held.length === 0) return {};
   const ended = settings.hosts.map((): OperationRecord[] => []);
   for (let i = operations.length - 1; i >= 0; i--) {
@@ -20,11 +20,13 @@ export function unansweredIn(
     if (operation.service === service && operation.outcome !== null)
       ended[operation.replica]?.push(operation);
   }
-  const unanswered: Record<string, 'refuses' | 'timesOut'> = {};
+  const unansweredByHost: Record<string, 'refuses' | 'timesOut'> = {};
   for (const [replica, host] of settings.hosts.entries()) {
     const last = ended[replica]!.slice(0, IN_A_ROW);
     if (last.length === IN_A_ROW && !last.some(isServed))
-      unanswered[host] = last.every(({ outcome }) => outcome === 'failed') ? 'refuses' : 'timesOut';
+      unansweredByHost[host] = last.every(({ outcome }) => outcome === 'failed')
+        ? 'refuses'
+        : 'timesOut';
   }
-  return { unanswered };
+  return { unansweredByHost };
 }

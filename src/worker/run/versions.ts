@@ -4,14 +4,14 @@ import { INITIAL } from '../../engine/index.ts';
 import { agreesOnBlocks } from '../../engine/internal.ts';
 
 /** Progress of an incremental scan of the history. Operations before index `from` are already processed. */
-interface Known {
+interface KnownVersions {
   from: number;
   /** The last acknowledged write to each key, among the operations scanned so far. */
   readonly lastWriteByKey: Map<Key, OperationRecord>;
 }
 
 /** Caches how far each simulation's history has been scanned, so that only new operations are processed. */
-const knownOf = new WeakMap<Simulation, Known>();
+const knownOf = new WeakMap<Simulation, KnownVersions>();
 
 function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord | null {
   const { operations } = simulation;

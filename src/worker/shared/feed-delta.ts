@@ -5,7 +5,7 @@ import type { Feed } from './summary-types.ts';
 export interface FeedDelta {
   /** Serial number of the oldest line retained. */
   readonly firstSerial: number;
-  readonly length: number;
+  readonly totalLength: number;
   readonly changed: readonly LogEvent[];
 }
 
@@ -15,7 +15,7 @@ export class FeedSender {
   pack(lines: readonly LogEvent[]): FeedDelta {
     const changed = lines.filter((line) => this.sent.get(line.serial) !== line);
     this.sent = new Map(lines.map((line) => [line.serial, line]));
-    return { firstSerial: lines[0]?.serial ?? 0, length: lines.length, changed };
+    return { firstSerial: lines[0]?.serial ?? 0, totalLength: lines.length, changed };
   }
 
   reset(): void {
@@ -27,10 +27,10 @@ export class FeedSender {
 export class FeedReceiver {
   private lines = new Map<number, LogEvent>();
 
-  unpack({ firstSerial, length, changed }: FeedDelta): Feed {
+  unpack({ firstSerial, totalLength, changed }: FeedDelta): Feed {
     const changedBySerial = new Map(changed.map((line) => [line.serial, line]));
     const lines: LogEvent[] = [];
-    for (let serial = firstSerial; serial < firstSerial + length; serial++) {
+    for (let serial = firstSerial; serial < firstSerial + totalLength; serial++) {
       const line = changedBySerial.get(serial) ?? this.lines.get(serial);
       if (line) lines.push(line);
     }

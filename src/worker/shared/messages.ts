@@ -100,7 +100,7 @@ export type RunQuery =
   | {
       readonly kind: 'step';
       readonly requestId: number;
-      readonly by: Stride;
+      readonly stride: Stride;
       readonly from: Micros;
       readonly direction: 1 | -1;
     }
@@ -124,8 +124,8 @@ export interface TimelineCounts {
 }
 
 /** The result of stepping to the next or previous event. `at` is null if there is no such event. */
-export interface Stepped {
-  readonly by: Stride;
+export interface StepQueryResult {
+  readonly stride: Stride;
   readonly direction: 1 | -1;
   readonly at: Micros | null;
   readonly lines: readonly LogEvent[];
@@ -137,14 +137,14 @@ export interface Stepped {
 }
 
 /** The current run compared with a branch, both at `time`. */
-export interface Comparison extends Differences {
+export interface Comparison extends BranchDifferences {
   readonly branch: number;
   readonly time: Micros;
 }
 
 export type RunQueryResult =
   | ({ readonly kind: 'marks' } & TimelineCounts)
-  | ({ readonly kind: 'step'; readonly requestId: number } & Stepped)
+  | ({ readonly kind: 'step'; readonly requestId: number } & StepQueryResult)
   | ({ readonly kind: 'differ' } & Comparison)
   | {
       readonly kind: 'readings';
@@ -157,7 +157,7 @@ export type RunQueryResult =
   | { readonly kind: 'failed'; readonly queryKind: RunQuery['kind']; readonly detail: string };
 
 /** A summary of what is simulated ahead of the playhead. Used only to set the automatic playback speed. */
-export interface Outlook {
+export interface Lookahead {
   readonly until: Micros;
   readonly userOperationOpen: boolean;
   readonly userMessageInFlight: boolean;
@@ -180,7 +180,7 @@ export interface FrameAnswer {
   readonly inspection: ServiceInspection | null;
   /** True if the last run summary and all open panels' data are up to date for this frame. */
   readonly isUpToDate: boolean;
-  readonly lookahead: Outlook;
+  readonly lookahead: Lookahead;
 }
 
 /** The result of an intervention, undo or redo. If `refusal` is set, nothing changed. */
@@ -192,12 +192,12 @@ export interface InterventionResult {
 export type RunFailure = 'broke' | 'notFetched';
 
 /** The estimated time and memory that another worker would need to simulate this run up to `until`. */
-export interface Cost {
+export interface SimulationCost {
   /** The estimated real time, in milliseconds, that another worker would need to simulate the run this far. */
   readonly replayMs: number;
   /** Number of operations in the history. Each takes about a kilobyte of memory. */
-  readonly operations: number;
-  readonly until: Micros;
+  readonly operationCount: number;
+  readonly simulatedUntil: Micros;
 }
 
 export type FromWorker = { readonly runId: RunId } & RunReply;
@@ -209,13 +209,13 @@ type RunReply =
       /** The changes to the run summary, or null if nothing changed. */
       readonly summary: SummaryDelta | null;
       readonly eventLog: FeedDelta | null;
-      readonly cost: Cost;
+      readonly cost: SimulationCost;
     })
   /** Progress of a seek whose frame is not ready yet: how far the run has been simulated. */
   | {
       readonly type: 'reached';
       readonly time: Micros;
-      readonly cost: Cost;
+      readonly cost: SimulationCost;
       /** The run's metrics so far, sent several times a second during a long seek. */
       readonly metrics?: Metrics;
     }
@@ -231,8 +231,8 @@ export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';
 
 export interface OperationDifference {
   /** The operation in the current run, or null if it was invoked only in the compared branch. */
-  readonly current: OperationRecord | null;
-  readonly other: OperationRecord | null;
+  readonly inCurrentRun: OperationRecord | null;
+  readonly inOtherRun: OperationRecord | null;
   /** The operation's outcome in each run. The two always differ. */
   readonly outcomes: readonly [here: ComparedOutcome, there: ComparedOutcome];
 }
@@ -246,10 +246,10 @@ export interface ComparedRunState {
   readonly values: readonly (number | null)[];
 }
 
-export interface Differences {
+export interface BranchDifferences {
   readonly operations: readonly OperationDifference[];
-  readonly current: ComparedRunState;
-  readonly other: ComparedRunState;
+  readonly inCurrentRun: ComparedRunState;
+  readonly inOtherRun: ComparedRunState;
 }
 
 /**

@@ -9,7 +9,7 @@ import type { Operation, OperationRecord, Reply, Value } from '../../engine/inde
 type Part = string | Operation | Reply;
 type Item = readonly [number, OperationRecord];
 
-export interface Packed {
+export interface PackedRecords {
   /** The number of `templates` that the receiver has already cached from earlier batches. */
   readonly cachedTemplateCount: number;
   /** Shared record parts that are new in this batch. The receiver caches them; records refer to them by index. */
@@ -43,7 +43,7 @@ export class Packer {
    */
   private readonly indices = new Map<string, number>();
 
-  pack(items: readonly Item[]): Packed {
+  pack(items: readonly Item[]): PackedRecords {
     const { indices } = this;
     const cachedTemplateCount = indices.size;
     const templates: Part[] = [];
@@ -90,7 +90,7 @@ export class Unpacker {
   private readonly templates: Part[] = [];
 
   /** Decodes one batch of operation records. Pass it all the batches of one `Packer`, in order. */
-  unpack({ cachedTemplateCount, templates: added, unsharedParts, numbers }: Packed): Item[] {
+  unpack({ cachedTemplateCount, templates: added, unsharedParts, numbers }: PackedRecords): Item[] {
     const { templates } = this;
     templates.length = cachedTemplateCount;
     for (const template of added) templates.push(template);

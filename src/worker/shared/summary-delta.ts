@@ -2,7 +2,7 @@
 import type { FoundViolation, LostWrite, OperationRecord, Run } from '../../engine/index.ts';
 import type { OutcomeSecond } from '../../engine/internal.ts';
 import { Packer, Unpacker } from './packed.ts';
-import type { Packed } from './packed.ts';
+import type { PackedRecords } from './packed.ts';
 import type { RunSummary } from './summary-types.ts';
 
 export interface ListDelta<T> {
@@ -13,7 +13,7 @@ export interface ListDelta<T> {
 type Findings = readonly [ListDelta<FoundViolation>, ListDelta<LostWrite>];
 
 export interface SummaryDelta extends Omit<RunSummary, keyof Lists> {
-  readonly operations: { readonly length: number; readonly changed: Packed };
+  readonly operations: { readonly length: number; readonly changed: PackedRecords };
   /** `Findings` as JSON, which parses several times faster than a structured clone of thousands of small objects. */
   readonly findings: string;
   readonly series: ListDelta<OutcomeSecond>;

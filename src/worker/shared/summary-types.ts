@@ -55,7 +55,7 @@ export interface RepairedSide extends Group {
   /** How many of the window's lost writes this side had acknowledged. */
   readonly lostWriteCount: number;
   /** The first few of them, the user's own first. */
-  readonly examples: readonly OperationRecord[];
+  readonly exampleWrites: readonly OperationRecord[];
 }
 
 /** The state of a user-controlled client, including facts that only the simulator knows. */
@@ -146,9 +146,9 @@ export interface RunSummary extends Situation, Holdings, Figures {
     readonly sides: readonly RepairedSide[];
   };
   /** For each host, which requests its replica must refuse because it cannot reach a quorum. */
-  readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
+  readonly refusedByHost?: Readonly<Record<string, 'all' | 'writes'>>;
   /** The hosts whose latest requests all went unanswered while messages are blocked or held, and how they ended. */
-  readonly unanswered?: Readonly<Record<string, 'refuses' | 'timesOut'>>;
+  readonly unansweredByHost?: Readonly<Record<string, 'refuses' | 'timesOut'>>;
   /** For each side of a partition that has taken payments, the balance before them. */
   readonly startBalanceBySide?: Readonly<Record<string, number>>;
   /**
@@ -191,12 +191,12 @@ export interface RunSummary extends Situation, Holdings, Figures {
 }
 
 /**
- * A replica's role. `primaries` exceeds 1 in a split brain. `lag` is null if the follower has no live primary to
+ * A replica's role. `primaryCount` exceeds 1 in a split brain. `lag` is null if the follower has no live primary to
  * follow.
  */
 export type ReplicationRole =
   | { readonly role: 'down' }
-  | { readonly role: 'primary'; readonly primaries: number }
+  | { readonly role: 'primary'; readonly primaryCount: number }
   | { readonly role: 'follower'; readonly lag: ReplicationLag | null };
 
 /** The event log up to the playhead, oldest line first. Sent only while its panel is open. */
@@ -225,7 +225,7 @@ export interface ServiceInspection {
 
 /** The map label of a host that coordinates transactions or runs a service other than the displayed one. */
 export interface ServiceSign {
-  readonly service: string;
+  readonly serviceId: string;
   readonly key: Key;
   /** The kind of value shown. With `unfinished`, the value is the number of transactions in progress. */
   readonly valueKind: StoredValueKind | 'unfinished';
@@ -250,7 +250,7 @@ export interface TreeBlock {
   /** The host that mined or proposed this block. */
   readonly producer: string;
   /** The number of writes in this block. `userClients` lists the user-controlled clients that sent them. */
-  readonly writes: number;
+  readonly writeCount: number;
   readonly userClients: readonly string[];
 }
 

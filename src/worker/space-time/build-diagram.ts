@@ -4,12 +4,12 @@ import { reached } from '../../formats/history/run-log.ts';
 import type { LoggedMessage, RunLog } from '../../formats/history/run-log.ts';
 import { selectMessages, selectionSince } from './select-messages.ts';
 import { futureOf, inFuture, inPast, pastOf } from './cone.ts';
-import type { Cone, CausalHop, Spot } from './cone.ts';
+import type { Cone, CausalHop, EventPosition } from './cone.ts';
 import { logViewAt, narrowed } from './known.ts';
-import type { Known } from './known.ts';
+import type { RecordedRun } from './known.ts';
 import type {
   DiagramSelection,
-  Lit,
+  CausalHighlight,
   CausalRange,
   DiagramFilter,
   MarkDetails,
@@ -22,7 +22,7 @@ import type { Busy } from './time.ts';
 
 /** Builds the space-time diagram of `simulation`, using its `log`. The simulation must have reached `filter.until`. */
 export function buildDiagram(log: RunLog, simulation: Simulation, filter: DiagramFilter): Diagram {
-  const { until, span, selection } = filter;
+  const { until, visibleDuration, selectedItem } = filter;
   const known = narrowed(logViewAt(log, simulation, until), simulation, filter.focus);
   const asked = operationsOf(known, filter);
   const interventions = [...simulation.scenario.timeline, ...simulation.run.interventions];
@@ -35,10 +35,15 @@ export function buildDiagram(log: RunLog, simulation: Simulation, filter: Diagra
     // Skip `invoke` interventions: their times are already included as operation times.
     ...interventions.flatMap(({ kind, at }) => (kind === 'invoke' ? [] : [at])),
   ];
-  const stretches = stretchesOf(busyTimes(choice.drawn, moments, until), until, span, since);
+  const stretches = stretchesOf(
+    busyTimes(choice.drawnMessages, moments, until),
+    until,
+    visibleDuration,
+    since,
+  );
   const from = stretches[0]?.from ?? until;
   const { drawn, leftOut } = selectionSince(known, choice, from);
-  const cones = selection && conesOf(known, selection);
+  const cones = selectedItem && conesOf(known, selectedItem);
   return {
     filter,
     stretches,
@@ -51,12 +56,12 @@ export function buildDiagram(log: RunLog, simulation: Simulation, filter: Diagra
     })),
     operations: asked.filter(({ outcome, finishedAt }) => outcome === null || finishedAt >= from),
     causalRanges: cones?.causalRanges ?? [],
-    details: selection && detailsOf(known, simulation.replicas.length, selection),
+    details: selectedItem && detailsOf(known, simulation.replicas.length, selectedItem),
     leftOut,
   };
 }
 
-function operationsOf({ invokedBy }: Known, filter: DiagramFilter): OperationRecord[] {
+function operationsOf({ invokedBy }: RecordedRun, filter: DiagramFilter): OperationRecord[] {
   const { clientIndices, onlyOperation, onlyEndpoint } = filter;
   return invokedBy(clientIndices).filter(
     ({ id, client }) =>
@@ -84,24 +89,24 @@ const hopOf = (loggedMessage: LoggedMessage): CausalHop => ({
   sent: sentSpot(loggedMessage),
   delivered: reached(loggedMessage) ? takenSpot(loggedMessage) : null,
 });
-const sentSpot = ({ sendOrder, flight }: LoggedMessage): Spot => ({
+const sentSpot = ({ sendOrder, flight }: LoggedMessage): EventPosition => ({
   eventIndex: sendOrder,
   at: flight.sentAt,
 });
-const takenSpot = ({ endOrder, endedAt }: LoggedMessage): Spot => ({
+const takenSpot = ({ endOrder, endedAt }: LoggedMessage): EventPosition => ({
   eventIndex: endOrder,
   at: endedAt,
 });
 
 interface Cones {
-  readonly highlightOf: (loggedMessage: LoggedMessage) => Lit;
+  readonly highlightOf: (loggedMessage: LoggedMessage) => CausalHighlight;
   /** Whether an event is in the selection's causal past or future. `line` is its row, `place` its index. */
-  readonly highlightAt: (line: number, place: number) => Lit;
+  readonly highlightAt: (line: number, place: number) => CausalHighlight;
   readonly causalRanges: readonly CausalRange[];
 }
 
 /** Returns the causal past and future of the selected diagram item, or null if that item is not in the log. */
-function conesOf(known: Known, chosen: DiagramSelection): Cones | null {
+function conesOf(known: RecordedRun, chosen: DiagramSelection): Cones | null {
   const ends = endsOf(known, chosen);
   if (!ends) return null;
   const hops = known.messages.map(hopOf);
@@ -127,20 +132,20 @@ function conesOf(known: Known, chosen: DiagramSelection): Cones | null {
   };
 }
 
-interface End {
+interface SelectionEnd {
   readonly endpoint: number;
-  readonly spot: Spot;
+  readonly spot: EventPosition;
 }
 
-interface Ends {
+interface SelectionEnds {
   /** The first and last events of the item selected in the diagram. Each is null if it has not happened yet. */
-  readonly first: End | null;
-  readonly last: End | null;
+  readonly first: SelectionEnd | null;
+  readonly last: SelectionEnd | null;
   /** Ids of the selected messages: all messages of an operation, or one message and its chain of causes. */
   readonly selectedMessageIds: ReadonlySet<number>;
 }
 
-function endsOf(known: Known, chosen: DiagramSelection): Ends | null {
+function endsOf(known: RecordedRun, chosen: DiagramSelection): SelectionEnds | null {
   switch (chosen.kind) {
     case 'message': {
       const loggedMessage = known.messageById(chosen.id);
@@ -168,7 +173,7 @@ function endsOf(known: Known, chosen: DiagramSelection): Ends | null {
       };
     }
     case 'note': {
-      const logged = known.notes.find((note) => matchesNoteName(chosen.of, note));
+      const logged = known.notes.find((note) => matchesNoteName(chosen.noteName, note));
       if (!logged) return null;
       const end = { endpoint: logged.slot, spot: { eventIndex: logged.order, at: logged.time } };
       return { first: end, last: end, selectedMessageIds: new Set() };
@@ -176,7 +181,11 @@ function endsOf(known: Known, chosen: DiagramSelection): Ends | null {
   }
 }
 
-function detailsOf(known: Known, slots: number, chosen: DiagramSelection): MarkDetails | null {
+function detailsOf(
+  known: RecordedRun,
+  slots: number,
+  chosen: DiagramSelection,
+): MarkDetails | null {
   switch (chosen.kind) {
     case 'message': {
       const loggedMessage = known.messageById(chosen.id);
@@ -187,11 +196,11 @@ function detailsOf(known: Known, slots: number, chosen: DiagramSelection): MarkD
       return operation ? { kind: 'operation', operation } : null;
     }
     case 'note': {
-      const loggedNotes = known.notes.filter((note) => matchesNoteName(chosen.of, note));
+      const loggedNotes = known.notes.filter((note) => matchesNoteName(chosen.noteName, note));
       const lines = loggedNotes.map((note) => lineOfNote(note, known.operation));
       return lines.length === 0
         ? null
-        : { kind: 'note', note: { ...chosen.of, lines, highlight: 'own' } };
+        : { kind: 'note', note: { ...chosen.noteName, lines, highlight: 'own' } };
     }
   }
 }

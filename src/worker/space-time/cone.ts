@@ -5,7 +5,7 @@
 import type { Endpoint, Micros } from '../../engine/index.ts';
 
 /** An event: its index in the global event order, and its time. */
-export interface Spot {
+export interface EventPosition {
   readonly eventIndex: number;
   readonly at: Micros;
 }
@@ -13,18 +13,18 @@ export interface Spot {
 export interface CausalHop {
   readonly from: Endpoint;
   readonly to: Endpoint;
-  readonly sent: Spot;
+  readonly sent: EventPosition;
   /** The delivery event, or null if the message was never delivered. */
-  readonly delivered: Spot | null;
+  readonly delivered: EventPosition | null;
 }
 
 /**
  * An event's causal past or future, stored as one boundary event per process: the last one in the past, or the first
  * one in the future.
  */
-export type Cone = ReadonlyMap<Endpoint, Spot>;
+export type Cone = ReadonlyMap<Endpoint, EventPosition>;
 
-export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
+export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: EventPosition): Cone {
   const cone = new Map([[line, spot]]);
   const arrived = hops
     .filter(({ delivered }) => delivered !== null && delivered.eventIndex <= spot.eventIndex)
@@ -38,7 +38,7 @@ export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): 
   return cone;
 }
 
-export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
+export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: EventPosition): Cone {
   const cone = new Map([[line, spot]]);
   for (const hop of hops.toSorted((a, b) => a.sent.eventIndex - b.sent.eventIndex)) {
     if (!hop.delivered || !inFuture(cone, hop)) continue;

@@ -51,9 +51,9 @@ export class DiagramBuilder {
   }
 
   /** Simulates towards the diagram's end (`until`) for about `budgetMs` of real time. Returns the time reached. */
-  simulateTowards({ until, span }: DiagramFilter, budgetMs: number): Micros {
+  simulateTowards({ until, visibleDuration }: DiagramFilter, budgetMs: number): Micros {
     const { wallMs } = this.ports;
-    if (!this.logCovers(until, span)) this.restartFrom(Math.max(0, until - REACH));
+    if (!this.logCovers(until, visibleDuration)) this.restartFrom(Math.max(0, until - REACH));
     let ms = wallMs();
     const end = ms + budgetMs;
     while (this.simulation.now < until && ms < end) {

@@ -11,10 +11,10 @@ import { operationsIn } from '../../engine/index.ts';
 import type { LoggedNote, LoggedMessage, RunLog } from '../../formats/history/run-log.ts';
 import { isAbout, focusOf } from '../shared/focus.ts';
 
-export interface Known {
+export interface RecordedRun {
   readonly until: Micros;
   /** `loggedMessages` includes every message that was delivered or lost after this time. Earlier ones may be missing. */
-  readonly since: Micros;
+  readonly completeSince: Micros;
   /** Ordered by send time. */
   readonly messages: readonly LoggedMessage[];
   readonly messageById: (id: number) => LoggedMessage | undefined;
@@ -24,7 +24,7 @@ export interface Known {
   readonly invokedBy: (clients: readonly number[]) => readonly OperationRecord[];
 }
 
-export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): Known {
+export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): RecordedRun {
   const messages: LoggedMessage[] = [];
   for (const loggedMessage of log.loggedMessages) {
     if (loggedMessage.flight.sentAt > until) continue;
@@ -36,7 +36,7 @@ export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): K
   let byId: Map<number, LoggedMessage> | null = null;
   return {
     until,
-    since: log.since,
+    completeSince: log.since,
     messages,
     messageById: (id) => {
       byId ??= new Map(messages.map((loggedMessage) => [loggedMessage.flight.id, loggedMessage]));
@@ -55,10 +55,10 @@ export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): K
 }
 
 export function narrowed(
-  known: Known,
+  known: RecordedRun,
   { scenario, replicas }: Pick<Simulation, 'scenario' | 'replicas'>,
   shown: Scenario['shown'],
-): Known {
+): RecordedRun {
   if (!shown) return known;
   const concerns = isAbout(focusOf({ ...scenario, shown }));
   const service = Object.keys(scenario.services).indexOf(shown.service);

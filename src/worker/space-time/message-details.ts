@@ -3,8 +3,13 @@ import type { DynamoTimer, OperationId, RaftTimer } from '../../engine/index.ts'
 import type { NakamotoTimer, PolicyTimer, TendermintTimer } from '../../engine/internal.ts';
 import type { LoggedMessage } from '../../formats/history/run-log.ts';
 import { diagramClassOf } from './select-messages.ts';
-import type { Known } from './known.ts';
-import type { Lit, Payload, DiagramMessageDetails, DiagramMessage } from './messages.ts';
+import type { RecordedRun } from './known.ts';
+import type {
+  CausalHighlight,
+  Payload,
+  DiagramMessageDetails,
+  DiagramMessage,
+} from './messages.ts';
 
 const MAX_LISTED = 40;
 
@@ -36,7 +41,7 @@ const TIMERS: Readonly<Record<NamedTimer, true>> = {
 
 export function toDiagramMessage(
   { flight, endedAt }: LoggedMessage,
-  highlight: Lit = null,
+  highlight: CausalHighlight = null,
 ): DiagramMessage {
   const { id, from, to, kind, serves, sentAt, dueAt, fate: delivery, death } = flight;
   const fields = {
@@ -59,7 +64,7 @@ export function toDiagramMessage(
 }
 
 export function diagramMessageDetails(
-  known: Known,
+  known: RecordedRun,
   slots: number,
   loggedMessage: LoggedMessage,
 ): DiagramMessageDetails {
@@ -96,7 +101,7 @@ export function diagramMessageDetails(
 }
 
 /** Returns the known messages that caused this one, oldest first. */
-function chainTo(known: Known, loggedMessage: LoggedMessage): LoggedMessage[] {
+function chainTo(known: RecordedRun, loggedMessage: LoggedMessage): LoggedMessage[] {
   const chain: LoggedMessage[] = [];
   for (let { causedBy } = loggedMessage; causedBy !== null;) {
     const before = known.messageById(causedBy);

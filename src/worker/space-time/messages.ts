@@ -24,7 +24,7 @@ export type { TraceNames };
 export type DiagramSelection =
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'operation'; readonly id: OperationId }
-  | { readonly kind: 'note'; readonly of: NoteName };
+  | { readonly kind: 'note'; readonly noteName: NoteName };
 
 export interface NoteName {
   readonly time: Micros;
@@ -35,19 +35,19 @@ export interface DiagramFilter {
   /** The latest time in the diagram. */
   readonly until: Micros;
   /** Simulated time that fits in the diagram's width, after idle periods are collapsed. */
-  readonly span: Micros;
+  readonly visibleDuration: Micros;
   /** The service and key being viewed. Undefined if the run has only one to view. */
   readonly focus?: NonNullable<Scenario['shown']>;
   /** Indices of the clients that get their own row in the diagram. */
   readonly clientIndices: readonly number[];
-  readonly kinds: readonly MessageClass[];
+  readonly messageClasses: readonly MessageClass[];
   /** Shows only messages to or from this endpoint: a replica's index, or -(c + 1) for client c. Null shows all. */
   readonly onlyEndpoint: number | null;
   /** Shows only this operation's messages; 0 shows all. */
   readonly onlyOperation: OperationId;
   /** If true, the diagram hides repeated events and compresses the period in which they occur. */
   readonly hidesRepeats: boolean;
-  readonly selection: DiagramSelection | null;
+  readonly selectedItem: DiagramSelection | null;
 }
 
 /** Trace export formats: `json` for Perfetto, `log` for ShiViz. */
@@ -69,7 +69,7 @@ export type ToDiagramWorker =
     };
 
 /** A diagram item's relation to the selected one: part of it, in its causal past, or in its causal future. */
-export type Lit = 'own' | 'past' | 'future' | null;
+export type CausalHighlight = 'own' | 'past' | 'future' | null;
 
 export interface DiagramMessage extends Pick<
   Flight,
@@ -78,13 +78,13 @@ export interface DiagramMessage extends Pick<
   /** Time of delivery or drop; Infinity while in flight. */
   readonly endedAt: Micros;
   readonly drop: { readonly why: LossReason; readonly fibre: number; readonly at: Micros } | null;
-  readonly highlight: Lit;
+  readonly highlight: CausalHighlight;
 }
 
 /** The protocol events that one replica logged at one instant. */
 export interface DiagramNote extends NoteName {
   readonly lines: readonly LogEvent[];
-  readonly highlight: Lit;
+  readonly highlight: CausalHighlight;
 }
 
 /**
@@ -126,7 +126,7 @@ export type MarkDetails =
   | { readonly kind: 'note'; readonly note: DiagramNote };
 
 /** Counts of the messages in the diagram's time window that are not drawn, by reason. */
-export interface LeftOut {
+export interface OmittedMessages {
   /** The number of messages left out because they are to or from a client that has no row in the space-time diagram. */
   readonly hiddenClients: number;
   /** The number of messages that are not drawn because their message class is filtered out. */
@@ -145,7 +145,7 @@ export interface Diagram {
   readonly operations: readonly OperationRecord[];
   readonly causalRanges: readonly CausalRange[];
   readonly details: MarkDetails | null;
-  readonly leftOut: LeftOut;
+  readonly leftOut: OmittedMessages;
 }
 
 export type FromDiagramWorker =

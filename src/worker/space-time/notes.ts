@@ -3,7 +3,7 @@ import type { LogEvent, DynamoNote, MessageClass, Micros, RaftNote } from '../..
 import type { BlockNote } from '../../engine/internal.ts';
 import type { LoggedNote } from '../../formats/history/run-log.ts';
 import { AGAIN_WITHIN, isOwn } from './select-messages.ts';
-import type { Known } from './known.ts';
+import type { RecordedRun } from './known.ts';
 import type { NoteName, DiagramFilter } from './messages.ts';
 
 /** The message class of each protocol event. Hiding a class in the diagram also hides its events. */
@@ -82,10 +82,13 @@ export interface NoteGroup extends NoteName {
 export const matchesNoteName = (name: NoteName, { time, slot }: LoggedNote): boolean =>
   name.time === time && name.slot === slot;
 
-function wanted({ slot, note }: LoggedNote, { onlyEndpoint, kinds }: DiagramFilter): boolean {
+function wanted(
+  { slot, note }: LoggedNote,
+  { onlyEndpoint, messageClasses }: DiagramFilter,
+): boolean {
   // The cast is safe, because the kernel logs only the protocols' events here.
   const kind = KINDS[note.kind as keyof typeof KINDS];
-  return kinds.includes(kind) && (onlyEndpoint === null || onlyEndpoint === slot);
+  return messageClasses.includes(kind) && (onlyEndpoint === null || onlyEndpoint === slot);
 }
 
 /**
@@ -93,7 +96,7 @@ function wanted({ slot, note }: LoggedNote, { onlyEndpoint, kinds }: DiagramFilt
  * unless they concern a displayed client.
  */
 export function chooseNotes(
-  { notes, operation }: Known,
+  { notes, operation }: RecordedRun,
   filter: DiagramFilter,
 ): readonly SelectedNote[] {
   const last = new Map<string, Micros>();

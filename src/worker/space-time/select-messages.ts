@@ -2,8 +2,8 @@
 import { clientOf } from '../../engine/index.ts';
 import type { Flight, MessageClass, Micros, OperationId } from '../../engine/index.ts';
 import type { LoggedMessage } from '../../formats/history/run-log.ts';
-import type { Known } from './known.ts';
-import type { LeftOut, DiagramFilter } from './messages.ts';
+import type { RecordedRun } from './known.ts';
+import type { OmittedMessages, DiagramFilter } from './messages.ts';
 
 export const MOST_DRAWN = 900;
 /** A message or event that recurs within this time counts as a repeat. The event log uses the same limit. */
@@ -17,18 +17,18 @@ export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
  * Whether the diagram draws a message, or the reason why not. `not-asked` means that the user's row or operation filter
  * excludes it; such messages are not counted as omitted.
  */
-type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'overLimit'>;
+type Answer = 'drawn' | 'not-asked' | Exclude<keyof OmittedMessages, 'overLimit'>;
 
 export interface MessageSelection {
-  readonly drawn: readonly LoggedMessage[];
+  readonly drawnMessages: readonly LoggedMessage[];
   /** For each known message, in order: `drawn`, or the reason why the diagram leaves it out. */
   readonly dispositions: readonly Answer[];
 }
 
-export function selectMessages({ messages }: Known, filter: DiagramFilter): MessageSelection {
-  const chosen = filter.selection?.kind === 'message' ? filter.selection.id : -1;
-  const repeats = new Repeats();
-  const drawn: LoggedMessage[] = [];
+export function selectMessages({ messages }: RecordedRun, filter: DiagramFilter): MessageSelection {
+  const chosen = filter.selectedItem?.kind === 'message' ? filter.selectedItem.id : -1;
+  const repeats = new RepeatDetector();
+  const drawnMessages: LoggedMessage[] = [];
   const dispositions = messages.map((loggedMessage): Answer => {
     const { id, serves } = loggedMessage.flight;
     let answer = answerTo(loggedMessage, filter);
@@ -36,24 +36,24 @@ export function selectMessages({ messages }: Known, filter: DiagramFilter): Mess
       const again = repeats.has(loggedMessage, isOwn(filter, serves) ? serves : 0);
       if (again && id !== chosen) answer = 'repeats';
     }
-    if (answer === 'drawn') drawn.push(loggedMessage);
+    if (answer === 'drawn') drawnMessages.push(loggedMessage);
     return answer;
   });
-  return { drawn, dispositions };
+  return { drawnMessages, dispositions };
 }
 
 /** Picks up to `MOST_DRAWN` of the latest messages that ended since `from`, and counts the rest by reason. */
 export function selectionSince(
-  { messages }: Known,
-  { drawn, dispositions }: MessageSelection,
+  { messages }: RecordedRun,
+  { drawnMessages, dispositions }: MessageSelection,
   from: Micros,
-): { readonly drawn: readonly LoggedMessage[]; readonly leftOut: LeftOut } {
+): { readonly drawn: readonly LoggedMessage[]; readonly leftOut: OmittedMessages } {
   const leftOut = { hiddenClients: 0, hiddenKinds: 0, repeats: 0, overLimit: 0 };
   dispositions.forEach((answer, at) => {
     if (answer === 'drawn' || answer === 'not-asked' || messages[at]!.endedAt < from) return;
     leftOut[answer]++;
   });
-  const all = drawn.filter(({ endedAt }) => endedAt >= from);
+  const all = drawnMessages.filter(({ endedAt }) => endedAt >= from);
   leftOut.overLimit = Math.max(0, all.length - MOST_DRAWN);
   return { drawn: all.slice(leftOut.overLimit), leftOut };
 }
@@ -63,8 +63,8 @@ export const isOwn = ({ clientIndices }: DiagramFilter, operation: OperationId):
   operation !== 0 && clientIndices.includes(clientOf(operation));
 
 /** Detects messages that merely repeat the last one with the same sender, receiver and kind. */
-class Repeats {
-  private readonly last = new Map<string, Map<number, LoggedMessage>>();
+class RepeatDetector {
+  private readonly lastMessages = new Map<string, Map<number, LoggedMessage>>();
 
   /**
    * Records a message and returns true if it repeats an earlier one. If `own` is an operation id rather than 0, the
@@ -73,8 +73,8 @@ class Repeats {
   has(loggedMessage: LoggedMessage, own: OperationId): boolean {
     const { from, to, kind } = loggedMessage.flight;
     const alike = own === 0 ? kind : `${kind} ${own}`;
-    const known = this.last.get(alike) ?? new Map<number, LoggedMessage>();
-    this.last.set(alike, known);
+    const known = this.lastMessages.get(alike) ?? new Map<number, LoggedMessage>();
+    this.lastMessages.set(alike, known);
     const ends = from * ENDS + to;
     const before = known.get(ends);
     known.set(ends, loggedMessage);
@@ -86,12 +86,12 @@ const ENDS = 2 ** 20;
 
 function answerTo({ flight }: LoggedMessage, filter: DiagramFilter): Answer {
   const { from, to, serves } = flight;
-  const { onlyEndpoint, onlyOperation, clientIndices, kinds } = filter;
+  const { onlyEndpoint, onlyOperation, clientIndices, messageClasses } = filter;
   if (onlyEndpoint !== null && onlyEndpoint !== from && onlyEndpoint !== to) return 'not-asked';
   if (onlyOperation !== 0 && onlyOperation !== serves) return 'not-asked';
   const client = from < 0 ? from : to;
   if (client < 0 && !clientIndices.includes(-1 - client)) return 'hiddenClients';
-  return kinds.includes(diagramClassOf(flight)) ? 'drawn' : 'hiddenKinds';
+  return messageClasses.includes(diagramClassOf(flight)) ? 'drawn' : 'hiddenKinds';
 }
 
 /**

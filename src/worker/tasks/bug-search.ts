@@ -14,7 +14,7 @@ const MAX_SHRINK_RUNS = 60;
 
 export interface BugSearchResult {
   readonly seed: number;
-  readonly property: string;
+  readonly violatedProperty: string;
   /** The failing run. One of its settings injects the bug, so it can also be replayed without the bug. */
   readonly run: Run;
   readonly violation: SwarmViolation;
@@ -26,7 +26,7 @@ interface BugSearchInput {
 }
 
 type BugSearchProgress =
-  | { readonly kind: 'searching' | 'shrinking'; readonly runs: number }
+  | { readonly kind: 'searching' | 'shrinking'; readonly runCount: number }
   | { readonly kind: 'found'; readonly result: BugSearchResult };
 
 /** Tries random runs until the bug violates its property. Ends without `found` if none does. */
@@ -36,17 +36,20 @@ export function* searchForBug({
 }: BugSearchInput): Generator<BugSearchProgress> {
   const bug = BUGS.find(({ name }) => name === bugName);
   if (!bug) throw new Error(`no bug is called ${bugName}`);
-  for (let runs = 1; runs <= MAX_RUNS; runs++) {
-    const caught = trySeed(firstSeed + runs - 1, bug.profile, bug.promise);
+  for (let runCount = 1; runCount <= MAX_RUNS; runCount++) {
+    const caught = trySeed(firstSeed + runCount - 1, bug.profile, bug.promise);
     if (!caught) {
-      yield { kind: 'searching', runs };
+      yield { kind: 'searching', runCount };
       continue;
     }
-    yield { kind: 'shrinking', runs };
+    yield { kind: 'shrinking', runCount };
     const run = shrinkFailure(caught, MAX_SHRINK_RUNS);
-    const { seed, promise: property } = caught;
+    const { seed, promise: violatedProperty } = caught;
     const violation = locateViolation({ ...caught, run });
-    yield { kind: 'found', result: { seed, property, violation, run: asSetting(run, bug) } };
+    yield {
+      kind: 'found',
+      result: { seed, violatedProperty, violation, run: asSetting(run, bug) },
+    };
     return;
   }
 }

@@ -14,23 +14,23 @@ export interface LessonReadingsInput {
 
 interface StepInput {
   readonly lesson: Lesson;
-  readonly step: number;
+  readonly stepIndex: number;
 }
 
 /** Yields the outcome of each combination of settings that the step's exercise allows. */
-export const tryAllSettings = ({ lesson, step }: StepInput) =>
-  trySpace(lesson.steps[step]!.exercise!, scenesOf(lesson)[step]!);
+export const tryAllSettings = ({ lesson, stepIndex }: StepInput) =>
+  trySpace(lesson.steps[stepIndex]!.exercise!, scenesOf(lesson)[stepIndex]!);
 
 /** Counts the other seeds under which the step's prediction question has the same answer. */
 export function* tryOtherSeeds({
   lesson,
-  step,
+  stepIndex,
   correctOption,
 }: StepInput & { readonly correctOption: number }) {
-  const all = Math.min(SEEDS, Math.floor(SEEDS_BUDGET / scenesOf(lesson)[step]!.until));
+  const all = Math.min(SEEDS, Math.floor(SEEDS_BUDGET / scenesOf(lesson)[stepIndex]!.until));
   for (let runs = 1, same = 0; runs <= all; runs++) {
     const other = withSeed(lesson, runs < lesson.run.seed ? runs : runs + 1);
-    const { right } = markStep(lesson.steps[step]!, scenesOf(other)[step]!);
+    const { right } = markStep(lesson.steps[stepIndex]!, scenesOf(other)[stepIndex]!);
     if (right.length === 1 && right[0] === correctOption) same += 1;
     yield { same, runs, isLast: runs === all };
   }

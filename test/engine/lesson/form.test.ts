@@ -127,9 +127,9 @@ describe('lesson validation', () => {
 
 describe('share links for lessons', () => {
   test('a link carries a custom lesson and its step, and is short enough for a QR code', () => {
-    const fragment = fragmentOf({ lesson: example, step: 2 });
+    const fragment = fragmentOf({ lesson: example, stepIndex: 2 });
     expect(decodeLink(fragment)).toMatchObject({
-      value: { lesson: { of: example, step: 2, talk: 0 } },
+      value: { lesson: { source: example, step: 2, talkMinutes: 0 } },
     });
     expect(fragment.length).toBeLessThan(1500);
   });
@@ -138,7 +138,7 @@ describe('share links for lessons', () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,
-      lesson: { of: 'pending', step: -1, talk: 0 },
+      lesson: { source: 'pending', step: -1, talkMinutes: 0 },
     });
     expect(link.ok && decodeLink(link.value)).toMatchObject({
       problem: { kind: 'damaged', field: 'lesson' },

@@ -110,7 +110,7 @@ describe('the exercises of the built-in lessons', () => {
       const link = decodeLink(fragment);
       if (!link.ok) throw new Error(link.problem.kind);
       const { run, playhead, lesson: place } = link.value;
-      const lesson = builtInLesson(place!.of as string)!;
+      const lesson = builtInLesson(place!.source as string)!;
       const { say, exercise } = lesson.steps[place!.step]!;
       const scene = scenesOf(lesson)[place!.step]!;
       expect(`${lesson.id} ${say}`).toBe(name);
@@ -173,7 +173,7 @@ test.each(TALKS)(
   'the schedule of the %i-minute classroom talk adds up to that length and refers only to existing lesson steps',
   (talk) => {
     expect(SHEET.reduce((sum, row) => sum + minutesOf(row, talk), 0)).toBe(talk);
-    expect(stopsOf(talk).filter(({ lesson, step }) => !lesson.steps[step])).toEqual([]);
+    expect(stopsOf(talk).filter(({ lesson, stepIndex }) => !lesson.steps[stepIndex])).toEqual([]);
   },
 );
 

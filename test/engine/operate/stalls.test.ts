@@ -14,7 +14,7 @@ import {
 } from '../../../src/engine/internal.ts';
 import type { AlertName, Incident } from '../../../src/engine/internal.ts';
 import { SERVICE_MODES } from '../../../src/engine/protocol/modes.ts';
-import { Dice } from '../../../src/engine/swarm/dice.ts';
+import { SeededRandom } from '../../../src/engine/swarm/dice.ts';
 import { summaryOf } from '../../../src/formats/report/operate/incident-report.ts';
 import { createIncidentReporter } from '../../../src/worker/tasks/live-incident.ts';
 import { SECOND, ms, simulated } from '../runs.ts';
@@ -162,7 +162,7 @@ describe('a takeover across a partition', () => {
 });
 
 function drawn(seed: number) {
-  const dice = new Dice(seed);
+  const dice = new SeededRandom(seed);
   const mode = SERVICE_MODES[seed % SERVICE_MODES.length]!;
   const isChain = mode === 'longest-chain';
   const deadline = isChain ? 12 * SECOND : dice.oneOf([ms(800), 2 * SECOND, 7 * SECOND]);

@@ -69,13 +69,13 @@ test('the table comparing consistency levels re-simulates only the cells affecte
   const { measure, finish, state } = harness();
   measure();
   expect(await finish()).toBe(4 * 12 * 20);
-  expect(state()).toMatchObject({ status: 'done', runsPerCell: 20, done: 960 });
+  expect(state()).toMatchObject({ status: 'done', runsPerCell: 20, doneCount: 960 });
   measure({ prices: { ...DEFAULT_DECISION.prices, margin: 9 } });
   expect([state().status, await finish()]).toEqual(['done', 0]);
   measure({ levels: [...DEFAULT_DECISION.levels, 'ALL'] });
   expect(await finish()).toBe(12 * 20);
   measure({ deadline: 500_000 });
-  expect(state()).toMatchObject({ status: 'running', runsPerCell: 0, done: 0 });
+  expect(state()).toMatchObject({ status: 'running', runsPerCell: 0, doneCount: 0 });
 });
 
 test('the comparison of consistency levels can be stopped, and later resumes where it left off', async () => {
@@ -85,7 +85,7 @@ test('the comparison of consistency levels can be stopped, and later resumes whe
   grid.stop();
   expect(busy()).toEqual([]);
   workers[0]!.answer();
-  expect(state()).toMatchObject({ status: 'stopped', runsPerCell: 2, done: 96 });
+  expect(state()).toMatchObject({ status: 'stopped', runsPerCell: 2, doneCount: 96 });
   measure();
   expect(await finish()).toBe(960 - 96);
 });

@@ -62,13 +62,13 @@ test('the space-time diagram shows only the replicas and clients of the service 
   const builder = new DiagramBuilder(runOf({ scenario }), { createSimulation, wallMs: () => 0 });
   const filter = {
     until: 13 * SECOND,
-    span: SECOND,
+    visibleDuration: SECOND,
     clientIndices,
     onlyEndpoint: null,
     onlyOperation: 0,
     hidesRepeats: false,
-    kinds: ['copy', 'repair', 'beat'] as const,
-    selection: null,
+    messageClasses: ['copy', 'repair', 'beat'] as const,
+    selectedItem: null,
     focus: shown.shown!,
   };
   while (builder.simulateTowards(filter, 1) < filter.until);

@@ -34,18 +34,18 @@ function open(term: Term) {
   const example = ENTRIES[term][2]!;
   openExample({ app, screen, words: en, language: 'en' }, example, 'Watch.');
   theatre.until(({ seekStatus }) => seekStatus === null);
-  if ('try' in example) theatre.until((state) => isScriptOver(state), 300_000);
+  if ('demoId' in example) theatre.until((state) => isScriptOver(state), 300_000);
   return {
     state: theatre.state(),
     progress: progressOf(lessons.grader.store.getState(), app.store.getState().guided),
   };
 }
 
-function shownBy({ state, progress: { lesson, step } }: ReturnType<typeof open>) {
+function shownBy({ state, progress: { lesson, stepIndex } }: ReturnType<typeof open>) {
   const at = (time: number): Simulation => simulated(state.run, secondsToMicros(time));
   /** Simulates the lesson through the current step and `steps` further steps. */
   const later = (steps: number): Simulation => {
-    const { run, until } = scenesOf(lesson!)[step + steps]!;
+    const { run, until } = scenesOf(lesson!)[stepIndex + steps]!;
     return simulated(run, until);
   };
   const now = (): Simulation => simulated(state.run, state.playhead);

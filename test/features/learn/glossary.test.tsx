@@ -159,12 +159,12 @@ describe('a glossary term in the UI', () => {
     const { lessons: lessonTexts } = await loadLearn('en');
     // Finds a lesson step that contains a glossary term and does not advance simulated time.
     const [stop] = LESSONS.flatMap((lesson) =>
-      lesson.steps.flatMap(({ say, plays, bet, exercise }, step) => {
+      lesson.steps.flatMap(({ say, plays, bet, exercise }, stepIndex) => {
         const text = (lessonTexts as Record<string, Record<string, string>>)[lesson.id]![say!]!;
-        const isLast = step === lesson.steps.length - 1;
+        const isLast = stepIndex === lesson.steps.length - 1;
         return plays || bet || exercise || isLast || findTerms(text).length === 0
           ? []
-          : [{ lesson, step }];
+          : [{ lesson, stepIndex }];
       }),
     );
     await run(() => lessons.start(stop!));
@@ -172,16 +172,16 @@ describe('a glossary term in the UI', () => {
     await userEvent.click(link);
     await entry(/./);
     await userEvent.keyboard('{Enter}{Escape}');
-    expect(lessons.grader.store.getState().step).toBe(stop!.step);
+    expect(lessons.grader.store.getState().stepIndex).toBe(stop!.stepIndex);
     await userEvent.keyboard('{Enter}');
-    expect(lessons.grader.store.getState().step).toBe(stop!.step + 1);
+    expect(lessons.grader.store.getState().stepIndex).toBe(stop!.stepIndex + 1);
   });
 
   it('does not link to the glossary when it appears in a user-authored lesson', async () => {
     const { run, lessons } = await openPage();
     const words = { en: { own: 'Each replica has a quorum.' } };
     const lesson = { ...builtInLesson('refuse')!, id: 'own', steps: [{ say: 'own' }], words };
-    await run(() => lessons.start({ lesson, step: 0 }));
+    await run(() => lessons.start({ lesson, stepIndex: 0 }));
     expect(document.querySelector('.lesson-caption')!.innerHTML).toBe(words.en.own);
   });
 

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../src/engine/index.ts';
-import { Finished } from '../../../src/app/lesson/finished.ts';
+import { FinishedLessons } from '../../../src/app/lesson/finished.ts';
 import { BEGINNER_PATH, builtInLesson } from '../../../src/app/lesson/talks.ts';
 import { renderLessonApp } from './render-lesson.ts';
 import { click, find } from '../../shell/user.ts';
@@ -25,25 +25,28 @@ describe('the beginner’s sequence of lessons', () => {
     expect(await find.page('Learn')).toHaveTextContent('1 of 3 finished');
     const ticked = screen.getAllByRole('button', { name: /^Finished/ });
     expect(ticked.map(({ textContent }) => /\d+/.exec(textContent)?.[0])).toEqual(['1']);
-    const afterReload = new Finished(app.storage);
+    const afterReload = new FinishedLessons(app.storage);
     expect(BEGINNER_PATH.map((lesson) => afterReload.has(lesson))).toEqual([true, false, false]);
     click(/^Start here/);
     await settle();
-    expect(now()).toMatchObject({ lesson: second, step: 0 });
+    expect(now()).toMatchObject({ lesson: second, stepIndex: 0 });
   });
 
   it('keeps progress in memory when browser storage is blocked', () => {
-    const finished = new Finished({ getItem: forbidden, setItem: forbidden });
-    finished.record({ lesson: first, step: lastStepOf(first) }, 0);
+    const finished = new FinishedLessons({ getItem: forbidden, setItem: forbidden });
+    finished.recordStep({ lesson: first, stepIndex: lastStepOf(first) }, 0);
     expect([finished.has(first), finished.has(second)]).toEqual([true, false]);
   });
 
   it.each([
     [
       'Try the interview questions',
-      { panel: 'interview', guided: { step: { lessonPlace: { of: 'likes' } } } },
+      { panel: 'interview', guided: { step: { lessonPlace: { source: 'likes' } } } },
     ],
-    [/^Next lesson/, { panel: null, guided: { step: { lessonPlace: { of: 'boards', step: 0 } } } }],
+    [
+      /^Next lesson/,
+      { panel: null, guided: { step: { lessonPlace: { source: 'boards', step: 0 } } } },
+    ],
   ])(
     'ends with a recap whose buttons lead on to the next lesson or to interview practice: %s',
     async (name, then) => {
@@ -63,7 +66,11 @@ describe('a short URL of the form #<lesson id>-<step number>', () => {
     '#%s opens that step’s exercise, still unsolved',
     async (fragment) => {
       const { house, now } = await renderLessonApp({ fragment });
-      expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });
+      expect(now()).toMatchObject({
+        lesson: builtInLesson('pending'),
+        stepIndex: 3,
+        solution: null,
+      });
       expect(now().latestJudgement?.conduct.foul).toBeNull();
       expect(house.state().notice).toBeNull();
     },

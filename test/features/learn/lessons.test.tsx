@@ -37,22 +37,22 @@ describe('stepping through a lesson and choosing every answer option', () => {
       await start(lesson);
       const heard = new Set<string>();
       const hear = () => {
-        heard.add(now().lesson!.steps[now().step]!.say!);
+        heard.add(now().lesson!.steps[now().stepIndex]!.say!);
         expect(said()).not.toMatch(/[{}…]/);
         expect(said()).not.toContain(text.lesson.otherwise);
       };
       while (now().lesson === lesson && house.state().panel === null) {
-        const { step, phase } = now();
-        const { bet, say } = lesson.steps[step]!;
+        const { stepIndex, phase } = now();
+        const { bet, say } = lesson.steps[stepIndex]!;
         expect(said()).toContain(words[say!]!.split('{')[0]);
         hear();
         for (const [index, option] of (bet?.options ?? []).entries()) {
-          if (index > 0) await start(lesson, step);
+          if (index > 0) await start(lesson, stepIndex);
           const group = get.group(words[bet!.ask!]!);
           click(`${index + 1} ${words[option.say!]}`, group);
           fireEvent.click(lessonMainButton());
           skip();
-          const [right] = now().stepResults[step]!.right;
+          const [right] = now().stepResults[stepIndex]!.right;
           expect(said()).toContain(words[bet!.ask!]);
           expect(said()).toContain(`${text.bet.runResult}: ${words[bet!.options[right!]!.say!]}`);
           expect(said()).toContain(index === right ? text.bet.right : words[option.reply!]);
@@ -61,7 +61,7 @@ describe('stepping through a lesson and choosing every answer option', () => {
         }
         if (!bet && phase === 'waiting') fireEvent.click(lessonMainButton());
         skip();
-        if (now().step === step) fireEvent.click(lessonMainButton());
+        if (now().stepIndex === stepIndex) fireEvent.click(lessonMainButton());
         await settle();
       }
       expect([...heard]).toEqual(lesson.steps.map(({ say }) => say));
@@ -129,7 +129,7 @@ describe('a lesson exercise', () => {
     expect(screen.getByText('Solved.')).toBeVisible();
     const { run, playhead } = now().solution!;
     const forged = { run: { ...run, seed: 8 }, playhead };
-    act(() => app.actions.openLink(fragmentOf({ lesson: pending, step: 3 }, forged)));
+    act(() => app.actions.openLink(fragmentOf({ lesson: pending, stepIndex: 3 }, forged)));
     await settle();
     await settle();
     expect(screen.getByText(text.task.notFree)).toBeVisible();
@@ -141,7 +141,7 @@ describe('a lesson exercise', () => {
       mode: 'cp',
       interventions: [pay(ms(1100), 'asha', 200), pay(ms(1500), 'asha', 200)],
     });
-    const fragment = fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(1570) });
+    const fragment = fragmentOf({ lesson: pending, stepIndex: 3 }, { run, playhead: ms(1570) });
     const { now } = await renderLessonApp({ fragment });
     expect(now().latestJudgement).toMatchObject({
       readings: { 'asha.taken': 400, 'asha.told': 200 },
@@ -160,7 +160,7 @@ describe('a lesson exercise', () => {
       const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
       const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
       await renderLessonApp({
-        fragment: fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(2500) }),
+        fragment: fragmentOf({ lesson: pending, stepIndex: 3 }, { run, playhead: ms(2500) }),
       });
       expect(said()).toMatch(note);
     },
@@ -168,7 +168,7 @@ describe('a lesson exercise', () => {
 
   it('starts by playing its scripted setup when opened from a share link', async () => {
     const { now } = await renderLessonApp({
-      fragment: fragmentOf({ lesson: builtInLesson('down')!, step: 6 }),
+      fragment: fragmentOf({ lesson: builtInLesson('down')!, stepIndex: 6 }),
     });
     expect(now().phase).toBe('playing');
   });
@@ -239,7 +239,12 @@ describe('a share link to a lesson step', () => {
     const { fragment } = first.house.theatre.address;
     cleanup();
     const { now } = await renderLessonApp({ fragment });
-    expect(now()).toMatchObject({ lesson: pending, step: 2, talkMinutes: 20, phase: 'waiting' });
+    expect(now()).toMatchObject({
+      lesson: pending,
+      stepIndex: 2,
+      talkMinutes: 20,
+      phase: 'waiting',
+    });
   });
 
   it.each([
@@ -254,7 +259,7 @@ describe('a share link to a lesson step', () => {
   ])(
     'shows an error if a multiple-choice question in the lesson has no correct option, or more than one',
     async (text, why) => {
-      await renderLessonApp({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
+      await renderLessonApp({ fragment: fragmentOf({ lesson: lessonOf(text), stepIndex: 0 }) });
       expect(screen.getByRole('alert')).toHaveTextContent(why);
     },
   );
@@ -263,7 +268,7 @@ describe('a share link to a lesson step', () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,
-      lesson: { of: 'later', step: 0, talk: 0 },
+      lesson: { source: 'later', step: 0, talkMinutes: 0 },
     });
     const { house } = await renderLessonApp({ fragment: link.ok ? link.value : '' });
     await screen.findByText(/no lesson called “later”/);
@@ -273,7 +278,7 @@ describe('a share link to a lesson step', () => {
 
   it('shows a warning with the measured values if the lesson’s caption contradicts the result of its run', async () => {
     const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"40 ms"'));
-    await renderLessonApp({ fragment: fragmentOf({ lesson, step: 1 }) });
+    await renderLessonApp({ fragment: fragmentOf({ lesson, stepIndex: 1 }) });
     expect(said()).toMatch(
       /sees ₹400.*This run came out otherwise\. Asha’s payment: Pending · Ravi sees: ₹400/,
     );
@@ -374,11 +379,13 @@ it('PageDown visits every lesson step of the 10-minute classroom talk in order',
   await settle();
   const seen = new Set<string>();
   for (let presses = 0; presses < 40 && house.state().panel === null; presses++) {
-    seen.add(`${now().lesson!.id} ${now().step}`);
+    seen.add(`${now().lesson!.id} ${now().stepIndex}`);
     press('PageDown');
     await settle();
   }
-  expect([...seen]).toEqual(stopsOf(10).map(({ lesson, step }) => `${lesson.id} ${step}`));
+  expect([...seen]).toEqual(
+    stopsOf(10).map(({ lesson, stepIndex }) => `${lesson.id} ${stepIndex}`),
+  );
   const card = await find.page('CAP explained');
   const linked = [...card.querySelectorAll('.learn-chose button')];
   const named = Object.keys((await loadLearn('en')).card.chose);
@@ -392,9 +399,9 @@ it('an open lesson is presented from its current step', async () => {
   fireEvent.click(await find.button('Start on the projector'));
   await settle();
   await settle();
-  expect(now()).toMatchObject({ lesson: pending, step: 2 });
+  expect(now()).toMatchObject({ lesson: pending, stepIndex: 2 });
   press('PageUp');
-  expect(now().step).toBe(1);
+  expect(now().stepIndex).toBe(1);
 });
 
 it('a practice interview question opens a system that illustrates its answer', async () => {

@@ -32,12 +32,12 @@ export async function renderLessonApp(
   const skip = () => {
     if (now().phase !== 'playing') return;
     fireEvent.click(lessonMainButton());
-    const { visit } = now();
-    house.until(() => now().phase !== 'playing' || now().visit !== visit);
+    const { stepGeneration } = now();
+    house.until(() => now().phase !== 'playing' || now().stepGeneration !== stepGeneration);
     act(work);
   };
-  const start = async (lesson: Lesson, step = 0, talk = 0) => {
-    act(() => lessons.start({ lesson, step }, talk));
+  const start = async (lesson: Lesson, stepIndex = 0, talk = 0) => {
+    act(() => lessons.start({ lesson, stepIndex }, talk));
     await settle();
   };
   await settle();

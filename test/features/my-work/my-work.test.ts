@@ -50,8 +50,8 @@ test('two tabs that edit one item make one copy, and a rename makes none', () =>
     theirs.save(content(`theirs ${round}`));
   }
   expect(titles(one)).toEqual(['mine 2', 'theirs 2']);
-  expect(one.status.getState().conflict).toBeNull();
-  expect(other.status.getState().conflict).toMatchObject({ name: 'Pune', isCopy: true });
+  expect(one.status.getState().conflictingItem).toBeNull();
+  expect(other.status.getState().conflictingItem).toMatchObject({ name: 'Pune', isCopy: true });
 });
 
 test('a refused save is retried after a deletion, and spares what another tab saved meanwhile', () => {
@@ -59,19 +59,19 @@ test('a refused save is retried after a deletion, and spares what another tab sa
   const [item, old] = [one.add(content('first')), one.add(content('old'))];
   quota.isFull = true;
   one.open(item).save(content('mine'));
-  expect(one.status.getState().unsaved).toMatchObject([{ text: 'mine' }]);
+  expect(one.status.getState().unsavedItems).toMatchObject([{ text: 'mine' }]);
   expect(titles(other)).toEqual(['first', 'old']);
   quota.isFull = false;
   other.open(item).save(content('theirs'));
   one.remove(old.id);
   expect(titles(other)).toEqual(['mine', 'theirs']);
-  expect(one.status.getState().unsaved).toEqual([]);
+  expect(one.status.getState().unsavedItems).toEqual([]);
 });
 
 test('blocked storage reports work as unsaved, and damaged entries do not hide the others', () => {
   const blocked = createWorkLibrary(NO_STORAGE);
   blocked.add(content('mine'));
-  expect(blocked.status.getState().unsaved).toHaveLength(1);
+  expect(blocked.status.getState().unsavedItems).toHaveLength(1);
   const { one } = twoTabs(
     new Map(['{', 'null', '{"kind":"demo"}'].map((text, at) => [`cap-local-work-${at}`, text])),
   );

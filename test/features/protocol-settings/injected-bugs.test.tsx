@@ -161,7 +161,7 @@ it('when a search of random runs exposes an injected bug, the app plays the fail
   // One message for each run, and one with the failing run.
   const runNumber = workers.replies.length - 1;
   expect(workers.replies[runNumber - 1]).toMatchObject({
-    result: { kind: 'shrinking', runs: runNumber },
+    result: { kind: 'shrinking', runCount: runNumber },
   });
   expect(screen.getByText(says.hunt.coming({ runNumber, invariantName: promise }))).toBeVisible();
   house.until(({ playing, seekStatus }) => playing && seekStatus === null);

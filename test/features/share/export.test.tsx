@@ -165,7 +165,7 @@ it('image export converts CSS colours to a hex colour and a separate opacity', (
 
 it('image export wraps text to the given width without losing words', () => {
   const text = 'The island city is cut off. The south refuses, the north goes on.';
-  const lines = wrapImageText({ text, size: 22, weight: 700 }, 300);
+  const lines = wrapImageText({ text, fontSize: 22, fontWeight: 700 }, 300);
   expect(lines.join(' ')).toBe(text);
   expect(lines.length).toBeGreaterThan(1);
   for (const line of lines) expect(textWidth(line, 22)).toBeLessThanOrEqual(300);

@@ -45,10 +45,10 @@ test.each(LANGUAGE_CHOICES)(
 test('during a partition, a departure board shows a stale value, and under bounded staleness also shows its age', async () => {
   const guess = await signsAt('cut-ap', 30);
   expect(guess['borivali']).toMatchObject({ value: expect.stringMatching(/min$/), stale: true });
-  expect(guess['borivali']).not.toHaveProperty('age');
+  expect(guess['borivali']).not.toHaveProperty('ageText');
   const old = await signsAt('cut-dark', 27);
-  expect(old['borivali']!.age).toMatch(/^[67]\ss ago$/);
-  expect(old['borivali']!.ariaLabel).toContain(old['borivali']!.age);
+  expect(old['borivali']!.ageText).toMatch(/^[67]\ss ago$/);
+  expect(old['borivali']!.ariaLabel).toContain(old['borivali']!.ageText);
   // More than 10 s into the partition, the value exceeds the staleness bound and is not shown.
   const dark = await signsAt('cut-dark', 32);
   expect(dark['borivali']!.value).toBe('Wait');

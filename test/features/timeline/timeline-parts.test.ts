@@ -35,7 +35,7 @@ test('the timeline scale that collapses idle time is monotonic and invertible', 
       const places = ascending.map(scale.x);
       expect(places).toEqual(places.toSorted((a, b) => a - b));
       // Allows 10 µs of rounding error where the scale is most compressed.
-      for (const at of acts) expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThan(10);
+      for (const at of acts) expect(Math.abs(scale.timeAtX(scale.x(at)) - at)).toBeLessThan(10);
       expect(scale.columnEdges).toHaveLength(COLUMNS + 1);
       const none = { event: [], decision: [], fault: [], contradiction: [], narrated: [] };
       const inside = happened.filter((at) => at < scale.columnEdges.at(-1)!);
@@ -89,16 +89,16 @@ const paid = (client: number, invokedAt: number, amount: number): OperationRecor
 
 test('comparing two timeline branches pairs up payments with the same client and amount, even if their times differ', () => {
   const here = (at: number, amount = 300, client = 1): OperationDifference => ({
-    current: paid(client, at, amount),
-    other: null,
+    inCurrentRun: paid(client, at, amount),
+    inOtherRun: null,
     outcomes: ['declined', 'absent'],
   });
   const there = (
     at: number,
     fate: OperationDifference['outcomes'][1] = 'ok',
   ): OperationDifference => ({
-    current: null,
-    other: paid(1, at, 300),
+    inCurrentRun: null,
+    inOtherRun: paid(1, at, 300),
     outcomes: ['absent', fate],
   });
   const [one] = paired([there(4), here(5)]);
@@ -114,8 +114,8 @@ test('comparing two timeline branches pairs up payments with the same client and
 
 test('comparing two timeline branches distinguishes refused payments from payments that were acknowledged but lost', () => {
   const fared = (...outcomes: OperationDifference['outcomes']): OperationDifference => ({
-    current: paid(1, 1, 300),
-    other: paid(1, 1, 300),
+    inCurrentRun: paid(1, 1, 300),
+    inOtherRun: paid(1, 1, 300),
     outcomes,
   });
   const list = {

@@ -120,12 +120,12 @@ test('reading a value that a service wrote internally, with no client write, is 
   const orders = history.filter(({ service }) => service.startsWith('orders'));
   expect(orders.some(({ seen }) => seen && !made.has(seen.id))).toBe(true);
   expect(checked(simulation)).toEqual(inAllForms('ok', history.length));
-  const { rungs } = explainedReportOfRun(history, scenario, {
+  const { resultByModel } = explainedReportOfRun(history, scenario, {
     due: false,
     converged: true,
     forgotten: [],
   });
-  expect(Object.values(rungs).map(({ verdict }) => verdict)).not.toContain('violated');
+  expect(Object.values(resultByModel).map(({ verdict }) => verdict)).not.toContain('violated');
 });
 
 test.each(BUILT_IN.map(({ name }) => name))(

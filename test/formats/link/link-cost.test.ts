@@ -43,7 +43,7 @@ function longLink(name: string, others: boolean): string {
   const link = encodeLink({
     run,
     playhead: 1,
-    ...(others && { branches, compare: runs(COMPARED_MAX) }),
+    ...(others && { branches, comparedRuns: runs(COMPARED_MAX) }),
   });
   if (!link.ok) throw new Error(`${link.problem.kind} at ${link.problem.field}`);
   return link.value;
@@ -88,8 +88,8 @@ test('encoding a share link or listing its branches does not serialize the same 
   const { run, ...link } = decoded(longLink('again', true));
   // Clone the runs as `postMessage` would: the main run and its branches in one message, each compared run in its own.
   const held = structuredClone({ run, branches: link.branches });
-  const compare = link.compare.map((other) => structuredClone(other));
-  const again = { ...link, ...held, compare };
+  const comparedRuns = link.comparedRuns.map((other) => structuredClone(other));
+  const again = { ...link, ...held, comparedRuns };
   let times = 0;
   // Allow one serialization for the main scenario, one per compared run, and one for the share link itself.
   const texts = countSerializations(() => ({ times } = countValidations(() => encodeLink(again))));

@@ -217,12 +217,12 @@ test('the JSON Schemas take either name, but neither both nor none', () => {
 });
 
 test('the manual lists every alias beside its released name', () => {
-  const pairsIn = ({ fields = {}, each }: Aliases): string[][] => [
+  const pairsIn = ({ fields = {}, itemAliases }: Aliases): string[][] => [
     ...Object.entries(fields).flatMap(([name, field]) => [
       ...(field.alias ? [[field.alias, name]] : []),
       ...pairsIn(field),
     ]),
-    ...(each ? pairsIn(each) : []),
+    ...(itemAliases ? pairsIn(itemAliases) : []),
   ];
   const page = source('src/formats/scenario/aliases.md').replaceAll(' ', '');
   const pairs = [

@@ -15,7 +15,7 @@ export interface SetJudged extends InvariantJudgement<SetBreach> {
   readonly neverRead: number;
 }
 
-interface Element {
+interface CollectionElement {
   readonly id: string;
   /** `valueJson` is the element's value as JSON. `key` is the key of the set that contains the element. */
   readonly valueJson: string;
@@ -30,7 +30,7 @@ interface Element {
 
 interface ReadResult {
   readonly read: RecordedOperation;
-  readonly returnedElements: ReadonlySet<Element>;
+  readonly returnedElements: ReadonlySet<CollectionElement>;
 }
 
 const idOf = ({ key }: RecordedOperation, value: unknown): string => JSON.stringify([key, value]);
@@ -73,7 +73,7 @@ export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
 }
 
 function elementsOf(answers: readonly RecordedOperation[]) {
-  const elements = new Map<string, Element>();
+  const elements = new Map<string, CollectionElement>();
   const duplicates: Breach<SetBreach>[] = [];
   for (const answer of answers) {
     const { key, end, index } = answer;
@@ -105,7 +105,7 @@ function valuesIn({ f, asked, answered }: RecordedOperation): readonly unknown[]
 
 function breachOf(
   kind: SetBreach,
-  { valueJson, firstSeenBy }: Element,
+  { valueJson, firstSeenBy }: CollectionElement,
   at: number,
 ): Breach<SetBreach> {
   return {

@@ -46,7 +46,7 @@ export const isEventualModel = (model: RecordedModel): boolean =>
 
 type Operations = readonly RecordedOperation[];
 
-interface Findings {
+interface ConvergenceFindings {
   readonly unexpected: readonly ConvergenceBreach[];
   /** Returns a violation for each read that lacks an element which was acknowledged or seen before it began. */
   staleReadBreaches(reads: Operations): readonly ConvergenceBreach[];
@@ -122,7 +122,11 @@ interface Element {
   earliestWitness: RecordedOperation | null;
 }
 
-function ofSet(first: readonly unknown[], adds: Operations, reads: Operations): Findings {
+function ofSet(
+  first: readonly unknown[],
+  adds: Operations,
+  reads: Operations,
+): ConvergenceFindings {
   const elements = new Map<unknown, Element>(
     first.map((value) => [valueKeyOf(value), { value, firstAddIndex: -1, earliestWitness: null }]),
   );
@@ -172,7 +176,7 @@ function withAddition(sums: Set<number>, amount: number): Set<number> | null {
   return sums.size > SUMS ? null : sums;
 }
 
-function ofCounter(first: number, adds: Operations, reads: Operations): Findings {
+function ofCounter(first: number, adds: Operations, reads: Operations): ConvergenceFindings {
   const unexpected: ConvergenceBreach[] = [];
   // A read may return the initial value plus any subset of the adds invoked so far. Track those sums.
   let [low, high, next] = [first, first, 0];

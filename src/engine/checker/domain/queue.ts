@@ -11,12 +11,12 @@ import type { Breach, InvariantJudgement } from './invariant.ts';
 
 export type QueueBreach = 'unexpected' | 'duplicated' | 'lost';
 
-interface Item {
+interface QueueItemHistory {
   /** Enqueues of this item that may have taken effect. `isAcknowledged` is true for acknowledged ones. */
   readonly enqueues: {
     readonly at: number;
     readonly isAcknowledged: boolean;
-    readonly end: number;
+    readonly endIndex: number;
   }[];
   readonly dequeues: number[];
 }
@@ -33,24 +33,25 @@ export function judgeQueue(
 }
 
 function breachesOf(init: readonly unknown[], operations: readonly RecordedOperation[]) {
-  const items = new Map<string, Item>();
-  const itemOf = (value: unknown): Item => {
+  const items = new Map<string, QueueItemHistory>();
+  const itemOf = (value: unknown): QueueItemHistory => {
     const name = JSON.stringify(value);
     let item = items.get(name);
     if (!item) items.set(name, (item = { enqueues: [], dequeues: [] }));
     return item;
   };
-  for (const value of init) itemOf(value).enqueues.push({ at: -1, isAcknowledged: true, end: -1 });
+  for (const value of init)
+    itemOf(value).enqueues.push({ at: -1, isAcknowledged: true, endIndex: -1 });
   // A dequeue with unknown outcome may have removed any one item, and a drain any number.
   const open = operations
     .filter(({ f, type }) => f !== 'enqueue' && type === 'info')
     .reduce((sum, { f }) => sum + (f === 'drain' ? Infinity : 1), 0);
   let emptyAt = -1;
   let emptied = -1;
-  for (const { index, f, type, asked, answered, call, end } of operations) {
+  for (const { index, f, type, asked, answered, call, end: endIndex } of operations) {
     if (f === 'enqueue') {
       if (type !== 'fail')
-        itemOf(asked).enqueues.push({ at: index, isAcknowledged: type === 'ok', end });
+        itemOf(asked).enqueues.push({ at: index, isAcknowledged: type === 'ok', endIndex });
       continue;
     }
     if (type !== 'ok') continue;
@@ -68,7 +69,9 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
     else if (dequeues.length > enqueues.length) {
       breaches.push({ kind: 'duplicated', at: at!, blame: others, ...rest });
     } else {
-      const certain = enqueues.filter(({ isAcknowledged, end }) => isAcknowledged && end < emptyAt);
+      const certain = enqueues.filter(
+        ({ isAcknowledged, endIndex }) => isAcknowledged && endIndex < emptyAt,
+      );
       if (certain.length <= dequeues.length || ++lost <= open) continue;
       const blame = certain.flatMap((each) => (each.at < 0 ? [] : [each.at])).slice(0, 1);
       breaches.push({ kind: 'lost', at: emptied, blame, ...rest });

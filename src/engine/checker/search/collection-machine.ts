@@ -1,7 +1,7 @@
 /** Adapts a data type's sequential specification to the linearizability search by numbering its states and actions. */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Sequential } from './collections.ts';
-import { IMPOSSIBLE, Numbering } from './machine.ts';
+import { IMPOSSIBLE, ValueInterner } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
 /** Estimated memory cost of storing a state, in characters, on top of the length of its JSON. */
@@ -15,11 +15,11 @@ export class CollectionMachine<State> implements Machine {
   private storedCharacters = 0;
   private readonly specification: Sequential<State>;
   private readonly states: State[];
-  private readonly stateIds = new Numbering();
+  private readonly stateIds = new ValueInterner();
   /** The distinct operations. Those with equal arguments and results share one entry. */
   private readonly operations: RecordedOperation[] = [];
   private readonly requiredValuesById: unknown[] = [];
-  private readonly requiredValueIds = new Numbering();
+  private readonly requiredValueIds = new ValueInterner();
   /** Memoized results of `step` and `requiredValues`, by state and action. */
   private readonly transitions: Map<number, number>[] = [new Map()];
   private readonly requiredValuesByState: Map<number, readonly number[]>[] = [new Map()];
@@ -28,7 +28,7 @@ export class CollectionMachine<State> implements Machine {
     this.specification = object;
     this.states = [object.initialState];
     this.stateIds.idOf(JSON.stringify(object.initialState));
-    const actions = new Numbering();
+    const actions = new ValueInterner();
     this.tasks = operations
       .filter((operation) => operation.type !== 'fail' && !this.isUnansweredRead(operation))
       .map((operation) => {

@@ -9,7 +9,7 @@ import { accessesOf, initialUnder, isSameRecordedValue } from './sources.ts';
 type Operations = readonly RecordedOperation[];
 
 /** Operation `reader` read the value of `key` written by operation `writer` (null: the initial value). */
-interface Observation {
+interface ReadFromEdge {
   readonly reader: number;
   readonly key: string;
   readonly writer: number | null;
@@ -40,7 +40,7 @@ export function orderingCycleOf(
   const writes = writesIn(model, operations);
   const observations = writes && observationsIn(model, init, operations, writes);
   if (!observations) return [];
-  const order = new Order(operations);
+  const order = new PrecedenceGraph(operations);
   for (const { reader, key, writer } of observations) {
     const updates = writes.some((write) => write.writer === reader && write.key === key);
     if (writer !== null)
@@ -68,7 +68,7 @@ export function orderingCycleOf(
 function cycleOfAppends(operations: Operations, blame: number): readonly JudgedEdge[] {
   if (operations.length > MOST || operations.some(({ f }) => f === 'put')) return [];
   const appends = operations.filter(({ f }) => f === 'append');
-  const order = new Order(operations);
+  const order = new PrecedenceGraph(operations);
   for (const { f, index: reader, answered } of operations) {
     if (f !== 'get') continue;
     let unexplained = (answered as string).length;
@@ -90,7 +90,11 @@ function cycleOfAppends(operations: Operations, blame: number): readonly JudgedE
  * Orders the write `other` relative to a read of the same key. It must precede the write that the read saw, or else
  * follow the read. If one of these is ruled out, adds an edge for the alternative.
  */
-function inferOverwrite(order: Order, { reader, writer }: Observation, other: number): void {
+function inferOverwrite(
+  order: PrecedenceGraph,
+  { reader, writer }: ReadFromEdge,
+  other: number,
+): void {
   if (writer === null) order.add({ from: reader, to: other, why: 'overwrite' });
   else if (order.path(writer, other)) {
     order.add({ from: reader, to: other, why: 'overwrite', replaced: writer });
@@ -129,8 +133,8 @@ function observationsIn(
   init: unknown,
   operations: Operations,
   writes: readonly Write[],
-): readonly Observation[] | null {
-  const observations: Observation[] = [];
+): readonly ReadFromEdge[] | null {
+  const observations: ReadFromEdge[] = [];
   for (const operation of operations) {
     const reader = operation.index;
     for (const access of accessesOf(model, operation)!) {
@@ -162,7 +166,7 @@ function observationsIn(
   return happened ? observations : null;
 }
 
-class Order {
+class PrecedenceGraph {
   readonly edges: JudgedEdge[] = [];
   private readonly operations: Operations;
 

@@ -40,11 +40,11 @@ export class LinearizabilityJudge {
   private readonly objects: readonly JudgedObject[];
   private readonly operationCount: number;
   private readonly end: number;
-  private readonly work: Generator<void, void>;
+  private readonly searchGenerator: Generator<void, void>;
   private steps = 0;
   private stepAllowance = 0;
   private explainedOperations = 0;
-  private current: PendingObject | null = null;
+  private currentObject: PendingObject | null = null;
   private verdict: Verdict = 'unknown';
   private firstViolationIndex: number | null = null;
   private witness: Witness | null = null;
@@ -55,14 +55,14 @@ export class LinearizabilityJudge {
     this.objects = objectsOf(history);
     this.operationCount = this.objects.reduce((sum, { length }) => sum + length, 0);
     this.end = history.events.length - 1;
-    this.work = this.judge();
+    this.searchGenerator = this.judge();
   }
 
   /** Continues the search for about `steps` more steps. Returns true once `judgement` is final. */
   run(steps: number): boolean {
     const most = this.options.maxSteps ?? MAX_STEPS;
     this.stepAllowance = Math.min(this.steps + steps, most);
-    const isDone = this.work.next().done === true;
+    const isDone = this.searchGenerator.next().done === true;
     this.share = Math.max(this.share, this.explainedShare());
     return isDone || this.steps >= most;
   }
@@ -81,7 +81,7 @@ export class LinearizabilityJudge {
 
   private explainedShare(): number {
     if (this.operationCount === 0) return 1;
-    const { current: pending } = this;
+    const { currentObject: pending } = this;
     const part = pending
       ? (pending.search!.furthestEventIndex / this.end) * pending.object.length
       : 0;
@@ -98,9 +98,9 @@ export class LinearizabilityJudge {
       for (const [at, pending] of pendingObjects.entries()) {
         const { object } = pending;
         pending.search ??= this.searchUntil(object, until);
-        this.current = pending;
+        this.currentObject = pending;
         const explained = yield* this.runSearch(pending.search, turn);
-        this.current = null;
+        this.currentObject = null;
         if (explained === true) this.explainedOperations += object.length;
         if (explained === null) left.push(pending);
         if (explained !== false) continue;

@@ -26,7 +26,7 @@ export interface SearchTask {
   readonly expiryIndex?: number | undefined;
 }
 
-export class Numbering {
+export class ValueInterner {
   private readonly ids = new Map<string | number, number>();
 
   idOf(name: string | number): number {

@@ -1,6 +1,6 @@
 /** Models whose state is a single value: registers, compare-and-set and the mutex (`free` or `held`). */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import { IMPOSSIBLE, Numbering } from './machine.ts';
+import { IMPOSSIBLE, ValueInterner } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
 /**
@@ -66,7 +66,7 @@ export interface RegisterClaim {
 export const NOTHING = -1;
 
 export interface Register {
-  readonly initial: number;
+  readonly initialValueId: number;
   readonly claims: readonly RegisterClaim[];
 }
 
@@ -75,11 +75,11 @@ export function registerOf(
   init: unknown,
   operations: readonly RecordedOperation[],
 ): Register {
-  const values = new Numbering();
+  const values = new ValueInterner();
   // Do not stringify numbers: `JSON.stringify` would slow down this common case and turn infinities into null.
   const numberOf = (value: unknown): number =>
     values.idOf(typeof value === 'number' ? value : JSON.stringify(value));
-  const initial = numberOf(model === 'mutex' ? FREE : init);
+  const initialValueId = numberOf(model === 'mutex' ? FREE : init);
   const claims: RegisterClaim[] = [];
   for (const operation of operations) {
     const effect = registerEffectOf(model, operation);
@@ -90,7 +90,7 @@ export function registerOf(
     const writtenValue = 'writtenValue' in effect ? numberOf(effect.writtenValue) : NOTHING;
     claims.push({ readValue, excludedValue, writtenValue, invokeIndex, completeIndex });
   }
-  return { initial, claims };
+  return { initialValueId, claims };
 }
 
 /** Stands for all values that are written but never observed, since they are interchangeable. */
@@ -107,12 +107,12 @@ export class RegisterMachine implements Machine {
    */
   private readonly preconditions: (readonly number[])[] = [];
 
-  constructor({ initial, claims }: Register) {
-    this.initialState = initial;
+  constructor({ initialValueId, claims }: Register) {
+    this.initialState = initialValueId;
     const observed = new Set(
       claims.flatMap(({ readValue, excludedValue }) => [readValue, excludedValue]),
     );
-    const numbers = new Numbering();
+    const numbers = new ValueInterner();
     this.tasks = claims.map(
       ({ readValue, excludedValue, writtenValue: value, invokeIndex, completeIndex }) => {
         const writtenValue = value === NOTHING || observed.has(value) ? value : OTHER;

@@ -30,9 +30,9 @@ interface OptionalGroup {
 }
 
 /** A backtracking point: the number of operations linearized, the state, and the branches left to try. */
-interface Frame {
+interface SearchFrame {
   readonly linearizedCount: number;
-  readonly state: number;
+  readonly stateId: number;
   readonly candidates: number[];
 }
 
@@ -60,7 +60,7 @@ export class LinearizationSearch implements IncrementalSearch {
    * (negative) stands for any member of group i.
    */
   private readonly linearized: number[] = [];
-  private readonly frames: Frame[] = [];
+  private readonly frames: SearchFrame[] = [];
   private state: number;
   /**
    * The memoization key of the current search position: [task, state, ...open]. `task` is the earliest-completing
@@ -114,7 +114,7 @@ export class LinearizationSearch implements IncrementalSearch {
           : [];
         this.frames.push({
           linearizedCount: this.linearized.length,
-          state: this.state,
+          stateId: this.state,
           candidates,
         });
       }
@@ -128,8 +128,8 @@ export class LinearizationSearch implements IncrementalSearch {
       }
       const { actionId } =
         branch < 0 ? this.optionalGroups[~branch]! : this.requiredOperations[branch]!;
-      this.state = this.machine.step(frame.state, actionId);
-      this.stateBeforeOptional = branch < 0 ? frame.state : IMPOSSIBLE;
+      this.state = this.machine.step(frame.stateId, actionId);
+      this.stateBeforeOptional = branch < 0 ? frame.stateId : IMPOSSIBLE;
       this.linearize(branch);
       this.isNewConfiguration = true;
     }

@@ -57,7 +57,7 @@ interface OrderConstraint {
   readonly causingChoices: readonly Choice[];
 }
 
-interface Node {
+interface TransactionNode {
   readonly invokeIndex: number;
   readonly completeIndex: number;
   readonly sessionPredecessor: number;
@@ -73,7 +73,7 @@ export class SerialOrder implements IncrementalSearch {
   furthestEventIndex = -1;
   readonly failureUpperBound = Infinity;
   /** The transactions, sorted by completion. */
-  private readonly nodes: readonly Node[];
+  private readonly nodes: readonly TransactionNode[];
   private readonly respectsRealTime: boolean;
   private readonly isPlaced: Uint8Array;
   private readonly order: number[] = [];
@@ -211,7 +211,7 @@ export class SerialOrder implements IncrementalSearch {
   }
 }
 
-function nodesOf(units: readonly SerialUnit[]): readonly Node[] {
+function nodesOf(units: readonly SerialUnit[]): readonly TransactionNode[] {
   const sorted = units.toSorted((a, b) => a.completeIndex - b.completeIndex);
   const places = new Map(sorted.map((unit, at) => [unit, at]));
   const placeOf = (unit: SerialUnit | null): number => (unit ? places.get(unit)! : NOBODY);
@@ -233,7 +233,10 @@ function nodesOf(units: readonly SerialUnit[]): readonly Node[] {
     return register;
   };
   const nodes = sorted.map(
-    ({ invokeIndex, completeIndex, sessionPredecessor, writtenKeys: keys }, at): Node => {
+    (
+      { invokeIndex, completeIndex, sessionPredecessor, writtenKeys: keys },
+      at,
+    ): TransactionNode => {
       const writes = keys.map((key) => version(registerOf(key), at));
       for (const { register } of writes) register.writers.transactions.push(at);
       return {

@@ -11,24 +11,24 @@ import { DirectCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 /** The event indices between which an operation took effect. */
-interface Span {
+interface OperationSpan {
   readonly call: number;
   readonly end: number;
 }
 
-interface Element {
-  readonly enqueue: Span;
+interface QueueElement {
+  readonly enqueue: OperationSpan;
   /** The dequeue that returned this element; null if none is known. */
-  dequeue: Span | null;
+  dequeue: OperationSpan | null;
 }
 
 interface Queue {
-  readonly elements: readonly Element[];
+  readonly elements: readonly QueueElement[];
   /**
    * `emptyDequeues` lists the dequeues that found the queue empty. `pendingDequeues` lists the invocation indices,
    * ascending, of the dequeues whose outcome is unknown.
    */
-  readonly emptyDequeues: readonly Span[];
+  readonly emptyDequeues: readonly OperationSpan[];
   readonly pendingDequeues: readonly number[];
 }
 
@@ -40,15 +40,18 @@ export function uniqueQueue(
   init: unknown,
   known: readonly RecordedOperation[],
 ): IncrementalSearch | null {
-  const elements = new Map<string, Element>();
-  const putIn = (value: unknown, enqueue: Span): boolean => {
+  const elements = new Map<string, QueueElement>();
+  const putIn = (value: unknown, enqueue: OperationSpan): boolean => {
     const name = JSON.stringify(value);
     const isNew = !elements.has(name);
     elements.set(name, { enqueue, dequeue: null });
     return isNew;
   };
   const first = init as readonly unknown[];
-  const before = (at: number): Span => ({ call: at - first.length, end: at - first.length });
+  const before = (at: number): OperationSpan => ({
+    call: at - first.length,
+    end: at - first.length,
+  });
   const happened = known.filter(({ type }) => type !== 'fail');
   const once =
     first.every((value, at) => putIn(value, before(at))) &&
@@ -62,7 +65,7 @@ export function uniqueQueue(
 
 /** Matches dequeues to elements. Returns null if a dequeue returned an element that was not available. */
 function queueOf(
-  elements: ReadonlyMap<string, Element>,
+  elements: ReadonlyMap<string, QueueElement>,
   happened: readonly RecordedOperation[],
 ): Queue | null {
   for (const element of elements.values()) element.dequeue = null;
@@ -110,7 +113,7 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: Queue): boolean 
 }
 
 /** For each element, the time by which FIFO requires it to be gone: the first dequeue of a later element. */
-function deadlines(elements: readonly Element[]): readonly number[] {
+function deadlines(elements: readonly QueueElement[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort(
     (a, b) => elements[b]!.enqueue.end - elements[a]!.enqueue.end,
@@ -128,7 +131,7 @@ function deadlines(elements: readonly Element[]): readonly number[] {
 }
 
 /** Intervals in which the queue certainly held an element that was later dequeued. */
-function fullTimes(elements: readonly Element[]): readonly Span[] {
+function fullTimes(elements: readonly QueueElement[]): readonly OperationSpan[] {
   const full: { call: number; end: number }[] = [];
   const times = elements.flatMap(({ enqueue, dequeue }) => {
     if (!dequeue) return [];

@@ -16,17 +16,17 @@ interface Span {
   latestInvocation: number;
 }
 
-interface Value extends Span {
+interface WrittenValue extends Span {
   readonly writer: RegisterClaim | null;
-  next: Value | null;
+  next: WrittenValue | null;
 }
 
 /**
  * True if the register can be checked without a search: no value is written twice, and there is no failed
  * compare-and-set to account for (`excludedValue`).
  */
-export function hasUniqueValues({ initial, claims }: Register): boolean {
-  const made = new Set([initial]);
+export function hasUniqueValues({ initialValueId, claims }: Register): boolean {
+  const made = new Set([initialValueId]);
   return claims.every((claim) => {
     if (claim.excludedValue !== NOTHING || made.has(claim.writtenValue)) return false;
     if (claim.writtenValue !== NOTHING) made.add(claim.writtenValue);
@@ -45,7 +45,7 @@ function hasOrder(register: Register): boolean {
   for (const first of values.values()) {
     if (first.writer && first.writer.readValue !== NOTHING) continue;
     const chain = { earliestCompletion: Infinity, latestInvocation: -Infinity };
-    for (let value: Value | null = first; value; value = value.next) {
+    for (let value: WrittenValue | null = first; value; value = value.next) {
       // Stale read: an operation that began after `value` was written saw an older value.
       if (value.earliestCompletion < chain.latestInvocation) return false;
       widen(chain, value.latestInvocation, value.earliestCompletion);
@@ -62,12 +62,12 @@ function hasOrder(register: Register): boolean {
  * Returns each value that the register must have held, with bounds on when. Null if a value was seen without or before
  * its write, or if two updates replaced the same value.
  */
-function currentValues({ initial, claims }: Register): Map<number, Value> | null {
+function currentValues({ initialValueId, claims }: Register): Map<number, WrittenValue> | null {
   const makers = new Map<number, RegisterClaim>();
   for (const claim of claims)
     if (claim.writtenValue !== NOTHING) makers.set(claim.writtenValue, claim);
-  const values = new Map<number, Value>();
-  values.set(initial, {
+  const values = new Map<number, WrittenValue>();
+  values.set(initialValueId, {
     earliestCompletion: -Infinity,
     latestInvocation: -Infinity,
     writer: null,

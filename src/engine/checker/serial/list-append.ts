@@ -18,7 +18,7 @@ export interface FoundAnomaly {
 
 const NOBODY = -1;
 
-interface Element {
+interface AppendedElement {
   readonly writer: number;
   isFinalAppend: boolean;
   /** The element's index in the longest observed value of its list, or -1 if it was never read. */
@@ -26,7 +26,7 @@ interface Element {
 }
 
 interface List {
-  readonly elements: Map<unknown, Element>;
+  readonly elements: Map<unknown, AppendedElement>;
   longestRead: readonly unknown[];
   longestReader: number;
   /** This list's reads, as a flat array of pairs: the reading transaction's index, then how many elements it saw. */
@@ -38,7 +38,7 @@ interface OwnAccesses {
   readonly appended: unknown[];
 }
 
-export class Lists {
+export class ListAppendAnalysis {
   readonly anomalies: FoundAnomaly[] = [];
   /** For each transaction, 1 if it is known to have committed. */
   readonly isCommitted: Uint8Array;
@@ -88,7 +88,7 @@ export class Lists {
   }
 
   private noteAppends(writer: number): void {
-    const last = new Map<string, Element>();
+    const last = new Map<string, AppendedElement>();
     for (const { f, key, value } of this.transactions[writer]!.microOperations) {
       if (f !== 'append') continue;
       const before = last.get(key);

@@ -21,7 +21,7 @@ export interface ReplicaConvergence {
 export interface ConvergenceResult {
   readonly verdict: Verdict;
   /** How many operations were checked: acknowledged writes, or final reads in `convergenceOfReads`. */
-  readonly checked: number;
+  readonly checkedCount: number;
   /** Indices of the operations that prove a violation: the lost writes, or two final reads that disagree. */
   readonly operations: readonly number[];
 }
@@ -30,10 +30,12 @@ export function convergenceOfReplicas(
   records: readonly OperationRecord[],
   { due, converged, forgotten }: ReplicaConvergence,
 ): Readonly<Record<'eventual' | 'strong-eventual', ConvergenceResult>> {
-  const checked = records.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok').length;
+  const checkedCount = records.filter(
+    ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
+  ).length;
   const eventual: ConvergenceResult = {
     verdict: converged ? 'ok' : due ? 'violated' : 'unknown',
-    checked,
+    checkedCount,
     operations: [],
   };
   const lost = new Set(forgotten);
@@ -41,7 +43,7 @@ export function convergenceOfReplicas(
   return {
     eventual,
     'strong-eventual':
-      operations.length > 0 ? { verdict: 'violated', checked, operations } : eventual,
+      operations.length > 0 ? { verdict: 'violated', checkedCount, operations } : eventual,
   };
 }
 
@@ -66,16 +68,16 @@ export function convergenceOfReads(records: readonly OperationRecord[]): Converg
     const sessions = last.get(key) ?? new Map<number, number>();
     last.set(key, sessions.set(client, at));
   });
-  let checked = 0;
+  let checkedCount = 0;
   for (const sessions of last.values()) {
     const [first, ...others] = sessions.values();
     if (others.length === 0) continue;
-    checked += others.length + 1;
+    checkedCount += others.length + 1;
     const other = others.find((at) => records[at]!.seen!.id !== records[first!]!.seen!.id);
     if (other !== undefined) {
       const operations = [first!, other].toSorted((a, b) => a - b);
-      return { verdict: 'unknown', checked, operations };
+      return { verdict: 'unknown', checkedCount, operations };
     }
   }
-  return { verdict: checked > 0 ? 'ok' : 'unknown', checked, operations: [] };
+  return { verdict: checkedCount > 0 ? 'ok' : 'unknown', checkedCount, operations: [] };
 }

@@ -31,12 +31,12 @@ export interface InvalidRead {
 }
 
 /** The transactions of one session (`session`) that write a given key, in order. */
-export interface Writes {
+export interface SessionWrites {
   readonly session: number;
   readonly writers: number[];
 }
 
-interface Written {
+interface WrittenValue {
   readonly writer: number;
   isFinalWrite: boolean;
   isWrittenTwice: boolean;
@@ -60,12 +60,12 @@ export class SessionDependencies implements SessionChains {
   readonly observedBy: Int32Array;
   readonly reads: (readonly ExternalRead[])[] = [];
   readonly writtenKeys: ReadonlySet<string>[] = [];
-  readonly writes = new Map<string, Writes[]>();
+  readonly writes = new Map<string, SessionWrites[]>();
   readonly edges: readonly OrderEdge[];
   readonly invalidReads: InvalidRead[] = [];
   ambiguousReadCount = 0;
   private readonly transactions: readonly WeakModelTransaction[];
-  private readonly writesByKeyAndValue = new Map<string, Map<Held, Written>>();
+  private readonly writesByKeyAndValue = new Map<string, Map<Held, WrittenValue>>();
 
   constructor(transactions: readonly WeakModelTransaction[]) {
     this.transactions = transactions;
@@ -102,7 +102,7 @@ export class SessionDependencies implements SessionChains {
   }
 
   /** Returns the last of `writers` among their session's first `count` transactions, or `NOBODY` if there is none. */
-  lastWriter({ writers }: Writes, count: number): number {
+  lastWriter({ writers }: SessionWrites, count: number): number {
     let low = 0;
     let high = writers.length;
     while (low < high) {
@@ -156,7 +156,7 @@ export class SessionDependencies implements SessionChains {
   }
 
   private noteWrites(writer: number): void {
-    const last = new Map<string, Written>();
+    const last = new Map<string, WrittenValue>();
     for (const { f, key, value } of this.transactions[writer]!.accesses) {
       if (f === 'read') continue;
       let values = this.writesByKeyAndValue.get(key);

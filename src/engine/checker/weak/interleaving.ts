@@ -24,7 +24,7 @@ export class Interleaving {
   private readonly dependencies: SessionDependencies;
   private readonly successors: Graph;
   private readonly unplacedPredecessors: Int32Array;
-  private readonly at: Int32Array;
+  private readonly sessionPositions: Int32Array;
   private readonly order: number[] = [];
   /**
    * For each write, how many of its readers are still to be ordered. A write is named "<writer> <key>", where writer -1
@@ -41,7 +41,7 @@ export class Interleaving {
     this.successors = new Graph(dependencies.transactionCount, edges);
     this.unplacedPredecessors = new Int32Array(dependencies.transactionCount);
     for (const { to } of edges) this.unplacedPredecessors[to]!++;
-    this.at = new Int32Array(dependencies.sessions.length);
+    this.sessionPositions = new Int32Array(dependencies.sessions.length);
     for (const { writer, key } of dependencies.reads.flat()) this.adjustReaderCount(writer, key, 1);
   }
 
@@ -54,7 +54,7 @@ export class Interleaving {
       const choices = this.advance();
       if (this.order.length === total) return true;
       if (this.steps > budget) return null;
-      const known = this.deadEnds.size > 0 && this.deadEnds.has(this.at.join());
+      const known = this.deadEnds.size > 0 && this.deadEnds.has(this.sessionPositions.join());
       if (!known) turns.push({ orderedCount: this.order.length, choices, nextChoice: 0 });
       if (!this.tryNextChoice(turns)) return false;
     }
@@ -69,7 +69,7 @@ export class Interleaving {
         this.appendToOrder(choice);
         return true;
       }
-      this.deadEnds.add(this.at.join());
+      this.deadEnds.add(this.sessionPositions.join());
       turns.pop();
     }
     return false;
@@ -86,7 +86,7 @@ export class Interleaving {
       const writes: number[] = [];
       sessions.forEach((members, chain) => {
         for (;;) {
-          const next = members[this.at[chain]!];
+          const next = members[this.sessionPositions[chain]!];
           if (next === undefined || !this.canComeNext(next)) return;
           if (writtenKeys[next]!.size > 0) {
             writes.push(next);
@@ -119,7 +119,7 @@ export class Interleaving {
     const { reads, writtenKeys, sessionOf } = this.dependencies;
     this.steps++;
     this.order.push(next);
-    this.at[sessionOf[next]!]!++;
+    this.sessionPositions[sessionOf[next]!]!++;
     this.successors.forEachEdgeFrom(next, (to) => this.unplacedPredecessors[to]!--);
     for (const { writer, key } of reads[next]!) this.adjustReaderCount(writer, key, -1);
     for (const key of writtenKeys[next]!) {
@@ -132,7 +132,7 @@ export class Interleaving {
   private backtrack(): void {
     const { reads, writtenKeys, sessionOf } = this.dependencies;
     const last = this.order.pop()!;
-    this.at[sessionOf[last]!]!--;
+    this.sessionPositions[sessionOf[last]!]!--;
     this.successors.forEachEdgeFrom(last, (to) => this.unplacedPredecessors[to]!++);
     for (const { writer, key } of reads[last]!) this.adjustReaderCount(writer, key, 1);
     for (const key of writtenKeys[last]!) this.placedWritersByKey.get(key)!.pop();

@@ -32,7 +32,7 @@ const PROOF_BUDGET = 10_000;
 /** Caps the memory for vector clocks, which take 4 bytes per transaction per session. */
 const MAX_CLOCK_ENTRIES = 2 ** 25;
 
-interface Part {
+interface HistoryPart {
   readonly positions: readonly number[];
   readonly transactions: readonly WeakModelTransaction[];
   readonly dependencies: SessionDependencies;
@@ -43,7 +43,7 @@ interface Part {
 export class WeakModels {
   private readonly ambiguousReadCount: number;
   private readonly transactions: readonly WeakModelTransaction[];
-  private readonly parts: readonly Part[];
+  private readonly parts: readonly HistoryPart[];
   private readonly stepBudget: number;
 
   constructor(transactions: readonly WeakModelTransaction[], stepBudget = SEARCH_BUDGET) {
@@ -143,7 +143,7 @@ export class WeakModels {
     return { verdict: why === null ? 'ok' : 'unknown', why, proof: null };
   }
 
-  private partOf(position: number): Part {
+  private partOf(position: number): HistoryPart {
     return this.parts.find(({ positions }) => positions.includes(position))!;
   }
 }

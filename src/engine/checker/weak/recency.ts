@@ -15,8 +15,8 @@ export interface Bounds {
 }
 
 export interface Recency {
-  readonly reads: number;
-  readonly worst: Staleness;
+  readonly readCount: number;
+  readonly worstStaleness: Staleness;
   readonly first: OperationId | null;
 }
 
@@ -28,17 +28,20 @@ export function recencyOf(
   bounds: Bounds,
 ): Recency {
   const meter = new StalenessMeter();
-  let reads = 0;
-  let worst: Staleness = { k: 0, t: 0 };
+  let readCount = 0;
+  let worstStaleness: Staleness = { k: 0, t: 0 };
   let first: OperationId | null = null;
   for (const event of events) {
     const stale = meter.push(event, lookup(event.operation)!, lookup);
     if (!stale) continue;
-    reads++;
-    worst = { k: Math.max(worst.k, stale.k), t: Math.max(worst.t, stale.t) };
+    readCount++;
+    worstStaleness = {
+      k: Math.max(worstStaleness.k, stale.k),
+      t: Math.max(worstStaleness.t, stale.t),
+    };
     if (stale.k > bounds.k || stale.t > bounds.t) first ??= event.operation;
   }
-  return { reads, worst, first };
+  return { readCount, worstStaleness, first };
 }
 
 /** Proof of a stale read: the read, the write it returned and the earliest write it missed. */

@@ -14,13 +14,13 @@
 import { contradictionIn } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 import { NOBODY } from './dependencies.ts';
-import type { SessionDependencies, ExternalRead, Writes } from './dependencies.ts';
+import type { SessionDependencies, ExternalRead, SessionWrites } from './dependencies.ts';
 import { causality, overwritten } from './isolation.ts';
 import { PartialOrder } from './partial-order.ts';
 import { SessionView } from './view.ts';
 
 /** Either all the ordering edges that the reads imply, or a cycle that shows those edges conflict. */
-export type Saturated =
+export type SaturatedOrder =
   | { readonly contradiction: EdgeCycle }
   | { readonly edges: readonly OrderEdge[] };
 
@@ -114,7 +114,7 @@ export function saturateEdges(
   dependencies: SessionDependencies,
   happened: PartialOrder,
   given = dependencies.edges,
-): Saturated {
+): SaturatedOrder {
   const { transactionCount, writes } = dependencies;
   const reads = dependencies.reads.flat();
   let edges = given;
@@ -156,7 +156,11 @@ function foremost(
 }
 
 /** Returns the first transaction in `writers` (all from one session) that follows `writer` in `order`. */
-function nextWriter({ writers }: Writes, writer: number, order: PartialOrder): number | undefined {
+function nextWriter(
+  { writers }: SessionWrites,
+  writer: number,
+  order: PartialOrder,
+): number | undefined {
   if (writer === NOBODY) return writers[0];
   let low = 0;
   let high = writers.length;

@@ -8,7 +8,7 @@ import { RouteCounts } from './routes.ts';
 import type { SideOf } from './routes.ts';
 import type { OutcomeSecond } from './types.ts';
 
-interface Second {
+interface SecondBucket {
   readonly routes: RouteCounts;
   readonly latencies: Micros[];
   /** Kept while nothing changes, so that the worker can tell by identity which seconds it has sent. */
@@ -18,7 +18,7 @@ interface Second {
 /** Availability and latency of the requests that were due in each second of the run. */
 export class SecondsTally {
   private readonly cursor = new RequestCursor();
-  private readonly seconds = new Map<Micros, Second>();
+  private readonly seconds = new Map<Micros, SecondBucket>();
   private sideOf: SideOf | undefined;
 
   /** A second is split at each of the ascending `edges`, so that no part lies both inside and outside a window. */

@@ -25,7 +25,7 @@ export class WindowTally {
   private readonly anomaliesBySecond: number[] = [];
   private anomaliesAfterRepair = 0;
   private lostWritesProcessed = 0;
-  private retried = 0;
+  private retriedCount = 0;
   private answeredAtOnce = 0;
   private isNonLinearizable = false;
   private exampleAnomaly: { readonly record: OperationRecord; readonly rank: number } | null = null;
@@ -61,7 +61,7 @@ export class WindowTally {
       window,
       verdict: this.verdict(anomaliesOfRun),
       availability: { answered, closed },
-      firstTry: this.retried > 0 ? { answered: this.answeredAtOnce, closed } : null,
+      firstTry: this.retriedCount > 0 ? { answered: this.answeredAtOnce, closed } : null,
       byPlace: Array.from({ length: measurer.world.sites }, (_, site) =>
         routes.sum((place) => place === site),
       ),
@@ -116,7 +116,7 @@ export class WindowTally {
       isAnswered,
       judge.wasReplicaDown(request, outcome),
     );
-    if (judge.isRetried(request)) this.retried++;
+    if (judge.isRetried(request)) this.retriedCount++;
     else if (isAnswered) this.answeredAtOnce++;
     if (!isAnswered) return;
     const second = Math.floor(settledAt(request) / SECOND);

@@ -9,7 +9,7 @@ import type { Key, ReplicaId } from '../../model.ts';
 /** Virtual nodes per replica: enough to balance the load, few enough to keep lookups cheap. */
 const POINTS_PER_REPLICA = 32;
 
-interface Point {
+interface RingToken {
   readonly at: number;
   readonly replica: ReplicaId;
 }
@@ -21,7 +21,7 @@ export interface PerRegion {
 
 export interface Ring {
   /** The virtual nodes, in ring order. */
-  readonly virtualNodes: readonly Point[];
+  readonly virtualNodes: readonly RingToken[];
   /** Replication factor. Ignored if `perRegion` is set. */
   readonly replicationFactor: number;
   readonly perRegion: PerRegion | null;

@@ -8,7 +8,7 @@ import type { Signals } from './notes.ts';
  * Counters for one interval between rule evaluations. `timelyReplies` and `lateReplies` count peers' replies; an
  * overdue reply counts as late.
  */
-interface Interval {
+interface MonitorInterval {
   readonly since: Micros;
   requests: number;
   timelyReplies: number;
@@ -18,7 +18,7 @@ interface Interval {
 /** A replica's statistics on its own load and on its peers. Times come from its monotonic clock. */
 export interface Monitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
-  readonly intervals: Interval[];
+  readonly intervals: MonitorInterval[];
   /**
    * By peer: `heardAt` is when it was last heard from, and `pendingRequestTimes` holds the send times of unanswered
    * requests.
@@ -27,7 +27,7 @@ export interface Monitor {
   readonly pendingRequestTimes: Map<OperationId, Micros>[];
 }
 
-const intervalFrom = (since: Micros): Interval => ({
+const intervalFrom = (since: Micros): MonitorInterval => ({
   since,
   requests: 0,
   timelyReplies: 0,
@@ -81,7 +81,8 @@ function closeInterval(
       intervals.at(-1)!.lateReplies++;
     }
   }
-  const total = (of: keyof Interval): number => intervals.reduce((sum, one) => sum + one[of], 0);
+  const total = (of: keyof MonitorInterval): number =>
+    intervals.reduce((sum, one) => sum + one[of], 0);
   const load = (total('requests') * SECOND) / Math.max(1, now - intervals[0]!.since);
   const late = total('lateReplies') / Math.max(1, total('lateReplies') + total('timelyReplies'));
   intervals.push(intervalFrom(now));

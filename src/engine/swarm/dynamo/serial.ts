@@ -1,7 +1,7 @@
 /** Turns a random run into one that stresses Paxos. */
 import type { Micros } from '../../model.ts';
 import type { ClientSettings, Scenario } from '../../scenario/types.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRandom } from '../dice.ts';
 
 const MS = 1000;
 /** Client timeout. It lets a proposer lose one Paxos round to each rival, even on the slowest network. */
@@ -36,7 +36,7 @@ function withRemoteRegion(scenario: Scenario): Scenario {
  */
 export function withContention(
   scenario: Scenario,
-  dice: Dice,
+  dice: SeededRandom,
   repairedAt: Micros,
   recoveredAt: Micros,
 ): Scenario {

@@ -2,7 +2,7 @@
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import type { ClientSettings, Scenario, ServiceSettings } from '../../scenario/types.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRandom } from '../dice.ts';
 
 const BALANCE = 10_000;
 const BANKS = ['bank-red', 'bank-blue'] as const;
@@ -13,7 +13,7 @@ const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, most: 100 };
 const TO_THE_END = 80 * SECOND;
 
 /** Replaces the wallet service with payment and bank services on the same hosts, keeping the faults. */
-export function withPayments(scenario: Scenario, repairedAt: Micros, dice: Dice): Scenario {
+export function withPayments(scenario: Scenario, repairedAt: Micros, dice: SeededRandom): Scenario {
   const main = scenario.services['main']!;
   const accounts = scenario.clients.map(({ id }, i) => `${BANKS[i % BANKS.length]!}:${id}`);
   const { mode, hosts, raft } = main;

@@ -1,9 +1,9 @@
 import type { TendermintSettings } from '../../protocol/tendermint/record.ts';
 import { toleratedOf } from '../../protocol/tendermint/state.ts';
-import type { Dice } from '../dice.ts';
+import type { SeededRandom } from '../dice.ts';
 
 /** Draws Tendermint settings. Most runs get as many Byzantine replicas as the protocol tolerates. */
-export function drawTendermint(dice: Dice, hosts: readonly string[]): TendermintSettings {
+export function drawTendermint(dice: SeededRandom, hosts: readonly string[]): TendermintSettings {
   const f = toleratedOf(hosts.length);
   const left = [...hosts];
   const byzantine = Array.from(

@@ -11,7 +11,7 @@ import {
   withTable,
 } from '../../../formats/scenario/decision-file.ts';
 import { failed } from '../../../formats/scenario/decision-notes.ts';
-import type { DecisionNote, Noted } from '../../../formats/scenario/decision-notes.ts';
+import type { DecisionNote, ResultWithNotes } from '../../../formats/scenario/decision-notes.ts';
 import { readRoundTripTable } from '../../../formats/scenario/round-trip-table.ts';
 import type { RoundTripTable } from '../../../formats/scenario/round-trip-table.ts';
 import { decodeDecision } from '../../../formats/link/decision.ts';
@@ -63,7 +63,10 @@ export function createDraft() {
   /** The assumptions that adding a witness replaced. They return with its removal, unless the user has changed them. */
   let replaced: { witness: string; raised: DecisionFile['hours']; before: DecisionFile } | null =
     null;
-  const take = (read: Noted<DecisionFile>, more: Partial<Draft> = { table: null }): void =>
+  const take = (
+    read: ResultWithNotes<DecisionFile>,
+    more: Partial<Draft> = { table: null },
+  ): void =>
     store.setState(
       read.ok ? { file: read.value, problem: null, ...more } : { problem: read.problem, ...more },
     );

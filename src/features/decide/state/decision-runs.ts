@@ -19,7 +19,7 @@ export interface GridState {
   readonly cells: readonly (readonly (CellSummary | null)[])[];
   /** The number of runs summarised in each table cell. Stays 0 until every cell has enough for a preliminary result. */
   readonly runsPerCell: number;
-  readonly done: number;
+  readonly doneCount: number;
   readonly status: RunsStatus;
 }
 
@@ -42,7 +42,7 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
     plan: null,
     cells: [],
     runsPerCell: 0,
-    done: 0,
+    doneCount: 0,
     status: 'stopped',
   }));
   const remembered = new Map<string, Map<string, Seeds>>();
@@ -78,8 +78,14 @@ export function createGridRuns(runner = createTaskRunner(), seeds = DECISION_RUN
         return summaries.get(cell) ?? null;
       }),
     );
-    const done = figures.flat().reduce((sum, cell) => sum + cell.filter(Boolean).length, 0);
-    store.setState({ plan, cells, runsPerCell, done, status: least === seeds ? 'done' : status });
+    const doneCount = figures.flat().reduce((sum, cell) => sum + cell.filter(Boolean).length, 0);
+    store.setState({
+      plan,
+      cells,
+      runsPerCell,
+      doneCount,
+      status: least === seeds ? 'done' : status,
+    });
   };
 
   const stop = (): void => {

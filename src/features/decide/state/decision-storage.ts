@@ -10,7 +10,7 @@ import type { Draft, createDraft } from './decision-draft.ts';
 
 export interface RemovedSite {
   readonly id: string;
-  readonly from: DecisionFile;
+  readonly fileBefore: DecisionFile;
 }
 
 /** Reading the text back puts its fields in one order, so that equal decisions have equal texts. */
@@ -29,9 +29,13 @@ const indexOf = ({ sites }: DecisionFile, id: string): number =>
   sites.findIndex((site) => site.id === id);
 
 /** Puts a site back. Each round trip comes from the latest form that had both its ends. */
-function withSite(file: DecisionFile, { id, from }: RemovedSite, earlier: readonly DecisionFile[]) {
-  const at = indexOf(from, id);
-  const sites = file.sites.toSpliced(at, 0, from.sites[at]!);
+function withSite(
+  file: DecisionFile,
+  { id, fileBefore }: RemovedSite,
+  earlier: readonly DecisionFile[],
+) {
+  const at = indexOf(fileBefore, id);
+  const sites = file.sites.toSpliced(at, 0, fileBefore.sites[at]!);
   const roundTrip = (a: string, b: string) => {
     const source = [file, ...earlier].find((one) => indexOf(one, a) >= 0 && indexOf(one, b) >= 0);
     if (!source?.roundTripsMs) return 'estimate' as const;
@@ -88,14 +92,14 @@ export const decisionStorageOf = perApp((app, draft: ReturnType<typeof createDra
       }
       const gone = before.sites.filter(({ id }) => indexOf(file, id) < 0);
       removals.setState(({ all }) => ({
-        all: [...gone.map(({ id }) => ({ id, from: before })), ...all],
+        all: [...gone.map(({ id }) => ({ id, fileBefore: before })), ...all],
       }));
       document.save(content);
       setResumed(app.storage, 'decision', document.id());
     },
   );
   const bringBack = (site: RemovedSite): void => {
-    const earlier = removals.getState().all.map(({ from }) => from);
+    const earlier = removals.getState().all.map(({ fileBefore }) => fileBefore);
     draft.edit(withSite(draft.store.getState().file, site, earlier));
     draft.store.setState({ table: null });
   };

@@ -8,17 +8,17 @@ import { withServiceName, withWalletName } from './services.ts';
 /** A named item that others can refer to. Wallet names are scoped to their service. */
 export type DraftEntity =
   | { readonly kind: EntityKind | 'service'; readonly id: string }
-  | { readonly kind: 'wallet'; readonly id: string; readonly service: string };
+  | { readonly kind: 'wallet'; readonly id: string; readonly serviceId: string };
 
 function namesOf(draft: Scenario, entity: DraftEntity): readonly string[] {
   if (entity.kind === 'service') return Object.keys(draft.services);
-  if (entity.kind === 'wallet') return Object.keys(draft.services[entity.service]?.initial ?? {});
+  if (entity.kind === 'wallet') return Object.keys(draft.services[entity.serviceId]?.initial ?? {});
   return draft[LISTS[entity.kind]].map(({ id }) => id);
 }
 
 export function namePath(draft: Scenario, entity: DraftEntity): string {
   if (entity.kind === 'service') return `services.${entity.id}.id`;
-  if (entity.kind === 'wallet') return `services.${entity.service}.initial.${entity.id}.id`;
+  if (entity.kind === 'wallet') return `services.${entity.serviceId}.initial.${entity.id}.id`;
   return `${LISTS[entity.kind]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
 }
 
@@ -56,7 +56,7 @@ export function withName(draft: Scenario, entity: DraftEntity, to: string): Scen
   if (entity.kind === 'wallet')
     return withWalletName(
       withRenamedInSystem(draft, 'key', entity.id, to),
-      entity.service,
+      entity.serviceId,
       entity.id,
       to,
     );
@@ -83,7 +83,7 @@ export function invalidNameProblem(draft: Scenario, { entity, text }: InvalidNam
 export const isSameEntity = (a: DraftEntity, b: DraftEntity): boolean =>
   a.kind === b.kind &&
   a.id === b.id &&
-  (a.kind !== 'wallet' || b.kind !== 'wallet' || a.service === b.service);
+  (a.kind !== 'wallet' || b.kind !== 'wallet' || a.serviceId === b.serviceId);
 
 /** One undo step: the draft, plus any typed names that are not valid yet. */
 export interface DraftRevision {

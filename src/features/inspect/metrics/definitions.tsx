@@ -26,7 +26,7 @@ export function Availabilities({ metricsText, summary }: MetricsSectionProps) {
   const open = (place: number): void => actions.openRequests({ figure: 'availability', place });
   return (
     <>
-      <Heading term={metricsText.answeredTerm}>
+      <Heading glossaryTerm={metricsText.answeredTerm}>
         {windowName(words, window, summary.time, isWholeRun)}
       </Heading>
       <p>{metricsText.answeredMeans}</p>

@@ -45,7 +45,7 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
   const declined = summary.operations.filter(({ outcome }) => outcome === 'declined').length;
   return (
     <>
-      <Heading term={metricsText.latencyTerm}>{metricsText.latency}</Heading>
+      <Heading glossaryTerm={metricsText.latencyTerm}>{metricsText.latency}</Heading>
       <RowTable
         caption={metricsText.latencyTerm}
         headers={[
@@ -85,7 +85,7 @@ export function Stale({ metricsText, summary }: MetricsSectionProps) {
   const { reads, worstK, worstT } = summary.meters.stale;
   return (
     <>
-      <Heading term={metricsText.staleTerm}>{metricsText.stale}</Heading>
+      <Heading glossaryTerm={metricsText.staleTerm}>{metricsText.stale}</Heading>
       <p>
         <OperationsLink
           count={reads}

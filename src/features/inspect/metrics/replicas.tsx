@@ -25,7 +25,7 @@ export function DivergenceSection({ metricsText, summary }: MetricsSectionProps)
     );
   return (
     <>
-      <Heading term={metricsText.apartTerm}>{metricsText.apart}</Heading>
+      <Heading glossaryTerm={metricsText.apartTerm}>{metricsText.apart}</Heading>
       {keys === 0 ? (
         <p>{metricsText.apartNone}</p>
       ) : (
@@ -68,7 +68,7 @@ export function HintsSection({ metricsText, summary }: MetricsSectionProps) {
   const { hints } = summary.meters;
   return (
     <>
-      <Heading term={metricsText.hintsTerm}>{metricsText.hints}</Heading>
+      <Heading glossaryTerm={metricsText.hintsTerm}>{metricsText.hints}</Heading>
       {hints.length === 0 ? (
         <p>{metricsText.hintsNone}</p>
       ) : (
@@ -108,7 +108,7 @@ export function ConvergenceSection(props: {
   const healed = convergenceAfterRepair(props.scenario, props.run, summary);
   return (
     <>
-      <Heading term={metricsText.healedTerm}>{metricsText.healed}</Heading>
+      <Heading glossaryTerm={metricsText.healedTerm}>{metricsText.healed}</Heading>
       <AllServices />
       <p>
         {healedText(metricsText, healed)}{' '}

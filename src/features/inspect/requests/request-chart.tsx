@@ -20,7 +20,7 @@ const LEAST_SPAN = SECOND / 10;
 const endOf = ({ record, dueAt }: ListedRequest): number =>
   record?.outcome ? record.finishedAt : dueAt;
 
-interface Props extends ViewProps {
+interface RequestChartProps extends ViewProps {
   readonly list: RequestList;
   readonly filter: RequestFilter;
   readonly selected: number;
@@ -28,17 +28,17 @@ interface Props extends ViewProps {
 }
 
 /** A bar for each request around the list's position, from when it was due until it ended. */
-export function RequestChart({ text, list, filter, selected, onSelect }: Props) {
+export function RequestChart({ text, list, filter, selected, onSelect }: RequestChartProps) {
   const { app, words } = useShell();
   const { clients, sites } = useApp((state) => state.scenario);
   const colours = useSideColours();
   const { requests } = list;
   const { kind, since, until } = list.window;
-  const reachesNow = until === null && list.from + requests.length >= list.total;
+  const reachesNow = until === null && list.offset + requests.length >= list.total;
   // The clock is read when the list changes, so that the bars are not laid out again in every frame.
   const { lanes, from, to, x, now } = useMemo(() => {
     const time = reachesNow ? app.store.getState().summary.time : null;
-    const faultAt = kind === 'fault' && list.from === 0 ? since : Infinity;
+    const faultAt = kind === 'fault' && list.offset === 0 ? since : Infinity;
     const start = Math.min(faultAt, ...requests.map(({ dueAt }) => dueAt));
     const end = Math.max(start + LEAST_SPAN, time ?? 0, ...requests.map(endOf));
     return {
@@ -48,7 +48,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
       now: time,
       x: scaleLinear([start, end], [0, 96]),
     };
-  }, [app, requests, reachesNow, kind, since, list.from]);
+  }, [app, requests, reachesNow, kind, since, list.offset]);
   // Bars are too small for a finger, so a press takes the nearest in its lane.
   const selectNearest = (
     { requestIndices }: Lane,
@@ -58,7 +58,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
       const { left, right, top, bottom } = currentTarget.children[at]!.getBoundingClientRect();
       return Math.hypot(Math.max(0, left - clientX, clientX - right), (top + bottom) / 2 - clientY);
     });
-    onSelect(list.from + requestIndices[nearest!]!);
+    onSelect(list.offset + requestIndices[nearest!]!);
   };
   return (
     <figure
@@ -67,13 +67,15 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
     >
       <div className="request-lanes">
         {lanes.map((lane, index) => {
-          const { place, side } = lane;
-          const client = lane.clients.length === 1 ? lane.clients[0] : undefined;
+          const { placeIndex, partitionSide } = lane;
+          const client = lane.clientIds.length === 1 ? lane.clientIds[0] : undefined;
           return (
             <div
               key={lane.key}
               className="request-lane"
-              data-cut={(index > 0 && lanes[index - 1]!.side !== side) || undefined}
+              data-cut={
+                (index > 0 && lanes[index - 1]!.partitionSide !== partitionSide) || undefined
+              }
             >
               <button
                 type="button"
@@ -81,19 +83,24 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
                 onClick={() =>
                   app.actions.openRequests({
                     ...filter,
-                    ...(client === undefined ? { place } : { client }),
+                    ...(client === undefined ? { place: placeIndex } : { client }),
                   })
                 }
               >
-                <b style={{ color: colours[side ?? -1] }}>
+                <b style={{ color: colours[partitionSide ?? -1] }}>
                   {client === undefined
-                    ? text.requests.clients({ clientCount: lane.clients.length })
+                    ? text.requests.clients({ clientCount: lane.clientIds.length })
                     : personName(words, clients[client]?.id ?? '')}
                 </b>{' '}
-                {shortPlaceName(words, sites[place]?.id ?? '')}
+                {shortPlaceName(words, sites[placeIndex]?.id ?? '')}
               </button>
               <div aria-hidden="true" onClick={(event) => selectNearest(lane, event)}>
-                <Bars lane={lane} requests={requests} x={x} selected={selected - list.from} />
+                <RequestBars
+                  lane={lane}
+                  requests={requests}
+                  x={x}
+                  selected={selected - list.offset}
+                />
               </div>
             </div>
           );
@@ -104,7 +111,7 @@ export function RequestChart({ text, list, filter, selected, onSelect }: Props) 
   );
 }
 
-const Bars = memo(function Bars({
+const RequestBars = memo(function RequestBars({
   lane,
   requests,
   x,

@@ -7,7 +7,7 @@ import { RequestCells } from './request-row.tsx';
 import { useSideColours } from './side-colours.ts';
 import type { ScrollPosition, VirtualRows } from './use-virtual-rows.ts';
 
-interface Props extends ViewProps {
+interface RequestTableProps extends ViewProps {
   readonly ref: Ref<HTMLTableElement>;
   readonly proofText: ProofMessages;
   readonly list: RequestList;
@@ -29,10 +29,10 @@ export function RequestTable({
   onSelect,
   onExplain,
   onMove,
-}: Props) {
+}: RequestTableProps) {
   const id = useId();
   const colours = useSideColours();
-  const isDrawn = layout.rows.includes(selected) && selected - list.from in list.requests;
+  const isDrawn = layout.rows.includes(selected) && selected - list.offset in list.requests;
   const onKeyDown = (event: KeyboardEvent): void => {
     const from = selected >= 0 ? selected : Math.floor(layout.top);
     const { perPage } = layout;
@@ -73,7 +73,7 @@ export function RequestTable({
       </thead>
       <tbody style={{ height: layout.height }}>
         {layout.rows.map((row) => {
-          const one = list.requests[row - list.from];
+          const one = list.requests[row - list.offset];
           return (
             one && (
               <tr

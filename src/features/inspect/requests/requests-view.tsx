@@ -43,7 +43,7 @@ function RequestsWithText({ text }: ViewProps) {
   return (
     <div className="requests">
       <PaymentCalls />
-      {!isNarrowed && <Counts text={text} chosen={filter.figure} />}
+      {!isNarrowed && <Counts text={text} selectedFigure={filter.figure} />}
       <Filtered
         key={JSON.stringify([filter, ids.length, ids[0]])}
         text={text}
@@ -56,19 +56,22 @@ function RequestsWithText({ text }: ViewProps) {
 }
 
 /** The dashboard's counts, which are also the chart's legend and the list's filters. */
-function Counts({ text, chosen }: ViewProps & { readonly chosen: RequestFilter['figure'] }) {
+function Counts({
+  text,
+  selectedFigure,
+}: ViewProps & { readonly selectedFigure: RequestFilter['figure'] }) {
   const words = useMessages();
   const { openRequests } = useActions();
   const outcomes = useApp(({ summary, showWholeRun }) => outcomesIn(summary, showWholeRun));
   return (
     <fieldset className="request-counts" aria-label={text.requests.filter}>
       {COUNTS.filter(
-        (figure) => outcomes[figure] > 0 || figure === chosen || figure === 'requests',
+        (figure) => outcomes[figure] > 0 || figure === selectedFigure || figure === 'requests',
       ).map((figure) => (
         <button
           key={figure}
           type="button"
-          aria-pressed={figure === chosen}
+          aria-pressed={figure === selectedFigure}
           onClick={() => openRequests({ figure })}
         >
           {!TOTALS.some((total) => total === figure) && (

@@ -41,7 +41,7 @@ export function useRequestList(
     setLatest({
       answer,
       list: isPart
-        ? { ...answer, total: ids.length, from: firstId, latestManualIndex: -1 }
+        ? { ...answer, total: ids.length, offset: firstId, latestManualIndex: -1 }
         : answer,
     });
   }

@@ -9,11 +9,11 @@ export function useSelection(list: RequestList, initial: number) {
   const [state, setState] = useState<{ row: number; key?: string }>({ row: initial });
   const isInPlace = (request?: JudgedRequest) =>
     request !== undefined && keyOf(request) === state.key;
-  const moved = isInPlace(list.requests[state.row - list.from])
+  const moved = isInPlace(list.requests[state.row - list.offset])
     ? -1
     : list.requests.findIndex(isInPlace);
-  const row = moved >= 0 ? list.from + moved : state.row < list.total ? state.row : -1;
-  const request = list.requests[row - list.from];
+  const row = moved >= 0 ? list.offset + moved : state.row < list.total ? state.row : -1;
+  const request = list.requests[row - list.offset];
   if (request && (row !== state.row || !isInPlace(request))) setState({ row, key: keyOf(request) });
   return { row, request, select: (next: number) => setState({ row: next }) };
 }

@@ -55,7 +55,7 @@ function Phones({ metricsText }: { readonly metricsText: MeterMessages }) {
   if (phones.length === 0) return null;
   return (
     <section ref={place} tabIndex={-1} aria-label={metricsText.sessionsTerm}>
-      <Heading term={metricsText.sessionsTerm}>{metricsText.sessions}</Heading>
+      <Heading glossaryTerm={metricsText.sessionsTerm}>{metricsText.sessions}</Heading>
       <p className="second">{metricsText.sessionsMean}</p>
       {phones.map((phone) => (
         <PhoneSession
@@ -109,7 +109,7 @@ function PhoneSession({
                   <Evidence
                     evidence={evidence}
                     metricsText={metricsText}
-                    who={clientName}
+                    clientName={clientName}
                     status={status}
                   />
                 </td>
@@ -137,12 +137,12 @@ function standingText(metricsText: MeterMessages, status: Status): string {
 function Evidence({
   evidence,
   metricsText,
-  who,
+  clientName: who,
   status,
 }: {
   readonly evidence: EvidenceContext;
   readonly metricsText: MeterMessages;
-  readonly who: string;
+  readonly clientName: string;
   readonly status: Status;
 }) {
   const { first } = status;

@@ -15,20 +15,20 @@ export const why: InspectTab = {
     {
       name: { en: 'Proof', 'hi-Latn': 'Saboot', hi: 'सबूत' },
       panels: ['why'],
-      applies: hasProof,
+      isAvailable: hasProof,
       load: async () => (await import('./proof-view.tsx')).ProofView,
     },
     {
       name: { en: 'Cases', 'hi-Latn': 'Cases', hi: 'मामले' },
       panels: ['cases', 'bill'],
-      applies: (state, { system }) =>
+      isAvailable: (state, { system }) =>
         !hasProof(state) || Boolean(system ?? focusOf(state.scenario).invariant),
       load: async () => (await import('./cases/cases-view.tsx')).CasesView,
     },
     {
       name: { en: 'Consistency models', 'hi-Latn': 'Consistency models', hi: 'Consistency models' },
       panels: ['ladder'],
-      applies: ({ scenario }) => !focusOf(scenario).merges,
+      isAvailable: ({ scenario }) => !focusOf(scenario).merges,
       load: async () => (await import('./models-view.tsx')).ModelsView,
     },
   ],

@@ -2,10 +2,10 @@
 import type { Intervention } from '../../../engine/index.ts';
 import { mumbaiRun, pay, read, secondsToMicros } from './small-runs.ts';
 import type { Term } from '../../../i18n/glossary-terms.ts';
-import type { Example } from './examples.ts';
+import type { GlossaryExample } from './examples.ts';
 
 type Source = readonly [authors: string, title: string, year: number];
-type Entry = readonly [name: string, source: Source, example?: Example];
+type Entry = readonly [name: string, source: Source, example?: GlossaryExample];
 
 // prettier-ignore
 const BY = {
@@ -97,7 +97,7 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   paxos: ['Paxos, conditional write, SERIAL', BY.lamport, { run: CONTENDED, panel: 'feed' }],
   ballot: ['Ballot', BY.lamport, { run: CONTENDED, panel: 'inspector' }],
   lww: ['Last write wins (LWW)', BY.johnson, { run: mumbaiRun('ap', [...BOTH_PAY, heal(4)]) }],
-  crdt: ['CRDT', BY.shapiro, { system: 'merging', try: 'together' }],
+  crdt: ['CRDT', BY.shapiro, { system: 'merging', demoId: 'together' }],
   hintedHandoff: ['Hinted handoff', BY.dynamo, { run: mumbaiRun('ap', MISSED, NO_ROUNDS), panel: 'feed' }],
   readRepair: ['Read repair', BY.dynamo, {
     run: mumbaiRun('tunable', [cut(1.5), pay(3, 'ravi', 300), heal(4), read(6, 'asha')], { ...NO_HINTS, ...NO_ROUNDS }),
@@ -108,10 +108,10 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   term: ['Term', BY.raft, { run: mumbaiRun('cp', [crash]), panel: 'feed' }],
   log: ['Log', BY.raft, { run: mumbaiRun('cp', [pay(2, 'asha', 100), pay(3, 'ravi', 300)]), panel: 'inspector' }],
   splitBrain: ['Split brain', BY.kleppmann, { run: TWO_LEADERS }],
-  twoPhase: ['Two-phase commit (2PC)', BY.gray, { system: 'upi', try: 'two-phase' }],
-  saga: ['Saga', BY.sagas, { system: 'upi', try: 'returned' }],
-  idempotency: ['Idempotency', BY.helland, { system: 'upi', try: 'pending' }],
-  breaker: ['Circuit breaker', BY.nygard, { system: 'upi-evening', try: 'storm-breaker' }],
+  twoPhase: ['Two-phase commit (2PC)', BY.gray, { system: 'upi', demoId: 'two-phase' }],
+  saga: ['Saga', BY.sagas, { system: 'upi', demoId: 'returned' }],
+  idempotency: ['Idempotency', BY.helland, { system: 'upi', demoId: 'pending' }],
+  breaker: ['Circuit breaker', BY.nygard, { system: 'upi-evening', demoId: 'storm-breaker' }],
   rpo: ['RPO', BY.nist],
   rto: ['RTO', BY.nist],
   branch: ['Branch', BY.hybinette, {

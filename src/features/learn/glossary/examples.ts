@@ -4,17 +4,17 @@ import { openSmallRun, type SmallRun } from './small-runs.ts';
 import type { ShellContext } from '../../../kit/context.ts';
 import { storyOf } from '../../../views/systems/story.ts';
 
-export type Example =
+export type GlossaryExample =
   | { readonly lesson: string; readonly step: number }
-  | { readonly system: string; readonly try: string }
+  | { readonly system: string; readonly demoId: string }
   | SmallRun;
 
 /** Opens a glossary term's example: a lesson step, a demo or a small run. `watch` captions the small run. */
-export function openExample(shell: ShellContext, example: Example, watch: string): void {
+export function openExample(shell: ShellContext, example: GlossaryExample, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {
-    lessonsOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
+    lessonsOf(app).start({ lesson: builtInLesson(example.lesson)!, stepIndex: example.step });
   } else if ('system' in example) {
-    storyOf(shell).openDemo(example.system, example.try);
+    storyOf(shell).openDemo(example.system, example.demoId);
   } else openSmallRun(app, example, watch);
 }

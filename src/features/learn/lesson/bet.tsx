@@ -42,8 +42,8 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
   const { store, actions } = useShell().app;
   const { bet: text } = textContext.text;
   const { options } = step.bet!;
-  const { chosenOption, otherSeeds } = progress;
-  const marked = progress.stepResults[progress.step];
+  const { chosenOption, otherSeedResults } = progress;
+  const marked = progress.stepResults[progress.stepIndex];
   const right = options[marked?.right[0] ?? -1];
   if (!marked || !right) return <p className="lesson-caption">{text.marking}</p>;
   const own = chosenOption === null ? null : options[chosenOption]!;
@@ -87,7 +87,7 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
       </p>
       {/* The results with other seeds. `aria-live` is off so that screen readers do not announce every update. */}
       <p className="lesson-seeds" aria-live="off">
-        {otherSeeds && text.seeds(otherSeeds)}
+        {otherSeedResults && text.seeds(otherSeedResults)}
       </p>
     </div>
   );

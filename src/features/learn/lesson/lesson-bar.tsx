@@ -34,7 +34,7 @@ function mainButtonOf(
     return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
   }
   if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skipsTask: true };
-  const next = stopBeside({ lesson, step: progress.step }, progress.talkMinutes, 1);
+  const next = stopBeside({ lesson, stepIndex: progress.stepIndex }, progress.talkMinutes, 1);
   if (next) return { label: next.lesson === lesson ? words.buttons.next : text.lesson.next };
   if (closingPanel(lesson, progress.talkMinutes) === 'recap') return { label: text.recap.title };
   return { label: builtInLesson(lesson.id) === lesson ? text.lesson.toCard : text.lesson.finish };
@@ -53,16 +53,18 @@ export function LessonBar() {
   useEffect(() => {
     if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
   });
-  useSubject(context && lesson && `${titleOf(context, lesson)} (${progress.step + 1})`);
+  useSubject(context && lesson && `${titleOf(context, lesson)} (${progress.stepIndex + 1})`);
   if (!context) return <footer className="bar" />;
   const { words, text } = context;
   const parts = [...new Set(scenes.map(({ part }) => part))];
-  const part = scenes[progress.step]?.part;
+  const part = scenes[progress.stepIndex]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
   // In a classroom presentation, count progress over the presentation's steps, which span several lessons.
   const stops = stopsOf(progress.talkMinutes);
-  const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
+  const stop = stops.findIndex(
+    (one) => one.lesson === lesson && one.stepIndex === progress.stepIndex,
+  );
   // Split the title at the colon; narrow screens show only the first part.
   const [term, gloss] = lesson ? titleOf(context, lesson).split(/(?=: )(.*)/s) : [];
   const { label, skipsTask } = mainButtonOf(context, progress, scenario);

@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
 import { allMet, readingsIn } from '../../../engine/index.ts';
 import { stepOf } from '../../../app/lesson/progress.ts';
-import type { LessonProgress, Unplayable } from '../../../app/lesson/progress.ts';
+import type { LessonProgress, UnplayableReason } from '../../../app/lesson/progress.ts';
 import { builtInLesson } from '../../../app/lesson/talks.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';
 import { problemText } from '../../../i18n/problems.ts';
@@ -77,7 +77,7 @@ function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
   const { exercise } = step;
   if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))
     return 'free';
-  const isUsed = progress.scenes[progress.step]!.run.interventions.some(
+  const isUsed = progress.scenes[progress.stepIndex]!.run.interventions.some(
     ({ kind }) => kind === 'invoke',
   );
   return isUsed || !clients.some(({ workload }) => workload) ? 'watched' : 'idle';
@@ -87,7 +87,7 @@ function Step(props: StepProps) {
   const { textContext, progress, lesson, step } = props;
   const { text } = textContext;
   const scenario = useApp((state) => state.scenario);
-  const marked = progress.stepResults[progress.step];
+  const marked = progress.stepResults[progress.stepIndex];
   const below = belowOf(props);
   const { latestJudgement } = progress;
   const note = step.exercise?.notes?.find(
@@ -96,7 +96,7 @@ function Step(props: StepProps) {
   const caption =
     lessonTextOf(textContext, lesson, note?.say) ??
     stepText(textContext, { lesson, step, scenario }, marked?.readings ?? null);
-  const isSaid = progress.scenes[progress.step]?.part === 'say';
+  const isSaid = progress.scenes[progress.stepIndex]?.part === 'say';
   const isUntrue = progress.phase === 'done' && marked?.holds === false;
   const drawing = progress.phase === 'done' ? marked?.drawing : null;
   return (
@@ -131,9 +131,9 @@ function Step(props: StepProps) {
       {progress.phase === 'done' && !step.exercise && !isSaid && (
         <StaleNote textContext={textContext} />
       )}
-      {below === 'bet' && <BetOptions key={progress.visit} {...props} />}
-      {below === 'task' && <LessonTask key={progress.visit} {...props} />}
-      {below === 'desk' && <ReplyExercise key={progress.visit} {...props} />}
+      {below === 'bet' && <BetOptions key={progress.stepGeneration} {...props} />}
+      {below === 'task' && <LessonTask key={progress.stepGeneration} {...props} />}
+      {below === 'desk' && <ReplyExercise key={progress.stepGeneration} {...props} />}
     </div>
   );
 }
@@ -141,7 +141,7 @@ function Step(props: StepProps) {
 function Refusal({
   textContext,
   unplayable,
-}: LessonTextProps & { readonly unplayable: Unplayable }) {
+}: LessonTextProps & { readonly unplayable: UnplayableReason }) {
   const { lesson: text } = textContext.text;
   const problems = useLazy(loadProblems);
   const why = (): string | null => {
@@ -152,7 +152,7 @@ function Refusal({
     }
     const { readings, right } = unplayable.result;
     const read = Object.keys(readings).map((name) => readingText(textContext, name, readings));
-    return `${text.notOne({ step: unplayable.step + 1, correctOptionCount: right.length })} ${read.join(' · ')}`;
+    return `${text.notOne({ step: unplayable.stepIndex + 1, correctOptionCount: right.length })} ${read.join(' · ')}`;
   };
   return (
     <div className="lesson" data-below="refusal">
@@ -164,11 +164,11 @@ function Refusal({
   );
 }
 
-function usePhones({ lesson, step }: LessonProgress): void {
+function usePhones({ lesson, stepIndex }: LessonProgress): void {
   const { screen } = useShell();
   const clients = useApp(useShallow((state) => state.summary.phones.map(({ client }) => client)));
   useEffect(() => {
-    const asked = (lesson?.steps.slice(0, step + 1) ?? [])
+    const asked = (lesson?.steps.slice(0, stepIndex + 1) ?? [])
       .flatMap(({ acts: interventions = [] }) => interventions)
       .flatMap((intervention) => (intervention.kind === 'invoke' ? [intervention] : []));
     const amounts = asked.flatMap(({ client, act }) =>
@@ -179,7 +179,7 @@ function usePhones({ lesson, step }: LessonProgress): void {
     );
     const [first = '', second = ''] = clients.length > 2 ? used : [];
     screen.setState({ amountByClient: Object.fromEntries(amounts), shownClients: [first, second] });
-  }, [screen, lesson, step, clients]);
+  }, [screen, lesson, stepIndex, clients]);
 }
 
 /** While a lesson controls the run, replaces the generic "run is locked" notice with the lesson's `message`. */

@@ -35,7 +35,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
   const clients = useApp((state) => state.scenario.clients);
   // The learner's picks so far. Once both replies are picked, they are stored in the lesson's progress.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
-  const exercise = progress.stepResults[progress.step]?.desk;
+  const exercise = progress.stepResults[progress.stepIndex]?.desk;
   const judged = exercise?.judged ?? [];
   const position = progress.triedAnswerIndexes.at(-1) ?? -1;
   const given = judged[position]?.answers ?? begun;

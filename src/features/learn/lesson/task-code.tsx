@@ -9,12 +9,12 @@ import { isLocalOnly, usePageAddress } from '../../../views/share/page-address.t
 import { qrDataUrl } from '../../../views/share/share-qr.tsx';
 
 export function TaskCode({ textContext }: LessonTextProps) {
-  const { lesson, step } = useProgress();
+  const { lesson, stepIndex } = useProgress();
   const address = usePageAddress();
   const warning = useLazy(isLocalOnly(address) ? loadShare : null)?.reach.notOnPhones;
   const code = useMemo(
-    () => lesson && qrDataUrl(`${address.url}#${fragmentOf({ lesson, step })}`),
-    [address, lesson, step],
+    () => lesson && qrDataUrl(`${address.url}#${fragmentOf({ lesson, stepIndex })}`),
+    [address, lesson, stepIndex],
   );
   return (
     code && (

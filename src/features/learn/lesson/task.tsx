@@ -113,7 +113,7 @@ function GoalLine({
   const { task: text } = textContext.text;
   const [name] = condition;
   const readings =
-    progress.latestJudgement?.readings ?? progress.stepResults[progress.step]?.readings;
+    progress.latestJudgement?.readings ?? progress.stepResults[progress.stepIndex]?.readings;
   const value = readings?.[name] ?? null;
   const met = readings !== undefined && isMet(condition, readings);
   return (

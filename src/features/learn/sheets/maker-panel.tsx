@@ -196,7 +196,7 @@ function Outcome({
 function Ready({ textContext, lesson }: LessonTextProps & { readonly lesson: Lesson }) {
   const { maker: text } = textContext.text;
   const lessons = useLessons();
-  const fragment = fragmentOf({ lesson, step: 0 });
+  const fragment = fragmentOf({ lesson, stepIndex: 0 });
   const save = (): void =>
     saveFile(
       'lesson.json',

@@ -13,12 +13,14 @@ export function PartsPanel() {
   const lessons = useLessons();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { lesson, scenes, step: here, talkMinutes, stepResults, solution } = useProgress();
+  const { lesson, scenes, stepIndex: here, talkMinutes, stepResults, solution } = useProgress();
   if (!lesson) return <NoLesson />;
   if (!context) return null;
   const { lesson: text, menu } = context.text;
   const title = titleOf(context, lesson);
-  const link = <LessonLink title={title} fragment={fragmentOf({ lesson, step: here }, solution)} />;
+  const link = (
+    <LessonLink title={title} fragment={fragmentOf({ lesson, stepIndex: here }, solution)} />
+  );
   // Hide the captions of steps that follow the next prediction question, since they would reveal its answer.
   const bet = lesson.steps.findIndex((step, index) => step.bet && index >= here);
   const isRevealed = (index: number): boolean => bet < 0 || index <= bet;
@@ -40,7 +42,7 @@ export function PartsPanel() {
             <RowButton
               className="learn-step"
               aria-current={index === here ? 'step' : undefined}
-              onClick={() => lessons.start({ lesson, step: index }, talkMinutes)}
+              onClick={() => lessons.start({ lesson, stepIndex: index }, talkMinutes)}
             >
               {isRevealed(index) || step.exercise
                 ? stepText(

@@ -22,7 +22,7 @@ export function RecapPanel() {
       </div>
       <div className="panel-buttons learn-buttons learn-onward">
         <Button onClick={() => actions.openPanel('interview')}>{text.interview}</Button>
-        <QuietButton onClick={() => lessons.start({ lesson: NEXT, step: 0 })}>
+        <QuietButton onClick={() => lessons.start({ lesson: NEXT, stepIndex: 0 })}>
           {lesson.next}: {titleOf(context, NEXT)}
         </QuietButton>
       </div>

@@ -14,16 +14,16 @@ interface Recording {
   readonly playhead: Micros;
 }
 
-interface Demo {
+interface StoredRecording {
   readonly of: string;
   readonly draft: LessonDraft;
   /** Null for a draft of an earlier release whose run is gone. */
   readonly recording: Recording | null;
 }
 
-interface OpenDemo extends Pick<Demo, 'of'> {
+interface OpenDemo extends Pick<StoredRecording, 'of'> {
   /** As last saved. */
-  recording: Demo['recording'];
+  recording: StoredRecording['recording'];
   readonly store: StoreApi<LessonDraft>;
   readonly save: (recording: Recording, change?: Partial<LessonDraft>) => void;
 }
@@ -33,7 +33,7 @@ const EMPTY: LessonDraft = { title: '', acts: {}, task: null, closing: '' };
 /** Identifies a run across further interventions. */
 const keyOf = ({ seed, interventions }: Run): string => `${seed} ${interventions[0]?.at}`;
 
-const isFor = (run: Run, { of, recording }: Pick<Demo, 'of' | 'recording'>): boolean =>
+const isFor = (run: Run, { of, recording }: Pick<StoredRecording, 'of' | 'recording'>): boolean =>
   of === keyOf(run) && (!recording || isSameRunPart(recording.run.scenario, run.scenario));
 
 /** Files, links and the map order an intervention's fields differently. */
@@ -45,12 +45,12 @@ const sortedJson = (value: unknown): string =>
   );
 
 /** True if saving this run over the demo would lose none of its steps. */
-const continues = (run: Run, { recording }: Pick<Demo, 'recording'>): boolean =>
+const continues = (run: Run, { recording }: Pick<StoredRecording, 'recording'>): boolean =>
   (recording?.run.interventions ?? []).every(
     (intervention, at) => sortedJson(intervention) === sortedJson(run.interventions[at]),
   );
 
-export function readDemo(text: string): Demo | null {
+export function readDemo(text: string): StoredRecording | null {
   const { of, draft, run, playhead, fragment } =
     orNull(() => JSON.parse(text) as Record<string, unknown>) ?? {};
   if (typeof of !== 'string' || !isLessonDraft(draft)) return null;
@@ -63,7 +63,11 @@ export function readDemo(text: string): Demo | null {
 
 const openDemos = new WeakMap<App, OpenDemo>();
 
-export function openDemo(app: App, { of, draft, recording }: Demo, item?: WorkItem): OpenDemo {
+export function openDemo(
+  app: App,
+  { of, draft, recording }: StoredRecording,
+  item?: WorkItem,
+): OpenDemo {
   const store = createStore(() => draft);
   const document = app.work.open(item);
   const save: OpenDemo['save'] = ({ run, playhead }, change = {}) => {

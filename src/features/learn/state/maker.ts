@@ -152,14 +152,14 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly P
   }));
 }
 
-interface Stretch {
+interface TimeRange {
   readonly from: Micros;
   readonly until: Micros;
   readonly interventionGroups: readonly InterventionGroup[];
 }
 
 /** Splits the run into lesson steps, starting a new one at each intervention with a caption or question. */
-function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly Stretch[] {
+function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly TimeRange[] {
   const groups = interventionGroups(run);
   const firsts = groups.filter(
     ({ at }, index) => index === 0 || acts[at]?.say.trim() || acts[at]?.bet,

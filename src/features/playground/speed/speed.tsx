@@ -20,7 +20,7 @@ export function SpeedPanel() {
           <Radio
             key={preset}
             name="speed"
-            checked={!speed.auto && speed.factor === preset}
+            checked={!speed.auto && speed.multiplier === preset}
             onChange={() => actions.setSpeed(preset)}
           >
             {preset < 1 ? words.speed.slow({ factor: factor(preset) }) : factor(preset)}

@@ -16,7 +16,7 @@ function Choice<Field extends ModeField>(props: {
   readonly tuner: Tuner;
   readonly field: Field;
   readonly label: string;
-  readonly term: string;
+  readonly glossaryTerm: string;
   readonly options: readonly (readonly [value: Values[Field], says: string, gloss?: string])[];
   readonly children?: ReactNode;
 }) {
@@ -25,7 +25,7 @@ function Choice<Field extends ModeField>(props: {
   return (
     <fieldset>
       <legend>
-        {props.term} <small>({props.label})</small>
+        {props.glossaryTerm} <small>({props.label})</small>
       </legend>
       <div className="choices">
         {props.options.map(([value, text, gloss]) => (
@@ -59,7 +59,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
           tuner={tuner}
           field="quorum"
           label={text.stands}
-          term={text.quorumTerm}
+          glossaryTerm={text.quorumTerm}
           options={[
             ['strict', text.strictTerm, text.strict],
             ['sloppy', text.sloppyTerm, text.sloppy],
@@ -73,7 +73,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
           tuner={tuner}
           field="readRepair"
           label={text.repair}
-          term={text.repairTerm}
+          glossaryTerm={text.repairTerm}
           options={(['off', 'async', 'blocking'] as const).map((kind) => [
             kind,
             text.repairs[kind],
@@ -94,7 +94,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
           tuner={tuner}
           field="dynamo.stamp"
           label={text.stamp}
-          term={text.stampTerm}
+          glossaryTerm={text.stampTerm}
           options={(['coordinator', 'client'] as const).map((kind) => [kind, text.stamps[kind]])}
         >
           <p className="second">{text.stampMeans[values['dynamo.stamp']]}</p>
@@ -113,7 +113,7 @@ function AntiEntropyControl({ tuner }: { readonly tuner: Tuner }) {
       tuner={tuner}
       field="dynamo.antiEntropyInterval"
       label={text.compare}
-      term={text.compareTerm}
+      glossaryTerm={text.compareTerm}
       options={offered.map((interval) => [
         interval,
         interval === 0 ? text.never : text.every({ interval }),

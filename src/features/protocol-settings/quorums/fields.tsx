@@ -11,7 +11,7 @@ const upTo = (most: number): number[] => Array.from({ length: most }, (_, index)
 /** N, R and W. A quorum is either a number of replicas or a consistency level. */
 export function QuorumFields({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
-  const { quorumAnalysis, key } = tuner.tunable;
+  const { quorumAnalysis, shownKey } = tuner.tunable;
   const { count, most, where } = quorumAnalysis.kept;
   return (
     <>
@@ -23,7 +23,7 @@ export function QuorumFields({ tuner }: { readonly tuner: Tuner }) {
         <Quorum tuner={tuner} field="read" />
         <Quorum tuner={tuner} field="write" />
       </div>
-      {count < most && <p className="second">{text.replicasOfKey({ key })}</p>}
+      {count < most && <p className="second">{text.replicasOfKey({ key: shownKey })}</p>}
     </>
   );
 }

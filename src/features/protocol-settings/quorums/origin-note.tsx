@@ -1,5 +1,5 @@
 /** If a setting overrides the mode's default, shows the override's source and the default value. */
-import type { Tunable } from '../../../app/run/tunable.ts';
+import type { TunableService } from '../../../app/run/tunable.ts';
 import type { ModeField } from '../../../app/run/tuning.ts';
 import { quorumSettingText } from './tunable-text.ts';
 import { useTunableWords } from '../words.ts';
@@ -8,7 +8,7 @@ export function OriginNote({
   tunable,
   field,
 }: {
-  readonly tunable: Tunable;
+  readonly tunable: TunableService;
   readonly field: ModeField;
 }) {
   const text = useTunableWords();

@@ -12,7 +12,7 @@ import { createTaskRunner } from '../../../worker/tasks/client.ts';
 interface BugSearchState {
   /** The injected bug being searched for, or null if idle. */
   readonly bug: InjectedBugName | null;
-  readonly runs: number;
+  readonly runCount: number;
   /** True once a failing run is found and is being shrunk. */
   readonly isShrinking: boolean;
   /** Why the last search failed: 'none' if no run violated the property, 'broke' on an error. */
@@ -31,7 +31,7 @@ export interface BugSearch {
   readonly stop: () => void;
 }
 
-const NOTHING: BugSearchState = { bug: null, runs: 0, isShrinking: false, failure: null };
+const NOTHING: BugSearchState = { bug: null, runCount: 0, isShrinking: false, failure: null };
 
 /** Playback starts this long before the violation, so that the user first sees the healthy state. */
 const BEFORE: Micros = 2_000_000;
@@ -80,7 +80,7 @@ export function createBugSearch(app: App, runner = createTaskRunner()): BugSearc
       return;
     }
     end({});
-    app.actions.openLink(link.value, beforeViolation(runs, caught.property));
+    app.actions.openLink(link.value, beforeViolation(runs, caught.violatedProperty));
     holdAt(app, caught, atViolation(caught));
   };
 
@@ -90,8 +90,12 @@ export function createBugSearch(app: App, runner = createTaskRunner()): BugSearc
       onResult: (progress) => {
         if (progress.kind === 'found') {
           next.set(bug, progress.result.seed + 1);
-          show(progress.result, store.getState().runs, text);
-        } else store.setState({ runs: progress.runs, isShrinking: progress.kind === 'shrinking' });
+          show(progress.result, store.getState().runCount, text);
+        } else
+          store.setState({
+            runCount: progress.runCount,
+            isShrinking: progress.kind === 'shrinking',
+          });
       },
       // Showing a failing run stops the search, so it only finishes if there is none.
       onDone: () => end({ failure: 'none' }),

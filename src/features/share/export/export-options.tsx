@@ -47,8 +47,8 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
   const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
   const svg = async () => {
     const systems = states().map(async (state) => {
-      const broken = await loadEnabledBugsText(state.scenario, language);
-      return { state, broken };
+      const bugLabel = await loadEnabledBugsText(state.scenario, language);
+      return { state, bugLabel };
     });
     return svgPicture(words, await Promise.all(systems));
   };

@@ -22,15 +22,18 @@ const PNG_WIDTH = 1920;
 
 interface TextBlock {
   readonly text: string;
-  readonly size: number;
-  readonly weight: 400 | 700;
+  readonly fontSize: number;
+  readonly fontWeight: 400 | 700;
 }
 
-export function wrapImageText({ text, size, weight }: TextBlock, width: number): readonly string[] {
+export function wrapImageText(
+  { text, fontSize, fontWeight }: TextBlock,
+  width: number,
+): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const longer = [lines.at(-1), word].filter(Boolean).join(' ');
-    if (lines.length > 0 && textWidth(longer, size, weight) <= width)
+    if (lines.length > 0 && textWidth(longer, fontSize, fontWeight) <= width)
       lines[lines.length - 1] = longer;
     else lines.push(word);
   }
@@ -43,17 +46,17 @@ function block(text: readonly TextBlock[], top: number, width: number) {
   let markup = '';
   for (const one of text) {
     for (const line of wrapImageText(one, width - 2 * MARGIN)) {
-      y += one.size * LINE;
+      y += one.fontSize * LINE;
       markup +=
-        `<text x="${MARGIN}" y="${(y - 0.3 * one.size).toFixed(1)}" font-size="${one.size}"` +
-        ` font-weight="${one.weight}">${escaped(line)}</text>`;
+        `<text x="${MARGIN}" y="${(y - 0.3 * one.fontSize).toFixed(1)}" font-size="${one.fontSize}"` +
+        ` font-weight="${one.fontWeight}">${escaped(line)}</text>`;
     }
   }
   return { markup, bottom: Math.ceil(y + MARGIN / 2) };
 }
 
 const wording = (broken: string | null): readonly TextBlock[] =>
-  broken === null ? [] : [{ text: broken, size: 16, weight: 700 }];
+  broken === null ? [] : [{ text: broken, fontSize: 16, fontWeight: 700 }];
 
 export const headingOf = (words: Messages, state: State, index: number): string =>
   `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
@@ -67,10 +70,10 @@ function captionOf(words: Messages, state: State): string {
 function above(words: Messages, state: State, heading: string | null): readonly TextBlock[] {
   const caption = captionOf(words, state);
   const first = heading ?? state.title;
-  if (first === null) return [{ text: caption, size: 22, weight: 700 }];
+  if (first === null) return [{ text: caption, fontSize: 22, fontWeight: 700 }];
   return [
-    { text: first, size: 22, weight: 700 },
-    { text: caption, size: 16, weight: 400 },
+    { text: first, fontSize: 22, fontWeight: 700 },
+    { text: caption, fontSize: 16, fontWeight: 400 },
   ];
 }
 
@@ -92,10 +95,10 @@ function figures(words: Messages, { scenario, summary, showWholeRun }: State): T
   return [
     {
       text: example ? `${verdict}: ${anomalySum(words, outcomes)}` : verdict,
-      size: 18,
-      weight: 700,
+      fontSize: 18,
+      fontWeight: 700,
     },
-    ...lines.map((text): TextBlock => ({ text, size: 16, weight: 400 })),
+    ...lines.map((text): TextBlock => ({ text, fontSize: 16, fontWeight: 400 })),
   ];
 }
 
@@ -106,15 +109,17 @@ export function below(words: Messages, state: State): readonly TextBlock[] {
   );
   return [
     ...figures(words, state),
-    ...(phones.length > 0 ? [{ text: phones.join(' · '), size: 16, weight: 400 as const }] : []),
+    ...(phones.length > 0
+      ? [{ text: phones.join(' · '), fontSize: 16, fontWeight: 400 as const }]
+      : []),
     {
       text: [
         modeWithLevelsText(words, scenario, currentMode(state)),
         moment(summary.time),
         words.app.name,
       ].join(' · '),
-      size: 14,
-      weight: 400,
+      fontSize: 14,
+      fontWeight: 400,
     },
   ];
 }
@@ -150,9 +155,9 @@ const striped = (width: number, height: number): string =>
   `${STRIPES}<rect width="${width}" height="${height}" fill="none" stroke="url(#broken)" stroke-width="16"/>`;
 
 /** A run to include in the image. `broken` describes its injected bugs, or is null. */
-export interface Pictured {
+export interface PictureSource {
   readonly state: State;
-  readonly broken: string | null;
+  readonly bugLabel: string | null;
 }
 
 interface DrawnMap {
@@ -181,13 +186,13 @@ const GAP = 12;
 
 function besideEachOther(
   words: Messages,
-  systems: readonly Pictured[],
+  systems: readonly PictureSource[],
   maps: readonly DrawnMap[],
   top: number,
 ) {
-  const heads = systems.map(({ state, broken }, i) => {
+  const heads = systems.map(({ state, bugLabel }, i) => {
     const heading = systems.length > 1 ? headingOf(words, state, i) : null;
-    return block([...wording(broken), ...above(words, state, heading)], top, maps[i]!.width);
+    return block([...wording(bugLabel), ...above(words, state, heading)], top, maps[i]!.width);
   });
   const mapTop = Math.max(...heads.map(({ bottom }) => bottom));
   const feet = systems.map(({ state }, i) =>
@@ -204,7 +209,10 @@ function besideEachOther(
 }
 
 /** Renders the map of each given run into one SVG document. Rejects if a map is not mounted. */
-export async function svgPicture(words: Messages, systems: readonly Pictured[]): Promise<string> {
+export async function svgPicture(
+  words: Messages,
+  systems: readonly PictureSource[],
+): Promise<string> {
   const mapElements = [...document.querySelectorAll<HTMLElement>('.map-stage')];
   const probe = mapElements[0]?.querySelector<HTMLElement>('.map-probe');
   if (!probe || mapElements.length < systems.length) throw new Error('no map');
@@ -214,11 +222,11 @@ export async function svgPicture(words: Messages, systems: readonly Pictured[]):
   const { state } = systems[0]!;
   const title = state.title ?? captionOf(words, state);
   const shared = systems.length > 1 && state.title !== null;
-  const lead = shared ? block([{ text: title, size: 22, weight: 700 }], 0, width) : null;
+  const lead = shared ? block([{ text: title, fontSize: 22, fontWeight: 700 }], 0, width) : null;
   const { markup, bottom } = besideEachOther(words, systems, maps, lead?.bottom ?? 0);
   const fonts = await embeddedFontsStyle(font);
   const families = escaped(font);
-  const isBroken = systems.some(({ broken }) => broken !== null);
+  const isBroken = systems.some(({ bugLabel }) => bugLabel !== null);
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${bottom}"` +
     ` viewBox="0 0 ${width} ${bottom}" font-family="${families}" fill="${ink}">` +

@@ -23,7 +23,7 @@ export interface StrategyRow {
   readonly onChoose?: () => void;
 }
 
-interface Props extends StoryProps {
+interface StrategyTableProps extends StoryProps {
   readonly columns: readonly ScoreboardRow[];
   /** True while the current row's figures are still growing, and the others' are final. */
   readonly isPartial?: boolean;
@@ -32,7 +32,7 @@ interface Props extends StoryProps {
 export function StrategyTable({
   rows,
   ...props
-}: Props & { readonly rows: readonly StrategyRow[] }) {
+}: StrategyTableProps & { readonly rows: readonly StrategyRow[] }) {
   const { text, columns } = props;
   const { message } = useStory();
   const group = useId();
@@ -50,7 +50,9 @@ export function StrategyTable({
                 aria-expanded={isUnfolded}
                 onClick={() => setUnfolded(!isUnfolded)}
               >
-                {position > 0 ? text.position({ strategyNumber: position, strategyCount: rows.length }) : text.strategies}
+                {position > 0
+                  ? text.position({ strategyNumber: position, strategyCount: rows.length })
+                  : text.strategies}
                 <ToolIcon kind="down" />
               </button>
             ) : (
@@ -109,7 +111,7 @@ export function StrategyTable({
   );
 }
 
-function CurrentCells({ text, columns, isPartial = false }: Props) {
+function CurrentCells({ text, columns, isPartial = false }: StrategyTableProps) {
   const { app, screen } = useShell();
   const measured = useReadings(readingsOfColumns(columns));
   // During a seek the last figures stay, as the map does.

@@ -52,7 +52,10 @@ export function nextSuggestion(
 }
 
 /** The median write latencies under CP and AP. Null unless both are known. */
-export function priceOf(state: State, { previousLatency }: PresenterState): LatencyComparison | null {
+export function priceOf(
+  state: State,
+  { previousLatency }: PresenterState,
+): LatencyComparison | null {
   const now = state.summary.meters.latency.write.p50;
   const voted = isVoted(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
@@ -114,7 +117,7 @@ export function pressNext(shell: PresenterShell): void {
   // Pause at each step, so that its caption can be read.
   actions.play(false);
   if (isEndless(state)) presenterStore.setState({ isSuggestionAnnounced: true });
-  else actions.requestTimeline({ kind: 'step', by: 'narrated', direction: 1 });
+  else actions.requestTimeline({ kind: 'step', stride: 'narrated', direction: 1 });
 }
 
 export function pressBack(shell: PresenterShell): void {
@@ -123,7 +126,7 @@ export function pressBack(shell: PresenterShell): void {
   presenterStore.setState({ isSuggestionAnnounced: false, previousLatency: null });
   if (player.back()) return;
   actions.play(false);
-  actions.requestTimeline({ kind: 'step', by: 'narrated', direction: -1 });
+  actions.requestTimeline({ kind: 'step', stride: 'narrated', direction: -1 });
 }
 
 export function watchRun({ app: { store, actions } }: PresenterShell): () => void {

@@ -7,7 +7,7 @@ import type {
   ExtraSite,
   GridPlan,
   Percentiles,
-  Standing,
+  LevelRanking,
 } from '../../../engine/internal.ts';
 import { csvOf } from '../csv.ts';
 import { siteLossWarnings } from './site-loss.ts';
@@ -21,7 +21,7 @@ const rangeOf = ({ low, high }: Estimate) => [low, high];
 
 function levelData(
   { decision, columns }: GridPlan,
-  standing: Standing,
+  standing: LevelRanking,
   row: readonly CellSummary[],
 ) {
   const {

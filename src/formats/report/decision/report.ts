@@ -67,7 +67,7 @@ export function decisionReport(
   const { decision } = plan;
   const { report: messages, answers } = text;
   const names = decision.sites.map(({ id }) => siteName(text, id));
-  const { headline, why, details } = recommendationText(text, outcome);
+  const { headline, reasoning, details } = recommendationText(text, outcome);
   const year = rupeeLines(text, outcome);
   const load = extras.load && loadLines(text, decision, extras.load);
   const notes = (isResidency: boolean) =>
@@ -79,7 +79,7 @@ export function decisionReport(
       'div.lead',
       el('small', `${basisOf(text, runs)} · ${provenanceOf(text, extras.date)}`),
       el('p', el('strong', headline)),
-      el('p', `${text.never[decision.data]} ${why}`),
+      el('p', `${text.never[decision.data]} ${reasoning}`),
       details.map(([label, detail]) => el('p', el('b', `${label}: `), detail)),
       notes(true).map((note) => el('p', note)),
     ),

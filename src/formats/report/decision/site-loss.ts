@@ -1,6 +1,6 @@
 /** What losing a data centre would do, and what one more would cost and save. */
 import { isInIndia } from '../../../engine/internal.ts';
-import type { CellSummary, GridPlan, Standing } from '../../../engine/internal.ts';
+import type { CellSummary, GridPlan, LevelRanking } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { rupees } from '../../../i18n/format.ts';
 import { hoursEstimate, roughRupees, rupeeEstimate } from './rounding.ts';
@@ -10,7 +10,7 @@ import type { MeasuredGrid, WordedNote } from './text.ts';
 export function siteLossText(
   text: DecideMessages,
   plan: GridPlan,
-  { sitesWithUnreplicatedWrites }: Standing,
+  { sitesWithUnreplicatedWrites }: LevelRanking,
   row: readonly CellSummary[],
 ): string {
   const losses = row.flatMap(({ recovery }, i) =>

@@ -6,7 +6,7 @@ import {
   totalRateOf,
   twoFigures,
 } from '../../../engine/internal.ts';
-import type { CellSummary, Standing } from '../../../engine/internal.ts';
+import type { CellSummary, LevelRanking } from '../../../engine/internal.ts';
 import type { DecideMessages } from '../../../i18n/decide/en.ts';
 import { count } from '../../../i18n/format.ts';
 import { hoursEstimate, rough, roughHours } from './rounding.ts';
@@ -27,10 +27,14 @@ const NEAR_CEILING = 0.7;
 const sentences = (...all: readonly (string | false | null)[]): string =>
   all.filter(Boolean).join(' ');
 
-const rowOf = ({ cells, recommendation }: MeasuredGrid, standing: Standing) =>
+const rowOf = ({ cells, recommendation }: MeasuredGrid, standing: LevelRanking) =>
   cells[recommendation.standings.indexOf(standing)]!;
 
-function shortfallText(text: DecideMessages, outcome: MeasuredGrid, standing: Standing): string {
+function shortfallText(
+  text: DecideMessages,
+  outcome: MeasuredGrid,
+  standing: LevelRanking,
+): string {
   const { plan } = outcome;
   if (standing.shortfall === 'hot-keys') return text.steps['hot-keys'];
   if (standing.shortfall === 'over-capacity')
@@ -52,7 +56,7 @@ function shortfallText(text: DecideMessages, outcome: MeasuredGrid, standing: St
 }
 
 /** The result of step 1. */
-function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: Standing): string {
+function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking): string {
   const { ruledOutBecause, runs, lostWrites, doubledWrites, sitesWithUnreplicatedWrites } =
     standing;
   const found = {
@@ -92,7 +96,7 @@ function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly C
 
 export interface VerdictText {
   readonly headline: string;
-  readonly why: string;
+  readonly reasoning: string;
   readonly details: readonly (readonly [label: string, text: string])[];
 }
 
@@ -112,7 +116,7 @@ function noFitText(text: DecideMessages, outcome: MeasuredGrid): VerdictText {
   const levels = leastUnsafe.map(({ level }) => decisionLevelName(text, level));
   return {
     headline: text.verdict.none,
-    why: text.verdict.nearest({ levels: levels.join(', ') }),
+    reasoning: text.verdict.nearest({ levels: levels.join(', ') }),
     details: [
       ...leastUnsafe.map((one, i) => [levels[i]!, fitText(text, outcome, one)] as const),
       [text.verdict.changesLabel, remedies],
@@ -127,7 +131,7 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
   const { data, hours } = plan.decision;
   if (!chosen) return noFitText(text, outcome);
   const row = rowOf(outcome, chosen);
-  const figures = ({ level, downHours, writeP99 }: Standing) => ({
+  const figures = ({ level, downHours, writeP99 }: LevelRanking) => ({
     level: decisionLevelName(text, level),
     hours: hoursText(text, downHours.value),
     p99: writeP99Text(text, plan, writeP99),
@@ -180,7 +184,7 @@ export function recommendationText(text: DecideMessages, outcome: MeasuredGrid):
   );
   return {
     headline: verdict.choose(figures(chosen)),
-    why: isOnly ? verdict.only : tied.length > 0 ? tie : verdict.mostAvailable,
+    reasoning: isOnly ? verdict.only : tied.length > 0 ? tie : verdict.mostAvailable,
     details: [
       [verdict.costsLabel, costs],
       [text.siteLoss.title, siteLoss],

@@ -242,10 +242,10 @@ export interface IncidentFacts {
   /** The run's share link; null if the run is too large for one. */
   readonly link: string | null;
   /**
-   * Suggested setting changes, or null. `reruns` is the number of simulations run to find them, and `before` is the
+   * Suggested setting changes, or null. `rerunCount` is the number of simulations run to find them, and `before` is the
    * incident under the original settings.
    */
-  readonly advice: { list: readonly Advice[]; reruns: number; before: Incident } | null;
+  readonly advice: { list: readonly Advice[]; rerunCount: number; before: Incident } | null;
 }
 
 export function incidentReport(w: Wording, facts: IncidentFacts): Report {
@@ -270,12 +270,12 @@ export function incidentReport(w: Wording, facts: IncidentFacts): Report {
         advice &&
           section(
             messages.title,
-            advice.reruns > 0 &&
+            advice.rerunCount > 0 &&
               el(
                 'p.note',
                 `${messages.lead} ${messages.asOf({ simulatedUntil: moment(advice.before.at) })}`,
               ),
-            advised?.length ? bullets(advised) : el('p', noAdviceText(w, advice.reruns)),
+            advised?.length ? bullets(advised) : el('p', noAdviceText(w, advice.rerunCount)),
           ),
         el(
           'div.columns.dense',

@@ -1,7 +1,7 @@
 /** The times in a table's cells, and the captions that say how to read them. */
 import { DECISION_LIMITS } from '../../../engine/internal.ts';
 
-export interface Scale {
+export interface LatencyNotation {
   /** The unit of a number written without one. */
   readonly unit?: string;
   readonly direction?: 'one-way' | 'round-trip' | 'unclear';
@@ -125,7 +125,7 @@ const STATISTIC = String.raw`(?:min|max|avg|average|mean|median|p\d+|mdev|stddev
 const STATISTICS = new RegExp(String.raw`\b${STATISTIC}(?: ?/ ?${STATISTIC})+`);
 
 /** What a table's title, headings and footnotes say about its numbers. */
-export function scaleOf(captions: readonly string[]): Scale {
+export function scaleOf(captions: readonly string[]): LatencyNotation {
   const unit = captions
     .map((caption) => UNIT.exec(plain(caption).replace(COUNTRY, '')))
     .findLast(Boolean);
@@ -165,7 +165,7 @@ export const aboutTimes = (footnote: string): string[] =>
 const msPer = (unit: string): number =>
   /^s/i.test(unit) ? 1000 : /^(?:[uμ]|micro)/i.test(unit) ? 0.001 : 1;
 
-function numberIn(text: string, scale: Scale): Omit<CellTime, 'isOneWay'> {
+function numberIn(text: string, scale: LatencyNotation): Omit<CellTime, 'isOneWay'> {
   const msOf = (number?: string, unit = scale.unit ?? 'ms'): number =>
     Number(number?.replace(',', '.')) * msPer(unit);
   const [single, bound, range] = [SINGLE, BOUND, RANGE].map((form) => form.exec(text));
@@ -187,7 +187,7 @@ function numberIn(text: string, scale: Scale): Omit<CellTime, 'isOneWay'> {
 type Unreadable = 'bad-cell' | 'ambiguous-cell';
 
 /** Parses a cell as a round trip; null if none was measured. `1,200` is ambiguous: it could mean 1.2 or 1200. */
-export function timeIn(written: string, scale: Scale): CellTime | null | Unreadable {
+export function timeIn(written: string, scale: LatencyNotation): CellTime | null | Unreadable {
   const text = plain(written);
   if (NOT_MEASURED.test(text) || isSelf(text)) return null;
   if (text.length > LONGEST_CELL) return 'bad-cell';
@@ -199,7 +199,10 @@ export function timeIn(written: string, scale: Scale): CellTime | null | Unreada
   return ms >= 0 && ms <= DECISION_LIMITS.roundTripMs ? { ...time, ms, isOneWay } : 'bad-cell';
 }
 
-export function roundTripIn(written: string, scale: Scale = {}): number | null | Unreadable {
+export function roundTripIn(
+  written: string,
+  scale: LatencyNotation = {},
+): number | null | Unreadable {
   const time = timeIn(written, scale);
   return time === null || typeof time === 'string' ? time : time.ms;
 }

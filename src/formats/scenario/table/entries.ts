@@ -1,30 +1,30 @@
 /** What the readers of the different forms of table take and return. */
 import { foldedName } from '../../../engine/internal.ts';
 import type { DecisionNote } from '../decision-notes.ts';
-import type { Scale } from './cell.ts';
+import type { LatencyNotation } from './cell.ts';
 
-interface Position {
+interface SourcePosition {
   /** In JSON, finding the line takes a pass over the text, so read this only for a message. */
   readonly line: number;
 }
 
-export interface Row extends Position {
+export interface Row extends SourcePosition {
   readonly cells: readonly string[];
   /** Each cell's position, if the row is spread over several lines. */
-  readonly positions?: readonly Position[];
+  readonly positions?: readonly SourcePosition[];
 }
 
 /** One cell, still unparsed: a bad cell matters only if both of its sites are chosen. */
-export interface Entry {
+export interface LatencyEntry {
   readonly from: string;
   readonly to: string;
   readonly text: string;
-  readonly at: Position;
-  readonly scale: Scale;
+  readonly position: SourcePosition;
+  readonly scale: LatencyNotation;
 }
 
-export interface Entries {
-  readonly entries: readonly Entry[];
+export interface LatencyEntries {
+  readonly entries: readonly LatencyEntry[];
   /** The names on each axis. In a list of pairs, the first and the second of each pair. */
   readonly rowNames: readonly string[];
   readonly columnNames: readonly string[];

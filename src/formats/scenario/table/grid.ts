@@ -1,7 +1,7 @@
 /** Reads a matrix, whole or a triangle, with the sites' names in its first row and column. */
 import { cityNamed, foldedName } from '../../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
-import type { Noted } from '../decision-notes.ts';
+import type { ResultWithNotes } from '../decision-notes.ts';
 import {
   WITHIN_SITE_MS,
   aboutTimes,
@@ -12,12 +12,12 @@ import {
   roundTripIn,
   scaleOf,
 } from './cell.ts';
-import type { Scale } from './cell.ts';
+import type { LatencyNotation } from './cell.ts';
 import { MAX_PLACES, isSummary } from './entries.ts';
-import type { Entries, Entry, Row } from './entries.ts';
+import type { LatencyEntries, LatencyEntry, Row } from './entries.ts';
 import { agree, tagsOf } from './places.ts';
 
-interface Block {
+interface TableBlock {
   readonly header: readonly string[];
   readonly captions: readonly string[];
   readonly rows: Row[];
@@ -44,7 +44,7 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
     const name = columnName(cell);
     return /^to /i.test(name) && !isRowName(name) && isLabel(name.slice(3)) ? name.slice(3) : name;
   };
-  const blocks: Block[] = [];
+  const blocks: TableBlock[] = [];
   let captions: string[] = [];
   let columns = new Set<string>();
   for (const [i, row] of rows.entries()) {
@@ -114,7 +114,7 @@ function withoutSelfMarks(rows: readonly Row[]): Row[] {
 }
 
 /** In a table of plain numbers, the rows and columns that have only cells like `1-3`, and name no place. */
-function remarksAmong(entries: readonly Entry[], headings: ReadonlySet<string>): string[] {
+function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<string>): string[] {
   const times = entries.filter(({ text }) => isTime(text));
   const numbers = times.filter(
     ({ from, to, text }) => isPlainTime(text) && foldedName(from) !== foldedName(to),
@@ -142,7 +142,7 @@ const filled = ({ cells }: Row): readonly string[] =>
  * Repairs the header of a triangular round-trip table whose empty top-left cell was lost in pasting. Returns any
  * captions found in top-left cells, so that the caller does not read them as site names.
  */
-function restoreCorners(rows: Row[]): Noted<string[]> {
+function restoreCorners(rows: Row[]): ResultWithNotes<string[]> {
   const corners: string[] = [];
   const timed = rows.filter(({ cells }) => cells.some(isTime));
   let next = 0;
@@ -169,7 +169,7 @@ function restoreCorners(rows: Row[]): Noted<string[]> {
   return { ok: true, value: corners };
 }
 
-export function readGrid(written: readonly Row[]): Noted<Entries> {
+export function readGrid(written: readonly Row[]): ResultWithNotes<LatencyEntries> {
   const rows = withoutSelfMarks(written);
   const labels = new Set(
     rows.flatMap(({ cells }) => (cells.some(isTime) ? (cells.find(isName) ?? '') : [])),
@@ -179,7 +179,7 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
   if (!corners.ok) return corners;
   const folded = new Set([...labels].map(foldedName));
   const isPlace = (name: string): boolean => folded.has(foldedName(name)) || tagsOf(name).isKnown;
-  const entries: Entry[] = [];
+  const entries: LatencyEntry[] = [];
   const [timed, ofRows] = [new Set<string>(), new Set<string>()];
   const skipped = new Set(corners.value);
   const isSite = (name: string): boolean => {
@@ -188,7 +188,7 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
   };
   const { blocks, footnotes, preamble } = blocksOf(rows, labels);
   for (const name of preamble) skipped.add(name);
-  let scale: Scale = scaleOf(footnotes);
+  let scale: LatencyNotation = scaleOf(footnotes);
   const { unit = 'ms' } = scale;
   for (const block of blocks) {
     const { header, captions } = block;
@@ -220,7 +220,7 @@ export function readGrid(written: readonly Row[]): Noted<Entries> {
         }
         if (to === '' || !isSite(to)) continue;
         if (isTime(text)) timed.add(to);
-        entries.push({ from, to, text, at: row.positions?.[column] ?? row, scale });
+        entries.push({ from, to, text, position: row.positions?.[column] ?? row, scale });
       }
     }
   }

@@ -1,7 +1,7 @@
 /** Finds the round trips in a JSON document, at any depth, and lays them out as rows. */
 import { LIMITS } from '../../../engine/index.ts';
 import { failed } from '../decision-notes.ts';
-import type { DecisionNote, Noted } from '../decision-notes.ts';
+import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
 import { readJson } from '../json.ts';
 import { isTime, typicalOf } from './cell.ts';
 import type { Row } from './entries.ts';
@@ -102,7 +102,7 @@ const captionsOf = (value: unknown): string[] =>
     return isTime(inner) ? [] : [`${key}: ${inner}`];
   });
 
-export function jsonRows(text: string): Noted<{ rows: Row[]; notes: DecisionNote[] }> {
+export function jsonRows(text: string): ResultWithNotes<{ rows: Row[]; notes: DecisionNote[] }> {
   const json = readJson(text);
   if (!json.ok) return json;
   const { value, lineOf, duplicatePaths } = json.value;

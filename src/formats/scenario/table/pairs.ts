@@ -1,10 +1,10 @@
 /** Reads a table with a pair of sites on each line: `Mumbai,Delhi,28` or `Mumbai ↔ Delhi | 28 ms`. */
 import { foldedName } from '../../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
-import type { Noted } from '../decision-notes.ts';
+import type { ResultWithNotes } from '../decision-notes.ts';
 import { aboutTimes, isName, isOtherMeasure, isTime, scaleOf, typicalOf, wordsOf } from './cell.ts';
 import { isSummary } from './entries.ts';
-import type { Entries, Entry, Row } from './entries.ts';
+import type { LatencyEntries, LatencyEntry, Row } from './entries.ts';
 import { tagsOf } from './places.ts';
 
 export const ARROW = /[↔⇄⇆⇔⟷→⇒⟶➔➜]\uFE0F?|<?[-=]{1,2}>|<>/;
@@ -102,7 +102,7 @@ function layoutOf(rows: readonly Row[]) {
 }
 
 /** Null if the rows are not a list of pairs. */
-export function readPairs(rows: readonly Row[]): Noted<Entries> | null {
+export function readPairs(rows: readonly Row[]): ResultWithNotes<LatencyEntries> | null {
   const layout = layoutOf(rows);
   if (!layout) return null;
   const { header, columns, isSite, start } = layout;
@@ -113,20 +113,20 @@ export function readPairs(rows: readonly Row[]): Noted<Entries> | null {
   if (column === undefined)
     return failed('which-column', { line: (rows[header] ?? rows[start]!).line });
   const [captions, skippedNames]: [string[], string[]] = [[], []];
-  const found: (Omit<Entry, 'scale'> & { readonly at: Row })[] = [];
-  for (const [i, at] of rows.entries()) {
+  const found: (Omit<LatencyEntry, 'scale'> & { readonly position: Row })[] = [];
+  for (const [i, position] of rows.entries()) {
     if (i === header) continue;
-    const { cells } = at;
-    const ends = i > header ? endsIn(at, columns) : null;
-    const summary = hasTime(at) && columns.map((end) => cells[end] ?? '').find(isSummary);
+    const { cells } = position;
+    const ends = i > header ? endsIn(position, columns) : null;
+    const summary = hasTime(position) && columns.map((end) => cells[end] ?? '').find(isSummary);
     if (summary) skippedNames.push(summary);
     else if (ends?.some(isSite)) {
       const [from = '', to = ''] = ends;
       const beyond = header >= 0 && cells.find((cell, k) => k > column && !head[k] && isTime(cell));
-      if (beyond) return failed('long-row', { line: at.line, from, text: beyond });
-      found.push({ from, to, text: cells[column] ?? '', at });
-    } else if (hasTime(at) && i > (header < 0 ? start : header)) {
-      return failed('no-pair', { line: at.line, text: cells.find(isTime)! });
+      if (beyond) return failed('long-row', { line: position.line, from, text: beyond });
+      found.push({ from, to, text: cells[column] ?? '', position });
+    } else if (hasTime(position) && i > (header < 0 ? start : header)) {
+      return failed('no-pair', { line: position.line, text: cells.find(isTime)! });
     } else {
       const caption = cells.filter(Boolean).join(', ');
       for (const text of i > start ? aboutTimes(caption) : [caption]) captions.push(text);
@@ -140,8 +140,8 @@ export function readPairs(rows: readonly Row[]): Noted<Entries> | null {
     ...captions,
     head.filter((_, at) => at === column || !layout.times.includes(at)).join(', '),
   ]);
-  const entries = found.map((entry): Entry => {
-    const { cells } = entry.at;
+  const entries = found.map((entry): LatencyEntry => {
+    const { cells } = entry.position;
     const unit = cells[unitColumn];
     const text = unit && /\d$/.test(entry.text) ? `${entry.text} ${unit}` : entry.text;
     const stated = cells.find(isStated);

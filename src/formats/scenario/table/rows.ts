@@ -1,6 +1,6 @@
 /** Splits a table's text into rows of cells, whatever separates them. */
 import { dsvFormat } from 'd3-dsv';
-import type { Noted } from '../decision-notes.ts';
+import type { ResultWithNotes } from '../decision-notes.ts';
 import { isName, isTime } from './cell.ts';
 import type { Row } from './entries.ts';
 import { ARROW, pairIn } from './pairs.ts';
@@ -102,7 +102,7 @@ function bestBy(ways: readonly Row[][], test: (row: Row) => boolean) {
 const isTimed = ({ cells }: Row): boolean => cells.some(isName) && cells.some(isTime);
 
 /** Splits the text in the way that yields the most rows of a name and times. */
-export function rowsOf(text: string): Noted<Row[]> {
+export function rowsOf(text: string): ResultWithNotes<Row[]> {
   const sentences = text
     .split('\n')
     .map((line, i) => ({ cells: sentenceCells(line), line: i + 1 }));

@@ -1,10 +1,10 @@
 /** Decides which of a table's names mean the same site, and finds a site by any of them. */
 import { foldedName } from '../../../engine/internal.ts';
 import { failed } from '../decision-notes.ts';
-import type { DecisionNote, Noted } from '../decision-notes.ts';
+import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
 import { WITHIN_SITE_MS, roundTripIn, wordsOf } from './cell.ts';
 import { MAX_PLACES } from './entries.ts';
-import type { Entries, Entry } from './entries.ts';
+import type { LatencyEntries, LatencyEntry } from './entries.ts';
 import { agree, isWithin, tagsOf } from './places.ts';
 import type { PlaceTags } from './places.ts';
 
@@ -16,10 +16,10 @@ export interface TableSite {
   /** Its position among the rows and among the columns, or -1. */
   row: number;
   column: number;
-  readonly entries: Map<TableSite, Entry[]>;
+  readonly entries: Map<TableSite, LatencyEntry[]>;
 }
 
-function addEntry(from: TableSite, to: TableSite, entry: Entry): void {
+function addEntry(from: TableSite, to: TableSite, entry: LatencyEntry): void {
   const known = from.entries.get(to);
   if (known) known.push(entry);
   else from.entries.set(to, [entry]);
@@ -36,7 +36,12 @@ const hasDiagonal = (sites: readonly TableSite[]): boolean =>
 
 const areRowAndColumn = (a: TableSite, b: TableSite): boolean => a.column < 0 && b.row < 0;
 
-export function sitesOf({ rowNames, columnNames, entries, isGrid }: Entries): Noted<TableSite[]> {
+export function sitesOf({
+  rowNames,
+  columnNames,
+  entries,
+  isGrid,
+}: LatencyEntries): ResultWithNotes<TableSite[]> {
   const byName = new Map<string, TableSite>();
   for (const [axis, names] of [
     ['row', rowNames],
@@ -122,7 +127,7 @@ export function mismatchAmong(
   const found = suspects.find(({ a, b }) => areSpelledAlike(a, b)) ?? suspects[0];
   if (!found) return null;
   const { a, b } = found;
-  const { line } = [...a.entries.values()][0]![0]!.at;
+  const { line } = [...a.entries.values()][0]![0]!.position;
   const kind = isGrid ? 'name-mismatch' : 'similar-names';
   return { kind, parameters: { line, a: a.name, b: b.name } };
 }

@@ -1,6 +1,6 @@
 /** Restores a table that was copied from a web page, where the browser put each cell on a line of its own. */
 import { failed } from '../decision-notes.ts';
-import type { Noted } from '../decision-notes.ts';
+import type { ResultWithNotes } from '../decision-notes.ts';
 import { isName, isSelf, isTime } from './cell.ts';
 import { MAX_PLACES } from './entries.ts';
 import type { Row } from './entries.ts';
@@ -67,7 +67,7 @@ function runsOf(rows: readonly Row[]) {
   return runs;
 }
 
-export function unstacked(rows: readonly Row[]): Noted<Row[]> {
+export function unstacked(rows: readonly Row[]): ResultWithNotes<Row[]> {
   const runs = runsOf(rows);
   const below = runs.at(-1)!.values.length === 0 ? runs.pop()!.names : [];
   const [first, second] = runs;

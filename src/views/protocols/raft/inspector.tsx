@@ -50,7 +50,7 @@ export function RaftParts({ inspectorContext, inspection }: PartsProps) {
       )}
       {inside && <h3>{inspector.logs}</h3>}
       <p className="second">{inspector.logsMean}</p>
-      <Logs inspectorContext={inspectorContext} rows={rows} from={from} />
+      <Logs inspectorContext={inspectorContext} rows={rows} firstIndex={from} />
       <ul className="logs-legend">
         {STATES.map((state) => (
           <li key={state}>
@@ -144,11 +144,11 @@ function entryName({ textContext, inspection }: InspectorContext, entry: Inspect
 function Logs({
   inspectorContext,
   rows,
-  from,
+  firstIndex,
 }: {
   readonly inspectorContext: InspectorContext;
   readonly rows: readonly (readonly LogCell[] | null)[];
-  readonly from: number;
+  readonly firstIndex: number;
 }) {
   const { inspector } = inspectorContext.textContext.inspectorText;
   const columns = rows.find((row) => row !== null)?.length ?? 0;
@@ -161,9 +161,9 @@ function Logs({
             <span className="sr-only">{inspector.which}</span>
           </th>
           {Array.from({ length: columns }, (_, i) => (
-            <th key={from + i} scope="col">
+            <th key={firstIndex + i} scope="col">
               <span className="sr-only">{inspector.entry} </span>
-              {from + i}
+              {firstIndex + i}
             </th>
           ))}
         </tr>

@@ -63,7 +63,7 @@ export function Silences({
   layout: { scale, rows, fontSizePx, diagram },
   textContext,
 }: DiagramLayerProps) {
-  const perMicro = (scale.right - scale.left) / diagram.filter.span;
+  const perMicro = (scale.right - scale.left) / diagram.filter.visibleDuration;
   const wideOf = (skippedDuration: number): number =>
     textWidth(textContext.text.quiet({ skippedDuration }), SIZE * fontSizePx, 400);
   return (

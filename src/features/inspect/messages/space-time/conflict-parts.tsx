@@ -23,7 +23,7 @@ const RING = 0.35;
 
 const placedIn = (
   { operations }: DiagramLayout,
-  { pair }: DiagramConflict,
+  { operations: pair }: DiagramConflict,
 ): DiagramLayout['operations'] =>
   operations.filter(({ record }) => pair.some(({ id }) => id === record.id));
 
@@ -54,7 +54,7 @@ export function Forks({ layout, conflicts }: ConflictProps) {
       return `M${from} ${y + low}H${handle}V${rows.height}`;
     });
     const path = prongs.join('');
-    return <path key={clash.pair.map(({ id }) => id).join()} className="st-clash" d={path} />;
+    return <path key={clash.operations.map(({ id }) => id).join()} className="st-clash" d={path} />;
   });
 }
 
@@ -68,7 +68,7 @@ export function ConflictCaptions({
   if (conflicts.length === 0) return null;
   return (
     <div className="st-clash-words">
-      {conflicts.map(({ pair: [a, b], undelivered }) => (
+      {conflicts.map(({ operations: [a, b], undelivered }) => (
         <p key={`${a.id} ${b.id}`}>
           <b>
             {textContext.text.clash({
@@ -93,9 +93,9 @@ interface Plate {
 /** Places a label beside a message's end where it covers no other message. Null if there is no such place. */
 export function endPlate(
   { layout: { fontSizePx, scale, messages }, textContext }: DiagramLayerProps,
-  { arrow, sent }: UndeliveredPath,
+  { arrow, wasSent }: UndeliveredPath,
 ): Plate | null {
-  const text = textContext.text[sent ? 'neverArrived' : 'neverSent'];
+  const text = textContext.text[wasSent ? 'neverArrived' : 'neverSent'];
   const width = textWidth(text, 0.82 * fontSizePx) + 0.7 * fontSizePx;
   const crossed = messages.flatMap((message) => crossingOf(message.arrow, arrow.y2) ?? []);
   const isFree = (x: number): boolean =>
@@ -111,10 +111,10 @@ export function UndeliveredMessages(
 ) {
   const { fontSizePx } = props.layout;
   return props.undelivered.map((each) => {
-    const { arrow, sent } = each;
+    const { arrow, wasSent } = each;
     const plate = endPlate(props, each);
     return (
-      <g key={`${arrow.x2} ${arrow.y2}`} className="st-untold" data-sent={sent || undefined}>
+      <g key={`${arrow.x2} ${arrow.y2}`} className="st-untold" data-sent={wasSent || undefined}>
         <path d={slantPath(arrow).linePath} />
         {plate && (
           <>

@@ -2,18 +2,18 @@
 import type { FoundViolation, Micros, OperationRecord } from '../../../../engine/index.ts';
 import type { Diagram } from './diagram-store.ts';
 import { BEFORE_LINE } from '../../../../map/render/space-time.ts';
-import type { Slant } from '../../../../map/render/space-time.ts';
+import type { MessageArrow } from '../../../../map/render/space-time.ts';
 import { cutBetween } from './marks.ts';
 import type { DiagramLayout } from './marks.ts';
 
 export interface DiagramConflict {
   /** Two conflicting operations. The second returned a result that ignores the first. */
-  readonly pair: readonly [OperationRecord, OperationRecord];
-  readonly undelivered: Undelivered | null;
+  readonly operations: readonly [OperationRecord, OperationRecord];
+  readonly undelivered: UndeliveredWrite | null;
 }
 
 /** A write that one replica never received from another. */
-interface Undelivered {
+interface UndeliveredWrite {
   /** Id of the message that did not arrive. Null if the sender knew of the partition and sent none. */
   readonly messageId: number | null;
   readonly fromSlot: number;
@@ -43,7 +43,10 @@ export function diagramConflicts(
     );
     if (violation.time > filter.until || !first || !second) continue;
     const key = [first.id, second.id].toSorted((a, b) => a - b).join();
-    found.set(key, { pair: [first, second], undelivered: undeliveredOf(violation, operations) });
+    found.set(key, {
+      operations: [first, second],
+      undelivered: undeliveredOf(violation, operations),
+    });
   }
   return [...found.values()].slice(-MAX_CONFLICTS);
 }
@@ -51,7 +54,7 @@ export function diagramConflicts(
 function undeliveredOf(
   { cause, time }: FoundViolation,
   operations: readonly OperationRecord[],
-): Undelivered | null {
+): UndeliveredWrite | null {
   const { kind, flight: messageId = null, replica: toSlot, at = time } = cause;
   const fromSlot = cause.holder ?? cause.sender;
   const write = operations.find(({ id }) => id === cause.missed);
@@ -62,8 +65,8 @@ function undeliveredOf(
 }
 
 export interface UndeliveredPath {
-  readonly arrow: Slant;
-  readonly sent: boolean;
+  readonly arrow: MessageArrow;
+  readonly wasSent: boolean;
 }
 
 export function undeliveredPaths(
@@ -80,16 +83,16 @@ export function undeliveredPaths(
 
 function endOf(
   { messages, scale, lifelineLayout, rows, yOf }: DiagramLayout,
-  { messageId, fromSlot, toSlot, at }: Undelivered,
+  { messageId, fromSlot, toSlot, at }: UndeliveredWrite,
 ): UndeliveredPath | null {
   if (messageId !== null) {
     const placed = messages.find(({ message }) => message.id === messageId);
-    return placed?.arrow.end === 'dies' ? { arrow: placed.arrow, sent: true } : null;
+    return placed?.arrow.end === 'dies' ? { arrow: placed.arrow, wasSent: true } : null;
   }
   const [x, y1, y2] = [scale.x(at), yOf(fromSlot), yOf(toSlot)];
   if (y1 === null || y2 === null || y1 === y2 || x < scale.left) return null;
   const end =
     cutBetween(lifelineLayout, rows, { from: fromSlot, to: toSlot }, at) ??
     y2 - Math.sign(y2 - y1) * BEFORE_LINE;
-  return { arrow: { x1: x, y1, x2: x, y2: end, end: 'dies' }, sent: false };
+  return { arrow: { x1: x, y1, x2: x, y2: end, end: 'dies' }, wasSent: false };
 }

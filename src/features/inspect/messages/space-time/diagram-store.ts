@@ -30,10 +30,10 @@ export type * from '../../../../worker/space-time/messages.ts';
 /** The user's diagram settings, which persist while the panel is closed. */
 export interface DiagramSettings {
   /** Length of simulated time shown, not counting idle stretches. */
-  readonly span: Micros;
+  readonly visibleDuration: Micros;
   /** End time of the diagram, or null to follow the playhead. */
-  readonly end: Micros | null;
-  readonly kinds: readonly MessageClass[];
+  readonly endTime: Micros | null;
+  readonly messageClasses: readonly MessageClass[];
   readonly onlyEndpoint: number | null;
   readonly onlyOperation: OperationId;
   readonly hidesRepeats: boolean;
@@ -66,9 +66,9 @@ const MOST_LINES = 15;
 const LEAST_PEOPLE = 4;
 
 const FRESH: DiagramSettings = {
-  span: SPAN,
-  end: null,
-  kinds: KINDS,
+  visibleDuration: SPAN,
+  endTime: null,
+  messageClasses: KINDS,
   onlyEndpoint: null,
   onlyOperation: 0,
   hidesRepeats: true,
@@ -114,10 +114,10 @@ export function lastScene({ playhead, run, scenario, summary }: Now): Micros | n
 }
 
 /** The time at which the space-time diagram ends. Seeking to a time already in the diagram does not change it. */
-function endOf({ end, diagram }: DiagramStoreState, now: Now): Micros {
+function endOf({ endTime, diagram }: DiagramStoreState, now: Now): Micros {
   const { playhead } = now;
   const last = shownUntil(now);
-  if (end !== null) return Math.min(end, last);
+  if (endTime !== null) return Math.min(endTime, last);
   const from = diagram?.stretches[0]?.from ?? Infinity;
   const before = diagram?.filter.until ?? 0;
   if (from <= playhead && playhead <= before && before <= last) return before;
@@ -215,7 +215,14 @@ class DiagramRequester {
     this.channel ??= this.connect();
     const state = this.app.store.getState();
     const diagramState = this.store.getState();
-    const { span, kinds, onlyEndpoint, onlyOperation, hidesRepeats, selection } = diagramState;
+    const {
+      visibleDuration,
+      messageClasses,
+      onlyEndpoint,
+      onlyOperation,
+      hidesRepeats,
+      selection: selectedItem,
+    } = diagramState;
     const until = endOf(diagramState, state);
     const clientIndices = [
       ...new Set([...diagramClients(state.scenario), ...diagramState.extraClients]),
@@ -224,13 +231,13 @@ class DiagramRequester {
     const isOneOfSeveral = focusOptions(state.scenario).length > 1;
     const filter: DiagramFilter = {
       until,
-      span,
+      visibleDuration,
       clientIndices,
-      kinds,
+      messageClasses,
       onlyEndpoint,
       onlyOperation,
       hidesRepeats,
-      selection,
+      selectedItem,
       ...(isOneOfSeveral && { focus: { service, key } }),
     };
     const question = JSON.stringify(filter);
@@ -311,7 +318,7 @@ const AFTERWARDS: Micros = 100_000;
 export function focusDiagramOn(app: App, violation: FoundViolation | null): void {
   const { set } = diagramStoreOf(app);
   if (!violation) {
-    set({ end: null, extraClients: [] });
+    set({ endTime: null, extraClients: [] });
     return;
   }
   const { blame, operations, time } = violation;
@@ -319,7 +326,7 @@ export function focusDiagramOn(app: App, violation: FoundViolation | null): void
     .getState()
     .summary.operations.filter(({ id }) => operations.includes(id));
   const extraClients = [...new Set(involved.map(({ client }) => client))];
-  set({ selection: { kind: 'operation', id: blame }, end: time + AFTERWARDS, extraClients });
+  set({ selection: { kind: 'operation', id: blame }, endTime: time + AFTERWARDS, extraClients });
 }
 
 export const diagramStoreOf = perApp(createDiagramStore);

@@ -4,7 +4,7 @@
  */
 import { memo, useMemo } from 'react';
 import type { MessageClass } from '../../../../engine/index.ts';
-import type { Lit } from './diagram-store.ts';
+import type { CausalHighlight } from './diagram-store.ts';
 import { freePlace, slantPath } from '../../../../map/render/space-time.ts';
 import type { TimeScale } from '../../../../map/render/space-time.ts';
 import { textWidth } from '../../../../map/render/text-width.ts';
@@ -60,7 +60,10 @@ export function DiagramSvg(
         <g className="st-glides">
           <Absences {...props} />
           <CausalRanges layout={layout} />
-          <Messages messages={layout.messages} dimmed={layout.diagram.filter.selection !== null} />
+          <Messages
+            messages={layout.messages}
+            dimmed={layout.diagram.filter.selectedItem !== null}
+          />
           <Notes layout={layout} />
           <UndeliveredMessages {...props} undelivered={ended} />
           <Rings layout={layout} conflicts={conflicts} />
@@ -217,9 +220,9 @@ function CausalRanges({ layout: { diagram, scale, yOf } }: Pick<DiagramLayerProp
   });
 }
 
-interface Batch {
+interface ArrowBatch {
   readonly kind: MessageClass;
-  readonly highlight: Lit;
+  readonly highlight: CausalHighlight;
   readonly isUserMessage: boolean;
   linePath: string;
   arrowheadPath: string;
@@ -234,7 +237,7 @@ const Messages = memo(function Messages({
   readonly dimmed: boolean;
 }) {
   const batches = useMemo(() => {
-    const found = new Map<string, Batch>();
+    const found = new Map<string, ArrowBatch>();
     for (const { message, arrow } of messages) {
       const { messageClass: kind, highlight, serves } = message;
       const isUserMessage = serves !== 0;
@@ -251,7 +254,7 @@ const Messages = memo(function Messages({
       batch.arrowheadPath += arrowheadPath;
       found.set(key, batch);
     }
-    const order: readonly Lit[] = [null, 'future', 'past', 'own'];
+    const order: readonly CausalHighlight[] = [null, 'future', 'past', 'own'];
     return [...found].toSorted(
       ([, a], [, b]) => order.indexOf(a.highlight) - order.indexOf(b.highlight),
     );
@@ -277,7 +280,7 @@ const Messages = memo(function Messages({
 function Notes({ layout }: Pick<DiagramLayerProps, 'layout'>) {
   const { notes, fontSizePx, diagram } = layout;
   const r = 0.3 * fontSizePx;
-  const dimmed = diagram.filter.selection !== null;
+  const dimmed = diagram.filter.selectedItem !== null;
   return (
     <g className="st-notes" data-dimmed={dimmed || undefined}>
       {notes.map(({ note, x, y }) => {

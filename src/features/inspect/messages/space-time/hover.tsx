@@ -8,7 +8,7 @@ import type { DiagramMark, DiagramLayout } from './marks.ts';
 const REACH = 9;
 const POINTER_GAP = 12;
 
-interface Under {
+interface HoveredMark {
   readonly key: string;
   readonly x: number;
   readonly y: number;
@@ -24,7 +24,7 @@ export function Hover({
   readonly layout: DiagramLayout;
   readonly marks: readonly DiagramMark[];
 }) {
-  const [under, setUnder] = useState<Under | null>(null);
+  const [under, setUnder] = useState<HoveredMark | null>(null);
   useEffect(() => {
     const element = containerRef.current;
     if (!element) return undefined;
@@ -55,7 +55,7 @@ function Tooltip({
   under: { x, y, text },
   layout,
 }: {
-  readonly under: Under;
+  readonly under: HoveredMark;
   readonly layout: DiagramLayout;
 }) {
   const tooltip = useRef<HTMLParagraphElement>(null);
@@ -64,7 +64,7 @@ function Tooltip({
   usePlacement(
     tooltip,
     { x: isLeft ? x - POINTER_GAP : x + POINTER_GAP, y, width: 0, height: 0 },
-    { sides: [`${side}-${isLeft ? 'end' : 'start'}`], gap: POINTER_GAP },
+    { preferredSides: [`${side}-${isLeft ? 'end' : 'start'}`], gap: POINTER_GAP },
   );
   return (
     <p ref={tooltip} className="st-hover" aria-hidden="true">

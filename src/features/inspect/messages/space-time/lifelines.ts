@@ -23,7 +23,7 @@ interface PartitionSpan extends LifelineSpan {
   readonly rowAbove: number;
 }
 
-interface Absence extends LifelineSpan {
+interface LifelineOutage extends LifelineSpan {
   readonly endpoint: number;
   readonly kind: 'down' | 'paused';
 }
@@ -31,7 +31,7 @@ interface Absence extends LifelineSpan {
 export interface LifelineLayout {
   readonly lifelines: readonly Lifeline[];
   readonly partitions: readonly PartitionSpan[];
-  readonly outages: readonly Absence[];
+  readonly outages: readonly LifelineOutage[];
 }
 
 /** An interval during which the partition does not change. `sideOf` maps each host to its side. */
@@ -122,7 +122,7 @@ function joined(spans: readonly LifelineSpan[]): LifelineSpan[] {
   return found;
 }
 
-type Presence = 'up' | Absence['kind'];
+type Presence = 'up' | LifelineOutage['kind'];
 
 /** A replica's state after each kind of intervention. A crashed replica cannot be paused. */
 const AFTER: Readonly<Record<string, (before: Presence) => Presence>> = {
@@ -138,8 +138,8 @@ function absencesOf(
   interventions: readonly Intervention[],
   from: Micros,
   until: Micros,
-): Absence[] {
-  const found: Absence[] = [];
+): LifelineOutage[] {
+  const found: LifelineOutage[] = [];
   hosts.forEach((host, own) => {
     const endpoint = slots[own]!;
     let presence: Presence = 'up';

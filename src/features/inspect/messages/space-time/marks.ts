@@ -6,7 +6,7 @@ import {
   slantOf,
   timeScale,
 } from '../../../../map/render/space-time.ts';
-import type { DiagramRows, Slant, TimeScale } from '../../../../map/render/space-time.ts';
+import type { DiagramRows, MessageArrow, TimeScale } from '../../../../map/render/space-time.ts';
 import { textWidth } from '../../../../map/render/text-width.ts';
 import { fineMoment } from '../../../../i18n/format.ts';
 import { sentenceOf } from '../../../../wording/sentence.ts';
@@ -19,7 +19,7 @@ import type { DiagramTextContext } from './text-context.ts';
 
 export interface PlacedMessage {
   readonly message: DiagramMessage;
-  readonly arrow: Slant;
+  readonly arrow: MessageArrow;
 }
 interface PlacedOperation {
   readonly record: OperationRecord;
@@ -81,7 +81,7 @@ export function layoutDiagram(
     right: width - (0.7 + CONFLICT_GUTTER * conflictCount) * fontSizePx,
     label: 5.6 * fontSizePx,
   };
-  const scale = timeScale(stretches, filter.span, edges);
+  const scale = timeScale(stretches, filter.visibleDuration, edges);
   const rows = layoutDiagramRows(
     lifelineLayout.lifelines.map(({ kind }) => kind),
     fontSizePx,
@@ -157,12 +157,12 @@ export interface DiagramMark {
 
 export const selectionKey = (chosen: DiagramSelection): string =>
   chosen.kind === 'note'
-    ? `note ${chosen.of.time} ${chosen.of.slot}`
+    ? `note ${chosen.noteName.time} ${chosen.noteName.slot}`
     : `${chosen.kind} ${chosen.id}`;
 
 const noteSelection = ({ time, slot }: DiagramNote): DiagramSelection => ({
   kind: 'note',
-  of: { time, slot },
+  noteName: { time, slot },
 });
 
 /** Joins the sentences of all events that a replica logged at one instant. */

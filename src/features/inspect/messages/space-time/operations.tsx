@@ -18,10 +18,10 @@ const GAP = 0.6;
 
 export function OperationBars({ layout }: Pick<DiagramLayerProps, 'layout'>) {
   const { operations, fontSizePx, diagram } = layout;
-  const { selection } = diagram.filter;
+  const { selectedItem } = diagram.filter;
   const thick = BAR * fontSizePx;
   return operations.map(({ record, x1, x2, y }) => {
-    const is = selection?.kind === 'operation' && selection.id === record.id;
+    const is = selectedItem?.kind === 'operation' && selectedItem.id === record.id;
     return (
       <g key={record.id} className="st-operation" data-chosen={is || undefined}>
         <rect x={x1} y={y - thick / 2} width={Math.max(thick, x2 - x1)} height={thick} rx={2} />

@@ -40,7 +40,7 @@ export function SelectedMarkDetails({
 }: Props & { readonly diagram: Diagram | null }) {
   const lead = useRef<HTMLParagraphElement>(null);
   const details = diagram?.details ?? null;
-  const key = diagram?.filter.selection ? selectionKey(diagram.filter.selection) : null;
+  const key = diagram?.filter.selectedItem ? selectionKey(diagram.filter.selectedItem) : null;
   // Remember the initial selection, so that only later ones scroll the details into view.
   const [initialSelection] = useState(() => props.diagramStore.store.getState().selection);
   const before = useRef(initialSelection && selectionKey(initialSelection));
@@ -71,7 +71,7 @@ function Details({ details, ...props }: Props & { readonly details: MarkDetails 
       : [details.note.time, details.note.lines.flatMap(({ operations }) => operations)[0]?.id ?? 0];
   return (
     <>
-      <Buttons {...props} at={at} operation={operation} />
+      <SelectionButtons {...props} time={at} operationId={operation} />
       <Legend textContext={props.textContext} />
     </>
   );
@@ -89,11 +89,11 @@ function MessagePart({
   return (
     <>
       <p>{deliveryText(textContext, message)}</p>
-      <Buttons
+      <SelectionButtons
         textContext={textContext}
         diagramStore={diagramStore}
-        at={message.sentAt}
-        operation={message.serves}
+        time={message.sentAt}
+        operationId={message.serves}
       />
       <h3>{text.why}</h3>
       <ol className="st-chain">
@@ -132,17 +132,17 @@ function Legend({ textContext: { text } }: Pick<Props, 'textContext'>) {
   );
 }
 
-function Buttons({
+function SelectionButtons({
   textContext: { text },
   diagramStore,
-  at,
-  operation: onlyOperation,
-}: Props & { readonly at: number; readonly operation: number }) {
+  time,
+  operationId: onlyOperation,
+}: Props & { readonly time: number; readonly operationId: number }) {
   const actions = useActions();
   const only = diagramStore.store.getState().onlyOperation === onlyOperation;
   return (
     <div className="panel-buttons">
-      <Button onClick={() => actions.seekAndPause(at)}>{text.go}</Button>
+      <Button onClick={() => actions.seekAndPause(time)}>{text.go}</Button>
       {onlyOperation !== 0 && !only && (
         <QuietButton onClick={() => diagramStore.set({ onlyOperation })}>{text.only}</QuietButton>
       )}

@@ -110,7 +110,7 @@ function Tools(props: {
   const { diagramStore, isWide } = props;
   const [span, end] = useStore(
     diagramStore.store,
-    useShallow((state) => [state.span, state.end]),
+    useShallow((state) => [state.visibleDuration, state.endTime]),
   );
   const { onZoom } = useDiagramPanZoom(diagramStore, null);
   return (
@@ -129,7 +129,7 @@ function Tools(props: {
       >
         +
       </ToggleButton>
-      <ToggleButton aria-pressed={end === null} onClick={() => diagramStore.set({ end: null })}>
+      <ToggleButton aria-pressed={end === null} onClick={() => diagramStore.set({ endTime: null })}>
         {text.follow}
       </ToggleButton>
       <ToggleButton aria-pressed={isWide} onClick={() => props.onWide(!isWide)}>
@@ -147,7 +147,7 @@ function Filters({ textContext, diagramStore }: ControlProps) {
   const [kinds, line, folded, operation] = useStore(
     diagramStore.store,
     useShallow((state) => [
-      state.kinds,
+      state.messageClasses,
       state.onlyEndpoint,
       state.hidesRepeats,
       state.onlyOperation,
@@ -159,7 +159,7 @@ function Filters({ textContext, diagramStore }: ControlProps) {
   );
   const toggle = (kind: MessageClass) => {
     const next = kinds.includes(kind) ? kinds.filter((one) => one !== kind) : [...kinds, kind];
-    diagramStore.set({ kinds: KINDS.filter((one) => next.includes(one)) });
+    diagramStore.set({ messageClasses: KINDS.filter((one) => next.includes(one)) });
   };
   const ends = [
     ...slotsOf(scenario, focusOf(scenario).service),
@@ -202,7 +202,7 @@ function Filters({ textContext, diagramStore }: ControlProps) {
 /** Shows a "no new events" hint when the diagram follows playback but has nothing new to draw. */
 function IdleHint(props: ControlProps & DiagramProps) {
   const { until } = props.diagram.filter;
-  const follows = useStore(props.diagramStore.store, ({ end }) => end === null);
+  const follows = useStore(props.diagramStore.store, ({ endTime }) => endTime === null);
   const still = useApp((state) => lastScene(state) === until);
   return follows && still && <p className="second">{props.textContext.text.since}</p>;
 }

@@ -15,7 +15,7 @@ export function MarkTable(props: ControlProps & DiagramProps) {
     [textContext, diagram],
   );
   const [shown, setShown] = useState(PAGE);
-  const now = diagram.filter.selection && selectionKey(diagram.filter.selection);
+  const now = diagram.filter.selectedItem && selectionKey(diagram.filter.selectedItem);
   if (marks.length === 0) return <p>{text.empty}</p>;
   return (
     <div className="table-place">

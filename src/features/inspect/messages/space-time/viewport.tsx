@@ -95,7 +95,7 @@ function MarkSlider({
   readonly marks: readonly DiagramMark[];
   readonly onChoose: (chosen: DiagramSelection) => void;
 }) {
-  const now = diagram.filter.selection && selectionKey(diagram.filter.selection);
+  const now = diagram.filter.selectedItem && selectionKey(diagram.filter.selectedItem);
   const at = marks.findIndex(({ selection }) => selectionKey(selection) === now);
   const last = Math.max(0, marks.length - 1);
   const mark = marks[at];
@@ -121,7 +121,7 @@ export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLa
   const { app } = useShell();
   const setEnd = (end: number): void => {
     const last = shownUntil(app.store.getState());
-    diagramStore.set({ end: end >= last ? null : Math.max(0, Math.round(end)) });
+    diagramStore.set({ endTime: end >= last ? null : Math.max(0, Math.round(end)) });
   };
   return {
     onZoom: (by: number): void =>
@@ -132,14 +132,14 @@ export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLa
       if (!picture) return;
       const { scale, diagram } = picture;
       const { filter } = diagram;
-      const { end }: DiagramStoreState = diagramStore.store.getState();
+      const { endTime }: DiagramStoreState = diagramStore.store.getState();
       // Several drag events may arrive before a redraw, so pan from the last requested view, not the drawn one.
-      const ahead = end === null ? 0 : end - filter.until;
-      const perPixel = filter.span / (scale.right - scale.left);
+      const ahead = endTime === null ? 0 : endTime - filter.until;
+      const perPixel = filter.visibleDuration / (scale.right - scale.left);
       const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(filter.until + ahead);
       const to = from - by;
       const beyond = Math.max(0, to - scale.right) * perPixel;
-      setEnd(beyond > 0 ? filter.until + beyond : scale.time(to));
+      setEnd(beyond > 0 ? filter.until + beyond : scale.timeAtX(to));
     },
   };
 }
@@ -162,10 +162,15 @@ function useGlide(place: RefObject<HTMLElement | null>, picture: DiagramLayout):
   useLayoutEffect(() => {
     const { scale, diagram } = before.current;
     before.current = picture;
-    const { until, span } = diagram.filter;
+    const { until, visibleDuration } = diagram.filter;
     const now = picture.diagram.filter;
     const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    if (still || now.span !== span || now.until <= until || scale.right !== picture.scale.right)
+    if (
+      still ||
+      now.visibleDuration !== visibleDuration ||
+      now.until <= until ||
+      scale.right !== picture.scale.right
+    )
       return;
     const by = scale.x(until) - picture.scale.x(until);
     // Do not animate a jump of more than half the plot width.

@@ -23,15 +23,16 @@ export function zoomDiagramWindow(
   state: DiagramStoreState,
   by: number,
   last: number,
-): Pick<DiagramSettings, 'span' | 'end'> {
-  const { span, end, diagram } = state;
-  const next = Math.round(Math.min(SPAN_MAX, Math.max(SPAN_MIN, span / by)));
-  if (end === null || !diagram) return { span: next, end };
+): Pick<DiagramSettings, 'visibleDuration' | 'endTime'> {
+  const { visibleDuration, endTime, diagram } = state;
+  const next = Math.round(Math.min(SPAN_MAX, Math.max(SPAN_MIN, visibleDuration / by)));
+  if (endTime === null || !diagram) return { visibleDuration: next, endTime };
   const { stretches, filter, details } = diagram;
-  const scale = timeScale(stretches, filter.span, { left: 0, right: 1, label: 1 });
+  const scale = timeScale(stretches, filter.visibleDuration, { left: 0, right: 1, label: 1 });
   const chosen = details ? scale.x(momentOf(details)) : MIDDLE;
   const anchor = chosen >= 0 && chosen <= 1 ? chosen : MIDDLE;
-  const right = anchor + ((1 - anchor) * next) / filter.span;
-  const until = right <= 1 ? scale.time(right) : filter.until + (right - 1) * filter.span;
-  return { span: next, end: until >= last ? null : Math.round(until) };
+  const right = anchor + ((1 - anchor) * next) / filter.visibleDuration;
+  const until =
+    right <= 1 ? scale.timeAtX(right) : filter.until + (right - 1) * filter.visibleDuration;
+  return { visibleDuration: next, endTime: until >= last ? null : Math.round(until) };
 }

@@ -17,8 +17,8 @@ export function DivergenceChart({ shared, samples }: ChartProps) {
       title={charts.apart}
       footnote={charts.foot.apart}
       series={[
-        { name: charts.replicas, short: charts.short.replicas, values: replicasBehind },
-        { name: charts.records, short: charts.short.records, values: divergedKeys },
+        { name: charts.replicas, shortName: charts.short.replicas, values: replicasBehind },
+        { name: charts.records, shortName: charts.short.records, values: divergedKeys },
       ]}
       hasWholeValues
     />
@@ -34,9 +34,9 @@ export function MessagesChart({ shared, samples }: ChartProps) {
       title={charts.messages}
       footnote={charts.foot.messages}
       series={[
-        { name: charts.sent, short: charts.short.sent, values: sent },
-        { name: charts.serving, short: charts.short.serving, values: serving },
-        { name: charts.died, short: charts.short.died, values: dropped },
+        { name: charts.sent, shortName: charts.short.sent, values: sent },
+        { name: charts.serving, shortName: charts.short.serving, values: serving },
+        { name: charts.died, shortName: charts.short.died, values: dropped },
       ]}
       hasWholeValues={false}
     />

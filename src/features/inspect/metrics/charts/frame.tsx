@@ -10,16 +10,16 @@ import { Chart } from '../../../../kit/chart/chart.tsx';
 import { ChartFigure, useChartWidth } from '../../../../kit/chart/figure.tsx';
 import { widthOf } from '../../../../kit/chart/layout.ts';
 import type { Values } from '../../../../views/charts/series.ts';
-import type { Band } from '../../../../views/charts/bands.ts';
-import type { Columns } from '../../../../views/charts/buckets.ts';
+import type { TimeBand } from '../../../../views/charts/bands.ts';
+import type { TimeBuckets } from '../../../../views/charts/buckets.ts';
 import { stripRowY, faultStripRows, middleOf, plotOf } from './plot.ts';
 import type { Plot } from './plot.ts';
 import './charts.css';
 
 export interface SharedChartState {
   readonly metricsText: MeterMessages;
-  readonly columns: Columns;
-  readonly bands: readonly Band[];
+  readonly columns: TimeBuckets;
+  readonly bands: readonly TimeBand[];
   readonly violationTimes: readonly number[];
   /** Index of the selected column. Null means always select the newest. */
   readonly selectedColumn: number | null;
@@ -33,7 +33,7 @@ interface ChartFrameProps {
   readonly footnote: string;
   readonly series: readonly {
     readonly name: string;
-    readonly short: string;
+    readonly shortName: string;
     readonly values: Values;
   }[];
   readonly hasWholeValues: boolean;
@@ -123,18 +123,18 @@ function PlotView(props: ChartFrameProps) {
   const options = {
     width,
     plotHeight: PLOT_HEIGHT,
-    labels: series.map(({ short }) => short),
+    labels: series.map(({ shortName }) => shortName),
     yMax: Math.max(0, ...series.flatMap(({ values }) => values.map((value) => value ?? 0))),
     hasWholeValues,
     formatValue: count,
   };
-  const lines = series.map(({ short, values }, i) => ({
+  const lines = series.map(({ shortName, values }, i) => ({
     ...LINE_STYLES[i],
-    label: short,
+    label: shortName,
     points: values.map((value, column) => ({ at: middleOf(columns, column), value })),
   }));
   const violations = violationLayoutOf(shared, plotOf(columns, options, 0));
-  const plot = plotOf(columns, options, kinds + violations.lanes);
+  const plot = plotOf(columns, options, kinds + violations.laneCount);
   const column = Math.min(
     shared.selectedColumn ?? columns.elapsedCount - 1,
     columns.elapsedCount - 1,
@@ -234,7 +234,7 @@ interface ViolationLayout {
   readonly at: readonly number[];
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
   /** Rows for the violation markers: 0 if there are none, 2 if their label needs its own row, else 1. */
-  readonly lanes: 0 | 1 | 2;
+  readonly laneCount: 0 | 1 | 2;
 }
 
 function violationLayoutOf(
@@ -245,11 +245,11 @@ function violationLayoutOf(
   const [first, last] = [at[0] ?? 0, at.at(-1) ?? 0];
   const labelWidth = widthOf(metricsText.charts.contradiction) + 12;
   if (last + labelWidth < plot.width) {
-    return { at, label: { x: last + 9, anchor: 'start' }, lanes: at.length === 0 ? 0 : 1 };
+    return { at, label: { x: last + 9, anchor: 'start' }, laneCount: at.length === 0 ? 0 : 1 };
   }
   return first - labelWidth > plot.left
-    ? { at, label: { x: first - 9, anchor: 'end' }, lanes: 1 }
-    : { at, label: { x: plot.left, anchor: 'start' }, lanes: 2 };
+    ? { at, label: { x: first - 9, anchor: 'end' }, laneCount: 1 }
+    : { at, label: { x: plot.left, anchor: 'start' }, laneCount: 2 };
 }
 
 function ViolationMarks({
@@ -261,7 +261,7 @@ function ViolationMarks({
   readonly violations: ViolationLayout;
   readonly lane: number;
 }) {
-  const { at, label, lanes: rowCount } = violations;
+  const { at, label, laneCount: rowCount } = violations;
   if (rowCount === 0) return null;
   const y = stripRowY(row + rowCount - 1) + 7;
   return (

@@ -1,25 +1,25 @@
 import { SECOND } from '../../../../engine/internal.ts';
 import { linearLayout, widthOf } from '../../../../kit/chart/layout.ts';
 import type { LinearLayoutOptions } from '../../../../kit/chart/layout.ts';
-import type { Band } from '../../../../views/charts/bands.ts';
-import type { Columns } from '../../../../views/charts/buckets.ts';
+import type { TimeBand } from '../../../../views/charts/bands.ts';
+import type { TimeBuckets } from '../../../../views/charts/buckets.ts';
 
 const ROW_HEIGHT = 18;
 
 export type Plot = ReturnType<typeof plotOf>;
 
 /** In seconds, the unit of the x axis. */
-export const middleOf = ({ columnDuration }: Columns, column: number): number =>
+export const middleOf = ({ columnDuration }: TimeBuckets, column: number): number =>
   ((column + 0.5) * columnDuration) / SECOND;
 
 /** The layout of a chart over a run's columns, below `rows` rows of faults and violations. */
 export function plotOf(
-  columns: Columns,
-  options: Omit<LinearLayoutOptions, 'xMax' | 'headroom'>,
+  columns: TimeBuckets,
+  options: Omit<LinearLayoutOptions, 'xMax' | 'topPadding'>,
   rows: number,
 ) {
   const xMax = (columns.drawnCount * columns.columnDuration) / SECOND;
-  const layout = linearLayout({ ...options, xMax, headroom: rows * ROW_HEIGHT });
+  const layout = linearLayout({ ...options, xMax, topPadding: rows * ROW_HEIGHT });
   return {
     ...layout,
     columnWidth: (layout.right - layout.left) / columns.drawnCount,
@@ -40,8 +40,8 @@ export const stripRowY = (row: number): number => 4 + row * ROW_HEIGHT;
 /** Lays out the fault bars above a chart, in one labelled row for each kind of fault. */
 export function faultStripRows(
   plot: Plot,
-  bands: readonly Band[],
-  nameOf: (kind: Band['kind']) => string,
+  bands: readonly TimeBand[],
+  nameOf: (kind: TimeBand['kind']) => string,
 ): readonly FaultStripRow[] {
   return [...new Set(bands.map(({ kind }) => kind))].map((kind, row) => {
     const bars = bands

@@ -11,7 +11,7 @@ import { LinkButton } from '../../../../kit/buttons.tsx';
 /** The number of rows that the table shows until the user expands it. */
 const FEW = 4;
 
-interface Printing {
+interface CaseFormatting {
   readonly text: ControlMessages['cases'];
   /** Formats the amount in a row. Null if the rows have no amounts. */
   readonly format: ((amount: number) => string) | null;
@@ -21,7 +21,7 @@ const total = (all: readonly { readonly amount: number }[]): number =>
   all.reduce((sum, { amount }) => sum + amount, 0);
 
 export function CaseTable(props: {
-  readonly text: Printing['text'];
+  readonly text: CaseFormatting['text'];
   readonly reading: NamedReading;
   readonly title: string;
   readonly groups: readonly CaseGroup[];
@@ -58,10 +58,10 @@ export function CaseTable(props: {
   );
 }
 
-function Group({ text, format, group }: Printing & { readonly group: CaseGroup }) {
+function Group({ text, format, group }: CaseFormatting & { readonly group: CaseGroup }) {
   const [isOpen, setOpen] = useState(false);
-  const { kind, listed } = group;
-  const shown = isOpen ? listed : listed.slice(0, FEW);
+  const { kind, listedCases } = group;
+  const shown = isOpen ? listedCases : listedCases.slice(0, FEW);
   const rest = group.count - shown.length;
   return (
     <tbody>
@@ -73,21 +73,21 @@ function Group({ text, format, group }: Printing & { readonly group: CaseGroup }
         </tr>
       )}
       {shown.map((one) => (
-        <tr key={`${one.key} ${one.operations[0]?.id}`}>
+        <tr key={`${one.key} ${one.operations[0]?.operationId}`}>
           <td>
-            <Lines text={text} format={format} item={one} />
+            <CaseLines text={text} format={format} item={one} />
           </td>
           <td>{format ? format(one.amount) : 1}</td>
         </tr>
       ))}
-      {listed.length > FEW && (
+      {listedCases.length > FEW && (
         <tr>
           <td>
             {isOpen && rest > 0 && <span>{text.unlisted({ moreCount: rest })} </span>}
             <LinkButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
               {isOpen
                 ? text.fewer
-                : text.more({ moreCount: listed.length - FEW, hiddenCount: rest })}
+                : text.more({ moreCount: listedCases.length - FEW, hiddenCount: rest })}
             </LinkButton>
           </td>
           <td>{rest > 0 && (format ? format(group.amount - total(shown)) : count(rest))}</td>
@@ -97,10 +97,10 @@ function Group({ text, format, group }: Printing & { readonly group: CaseGroup }
   );
 }
 
-function Lines({ text, format, item }: Printing & { readonly item: Case }) {
+function CaseLines({ text, format, item }: CaseFormatting & { readonly item: Case }) {
   const words = useMessages();
   const { seekAndPause, setFocus, play } = useActions();
-  const { key, operations, before, postedAt } = item;
+  const { key, operations, balanceBefore, postedAt } = item;
   // The service that stores this key, skipping those that only forward payments (`isFlow`).
   const service = useApp(
     ({ scenario }) =>
@@ -110,8 +110,8 @@ function Lines({ text, format, item }: Printing & { readonly item: Case }) {
   );
   return (
     <>
-      {operations.map(({ id, client, site, at, isRead, outcome, amount }) => (
-        <span key={id}>
+      {operations.map(({ operationId, client, site, at, isRead, outcome, amount }) => (
+        <span key={operationId}>
           {personName(words, client)}, {placeName(words, site)},{' '}
           <LinkButton
             title={text.seek}
@@ -126,7 +126,7 @@ function Lines({ text, format, item }: Printing & { readonly item: Case }) {
           {outcome !== null && outcome !== 'ok' && `, ${text.outcomes[outcome]}`}{' '}
         </span>
       ))}
-      {before !== undefined && <span>{text.before({ balanceBefore: before })} </span>}
+      {balanceBefore !== undefined && <span>{text.before({ balanceBefore: balanceBefore })} </span>}
       {postedAt !== undefined && <span>{text.postedAt({ batchTime: postedAt })} </span>}
       {service === undefined ? (
         <small>{key}</small>

@@ -79,7 +79,7 @@ export function CasesView() {
               text={text}
               price={reading.price}
               onChange={setPrice}
-              n={values?.[name] ?? 0}
+              caseCount={values?.[name] ?? 0}
             />
           )}
           {names.length > 1 && (
@@ -99,9 +99,9 @@ function Price(props: {
   readonly text: ControlMessages['cases'];
   readonly price: number;
   readonly onChange: (price: number) => void;
-  readonly n: number;
+  readonly caseCount: number;
 }) {
-  const { text, price, n, onChange } = props;
+  const { text, price, caseCount, onChange } = props;
   const id = useId();
   const [isValid, setValid] = useState(true);
   return (
@@ -120,7 +120,9 @@ function Price(props: {
         onInvalid={() => setValid(false)}
       />
       <output htmlFor={id} aria-live="off">
-        {isValid ? `${count(n)} × ₹${price} = ${rupees(Math.round(n * price))}` : text.badRate}
+        {isValid
+          ? `${count(caseCount)} × ₹${price} = ${rupees(Math.round(caseCount * price))}`
+          : text.badRate}
       </output>
     </p>
   );

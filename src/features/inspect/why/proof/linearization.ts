@@ -5,10 +5,10 @@
 import type { OperationRecord } from '../../../../engine/index.ts';
 import { operationsWithReplies } from '../../../../wording/evidence.ts';
 
-interface Chain {
+interface OperationChain {
   readonly operations: readonly OperationRecord[];
   /** Sort key, as a history index: the earlier of this chain's first completion and its last invocation. */
-  readonly at: number;
+  readonly sortIndex: number;
 }
 
 const INITIAL = 0;
@@ -45,7 +45,7 @@ export function linearizationOf(
       last && changes(last) ? [...others.slice(0, -1), operation, last] : [...others, operation],
     );
   }
-  const chainFrom = (root: number): Chain => {
+  const chainFrom = (root: number): OperationChain => {
     const writer = writers.get(root);
     const chain = writer ? [writer] : [];
     for (let at: number | undefined = root; at !== undefined;) {
@@ -58,12 +58,12 @@ export function linearizationOf(
       ...chain.flatMap((operation) => (answers.has(operation) ? operation.finishedIndex : [])),
     );
     const beginning = Math.max(...chain.map(({ invokedIndex }) => invokedIndex));
-    return { operations: chain, at: root === INITIAL ? -1 : Math.min(end, beginning) };
+    return { operations: chain, sortIndex: root === INITIAL ? -1 : Math.min(end, beginning) };
   };
   const roots = [...new Set([...writers.keys(), ...followers.keys()])].filter((version) => {
     const writer = writers.get(version);
     return !writer || sawOf(writer) === null;
   });
-  const chains = roots.map(chainFrom).toSorted((a, b) => a.at - b.at);
+  const chains = roots.map(chainFrom).toSorted((a, b) => a.sortIndex - b.sortIndex);
   return chains.flatMap((chain) => chain.operations);
 }

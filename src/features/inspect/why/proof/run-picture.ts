@@ -28,7 +28,7 @@ export function runPicture(drawn: {
   const last = operations[blame];
   return buildProofDiagram(
     operations.map((operation, place) => ({
-      who: clientName(evidence, operation),
+      clientName: clientName(evidence, operation),
       bar: {
         text: barText(text, operation),
         note: noteOf(text, roleOf(place)),
