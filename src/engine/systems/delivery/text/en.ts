@@ -7,7 +7,7 @@ export const text = {
   question: 'Is your rider really where the dot is?',
   setting:
     'Imran brings Asha’s dinner. Every 5 s he writes his position to a server in BKC. Her map reads a replica (a copy) in Andheri, and draws a dot.',
-  answer: 'The dot is where he was. Show its age, and let his phone say which position is newer.',
+  answer: 'The dot is where he was. Show its age.',
   'chapter.cut': 'Andheri cut off',
   'chapter.clock': 'A wrong clock',
   'chapter.clock.question': 'Two servers hold two positions. Which is newer?',
@@ -38,7 +38,7 @@ export const text = {
   'try.sequence.2': 'Imran writes to Andheri. His phone numbers each write.',
   'try.sequence.3': 'Repaired. The higher number wins: no jump back.',
   'try.sequence.rule': 'A single writer needs no server’s clock.',
-  'end.sequence': 'The price: one writer only, and it still lags in a cut.',
+  'end.sequence': 'The price: one writer only; it lags in a cut.',
   'end.answered': 'Asha was always answered, with a position up to {worst} behind Imran.',
   'end.refused': 'Asha was refused {refused|time|times}: no stale read, but no position either.',
   'end.back': 'The dot jumped {back} back: an older position won.',
@@ -67,7 +67,7 @@ export const text = {
   'slider.interval.every-20': 'Every 20 s',
   'slider.interval.every-60': 'Every 60 s',
   'reading.behind-now': 'Dot behind now',
-  'reading.behind-in-cut': 'Behind in the cut',
+  'reading.behind-in-cut': 'Lag in the cut',
   'reading.stale-reads': 'Stale reads',
   'reading.worst': 'Stalest read',
   'reading.worst.gloss':

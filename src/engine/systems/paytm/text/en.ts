@@ -7,8 +7,7 @@ export const text = {
   question: 'Two people spend the same ₹300. Who bears the loss?',
   setting:
     'Kabir in Delhi and Divya in Bengaluru share a wallet. Five cities each hold a replica: a copy of it. Then a partition cuts north from south.',
-  answer:
-    'Whoever says “paid” without asking bears the risk. Otherwise the customer waits, or is refused.',
+  answer: 'Whoever says “paid” without asking bears the loss.',
   'chapter.wallet': 'The wallet',
   'chapter.bank': 'Card or transfer',
   'chapter.bank.question': 'Kabir is cut off from the bank. Approve, or wait?',

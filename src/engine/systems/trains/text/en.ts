@@ -7,7 +7,7 @@ export const text = {
   question: 'A board is cut off. Show the old time, or nothing?',
   setting:
     'Five stations show the next train, each from its own replica: a copy of the data. One cable joins them. Cut it, and you have a partition.',
-  answer: 'No board can know what it has not heard. Choose what hurts less: an old time, or none.',
+  answer: 'It cannot know the new time. Choose: the old one, or none.',
   'try.guess': 'Always answer',
   'try.guess.gloss': 'AP',
   'try.guess.next': 'Cut the cable',

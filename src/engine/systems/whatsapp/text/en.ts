@@ -128,7 +128,7 @@ export const text = {
 
   'mechanism.title': 'Which cities have Asha’s post',
   'mechanism.legend': 'One box is one post',
-  'mechanism.leader': 'original',
+  'mechanism.leader': 'primary',
   'mechanism.follower': 'copy',
   'mechanism.write': '# posts',
   'mechanism.outage.write': '# posts',

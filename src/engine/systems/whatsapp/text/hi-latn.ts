@@ -129,7 +129,7 @@ export const text = {
 
   'mechanism.title': 'Asha ki post kin shehron mein hai',
   'mechanism.legend': 'Ek dabba, ek post',
-  'mechanism.leader': 'original',
+  'mechanism.leader': 'primary',
   'mechanism.follower': 'copy',
   'mechanism.write': '# ki post',
   'mechanism.outage.write': '# ki post',

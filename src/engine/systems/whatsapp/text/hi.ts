@@ -126,7 +126,7 @@ export const text = {
 
   'mechanism.title': 'आशा की पोस्ट किन शहरों में है',
   'mechanism.legend': 'एक डिब्बा, एक पोस्ट',
-  'mechanism.leader': 'मूल',
+  'mechanism.leader': 'primary',
   'mechanism.follower': 'कॉपी',
   'mechanism.write': '# की पोस्ट',
   'mechanism.outage.write': '# की पोस्ट',
