@@ -9,7 +9,8 @@ export const en = {
   timeline: 'Time in the demo',
   strategies: 'Strategies',
   strategy: 'Strategy',
-  position: (p: { strategyNumber: number; strategyCount: number }) => `Strategy ${p.strategyNumber} of ${p.strategyCount}`,
+  position: (p: { strategyNumber: number; strategyCount: number }) =>
+    `Strategy ${p.strategyNumber} of ${p.strategyCount}`,
   thisRun: 'This run',
   notRun: 'Not run yet',
   measuring: 'Simulating…',
