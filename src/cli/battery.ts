@@ -94,10 +94,10 @@ export async function battery(
     ...(values.strict ? missed : []),
     ...required.filter((name) => !met.includes(name) || untested.some((one) => one.name === name)),
   ]);
-  const { name: scenario } = chosen.scenario;
+  const [scenario, seed] = [chosen.scenario.name, chosen.run.seed];
   const json = () => ({
     scenario,
-    seed: chosen.run.seed,
+    seed,
     fromMs: inMs(plan.from),
     toMs: inMs(plan.to),
     tests: tests.map(({ runs, ...test }) => ({
@@ -118,11 +118,7 @@ export async function battery(
     one?.verdict === 'broken' ? [`${indent}${linkTo(one) ?? cli.swarm.noLink}`] : [];
   const lines = () => [
     `${messages.title}: ${scenario}, ${setupOf(w, chosen)}`,
-    messages.span({
-      startTime: moment(plan.from),
-      endTime: moment(plan.to),
-      seed: chosen.run.seed,
-    }),
+    messages.span({ startTime: moment(plan.from), endTime: moment(plan.to), seed }),
     ...tests.flatMap(({ name, verdict, availability, runs }) => [
       '',
       `${messages.tests[name]} · ${messages.safety}: ${messages.verdicts[verdict]} · ${w.messages.kpis.names.availability}: ${messages.verdicts[availability]}`,

@@ -9,7 +9,7 @@ export function dynamoSentence(
   note: Exclude<DynamoNote, PaxosNote>,
 ): string {
   const { events: text } = inspectorText.feed;
-  const { placeName } = parts;
+  const place = parts.placeName;
   switch (note.kind) {
     case 'coordinated': {
       const operationName = parts.operationName(note.operation);
@@ -17,25 +17,25 @@ export function dynamoSentence(
       const { read, readAlone, write, writeAlone } = text.coordinated;
       if (note.phase === 'read') {
         return peerNames === ''
-          ? readAlone({ place: placeName, operationName })
-          : read({ place: placeName, operationName, peerNames });
+          ? readAlone({ place, operationName })
+          : read({ place, operationName, peerNames });
       }
       return peerNames === ''
-        ? writeAlone({ place: placeName, operationName })
-        : write({ place: placeName, operationName, peerNames });
+        ? writeAlone({ place, operationName })
+        : write({ place, operationName, peerNames });
     }
     case 'acknowledged': {
       const operationName = parts.operationName(note.operation);
       const peerNames = parts.otherReplicaNames(note.by);
       const { alone } = text.acknowledged;
       return peerNames === ''
-        ? alone({ place: placeName, operationName })
-        : text.acknowledged.others({ place: placeName, operationName, peerNames });
+        ? alone({ place, operationName })
+        : text.acknowledged.others({ place, operationName, peerNames });
     }
     case 'unavailable': {
       const { have: reachableCount, need: quorumSize } = note;
       return text.unavailable({
-        place: placeName,
+        place,
         operationName: parts.operationName(note.operation),
         reachableCount,
         quorumSize,
@@ -44,7 +44,7 @@ export function dynamoSentence(
     case 'timed-out': {
       const replyCount = note.answered.length;
       return text['timed-out']({
-        place: placeName,
+        place,
         operationName: parts.operationName(note.operation),
         replyCount,
       });
@@ -53,15 +53,11 @@ export function dynamoSentence(
     case 'no-hint':
     case 'read-repaired': {
       const operationName = parts.versionName(note.version);
-      return text[note.kind]({
-        place: placeName,
-        operationName,
-        peerNames: parts.replicaNames(line.all),
-      });
+      return text[note.kind]({ place, operationName, peerNames: parts.replicaNames(line.all) });
     }
     case 'hint-handed-off':
       return text['hint-handed-off']({
-        place: placeName,
+        place,
         peerName: parts.replicaName(note.owner),
         hintCount: note.versions.length,
       });
@@ -75,12 +71,12 @@ export function dynamoSentence(
       return text['anti-entropy-round'](parts.loggingReplicas);
     case 'anti-entropy-found-difference':
       return text['anti-entropy-found-difference']({
-        place: placeName,
+        place,
         peerName: parts.replicaName(note.peer),
         differingKeyCount: note.keys.length,
       });
     case 'suspected':
     case 'alive-again':
-      return text[note.kind]({ place: placeName, peerNames: parts.replicaNames(line.all) });
+      return text[note.kind]({ place, peerNames: parts.replicaNames(line.all) });
   }
 }

@@ -16,7 +16,7 @@ import { touchedSentence } from './touched.ts';
 export function sentenceOf(context: TextContext, line: LogEvent): string {
   const { events: text } = context.inspectorText.feed;
   const parts = new SentenceParts(context, line);
-  const { placeName } = parts;
+  const place = parts.placeName;
   const { happening: note } = line;
   if (isPaxosNote(note)) return paxosSentence(context, parts, note);
   if (isBlockNote(note)) return blockSentence(context, parts, note);
@@ -78,9 +78,9 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'touched':
       return touchedSentence(context, parts, note);
     case 'restarted':
-      return text.restarted({ place: placeName });
+      return text.restarted({ place });
     case 'crashed':
-      return text.crashed({ place: placeName, lostWriteCount: note.lost });
+      return text.crashed({ place, lostWriteCount: note.lost });
     case 'invoked':
       return invokedSentence(context, line, parts, note.id);
     case 'answered':
@@ -138,19 +138,17 @@ function invokedSentence(
 ): string {
   const { invoked } = context.inspectorText.feed.events;
   const record = parts.operationRecord(id);
-  const { placeName } = parts;
+  const place = parts.placeName;
   if (!record) return context.inspectorText.feed.whose.unnamed;
   const clientName = nameOfClient(context, record);
   const amount = amountAsked(record);
   const crowd = !record.byHand && line.count > 1;
   if (record.op.f === 'read') {
-    return crowd
-      ? invoked.crowdChecks({ place: placeName })
-      : invoked.check({ place: placeName, clientName });
+    return crowd ? invoked.crowdChecks({ place }) : invoked.check({ place, clientName });
   }
-  if (crowd) return invoked.crowdPays({ place: placeName });
-  if (record.op.f !== 'update') return invoked.write({ place: placeName, clientName, amount });
-  return invoked[changeVerb(record.op.change)]({ place: placeName, clientName, amount });
+  if (crowd) return invoked.crowdPays({ place });
+  if (record.op.f !== 'update') return invoked.write({ place, clientName, amount });
+  return invoked[changeVerb(record.op.change)]({ place, clientName, amount });
 }
 
 function answeredSentence(
@@ -161,16 +159,16 @@ function answeredSentence(
 ): string {
   const { answered } = context.inspectorText.feed.events;
   const record = parts.operationRecord(id);
-  const { placeName } = parts;
+  const place = parts.placeName;
   if (!record) return context.inspectorText.feed.whose.unnamed;
   const crowd = !record.byHand && line.count > 1;
   const clientName = nameOfClient(context, record);
   if (record.outcome === 'unknown') {
-    return crowd ? answered.crowdNothing({ place: placeName }) : answered.nothing({ clientName });
+    return crowd ? answered.crowdNothing({ place }) : answered.nothing({ clientName });
   }
   const host = context.scenario.clients[record.client]?.host ?? '';
   const { headline, detail } = ticketText(context.words, record, host);
-  if (crowd) return answered.crowd({ place: placeName, reply: headline });
+  if (crowd) return answered.crowd({ place, reply: headline });
   return answered.namedClient({
     clientName,
     reply: detail === '' ? headline : `${headline}, ${detail}`,

@@ -81,7 +81,6 @@ const RELEASED_FIELDS = new Set([
   'System.told',
   'Transit.fate',
   'Try.look',
-  'en.promise',
 ]);
 
 interface Node {

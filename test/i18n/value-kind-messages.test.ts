@@ -64,7 +64,7 @@ const BY_NAME: Readonly<Record<string, unknown>> = {
   operationKind: 'write',
   statusLight: 'crashed',
   isMoney: false,
-  groups: [{ places: ['Worli'], replicaCount: 2, total: 5 }],
+  groups: [{ places: ['Worli'], replicaCount: 2, totalReplicas: 5 }],
   reads: SHARE,
   writes: SHARE,
 };

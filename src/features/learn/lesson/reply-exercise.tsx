@@ -71,7 +71,8 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
     </fieldset>
   );
   const worlds = judged[position]?.worlds;
-  const isOver = judged.length > 0 && progress.triedAnswerIndexes.length === judged.length;
+  const [triedCount, combinationCount] = [progress.triedAnswerIndexes.length, judged.length];
+  const isOver = combinationCount > 0 && triedCount === combinationCount;
   return (
     <div ref={entry} tabIndex={-1} className="lesson-below lesson-desk">
       {exercise &&
@@ -109,12 +110,7 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
           })}
         </div>
         <p className="lesson-seeds">
-          {exercise
-            ? messages.tried({
-                triedCount: progress.triedAnswerIndexes.length,
-                combinationCount: judged.length,
-              })
-            : all.bet.marking}{' '}
+          {exercise ? messages.tried({ triedCount, combinationCount }) : all.bet.marking}{' '}
           {isOver && !judged.some((one) => one.worlds.every(isSound)) && <b>{messages.none}</b>}
         </p>
       </div>

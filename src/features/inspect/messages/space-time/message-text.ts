@@ -118,6 +118,10 @@ class PayloadDescriber {
     return text.payloads.reply({ ...this.endpoints, reply: details });
   }
 
+  operationParams(id: number) {
+    return { ...this.endpoints, operationName: this.operationName(id) };
+  }
+
   replicaMessage(
     message: RaftMessage | DynamoMessage | HealthCheck | NakamotoMessage | TendermintMessage,
   ): string {
@@ -148,28 +152,17 @@ class PayloadDescriber {
       case 'install-snapshot':
         return text.snapshot({ ...endpoints, logIndex: message.snapshot.index });
       case 'forward':
-        return text.forward({
-          ...endpoints,
-          operationName: this.operationName(message.request.id),
-        });
+        return text.forward(this.operationParams(message.request.id));
       case 'forward-reply': {
         const ok = message.reply.outcome === 'ok';
-        return text.forwardReply({
-          ...endpoints,
-          operationName: this.operationName(message.id),
-          ok,
-        });
+        return text.forwardReply({ ...this.operationParams(message.id), ok });
       }
       case 'read-index':
-        return text.readIndex({
-          ...endpoints,
-          operationName: this.operationName(message.id),
-          logIndex: message.index,
-        });
+        return text.readIndex({ ...this.operationParams(message.id), logIndex: message.index });
       case 'timeout-now':
         return text.timeoutNow(endpoints);
       case 'not-leader':
-        return text.notLeader({ ...endpoints, operationName: this.operationName(message.id) });
+        return text.notLeader(this.operationParams(message.id));
       case 'heartbeat':
       case 'pass-on':
       case 'pass-back':
@@ -195,10 +188,7 @@ class PayloadDescriber {
       case 'paxos-commit-ack':
         return this.paxos(message);
       case 'transaction':
-        return blocks.transaction({
-          ...endpoints,
-          operationName: this.operationName(message.request.id),
-        });
+        return blocks.transaction(this.operationParams(message.request.id));
       case 'blocks':
         return blocks.blocks({
           ...endpoints,
@@ -277,14 +267,10 @@ class PayloadDescriber {
       case 'heartbeat':
         return text.alive(endpoints);
       case 'pass-on':
-        return text.passOn({ ...endpoints, operationName: this.operationName(message.request.id) });
+        return text.passOn(this.operationParams(message.request.id));
       case 'pass-back': {
         const { outcome } = message.reply;
-        return text.forwardReply({
-          ...endpoints,
-          operationName: this.operationName(message.id),
-          ok: outcome === 'ok',
-        });
+        return text.forwardReply({ ...this.operationParams(message.id), ok: outcome === 'ok' });
       }
       case 'read-request':
         return text.readRequest({
