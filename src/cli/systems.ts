@@ -103,8 +103,8 @@ export async function systems(
         demoTranscript({ ...input, seed: from + run }, words),
       );
     });
-    const code = transcripts.every(({ isComplete }) => isComplete) ? 0 : 1;
-    return { text: transcripts.map(({ text }) => text).join('\n'), exitCode: code, stderr };
+    const exitCode = transcripts.every(({ isComplete }) => isComplete) ? 0 : 1;
+    return { text: transcripts.map(({ text }) => text).join('\n'), exitCode: exitCode, stderr };
   }
   if (own?.record.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
   const rows: Row[] = [];
