@@ -55,7 +55,7 @@ export type { DemoInput, DemoMoment, DemoPlan } from './systems/demo-plan.ts';
 export { playableRun } from './systems/playable-run.ts';
 export { hostsDown, repairInterventions } from './simulation/repair-all.ts';
 export { endingOf, readingsForEndings } from './systems/story.ts';
-export type { Action, Try } from './systems/story.ts';
+export type { Action, Demo } from './systems/story.ts';
 export { TOPICS, startingScenario } from './systems/system.ts';
 export type { Claim, SystemRecord, Topic } from './systems/system.ts';
 export {

@@ -9,7 +9,7 @@ import {
   loadText,
   readingsInTemplate,
 } from '../../src/engine/internal.ts';
-import type { SystemRecord, SystemText, Try } from '../../src/engine/internal.ts';
+import type { SystemRecord, SystemText, Demo } from '../../src/engine/internal.ts';
 import { readingsIn as readingsOfConditions } from '../../src/engine/reading/conditions.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { runOf } from './runs.ts';
@@ -129,7 +129,7 @@ describe.each(BUILT_IN_SYSTEMS)('the built-in system $scenario.name', (system) =
 });
 
 test('validating a system reports references to hosts, keys, metrics and texts that do not exist', async () => {
-  const planted: Try = {
+  const planted: Demo = {
     id: 'wait',
     from: 0,
     host: 'moon',
@@ -155,7 +155,7 @@ describe('the message shown at the end of a system’s run', () => {
     { if: [['n', '>=', 1]], say: 'some' },
     { say: 'none' },
   ] as const;
-  const tried: Try = {
+  const tried: Demo = {
     id: 'a',
     from: 0,
     steps: [],

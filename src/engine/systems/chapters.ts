@@ -3,12 +3,12 @@ import { isMet, readingsIn } from '../reading/conditions.ts';
 import type { Condition, ReadingValues } from '../reading/conditions.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
 import type { ScoreboardRow, View } from './controls.ts';
-import type { Chapter, Try } from './story.ts';
+import type { Chapter, Demo } from './story.ts';
 import type { SystemRecord } from './system.ts';
 
 export interface ChapterWithDemos extends Chapter {
   readonly titleKey: string;
-  readonly demos: readonly Try[];
+  readonly demos: readonly Demo[];
 }
 
 export function viewOf(
@@ -38,7 +38,7 @@ export function chaptersOf(system: SystemRecord): ChapterWithDemos[] {
         demos: tries.filter((demo) => (demo.chapter ?? chapters[0]!.id) === chapter.id),
       }))
       .filter(({ demos }) => demos.length > 0);
-  const viewFor = ({ view }: Try) => (view ? viewOf(system, view) : views[0]);
+  const viewFor = ({ view }: Demo) => (view ? viewOf(system, view) : views[0]);
   return [...new Set(tries.map((demo) => viewFor(demo)?.scoreboard))].map((scoreboard) => {
     const demos = tries.filter((demo) => viewFor(demo)?.scoreboard === scoreboard);
     const view = viewFor(demos[0]!);

@@ -15,14 +15,14 @@ import { LIMITS } from '../validation/limits.ts';
 import { chapterOf, readingsOfColumns } from './chapters.ts';
 import { playableRun } from './playable-run.ts';
 import { endingOf, readingsForEndings } from './story.ts';
-import type { Action, Try, TryStep } from './story.ts';
+import type { Action, Demo, DemoStep } from './story.ts';
 import type { SystemRecord } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import type { SystemText } from './text.ts';
 
 export interface DemoInput extends Pick<Run, 'scenario' | 'seed'> {
   readonly system: SystemRecord;
-  readonly demo: Try;
+  readonly demo: Demo;
   /** Tells which readings the captions quote. */
   readonly text: SystemText;
 }
@@ -134,7 +134,7 @@ class DemoPlanner {
   }
 
   /** Returns false if the step's conditions never hold. */
-  private fire({ after = 0, wait = 0, when, action, say }: TryStep): boolean {
+  private fire({ after = 0, wait = 0, when, action, say }: DemoStep): boolean {
     this.advance(Math.max(this.now + wait, this.input.demo.from + after));
     if (when && !this.waitFor(when)) return false;
     if (action) this.perform(action);

@@ -20,7 +20,7 @@ import type { Controls, ScoreboardRow } from './controls.ts';
 import { runOf } from './runs.ts';
 import { SETUPS_MAX, TooManySetups } from './setup-resolver.ts';
 import type { SetupResolver } from './setup-resolver.ts';
-import type { Action, Ending, Try } from './story.ts';
+import type { Action, Ending, Demo } from './story.ts';
 import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import type { TrackSettings } from './track.ts';
@@ -255,7 +255,7 @@ class ReferenceChecker {
     }
   }
 
-  private *checkSteps(demo: Try, path: string): Found {
+  private *checkSteps(demo: Demo, path: string): Found {
     const { steps, variant: checkVariant } = demo;
     const scenario = this.resolve(demo);
     if (!scenario.ok) return;

@@ -25,7 +25,7 @@ import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
 import { withSystemDefaults } from './defaults.ts';
 import { referenceProblems } from './references.ts';
 import { SetupResolver } from './setup-resolver.ts';
-import type { Action, Chapter, Ending, Try, TryStep } from './story.ts';
+import type { Action, Chapter, Ending, Demo, DemoStep } from './story.ts';
 import { TOPICS } from './system.ts';
 import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
 import type { TrackSettings } from './track.ts';
@@ -144,7 +144,7 @@ const action = v.variant('kind', [
 
 /** A time up to `LIMITS.played`, the longest that the app plays a run. */
 const played = micros(0, LIMITS.played);
-const step = fieldsOf<TryStep>({
+const step = fieldsOf<DemoStep>({
   after: optional(played),
   wait: optional(played),
   when: optional(listSchema(condition, MOST.conditions, 1)),
@@ -152,7 +152,7 @@ const step = fieldsOf<TryStep>({
   say: optional(textKey),
   pause: yes,
 });
-const oneTry = fieldsOf<Try>({
+const demoSchema = fieldsOf<Demo>({
   id: word,
   chapter: optional(word),
   ...setup,
@@ -223,7 +223,7 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   track: optional(track),
   chapters: optional(listSchema(chapter, MOST.chapters)),
   mechanism: optional(mechanismSchema),
-  tries: optional(listSchema(oneTry, MOST.tries)),
+  tries: optional(listSchema(demoSchema, MOST.tries)),
   endings,
   readings: optional(named(namedReading, MOST.readings), {}),
   variants: optional(named(variant, MOST.variants), {}),

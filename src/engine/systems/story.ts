@@ -22,7 +22,7 @@ export type Action =
   /** Sets the playback speed, in simulated seconds per real second, for the rest of the demo. */
   | { readonly kind: 'speed'; readonly factor: number };
 
-export interface TryStep {
+export interface DemoStep {
   /** The least delay from the start of the demo. */
   readonly after?: Micros;
   /** The least delay from the previous step. */
@@ -46,7 +46,7 @@ export interface Ending {
 }
 
 /** A demo that the app plays automatically, starting from a run with no user interventions. */
-export interface Try {
+export interface Demo {
   readonly id: string;
   /** The chapter in whose table this demo is a row. Default: the first. */
   readonly chapter?: string;
@@ -60,7 +60,7 @@ export interface Try {
   readonly host?: string;
   /** Replaces the system's `mechanism` during the demo. */
   readonly mechanism?: Mechanism;
-  readonly steps: readonly TryStep[];
+  readonly steps: readonly DemoStep[];
   /** The demo's closing sentences. If none matches the run, the system's `endings` are used. */
   readonly endings?: readonly Ending[];
 }
@@ -77,7 +77,7 @@ export interface SystemStory {
   readonly chapters?: readonly Chapter[];
   /** Shows a fictional clock that starts at midnight and advances one hour per `hour` of simulated time. */
   readonly clock?: { readonly hour: Micros };
-  readonly tries?: readonly Try[];
+  readonly tries?: readonly Demo[];
   /** Closing sentences. The first whose conditions match is shown as the run's summary. */
   readonly endings?: readonly Ending[];
 }
@@ -87,27 +87,27 @@ export const step = (
   after: number,
   action?: Action | null,
   say?: string,
-): TryStep & { readonly after: Micros } => ({
+): DemoStep & { readonly after: Micros } => ({
   after: ms(after),
   ...(action && { action }),
   ...(say !== undefined && { say }),
 });
 
 /** A captioned step that fires once all the conditions hold. */
-export const on = (say: string, ...when: Condition[]): TryStep => ({ when, say });
+export const on = (say: string, ...when: Condition[]): DemoStep => ({ when, say });
 
-export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
+export const pause = (after: number): DemoStep => ({ after: ms(after), pause: true });
 
 /**
  * Chooses the sentences that sum up a system's run from its metric `values`, and returns their translation keys. The
- * sentences of the demo just played (`tried`) take priority.
+ * sentences of the demo just played (`demo`) take priority.
  */
 export function endingOf(
   story: SystemStory,
-  tried: Try | undefined,
+  demo: Demo | undefined,
   values: Readonly<Record<string, number | null>>,
 ): string[] {
-  const holding = [tried?.endings, story.endings]
+  const holding = [demo?.endings, story.endings]
     .map((endings = []) => endings.filter((ending) => allMet(ending.if ?? [], values)))
     .find((endings) => endings.length > 0);
   const last = holding?.findIndex(({ continues }) => !continues) ?? -1;
@@ -116,10 +116,10 @@ export function endingOf(
 
 export const readingsForEndings = (
   story: SystemStory,
-  tried: Try | undefined,
+  demo: Demo | undefined,
   text: SystemText,
 ): string[] =>
-  [...(tried?.endings ?? []), ...(story.endings ?? [])].flatMap((ending) => [
+  [...(demo?.endings ?? []), ...(story.endings ?? [])].flatMap((ending) => [
     ...readingsOfConditions(ending.if ?? []),
     ...readingsInTemplate(text[ending.say] ?? ''),
   ]);

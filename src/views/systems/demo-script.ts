@@ -4,10 +4,10 @@ import type { App } from '../../app/state/app.ts';
 import { isSameRun } from '../../engine/index.ts';
 import type { Micros } from '../../engine/index.ts';
 import { SECOND } from '../../engine/internal.ts';
-import type { DemoMoment, DemoPlan, Try } from '../../engine/internal.ts';
+import type { DemoMoment, DemoPlan, Demo } from '../../engine/internal.ts';
 
 export interface PlannedDemo {
-  readonly demo: Try;
+  readonly demo: Demo;
   readonly plan: DemoPlan;
 }
 

@@ -4,7 +4,7 @@ import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import { isSameRun } from '../../engine/index.ts';
 import { chaptersOf, isSameRunPart, playableRun, withoutVariant } from '../../engine/internal.ts';
-import type { DemoInput, DemoPlan, SystemRecord, Try } from '../../engine/internal.ts';
+import type { DemoInput, DemoPlan, SystemRecord, Demo } from '../../engine/internal.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { withPrices } from '../../kit/prices.ts';
 import { DemoPlans } from '../../app/jobs/demo-plans.ts';
@@ -19,10 +19,10 @@ interface StoryState {
   readonly source: Omit<DemoInput, 'demo'> | null;
   readonly isAtQuestion: boolean;
   /** The demo that will play once it is planned. */
-  readonly pending: Try | null;
+  readonly pending: Demo | null;
   readonly current: PlannedDemo | null;
   /** Free play keeps this demo's columns and mechanism view. */
-  readonly latest: Try | null;
+  readonly latest: Demo | null;
   /** The demos that were played to their end, by id. */
   readonly watched: ReadonlyMap<string, DemoPlan>;
 }
@@ -40,7 +40,7 @@ const CLOSED: StoryState = {
 };
 
 /** The demo that follows `demo`, or the first. */
-export function demoAfter(system: SystemRecord, demo: Try | null): Try | undefined {
+export function demoAfter(system: SystemRecord, demo: Demo | null): Demo | undefined {
   const all = chaptersOf(system).flatMap(({ demos }) => demos);
   return all[all.findIndex(({ id }) => id === demo?.id) + 1];
 }
@@ -112,7 +112,7 @@ class Story {
     this.store.setState(CLOSED);
   }
 
-  play(demo: Try): void {
+  play(demo: Demo): void {
     const { actions } = this.app;
     actions.openPanel(null);
     actions.play(false);
@@ -168,7 +168,7 @@ class Story {
     actions.play(true);
   }
 
-  private showQuestion(first: Try): void {
+  private showQuestion(first: Demo): void {
     const { actions } = this.app;
     actions.seekAndPause(SCENARIO_OPENS_AT);
     if (first.view) actions.setFocus(first.view);
@@ -180,7 +180,7 @@ class Story {
   private resume(source: Omit<DemoInput, 'demo'>): void {
     const { store } = this.app;
     const setup = { ...store.getState().run, interventions: [] };
-    const search = ([demo, ...rest]: readonly Try[]): void => {
+    const search = ([demo, ...rest]: readonly Demo[]): void => {
       if (!demo) return;
       this.withPlan(demo, (plan) => {
         const { run, playhead, playing, guided, comparedRuns } = store.getState();
@@ -225,12 +225,12 @@ class Story {
     if (next) this.withPlan(next);
   }
 
-  private withPlan(demo: Try, onPlan?: (plan: DemoPlan) => void): void {
+  private withPlan(demo: Demo, onPlan?: (plan: DemoPlan) => void): void {
     this.plans.get({ ...this.store.getState().source!, demo }, onPlan);
   }
 }
 
-export const actorsOf = ({ steps }: Try): string[] => [
+export const actorsOf = ({ steps }: Demo): string[] => [
   ...new Set(steps.flatMap(({ action }) => (action && 'client' in action ? action.client : []))),
 ];
 

@@ -14,7 +14,7 @@ import {
   readingsInTemplate,
   readingsOfColumns,
 } from '../../../src/engine/internal.ts';
-import type { DemoMoment, SystemRecord, SystemText, Try } from '../../../src/engine/internal.ts';
+import type { DemoMoment, SystemRecord, SystemText, Demo } from '../../../src/engine/internal.ts';
 import { filled, formatReading } from '../../../src/i18n/readings.ts';
 import { renderOpened } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
@@ -58,7 +58,7 @@ async function measureOnScreen(
 /** Checks the table and the live line, and returns the moment's sentences as the run on screen would fill them. */
 async function checkMoment(
   house: RenderedApp,
-  { system, text, demo }: { system: SystemRecord; text: SystemText; demo: Try },
+  { system, text, demo }: { system: SystemRecord; text: SystemText; demo: Demo },
   moment: DemoMoment,
 ): Promise<string> {
   const { columns } = chapterOf(system, demo.id)!;

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { compareModes } from '../../../src/kit/compare-modes.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 
-/** Opens the `edge` case study and returns while it is loading, before its first frame is shown. */
+/** Opens the `edge` system and returns while it is loading, before its first frame is shown. */
 function whileLoading() {
   const theatre = openAppHarness({ frameMs: 200, mailsPerFrame: 1 });
   const { app } = theatre;
@@ -17,15 +17,15 @@ function whileLoading() {
   return theatre;
 }
 
-describe('while a case study’s scenario is still loading', () => {
-  it('the case study still opens if the user moves the playhead', () => {
+describe('while a system’s scenario is still loading', () => {
+  it('the system still opens if the user moves the playhead', () => {
     const theatre = whileLoading();
     theatre.app.actions.seekAndPause(2_500_000);
     theatre.until(({ summary }) => summary.time === 2_500_000);
     expect(theatre.state().scenario.name).toBe('edge');
   });
 
-  it('“Side by side” compares the strategies of the case study being loaded, rather than CP and AP', async () => {
+  it('“Side by side” compares the strategies of the system being loaded, rather than CP and AP', async () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     onTestFinished(() => void vi.unstubAllGlobals());
     const theatre = whileLoading();

@@ -96,8 +96,8 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
 };
 
 /**
- * Returns a function that declares a metric's expected range at simulated time `at`, in a run with the given settings
- * preset (`strategy`) and scenario variant.
+ * Returns a function that declares a metric's expected range at simulated time `at`, in a run with the given strategy
+ * and scenario variant.
  */
 const on = (strategy: string | null, variant?: string, at?: number) => {
   const claim = claimsOn<typeof READINGS>({

@@ -2,7 +2,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { READINGS } from './claims.ts';
 import { FROM_DELHI } from './scenario.ts';
 
@@ -20,22 +20,25 @@ export const STORY_READINGS: Readings = {
 };
 
 /** All demos are equally long, so that the rows of a table count the same requests. */
-const demo = (id: string, strategy: string, steps: readonly TryStep[]) => ({
+const demo = (id: string, strategy: string, steps: readonly DemoStep[]) => ({
   id,
   strategy,
   steps: steps.with(-1, { ...steps.at(-1), after: ms(10_000) }),
   endings: [{ say: `end.${id}` }],
 });
 
-const peak = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, strategy, [{ wait: ms(100), say: `try.${id}.1` }, ...steps]),
   variant: 'peak',
   from: 0,
   mechanism: { view: 'queue', id },
 });
 
-const DELHI_UNHEARD: TryStep = { action: { kind: 'block', pairs: FROM_DELHI }, say: 'say.one-way' };
-const oneWay = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+const DELHI_UNHEARD: DemoStep = {
+  action: { kind: 'block', pairs: FROM_DELHI },
+  say: 'say.one-way',
+};
+const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, strategy, [DELHI_UNHEARD, ...steps]),
   chapter: 'one-way',
   from: ms(1500),

@@ -3,7 +3,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { Action, SystemStory, Try, TryStep } from '../story.ts';
+import type { Action, SystemStory, Demo, DemoStep } from '../story.ts';
 import { JOINT, MUMBAI_CABLES } from './scenario.ts';
 
 const FROM = 5 * SECOND;
@@ -20,7 +20,7 @@ const pays = (client: string): Action => ({
   act: { kind: 'change', key: JOINT, change: { kind: 'pay', amount: 500 } },
 });
 
-const demo = (id: string, strategy: string, steps: TryStep[]): Try => ({
+const demo = (id: string, strategy: string, steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: FROM,
@@ -28,14 +28,14 @@ const demo = (id: string, strategy: string, steps: TryStep[]): Try => ({
   endings: [{ say: `end.${id}` }],
 });
 
-const failover = (id: string): Try =>
+const failover = (id: string): Demo =>
   demo(id, id, [
     { after: ms(300), action: pays('asha'), say: `try.${id}.1` },
     { after: FAULT, action: { kind: 'crash', host: 'mumbai' }, say: 'say.crash' },
     on(`try.${id}.3`, ['reopened', '>=', 20]),
   ]);
 
-const partition = (id: string, strategy: string): Try => ({
+const partition = (id: string, strategy: string): Demo => ({
   ...demo(id, strategy, [
     { after: FAULT, action: { kind: 'cut', fibres: MUMBAI_CABLES }, say: 'say.cut' },
     on(`try.${id}.2`, ['reopened', '>=', 1]),

@@ -15,7 +15,7 @@ const SERVICES = ['pay', 'stock'] as const;
 /** Number of clients per service. `REGULARS` of them are already active before the sale. */
 const CLIENTS = 100;
 const REGULARS = 4;
-/** Requests per second that the admission queue lets through. The payment and stock services each get about half. */
+/** Requests per second that the waiting room lets through. The payment and stock services each get about half. */
 const ROOM_RATE = 70;
 
 const numbers = Array.from({ length: CLIENTS }, (_, i) => i + 1);

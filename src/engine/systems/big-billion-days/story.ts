@@ -2,7 +2,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { saleSecond, tapAgain } from './scenario.ts';
 
 const lately = (service: string) =>
@@ -17,7 +17,7 @@ export const STORY_READINGS: Readings = {
 };
 
 /** Moves one of the operator's decisions to the opening of the sale. */
-const atOpening = (decision: string): TryStep => ({
+const atOpening = (decision: string): DemoStep => ({
   action: {
     kind: 'settings',
     settings: [{ path: `timeline.${decision}.at`, value: saleSecond(0) }],
@@ -25,7 +25,7 @@ const atOpening = (decision: string): TryStep => ({
 });
 
 /** The demos of a chapter are equally long, so that their rows count the same customers. */
-const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: saleSecond(0),
@@ -35,7 +35,7 @@ const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   endings: [{ say: `end.${id}` }],
 });
 
-const retry = (id: string, requestId: 'new' | 'same', result: TryStep): Try => ({
+const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo => ({
   id,
   chapter: 'retry',
   strategy: 'hands-off',

@@ -3,7 +3,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { READINGS } from './claims.ts';
 import { fibresOf, writes } from './scenario.ts';
 
@@ -29,13 +29,13 @@ const ONE_PAID: Condition = ['paid', '>=', 300];
 const BOTH_PAID: Condition = ['paid', '>=', 700];
 
 /** Meera and Kabir pay ₹700 in all from one wallet of ₹600, at the same instant. */
-const bothPay = (wait: number): TryStep[] => [
+const bothPay = (wait: number): DemoStep[] => [
   { wait, action: writes('meera', 'pay', 400) },
   { wait: 0, action: writes('kabir', 'pay', 300) },
   { wait: ms(1), say: 'say.both-pay' },
 ];
 
-const race = (strategy: string, ...steps: TryStep[]): Try => ({
+const race = (strategy: string, ...steps: DemoStep[]): Demo => ({
   id: strategy,
   strategy,
   from: ms(1000),
@@ -43,7 +43,7 @@ const race = (strategy: string, ...steps: TryStep[]): Try => ({
   endings: [{ say: `end.${strategy}` }],
 });
 
-const withDelhiCutOff = (strategy: string, ...result: Condition[]): Try => ({
+const withDelhiCutOff = (strategy: string, ...result: Condition[]): Demo => ({
   id: `cut-${strategy}`,
   chapter: 'cut',
   strategy,

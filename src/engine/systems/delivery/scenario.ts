@@ -1,4 +1,4 @@
-/** A delivery case study: riders write their positions to three replicas, and customers read them. */
+/** A delivery system: riders write their positions to three replicas, and customers read them. */
 import { ms } from '../../scenario/common.ts';
 import { mumbai } from '../../scenario/library/mumbai.ts';
 import type { ClientSettings, Intervention, Scenario } from '../../scenario/types.ts';

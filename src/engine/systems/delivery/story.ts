@@ -2,7 +2,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { Action, SystemStory, Try } from '../story.ts';
+import type { Action, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { behind } from './claims.ts';
 import { CUT, HANDOVER, HEAL, SKEW, TRACK, delivery } from './scenario.ts';
@@ -32,7 +32,7 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
 const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
 
 /** The demos end on one of Asha's reads, where the table and the close-up show the same distance. */
-const partition = (id: string, strategy: string, symptom: string): Try => ({
+const partition = (id: string, strategy: string, symptom: string): Demo => ({
   id,
   strategy,
   variant: 'one-ride',
@@ -46,7 +46,7 @@ const partition = (id: string, strategy: string, symptom: string): Try => ({
 });
 
 /** Has the same faults as the `partition` variant. */
-const skewedClock = (id: string): Try => ({
+const skewedClock = (id: string): Demo => ({
   id,
   chapter: 'clock',
   strategy: id,

@@ -2,7 +2,7 @@ import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { EDGE_OFF, WALLET, edge, onWallets, pays } from './scenario.ts';
 
@@ -54,13 +54,13 @@ const START = {
   view: WALLET,
   mechanism: { view: 'lanes', id: 'phones', manual: true, span: ms(120) },
 } as const;
-const CUT: TryStep = { after: ms(1000), action: { kind: 'cut', fibres: EDGE_OFF.fibres } };
-const ASHA_READS: TryStep = {
+const CUT: DemoStep = { after: ms(1000), action: { kind: 'cut', fibres: EDGE_OFF.fibres } };
+const ASHA_READS: DemoStep = {
   action: { kind: 'invoke', client: 'asha', act: { kind: 'check', key: WALLET.key } },
 };
 
 /** Asha reads before the cut, and 3 s and 8 s into it: on either side of the 5 s bound. */
-const reads = (id: string, variant: string, soon: string, ...result: Condition[]): Try => ({
+const reads = (id: string, variant: string, soon: string, ...result: Condition[]): Demo => ({
   id,
   variant,
   ...START,
@@ -75,7 +75,7 @@ const reads = (id: string, variant: string, soon: string, ...result: Condition[]
   endings: [{ say: `end.${id}` }],
 });
 
-const payments = (strategy: string, result: Condition): Try => ({
+const payments = (strategy: string, result: Condition): Demo => ({
   id: strategy,
   chapter: 'payments',
   strategy,

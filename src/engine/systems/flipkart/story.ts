@@ -2,7 +2,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { HYDERABAD_OFF, PLENTY, SALE, STOCK, edits } from './scenario.ts';
 
 export const STORY_READINGS: Readings = {
@@ -15,11 +15,11 @@ export const STORY_READINGS: Readings = {
 
 const cut = { kind: 'cut', fibres: HYDERABAD_OFF } as const;
 const repair = { kind: 'repair' } as const;
-const UNDER_AP: TryStep = { action: { kind: 'mode', mode: 'ap' } };
+const UNDER_AP: DemoStep = { action: { kind: 'mode', mode: 'ap' } };
 const BOTH_SELL = on('say.both-sell', ['sold-in-hyderabad', '>=', 5], ['refused', '>=', 1]);
 
 /** Hyderabad is cut off from before the first buyer until after the last, so each side starts with the whole stock. */
-const sale = (id: string, setup: readonly TryStep[], during: TryStep): Try => ({
+const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo => ({
   id,
   from: SALE.from - ms(1000),
   view: STOCK,
@@ -35,7 +35,7 @@ const sale = (id: string, setup: readonly TryStep[], during: TryStep): Try => ({
   endings: [{ say: `end.${id}` }],
 });
 
-const cart = (id: string, cartsWithLamp: number): Try => ({
+const cart = (id: string, cartsWithLamp: number): Demo => ({
   id,
   chapter: 'cart',
   from: ms(2000),

@@ -80,7 +80,7 @@ export const CLAIMS = [
     },
     { 'mumbai-answered': 0, 'sold-twice': 0 },
   ),
-  // The admission queue lets all 240 clients through at 25 per second, so the last reply takes 9.6 s.
+  // The waiting room lets all 240 clients through at 25 per second, so the last reply takes 9.6 s.
   ...outcome(
     'room',
     { confirmed: 60, 'sold-twice': 0, 'retried-share': [0, 0.02], 'last-answer': [9500, 10_000] },

@@ -107,7 +107,7 @@ export const irctc: Scenario = {
     ),
   ],
   hosts: CENTRES.flatMap(({ id }) => hostsIn(id)).map((id) => ({ id, site: id })),
-  // Delhi starts with all the berths. Only the `split` preset gives the other booking centres a quota.
+  // Delhi starts with all the berths. Only the `split` strategy gives the other booking centres a quota.
   services: Object.fromEntries(
     CENTRES.map(({ id, service }) => [service, centre(id, service === 'train' ? BERTHS : 0)]),
   ),

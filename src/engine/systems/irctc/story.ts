@@ -2,7 +2,7 @@ import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { BERTHS, TEN_O_CLOCK } from './scenario.ts';
 
 export const STORY_READINGS: Readings = {
@@ -18,9 +18,9 @@ const ALL_ANSWERED: Condition = ['answered', 'is', 240];
 const SOLD_OUT: Condition = ['sold-out', '>=', 1];
 const FULL: Condition = ['confirmed', '>=', BERTHS];
 /** A short wait is polled more finely than a long one, so the next step's time is that of the last answer. */
-const NEARLY_DONE: TryStep = { when: [['answered', '>=', 237]] };
+const NEARLY_DONE: DemoStep = { when: [['answered', '>=', 237]] };
 
-const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: TEN_O_CLOCK,
@@ -28,7 +28,7 @@ const rush = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
   endings: [{ say: `end.${id}` }],
 });
 
-const withMumbaiCutOff = (demo: Try): Try => ({ ...demo, chapter: 'cut', variant: 'cut' });
+const withMumbaiCutOff = (demo: Demo): Demo => ({ ...demo, chapter: 'cut', variant: 'cut' });
 
 export const STORY: SystemStory = {
   chapters: [

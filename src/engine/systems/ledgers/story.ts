@@ -2,7 +2,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { READINGS } from './claims.ts';
 import {
@@ -50,8 +50,8 @@ export const STORY_READINGS: Readings = {
 
 /** After the fault, Kabir and Divya pay ₹700 in all from one wallet of ₹500. */
 const bothPay =
-  (fault: NonNullable<TryStep['action']>, chapter: string) =>
-  (id: string, strategy: string, variant: string, ...steps: TryStep[]): Try => ({
+  (fault: NonNullable<DemoStep['action']>, chapter: string) =>
+  (id: string, strategy: string, variant: string, ...steps: DemoStep[]): Demo => ({
     id,
     chapter,
     strategy,
@@ -68,10 +68,13 @@ const bothPay =
 const cutOff = bothPay({ kind: 'cut', fibres: DELHI_OFF }, 'cut');
 const withLiar = bothPay(ONLY_THROUGH_MUMBAI, 'liar');
 
-const SENT: TryStep = { wait: ms(1), say: 'say.both-pay' };
-const bothPaid = (say: string): TryStep => on(say, ['phones-paid', '>=', 700]);
-const bothWait = (say: string): TryStep => ({ wait: ms(20_000), ...on(say, ['waiting', '>=', 2]) });
-const FORK_DISCARDED: TryStep[] = [
+const SENT: DemoStep = { wait: ms(1), say: 'say.both-pay' };
+const bothPaid = (say: string): DemoStep => on(say, ['phones-paid', '>=', 700]);
+const bothWait = (say: string): DemoStep => ({
+  wait: ms(20_000),
+  ...on(say, ['waiting', '>=', 2]),
+});
+const FORK_DISCARDED: DemoStep[] = [
   { wait: ms(1000), action: { kind: 'repair' } },
   on('say.discarded', ['undone', '>=', 1]),
 ];

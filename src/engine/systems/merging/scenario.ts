@@ -1,6 +1,6 @@
 /**
- * A CRDT case study: three cities accept all writes during a partition and merge afterwards. A counter of available
- * seats therefore sells each seat three times.
+ * A CRDT system: three cities accept all writes during a partition and merge afterwards. A counter of available seats
+ * therefore sells each seat three times.
  */
 import { cable, ms } from '../../scenario/common.ts';
 import type {

@@ -2,7 +2,7 @@ import type { Reading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { Action, Ending, SystemStory, Try } from '../story.ts';
+import type { Action, Ending, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { APART, CITIES, SEATS } from './scenario.ts';
 
@@ -53,7 +53,7 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
 const cut: Action = { kind: 'cut', fibres: APART };
 
 /** Parts the cities just before the burst on `key`, and joins them after it. */
-const apart = (id: string, key: 'likes' | 'seats', effect: string): Try => ({
+const apart = (id: string, key: 'likes' | 'seats', effect: string): Demo => ({
   id,
   chapter: key,
   variant: 'burst',

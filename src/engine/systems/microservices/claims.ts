@@ -131,7 +131,7 @@ export const CLAIMS: Claim[] = [
   ...about('pay-off', 'refund-once', ['no-lunch', [6, 12], [9.25, 10.75]]),
   ...about('pay-off', null, ...NO_VICTIM, ['caught-up', [0, 8500]]),
   ...about('pay-off', 'forgets-undos', ['no-lunch', 0]),
-  // The `forgets-undos` preset has a bug: it ignores a refund that arrives before its charge. Expect about 20
+  // The `forgets-undos` strategy has a bug: it ignores a refund that arrives before its charge. Expect about 20
   // customers, who ordered between 40 and 42 s, to pay but get no lunch.
   ...about('pay-congested', 'forgets-undos', ['no-lunch', [13, 31], [20.5, 23]]),
   ...about('pay-congested', null, ...NO_VICTIM),

@@ -1,6 +1,6 @@
 /**
- * Scenario in which five microservices, each on its own host, handle a lunch order. Each preset in `strategies` injects
- * one bug into the calls between them.
+ * Scenario in which five microservices, each on its own host, handle a lunch order. Each strategy in `strategies`
+ * injects one bug into the calls between them.
  */
 import type { FlowTable } from '../../datatypes/flow/table.ts';
 import { SECOND } from '../../model.ts';
@@ -65,7 +65,7 @@ const ORDER: FlowTable = {
     cancelling: { call: ['cancel'], onOk: 'cancelled' },
     served: { reply: 'ok' },
     cancelled: { reply: 'returned' },
-    // Only the deliberately buggy presets in `strategies` reach the stages below.
+    // Only the deliberately buggy strategies in `strategies` reach the stages below.
     unconfirmed: { reply: 'ok' },
     'charging-first': { ...charging, onOk: 'saving-last' },
     'saving-last': {

@@ -3,7 +3,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { FIRST_CALL } from './claims.ts';
 import { FIRST_ORDER, LOOKS } from './read-model.ts';
 import { BALANCE, keyOf, lineOf, orderBy } from './scenario.ts';
@@ -27,7 +27,7 @@ export const STORY_READINGS: Readings = {
   },
 };
 
-const demo = (id: string, steps: TryStep[]): Try => ({
+const demo = (id: string, steps: DemoStep[]): Demo => ({
   id,
   from: BUSY,
   view: { service: 'desk', key: keyOf('meera') },
@@ -36,7 +36,7 @@ const demo = (id: string, steps: TryStep[]): Try => ({
 });
 
 /** Meera's order reaches the kitchen after 5 s, in the middle of a cut. */
-const kitchenOff = (id: string): Try =>
+const kitchenOff = (id: string): Demo =>
   demo(id, [
     { action: orderBy('meera') },
     on('say.ordered', ['meera-paid', '>=', 1]),
@@ -46,7 +46,7 @@ const kitchenOff = (id: string): Try =>
     { ...on(`try.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
   ]);
 
-const coldStart = (id: string): Try => ({
+const coldStart = (id: string): Demo => ({
   ...demo(id, [
     { after: ms(100), say: 'say.cold' },
     { after: ms(1100), say: `try.${id}.2` },
@@ -58,7 +58,7 @@ const coldStart = (id: string): Try => ({
   from: FIRST_CALL,
 });
 
-const list = (id: string, symptom: string): Try => ({
+const list = (id: string, symptom: string): Demo => ({
   id,
   chapter: 'list',
   variant: id,

@@ -7,7 +7,9 @@ import { NEW, OLD, SERVICE, SLOW_MACHINES, migration, walletOf } from './scenari
 
 export const PHASE = 5 * SECOND;
 
-/** A client talks to one host, so reads need clients of their own: half the customers watch the other half's wallets. */
+/**
+ * A client talks to one host, so reads need clients of their own: half the customers watch the other half's wallets.
+ */
 const READERS = Array.from({ length: 60 }, (_, i) => ({
   id: `customer-${61 + i}`,
   key: walletOf(`${1 + i}`),

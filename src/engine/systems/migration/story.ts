@@ -3,7 +3,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { Action, SystemStory, Try, TryStep } from '../story.ts';
+import type { Action, SystemStory, Demo, DemoStep } from '../story.ts';
 import { PHASE } from './phases.ts';
 import { COPY, MOVE, walletOf } from './scenario.ts';
 
@@ -23,7 +23,7 @@ const FROM = 2 * SECOND;
 /** The earliest moment of a step, counted from the start of the run. */
 const at = (time: number) => ({ after: time - FROM });
 
-const demo = (id: string, steps: TryStep[]): Try => ({
+const demo = (id: string, steps: DemoStep[]): Demo => ({
   id,
   from: FROM,
   steps,
@@ -31,13 +31,13 @@ const demo = (id: string, steps: TryStep[]): Try => ({
 });
 
 /** The link to the new database is cut from 3 s to 13 s. */
-const copying = (id: string, ...steps: TryStep[]): Try => ({
+const copying = (id: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, [{ say: `try.${id}.1` }, ...steps]),
   strategy: id,
   variant: 'cut-and-move',
 });
 
-const switching = (id: string, variant: string, ...steps: TryStep[]): Try => ({
+const switching = (id: string, variant: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, steps),
   chapter: 'phases',
   variant,

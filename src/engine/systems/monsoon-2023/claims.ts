@@ -56,10 +56,10 @@ export const CLAIMS = [
   // Without a mode switch, clients at the cut-off Andheri site are refused for 75 s of 178 s: about 58% availability.
   ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
   under('hands-off')('hands-off-violations', 'violations', 0),
-  // The `stay` preset stays in AP mode longer, so the cut-off site is unavailable for only 10 s of 178 s.
+  // The `stay` strategy stays in AP mode longer, so the cut-off site is unavailable for only 10 s of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   under('stay')('stay-violations', 'violations', [210, 340]),
-  // The `forward` preset resolves conflicts by keeping the greatest value. The linearizability check skips keys that
+  // The `forward` strategy resolves conflicts by keeping the greatest value. The linearizability check skips keys that
   // merge this way, so check instead that values never decrease.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   under('forward')('forward-regressions', 'regressions', 0),

@@ -2,7 +2,7 @@ import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { REFUSED } from './controls.ts';
 import { hour, monsoon } from './scenario.ts';
 
@@ -34,12 +34,12 @@ export const STORY_READINGS: Readings = {
 const START = 3.8;
 
 /** A step that waits for this hour of the story's clock, and then for its conditions. */
-const at = (time: number, say: string, ...when: Condition[]): TryStep => ({
+const at = (time: number, say: string, ...when: Condition[]): DemoStep => ({
   after: Math.round(hour(time - START)),
   ...on(say, ...when),
 });
 
-const night = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: hour(START),

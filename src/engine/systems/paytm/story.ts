@@ -2,7 +2,7 @@ import type { Filter, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { Action, Ending, SystemStory, Try } from '../story.ts';
+import type { Action, Ending, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { ACCOUNT, CARD, NORTH_OFF, WALLET, pays } from './scenario.ts';
 
@@ -59,7 +59,7 @@ const WALLET_ENDINGS: readonly Ending[] = [
   { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
 ];
 
-const bothPay = (id: string): Try => ({
+const bothPay = (id: string): Demo => ({
   id,
   from: ELECTION,
   view: { service: 'wallet', key: WALLET },
@@ -73,7 +73,7 @@ const bothPay = (id: string): Try => ({
   endings: [{ say: `end.${id}` }],
 });
 
-const throughBank = (id: string, view: NonNullable<Try['view']>, price: string): Try => ({
+const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string): Demo => ({
   id,
   chapter: 'bank',
   variant: 'family',

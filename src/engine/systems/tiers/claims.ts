@@ -38,7 +38,9 @@ const about = (variant: string, strategy: string, ...rows: Row[]): Claim[] =>
     ),
   );
 
-/** A tier makes 4.2 requests a second: 62 in a cut of 15 s, and up to 2 s more for messages under way and for detection. */
+/**
+ * A tier makes 4.2 requests a second: 62 in a cut of 15 s, and up to 2 s more for messages under way and for detection.
+ */
 const ONE_CUT = [55, 78] as const;
 /** Only the way from the phone to its own replica and back. */
 const LOCAL = [2, 4] as const;

@@ -52,7 +52,9 @@ export const MONSOON_SEASON: Setting[] = [
   { path: 'timeline.flood-*.off', value: false },
 ];
 
-/** Longer than a read and its repair from the village in the monsoon, so that only a cut leaves a request unanswered. */
+/**
+ * Longer than a read and its repair from the village in the monsoon, so that only a cut leaves a request unanswered.
+ */
 const DEADLINE = 4 * SECOND;
 
 const person = (id: string, site: string): ClientSettings => ({

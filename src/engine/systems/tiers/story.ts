@@ -4,7 +4,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { REPAIR, START, TIERS, VILLAGE_CUT } from './scenario.ts';
 
 export const LANES: LanesMechanism = {
@@ -26,7 +26,7 @@ export const STORY_READINGS: Readings = {
 };
 
 /** A season's demos end at the same moment, so that their counts compare. */
-const dry = (id: string, ...steps: TryStep[]): Try => ({
+const dry = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy: id,
   from: START,
@@ -34,7 +34,7 @@ const dry = (id: string, ...steps: TryStep[]): Try => ({
   endings: [{ say: `end.${id}` }],
 });
 
-const monsoon = (strategy: string, firstCut: string, secondCut: string): Try => {
+const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo => {
   const id = `monsoon-${strategy}`;
   return {
     id,

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
-import type { Action, SystemStory, Try, TryStep } from '../story.ts';
+import type { Action, SystemStory, Demo, DemoStep } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { NORTH, announcer, trains } from './scenario.ts';
 
@@ -37,7 +37,7 @@ const announceDelay: Action = {
   act: { kind: 'change', key, change: { kind: 'set', amount: 15 } },
 };
 
-const lateTrain = (id: string, when: NonNullable<TryStep['when']>): Try => ({
+const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
   id,
   strategy: id,
   variant: 'quiet',

@@ -77,7 +77,7 @@ export const CLAIMS = [
   // Expect about one payment in doubt when the partition starts: 8 payments/s x 140 ms to reach a decision.
   cutUnder('two-phase')('two-phase-doubt', 'in-doubt', [0, 5], { ...IN_THE_CUT, mean: [0.8, 1.5] }),
   cutUnder('two-phase')('two-phase-money', 'money-created', 0, ALL_FINISHED),
-  // The `hasty` preset refunds the payer on a timeout, even if the payee was paid. That creates about Rs 30,000: 4
+  // The `hasty` strategy refunds the payer on a timeout, even if the payee was paid. That creates about Rs 30,000: 4
   // payments/s x 30 s x Rs 255.
   lostUnder('hasty')('hasty-money', 'money-created', [20_000, 42_000], ALL_FINISHED),
   on({ variant: 'answers-lost' })('lost-money', 'money-created', 0, ALL_FINISHED),

@@ -2,7 +2,7 @@ import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { SystemStory, Try, TryStep } from '../story.ts';
+import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { upi } from '../upi/scenario.ts';
 import { MEERA, MONEY_ENDINGS } from '../upi/story.ts';
 import { OTHER_BANKS } from './claims.ts';
@@ -36,7 +36,7 @@ export const STORY_READINGS: Readings = {
 };
 
 /** Every demo ends just before the repair, so that the rows count the same payments. */
-const outage = (id: string, strategy: string, ...steps: TryStep[]): Try => ({
+const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: CUT.from,

@@ -3,7 +3,7 @@ import { ms } from '../../scenario/common.ts';
 import { oneWayCutBlock } from '../../scenario/one-way.ts';
 import { mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
-import type { Ending, SystemStory, Try, TryStep } from '../story.ts';
+import type { Ending, SystemStory, Demo, DemoStep } from '../story.ts';
 import { ANSWERS_LOST, addressOf, bankServiceOf, upi } from './scenario.ts';
 
 const HOMES = { meera: 'mumbai', divya: 'bengaluru' } as const;
@@ -64,7 +64,7 @@ export const MONEY_ENDINGS: readonly Ending[] = [
 export const MEERA = { service: 'switch', key: accountOf('meera') };
 
 /** Meera pays while the replies of Divya's bank are lost. By 3 s every service has a leader. */
-const payment = (id: string, ...steps: TryStep[]): Try => ({
+const payment = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   from: ms(3000),
   view: MEERA,
@@ -75,7 +75,7 @@ const payment = (id: string, ...steps: TryStep[]): Try => ({
   ],
   endings: [{ say: `end.${id}` }],
 });
-const REPAIR: TryStep = { wait: ms(4000), action: { kind: 'repair' } };
+const REPAIR: DemoStep = { wait: ms(4000), action: { kind: 'repair' } };
 const DEBITED = on('say.debited', ['in-transit', '>=', 1]);
 const CREDITED = on('say.credited', ['divya-received', '>=', 1]);
 

@@ -55,7 +55,7 @@ export const CLAIMS = [
   wholeAp('radio')('radio-ap-p50', 'payment-p50', about(2.3)),
   wholeCp('straight')('straight-cp-p50', 'payment-p50', about(25)),
   wholeAp('straight')('straight-ap-p50', 'payment-p50', about(2.3)),
-  // Each network hop takes 1 µs in this preset. An AP payment needs 4 hops. A CP payment needs 16: those 4, plus 6 for
+  // Each network hop takes 1 µs in this strategy. An AP payment needs 4 hops. A CP payment needs 16: those 4, plus 6 for
   // the round trip to the leader and 6 for the leader's round trip to a majority.
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),

@@ -27,8 +27,8 @@ export const CONTROLS: Controls = {
     },
     {
       id: 'extra',
-      // Each step applies a preset's settings directly instead of selecting the preset. A run can select only one
-      // preset, and the `network` slider already does so.
+      // Each step applies a strategy's settings directly instead of selecting the strategy. A run can select only one
+      // strategy, and the `network` slider already does so.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatif.strategies![id] ?? [],

@@ -90,7 +90,7 @@ export const whatif: Scenario = {
       ...SATELLITES_STAY_UP,
       ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
     ],
-    // These two presets model a coin toss whose result all cities learn without messages (by quantum entanglement).
+    // These two strategies model a coin toss whose result all cities learn without messages (by quantum entanglement).
     // Heads makes a Delhi host the only Raft voter, and tails a Mumbai host.
     heads: onlyVoter('delhi-1'),
     tails: onlyVoter('mumbai-1'),

@@ -2,7 +2,7 @@ import type { Condition } from '../../reading/conditions.ts';
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import type { SystemStory, Try } from '../story.ts';
+import type { SystemStory, Demo } from '../story.ts';
 import type { Setup } from '../system.ts';
 
 const today = { strategy: 'today', mode: 'cp' } as const;
@@ -22,7 +22,7 @@ export const STORY_READINGS: Readings = {
 const DELHI_UNANSWERED: Condition = ['delhi-unanswered', '>=', 20];
 
 /** Every demo ends 5 s into the storm, so that the rows' counts compare. */
-const storm = (id: string, setup: Setup, effect: Condition, say = `try.${id}.3`): Try => ({
+const storm = (id: string, setup: Setup, effect: Condition, say = `try.${id}.3`): Demo => ({
   id,
   ...setup,
   from: ms(9500),

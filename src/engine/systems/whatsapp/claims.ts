@@ -106,7 +106,7 @@ const half = on('half-batch', 'eventual');
 const mumbaiOff = on('mumbai-off', 'session', HEAL);
 const routesStay = on('routes-stay', 'session');
 
-// The case study's expected results. An entry with two ranges gives one for a single run and one for the mean of all
+// The system's expected results. An entry with two ranges gives one for a single run and one for the mean of all
 // runs.
 export const CLAIMS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import type { Action, SystemStory, Try } from '../story.ts';
+import type { Action, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
 import { ASHA, BACKBONE, WITHDRAW, whatsapp } from './scenario.ts';
 
@@ -33,7 +33,7 @@ const posts: Action = {
 const reads = (client: string): Action => ({ kind: 'invoke', client, act: { kind: 'check', key } });
 const travels: Action = { kind: 'move', client: 'asha', host: 'kolkata' };
 
-const journey = (id: string, strategy: string): Try => ({
+const journey = (id: string, strategy: string): Demo => ({
   id,
   strategy,
   variant: 'quiet',
@@ -47,7 +47,7 @@ const journey = (id: string, strategy: string): Try => ({
   endings: [{ say: `end.${id}` }],
 });
 
-const outage = (id: string, variant: string): Try => ({
+const outage = (id: string, variant: string): Demo => ({
   id,
   chapter: 'outage',
   strategy: 'session',

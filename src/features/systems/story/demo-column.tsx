@@ -1,6 +1,6 @@
 /** The column while the story is told: the steps of a demo, the table, the rule, and the button that leads on. */
 import { otherRun, pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
-import type { DemoMoment, Try } from '../../../engine/internal.ts';
+import type { DemoMoment, Demo } from '../../../engine/internal.ts';
 import { filled } from '../../../i18n/readings.ts';
 import { useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
@@ -102,7 +102,7 @@ function Ending({ text, demo, plan }: StoryProps & PlannedDemo) {
   );
 }
 
-const comparedIn = ({ steps }: Try): string[] =>
+const comparedIn = ({ steps }: Demo): string[] =>
   steps.flatMap(({ action }) => (action?.kind === 'compare' ? action.strategy : []));
 
 function DemoTable({ text }: StoryProps) {

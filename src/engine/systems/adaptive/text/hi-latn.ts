@@ -1,5 +1,5 @@
 export const text = {
-  // The case study's name, demo captions and closing sentences.
+  // The system's name, demo captions and closing sentences.
   name: 'Adaptive consistency',
   about: 'Diwali par dukaan overload hai. Kam copies se poochhein?',
   summary:

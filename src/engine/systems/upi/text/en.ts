@@ -1,4 +1,4 @@
-/** Texts shared with the `upi-evening` case study. */
+/** Texts shared with the `upi-evening` system. */
 export const shared = {
   choices: 'If a bank times out',
   'choice.default': 'Retry',

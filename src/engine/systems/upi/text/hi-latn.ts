@@ -1,4 +1,4 @@
-/** Texts that the `upi-evening` case study uses too. */
+/** Texts that the `upi-evening` system uses too. */
 export const shared = {
   choices: 'Agar bank timeout ho',
   'choice.default': 'Retry',

@@ -1,4 +1,4 @@
-/** Text shared with the `upi-evening` case study. */
+/** Text shared with the `upi-evening` system. */
 export const shared = {
   choices: 'अगर बैंक timeout हो',
   'choice.default': 'Retry',
