@@ -104,7 +104,7 @@ export async function systems(
       );
     });
     const exitCode = transcripts.every(({ isComplete }) => isComplete) ? 0 : 1;
-    return { text: transcripts.map(({ text }) => text).join('\n'), exitCode: exitCode, stderr };
+    return { text: transcripts.map(({ text }) => text).join('\n'), exitCode, stderr };
   }
   if (own?.record.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
   const rows: Row[] = [];
