@@ -6,9 +6,9 @@ import type { VersionId } from '../model.ts';
 import type { EvidenceEdge } from './evidence.ts';
 import type { RetiredVersions } from './retired-versions.ts';
 import { BEFORE } from './zones.ts';
-import type { Block, VersionCluster } from './zones.ts';
+import type { Block, Cluster } from './zones.ts';
 
-export class VersionChains extends Map<VersionId, VersionCluster> {
+export class VersionChains extends Map<VersionId, Cluster> {
   /** Returns edges that prove `version` took effect: a chain of updates from it to a version that was read. */
   proofOfEffect(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
@@ -41,8 +41,8 @@ export class VersionChains extends Map<VersionId, VersionCluster> {
    * Returns the newest version that was already known to exist before event index `call`. Ignores versions whose write
    * began before event index `since`.
    */
-  newestBefore(call: number, since: number): VersionCluster | null {
-    let newest: VersionCluster | null = null;
+  newestBefore(call: number, since: number): Cluster | null {
+    let newest: Cluster | null = null;
     for (const cluster of this.values()) {
       if (
         cluster.firstCompletionIndex === BEFORE ||
@@ -56,7 +56,7 @@ export class VersionChains extends Map<VersionId, VersionCluster> {
   }
 
   /** The last version of `block` that an operation had returned before event index `horizon`. */
-  lastCompletedBefore(block: Block, horizon: number): VersionCluster | undefined {
+  lastCompletedBefore(block: Block, horizon: number): Cluster | undefined {
     let earliest = this.get(block.tail);
     while (earliest && earliest.firstCompletionIndex >= horizon) {
       let before = this.predecessorOf(earliest);
@@ -67,11 +67,11 @@ export class VersionChains extends Map<VersionId, VersionCluster> {
     return earliest;
   }
 
-  predecessorOf(cluster: VersionCluster): VersionCluster | undefined {
+  predecessorOf(cluster: Cluster): Cluster | undefined {
     return cluster.previous === null ? undefined : this.get(cluster.previous);
   }
 
-  successorOf(cluster: VersionCluster): VersionCluster | undefined {
+  successorOf(cluster: Cluster): Cluster | undefined {
     return cluster.nextVersion === null ? undefined : this.get(cluster.nextVersion);
   }
 

@@ -4,7 +4,7 @@ import { INITIAL } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
 import type { RetiredVersion } from './retired-versions.ts';
 import type { EdgeWhy, Violation } from './verdict.ts';
-import type { Block, VersionCluster } from './zones.ts';
+import type { Block, Cluster } from './zones.ts';
 
 export type EvidenceEdge = readonly [from: OperationId, to: OperationId, why: EdgeWhy];
 
@@ -72,7 +72,7 @@ export function fork(
 export function staleInChain(
   event: HistoryEvent,
   version: VersionId,
-  chain: readonly VersionCluster[],
+  chain: readonly Cluster[],
 ): Violation {
   const newer = chain.at(-1)!;
   const links = [version, ...chain.map((cluster) => cluster.version)];

@@ -23,7 +23,7 @@ import {
   unseen,
   widen,
 } from './zones.ts';
-import type { Block, VersionCluster } from './zones.ts';
+import type { Block, Cluster } from './zones.ts';
 
 export class RegisterChecker {
   private clusters = new VersionChains();
@@ -98,7 +98,7 @@ export class RegisterChecker {
 
   private onCompletion(
     event: HistoryEvent,
-    own: VersionCluster | undefined,
+    own: Cluster | undefined,
     call: number,
   ): Violation | null {
     if (event.type === 'fail') return own ? this.onFailedWrite(event, own) : null;
@@ -134,11 +134,7 @@ export class RegisterChecker {
    * Fast path that appends an update's version (`own`) to a chain. Requires that the update read the chain's last
    * version (`front`) and that nothing has read `own` yet.
    */
-  private appendToChain(
-    event: HistoryEvent,
-    front: VersionCluster,
-    own: VersionCluster,
-  ): Violation | null {
+  private appendToChain(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const blockId = this.blocks.get(front.blockId)!;
     own.firstCompletionIndex = event.index;
     own.firstCompletedOp = event.operation;
@@ -150,7 +146,7 @@ export class RegisterChecker {
   }
 
   /** Handles a write that did not take effect. It is a violation if its version was already observed. */
-  private onFailedWrite(event: HistoryEvent, own: VersionCluster): Violation | null {
+  private onFailedWrite(event: HistoryEvent, own: Cluster): Violation | null {
     own.writeOutcome = 'unknown';
     if (own.blockId !== 0) return thinAir(event, own.version, this.effectEdges(own.version));
     this.clusters.delete(own.version);
@@ -179,7 +175,7 @@ export class RegisterChecker {
       blockId.isFirstCompletedRead = byRead;
     }
     if (widen(cluster, call, event.operation)) {
-      const chain: VersionCluster[] = [];
+      const chain: Cluster[] = [];
       for (
         let after = this.clusters.successorOf(cluster);
         after;
@@ -197,7 +193,7 @@ export class RegisterChecker {
   private recordUpdate(
     event: HistoryEvent,
     seen: VersionId,
-    behind: VersionCluster,
+    behind: Cluster,
     call: number,
   ): Violation | null {
     const glued = this.joinChains(event, seen, behind, call);
@@ -207,7 +203,7 @@ export class RegisterChecker {
   private joinChains(
     event: HistoryEvent,
     seen: VersionId,
-    behind: VersionCluster,
+    behind: Cluster,
     call: number,
   ): Violation | null {
     const front = this.findObservedVersion(event, seen, call);
@@ -236,8 +232,7 @@ export class RegisterChecker {
     }
     front.nextVersion = behind.version;
     behind.previous = seen;
-    for (let c: VersionCluster | undefined = behind; c; c = this.clusters.successorOf(c))
-      c.blockId = u.id;
+    for (let c: Cluster | undefined = behind; c; c = this.clusters.successorOf(c)) c.blockId = u.id;
     this.blocks.delete(x.id);
     joinBlocks(u, x);
     return null;
@@ -247,11 +242,7 @@ export class RegisterChecker {
    * Starts a `Block` (a chain of consecutive versions) for a version that is observed for the first time. If a CAS
    * wrote that version, chains it after the version that the CAS expected.
    */
-  private ensureBlock(
-    event: HistoryEvent,
-    cluster: VersionCluster,
-    call: number,
-  ): Violation | null {
+  private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
     if (cluster.blockId !== 0) return null;
     cluster.blockId = ++this.blockCount;
     this.blocks.set(cluster.blockId, singletonBlock(cluster.blockId, cluster));
@@ -286,7 +277,7 @@ export class RegisterChecker {
     event: HistoryEvent,
     version: VersionId,
     call: number,
-  ): VersionCluster | Violation | null {
+  ): Cluster | Violation | null {
     const cluster = this.clusters.get(version);
     if (cluster) return cluster;
     if (this.preSwitch?.isFirstSighting(version)) {
@@ -339,7 +330,7 @@ export class RegisterChecker {
     return this.clusters.proofOfEffect(version, this.retired);
   }
 
-  private setInitial(version: VersionId): VersionCluster {
+  private setInitial(version: VersionId): Cluster {
     const cluster = initialCluster(version, ++this.blockCount);
     this.initialVersion = version;
     this.clusters.set(version, cluster);
@@ -426,13 +417,13 @@ export class RegisterChecker {
       this.dropCluster(c, proof);
   }
 
-  private dropCluster(cluster: VersionCluster, proof: RetirementProof): void {
+  private dropCluster(cluster: Cluster, proof: RetirementProof): void {
     this.clusters.delete(cluster.version);
     this.retireCluster(cluster, false, cluster.nextVersion, proof);
   }
 
   private retireCluster(
-    cluster: VersionCluster,
+    cluster: Cluster,
     writeFailed: boolean,
     nextVersion: VersionId | null,
     proof: RetirementProof,

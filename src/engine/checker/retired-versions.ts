@@ -4,7 +4,7 @@
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';
-import type { VersionCluster } from './zones.ts';
+import type { Cluster } from './zones.ts';
 
 export interface RetiredVersion {
   readonly version: VersionId;
@@ -51,7 +51,7 @@ export const supersededBy = ({
   version,
   firstCompletedOp,
   isFirstCompletedRead,
-}: VersionCluster): RetirementProof => ({
+}: Cluster): RetirementProof => ({
   ...NO_PROOF,
   newerVersion: version,
   newerOp: firstCompletedOp,

@@ -16,7 +16,7 @@ export const NOT_YET = 2 ** 30 - 1;
  * One version of a register, with the write that created it and the reads that returned it. It refers to other versions
  * by id, not by pointer, so that the checker is easy to clone.
  */
-export interface VersionCluster {
+export interface Cluster {
   readonly version: VersionId;
   /** Event index of the write's invocation; `BEFORE` for an initial value. */
   readonly invokeIndex: number;
@@ -54,7 +54,7 @@ export interface Block {
   lastInvokedVersion: VersionId;
 }
 
-export const initialCluster = (version: VersionId, blockId: number): VersionCluster => ({
+export const initialCluster = (version: VersionId, blockId: number): Cluster => ({
   version,
   invokeIndex: BEFORE,
   writeOutcome: 'ok',
@@ -69,13 +69,13 @@ export const initialCluster = (version: VersionId, blockId: number): VersionClus
   lastInvokedOp: version,
 });
 
-/** Creates the record (`VersionCluster`) of a write that no operation has observed yet. */
+/** Creates the record (`Cluster`) of a write that no operation has observed yet. */
 export function unseen(
   version: VersionId,
   invokeIndex: number,
-  writeOutcome: VersionCluster['writeOutcome'],
+  writeOutcome: Cluster['writeOutcome'],
   expectedVersion: VersionId | null,
-): VersionCluster {
+): Cluster {
   return {
     version,
     invokeIndex,
@@ -97,14 +97,14 @@ export function contradict(u: Block, v: Block): boolean {
 }
 
 /** Extends `zone` to cover an operation invoked at event index `call`. Returns true if the zone changed. */
-export function widen(zone: VersionCluster | Block, call: number, op: OperationId): boolean {
+export function widen(zone: Cluster | Block, call: number, op: OperationId): boolean {
   if (call <= zone.lastInvokeIndex) return false;
   zone.lastInvokeIndex = call;
   zone.lastInvokedOp = op;
   return true;
 }
 
-export function singletonBlock(id: number, cluster: VersionCluster): Block {
+export function singletonBlock(id: number, cluster: Cluster): Block {
   return {
     id,
     tail: cluster.version,

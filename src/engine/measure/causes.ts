@@ -54,7 +54,7 @@ interface Candidate {
 }
 
 interface MissedWrite {
-  readonly staleRead: OperationRecord;
+  readonly reader: OperationRecord;
   readonly write: OperationRecord;
   readonly history: History;
   readonly propagation: Propagation;
@@ -178,31 +178,24 @@ export class ViolationCauseTracker {
     propagation: Propagation,
     orderOf: OrderOf,
   ): ViolationCause {
-    const { reader: staleRead, missedVersion } = readerOf(violation, history, orderOf);
+    const { reader, missedVersion } = readerOf(violation, history, orderOf);
     const write = missedVersion === undefined ? undefined : history.operation(missedVersion);
     if (violation.kind === 'thin-air') return { kind: 'bug' };
     // A local Raft read may be stale by design, so a violation that involves one is not a bug.
     const hasLocalRead = violation.operations.some((id) => this.localReads.has(id));
-    if (!staleRead) return { kind: hasLocalRead ? 'lag' : 'bug' };
-    const replica = this.leases.expiredLeaderOf(staleRead.id);
+    if (!reader) return { kind: hasLocalRead ? 'lag' : 'bug' };
+    const replica = this.leases.expiredLeaderOf(reader.id);
     if (replica !== undefined && missedVersion !== undefined) {
-      const at = this.answeredAt(staleRead);
-      return {
-        kind: 'skew',
-        lease: true,
-        missed: missedVersion,
-        reader: staleRead.id,
-        replica,
-        at,
-      };
+      const at = this.answeredAt(reader);
+      return { kind: 'skew', lease: true, missed: missedVersion, reader: reader.id, replica, at };
     }
-    const local = write && this.localReads.causeOf(staleRead, write, this.world, this);
+    const local = write && this.localReads.causeOf(reader, write, this.world, this);
     if (local) return local;
     // In a linearizable service a violation is a bug, unless it involves a local read, which may be stale.
-    if (!this.servicesWithoutConsensus.has(staleRead.service))
+    if (!this.servicesWithoutConsensus.has(reader.service))
       return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
-    return this.causeOfMiss({ staleRead, write, history, propagation, orderOf, depth: 0 });
+    return this.causeOfMiss({ reader, write, history, propagation, orderOf, depth: 0 });
   }
 
   private serviceOf({ service }: OperationRecord): World['services'][number] | undefined {
@@ -210,22 +203,20 @@ export class ViolationCauseTracker {
   }
 
   private causeOfMiss(miss: MissedWrite): ViolationCause {
-    const { staleRead, write } = miss;
-    const slots = this.serviceOf(staleRead)?.slots ?? [];
-    const answering = staleRead.reply?.answeredBy.length
-      ? staleRead.reply.answeredBy
-      : [staleRead.replica];
+    const { reader, write } = miss;
+    const slots = this.serviceOf(reader)?.slots ?? [];
+    const answering = reader.reply?.answeredBy.length ? reader.reply.answeredBy : [reader.replica];
     let first: Candidate | null = null;
     for (const replica of new Set(answering)) {
       const slot = slots[replica];
       if (slot === undefined) continue;
       const { cause, dueAt } = this.causeAt(miss, slot);
       if (!first || dueAt < first.dueAt) {
-        const at = this.answeredAt(staleRead);
-        first = { cause: { missed: write.id, reader: staleRead.id, replica, at, ...cause }, dueAt };
+        const at = this.answeredAt(reader);
+        first = { cause: { missed: write.id, reader: reader.id, replica, at, ...cause }, dueAt };
       }
     }
-    return first?.cause ?? { kind: 'lag', missed: write.id, reader: staleRead.id };
+    return first?.cause ?? { kind: 'lag', missed: write.id, reader: reader.id };
   }
 
   private answeredAt(reader: OperationRecord): Micros {
@@ -233,8 +224,8 @@ export class ViolationCauseTracker {
   }
 
   private causeAt(miss: MissedWrite, slot: Slot): Candidate {
-    const { staleRead, write, propagation } = miss;
-    const answeredAt = this.answeredAt(staleRead);
+    const { reader, write, propagation } = miss;
+    const answeredAt = this.answeredAt(reader);
     const towards = propagation
       .carriersOf(write.id)
       .filter(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
@@ -274,17 +265,14 @@ export class ViolationCauseTracker {
     // An overdue message may still be queued at the receiver. So treat a message in flight as arriving at its due time
     // or at the read's reply, whichever is later.
     const arrival = earliest.status === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
-    if (arrival < staleRead.invokedAt) {
-      return {
-        cause: this.causeOfOverwrite(miss, slot, staleRead.seen?.id ?? null, earliest),
-        dueAt,
-      };
+    if (arrival < reader.invokedAt) {
+      return { cause: this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
     // `lag` is how late the write arrived. It counts from the read's reply if the write arrived after that reply, and
     // otherwise from the read's start.
-    const lag = arrival - (arrival > answeredAt ? answeredAt : staleRead.invokedAt);
+    const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
     // `at` is the moment to show the user: a time during the read when the write had not yet arrived.
-    const asked = Math.max(staleRead.invokedAt, earliest.sentAt);
+    const asked = Math.max(reader.invokedAt, earliest.sentAt);
     const at = arrival > answeredAt ? answeredAt : Math.floor((asked + arrival) / 2);
     return {
       cause: { kind: 'lag', lag, ...sent, at, ...(wait && { waited: wait.reason }) },
@@ -319,13 +307,13 @@ export class ViolationCauseTracker {
     by: VersionId | null,
     carrier?: CarrierMessage,
   ): ViolationCause {
-    const { staleRead, write, history, orderOf, depth } = miss;
+    const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.messageDetails(carrier) : {};
-    if (winner?.id === staleRead.id) {
+    if (winner?.id === reader.id) {
       // The missed write lost to the version that this same read-modify-write created. So the write arrived after the
       // operation's read phase: blame replication lag.
-      const lag = Math.max(0, (carrier?.at ?? staleRead.invokedAt) - staleRead.invokedAt);
+      const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
     // No other write replaced the missed one, so the replica never applied it. At most, it stored the write as a hint.
@@ -338,7 +326,7 @@ export class ViolationCauseTracker {
     if (depth >= DEPTH) return { kind: 'lag', ...flight };
     const [early, late] =
       winner.invokedIndex < write.invokedIndex ? [winner, write] : [write, winner];
-    return this.causeOfMiss({ ...miss, staleRead: late, write: early, depth: depth + 1 });
+    return this.causeOfMiss({ ...miss, reader: late, write: early, depth: depth + 1 });
   }
 
   /**
@@ -354,21 +342,21 @@ export class ViolationCauseTracker {
   }
 
   private causeOfUnsent(miss: MissedWrite, slot: Slot): ViolationCause {
-    const { staleRead, write } = miss;
+    const { reader, write } = miss;
     const origin = this.originOf(write);
     if (origin?.slot !== slot || !origin.storesKey) return this.outOfReach(miss, slot);
     // The same replica handled the missed write and the read. If it crashed between them, blame the crash.
-    if (this.crashedSince(slot, origin.at, this.answeredAt(staleRead))) return { kind: 'crash' };
+    if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
     const at = this.firstStoredTimes.get(write.id) ?? 0;
     // The read began before the write was applied, so blame replication lag.
-    if (at > staleRead.invokedAt) return { kind: 'lag', lag: at - staleRead.invokedAt };
-    return this.causeOfOverwrite(miss, slot, staleRead.seen?.id ?? null);
+    if (at > reader.invokedAt) return { kind: 'lag', lag: at - reader.invokedAt };
+    return this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null);
   }
 
-  private outOfReach({ staleRead, write, propagation }: MissedWrite, slot: Slot): ViolationCause {
+  private outOfReach({ reader, write, propagation }: MissedWrite, slot: Slot): ViolationCause {
     const origin = this.originOf(write);
     if (!origin) return { kind: 'lag' };
-    const answeredAt = this.answeredAt(staleRead);
+    const answeredAt = this.answeredAt(reader);
     const carried = propagation.carriersOf(write.id);
     const unseen = this.origins.get(write.id) ? Infinity : origin.at;
     const madeAt = this.firstStoredTimes.get(write.id) ?? unseen;
@@ -378,7 +366,7 @@ export class ViolationCauseTracker {
     const carriers = carried.map(({ to }) => to);
     const holders = [...(origin.storesKey ? [origin.slot] : []), ...carriers];
     // Look for faults in two time windows: around the time of the write, and while the read was running.
-    const readWindow = [staleRead.invokedAt - SUSPICION, answeredAt] as const;
+    const readWindow = [reader.invokedAt - SUSPICION, answeredAt] as const;
     const moments = [[origin.at - SUSPICION, origin.at + SUSPICION] as const, readWindow];
     const others = [...new Set([origin.slot, ...carriers])].filter((other) => other !== slot);
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);

@@ -230,8 +230,7 @@ class ReferenceChecker {
         (must && this.checkCondition(must, `${column}.must`)) ||
         (goal && this.checkCondition(goal, `${column}.goal`))
       );
-      for (const [j, name] of related.entries())
-        yield this.checkReading(name, `${column}.related.${j}`);
+      yield* related.map((id, j) => this.checkReading(id, `${column}.related.${j}`));
     }
   }
 
@@ -256,10 +255,10 @@ class ReferenceChecker {
   }
 
   private *checkSteps(demo: Demo, path: string): Found {
-    const { steps, variant: checkVariant } = demo;
+    const { steps, variant } = demo;
     const scenario = this.resolve(demo);
     if (!scenario.ok) return;
-    const state = { run: runOf(this.system, demo, 1), scenario: scenario.value, checkVariant };
+    const state = { run: runOf(this.system, demo, 1), scenario: scenario.value, variant };
     for (const [i, { after = Infinity, when = [], action, say }] of steps.entries()) {
       const step = `${path}.${i}`;
       if (after < (steps[i - 1]?.after ?? 0))
@@ -280,12 +279,12 @@ class ReferenceChecker {
   /** Validates one action of a demo. If it changes the mode or settings, `state` is updated. */
   private checkAction(
     action: Action,
-    state: { run: Run; scenario: Scenario; checkVariant: string | undefined },
+    state: { run: Run; scenario: Scenario; variant: string | undefined },
     path: string,
   ) {
     const change = (more: Partial<Run>, field: string) => {
       const run = { ...state.run, ...more };
-      const scenario = this.resolver.resolve(this.system, run, state.checkVariant);
+      const scenario = this.resolver.resolve(this.system, run, state.variant);
       if (scenario.ok) Object.assign(state, { run, scenario: scenario.value });
       return at(`${path}.${field}`, scenario);
     };

@@ -65,7 +65,7 @@ function Decide({ text, gridText, problems }: DecideProps) {
   useState(() => openAddressed(app));
   const isWide = !useBreakpoint('narrow');
   const { file: typed, table: pasted, selectedSites, problem: unread } = useStore(draft.store);
-  const { file, resolved, problem, plan, outcome: measuredGrid } = useDecisionGrid(typed, unread);
+  const { file, resolved, problem, plan, outcome: results } = useDecisionGrid(typed, unread);
   const { cells, doneCount, status } = useStore(playableRuns.store);
   const imported = useMemo(
     () => (pasted ? tableNotes(pasted, selectedSites) : []),
@@ -115,11 +115,7 @@ function Decide({ text, gridText, problems }: DecideProps) {
         {notices}
         {plan && (
           <>
-            <VerdictCard
-              text={text}
-              measuredGrid={measuredGrid}
-              never={text.never[plan.decision.data]}
-            />
+            <VerdictCard text={text} results={results} never={text.never[plan.decision.data]} />
             <GridProgress
               text={gridText}
               doneCount={doneCount}
@@ -132,23 +128,18 @@ function Decide({ text, gridText, problems }: DecideProps) {
             <DecisionGrid {...{ text, gridText, plan, cells, isWide }} isSiteLoss={false} />
             <h3>{text.siteLoss.title}</h3>
             <DecisionGrid {...{ text, gridText, plan, cells, isWide }} isSiteLoss />
-            {measuredGrid && <Steps text={text} measuredGrid={measuredGrid} />}
-            {measuredGrid && <ExtraSiteSection text={text} measuredGrid={measuredGrid} />}
+            {results && <Steps text={text} results={results} />}
+            {results && <ExtraSiteSection text={text} results={results} />}
             <Fold title={text.load.title}>
               <LoadSection text={text} gridText={gridText} decision={plan.decision} />
             </Fold>
             <Fold title={text.rupees.title}>
-              <Rupees text={text} measuredGrid={measuredGrid} prices={typed.prices} />
+              <Rupees text={text} results={results} prices={typed.prices} />
             </Fold>
             <Fold title={text.take.title}>
-              <ReportDownloads
-                text={text}
-                measuredGrid={measuredGrid}
-                file={file}
-                warnings={warnings}
-              />
+              <ReportDownloads text={text} results={results} file={file} warnings={warnings} />
             </Fold>
-            {measuredGrid && <Paper {...{ text, measuredGrid, file, warnings }} />}
+            {results && <Paper {...{ text, results, file, warnings }} />}
           </>
         )}
       </div>
@@ -158,26 +149,26 @@ function Decide({ text, gridText, problems }: DecideProps) {
 
 interface Part {
   readonly text: DecideMessages;
-  readonly measuredGrid: MeasuredGrid | null;
+  readonly results: MeasuredGrid | null;
 }
 
-function VerdictCard({ text, measuredGrid, never }: Part & { readonly never: string }) {
+function VerdictCard({ text, results, never }: Part & { readonly never: string }) {
   const isRunning = useStore(playableRuns.store, ({ status }) => status === 'running');
-  const verdict = measuredGrid && recommendationText(text, measuredGrid);
+  const verdict = results && recommendationText(text, results);
   return (
     <section
       className="decide-verdict"
       aria-label={text.verdict.label}
-      data-none={measuredGrid?.recommendation.chosen === null ? '' : undefined}
+      data-none={results?.recommendation.chosen === null ? '' : undefined}
     >
       <div className="decide-heading">
         <div aria-live="polite">
           <h3>
             {verdict?.headline ?? (isRunning ? text.verdict.measuring : text.verdict.stopped)}
           </h3>
-          {measuredGrid && <small>{basisOf(text, measuredGrid.runs)}</small>}
+          {results && <small>{basisOf(text, results.runs)}</small>}
         </div>
-        <Button disabled={!measuredGrid} onClick={() => print()}>
+        <Button disabled={!results} onClick={() => print()}>
           {text.take.print}
         </Button>
       </div>
@@ -191,12 +182,12 @@ function VerdictCard({ text, measuredGrid, never }: Part & { readonly never: str
   );
 }
 
-function Steps({ text, measuredGrid }: Part & { readonly measuredGrid: MeasuredGrid }) {
+function Steps({ text, results }: Part & { readonly results: MeasuredGrid }) {
   return (
     <>
       <h3>{text.steps.title}</h3>
-      <Scrolling label={text.steps.title}>{rendered(stepsTable(text, measuredGrid))}</Scrolling>
-      <p className="second">{stepNotes(text, measuredGrid)}</p>
+      <Scrolling label={text.steps.title}>{rendered(stepsTable(text, results))}</Scrolling>
+      <p className="second">{stepNotes(text, results)}</p>
     </>
   );
 }
@@ -211,8 +202,8 @@ function Fold({ title, children }: { readonly title: string; readonly children: 
   );
 }
 
-function Rupees({ text, measuredGrid, prices }: Part & { readonly prices: Prices }) {
-  const year = measuredGrid && rupeeLines(text, measuredGrid);
+function Rupees({ text, results, prices }: Part & { readonly prices: Prices }) {
+  const year = results && rupeeLines(text, results);
   return (
     <>
       {year && (
@@ -238,7 +229,7 @@ function Rupees({ text, measuredGrid, prices }: Part & { readonly prices: Prices
 
 function ReportDownloads({
   text,
-  measuredGrid,
+  results,
   file,
   warnings,
 }: Part & { readonly file: DecisionFile; readonly warnings: readonly WordedNote[] }) {
@@ -251,11 +242,11 @@ function ReportDownloads({
   return (
     <div className="panel-buttons">
       {save(strings.file, 'decision.json', () => decisionText(file))}
-      {save(strings.csv, 'decision-results.csv', measuredGrid && (() => decisionCsv(measuredGrid)))}
+      {save(strings.csv, 'decision-results.csv', results && (() => decisionCsv(results)))}
       {save(
         strings.json,
         'decision-results.json',
-        measuredGrid && (() => `${JSON.stringify(decisionData(measuredGrid, warnings))}\n`),
+        results && (() => `${JSON.stringify(decisionData(results, warnings))}\n`),
       )}
     </div>
   );
@@ -263,20 +254,20 @@ function ReportDownloads({
 
 function Paper(props: {
   readonly text: DecideMessages;
-  readonly measuredGrid: MeasuredGrid;
+  readonly results: MeasuredGrid;
   readonly file: DecisionFile;
   readonly warnings: readonly WordedNote[];
 }) {
-  const { text, measuredGrid, file, warnings } = props;
+  const { text, results, file, warnings } = props;
   const { language } = useShell();
   const load = useStore(loadRuns.store, ({ key, points, status }) =>
-    status === 'done' && key === loadKeyOf(measuredGrid.plan.decision) ? points : null,
+    status === 'done' && key === loadKeyOf(results.plan.decision) ? points : null,
   );
   const [date] = useState(() => new Date());
   const encodedDecision = useMemo(() => encodeDecision(file), [file]);
   return (
     <PrintedReport
-      report={decisionReport(text, measuredGrid, {
+      report={decisionReport(text, results, {
         language,
         date,
         warnings,

@@ -37,16 +37,16 @@ export function useExtraSite(grid: MeasuredGrid | null): MeasuredGrid | null {
 
 export function ExtraSiteSection(props: {
   readonly text: DecideMessages;
-  readonly measuredGrid: MeasuredGrid;
+  readonly results: MeasuredGrid;
 }) {
-  const { text, measuredGrid } = props;
-  const extra = extraSiteText(text, measuredGrid);
+  const { text, results } = props;
+  const extra = extraSiteText(text, results);
   return (
     extra && (
       <section className="decide-extra" aria-label={text.extra.title}>
         <div className="decide-heading">
           <h3>{text.extra.title}</h3>
-          <QuietButton onClick={() => draft.addWitness(measuredGrid.extraSite!.plan.decision)}>
+          <QuietButton onClick={() => draft.addWitness(results.extraSite!.plan.decision)}>
             {text.extra.add}
           </QuietButton>
         </div>

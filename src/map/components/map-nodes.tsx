@@ -2,13 +2,7 @@ import { tagType } from '../render/layout.ts';
 import type { MapLayout } from '../render/layout.ts';
 
 /** A city whose racks are collapsed is a disc with a dot for each. */
-export function MapNodes({
-  layout,
-  dimmedHosts,
-}: {
-  layout: MapLayout;
-  dimmedHosts: ReadonlySet<string>;
-}) {
+export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: ReadonlySet<string> }) {
   const { unitPx, offsetNodeIds, collapsedInto = {} } = layout;
   const disc = (layout.kind === 'wide' ? 0.8 : 0.62) * unitPx;
   return Object.entries(layout.nodes).map(([host, { x, y }]) => {
@@ -16,7 +10,7 @@ export function MapNodes({
     const inside = offsetNodeIds.filter((rack) => collapsedInto[rack] === host);
     const isRack = offsetNodeIds.includes(host);
     return (
-      <g key={host} className={dimmedHosts.has(host) ? 'map-node map-dimmed' : 'map-node'}>
+      <g key={host} className={dimmed.has(host) ? 'map-node map-dimmed' : 'map-node'}>
         <circle
           cx={x}
           cy={y}

@@ -22,7 +22,7 @@ export interface MapSceneProps {
   readonly isDrawingCut: boolean;
   /** The links crossed by the cut that the user is drawing: link id -> crossing point along the link (0 to 1000). */
   readonly strokeCrossings: ReadonlyMap<string, number>;
-  readonly dimmedHosts: ReadonlySet<string>;
+  readonly dimmed: ReadonlySet<string>;
   readonly cutTooltip: readonly BubblePart[] | null;
   readonly showsCutHint: boolean;
   readonly reducedMotion: boolean;
@@ -41,7 +41,7 @@ export interface MapSceneProps {
 
 /** Draws the map's layers from the bottom up, with messages layered between the cables and the nodes. */
 export function MapScene(props: MapSceneProps) {
-  const { viewport, model, dimmedHosts, isDrawingCut, cutTooltip, plates, tagLayerRef } = props;
+  const { viewport, model, dimmed, isDrawingCut, cutTooltip, plates, tagLayerRef } = props;
   const { layout } = viewport;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
   const drawn = useLazyMapPart(
@@ -81,7 +81,7 @@ export function MapScene(props: MapSceneProps) {
         <MapSigns
           layout={layout}
           signs={model.signs}
-          dimmedHosts={dimmedHosts}
+          dimmed={dimmed}
           onFocusHost={props.onFocusHost}
           onEnterHost={props.onEnterHost}
         />
@@ -90,7 +90,7 @@ export function MapScene(props: MapSceneProps) {
           const at = layout.nodes[host];
           return at && <LagRing key={host} at={at} unitPx={layout.unitPx} lag={lag} />;
         })}
-        <MapNodes layout={layout} dimmedHosts={dimmedHosts} />
+        <MapNodes layout={layout} dimmed={dimmed} />
         <MapPlaceNames layout={layout} />
         <g ref={tagLayerRef} />
         {props.signOverlay}

@@ -262,13 +262,13 @@ export function LeaderTag(props: {
 export function MapSigns({
   layout,
   signs,
-  dimmedHosts,
+  dimmed,
   onFocusHost,
   onEnterHost,
 }: {
   layout: MapLayout;
   signs: readonly SignModel[];
-  dimmedHosts: ReadonlySet<string>;
+  dimmed: ReadonlySet<string>;
   onFocusHost: (host: string | null) => void;
   onEnterHost: (host: string) => void;
 }) {
@@ -277,7 +277,7 @@ export function MapSigns({
     const sign = signs.find(({ host }) => host === box.host);
     if (!sign) return null;
     const [node, foot] = box.connectorLine;
-    const faded = sign.dimmed || dimmedHosts.has(sign.host);
+    const faded = sign.dimmed || dimmed.has(sign.host);
     return (
       <g
         key={box.host}

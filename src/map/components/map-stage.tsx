@@ -243,14 +243,7 @@ export function MapStage(props: MapStageProps) {
     stroke,
     carry: pinDrag,
     shown,
-  } = useCutting(props, {
-    layout,
-    model,
-    cutBefore,
-    pick,
-    setPicked,
-    showDetails,
-  });
+  } = useCutting(props, { layout, model, cutBefore, pick, setPicked, showDetails });
   const { strokeCrossings, sides } = partitionOf(model, layout, stroke, shown);
   const resetButton = resetZoomButtonRect(layout, resetZoomLabel);
   const plates = usePlates(viewport, model, [reservedAreas, resetButton]);
@@ -278,12 +271,7 @@ export function MapStage(props: MapStageProps) {
         {...{ model, sides, plates, strokeCrossings, targets, tagLayerRef, reducedMotion }}
         {...{ viewport: { ...viewport, layout }, showsCutHint }}
         isDrawingCut={stroke.isDrawingCut}
-        dimmedHosts={unreachable(
-          layout,
-          focused,
-          new Set(cutBefore.keys()),
-          layers?.blockedPeersOf,
-        )}
+        dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.blockedPeersOf)}
         cutTooltip={stroke.isDrawingCut ? (props.cutTooltip?.(shown) ?? null) : null}
         onPick={pick('cable')}
         onFocusHost={(host) => {

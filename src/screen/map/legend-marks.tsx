@@ -240,7 +240,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
       return (
         <>
           <MapHulls layout={SIDES_LAYOUT} sides={SIDES} />
-          <MapNodes layout={SIDES_LAYOUT} dimmedHosts={NONE} />
+          <MapNodes layout={SIDES_LAYOUT} dimmed={NONE} />
         </>
       );
   }
@@ -252,7 +252,7 @@ function onCable(mark: CableMark): ReactNode {
       return (
         <>
           {cable('normal')}
-          <MapNodes layout={SAMPLE_LAYOUT} dimmedHosts={NONE} />
+          <MapNodes layout={SAMPLE_LAYOUT} dimmed={NONE} />
         </>
       );
     case 'satellite':
