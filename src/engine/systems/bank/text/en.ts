@@ -34,7 +34,7 @@ export const text = {
   'try.split-brain.next': 'Cut Mumbai off',
   'try.split-brain.2': 'Hyderabad takes over. Two primaries: a split brain.',
   'try.split-brain.3': 'Asha and Ravi each pay ₹500 of the same ₹600.',
-  'try.split-brain.rule': 'Two primaries spend the same money twice.',
+  'try.split-brain.rule': 'Two primaries can spend the same money.',
   'end.split-brain': 'The newer one wins, so Mumbai’s {lost} payments are lost.',
   'try.majority': 'Two of three',
   'try.majority.next': 'Let a third site vote',

@@ -34,7 +34,7 @@ export const text = {
   'try.split-brain.next': 'Mumbai ko kaatiye',
   'try.split-brain.2': 'Hyderabad bhi primary bana. Yahi split brain hai.',
   'try.split-brain.3': 'Asha aur Ravi usi ₹600 mein se ₹500-₹500 dete hain.',
-  'try.split-brain.rule': 'Do primary ek hi paisa do baar dete hain.',
+  'try.split-brain.rule': 'Do primary wahi paisa kharch kar sakte hain.',
   'end.split-brain': 'Hisaab naye ka chalega, toh Mumbai ke {lost} payments gaye.',
   'try.majority': 'Teen mein se do',
   'try.majority.next': 'Teesri site jodiye',

@@ -33,7 +33,7 @@ export const text = {
   'try.split-brain.next': 'मुंबई को काटिए',
   'try.split-brain.2': 'हैदराबाद भी primary बना। यही split brain है।',
   'try.split-brain.3': 'आशा और रवि उसी ₹600 में से ₹500-₹500 देते हैं।',
-  'try.split-brain.rule': 'दो primary एक ही पैसा दो बार देते हैं।',
+  'try.split-brain.rule': 'दो primary वही पैसा ख़र्च कर सकते हैं।',
   'end.split-brain': 'हिसाब नए का चलेगा, तो मुंबई के {lost} पेमेंट गए।',
   'try.majority': 'तीन में से दो',
   'try.majority.next': 'तीसरी साइट जोड़िए',

@@ -25,7 +25,7 @@ export const text = {
   'try.cp.1': 'The same cut. Now a sale needs two of the three cities.',
   'try.cp.2': 'Hyderabad serves nobody. The other two sell on.',
   'try.cp.3': 'Repaired. Hyderabad learns that the phones are gone.',
-  'try.cp.rule': 'If only one side sells, nothing is oversold.',
+  'try.cp.rule': 'Selling from one count oversells nothing.',
   'end.cp': 'The price: all {refused-in-hyderabad} buyers in Hyderabad were shut out.',
   'try.plenty': 'Stock 500',
   'try.plenty.gloss': 'AP',

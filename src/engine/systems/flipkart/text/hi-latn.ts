@@ -25,7 +25,7 @@ export const text = {
   'try.cp.1': 'Wahi cut. Ab bechne ko teen mein se do shehar chahiye.',
   'try.cp.2': 'Hyderabad mein bikri band. Baaki do bechte hain.',
   'try.cp.3': 'Line judi. Hyderabad ko pata chala ki phones khatam.',
-  'try.cp.rule': 'Ek hi taraf bike, toh zyada nahi bikta.',
+  'try.cp.rule': 'Ginti ek hi ho, toh zyada nahi bikta.',
   'end.cp': 'Keemat: Hyderabad ke sabhi {refused-in-hyderabad} customers khaali haath rahe.',
   'try.plenty': '500 ka stock',
   'try.plenty.gloss': 'AP',

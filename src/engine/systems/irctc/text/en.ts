@@ -51,7 +51,7 @@ export const text = {
   'try.cut-later.1': 'Mumbai is cut off. Its copy shows every berth free.',
   'try.cut-later.2': 'The train is full, and neither side knows.',
   'try.cut-later.3': 'Each side has sold the whole train.',
-  'try.cut-later.rule': 'In a partition, AP sells everything twice.',
+  'try.cut-later.rule': 'In a partition, AP can sell it all twice.',
   'try.cut': 'One queue',
   'try.cut.gloss': 'CP',
   'try.cut.next': 'Use one queue',

@@ -51,7 +51,7 @@ export const text = {
   'try.cut-later.1': 'Mumbai kata hai. Uski copy mein har berth khaali hai.',
   'try.cut-later.2': 'Train bhar gayi, par kisi taraf khabar nahi.',
   'try.cut-later.3': 'Dono taraf poori train bik gayi.',
-  'try.cut-later.rule': 'Partition mein AP sab kuch do baar bechta hai.',
+  'try.cut-later.rule': 'Partition mein AP sab do baar bech sakta hai.',
   'try.cut': 'Ek queue',
   'try.cut.gloss': 'CP',
   'try.cut.next': 'Ek queue lagaiye',

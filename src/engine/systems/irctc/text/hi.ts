@@ -50,7 +50,7 @@ export const text = {
   'try.cut-later.1': 'मुंबई कटा है। उसकी कॉपी में हर बर्थ ख़ाली है।',
   'try.cut-later.2': 'ट्रेन भर गई, पर किसी तरफ़ ख़बर नहीं।',
   'try.cut-later.3': 'दोनों तरफ़ पूरी ट्रेन बिक गई।',
-  'try.cut-later.rule': 'Partition में AP सब कुछ दो बार बेचता है।',
+  'try.cut-later.rule': 'Partition में AP सब दो बार बेच सकता है।',
   'try.cut': 'एक queue',
   'try.cut.gloss': 'CP',
   'try.cut.next': 'एक queue लगाइए',

@@ -35,7 +35,7 @@ export const text = {
   'try.by-tier.1': 'Reads (R): QUORUM in the metro, ONE elsewhere.',
   'try.monsoon-by-tier.1': 'Reads (R): QUORUM in the metro, ONE elsewhere.',
   'try.by-tier.2': 'Writes (W): ONE in the village, QUORUM elsewhere.',
-  'try.by-tier.rule': 'One weak level weakens all the others.',
+  'try.by-tier.rule': 'A QUORUM read can miss a write at ONE.',
   'end.by-tier': 'The metro waits, yet has {metro-stale} of the {stale} stale reads.',
   'try.monsoon-quorum.next': 'Let it rain',
   'try.monsoon-quorum.1': 'It rains. Every cable is three times as slow.',

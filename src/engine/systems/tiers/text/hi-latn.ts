@@ -35,7 +35,7 @@ export const text = {
   'try.by-tier.1': 'Reads (R): metro mein QUORUM, baaki jagah ONE.',
   'try.monsoon-by-tier.1': 'Reads (R): metro mein QUORUM, baaki jagah ONE.',
   'try.by-tier.2': 'Writes (W): gaon mein ONE, baaki jagah QUORUM.',
-  'try.by-tier.rule': 'Ek kamzor level sabko kamzor karta hai.',
+  'try.by-tier.rule': 'QUORUM read se ONE ka write chhoot sakta hai.',
   'end.by-tier': 'Metro rukta hai, phir bhi {stale} mein se {metro-stale} stale read uske hain.',
   'try.monsoon-quorum.next': 'Baarish hone dijiye',
   'try.monsoon-quorum.1': 'Baarish mein har cable teen guna dheemi hai.',

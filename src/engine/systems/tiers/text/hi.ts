@@ -33,7 +33,7 @@ export const text = {
   'try.by-tier.1': 'Read (R): मेट्रो में QUORUM, बाक़ी जगह ONE।',
   'try.monsoon-by-tier.1': 'Read (R): मेट्रो में QUORUM, बाक़ी जगह ONE।',
   'try.by-tier.2': 'Write (W): गाँव में ONE, बाक़ी जगह QUORUM।',
-  'try.by-tier.rule': 'एक कमज़ोर level सबको कमज़ोर करता है।',
+  'try.by-tier.rule': 'QUORUM read से ONE का write छूट सकता है।',
   'end.by-tier': 'मेट्रो रुकता है, फिर भी {stale} में से {metro-stale} stale read उसके हैं।',
   'try.monsoon-quorum.next': 'बारिश होने दीजिए',
   'try.monsoon-quorum.1': 'बारिश में हर केबल तीन गुना धीमी है।',

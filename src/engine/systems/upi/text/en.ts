@@ -122,7 +122,7 @@ export const text = {
   'try.two-phase.1': 'Two-phase commit (2PC): both banks first prepare.',
   'try.two-phase.2': 'Meera’s ₹300 is locked. Bengaluru’s “ready” is lost.',
   'try.two-phase.3': 'Divya has nothing yet, so the switch calls it off.',
-  'try.two-phase.rule': 'Before anyone is paid, giving up is safe.',
+  'try.two-phase.rule': 'Until it commits, the switch may cancel.',
   'end.two-phase': 'The price: locked money, and then no payment.',
   'mechanism.title': 'What the switch asked each bank to do',
   'reading.resolution-time': 'Meera waited',

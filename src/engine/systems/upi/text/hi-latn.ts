@@ -122,7 +122,7 @@ export const text = {
   'try.two-phase.1': 'Two-phase commit (2PC): pehle dono bank taiyaar hon.',
   'try.two-phase.2': 'Meera ke ₹300 lock hain. Bengaluru ki haan kho gayi.',
   'try.two-phase.3': 'Divya ko abhi kuch nahi mila, toh switch radd karta hai.',
-  'try.two-phase.rule': 'Paise milne se pehle radd karna safe hai.',
+  'try.two-phase.rule': 'Commit se pehle switch radd kar sakta hai.',
   'end.two-phase': 'Keemat: paise lock rahe, aur payment nahi hua.',
   'mechanism.title': 'Switch ne har bank se kya karne ko kaha',
   'reading.resolution-time': 'Meera ka intezaar',

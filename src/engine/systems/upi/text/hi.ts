@@ -122,7 +122,7 @@ export const text = {
   'try.two-phase.1': 'Two-phase commit (2PC): पहले दोनों बैंक तैयार हों।',
   'try.two-phase.2': 'मीरा के ₹300 लॉक हैं। बेंगलुरु की हाँ खो गई।',
   'try.two-phase.3': 'दिव्या को अभी कुछ नहीं मिला, तो स्विच रद्द कर देता है।',
-  'try.two-phase.rule': 'पैसे मिलने से पहले रद्द करना सुरक्षित है।',
+  'try.two-phase.rule': 'Commit से पहले स्विच रद्द कर सकता है।',
   'end.two-phase': 'क़ीमत: पैसे लॉक रहे, और पेमेंट नहीं हुआ।',
   'mechanism.title': 'स्विच ने हर बैंक से क्या करने को कहा',
   'reading.resolution-time': 'मीरा का इंतज़ार',
