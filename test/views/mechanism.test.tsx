@@ -13,7 +13,7 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { scenarioCarrying } from '../../src/engine/systems/carried.ts';
 import { defaultMechanism } from '../../src/views/mechanism/default-mechanism.ts';
 import { logColumns } from '../../src/views/mechanism/log-columns.ts';
-import { ISLAND, SECOND, pay } from '../engine/runs.ts';
+import { ISLAND, SECOND, check, pay } from '../engine/runs.ts';
 import { renderApp, renderStage } from '../shell/render-app.tsx';
 
 const TIMELINE: Intervention[] = [
@@ -24,11 +24,11 @@ const TIMELINE: Intervention[] = [
 ];
 
 /** Opens a user's system in which Asha and Ravi pay on either side of a partition. */
-async function open(mode: 'cp' | 'ap', mechanism: Mechanism, text = {}) {
+async function open(mode: 'cp' | 'ap', mechanism: Mechanism, text = {}, timeline = TIMELINE) {
   const services = { main: { ...mumbai.services['main']!, mode } };
   const app = await renderStage(
     scenarioCarrying({
-      scenario: { ...mumbai, name: 'own', services, timeline: TIMELINE },
+      scenario: { ...mumbai, name: 'own', services, timeline },
       mechanism,
       variants: {},
       claims: [],
@@ -71,6 +71,12 @@ it('the lanes view says how many replicas each request had, and takes a system�
   expect(view()).toHaveTextContent(
     /Asha pays ₹400 refused.*3 cut off.*Ravi pays ₹300.*waited for 3 of 5 replicas/,
   );
+});
+
+it('a lane names a lost write beside its stale reads', async () => {
+  const timeline = TIMELINE.toSpliced(3, 0, check(5 * SECOND, 'asha'));
+  const app = await open('ap', { view: 'lanes', lanes: [{ id: 'all' }] }, {}, timeline);
+  await app.eventually(() => expect(rows()[0]).toHaveTextContent('1 lost, 1 stale read'));
 });
 
 it('the queue view shows the waiting room and its rate, and a sharded stock as one total', async () => {

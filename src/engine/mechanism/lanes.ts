@@ -26,6 +26,7 @@ export interface RequestLane {
   readonly settled: number;
   readonly unanswered: number;
   readonly stale: number;
+  readonly lost: number;
   /** Stale reads, lost writes and other violations. */
   readonly anomalies: number;
   /** True if the request went to the smaller side of a partition that still lasts. */
@@ -86,6 +87,7 @@ export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): Lan
         settled: requests.filter(({ outcome }) => outcome).length,
         unanswered: requests.filter(isUnanswered).length,
         stale: requests.filter(isStale).length,
+        lost: requests.filter(isLost).length,
         anomalies: requests.filter((one) => isStale(one) || isLost(one) || isViolation(one)).length,
         isCutOff: !!latest && cutOff.includes(hostOf(simulation, latest)),
         replicas: isTraced && latest ? replicaLanes(source, latest) : [],

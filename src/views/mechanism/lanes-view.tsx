@@ -81,11 +81,13 @@ export function LanesView(props: {
 
 function Request({ labels, lane, span }: LaneProps) {
   const { text, words } = labels;
-  const { name, request, unanswered, stale, anomalies, isCutOff } = lane;
+  const { name, request, unanswered, stale, lost, anomalies, isCutOff } = lane;
+  const others = anomalies - stale - lost;
   const totals = [
     unanswered > 0 && text.unansweredOf(unanswered, lane.settled),
-    // Stale reads go first, because those are what a system's table counts.
-    stale > 0 ? text.stale(stale) : anomalies > 0 && text.anomalies(anomalies),
+    lost > 0 && text.lost(lost),
+    stale > 0 && text.stale(stale),
+    others > 0 && text[others < anomalies ? 'otherAnomalies' : 'anomalies'](others),
   ];
   return (
     <li>

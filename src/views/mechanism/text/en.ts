@@ -27,6 +27,7 @@ export const en = {
   lost: (n: number) => `${count(n)} lost`,
   unansweredOf: (n: number, of: number) => `${count(n)} of ${count(of)} unanswered`,
   anomalies: (n: number) => plural(n, 'anomaly', 'anomalies'),
+  otherAnomalies: (n: number) => plural(n, 'other anomaly', 'other anomalies'),
   cutOff: 'cut off',
   queue: {
     people: (n: number) => `Where the ${count(n)} people are now`,

@@ -28,6 +28,7 @@ export const hiLatn: MechanismMessages = {
   lost: (n) => plural(n, 'kho gaya', 'kho gaye'),
   unansweredOf: (n, of) => `${count(of)} mein ${count(n)} ka jawab nahi`,
   anomalies: (n) => plural(n, 'anomaly', 'anomalies'),
+  otherAnomalies: (n) => plural(n, 'aur anomaly', 'aur anomalies'),
   cutOff: 'kata hua',
   queue: {
     people: (n) => `${count(n)} users abhi kahan hain`,

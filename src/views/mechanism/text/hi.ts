@@ -28,6 +28,7 @@ export const hi: MechanismMessages = {
   lost: (n) => plural(n, 'खो गया', 'खो गए'),
   unansweredOf: (n, of) => `${count(of)} में ${count(n)} का जवाब नहीं`,
   anomalies: (n) => plural(n, 'anomaly', 'anomalies'),
+  otherAnomalies: (n) => plural(n, 'और anomaly', 'और anomalies'),
   cutOff: 'कटा हुआ',
   queue: {
     people: (n) => `${count(n)} लोग अभी कहाँ हैं`,
