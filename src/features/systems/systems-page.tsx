@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { BUILT_IN_SYSTEMS, TOPICS } from '../../engine/internal.ts';
+import { BUILT_IN_SYSTEMS, TOPICS, withoutVariant } from '../../engine/internal.ts';
 import type { Topic } from '../../engine/internal.ts';
 import { loadGallery } from '../../i18n/gallery/load.ts';
 import type { GalleryMessages } from '../../i18n/gallery/en.ts';
@@ -96,7 +96,9 @@ function SystemCard(props: {
   const { name, text } = props;
   const { name: title, about } = props.systems[name]!;
   const { app } = useShell();
-  const isOpen = useApp(({ guided, run }) => !inOpening({ guided }) && run.scenario === name);
+  const isOpen = useApp(
+    ({ guided, run }) => !inOpening({ guided }) && withoutVariant(run.scenario) === name,
+  );
   const note = isOpen ? text.here : name === GROUPS[0]?.names[0] && text.start;
   return (
     <button

@@ -186,6 +186,16 @@ it('a demo can be asked for before its system has loaded', async () => {
   await house.eventually(() => expect(caption()).toMatch(/^A waiting room lets/));
 });
 
+it('the gallery marks a system whose demo plays a variant, and its card returns to that demo', async () => {
+  const house = await renderOpened('microservices');
+  await startDemo(house, 'no-key');
+  expect(house.state().run.scenario).not.toBe('microservices');
+  act(() => house.actions.openPanel('systems'));
+  await userEvent.click(await screen.findByRole('button', { current: true, name: /lunch/i }));
+  house.settle();
+  expect(house.state()).toMatchObject({ panel: null, guided: { script: { id: 'no-key' } } });
+});
+
 it('of the four ways to sell berths, only AP sells one twice', async () => {
   const house = await renderStage('irctc');
   act(() => house.actions.seekAndPause(8 * SECOND));
