@@ -262,7 +262,7 @@ test.describe('layout at every screen and font size', () => {
       await page.locator('.lent-play + button').click();
       const found: string[] = [];
       for (const [index, client] of ['kabir', 'kabir-card', 'kabir-neft'].entries()) {
-        await page.locator('.choice-views input').nth(index).check();
+        await page.locator('.dials > select').selectOption({ index });
         await expect(page.locator(`section[data-client=${client}] output`)).toBeVisible();
         found.push(...(await atEverySize(page, client)));
         await openPanel(page, 'bill');

@@ -3,6 +3,7 @@ import { en as share } from '../../src/i18n/share/en.ts';
 import { text as trains } from '../../src/engine/systems/trains/text/en.ts';
 import { text as trainsHiLatn } from '../../src/engine/systems/trains/text/hi-latn.ts';
 import { text as trainsHi } from '../../src/engine/systems/trains/text/hi.ts';
+import { en as story } from '../../src/features/systems/story/text/en.ts';
 import { en as gallery } from '../../src/i18n/gallery/en.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import {
@@ -143,7 +144,7 @@ test('the browser’s Back button returns from a system to the gallery @prove', 
   await expect(sign(page, 'delhi')).toBeVisible();
   await go(page, nav.systems);
   await openTrains(page);
-  await expect(on.button({ page }, gallery.ofSystem(trains))).toBeVisible();
+  await expect(on.button({ page }, story.about(trains))).toBeVisible();
   await page.goBack();
   await expect(page.getByRole('main', { name: nav.systems })).toBeVisible();
   await page.goBack();
