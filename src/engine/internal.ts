@@ -49,7 +49,6 @@ export {
   unmetCondition,
   viewOf,
 } from './systems/chapters.ts';
-export type { ChapterWithDemos } from './systems/chapters.ts';
 export { planDemo } from './systems/demo-plan.ts';
 export type { DemoInput, DemoMoment, DemoPlan } from './systems/demo-plan.ts';
 export { playableRun } from './systems/playable-run.ts';

@@ -2,7 +2,6 @@ import { allMet, readingsIn as readingsOfConditions } from '../reading/condition
 import type { Condition } from '../reading/conditions.ts';
 import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
-import { ms } from '../scenario/common.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
 import type { Untimed } from '../simulation/repair-all.ts';
 import type { ScoreboardRow } from './controls.ts';
@@ -82,21 +81,14 @@ export interface SystemStory {
   readonly endings?: readonly Ending[];
 }
 
-/** Builds one step of a demo. `after` is its delay from the start of the demo, in milliseconds. */
-export const step = (
-  after: number,
-  action?: Action | null,
-  say?: string,
-): DemoStep & { readonly after: Micros } => ({
-  after: ms(after),
-  ...(action && { action }),
-  ...(say !== undefined && { say }),
-});
-
 /** A captioned step that fires once all the conditions hold. */
 export const on = (say: string, ...when: Condition[]): DemoStep => ({ when, say });
 
-export const pause = (after: number): DemoStep => ({ after: ms(after), pause: true });
+/** Holds the last step back until `duration` after the demo's start. */
+export const lasting = (duration: Micros, steps: readonly DemoStep[]): DemoStep[] => [
+  ...steps.slice(0, -1),
+  { ...steps.at(-1), after: duration },
+];
 
 /**
  * Chooses the sentences that sum up a system's run from its metric `values`, and returns their translation keys. The

@@ -8,7 +8,7 @@ interface CellFigure {
 }
 
 /** A cell's values, one per metric label. Undefined if not measured yet; null if the run failed. */
-export type Cell = readonly CellFigure[] | null | undefined;
+type Cell = readonly CellFigure[] | null | undefined;
 
 interface ResultGridProps {
   readonly text: GridMessages;

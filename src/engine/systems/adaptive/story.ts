@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { lasting, on } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { READINGS } from './claims.ts';
 import { FROM_DELHI } from './scenario.ts';
@@ -23,7 +23,7 @@ export const STORY_READINGS: Readings = {
 const demo = (id: string, strategy: string, steps: readonly DemoStep[]) => ({
   id,
   strategy,
-  steps: steps.with(-1, { ...steps.at(-1), after: ms(10_000) }),
+  steps: lasting(ms(10_000), steps),
   endings: [{ say: `end.${id}` }],
 });
 

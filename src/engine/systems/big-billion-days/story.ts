@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { lasting, on } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { saleSecond, tapAgain } from './scenario.ts';
 
@@ -31,7 +31,7 @@ const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   from: saleSecond(0),
   view: { service: 'stock', key: 'deal' },
   mechanism: { view: 'queue', id },
-  steps: steps.with(-1, { ...steps.at(-1), after: ms(40_000) }),
+  steps: lasting(ms(40_000), steps),
   endings: [{ say: `end.${id}` }],
 });
 

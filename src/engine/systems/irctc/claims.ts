@@ -47,7 +47,7 @@ export const READINGS = {
 } as const satisfies Readings;
 
 /** Results are measured just before the partition heals, when all connected clients have stopped retrying. */
-export const SETTLED = REPAIR - 1;
+const SETTLED = REPAIR - 1;
 
 type Expected = Range | number;
 

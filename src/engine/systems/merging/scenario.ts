@@ -17,7 +17,7 @@ const HOSTS = CITIES.map((city) => `${city}-1`);
 export const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 export const CUT = { from: ms(10_000), to: ms(40_000) };
 /** Time at which the generated workloads stop. */
-export const LIKED_UNTIL = ms(55_000);
+const LIKED_UNTIL = ms(55_000);
 export const SEATS = 90;
 const PEOPLE = 20;
 

@@ -33,7 +33,7 @@ const oneWay = (roundTrip: number) => ms(roundTrip) / 2;
 
 export const START = 2 * SECOND;
 export const VILLAGE_CUT = 10 * SECOND;
-export const TOWN_CUT = 25 * SECOND;
+const TOWN_CUT = 25 * SECOND;
 export const REPAIR = 40 * SECOND;
 
 const FLOODS = [

@@ -1,7 +1,7 @@
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { ideallyZero } from '../controls.ts';
-import { on } from '../story.ts';
+import { lasting, on } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { upi } from '../upi/scenario.ts';
 import { MEERA, MONEY_ENDINGS } from '../upi/story.ts';
@@ -42,7 +42,7 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   from: CUT.from,
   view: MEERA,
   mechanism: { view: 'queue', id: 'outage', operation: 'write', from: 'partition' },
-  steps: steps.with(-1, { ...steps.at(-1), after: CUT.to - CUT.from - ms(100) }),
+  steps: lasting(CUT.to - CUT.from - ms(100), steps),
   endings: [{ say: `end.${id}` }],
 });
 const CUT_OFF = { say: 'say.cut' };
