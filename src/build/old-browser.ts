@@ -36,7 +36,11 @@ interface NoticeModule {
   readonly OLD_BROWSER: Readonly<
     Record<
       string,
-      { title: string; needs: (p: { browsers: string }) => string; continueAnyway: string }
+      {
+        title: string;
+        requirementText: (p: { browsers: string }) => string;
+        continueAnyway: string;
+      }
     >
   >;
 }
@@ -52,8 +56,8 @@ export function oldBrowser(): Plugin {
           logLevel: 'error',
         });
         const notices = Object.entries(module.OLD_BROWSER).map(
-          ([language, { title, needs, continueAnyway }]) =>
-            `<div lang="${language}"><h2>${title}</h2><p>${needs({ browsers: OLDEST })}</p>` +
+          ([language, { title, requirementText, continueAnyway }]) =>
+            `<div lang="${language}"><h2>${title}</h2><p>${requirementText({ browsers: OLDEST })}</p>` +
             `<button type="button">${continueAnyway}</button></div>`,
         );
         const notice = `<div id="old-browser" role="alert" hidden>${notices.join('')}</div>`;
