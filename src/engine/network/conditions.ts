@@ -25,7 +25,7 @@ const FLAP = purpose('flap');
 interface FibreSetting {
   readonly since: Micros;
   readonly loss: number;
-  readonly extraDelay: Micros;
+  readonly extra: Micros;
 }
 interface Storm {
   readonly from: Micros;
@@ -42,7 +42,7 @@ export class Conditions {
 
   constructor(fibres: readonly { readonly loss: number }[], original?: Conditions) {
     this.initialSettings =
-      original?.initialSettings ?? fibres.map(({ loss }) => ({ since: 0, loss, extraDelay: 0 }));
+      original?.initialSettings ?? fibres.map(({ loss }) => ({ since: 0, loss, extra: 0 }));
     this.settingsByFibre = original?.settingsByFibre.slice() ?? fibres.map(() => []);
     this.stormsByFibre = original?.stormsByFibre.slice() ?? fibres.map(() => []);
     this.isUnimpairedByLink =
@@ -68,12 +68,12 @@ export class Conditions {
   }
 
   at(now: Micros, fibre: number): FibreCondition {
-    const { loss, extraDelay } = this.settingAt(fibre, now);
+    const { loss, extra } = this.settingAt(fibre, now);
     let stormUntil: Micros | null = null;
     for (const { from, until } of this.stormsByFibre[fibre]!) {
       if (from <= now && now < until) stormUntil = Math.max(stormUntil ?? 0, until);
     }
-    return { loss, extra: extraDelay, stormUntil };
+    return { loss, extra, stormUntil };
   }
 
   /**
@@ -82,9 +82,9 @@ export class Conditions {
    */
   crossingTime(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
     if (this.isUnimpaired(fibre)) return usual + onTheWire;
-    const { extraDelay } = this.settingAt(fibre, enter);
-    if (!this.isStormy(fibre, enter)) return usual + onTheWire + extraDelay;
-    return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extraDelay;
+    const { extra } = this.settingAt(fibre, enter);
+    if (!this.isStormy(fibre, enter)) return usual + onTheWire + extra;
+    return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extra;
   }
 
   lossProbability(fibre: number, enter: Micros): number {

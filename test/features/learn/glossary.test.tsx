@@ -72,7 +72,7 @@ describe('the glossary', () => {
       const lesson = currentLessonPlace(house.state());
       expect(panel, term).toBe(('run' in example && example.panel) || null);
       if ('lesson' in example)
-        expect(lesson).toMatchObject({ of: example.lesson, step: example.step });
+        expect(lesson).toMatchObject({ source: example.lesson, step: example.step });
       else expect(lesson, term).toBeNull();
       if ('system' in example) expect(scenario.name).toBe(example.system);
       if (!('run' in example)) continue;
