@@ -39,6 +39,8 @@ export interface Screen {
   readonly highlightedHost: string | null;
   /** While a system tells its story, the clients that act in it. The map then leaves out what the story does not use. */
   readonly storyClients: readonly string[] | null;
+  /** What that story calls the leader. Null if it never speaks of one. */
+  readonly storyLeaderName: string | null;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly pendingStormDuration: number | null;
   readonly subject: string | null;
@@ -73,6 +75,7 @@ export function createScreen(): StoreApi<Screen> {
     faultSelection: { section: 'copy', host: null, fibre: null },
     highlightedHost: null,
     storyClients: null,
+    storyLeaderName: null,
     pendingStormDuration: null,
     subject: null,
     glossaryTerm: null,

@@ -28,6 +28,12 @@ import { slotsOf } from '../../wording/slots.ts';
 import { whereIs } from '../../wording/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
 import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
+import {
+  MAX_STORY_DETAILS,
+  storyWords,
+  withLeaderName,
+  withoutCrowdedStatus,
+} from './story-labels.ts';
 import { inOpening, promptOf, isBeforeFirstPrompt, isRevealed } from '../../app/player/guided.ts';
 
 export type MapState = Pick<
@@ -35,6 +41,7 @@ export type MapState = Pick<
   'scenario' | 'summary' | 'guided' | 'notice' | 'mode' | 'seekStatus'
 > & {
   readonly storyClients?: readonly string[] | null;
+  readonly storyLeaderName?: string | null;
 };
 
 /** Maximum number of client pins; more would cover the map. */
@@ -45,13 +52,15 @@ const MAX_PINS = 8;
  * frame. If `short` is true, labels are fewer and shorter.
  */
 export function mapModel(
-  words: Messages,
+  messages: Messages,
   state: MapState,
   replicas: readonly ReplicaFrame[],
   short: boolean,
   { mergeSigns, offMapDistancesKm }: Pick<SignedAtlas, 'mergeSigns' | 'offMapDistancesKm'> = {},
   byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
+  const { storyClients, storyLeaderName = null } = state;
+  const words = storyClients ? storyWords(messages, waitsForQuorum(state)) : messages;
   // Show no value labels until the run has loaded, or their first values would trigger the flip animation.
   const visibleSigns =
     state.seekStatus === 'blank'
@@ -59,15 +68,20 @@ export function mapModel(
       : signs(words, state, replicas, short, offMapDistancesKm).map((sign) =>
           withReplication(words, byKind(sign), state.summary.replication?.[sign.host], short),
         );
-  const coloured = withSideColours(visibleSigns, state.summary);
+  const named = storyClients
+    ? visibleSigns.map((sign) => withLeaderName(sign, storyLeaderName))
+    : visibleSigns;
+  const coloured = withSideColours(named, state.summary);
   const gathered = withBriefStatus(mergeSigns?.(words, coloured) ?? coloured);
-  const used = state.storyClients ? withoutIdleShards(gathered, state.scenario) : gathered;
+  const used = storyClients
+    ? withoutCrowdedStatus(withoutIdleShards(gathered, state.scenario))
+    : gathered;
   const shown = short ? fewEnough(used, state).map(withOneAge) : used;
   const { groups, recentRepair } = state.summary;
   return {
     signs: shown,
     places: shown.length > 0 ? unnamedPlaces(words, state.scenario, shown) : [],
-    lags: lagsOf(gathered),
+    lags: storyClients ? {} : lagsOf(gathered),
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
     clients: state.summary.phones
       .slice(0, MAX_PINS)
@@ -86,10 +100,10 @@ export function mapModel(
           ...(movedToHost !== null && { movedToHost }),
         };
       })
-      .filter(({ client }) => state.storyClients?.includes(client) ?? true),
+      .filter(({ client }) => storyClients?.includes(client) ?? true),
     // After a repair the labels count lost writes, which a story leaves to its table.
     sideLabels:
-      state.storyClients && groups.length < 2
+      storyClients && (groups.length < 2 || groups.length > MAX_STORY_DETAILS)
         ? []
         : sideLabels(words, state, coloured, {
             isSilent: !isRevealed(state, 'refusals'),

@@ -60,6 +60,7 @@ const WIDE_VIEWPORT = { width: 760, height: 616 };
 function useMapState() {
   const steady = useMemo(() => stableMapSummary(), []);
   const storyClients = useScreen((all) => all.storyClients);
+  const storyLeaderName = useScreen((all) => all.storyLeaderName);
   return useApp(
     useShallow((all) => ({
       scenario: all.scenario,
@@ -73,6 +74,7 @@ function useMapState() {
       theme: all.theme,
       panel: all.panel,
       storyClients,
+      storyLeaderName,
     })),
   );
 }

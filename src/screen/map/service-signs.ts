@@ -111,11 +111,12 @@ export function serviceChips(
   if (keys.some(({ flow }) => flow)) return chips;
   // Card terminals still accept payments when cut off, so label their side "offline", not "refusing".
   const statement = { full: text.map.offline, brief: text.map.offline };
+  const serving = new Set([
+    words.map.statements['can-decide'],
+    words.map.statementsBrief['can-decide'],
+  ]);
   return chips.map((chip) =>
-    isBehindFlows &&
-    !chip.writesOutcome &&
-    chip.statement &&
-    chip.statement.full !== words.map.statements['can-decide']
+    isBehindFlows && !chip.writesOutcome && chip.statement && !serving.has(chip.statement.full)
       ? { ...chip, statement, widestStatement: statement }
       : chip,
   );

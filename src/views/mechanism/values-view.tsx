@@ -90,11 +90,19 @@ function Side(props: {
     >
       <p>
         <b>{sideName(words, scenario, [side.name])}</b>{' '}
-        {!isNamed && <span>{isSum ? signed(labels, change) : written}</span>}{' '}
+        {!isNamed && (
+          <span data-none={writes === 0 || undefined}>
+            {isSum ? signed(labels, change) : written}
+          </span>
+        )}{' '}
       </p>
       <small>
         {request && <RequestNote labels={labels} request={request} />}
-        {unapplied > 0 && <span>{text.values.unapplied(amountText(labels, unapplied))} </span>}
+        {unapplied > 0 && (
+          <span className="values-unapplied">
+            {text.values.unapplied(amountText(labels, unapplied))}{' '}
+          </span>
+        )}
         {problems.length > 0 && <b data-tone="bad">{problems.join(', ')} </b>}
       </small>
       <Value labels={labels} value={side.value} />

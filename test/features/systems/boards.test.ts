@@ -5,6 +5,7 @@ import { NOTHING_SAVED } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import { displayValueText } from '../../../src/kit/value-text.ts';
 import { mapModel } from '../../../src/screen/map/map-model.ts';
+import type { MapState } from '../../../src/screen/map/map-model.ts';
 import { wordsAbout } from '../../../src/i18n/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/i18n/load.ts';
 import type { Language } from '../../../src/i18n/load.ts';
@@ -15,7 +16,12 @@ import { runOf, SECOND, simulated } from '../../engine/runs.ts';
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 
 /** Returns each host's map label, `seconds` into the trains run `name`. The run has a partition from 20 s to 40 s. */
-async function signsAt(name: string, seconds: number, language: Language = 'en') {
+async function signsAt(
+  name: string,
+  seconds: number,
+  language: Language = 'en',
+  story: Partial<MapState> = {},
+) {
   const run = runOf(TRAINS.runs[name]!);
   const simulation = simulated(run, seconds * SECOND);
   const { scenario } = simulation;
@@ -23,7 +29,7 @@ async function signsAt(name: string, seconds: number, language: Language = 'en')
   const words = await wordsAbout(await loadWords(language), language, 'minutes');
   const state = { ...initialState(NOTHING_SAVED, false), guided: null, scenario, run, summary };
   const { replicas } = takePicture(simulation);
-  const { signs } = mapModel(words, state, replicas, false);
+  const { signs } = mapModel(words, { ...state, ...story }, replicas, false);
   return Object.fromEntries(signs.map((sign) => [sign.host, sign]));
 }
 
@@ -39,6 +45,18 @@ test.each(LANGUAGE_CHOICES)(
     expect(dadar!.value).toMatch(/^\d+\s(min|मिनट)$/);
     const repaired = await signsAt('cut-cp', 42, id);
     expect(repaired['borivali']!.value).toBe(repaired['dadar']!.value);
+  },
+);
+
+test.each([
+  [null, []],
+  ['primary', ['primary']],
+])(
+  'in a story, a board says that it refuses, and the leader has the story’s name (%s)',
+  async (storyLeaderName, flags) => {
+    const signs = await signsAt('cut-cp', 30, 'en', { storyClients: [], storyLeaderName });
+    expect(signs['borivali']!.value).toBe('Refuses');
+    expect(Object.values(signs).flatMap((sign) => sign.leaderBadgeText ?? [])).toEqual(flags);
   },
 );
 

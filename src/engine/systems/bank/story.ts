@@ -40,7 +40,9 @@ const partition = (id: string, strategy: string): Demo => ({
     { after: FAULT, action: { kind: 'cut', fibres: MUMBAI_CABLES }, say: 'say.cut' },
     on(`try.${id}.2`, ['reopened', '>=', 1]),
     { after: 10 * SECOND, action: pays('asha') },
-    { wait: ms(500), action: pays('ravi'), say: `try.${id}.3` },
+    { wait: ms(500), action: pays('ravi') },
+    // By now a follower's board shows Ravi's payment too.
+    { wait: ms(300), say: `try.${id}.3` },
   ]),
   chapter: 'cut',
 });

@@ -51,7 +51,7 @@ function Figures({ text }: StoryProps) {
   // A request counts only once its last try ends, so the share would hide those who are being turned away.
   const retrying = useApp(({ summary }) => summary.congestion?.retrying.length ?? 0);
   if (!labels) return null;
-  const { availability, overdue, firstTry } = outcomes;
+  const { availability, overdue, firstTry, down } = outcomes;
   const grade = outcomeGrade(outcomes);
   const qualifier = (): string => {
     if (overdue > 0) return words.outcomes.count.overdue({ count: overdue });
@@ -61,6 +61,9 @@ function Figures({ text }: StoryProps) {
     if (availability.closed >= COUNTS_BELOW) return labels.availability.of(availability);
     return availability.closed > 0 ? text.inTime : '';
   };
+  // The table and the mechanism view count these requests as unanswered.
+  const uncounted =
+    down > 0 && `${labels.availability.notCounted}: ${words.outcomes.count.down({ count: down })}`;
   const verdicts = words.outcomes.verdict;
   const gloss = new Map([
     [verdicts.linearizable, labels.consistency.gloss],
@@ -90,7 +93,7 @@ function Figures({ text }: StoryProps) {
         </span>
       )}
       <small>
-        {[period, qualifier()].filter(Boolean).join(' · ')}{' '}
+        {[period, qualifier(), uncounted].filter(Boolean).join(' · ')}{' '}
         {isBroken && (
           <b data-grade="bad">
             <GradeMark grade="bad" /> {message(`reading.${broken}`) ?? broken}

@@ -21,6 +21,16 @@ import './system-stage.css';
 /** More characters than two lines hold at the full size. */
 const LONG_QUESTION = 75;
 
+const STORY_TEXT_KEY = /^(question|setting|answer|chapter|try|say|end)\b/;
+
+/** The story's own word for the leader, or else `term` if its sentences use that. */
+function leaderNameIn(text: Readonly<Record<string, string>>, term: string): string | null {
+  const isUsed = Object.entries(text).some(
+    ([key, sentence]) => STORY_TEXT_KEY.test(key) && sentence.toLowerCase().includes(term),
+  );
+  return text['mechanism.leader'] ?? (isUsed ? term : null);
+}
+
 export function BarControls() {
   const text = useLazy(loadStoryMessages);
   return useStory().isFree || !text ? <FreeBar /> : <StoryBar text={text} />;
@@ -30,7 +40,9 @@ export function Column() {
   const text = useLazy(loadStoryMessages);
   const { system: opened, screen } = useShell();
   const { story, source, system, demo, isFree } = useStory();
-  const { column } = useMessages().app;
+  const words = useMessages();
+  const { column } = words.app;
+  const storyLeaderName = leaderNameIn(opened!.text, words.map.leader);
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
   const service = useApp(({ scenario }) => scenario.shown?.service);
@@ -40,9 +52,9 @@ export function Column() {
   });
   useLayoutEffect(() => {
     if (isFree || !demo) return undefined;
-    screen.setState({ storyClients: actorsOf(demo) });
+    screen.setState({ storyClients: actorsOf(demo), storyLeaderName });
     return () => screen.setState({ storyClients: null });
-  }, [screen, isFree, demo]);
+  }, [screen, isFree, demo, storyLeaderName]);
   if (!source || !text) return null;
   const isDemoView =
     !isFree || service === undefined || service === (demo?.view ?? system.views?.[0])?.service;

@@ -28,7 +28,7 @@ export const text = {
   'try.sync.gloss': 'sync',
   'try.sync.next': 'Copy before confirming',
   'try.sync.1': 'Asha pays ₹500, and waits until both sites have it.',
-  'try.sync.3': 'Hyderabad takes over, with every confirmed payment.',
+  'try.sync.3': 'Hyderabad has every payment, and goes on alone.',
   'try.sync.rule': 'Copying first is safe, and slower.',
   'end.sync': 'A payment takes {median}, and the takeover still {rto}.',
   'try.split-brain.next': 'Cut Mumbai off',

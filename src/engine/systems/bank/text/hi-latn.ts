@@ -28,7 +28,7 @@ export const text = {
   'try.sync.gloss': 'sync',
   'try.sync.next': 'Pehle copy kijiye',
   'try.sync.1': 'Asha ke ₹500 dono sites par likhkar confirm hue.',
-  'try.sync.3': 'Hyderabad ne kaam sambhala, har payment ke saath.',
+  'try.sync.3': 'Hyderabad ke paas har payment hai; ab akela chalta hai.',
   'try.sync.rule': 'Pehle copy karna safe hai, par dheema.',
   'end.sync': 'Payment mein {median} lagte hain, takeover mein ab bhi {rto}.',
   'try.split-brain.next': 'Mumbai ko kaatiye',

@@ -6,7 +6,7 @@ export const text = {
   why: 'An old position is more use than none, if the phone says how old it is.',
   question: 'Is your rider really where the dot is?',
   setting:
-    'Imran brings Asha’s dinner. Every 5 s he writes his position to a server in BKC. Her map reads a replica (a copy) in Andheri, and draws a dot.',
+    'Imran brings Asha’s dinner. Every 5 s he writes his position to a server in Mumbai’s BKC district. Her map reads a replica (a copy) in Andheri.',
   answer: 'The dot is where he was. Show its age.',
   'chapter.cut': 'Andheri cut off',
   'chapter.clock': 'A wrong clock',
@@ -67,7 +67,7 @@ export const text = {
   'slider.interval.every-20': 'Every 20 s',
   'slider.interval.every-60': 'Every 60 s',
   'reading.behind-now': 'Dot behind now',
-  'reading.behind-in-cut': 'Lag in the cut',
+  'reading.behind-in-cut': 'Behind while cut',
   'reading.stale-reads': 'Stale reads',
   'reading.worst': 'Stalest read',
   'reading.worst.gloss':

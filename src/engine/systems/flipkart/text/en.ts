@@ -51,7 +51,7 @@ export const text = {
   'mechanism.cart.title': 'The cart, as each side sees it',
   'reading.time-apart': 'Out of touch for',
   'mechanism.stock.summary':
-    '{sold} ordered · {refused} unanswered · {declined} sold out or no money',
+    '{sold} ordered · {refused} unanswered · {declined} too late or could not pay',
   'end.oversold': '{sold} people were told yes. For {oversold} of them there is no phone.',
   'end.missed': '{sold} sold, {left} left. Refusing buyers cost {sales-missed|sale|sales}.',
   'end.refused': '{refused} could not buy, yet all {sold} phones are sold, each once.',

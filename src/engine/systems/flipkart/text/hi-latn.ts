@@ -50,7 +50,8 @@ export const text = {
   'mechanism.stock.belowZero': 'stock se zyada bike',
   'mechanism.cart.title': 'Har taraf cart kaisa dikhta hai',
   'reading.time-apart': 'Itni der alag',
-  'mechanism.stock.summary': '{sold} orders · {refused} bejawab · {declined} sold out ya paise kam',
+  'mechanism.stock.summary':
+    '{sold} orders · {refused} bejawab · {declined} der se aaye ya paise kam',
   'end.oversold': '{sold} logon ka order hua. Unmein se {oversold} ke liye phone hai hi nahi.',
   'end.missed': '{sold} bike, {left} bache. Mana karne se {sales-missed} ki bikri chhoot gayi.',
   'end.refused': '{refused} customers khareed na paaye, phir bhi saare {sold} phones bike.',

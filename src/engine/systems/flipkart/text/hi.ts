@@ -50,7 +50,7 @@ export const text = {
   'mechanism.stock.belowZero': 'स्टॉक से ज़्यादा बिके',
   'mechanism.cart.title': 'हर तरफ़ कार्ट कैसा दिखता है',
   'reading.time-apart': 'इतनी देर अलग',
-  'mechanism.stock.summary': '{sold} ऑर्डर · {refused} को जवाब नहीं · {declined} स्टॉक या पैसे नहीं',
+  'mechanism.stock.summary': '{sold} ऑर्डर · {refused} को जवाब नहीं · {declined} देर से आए या पैसे कम',
   'end.oversold': '{sold} लोगों का ऑर्डर हुआ। उनमें से {oversold} के लिए फ़ोन है ही नहीं।',
   'end.missed': '{sold} बिके, {left} बचे। मना करने से {sales-missed} फ़ोन की बिक्री छूट गई।',
   'end.refused': '{refused} लोग ख़रीद नहीं पाए, फिर भी सारे {sold} फ़ोन बिके।',

@@ -79,7 +79,7 @@ export const text = {
   'view.shared.page.gloss': 'Mode for list and page',
   'view.shared.page': 'Page',
   'reading.likes-lost': 'Likes lost',
-  'reading.likes-unseen': 'Hidden by the cut',
+  'reading.likes-unseen': 'Unseen until repair',
   'reading.likes-unseen.gloss':
     'Likes confirmed in a city that was cut off, so that the others could not see them.',
   'reading.seats-oversold': 'Sold twice',
@@ -130,5 +130,5 @@ export const text = {
   'claim.seats-left': 'Seats left of 90 that three cities sold during a partition',
   'claim.seats-shared-sold': 'Escrow: seats sold if each city has 30 of its own to sell',
   'claim.seats-one-city': 'The same, if only Mumbai buys: 60 stay free',
-  'mechanism.seats.title': 'Seats left, as each city counts them',
+  'mechanism.seats.title': 'Unsold seats of all 90, as each city counts them',
 };

@@ -78,7 +78,7 @@ export const text = {
   'view.shared.page.gloss': 'List aur page ka mode',
   'view.shared.page': 'Page',
   'reading.likes-lost': 'Likes khoye',
-  'reading.likes-unseen': 'Cut mein chhipe',
+  'reading.likes-unseen': 'Repair tak nahi dikhe',
   'reading.likes-unseen.gloss':
     'Kate shehar mein confirm hue likes, jo baaki shehron ko nahi dikhe.',
   'reading.seats-oversold': 'Do baar biki',
@@ -130,5 +130,5 @@ export const text = {
   'claim.seats-left': 'Partition mein teenon sheheron ki bikri ke baad 90 mein se bachi seats',
   'claim.seats-shared-sold': 'Escrow: kitni seats biki, agar har sheher ke paas apni 30 hon',
   'claim.seats-one-city': 'Wahi ginti, agar sirf Mumbai kharide: 60 seats khaali rehti hain',
-  'mechanism.seats.title': 'Har shehar ke hisaab se bachi seats',
+  'mechanism.seats.title': 'Kul 90 mein bachi seats, har shehar ke hisaab se',
 };

@@ -78,7 +78,7 @@ export const text = {
   'view.shared.page.gloss': 'लिस्ट और पेज का mode',
   'view.shared.page': 'पेज',
   'reading.likes-lost': 'लाइक खोए',
-  'reading.likes-unseen': 'कट में छिपे',
+  'reading.likes-unseen': 'रिपेयर तक नहीं दिखे',
   'reading.likes-unseen.gloss': 'कटे शहर में पक्के हुए लाइक, जो बाक़ी शहरों को नहीं दिखे।',
   'reading.seats-oversold': 'दो बार बिकीं',
   'reading.seats-empty': 'ख़ाली सीटें',
@@ -125,5 +125,5 @@ export const text = {
   'claim.seats-left': 'Partition में तीनों शहरों की बिक्री के बाद 90 में से बची सीटें',
   'claim.seats-shared-sold': 'Escrow: कितनी सीटें बिकीं, अगर हर शहर के पास अपनी 30 हों',
   'claim.seats-one-city': 'वही गिनती, अगर सिर्फ़ मुंबई ख़रीदे: 60 सीटें ख़ाली रहती हैं',
-  'mechanism.seats.title': 'हर शहर के हिसाब से बची सीटें',
+  'mechanism.seats.title': 'कुल 90 में बची सीटें, हर शहर के हिसाब से',
 };

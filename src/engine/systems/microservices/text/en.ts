@@ -6,7 +6,7 @@ export const text = {
   why: 'An outbox, compensations that are retried, and idempotency keys keep five services in agreement.',
   question: 'You pay for lunch, and see no error. Does anybody cook?',
   setting:
-    'The app calls four services in turn; their boards show only Meera’s data. Sixty others order too, so some orders are always unfinished.',
+    'The app calls four services in turn; their boards show Meera’s orders and balance. Sixty others order too: “unfinished” orders are still on their way.',
   answer: 'Somebody cooks if every call is retried until confirmed, and a retry can do no harm.',
   'chapter.kitchen': 'A lost order',
   'chapter.list': 'A late list',

@@ -6,7 +6,7 @@ export const text = {
   why: 'Outbox, retry hone wale compensation aur idempotency key se paanchon services ka hisaab milta hai.',
   question: 'Lunch ke paise kate, koi error nahi. Khana ban raha hai?',
   setting:
-    'App baari-baari chaar services bulata hai; unke boards par sirf Meera ka data hai. 60 aur customers hain, toh kuch orders hamesha adhoore rehte hain.',
+    'App baari-baari chaar services bulata hai; boards par Meera ke orders aur balance hain. 60 aur customers hain: adhoore orders abhi raaste mein hain.',
   answer: 'Lunch tab banta hai jab har call confirm hone tak retry ho, aur retry se nuksaan na ho.',
   'chapter.kitchen': 'Khoya order',
   'chapter.list': 'Pichhdi list',

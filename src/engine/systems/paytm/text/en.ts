@@ -27,7 +27,7 @@ export const text = {
   'end.later-wins': 'The price: the company loses {wallet-never-debited}.',
   'try.shared-out': 'Divide the money',
   'try.shared-out.next': 'Divide the money',
-  'try.shared-out.1': 'The same cut. Each city may spend only its share: ₹60.',
+  'try.shared-out.1': 'The same cut. Each city may spend ₹60 of the ₹300.',
   'try.shared-out.2': '₹200 is more than a share. Both are refused.',
   'try.shared-out.3': 'Repaired. The money was there, and is untouched.',
   'try.shared-out.rule': 'Shares are safe, but fit only small sums.',
@@ -188,5 +188,5 @@ export const text = {
   'mechanism.card.summary':
     'Approved by the shop, declined by the bank: {family-card-declined-rupees}',
   'mechanism.neft.title': 'The bank account on each side',
-  'mechanism.neft.ok': 'accepted, to be paid later',
+  'mechanism.neft.ok': 'accepted',
 };

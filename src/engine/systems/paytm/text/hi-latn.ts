@@ -27,7 +27,7 @@ export const text = {
   'end.later-wins': 'Keemat: company ke {wallet-never-debited} gaye.',
   'try.shared-out': 'Paisa baantna',
   'try.shared-out.next': 'Paisa baantiye',
-  'try.shared-out.1': 'Wahi cut. Har shehar ka hissa sirf ₹60 hai.',
+  'try.shared-out.1': 'Wahi cut. ₹300 mein har shehar ka hissa ₹60 hai.',
   'try.shared-out.2': '₹200 hisse se zyada hai. Dono ko mana hua.',
   'try.shared-out.3': 'Network juda. Paisa tha, par kaam nahi aaya.',
   'try.shared-out.rule': 'Hisse safe hain, par chhoti rakam ke liye.',
@@ -191,5 +191,5 @@ export const text = {
   'mechanism.card.ok': 'manzoor',
   'mechanism.card.summary': 'Dukaan ne maana, bank ne mana kiya: {family-card-declined-rupees}',
   'mechanism.neft.title': 'Har taraf bank account',
-  'mechanism.neft.ok': 'darj, paisa baad mein',
+  'mechanism.neft.ok': 'darj hua',
 };

@@ -27,7 +27,7 @@ export const text = {
   'end.later-wins': 'क़ीमत: कंपनी के {wallet-never-debited} गए।',
   'try.shared-out': 'पैसा बाँटना',
   'try.shared-out.next': 'पैसा बाँटिए',
-  'try.shared-out.1': 'वही कट। हर शहर का हिस्सा सिर्फ़ ₹60 है।',
+  'try.shared-out.1': 'वही कट। ₹300 में हर शहर का हिस्सा ₹60 है।',
   'try.shared-out.2': '₹200 हिस्से से ज़्यादा है। दोनों को मना हुआ।',
   'try.shared-out.3': 'नेटवर्क जुड़ा। पैसा था, पर काम नहीं आया।',
   'try.shared-out.rule': 'हिस्से सुरक्षित हैं, पर छोटी रक़म के लिए।',
@@ -179,5 +179,5 @@ export const text = {
   'mechanism.card.ok': 'मंज़ूर',
   'mechanism.card.summary': 'दुकान ने माना, बैंक ने मना किया: {family-card-declined-rupees}',
   'mechanism.neft.title': 'हर तरफ़ बैंक खाता',
-  'mechanism.neft.ok': 'दर्ज, पैसा बाद में',
+  'mechanism.neft.ok': 'दर्ज हुआ',
 };

@@ -96,11 +96,11 @@ export const text = {
   'cut.town-off': 'Town and village',
   'person.trader-#': 'Trader #',
   'person.buyer-#': 'Buyer #',
-  'place.inland': 'Inland',
+  'place.inland': 'Town and village',
   'place.metro-side': 'Metro’s side',
 
   'mechanism.lane.metro': 'Metro',
   'mechanism.lane.town': 'Town',
   'mechanism.lane.village': 'Village',
-  'mechanism.title': 'The latest request in each place',
+  'mechanism.title': 'Each place’s latest request, and totals so far',
 };

@@ -102,5 +102,5 @@ export const text = {
   'mechanism.lane.metro': 'Metro',
   'mechanism.lane.town': 'Shehar',
   'mechanism.lane.village': 'Gaon',
-  'mechanism.title': 'Har jagah ki aakhri request',
+  'mechanism.title': 'Har jagah ki aakhri request, aur ab tak ka total',
 };

@@ -99,5 +99,5 @@ export const text = {
   'mechanism.lane.metro': 'मेट्रो',
   'mechanism.lane.town': 'शहर',
   'mechanism.lane.village': 'गाँव',
-  'mechanism.title': 'हर जगह की आख़िरी request',
+  'mechanism.title': 'हर जगह की आख़िरी request, और अब तक का जोड़',
 };

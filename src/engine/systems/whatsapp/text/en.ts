@@ -28,7 +28,7 @@ export const text = {
   'try.majority': 'Ask a majority',
   'try.majority.next': 'Ask a majority first',
   'try.majority.1': 'Asha’s post waits until 3 of the 5 cities have it.',
-  'try.majority.2': 'Her read in Kolkata waits for 3 cities too.',
+  'try.majority.2': 'Her read goes to Mumbai, which waits for 3 cities too.',
   'try.majority.3': 'So does Ravi’s. Both see the post.',
   'try.majority.rule': 'Fresh for everybody is slow for everybody.',
   'end.majority': 'The price: all requests wait, Asha’s up to {asha-slowest}.',

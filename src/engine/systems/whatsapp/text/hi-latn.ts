@@ -28,7 +28,7 @@ export const text = {
   'try.majority': 'Majority se poochna',
   'try.majority.next': 'Majority se poochiye',
   'try.majority.1': 'Post 5 mein se 3 shehron tak pahunchkar confirm hui.',
-  'try.majority.2': 'Kolkata mein read bhi 3 shehron ke liye ruka.',
+  'try.majority.2': 'Read Mumbai gaya, aur wahan 3 shehron ke liye ruka.',
   'try.majority.3': 'Ravi ka bhi. Dono ko post dikhi.',
   'try.majority.rule': 'Sabko taaza chahiye toh sabko rukna hoga.',
   'end.majority': 'Keemat: har request rukti hai, Asha ki {asha-slowest} tak.',

@@ -28,7 +28,7 @@ export const text = {
   'try.majority': 'Majority से पूछना',
   'try.majority.next': 'Majority से पूछिए',
   'try.majority.1': 'पोस्ट 5 में से 3 शहरों तक पहुँचकर पक्की हुई।',
-  'try.majority.2': 'कोलकाता में read भी 3 शहरों के लिए रुका।',
+  'try.majority.2': 'Read मुंबई गया, और वहाँ 3 शहरों के लिए रुका।',
   'try.majority.3': 'रवि का भी। दोनों को पोस्ट दिखी।',
   'try.majority.rule': 'सबको ताज़ा चाहिए तो सबको रुकना होगा।',
   'end.majority': 'क़ीमत: हर request रुकती है, आशा की {asha-slowest} तक।',

@@ -1,0 +1,31 @@
+/** A story's map uses only the words that its captions explain, and leaves the details to the mechanism view. */
+import type { Messages } from '../../i18n/en.ts';
+import type { SignModel } from '../../map/render/map-model.ts';
+
+/** Says what a replica does with a request, without "quorum". `waits` is true if it holds requests instead of refusing. */
+export const storyWords = ({ map, ...words }: Messages, waits: boolean): Messages => ({
+  ...words,
+  map: {
+    ...map,
+    wait: waits ? map.wait : map.refuses,
+    statements: { ...map.statements, 'can-decide': map.statementsBrief['can-decide'] },
+  },
+});
+
+/** Gives the leader's flag the story's name for it, or removes the flag if there is none. A primary keeps its own. */
+export function withLeaderName(sign: SignModel, name: string | null): SignModel {
+  const { leaderBadgeText, ...rest } = sign;
+  if (sign.status || leaderBadgeText === undefined || (name && !sign.isLeader)) return sign;
+  const ariaLabel = sign.ariaLabel.replace(`, ${leaderBadgeText}`, () => (name ? `, ${name}` : ''));
+  return name
+    ? { ...rest, ariaLabel, leaderBadgeText: name, widestBadgeText: name }
+    : { ...rest, ariaLabel, isLeader: false, isCandidate: false };
+}
+
+/** More labels of sides, or lines of replication lag, would cover a story's small map. */
+export const MAX_STORY_DETAILS = 3;
+
+export const withoutCrowdedStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
+  signs.filter(({ status }) => status).length > MAX_STORY_DETAILS
+    ? signs.map(({ status: _, ...sign }) => sign)
+    : signs;
