@@ -11,7 +11,8 @@ const TERMS = `
   rate limit, retry, retry storm, saga, serial, siblings, stale read, three, two,
   adaptive consistency, ap, async, bft, cloud, confirmation, dual write, dual writes, edge, eventual, failover, home region,
   in place, lag, log shipping, longest chain, or-set, outbox, primary, raft, read-your-writes, region, semi-sync, session,
-  split brain, sync, anomaly, anomalies, converged, linearizable, timeout`
+  split brain, sync, anomaly, anomalies, converged, linearizable, timeout,
+  backoff, breaker, cold start, cqrs, read model, read your writes, takeover, upi`
   .split(',')
   .map((term) => term.trim())
   .toSorted((a, b) => b.length - a.length);
