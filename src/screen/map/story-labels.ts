@@ -27,5 +27,8 @@ export const MAX_STORY_DETAILS = 3;
 
 export const withoutCrowdedStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
   signs.filter(({ status }) => status).length > MAX_STORY_DETAILS
-    ? signs.map(({ status: _, ...sign }) => sign)
+    ? signs.map((sign) => {
+        const { status: _, ...rest } = sign;
+        return rest;
+      })
     : signs;
