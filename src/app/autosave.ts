@@ -23,7 +23,7 @@ import { importReleasedDrafts } from './my-work/released-drafts.ts';
 
 export class Autosave {
   readonly saved: Saved;
-  readonly isNew: boolean;
+  readonly isFirstVisit: boolean;
   /** Storage for runs and drafts saved as text. */
   readonly storage: Storage;
   readonly work: WorkLibrary;
@@ -43,7 +43,7 @@ export class Autosave {
     const { fragment, playhead } = readSaved(ports.tabStorage);
     this.saved = fragment === null ? shared : { ...shared, fragment, playhead };
     this.lastSaved = this.saved;
-    this.isNew = this.saved === NOTHING_SAVED;
+    this.isFirstVisit = this.saved === NOTHING_SAVED;
     this.visitedFragments = new Set([this.saved.fragment]);
   }
 

@@ -26,14 +26,14 @@ import { timeActions } from './actions/time.ts';
 import { openActions, createShareLink } from './actions/open.ts';
 import { panelActions } from './actions/panel.ts';
 import { RunOpener } from './run-opener.ts';
-import type { Reports } from './run/session-ports.ts';
+import type { SessionListener } from './run/session-ports.ts';
 import type { AppParts } from './parts.ts';
 
 const SAVE_EVERY_MS = 3000;
 const IN_ADDRESS = ['run', 'comparedRuns', 'playing'] as const;
 
 /** The session lies below the controllers, so it reports to them through this. */
-const sessionListener = (app: AppParts): Reports => ({
+const sessionListener = (app: AppParts): SessionListener => ({
   onRefusal: (refusal) => app.interventions.onRefused(refusal),
   onIntervened: () => app.interventions.onApplied(),
   onLoad: () => {

@@ -8,9 +8,9 @@ import type { AppPorts } from './ports.ts';
 import { playgroundRun } from './traffic-choice.ts';
 
 /** Builds the app's initial state. A first visit uses the browser's language, unless the app is embedded in a site. */
-export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
+export function firstState({ saved, isFirstVisit }: Autosave, ports: AppPorts): State {
   const { embedded, reducedMotion, languages = [] } = ports;
-  const language = (isNew && !embedded && preferredLanguage(languages)) || saved.language;
+  const language = (isFirstVisit && !embedded && preferredLanguage(languages)) || saved.language;
   return { ...initialState({ ...saved, language }, reducedMotion), embedded };
 }
 

@@ -46,7 +46,7 @@ export class RunOpener {
     if (this.hasRun) return;
     const { panel = null, playground, embedded, languages = [] } = this.app.ports;
     if (code && fragment !== '' && this.openSharedLink(code, fragment)) {
-      if (embedded || this.app.autosave.isNew)
+      if (embedded || this.app.autosave.isFirstVisit)
         this.app.linkRestore.applyLanguage(embedded ? [] : languages);
       this.openingSeen = true;
       if (this.app.ports.reloaded === true) this.app.linkRestore.markRestored();

@@ -54,7 +54,7 @@ export class TimeMachine {
   /** The intervention that the user last moved to another time, and the run that resulted. */
   private lastMoved: { readonly intervention: Intervention; readonly run: Run } | null = null;
   /** The playback position at which the run was last compared with another branch, or -1 if it has not been. */
-  private comparedAt: Micros = -1;
+  private branchComparedAt: Micros = -1;
 
   constructor(parts: Parts) {
     this.ports = parts;
@@ -106,7 +106,7 @@ export class TimeMachine {
         this.renameBranch(request.branch, request.name.trim());
         return;
       case 'compare':
-        this.comparedAt = -1;
+        this.branchComparedAt = -1;
         this.updateResults({ comparedBranchId: request.branch, comparison: null });
         return;
       case 'shift':
@@ -138,7 +138,7 @@ export class TimeMachine {
    */
   private reset(isSameSystem: boolean): void {
     this.cancelSteps();
-    this.comparedAt = -1;
+    this.branchComparedAt = -1;
     this.countedUntil = -1;
     this.wantedReadings.invalidate();
     const { timelineResults } = this.state;
@@ -270,10 +270,10 @@ export class TimeMachine {
   /** Compares the run with the selected branch at the playhead, throttled while playing. */
   private compare({ timelineResults, playhead, playing, speed }: State): void {
     const branch = timelineResults && this.branch(timelineResults.comparedBranchId ?? 0);
-    const moved = Math.abs(playhead - this.comparedAt);
+    const moved = Math.abs(playhead - this.branchComparedAt);
     const pause = playing ? WHILE_PLAYING * Math.min(1, speed.multiplier) : 0;
     if (!branch || moved === 0 || moved < pause) return;
-    this.comparedAt = playhead;
+    this.branchComparedAt = playhead;
     this.ports.session.client.query({
       kind: 'differ',
       branch: branch.id,

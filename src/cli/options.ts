@@ -26,7 +26,7 @@ export interface SimulateOptions {
   readonly readings: readonly string[] | null;
   readonly historyPath: string | null;
   /** Export payments to EDN as `update` operations, which only this project's `check` understands. */
-  readonly exportsUpdates: boolean;
+  readonly exportsPaymentsAsUpdates: boolean;
   readonly tracePath: string | null;
   readonly printScenario: boolean;
   readonly incident: boolean;
@@ -73,7 +73,8 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   const idle = (['runs', 'readings', 'until', 'history', 'trace', 'incident'] as const).find(
     (name) => name in values,
   );
-  if (printScenario && idle) throw new UsageError(usage.printsOnly({ option: `--${idle}` }));
+  if (printScenario && idle)
+    throw new UsageError(usage.conflictsWithPrintScenario({ option: `--${idle}` }));
   if (values.incident && runs !== null) throw new UsageError(usage.incidentOfOneRun);
   const lone = (['html', 'targets'] as const).find((name) => name in values && !values.incident);
   if (lone) throw new UsageError(usage.needs({ option: `--${lone}`, otherOption: '--incident' }));
@@ -100,7 +101,7 @@ export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
     runs: null,
     readings: null,
     historyPath: values.history ?? null,
-    exportsUpdates: values.updates === true,
+    exportsPaymentsAsUpdates: values.updates === true,
     tracePath: values.trace ?? null,
     printScenario: values['print-scenario'] ?? false,
     incident: values.incident ?? false,

@@ -89,7 +89,7 @@ function simulateOne(
       words,
       '--history',
       options.historyPath,
-      runText(simulation, format, options.exportsUpdates),
+      runText(simulation, format, options.exportsPaymentsAsUpdates),
     );
   }
   if (trace && options.tracePath !== null)

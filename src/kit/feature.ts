@@ -22,7 +22,7 @@ export interface Feature {
   readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>;
   readonly provides?: Partial<Provided>;
   /** The form in which My work opens this feature's items. */
-  readonly loadWorkForm?: () => Promise<WorkForm>;
+  readonly loadWorkForm?: () => Promise<WorkItemOpener>;
   /** Called once, when the page starts. */
   readonly onStart?: (shell: Pick<ShellContext, 'app' | 'screen'>) => void;
 }
@@ -117,7 +117,7 @@ export type Shortcut = {
 
 export type OpenProblem = 'unreadable' | 'noRun';
 
-export interface WorkForm {
+export interface WorkItemOpener {
   readonly kinds: readonly WorkKind[];
   /** Without an item, it opens a new one. */
   readonly open: (app: App, item?: WorkItem) => OpenProblem | null;

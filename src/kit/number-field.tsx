@@ -27,7 +27,7 @@ export interface NumberFieldProps extends Omit<
 }
 
 /** The text as typed, so that "16." is not rewritten to "16". */
-interface Draft {
+interface TypedNumber {
   readonly text: string;
   readonly isValid: boolean;
   /** The field's value after this text was reported. The owner may have rounded it. */
@@ -55,7 +55,7 @@ export function NumberField({
   ...input
 }: NumberFieldProps) {
   const errorId = useId();
-  const [draft, setDraft] = useState<Draft | null>(null);
+  const [draft, setDraft] = useState<TypedNumber | null>(null);
   if (draft && !Object.is(draft.value, value)) {
     // A change that typing did not cause, such as Undo, replaces the text.
     const isTyped = draft.value === undefined || parse(draft.text) === value;

@@ -15,7 +15,7 @@ test('the linearizability checker keeps the details of recently overwritten vers
   const dead = {
     epoch: 3,
     writeFailed: false,
-    nextVersion: null,
+    nextInChain: null,
     firstCompletedOp: 0,
     proof: NO_PROOF,
   };

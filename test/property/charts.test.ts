@@ -24,10 +24,10 @@ function crowd(mode: Mode, interventions: Intervention[] = []): Run {
 test('a chart covers all elapsed time with at most 60 columns, each a power of two seconds wide', () => {
   forAll(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
     const columns = columnsOf(now);
-    const { columnDuration, elapsedCount, drawnCount } = columns;
+    const { columnDuration, elapsedCount, drawnColumnCount } = columns;
     expect(Math.log2(columnDuration / SECOND) % 1).toBe(0);
     expect(elapsedCount).toBeLessThanOrEqual(60);
-    expect(drawnCount).toBeGreaterThanOrEqual(elapsedCount);
+    expect(drawnColumnCount).toBeGreaterThanOrEqual(elapsedCount);
     expect(elapsedCount * columnDuration).toBeGreaterThanOrEqual(now);
     expect((elapsedCount - 1) * columnDuration).toBeLessThanOrEqual(now);
     const at = Math.min(other, now);
@@ -184,7 +184,7 @@ test('a chart’s ticks and bars stay within the plot, and labels do not overlap
       );
       expect(plot.right).toBeLessThanOrEqual(width);
       expect(plot.xOfColumn(0)).toBeGreaterThanOrEqual(plot.left);
-      expect(plot.xOfColumn(columns.drawnCount - 1)).toBeLessThanOrEqual(plot.right);
+      expect(plot.xOfColumn(columns.drawnColumnCount - 1)).toBeLessThanOrEqual(plot.right);
       for (const x of plot.x.ticks.map(plot.x.scale)) {
         expect(x).toBeGreaterThanOrEqual(plot.left);
         expect(x).toBeLessThanOrEqual(plot.right + 0.001);

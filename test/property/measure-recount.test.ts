@@ -23,7 +23,7 @@ test('outcome counts and availability match a recount of the history', () => {
     const meter = new AvailabilityMeter();
     for (const event of eventsOf(history.records)) {
       if (event.type === 'invoke') meter.invoked(event.operation, true);
-      else meter.finished(history.operation(event.operation)!);
+      else meter.countFinished(history.operation(event.operation)!);
     }
     const { records } = history;
     const { operations, byPlace } = meter.measures(3);

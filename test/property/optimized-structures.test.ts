@@ -157,9 +157,9 @@ test('changing a clone of `OperationMarks` does not affect the original, and vic
   clone.add(0, 2);
   clone.add(5000, 4);
   marks.add(4999, 8);
-  const marked = ({ bytes }: OperationMarks) => [
-    bytes.length,
-    ...[...bytes.entries()].filter(([, m]) => m),
+  const marked = ({ flagsSnapshot }: OperationMarks) => [
+    flagsSnapshot.length,
+    ...[...flagsSnapshot.entries()].filter(([, m]) => m),
   ];
   expect(marked(marks)).toEqual([5000, [0, 1], [4999, 8]]);
   expect(marked(clone)).toEqual([5001, [0, 3], [5000, 4]]);

@@ -231,7 +231,12 @@ test('when Raft serves reads locally, the dashboard says “Local reads may be s
   const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const run = runOf({ scenario: 'whatsapp' });
   expect(
-    new Alternatives({ run, savedTunableSettings: [], focus: null, switchedTo: null }).atRank(0),
+    new Alternatives({
+      run,
+      savedTunableSettings: [],
+      focus: null,
+      switchedMode: null,
+    }).runForModeAt(0),
   ).toBeNull();
   act(() => house.theatre.app.actions.showRun(run, ms(2000)));
   house.until(({ scenario }) => scenario.name === 'whatsapp');
@@ -412,8 +417,8 @@ test('the dashboard does not compare a run with another mode if the run switches
       run: runOf({ scenario: 'monsoon-2023', settings: [{ path: 'strategy', value }] }),
       savedTunableSettings: [],
       focus: null,
-      switchedTo: null,
-    }).atRank(0)?.mode;
+      switchedMode: null,
+    }).runForModeAt(0)?.mode;
   expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
 });
 

@@ -45,8 +45,8 @@ function expectNoOverlap(picture: ProofDiagramModel): void {
       // The text must stay within the diagram's width. It wraps, so only a very long word could overflow.
       expect(bar.textX + Math.max(...lines)).toBeLessThanOrEqual(right + 1);
       expect(bar.textX).toBeGreaterThanOrEqual(left);
-      expect(bar.textY[0]! - letter).toBeGreaterThanOrEqual(above - 1);
-      expect(bar.y).toBeGreaterThan(bar.textY.at(-1)!);
+      expect(bar.textBaselines[0]! - letter).toBeGreaterThanOrEqual(above - 1);
+      expect(bar.y).toBeGreaterThan(bar.textBaselines.at(-1)!);
       expect(bar.x1).toBeLessThan(bar.x2);
       expect(bar.x1).toBeGreaterThanOrEqual(left);
       expect(bar.x2).toBeLessThanOrEqual(right);

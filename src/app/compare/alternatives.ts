@@ -16,7 +16,7 @@ export interface AlternativesOrigin extends Switched {
   /** The service and key that the user chose to display, or null for the scenario's default. */
   readonly focus: Scenario['shown'] | null;
   /** The mode in force after a mid-run switch, or null if there was none. */
-  readonly switchedTo: Mode | null;
+  readonly switchedMode: Mode | null;
 }
 
 /** A service with settings for a longest chain is compared with that chain instead of AP. */
@@ -44,7 +44,7 @@ export class Alternatives {
   constructor(origin: AlternativesOrigin) {
     this.origin = origin;
     const service = serviceOf(origin.run, origin.focus);
-    const now = origin.switchedTo ?? service?.settings.mode;
+    const now = origin.switchedMode ?? service?.settings.mode;
     // True if the Raft leader replicates its log only at intervals. Such a run is not compared with other modes,
     // because they replicate immediately and the comparison would be unfair.
     const isBatched = service?.settings.raft?.shipEvery !== undefined;
@@ -57,11 +57,11 @@ export class Alternatives {
 
   /** Returns the `Alternatives` for `origin`. Reuses this instance if only the run's interventions changed. */
   forOrigin(origin: AlternativesOrigin): Alternatives {
-    const { run, savedTunableSettings, focus, switchedTo } = this.origin;
+    const { run, savedTunableSettings, focus, switchedMode } = this.origin;
     if (
       origin.savedTunableSettings !== savedTunableSettings ||
       origin.focus !== focus ||
-      origin.switchedTo !== switchedTo
+      origin.switchedMode !== switchedMode
     )
       return new Alternatives(origin);
     if (origin.run === run) return this;
@@ -74,7 +74,7 @@ export class Alternatives {
   }
 
   /** Returns the current run converted to the mode `modes[rank]`, or null if the result is invalid. */
-  atRank(rank: number): Alternative | null {
+  runForModeAt(rank: number): Alternative | null {
     if (!this.cacheByRank.has(rank)) this.cacheByRank.set(rank, this.forMode(this.modes[rank]));
     return this.cacheByRank.get(rank) ?? null;
   }

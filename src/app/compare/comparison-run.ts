@@ -74,7 +74,7 @@ export class ComparisonRun implements App {
   readonly wantedReadings = new WantedReadings();
   private measured = NOTHING_MEASURED;
   /** Time of the last frame shown for the current run; -1 if none yet. */
-  private shownAt: Micros = -1;
+  private lastFrameTime: Micros = -1;
   private seekMs = 0;
   /** True if the run crashed. It then does nothing until it is replaced. */
   failed = false;
@@ -106,7 +106,7 @@ export class ComparisonRun implements App {
       onLoaded: (scenario) =>
         this.view.queueUpdates({ scenario, mode: mainService(scenario).mode }),
       onFrame: (frame, ended) => {
-        this.shownAt = frame.time;
+        this.lastFrameTime = frame.time;
         this.seekMs = 0;
         this.view.frames.latest = frame;
         // A new run has finished loading: publish the state updates buffered meanwhile, together with its first frame.
@@ -141,7 +141,7 @@ export class ComparisonRun implements App {
         eventLog: panel === 'feed',
         inspector: panel === 'inspector',
       });
-      this.view.settledAt = -1;
+      this.view.lastCompleteFrameAt = -1;
       this.store.setState({ eventLog: null, inspection: null });
     });
   }
@@ -160,7 +160,9 @@ export class ComparisonRun implements App {
 
   /** True if the run has not reached the playhead or has pending interventions. */
   get isBehind(): boolean {
-    return !this.failed && (this.shownAt !== this.ports.playhead() || this.view.client.intervening);
+    return (
+      !this.failed && (this.lastFrameTime !== this.ports.playhead() || this.view.client.intervening)
+    );
   }
 
   get isIntervening(): boolean {
@@ -212,7 +214,7 @@ export class ComparisonRun implements App {
   }
 
   private onWorkerReplaced(): void {
-    this.shownAt = -1;
+    this.lastFrameTime = -1;
     this.onInterventionResult = null;
     // A restarted worker resumes from the last checkpoint, so reload the run if it has changed since then.
     const { checkpoint } = this.view.client;
@@ -227,7 +229,7 @@ export class ComparisonRun implements App {
     const playhead = this.ports.playhead();
     this.view.client.tick(elapsedMs);
     this.seekMs += elapsedMs;
-    if (this.view.settledAt !== playhead || this.isBehind)
+    if (this.view.lastCompleteFrameAt !== playhead || this.isBehind)
       this.view.client.requestFrame(playhead, true);
     else this.seekMs = 0;
     if (!this.isBehind) this.requestReadings();
@@ -236,7 +238,7 @@ export class ComparisonRun implements App {
   private requestReadings(): void {
     const query = this.wantedReadings.dueQuery({
       ...this.ports.mainApp.store.getState(),
-      playhead: this.shownAt,
+      playhead: this.lastFrameTime,
     });
     if (query) this.view.client.query(query);
   }
@@ -268,7 +270,7 @@ export class ComparisonRun implements App {
   readonly stop = (): void => this.view.client.close();
 
   private invalidate(): void {
-    this.shownAt = -1;
+    this.lastFrameTime = -1;
     this.wantedReadings.invalidate();
     this.view.reset();
   }

@@ -8,7 +8,7 @@ import { COMPARED_MAX } from '../../formats/link/others.ts';
 import { syncInterventions, syncComparedRun, hasSameScenario } from './sync-run.ts';
 import { ComparisonRun } from './comparison-run.ts';
 import { isOfOneRun } from '../state/panels.ts';
-import type { Limits } from '../run/session-ports.ts';
+import type { PlaybackLimits } from '../run/session-ports.ts';
 import type { Actions, State, Switched } from '../state/state.ts';
 import { isWaiting } from '../run/focus.ts';
 import { switched, tuned } from '../run/tuning.ts';
@@ -72,7 +72,7 @@ export class ComparisonRuns {
     this.publishRuns();
   }
 
-  limits(): Partial<Limits> {
+  limits(): Partial<PlaybackLimits> {
     return {
       isComparedRunBehind: this.compared.some((compared) => compared.isBehind),
       mergeLookahead: (own) =>
@@ -134,7 +134,7 @@ export class ComparisonRuns {
       const { run } = this.ports.mainApp.store.getState();
       const { playhead } = checkpoint;
       this.publishRuns();
-      this.ports.session.adopt(
+      this.ports.session.adoptInterventions(
         syncInterventions(run.interventions, before, checkpoint.run.interventions),
         playhead,
       );

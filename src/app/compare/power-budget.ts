@@ -37,7 +37,7 @@ export class PowerBudget {
    * Moving average of the frame time. It starts high, to hold off background simulations until the battery status is
    * known.
    */
-  private frameMs = 2 * SLOW_FRAME_MS;
+  private averageFrameMs = 2 * SLOW_FRAME_MS;
 
   constructor(device: NavigatorWithPower) {
     this.device = device;
@@ -45,7 +45,7 @@ export class PowerBudget {
   }
 
   recordFrame(elapsedMs: number): void {
-    this.frameMs += (elapsedMs - this.frameMs) * WEIGHT;
+    this.averageFrameMs += (elapsedMs - this.averageFrameMs) * WEIGHT;
   }
 
   /** How many background runs the device can afford. `rate` is in operations per simulated second. */
@@ -65,7 +65,7 @@ export class PowerBudget {
 
   /** True while the frame rate is low, which shows that the device is overloaded. */
   get isOverloaded(): boolean {
-    return this.frameMs > SLOW_FRAME_MS;
+    return this.averageFrameMs > SLOW_FRAME_MS;
   }
 
   private async askBattery(): Promise<void> {

@@ -98,8 +98,8 @@ export class ModePrefetcher {
     const { savedTunableSettings, summary } = this.store.getState();
     const { client, outgoingRun } = this.session;
     // Ignore the summary's mid-run mode switch while a new run is loading: the summary still describes the old run.
-    const switchedTo = outgoingRun ? null : summary.switchedMode;
-    const origin = { run, savedTunableSettings, focus: client.focus, switchedTo };
+    const switchedMode = outgoingRun ? null : summary.switchedMode;
+    const origin = { run, savedTunableSettings, focus: client.focus, switchedMode };
     return (this.alternatives = this.alternatives?.forOrigin(origin) ?? new Alternatives(origin));
   }
 
@@ -120,7 +120,7 @@ export class ModePrefetcher {
       const isNeeded = rank < drawn;
       const mayStart = isNeeded || (simulationCost.replayMs >= WORTH_MS && !budget.isOverloaded);
       if (!mayStart && this.runs.length <= rank) return [];
-      const run = this.alternativesOf(state.run).atRank(rank)?.run;
+      const run = this.alternativesOf(state.run).runForModeAt(rank)?.run;
       return run && !this.hasFailed(run) ? [{ run, isNeeded, mayStart }] : [];
     });
     // Reuse workers that are no longer needed, since their code is already compiled.
@@ -153,7 +153,10 @@ export class ModePrefetcher {
   private otherMode(state: State): State['otherMode'] {
     const { checkpoint, client } = this.session;
     const other =
-      checkpoint && this.runs[0] && isDrawn(state) && this.alternativesOf(checkpoint.run).atRank(0);
+      checkpoint &&
+      this.runs[0] &&
+      isDrawn(state) &&
+      this.alternativesOf(checkpoint.run).runForModeAt(0);
     if (!other) return null;
     const [summary] = this.runs.flatMap((one) => one.summaryOf(other.run, client.focus) ?? []);
     return summary ? { mode: other.mode, metrics: metricsOf(summary) } : null;
@@ -173,7 +176,7 @@ export class ModePrefetcher {
     if (host || !last || this.session.view.previousCheckpoint) return host;
     // No worker has prefetched the new run. If the previous run (`left`) is still needed for comparison, leave it in
     // its worker and load the new run in another one.
-    const next = this.alternativesOf(checkpoint.run).atRank(0);
+    const next = this.alternativesOf(checkpoint.run).runForModeAt(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
     return last;
@@ -192,7 +195,7 @@ export class ModePrefetcher {
     const isComplete =
       !subscriptions.eventLog && !subscriptions.inspector && focus === client.focus;
     const snapshot = isComplete ? host.snapshotOf(checkpoint.run, checkpoint.playhead) : null;
-    host.adopt(shown, view.latestSummary);
+    host.adoptWorker(shown, view.latestSummary);
     view.switchTo(client, checkpoint, snapshot);
     if (snapshot) this.paintFrames = PAINT_FRAMES;
     return true;

@@ -120,7 +120,7 @@ export class PrefetchedRun {
   }
 
   /** Takes over the worker (`client`) and latest summary of the run that was displayed until now. */
-  adopt(client: EngineClient, latest: SummaryOfRun | null): void {
+  adoptWorker(client: EngineClient, latest: SummaryOfRun | null): void {
     this.client = client;
     client.listener = this.listener;
     this.failure = client.hasFailed ? 'broke' : null;

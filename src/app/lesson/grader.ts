@@ -14,7 +14,7 @@ export class Grader {
   readonly store = createStore<Grading>(() => CLOSED);
   readonly openWorker: OpenTaskWorker;
   /** An answer to the proof exercise that came in a link. It is tried as soon as the exercise is graded. */
-  linkedAnswer: Run | null = null;
+  answerFromLink: Run | null = null;
   private readonly app: App;
   private readonly onUnplayable: () => void;
   private stopLessonTask: (() => void) | null = null;
@@ -120,12 +120,12 @@ export class Grader {
   }
 
   private tryLinkedAnswer(): void {
-    const { linkedAnswer } = this;
+    const { answerFromLink } = this;
     const judged = this.state.stepResults[this.state.stepIndex]?.desk?.judged;
-    if (!linkedAnswer || !judged) return;
-    this.linkedAnswer = null;
+    if (!answerFromLink || !judged) return;
+    this.answerFromLink = null;
     for (const [position, { worlds }] of judged.entries()) {
-      const world = worlds.find(({ run }) => isAlike(run, linkedAnswer));
+      const world = worlds.find(({ run }) => isAlike(run, answerFromLink));
       if (world) return this.tryProofAnswer(position, world.pays);
     }
   }
@@ -149,7 +149,7 @@ export class Grader {
   }
 
   private endAttempt(): void {
-    this.linkedAnswer = null;
+    this.answerFromLink = null;
     for (const stop of this.stopStepTasks.splice(0)) stop();
   }
 

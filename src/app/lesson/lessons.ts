@@ -175,7 +175,7 @@ class Lessons {
       place.talkMinutes,
       !!exercise && !exercise.answers && isChanged,
     );
-    if (exercise?.answers) this.grader.linkedAnswer = run;
+    if (exercise?.answers) this.grader.answerFromLink = run;
   }
 
   private showRefusal(): void {

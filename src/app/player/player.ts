@@ -5,7 +5,7 @@ import type { Micros, Run } from '../../engine/index.ts';
 import type { Action } from '../../engine/internal.ts';
 import { leaveMoment } from '../run/moments.ts';
 import { REWIND_MS } from '../run/pacing.ts';
-import type { Limits } from '../run/session-ports.ts';
+import type { PlaybackLimits } from '../run/session-ports.ts';
 import type { RunSession } from '../run/session.ts';
 import { isHopByHop } from '../run/watched.ts';
 import type { App } from '../state/app.ts';
@@ -36,7 +36,7 @@ export class Player {
   /** Real time since the step's conditions first held. */
   private resultShownMs = 0;
   /** Simulated time added to the step because its conditions did not hold. */
-  private overtime: Micros = 0;
+  private stepExtension: Micros = 0;
   private hasPendingPress = false;
   /** The script is not told of the changes that the player makes to reach a step's start. */
   private isLoading = false;
@@ -135,7 +135,7 @@ export class Player {
     else if (this.checkpoints.length === 0) this.goTo(0);
   }
 
-  limits(): Limits {
+  limits(): PlaybackLimits {
     const { guided, reducedMotion, panel } = this.state;
     const isSuspended = isInputPrompted(this.state) && (reducedMotion || panel !== null);
     return { stopAt: guided?.stopAt ?? Infinity, isSuspended };
@@ -249,8 +249,8 @@ export class Player {
 
   private finishOrExtend({ step, stopAt }: Guided, isMet: boolean): void {
     const { checkInterval = TEST_EVERY, timeout = TIMEOUT } = step.until ?? {};
-    if (isMet || this.overtime >= timeout) return this.finishStep(false);
-    this.overtime += checkInterval;
+    if (isMet || this.stepExtension >= timeout) return this.finishStep(false);
+    this.stepExtension += checkInterval;
     this.update({ stopAt: stopAt! + checkInterval });
   }
 
@@ -356,7 +356,7 @@ export class Player {
   private leaveStep(): void {
     this.stepGeneration += 1;
     this.resultShownMs = 0;
-    this.overtime = 0;
+    this.stepExtension = 0;
     for (const cleanup of this.cleanups.splice(0)) cleanup();
   }
 

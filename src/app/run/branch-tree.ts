@@ -33,7 +33,7 @@ export function divergenceTime(a: Run, b: Run): Micros {
   return sameUntil(a.interventions, b.interventions);
 }
 
-type Line = Omit<BranchNode, 'forkPoint' | 'number'>;
+type UnplacedBranch = Omit<BranchNode, 'forkPoint' | 'number'>;
 
 /**
  * True for a branch that is not worth listing: it has no name and no interventions, and the user left it by changing
@@ -45,12 +45,16 @@ const isTrial = ({ name, run }: Branch, next: Run): boolean =>
   SYSTEM.some((part) => !isSamePart(part, next, run));
 
 /** Orders branches by when they were first saved, oldest first. Unsaved branches come last. */
-const byAge = (a: Line, b: Line): number =>
+const byAge = (a: UnplacedBranch, b: UnplacedBranch): number =>
   (a.branchIds.at(-1) ?? Infinity) - (b.branchIds.at(-1) ?? Infinity);
 
 /** Deduplicates the branches. The one on screen comes first; the rest follow from newest to oldest. */
-function distinct(run: Run, playedUntil: Micros, branches: readonly Branch[]): readonly Line[] {
-  const lines: Line[] = [{ branchIds: [], name: null, run, playedUntil, onScreen: true }];
+function distinct(
+  run: Run,
+  playedUntil: Micros,
+  branches: readonly Branch[],
+): readonly UnplacedBranch[] {
+  const lines: UnplacedBranch[] = [{ branchIds: [], name: null, run, playedUntil, onScreen: true }];
   for (const [i, branch] of [...branches.entries()].toReversed()) {
     if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
     const { id, name, shownUntil } = branch;

@@ -36,7 +36,7 @@ export class InterventionRetry {
    * Resends the intervention that was lost when the worker died, if the playhead is back at that intervention's time.
    * Otherwise drops it.
    */
-  retryAt(now: Micros): void {
+  retryIfDue(now: Micros): void {
     const { lostAction } = this;
     this.lostAction = null;
     if (lostAction?.at !== now) return;

@@ -20,7 +20,7 @@ export class PendingSeek {
   }
 
   /** True if a frame at this time completes the seek. Intermediate frames are not shown. */
-  endsWith(time: Micros, settled: boolean): boolean {
+  isCompletedBy(time: Micros, settled: boolean): boolean {
     return (this.targetTime === null || time === this.targetTime) && (!this.loadsNewRun || settled);
   }
 

@@ -47,7 +47,7 @@ export class RunView {
   /** The worker's preview of upcoming events, or null while unknown. */
   lookahead: Lookahead | null = null;
   /** The time of the last frame for which the run summary and all open panels were up to date; -1 if none. */
-  settledAt: Micros = -1;
+  lastCompleteFrameAt: Micros = -1;
   /** True if the frame predates the last intervention, undo or redo, so its trace hash is stale. */
   isFrameOutdated = false;
   seek: PendingSeek | null = null;
@@ -150,16 +150,16 @@ export class RunView {
   }
 
   reset(): void {
-    this.settledAt = -1;
+    this.lastCompleteFrameAt = -1;
     this.lookahead = null;
   }
 
   private handleFrame(frame: Frame, lookahead: Lookahead, settled: boolean): void {
     this.isFrameOutdated = false;
     if (this.client.isShown) this.outgoingCheckpoint = null;
-    if (settled) this.settledAt = frame.time;
+    if (settled) this.lastCompleteFrameAt = frame.time;
     const { seek } = this;
-    if (seek?.endsWith(frame.time, settled) === false) return;
+    if (seek?.isCompletedBy(frame.time, settled) === false) return;
     this.seek = null;
     this.lookahead = lookahead;
     this.ports.onFrame(frame, seek);

@@ -2,7 +2,7 @@ import type { Micros, InterventionRefusal } from '../../engine/index.ts';
 import type { Lookahead, RunCheckpoint } from '../../worker/shared/messages.ts';
 
 /** Conditions that can slow or stop playback even when the user has not paused it. */
-export interface Limits {
+export interface PlaybackLimits {
   /** Simulated time that playback must not pass. */
   readonly stopAt: Micros;
   readonly isSuspended: boolean;
@@ -23,7 +23,7 @@ export interface LoadOptions {
   readonly undone?: RunCheckpoint['undone'];
 }
 
-export interface Reports {
+export interface SessionListener {
   readonly onRefusal: (refusal: InterventionRefusal) => void;
   readonly onIntervened: () => void;
   /** Called when another run starts loading. Interventions still pending on the old run get no reply. */

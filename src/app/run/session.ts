@@ -22,7 +22,7 @@ import { Pacing, RUN_END, hopTo } from './pacing.ts';
 import { FallbackRuns } from './fallback-runs.ts';
 import { RunView } from './run-view.ts';
 import type { ViewPorts } from './run-view.ts';
-import type { Limits, LoadOptions, Reports } from './session-ports.ts';
+import type { PlaybackLimits, LoadOptions, SessionListener } from './session-ports.ts';
 import type { Notice, State } from '../state/state.ts';
 import { checkpointState } from './checkpoint-state.ts';
 import { closedBy, watchedBy } from './watched.ts';
@@ -35,13 +35,13 @@ const COMMIT_MS = 215;
 export class RunSession {
   private readonly store: StoreApi<State>;
   readonly view: RunView;
-  private readonly callbacks: Reports;
+  private readonly callbacks: SessionListener;
   private readonly fallbacks: FallbackRuns;
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
   /** While a jump to the next event (`jumpToNextEvent`) waits for the worker, the time that it must not pass. Otherwise null. */
-  private jumpLimit: Micros | null = null;
+  private eventJumpLimit: Micros | null = null;
   private sinceCommitMs = 0;
   private readonly retry = new InterventionRetry();
   /** Receives the results of worker queries. Set by time-machine.ts once that is loaded. */
@@ -53,7 +53,7 @@ export class RunSession {
   constructor(
     store: StoreApi<State>,
     openChannel: OpenChannel,
-    reports: Reports,
+    reports: SessionListener,
     fresh: RunCheckpoint,
   ) {
     this.store = store;
@@ -95,7 +95,9 @@ export class RunSession {
   /** True if the run summary in the store is up to date with the playhead. */
   get isUpToDate(): boolean {
     return (
-      !this.busy && this.view.settledAt === this.playhead && this.frame?.time === this.playhead
+      !this.busy &&
+      this.view.lastCompleteFrameAt === this.playhead &&
+      this.frame?.time === this.playhead
     );
   }
 
@@ -130,7 +132,7 @@ export class RunSession {
     this.time = playhead;
     this.view.startSeek(playhead, true);
     this.view.reset();
-    this.jumpLimit = null;
+    this.eventJumpLimit = null;
     this.retry.reset();
     this.pacing.stopFastForward();
     this.callbacks.onLoad();
@@ -177,7 +179,7 @@ export class RunSession {
   }
 
   /** Replaces this run's interventions with those of another run in the side-by-side comparison. */
-  adopt(interventions: Run['interventions'], playhead: Micros): void {
+  adoptInterventions(interventions: Run['interventions'], playhead: Micros): void {
     this.submit(() => this.client.adopt(playhead, interventions));
   }
 
@@ -220,8 +222,8 @@ export class RunSession {
     const next = this.view.lookahead?.nextMoment ?? null;
     if (!this.view.lookahead || (next === null && this.view.lookahead.until < gate)) {
       // The worker has not simulated that far yet. Request a frame, and retry the jump when it arrives.
-      this.jumpLimit = gate;
-      this.view.settledAt = -1;
+      this.eventJumpLimit = gate;
+      this.view.lastCompleteFrameAt = -1;
       return;
     }
     this.seek(hopTo(next ?? gate, this.playhead, gate));
@@ -261,7 +263,7 @@ export class RunSession {
     this.client.setSubscriptions(watching);
     if (this.view.hasUpdates) this.commit({});
     // Request the current frame again, so that it includes the data for the newly opened panel.
-    if (watching.eventLog || watching.inspector) this.view.settledAt = -1;
+    if (watching.eventLog || watching.inspector) this.view.lastCompleteFrameAt = -1;
     const closed = closedBy(watching);
     this.view.seek?.deferState(closed);
     const { eventLog, inspection } = this.store.getState();
@@ -274,7 +276,7 @@ export class RunSession {
     const scenario = withFocus(this.store.getState().scenario, shown);
     this.client.setFocus(shown);
     this.store.setState({ scenario, mode: mainService(scenario).mode });
-    this.view.settledAt = -1;
+    this.view.lastCompleteFrameAt = -1;
   }
 
   setSpeed(factor: number | 'auto'): void {
@@ -283,7 +285,7 @@ export class RunSession {
   }
 
   /** Call once per animation frame. */
-  tick(elapsedMs: number, limits: Limits): void {
+  tick(elapsedMs: number, limits: PlaybackLimits): void {
     // No run is loaded, so no reply is expected from the worker. Skip its timeout check.
     if (!this.checkpoint) return;
     this.client.tick(elapsedMs);
@@ -322,7 +324,7 @@ export class RunSession {
     this.store.setState({ seekStatus: this.view.isFrameOutdated ? 'bound' : 'slow' });
   }
 
-  private advance({ stopAt, isSuspended, mergeLookahead }: Limits): void {
+  private advance({ stopAt, isSuspended, mergeLookahead }: PlaybackLimits): void {
     const { playing, scenario } = this.store.getState();
     // Playback speed depends on the upcoming events, so wait until the worker has sent them.
     if (!playing || isSuspended || this.view.seek || !this.view.lookahead || this.time >= stopAt)
@@ -364,10 +366,10 @@ export class RunSession {
     if (ended) {
       // The seek has finished: commit all the state buffered during it at once.
       this.commit({ ...ended.deferredState, seekStatus: null });
-      this.retry.retryAt(this.playhead);
+      this.retry.retryIfDue(this.playhead);
     }
-    const gate = this.jumpLimit;
-    this.jumpLimit = null;
+    const gate = this.eventJumpLimit;
+    this.eventJumpLimit = null;
     if (gate !== null) this.jumpToNextEvent(gate);
   }
 

@@ -139,7 +139,7 @@ export class FaultTimeline {
     this.downtimesByHost[host]!.some(({ since, until }) => since <= to && from < until);
 
   /** From the latest fault that hit a healthy system until all faults were repaired. Null before the first fault. */
-  latestWindow(now: Micros): OutcomeWindow | null {
+  latestFaultWindow(now: Micros): OutcomeWindow | null {
     const end =
       1 +
       this.faultPeriods.findLastIndex(

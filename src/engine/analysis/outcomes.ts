@@ -73,7 +73,7 @@ export class OutcomeCounter {
 
   window(named?: NamedWindow): OutcomeWindow {
     const { now } = this.judge.source;
-    if (!named || now < named.since) return this.faults.latestWindow(now) ?? WHOLE_RUN;
+    if (!named || now < named.since) return this.faults.latestFaultWindow(now) ?? WHOLE_RUN;
     const { since, until = Infinity } = named;
     return { kind: 'named', since, until: until <= now ? until : null, faults: [] };
   }

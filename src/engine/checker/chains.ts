@@ -18,8 +18,8 @@ export class VersionChains extends Map<VersionId, Cluster> {
       if (!known) break;
       if (known.firstCompletedOp !== 0)
         return [...edges, [at, known.firstCompletedOp, 'reads-from']];
-      if (known.nextVersion !== null) edges.push([at, known.nextVersion, 'update']);
-      at = known.nextVersion;
+      if (known.nextInChain !== null) edges.push([at, known.nextInChain, 'update']);
+      at = known.nextInChain;
     }
     return edges;
   }
@@ -72,7 +72,7 @@ export class VersionChains extends Map<VersionId, Cluster> {
   }
 
   successorOf(cluster: Cluster): Cluster | undefined {
-    return cluster.nextVersion === null ? undefined : this.get(cluster.nextVersion);
+    return cluster.nextInChain === null ? undefined : this.get(cluster.nextInChain);
   }
 
   clone(): VersionChains {

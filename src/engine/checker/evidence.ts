@@ -132,8 +132,8 @@ export function readOfRetired(
   dead: RetiredVersion,
   shown: readonly EvidenceEdge[] = [],
 ): Violation {
-  if (event.f === 'update' && dead.nextVersion !== null) {
-    return fork(event, version, dead.nextVersion, event.version ?? event.operation, shown);
+  if (event.f === 'update' && dead.nextInChain !== null) {
+    return fork(event, version, dead.nextInChain, event.version ?? event.operation, shown);
   }
   const { newerVersion, newerOp, newerByRead, newerStart, olderOp } = dead.proof;
   return violation(

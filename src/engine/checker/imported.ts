@@ -12,7 +12,7 @@ import { registerEffectOf } from './search/registers.ts';
 export interface ImportedRecords {
   readonly records: readonly OperationRecord[];
   /** How many results could not be tied to one version, such as a read of a value that was written twice. */
-  readonly ambiguousCount: number;
+  readonly ambiguousReadCount: number;
 }
 
 const REGISTERS: ReadonlySet<RecordedModel> = new Set([
@@ -42,14 +42,15 @@ export function imported({ model, init, events }: RecordedHistory): ImportedReco
     if ('writtenValue' in (effects[at] ?? {}))
       versions.recordWrite(key, effects[at]!.writtenValue, ids[at]!, call);
   });
-  let ambiguousCount = 0;
+  let ambiguousReadCount = 0;
   const records = operations.map((operation, at): OperationRecord => {
     const effect = effects[at] ?? {};
     const saw =
       'readValue' in effect
         ? versions.versionRead(operation, effect.readValue, ids[at]!)
         : undefined;
-    if (('readValue' in effect && saw === undefined) || 'excludedValue' in effect) ambiguousCount++;
+    if (('readValue' in effect && saw === undefined) || 'excludedValue' in effect)
+      ambiguousReadCount++;
     const { type, call, end } = operation;
     return {
       id: ids[at]!,
@@ -69,7 +70,7 @@ export function imported({ model, init, events }: RecordedHistory): ImportedReco
       ...(saw === undefined ? {} : { seen: { id: saw, data: null } }),
     };
   });
-  return { records, ambiguousCount };
+  return { records, ambiguousReadCount };
 }
 
 function operationOf({ f, key: name }: RecordedOperation, saw: VersionId | undefined): Operation {

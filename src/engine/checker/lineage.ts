@@ -13,28 +13,28 @@ export type VersionRelation = 'same' | 'ancestor' | 'descendant' | 'none';
  * A node in the version ancestry tree. It is immutable, because cloned checkers share nodes. A root's `parent` and
  * `skipAncestor` point to the root itself.
  */
-class LineageNode {
+class VersionTreeNode {
   readonly version: VersionId;
   readonly depth: number;
-  readonly parent: LineageNode;
-  readonly skipAncestor: LineageNode;
-  readonly root: LineageNode;
+  readonly parent: VersionTreeNode;
+  readonly skipAncestor: VersionTreeNode;
+  readonly root: VersionTreeNode;
   /** The top of this node's first-child path: climb while the node is a first child. Speeds up `isAncestorOf`. */
-  readonly line: LineageNode;
-  private isCarriedOn = false;
+  readonly line: VersionTreeNode;
+  private hasChild = false;
 
-  constructor(version: VersionId, parent: LineageNode | null) {
+  constructor(version: VersionId, parent: VersionTreeNode | null) {
     this.version = version;
     this.parent = parent ?? this;
     this.depth = parent ? parent.depth + 1 : 0;
     this.root = parent ? parent.root : this;
     this.skipAncestor = parent ? jumpFrom(parent) : this;
-    this.line = parent && !parent.isCarriedOn ? parent.line : this;
-    if (parent) parent.isCarriedOn = true;
+    this.line = parent && !parent.hasChild ? parent.line : this;
+    if (parent) parent.hasChild = true;
   }
 
   /** True if `later`, a node of the same tree that is at least as deep, descends from this node. */
-  isAncestorOf(later: LineageNode): boolean {
+  isAncestorOf(later: VersionTreeNode): boolean {
     let node = later;
     while (node.line !== this.line) {
       if (node.line.depth <= this.depth) return false;
@@ -46,7 +46,7 @@ class LineageNode {
 }
 
 /** Returns the skew-binary jump pointer for a new child of `parent`. A jump pointer is a shortcut to an ancestor. */
-function jumpFrom(parent: LineageNode): LineageNode {
+function jumpFrom(parent: VersionTreeNode): VersionTreeNode {
   const { skipAncestor, depth } = parent;
   return depth - skipAncestor.depth === skipAncestor.depth - skipAncestor.skipAncestor.depth
     ? skipAncestor.skipAncestor
@@ -54,7 +54,7 @@ function jumpFrom(parent: LineageNode): LineageNode {
 }
 
 export class Lineage {
-  private nodes = new ByOperation<LineageNode>();
+  private nodes = new ByOperation<VersionTreeNode>();
   /** For each version whose parent is still unknown, its descendants. Parents are listed before their children. */
   private descendantsOfOrphans = new Map<VersionId, VersionId[]>();
 
@@ -97,8 +97,8 @@ export class Lineage {
     return copy;
   }
 
-  private addRoot(version: VersionId): LineageNode {
-    const node = new LineageNode(version, null);
+  private addRoot(version: VersionId): VersionTreeNode {
+    const node = new VersionTreeNode(version, null);
     this.nodes.set(version, node);
     return node;
   }
@@ -110,7 +110,7 @@ export class Lineage {
       under = this.addRoot(parent);
       this.descendantsOfOrphans.set(parent, []);
     }
-    this.nodes.set(version, new LineageNode(version, under));
+    this.nodes.set(version, new VersionTreeNode(version, under));
     this.descendantsOfOrphans.get(under.root.version)?.push(version);
   }
 }

@@ -91,11 +91,11 @@ export function modelReportOfRecorded(
 ): ModelReport | null {
   const found = imported(history);
   if (!found) return null;
-  const { records, ambiguousCount } = found;
-  const searched = ambiguousCount > 0 ? (judgement ?? judgeLinearizable(history)) : null;
+  const { records, ambiguousReadCount } = found;
+  const searched = ambiguousReadCount > 0 ? (judgement ?? judgeLinearizable(history)) : null;
   // Imported histories have event indices instead of times, so the time bound on staleness cannot be checked.
   const bounds = { k: options.bounds?.k ?? BOUNDS.k, t: Infinity };
-  return judged(records, { ...options, bounds }, ambiguousCount, searched);
+  return judged(records, { ...options, bounds }, ambiguousReadCount, searched);
 }
 
 /** Checks an imported history against one weak consistency model, using only sessions and values, not real time. */
@@ -103,7 +103,7 @@ export function judgeRecorded(history: RecordedHistory, model: WeakModel): Model
   const found = imported(history);
   if (!found) return null;
   const judged = new WeakModels(transactionsOfRecords(found.records)).judge(model);
-  const isSure = judged.verdict !== 'ok' || found.ambiguousCount === 0;
+  const isSure = judged.verdict !== 'ok' || found.ambiguousReadCount === 0;
   return isSure ? judged : { verdict: 'unknown', why: 'undecided', proof: null };
 }
 

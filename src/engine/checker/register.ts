@@ -118,9 +118,9 @@ export class RegisterChecker {
     const front = event.seen === undefined ? undefined : this.clusters.get(event.seen);
     if (
       event.f === 'update' &&
-      own.blockId === 0 &&
-      front?.nextVersion === null &&
-      front.blockId !== 0
+      own.chainId === 0 &&
+      front?.nextInChain === null &&
+      front.chainId !== 0
     ) {
       return this.appendToChain(event, front, own);
     }
@@ -135,20 +135,20 @@ export class RegisterChecker {
    * version (`front`) and that nothing has read `own` yet.
    */
   private appendToChain(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
-    const blockId = this.blocks.get(front.blockId)!;
+    const block = this.blocks.get(front.chainId)!;
     own.firstCompletionIndex = event.index;
     own.firstCompletedOp = event.operation;
-    own.blockId = blockId.id;
+    own.chainId = block.id;
     own.previous = front.version;
-    front.nextVersion = own.version;
-    joinBlocks(blockId, singletonBlock(blockId.id, own));
-    return this.findZoneConflict(event, front.version, own.invokeIndex, blockId);
+    front.nextInChain = own.version;
+    joinBlocks(block, singletonBlock(block.id, own));
+    return this.findZoneConflict(event, front.version, own.invokeIndex, block);
   }
 
   /** Handles a write that did not take effect. It is a violation if its version was already observed. */
   private onFailedWrite(event: HistoryEvent, own: Cluster): Violation | null {
     own.writeOutcome = 'unknown';
-    if (own.blockId !== 0) return thinAir(event, own.version, this.effectEdges(own.version));
+    if (own.chainId !== 0) return thinAir(event, own.version, this.effectEdges(own.version));
     this.clusters.delete(own.version);
     this.retireCluster(own, true, null, NO_PROOF);
     return null;
@@ -161,18 +161,18 @@ export class RegisterChecker {
     if ('model' in cluster) return cluster;
     const glued = this.ensureBlock(event, cluster, call);
     if (glued) return glued;
-    const blockId = this.blocks.get(cluster.blockId)!;
+    const block = this.blocks.get(cluster.chainId)!;
     const byRead = event.f === 'read';
     if (cluster.firstCompletionIndex === NOT_YET) {
       cluster.firstCompletionIndex = event.index;
       cluster.firstCompletedOp = event.operation;
       cluster.isFirstCompletedRead = byRead;
     }
-    if (blockId.firstCompletionIndex === NOT_YET) {
-      blockId.firstCompletionIndex = event.index;
-      blockId.firstCompletedOp = event.operation;
-      blockId.firstCompletedVersion = version;
-      blockId.isFirstCompletedRead = byRead;
+    if (block.firstCompletionIndex === NOT_YET) {
+      block.firstCompletionIndex = event.index;
+      block.firstCompletedOp = event.operation;
+      block.firstCompletedVersion = version;
+      block.isFirstCompletedRead = byRead;
     }
     if (widen(cluster, call, event.operation)) {
       const chain: Cluster[] = [];
@@ -185,8 +185,8 @@ export class RegisterChecker {
         if (after.firstCompletionIndex < call) return staleInChain(event, version, chain);
       }
     }
-    if (widen(blockId, call, event.operation)) blockId.lastInvokedVersion = version;
-    return this.findZoneConflict(event, version, call, blockId);
+    if (widen(block, call, event.operation)) block.lastInvokedVersion = version;
+    return this.findZoneConflict(event, version, call, block);
   }
 
   /** Records that an update read version `seen` and wrote version `behind`, so no write can come between them. */
@@ -197,7 +197,7 @@ export class RegisterChecker {
     call: number,
   ): Violation | null {
     const glued = this.joinChains(event, seen, behind, call);
-    return glued ?? this.findZoneConflict(event, seen, call, this.blocks.get(behind.blockId)!);
+    return glued ?? this.findZoneConflict(event, seen, call, this.blocks.get(behind.chainId)!);
   }
 
   private joinChains(
@@ -211,16 +211,16 @@ export class RegisterChecker {
     if ('model' in front) return front;
     const broken = this.ensureBlock(event, front, call);
     if (broken) return broken;
-    if (front.nextVersion === behind.version) return null;
-    if (front.nextVersion !== null) {
-      const shown = [...this.effectEdges(front.nextVersion), ...this.effectEdges(behind.version)];
-      return fork(event, seen, front.nextVersion, behind.version, shown);
+    if (front.nextInChain === behind.version) return null;
+    if (front.nextInChain !== null) {
+      const shown = [...this.effectEdges(front.nextInChain), ...this.effectEdges(behind.version)];
+      return fork(event, seen, front.nextInChain, behind.version, shown);
     }
-    if (behind.previous !== null || front.blockId === behind.blockId) {
+    if (behind.previous !== null || front.chainId === behind.chainId) {
       return disorder(event, behind.version, seen);
     }
-    const u = this.blocks.get(front.blockId)!;
-    const x = this.blocks.get(behind.blockId)!;
+    const u = this.blocks.get(front.chainId)!;
+    const x = this.blocks.get(behind.chainId)!;
     if (x.firstCompletionIndex < u.lastInvokeIndex) {
       const joint: EvidenceEdge = [seen, behind.version, 'update'];
       const links = [
@@ -230,9 +230,9 @@ export class RegisterChecker {
       ];
       return blockConflict(event, seen, call, [u, x], links);
     }
-    front.nextVersion = behind.version;
+    front.nextInChain = behind.version;
     behind.previous = seen;
-    for (let c: Cluster | undefined = behind; c; c = this.clusters.successorOf(c)) c.blockId = u.id;
+    for (let c: Cluster | undefined = behind; c; c = this.clusters.successorOf(c)) c.chainId = u.id;
     this.blocks.delete(x.id);
     joinBlocks(u, x);
     return null;
@@ -243,9 +243,9 @@ export class RegisterChecker {
    * wrote that version, chains it after the version that the CAS expected.
    */
   private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
-    if (cluster.blockId !== 0) return null;
-    cluster.blockId = ++this.blockCount;
-    this.blocks.set(cluster.blockId, singletonBlock(cluster.blockId, cluster));
+    if (cluster.chainId !== 0) return null;
+    cluster.chainId = ++this.blockCount;
+    this.blocks.set(cluster.chainId, singletonBlock(cluster.chainId, cluster));
     return cluster.expectedVersion === null
       ? null
       : this.joinChains(event, cluster.expectedVersion, cluster, call);
@@ -291,7 +291,7 @@ export class RegisterChecker {
           version,
           epoch: this.epoch,
           writeFailed: false,
-          nextVersion: null,
+          nextInChain: null,
           firstCompletedOp,
           proof,
         };
@@ -309,7 +309,7 @@ export class RegisterChecker {
         event,
         version,
         retiredVersion,
-        this.effectEdges(retiredVersion.nextVersion),
+        this.effectEdges(retiredVersion.nextInChain),
       );
     if (call < this.resetIndex) return null;
     if (this.initialVersion === null) {
@@ -334,7 +334,7 @@ export class RegisterChecker {
     const cluster = initialCluster(version, ++this.blockCount);
     this.initialVersion = version;
     this.clusters.set(version, cluster);
-    this.blocks.set(cluster.blockId, singletonBlock(cluster.blockId, cluster));
+    this.blocks.set(cluster.chainId, singletonBlock(cluster.chainId, cluster));
     return cluster;
   }
 
@@ -419,18 +419,18 @@ export class RegisterChecker {
 
   private dropCluster(cluster: Cluster, proof: RetirementProof): void {
     this.clusters.delete(cluster.version);
-    this.retireCluster(cluster, false, cluster.nextVersion, proof);
+    this.retireCluster(cluster, false, cluster.nextInChain, proof);
   }
 
   private retireCluster(
     cluster: Cluster,
     writeFailed: boolean,
-    nextVersion: VersionId | null,
+    nextInChain: VersionId | null,
     proof: RetirementProof,
   ): void {
     const { version, firstCompletedOp, invokeIndex } = cluster;
     this.retired.retire(
-      { version, epoch: this.epoch, writeFailed, nextVersion, firstCompletedOp, proof },
+      { version, epoch: this.epoch, writeFailed, nextInChain, firstCompletedOp, proof },
       invokeIndex === BEFORE,
     );
   }

@@ -11,7 +11,7 @@ export interface RetiredVersion {
   /** The checker's epoch when it retired this version. A violation starts a new epoch and invalidates older proofs. */
   readonly epoch: number;
   readonly writeFailed: boolean;
-  readonly nextVersion: VersionId | null;
+  readonly nextInChain: VersionId | null;
   /** The first operation that returned this version; 0 if none did. */
   readonly firstCompletedOp: OperationId;
   readonly proof: RetirementProof;
@@ -105,7 +105,7 @@ export class RetiredVersions {
       version,
       epoch: LONG_AGO,
       writeFailed: false,
-      nextVersion: null,
+      nextInChain: null,
       firstCompletedOp: 0,
       proof: NO_PROOF,
     };

@@ -6,12 +6,12 @@ import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
 /** A lower bound for a session's reads of one key: they must not return anything older than `version`. */
-export interface Floor {
+export interface VersionFloor {
   readonly version: VersionId;
   /** If the session depends on `version` only through another session's write, that write. Otherwise null. */
   readonly viaWrite: VersionId | null;
-  /** Links to another `Floor` for the same key. A key has several if its versions are concurrent. */
-  readonly nextConcurrent: Floor | undefined;
+  /** Links to another `VersionFloor` for the same key. A key has several if its versions are concurrent. */
+  readonly nextConcurrent: VersionFloor | undefined;
 }
 
 /**
@@ -35,13 +35,13 @@ export class GuaranteeState {
   firstViolation: SessionViolation | null = null;
   readonly guarantee: Guarantee;
   /** By key, the oldest version that this session may still read. Entries are immutable, so clones can share them. */
-  private floors: (Floor | undefined)[] = [];
+  private floors: (VersionFloor | undefined)[] = [];
 
   constructor(guarantee: Guarantee) {
     this.guarantee = guarantee;
   }
 
-  floorOf(key: number): Floor | undefined {
+  floorOf(key: number): VersionFloor | undefined {
     return this.floors[key];
   }
 
@@ -53,7 +53,7 @@ export class GuaranteeState {
     ageOf: CompareVersions,
   ): boolean {
     const latest = this.floors[key];
-    let staying: Floor[] | undefined;
+    let staying: VersionFloor[] | undefined;
     for (let floor = latest; floor; floor = floor.nextConcurrent) {
       const age = ageOf(version, floor.version);
       if (age === 'undecided') (staying ??= []).push(floor);
@@ -78,7 +78,7 @@ export class GuaranteeState {
   }
 }
 
-const linked = (nextConcurrent: Floor | undefined, floor: Floor): Floor =>
+const linked = (nextConcurrent: VersionFloor | undefined, floor: VersionFloor): VersionFloor =>
   floor.nextConcurrent === nextConcurrent
     ? floor
     : { version: floor.version, viaWrite: floor.viaWrite, nextConcurrent };

@@ -86,7 +86,7 @@ function judgeByGraphAndSearch(
   const records = recordsOf(history, transactions);
   const { length } = operations;
   const judged = { model, operations: length, steps: length, firstBad: null, witness: null };
-  if (records instanceof ListAppendAnalysis && !records.isUnambiguous) {
+  if (records instanceof ListAppendAnalysis && !records.hasUniqueAppends) {
     return { ...judged, verdict: 'unknown', why: 'undecided', anomalies: [] };
   }
   const { anomalies, holds } = isolationOf(transactions, records, !isUntimed);

@@ -23,14 +23,14 @@ export interface Cluster {
   /** The write's outcome. An `unknown` write may take effect at any later time, or never. */
   writeOutcome: 'open' | 'ok' | 'unknown';
   previous: VersionId | null;
-  nextVersion: VersionId | null;
+  nextInChain: VersionId | null;
   /** If a compare-and-set wrote this version, the version that it expected to replace. */
   readonly expectedVersion: VersionId | null;
   /**
    * The id of this version's `Block` (a chain of successive updates). 0 if nothing has observed the version, in which
    * case its write may not have taken effect.
    */
-  blockId: number;
+  chainId: number;
   firstCompletionIndex: number;
   firstCompletedOp: OperationId;
   isFirstCompletedRead: boolean;
@@ -54,14 +54,14 @@ export interface Block {
   lastInvokedVersion: VersionId;
 }
 
-export const initialCluster = (version: VersionId, blockId: number): Cluster => ({
+export const initialCluster = (version: VersionId, chainId: number): Cluster => ({
   version,
   invokeIndex: BEFORE,
   writeOutcome: 'ok',
   previous: null,
-  nextVersion: null,
+  nextInChain: null,
   expectedVersion: null,
-  blockId,
+  chainId,
   firstCompletionIndex: BEFORE,
   firstCompletedOp: version,
   isFirstCompletedRead: false,
@@ -81,9 +81,9 @@ export function unseen(
     invokeIndex,
     writeOutcome,
     previous: null,
-    nextVersion: null,
+    nextInChain: null,
     expectedVersion,
-    blockId: 0,
+    chainId: 0,
     firstCompletionIndex: NOT_YET,
     firstCompletedOp: 0,
     isFirstCompletedRead: false,

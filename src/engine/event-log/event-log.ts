@@ -56,7 +56,7 @@ export class EventLog implements Observer {
   private attached: Attached | null = null;
   private entries: EventLogEntry[] = [];
   /** Each entry's event kind and replica index packed into one number, to find repeats quickly. */
-  private repeatKeys: number[] = [];
+  private packedEntryKeys: number[] = [];
   private entriesCreated = 0;
   /** Copy-on-write token: only entries that hold it may be edited in place. Cloning replaces it. */
   private ownerToken = {};
@@ -81,7 +81,7 @@ export class EventLog implements Observer {
     this.ownerToken = {};
     // Copy only the newest entries; older ones are never shown.
     copy.entries = this.entries.slice(-EVENT_LOG_LINES);
-    copy.repeatKeys = this.repeatKeys.slice(-EVENT_LOG_LINES);
+    copy.packedEntryKeys = this.packedEntryKeys.slice(-EVENT_LOG_LINES);
     copy.entriesCreated = this.entriesCreated;
     copy.loggedViolations = this.loggedViolations;
     copy.loggedLostWrites = this.loggedLostWrites;
@@ -204,7 +204,7 @@ export class EventLog implements Observer {
     }
     const { ownerToken } = this;
     const sequenceNumber = this.entriesCreated++;
-    this.repeatKeys.push(topic);
+    this.packedEntryKeys.push(topic);
     this.entries.push({
       ownerToken,
       sequenceNumber,
@@ -223,7 +223,7 @@ export class EventLog implements Observer {
     // Trim in batches, so that most additions copy nothing.
     if (this.entries.length > 2 * EVENT_LOG_LINES) {
       this.entries = this.entries.slice(-EVENT_LOG_LINES);
-      this.repeatKeys = this.repeatKeys.slice(-EVENT_LOG_LINES);
+      this.packedEntryKeys = this.packedEntryKeys.slice(-EVENT_LOG_LINES);
     }
   }
 
@@ -245,10 +245,10 @@ export class EventLog implements Observer {
     manualIds: readonly OperationId[],
     record: OperationRecord | undefined,
   ): EventLogEntry | null {
-    const { entries, repeatKeys } = this;
-    const oldest = Math.max(0, repeatKeys.length - FOLD_REACH * this.world.services.length);
-    for (let i = repeatKeys.length - 1; i >= oldest; i--) {
-      if (repeatKeys[i] !== topic) continue;
+    const { entries, packedEntryKeys } = this;
+    const oldest = Math.max(0, packedEntryKeys.length - FOLD_REACH * this.world.services.length);
+    for (let i = packedEntryKeys.length - 1; i >= oldest; i--) {
+      if (packedEntryKeys[i] !== topic) continue;
       const entry = entries[i]!;
       if (policy.atOnce && entry.lastAt !== now) continue;
       if (

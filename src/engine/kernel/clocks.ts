@@ -38,7 +38,7 @@ export class Clocks {
   }
 
   /** The simulated time that passes while the replica's clock advances by `span`. */
-  trueDuration({ host }: Owner, span: Micros): Micros {
+  toSimulatedDuration({ host }: Owner, span: Micros): Micros {
     if (this.hasNoSkew) return span;
     const { clockDrift = 0 } = this.hosts[host]!;
     return clockDrift === 0 ? span : Math.round((span * SECOND) / (SECOND + clockDrift));

@@ -51,12 +51,12 @@ export class Interception {
   private held: readonly Transit[];
   private awaitingTarget: readonly ResolvedMessageIntervention[];
   /** Times of interventions whose target message does not exist. */
-  private unmatchedTimes: readonly Micros[];
+  private unmatchedInterventionTimes: readonly Micros[];
   private duplicateCount: number;
   /** Maps a duplicate message's id to the original's id, for messages that must take effect only once. */
   private readonly originalIdOf: Map<number, number>;
   /** Ids of duplicated messages that were already delivered once. Later copies have no effect. */
-  private readonly deliveredOnce: Set<number>;
+  private readonly deliveredDuplicateIds: Set<number>;
 
   constructor(port: InterceptionPort, original?: Interception) {
     this.port = port;
@@ -64,10 +64,10 @@ export class Interception {
     this.releaseTimes = original?.releaseTimes ?? new Map();
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
     this.awaitingTarget = original?.awaitingTarget ?? [];
-    this.unmatchedTimes = original?.unmatchedTimes ?? [];
+    this.unmatchedInterventionTimes = original?.unmatchedInterventionTimes ?? [];
     this.duplicateCount = original?.duplicateCount ?? 0;
     this.originalIdOf = new Map(original?.originalIdOf);
-    this.deliveredOnce = new Set(original?.deliveredOnce);
+    this.deliveredDuplicateIds = new Set(original?.deliveredDuplicateIds);
   }
 
   clone(port: InterceptionPort): Interception {
@@ -84,13 +84,16 @@ export class Interception {
 
   /** True if any message is held, or any intervention is waiting for its message or has missed it. */
   get any(): boolean {
-    return this.releaseTimes.size + this.awaitingTarget.length + this.unmatchedTimes.length > 0;
+    return (
+      this.releaseTimes.size + this.awaitingTarget.length + this.unmatchedInterventionTimes.length >
+      0
+    );
   }
 
   /** The times of the interventions that failed because their target message was never found in flight. */
   get inVain(): readonly Micros[] {
     const gone = this.awaitingTarget.filter(({ serves }) => this.port.clients.isOver(serves));
-    return [...this.unmatchedTimes, ...gone.map(({ at }) => at)];
+    return [...this.unmatchedInterventionTimes, ...gone.map(({ at }) => at)];
   }
 
   /** The times of the interventions that have not met their message so far. */
@@ -121,7 +124,7 @@ export class Interception {
         (hold) => hold.deed !== 'hold' || !isSame(hold, act),
       );
     } else if (act.serves === 0 || clients.isOver(act.serves)) {
-      this.unmatchedTimes = [...this.unmatchedTimes, act.at];
+      this.unmatchedInterventionTimes = [...this.unmatchedInterventionTimes, act.at];
     } else this.awaitingTarget = [...this.awaitingTarget, act];
   }
 
@@ -139,7 +142,7 @@ export class Interception {
       this.handle(act, transit);
       if (transit.fate === 'died') return true;
     }
-    if (!this.holds(transit)) return this.isRepeat(transit);
+    if (!this.holds(transit)) return this.discardIfDuplicate(transit);
     this.wait(transit);
     return true;
   }
@@ -201,15 +204,16 @@ export class Interception {
     if (!this.removeFromHeld(transit)) return;
     transit.fate = 'flying';
     transit.dueAt = this.port.core.now;
-    if (!this.isRepeat(transit) && !this.manualReply.tryAnswer(transit)) this.port.arrive(transit);
+    if (!this.discardIfDuplicate(transit) && !this.manualReply.tryAnswer(transit))
+      this.port.arrive(transit);
   }
 
   /** Discards a duplicate of a delivered message, recording it as delivered. Returns true if it did. */
-  private isRepeat(transit: Transit): boolean {
+  private discardIfDuplicate(transit: Transit): boolean {
     const first = this.originalIdOf.get(transit.id);
     if (first === undefined) return false;
-    if (!this.deliveredOnce.has(first)) {
-      this.deliveredOnce.add(first);
+    if (!this.deliveredDuplicateIds.has(first)) {
+      this.deliveredDuplicateIds.add(first);
       return false;
     }
     this.port.mail.deliver(transit);

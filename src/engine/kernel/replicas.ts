@@ -351,7 +351,7 @@ export class Replicas implements HostPort {
       );
       wait = timerDelay(min, max, mean, u);
     }
-    timers.set(timer, core.now + this.clocks.trueDuration(replica, wait), this.queueTimer);
+    timers.set(timer, core.now + this.clocks.toSimulatedDuration(replica, wait), this.queueTimer);
   }
 
   cancelTimer(replica: Replica, name: string): void {

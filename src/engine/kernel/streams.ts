@@ -54,16 +54,16 @@ export class Streams {
   private readonly core: Core;
   private readonly port: StreamPort;
   /** Out-of-order messages by connection. Only connections with a missing message have an entry. */
-  private readonly gaps: Map<number, Gaps>;
+  private readonly gapsByConnection: Map<number, Gaps>;
 
   constructor(core: Core, port: StreamPort, gaps?: ReadonlyMap<number, Gaps>) {
     this.core = core;
     this.port = port;
-    this.gaps = new Map(gaps);
+    this.gapsByConnection = new Map(gaps);
   }
 
   clone(core: Core, port: StreamPort): Streams {
-    return new Streams(core, port, this.gaps);
+    return new Streams(core, port, this.gapsByConnection);
   }
 
   /** Returns true if delivery must wait: the message was lost and will be resent, or is out of order. */
@@ -71,13 +71,16 @@ export class Streams {
     if (transit.doom !== null) {
       return transit.doom.why === 'loss' && this.retransmit(transit, place);
     }
-    if (this.gaps.size === 0) return false;
+    if (this.gapsByConnection.size === 0) return false;
     const connection = connectionOf(transit);
-    const gaps = this.gaps.get(connection);
+    const gaps = this.gapsByConnection.get(connection);
     if (!gaps) return false;
     transit.waits = this.isBlockedByGap(transit, gaps);
     if (transit.waits)
-      this.gaps.set(connection, { ...gaps, blockedMessages: [...gaps.blockedMessages, place] });
+      this.gapsByConnection.set(connection, {
+        ...gaps,
+        blockedMessages: [...gaps.blockedMessages, place],
+      });
     else this.close(transit);
     return transit.waits;
   }
@@ -85,7 +88,7 @@ export class Streams {
   /** Called when a message is delivered or lost for good. Releases later messages that it was blocking. */
   close(transit: Transit): void {
     const connection = connectionOf(transit);
-    const gaps = this.gaps.get(connection);
+    const gaps = this.gapsByConnection.get(connection);
     if (!gaps) return;
     const { places } = this.port.inFlight;
     const others = (place: number): boolean => places[place] !== transit;
@@ -101,8 +104,8 @@ export class Streams {
       missingMessages: [...missing, ...next],
       blockedMessages: waiting.filter((one) => !isFree(one)),
     };
-    if (left.missingMessages.length === 0) this.gaps.delete(connection);
-    else this.gaps.set(connection, left);
+    if (left.missingMessages.length === 0) this.gapsByConnection.delete(connection);
+    else this.gapsByConnection.set(connection, left);
   }
 
   private deliver(transit: Transit, place: number): void {
@@ -135,8 +138,11 @@ export class Streams {
   }
 
   private openGap(connection: number, place: number): void {
-    const { missingMessages, blockedMessages } = this.gaps.get(connection) ?? NONE;
-    this.gaps.set(connection, { missingMessages: [...missingMessages, place], blockedMessages });
+    const { missingMessages, blockedMessages } = this.gapsByConnection.get(connection) ?? NONE;
+    this.gapsByConnection.set(connection, {
+      missingMessages: [...missingMessages, place],
+      blockedMessages,
+    });
   }
 
   /** True if a message sent before `transit` is still missing. May also fast-retransmit the missing message. */

@@ -88,7 +88,7 @@ export class Trace {
     // Hash a client message's whole payload, but only the top-level numbers of a message between replicas.
     if (numbers) end = this.putAll(end, numbers);
     else if (isClientLeg(transit)) end = this.putDeeply(end, payload);
-    else end = this.putNumbers(end, payload as Fields);
+    else end = this.hashNumericFields(end, payload as Fields);
     this.foldIntoHash(end);
   }
 
@@ -158,7 +158,7 @@ export class Trace {
   }
 
   /** Adds an object's top-level numbers and `true` flags to the hash input, in property order. */
-  private putNumbers(from: number, fields: Fields): number {
+  private hashNumericFields(from: number, fields: Fields): number {
     let end = from;
     for (const name in fields) {
       const field = fields[name];
@@ -181,7 +181,7 @@ export class Trace {
       return end;
     }
     const fields = value as Fields;
-    end = this.putNumbers(end, fields);
+    end = this.hashNumericFields(end, fields);
     for (const name in fields) {
       const field = fields[name];
       // Skip a CRDT's state (field `is`): the `mark` field beside it already holds a hash of the CRDT's changes.

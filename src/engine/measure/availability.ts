@@ -44,7 +44,7 @@ export class AvailabilityMeter {
   }
 
   /** Called when a live replica receives the request. `majority` is true if it can reach a majority. */
-  received(id: OperationId, majority: boolean): void {
+  onRequest(id: OperationId, majority: boolean): void {
     const client = clientOf(id);
     // Ignore a request that its client is no longer waiting for, such as one that arrives after the client timed out.
     if (this.pendingByClient[client] !== id) return;
@@ -52,7 +52,7 @@ export class AvailabilityMeter {
   }
 
   /** Counts a finished operation. Returns which availability metrics it counts towards, as `MARK` bits. */
-  finished(record: OperationRecord): number {
+  countFinished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.pendingCount--;
     this.operations[record.outcome]++;

@@ -47,7 +47,7 @@ const FATES: readonly (readonly [ViolationCause['kind'], ...CarrierMessage['stat
 /** Recursion limit for tracing a violation's cause through a chain of write conflicts. */
 const DEPTH = 8;
 
-interface Candidate {
+interface UndeliveredCarrier {
   readonly cause: ViolationCause;
   /** When the message would have arrived had nothing stopped it. */
   readonly dueAt: Micros;
@@ -114,7 +114,7 @@ export class ViolationCauseTracker {
   /**
    * Records that a service switched protocol. Its consistency violations are then no longer assumed to be Raft bugs.
    */
-  switched(service: number): void {
+  onProtocolSwitch(service: number): void {
     this.servicesWithoutConsensus = new Set([
       ...this.servicesWithoutConsensus,
       this.world.services[service]!.name,
@@ -156,12 +156,12 @@ export class ViolationCauseTracker {
   }
 
   pairChanged(now: Micros, fault: PairFault, [from, to]: HostPair, on: boolean): void {
-    if (on) this.faultIntervals.began(fault, from, to, now);
+    if (on) this.faultIntervals.recordStart(fault, from, to, now);
     else this.faultIntervals.ended(fault, from, to, now);
   }
 
   paused(slot: Slot, now: Micros): void {
-    this.faultIntervals.began('pause', this.hostOf(slot), -1, now);
+    this.faultIntervals.recordStart('pause', this.hostOf(slot), -1, now);
   }
 
   resumed(slot: Slot, now: Micros): void {
@@ -182,14 +182,14 @@ export class ViolationCauseTracker {
     const write = missedVersion === undefined ? undefined : history.operation(missedVersion);
     if (violation.kind === 'thin-air') return { kind: 'bug' };
     // A local Raft read may be stale by design, so a violation that involves one is not a bug.
-    const hasLocalRead = violation.operations.some((id) => this.localReads.has(id));
+    const hasLocalRead = violation.operations.some((id) => this.localReads.wasServedLocally(id));
     if (!reader) return { kind: hasLocalRead ? 'lag' : 'bug' };
     const replica = this.leases.expiredLeaderOf(reader.id);
     if (replica !== undefined && missedVersion !== undefined) {
       const at = this.answeredAt(reader);
       return { kind: 'skew', lease: true, missed: missedVersion, reader: reader.id, replica, at };
     }
-    const local = write && this.localReads.causeOf(reader, write, this.world, this);
+    const local = write && this.localReads.staleReadCause(reader, write, this.world, this);
     if (local) return local;
     // In a linearizable service a violation is a bug, unless it involves a local read, which may be stale.
     if (!this.servicesWithoutConsensus.has(reader.service))
@@ -206,7 +206,7 @@ export class ViolationCauseTracker {
     const { reader, write } = miss;
     const slots = this.serviceOf(reader)?.slots ?? [];
     const answering = reader.reply?.answeredBy.length ? reader.reply.answeredBy : [reader.replica];
-    let first: Candidate | null = null;
+    let first: UndeliveredCarrier | null = null;
     for (const replica of new Set(answering)) {
       const slot = slots[replica];
       if (slot === undefined) continue;
@@ -223,7 +223,7 @@ export class ViolationCauseTracker {
     return this.answerTimes.get(reader.id) ?? reader.finishedAt;
   }
 
-  private causeAt(miss: MissedWrite, slot: Slot): Candidate {
+  private causeAt(miss: MissedWrite, slot: Slot): UndeliveredCarrier {
     const { reader, write, propagation } = miss;
     const answeredAt = this.answeredAt(reader);
     const towards = propagation
@@ -333,7 +333,7 @@ export class ViolationCauseTracker {
    * The replica that coordinated a write, and when the write began. For Raft, the coordinator is assumed to be the
    * replica that the client contacted.
    */
-  private originOf(write: OperationRecord): RequestOrigin | undefined {
+  private writeOrigin(write: OperationRecord): RequestOrigin | undefined {
     const service = this.serviceOf(write);
     const slot = service?.agreesBy === 'log' ? service.slots[write.replica] : undefined;
     const presumed =
@@ -343,7 +343,7 @@ export class ViolationCauseTracker {
 
   private causeOfUnsent(miss: MissedWrite, slot: Slot): ViolationCause {
     const { reader, write } = miss;
-    const origin = this.originOf(write);
+    const origin = this.writeOrigin(write);
     if (origin?.slot !== slot || !origin.storesKey) return this.outOfReach(miss, slot);
     // The same replica handled the missed write and the read. If it crashed between them, blame the crash.
     if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
@@ -354,7 +354,7 @@ export class ViolationCauseTracker {
   }
 
   private outOfReach({ reader, write, propagation }: MissedWrite, slot: Slot): ViolationCause {
-    const origin = this.originOf(write);
+    const origin = this.writeOrigin(write);
     if (!origin) return { kind: 'lag' };
     const answeredAt = this.answeredAt(reader);
     const carried = propagation.carriersOf(write.id);
@@ -406,7 +406,7 @@ export class ViolationCauseTracker {
   }
 
   blockBetween(a: Slot, b: Slot, from: Micros, to: Micros): FaultInterval | undefined {
-    return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
+    return this.faultIntervals.findBetweenHosts('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
   /** Finds a fault in the given period that paused `slot` or one of `others`, or held messages to `slot`. */
@@ -420,11 +420,11 @@ export class ViolationCauseTracker {
     const here = this.hostOf(slot);
     for (const there of others.map((other) => this.hostOf(other))) {
       const found =
-        faultIntervals.between('hold', there, here, from, to) ??
-        faultIntervals.between('pause', there, -1, from, to);
+        faultIntervals.findBetweenHosts('hold', there, here, from, to) ??
+        faultIntervals.findBetweenHosts('pause', there, -1, from, to);
       if (found) return found;
     }
-    return faultIntervals.between('pause', here, -1, from, to);
+    return faultIntervals.findBetweenHosts('pause', here, -1, from, to);
   }
 
   wasDown(slot: Slot, from: Micros, to: Micros): boolean {

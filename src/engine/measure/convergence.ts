@@ -13,7 +13,7 @@ import type { LiveRunState, World } from './world.ts';
 
 type Stamp = readonly [number, number];
 /** What replicas must reach to converge: the highest Raft log index, or each key's newest version. */
-type Target = {
+type ConvergenceTarget = {
   /** The log fork that `logIndex` refers to. Forced takeovers fork the log, and the highest-ranked fork wins. */
   readonly logFork: number;
   readonly logIndex: number;
@@ -40,7 +40,7 @@ const isSameValue = (a: Value, b: Value): boolean =>
 
 export class Convergence {
   private readonly world: World;
-  private targets: readonly Target[] = [];
+  private targets: readonly ConvergenceTarget[] = [];
   /** Each unconverged replica, with the number of keys or log entries that it lacks. Null until measuring begins. */
   private missingByReplica: Map<Slot, number> | null = null;
   /** The last time that a lagging replica made progress or a message needed for convergence was dropped. */
@@ -71,7 +71,7 @@ export class Convergence {
   }
 
   /** True once a link has healed or a host has restarted. */
-  get healedBefore(): boolean {
+  get hasEverHealed(): boolean {
     return this.hasHealed;
   }
 
@@ -104,12 +104,12 @@ export class Convergence {
   }
 
   /** Called on a mode switch. If convergence is being timed, recomputes the state that replicas must reach. */
-  switched(now: Micros, replicas: readonly ReplicaView[]): void {
+  onModeSwitch(now: Micros, replicas: readonly ReplicaView[]): void {
     if (this.missingByReplica) this.startTiming(now, replicas);
   }
 
   /** A crashed replica is not required to converge until it restarts. */
-  crashed(now: Micros, slot: Slot): void {
+  onCrash(now: Micros, slot: Slot): void {
     this.missingByReplica?.delete(slot);
     this.finishIfConverged(now);
   }
@@ -139,7 +139,7 @@ export class Convergence {
   }
 
   /** Called after a replica handles an input. `anew` is true for its first input after booting. */
-  stepped(now: Micros, replica: ReplicaView, anew: boolean): void {
+  afterReplicaStep(now: Micros, replica: ReplicaView, anew: boolean): void {
     if (!this.missingByReplica?.size) return;
     const { slot, protocol, state } = replica;
     const before = this.missingByReplica.get(slot);
@@ -210,7 +210,7 @@ export class Convergence {
 /** A paused replica keeps its state but does not count as live until it resumes. */
 const isLive = ({ state, paused }: ReplicaView): boolean => state !== undefined && !paused;
 
-function targetOf(replicas: readonly ReplicaView[]): Target {
+function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
   const newestVersions = new Map<Key, HeldVersion>();
   const mergedVectors = new Map<Key, VersionVector>();
   let logIndex = 0;

@@ -28,7 +28,7 @@ export class CrashedState {
   }
 
   /** Records which versions a replica lost in its crash. `has` holds the versions that it recovered on restart. */
-  restarted(slot: Slot, has: Held, ancestry: Ancestry): void {
+  recordLossesOnRestart(slot: Slot, has: Held, ancestry: Ancestry): void {
     const had = this.heldAtCrash[slot] ?? NOTHING;
     this.heldAtCrash[slot] = NOTHING;
     for (const [key, version] of had) {

@@ -18,7 +18,7 @@ export class FaultIntervals {
   }
 
   /** Records the start of a fault, unless it is already open: every replica on a paused host reports the same pause. */
-  began(kind: FaultInterval['kind'], from: number, to: number, since: Micros): void {
+  recordStart(kind: FaultInterval['kind'], from: number, to: number, since: Micros): void {
     if (this.intervals.some((each) => isOpen(each, kind, from, to))) return;
     this.intervals = [...this.intervals, { kind, from, to, since, until: Infinity }];
   }
@@ -30,7 +30,7 @@ export class FaultIntervals {
   }
 
   /** Finds a fault between two hosts, in either direction, that overlaps [`since`, `until`]. */
-  between(
+  findBetweenHosts(
     what: FaultInterval['kind'],
     a: number,
     b: number,

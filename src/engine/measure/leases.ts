@@ -11,7 +11,7 @@ import type { LiveRunState, World } from './world.ts';
 export class Leases {
   private readonly world: World;
   /** For each read served under an expired lease, the leader that served it. */
-  private expiredReads = new ByOperation<ReplicaId>();
+  private leaderByExpiredRead = new ByOperation<ReplicaId>();
 
   constructor(world: World) {
     this.world = world;
@@ -19,7 +19,7 @@ export class Leases {
 
   clone(): Leases {
     const copy = new Leases(this.world);
-    copy.expiredReads = this.expiredReads.clone();
+    copy.leaderByExpiredRead = this.leaderByExpiredRead.clone();
     return copy;
   }
 
@@ -31,11 +31,12 @@ export class Leases {
       const { state, protocol } = replicas[at]!;
       return state ? protocol.facts(state).term : 0;
     };
-    if (others.some((other) => termOf(other) > termOf(slot))) this.expiredReads.set(read, replica);
+    if (others.some((other) => termOf(other) > termOf(slot)))
+      this.leaderByExpiredRead.set(read, replica);
   }
 
   expiredLeaderOf(read: OperationId): ReplicaId | undefined {
-    return this.expiredReads.get(read);
+    return this.leaderByExpiredRead.get(read);
   }
 
   private hasFasterClock(follower: Slot, leader: Slot): boolean {

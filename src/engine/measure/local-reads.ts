@@ -26,11 +26,11 @@ export class LocalReads {
     return copy;
   }
 
-  answered(id: OperationId, slot: Slot, at: Micros): void {
+  recordLocalRead(id: OperationId, slot: Slot, at: Micros): void {
     this.reads.set(id, { slot, at });
   }
 
-  has(id: OperationId): boolean {
+  wasServedLocally(id: OperationId): boolean {
     return this.reads.get(id) !== undefined;
   }
 
@@ -38,7 +38,7 @@ export class LocalReads {
    * For a stale read that a replica served from its own state, finds why that replica had not yet applied `write`.
    * Returns null if the read was not served locally.
    */
-  causeOf(
+  staleReadCause(
     reader: OperationRecord,
     write: OperationRecord,
     { services }: World,

@@ -78,7 +78,7 @@ export class LostWrites {
   }
 
   /** When a blind write is invoked, records that it descends from every version of the key that its client has seen. */
-  began(record: OperationRecord): void {
+  onBlindWriteStart(record: OperationRecord): void {
     if (record.op.f !== 'write' || this.slotsOf(record).length === 0) return;
     this.ancestry.beginWrite(record.id, record.client, record.op.key);
   }
@@ -87,7 +87,7 @@ export class LostWrites {
    * Records the versions that a blind write or a retry is meant to overwrite, so that they do not count as lost. Call
    * before the coordinator handles the request. `there` lists the replicas that hold those versions.
    */
-  invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
+  recordIntendedOverwrites({ id, op }: Request, there: readonly ReplicaView[]): void {
     // If the request has already created a version, this is a retry at another coordinator. A retry, like a blind
     // write, may overwrite the versions in `there`.
     const isAgain = this.ancestry.hasAppeared(id);
@@ -102,7 +102,7 @@ export class LostWrites {
    * Called when an operation ends. Records the versions that its client has seen, and checks whether an acknowledged
    * write may already be lost.
    */
-  finished(record: OperationRecord): void {
+  onOperationEnd(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
     // A blind write supersedes every version that its client has seen, so record those versions.
@@ -125,14 +125,14 @@ export class LostWrites {
   }
 
   /** Called on a mode switch, after the replicas have converted their state. */
-  switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
+  onModeSwitch(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     const { name, slots } = this.world.services[service]!;
     this.switches = new Map([...this.switches, [name, { at: now, agreesBy }]]);
     this.stamps.beginAnew();
     if (this.replicasByService.has(name)) return;
     this.replicasByService = new Map([...this.replicasByService, [name, slots]]);
     this.adopt(slots, watched);
-    for (const slot of slots) this.stepped(slot, watched, null);
+    for (const slot of slots) this.afterReplicaStep(slot, watched, null);
   }
 
   private adopt(slots: readonly Slot[], { replicas, history }: LiveRunState): void {
@@ -145,12 +145,12 @@ export class LostWrites {
   }
 
   /** Called on a crash. A replica that is down counts as holding nothing. */
-  crashed(slot: Slot, history: History): void {
+  onCrash(slot: Slot, history: History): void {
     const before = this.versionsByReplica[slot]!;
     this.versionsByReplica[slot] = new Map();
     this.crashedState.crashed(slot, before);
     for (const [key, version] of before) {
-      this.suspectFrom(version, history);
+      this.markPossiblyLost(version, history);
       this.recheckKey(key);
     }
   }
@@ -158,9 +158,9 @@ export class LostWrites {
   /**
    * Called when a replica restarts. Rechecks every write that may be lost, now that it is known what survived on disk.
    */
-  restarted(slot: Slot, watched: LiveRunState): void {
-    this.stepped(slot, watched, null);
-    this.crashedState.restarted(slot, this.versionsByReplica[slot]!, this.ancestry);
+  onRestart(slot: Slot, watched: LiveRunState): void {
+    this.afterReplicaStep(slot, watched, null);
+    this.crashedState.recordLossesOnRestart(slot, this.versionsByReplica[slot]!, this.ancestry);
     for (const key of this.possiblyLost.keys()) this.recheckKey(key);
   }
 
@@ -179,7 +179,11 @@ export class LostWrites {
    * Call after a replica handles an input. Returns the versions that it now holds and no replica held before. Checks
    * only the `changed` keys, or all keys if that is null.
    */
-  stepped(slot: Slot, watched: LiveRunState, changed: readonly Key[] | null): readonly VersionId[] {
+  afterReplicaStep(
+    slot: Slot,
+    watched: LiveRunState,
+    changed: readonly Key[] | null,
+  ): readonly VersionId[] {
     const view = watched.replicas[slot];
     if (!view?.state) return NONE;
     const { keys, slots } = this.world.services[view.service]!;
@@ -218,15 +222,15 @@ export class LostWrites {
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.hasAppeared(seen))
         this.ancestry.addParent(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
-        this.suspectFrom(before, watched.history);
+        this.markPossiblyLost(before, watched.history);
       }
-      this.replacedBy(version, key, slots);
+      this.onVersionStored(version, key, slots);
     }
     return newborn;
   }
 
   /** Notes that a fallback replica stored `version` as a hint. Returns true if no replica held it before. */
-  hinted(slot: Slot, version: VersionId, { replicas }: LiveRunState): boolean {
+  recordHint(slot: Slot, version: VersionId, { replicas }: LiveRunState): boolean {
     const { state, protocol } = replicas[slot]!;
     if (!state || !this.ancestry.recordAppearance(version)) return false;
     const hint = protocol.hintsFor(state).findLast((each) => each.version.value.id === version);
@@ -283,7 +287,7 @@ export class LostWrites {
   /**
    * Marks the overwritten `version` and its ancestors as possibly lost, except those that survive on another replica.
    */
-  private suspectFrom(version: VersionId, history: History): void {
+  private markPossiblyLost(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
@@ -314,7 +318,7 @@ export class LostWrites {
    * Updates the possibly lost writes after a replica stores `version`. Ancestors of `version` are safe, so they are
    * removed. Any other is queued for a recheck if every replica now holds a later timestamp.
    */
-  private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
+  private onVersionStored(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.possiblyLost.get(key);
     if (!suspects) return;
     const holders = this.heldVersions(slots, key);

@@ -8,7 +8,7 @@ export class OperationMarks {
   private ownsChunk: boolean[] = [];
 
   /** A snapshot of each operation's flag bits (`MARK`), indexed by position in the history. */
-  get bytes(): Uint8Array {
+  get flagsSnapshot(): Uint8Array {
     const bytes = new Uint8Array(this.length);
     this.chunks.forEach((chunk, i) =>
       bytes.set(chunk.subarray(0, this.length - i * CHUNK), i * CHUNK),

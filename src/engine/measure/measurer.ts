@@ -173,7 +173,7 @@ export class Measurer implements Observer {
 
   /** When the replicas converged after the last heal; null if they have not, or no fault was healed. */
   get reunitedAt(): Micros | null {
-    return this.convergence.healedBefore ? this.convergence.convergedAt : null;
+    return this.convergence.hasEverHealed ? this.convergence.convergedAt : null;
   }
 
   measures(now: Micros): Measures {
@@ -198,7 +198,7 @@ export class Measurer implements Observer {
       hints: hintsWaiting(this.world, watched),
       freshness: this.freshness.measure(now),
       lostWrites: this.lostWrites,
-      marks: this.marks.bytes,
+      marks: this.marks.flagsSnapshot,
       samples: this.sampler.samples,
       agree: agree(this.world, watched),
       convergedAt: this.convergence.convergedAt,
@@ -233,13 +233,13 @@ export class Measurer implements Observer {
 
   invoked(now: Micros, slot: Slot, request: Request): void {
     const reached = this.reachedFrom(slot);
-    this.availability.received(request.id, formsMajority(reached, request.op.key));
+    this.availability.onRequest(request.id, formsMajority(reached, request.op.key));
     this.activeMissedWrites?.invoked(now, slot, request, this.attached(), reached);
   }
 
   /** A request rejected for overload still reached a live replica, so it counts against CAP availability. */
   overloaded(_now: Micros, slot: Slot, request: Request): void {
-    this.availability.received(request.id, formsMajority(this.reachedFrom(slot), request.op.key));
+    this.availability.onRequest(request.id, formsMajority(this.reachedFrom(slot), request.op.key));
   }
 
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void {
@@ -253,7 +253,7 @@ export class Measurer implements Observer {
     const { replicas } = this.attached();
     this.convergence.advanceTo(now, replicas);
     const before = this.convergence.convergedAt;
-    this.convergence.stepped(now, replicas[slot]!, anew);
+    this.convergence.afterReplicaStep(now, replicas[slot]!, anew);
     this.startEpoch(before);
   }
 
@@ -269,7 +269,7 @@ export class Measurer implements Observer {
     this.reachability.clearCache();
     this.missedWrites?.crashed(now, slot, this.attached());
     const before = this.convergence.convergedAt;
-    this.convergence.crashed(now, slot);
+    this.convergence.onCrash(now, slot);
     this.startEpoch(before);
   }
 
@@ -284,7 +284,7 @@ export class Measurer implements Observer {
 
   cutChanged(now: Micros, fibre: number, cut: boolean): void {
     this.reachability.cutChanged(fibre, cut);
-    this.series.cutChanged(now, this.reachability.cutLinks);
+    this.series.onConnectivityChange(now, this.reachability.cutLinks);
     this.missedWrites?.cutChanged(
       now,
       this.reachability.componentOfSite,
@@ -308,7 +308,7 @@ export class Measurer implements Observer {
     this.reachability.clearCache();
     this.missedWrites?.paused(now, slot, this.attached());
     const before = this.convergence.convergedAt;
-    this.convergence.crashed(now, slot);
+    this.convergence.onCrash(now, slot);
     this.startEpoch(before);
   }
 
@@ -334,7 +334,7 @@ export class Measurer implements Observer {
     );
     this.activeMissedWrites = this.missedWrites;
     this.missedWrites?.switched(now, service, protocol.agreesBy, this.attached());
-    this.convergence.switched(now, this.attached().replicas);
+    this.convergence.onModeSwitch(now, this.attached().replicas);
   }
 
   private onEvent(event: HistoryEvent, record: OperationRecord): void {
@@ -346,7 +346,7 @@ export class Measurer implements Observer {
       this.activeMissedWrites?.began(record);
       this.marks.addOperation();
     } else {
-      this.mark(record, this.availability.finished(record));
+      this.mark(record, this.availability.countFinished(record));
       this.trafficMeter.finished(record);
       this.series.finished(record);
       this.activeMissedWrites?.finished(record);
@@ -406,7 +406,7 @@ export class Measurer implements Observer {
   /** Starts a fresh linearizability verdict when the replicas converge after a heal, restart or resume. */
   private startEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
-    if (now === null || now === before || !this.convergence.healedBefore) return;
+    if (now === null || now === before || !this.convergence.hasEverHealed) return;
     this.epoch = { since: now, switched: false, verdict: 'ok', violations: 0 };
   }
 

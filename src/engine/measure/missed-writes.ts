@@ -116,11 +116,11 @@ export class MissedWrites {
   }
 
   began(record: OperationRecord): void {
-    this.lostWrites.began(record);
+    this.lostWrites.onBlindWriteStart(record);
   }
 
   finished(record: OperationRecord): void {
-    this.lostWrites.finished(record);
+    this.lostWrites.onOperationEnd(record);
   }
 
   sent(flight: Flight): void {
@@ -138,7 +138,7 @@ export class MissedWrites {
   }
 
   waiting(now: Micros, flight: Flight, why: 'held' | 'paused'): void {
-    if (this.mayMiss(flight.service)) this.propagation.waiting(flight, why, now);
+    if (this.mayMiss(flight.service)) this.propagation.recordHeldMessage(flight, why, now);
   }
 
   /** Called when a replica receives a request. `reached`: the replicas that it can reach now. */
@@ -161,7 +161,7 @@ export class MissedWrites {
     // replaces the versions on all reachable replicas instead.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = storesKey ? [replicas[slot]!] : others;
-    this.lostWrites.invoked(request, there);
+    this.lostWrites.recordIntendedOverwrites(request, there);
   }
 
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>, watched: LiveRunState): void {
@@ -172,7 +172,7 @@ export class MissedWrites {
       }
       const changed = input.kind === 'started' || !state ? null : protocol.changed?.(state);
       if (changed?.length !== 0) {
-        const newborn = this.lostWrites.stepped(slot, watched, changed ?? null);
+        const newborn = this.lostWrites.afterReplicaStep(slot, watched, changed ?? null);
         for (let i = 0; i < newborn.length; i++) this.causes.appeared(newborn[i]!, now);
       }
     }
@@ -191,7 +191,7 @@ export class MissedWrites {
     if (kind === 'leased-read')
       this.causes.leases.recordLeaseRead(slot, note.id as OperationId, watched);
     if (kind === 'local-read' || kind === 'block-read')
-      this.causes.localReads.answered(note.id as OperationId, slot, now);
+      this.causes.localReads.recordLocalRead(note.id as OperationId, slot, now);
     // A handed-off hint is deleted. It may have been a write's last copy, so check for lost writes.
     if (kind === 'hint-handed-off')
       this.onCarrierGone(now, note.versions as readonly VersionId[], watched);
@@ -200,7 +200,7 @@ export class MissedWrites {
     if (kind === 'no-hint') {
       const { service } = this.world.slots[slot]!;
       this.causes.notHinted(version, this.world.services[service]!.slots[note.owner as number]!);
-    } else if (this.lostWrites.hinted(slot, version, watched)) {
+    } else if (this.lostWrites.recordHint(slot, version, watched)) {
       this.causes.appeared(version, now);
     }
   }
@@ -208,13 +208,13 @@ export class MissedWrites {
   crashed(now: Micros, slot: Slot, watched: LiveRunState): void {
     this.causes.crashed(slot, now);
     this.countPrimaries(now, watched);
-    this.lostWrites.crashed(slot, watched.history);
+    this.lostWrites.onCrash(slot, watched.history);
     this.confirmLosses(now, watched);
   }
 
   restarted(now: Micros, slot: Slot, watched: LiveRunState): void {
     this.causes.restarted(slot, now);
-    this.lostWrites.restarted(slot, watched);
+    this.lostWrites.onRestart(slot, watched);
     this.confirmLosses(now, watched);
   }
 
@@ -228,9 +228,9 @@ export class MissedWrites {
   /** Called on a mode switch. Decides whether each acknowledged write was carried over, superseded or lost. */
   switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     this.switchTimes = new Map([...this.switchTimes, [service, now]]);
-    this.causes.switched(service);
+    this.causes.onProtocolSwitch(service);
     this.countPrimaries(now, watched);
-    this.lostWrites.switched(now, service, agreesBy, watched);
+    this.lostWrites.onModeSwitch(now, service, agreesBy, watched);
     this.confirmLosses(now, watched);
   }
 

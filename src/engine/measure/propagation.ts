@@ -139,7 +139,7 @@ export class Propagation {
   }
 
   /** Records that a message has arrived but is held undelivered. If it was already waiting, its start time is kept. */
-  waiting(flight: Flight, reason: DeliveryWait['reason'], now: Micros): void {
+  recordHeldMessage(flight: Flight, reason: DeliveryWait['reason'], now: Micros): void {
     for (const version of flight.carries) {
       const carrier = this.carrier(version, flight);
       if (carrier) carrier.wait = { reason, since: carrier.wait?.since ?? now };

@@ -91,7 +91,7 @@ export class SeriesMeter {
   }
 
   /** Starts a new period if the cut or heal changed which sites are connected. */
-  cutChanged(now: Micros, cut: Iterable<number>): void {
+  onConnectivityChange(now: Micros, cut: Iterable<number>): void {
     const fibres = new Set(cut);
     const sideOf = siteComponents(this.world, fibres);
     if (sideOf.every((side, site) => side === this.period.sideOf[site])) return;
@@ -178,7 +178,7 @@ export function subsetSeries(
   let next = 0;
   const beginUntil = (time: Micros): void => {
     for (; next < periods.length && periods[next]!.since <= time; next++)
-      meter.cutChanged(periods[next]!.since, periods[next]!.cut);
+      meter.onConnectivityChange(periods[next]!.since, periods[next]!.cut);
   };
   for (const record of closed.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
     beginUntil(record.finishedAt);

@@ -15,15 +15,15 @@ export class Stamps {
   /** Called before a recorded timestamp changes. Not copied to clones. */
   beforeChange: (() => void) | null = null;
   /** Number of protocol switches so far. Timestamps set after a switch are newer than all earlier ones. */
-  private switchCount: number;
+  private protocolSwitchCount: number;
 
   constructor(stamps = new ByOperation<Stamp | null>(), switchCount = 0) {
     this.stamps = stamps;
-    this.switchCount = switchCount;
+    this.protocolSwitchCount = switchCount;
   }
 
   beginAnew(): void {
-    this.switchCount++;
+    this.protocolSwitchCount++;
   }
 
   get(version: VersionId): Stamp | undefined {
@@ -41,7 +41,9 @@ export class Stamps {
     if (this.stamps.get(version) !== undefined) this.beforeChange?.();
     this.stamps.set(
       version,
-      this.switchCount === 0 ? stamp : [stamp[0] + this.switchCount * ERA, stamp[1]],
+      this.protocolSwitchCount === 0
+        ? stamp
+        : [stamp[0] + this.protocolSwitchCount * ERA, stamp[1]],
     );
   }
 
@@ -53,6 +55,6 @@ export class Stamps {
   }
 
   clone(): Stamps {
-    return new Stamps(this.stamps.clone(), this.switchCount);
+    return new Stamps(this.stamps.clone(), this.protocolSwitchCount);
   }
 }

@@ -172,12 +172,12 @@ export class FibreNetwork implements Network {
     draws: KeyedRandom,
   ): void {
     this.conditions.set(now, fibre, what, value);
-    this.retime(now, fibre, flying, draws);
+    this.recomputeArrivals(now, fibre, flying, draws);
   }
 
   storm(now: Micros, fibre: number, until: Micros, flying: Flying, draws: KeyedRandom): void {
     this.conditions.addStorm(now, fibre, until);
-    this.retime(now, fibre, flying, draws);
+    this.recomputeArrivals(now, fibre, flying, draws);
   }
 
   condition(now: Micros, fibre: number): FibreCondition {
@@ -268,7 +268,7 @@ export class FibreNetwork implements Network {
   }
 
   /** Recomputes the arrival times of messages that have yet to enter the changed link. Routes stay the same. */
-  private retime(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): void {
+  private recomputeArrivals(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): void {
     this.clearFastPaths();
     for (const transit of flying) {
       if (transit?.fate !== 'flying') continue;

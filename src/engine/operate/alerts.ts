@@ -110,9 +110,9 @@ export function alertsOf(
     due.flatMap(({ state, settledAt }) => (state === 'answered' ? settledAt : [])),
   );
   const stalledFor = new Float64Array(ticks.length);
-  for (const { since, noticedAt, answeredAt } of stallsOf(due, baseline, thresholds.outage)) {
-    const from = tickOf(noticedAt);
-    const to = Math.min(ticks.length, Math.max(from + 1, tickOf(answeredAt ?? Infinity)));
+  for (const { since, detectableAt, nextAnswerAt } of stallsOf(due, baseline, thresholds.outage)) {
+    const from = tickOf(detectableAt);
+    const to = Math.min(ticks.length, Math.max(from + 1, tickOf(nextAnswerAt ?? Infinity)));
     for (let tick = from; tick < to; tick++)
       stalledFor[tick] = Math.max(stalledFor[tick]!, tick * TICK - since);
   }

@@ -30,7 +30,7 @@ export class Baseline {
   }
 
   /** The wait that counts as a stall: `least`, or three times the fault-free p99 at the request's site if longer. */
-  stallLimit(request: AnyRequest, least: Micros): Micros {
+  stallThreshold(request: AnyRequest, least: Micros): Micros {
     // The p99 is of answers within their deadline, so short deadlines settle it without a second simulation.
     if (P99_TIMES * this.longestDeadline <= least) return least;
     const { now, run } = this.observedRun;

@@ -7,7 +7,7 @@ import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import { SeededRandom } from '../swarm/dice.ts';
 import { calmOf, phonesOf, phoneRequestOf, trafficStartOf, resolvedWith } from './calm.ts';
 import { OUTAGE } from './goals.ts';
-import type { BreakProgress, BreakQuestion, Fault, Finding, BreakGoal } from './goals.ts';
+import type { BreakProgress, BreakQuestion, Fault, BreakFinding, BreakGoal } from './goals.ts';
 import { incidentOf } from './incident.ts';
 import type { Incident } from './incident.ts';
 import { Watch } from './watch.ts';
@@ -252,7 +252,7 @@ export function* searchForBreak({
     hadRequests ||= incident.requests > 0;
     return REACHED[goal](incident) ? incident : null;
   };
-  let counterexample: Finding | null = null;
+  let counterexample: BreakFinding | null = null;
   for (let runsTried = 1; runsTried <= maxRuns; runsTried++) {
     const most: number = counterexample ? counterexample.faults.length - 1 : Infinity;
     const drawn = draw(scenario, goal, firstSeed + runsTried - 1, most, start);

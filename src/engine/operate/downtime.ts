@@ -55,7 +55,7 @@ export function longestDowntime(
     const [waited, least] = [settledAt - request.invokedAt, THRESHOLDS.outage];
     return (
       settledAt > request.deadline ||
-      (waited >= least && waited >= watch.baseline.stallLimit(request, least))
+      (waited >= least && waited >= watch.baseline.stallThreshold(request, least))
     );
   };
   const spans = requests.flatMap((one) => {

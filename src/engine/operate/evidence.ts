@@ -14,7 +14,7 @@ export type MessageFault = 'lost' | 'rerouted' | 'misdirected' | 'full' | 'conte
 
 export interface RequestEvidence {
   /** The last time at which a message for this request was in flight, or a replica answered the request. */
-  activeUntil: Micros;
+  lastActivityAt: Micros;
   readonly messageFaults: Set<MessageFault>;
   /** Calls to other services: the calling replica, and the one called. */
   readonly calls: (readonly [from: Slot, to: Slot])[];
@@ -38,7 +38,10 @@ export class EvidenceObserver implements Observer {
     const parent = parentOperation(id);
     let known = this.requests.get(parent);
     if (!known)
-      this.requests.set(parent, (known = { activeUntil: 0, messageFaults: new Set(), calls: [] }));
+      this.requests.set(
+        parent,
+        (known = { lastActivityAt: 0, messageFaults: new Set(), calls: [] }),
+      );
     return known;
   }
 
@@ -51,7 +54,7 @@ export class EvidenceObserver implements Observer {
   sent({ serves, dueAt, kind, from, to }: Flight): void {
     if (serves <= 0) return;
     const own = this.forRequest(serves);
-    own.activeUntil = Math.max(own.activeUntil, dueAt);
+    own.lastActivityAt = Math.max(own.lastActivityAt, dueAt);
     const isNewCall =
       kind === 'request' && from >= 0 && !own.calls.some(([a, b]) => a === from && b === to);
     if (isNewCall) own.calls.push([from, to]);
@@ -59,7 +62,7 @@ export class EvidenceObserver implements Observer {
 
   responded(now: Micros, _slot: Slot, id: OperationId): void {
     const own = this.forRequest(id);
-    own.activeUntil = Math.max(own.activeUntil, now);
+    own.lastActivityAt = Math.max(own.lastActivityAt, now);
   }
 
   died(flight: Flight): void {

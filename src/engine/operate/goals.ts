@@ -26,7 +26,7 @@ export interface Fault {
   readonly to: Micros;
 }
 
-export interface Finding extends TimedRun {
+export interface BreakFinding extends TimedRun {
   /** The simulated time at which the map best shows the failure that was found. */
   readonly showAt: Micros;
   readonly faults: readonly Fault[];
@@ -37,7 +37,7 @@ export interface Finding extends TimedRun {
 export interface BreakProgress {
   readonly runsTried: number;
   /** The smallest counterexample found so far; null if none. */
-  readonly counterexample: Finding | null;
+  readonly counterexample: BreakFinding | null;
   readonly isOver: boolean;
   /** Set if no run contained a client request. A search that finds no failure then proves nothing. */
   readonly isUntested?: true;

@@ -13,7 +13,7 @@ import { whyWithinReach } from './unanswered.ts';
 import type { Watch } from './watch.ts';
 
 /** A group of requests that were unanswered or inconsistent for the same reason. */
-export interface Cause {
+export interface ImpactCause {
   readonly class: IncidentClass;
   readonly reason: UnansweredReason | AnswerAnomaly;
   readonly operations: OperationId[];
@@ -53,19 +53,19 @@ export interface Impact {
   readonly overdue: number;
   readonly countsByClass: Readonly<Record<IncidentClass, number>>;
   /** The unanswered and inconsistent requests grouped by reason, most frequent first. */
-  readonly causes: readonly Cause[];
+  readonly causes: readonly ImpactCause[];
   readonly sites: readonly SiteImpact[];
 }
 
 type WrongAnswers = ReadonlyMap<OperationId, WrongAnswer>;
 
-const sizeOf = ({ operations, notSent }: Cause): number => operations.length + notSent;
+const sizeOf = ({ operations, notSent }: ImpactCause): number => operations.length + notSent;
 
 function classify(
   watch: Watch,
   { request, state }: DueRequest,
   wrong: WrongAnswers,
-): [IncidentClass, Cause['reason']] | null {
+): [IncidentClass, ImpactCause['reason']] | null {
   if (state === 'waiting') return null;
   const found = isSent(request) && wrong.get(request.id);
   if (found && found.violatedGuarantee) return ['bug', found.anomaly];
@@ -76,9 +76,9 @@ function classify(
   return [UNANSWERED[reason], reason];
 }
 
-function causesOf(watch: Watch, due: readonly DueRequest[], wrong: WrongAnswers): Cause[] {
+function causesOf(watch: Watch, due: readonly DueRequest[], wrong: WrongAnswers): ImpactCause[] {
   const { scenario } = watch.simulation;
-  const causes = new Map<string, Cause>();
+  const causes = new Map<string, ImpactCause>();
   for (const one of due) {
     const found = classify(watch, one, wrong);
     if (!found) continue;

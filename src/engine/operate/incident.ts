@@ -36,7 +36,7 @@ export interface HostSuspicion {
 }
 
 /** What a run put to the test. */
-interface Coverage {
+interface IncidentCoverage {
   /** The hosts that were asked while the latest fault lasted, or at any time if there was none. */
   readonly askedHosts: readonly string[];
   readonly hasConfirmedWrite: boolean;
@@ -56,7 +56,7 @@ export interface Incident extends Impact {
   readonly splitBrains: readonly SplitBrainPeriod[];
   /** RPO in time: from the start of the first lost write to the acknowledgement of the last. */
   readonly recoveryPoint: Micros;
-  readonly coverage: Coverage;
+  readonly coverage: IncidentCoverage;
   readonly violatedGuarantees: readonly string[];
   /** The scenario's invariants that were violated, whether or not the run's mode guarantees them. */
   readonly violatedInvariants: readonly InvariantResult[];
@@ -144,7 +144,7 @@ function coverageOf(
   { simulation: { scenario, history, replicas }, evidence, audit }: Watch,
   due: readonly DueRequest[],
   { wholeRun, latestFault }: ReportedOutcomes,
-): Coverage {
+): IncidentCoverage {
   const { since, until } = (latestFault ?? wholeRun).window;
   const asked = new Set<string>();
   for (const { request, dueAt, settledAt } of due) {

@@ -2,7 +2,7 @@ export * from './advice.ts';
 export type { Alert } from './alerts.ts';
 export * from './classes.ts';
 export * from './goals.ts';
-export type { Cause } from './impact.ts';
+export type { ImpactCause } from './impact.ts';
 export * from './incident.ts';
 export * from './targets.ts';
 export * from './verdicts.ts';

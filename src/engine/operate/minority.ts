@@ -5,11 +5,11 @@ import { sidesOf } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Intervention } from '../scenario/types.ts';
 
-export interface Split {
+export interface MinorityPartition {
   /** The hosts that are cut off. */
   readonly minorityHosts: readonly string[];
   /** False if the other hosts cannot go on alone, whichever way the leader is cut off. */
-  readonly leavesQuorum: boolean;
+  readonly othersKeepQuorum: boolean;
 }
 
 /**
@@ -21,7 +21,7 @@ export function planSplit(
   { service, host: leader }: { readonly service: string; readonly host: string },
   places: readonly FailureDomain[],
   span: FailureSpan,
-): Split & { failureTargets: string[]; faults: Intervention[] } {
+): MinorityPartition & { failureTargets: string[]; faults: Intervention[] } {
   const { scenario } = simulation;
   const { hosts: peers, initial } = scenario.services[service]!;
   const [key = ''] = Object.keys(initial);
@@ -40,24 +40,24 @@ export function planSplit(
     const parts = sidesOf(scenario, links).filter(({ hosts }) =>
       hosts.some((id) => peers.includes(id)),
     );
-    const leavesQuorum =
+    const othersKeepQuorum =
       parts.length === 2 && parts.some(({ hosts }) => !hosts.includes(leader) && isQuorum(hosts));
-    return { failureTargets: side.map(({ id }) => id), faults, minorityHosts, leavesQuorum };
+    return { failureTargets: side.map(({ id }) => id), faults, minorityHosts, othersKeepQuorum };
   };
   // Places with clients come first: a deposed leader that nobody asks cannot answer wrongly.
   const hasClients = ({ hosts }: FailureDomain): number =>
     Number(scenario.clients.some(({ host }) => hosts.includes(host)));
   const side = places.slice(0, 1);
   for (const place of places.slice(1).sort((a, b) => hasClients(b) - hasClients(a))) {
-    const { minorityHosts, leavesQuorum } = cutAround([...side, place]);
+    const { minorityHosts, othersKeepQuorum } = cutAround([...side, place]);
     const held = peers.filter((id) => minorityHosts.includes(id));
-    if (leavesQuorum && 2 * held.length <= peers.length) side.push(place);
+    if (othersKeepQuorum && 2 * held.length <= peers.length) side.push(place);
   }
   const cut = cutAround(side);
   const others = peers.filter((id) => id !== leader);
-  if (cut.leavesQuorum || !isQuorum(others)) return cut;
+  if (cut.othersKeepQuorum || !isQuorum(others)) return cut;
   // The leader's place is a hub, or holds too many replicas. Blocking its host leaves the others their routes.
   const group = (hosts: string[]): FailureDomain => ({ id: '', sites: [], hosts });
   const faults = apart(group([leader]), group(others), span);
-  return { failureTargets: [leader], faults, minorityHosts: [leader], leavesQuorum: true };
+  return { failureTargets: [leader], faults, minorityHosts: [leader], othersKeepQuorum: true };
 }

@@ -55,7 +55,7 @@ export class LagSampler implements Observer {
   }
 
   /** Returns the greatest lag among the running replicas of these services. */
-  sample(now: Micros, services: readonly (readonly ReplicaView[])[]): Micros {
+  sampleMaxLag(now: Micros, services: readonly (readonly ReplicaView[])[]): Micros {
     const hintedSince = new Map<number, Micros>();
     let oldest = now;
     for (const replicas of services) {

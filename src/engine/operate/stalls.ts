@@ -12,12 +12,12 @@ export interface Stall {
   /** The last moment at which a request was waiting or failed. */
   readonly until: Micros;
   /** When a monitor could tell that it had lasted as long as its limit. */
-  readonly noticedAt: Micros;
+  readonly detectableAt: Micros;
   /** The site's next answer, if any. */
-  readonly answeredAt: Micros | null;
+  readonly nextAnswerAt: Micros | null;
 }
 
-type Limits = Pick<Baseline, 'stallLimit'>;
+type Limits = Pick<Baseline, 'stallThreshold'>;
 
 function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Micros): Stall[] {
   const answers = requests
@@ -39,8 +39,8 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
     previous = end;
     if (due.length === 0 || Math.min(end, outstanding!.waitedUntil) - since < least) continue;
     const { request } = due[0]!;
-    const limit = limits.stallLimit(request, least);
-    let [noticedAt, until] = [Infinity, since];
+    const limit = limits.stallThreshold(request, least);
+    let [detectableAt, until] = [Infinity, since];
     for (const one of due) {
       // A request made after the limit must itself fail or stall: one refusal followed by idle time is no outage.
       const showsAt =
@@ -49,11 +49,17 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
           : Math.min(one.failedOrOverdueAt ?? Infinity, one.dueAt + limit);
       const waitedUntil = Math.min(one.waitedUntil, end);
       if (showsAt > waitedUntil) continue;
-      noticedAt = Math.min(noticedAt, showsAt);
+      detectableAt = Math.min(detectableAt, showsAt);
       until = Math.max(until, waitedUntil);
     }
-    if (noticedAt < Infinity)
-      stalls.push({ request, since, until, noticedAt, answeredAt: end < Infinity ? end : null });
+    if (detectableAt < Infinity)
+      stalls.push({
+        request,
+        since,
+        until,
+        detectableAt,
+        nextAnswerAt: end < Infinity ? end : null,
+      });
   }
   return stalls;
 }

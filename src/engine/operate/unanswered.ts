@@ -136,7 +136,7 @@ const AFTER_LOSS = 2_000_000;
 export function whyWithinReach(watched: RunObservers, record: OperationRecord): UnansweredReason {
   const { simulation, connectivity, evidence, suspicions } = watched;
   const { why, invokedAt: from, finishedAt: to } = record;
-  const { messageFaults, calls, activeUntil } = evidence.forRequest(record.id);
+  const { messageFaults, calls, lastActivityAt } = evidence.forRequest(record.id);
   if (why === 'overload' || messageFaults.has('full')) return 'queue-full';
   if (why === 'switched') return 'mode-switch';
   if (isLimit(record)) return 'limit';
@@ -178,6 +178,6 @@ export function whyWithinReach(watched: RunObservers, record: OperationRecord): 
   if (why === 'no-leader' || why === 'stepped-down') return 'election';
   if (messageFaults.has('contended')) return 'contention';
   if (messageFaults.has('misdirected')) return 'undetected';
-  if (activeUntil >= to || ticks.some(({ isSlowed }) => isSlowed)) return 'short-timeout';
+  if (lastActivityAt >= to || ticks.some(({ isSlowed }) => isSlowed)) return 'short-timeout';
   return 'unknown';
 }

@@ -1,7 +1,7 @@
 /** Derives the results of the failure tests and the readiness checklist from the runs' incident reports. */
 import type { Micros } from '../model.ts';
 import type { Incident, TimedRun } from './incident.ts';
-import type { Split } from './minority.ts';
+import type { MinorityPartition } from './minority.ts';
 import { answeredShareOf } from './targets.ts';
 import type { Targets } from './targets.ts';
 
@@ -20,7 +20,7 @@ export interface BatteryCase extends TimedRun {
   readonly test: BatteryTest | 'one-way' | 'leader-crash' | 'restart' | 'load';
   /** The places or hosts that the failure affects. For a `load` test, it holds the traffic multiplier instead. */
   readonly failureTargets: readonly string[];
-  readonly split?: Split;
+  readonly split?: MinorityPartition;
 }
 
 export interface BatteryPlan {
@@ -50,7 +50,7 @@ export function whyUntested({ test, split }: BatteryCase, { coverage, splitBrain
   if (!hasConfirmedWrite) return 'no-writes';
   if (!isChecked) return 'no-checker';
   if (!split) return null;
-  if (!split.leavesQuorum && splitBrains.length === 0) return 'no-quorum';
+  if (!split.othersKeepQuorum && splitBrains.length === 0) return 'no-quorum';
   return split.minorityHosts.some((host) => askedHosts.includes(host)) ? null : 'idle-minority';
 }
 

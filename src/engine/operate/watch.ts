@@ -81,14 +81,14 @@ export class Watch {
     while (simulation.now < time) {
       const next = ticks.length * TICK;
       simulation.runUntil(Math.min(time, next));
-      this.judgeFinished();
+      this.recordUnansweredCauses();
       if (next <= time) ticks.push(this.sample(next));
     }
     return this;
   }
 
   /** Records why each newly finished request went unanswered. This cannot wait, as quorum sizes may change later. */
-  private judgeFinished(): void {
+  private recordUnansweredCauses(): void {
     const { simulation } = this;
     const { operations } = simulation;
     const { skipped } = this.log;
@@ -135,7 +135,9 @@ export class Watch {
     );
     return {
       replicationLag:
-        now % SECOND === 0 ? this.lag.sample(now, services) : this.ticks.at(-1)!.replicationLag,
+        now % SECOND === 0
+          ? this.lag.sampleMaxLag(now, services)
+          : this.ticks.at(-1)!.replicationLag,
       queueDelayByService,
       isSlowed:
         Object.values(faults.fibres).some(({ extra, stormUntil }) => extra > 0 || stormUntil) ||

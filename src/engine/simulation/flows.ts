@@ -81,7 +81,7 @@ export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
         );
       return newest ?? null;
     },
-    checking: () => clients.checking(simulation.now),
+    checking: () => clients.recentlyPollingClients(simulation.now),
     seen: (service) => flowsSeen(simulation, flows, service),
     payments: () => paymentsViewOf(simulation, flows),
   };

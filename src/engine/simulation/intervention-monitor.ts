@@ -65,19 +65,19 @@ export interface MonitoredRun {
 export class InterventionMonitor implements Observer {
   private readonly run: MonitoredRun;
   private kernel!: Kernel;
-  private readonly recordedWarnings: InterventionWarning[];
+  private readonly finalizedWarnings: InterventionWarning[];
   private readonly modes: Mode[];
   private readonly pendingVoterChanges: Map<number, VoterChange>;
   /** Interventions whose message was not in flight at their time. It may still be sent. */
-  private readonly awaitingMessage: ResolvedIntervention[];
+  private readonly interventionsAwaitingMessage: ResolvedIntervention[];
 
   constructor(run: MonitoredRun, original?: InterventionMonitor) {
     this.run = run;
-    this.recordedWarnings = original?.recordedWarnings.slice() ?? [];
+    this.finalizedWarnings = original?.finalizedWarnings.slice() ?? [];
     this.modes =
       original?.modes.slice() ?? Object.values(run.scenario.services).map(({ mode }) => mode);
     this.pendingVoterChanges = new Map(original?.pendingVoterChanges);
-    this.awaitingMessage = original?.awaitingMessage.slice() ?? [];
+    this.interventionsAwaitingMessage = original?.interventionsAwaitingMessage.slice() ?? [];
   }
 
   clone(): InterventionMonitor {
@@ -94,11 +94,11 @@ export class InterventionMonitor implements Observer {
     const isOver = this.kernel.now >= this.run.world.duration;
     const missed = new Set([...inVain, ...(isOver ? unmatched : [])]);
     return [
-      ...this.recordedWarnings,
+      ...this.finalizedWarnings,
       ...[...this.pendingVoterChanges.values()].flatMap(
         (change) => this.quorumLost(change) ?? this.overdue(change) ?? [],
       ),
-      ...this.awaitingMessage
+      ...this.interventionsAwaitingMessage
         .filter(({ at }) => missed.has(at))
         .map((act) => this.warning(act, ['no-message'])),
     ].sort((a, b) => a.at - b.at);
@@ -108,9 +108,9 @@ export class InterventionMonitor implements Observer {
     // Requests that are never sent have a report of their own (skipped.ts).
     if (act.kind === 'invoke' || (act.kind === 'message' && act.isOwn)) return;
     const { kernel, modes } = this;
-    this.reviewChanges();
+    this.reviewVoterChanges();
     const empty = emptyHosts(act, kernel);
-    if (empty.length > 0) this.recordedWarnings.push(this.warning(act, ['no-replica', empty]));
+    if (empty.length > 0) this.finalizedWarnings.push(this.warning(act, ['no-replica', empty]));
     else if (
       changesSomething(
         act,
@@ -120,10 +120,11 @@ export class InterventionMonitor implements Observer {
       )
     )
       this.trackVoterChange(act);
-    else if (act.kind === 'message' && act.deed !== 'release') this.awaitingMessage.push(act);
+    else if (act.kind === 'message' && act.deed !== 'release')
+      this.interventionsAwaitingMessage.push(act);
     // A release also cancels a hold that still waits for its message.
     else if (act.kind !== 'message' || !kernel.touched?.any)
-      this.recordedWarnings.push(this.warning(act, whyIneffective(act, kernel)));
+      this.finalizedWarnings.push(this.warning(act, whyIneffective(act, kernel)));
   }
 
   noted(_now: Micros, slot: Slot, note: { readonly kind: string; readonly step?: string }): void {
@@ -136,7 +137,7 @@ export class InterventionMonitor implements Observer {
       this.pendingVoterChanges.delete(service);
     if (note.kind !== 'transfer' || note.step !== 'aborted' || request.kind !== 'transfer') return;
     const { host } = replicasOf(this.kernel, service)[request.to]!;
-    this.recordedWarnings.push(
+    this.finalizedWarnings.push(
       this.quorumLost(change) ?? this.warning(request, ['aborted', [host]]),
     );
     this.pendingVoterChanges.delete(service);
@@ -146,7 +147,7 @@ export class InterventionMonitor implements Observer {
     if (!('service' in act)) return;
     const replaced = this.pendingVoterChanges.get(act.service);
     const overdue = replaced && this.overdue(replaced);
-    if (overdue) this.recordedWarnings.push(overdue);
+    if (overdue) this.finalizedWarnings.push(overdue);
     this.pendingVoterChanges.delete(act.service);
     if (act.kind === 'switch') this.modes[act.service] = act.mode as Mode;
     else if (act.kind !== 'takeover')
@@ -157,10 +158,10 @@ export class InterventionMonitor implements Observer {
   }
 
   /** Records a lost quorum before the next intervention can repair it. */
-  private reviewChanges(): void {
+  private reviewVoterChanges(): void {
     for (const [service, change] of this.pendingVoterChanges) {
       const warning = this.quorumLost(change);
-      if (warning) this.recordedWarnings.push(warning);
+      if (warning) this.finalizedWarnings.push(warning);
       if (warning || isFinished(change, this.kernel)) this.pendingVoterChanges.delete(service);
     }
   }

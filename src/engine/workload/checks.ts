@@ -81,7 +81,7 @@ export class CheckingClients extends SimulatedClients {
    * For each client, its writes that ended with an unknown outcome, oldest first, including those resolved since. The
    * lists are immutable.
    */
-  private readonly inquiries: (readonly Inquiry[])[];
+  private readonly unknownWritesByClient: (readonly Inquiry[])[];
 
   private readonly recentPollTimes: (readonly Micros[])[];
 
@@ -94,7 +94,7 @@ export class CheckingClients extends SimulatedClients {
   ) {
     super(configs, history, original);
     this.pollingPolicies = policies;
-    this.inquiries = original?.inquiries.slice() ?? configs.map(() => []);
+    this.unknownWritesByClient = original?.unknownWritesByClient.slice() ?? configs.map(() => []);
     this.recentPollTimes = original?.recentPollTimes.slice() ?? configs.map(() => []);
   }
 
@@ -103,11 +103,11 @@ export class CheckingClients extends SimulatedClients {
   }
 
   inquiry(id: OperationId): Inquiry | undefined {
-    return this.inquiries[clientOf(id)]?.findLast((one) => one.id === id);
+    return this.unknownWritesByClient[clientOf(id)]?.findLast((one) => one.id === id);
   }
 
   /** The clients that polled for a payment's status in the last second. A client appears once per poll. */
-  checking(now: Micros): ClientId[] {
+  recentlyPollingClients(now: Micros): ClientId[] {
     return this.recentPollTimes.flatMap((times, client) => recent(times, now).map(() => client));
   }
 
@@ -145,11 +145,11 @@ export class CheckingClients extends SimulatedClients {
     if (op.f !== 'update') return;
     const nextAt = schedule ? now + schedule.first : null;
     const all = [
-      ...this.inquiries[client]!,
+      ...this.unknownWritesByClient[client]!,
       { id, checks: 0, nextAt, pause: 0, seen: null, told: null },
     ];
     const checking = all.filter((one) => one.nextAt !== null);
-    this.inquiries[client] = all;
+    this.unknownWritesByClient[client] = all;
     if (checking.length > AT_ONCE) this.replace({ ...checking[0]!, nextAt: null });
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
@@ -174,7 +174,7 @@ export class CheckingClients extends SimulatedClients {
     const { client, op: asked } = this.history.operation(about)!;
     const policy = this.pollingPolicies[client]!;
     let isCalledOff = false;
-    for (const inquiry of this.inquiries[client]!) {
+    for (const inquiry of this.unknownWritesByClient[client]!) {
       if (inquiry.told !== null) continue;
       const { id } = inquiry;
       const { op } = this.history.operation(id)!;
@@ -201,7 +201,7 @@ export class CheckingClients extends SimulatedClients {
     { pause, most }: CheckSchedule,
     out: ClientOut,
   ): void {
-    const pending = this.inquiries[client]!.filter(
+    const pending = this.unknownWritesByClient[client]!.filter(
       ({ told: recordedOutcome }) => recordedOutcome === null,
     );
     if (pending.filter(({ nextAt }) => nextAt !== null).length >= AT_ONCE) return;
@@ -218,8 +218,8 @@ export class CheckingClients extends SimulatedClients {
 
   private replace(inquiry: Inquiry): void {
     const client = clientOf(inquiry.id);
-    const all = this.inquiries[client]!;
-    this.inquiries[client] = all.with(
+    const all = this.unknownWritesByClient[client]!;
+    this.unknownWritesByClient[client] = all.with(
       all.findLastIndex(({ id }) => id === inquiry.id),
       inquiry,
     );

@@ -38,7 +38,7 @@ export class WaitingRoom<T> {
   private queuesByClient: TicketQueue<T>[] = [];
   private lastAdmittedAt = -Infinity;
   /** When the pending admission timer fires; Infinity if there is none. */
-  private alarmAt = Infinity;
+  private nextAdmissionAt = Infinity;
 
   /** True if a new request must wait in the queue, because a rate limit is set or others are already waiting. */
   get isInUse(): boolean {
@@ -76,7 +76,7 @@ export class WaitingRoom<T> {
     isReady: (client: ClientId, ticket: T) => boolean,
     letIn: (client: ClientId, ticket: T) => void,
   ): Micros | null {
-    if (now >= this.alarmAt) this.alarmAt = Infinity;
+    if (now >= this.nextAdmissionAt) this.nextAdmissionAt = Infinity;
     const interval = this.rate > 0 ? Math.ceil(SECOND / this.rate) : 0;
     while (this.waiting > 0) {
       const dueAt = this.lastAdmittedAt + interval;
@@ -108,6 +108,6 @@ export class WaitingRoom<T> {
   }
 
   private alarm(at: Micros): Micros | null {
-    return at < this.alarmAt ? (this.alarmAt = at) : null;
+    return at < this.nextAdmissionAt ? (this.nextAdmissionAt = at) : null;
   }
 }

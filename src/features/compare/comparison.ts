@@ -33,7 +33,7 @@ export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
   largest(systems, ({ latency }) => latency.p99 ?? 0);
 
 /** The best runs by each criterion, as indices into the list of compared runs. */
-export interface Winners {
+export interface ComparisonWinners {
   /** Number of sides in the latest partition. 0 if there was no partition, or until every side has had a request. */
   readonly sideCount: number;
   readonly availableRuns: readonly number[];
@@ -66,7 +66,10 @@ function judged({ sides, availability }: ShownOutcomes): Availability[] {
  * Picks the best of the compared runs. Returns null until every run has completed at least one request. Also returns
  * null if a run has an injected bug, which would make the ranking unfair.
  */
-export function winnersOf(words: Messages, systems: readonly ComparedSystem[]): Winners | null {
+export function winnersOf(
+  words: Messages,
+  systems: readonly ComparedSystem[],
+): ComparisonWinners | null {
   const isSound = (system: ComparedSystem) =>
     hasRun(system) && enabledBugs(system.scenario).length === 0;
   if (systems.length === 0 || !systems.every(isSound)) return null;

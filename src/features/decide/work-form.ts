@@ -1,9 +1,9 @@
 import { addressOf } from '../../app/state/destinations.ts';
-import type { WorkForm } from '../../kit/feature.ts';
+import type { WorkItemOpener } from '../../kit/feature.ts';
 import { draft } from './jobs.ts';
 import { decisionStorageOf, readDecisionContent } from './state/decision-storage.ts';
 
-export const workForm: WorkForm = {
+export const workForm: WorkItemOpener = {
   kinds: ['decision'],
   open(app, item) {
     if (!decisionStorageOf(app, draft).open(item)) return 'unreadable';

@@ -29,7 +29,7 @@ export function Services() {
     const hosts = draft.hosts.map((host) => host.id);
     const settings: ServiceSettings = { mode: 'ap', hosts, initial: { wallet: 600 } };
     editor.edit(null, (now) => withValue(now, ['services', id], settings));
-    editor.showNew(`services.${id}`);
+    editor.revealNewItem(`services.${id}`);
   };
   const { rules } = useMessages();
   return (

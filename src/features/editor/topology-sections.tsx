@@ -32,7 +32,7 @@ export function useAppend(): <
   return (list, item, also = (next) => next) => {
     const at = draft[list].length;
     editor.edit(null, (now) => also(withValue(now, [list, at], item)));
-    editor.showNew(`${list}.${at}`);
+    editor.revealNewItem(`${list}.${at}`);
   };
 }
 

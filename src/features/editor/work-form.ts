@@ -1,9 +1,9 @@
 import { smallDraft, unfinishedDraft } from '../../app/editor/draft.ts';
 import { scenarioContent } from '../../app/my-work/scenario-content.ts';
-import type { WorkForm } from '../../kit/feature.ts';
+import type { WorkItemOpener } from '../../kit/feature.ts';
 import { editItem, editorOf } from './state/editing.ts';
 
-export const workForm: WorkForm = {
+export const workForm: WorkItemOpener = {
   kinds: ['topology', 'system'],
   open(app, item) {
     if (!item) editorOf(app).replace(smallDraft());

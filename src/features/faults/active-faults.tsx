@@ -14,7 +14,7 @@ interface ActiveFault {
   readonly key: string;
   readonly description: string;
   /** Label of the button that ends the fault. Empty for timed message loss, which cannot be ended early. */
-  readonly endLabel: string;
+  readonly repairButtonLabel: string;
   readonly endIntervention: UntimedIntervention | null;
 }
 
@@ -28,13 +28,13 @@ function ofHosts({
     const found: ActiveFault[] = [];
     const add = (
       description: string,
-      endLabel: string,
+      repairButtonLabel: string,
       endIntervention: UntimedIntervention,
     ): void => {
       found.push({
         key: `${endIntervention.kind} ${host} ${found.length}`,
         description,
-        endLabel,
+        repairButtonLabel,
         endIntervention,
       });
     };
@@ -68,10 +68,10 @@ function ofCables({
     const add = (
       kind: string,
       description: string,
-      endLabel: string,
+      repairButtonLabel: string,
       endIntervention: ActiveFault['endIntervention'],
     ): void => {
-      found.push({ key: `${kind} ${id}`, description, endLabel, endIntervention });
+      found.push({ key: `${kind} ${id}`, description, repairButtonLabel, endIntervention });
     };
     if (summary.cutPositions[id] !== undefined) {
       add('cut', now.cut({ cable }), text.cable.repair, { kind: 'heal', fibres: [id] });
@@ -108,7 +108,7 @@ function ofPairs({
         key: `${kind} ${bundle.join(' ')}`,
         description:
           kind === 'unblock' ? text.now.blocked({ hostPairs }) : text.now.held({ hostPairs }),
-        endLabel: kind === 'unblock' ? text.now.open : text.pair.release,
+        repairButtonLabel: kind === 'unblock' ? text.now.open : text.pair.release,
         endIntervention: { kind, pairs: bundle.map(([a, b]) => [a, b]) },
       };
     });
@@ -133,7 +133,7 @@ function ofPhones({
       {
         key: `move ${client}`,
         description,
-        endLabel: text.now.back,
+        repairButtonLabel: text.now.back,
         endIntervention: { kind: 'move', client, host: home },
       },
     ];
@@ -145,7 +145,7 @@ function ofMessages({ textContext, summary }: FaultPanelContext): ActiveFault[] 
   return Object.entries(summary.faults.messages?.held ?? {}).map(([id, message]) => ({
     key: `message ${id}`,
     description: text.held({ messageName: messageText(textContext, message) }),
-    endLabel: text.release,
+    repairButtonLabel: text.release,
     endIntervention: { kind: 'message', deed: 'release', message },
   }));
 }
@@ -165,15 +165,18 @@ export function ActiveFaults({ faultPanel }: { readonly faultPanel: FaultPanelCo
       <h3>{text.now.title}</h3>
       {broken.length === 0 && <p>{text.now.nothing}</p>}
       <ul className="plain-list">
-        {broken.map(({ key, description, endLabel, endIntervention }) => (
+        {broken.map(({ key, description, repairButtonLabel, endIntervention }) => (
           <li key={key}>
             <span>{description}</span>
             {endIntervention && (
               <ToggleButton
-                aria-label={text.now.end({ faultText: description, repairLabel: endLabel })}
+                aria-label={text.now.end({
+                  faultText: description,
+                  repairLabel: repairButtonLabel,
+                })}
                 onClick={() => endFault(endIntervention)}
               >
-                {endLabel}
+                {repairButtonLabel}
               </ToggleButton>
             )}
           </li>

@@ -1,8 +1,8 @@
 import { ENGINE_REVISION } from '../../engine/index.ts';
-import type { WorkForm } from '../../kit/feature.ts';
+import type { WorkItemOpener } from '../../kit/feature.ts';
 import { openDemo, readDemo } from './state/draft-storage.ts';
 
-export const workForm: WorkForm = {
+export const workForm: WorkItemOpener = {
   kinds: ['demo'],
   open(app, item) {
     if (!item) return 'noRun';

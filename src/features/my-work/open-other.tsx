@@ -6,14 +6,14 @@ import { useShell } from '../../kit/context.ts';
 import { FileButton } from '../../kit/inputs.tsx';
 import { usePanelChunk } from '../../kit/lazy.ts';
 import { openFile, openPastedLink } from './open.ts';
-import type { WorkForm } from '../../kit/feature.ts';
+import type { WorkItemOpener } from '../../kit/feature.ts';
 
 export function OpenOther({
   text,
   forms,
 }: {
   readonly text: WorkMessages;
-  readonly forms: readonly WorkForm[];
+  readonly forms: readonly WorkItemOpener[];
 }) {
   const labels = usePanelChunk(loadPanels)?.system;
   const { app } = useShell();

@@ -2,19 +2,21 @@
 import { openText, textOfFile } from '../../app/persistence/documents.ts';
 import type { App } from '../../app/state/app.ts';
 import type { WorkKind } from '../../app/state/work.ts';
-import type { OpenProblem, WorkForm } from '../../kit/feature.ts';
+import type { OpenProblem, WorkItemOpener } from '../../kit/feature.ts';
 import { installedFeatures } from '../../kit/registry.ts';
 
-export const loadForms = (): Promise<WorkForm[]> =>
+export const loadForms = (): Promise<WorkItemOpener[]> =>
   Promise.all(installedFeatures().flatMap(({ loadWorkForm }) => loadWorkForm?.() ?? []));
 
-export const formOf = (forms: readonly WorkForm[], kind: WorkKind): WorkForm | undefined =>
-  forms.find(({ kinds }) => kinds.includes(kind));
+export const formOf = (
+  forms: readonly WorkItemOpener[],
+  kind: WorkKind,
+): WorkItemOpener | undefined => forms.find(({ kinds }) => kinds.includes(kind));
 
 /** A file that can run is run. Any other exported work joins the list and opens in its form. */
 export async function openFile(
   app: App,
-  forms: readonly WorkForm[],
+  forms: readonly WorkItemOpener[],
   file: File,
 ): Promise<OpenProblem | null> {
   const text = await textOfFile(file);
@@ -34,7 +36,7 @@ export async function openFile(
 }
 
 /** Opens a link to a form's content or to a run, whichever site it points at. */
-export function openPastedLink(app: App, forms: readonly WorkForm[], link: string): void {
+export function openPastedLink(app: App, forms: readonly WorkItemOpener[], link: string): void {
   const query = new URLSearchParams(/\?[^#]*/.exec(link)?.[0]);
   if (forms.some(({ openQuery }) => openQuery?.(app, query))) return;
   app.actions.openPanel(null);

@@ -5,7 +5,7 @@ import type { WorkItem } from '../../app/state/work.ts';
 import { Button, LinkButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
 import { exportItem, nameOf } from './export.ts';
-import type { OpenProblem, WorkForm } from '../../kit/feature.ts';
+import type { OpenProblem, WorkItemOpener } from '../../kit/feature.ts';
 
 const NAME_LENGTH = 80;
 
@@ -18,7 +18,7 @@ export function WorkRow(props: {
   readonly text: WorkMessages;
   readonly item: WorkItem;
   /** Undefined if no feature edits this kind of item. */
-  readonly form: WorkForm | undefined;
+  readonly form: WorkItemOpener | undefined;
   readonly onDelete: () => void;
 }) {
   const { text, item, form } = props;

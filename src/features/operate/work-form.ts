@@ -1,8 +1,8 @@
 import { readTargets } from './targets.ts';
-import type { WorkForm } from '../../kit/feature.ts';
+import type { WorkItemOpener } from '../../kit/feature.ts';
 import { operateOf } from './state.ts';
 
-export const workForm: WorkForm = {
+export const workForm: WorkItemOpener = {
   kinds: ['targets'],
   open(app, item) {
     if (!operateOf(app).openTargets(item)) return 'unreadable';

@@ -46,7 +46,7 @@ export interface BuiltHistory {
   /** Candidates for the initial state, overall or per key. Empty if the file declares the initial state. */
   readonly initialCandidates: readonly InitialCandidates[];
   /** The data models (register, set, …) that the history's operations fit. Empty if a model was specified. */
-  readonly fittingModels: readonly RecordedModel[];
+  readonly compatibleModels: readonly RecordedModel[];
   readonly declaresModel: boolean;
   readonly timeoutIndexes: readonly number[];
   readonly warnings: readonly RecordWarning[];
@@ -183,7 +183,7 @@ export class HistoryBuilder {
     compareAnswers(events, this.lineNumbers, this.warnings);
     // For a register, `init: null` is a real initial value. For other models, it means "no initial value given".
     const hasInit = init !== undefined && (init !== null || misfitFirst(model, null) === null);
-    const absent = this.absentKeys();
+    const absent = this.keysReportedNotFound();
     const possible = hasInit ? [] : initialCandidates(model, events, absent, named !== undefined);
     if (possible.some(({ values }) => values.length === 0)) {
       throw new RecordError('no-beginning', line, { model });
@@ -201,7 +201,7 @@ export class HistoryBuilder {
     return {
       history: { id, model, init: first, events, ...(isUntimed && { isUntimed }) },
       initialCandidates: possible,
-      fittingModels: named ? [] : MODELS.filter(isFit),
+      compatibleModels: named ? [] : MODELS.filter(isFit),
       declaresModel,
       timeoutIndexes: this.timeoutIndexes,
       warnings: this.warnings.all,
@@ -212,7 +212,7 @@ export class HistoryBuilder {
    * Returns the keys that some operation reported as "not found". Also warns if such a key was known to exist: the
    * checker ignores failed operations, so it cannot catch that contradiction.
    */
-  private absentKeys(): ReadonlySet<string | null> {
+  private keysReportedNotFound(): ReadonlySet<string | null> {
     const absent = new Set<string | null>();
     if (this.notFoundIndexes.size === 0) return absent;
     // `existing` maps each key known to exist to the evidence: a write or a read. `before` records, per process,

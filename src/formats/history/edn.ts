@@ -205,7 +205,7 @@ export class EdnText {
     }
     this.skip(depth);
     const from = this.offset;
-    const whole = this.wholeNumber();
+    const whole = this.tryReadInteger();
     if (whole !== null) return whole;
     const first = this.text[from];
     if (first === undefined) {
@@ -234,7 +234,7 @@ export class EdnText {
    * Fast path for plain integers. Returns null, leaving the token to the general parser, if it is not such an integer,
    * has over 15 digits, or may continue in the next chunk of input.
    */
-  private wholeNumber(): number | null {
+  private tryReadInteger(): number | null {
     const { text, offset: from } = this;
     let [at, value] = [from, 0];
     let code = text.charCodeAt(at);

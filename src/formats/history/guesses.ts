@@ -20,9 +20,9 @@ export const withoutDoubts = (init: unknown, doubts: readonly SuspectInitialValu
     : { ...(init as object), ...Object.fromEntries(doubts.map(({ key }) => [String(key), null])) };
 
 /** True if operations were identified by number, yet have fields that the assumed operations lack. */
-export const hasGuessedOperations = ({ fittingModels, warnings }: BuiltHistory): boolean =>
-  // Naming the model leaves `fittingModels` empty, and confirms the guess.
-  fittingModels.length > 0 &&
+export const hasGuessedOperations = ({ compatibleModels, warnings }: BuiltHistory): boolean =>
+  // Naming the model leaves `compatibleModels` empty, and confirms the guess.
+  compatibleModels.length > 0 &&
   warnings.some(({ kind }) => kind === 'numbered-operations') &&
   warnings.some(
     ({ kind, parameters }) =>

@@ -61,7 +61,7 @@ export function initialCandidates(
       // If the first read returned nil, assume that the register started empty. Skip this if Jepsen's register model
       // was explicitly specified, because there a nil read means "result unknown".
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
-        const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
+        const unwritten = candidates.filter((value) => origins.wasReadBeforeWritten(key, value));
         const suspectValues = unwritten.map((value) => ({ key, value, isRejected: true }));
         return { key, values: [null], suspectValues };
       }
@@ -72,7 +72,7 @@ export function initialCandidates(
     return {
       key,
       values: possible.sort((a, b) => isGiven(a) - isGiven(b)).slice(0, POSSIBLE),
-      suspectValues: candidates.flatMap((value) => origins.suspicionOf(key, value) ?? []),
+      suspectValues: candidates.flatMap((value) => origins.suspectInitialValue(key, value) ?? []),
     };
   });
 }
@@ -113,7 +113,7 @@ class ValueOrigins {
   }
 
   /** True if a read of `key` returned `value` when nothing had yet written that value to that key. */
-  isUnwritten(key: string | null, value: unknown): boolean {
+  wasReadBeforeWritten(key: string | null, value: unknown): boolean {
     return this.readBeforeWritten.get(JSON.stringify(value))?.has(key) === true;
   }
 
@@ -143,8 +143,8 @@ class ValueOrigins {
    * Returns a doubt if `value`, a candidate initial value of `key`, may have come from a later write, or from another
    * key that was given it before any read returned it.
    */
-  suspicionOf(key: string | null, value: unknown): SuspectInitialValue | null {
-    if (!this.isUnwritten(key, value)) return null;
+  suspectInitialValue(key: string | null, value: unknown): SuspectInitialValue | null {
+    if (!this.wasReadBeforeWritten(key, value)) return null;
     const isWrittenLater =
       this.possiblyAppliedWrites.has(JSON.stringify([key, value])) && !this.isSharedInitial(value);
     const isOfOtherKey = !this.readBeforeAnyWrite.has(JSON.stringify(value));
@@ -265,7 +265,9 @@ function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
       if (f.startsWith('w')) origins.recordPossibleWrite(String(key), of);
   }
   const possible = [...table].filter(([key, of]) => !origins.leakedFromOtherKey(key, of));
-  const suspectValues = [...table].flatMap(([key, of]) => origins.suspicionOf(key, of) ?? []);
+  const suspectValues = [...table].flatMap(
+    ([key, of]) => origins.suspectInitialValue(key, of) ?? [],
+  );
   return { key: null, values: [Object.fromEntries(possible)], suspectValues };
 }
 

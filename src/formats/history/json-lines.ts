@@ -34,7 +34,7 @@ export class JsonLines implements HistoryParser {
   /** Collects events that are given one per line. */
   private readonly singleEventBuilder = new HistoryBuilder();
   /** True if the lines are items of one JSON array. */
-  private isList = false;
+  private isInsideArray = false;
   private readonly operations = new PorcupineHistory(this.singleEventBuilder);
   /** The first parse error. If the file has one event per line, an event may be missing, so its history is rejected. */
   private firstError: ReadRecord | null = null;
@@ -81,14 +81,14 @@ export class JsonLines implements HistoryParser {
       this.isEmpty = false;
       return [];
     }
-    const item = this.itemIn(text);
+    const item = this.stripArrayPunctuation(text);
     return item === '' ? [] : this.read(item, line);
   }
 
   /** Strips a trailing comma and the enclosing array's brackets from a line. */
-  private itemIn(text: string): string {
-    if (this.isEmpty && /^\s*\[/.test(text) && !isJson(text)) this.isList = true;
-    if (!this.isList) return text.replace(/,\s*$/, '');
+  private stripArrayPunctuation(text: string): string {
+    if (this.isEmpty && /^\s*\[/.test(text) && !isJson(text)) this.isInsideArray = true;
+    if (!this.isInsideArray) return text.replace(/,\s*$/, '');
     const item = text.replace(this.isEmpty ? /^\s*\[/ : /^/, '').replace(/,\s*$/, '');
     if (isJson(item)) return item;
     const last = item.replace(/\]\s*$/, '');

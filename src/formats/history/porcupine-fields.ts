@@ -125,7 +125,7 @@ interface StatusField {
   /** The parsed status; null if the field's value is not recognized. */
   readonly status: Status | null;
   /** True if the field's value is a boolean, as in `ok: false`. */
-  readonly isFlag: boolean;
+  readonly isBoolean: boolean;
   readonly isError: boolean;
 }
 
@@ -134,18 +134,18 @@ function statedBy(name: string, value: unknown, reads: boolean): readonly Status
   if (!flag || value === null) return [];
   const text = inputExcerpt(value);
   const isErrorField = name === 'err' || name === 'error';
-  const isFlag = typeof value === 'boolean';
+  const isBoolean = typeof value === 'boolean';
   const understood = (): Status | null => {
     // The status is unclear for `ok: false` on a read ("not found" or "no reply"?), and for any `found` field on a
     // write.
     if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
-    if (isFlag) return flag[value ? 0 : 1];
+    if (isBoolean) return flag[value ? 0 : 1];
     if (isErrorField && value === 0) return 'ok';
     const word = typeof value === 'string' ? statusOf(value) : null;
     return word ?? (name === 'status' ? httpStatusOf(text, reads) : null);
   };
   const isError = isErrorField || isErrorText(text);
-  return [{ text: inputExcerpt(`${name} ${text}`), status: understood(), isFlag, isError }];
+  return [{ text: inputExcerpt(`${name} ${text}`), status: understood(), isBoolean, isError }];
 }
 
 /** Derives an operation's outcome from all its status fields. An unrecognized status makes the outcome unknown. */
@@ -155,7 +155,7 @@ function outcomeOf(
   { line, warnings }: PorcupinePlace,
 ): Pick<PorcupineResponse, 'status' | 'alternativeStatus'> {
   const status = CAUTION.find((each) => stated.some((one) => one.status === each)) ?? 'ok';
-  const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isFlag));
+  const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isBoolean));
   if (status === 'unknown' || unread.length === 0) return { status };
   for (const { text } of unread) warnings.add('unread-status', line, { status: text });
   const mayBeAnswered = status === 'ok' || (reads && status === 'absent');
@@ -183,7 +183,7 @@ export function answerOf(
   // Treat a `get`'s null output as missing, because it is ambiguous: either "not found" or "no reply".
   const isMissing = reads && (output === undefined || (output === null && request.f === 'get'));
   if (isMissing && stated.length === 0) {
-    stated.push({ text: 'output null', status: null, isFlag: false, isError: false });
+    stated.push({ text: 'output null', status: null, isBoolean: false, isError: false });
   }
   const outcome = outcomeOf(stated, reads, place);
   const { status } = outcome;

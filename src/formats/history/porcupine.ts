@@ -132,7 +132,7 @@ export class PorcupineHistory {
     const isVersioned = operations.some(({ request }) => request.version !== undefined);
     const translated = isVersioned ? asCompareAndSet(operations) : operations.map(asWritten);
     if (!isVersioned) this.warnOfAssumptions();
-    const processes = new Processes();
+    const processes = new ProcessAssigner();
     const moments: { at: Time; isCompletion: boolean; line: number; event: RawEvent }[] = [];
     operations.forEach(({ client, request, callTime, returnTime, callLine, line }, at) => {
       const { f, invokedValue, type, returnedValue } = translated[at]!;
@@ -201,7 +201,7 @@ function asWritten({
 }
 
 /** Splits a client's overlapping operations into processes that each run one operation at a time. */
-class Processes {
+class ProcessAssigner {
   /** Per client: how many processes it has been split into, and when each one's last operation ends. */
   private readonly clients = new Map<
     string,

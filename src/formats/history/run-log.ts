@@ -11,7 +11,7 @@ export interface LoggedMessage {
   /** When the message was delivered, rejected or lost; Infinity while it is in flight. */
   readonly endedAt: Micros;
   /** When the message began waiting at its receiver (held by a fault, or host paused); Infinity if never. */
-  readonly waitsSince: Micros;
+  readonly heldAtReceiverSince: Micros;
   /** Id of the message that caused this one. Null if there is none or it predates the log. */
   readonly causedBy: number | null;
 }
@@ -61,7 +61,7 @@ export class RunLog implements Observer {
       sendOrder: this.nextOrder++,
       endOrder: Infinity,
       endedAt: Infinity,
-      waitsSince: Infinity,
+      heldAtReceiverSince: Infinity,
       causedBy,
     });
   }
@@ -74,7 +74,8 @@ export class RunLog implements Observer {
 
   waiting(now: Micros, flight: Flight): void {
     const loggedMessage = this.messagesById.get(flight.id);
-    if (loggedMessage) loggedMessage.waitsSince = Math.min(loggedMessage.waitsSince, now);
+    if (loggedMessage)
+      loggedMessage.heldAtReceiverSince = Math.min(loggedMessage.heldAtReceiverSince, now);
   }
 
   died(flight: Flight): void {

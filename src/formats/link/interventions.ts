@@ -187,7 +187,7 @@ export function unpackInterventions(
   numbers: readonly number[],
   scenario: Scenario,
 ): Intervention[] | null {
-  const reader = new Reader(numbers);
+  const reader = new PackedNumberReader(numbers);
   const interventions: Intervention[] = [];
   let clock = 0;
   while (!reader.done) {
@@ -200,7 +200,7 @@ export function unpackInterventions(
   return interventions;
 }
 
-class Reader {
+class PackedNumberReader {
   isCorrupt = false;
   private offset = 0;
   private readonly numbers: readonly number[];
@@ -253,7 +253,12 @@ class Reader {
   }
 }
 
-function unpack(code: number, at: number, reader: Reader, scenario: Scenario): Intervention | null {
+function unpack(
+  code: number,
+  at: number,
+  reader: PackedNumberReader,
+  scenario: Scenario,
+): Intervention | null {
   const { fibres, hosts, clients } = scenario;
   switch (code) {
     case 0:
@@ -332,7 +337,7 @@ function unpack(code: number, at: number, reader: Reader, scenario: Scenario): I
 function unpackLeader(
   code: 24 | 25,
   at: number,
-  reader: Reader,
+  reader: PackedNumberReader,
   scenario: Scenario,
 ): Intervention | null {
   const service = Object.keys(scenario.services)[reader.next()];
@@ -345,7 +350,11 @@ function unpackLeader(
   return { kind: 'takeover', ...fields, ...(delay !== 0 && { delay }) };
 }
 
-function unpackMessage(at: number, reader: Reader, scenario: Scenario): Intervention | null {
+function unpackMessage(
+  at: number,
+  reader: PackedNumberReader,
+  scenario: Scenario,
+): Intervention | null {
   const action = MESSAGE_ACTIONS[reader.next()];
   const messageClass = CLASSES[reader.next()];
   const ends = reader.nextNumbers(2);
@@ -372,7 +381,7 @@ function unpackMessage(at: number, reader: Reader, scenario: Scenario): Interven
 function unpackInvoke(
   code: number,
   at: number,
-  reader: Reader,
+  reader: PackedNumberReader,
   scenario: Scenario,
 ): Intervention | null {
   const position = reader.next();

@@ -59,7 +59,7 @@ export class AliasResolver {
   private readonly root: Aliases;
   private readonly writtenPaths = new Map<string, string>();
   /** By `name` and by `parent.name`, for paths that do not start at the file's root, such as that of a setting. */
-  private readonly writtenNames = new Map<string, string>();
+  private readonly spellingsInFile = new Map<string, string>();
   private readonly writtenTexts = new Map<string, string>();
 
   constructor(root: Aliases) {
@@ -101,7 +101,7 @@ export class AliasResolver {
     const names = path.split('.');
     for (const [index, written] of writtenPath.split('.').entries()) {
       if (written !== names[index])
-        this.writtenNames.set(names[index]!, written).set(withParent(names, index), written);
+        this.spellingsInFile.set(names[index]!, written).set(withParent(names, index), written);
     }
   }
 
@@ -110,13 +110,13 @@ export class AliasResolver {
     const prefix = (last: number): string => names.slice(0, last + 1).join('.');
     const last = names.findLastIndex((_, index) => this.writtenPaths.has(prefix(index)));
     const rest = names
-      .map((name, index) => this.writtenNames.get(withParent(names, index)) ?? name)
+      .map((name, index) => this.spellingsInFile.get(withParent(names, index)) ?? name)
       .slice(last + 1);
     return rest.reduce(joined, this.writtenPaths.get(prefix(last)) ?? '');
   }
 
   /** A missing field was not written at all, so it gets the name that the manual uses. */
-  private missingPath(path: string): string {
+  private pathForMissingField(path: string): string {
     const { alias } = path
       .split('.')
       .reduce((aliases, name) => lookUp(aliases, name).aliases ?? {}, this.root);
@@ -137,7 +137,7 @@ export class AliasResolver {
     }
     return {
       ...problem,
-      path: kind === 'missing' ? this.missingPath(path) : this.writtenPath(path),
+      path: kind === 'missing' ? this.pathForMissingField(path) : this.writtenPath(path),
       parameters,
     };
   };

@@ -11,7 +11,8 @@ export const en = {
       `${p.option} does not go with ${p.otherOption}: leave one out.`,
     whatToTest: (p: { usageText: string }) => `What to test? ${p.usageText}`,
     recordsOneRun: '--history and --trace record one run: leave out --runs.',
-    printsOnly: (p: { option: string }) => `--print-scenario runs nothing: leave out ${p.option}.`,
+    conflictsWithPrintScenario: (p: { option: string }) =>
+      `--print-scenario runs nothing: leave out ${p.option}.`,
     printsSystem:
       '--print takes one system, and runs nothing: name it, and leave out --runs and --from.',
     noClaims: (p: { path: string }) =>

@@ -11,7 +11,8 @@ export const hiLatn: CliMessages = {
     notBoth: (p) => `${p.option} aur ${p.otherOption} saath nahi chalte: ek hata dijiye.`,
     whatToTest: (p) => `Kya test karna hai? ${p.usageText}`,
     recordsOneRun: '--history aur --trace ek hi run record karte hain: --runs hata dijiye.',
-    printsOnly: (p) => `--print-scenario se kuch chalta nahi hai: ${p.option} hata dijiye.`,
+    conflictsWithPrintScenario: (p) =>
+      `--print-scenario se kuch chalta nahi hai: ${p.option} hata dijiye.`,
     printsSystem:
       '--print ek system print karta hai, kuch chalata nahi: system ka naam dijiye, aur --runs ya --from mat lagaiye.',
     noClaims: (p) =>

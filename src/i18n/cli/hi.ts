@@ -11,7 +11,7 @@ export const hi: CliMessages = {
     notBoth: (p) => `${p.option} और ${p.otherOption} साथ नहीं चलते: एक हटा दीजिए।`,
     whatToTest: (p) => `क्या टेस्ट करना है? ${p.usageText}`,
     recordsOneRun: '--history और --trace एक ही रन रिकॉर्ड करते हैं: --runs हटा दीजिए।',
-    printsOnly: (p) => `--print-scenario से कुछ चलता नहीं है: ${p.option} हटा दीजिए।`,
+    conflictsWithPrintScenario: (p) => `--print-scenario से कुछ चलता नहीं है: ${p.option} हटा दीजिए।`,
     printsSystem:
       '--print एक सिस्टम प्रिंट करता है, कुछ चलाता नहीं: सिस्टम का नाम दीजिए, और --runs या --from मत लगाइए।',
     noClaims: (p) =>

@@ -121,7 +121,7 @@ const meterMessages = (nouns: ValueNounsEn) => ({
     p.heldCount === p.checkCount
       ? `Held, ${p.checkCount === 1 ? 'the one time' : `all ${count(p.checkCount)} times`} it was put to the test`
       : `Held ${count(p.heldCount)} of ${plural(p.checkCount, 'time', 'times')}; of the rest nobody can tell`,
-  broken: (p: { violationCount: number; checkCount: number }) =>
+  guaranteeViolated: (p: { violationCount: number; checkCount: number }) =>
     `Violated, ${count(p.violationCount)} of the ${plural(p.checkCount, 'time', 'times')} it was put to the test`,
   vacuous: 'Not put to the test yet, so this says nothing',
   evidence: {

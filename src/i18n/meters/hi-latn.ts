@@ -117,7 +117,7 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
     p.heldCount === p.checkCount
       ? `Nibhaya: ${count(p.checkCount)} baar parkha, ${p.checkCount === 1 ? 'sahi nikla' : 'har baar sahi'}`
       : `${count(p.checkCount)} mein se ${count(p.heldCount)} baar nibhaya; baaki ka pata nahi chal sakta`,
-  broken: (p) =>
+  guaranteeViolated: (p) =>
     `${count(p.checkCount)} baar parkha, ${count(p.violationCount)} baar violation hua`,
   vacuous: 'Abhi parkha hi nahi gaya, isliye isse kuch pata nahi chalta',
   evidence: {

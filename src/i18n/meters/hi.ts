@@ -115,7 +115,8 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
     p.heldCount === p.checkCount
       ? `निभाया: ${count(p.checkCount)} बार परखा, ${p.checkCount === 1 ? 'सही निकला' : 'हर बार सही'}`
       : `${count(p.checkCount)} में से ${count(p.heldCount)} बार निभाया; बाक़ी का पता नहीं चल सकता`,
-  broken: (p) => `${count(p.checkCount)} बार परखा, ${count(p.violationCount)} बार violation हुआ`,
+  guaranteeViolated: (p) =>
+    `${count(p.checkCount)} बार परखा, ${count(p.violationCount)} बार violation हुआ`,
   vacuous: 'अभी परखा ही नहीं गया, इसलिए इससे कुछ पता नहीं चलता',
   evidence: {
     'read-your-writes': (p) =>

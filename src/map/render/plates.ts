@@ -19,7 +19,7 @@ export type ChipShape = Pick<
 /** The parts of a side's label: which replica count follows the name, and the line under it. */
 export interface ChipForm {
   /** The number of lines that the name takes. */
-  readonly nameLines: 0 | 1 | 2;
+  readonly nameLineCount: 0 | 1 | 2;
   readonly count: 'replicaCountText' | 'shortCountText';
   readonly line: keyof LabelVariants | null;
 }
@@ -55,14 +55,14 @@ const FORMS: readonly ChipForm[] = [
       { count: 'shortCountText', line: 'brief' },
       { count: 'shortCountText', line: null },
     ] as const
-  ).flatMap((form) => ([1, 2] as const).map((nameLines) => ({ ...form, nameLines }))),
-  { nameLines: 0, count: 'shortCountText', line: 'brief' },
-  { nameLines: 0, count: 'shortCountText', line: null },
+  ).flatMap((form) => ([1, 2] as const).map((nameLineCount) => ({ ...form, nameLineCount }))),
+  { nameLineCount: 0, count: 'shortCountText', line: 'brief' },
+  { nameLineCount: 0, count: 'shortCountText', line: null },
 ];
 
 /** The lines of a side's name. The replica count follows the last one. */
-export function nameLinesOf(name: string, { nameLines }: ChipForm): readonly string[] {
-  if (nameLines < 2) return [nameLines === 0 ? '' : `${name} `];
+export function nameLinesOf(name: string, { nameLineCount }: ChipForm): readonly string[] {
+  if (nameLineCount < 2) return [nameLineCount === 0 ? '' : `${name} `];
   const words = name.split(' ');
   const half = Math.ceil(words.length / 2);
   return [words.slice(0, half), words.slice(half)].map((line) => `${line.join(' ')} `);
@@ -130,9 +130,9 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   const flags = layout.signs.map(({ leaderBadge }) => leaderBadge);
   const isSmall = layout.kind === 'phone' || layout.isPresenterView;
   const forms = FORMS.filter(
-    ({ line, count, nameLines }) =>
+    ({ line, count, nameLineCount }) =>
       !(isSmall && (line === 'detail' || count === 'replicaCountText')) &&
-      (nameLines < 2 || chip.name.includes(' ')),
+      (nameLineCount < 2 || chip.name.includes(' ')),
   );
   // Background clients stand around the nodes.
   const crowds = Object.values(layout.nodes).map((node) => squareAround(node, 0.7 * layout.unitPx));
@@ -141,7 +141,9 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
     obstacles: isSmall ? taken : [...taken, ...flags, ...crowds],
     clearOf: thinned(outline, 0.5 * layout.unitPx),
   };
-  const fullest = forms.filter(({ line, nameLines }) => nameLines > 0 && line === forms[0]!.line);
+  const fullest = forms.filter(
+    ({ line, nameLineCount }) => nameLineCount > 0 && line === forms[0]!.line,
+  );
   // There is no room between a country's cities, so the label lines up under or over one of its side's value labels.
   const boards = layout.signs.filter(({ host }) => outline.length > 0 && chip.hosts.includes(host));
   const aligned = (form: ChipForm): Point[] => {
@@ -154,7 +156,7 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   const { isInside, isOffEdge } = hullTests(layout, chip.hosts);
   // On a phone, a short label inside its side is better than a full one outside it.
   const inner =
-    layout.kind === 'phone' ? forms.filter(({ nameLines }) => nameLines === 1) : fullest;
+    layout.kind === 'phone' ? forms.filter(({ nameLineCount }) => nameLineCount === 1) : fullest;
   const tries = [
     ...fullest.map((form) => ({ form, ...roomy, obstacles: taken, among: aligned(form) })),
     ...inner.map((form) => ({ form, obstacles: taken, isAllowed: isInside })),

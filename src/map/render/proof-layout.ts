@@ -36,7 +36,7 @@ export interface PlacedBar {
   readonly lines: readonly string[];
   readonly textX: number;
   /** Baseline y of each line of the operation's text. */
-  readonly textY: readonly number[];
+  readonly textBaselines: readonly number[];
 }
 
 export interface PlacedArrow {
@@ -99,9 +99,9 @@ export function layOutProof(shape: ProofShape, width: number, size: number): Pro
       const wide = lines.map((line) => textWidth(line, size, 400));
       const widest = Math.max(...wide.slice(0, -1), wide.at(-1)! + note);
       const textX = Math.max(left + pad, Math.min(x1, right - pad - widest));
-      const textY = lines.map((_, line) => y + size + line * LINE * size);
+      const textBaselines = lines.map((_, line) => y + size + line * LINE * size);
       y += lines.length * LINE * size + (BAR * size) / 2;
-      bars[i] = { x1, x2, y: y + pad / 2, lines, textX, textY };
+      bars[i] = { x1, x2, y: y + pad / 2, lines, textX, textBaselines };
       y += (BAR * size) / 2 + pad + pad / 2;
     });
     const strip = { y: begin, height: y - begin, titleY: begin + pad + size };

@@ -19,7 +19,7 @@ import { sideName } from '../../wording/sides.ts';
 import { RowChart, OtherFigure } from './chart.tsx';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { Figure, RowHeading } from './parts.tsx';
-import type { Counted, ViewProps } from './view.ts';
+import type { WindowOutcomes, ViewProps } from './view.ts';
 
 /** The name of the service whose requests the dashboard counts, or undefined if the page already makes that clear. */
 function useCountedService(scenario: Scenario): string | undefined {
@@ -69,8 +69,9 @@ function Lane({ view, side }: ViewProps & { readonly side?: ShownOutcomes['sides
   const colour = side ? `var(--group-${side.sideColour})` : 'var(--act)';
   const recent = recentRequests(metrics, side?.id);
   const isNews =
-    recent.closed > 0 && (view.isPast || availabilityGrade(recent) !== availabilityGrade(share));
-  const figureOf = ({ outcomes: { sides, availability } }: Counted) => {
+    recent.closed > 0 &&
+    (view.isPastWindow || availabilityGrade(recent) !== availabilityGrade(share));
+  const figureOf = ({ outcomes: { sides, availability } }: WindowOutcomes) => {
     const theirs = side ? sides.find(({ id }) => id === side.id) : availability;
     return theirs?.closed ? availabilityText(theirs) : null;
   };

@@ -7,7 +7,7 @@ import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import { useShell } from '../../kit/context.ts';
 import type { ChartPoint } from '../../wording/chart-series.ts';
 import { Chart, type Series } from '../../kit/chart/chart.tsx';
-import type { Counted, DashboardView, ViewProps } from './view.ts';
+import type { WindowOutcomes, DashboardView, ViewProps } from './view.ts';
 
 /** A longer name of the other mode does not fit beside a chart. A dash stands for it. */
 const LONGEST_NAME = 3;
@@ -18,7 +18,7 @@ interface ChartProps extends ViewProps {
   /** The top of the scale, unless a line goes higher. */
   readonly minScaleTop: number;
   readonly isStepped?: boolean;
-  readonly pointsOf: (run: Counted) => readonly ChartPoint[];
+  readonly pointsOf: (run: WindowOutcomes) => readonly ChartPoint[];
   /** How things are now, if the window's figure does not say. It then labels the solid line. */
   readonly currentLabel?: string | null;
   /** Labels the solid line otherwise. */
@@ -27,7 +27,7 @@ interface ChartProps extends ViewProps {
 }
 
 /** A run's figure for the window, which labels the other mode's line. */
-type FigureOf = (run: Counted) => string | null;
+type FigureOf = (run: WindowOutcomes) => string | null;
 
 function otherLabel({ otherMode }: DashboardView, figureOf: FigureOf, className: string) {
   const figure = otherMode && !otherMode.isBehind ? figureOf(otherMode) : null;

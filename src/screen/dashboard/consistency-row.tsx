@@ -14,7 +14,7 @@ import { RowChart } from './chart.tsx';
 import { useVerdict } from '../../views/meters/use-verdict.ts';
 import { Figure, RowHeading } from './parts.tsx';
 import { useSeeWhy } from './use-see-why.ts';
-import type { Counted, DashboardView, ViewProps } from './view.ts';
+import type { WindowOutcomes, DashboardView, ViewProps } from './view.ts';
 import { inLesson } from '../../app/player/guided.ts';
 
 /** Lowest allowed maximum for the y axis, so that a single anomaly does not fill the chart. */
@@ -73,11 +73,11 @@ export function ConsistencyRow({ view }: ViewProps) {
   const isLesson = useApp(inLesson);
   // Where no checker applies, a zero would suggest that the run had passed.
   const isCounted = isRegister || anomalies > 0;
-  const pointsOf = (run: Counted) =>
+  const pointsOf = (run: WindowOutcomes) =>
     isCounted
       ? anomalyPoints(run.outcomes, run.metrics.time)
       : divergenceSteps(run.metrics, service);
-  const figureOf = (run: Counted): string =>
+  const figureOf = (run: WindowOutcomes): string =>
     count(isCounted ? run.outcomes.anomalies : pointsOf(run).at(-1)!.value);
   const registerGloss =
     isTotallyOrdered && settings.raft?.reads === 'local' ? strings.localReads : strings.gloss;

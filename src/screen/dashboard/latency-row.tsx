@@ -4,19 +4,19 @@ import { latencyPoints, recentSeconds } from '../../wording/chart-series.ts';
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
 import { OtherFigure, RowChart } from './chart.tsx';
 import { Figure, RowHeading } from './parts.tsx';
-import type { Counted, ViewProps } from './view.ts';
+import type { WindowOutcomes, ViewProps } from './view.ts';
 
 const LEAST_MAX: Micros = 10_000;
 /** Of fewer answers than this, the 99th percentile is just the slowest. */
 const LEAST_FOR_P99 = 100;
 
-const figureOf = ({ outcomes: { latency } }: Counted): string | null =>
+const figureOf = ({ outcomes: { latency } }: WindowOutcomes): string | null =>
   latency.p50 === null ? null : shortTime(latency.p50);
 
 export function LatencyRow({ view }: ViewProps) {
   const { latency: text } = view.text;
   const { count, p50, p99 } = view.outcomes.latency;
-  const now = view.isPast ? (recentSeconds(view.metrics).at(-1)?.p50 ?? null) : null;
+  const now = view.isPastWindow ? (recentSeconds(view.metrics).at(-1)?.p50 ?? null) : null;
   return (
     <section className="live-row" data-row="latency" aria-label={text.term}>
       <div className="live-figures">

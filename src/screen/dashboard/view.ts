@@ -16,21 +16,23 @@ const LEAST_SPAN: Micros = 10 * SECOND;
 /** How far the displayed run and the other mode may drift apart in playback time and still count as in sync. */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 
-export interface Counted {
+export interface WindowOutcomes {
   readonly metrics: Metrics;
   /** The counts in the window that the user has chosen. */
   readonly outcomes: ShownOutcomes;
 }
 
-export interface DashboardView extends Counted {
+export interface DashboardView extends WindowOutcomes {
   readonly text: DashboardMessages;
   readonly scenario: Scenario;
   /** True under a consensus mode, where even a CRDT's writes are applied in one order. */
   readonly isTotallyOrdered: boolean;
   /** True if the window has ended or began before the latest fault, so that its figures are not those of now. */
-  readonly isPast: boolean;
+  readonly isPastWindow: boolean;
   /** The same run under the other mode. While it lags behind playback, its figures are out of date. */
-  readonly otherMode: (Counted & { readonly name: string; readonly isBehind: boolean }) | null;
+  readonly otherMode:
+    | (WindowOutcomes & { readonly name: string; readonly isBehind: boolean })
+    | null;
   /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
 }
@@ -55,7 +57,7 @@ export function useView(text: DashboardMessages): DashboardView {
   );
   const name = useModeName(other?.mode) ?? '';
   return useMemo(() => {
-    const counted = (of: Metrics): Counted => ({
+    const counted = (of: Metrics): WindowOutcomes => ({
       metrics: of,
       outcomes: outcomesIn(of, isWholeRun),
     });
@@ -70,7 +72,7 @@ export function useView(text: DashboardMessages): DashboardView {
       scenario,
       ...counted(metrics),
       isTotallyOrdered,
-      isPast: kind !== 'run' && (isWholeRun || until !== null),
+      isPastWindow: kind !== 'run' && (isWholeRun || until !== null),
       otherMode:
         other && lead <= LAG_ALLOWED ? { name, ...counted(other.metrics), isBehind } : null,
       x: scaleLinear([start, Math.max(LEAST_SPAN, playedUntil, metrics.time)], [0, 100]).clamp(

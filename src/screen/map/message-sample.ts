@@ -71,11 +71,11 @@ function leavesDownSite(
 export class MessageSample {
   private readonly sampleByLane = new Map<number, SampledMessage>();
   private now = 0;
-  private isNew = true;
+  private isBeforeFirstAdvance = true;
 
   clear(): void {
     this.sampleByLane.clear();
-    this.isNew = true;
+    this.isBeforeFirstAdvance = true;
   }
 
   /** Advances the sample by `ms` of playing time, and fills its empty lanes from `frame`. */
@@ -90,8 +90,8 @@ export class MessageSample {
     const { fibres } = scenario;
     this.now += ms;
     // A run that is opened or sought while paused shows its messages under way, not hidden under their senders.
-    const isStill = this.isNew && isPaused;
-    this.isNew = false;
+    const isStill = this.isBeforeFirstAdvance && isPaused;
+    this.isBeforeFirstAdvance = false;
     const crossesCut = ({ isDropped, fibre }: FlightFrame): boolean =>
       !isDropped && network.cutPositions[fibres[fibre]!.id] !== undefined;
     for (const flight of ms > 0 || isStill ? frame.flights : []) {

@@ -15,7 +15,7 @@ import type { ModeValues, TunableService } from '../../app/run/tunable.ts';
 import type { ModeField } from '../../app/run/tuning.ts';
 import { useActions, useApp } from '../../kit/context.ts';
 
-export interface Tuner {
+export interface ModeSettingsEditor {
   readonly tunable: TunableService;
   readonly set: <F extends ModeField>(field: F, value: ModeValues[F]) => void;
   readonly setLevel: (field: 'read' | 'write', level: ModeValues['read']) => void;
@@ -25,7 +25,7 @@ export interface Tuner {
   readonly reset: () => void;
 }
 
-export function useTuner(): Tuner | null {
+export function useTuner(): ModeSettingsEditor | null {
   const actions = useActions();
   const [run, savedTunableSettings, shown] = useApp(
     useShallow(({ run: now, savedTunableSettings: laid, scenario }) => [now, laid, scenario.shown]),

@@ -12,14 +12,19 @@ export interface TimeBuckets {
   readonly columnDuration: Micros;
   readonly elapsedCount: number;
   /** Number of columns drawn, including empty future columns. */
-  readonly drawnCount: number;
+  readonly drawnColumnCount: number;
 }
 
 export function columnsOf(now: Micros): TimeBuckets {
   let columnDuration = SECOND;
   while (now / columnDuration > COLUMNS_MAX) columnDuration *= 2;
   const elapsedCount = Math.max(1, Math.ceil(now / columnDuration));
-  return { now, columnDuration, elapsedCount, drawnCount: Math.max(COLUMNS_MIN, elapsedCount) };
+  return {
+    now,
+    columnDuration,
+    elapsedCount,
+    drawnColumnCount: Math.max(COLUMNS_MIN, elapsedCount),
+  };
 }
 
 /** The column containing a time. A time on an edge belongs to the earlier column. */

@@ -6,7 +6,7 @@ import type { TimeBuckets } from './buckets.ts';
 /** One value per column; null where there is no data. */
 export type Values = readonly (number | null)[];
 
-export interface AvailabilityStrip {
+export interface RequestCountsByColumn {
   readonly id: string;
   readonly name: string;
   readonly answered: readonly number[];
@@ -19,7 +19,10 @@ interface Row {
   readonly operations: readonly OperationRecord[];
 }
 
-export function stripsOf(columns: TimeBuckets, rows: readonly Row[]): readonly AvailabilityStrip[] {
+export function stripsOf(
+  columns: TimeBuckets,
+  rows: readonly Row[],
+): readonly RequestCountsByColumn[] {
   return rows.map(({ id, name, operations }) => {
     const closed = closedByColumn(columns, operations);
     return {

@@ -138,7 +138,7 @@ function Bar({
         <rect className="proof-body" {...box} />
       )}
       {bar.lines.map((line, i) => (
-        <text key={line} x={bar.textX} y={bar.textY[i]}>
+        <text key={line} x={bar.textX} y={bar.textBaselines[i]}>
           {line}
           {model.note !== '' && i === bar.lines.length - 1 && (
             <tspan className="proof-note" dx={line === '' ? 0 : 0.7 * fontSizePx}>

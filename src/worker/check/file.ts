@@ -81,7 +81,7 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
         progress: (share) => progress.report(share),
         ...(claimedIsolation && { requestedModels: [claimedIsolation] }),
       });
-      const compatibleModels = record.kind === 'history' ? record.fittingModels : [];
+      const compatibleModels = record.kind === 'history' ? record.compatibleModels : [];
       progress.add({
         indexInFile: here,
         finding: findingOf(judged),

@@ -21,7 +21,7 @@ import { Watchdog } from './watchdog.ts';
 
 const FREE: SimulationCost = { replayMs: 0, operationCount: 0, simulatedUntil: 0 };
 
-interface Hosted {
+interface LoadedRun {
   /** Unique per load, so that replies about a replaced run are ignored. */
   readonly runId: number;
   checkpoint: RunCheckpoint;
@@ -35,9 +35,9 @@ export class EngineClient {
   private readonly openChannel: OpenChannel;
   /** Receives the run's events. Replaced when a prefetched run becomes the displayed one. */
   listener: EngineListener;
-  private currentRun: Hosted | null = null;
+  private currentRun: LoadedRun | null = null;
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
-  private previousRun: Hosted | null = null;
+  private previousRun: LoadedRun | null = null;
   private channel: WorkerChannel | null = null;
   /** Messages to the worker that are deferred until the next animation frame. Null when not deferring. */
   private unsentMessages: Parameters<WorkerChannel['post']>[] | null = null;
@@ -50,7 +50,7 @@ export class EngineClient {
   private loading = false;
   private readonly watchdog = new Watchdog();
   /** The simulated time of the last frame before a worker died. */
-  private diedAt: Micros = 0;
+  private frameTimeAtCrash: Micros = 0;
   private spareBuffer: Float64Array | null = null;
   /** Decodes delta-encoded run summaries. It must receive every summary, even for a run that has been replaced. */
   private readonly summaryReceiver = new SummaryReceiver();
@@ -221,7 +221,10 @@ export class EngineClient {
     for (const args of unsentMessages ?? []) this.post(...args);
     if (this.isShown) this.watchdog.addUptime(elapsedMs);
     const isWaiting = this.isAwaitingFrame || this.intervening;
-    if (isWaiting && this.watchdog.timesOut(elapsedMs, this.simulationCost.operationCount))
+    if (
+      isWaiting &&
+      this.watchdog.tickAndCheckTimeout(elapsedMs, this.simulationCost.operationCount)
+    )
       this.replaceWorker();
   }
 
@@ -280,7 +283,7 @@ export class EngineClient {
     );
   }
 
-  private makeCurrent(hosted: Hosted, message: ToWorker): void {
+  private makeCurrent(hosted: LoadedRun, message: ToWorker): void {
     this.currentRun = hosted;
     this.hasFailed = false;
     this.lastAnsweredId = this.lastRequestId;
@@ -297,7 +300,7 @@ export class EngineClient {
     this.channel?.close();
     this.channel = null;
     this.spareBuffer = null;
-    if (!this.watchdog.mayRestart()) {
+    if (!this.watchdog.tryCountRestart()) {
       this.listener.onFatalError('crashed', 'worker');
       return;
     }
@@ -305,7 +308,7 @@ export class EngineClient {
     this.simulationCost = FREE;
     this.previousRun = null;
     if (!this.currentRun) return;
-    this.diedAt = this.currentRun.checkpoint.playhead;
+    this.frameTimeAtCrash = this.currentRun.checkpoint.playhead;
     this.postLoad(this.currentRun.checkpoint);
     for (const query of this.pendingQueries.values()) this.query(query);
     this.listener.onWorkerReplaced();
@@ -356,12 +359,13 @@ export class EngineClient {
     }
   }
 
-  private onFrameMessage(current: Hosted, message: FromWorker & { type: 'frame' }): void {
+  private onFrameMessage(current: LoadedRun, message: FromWorker & { type: 'frame' }): void {
     this.isFramePending = false;
     const frame = decodeFrame(message.packedFrame);
     this.simulationCost = message.cost;
     // A new worker has recovered once it is `AHEAD` past where the last one died, or past the playhead after a rewind.
-    const hasCaughtUp = message.lookahead.until >= Math.min(this.diedAt, frame.time) + AHEAD;
+    const hasCaughtUp =
+      message.lookahead.until >= Math.min(this.frameTimeAtCrash, frame.time) + AHEAD;
     if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();
     this.spareBuffer = message.packedFrame;
     const playedUntil = Math.max(current.checkpoint.playedUntil, frame.time);

@@ -38,14 +38,14 @@ export class Watchdog {
   }
 
   /** Adds `elapsedMs` to the wait for a reply. True if the wait exceeds the timeout, which grows with `operations`. */
-  timesOut(elapsedMs: number, operations: number): boolean {
+  tickAndCheckTimeout(elapsedMs: number, operations: number): boolean {
     this.silentMs += elapsedMs;
     const allowedMs = this.isLoadingCode ? LOADING_MS : SILENCE_MS + PER_OPERATION_MS * operations;
     return this.silentMs > allowedMs;
   }
 
   /** Counts a restart. Returns false if there have been too many since the worker last recovered. */
-  mayRestart(): boolean {
+  tryCountRestart(): boolean {
     return ++this.restarts <= MOST_RESTARTS;
   }
 

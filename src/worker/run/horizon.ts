@@ -62,7 +62,7 @@ export class Horizon {
       .map((intervention) => intervention.at)
       .sort((a, b) => a - b);
     this.nextRequest = 0;
-    this.findLeaders(simulation);
+    this.refreshLeaders(simulation);
     this.seenOperations = 0;
     this.userOperationIds.clear();
     this.pendingOperationIds.clear();
@@ -74,12 +74,12 @@ export class Horizon {
   /** Records what happened since the last call. Call every few simulated milliseconds. */
   observe(simulation: Simulation): void {
     const { now } = simulation;
-    if (now >= this.leadersSeenAt + LEADERS_EVERY && this.findLeaders(simulation)) {
+    if (now >= this.leadersSeenAt + LEADERS_EVERY && this.refreshLeaders(simulation)) {
       this.otherMoments.add(now);
     }
     const result = this.nextRequest;
     while ((this.requestTimes[this.nextRequest] ?? Infinity) <= now) this.nextRequest++;
-    if (result !== this.nextRequest) this.findOperations(simulation);
+    if (result !== this.nextRequest) this.trackNewOperations(simulation);
     this.closeOperations(simulation);
     if (this.pendingOperationIds.size > 0) this.watchUntil = now + AFTERMATH;
     if (now <= this.watchUntil) this.watchFlights(simulation);
@@ -111,7 +111,7 @@ export class Horizon {
   }
 
   /** Updates `leaders` and returns true if it changed. This is cheaper than scanning the event log. */
-  private findLeaders(simulation: Simulation): boolean {
+  private refreshLeaders(simulation: Simulation): boolean {
     const { leaders } = this;
     this.leadersSeenAt = simulation.now;
     let count = 0;
@@ -126,7 +126,7 @@ export class Horizon {
   }
 
   /** Starts tracking any operations that the user has issued since the last call. */
-  private findOperations(simulation: Simulation): void {
+  private trackNewOperations(simulation: Simulation): void {
     const { history } = simulation;
     for (; this.seenOperations < history.length; this.seenOperations++) {
       const record = history[this.seenOperations];

@@ -18,7 +18,7 @@ import { OtherRunCache } from './other-runs.ts';
 import { shownKey } from './picture.ts';
 import { RunHost, STRIDE } from './run-host.ts';
 import type { HostPorts } from './run-host.ts';
-import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.ts';
+import { EventTimeIndex, StepReader, stepCounts, nextStep, stepsOf } from './steps.ts';
 
 /** The search for the next event simulates at most this far past what has been played. */
 const SEARCHED: Micros = 60_000_000;
@@ -52,8 +52,11 @@ export class QueryRunner {
   /** The branch last compared with this run. Its simulation is kept, as the next query probably concerns it too. */
   private comparedBranch: { readonly branch: number; readonly host: RunHost } | null = null;
   /** Cached event times for the timeline's histogram, which is requested repeatedly during playback. */
-  private eventTimesCache: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null =
-    null;
+  private eventTimesCache: {
+    readonly run: Run;
+    readonly steps: EventTimeIndex;
+    until: Micros;
+  } | null = null;
   private readonly otherRuns = new OtherRunCache();
   private mechanisms: { readonly run: Run; readonly reader: MechanismReader } | null = null;
 
@@ -113,7 +116,7 @@ export class QueryRunner {
       this.eventTimesCache?.run !== checkpoint.run ||
       lookaheadSimulation.now < this.eventTimesCache.until
     ) {
-      this.eventTimesCache = { run: checkpoint.run, steps: new StepKeeper(), until: 0 };
+      this.eventTimesCache = { run: checkpoint.run, steps: new EventTimeIndex(), until: 0 };
     }
     this.eventTimesCache.until = lookaheadSimulation.now;
     const steps = this.eventTimesCache.steps.read(lookaheadSimulation);
@@ -190,14 +193,20 @@ export class QueryRunner {
         return;
       }
     }
-    this.reportNoStep(query, stride === 'narrated' ? yield* this.settledTime(from, ahead) : null);
+    this.reportNoStep(
+      query,
+      stride === 'narrated' ? yield* this.convergenceTime(from, ahead) : null,
+    );
   }
 
   /**
    * Returns the time at which the replicas reached the versions that they hold in `ahead`, the look-ahead simulation.
    * Finds it by replaying the run from time `from`.
    */
-  private *settledTime(from: Micros, ahead: Simulation): Generator<undefined, Micros, undefined> {
+  private *convergenceTime(
+    from: Micros,
+    ahead: Simulation,
+  ): Generator<undefined, Micros, undefined> {
     const rests = this.host.simulationAt(from);
     const last = versionsIn(ahead);
     while (rests.now < ahead.now && versionsIn(rests) !== last) {

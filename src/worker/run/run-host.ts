@@ -276,7 +276,7 @@ export class RunHost {
   }
 
   /** Replaces the run's interventions, reusing the simulation up to the first difference. */
-  adopt(time: Micros, interventions: readonly Intervention[]): InterventionResult {
+  adoptInterventions(time: Micros, interventions: readonly Intervention[]): InterventionResult {
     const now = Math.floor(time);
     this.useEngineFor(interventions);
     const same = Math.min(now, sameUntil(this.run.interventions, interventions));

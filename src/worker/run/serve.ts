@@ -84,7 +84,7 @@ type ChangeRequest = Extract<ToWorker, { readonly requestId: number }>;
 
 function applyChange(host: RunHost, request: ChangeRequest): InterventionResult {
   if (request.type === 'intervene') return host.intervene(request.time, ...request.interventions);
-  if (request.type === 'adopt') return host.adopt(request.time, request.interventions);
+  if (request.type === 'adopt') return host.adoptInterventions(request.time, request.interventions);
   if (request.type === 'repair-all') return host.repairAll(request.time);
   return host[request.type](request.time);
 }

@@ -64,7 +64,7 @@ export class StepReader {
 export const stepsOf = (simulation: Simulation): Steps => new StepReader().read(simulation);
 
 /** Accumulates a running simulation's event times, for the timeline's Next and Previous buttons. */
-export class StepKeeper {
+export class EventTimeIndex {
   private readonly reader = new StepReader();
   private readonly times: Record<Stride, Micros[]> = {
     event: [],

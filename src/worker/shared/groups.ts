@@ -131,7 +131,7 @@ function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Gro
 /** True if a payment can succeed. It reads before it writes, so it needs both a read and a write quorum. */
 const canPay = ({ read, write }: ReadWriteAbility): boolean => read && write;
 
-interface Known {
+interface PartitionFacts {
   /** Hosts that hold a replica of the key. */
   readonly replicaHosts: readonly string[];
   readonly voterSetsFor: (hosts: readonly string[]) => Group['voterSets'];
@@ -219,7 +219,7 @@ export function groupsOf(
   scenario: Scenario,
   cut: readonly string[],
   mode: Mode,
-  known?: Known,
+  known?: PartitionFacts,
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);

@@ -41,20 +41,20 @@ export class Packer {
    * Maps the JSON of each template already sent to its index. A template is a service name, operation or reply that
    * several records share.
    */
-  private readonly indices = new Map<string, number>();
+  private readonly templateIndexByJson = new Map<string, number>();
 
   pack(items: readonly Item[]): PackedRecords {
-    const { indices } = this;
-    const cachedTemplateCount = indices.size;
+    const { templateIndexByJson } = this;
+    const cachedTemplateCount = templateIndexByJson.size;
     const templates: Part[] = [];
     const unsharedParts: Part[] = [];
     const single = (part: Part): number => -unsharedParts.push(part);
     const shared = (part: Part): number => {
       const name = JSON.stringify(part);
-      const index = indices.get(name);
+      const index = templateIndexByJson.get(name);
       if (index !== undefined) return index;
-      if (indices.size === MOST_TEMPLATES) return single(part);
-      indices.set(name, indices.size);
+      if (templateIndexByJson.size === MOST_TEMPLATES) return single(part);
+      templateIndexByJson.set(name, templateIndexByJson.size);
       return cachedTemplateCount + templates.push(part) - 1;
     };
     const numbers = new Float64Array(NUMBERS * items.length);

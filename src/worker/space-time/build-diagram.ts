@@ -61,9 +61,12 @@ export function buildDiagram(log: RunLog, simulation: Simulation, filter: Diagra
   };
 }
 
-function operationsOf({ invokedBy }: RecordedRun, filter: DiagramFilter): OperationRecord[] {
+function operationsOf(
+  { operationsOfClients }: RecordedRun,
+  filter: DiagramFilter,
+): OperationRecord[] {
   const { clientIndices, onlyOperation, onlyEndpoint } = filter;
-  return invokedBy(clientIndices).filter(
+  return operationsOfClients(clientIndices).filter(
     ({ id, client }) =>
       (onlyOperation === 0 || onlyOperation === id) &&
       (onlyEndpoint === null || onlyEndpoint >= 0 || onlyEndpoint === -1 - client),
@@ -98,7 +101,7 @@ const takenSpot = ({ endOrder, endedAt }: LoggedMessage): EventPosition => ({
   at: endedAt,
 });
 
-interface Cones {
+interface CausalCones {
   readonly highlightOf: (loggedMessage: LoggedMessage) => CausalHighlight;
   /** Whether an event is in the selection's causal past or future. `line` is its row, `place` its index. */
   readonly highlightAt: (line: number, place: number) => CausalHighlight;
@@ -106,7 +109,7 @@ interface Cones {
 }
 
 /** Returns the causal past and future of the selected diagram item, or null if that item is not in the log. */
-function conesOf(known: RecordedRun, chosen: DiagramSelection): Cones | null {
+function conesOf(known: RecordedRun, chosen: DiagramSelection): CausalCones | null {
   const ends = endsOf(known, chosen);
   if (!ends) return null;
   const hops = known.messages.map(hopOf);

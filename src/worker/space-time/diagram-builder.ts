@@ -26,7 +26,7 @@ export class DiagramBuilder {
   private simulation: Simulation;
   private keyframes: Keyframes;
   /** True if the message log overflowed, so that its oldest messages were dropped early. */
-  private hasOverflowed = false;
+  private hasLogOverflowed = false;
 
   constructor(run: Run, ports: DiagramBuilderPorts) {
     this.ports = ports;
@@ -77,7 +77,9 @@ export class DiagramBuilder {
   private logCovers(until: Micros, span: Micros): boolean {
     const { since } = this.log;
     if (until < since) return false;
-    return since <= Math.max(0, until - REACH) || (this.hasOverflowed && since <= until - 2 * span);
+    return (
+      since <= Math.max(0, until - REACH) || (this.hasLogOverflowed && since <= until - 2 * span)
+    );
   }
 
   private trimLog(): void {
@@ -85,7 +87,7 @@ export class DiagramBuilder {
     // Trim the log to the diagram's look-back limit (`REACH`) only once it is 25% over, so that trimming is rare.
     if (simulation.now - log.since > 1.25 * REACH) log.discardBefore(simulation.now - REACH);
     while (log.size > MAX_LOGGED_MESSAGES) {
-      this.hasOverflowed = true;
+      this.hasLogOverflowed = true;
       log.discardBefore(log.since + Math.ceil((simulation.now - log.since) / 4));
     }
   }
@@ -93,7 +95,7 @@ export class DiagramBuilder {
   private restartFrom(time: Micros): void {
     this.simulation = this.keyframes.latestAtOrBefore(time).clone();
     this.log.begin(this.simulation);
-    this.hasOverflowed = false;
+    this.hasLogOverflowed = false;
   }
 
   private fresh(): Simulation {

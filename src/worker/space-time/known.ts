@@ -21,7 +21,7 @@ export interface RecordedRun {
   readonly notes: readonly LoggedNote[];
   readonly operation: (id: OperationId) => OperationRecord | undefined;
   /** Returns the operations that these clients had invoked by `until`, in order. */
-  readonly invokedBy: (clients: readonly number[]) => readonly OperationRecord[];
+  readonly operationsOfClients: (clients: readonly number[]) => readonly OperationRecord[];
 }
 
 export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): RecordedRun {
@@ -47,7 +47,7 @@ export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): R
       const record = simulation.operation(id);
       return record && record.invokedAt <= until ? openUntil(record, until) : undefined;
     },
-    invokedBy: (clients) =>
+    operationsOfClients: (clients) =>
       simulation.history
         .filter(({ client, invokedAt }) => clients.includes(client) && invokedAt <= until)
         .map((record) => openUntil(record, until)),
@@ -74,7 +74,7 @@ export function narrowed(
     notes: known.notes.filter(
       ({ slot, note }) => replicas[slot]?.service === service && !operationsIn(note).some(isOther),
     ),
-    invokedBy: (clients) => known.invokedBy(clients).filter(concerns),
+    operationsOfClients: (clients) => known.operationsOfClients(clients).filter(concerns),
   };
 }
 
@@ -96,7 +96,7 @@ function onItsWay(loggedMessage: LoggedMessage, until: Micros): LoggedMessage {
     route: now.route,
     dueAt: now.dueAt,
     payload: now.payload,
-    fate: loggedMessage.waitsSince <= until ? 'waiting' : 'flying',
+    fate: loggedMessage.heldAtReceiverSince <= until ? 'waiting' : 'flying',
     death: null,
   };
   return { ...loggedMessage, flight: known, endOrder: Infinity, endedAt: Infinity };

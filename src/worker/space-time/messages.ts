@@ -126,7 +126,7 @@ export type MarkDetails =
   | { readonly kind: 'note'; readonly note: DiagramNote };
 
 /** Counts of the messages in the diagram's time window that are not drawn, by reason. */
-export interface OmittedMessages {
+export interface OmittedMessageCounts {
   /** The number of messages left out because they are to or from a client that has no row in the space-time diagram. */
   readonly hiddenClients: number;
   /** The number of messages that are not drawn because their message class is filtered out. */
@@ -145,7 +145,7 @@ export interface Diagram {
   readonly operations: readonly OperationRecord[];
   readonly causalRanges: readonly CausalRange[];
   readonly details: MarkDetails | null;
-  readonly leftOut: OmittedMessages;
+  readonly leftOut: OmittedMessageCounts;
 }
 
 export type FromDiagramWorker =

@@ -3,7 +3,7 @@ import { clientOf } from '../../engine/index.ts';
 import type { Flight, MessageClass, Micros, OperationId } from '../../engine/index.ts';
 import type { LoggedMessage } from '../../formats/history/run-log.ts';
 import type { RecordedRun } from './known.ts';
-import type { OmittedMessages, DiagramFilter } from './messages.ts';
+import type { OmittedMessageCounts, DiagramFilter } from './messages.ts';
 
 export const MOST_DRAWN = 900;
 /** A message or event that recurs within this time counts as a repeat. The event log uses the same limit. */
@@ -17,7 +17,7 @@ export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
  * Whether the diagram draws a message, or the reason why not. `not-asked` means that the user's row or operation filter
  * excludes it; such messages are not counted as omitted.
  */
-type Answer = 'drawn' | 'not-asked' | Exclude<keyof OmittedMessages, 'overLimit'>;
+type Answer = 'drawn' | 'not-asked' | Exclude<keyof OmittedMessageCounts, 'overLimit'>;
 
 export interface MessageSelection {
   readonly drawnMessages: readonly LoggedMessage[];
@@ -33,7 +33,7 @@ export function selectMessages({ messages }: RecordedRun, filter: DiagramFilter)
     const { id, serves } = loggedMessage.flight;
     let answer = answerTo(loggedMessage, filter);
     if (answer === 'drawn' && filter.hidesRepeats) {
-      const again = repeats.has(loggedMessage, isOwn(filter, serves) ? serves : 0);
+      const again = repeats.recordAndCheckRepeat(loggedMessage, isOwn(filter, serves) ? serves : 0);
       if (again && id !== chosen) answer = 'repeats';
     }
     if (answer === 'drawn') drawnMessages.push(loggedMessage);
@@ -47,7 +47,7 @@ export function selectionSince(
   { messages }: RecordedRun,
   { drawnMessages, dispositions }: MessageSelection,
   from: Micros,
-): { readonly drawn: readonly LoggedMessage[]; readonly leftOut: OmittedMessages } {
+): { readonly drawn: readonly LoggedMessage[]; readonly leftOut: OmittedMessageCounts } {
   const leftOut = { hiddenClients: 0, hiddenKinds: 0, repeats: 0, overLimit: 0 };
   dispositions.forEach((answer, at) => {
     if (answer === 'drawn' || answer === 'not-asked' || messages[at]!.endedAt < from) return;
@@ -70,7 +70,7 @@ class RepeatDetector {
    * Records a message and returns true if it repeats an earlier one. If `own` is an operation id rather than 0, the
    * message is compared only with that operation's messages.
    */
-  has(loggedMessage: LoggedMessage, own: OperationId): boolean {
+  recordAndCheckRepeat(loggedMessage: LoggedMessage, own: OperationId): boolean {
     const { from, to, kind } = loggedMessage.flight;
     const alike = own === 0 ? kind : `${kind} ${own}`;
     const known = this.lastMessages.get(alike) ?? new Map<number, LoggedMessage>();

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { sidesOf, strandedSites } from '../../../src/engine/index.ts';
 import type { Run, Scenario } from '../../../src/engine/index.ts';
 import { OUTAGE, incidentIn } from '../../../src/engine/internal.ts';
-import type { Finding, BreakGoal } from '../../../src/engine/internal.ts';
+import type { BreakFinding, BreakGoal } from '../../../src/engine/internal.ts';
 import { searchForBreak } from '../../../src/engine/operate/break.ts';
 import { en } from '../../../src/i18n/operate/en.ts';
 import { findingLines } from '../../../src/formats/report/operate/wording.ts';
@@ -14,7 +14,7 @@ const RUNS = process.env['PROVE'] ? 200 : 30;
 const search = (run: Partial<Run>, goal: BreakGoal) =>
   [...searchForBreak({ run: runOf(run), goal, maxRuns: RUNS })].at(-1)!;
 
-function replayed(found: Finding | null) {
+function replayed(found: BreakFinding | null) {
   const link = decodeLink(linkTo(found!)!);
   if (!link.ok) throw new Error(link.problem.kind);
   return simulated(link.value.run, link.value.playhead);

@@ -310,7 +310,7 @@ it('the editor for a scripted request offers only the operations and fields that
   const item = timeline.find((each) => each.kind === 'invoke')!;
   act(() => editor.edit(null, () => ({ ...merging, timeline: [item] })));
   unfold(panel, en.sections.timeline);
-  act(() => editor.showNew('timeline.0'));
+  act(() => editor.revealNewItem('timeline.0'));
   const asks = () => [...field(en.fields.change).options].map(({ value }) => value);
   const now = () => draft().timeline[0];
   expect(asks()).toEqual(['check', 'act:add', 'act:remove']);

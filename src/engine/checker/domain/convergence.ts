@@ -111,7 +111,7 @@ function stateOf({ answered }: RecordedOperation): string {
   return [...new Set(parts.map((part) => JSON.stringify(part)))].sort().join();
 }
 
-interface Element {
+interface ObservedSetElement {
   readonly value: unknown;
   /** Event index at which the element's first add was invoked; -1 for an initial element. */
   readonly firstAddIndex: number;
@@ -127,10 +127,10 @@ function ofSet(
   adds: Operations,
   reads: Operations,
 ): ConvergenceFindings {
-  const elements = new Map<unknown, Element>(
+  const elements = new Map<unknown, ObservedSetElement>(
     first.map((value) => [valueKeyOf(value), { value, firstAddIndex: -1, earliestWitness: null }]),
   );
-  const shows = (element: Element, by: RecordedOperation): void => {
+  const shows = (element: ObservedSetElement, by: RecordedOperation): void => {
     if (element.firstAddIndex >= 0 && by.end < (element.earliestWitness?.end ?? Infinity))
       element.earliestWitness = by;
   };

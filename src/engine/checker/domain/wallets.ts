@@ -95,14 +95,14 @@ function fewestSalesExceeding(sales: Stock['sales'], left: number): readonly num
   return found.toSorted((a, b) => a - b);
 }
 
-interface Moment {
+interface InvocationOrCompletion {
   readonly record: OperationRecord;
   readonly at: number;
   readonly isCompletion: boolean;
 }
 
-function momentsOf(records: readonly OperationRecord[]): readonly Moment[] {
-  const moments: Moment[] = [];
+function momentsOf(records: readonly OperationRecord[]): readonly InvocationOrCompletion[] {
+  const moments: InvocationOrCompletion[] = [];
   records.forEach((record, at) => {
     moments[record.invokedIndex] = { record, at, isCompletion: false };
     if (record.outcome !== null) moments[record.finishedIndex] = { record, at, isCompletion: true };

@@ -1,6 +1,6 @@
 /** Adapts a data type's sequential specification to the linearizability search by numbering its states and actions. */
 import type { RecordedOperation } from '../../history/recorded.ts';
-import type { Sequential } from './collections.ts';
+import type { SequentialSpec } from './collections.ts';
 import { IMPOSSIBLE, ValueInterner } from './machine.ts';
 import type { Machine, SearchTask } from './machine.ts';
 
@@ -13,7 +13,7 @@ export class CollectionMachine<State> implements Machine {
   readonly initialState = 0;
   readonly tasks: readonly SearchTask[];
   private storedCharacters = 0;
-  private readonly specification: Sequential<State>;
+  private readonly specification: SequentialSpec<State>;
   private readonly states: State[];
   private readonly stateIds = new ValueInterner();
   /** The distinct operations. Those with equal arguments and results share one entry. */
@@ -24,7 +24,7 @@ export class CollectionMachine<State> implements Machine {
   private readonly transitions: Map<number, number>[] = [new Map()];
   private readonly requiredValuesByState: Map<number, readonly number[]>[] = [new Map()];
 
-  constructor(object: Sequential<State>, operations: readonly RecordedOperation[]) {
+  constructor(object: SequentialSpec<State>, operations: readonly RecordedOperation[]) {
     this.specification = object;
     this.states = [object.initialState];
     this.stateIds.idOf(JSON.stringify(object.initialState));

@@ -5,7 +5,7 @@
 import { firstUnder } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 
-export interface Sequential<State> {
+export interface SequentialSpec<State> {
   readonly initialState: State;
   /** The state after `operation`, or undefined if its result is impossible. An unknown outcome allows any result. */
   apply(state: State, operation: RecordedOperation): State | undefined;
@@ -28,7 +28,7 @@ const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
  * The sequential specification of a string with get, put and append. A string that is not a prefix of any read's result
  * can never be observed, so all such strings share one state, null.
  */
-export function appendable(init: unknown, operations: Operations): Sequential<string | null> {
+export function appendable(init: unknown, operations: Operations): SequentialSpec<string | null> {
   const isGet = ({ f }: RecordedOperation): boolean => f === 'get';
   const answers = operations
     .filter((operation) => isGet(operation) && operation.type === 'ok')
@@ -61,7 +61,7 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
 }
 
 /** A FIFO queue. A dequeue that returned null found the queue empty. */
-export function queue(init: unknown): Sequential<readonly unknown[]> {
+export function queue(init: unknown): SequentialSpec<readonly unknown[]> {
   return {
     initialState: init as readonly unknown[],
     isReadOnly: () => false,
@@ -77,7 +77,7 @@ export function queue(init: unknown): Sequential<readonly unknown[]> {
 const TAKEN = '';
 
 /** An unordered queue: `dequeue` returns any item, `drain` returns all. */
-export function bag(init: unknown): Sequential<readonly string[]> {
+export function bag(init: unknown): SequentialSpec<readonly string[]> {
   const text = (item: unknown): string => JSON.stringify(item);
   const without = (state: readonly string[], items: readonly unknown[]) =>
     items.reduce<readonly string[] | undefined>((left, item) => {
@@ -107,7 +107,7 @@ export function bag(init: unknown): Sequential<readonly string[]> {
 }
 
 /** The sequential specification of a set. Its state is the sorted list of its members, each as JSON. */
-export function sequentialSet(init: unknown): Sequential<readonly string[]> {
+export function sequentialSet(init: unknown): SequentialSpec<readonly string[]> {
   const texts = (members: unknown): string[] =>
     (members as readonly unknown[]).map((member) => JSON.stringify(member)).sort();
   return {
@@ -129,7 +129,7 @@ export function sequentialSet(init: unknown): Sequential<readonly string[]> {
   };
 }
 
-export function sequentialCounter(init: unknown): Sequential<number> {
+export function sequentialCounter(init: unknown): SequentialSpec<number> {
   return {
     initialState: init as number,
     isReadOnly: isRead,
@@ -144,7 +144,7 @@ export function sequentialCounter(init: unknown): Sequential<number> {
  * Sequential specification of a bank without overdrafts. If the initial balances are unknown, the state is null until
  * the first read.
  */
-export function bank(init: unknown, operations: Operations): Sequential<Table | null> {
+export function bank(init: unknown, operations: Operations): SequentialSpec<Table | null> {
   const answers = init === null ? operations.filter((one) => isRead(one) && one.type === 'ok') : [];
   const known = answers.reduce((first, { end }) => Math.min(first, end), Infinity);
   const mayBeFirst = new Set(answers.filter(({ call }) => call < known));
@@ -177,7 +177,7 @@ export function multiRegister(
   init: unknown,
   operations: Operations,
   isNilSeen = false,
-): Sequential<Readonly<Record<string, string | null>>> {
+): SequentialSpec<Readonly<Record<string, string | null>>> {
   const steps = new Map(operations.map((operation) => [operation, stepsOf(operation, isNilSeen)]));
   const name = ({ key, value }: Step): string => JSON.stringify([key, value]);
   const returned = new Set(

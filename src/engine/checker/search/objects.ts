@@ -12,7 +12,7 @@ import {
   queue,
   sequentialSet,
 } from './collections.ts';
-import type { Sequential } from './collections.ts';
+import type { SequentialSpec } from './collections.ts';
 import { growingSet } from './growing-set.ts';
 import { DirectCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
@@ -99,7 +99,7 @@ function collectionOf(
   model: RecordedModel,
   init: unknown,
   known: JudgedObject,
-): Sequential<unknown> | null {
+): SequentialSpec<unknown> | null {
   switch (model) {
     case 'kv-append':
       return appendable(init, known);

@@ -103,10 +103,10 @@ export class SerialOrder implements IncrementalSearch {
         this.furthestEventIndex,
         this.nodes[this.firstUnplaced]!.completeIndex,
       );
-      let found = this.readyFrom(this.firstUnplaced, true);
+      let found = this.findNextTransaction(this.firstUnplaced, true);
       // No transaction can go next in real-time order. If the model allows it, try again ignoring real time.
       if (typeof found !== 'number' && !this.respectsRealTime)
-        found = this.readyFrom(this.firstUnplaced, false);
+        found = this.findNextTransaction(this.firstUnplaced, false);
       if (typeof found === 'number') this.appendToOrder(found);
       else if (!this.learnFromDeadEnd(found)) return false;
     }
@@ -117,7 +117,7 @@ export class SerialOrder implements IncrementalSearch {
    * Finds a transaction that can come next in the serial order. Tries `start`, then the transactions that it waits for.
    * If all are blocked, returns the constraint that blocks each one.
    */
-  private readyFrom(
+  private findNextTransaction(
     start: number,
     isTimed: boolean,
   ): number | ReadonlyMap<number, OrderConstraint> {

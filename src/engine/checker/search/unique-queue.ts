@@ -22,7 +22,7 @@ interface QueueElement {
   dequeue: OperationSpan | null;
 }
 
-interface Queue {
+interface QueueHistory {
   readonly elements: readonly QueueElement[];
   /**
    * `emptyDequeues` lists the dequeues that found the queue empty. `pendingDequeues` lists the invocation indices,
@@ -67,7 +67,7 @@ export function uniqueQueue(
 function queueOf(
   elements: ReadonlyMap<string, QueueElement>,
   happened: readonly RecordedOperation[],
-): Queue | null {
+): QueueHistory | null {
   for (const element of elements.values()) element.dequeue = null;
   const dequeues = happened.filter(({ f }) => f === 'dequeue');
   const succeeded = dequeues.filter(({ type }) => type === 'ok');
@@ -84,7 +84,7 @@ function queueOf(
   };
 }
 
-function hasOrder({ elements, emptyDequeues, pendingDequeues }: Queue): boolean {
+function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): boolean {
   const due = deadlines(elements);
   if (elements.some(({ dequeue }, at) => dequeue && due[at]! < dequeue.call)) return false;
   const left = elements.flatMap(({ enqueue, dequeue }, at) =>

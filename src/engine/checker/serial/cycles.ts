@@ -42,7 +42,7 @@ export class Cycles {
   }
 
   /** The shortest cycle of the requested shape within `component`. A large component is only partly searched. */
-  shortest(
+  shortestCycle(
     component: readonly number[],
     shape: CycleShape,
     isWanted: (cycle: readonly DependencyEdge[]) => boolean,
@@ -86,7 +86,7 @@ export class Cycles {
           const last = graph.edgeOffsets[(state >> 1) + 1]!;
           for (let edge = graph.edgeOffsets[state >> 1]!; edge < last; edge++) {
             this.edgesVisited++;
-            const to = graph.nextState(state, edge, search);
+            const to = graph.searchStateAfter(state, edge, search);
             const node = to >> 1;
             if (to < 0 || componentOf[node] !== this.componentCount || visitedBySearch[to] === walk)
               continue;

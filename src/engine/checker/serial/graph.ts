@@ -180,7 +180,11 @@ export class BuiltDependencyGraph {
    * Returns the search state after following `edge`, or -1 if the filter forbids that edge. A state is 2 * node, plus 1
    * if the path reached the node by an anti-dependency (`rw`) edge.
    */
-  nextState(state: number, edge: number, { edgeKindMask, forbidsAdjacentRw }: CycleFilter): number {
+  searchStateAfter(
+    state: number,
+    edge: number,
+    { edgeKindMask, forbidsAdjacentRw }: CycleFilter,
+  ): number {
     const kind = this.edgeKinds[edge]!;
     const isOnward = kind === KIND.onward;
     if (!isOnward && (kind & edgeKindMask) === 0) return -1;
@@ -223,7 +227,7 @@ export class BuiltDependencyGraph {
       while (path.length > 0) {
         const state = path.at(-1)!;
         if (next[state]! < this.edgeOffsets[(state >> 1) + 1]!) {
-          const to = this.nextState(state, next[state]!++, search);
+          const to = this.searchStateAfter(state, next[state]!++, search);
           if (to < 0) continue;
           if (index[to] === 0) enter(to);
           else if (onStack[to]) low[state] = Math.min(low[state]!, index[to]!);

@@ -127,11 +127,13 @@ function cyclesOf(dependencies: BuiltDependencyGraph) {
       leaves = weaker(leaves, wanted.strongestPermittingLevel);
       const known = component.flatMap((member) => reported.get(member) ?? []);
       if (known.some((kind) => implies(kind, wanted))) continue;
-      let cycle = finder.shortest(component, shape, (found) => implies(cycleKindOf(found), wanted));
+      let cycle = finder.shortestCycle(component, shape, (found) =>
+        implies(cycleKindOf(found), wanted),
+      );
       // The step limit may stop the search before it finds the wanted kind of cycle. Accept any cycle then, so that
       // this component is still reported.
       if (!cycle && known.length === 0 && shape.otherEdgesMask === edgeFilter.edgeKindMask) {
-        cycle = finder.shortest(
+        cycle = finder.shortestCycle(
           component,
           { ...shape, firstEdgeMask: edgeFilter.edgeKindMask },
           () => true,

@@ -43,7 +43,7 @@ export class ListAppendAnalysis {
   /** For each transaction, 1 if it is known to have committed. */
   readonly isCommitted: Uint8Array;
   /** False if an element was appended twice, which makes its writer ambiguous. */
-  isUnambiguous = true;
+  hasUniqueAppends = true;
   private readonly transactions: readonly RecordedTransaction[];
   private readonly initialState: unknown;
   private readonly lists = new Map<string, List>();
@@ -96,7 +96,7 @@ export class ListAppendAnalysis {
       const element = { writer, isFinalAppend: true, listIndex: -1 };
       last.set(key, element);
       const { elements } = this.listOf(key);
-      if (elements.has(valueKeyOf(value))) this.isUnambiguous = false;
+      if (elements.has(valueKeyOf(value))) this.hasUniqueAppends = false;
       elements.set(valueKeyOf(value), element);
     }
   }

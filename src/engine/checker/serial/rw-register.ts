@@ -21,7 +21,7 @@ interface Version {
   /** Transactions whose first access to the register read this version. */
   readonly readers: number[];
   /** The transactions in `readers` that also wrote the register. */
-  readonly updaters: number[];
+  readonly readersThatWrote: number[];
 }
 
 interface Register {
@@ -88,7 +88,7 @@ export class RwRegisters {
       if (f === 'r' && before === undefined) {
         const version = this.versionRead(by, key, name);
         version?.readers.push(by);
-        if (wrote.has(key)) version?.updaters.push(by);
+        if (wrote.has(key)) version?.readersThatWrote.push(by);
       } else if (f === 'r' && before !== name) {
         this.anomalies.push({ flaw: 'internal', involvedTransactions: [by] });
         this.versionRead(by, key, name);
@@ -134,10 +134,12 @@ export class RwRegisters {
     );
     // The version order is total only if there is no blind write, apart from the register's very first write.
     const [first, ...others] = [...register.versions.values()];
-    const updates = others.flatMap(({ updaters }) => updaters).length + first!.updaters.length;
+    const updates =
+      others.flatMap(({ readersThatWrote }) => readersThatWrote).length +
+      first!.readersThatWrote.length;
     const blind = writers.size - updates;
     const isWrittenTwice = [first!, ...others].some((each) => each.isWrittenTwice);
-    if (isWrittenTwice || blind > 1 || (blind === 1 && first!.updaters.length > 0))
+    if (isWrittenTwice || blind > 1 || (blind === 1 && first!.readersThatWrote.length > 0))
       this.hasTotalOrder = false;
   }
 
@@ -150,13 +152,13 @@ export class RwRegisters {
         if (byProcess.get(process)?.push(writer) === undefined) byProcess.set(process, [writer]);
       }
       for (const version of [...versions.values(), ...unwritten.values()]) {
-        const { writer, isFinalWrite, readers, updaters } = version;
+        const { writer, isFinalWrite, readers, readersThatWrote } = version;
         if (!isFinalWrite || readers.length === 0) continue;
         if (writer === NOBODY) {
           for (const reader of readers) row.addEdgesToSuffix(reader, KIND.rw);
           continue;
         }
-        const next = new RangeEdges(graph, updaters);
+        const next = new RangeEdges(graph, readersThatWrote);
         next.addEdgesToSuffix(writer, KIND.ww);
         const known = readers.reduce(
           (first, reader) => Math.min(first, this.transactions[reader]!.completeIndex),
@@ -210,5 +212,5 @@ const versionBy = (writer: number): Version => ({
   isFinalWrite: true,
   isWrittenTwice: false,
   readers: [],
-  updaters: [],
+  readersThatWrote: [],
 });

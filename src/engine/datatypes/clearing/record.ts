@@ -7,7 +7,7 @@ import type { Content, Json, Micros, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';
 import type { Kind } from '../record.ts';
 
-interface Cleared {
+interface ClearedTransfer {
   readonly id: OperationId;
   /** Change to the balance in rupees; always negative. */
   readonly amount: number;
@@ -18,7 +18,7 @@ interface Cleared {
 
 interface Clearing {
   readonly balance: number;
-  readonly postings: readonly Cleared[];
+  readonly postings: readonly ClearedTransfer[];
 }
 
 /** NEFT, India's batched bank transfer system, settles every half hour (RBI, December 2019). */
@@ -34,7 +34,7 @@ const contentOf = (clearing: Clearing): Content => ({
 /** Settles the queued orders in arrival order, refusing those that the balance does not cover. */
 function settled({ balance: before, postings: all }: Clearing, batch: Micros): Clearing {
   let balance = before;
-  const postings = all.map((posting): Cleared => {
+  const postings = all.map((posting): ClearedTransfer => {
     if (posting.fate !== 'queued') return posting;
     const isCovered = balance + posting.amount >= 0;
     if (isCovered) balance += posting.amount;

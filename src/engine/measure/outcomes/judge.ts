@@ -77,7 +77,7 @@ export class RequestJudge {
   }
 
   /** The outcome at the moment the request settled. Only the loss of a write can change it later. */
-  firstOutcome(request: AnyRequest): RequestOutcome {
+  outcomeWhenSettled(request: AnyRequest): RequestOutcome {
     if (!isSent(request)) return 'notSent';
     const { id, outcome, service, op } = request;
     const { measurer } = this.source;
@@ -90,13 +90,13 @@ export class RequestJudge {
   }
 
   outcome(request: AnyRequest): RequestOutcome {
-    const first = this.firstOutcome(request);
+    const first = this.outcomeWhenSettled(request);
     const isGone = isSent(request) && isAnswer(first) && this.losses.has(request.id);
-    return isGone && !this.isOverwritten(request) ? 'lostWrite' : first;
+    return isGone && !this.isLegallyOverwritten(request) ? 'lostWrite' : first;
   }
 
   /** True for a blind write that lost to a concurrent blind write, which a single order may place after it. */
-  isOverwritten(write: OperationRecord): boolean {
+  isLegallyOverwritten(write: OperationRecord): boolean {
     const lost = this.losses.get(write.id);
     if (write.op.f !== 'write' || lost?.cause !== 'concurrent-lww') return false;
     const { history } = this.source;

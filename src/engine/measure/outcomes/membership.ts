@@ -57,7 +57,7 @@ export function isLaterAnswer(
   window: OutcomeWindow,
   record: OperationRecord,
 ): boolean {
-  if (!isAfterRepair(window, judge.dueAt(record)) || !isAnomaly(judge.firstOutcome(record)))
+  if (!isAfterRepair(window, judge.dueAt(record)) || !isAnomaly(judge.outcomeWhenSettled(record)))
     return false;
   const { id, seen, invokedAt, finishedAt, finishedIndex } = record;
   const { measurer, history } = judge.source;

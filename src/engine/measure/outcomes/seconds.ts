@@ -56,7 +56,7 @@ export class SecondsTally {
   }
 
   private count(judge: RequestJudge, request: AnyRequest, at: Micros): void {
-    const outcome = judge.firstOutcome(request);
+    const outcome = judge.outcomeWhenSettled(request);
     let second = this.seconds.get(at);
     if (!second)
       this.seconds.set(at, (second = { routes: new RouteCounts(), latencies: [], summary: null }));

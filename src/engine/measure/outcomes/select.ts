@@ -24,7 +24,7 @@ function isCounted(
     if (!isOfOutcome || !isSent(request)) return false;
     return isLaterAnswer(judge, window, request) || isLaterLoss(judge, window, request);
   }
-  if (figure === 'overwritten') return isSent(request) && judge.isOverwritten(request);
+  if (figure === 'overwritten') return isSent(request) && judge.isLegallyOverwritten(request);
   if (figure === 'down') return judge.wasReplicaDown(request, outcome);
   if (figure === 'availability') return !judge.wasReplicaDown(request, outcome);
   if (figure === 'firstTry') return isAnswer(outcome) && !judge.isRetried(request);

@@ -20,7 +20,7 @@ export class WindowTally {
   private readonly counts = { ...NO_COUNTS };
   private readonly latencies = new ExactQuantiles();
   /** By the second of their answer, the latencies that are not yet in `latencies`. */
-  private readonly newLatencies = new Map<number, Micros[]>();
+  private readonly unmergedLatencies = new Map<number, Micros[]>();
   private readonly medianBySecond = new Map<number, Micros>();
   private readonly anomaliesBySecond: number[] = [];
   private anomaliesAfterRepair = 0;
@@ -85,18 +85,18 @@ export class WindowTally {
     this.cursor.advance(source, (request) => this.countSettled(window, request));
     while (this.lostWritesProcessed < source.lostWrites.length)
       this.countLost(window, source.lostWrites[this.lostWritesProcessed++]!);
-    for (const [second, added] of [...this.newLatencies].sort(([a], [b]) => a - b)) {
+    for (const [second, added] of [...this.unmergedLatencies].sort(([a], [b]) => a - b)) {
       for (const latency of added) this.latencies.add(latency);
       if (window.kind === 'fault') this.medianBySecond.set(second, this.latencies.quantile(0.5)!);
     }
-    this.newLatencies.clear();
+    this.unmergedLatencies.clear();
     return this;
   }
 
   private countSettled(window: OutcomeWindow, request: AnyRequest): void {
     if (!this.includesRequest(request)) return;
     const { judge, counts } = this;
-    const outcome = judge.firstOutcome(request);
+    const outcome = judge.outcomeWhenSettled(request);
     const dueAt = judge.dueAt(request);
     const isDue = isDueIn(window, dueAt);
     if (isAnomaly(outcome) && isSent(request)) {
@@ -105,7 +105,7 @@ export class WindowTally {
       if (!isDue && !isLaterAnswer(judge, window, request)) return;
       this.isNonLinearizable = true;
       this.countAnomaly(window, request.finishedAt, isDue);
-      this.offerExample(request, false);
+      this.considerExampleAnomaly(request, false);
     } else if (!isDue) return;
     counts[outcome]++;
     if (!isDue) return;
@@ -120,8 +120,8 @@ export class WindowTally {
     else if (isAnswered) this.answeredAtOnce++;
     if (!isAnswered) return;
     const second = Math.floor(settledAt(request) / SECOND);
-    if (!this.newLatencies.has(second)) this.newLatencies.set(second, []);
-    this.newLatencies.get(second)!.push(settledAt(request) - dueAt);
+    if (!this.unmergedLatencies.has(second)) this.unmergedLatencies.set(second, []);
+    this.unmergedLatencies.get(second)!.push(settledAt(request) - dueAt);
   }
 
   private countLost(window: OutcomeWindow, { version, at }: LostWrite): void {
@@ -129,14 +129,15 @@ export class WindowTally {
     const write = judge.source.history.operation(version)!;
     if (!this.includesRequest(write)) return;
     const isDue = isDueIn(window, judge.dueAt(write));
-    if (isDue && judge.isOverwritten(write)) counts.overwritten++;
+    if (isDue && judge.isLegallyOverwritten(write)) counts.overwritten++;
     if (judge.outcome(write) !== 'lostWrite') return;
-    const before = isDue || isLaterAnswer(judge, window, write) ? judge.firstOutcome(write) : null;
+    const before =
+      isDue || isLaterAnswer(judge, window, write) ? judge.outcomeWhenSettled(write) : null;
     if (before) counts[before]--;
     else if (!isLaterLoss(judge, window, write)) return;
     counts.lostWrite++;
     if (!before || !isAnomaly(before)) this.countAnomaly(window, at, isDue);
-    this.offerExample(write, true);
+    this.considerExampleAnomaly(write, true);
   }
 
   private countAnomaly({ kind, until }: OutcomeWindow, foundAt: Micros, isDue: boolean): void {
@@ -148,7 +149,7 @@ export class WindowTally {
   }
 
   /** Among equals the user's latest request wins, and the background's first, so that the example holds still. */
-  private offerExample(record: OperationRecord, isLost: boolean): void {
+  private considerExampleAnomaly(record: OperationRecord, isLost: boolean): void {
     const cause = this.judge.violations.get(record.id)?.cause;
     const rank = [
       true,

@@ -10,7 +10,14 @@ import type { ConsistencyLevel, RegionOf, Requirement } from './levels.ts';
 import { ringOf, walkOf } from './ring.ts';
 import type { Ring, PreferenceList } from './ring.ts';
 import { rankOf } from './round-trips.ts';
-import type { DynamoConfig, DynamoState, Placed, Placement, DynamoStep, Target } from './types.ts';
+import type {
+  DynamoConfig,
+  DynamoState,
+  WritePlacement,
+  Placement,
+  DynamoStep,
+  Target,
+} from './types.ts';
 
 /** Caches each service's hash ring, so that all its replicas share one object. This is faster than a copy each. */
 const rings = new WeakMap<DynamoConfig, Ring>();
@@ -51,7 +58,7 @@ export function placeReplicas(
   { owners, fallbacks }: PreferenceList,
   config: DynamoConfig,
   isUp: (replica: ReplicaId) => boolean,
-): Placed {
+): WritePlacement {
   const targets: Target[] = owners.filter(isUp).map((owner) => ({ replica: owner, owner }));
   const ownersWithoutFallback: ReplicaId[] = [];
   const healthyStandIns = config.quorum === 'sloppy' ? fallbacks.filter(isUp) : [];

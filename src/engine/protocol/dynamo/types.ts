@@ -240,7 +240,7 @@ export interface Target {
   readonly owner: ReplicaId;
 }
 
-export interface Placed {
+export interface WritePlacement {
   /** The live replicas that receive the write: owners of the key, or fallbacks for unreachable owners. */
   readonly targets: readonly Target[];
   /** The key's unreachable owners that have no fallback replica. The coordinator itself stores hints for them. */
@@ -248,7 +248,7 @@ export interface Placed {
 }
 
 /** A key's replicas and quorums. Valid until the set of replicas believed to be alive changes. */
-export interface Placement extends Placed {
+export interface Placement extends WritePlacement {
   /** The live replicas that serve the key, nearest first. */
   readonly liveReplicas: readonly ReplicaId[];
   /** The read and write quorums that the configured consistency levels require for this key. */

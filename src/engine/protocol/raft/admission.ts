@@ -18,7 +18,7 @@ export interface AdmissionState {
   buckets: Buckets;
 }
 
-interface Guards {
+interface AdmissionGuards {
   readonly breaker: BreakerSettings | undefined;
   /** Rate limits in requests per second, keyed by the downstream service that the requests need. */
   readonly rateLimits: Readonly<Record<string, number>> | undefined;
@@ -46,7 +46,7 @@ function setBreakers(
 export function admitOrRefuse(
   admission: AdmissionState,
   entrant: AdmissionRequest,
-  { breaker, rateLimits, isUnderWay }: Guards,
+  { breaker, rateLimits, isUnderWay }: AdmissionGuards,
   now: Micros,
   out: Out<RaftTypes>,
 ): 'breaker-open' | 'overload' | null {

@@ -4,7 +4,7 @@ import { changeMembers, onStored, confirmAsSoleVoter } from './membership.ts';
 import { readsLocally } from './requests.ts';
 import { ship } from './shipping.ts';
 import { compact, onInstallSnapshot, sendSnapshot } from './snapshots.ts';
-import type { Extension, RaftContext, RaftState, RaftTypes } from './state.ts';
+import type { RaftExtension, RaftContext, RaftState, RaftTypes } from './state.ts';
 import { crossesEpochs, open, raftBranches, takeOver, withEpoch } from './takeover.ts';
 import {
   advanceTransfer,
@@ -37,7 +37,7 @@ function handles(state: RaftState, input: Input<RaftTypes>, context: RaftContext
   return true;
 }
 
-export const raftExtension: Extension = {
+export const raftExtension: RaftExtension = {
   wrapEffects: withEpoch,
   beforeStep: compact,
   interceptInput: handles,

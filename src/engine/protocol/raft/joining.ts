@@ -14,7 +14,7 @@ import { createRaft } from './raft.ts';
 import { onForward } from './requests.ts';
 import type { RaftConfig } from './settings.ts';
 import { gathered } from './state.ts';
-import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
+import type { RaftContext, RaftExtension, RaftState, RaftTypes } from './state.ts';
 import { carries, serves } from './wire.ts';
 
 /**
@@ -99,7 +99,7 @@ function versionsIn(message: RaftMessage): readonly VersionId[] {
 export function createJoiningRaft<S extends object>(
   machine: StateMachine<S>,
   voters: readonly ReplicaId[],
-  extension: Extension,
+  extension: RaftExtension,
   kindOf: KindOf = allWallets,
 ): Protocol<RaftTypes> {
   const raft = createRaft(createMerging(machine, voters, kindOf), {

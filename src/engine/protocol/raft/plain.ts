@@ -6,7 +6,7 @@ import { inspectRaft } from './inspect.ts';
 import { createRaft } from './raft.ts';
 import { DRIFT_BOUND, raftConfig } from './settings.ts';
 import type { RaftConfig } from './settings.ts';
-import type { Extension } from './state.ts';
+import type { RaftExtension } from './state.ts';
 import type { RaftScenarioSettings } from './settings-schema.ts';
 
 export function resolveRaftConfig({
@@ -31,7 +31,7 @@ const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {
  * nor membership changes.
  */
 export const runningRaft = (
-  extension: Extension | null,
+  extension: RaftExtension | null,
   replicaConfigs = identicalConfigs,
 ): RunningRecord => ({
   name: 'raft',

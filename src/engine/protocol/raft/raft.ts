@@ -20,7 +20,7 @@ import { admit, onForward, onForwardReply, onGatherTimeout, onNotLeader } from '
 import { resetElectionTimer, resumeElectionTimer } from './roles.ts';
 import type { RaftConfig } from './settings.ts';
 import { FOLLOWER, cloneState, nextOrder } from './state.ts';
-import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
+import type { RaftContext, RaftExtension, RaftState, RaftTypes } from './state.ts';
 import {
   bytes,
   carries,
@@ -108,7 +108,7 @@ function boot(
   config: RaftConfig,
   journal: readonly RaftRecord[],
   machine: StateMachine,
-  extension: Extension | null,
+  extension: RaftExtension | null,
 ): RaftState {
   let log = createLog();
   let term = config.past?.term ?? 0;
@@ -183,7 +183,7 @@ function facts(state: RaftState): ReplicaFacts {
 /** Creates Raft over a state machine. Without `extension`, there are no snapshots or membership changes. */
 export function createRaft<S extends object>(
   replicated: StateMachine<S>,
-  extension: Extension | null = null,
+  extension: RaftExtension | null = null,
 ): Protocol<RaftTypes> {
   // The type cast is safe: Raft only ever passes the state machine a state that the machine itself created.
   const machine = replicated as unknown as StateMachine;

@@ -161,7 +161,7 @@ export interface RaftTypes {
 }
 
 /** Hooks for rarely needed Raft features (extension.ts), which are lazy-loaded. */
-export interface Extension {
+export interface RaftExtension {
   /** Lets the extension wrap the effect sink (`out`) that Raft uses while handling `input`. */
   wrapEffects(state: RaftState, input: Input<RaftTypes>, out: Out<RaftTypes>): Out<RaftTypes>;
   /** Returns true if the extension has handled the input, so core Raft must skip it. */
@@ -179,7 +179,7 @@ export interface Extension {
 
 export interface RaftContext {
   readonly config: RaftConfig;
-  readonly extension: Extension | null;
+  readonly extension: RaftExtension | null;
   readonly machine: StateMachine;
   readonly now: Micros;
   readonly out: Out<RaftTypes>;

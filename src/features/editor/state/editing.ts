@@ -9,7 +9,7 @@ import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
 import type { DraftRevision, DraftEntity } from './names.ts';
 import { syncStrategyPaths } from '../../../app/editor/strategies.ts';
 import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
-import type { Listed, Unfolded, Unfolding } from './unfolded.ts';
+import type { Listed, Unfolded, SectionExpansion } from './unfolded.ts';
 import {
   draftFromRun,
   problemsOf,
@@ -37,7 +37,7 @@ export interface Editing extends DraftRevision, Unfolded {
   readonly lastRunDraft: Scenario | null;
 }
 
-export interface Editor extends Omit<Unfolding, 'collapseItems'> {
+export interface Editor extends Omit<SectionExpansion, 'collapseItems'> {
   readonly store: StoreApi<Editing>;
   /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;

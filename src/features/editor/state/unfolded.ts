@@ -51,18 +51,18 @@ export function stillUnfolded(
   return left.length === unfolded.size ? unfolded : new Set(left);
 }
 
-export interface Unfolding {
+export interface SectionExpansion {
   readonly setExpanded: (path: string, open: boolean) => void;
   /** Collapses the editor's list items but leaves their sections open. Called when another scenario is loaded. */
   readonly collapseItems: () => void;
   /** Expands the section and item that contain a field, and focuses the field. */
   readonly revealField: (path: string) => void;
   /** Expands and focuses a newly added item, collapsing the others in its list. */
-  readonly showNew: (item: string) => void;
+  readonly revealNewItem: (item: string) => void;
   readonly clearPathToFocus: () => void;
 }
 
-export function unfolding({ setState }: Pick<StoreApi<Unfolded>, 'setState'>): Unfolding {
+export function unfolding({ setState }: Pick<StoreApi<Unfolded>, 'setState'>): SectionExpansion {
   return {
     setExpanded: (path, open) =>
       setState((now) => {
@@ -82,7 +82,7 @@ export function unfolding({ setState }: Pick<StoreApi<Unfolded>, 'setState'>): U
         const within = [sectionOf(path), ...(item === undefined ? [] : [`${list}.${item}`])];
         return { pathToFocus: path, expandedPaths: new Set([...expandedPaths, ...within]) };
       }),
-    showNew: (item) =>
+    revealNewItem: (item) =>
       setState(({ expandedPaths }) => {
         const list = sectionOf(item);
         const others = [...expandedPaths].filter((path) => !path.startsWith(`${list}.`));

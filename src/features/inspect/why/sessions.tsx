@@ -128,7 +128,7 @@ function PhoneSession({
 function standingText(metricsText: MeterMessages, status: Status): string {
   const { checked, undecided, violations } = status;
   if (violations > 0)
-    return metricsText.broken({ violationCount: violations, checkCount: checked });
+    return metricsText.guaranteeViolated({ violationCount: violations, checkCount: checked });
   return checked === 0
     ? metricsText.vacuous
     : metricsText.held({ heldCount: checked - undecided, checkCount: checked });

@@ -5,15 +5,15 @@ import { isSerial } from '../../../engine/internal.ts';
 import type { ModeField } from '../../../app/run/tuning.ts';
 import { Checkbox, Radio } from '../../../kit/inputs.tsx';
 import { OriginNote } from './origin-note.tsx';
-import type { Tuner } from '../../../screen/mode/use-tunable.ts';
+import type { ModeSettingsEditor } from '../../../screen/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 
 const EVERY: Micros = 2_000_000;
 
-type Values = Tuner['tunable']['values'];
+type Values = ModeSettingsEditor['tunable']['values'];
 
 function Choice<Field extends ModeField>(props: {
-  readonly tuner: Tuner;
+  readonly tuner: ModeSettingsEditor;
   readonly field: Field;
   readonly label: string;
   readonly glossaryTerm: string;
@@ -45,7 +45,7 @@ function Choice<Field extends ModeField>(props: {
   );
 }
 
-export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
+export function AdvancedQuorumSettings({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();
   const { values, quorumAnalysis } = tuner.tunable;
   const idle = values.quorum === 'sloppy' && !quorumAnalysis.standIns;
@@ -104,7 +104,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
   );
 }
 
-function AntiEntropyControl({ tuner }: { readonly tuner: Tuner }) {
+function AntiEntropyControl({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();
   const now = tuner.tunable.values['dynamo.antiEntropyInterval'];
   const offered = [...new Set([0, EVERY, now])].sort((a, b) => a - b);

@@ -1,5 +1,5 @@
 import { Select } from '../../../kit/inputs.tsx';
-import type { Tuner } from '../../../screen/mode/use-tunable.ts';
+import type { ModeSettingsEditor } from '../../../screen/mode/use-tunable.ts';
 import { useState } from 'react';
 import { MAX_MENU_ENTRIES } from '../../../kit/inputs.tsx';
 import { useTunableWords } from '../words.ts';
@@ -9,7 +9,7 @@ import { OriginNote } from './origin-note.tsx';
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, index) => index + 1);
 
 /** N, R and W. A quorum is either a number of replicas or a consistency level. */
-export function QuorumFields({ tuner }: { readonly tuner: Tuner }) {
+export function QuorumFields({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();
   const { quorumAnalysis, shownKey } = tuner.tunable;
   const { count, most, where } = quorumAnalysis.kept;
@@ -20,8 +20,8 @@ export function QuorumFields({ tuner }: { readonly tuner: Tuner }) {
           {text.replicationFactor[where]}
           <ReplicaCount count={count} max={most} onChange={tuner.setReplicationFactor} />
         </label>
-        <Quorum tuner={tuner} field="read" />
-        <Quorum tuner={tuner} field="write" />
+        <QuorumLevelField tuner={tuner} field="read" />
+        <QuorumLevelField tuner={tuner} field="write" />
       </div>
       {count < most && <p className="second">{text.replicasOfKey({ key: shownKey })}</p>}
     </>
@@ -68,7 +68,13 @@ function ReplicaCount({
   );
 }
 
-function Quorum({ tuner, field }: { readonly tuner: Tuner; readonly field: 'read' | 'write' }) {
+function QuorumLevelField({
+  tuner,
+  field,
+}: {
+  readonly tuner: ModeSettingsEditor;
+  readonly field: 'read' | 'write';
+}) {
   const text = useTunableWords();
   const { quorumAnalysis, values, levels } = tuner.tunable;
   const value = values[field];

@@ -1,11 +1,11 @@
 import { useId } from 'react';
 import { isPresetInForce, presetsFor } from '../../../app/run/presets.ts';
 import { ToggleButton } from '../../../kit/buttons.tsx';
-import type { Tuner } from '../../../screen/mode/use-tunable.ts';
+import type { ModeSettingsEditor } from '../../../screen/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 import '../../../kit/panel/inside.css';
 
-export function QuorumPresets({ tuner }: { readonly tuner: Tuner }) {
+export function QuorumPresets({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();
   const id = useId();
   const presets = presetsFor(tuner.tunable);

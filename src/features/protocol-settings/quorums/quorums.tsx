@@ -14,7 +14,7 @@ import { QuorumPresets } from './presets.tsx';
 import { cutText, quorumOverlapText, allowsSplitBrain } from './tunable-text.ts';
 import { AdvancedQuorumSettings } from './advanced-settings.tsx';
 import { useTuner } from '../../../screen/mode/use-tunable.ts';
-import type { Tuner } from '../../../screen/mode/use-tunable.ts';
+import type { ModeSettingsEditor } from '../../../screen/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 import { linkTerms } from '../../../kit/terms.tsx';
 import './quorums.css';
@@ -54,7 +54,7 @@ export function Quorums() {
   );
 }
 
-function OtherModeNote({ tuner: { tunable } }: { readonly tuner: Tuner }) {
+function OtherModeNote({ tuner: { tunable } }: { readonly tuner: ModeSettingsEditor }) {
   const words = useMessages();
   const text = useTunableWords();
   if (tunable.mode === tunable.editedMode) return null;
@@ -113,7 +113,7 @@ function WhileCut({ quorumAnalysis }: { readonly quorumAnalysis: QuorumAnalysis 
 }
 
 /** Less common settings, collapsed so that the read and write quorums and their effects come first. */
-function AdvancedSettings({ tuner }: { readonly tuner: Tuner }) {
+function AdvancedSettings({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();
   const { origin, clientTimeouts, isReplicaCountSetByUser } = tuner.tunable;
   const untouched =

@@ -6,7 +6,14 @@ import {
   beginsFault,
   meetsTarget,
 } from '../../../engine/internal.ts';
-import type { Advice, Alert, Cause, Incident, KpiName, Targets } from '../../../engine/internal.ts';
+import type {
+  Advice,
+  Alert,
+  ImpactCause,
+  Incident,
+  KpiName,
+  Targets,
+} from '../../../engine/internal.ts';
 import { count, duration, moment } from '../../../i18n/format.ts';
 import { availabilityNotes, outcomeSum, windowName } from '../outcomes.ts';
 import { bullets, el, section, table } from '../report.ts';
@@ -95,7 +102,7 @@ export function causesOf(w: Wording, incident: Incident): ReportElement {
   const { causes, countsByClass: sizes, inconsistent } = incident;
   const { anomalies } = incident.outcomes.wholeRun;
   // Only a count of operations can open them, and a request that was never sent is none.
-  const sumOf = (some: readonly Cause[]) => {
+  const sumOf = (some: readonly ImpactCause[]) => {
     const sent = some.flatMap(({ operations }) => operations);
     const unsent = some.reduce((sum, { notSent }) => sum + notSent, 0);
     return unsent > 0 ? count(sent.length + unsent) : counted(sent);

@@ -85,7 +85,7 @@ function blocksOf(rows: readonly Row[], labels: ReadonlySet<string>) {
   if (
     !top?.isHeaderGuessed ||
     !next?.rows.length ||
-    top.header.slice(1).some((name) => tagsOf(name).isKnown)
+    top.header.slice(1).some((name) => tagsOf(name).hasOnlyKnownParts)
   )
     return { blocks, footnotes, preamble: [] };
   // A real header follows, so the first was part of a preamble, whose title still applies.
@@ -126,7 +126,11 @@ function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<st
     const others = across.map(tagsOf);
     return names.filter((name) => {
       const tags = tagsOf(name);
-      return !measured.has(name) && !tags.isKnown && !others.some((other) => agree(tags, other));
+      return (
+        !measured.has(name) &&
+        !tags.hasOnlyKnownParts &&
+        !others.some((other) => agree(tags, other))
+      );
     });
   };
   return [
@@ -178,7 +182,8 @@ export function readGrid(written: readonly Row[]): ResultWithNotes<LatencyEntrie
   const corners = restoreCorners(rows);
   if (!corners.ok) return corners;
   const folded = new Set([...labels].map(foldedName));
-  const isPlace = (name: string): boolean => folded.has(foldedName(name)) || tagsOf(name).isKnown;
+  const isPlace = (name: string): boolean =>
+    folded.has(foldedName(name)) || tagsOf(name).hasOnlyKnownParts;
   const entries: LatencyEntry[] = [];
   const [timed, ofRows] = [new Set<string>(), new Set<string>()];
   const skipped = new Set(corners.value);
@@ -237,7 +242,7 @@ export function readGrid(written: readonly Row[]): ResultWithNotes<LatencyEntrie
     (name) =>
       timed.has(name) ||
       (folded.has(foldedName(name)) && !isSummary(name)) ||
-      (used.has(name) && tagsOf(name).isKnown),
+      (used.has(name) && tagsOf(name).hasOnlyKnownParts),
   );
   const taken = new Set(columnNames);
   for (const name of used) if (!taken.has(name)) skipped.add(name);

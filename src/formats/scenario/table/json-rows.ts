@@ -69,7 +69,7 @@ function tableRows(value: unknown): JsonRow[] {
   });
   // A map of pairs inside a field such as `data` is found one level down.
   const isPair = (name: string) =>
-    pairIn(name)?.every((end) => pairs.length > 1 || tagsOf(end).isKnown);
+    pairIn(name)?.every((end) => pairs.length > 1 || tagsOf(end).hasOnlyKnownParts);
   const isWrapper = pairs.every(
     ({ from, to }) => from === pairs[0]!.from && isPair(to) && !pairIn(from),
   );

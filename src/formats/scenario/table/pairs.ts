@@ -73,7 +73,9 @@ function layoutOf(rows: readonly Row[]) {
   const isGrid = above
     .slice(-10)
     .some(({ cells }) =>
-      cells.some((cell, at) => anyTimes.has(at) && (isSite(cell) || tagsOf(cell).isKnown)),
+      cells.some(
+        (cell, at) => anyTimes.has(at) && (isSite(cell) || tagsOf(cell).hasOnlyKnownParts),
+      ),
     );
   // A row of a preamble can look like a pair, and then the grid's header comes after it.
   const isGridBelow = rows
@@ -89,7 +91,7 @@ function layoutOf(rows: readonly Row[]) {
     pairs.length === 1 &&
     columns.length === 1 &&
     isHyphenated(pairs[0]!.cells[columns[0]!]) &&
-    !endsIn(pairs[0]!, columns)!.every((end) => tagsOf(end).isKnown) &&
+    !endsIn(pairs[0]!, columns)!.every((end) => tagsOf(end).hasOnlyKnownParts) &&
     above.some(({ cells }) =>
       cells.some((cell, at) => times.has(at) && isName(cell) && typicalOf([cell]) < 0),
     );

@@ -76,7 +76,7 @@ export interface PlaceTags {
   /** Its known places and regions, and the other parts of the name. */
   readonly all: readonly string[];
   /** True if the name has no other parts, such as the `DR` of `Mumbai (DR)`. */
-  readonly isKnown: boolean;
+  readonly hasOnlyKnownParts: boolean;
 }
 
 export function tagsOf(name: string): PlaceTags {
@@ -93,7 +93,7 @@ export function tagsOf(name: string): PlaceTags {
     const isRegion = BY_REGION.has(regionKey(part)) || /\d|india/i.test(part);
     return place === undefined ? [foldedName(part)] : isRegion ? [place, regionKey(part)] : [place];
   });
-  return { all, isKnown: used.length > 0 && used.every(placeOf) };
+  return { all, hasOnlyKnownParts: used.length > 0 && used.every(placeOf) };
 }
 
 export const isWithin = (a: PlaceTags, b: PlaceTags): boolean =>

@@ -82,7 +82,7 @@ function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSi
   const areSame = (a: TableSite, b: TableSite): boolean => {
     if (!agree(a.tags, b.tags)) return false;
     if (areRowAndColumn(a, b) || areRowAndColumn(b, a)) return !isTriangle || msBetween(a, b) === 0;
-    return !isGrid && a.tags.isKnown && b.tags.isKnown && msBetween(a, b) === 0;
+    return !isGrid && a.tags.hasOnlyKnownParts && b.tags.hasOnlyKnownParts && msBetween(a, b) === 0;
   };
   const groups = new Map(sites.map((a) => [a, sites.filter((b) => a === b || areSame(a, b))]));
   const aliases = new Map<TableSite, TableSite>();
@@ -100,7 +100,8 @@ function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSi
 function areSpelledAlike(one: TableSite, other: TableSite): boolean {
   let [a, b] = [foldedName(one.name), foldedName(other.name)];
   const isNumbered = /\d|\b[a-z]$/i.test(one.name) && a.slice(0, -1) === b.slice(0, -1);
-  if (a.length < 4 || isNumbered || (one.tags.isKnown && other.tags.isKnown)) return false;
+  if (a.length < 4 || isNumbered || (one.tags.hasOnlyKnownParts && other.tags.hasOnlyKnownParts))
+    return false;
   while (a !== '' && a[0] === b[0]) [a, b] = [a.slice(1), b.slice(1)];
   while (a !== '' && a.at(-1) === b.at(-1)) [a, b] = [a.slice(0, -1), b.slice(0, -1)];
   return Math.max(a.length, b.length) === 1 || (a.length === 2 && b === `${a[1]}${a[0]}`);
@@ -139,7 +140,7 @@ export function sitesNamed(sites: readonly TableSite[], name: string): readonly 
   const tests: readonly ((site: TableSite) => boolean)[] = [
     (site) => [site.name, ...site.aliases].some((one) => foldedName(one) === foldedName(name)),
     (site) => isWithin(tags, site.tags),
-    (site) => tags.isKnown && isWithin(site.tags, tags),
+    (site) => tags.hasOnlyKnownParts && isWithin(site.tags, tags),
     (site) => spaced(site.name).includes(spaced(name)),
   ];
   return tests.map((test) => sites.filter(test)).find(({ length }) => length > 0) ?? [];

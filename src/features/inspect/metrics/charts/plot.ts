@@ -18,11 +18,11 @@ export function plotOf(
   options: Omit<LinearLayoutOptions, 'xMax' | 'topPadding'>,
   rows: number,
 ) {
-  const xMax = (columns.drawnCount * columns.columnDuration) / SECOND;
+  const xMax = (columns.drawnColumnCount * columns.columnDuration) / SECOND;
   const layout = linearLayout({ ...options, xMax, topPadding: rows * ROW_HEIGHT });
   return {
     ...layout,
-    columnWidth: (layout.right - layout.left) / columns.drawnCount,
+    columnWidth: (layout.right - layout.left) / columns.drawnColumnCount,
     xOfTime: (time: number): number => layout.x.scale(time / SECOND),
     xOfColumn: (column: number): number => layout.x.scale(middleOf(columns, column)),
   };
