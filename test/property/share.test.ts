@@ -292,10 +292,13 @@ describe('share links from earlier releases', () => {
     'an old share link still decodes to the content saved in its JSON fixture: %s',
     (name) => {
       const fragment = readFileSync(new URL(name, folder), 'utf8');
-      const recorded = JSON.parse(
+      const { compare: comparedRuns = [], ...recorded } = JSON.parse(
         readFileSync(new URL(name.replace('.link', '.json'), folder), 'utf8'),
-      ) as LinkContent;
-      expect(decodeLink(fragment)).toEqual({ ok: true, value: { ...LINK_DEFAULTS, ...recorded } });
+      );
+      expect(decodeLink(fragment)).toEqual({
+        ok: true,
+        value: { ...LINK_DEFAULTS, ...recorded, comparedRuns },
+      });
     },
   );
 });

@@ -19,10 +19,11 @@ const MERGED = {
   teach: 'hall',
   settings: 'more',
   work: 'open',
+  system: 'system grid',
 } satisfies Partial<Record<PanelId, string>>;
 const UNCHANGED =
   `systems learn decide operate laboratory glossary interview editor histories share keys about
-  break time speed maker intro recap parts cells system decisions grid`.split(/\s+/);
+  break time speed maker intro recap parts cells decisions`.split(/\s+/);
 
 const RELEASED = new Map([
   ...Object.entries(MERGED).flatMap(([view, ids]) =>

@@ -19,6 +19,7 @@ export const feature: Feature = {
   sheets: [
     {
       id: 'system',
+      formerIds: ['grid'],
       ofOneRun: true,
       modeless: true,
       load: async () => (await import('./sheet/system-panel.tsx')).SystemPanel,
