@@ -135,7 +135,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'app',
     ['state', 'run', 'player', 'compare', 'persistence', 'my-work', 'jobs', 'lesson', 'editor'],
     // The state holds a script, and the app its player.
-    [...APP, 'app/player/script.ts', 'app/player/guided.ts'],
+    [...APP, 'app/player/script.ts', 'app/player/guided.ts', 'i18n/page/places/en.ts'],
   ),
   'app/state/app.ts': [...APP, 'app/state/', 'app/player/player.ts'],
   'app/player/script.ts': [...APP, 'app/state/', 'i18n/en.ts'],

@@ -146,6 +146,14 @@ test('removing or renaming an entity in a scenario draft leaves no dangling refe
   });
 });
 
+test('a strategy stays valid when the hosts of hundreds of its clients are removed', () => {
+  const left = ['chennai-1', 'mumbai-1', 'delhi-1'].reduce(
+    (draft, host) => removeEntity(draft, 'host', host),
+    builtInDraft('irctc')!,
+  );
+  expect(problemsOf(left).filter(({ kind }) => !TOLERATED.test(kind))).toEqual([]);
+});
+
 test('renaming a bank service also updates the references to its accounts', () => {
   const next = withServiceName(builtInDraft('upi-evening')!, 'bank-delhi', 'bank-noida');
   expect(problemsOf(next)).toEqual([]);

@@ -14,6 +14,7 @@ import {
   systemFieldOf,
   systemOf,
 } from '../../engine/internal.ts';
+import { en as placeText } from '../../i18n/page/places/en.ts';
 import { scenarioWarnings } from '../../formats/scenario/warnings.ts';
 import type { ScenarioWarning } from '../../formats/scenario/warnings.ts';
 import { SCENARIO_ALIASES } from '../../formats/scenario/alias-tables.ts';
@@ -107,10 +108,11 @@ export async function readDraft(file: TextFile): Promise<ReadDraft> {
 /** Parts of Mumbai and Indian cities, without the numbered racks within a city. */
 export function knownPlaces(): readonly Site[] {
   const places = new Map<string, Site>();
-  // Among several services, a site may stand for one of them instead of a place.
+  // A site may stand for a service or for a kind of place. Only real places have a name in the page's own text.
   for (const { sites } of BUILT_IN.filter(({ services }) => Object.keys(services).length === 1))
     for (const site of sites)
-      if (!/-\d$/.test(site.id)) places.set(site.id, { ...site, ...places.get(site.id) });
+      if (!/-\d$/.test(site.id) && Object.hasOwn(placeText.places, site.id))
+        places.set(site.id, { ...site, ...places.get(site.id) });
   for (const name of CITY_NAMES) {
     const [id, { lon, lat }] = [name.toLowerCase(), cityNamed(name)!];
     places.set(id, { id, lon, lat, ...places.get(id), region: id });

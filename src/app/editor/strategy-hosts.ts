@@ -24,7 +24,7 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
  * any other host is moved to the service's first host.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
-  let settings = [...all];
+  const newHosts = new Map<string, string>();
   for (const [index, client] of draft.clients.entries()) {
     const under = (field: 'service' | 'host'): string => {
       const set = all.findLast(({ path }) => {
@@ -36,10 +36,20 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
     };
     const hosts = hostsUnder(draft, all, under('service'));
     if (hosts[0] === undefined || hosts.includes(under('host'))) continue;
-    const path = `clients.${client.id}.host`;
-    settings = [...settings.filter((each) => each.path !== path), { path, value: hosts[0] }];
+    newHosts.set(client.id, hosts[0]);
   }
-  return settings;
+  const moves = new Map<string, string>();
+  for (const [id, host] of newHosts) {
+    // Numbered clients that move together share a wildcard, because a strategy holds a limited number of settings.
+    const wildcard = id.replace(/-\d+$/, '-*');
+    const group = draft.clients.filter((client) => matchesId(wildcard, client.id));
+    const isShared = group.length > 1 && group.every((client) => newHosts.get(client.id) === host);
+    moves.set(`clients.${isShared ? wildcard : id}.host`, host);
+  }
+  return [
+    ...all.filter(({ path }) => !moves.has(path)),
+    ...[...moves].map(([path, value]) => ({ path, value })),
+  ];
 }
 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
