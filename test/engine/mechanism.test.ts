@@ -92,6 +92,18 @@ describe('the logs', () => {
     expect([fork, lost]).toEqual([lacked.from, reading('lost')]);
   });
 
+  it('of crashed replicas gain nothing from a repair', () => {
+    const interventions = [
+      ...partition(ISLAND, 2 * SECOND, 8 * SECOND),
+      pay(3 * SECOND, 'asha', 400),
+      ...['bkc', 'andheri', 'vashi'].map(
+        (host) => ({ kind: 'crash', at: 6 * SECOND, host }) as const,
+      ),
+    ].toSorted((a, b) => a.at - b.at);
+    const at = watch({ mode: 'ap', interventions }, { view: 'log' });
+    expect(at(9 * SECOND)).toMatchObject({ confirmed: 1, everywhere: 0 });
+  });
+
   it('do not fork under synchronous replication', () => {
     const { fork, lost } = watch(under('bank', 'sync', crash), { view: 'log' })(16 * SECOND);
     expect([fork, lost]).toEqual([null, 0]);

@@ -81,10 +81,13 @@ function replicaHolders({ simulation, service }: MechanismSource): LogHolder[] {
     const crashedAt = Math.max(
       ...past.map((one) => (one.kind === 'crash' && one.host === host ? one.at : 0)),
     );
+    // A repair brings nothing to a replica that had crashed by then.
+    const isStillApart = partition || (!replica.up && crashedAt <= (latest?.until ?? -1));
+    const ownSide = latest?.sides.find(({ hosts }) => hosts.includes(host))?.hosts ?? [];
     // Without a whole log, a replica has a write if it could receive it, and holds that version or a later one.
     return (write) => {
-      const isApart = sideOf(hostOf(simulation, write)) !== sideOf(host);
-      if (partition && isApart && write.invokedAt >= partition.since) return false;
+      const isAcross = !ownSide.includes(hostOf(simulation, write));
+      if (latest && isStillApart && isAcross && write.invokedAt >= latest.since) return false;
       if (!replica.up) return write.finishedAt < crashedAt;
       const version = simulation.held(replica.slot, write.op.key);
       const writer = version && simulation.operation(version.id);
@@ -114,7 +117,9 @@ function calleeHolders({ simulation, service, key }: MechanismSource): LogHolder
     .filter(([, call]) => call.of === undefined)
     .slice(0, MAX_ROWS)
     .map(([name, call]) => ({
-      place: calleeOf(call, key).service,
+      // The payee's service differs from one payment to the next, so its row takes the call's name.
+      place:
+        call.party === 'payee' && !call.service && !call.key ? name : calleeOf(call, key).service,
       role: 'service',
       isCutOff: false,
       branch: 0,
@@ -167,9 +172,14 @@ function compared(holders: readonly LogHolder[], surviving: readonly OperationRe
   });
 }
 
-export function logOf(source: MechanismSource, mechanism: LogMechanism): LogSnapshot {
-  const { simulation } = source;
-  const requests = select(source, mechanism);
+export function logOf(shown: MechanismSource, mechanism: LogMechanism): LogSnapshot {
+  const { simulation } = shown;
+  // The rows are one service's replicas, so a pattern of services means the one on display.
+  const service =
+    Object.keys(simulation.scenario.services).find((id) => id === mechanism.service) ??
+    shown.service;
+  const source = { ...shown, service };
+  const requests = select(source, { ...mechanism, service });
   const { isLost } = findingsOf(simulation);
   const confirmed = requests.filter(isConfirmedWrite);
   const lost = confirmed.filter(isLost);
