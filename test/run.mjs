@@ -161,7 +161,13 @@ function unitTests({ paths, titles }) {
   counted(
     'unit, property, paper and component tests',
     bin('vitest'),
-    (file) => ['run', ...chosen, '--reporter=dot', '--reporter=json', `--outputFile.json=${file}`],
+    (file) => [
+      'run',
+      ...chosen,
+      '--reporter=default',
+      '--reporter=json',
+      `--outputFile.json=${file}`,
+    ],
     'vitest.json',
     () => ({}),
     (report) => ({ passed: report.numPassedTests, failed: report.numFailedTests }),
