@@ -19,24 +19,30 @@ import { GLOSSARY_TERMS, type Term } from '../../../src/i18n/glossary-terms.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { simulated } from '../../shell/runs.ts';
 import { fakeLessonWorkers } from '../../worker/task-workers.ts';
-import { isScriptOver } from '../../../src/app/player/guided.ts';
+import { builtInSystem, planDemo } from '../../../src/engine/internal.ts';
 import { progressOf } from '../../../src/app/lesson/progress.ts';
 
-/** Opens a glossary term's example run. A demo is played to the end, so that all its interventions apply. */
+/** Opens a glossary term's example run. A demo needs its page to play, so its planned end stands in for it. */
 function open(term: Term) {
-  const theatre = openAppHarness({ frameMs: 200 });
-  const { app } = theatre;
+  const harness = openAppHarness({ frameMs: 200 });
+  const { app } = harness;
   onTestFinished(app.stop);
   const lessons = lessonsOf(app, fakeLessonWorkers().open);
   app.actions.skipOpening();
-  theatre.frame();
+  harness.frame();
   const screen = createScreen();
   const example = ENTRIES[term][2]!;
   openExample({ app, screen, words: en, language: 'en' }, example, 'Watch.');
-  theatre.until(({ seekStatus }) => seekStatus === null);
-  if ('demoId' in example) theatre.until((state) => isScriptOver(state), 300_000);
+  harness.until(({ seekStatus }) => seekStatus === null);
+  let state = harness.state();
+  if ('demoId' in example) {
+    const system = builtInSystem(state.scenario.name)!;
+    const demo = system.tries!.find(({ id }) => id === example.demoId)!;
+    const { end } = planDemo({ ...state.run, system, demo, text: {} });
+    state = { ...state, run: end.run, playhead: end.at };
+  }
   return {
-    state: theatre.state(),
+    state,
     progress: progressOf(lessons.grader.store.getState(), app.store.getState().guided),
   };
 }
@@ -229,7 +235,7 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
   },
   saga: ({ now, at }) => {
     const acts = new Set(noted(now(), 'called').map(({ act }) => act));
-    expect([...acts]).toEqual(['take', 'undo']);
+    expect([...acts]).toEqual(['take', 'give', 'undo']);
     const { meera, divya } = numbers(at(3));
     expect(numbers(now())).toMatchObject({ meera, divya, returnedLate: 1 });
   },
@@ -241,12 +247,8 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
   },
   breaker: ({ now }) => {
     const simulation = now();
-    expect(outcomes(simulation)).toEqual(['meera failed']);
-    expect(simulation.hands[0]!.finishedAt - simulation.hands[0]!.invokedAt).toBeLessThan(
-      secondsToMicros(0.5),
-    );
     expect(numbers(simulation)['turnedAway']).toBeGreaterThan(0);
-    expect(noted(simulation, 'breaker').at(-1)?.state).toBe('closed');
+    expect(noted(simulation, 'breaker')[0]?.state).toBe('open');
   },
   branch: ({ state, now }) => {
     expect(outcomes(now())).toEqual(['asha ok']);

@@ -156,7 +156,7 @@ const entries: Readonly<Record<Term, Entry>> = {
   saga: [
     'steps that can each be undone',
     'A long transaction split into local transactions that commit one by one. If one fails, compensating transactions, such as a refund, undo the earlier ones. Unlike 2PC it holds no locks between steps, so others can see it half done.',
-    'Divya’s bank is silent, so the switch asks it to undo the debit, taken or not.',
+    'Divya’s bank is silent, so the switch undoes both steps: the credit and the debit.',
   ],
   idempotency: [
     'twice has the effect of once',
@@ -166,7 +166,7 @@ const entries: Readonly<Record<Term, Entry>> = {
   breaker: [
     'stop calling what keeps failing',
     'A guard around calls to another service. After repeated failures it opens, and new calls fail at once instead of waiting for a timeout. After a pause it is half open: a trial call goes through, and success closes it.',
-    'The breaker opens and refuses Meera at once; it closes when the bank is back.',
+    'A bank is cut off. The breaker opens, and refuses its payments at once.',
   ],
   rpo: [
     'how much data you may lose',

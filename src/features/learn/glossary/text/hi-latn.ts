@@ -165,7 +165,7 @@ export const hiLatn: GlossaryMessages = {
     saga: [
       'aise steps jo ulte ja sakte hain',
       'Lamba transaction jo chhote local transactions mein baanta jaata hai, aur woh ek-ek karke commit hote hain. Agar ek fail ho, toh refund jaise compensating transactions pehle walon ko ulat dete hain. 2PC ke ulat, steps ke beech locks nahi rehte, isliye doosron ko adhoora kaam dikh sakta hai.',
-      'Divya ka bank chup hai, isliye switch usse debit ulatne ko kehta hai, paise kate hon ya nahi.',
+      'Divya ka bank chup hai, isliye switch dono steps undo karta hai: credit bhi, debit bhi.',
     ],
     idempotency: [
       'do baar ka asar ek baar jitna',
@@ -175,7 +175,7 @@ export const hiLatn: GlossaryMessages = {
     breaker: [
       'fail hoti service ko call karna band',
       'Doosri service ki calls par laga guard. Baar-baar failure hone par yeh open ho jaata hai, aur nayi calls timeout ka wait kiye bina turant fail hoti hain. Kuch der baad yeh half open hota hai: ek trial call jaati hai, aur agar woh safal ho, toh breaker close ho jaata hai.',
-      'Breaker open hokar Meera ko turant mana karta hai; bank ke lautne par close hota hai.',
+      'Ek bank kat gaya hai. Breaker khulta hai, aur us bank ke payments turant mana kar deta hai.',
     ],
     rpo: [
       'kitna data khona chalega',
