@@ -44,7 +44,7 @@ const RELEASED_FIELDS = new Set([
   'Booked.fate',
   'Bug.promise',
   'ChangeContext.copies',
-  'Cleared.fate',
+  'ClearedTransfer.fate',
   'ComposedSimulation.hands',
   'CustomQuorumSystem.copies',
   'DynamoNote.kept',

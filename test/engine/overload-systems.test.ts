@@ -20,7 +20,7 @@ function measured(
 ) {
   const run = simulationFor(
     runOf({ scenario: system.scenario.name, settings, seed, interventions }),
-    [],
+    Object.values(system.readings),
   );
   run.runUntil(until);
   return { run, values: valuesOf(system.readings, run) as Record<string, number> };
