@@ -106,7 +106,7 @@ export function sharedRuns(readings: readonly Reading[]): OtherRuns {
       runs.set(key, fromTheStart(neediest, simulation));
     }
     const other = runs.get(key)!;
-    other.runUntil(simulation.now);
+    if (other.now < simulation.now) other.runUntil(simulation.now);
     return other;
   };
 }

@@ -46,7 +46,7 @@ export const INTERVIEW_SYSTEMS: Readonly<
   acid: [{ system: 'flipkart' }, { system: 'microservices' }],
   cassandra: [{ system: 'cassandra-india' }, { system: 'adaptive' }],
   overlap: [{ system: 'cassandra-india' }],
-  pacelc: [{ system: 'edge' }, { system: 'whatif' }],
+  pacelc: [{ system: 'edge' }, { system: 'whatif' }, { system: 'tiers' }],
   timeout: [{ system: 'upi' }, { system: 'upi-evening' }, { system: 'microservices' }],
   failures: [{ system: 'bank' }, { system: 'migration' }, { system: 'ledgers' }],
   spanner: [{ system: 'whatif' }],

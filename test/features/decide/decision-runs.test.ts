@@ -14,8 +14,8 @@ const SITE = {
   readMs: [1],
   writeMs: [2],
   outageMs: 0,
-  exposed: 2,
-  work: [],
+  requestsDuringFailure: 2,
+  messagesPerRequest: [],
   staleReads: 0,
   lostWrites: 0,
   doubledWrites: 0,
@@ -37,9 +37,11 @@ function harness() {
       isClosed: false,
       die,
       answer: () => {
-        const { failures } = worker.question!.input as { failures: unknown[] };
-        runs += failures.length;
-        failures.forEach(() => hear({ kind: 'result', result: FIGURES }));
+        const { interventionsByColumn } = worker.question!.input as {
+          interventionsByColumn: unknown[];
+        };
+        runs += interventionsByColumn.length;
+        interventionsByColumn.forEach(() => hear({ kind: 'result', result: FIGURES }));
         hear({ kind: 'finished' });
       },
     };

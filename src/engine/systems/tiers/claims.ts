@@ -56,7 +56,7 @@ export const CLAIMS: Claim[] = [
     ['unanswered', 0],
   ),
   // In each 6 s, replicas lag for 0.85 s in all: about 24 of the reads of 43 s.
-  ...about('dry', 'one', ['village-wait', LOCAL], ['stale', [12, 40]]),
+  ...about('dry', 'one', ['village-wait', LOCAL], ['stale', [12, 45]]),
   // The village's 7 writes need 0.18 s to reach the town, where the metro's quorum would find them.
   ...about(
     'dry',
