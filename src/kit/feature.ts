@@ -40,6 +40,8 @@ export type SlotName =
   | 'barEnd'
   /** In free play on a scenario that is no system. */
   | 'belowMode'
+  /** A `PageSection` of Teach, below Present. */
+  | 'teachSection'
   | 'dialog';
 
 /** What one feature supplies to the rest of the page, which must also work without it. */

@@ -9,9 +9,9 @@ export const feature: Feature = {
       address: 'teach',
       title: { en: 'Teach', 'hi-Latn': 'Padhaiye', hi: 'पढ़ाइए' },
       hint: {
-        en: 'Present to a room, print a handout',
-        'hi-Latn': 'Projector par dikhaiye, handout print kijiye',
-        hi: 'प्रोजेक्टर पर दिखाइए, हैंडआउट प्रिंट कीजिए',
+        en: 'Present, record a demo, slides, homework',
+        'hi-Latn': 'Projector, apna demo, slides, homework',
+        hi: 'प्रोजेक्टर, अपना डेमो, स्लाइड, होमवर्क',
       },
       load: async () => (await import('./teach-page.tsx')).TeachPage,
       formerIds: ['hall'],
