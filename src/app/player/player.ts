@@ -95,6 +95,17 @@ export class Player {
     else this.move(guided, 1);
   }
 
+  /** Shows the result of a step that has a `start`, without the wait, and stays on it. */
+  finish(): void {
+    const { guided } = this.state;
+    if (!guided?.step.start || guided.phase === 'done') return;
+    const held = { ...guided, step: { ...guided.step, pauseMs: Infinity } };
+    this.publish(held);
+    if (held.phase === 'waiting') this.answerPrompt(held, held.step.actions);
+    const { phase, stopAt } = this.state.guided!;
+    if (phase === 'playing') this.load({ ...guided.step.start, at: stopAt! });
+  }
+
   /** Goes back a step. Returns false if the run is the user's, who goes back on the timeline. */
   back(): boolean {
     const { guided } = this.state;

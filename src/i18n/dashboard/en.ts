@@ -42,6 +42,13 @@ export const en = {
     chart: 'Chart: running total of anomalies',
     mergingChart: 'Chart: replicas that lack the newest version',
   },
+  line: {
+    retrying: 'clients must retry',
+    inTime: 'answered in time',
+    notLinearizable: 'not as one copy would answer',
+    converged: 'all copies agree',
+    dashboard: 'Dashboard',
+  },
   latency: {
     term: 'Latency',
     gloss: 'median answer',

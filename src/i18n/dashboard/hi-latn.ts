@@ -43,6 +43,13 @@ export const hiLatn: DashboardMessages = {
     chart: 'Chart: ab tak ki kul anomalies',
     mergingChart: 'Chart: kitne replicas ke paas sabse naya version nahi hai',
   },
+  line: {
+    retrying: 'retry chal rahe hain',
+    inTime: 'time par jawab',
+    notLinearizable: 'ek copy jaise jawab nahi',
+    converged: 'sab copies ek jaisi',
+    dashboard: 'Dashboard',
+  },
   latency: {
     term: 'Latency',
     gloss: 'jawab ka median time',

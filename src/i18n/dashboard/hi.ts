@@ -42,6 +42,13 @@ export const hi: DashboardMessages = {
     chart: 'चार्ट: अब तक की कुल anomalies',
     mergingChart: 'चार्ट: कितने replica के पास सबसे नया वर्ज़न नहीं है',
   },
+  line: {
+    retrying: 'retry चल रहे हैं',
+    inTime: 'समय पर जवाब',
+    notLinearizable: 'एक कॉपी जैसे जवाब नहीं',
+    converged: 'सब कॉपी एक जैसी',
+    dashboard: 'डैशबोर्ड',
+  },
   latency: {
     term: 'Latency',
     gloss: 'जवाब का median समय',

@@ -11,12 +11,12 @@ import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
 import { actorsOf } from '../../../views/systems/story.ts';
 import { DemoColumn } from './demo-column.tsx';
 import { FreeColumn } from './free-column.tsx';
-import { LiveLine } from './live-line.tsx';
+import { LiveLine } from '../../../screen/story/live-line.tsx';
 import { StoryBar } from './story-bar.tsx';
 import { loadStoryMessages } from './text/load.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
-import './system-stage.css';
+import '../../../screen/story/story.css';
 
 /** More characters than two lines hold at the full size. */
 const LONG_QUESTION = 75;
@@ -39,7 +39,7 @@ export function BarControls() {
 export function Column() {
   const text = useLazy(loadStoryMessages);
   const { system: opened, screen } = useShell();
-  const { story, source, system, demo, isFree } = useStory();
+  const { story, source, system, chapter, current, demo, isFree } = useStory();
   const words = useMessages();
   const { column } = words.app;
   const storyLeaderName = leaderNameIn(opened!.text, words.map.leader);
@@ -71,7 +71,8 @@ export function Column() {
       >
         <Heading text={text} />
         {isFree ? <FreeColumn text={text} /> : <DemoColumn text={text} />}
-        <LiveLine text={text} />
+        {/* In free play the dashboard shows what a cut does. */}
+        <LiveLine opensByDefault={isFree || (current !== null && chapter?.dashboard === true)} />
       </section>
     </>
   );

@@ -26,12 +26,7 @@ export const en = {
   missedStep: 'In this run, the event that the next step waits for never happened.',
   tryYourself: 'Try it yourself',
   toStory: 'Watch the demo',
-  retrying: 'clients must retry',
-  inTime: 'answered in time',
-  notLinearizable: 'not as one copy would answer',
-  converged: 'all copies agree',
   variant: 'Situation',
-  dashboard: 'Dashboard',
 };
 
 export type StoryMessages = typeof en;

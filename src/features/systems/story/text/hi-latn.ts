@@ -27,10 +27,5 @@ export const hiLatn: StoryMessages = {
   missedStep: 'Agla step jis ghatna ka intezaar karta hai, woh is run mein hui hi nahi.',
   tryYourself: 'Khud aazmaiye',
   toStory: 'Demo dekhiye',
-  retrying: 'retry chal rahe hain',
-  inTime: 'time par jawab',
-  notLinearizable: 'ek copy jaise jawab nahi',
-  converged: 'sab copies ek jaisi',
   variant: 'Haalat',
-  dashboard: 'Dashboard',
 };

@@ -27,10 +27,5 @@ export const hi: StoryMessages = {
   missedStep: 'अगला चरण जिस घटना का इंतज़ार करता है, वह इस रन में हुई ही नहीं।',
   tryYourself: 'ख़ुद आज़माइए',
   toStory: 'डेमो देखिए',
-  retrying: 'retry चल रहे हैं',
-  inTime: 'समय पर जवाब',
-  notLinearizable: 'एक कॉपी जैसे जवाब नहीं',
-  converged: 'सब कॉपी एक जैसी',
   variant: 'हालात',
-  dashboard: 'डैशबोर्ड',
 };

@@ -1,32 +1,29 @@
 /** Availability and consistency in one line, which opens into the dashboard. */
 import { useState } from 'react';
-import { loadDashboard } from '../../../i18n/dashboard/load.ts';
-import { useApp, useMessages } from '../../../kit/context.ts';
-import { ToolIcon } from '../../../kit/icons/icons.tsx';
-import { useBrokenInvariants } from '../../../kit/invariants.ts';
-import { useLazy } from '../../../kit/lazy.ts';
-import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import { DashboardPlace } from '../../../screen/dashboard/dashboard-place.tsx';
-import { GradeMark } from '../../../views/meters/grade-mark.tsx';
-import { useVerdict } from '../../../views/meters/use-verdict.ts';
-import { COUNTS_BELOW, availabilityText } from '../../../wording/figures.ts';
-import { outcomeGrade, windowName } from '../../../wording/outcomes.ts';
-import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
-import { useStory } from './use-story.ts';
-import type { StoryProps } from './use-story.ts';
+import { loadDashboard } from '../../i18n/dashboard/load.ts';
+import { useApp, useMessages, useShell } from '../../kit/context.ts';
+import { systemMessage } from '../../kit/controls.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { useBrokenInvariants } from '../../kit/invariants.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { useBreakpoint } from '../../kit/use-breakpoint.ts';
+import { DashboardPlace } from '../dashboard/dashboard-place.tsx';
+import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import { useVerdict } from '../../views/meters/use-verdict.ts';
+import { COUNTS_BELOW, availabilityText } from '../../wording/figures.ts';
+import { outcomeGrade, windowName } from '../../wording/outcomes.ts';
+import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 
-export function LiveLine({ text }: StoryProps) {
-  const { chapter, isFree, current } = useStory();
+export function LiveLine({ opensByDefault }: { readonly opensByDefault: boolean }) {
+  const labels = useLazy(loadDashboard);
   const isCompact = useBreakpoint('compact');
   const [chosen, choose] = useState<boolean | null>(null);
-  // In free play it shows what a cut does.
-  const isOpen =
-    chosen ?? (!isCompact && (isFree || (current !== null && chapter?.dashboard === true)));
+  const isOpen = chosen ?? (!isCompact && opensByDefault);
   return (
     <div className="story-live">
       <button type="button" aria-expanded={isOpen} onClick={() => choose(!isOpen)}>
-        <span className="sr-only">{text.dashboard} </span>
-        {!isOpen && <Figures text={text} />}
+        <span className="sr-only">{labels?.line.dashboard} </span>
+        {!isOpen && <Figures />}
         <ToolIcon kind="down" />
       </button>
       {isOpen && <DashboardPlace />}
@@ -34,10 +31,10 @@ export function LiveLine({ text }: StoryProps) {
   );
 }
 
-function Figures({ text }: StoryProps) {
+function Figures() {
   const words = useMessages();
   const labels = useLazy(loadDashboard);
-  const { system, message } = useStory();
+  const shell = useShell();
   const scenario = useApp((state) => state.scenario);
   const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
@@ -51,6 +48,7 @@ function Figures({ text }: StoryProps) {
   // A request counts only once its last try ends, so the share would hide those who are being turned away.
   const retrying = useApp(({ summary }) => summary.congestion?.retrying.length ?? 0);
   if (!labels) return null;
+  const text = labels.line;
   const { availability, overdue, firstTry, down } = outcomes;
   const grade = outcomeGrade(outcomes);
   const qualifier = (): string => {
@@ -72,7 +70,7 @@ function Figures({ text }: StoryProps) {
   ]).get(verdict.text);
   const named = windowName(words, outcomes.window, metrics.time, isWholeRun);
   // The window's length is in seconds of the run, which a story with its own clock never shows.
-  const period = system.clock ? named.split(' · ')[0] : named;
+  const period = shell.system?.record.clock ? named.split(' · ')[0] : named;
   const isBroken = broken !== undefined && verdict.grade !== 'bad';
   return (
     <span className="story-figures">
@@ -96,7 +94,7 @@ function Figures({ text }: StoryProps) {
         {[period, qualifier(), uncounted].filter(Boolean).join(' · ')}{' '}
         {isBroken && (
           <b data-grade="bad">
-            <GradeMark grade="bad" /> {message(`reading.${broken}`) ?? broken}
+            <GradeMark grade="bad" /> {systemMessage(shell, `reading.${broken}`) ?? broken}
           </b>
         )}
         {gloss && !isBroken && <span className="story-gloss">{gloss}</span>}
