@@ -135,6 +135,7 @@ export class Grader {
     const { lesson, stepIndex, stepResults } = this.state;
     const correctOption = stepResults[stepIndex]?.right[0];
     if (!lesson || correctOption === undefined) return;
+    if (lesson.steps[stepIndex]!.bet?.answer !== undefined) return;
     this.stepRunner().start('lessonSeeds', [{ lesson, stepIndex, correctOption }], {
       onResult: (otherSeedResults) => this.store.setState({ otherSeedResults }),
       // The lesson can go on without this remark.

@@ -22,11 +22,13 @@ const followsAtOnce = (step: LessonStep): boolean =>
 /** A scene's run already holds the step's interventions, so the step has no actions of its own. */
 export function compileLessonStep(
   stop: LessonStepRef,
-  { run, from, until }: Scene,
+  { run, from, until, before }: Scene,
   talkMinutes: number,
 ): Step {
   const { lesson, stepIndex: index } = stop;
-  const { say, gate, bet, exercise } = lesson.steps[index]!;
+  const { say, gate, bet, exercise, again, run: changes } = lesson.steps[index]!;
+  // The result of such a step is on screen as soon as its run has loaded.
+  const isReplay = changes !== undefined && !again && !exercise && until === from;
   const id = `${lesson.id}/${index}`;
   const isExercise = exercise !== undefined && !exercise.answers;
   const next = stopBeside(stop, talkMinutes, 1);
@@ -42,7 +44,8 @@ export function compileLessonStep(
     start: { run, at: from },
     ...(gate && { prompt: 'next' }),
     ...(bet && { prompt: 'answer', question: id }),
-    ...(until > from && { until: { at: until } }),
+    ...(bet && isReplay && before && { promptOver: { run: before.run, at: from } }),
+    ...((until > from || isReplay) && { until: { at: until } }),
     pauseMs: leadsOn ? 0 : Infinity,
     ...(say !== undefined && { caption: say }),
     // Refusals would give away the answer to the coming question.

@@ -39,7 +39,7 @@ class Lessons {
   readonly finished: FinishedLessons;
   private readonly app: App;
   private script: Script | null = null;
-  private beforePreview: Pick<State, 'run' | 'playhead'> | null = null;
+  private afterPreview: (() => void) | null = null;
 
   constructor(app: App, openWorker: OpenTaskWorker) {
     this.app = app;
@@ -60,26 +60,23 @@ class Lessons {
     this.open(stop, talkMinutes);
   }
 
-  /** Plays a lesson that the user is writing. Leaving it returns to their run and the lesson maker. */
-  preview(lesson: Lesson): void {
-    const { run, playhead } = this.app.store.getState();
+  /** Plays a lesson that the user is writing. `onLeave` takes them back to their form. */
+  preview(lesson: Lesson, onLeave: () => void): void {
     this.start({ lesson, stepIndex: 0 });
-    this.beforePreview = { run, playhead };
+    this.afterPreview = onLeave;
   }
 
   leave(): void {
-    const { beforePreview } = this;
+    const { afterPreview } = this;
     const { store, actions, player } = this.app;
     actions.pushHistoryEntry();
     player.stop();
     store.setState({ notice: null, playheadBeforeRewind: null });
-    if (!beforePreview) return;
-    actions.showRun(beforePreview.run, beforePreview.playhead);
-    actions.openPanel('maker');
+    afterPreview?.();
   }
 
   private open(stop: LessonStepRef, talkMinutes: number, keepRun = false): void {
-    if (stop.lesson !== this.grader.store.getState().lesson) this.beforePreview = null;
+    if (stop.lesson !== this.grader.store.getState().lesson) this.afterPreview = null;
     const stops = stopsAround(stop, talkMinutes);
     this.script = {
       kind: 'lesson',
@@ -96,7 +93,7 @@ class Lessons {
 
   private readonly onExit = (successor: Script | null): void => {
     if (successor === this.script) return;
-    this.beforePreview = null;
+    this.afterPreview = null;
     this.grader.close();
   };
 
@@ -149,11 +146,12 @@ class Lessons {
   /** The timeline and side by side stay within reach, and could show something that the caption is not about. */
   private keepToScene(now: State, before: State): void {
     const { actions, player } = this.app;
-    const { step, stopAt } = now.guided!;
+    const { step, stopAt, phase } = now.guided!;
     if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
       actions.compare([]);
     if (stopAt === null) return;
-    const run = this.grader.store.getState().shownProofRun?.run ?? step.start!.run!;
+    const start = (phase === 'waiting' && step.promptOver) || step.start!;
+    const run = this.grader.store.getState().shownProofRun?.run ?? start.run!;
     if (now.run !== before.run && !isSameRun(now.run, run)) player.restartStep();
     else if (now.playhead > stopAt && now.playhead !== before.playhead)
       actions.seekAndPause(stopAt);

@@ -187,7 +187,7 @@ export class Player {
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
     const phase = step.prompt && !keptRun ? 'waiting' : 'playing';
     this.publish({ ...entered, stepGeneration, phase, caption, stopAt });
-    if (start) this.load(keptRun ? null : start);
+    if (start) this.load(keptRun ? null : (step.promptOver ?? start));
     this.runHook(step.onEnter, keptRun);
     if (stepGeneration !== this.stepGeneration) return;
     if (keptRun) this.finishStep(true);
@@ -212,6 +212,7 @@ export class Player {
   private answerPrompt(guided: Guided, actions: Step['actions']): void {
     this.saveCheckpoint(guided);
     this.app.store.setState({ notice: null });
+    if (guided.step.promptOver) this.load(guided.step.start!);
     this.performActions(actions);
   }
 

@@ -51,6 +51,8 @@ export interface Step {
   readonly keepsRun?: () => boolean;
   /** The step waits for this before it acts. */
   readonly prompt?: Prompt;
+  /** On screen during the prompt, if `start` would give the answer away. */
+  readonly promptOver?: StepStart;
   /** Judges what the user did at the prompt. True performs `actions`, a list replaces them, and a notice refuses. */
   readonly accept?: (
     action: Action,

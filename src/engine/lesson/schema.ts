@@ -16,7 +16,7 @@ import { settingCombinations, permissionFor, withSettings } from './exercise-rul
 import { scenesOf } from './scenes.ts';
 import type { Scene } from './scenes.ts';
 import { FIGURES, LESSON_LIMITS as MOST } from './types.ts';
-import type { Lesson, LessonStep } from './types.ts';
+import type { Bet, Lesson, LessonStep } from './types.ts';
 import { findProofRequests } from './cap-proof.ts';
 import { ordered, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
@@ -42,14 +42,12 @@ const among = v.union([
   v.null(),
 ]);
 
-const conditions = listSchema(
-  v.union([
-    v.strictTuple([shortTextSchema, v.picklist(['is', '>=', '<=']), value]),
-    v.strictTuple([shortTextSchema, v.literal('in'), listSchema(among, MOST.values, 1)]),
-  ]),
-  MOST.conditions,
-  1,
-);
+const condition = v.union([
+  v.strictTuple([shortTextSchema, v.picklist(['is', '>=', '<=']), value]),
+  v.strictTuple([shortTextSchema, v.literal('in'), listSchema(among, MOST.values, 1)]),
+]);
+
+const conditions = listSchema(condition, MOST.conditions, 1);
 
 /** An intervention without a time. The engine's schema requires one, so a dummy time is added to validate. */
 const untimedIntervention = v.pipe(
@@ -71,7 +69,12 @@ const run = {
   interventions: may(listSchema(intervention, MOST.acts)),
 };
 
-const option = v.strictObject({ say: may(word), if: conditions, reply: may(word), why: may(word) });
+const option = v.strictObject({
+  say: may(word),
+  if: may(listSchema(condition, MOST.conditions), []),
+  reply: may(word),
+  why: may(word),
+});
 
 const dimension = v.strictObject({
   say: word,
@@ -92,6 +95,7 @@ const exercise = v.strictObject({
 
 const step = v.strictObject({
   say: may(word),
+  result: may(word),
   large: may(v.literal(true)),
   again: may(v.literal(true)),
   run: may(v.strictObject({ ...run, scenario: may(run.scenario), seed: may(run.seed) })),
@@ -104,7 +108,13 @@ const step = v.strictObject({
   figure: may(
     v.strictObject({ kind: v.picklist(FIGURES), say: word, runs: may(listSchema(word, 2, 2)) }),
   ),
-  bet: may(v.strictObject({ ask: may(word), options: listSchema(option, MOST.options, 2) })),
+  bet: may(
+    v.strictObject({
+      ask: may(word),
+      options: listSchema(option, MOST.options, 2),
+      answer: may(integer(0, MOST.options - 1)),
+    }),
+  ),
   exercise: may(exercise),
 });
 
@@ -142,9 +152,10 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   return passed(shape as unknown as Lesson);
 }
 
-export const wordsOf = ({ say, figure, bet, exercise }: LessonStep): readonly string[] =>
+export const wordsOf = ({ say, result, figure, bet, exercise }: LessonStep): readonly string[] =>
   [
     say,
+    result,
     figure?.say,
     ...(figure?.runs ?? []),
     bet?.ask,
@@ -153,6 +164,21 @@ export const wordsOf = ({ say, figure, bet, exercise }: LessonStep): readonly st
     ...(exercise?.notes?.map((one) => one.say) ?? []),
     ...(exercise?.space?.map((one) => one.say) ?? []),
   ].filter((name) => name !== undefined);
+
+/** Either the run judges every option, or the author words them all and names the answer. */
+function checkBet({ ask, options, answer }: Bet): ValidationFailure | null {
+  for (const [index, { say, if: tests }] of options.entries()) {
+    const path = `bet.options.${index}`;
+    if (answer === undefined) {
+      if (tests.length === 0) return refused('missing', `${path}.if`);
+    } else if (tests.length > 0) return refused('contradicts', `${path}.if`, either('bet.answer'));
+    else if (say === undefined) return refused('missing', `${path}.say`);
+  }
+  if (answer === undefined) return null;
+  if (ask === undefined) return refused('missing', 'bet.ask');
+  const parameters = { expected: `<=${options.length - 1}`, received: String(answer) };
+  return answer < options.length ? null : refused('out-of-range', 'bet.answer', parameters);
+}
 
 function checkFields(
   { acts = [], plays = 0, ...step }: LessonStep,
@@ -235,7 +261,7 @@ function checkStep(
   // Only a step that restarts the run (`again`) may start before the previous step's end.
   if (!step.again && scene.from < (last?.until ?? 0))
     return refused('contradicts', 'starts', { with: `steps.${index - 1}.plays`, how: 'below' });
-  const unfit = checkFields(step, scene);
+  const unfit = checkFields(step, scene) ?? (step.bet && checkBet(step.bet));
   if (unfit) return unfit;
   const scenario = checkRuns(step, scene);
   if (!scenario.ok) return scenario;

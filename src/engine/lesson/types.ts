@@ -1,5 +1,5 @@
 /**
- * The lesson format: a run, steps and texts. Correct answers to predictions are not stored, but found by simulation.
+ * The lesson format: a run, steps and texts. The right option of a bet is found by simulation, unless its author names it.
  */
 import type { Micros } from '../model.ts';
 import type { Condition, ReadingValue, ReadingValues } from '../reading/conditions.ts';
@@ -17,7 +17,7 @@ export type TimedLessonIntervention = LessonIntervention & { readonly after: Mic
 export interface BetOption {
   /** Translation key of the option's label. If absent, a label is generated from the first condition. */
   readonly say?: string;
-  /** The option is correct if all these conditions hold at the end of the step. */
+  /** The option is correct if all these conditions hold at the end of the step. Empty if the bet has an `answer`. */
   readonly if: readonly Condition[];
   /** Translation key of the feedback shown if the learner picks this option and it is wrong. */
   readonly reply?: string;
@@ -32,6 +32,8 @@ export interface Bet {
   /** Translation key of the prediction question. Defaults to the name of the first metric that the options test. */
   readonly ask?: string;
   readonly options: readonly BetOption[];
+  /** Index of the right option, if the options are the author's own words, which no run can judge. */
+  readonly answer?: number;
 }
 
 /** A setting whose value the learner chooses in an exercise. The app can also try all values automatically. */
@@ -81,6 +83,8 @@ export interface LessonFigure {
 export interface LessonStep {
   /** Translation key of the caption. If absent, a caption is generated from the lesson step's interventions. */
   readonly say?: string;
+  /** Translation key of the caption that replaces `say` once the step has played. */
+  readonly result?: string;
   /** If set, the step's caption is shown in the largest font size that fits. */
   readonly large?: true;
   /** Restarts the run from time zero with the same seed. */

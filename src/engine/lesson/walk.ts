@@ -108,11 +108,14 @@ export function markStep(
   evaluator = new LessonEvaluator(),
 ): StepResult {
   const readings = evaluator.read(readingsIn(conditionsOf(step)), scene, scene.before);
-  const options = step.bet?.options ?? [];
+  const { options = [], answer } = step.bet ?? {};
   return {
     readings,
     holds: allMet(step.holds ?? [], readings),
-    right: options.flatMap((option, index) => (allMet(option.if, readings) ? [index] : [])),
+    right:
+      answer === undefined
+        ? options.flatMap((option, index) => (allMet(option.if, readings) ? [index] : []))
+        : [answer],
     hash: evaluator.hashAt(scene),
     desk: step.exercise?.answers ? proofExerciseOf(evaluator.proofSetup(scene)) : null,
     drawing: step.figure ? evaluator.drawing(step.figure.kind, scene) : null,

@@ -153,10 +153,15 @@ export function gateText(
 /** Returns a lesson step's caption with its metric values filled in. `readings` is null until they are computed. */
 export function stepText(
   context: LessonTextContext,
-  { lesson, step, scenario }: { lesson: Lesson; step: LessonStep; scenario: Scenario },
+  {
+    lesson,
+    step,
+    scenario,
+    isDone,
+  }: { lesson: Lesson; step: LessonStep; scenario: Scenario; isDone?: boolean },
   readings: LessonReadings | null,
 ): string {
-  const written = lessonTextOf(context, lesson, step.say);
+  const written = lessonTextOf(context, lesson, (isDone && step.result) || step.say);
   if (written === null) {
     const acts = step.acts
       ?.map((intervention) => lessonActionText(context, scenario, intervention))

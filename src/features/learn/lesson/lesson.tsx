@@ -95,7 +95,11 @@ function Step(props: StepProps) {
   );
   const caption =
     lessonTextOf(textContext, lesson, note?.say) ??
-    stepText(textContext, { lesson, step, scenario }, marked?.readings ?? null);
+    stepText(
+      textContext,
+      { lesson, step, scenario, isDone: progress.phase === 'done' },
+      marked?.readings ?? null,
+    );
   const isSaid = progress.scenes[progress.stepIndex]?.part === 'say';
   const isUntrue = progress.phase === 'done' && marked?.holds === false;
   const drawing = progress.phase === 'done' ? marked?.drawing : null;

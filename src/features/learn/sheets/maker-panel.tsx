@@ -207,7 +207,9 @@ function Ready({ textContext, lesson }: LessonTextProps & { readonly lesson: Les
       {fragment === '' && <p>{text.tooLong}</p>}
       <LessonLink fragment={fragment} title={titleOf(textContext, lesson)} />
       <div className="panel-buttons learn-buttons">
-        <QuietButton onClick={() => lessons.preview(lesson)}>{text.tryIt}</QuietButton>
+        <QuietButton onClick={() => lessons.start({ lesson, stepIndex: 0 })}>
+          {text.tryIt}
+        </QuietButton>
         <QuietButton onClick={save}>{text.save}</QuietButton>
       </div>
     </>
