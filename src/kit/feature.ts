@@ -42,6 +42,8 @@ export type SlotName =
   | 'belowMode'
   /** A `PageSection` of Teach, below Present. */
   | 'teachSection'
+  | 'shareSlides'
+  | 'teachSlides'
   | 'dialog';
 
 /** What one feature supplies to the rest of the page, which must also work without it. */
@@ -56,6 +58,8 @@ export interface Provided {
     readonly ComparisonView: ComponentType<{ readonly text: CompareMessages }>;
     readonly text: CompareMessages;
   }>;
+  /** Prints the lesson or demo that is playing, one step a page. */
+  readonly printSlides: (shell: ShellContext) => void;
   readonly enterPresenterView: (shell: ShellContext) => void;
 }
 

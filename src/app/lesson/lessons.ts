@@ -115,7 +115,7 @@ class Lessons {
         return window && (() => actions.setFocus(focus));
       },
       onDone: ({ keptRun }) => {
-        this.finished.recordStep(stop, talkMinutes);
+        if (!this.app.player.isStepping) this.finished.recordStep(stop, talkMinutes);
         if (step.isExercise && !keptRun && needsTime(written)) store.setState({ playing: true });
         this.grader.judgeAttempt();
       },

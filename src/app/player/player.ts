@@ -25,6 +25,8 @@ interface Checkpoint {
 }
 
 export class Player {
+  /** Set while a program goes through the steps in place of the user. No step then moves on by itself. */
+  isStepping = false;
   private readonly app: Pick<App, 'store' | 'actions'>;
   private readonly session: RunSession;
   /** True while the worker is busy, or changes to the run are queued for it. */
@@ -104,6 +106,15 @@ export class Player {
     if (held.phase === 'waiting') this.answerPrompt(held, held.step.actions);
     const { phase, stopAt } = this.state.guided!;
     if (phase === 'playing') this.load({ ...guided.step.start, at: stopAt! });
+  }
+
+  /** Like `next`, but never leaves the step. Call it on every frame until the step is done. */
+  hurry(): void {
+    const { guided } = this.state;
+    if (!guided || this.isBusy()) return;
+    if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
+    else if (guided.phase === 'playing' && !this.isAtStop(guided))
+      this.session.seek(guided.stopAt!);
   }
 
   /** Goes back a step. Returns false if the run is the user's, who goes back on the timeline. */
@@ -279,6 +290,7 @@ export class Player {
   }
 
   private moveOnIfRead(): void {
+    if (this.isStepping) return;
     const guided = this.state.guided!;
     if (!this.waitsForPress(guided) && this.resultShownMs >= (guided.step.pauseMs ?? 0))
       this.move(guided, 1);
