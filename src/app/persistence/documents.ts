@@ -17,7 +17,7 @@ import type { LinkContent, LinkProblem } from '../../formats/link/link.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import { RUN_END } from '../run/pacing.ts';
 import type { Notice, State, TextFile } from '../state/state.ts';
-import { readShortFragment } from './short-address.ts';
+import { readShortFragment } from '../../formats/link/short-address.ts';
 import { TOO_LONG } from '../../formats/scenario/json.ts';
 
 export interface OpenFailure {

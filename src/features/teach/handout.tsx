@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson, StepResult } from '../../engine/index.ts';
-import { shortFragmentOf } from '../../app/persistence/short-address.ts';
+import { shortFragmentOf } from '../../formats/link/short-address.ts';
 import { readingsIn, scenesOf } from '../../engine/index.ts';
 import { fragmentOf } from '../../app/lesson/links.ts';
 import { gradeLessons } from '../../app/lesson/questions.ts';

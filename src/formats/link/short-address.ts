@@ -1,8 +1,8 @@
 /** Short, typeable URL fragments for built-in lesson steps, such as `pending-4`. Steps count from 1. */
 import { LESSONS, scenesOf } from '../../engine/index.ts';
 import type { Lesson } from '../../engine/index.ts';
-import { LINK_DEFAULTS } from '../../formats/link/link.ts';
-import type { LinkContent } from '../../formats/link/link.ts';
+import { LINK_DEFAULTS } from './link.ts';
+import type { LinkContent } from './link.ts';
 
 export const shortFragmentOf = (lesson: Lesson, step: number): string | null =>
   LESSONS.includes(lesson) ? `${lesson.id}-${step + 1}` : null;
