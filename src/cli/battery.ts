@@ -1,7 +1,5 @@
 import {
-  ASKED_OF_RUNS,
   ASKED_OF_TEAM,
-  BATTERY_TESTS,
   TARGETS,
   availabilityVerdictOf,
   batteryRunsOf,
@@ -27,25 +25,14 @@ import {
 import { linkTo } from '../formats/link/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
 import { incidentJson, setupOf, wordingIn } from './incident.ts';
-import { RUN_OPTIONS, RUN_USAGE, choice, optionsFrom, parsed } from './options.ts';
+import { defineCommand } from './define-command.ts';
+import type { CommandInput } from './define-command.ts';
+import { BATTERY } from './definitions/battery.ts';
+import { choice, optionsFrom } from './options.ts';
 import { runTasks } from './tasks.ts';
-import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
-import type { CommandPrefix, CommandResult } from './usage.ts';
+import { UsageError, forTerminal } from './usage.ts';
+import type { CommandResult } from './usage.ts';
 import { inMs } from './milliseconds.ts';
-
-export const batteryUsage = (invocation: CommandPrefix): string =>
-  `${invocation('battery')} <name | file.json | link> ${RUN_USAGE} [--seed N] ` +
-  `[--targets ${Object.keys(TARGETS).join('|')}] [--strict] [--require NAME,...] [--json] [--lang en|hi-Latn|hi] [--help]`;
-
-const OPTIONS = {
-  ...RUN_OPTIONS,
-  seed: { type: 'string' },
-  targets: { type: 'string' },
-  strict: { type: 'boolean' },
-  require: { type: 'string', multiple: true },
-} as const;
-
-const REQUIREMENTS = [...BATTERY_TESTS, ...ASKED_OF_RUNS];
 
 const runJson = (one: BatteryRun, targets: Targets) => ({
   failure: one.test,
@@ -57,21 +44,22 @@ const runJson = (one: BatteryRun, targets: Targets) => ({
   link: linkTo(one),
 });
 
-export async function battery(
-  argv: readonly string[],
-  invocation = NPM_RUN,
-): Promise<string | CommandResult> {
-  const { values, positionals, words: cli } = parsed(argv, OPTIONS);
+export const battery = defineCommand(BATTERY, runBattery);
+
+async function runBattery({
+  values,
+  positionals,
+  words: cli,
+  usageText,
+}: CommandInput<typeof BATTERY>): Promise<string | CommandResult> {
   const options = optionsFrom(values, cli);
-  if (options.help) return `${batteryUsage(invocation)}\n`;
   const [what, second] = positionals;
-  if (what === undefined)
-    throw new UsageError(cli.usage.whatToTest({ usageText: batteryUsage(invocation) }));
+  if (what === undefined) throw new UsageError(cli.usage.whatToTest({ usageText }));
   if (second !== undefined)
     throw new UsageError(cli.usage.oneScenario({ givenArgument: positionals.join(', ') }));
   const required = (values.require ?? [])
     .flatMap((list) => list.trim().split(/\s*,\s*/))
-    .map((name) => choice(cli, '--require', name, REQUIREMENTS));
+    .map((name) => choice(cli, '--require', name, BATTERY.options.require.choices));
   const targets = TARGETS[options.targets];
   const chosen = chosenRun(what, options, cli);
   const w = wordingIn(options.language);

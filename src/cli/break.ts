@@ -5,26 +5,17 @@ import { findingLines } from '../formats/report/operate/wording.ts';
 import { linkTo } from '../formats/link/link-to.ts';
 import { chosenRun, printed } from './chosen-run.ts';
 import { incidentJson, setupOf, wordingIn } from './incident.ts';
-import { RUN_OPTIONS, RUN_USAGE, choice, optionsFrom, seedOptions } from './options.ts';
-import type { parsed } from './options.ts';
+import { choice, optionsFrom, seedOptions } from './options.ts';
+import type { SWARM } from './definitions/swarm.ts';
+import type { OptionValues } from './definitions/types.ts';
 import { runTasks } from './tasks.ts';
 import { forTerminal } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { inMs } from './milliseconds.ts';
 
-export const breakUsage = `--scenario <name | file.json | link> [--goal ${GOALS.join('|')}] ${RUN_USAGE}`;
-
-export const BREAK_OPTIONS = {
-  ...RUN_OPTIONS,
-  scenario: { type: 'string' },
-  goal: { type: 'string' },
-  runs: { type: 'string' },
-  from: { type: 'string' },
-} as const;
-
 export async function breakScenario(
   what: string,
-  values: ReturnType<typeof parsed<typeof BREAK_OPTIONS>>['values'],
+  values: OptionValues<typeof SWARM.options>,
   cli: CliWords,
 ): Promise<CommandResult> {
   const options = optionsFrom(values, cli);

@@ -11,47 +11,38 @@ import { loadJudge } from '../i18n/consistency/load.ts';
 import { loadRecords } from '../i18n/history-io/load.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { checkedJson, checkedText, parseErrorSummary } from './check-text.ts';
-import { choice, parsed, COMMON_OPTIONS } from './options.ts';
-import { NPM_RUN, UsageError, showProgress } from './usage.ts';
-import type { CommandResult, CommandPrefix } from './usage.ts';
+import { defineCommand } from './define-command.ts';
+import type { CommandInput } from './define-command.ts';
+import { CHECK } from './definitions/check.ts';
+import { choice } from './options.ts';
+import { STDIN, inputName } from './standard-input.ts';
+import { UsageError, showProgress } from './usage.ts';
+import type { CommandResult } from './usage.ts';
 
-export const checkUsage = (invocation: CommandPrefix): string =>
-  `${invocation('check')} <file> [--format jsonl|edn|log|auto] ` +
-  `[--model ${MODELS.join('|')}|causal|auto] [--consistency-models serializable,snapshot-isolation,...] [--init VALUE] [--json] [--lang en|hi-Latn|hi] [--help]`;
+export const check = defineCommand(CHECK, runCheck);
 
-const OPTIONS = {
-  ...COMMON_OPTIONS,
-  format: { type: 'string' },
-  model: { type: 'string' },
-  'consistency-models': { type: 'string' },
-  init: { type: 'string' },
-  json: { type: 'boolean' },
-} as const;
-
-const FORMATS = ['auto', 'jsonl', 'edn', 'log'] as const;
-
-export async function check(
-  argv: readonly string[],
-  invocation = NPM_RUN,
-): Promise<string | CommandResult> {
-  const { values, positionals, language, words: cli } = parsed(argv, OPTIONS);
-  const format = choice(cli, '--format', values.format ?? 'auto', FORMATS);
-  const model = choice(cli, '--model', values.model ?? 'auto', ['auto', ...MODELS, 'causal']);
+async function runCheck({
+  values,
+  positionals,
+  language,
+  words: cli,
+  usageText,
+}: CommandInput<typeof CHECK>): Promise<string | CommandResult> {
+  const format = choice(cli, '--format', values.format ?? 'auto', CHECK.options.format.choices);
+  const model = choice(cli, '--model', values.model ?? 'auto', CHECK.options.model.choices);
   const requestedModels = values['consistency-models']
     ?.split(',')
     .map((name) =>
       choice(cli, '--consistency-models', name.trim().replace(/^:/, ''), ISOLATION_MODELS),
     );
-  if (values.help) return `${checkUsage(invocation)}\n`;
   const [path, ...others] = positionals;
-  if (path === undefined)
-    throw new UsageError(cli.usage.whatToCheck({ usageText: checkUsage(invocation) }));
+  if (path === undefined) throw new UsageError(cli.usage.whatToCheck({ usageText }));
   if (others.length > 0)
     throw new UsageError(cli.usage.oneFile({ givenArgument: positionals.join(', ') }));
 
   const judged: JudgedRecord[] = [];
   const options: ReadOptions = {
-    name: path.split(/[/\\]/).at(-1)!,
+    name: inputName(path).split(/[/\\]/).at(-1)!,
     format: format === 'auto' ? null : format,
     model: MODELS.find((known) => known === model) ?? null,
     ...(values.init !== undefined && { init: initialValueOf(values.init) }),
@@ -80,12 +71,14 @@ async function* recordsOf(
 ): AsyncGenerator<ReadRecord> {
   const reader = new RecordReader(options);
   try {
-    const { size } = statSync(path);
-    const stream = createReadStream(path, { highWaterMark: 2 ** 20 });
+    const file =
+      path === STDIN.argument
+        ? null
+        : { size: statSync(path).size, stream: createReadStream(path, { highWaterMark: 2 ** 20 }) };
     const decoder = new StreamingDecoder();
-    for await (const piece of stream) {
+    for await (const piece of file?.stream ?? process.stdin) {
       yield* reader.push(decoder.push(piece as Uint8Array));
-      if (size > 0) showProgress(`${Math.floor((stream.bytesRead / size) * 100)} %`);
+      if (file?.size) showProgress(`${Math.floor((file.stream.bytesRead / file.size) * 100)} %`);
     }
     yield* reader.push(decoder.end());
     showProgress();

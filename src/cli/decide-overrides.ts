@@ -4,24 +4,14 @@ import { DECISION_LIMITS as MOST } from '../engine/internal.ts';
 import type { DecisionFile } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import type { DecideMessages } from '../i18n/decide/en.ts';
+import type { DECIDE } from './definitions/decide.ts';
+import type { OptionValues } from './definitions/types.ts';
 import { integerOption } from './options.ts';
 import { UsageError, forTerminal } from './usage.ts';
 
-export const OVERRIDES = {
-  deadline: { type: 'string' },
-  rate: { type: 'string' },
-  replicas: { type: 'string' },
-  'machine-rate': { type: 'string' },
-  'keep-in-india': { type: 'boolean' },
-} as const;
-
-type Values = {
-  readonly [Name in keyof typeof OVERRIDES]?: Name extends 'keep-in-india' ? boolean : string;
-};
-
 export function withOverrides(
   file: DecisionFile,
-  values: Values,
+  values: OptionValues<typeof DECIDE.options>,
   words: CliWords,
   { cli }: DecideMessages,
 ): DecisionFile {

@@ -53,29 +53,16 @@ import { failed } from '../formats/scenario/decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../formats/scenario/decision-notes.ts';
 import { readRoundTripTable, tableNotes } from '../formats/scenario/round-trip-table.ts';
 import { decodeDecision, encodeDecision } from '../formats/link/decision.ts';
-import { OVERRIDES, withOverrides } from './decide-overrides.ts';
-import { choice, integerOption, parsed, COMMON_OPTIONS } from './options.ts';
+import { withOverrides } from './decide-overrides.ts';
+import { defineCommand } from './define-command.ts';
+import type { CommandInput } from './define-command.ts';
+import { DECIDE } from './definitions/decide.ts';
+import { choice, integerOption } from './options.ts';
 import { fileText } from './source.ts';
+import { inputName } from './standard-input.ts';
 import { runTasks } from './tasks.ts';
-import { NPM_RUN, UsageError, forTerminal } from './usage.ts';
-import type { CommandPrefix, CommandResult } from './usage.ts';
-
-export const decideUsage = (invocation: CommandPrefix): string =>
-  `${invocation('decide')} (FILE.json | MATRIX.csv | LINK) [--sites "A,B,C"] [--data money|stock|merges] [--levels RAFT,QUORUM,...] [--deadline 250ms] [--rate N[,N...]] [--replicas N[,N...]] [--machine-rate N] [--keep-in-india] [--all-pairs] [--load] [--runs N] [--json | --csv | --html] [--lang en|hi-Latn|hi] [--help]`;
-
-const OPTIONS = {
-  ...COMMON_OPTIONS,
-  ...OVERRIDES,
-  sites: { type: 'string' },
-  data: { type: 'string' },
-  levels: { type: 'string' },
-  runs: { type: 'string' },
-  'all-pairs': { type: 'boolean' },
-  load: { type: 'boolean' },
-  json: { type: 'boolean' },
-  csv: { type: 'boolean' },
-  html: { type: 'boolean' },
-} as const;
+import { UsageError, forTerminal } from './usage.ts';
+import type { CommandResult } from './usage.ts';
 
 const TEXTS = { en, 'hi-Latn': hiLatn, hi };
 const RUNS_MAX = 1000;
@@ -213,16 +200,19 @@ function plainText(
   );
 }
 
-export async function decide(
-  argv: readonly string[],
-  invocation = NPM_RUN,
-): Promise<string | CommandResult> {
-  const { values, positionals, language, words } = parsed(argv, OPTIONS);
+export const decide = defineCommand(DECIDE, runDecide);
+
+async function runDecide({
+  values,
+  positionals,
+  language,
+  words,
+  usageText,
+}: CommandInput<typeof DECIDE>): Promise<string | CommandResult> {
   const text = TEXTS[language];
-  if (values.help) return `${decideUsage(invocation)}\n`;
   const [what, another] = positionals;
   if (what === undefined || another !== undefined)
-    throw new UsageError(text.cli.whatToDecide({ usage: decideUsage(invocation) }));
+    throw new UsageError(text.cli.whatToDecide({ usage: usageText }));
   if ([values.json, values.csv, values.html].filter(Boolean).length > 1)
     throw new UsageError(text.cli.oneFormat);
   if (values.load && values.csv)
@@ -232,7 +222,7 @@ export async function decide(
     if (read.ok) return read.value;
     const advice = read.problem.kind === 'too-many-sites' ? ` ${text.cli.useSites}` : '';
     const problem = decisionProblemText(text, words.problems, read.problem);
-    throw new UsageError(forTerminal(`${what.slice(0, 200)}: ${problem}${advice}`));
+    throw new UsageError(forTerminal(`${inputName(what).slice(0, 200)}: ${problem}${advice}`));
   };
   const skipped: DecisionNote[] = [];
   const { sites, data, levels } = values;

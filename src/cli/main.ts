@@ -1,16 +1,13 @@
-import { BENCH_USAGE, bench } from '../../test/bench/index.ts';
-import { CLI_COMMANDS, exitOnClosedPipe, isHelp, runCommand } from './commands.ts';
-import type { CliCommand } from './commands.ts';
+import { benchCommand } from '../../test/bench/index.ts';
+import { commandsFor } from './commands.ts';
+import { runProgram } from './program.ts';
 import { NPM_RUN } from './usage.ts';
 
 /** Resolves to the exit code. */
-export async function main(argv: readonly string[], root: string): Promise<number> {
-  exitOnClosedPipe();
-  const commands: Record<string, CliCommand> = {
-    ...CLI_COMMANDS,
-    bench: { usage: () => BENCH_USAGE, run: (options) => bench(options, root) },
-  };
-  if (!isHelp(argv[0] ?? '')) return runCommand(commands, argv, NPM_RUN);
-  for (const { usage } of Object.values(commands)) process.stdout.write(`${usage(NPM_RUN)}\n`);
-  return 0;
+export function main(argv: readonly string[], root: string): Promise<number> {
+  // In the repository, `npm start` builds and serves the page.
+  const shared = commandsFor(`${root}/dist`).filter(
+    ({ definition }) => definition.name !== 'serve',
+  );
+  return runProgram({ commands: [...shared, benchCommand(root)], invocation: NPM_RUN, root }, argv);
 }

@@ -1,17 +1,17 @@
-import { parseArgs } from 'node:util';
-import type { ParseArgsConfig } from 'node:util';
 import { MODES, matcher, microsOf } from '../engine/index.ts';
 import type { Micros, Mode, Run } from '../engine/index.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';
-import { TARGETS } from '../engine/internal.ts';
 import type { Language, TargetPreset } from '../engine/internal.ts';
-import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { NPM_RUN, UsageError } from './usage.ts';
-import type { CommandPrefix } from './usage.ts';
+import type { CommandInput } from './define-command.ts';
+import { TARGETS_OPTION } from './definitions/shared.ts';
+import type { SIMULATE } from './definitions/simulate.ts';
+import type { OptionValues } from './definitions/types.ts';
+import { withSuggestion } from './suggest.ts';
+import { UsageError } from './usage.ts';
 
 export interface SimulateOptions {
-  /** A built-in scenario's name, a file, a share link or just its URL fragment. Null with --list or --help. */
+  /** A built-in scenario's name, a file, a share link or just its URL fragment. Null with --list. */
   readonly source: string | null;
   readonly mode: Mode | null;
   /** Name of one of the scenario's strategies; null if none was chosen. */
@@ -34,16 +34,10 @@ export interface SimulateOptions {
   readonly html: boolean;
   readonly targets: TargetPreset;
   readonly listsScenarios: boolean;
-  readonly help: boolean;
   readonly json: boolean;
   readonly language: Language;
 }
 
-export const simulateUsage = (invocation: CommandPrefix): string =>
-  `${invocation('simulate')} <name | file.json | link> ${RUN_USAGE} ` +
-  '[--seed N] [--until 60s] [--runs N] [--readings NAME,...] [--history out.jsonl|out.edn] [--updates] [--trace out.json] [--incident [--html] [--targets NAME]] [--print-scenario] [--list] [--json] [--lang en|hi-Latn|hi] [--help]';
-
-const PRESETS = Object.keys(TARGETS) as TargetPreset[];
 const RUNS_MAX = 100_000;
 const UNTIL_MAX: Micros = 86_400_000_000;
 
@@ -54,14 +48,18 @@ export function languageOf(argv: readonly string[]): Language {
   return matcher(LINK_LANGUAGES)(named ?? '') ?? 'en';
 }
 
-export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): SimulateOptions {
-  const { values, positionals, words } = parsed(argv, OPTIONS);
+export function simulateOptions({
+  values,
+  positionals,
+  words,
+  usageText,
+}: CommandInput<typeof SIMULATE>): SimulateOptions {
   const { usage } = words;
   if (positionals.length > 1)
     throw new UsageError(usage.oneScenario({ givenArgument: positionals.join(', ') }));
   const source = positionals[0] ?? null;
-  if (source === null && !values.list && !values.help) {
-    throw new UsageError(usage.whatToSimulate({ usageText: simulateUsage(invocation) }));
+  if (source === null && !values.list) {
+    throw new UsageError(usage.whatToSimulate({ usageText }));
   }
   const readings = values.readings?.flatMap((list) => list.trim().split(/\s*,\s*/)) ?? null;
   const asked = values.runs ?? (readings ? '1' : null);
@@ -83,7 +81,7 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   return { ...optionsFrom(values, words), source, runs, readings };
 }
 
-type Values = ReturnType<typeof parsed<typeof OPTIONS>>['values'];
+type Values = OptionValues<typeof SIMULATE.options>;
 
 /** Validates the parsed options of `simulate`, and of other commands that share them. */
 export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
@@ -106,86 +104,16 @@ export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
     printScenario: values['print-scenario'] ?? false,
     incident: values.incident ?? false,
     html: values.html ?? false,
-    targets: choice(words, '--targets', values.targets ?? 'fintech', PRESETS),
+    targets: choice(
+      words,
+      '--targets',
+      values.targets ?? TARGETS_OPTION.default,
+      TARGETS_OPTION.choices,
+    ),
     listsScenarios: values.list ?? false,
-    help: values.help ?? false,
     json: values.json ?? false,
     language: choice(words, '--lang', values.lang ?? 'en', LINK_LANGUAGES),
   };
-}
-
-export const COMMON_OPTIONS = {
-  lang: { type: 'string' },
-  help: { type: 'boolean', short: 'h' },
-} as const;
-
-export const RUN_OPTIONS = {
-  mode: { type: 'string' },
-  strategy: { type: 'string' },
-  set: { type: 'string', multiple: true },
-  'as-shipped': { type: 'boolean' },
-  json: { type: 'boolean' },
-  ...COMMON_OPTIONS,
-} as const;
-export const RUN_USAGE =
-  '[--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]...';
-
-const OPTIONS = {
-  ...RUN_OPTIONS,
-  seed: { type: 'string' },
-  until: { type: 'string' },
-  runs: { type: 'string' },
-  readings: { type: 'string', multiple: true },
-  history: { type: 'string' },
-  updates: { type: 'boolean' },
-  trace: { type: 'string' },
-  incident: { type: 'boolean' },
-  html: { type: 'boolean' },
-  targets: { type: 'string' },
-  'print-scenario': { type: 'boolean' },
-  list: { type: 'boolean' },
-} as const;
-
-/** Parses a command's arguments. Also returns `words`, the CLI's messages in the language chosen with `--lang`. */
-export function parsed<const Options extends NonNullable<ParseArgsConfig['options']>>(
-  argv: readonly string[],
-  options: Options,
-  allowPositionals = true,
-) {
-  const language = languageOf(argv);
-  const words = CLI_WORDS[language];
-  try {
-    const given = parseArgs({ args: joinNegativeValues(argv), allowPositionals, options });
-    const { lang = language }: { lang?: string } = given.values;
-    choice(words, '--lang', lang, LINK_LANGUAGES);
-    return { ...given, language, words };
-  } catch (error) {
-    throw error instanceof UsageError ? error : optionError(error, words);
-  }
-}
-
-/** Rewrites `--seed -1` as `--seed=-1`, so it is reported as a bad number, not an unknown option. */
-function joinNegativeValues(argv: readonly string[]): string[] {
-  const words: string[] = [];
-  for (const word of argv) {
-    const before = words.at(-1) ?? '';
-    if (/^-\d/.test(word) && /^--[a-z]+$/.test(before))
-      words[words.length - 1] = `${before}=${word}`;
-    else words.push(word);
-  }
-  return words;
-}
-
-function optionError(error: unknown, { usage }: CliWords): UsageError {
-  const { code, message } = error as { readonly code?: string; readonly message: string };
-  const option = /--?[^\s<'"=]+/.exec(message)?.[0] ?? message;
-  if (code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION')
-    return new UsageError(usage.unknownOption({ option }));
-  if (code !== 'ERR_PARSE_ARGS_INVALID_OPTION_VALUE') return new UsageError(message.split('\n')[0]);
-  const describe = message.includes('does not take an argument')
-    ? usage.wantsNoValue
-    : usage.wantsValue;
-  return new UsageError(describe({ option }));
 }
 
 export function choice<T extends string>(
@@ -197,7 +125,8 @@ export function choice<T extends string>(
   const meant = matcher(allowed)(value);
   if (meant !== undefined) return meant;
   const list = allowed.join(', ');
-  throw new UsageError(words.usage.oneOf({ option, allowedValues: list, givenArgument: value }));
+  const message = words.usage.oneOf({ option, allowedValues: list, givenArgument: value });
+  throw new UsageError(withSuggestion(message, value, allowed, words));
 }
 
 export function integerOption(

@@ -6,38 +6,28 @@ import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type { CliWords } from '../i18n/cli/index.ts';
-import type { CliCommand } from './commands.ts';
+import { defineCommand } from './define-command.ts';
+import type { CliCommand } from './define-command.ts';
+import { SERVE } from './definitions/serve.ts';
 import { isLoopback, listensEverywhere, networkAddresses, ownUrl } from './network.ts';
 import type { Interfaces, NetworkAddress } from './network.ts';
-import { integerOption, parsed, COMMON_OPTIONS } from './options.ts';
+import { integerOption } from './options.ts';
 import { pageServer } from './page-server.ts';
 import { UsageError } from './usage.ts';
-import type { CommandPrefix } from './usage.ts';
-
-/** The same address as `npm start`, so that the page has the same origin and finds the same browser storage. */
-const DEFAULTS = { host: '127.0.0.1', port: '4173' };
-
-const OPTIONS = {
-  ...COMMON_OPTIONS,
-  port: { type: 'string' },
-  host: { type: 'string' },
-  open: { type: 'boolean' },
-} as const;
-
-const usage = (invocation: CommandPrefix): string =>
-  `${invocation('serve')} [--port ${DEFAULTS.port}] [--host ${DEFAULTS.host}] [--open] [--lang en|hi-Latn|hi] [--help]`;
 
 export function serveCommand(
   folder: string,
   interfaces: () => Interfaces = networkInterfaces,
 ): CliCommand {
-  const run: CliCommand['run'] = async (argv, invocation) => {
-    const { values, positionals, words } = parsed(argv, OPTIONS);
-    if (values.help) return `${usage(invocation)}\n`;
-    if (positionals[0] !== undefined)
-      throw new UsageError(words.serve.stray({ givenArgument: positionals[0] }));
-    const port = integerOption(words, '--port', values.port ?? DEFAULTS.port, 0, 65_535);
-    const host = values.host ?? DEFAULTS.host;
+  return defineCommand(SERVE, async ({ values, words }) => {
+    const port = integerOption(
+      words,
+      '--port',
+      values.port ?? SERVE.options.port.default,
+      0,
+      65_535,
+    );
+    const host = values.host ?? SERVE.options.host.default;
     // Node treats an empty host as all interfaces; an unset shell variable must not expose the server.
     if (host === '') throw new UsageError(words.usage.wantsValue({ option: '--host' }));
     if (!existsSync(join(folder, 'index.html')))
@@ -49,8 +39,7 @@ export function serveCommand(
     const address = ownUrl(bound);
     if (values.open) openBrowser(address, () => process.stderr.write(`${words.serve.notOpened}\n`));
     return `${[words.serve.at({ address }), ...reachLines(bound, network(), words)].join('\n')}\n`;
-  };
-  return { usage, run };
+  });
 }
 
 /** Lists the network interfaces. The result is empty on systems that forbid listing them, such as Android. */

@@ -4,30 +4,32 @@ import type { Scenario } from '../engine/index.ts';
 import { builtInSystem, expandCrowd } from '../engine/internal.ts';
 import { ChromeTrace } from '../formats/history/chrome-trace.ts';
 import { runText } from '../formats/history/run-histories.ts';
-import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { chosenRun, json, printed } from './chosen-run.ts';
 import type { ChosenRun } from './chosen-run.ts';
 import { incidentOutput } from './incident.ts';
 import { findingWarnings } from './findings-text.ts';
-import { simulateOptions, simulateUsage } from './options.ts';
+import { defineCommand } from './define-command.ts';
+import type { CommandInput } from './define-command.ts';
+import { SIMULATE } from './definitions/simulate.ts';
+import { simulateOptions } from './options.ts';
 import type { SimulateOptions } from './options.ts';
 import { simulateBatch } from './batch.ts';
 import { scenarioText } from './print-scenario.ts';
 import { simulateRun } from './report.ts';
 import type { RunReport } from './report.ts';
 import { listText, batchText, reportText } from './text.ts';
-import { NPM_RUN, UsageError } from './usage.ts';
+import { UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { interventionWarningsOf } from './warnings.ts';
 
-export async function simulate(
-  argv: readonly string[],
-  invocation = NPM_RUN,
+export const simulate = defineCommand(SIMULATE, simulateOrList);
+
+async function simulateOrList(
+  input: CommandInput<typeof SIMULATE>,
 ): Promise<string | CommandResult> {
-  const options = simulateOptions(argv, invocation);
-  if (options.help) return `${simulateUsage(invocation)}\n`;
-  const cli = CLI_WORDS[options.language];
+  const options = simulateOptions(input);
+  const cli = input.words;
   if (options.source === null) {
     const all = BUILT_IN.map((one) => (builtInSystem(one.name) ? expandCrowd(one) : one));
     return options.json ? json(all.map(listed)) : listText(all, cli);

@@ -1,5 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
+import {
+  BUILT_IN,
+  builtIn,
+  builtInName,
+  ENGINE_REVISION,
+  resolveScenario,
+} from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
 import type { AsWritten } from '../formats/scenario/aliases.ts';
 import { decoded } from '../formats/scenario/decode.ts';
@@ -12,6 +18,8 @@ import { decodeLink } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { fileWarningText } from '../i18n/problems.ts';
 import { revisionWarnings } from './revision-warnings.ts';
+import { STDIN, inputName, readStandardInput } from './standard-input.ts';
+import { withSuggestion } from './suggest.ts';
 import { UsageError, forTerminal, problemLine } from './usage.ts';
 
 export interface Warning {
@@ -66,7 +74,7 @@ function shortened(link: string): string {
 const MOST_PROBLEMS = 5;
 
 const placeOf = (path: string, words: CliWords, parameters: Problem['parameters']): string =>
-  [path, ...placeIn(words, parameters)].join(', ');
+  [inputName(path), ...placeIn(words, parameters)].join(', ');
 
 function invalidFileError(path: string, words: CliWords, problems: readonly Problem[]): UsageError {
   const lines = problems
@@ -79,6 +87,11 @@ function invalidFileError(path: string, words: CliWords, problems: readonly Prob
 }
 
 export function fileRun(path: string, words: CliWords): Source {
+  if (path !== STDIN.argument && !existsSync(path)) {
+    const message = words.usage.nothingCalled({ givenArgument: path });
+    const names = BUILT_IN.map(({ name }) => name);
+    throw new UsageError(withSuggestion(message, path, names, words));
+  }
   const text = fileText(path, words);
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
@@ -131,14 +144,17 @@ function placeIn(
 
 export function fileText(path: string, words: CliWords): string {
   try {
-    if (statSync(path).size <= BYTES_MAX) return decoded(readFileSync(path));
+    if (path === STDIN.argument) {
+      const bytes = readStandardInput(BYTES_MAX);
+      if (bytes) return decoded(bytes);
+    } else if (statSync(path).size <= BYTES_MAX) return decoded(readFileSync(path));
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code;
     throw new UsageError(
       reason === 'ENOENT'
-        ? words.usage.nothingCalled({ givenArgument: path })
+        ? words.usage.noFile({ path })
         : words.usage.cannotRead({ path, reason: reason ?? words.unknownReason }),
     );
   }
-  throw new UsageError(`${path}: ${problemLine(words, TOO_LONG)}`);
+  throw new UsageError(`${inputName(path)}: ${problemLine(words, TOO_LONG)}`);
 }

@@ -1,33 +1,17 @@
 import { DEFAULT_PROFILE, BUGS, SWARM_PROPERTIES, modesOf, withoutBug } from '../engine/index.ts';
 import { SERIAL_PROFILE } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { BREAK_OPTIONS, breakScenario, breakUsage } from './break.ts';
-import { choice, parsed, seedOptions } from './options.ts';
+import { breakScenario } from './break.ts';
+import { defineCommand } from './define-command.ts';
+import type { CommandInput } from './define-command.ts';
+import { SWARM, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
+import { choice, seedOptions } from './options.ts';
 import { swarmOf } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
 import { bugTable } from './swarm-table.ts';
-import { NPM_RUN, UsageError } from './usage.ts';
-import type { CommandResult, CommandPrefix } from './usage.ts';
+import { UsageError } from './usage.ts';
+import type { CommandResult } from './usage.ts';
 
-export const swarmUsage = (invocation: CommandPrefix): string =>
-  `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo|nakamoto|tendermint] [--serial] [--bug NAME] ` +
-  `[--sound] [--all] [--table] [--list-bugs] [--list-promises] [${breakUsage}] [--json] [--lang en|hi-Latn|hi] [--help]`;
-
-const OPTIONS = {
-  ...BREAK_OPTIONS,
-  protocol: { type: 'string' },
-  bug: { type: 'string' },
-  serial: { type: 'boolean' },
-  sound: { type: 'boolean' },
-  all: { type: 'boolean' },
-  table: { type: 'boolean' },
-  'list-bugs': { type: 'boolean' },
-  'list-promises': { type: 'boolean' },
-} as const;
-
-const RUNS = 1000;
-/** Default number of seeds that `--table` runs with each bug, and again without it. */
-const TABLE_RUNS = 2000;
 const RUNS_MAX = 10_000_000;
 /** Options that apply only to randomly generated systems, not to one given with `--scenario`. */
 const DRAWING = [
@@ -41,14 +25,14 @@ const DRAWING = [
   'list-promises',
 ];
 const BUG_NAMES = BUGS.map(({ name }) => name);
-const PROTOCOLS = [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))];
+const PROTOCOLS = SWARM.options.protocol.choices;
 
-export async function swarm(
-  argv: readonly string[],
-  invocation = NPM_RUN,
-): Promise<string | CommandResult> {
-  const { values, words } = parsed(argv, OPTIONS, false);
-  if (values.help) return `${swarmUsage(invocation)}\n`;
+export const swarm = defineCommand(SWARM, runSwarm);
+
+async function runSwarm({
+  values,
+  words,
+}: CommandInput<typeof SWARM>): Promise<string | CommandResult> {
   const isGiven = (name: string): boolean => name in values;
   if (values.scenario !== undefined) {
     const other = DRAWING.find(isGiven);
@@ -67,7 +51,7 @@ export async function swarm(
   const { runs, from: firstSeed } = seedOptions(
     words,
     values,
-    values.table ? TABLE_RUNS : RUNS,
+    values.table ? TABLE_RUNS : SWARM_RUNS,
     RUNS_MAX,
   );
   const named = values.bug && choice(words, '--bug', values.bug, BUG_NAMES);

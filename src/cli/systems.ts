@@ -13,29 +13,18 @@ import type { SystemRecord, SystemText } from '../engine/internal.ts';
 import { systemText } from '../formats/scenario/system-file.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import { choice, parsed, COMMON_OPTIONS, seedOptions } from './options.ts';
+import { defineCommand } from './define-command.ts';
+import type { CommandInput } from './define-command.ts';
+import { SYSTEMS, CLAIM_RUNS } from './definitions/systems.ts';
+import { choice, seedOptions } from './options.ts';
 import { fileRun } from './source.ts';
+import { STDIN, inputName } from './standard-input.ts';
+import { systemList } from './system-list.ts';
 import { demoTranscript } from './system-demos.ts';
 import { STARTER } from './system-starter.ts';
 import { claimsOf } from './systems-runs.ts';
-import { NPM_RUN, UsageError } from './usage.ts';
-import type { CommandResult, CommandPrefix } from './usage.ts';
-
-export const systemsUsage = (invocation: CommandPrefix): string =>
-  `${invocation('systems')} [NAME | file.json] [--runs N] [--from SEED] [--demos] [--starter] [--print [--all-languages]] [--json] [--lang en|hi-Latn|hi] [--help]`;
-
-const OPTIONS = {
-  ...COMMON_OPTIONS,
-  runs: { type: 'string' },
-  from: { type: 'string' },
-  demos: { type: 'boolean' },
-  starter: { type: 'boolean' },
-  print: { type: 'boolean' },
-  'all-languages': { type: 'boolean' },
-  json: { type: 'boolean' },
-} as const;
-
-const RUNS = 20;
+import { UsageError } from './usage.ts';
+import type { CommandResult } from './usage.ts';
 
 /** One printed row: a claim that a system makes about a metric, and the measured result. */
 interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
@@ -46,13 +35,20 @@ interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
   readonly says: string;
 }
 
-/** Runs the `systems` command, which measures the systems. Exits with 1 if a result is out of its expected range. */
-export async function systems(
-  argv: readonly string[],
-  invocation = NPM_RUN,
-): Promise<string | CommandResult> {
-  const { values, positionals, language, words } = parsed(argv, OPTIONS);
-  if (values.help) return `${systemsUsage(invocation)}\n`;
+export const systems = defineCommand(SYSTEMS, runSystems);
+
+async function runSystems({
+  values,
+  positionals,
+  language,
+  words,
+}: CommandInput<typeof SYSTEMS>): Promise<string | CommandResult> {
+  if (values.list) {
+    const other = Object.keys(values).find((name) => !['list', 'json', 'lang'].includes(name));
+    const otherOption = other ? `--${other}` : positionals[0];
+    if (otherOption) throw new UsageError(words.usage.notBoth({ option: '--list', otherOption }));
+    return systemList(language, values.json ?? false);
+  }
   if (positionals.length > 1)
     throw new UsageError(words.usage.oneScenario({ givenArgument: positionals.join(', ') }));
   if (
@@ -61,14 +57,16 @@ export async function systems(
   )
     throw new UsageError(words.systems.oneJob);
   if (values.starter) return STARTER;
-  const { runs, from } = seedOptions(words, values, values.demos ? 1 : RUNS);
+  const { runs, from } = seedOptions(words, values, values.demos ? 1 : CLAIM_RUNS);
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const [what] = positionals;
   const isFile =
-    what !== undefined && !names.includes(what) && (existsSync(what) || /[./\\]/.test(what));
+    what !== undefined &&
+    !names.includes(what) &&
+    (what === STDIN.argument || existsSync(what) || /[./\\]/.test(what));
   const file = isFile ? fileRun(what, words) : null;
   const own = file && systemOf(file.run.scenario);
-  if (file && !own) throw new UsageError(words.usage.noClaims({ path: what! }));
+  if (file && !own) throw new UsageError(words.usage.noClaims({ path: inputName(what!) }));
   const requestedName = file || what === undefined ? null : choice(words, 'systems', what, names);
   const chosen = own
     ? [own.record]
@@ -106,7 +104,8 @@ export async function systems(
     const exitCode = transcripts.every(({ isComplete }) => isComplete) ? 0 : 1;
     return { text: transcripts.map(({ text }) => text).join('\n'), exitCode, stderr };
   }
-  if (own?.record.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
+  if (own?.record.claims.length === 0)
+    throw new UsageError(words.usage.noClaims({ path: inputName(what!) }));
   const rows: Row[] = [];
   for (const system of chosen) {
     const { name } = system.scenario;

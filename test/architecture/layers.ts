@@ -154,7 +154,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   '*.tsx': [...FEATURE, 'shell/', 'worker/base/'],
 
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],
-  'cli/': [...CLI, '@valibot/to-json-schema', 'd3-dsv'],
+  'cli/': [...CLI, '@valibot/to-json-schema', 'commander', 'd3-dsv', 'leven'],
   'cli/*.mjs': ['node:', 'vite'],
   'cli/page-server.ts': ['node:', 'build/content-policy.ts', 'build/network-file.ts'],
   // Only the repository's own entry point has the `bench` command.

@@ -1,6 +1,7 @@
 /** The `bench` command. Most benchmarks report a ratio of timings, taken in alternating rounds to even out noise. */
 import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
-import { parsed } from '../../src/cli/options.ts';
+import { defineCommand } from '../../src/cli/define-command.ts';
+import { JSON_OPTION } from '../../src/cli/definitions/shared.ts';
 import { UsageError, showProgress } from '../../src/cli/usage.ts';
 import { batchSpeed } from './batch.ts';
 import { offlineCost } from './checks.ts';
@@ -51,11 +52,19 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 
-export const BENCH_USAGE = 'npm run --silent bench -- [--only P1,P3] [--json] [--help]';
+const BENCH = {
+  name: 'bench',
+  options: {
+    only: { value: 'A,B', description: 'The benchmarks to run', choices: NAMES, default: 'all' },
+    json: JSON_OPTION,
+  },
+  examples: [['Measure the engine', '--only P1,P3']],
+} as const;
 
-export async function bench(argv: readonly string[], root: string): Promise<string> {
-  if (argv.includes('--help') || argv.includes('-h')) return `${BENCH_USAGE}\n`;
-  const { json, only } = options(argv);
+export const benchCommand = (root: string) =>
+  defineCommand(BENCH, ({ values }) => bench(rowNames(values.only), values.json ?? false, root));
+
+async function bench(only: readonly RowName[], json: boolean, root: string): Promise<string> {
   const rows: Partial<Record<RowName, BenchRow>> = {};
   for (const name of only) {
     showProgress(`${name}: ${BENCH_GOALS[name].description}`);
@@ -66,15 +75,14 @@ export async function bench(argv: readonly string[], root: string): Promise<stri
   return json ? `${JSON.stringify(rows)}\n` : only.map((name) => line(name, rows[name]!)).join('');
 }
 
-function options(argv: readonly string[]): { json: boolean; only: RowName[] } {
-  const { values } = parsed(argv, { json: { type: 'boolean' }, only: { type: 'string' } }, false);
-  const selected = values.only?.split(',') ?? NAMES;
+function rowNames(list: string | undefined): RowName[] {
+  const selected = list?.split(',') ?? NAMES;
   const unknownName = selected.find((name) => !Object.hasOwn(BENCH_GOALS, name));
   if (unknownName !== undefined) {
     const validNames = NAMES.join(', ');
     throw new UsageError(CLI_WORDS.en.usage.rows({ validNames, givenArgument: unknownName }));
   }
-  return { json: values.json ?? false, only: selected as RowName[] };
+  return selected as RowName[];
 }
 
 function line(name: RowName, row: BenchRow): string {

@@ -148,7 +148,7 @@ describe.each(INSTALL_SOURCES)(
     test('help and error messages name the command as it was invoked', async () => {
       const help = await shellOrThrow(`${direct} --help`, folder);
       for (const name of [
-        '[--port',
+        'serve',
         'simulate',
         'check',
         'swarm',
@@ -157,7 +157,8 @@ describe.each(INSTALL_SOURCES)(
         'decide',
         'schema',
       ])
-        expect(help).toContain(`  cap-local ${name} `);
+        expect(help).toContain(`\n  ${name} `);
+      expect(help).toContain('Usage: cap-local <command>');
       expect(help).not.toMatch(/npm run|bench/);
       expect(await shellOrThrow(`${direct} --version`, folder)).toBe(`${version}\n`);
       expect(await shell(`${direct} check`, folder, { npm_command: 'exec' })).toMatchObject({

@@ -46,7 +46,7 @@ afterEach(() => {
 afterAll(() => listens.mockRestore());
 
 const serve = (options: string[], page = dist, interfaces = () => CLASSROOM) =>
-  serveCommand(page, interfaces).run(options, () => 'cap-local');
+  serveCommand(page, interfaces)(options, () => 'cap-local');
 const started = async (...options: string[]): Promise<string> =>
   /http:\S+/.exec((await serve(['--port', '0', ...options])) as string)![0];
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { bench } from '../bench/index.ts';
+import { benchCommand } from '../bench/index.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
@@ -93,7 +93,7 @@ describe('error messages for invalid command-line arguments', () => {
   ])(
     '`bench` rejects an invalid option with an error that names the option or its value: %j',
     async (options, names) => {
-      expect(await refusal(bench(options, root))).toContain(names);
+      expect(await refusal(benchCommand(root)(options))).toContain(names);
     },
   );
 });

@@ -18,6 +18,10 @@ export const en = {
     noClaims: (p: { path: string }) =>
       `${p.path} has no claims to measure; simulate --json prints its readings.`,
     unknownOption: (p: { option: string }) => `Unknown option "${p.option}".`,
+    stray: (p: { givenArgument: string }) =>
+      `Unexpected "${p.givenArgument}"; --help shows how to call it.`,
+    didYouMean: (p: { name: string }) => `Did you mean ${p.name}?`,
+    seeHelp: '--help has the options and examples.',
     wantsValue: (p: { option: string }) => `${p.option} needs a value.`,
     wantsNoValue: (p: { option: string }) => `${p.option} takes no value.`,
     oneOf: (p: { option: string; allowedValues: string; givenArgument: string }) =>
@@ -36,7 +40,7 @@ export const en = {
     oneFile: (p: { givenArgument: string }) => `One file at a time: ${p.givenArgument}.`,
     noFile: (p: { path: string }) => `There is no file "${p.path}".`,
     nothingCalled: (p: { givenArgument: string }) =>
-      `No scenario, file or link "${p.givenArgument}"; --list shows the built-in scenarios.`,
+      `No scenario, file or link "${p.givenArgument}"; simulate --list shows the built-in scenarios.`,
   },
   commands: {
     serve: 'Serves the page on this computer, and prints its address.',
@@ -47,6 +51,14 @@ export const en = {
     systems: 'Measures the claims of the built-in systems.',
     decide: 'Recommends a consistency level for your data centres.',
     schema: 'Prints the JSON Schema of scenario files.',
+    bench: 'Measures speed against its budgets.',
+  },
+  help: {
+    about:
+      'CAP Local simulates replicated databases under network partitions, and checks what their clients saw.',
+    ofCommand: 'Explains a command, with its options and examples.',
+    examples: 'Examples:',
+    exitCodes: 'Exit codes:',
   },
   serve: {
     at: (p: { address: string }) => `CAP Local is at ${p.address} (Ctrl+C stops it)`,
@@ -64,8 +76,6 @@ export const en = {
       `Cannot serve at "${p.host}" (${p.reason}). --host takes an address of this computer.`,
     noPage: (p: { folder: string }) => `The page is missing from ${p.folder}. Install it again.`,
     notOpened: 'No browser could be opened. Open the address yourself.',
-    stray: (p: { givenArgument: string }) =>
-      `Unexpected "${p.givenArgument}"; --help shows how to call it.`,
   },
   /** Warnings about input that is valid but probably unintended. */
   warnings: {

@@ -18,6 +18,9 @@ export const hiLatn: CliMessages = {
     noClaims: (p) =>
       `${p.path} mein jaanchne ke liye koi claim nahi hai; iski readings simulate --json se milengi.`,
     unknownOption: (p) => `"${p.option}" naam ka koi option nahi hai.`,
+    stray: (p) => `"${p.givenArgument}" samajh nahi aaya; chalane ka tareeka --help mein hai.`,
+    didYouMean: (p) => `Kya aapka matlab ${p.name} tha?`,
+    seeHelp: 'options aur examples --help mein hain.',
     wantsValue: (p) => `${p.option} ke saath value bhi dijiye.`,
     wantsNoValue: (p) => `${p.option} koi value nahi leta.`,
     oneOf: (p) =>
@@ -34,7 +37,7 @@ export const hiLatn: CliMessages = {
     oneFile: (p) => `Ek baar mein ek hi file: ${p.givenArgument}.`,
     noFile: (p) => `"${p.path}" naam ki koi file nahi hai.`,
     nothingCalled: (p) =>
-      `"${p.givenArgument}" naam ka na scenario hai, na file, na link; --list se built-in scenarios dekhiye.`,
+      `"${p.givenArgument}" naam ka na scenario hai, na file, na link; simulate --list se built-in scenarios dekhiye.`,
   },
   commands: {
     serve: 'Page ko isi computer par chalata hai, aur uska address batata hai.',
@@ -46,6 +49,14 @@ export const hiLatn: CliMessages = {
     systems: 'Built-in systems ke daave naap kar dekhta hai.',
     decide: 'Aapke data centres ke liye consistency level ki salaah deta hai.',
     schema: 'Scenario files ka JSON Schema print karta hai.',
+    bench: 'Speed naap kar budget se milata hai.',
+  },
+  help: {
+    about:
+      'CAP Local network partition mein replicated databases ko simulate karta hai, aur clients ko mile jawab check karta hai.',
+    ofCommand: 'Kisi command ko options aur examples ke saath samjhata hai.',
+    examples: 'Kuch examples:',
+    exitCodes: 'Exit codes ka matlab:',
   },
   serve: {
     at: (p) => `CAP Local yahan chal raha hai: ${p.address} (rokne ke liye Ctrl+C)`,
@@ -64,7 +75,6 @@ export const hiLatn: CliMessages = {
       `"${p.host}" par page nahi chal paya (${p.reason}). --host mein isi computer ka address dijiye.`,
     noPage: (p) => `${p.folder} mein page nahi mila. Dobara install kijiye.`,
     notOpened: 'Browser nahi khul paya. Address khud khol lijiye.',
-    stray: (p) => `"${p.givenArgument}" samajh nahi aaya; chalane ka tareeka --help mein hai.`,
   },
   warnings: {
     line: (p) => `Dhyan dijiye: ${p.text}`,

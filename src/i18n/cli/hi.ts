@@ -17,6 +17,9 @@ export const hi: CliMessages = {
     noClaims: (p) =>
       `${p.path} में जाँचने के लिए कोई claim नहीं है; इसकी readings simulate --json से मिलेंगी।`,
     unknownOption: (p) => `"${p.option}" नाम का कोई ऑप्शन नहीं है।`,
+    stray: (p) => `"${p.givenArgument}" समझ नहीं आया; चलाने का तरीक़ा --help में है।`,
+    didYouMean: (p) => `क्या आपका मतलब ${p.name} था?`,
+    seeHelp: 'ऑप्शन और उदाहरण --help में हैं।',
     wantsValue: (p) => `${p.option} के साथ वैल्यू भी दीजिए।`,
     wantsNoValue: (p) => `${p.option} कोई वैल्यू नहीं लेता।`,
     oneOf: (p) => `${p.option} इनमें से एक होता है: ${p.allowedValues}; "${p.givenArgument}" नहीं।`,
@@ -32,7 +35,7 @@ export const hi: CliMessages = {
     oneFile: (p) => `एक बार में एक ही फ़ाइल: ${p.givenArgument}।`,
     noFile: (p) => `"${p.path}" नाम की कोई फ़ाइल नहीं है।`,
     nothingCalled: (p) =>
-      `"${p.givenArgument}" नाम का न सिनेरियो है, न फ़ाइल, न लिंक; --list से बने-बनाए सिनेरियो देखिए।`,
+      `"${p.givenArgument}" नाम का न सिनेरियो है, न फ़ाइल, न लिंक; simulate --list से बने-बनाए सिनेरियो देखिए।`,
   },
   commands: {
     serve: 'पेज को इसी कंप्यूटर पर चलाती है, और उसका पता बताती है।',
@@ -43,6 +46,13 @@ export const hi: CliMessages = {
     systems: 'बने-बनाए सिस्टम के दावे नापकर देखती है।',
     decide: 'आपके डेटा सेंटर के लिए consistency level की सलाह देती है।',
     schema: 'सिनेरियो फ़ाइलों का JSON Schema छापती है।',
+    bench: 'रफ़्तार नापकर बजट से मिलाती है।',
+  },
+  help: {
+    about: 'CAP Local नेटवर्क partition में डेटाबेस को सिमुलेट करता है, और क्लाइंट को मिले जवाब जाँचता है।',
+    ofCommand: 'किसी कमांड को ऑप्शन और उदाहरण के साथ समझाती है।',
+    examples: 'उदाहरण:',
+    exitCodes: 'Exit code का मतलब:',
   },
   serve: {
     at: (p) => `CAP Local यहाँ चल रहा है: ${p.address} (रोकने के लिए Ctrl+C)`,
@@ -58,7 +68,6 @@ export const hi: CliMessages = {
       `"${p.host}" पर पेज नहीं चल पाया (${p.reason})। --host में इसी कंप्यूटर का पता दीजिए।`,
     noPage: (p) => `${p.folder} में पेज नहीं मिला। दोबारा इंस्टॉल कीजिए।`,
     notOpened: 'ब्राउज़र नहीं खुल पाया। पता ख़ुद खोल लीजिए।',
-    stray: (p) => `"${p.givenArgument}" समझ नहीं आया; चलाने का तरीक़ा --help में है।`,
   },
   warnings: {
     line: (p) => `ध्यान दीजिए: ${p.text}`,

@@ -1,0 +1,36 @@
+import { ASKED_OF_RUNS, BATTERY_TESTS } from '../../engine/internal.ts';
+import {
+  JSON_OPTION,
+  RUN_OPTIONS,
+  SCENARIO_ARGUMENT,
+  SEED_OPTION,
+  TARGETS_OPTION,
+} from './shared.ts';
+import type { CommandDefinition } from './types.ts';
+
+export const BATTERY = {
+  name: 'battery',
+  argument: SCENARIO_ARGUMENT,
+  details:
+    'Each test gets one verdict for safety and one for availability. Only safety sets the exit code, unless you add `--strict` or `--require`.',
+  options: {
+    ...RUN_OPTIONS,
+    seed: SEED_OPTION,
+    targets: TARGETS_OPTION,
+    strict: {
+      description:
+        'Fail if any test misses its availability, as a CP system does in a partition, or any answer of the checklist is no',
+    },
+    require: {
+      value: 'NAME,...',
+      description: 'Fail if one of these tests or questions is missed or untested',
+      choices: [...BATTERY_TESTS, ...ASKED_OF_RUNS],
+      multiple: true,
+    },
+    json: JSON_OPTION,
+  },
+  examples: [
+    ['Test Raft in Mumbai, and insist that it recovers', 'mumbai --mode cp --require recovery'],
+  ],
+  exitCodes: { 1: 'A guarantee was broken, or `--strict` or `--require` was not met' },
+} as const satisfies CommandDefinition;

@@ -1,0 +1,49 @@
+import { ISOLATION_MODELS } from '../../engine/internal.ts';
+import { MODELS } from '../../formats/history/models.ts';
+import type { CommandDefinition } from './types.ts';
+
+export const CHECK = {
+  name: 'check',
+  argument: {
+    name: '<file>',
+    description:
+      'A history from `simulate --history`, Jepsen, Maelstrom or Porcupine, or `-` for standard input',
+  },
+  details:
+    'Registers are checked for linearizability, and transactions for isolation anomalies. A violation comes with the operations that prove it.',
+  options: {
+    format: {
+      value: 'FORMAT',
+      description: 'The format of the file: JSON Lines, EDN or a Jepsen log',
+      choices: ['auto', 'jsonl', 'edn', 'log'],
+      default: 'auto',
+    },
+    model: {
+      value: 'MODEL',
+      description:
+        'The data type and consistency model; `auto` takes it from the file or its operations',
+      choices: ['auto', ...MODELS, 'causal'],
+      default: 'auto',
+    },
+    'consistency-models': {
+      value: 'A,B',
+      description: 'For transactions: report only the anomalies that these models forbid',
+      choices: ISOLATION_MODELS,
+    },
+    init: {
+      value: 'VALUE',
+      description: 'The initial value of every key',
+      default: "the file's, or inferred from the operations",
+    },
+    json: { description: 'Print one line of JSON for each history' },
+  },
+  examples: [
+    ['Check a history', 'history.jsonl'],
+    ['Read it from standard input', '- --json < history.jsonl'],
+  ],
+  exitCodes: {
+    0: 'Every history is consistent',
+    1: 'A history has a violation',
+    3: 'The checker could not decide',
+  },
+} as const satisfies CommandDefinition;

@@ -1,0 +1,69 @@
+import {
+  DECISION_DATA,
+  DECISION_LEVELS,
+  DECISION_LIMITS,
+  DECISION_RUNS,
+  DEFAULT_DECISION,
+} from '../../engine/internal.ts';
+import { JSON_OPTION } from './shared.ts';
+import type { CommandDefinition } from './types.ts';
+
+export const DECIDE = {
+  name: 'decide',
+  argument: {
+    name: '<file>',
+    description:
+      'A table of round trips in ms, a decision file or link from the Decide page, or `-` for standard input',
+  },
+  details:
+    'Simulates each level under each failure. The table is a CSV matrix, or has a line for each pair of sites, such as `Mumbai,Delhi,28`. Options override a decision file; the defaults apply to a table.',
+  options: {
+    sites: { value: 'A,B,C', description: 'The sites to take from a table', default: 'all' },
+    data: {
+      value: 'KIND',
+      description: 'What is stored, which sets the anomalies that rule a level out',
+      choices: DECISION_DATA,
+      default: DEFAULT_DECISION.data,
+    },
+    levels: {
+      value: 'A,B',
+      description: 'The consistency levels to compare',
+      choices: DECISION_LEVELS,
+      default: DEFAULT_DECISION.levels.join(','),
+    },
+    deadline: {
+      value: 'TIME',
+      description: 'How long a client waits for an answer; a bare number is in ms',
+      default: `${DEFAULT_DECISION.deadline / 1000}ms`,
+    },
+    rate: {
+      value: 'N,...',
+      description: 'Requests a second: one number for each site, or one that every site gets',
+      default: DEFAULT_DECISION.sites[0]!.rate,
+    },
+    replicas: {
+      value: 'N,...',
+      description: 'Replicas: one number for each site, or one that every site gets',
+      default: DEFAULT_DECISION.sites[0]!.replicas,
+    },
+    'machine-rate': {
+      value: 'N',
+      description: 'The requests a second that one machine serves alone when half busy',
+      default: DEFAULT_DECISION.machine.rate,
+    },
+    'keep-in-india': { description: 'Put replicas only in India; a site abroad keeps its clients' },
+    'all-pairs': {
+      description: `Cut the link between each pair of sites, even with more than ${DECISION_LIMITS.sitesWithPairs} sites`,
+    },
+    load: { description: 'Also measure how much load each level can carry' },
+    runs: { value: 'N', description: 'Seeds for each level and failure', default: DECISION_RUNS },
+    json: JSON_OPTION,
+    csv: { description: 'Print the measurements as CSV' },
+    html: { description: 'Print the report as a web page' },
+  },
+  examples: [
+    ['Choose a level for payments', 'round-trips.csv --data money --deadline 500ms'],
+    ['Compare two levels in a report', 'round-trips.csv --levels RAFT,QUORUM --html > report.html'],
+  ],
+  exitCodes: { 0: 'A level fits', 1: 'No level fits' },
+} as const satisfies CommandDefinition;

@@ -1,0 +1,21 @@
+import type { CommandDefinition } from './types.ts';
+
+export const SERVE = {
+  name: 'serve',
+  details:
+    '`cap-local` without a command does the same. Browsers keep saved work by address, so another port starts afresh.',
+  // The address of `npm start`, so that the page finds the same browser storage.
+  options: {
+    port: { value: 'N', description: 'The port; 0 takes any free one', default: '4173' },
+    host: {
+      value: 'ADDRESS',
+      description: 'The address to listen on; `0.0.0.0` also serves the local network',
+      default: '127.0.0.1',
+    },
+    open: { description: 'Open the page in the default browser, or with the program in `BROWSER`' },
+  },
+  examples: [
+    ['Open the page', '--open'],
+    ['Let a class on the same Wi-Fi open it', '--host 0.0.0.0'],
+  ],
+} as const satisfies CommandDefinition;

@@ -1,0 +1,67 @@
+import { MODES } from '../../engine/index.ts';
+import { TARGETS } from '../../engine/internal.ts';
+import type { TargetPreset } from '../../engine/internal.ts';
+import { LINK_LANGUAGES } from '../../formats/link/link.ts';
+import type { OptionDefinitions } from './types.ts';
+
+/** Every command has these. */
+export const COMMON_OPTIONS = {
+  lang: {
+    value: 'LANGUAGE',
+    description: 'The language of results and messages; `hi-Latn` is Hinglish',
+    choices: LINK_LANGUAGES,
+    default: 'en',
+  },
+  help: { short: 'h', description: 'Show the help' },
+} as const satisfies OptionDefinitions;
+
+export const VERSION_OPTION = { short: 'v', description: 'Print the version' };
+
+export const COMMON_EXIT_CODES = { 0: 'Success', 2: 'Bad input; standard error names the problem' };
+
+export const JSON_OPTION = { description: 'Print the result as JSON' };
+
+export const SEED_OPTION = {
+  value: 'N',
+  description: 'The random seed; the same seed gives the same run',
+  default: '1, or that of the saved run or link',
+};
+
+export const FROM_OPTION = { value: 'SEED', description: 'The seed of the first run', default: 1 };
+
+export const TARGETS_OPTION = {
+  value: 'NAME',
+  description: 'The targets for availability and consistency to judge by',
+  choices: Object.keys(TARGETS) as TargetPreset[],
+  default: 'fintech',
+};
+
+export const SCENARIO_ARGUMENT = {
+  name: '<scenario>',
+  description:
+    'A built-in name (see `simulate --list`), the JSON file of a scenario, system or saved run, a shared link in quotes, or `-` for standard input',
+};
+
+export const RUN_OPTIONS = {
+  mode: {
+    value: 'MODE',
+    description:
+      'The mode of every switchable service: `cp` is Raft, `ap` answers from one replica, `tunable` uses read and write quorums',
+    choices: MODES,
+    default: "the scenario's",
+  },
+  strategy: {
+    value: 'NAME',
+    description: "Apply one of the scenario's named groups of settings (see `systems --list`)",
+  },
+  set: {
+    value: 'PATH=VALUE',
+    description:
+      'Change a field of the scenario, such as `clients.asha.deadline=250ms`. List items go by id or index',
+    multiple: true,
+  },
+  'as-shipped': {
+    description:
+      "Use the defaults of the original systems, such as the timeouts of etcd and Cassandra, in place of the simulator's",
+  },
+} as const satisfies OptionDefinitions;

@@ -1,0 +1,59 @@
+import { SWARM_PROPERTIES } from '../../engine/index.ts';
+import { BREAK_RUNS, GOALS } from '../../engine/internal.ts';
+import { FROM_OPTION, JSON_OPTION, RUN_OPTIONS } from './shared.ts';
+import type { CommandDefinition } from './types.ts';
+
+export const SWARM_RUNS = 1000;
+/** Default number of seeds that `--table` runs with each bug, and again without it. */
+export const TABLE_RUNS = 2000;
+
+export const SWARM = {
+  name: 'swarm',
+  details:
+    'Each run is checked against what its settings guarantee. A failure prints its seed and a link with the fewest faults that still cause it. `--goal`, `--mode`, `--strategy`, `--set` and `--as-shipped` need `--scenario`.',
+  options: {
+    runs: {
+      value: 'N',
+      description: 'How many seeds to try',
+      default: `${SWARM_RUNS}; ${TABLE_RUNS} with \`--table\`; ${BREAK_RUNS} for each goal with \`--scenario\``,
+    },
+    from: FROM_OPTION,
+    protocol: {
+      value: 'NAME',
+      description: 'Test only this protocol',
+      choices: [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))],
+      default: 'raft and dynamo',
+    },
+    serial: { description: 'Test only contended conditional writes (Paxos)' },
+    bug: { value: 'NAME', description: 'Inject a well-known bug, and stop at the first failure' },
+    all: { description: 'With `--bug`: go on after the first failure' },
+    sound: { description: 'With `--bug`: run the same faults without the bug' },
+    table: { description: 'Run with and without each bug, or the one named, and print a table' },
+    'list-bugs': { description: 'List the bugs that can be injected' },
+    'list-promises': { description: 'List the guarantees that are checked' },
+    scenario: {
+      value: 'SCENARIO',
+      description:
+        'Search for the fewest faults that break this one system: a name, file, link or `-`, as for `simulate`',
+    },
+    goal: {
+      value: 'GOAL',
+      description: 'What to search for',
+      choices: GOALS,
+      default: 'each in turn',
+    },
+    ...RUN_OPTIONS,
+    json: JSON_OPTION,
+  },
+  examples: [
+    ['Test Raft under random faults', '--protocol raft --runs 100'],
+    ['Catch an injected bug', '--bug majority-of-reachable  # exits with 1'],
+    [
+      'Make one system lose a write',
+      '--scenario mumbai --mode ap --goal lost-write  # exits with 1',
+    ],
+  ],
+  exitCodes: {
+    1: 'A failure was found (an outage counts only with `--goal outage`); with `--table`, a bug was missed or a run without it failed',
+  },
+} as const satisfies CommandDefinition;

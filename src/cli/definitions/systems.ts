@@ -1,0 +1,35 @@
+import { FROM_OPTION, JSON_OPTION } from './shared.ts';
+import type { CommandDefinition } from './types.ts';
+
+export const CLAIM_RUNS = 20;
+
+export const SYSTEMS = {
+  name: 'systems',
+  argument: {
+    name: '[system]',
+    description:
+      'A built-in name, a system file, or `-` for standard input. Without it, all built-in systems are measured, which is slow',
+  },
+  details:
+    'A system is a scenario with a story, demos and claims. A claim gives the range in which a metric should lie.',
+  options: {
+    list: { description: 'List the built-in systems, with their strategies' },
+    runs: {
+      value: 'N',
+      description: 'How many seeds to measure',
+      default: `${CLAIM_RUNS}; 1 with \`--demos\``,
+    },
+    from: FROM_OPTION,
+    demos: { description: 'Play the demos, and print their steps and tables' },
+    starter: { description: 'Print a short system file from which to begin your own' },
+    print: { description: 'Print the named system as a file, and run nothing' },
+    'all-languages': { description: 'With `--print`: include the text in all three languages' },
+    json: JSON_OPTION,
+  },
+  examples: [
+    ['See which systems there are', '--list'],
+    ['Start a system of your own', '--starter > my-system.json'],
+    ['Measure its claims', 'my-system.json --runs 5'],
+  ],
+  exitCodes: { 1: 'A claim does not hold, or a step of a demo was never reached' },
+} as const satisfies CommandDefinition;

@@ -1,0 +1,21 @@
+import { closestMatch } from 'leven';
+import type { CliWords } from '../i18n/cli/index.ts';
+
+/** Adds "Did you mean …?" to `message` if `typed` is the start of just one known name, or a slip away from one. */
+export function withSuggestion(
+  message: string,
+  typed: string,
+  known: readonly string[],
+  { usage }: CliWords,
+): string {
+  const bare = (name: string): string => name.replace(/^-+/, '').toLowerCase();
+  const [word, names] = [bare(typed), known.map(bare)];
+  if (word.length < 3) return message;
+  const completions = names.filter((name) => name.startsWith(word));
+  const closest =
+    completions.length === 1
+      ? completions[0]
+      : closestMatch(word, names, { maxDistance: word.length > 3 ? 2 : 1 });
+  const name = known.find((one) => bare(one) === closest);
+  return name === undefined ? message : `${message} ${usage.didYouMean({ name })}`;
+}
