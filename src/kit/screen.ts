@@ -37,10 +37,8 @@ export interface Screen {
   readonly faultSelection: FaultSelection;
   /** The host whose value label on the map is highlighted during a demo. */
   readonly highlightedHost: string | null;
-  /** While a system tells its story, the clients that act in it. The map then leaves out what the story does not use. */
-  readonly storyClients: readonly string[] | null;
-  /** What that story calls the leader. Null if it never speaks of one. */
-  readonly storyLeaderName: string | null;
+  /** Set while a story is told. The map then leaves out what the story does not use. */
+  readonly storyMap: StoryMap | null;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly pendingStormDuration: number | null;
   readonly subject: string | null;
@@ -49,6 +47,16 @@ export interface Screen {
   readonly casesMetric: string | null;
   /** The open system's keyboard handlers, by key. They override the app's single-key shortcuts. */
   readonly keyHandlers: Readonly<Record<string, () => void>>;
+}
+
+export interface StoryMap {
+  /** The clients that act in the story. */
+  readonly clients: readonly string[];
+  /** What the story calls the leader. Null if it never speaks of one. */
+  readonly leaderName: string | null;
+  /** The hosts whose labels show a value. If undefined, all do that have one, as far as there is room. */
+  readonly boards?: readonly string[] | undefined;
+  readonly isCompact?: boolean;
 }
 
 export function shownPhones<T extends { readonly client: string }>(
@@ -74,8 +82,7 @@ export function createScreen(): StoreApi<Screen> {
     isDrawingCut: false,
     faultSelection: { section: 'copy', host: null, fibre: null },
     highlightedHost: null,
-    storyClients: null,
-    storyLeaderName: null,
+    storyMap: null,
     pendingStormDuration: null,
     subject: null,
     glossaryTerm: null,

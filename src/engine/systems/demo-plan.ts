@@ -134,14 +134,19 @@ class DemoPlanner {
   }
 
   /** Returns false if the step's conditions never hold. */
-  private fire({ after = 0, wait = 0, when, action, say }: DemoStep): boolean {
+  private fire({ after = 0, wait = 0, when, action, say, pause }: DemoStep): boolean {
     this.advance(Math.max(this.now + wait, this.input.demo.from + after));
     if (when && !this.waitFor(when)) return false;
     if (action) this.perform(action);
-    if (say !== undefined) {
+    if (say !== undefined || pause) {
+      const key =
+        say ??
+        this.due.at(-1)?.key ??
+        this.moments.at(-1)?.textKeys[0] ??
+        `try.${this.input.demo.id}`;
       const request = action?.kind === 'invoke' && { client: action.client };
       const latest = this.current?.run.interventions.at(-1)?.at ?? 0;
-      this.due.push({ key: say, notBefore: Math.max(this.now, latest), ...request });
+      this.due.push({ key, notBefore: Math.max(this.now, latest), ...request });
     }
     return true;
   }

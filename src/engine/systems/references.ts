@@ -130,6 +130,7 @@ class ReferenceChecker {
     yield* this.checkEndings(endings, 'endings');
     yield* this.checkReadings();
     yield* this.checkGrid();
+    yield* this.checkBoards(this.system.boards, 'boards');
     yield* mechanismProblems(this.system, idsIn(this.scenarios));
     if (this.system.track) yield* trackProblems(this.system.track, plain.value);
     if (preview) yield this.checkSetup(preview, 'preview');
@@ -244,6 +245,7 @@ class ReferenceChecker {
       const { view, host, chapter, variant, endings } = demo;
       yield view && this.checkView(view, `tries.${i}.view`);
       yield among('host', host, idsOf(this.scenarios[0]!.hosts), `tries.${i}.host`);
+      yield* this.checkBoards(demo.boards, `tries.${i}.boards`);
       yield among('chapter', chapter, idsOf(chapters), `tries.${i}.chapter`);
       const problem =
         among('variant', variant, this.playableVariants, `tries.${i}.variant`) ||
@@ -343,6 +345,12 @@ class ReferenceChecker {
         ? refused('too-large', `readings.${name}`, { limit: MEASURES_MAX, of: 'items' })
         : checkNames(reading, ids, `readings.${name}`);
     }
+  }
+
+  private *checkBoards(boards: readonly string[] | undefined, path: string) {
+    const { hosts, sites } = this.scenarios[0]!;
+    const known = [...idsOf(hosts), ...idsOf(sites)];
+    for (const [i, id] of (boards ?? []).entries()) yield among('host', id, known, `${path}.${i}`);
   }
 
   private *checkGrid(): Found {

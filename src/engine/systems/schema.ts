@@ -152,6 +152,8 @@ const step = fieldsOf<DemoStep>({
   say: optional(textKey),
   pause: yes,
 });
+const boards = optional(listSchema(id, LIMITS.hosts));
+
 const demoSchema = fieldsOf<Demo>({
   id: word,
   chapter: optional(word),
@@ -160,6 +162,7 @@ const demoSchema = fieldsOf<Demo>({
   view: optional(fieldsOf<ScenarioFocus>({ service: word, key })),
   host: optional(id),
   mechanism: optional(mechanismSchema),
+  boards,
   steps: listSchema(step, MOST.steps, 1),
   endings,
 });
@@ -223,6 +226,7 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   track: optional(track),
   chapters: optional(listSchema(chapter, MOST.chapters)),
   mechanism: optional(mechanismSchema),
+  boards,
   tries: optional(listSchema(demoSchema, MOST.tries)),
   endings,
   readings: optional(named(namedReading, MOST.readings), {}),

@@ -32,7 +32,7 @@ export interface DemoStep {
   readonly action?: Action;
   /** The key of the caption that is shown once this step has had its effect. */
   readonly say?: string;
-  /** Files may carry it. Presenter view waits for a press at every captioned step. */
+  /** Stops here as at a captioned step, under the previous caption. Presenter view waits for a press. */
   readonly pause?: true;
 }
 
@@ -59,6 +59,8 @@ export interface Demo {
   readonly host?: string;
   /** Replaces the system's `mechanism` during the demo. */
   readonly mechanism?: Mechanism;
+  /** Replaces the system's `boards` during the demo. */
+  readonly boards?: readonly string[];
   readonly steps: readonly DemoStep[];
   /** The demo's closing sentences. If none matches the run, the system's `endings` are used. */
   readonly endings?: readonly Ending[];
@@ -74,6 +76,8 @@ export interface Chapter {
 
 export interface SystemStory {
   readonly chapters?: readonly Chapter[];
+  /** The hosts or cities whose labels on the map show a value during a demo. The others show only their name. */
+  readonly boards?: readonly string[];
   /** Shows a fictional clock that starts at midnight and advances one hour per `hour` of simulated time. */
   readonly clock?: { readonly hour: Micros };
   readonly tries?: readonly Demo[];

@@ -45,7 +45,9 @@ export const en = {
   line: {
     retrying: 'clients must retry',
     inTime: 'answered in time',
-    notLinearizable: 'not as one copy would answer',
+    inFault: 'answered, during the fault',
+    withoutDown: 'at servers that are up',
+    notLinearizable: 'not as if one copy',
     converged: 'all copies agree',
     dashboard: 'Dashboard',
   },

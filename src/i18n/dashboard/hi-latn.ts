@@ -46,7 +46,9 @@ export const hiLatn: DashboardMessages = {
   line: {
     retrying: 'retry chal rahe hain',
     inTime: 'time par jawab',
-    notLinearizable: 'ek copy jaise jawab nahi',
+    inFault: 'fault ke dauraan jawab',
+    withoutDown: 'sirf chalu servers par',
+    notLinearizable: 'ek copy jaisa nahi',
     converged: 'sab copies ek jaisi',
     dashboard: 'Dashboard',
   },

@@ -45,7 +45,9 @@ export const hi: DashboardMessages = {
   line: {
     retrying: 'retry चल रहे हैं',
     inTime: 'समय पर जवाब',
-    notLinearizable: 'एक कॉपी जैसे जवाब नहीं',
+    inFault: 'ख़राबी के दौरान जवाब',
+    withoutDown: 'सिर्फ़ चालू सर्वरों पर',
+    notLinearizable: 'एक कॉपी जैसा नहीं',
     converged: 'सब कॉपी एक जैसी',
     dashboard: 'डैशबोर्ड',
   },

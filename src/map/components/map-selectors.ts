@@ -46,16 +46,20 @@ export const useLayout = (
         note,
         widestBadgeText,
         status,
-      }) => ({
-        host,
-        name,
-        shortName,
-        value: (widestValue ?? value).replace(/\d/g, '0'),
-        leaderBadgeText: widestBadgeText,
-        status: status && { lines: status.lines.length, widestText: status.widestText },
-        replicaCount: replicas?.length ?? 1,
-        ...((ageText ?? note) !== undefined && { showsAge: true, note }),
-      }),
+        detail,
+      }) =>
+        detail === 'name'
+          ? { host, name, shortName, value: '', leaderBadgeText: widestBadgeText, isNameOnly: true }
+          : {
+              host,
+              name,
+              shortName,
+              value: (widestValue ?? value).replace(/\d/g, '0'),
+              leaderBadgeText: widestBadgeText,
+              status: status && { lines: status.lines.length, widestText: status.widestText },
+              replicaCount: replicas?.length ?? 1,
+              ...((ageText ?? note) !== undefined && { showsAge: true, note }),
+            },
     ),
   );
   const { width, height, fontScale = 1 } = size;

@@ -12,7 +12,7 @@ import { textWidth } from '../render/text-width.ts';
 import { LagBar, StatusLines } from './map-lag.tsx';
 import { motion } from './motion.ts';
 import { AS_BUTTON } from './roles.ts';
-import { Lamps, lampsOf } from './status-lamps.tsx';
+import { Lamps, StatusLamp, lampsOf } from './status-lamps.tsx';
 
 /** A value that changes again within this time skips the flip animation, to stay readable. */
 const CALM_MS = 1200;
@@ -126,6 +126,37 @@ function Halves({
   ));
 }
 
+function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitPx: number }) {
+  const { x, y, width, height } = box.rect;
+  const lamp = sign.statusLight;
+  return (
+    <g
+      aria-hidden="true"
+      data-cut-off={sign.unreachableWarning && ''}
+      data-rival={sign.isRivalPrimary}
+    >
+      <rect className="map-board-casing" {...grown(box.rect, CASING * unitPx)} rx={0.4 * unitPx} />
+      <rect className="map-board" {...box.rect} rx={0.3 * unitPx} />
+      <text
+        className="map-board-name"
+        x={x + width / 2}
+        y={y + height / 2 + 0.355 * box.nameSize}
+        fontSize={box.nameSize}
+        textAnchor="middle"
+        textDecoration={lamp === 'crashed' ? 'line-through' : undefined}
+      >
+        {box.name}
+      </text>
+      {lamp !== 'running' && (
+        <>
+          <circle className="map-flap" cx={x + width} cy={y} r={0.5 * unitPx} />
+          <StatusLamp x={x + width} y={y} unitPx={0.85 * unitPx} lamp={lamp} />
+        </>
+      )}
+    </g>
+  );
+}
+
 export function SignBoard({
   box,
   sign,
@@ -136,13 +167,14 @@ export function SignBoard({
   layout: MapLayout;
 }) {
   const { unitPx } = layout;
+  if (sign.detail === 'name') return <NamePlate {...{ box, sign, unitPx }} />;
   const { x, y, width, height } = box.rect;
   const band = y + box.headerHeight;
   const bottom = y + height;
   const right = x + width;
   const r = 0.38 * unitPx;
   // A side's colour or a refusal already says that the replicas differ.
-  const isFolded = sign.stale && !sign.side && !sign.refusalText;
+  const isFolded = sign.stale && !sign.detail && !sign.side && !sign.refusalText;
   const fold = isFolded ? 0.6 * unitPx : 0;
   const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
   const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
@@ -241,7 +273,9 @@ export function LeaderTag(props: {
       data-rival={props.isRivalPrimary}
       aria-hidden="true"
     >
-      {text !== undefined && <rect x={x} y={y} width={width} height={h} rx={h / 4} />}
+      {(text !== undefined || !overlaps(box.rect, grown(box.leaderBadge, -1))) && (
+        <rect x={x} y={y} width={width} height={h} rx={h / 4} />
+      )}
       <path
         d={`M${x + 0.28 * h} ${y + 0.82 * h}v${-0.62 * h}h${0.48 * h}l${-0.14 * h} ${0.17 * h}l${0.14 * h} ${0.17 * h}h${-0.48 * h}`}
       />

@@ -53,13 +53,16 @@ export function StatusLamp({
 
 const SMALL_LAMP = 0.76;
 
-export const lampsOf = ({
+export function lampsOf({
   replicas,
   statusLight,
-}: SignModel): readonly SignModel['statusLight'][] =>
-  replicas?.some(({ refusalText }) => !refusalText)
+  detail,
+}: SignModel): readonly SignModel['statusLight'][] {
+  const lamps = replicas?.some(({ refusalText }) => !refusalText)
     ? replicas.map((replica) => replica.statusLight)
     : [statusLight];
+  return detail && lamps.every((lamp) => lamp === 'running') ? [] : lamps;
+}
 
 export function Lamps(props: {
   lamps: readonly SignModel['statusLight'][];

@@ -34,6 +34,7 @@ export interface SignText {
   readonly value: string;
   /** Number of replicas that share this value label, each with a status light. Defaults to 1. */
   readonly replicaCount?: number;
+  readonly isNameOnly?: boolean;
   readonly showsAge?: boolean;
   /** An extra line of text in the replica's label on the map. The label is made wide enough for it. */
   readonly note?: string;

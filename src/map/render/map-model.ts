@@ -16,6 +16,8 @@ export interface SignModel {
   /** Formatted value, e.g. "₹500". */
   readonly value: string;
   readonly statusLight: ReplicaLampState;
+  /** Set for a plainer label: the name alone, or name and value. It has status lights only if something is wrong. */
+  readonly detail?: 'name' | 'value';
   /** The word shown instead of `value` while the replica refuses or fails to tell it. */
   readonly refusalText?: string;
   /** Set while the sides of a partition hold different values, or one refuses. */

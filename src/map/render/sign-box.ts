@@ -116,6 +116,10 @@ export const signSize = (
   m: SignMeasures,
 ): SignSize => {
   const name = presenter || kind === 'phone' ? text.shortName : text.name;
+  if (text.isNameOnly) {
+    const width = textWidth(name, nameSizeOf(m, unit)) + 2 * m.paddingLeft * unit;
+    return { text, name, width: Math.ceil(width), height: m.headerHeight * unit };
+  }
   const cell = CELL * LEAST_VALUE[presenter === 'part' ? 'wide' : kind];
   const cells = Math.max(4, flapCellCount(text.value));
   const line = text.showsAge ? ageLine(unit, presenter !== false) : 0;

@@ -67,9 +67,9 @@ export function buttonCentre(sign: Omit<SignBox, 'leaderBadge'>, around: Surroun
   );
 }
 
-/** The square at the end of a label's name band, where the leader's flag stands if its badge has no room. */
+/** The square at the end of a label's name band, where the leader's flag stands if its badge has no room. A label that is all band has it outside. */
 export const flagInBand = ({ rect, headerHeight }: Omit<SignBox, 'leaderBadge'>): Rect => ({
-  x: rect.x + rect.width - headerHeight,
+  x: rect.x + rect.width - (rect.height > headerHeight ? headerHeight : 0),
   y: rect.y,
   width: headerHeight,
   height: headerHeight,

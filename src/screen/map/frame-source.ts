@@ -67,6 +67,9 @@ export function createFrameSource(
       : [];
     // Votes serve no request. While the sample moves, it shows them.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
+    // A paused demo is a picture to be read, in which frozen messages would be unexplained marks.
+    if (!playing && demoIdOf({ guided }) !== null && app.store.getState().panel === null)
+      return { dots: [], epoch, isPaused: true };
     return {
       dots: dotsOf({
         frame: { ...frame, flights: exact },

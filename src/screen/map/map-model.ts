@@ -22,26 +22,21 @@ import {
   placeName,
   shortPlaceName,
 } from '../../i18n/names.ts';
+import type { StoryMap } from '../../kit/screen.ts';
 import { displayValueText, signText } from '../../kit/value-text.ts';
 import type { SignedAtlas } from '../../map/components/use-atlas.ts';
 import { slotsOf } from '../../wording/slots.ts';
 import { whereIs } from '../../wording/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
 import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
-import {
-  MAX_STORY_DETAILS,
-  storyWords,
-  withLeaderName,
-  withoutCrowdedStatus,
-} from './story-labels.ts';
+import { MAX_STORY_DETAILS, storySigns, storyWords, withLeaderName } from './story-labels.ts';
 import { inOpening, promptOf, isBeforeFirstPrompt, isRevealed } from '../../app/player/guided.ts';
 
 export type MapState = Pick<
   State,
   'scenario' | 'summary' | 'guided' | 'notice' | 'mode' | 'seekStatus'
 > & {
-  readonly storyClients?: readonly string[] | null;
-  readonly storyLeaderName?: string | null;
+  readonly storyMap?: StoryMap | null;
 };
 
 /** Maximum number of client pins; more would cover the map. */
@@ -59,8 +54,8 @@ export function mapModel(
   { mergeSigns, offMapDistancesKm }: Pick<SignedAtlas, 'mergeSigns' | 'offMapDistancesKm'> = {},
   byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
-  const { storyClients, storyLeaderName = null } = state;
-  const words = storyClients ? storyWords(messages, waitsForQuorum(state)) : messages;
+  const { storyMap } = state;
+  const words = storyMap ? storyWords(messages, waitsForQuorum(state)) : messages;
   // Show no value labels until the run has loaded, or their first values would trigger the flip animation.
   const visibleSigns =
     state.seekStatus === 'blank'
@@ -68,20 +63,20 @@ export function mapModel(
       : signs(words, state, replicas, short, offMapDistancesKm).map((sign) =>
           withReplication(words, byKind(sign), state.summary.replication?.[sign.host], short),
         );
-  const named = storyClients
-    ? visibleSigns.map((sign) => withLeaderName(sign, storyLeaderName))
+  const named = storyMap
+    ? visibleSigns.map((sign) => withLeaderName(sign, storyMap.leaderName))
     : visibleSigns;
   const coloured = withSideColours(named, state.summary);
   const gathered = withBriefStatus(mergeSigns?.(words, coloured) ?? coloured);
-  const used = storyClients
-    ? withoutCrowdedStatus(withoutIdleShards(gathered, state.scenario))
+  const used = storyMap
+    ? storySigns(words, gathered, withoutIdleShards(gathered, state.scenario), storyMap)
     : gathered;
   const shown = short ? fewEnough(used, state).map(withOneAge) : used;
   const { groups, recentRepair } = state.summary;
   return {
     signs: shown,
     places: shown.length > 0 ? unnamedPlaces(words, state.scenario, shown) : [],
-    lags: storyClients ? {} : lagsOf(gathered),
+    lags: storyMap ? {} : lagsOf(gathered),
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
     clients: state.summary.phones
       .slice(0, MAX_PINS)
@@ -100,15 +95,15 @@ export function mapModel(
           ...(movedToHost !== null && { movedToHost }),
         };
       })
-      .filter(({ client }) => storyClients?.includes(client) ?? true),
+      .filter(({ client }) => storyMap?.clients.includes(client) ?? true),
     // After a repair the labels count lost writes, which a story leaves to its table.
     sideLabels:
-      storyClients && (groups.length < 2 || groups.length > MAX_STORY_DETAILS)
+      storyMap && (groups.length < 2 || groups.length > MAX_STORY_DETAILS)
         ? []
         : sideLabels(words, state, coloured, {
             isSilent: !isRevealed(state, 'refusals'),
             waits: waitsForQuorum(state),
-          }),
+          }).map((chip) => (storyMap ? { ...chip, shortCountText: '' } : chip)),
     ...(recentRepair && { repairedLinks: recentRepair.cut }),
     quorumCounter: counter(words, state),
   };
@@ -193,7 +188,7 @@ function signs(
   const { scenario, summary } = state;
   // Omit the Raft term in the opening and in a system's story, which have not explained terms.
   const leadsIn = (term: number) =>
-    !inOpening(state) && !state.storyClients ? words.map.leaderIn({ term }) : words.map.leader;
+    !inOpening(state) && !state.storyMap ? words.map.leaderIn({ term }) : words.map.leader;
   const { service, settings, key } = focusOf(scenario);
   const initial = settings.initial[key] ?? null;
   const slots = slotsOf(scenario, service);

@@ -34,7 +34,7 @@ function FaultsButton() {
 export function MapTools() {
   const words = useMessages();
   const { reportPanelLoadFailure } = useActions();
-  const isStory = useScreen(({ storyClients }) => storyClients !== null);
+  const isStory = useScreen(({ storyMap }) => storyMap !== null);
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const onMissing = useCallback(() => {

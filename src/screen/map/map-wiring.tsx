@@ -59,8 +59,7 @@ const WIDE_VIEWPORT = { width: 760, height: 616 };
 /** Selects only the state that the map needs, so that most store updates do not re-render the map. */
 function useMapState() {
   const steady = useMemo(() => stableMapSummary(), []);
-  const storyClients = useScreen((all) => all.storyClients);
-  const storyLeaderName = useScreen((all) => all.storyLeaderName);
+  const storyMap = useScreen((all) => all.storyMap);
   return useApp(
     useShallow((all) => ({
       scenario: all.scenario,
@@ -73,8 +72,7 @@ function useMapState() {
       reducedMotion: all.reducedMotion,
       theme: all.theme,
       panel: all.panel,
-      storyClients,
-      storyLeaderName,
+      storyMap,
     })),
   );
 }
@@ -169,7 +167,7 @@ export function LiveMap({ runName }: { readonly runName?: string }) {
         highlights={highlights}
         {...tapsOn({ app, screen, words, state, faultLayers, loadFaultLayers })}
       />
-      {hasPolicy && !state.storyClients && policy && <policy.RecentPolicy />}
+      {hasPolicy && !state.storyMap && policy && <policy.RecentPolicy />}
       {!inOpening(state) && <MapTools />}
     </div>
   );

@@ -1,5 +1,6 @@
 /** A story's map uses only the words that its captions explain, and leaves the details to the mechanism view. */
 import type { Messages } from '../../i18n/en.ts';
+import type { StoryMap } from '../../kit/screen.ts';
 import type { SignModel } from '../../map/render/map-model.ts';
 
 /** Says what a replica does with a request, without "quorum". `waits` is true if it holds requests instead of refusing. */
@@ -22,13 +23,26 @@ export function withLeaderName(sign: SignModel, name: string | null): SignModel 
     : { ...rest, ariaLabel, isLeader: false, isCandidate: false };
 }
 
-/** More labels of sides, or lines of replication lag, would cover a story's small map. */
+/** More labels of sides, or on a phone more values, would cover a story's small map. */
 export const MAX_STORY_DETAILS = 3;
 
-export const withoutCrowdedStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
-  signs.filter(({ status }) => status).length > MAX_STORY_DETAILS
-    ? signs.map((sign) => {
-        const { status: _, ...rest } = sign;
-        return rest;
-      })
-    : signs;
+/** Reduces a label to the place's name unless its value is part of the story. */
+export function storySigns(
+  { map }: Messages,
+  signs: readonly SignModel[],
+  inUse: readonly SignModel[],
+  { boards, isCompact }: StoryMap,
+): readonly SignModel[] {
+  const valued = inUse.filter((sign) =>
+    (sign.replicas ?? [sign]).some(({ host, isFlow, value }) =>
+      boards
+        ? boards.includes(host) || boards.includes(sign.host)
+        : !isFlow && value !== map.noCopy,
+    ),
+  );
+  const isCrowded = !boards && isCompact && valued.length > MAX_STORY_DETAILS;
+  return signs.map((sign) => {
+    const { status: _, ...rest } = sign;
+    return { ...rest, detail: valued.includes(sign) && !isCrowded ? 'value' : 'name' };
+  });
+}

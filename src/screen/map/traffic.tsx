@@ -13,7 +13,6 @@ import type { SignModel } from '../../map/render/map-model.ts';
 import { buttonCentre, tagSpot } from '../../map/render/tags.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
-import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import {
   ClientMarks,
   QueueTag,
@@ -158,13 +157,18 @@ export function MapTraffic(props: TrafficProps) {
   // Under light traffic the replicas' labels already say who is answered.
   const hasMarks = useApp(({ run }) => trafficOf(run) !== 'light') || layout.zoom > 1;
   // In a story the counts are in the mechanism view and the table.
-  const isStory = useScreen(({ storyClients }) => storyClients !== null);
-  const isCompact = useBreakpoint('compact');
+  const isStory = useScreen(({ storyMap }) => storyMap !== null);
   const queues = useQueues(signs);
   const blocks = useBlocks();
   // Draw no request queues on a small, crowded map. `dataTags` shows the long queues as text instead.
   const queued = isStory || (isSmall && isCrowded(scenario, signs)) ? [] : [...queues.keys()];
-  const levels = policyTags(words, { scenario, summary, mode }, system?.text, signs, isSmall);
+  const levels = policyTags(
+    words,
+    { scenario, summary, mode },
+    system?.text,
+    signs,
+    isSmall || isStory,
+  );
   const texts = [
     ...levels,
     ...(flowContext ? dataTags(flowContext, summary, signs, isSmall) : []).filter(
@@ -202,7 +206,7 @@ export function MapTraffic(props: TrafficProps) {
   const last = lastEnded.counterFor(summary.operations, () => new LastEnded()).byClient;
   return (
     <>
-      <FlowLines layout={layout} spots={spotOf} />
+      {!isStory && <FlowLines layout={layout} spots={spotOf} />}
       {[...byNode].map(([node, clients]) => {
         const outcomes = clients.map(outcomeAt);
         const count = (outcome: ClientOutcome) => outcomes.filter((one) => one === outcome).length;
@@ -215,7 +219,7 @@ export function MapTraffic(props: TrafficProps) {
         });
         return (
           <g key={node} className="map-clients" data-node={node} {...AS_IMAGE} aria-label={label}>
-            {hasMarks && !(isStory && isCompact) && (
+            {hasMarks && !isStory && (
               <ClientMarks spots={spots.get(node) ?? []} outcomes={outcomes} radius={radius} />
             )}
           </g>

@@ -10,8 +10,8 @@ import { useBreakpoint } from '../../kit/use-breakpoint.ts';
 import { DashboardPlace } from '../dashboard/dashboard-place.tsx';
 import { GradeMark } from '../../views/meters/grade-mark.tsx';
 import { useVerdict } from '../../views/meters/use-verdict.ts';
-import { COUNTS_BELOW, availabilityText } from '../../wording/figures.ts';
-import { outcomeGrade, windowName } from '../../wording/outcomes.ts';
+import { availabilityText } from '../../wording/figures.ts';
+import { outcomeGrade } from '../../wording/outcomes.ts';
 import { metricsOf, outcomesIn } from '../../worker/shared/metrics.ts';
 
 export function LiveLine({ opensByDefault }: { readonly opensByDefault: boolean }) {
@@ -50,27 +50,23 @@ function Figures() {
   if (!labels) return null;
   const text = labels.line;
   const { availability, overdue, firstTry, down } = outcomes;
+  const isInFault = outcomes.window.kind === 'fault';
   const grade = outcomeGrade(outcomes);
+  // The table and the mechanism view have the counts, so this only says what the share is of.
   const qualifier = (): string => {
     if (overdue > 0) return words.outcomes.count.overdue({ count: overdue });
     if (retrying > 0) return '';
+    if (down > 0) return text.withoutDown;
     if (firstTry && firstTry.answered < firstTry.closed)
       return labels.availability.firstTry({ answeredPercent: availabilityText(firstTry) });
-    if (availability.closed >= COUNTS_BELOW) return labels.availability.of(availability);
-    return availability.closed > 0 ? text.inTime : '';
+    return isInFault ? text.inFault : text.inTime;
   };
-  // The table and the mechanism view count these requests as unanswered.
-  const uncounted =
-    down > 0 && `${labels.availability.notCounted}: ${words.outcomes.count.down({ count: down })}`;
   const verdicts = words.outcomes.verdict;
   const gloss = new Map([
     [verdicts.linearizable, labels.consistency.gloss],
     [verdicts.notLinearizable, text.notLinearizable],
     [verdicts.converged, text.converged],
   ]).get(verdict.text);
-  const named = windowName(words, outcomes.window, metrics.time, isWholeRun);
-  // The window's length is in seconds of the run, which a story with its own clock never shows.
-  const period = shell.system?.record.clock ? named.split(' · ')[0] : named;
   const isBroken = broken !== undefined && verdict.grade !== 'bad';
   return (
     <span className="story-figures">
@@ -81,24 +77,27 @@ function Figures() {
         ) : (
           <b data-grade={grade === 'good' ? 'none' : grade}>{availabilityText(availability)}</b>
         )}{' '}
+        <small>{qualifier()}</small>{' '}
       </span>
-      {verdict.text !== verdicts.unchecked && (
-        <span>
-          {labels.consistency.term}{' '}
-          <b data-grade={verdict.grade}>
-            <GradeMark grade={verdict.grade} /> {verdict.text}
-          </b>{' '}
-        </span>
-      )}
-      <small>
-        {[period, qualifier(), uncounted].filter(Boolean).join(' · ')}{' '}
-        {isBroken && (
-          <b data-grade="bad">
-            <GradeMark grade="bad" /> {systemMessage(shell, `reading.${broken}`) ?? broken}
-          </b>
+      <span>
+        {verdict.text !== verdicts.unchecked && (
+          <>
+            {labels.consistency.term}{' '}
+            <b data-grade={verdict.grade}>
+              <GradeMark grade={verdict.grade} /> {verdict.text}
+            </b>{' '}
+          </>
         )}
-        {gloss && !isBroken && <span className="story-gloss">{gloss}</span>}
-      </small>
+        <small>
+          {isBroken ? (
+            <b data-grade="bad">
+              <GradeMark grade="bad" /> {systemMessage(shell, `reading.${broken}`) ?? broken}
+            </b>
+          ) : (
+            gloss
+          )}
+        </small>
+      </span>
     </span>
   );
 }

@@ -53,12 +53,24 @@ test.each([
   ['primary', ['primary']],
 ])(
   'in a story, a board says that it refuses, and the leader has the story’s name (%s)',
-  async (storyLeaderName, flags) => {
-    const signs = await signsAt('cut-cp', 30, 'en', { storyClients: [], storyLeaderName });
+  async (leaderName, flags) => {
+    const signs = await signsAt('cut-cp', 30, 'en', { storyMap: { clients: [], leaderName } });
     expect(signs['borivali']!.value).toBe('Refuses');
     expect(Object.values(signs).flatMap((sign) => sign.leaderBadgeText ?? [])).toEqual(flags);
   },
 );
+
+test.each([
+  [{}, 5],
+  [{ isCompact: true }, 0],
+  [{ isCompact: true, boards: ['dadar', 'borivali'] }, 2],
+  [{ boards: [] }, 0],
+])('a story’s map with %j names all five stations and shows %i values', async (options, count) => {
+  const storyMap = { clients: [], leaderName: null, ...options };
+  const signs = Object.values(await signsAt('cut-ap', 1, 'en', { storyMap }));
+  expect(signs).toHaveLength(5);
+  expect(signs.filter(({ detail }) => detail === 'value')).toHaveLength(count);
+});
 
 test('during a partition, a departure board shows a stale value, and under bounded staleness also shows its age', async () => {
   const guess = await signsAt('cut-ap', 30);

@@ -116,10 +116,11 @@ function DemoTable({ text }: StoryProps) {
     ),
     pickReadings(system.readings, readingsOfColumns(columns)),
   );
+  const speltOut = (tag?: string) => (tag === 'AP' || tag === 'CP' ? text[tag] : tag);
   const rows = demos.map((demo) => ({
     id: demo.id,
     name: message(`try.${demo.id}`) ?? message(`choice.${demo.strategy}`) ?? demo.id,
-    gloss: message(`try.${demo.id}.gloss`),
+    gloss: speltOut(message(`try.${demo.id}.gloss`)),
     isCurrent: demo.id === current?.demo.id,
     result:
       watched.get(demo.id)?.end.values ?? (demo.id === pending?.id ? text.measuring : text.notRun),

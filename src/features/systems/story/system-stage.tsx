@@ -5,6 +5,7 @@ import { chaptersOf } from '../../../engine/internal.ts';
 import { useActions, useApp, useMessages, useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { useSubject } from '../../../kit/use-subject.ts';
 import { FreeBar } from '../../../screen/bar/bar.tsx';
 import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
@@ -39,10 +40,12 @@ export function BarControls() {
 export function Column() {
   const text = useLazy(loadStoryMessages);
   const { system: opened, screen } = useShell();
-  const { story, source, system, chapter, current, demo, isFree } = useStory();
+  const { story, source, system, chapter, current, demo, isFree, isAtQuestion } = useStory();
   const words = useMessages();
   const { column } = words.app;
-  const storyLeaderName = leaderNameIn(opened!.text, words.map.leader);
+  const isCompact = useBreakpoint('compact');
+  const boards = demo?.boards ?? system.boards;
+  const leaderName = leaderNameIn(opened!.text, words.map.leader);
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
   const service = useApp(({ scenario }) => scenario.shown?.service);
@@ -52,9 +55,9 @@ export function Column() {
   });
   useLayoutEffect(() => {
     if (isFree || !demo) return undefined;
-    screen.setState({ storyClients: actorsOf(demo), storyLeaderName });
-    return () => screen.setState({ storyClients: null });
-  }, [screen, isFree, demo, storyLeaderName]);
+    screen.setState({ storyMap: { clients: actorsOf(demo), leaderName, boards, isCompact } });
+    return () => screen.setState({ storyMap: null });
+  }, [screen, isFree, demo, leaderName, boards, isCompact]);
   if (!source || !text) return null;
   const isDemoView =
     !isFree || service === undefined || service === (demo?.view ?? system.views?.[0])?.service;
@@ -72,7 +75,9 @@ export function Column() {
         <Heading text={text} />
         {isFree ? <FreeColumn text={text} /> : <DemoColumn text={text} />}
         {/* In free play the dashboard shows what a cut does. */}
-        <LiveLine opensByDefault={isFree || (current !== null && chapter?.dashboard === true)} />
+        {!isAtQuestion && (
+          <LiveLine opensByDefault={isFree || (current !== null && chapter?.dashboard === true)} />
+        )}
       </section>
     </>
   );

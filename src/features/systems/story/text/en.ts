@@ -27,6 +27,8 @@ export const en = {
   tryYourself: 'Try it yourself',
   toStory: 'Watch the demo',
   variant: 'Situation',
+  AP: 'AP: availability first',
+  CP: 'CP: consistency first',
 };
 
 export type StoryMessages = typeof en;

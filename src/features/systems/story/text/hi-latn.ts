@@ -28,4 +28,6 @@ export const hiLatn: StoryMessages = {
   tryYourself: 'Khud aazmaiye',
   toStory: 'Demo dekhiye',
   variant: 'Haalat',
+  AP: 'AP: pehle availability',
+  CP: 'CP: pehle consistency',
 };

@@ -28,4 +28,6 @@ export const hi: StoryMessages = {
   tryYourself: 'ख़ुद आज़माइए',
   toStory: 'डेमो देखिए',
   variant: 'हालात',
+  AP: 'AP: पहले availability',
+  CP: 'CP: पहले consistency',
 };
