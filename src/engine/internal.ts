@@ -151,3 +151,4 @@ export { listRequests } from './analysis/request-list.ts';
 export type { ListedRequest, RequestList, RequestQuery } from './analysis/request-list.ts';
 export { breaches } from './measure/invariants.ts';
 export { folded } from './validation/spelling.ts';
+export { solutionScene } from './lesson/scenes.ts';

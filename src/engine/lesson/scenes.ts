@@ -1,7 +1,8 @@
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Intervention, ShownData, Run } from '../scenario/types.ts';
-import type { Lesson, LessonRun, LessonStep } from './types.ts';
+import { withSettings } from './exercise-rules.ts';
+import type { Exercise, Lesson, LessonRun, LessonStep, TimedLessonIntervention } from './types.ts';
 
 /** A run, a time in it, and the service and key being displayed (null for the scenario's default). */
 export interface RunMoment {
@@ -32,6 +33,10 @@ function runOf(written: LessonRun, acts: readonly Intervention[]): Run {
   };
 }
 
+/** Adds 1 µs, because an intervention must be later than the simulation's current time. */
+export const scheduled = (from: Micros, acts: readonly TimedLessonIntervention[] = []): Intervention[] =>
+  acts.map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
+
 function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPart {
   if (step.bet) return 'bet';
   if (step.exercise) return 'do';
@@ -46,21 +51,33 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
   for (const [index, step] of lesson.steps.entries()) {
     const last = scenes.at(-1);
     const from = step.starts ?? (step.again || !last ? lesson.starts : last.until);
-    // Add 1 µs, because an intervention must be later than the simulation's current time.
-    const own = (step.acts ?? []).map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
-    acts = [...(step.again ? [] : acts), ...own];
+    acts = [...(step.again ? [] : acts), ...scheduled(from, step.acts)];
     written = { ...written, ...step.run };
-    const left = last && { run: last.run, until: last.until, shown: last.shown };
+    const other = scenes[step.comparesWith ?? index - 1];
+const left = other && { run: other.run, until: other.until, shown: other.shown };
     scenes.push({
       run: runOf(written, acts),
       from,
       until: from + (step.plays ?? 0),
       shown: step.shown ?? last?.shown ?? null,
       part: partOf(step, index === lesson.steps.length - 1, last?.part ?? 'see'),
-      before: (step.again || step.run ? left : last?.before) ?? null,
+      before: (step.again || step.run || step.comparesWith !== undefined ? left : last?.before) ?? null,
     });
   }
   return scenes;
+}
+
+/** The exercise's scene as its solution changes it. A change of mode or settings replays the step from its start. */
+export function solutionScene({ solution }: Exercise, scene: Scene): Scene | null {
+  if (!solution) return null;
+  const { mode, settings, acts, plays = 0 } = solution;
+  const changed = { ...withSettings(scene.run, settings ?? []), ...(mode && { mode }) };
+  return {
+    ...scene,
+    run: runOf(changed, scheduled(scene.until, acts)),
+    from: mode || settings ? scene.from : scene.until,
+    until: scene.until + plays,
+  };
 }
 
 export const withSeed = (lesson: Lesson, seed: number): Lesson => ({

@@ -10,10 +10,12 @@ import { intervention, mode, parseScenario, setting, interventions } from '../sc
 import { resolveScenario } from '../run/resolve.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
 import { OUTCOMES, readingsIn } from '../reading/conditions.ts';
+import { idsIn } from '../reading/schema.ts';
+import { mechanismProblems, mechanismSchema } from '../mechanism/schema.ts';
 import { conditionsOf } from './goals.ts';
 import { isReadable, readingOf } from './reading-names.ts';
-import { settingCombinations, permissionFor, withSettings } from './exercise-rules.ts';
-import { scenesOf } from './scenes.ts';
+import { conductIn, settingCombinations, permissionFor, withSettings } from './exercise-rules.ts';
+import { scenesOf, solutionScene } from './scenes.ts';
 import type { Scene } from './scenes.ts';
 import { FIGURES, LESSON_LIMITS as MOST } from './types.ts';
 import type { Bet, Lesson, LessonStep } from './types.ts';
@@ -82,11 +84,14 @@ const dimension = v.strictObject({
   values: listSchema(v.union([word, integer(0, LIMITS.money)]), MOST.values, 1),
 });
 
+const timedActs = may(listSchema(v.looseObject({ after: time }), MOST.acts));
+
 const exercise = v.strictObject({
   goal: conditions,
   may: may(listSchema(id, LIMITS.clients)),
   hands: may(integer(0, LIMITS.interventions)),
   hint: may(word),
+  solution: may(v.strictObject({ mode: run.mode, settings: run.settings, acts: timedActs, plays: may(time) })),
   notes: may(listSchema(v.strictObject({ if: conditions, say: word }), MOST.notes)),
   offers: may(listSchema(untimedIntervention, MOST.offers)),
   space: may(listSchema(dimension, MOST.dimensions)),
@@ -102,7 +107,7 @@ const step = v.strictObject({
   starts: may(time),
   shown: may(shownData),
   gate: may(v.literal('hand')),
-  acts: may(listSchema(v.looseObject({ after: time }), MOST.acts)),
+  acts: timedActs,
   plays: may(time),
   holds: may(conditions),
   figure: may(
@@ -115,6 +120,8 @@ const step = v.strictObject({
       answer: may(integer(0, MOST.options - 1)),
     }),
   ),
+  mechanism: may(mechanismSchema),
+  comparesWith: may(integer(0, MOST.steps - 1)),
   exercise: may(exercise),
 });
 
@@ -142,10 +149,14 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
     if (!scenario.ok) return within(path, scenario.problem);
     written.scenario = { ...scenario.value };
   }
-  for (const [index, { acts = [] }] of shape.steps.entries()) {
+  const lists = shape.steps.flatMap((one, index) => [
+    { path: `steps.${index}`, acts: one.acts },
+    { path: `steps.${index}.exercise.solution`, acts: one.exercise?.solution?.acts },
+  ]);
+  for (const { path, acts = [] } of lists) {
     for (const [position, { after, ...fields }] of acts.entries()) {
       const act = parseShape(untimedIntervention, fields);
-      if (!act.ok) return within(`steps.${index}.acts.${position}`, act.problem);
+      if (!act.ok) return within(`${path}.acts.${position}`, act.problem);
       acts[position] = { after, ...act.value };
     }
   }
@@ -188,11 +199,15 @@ function checkFields(
   if (step.figure && step.exercise) return refused('contradicts', 'figure', either('exercise'));
   if (step.figure?.runs && !scene.before) return refused('missing', 'again');
   if (step.gate && acts.length === 0) return refused('missing', 'acts');
+  return checkTimes({ acts, plays }, scene.from);
+}
+
+function checkTimes({ acts = [], plays = 0 }: Pick<LessonStep, 'acts' | 'plays'>, from: number): ValidationFailure | null {
   const late = acts.findIndex(({ after }) => after >= plays);
   if (late >= 0)
     return refused('contradicts', `acts.${late}.after`, { with: 'plays', how: 'above' });
-  if (scene.until <= LIMITS.played) return null;
-  const expected = `<=${LIMITS.played - scene.from} µs`;
+  if (from + plays <= LIMITS.played) return null;
+  const expected = `<=${LIMITS.played - from} µs`;
   return refused('out-of-range', 'plays', { expected, received: String(plays) });
 }
 
@@ -212,6 +227,7 @@ function checkNames(
     'until',
   ]);
   if (window) return window;
+  for (const problem of mechanismProblems(step, idsIn([scenario]))) if (problem) return problem;
   const unread = readingsIn(conditionsOf(step)).find((name) => {
     const reading = readingOf(name);
     return !reading || !isReadable(reading, scenario);
@@ -251,6 +267,18 @@ function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed
   return unfit ?? resolveScenario(whole);
 }
 
+/** A solution must keep the exercise's rules. Whether it reaches the goal shows when it is played. */
+function checkSolution({ exercise }: LessonStep, scene: Scene): ValidationFailure | null {
+  if (!exercise?.solution) return null;
+  const path = 'exercise.solution';
+  if (exercise.answers) return refused('contradicts', path, either('exercise.answers'));
+  const solved = solutionScene(exercise, scene)!.run;
+  const checked = checkTimes(exercise.solution, scene.until) ?? resolveScenario(solved);
+  if (!checked.ok) return within(path, checked.problem);
+  const { foul } = conductIn(exercise, scene.run, solved);
+  return foul && refused('contradicts', path, either(foul === 'too-many' ? 'exercise.hands' : 'exercise.may'));
+}
+
 function checkStep(
   lesson: Lesson,
   index: number,
@@ -261,6 +289,8 @@ function checkStep(
   // Only a step that restarts the run (`again`) may start before the previous step's end.
   if (!step.again && scene.from < (last?.until ?? 0))
     return refused('contradicts', 'starts', { with: `steps.${index - 1}.plays`, how: 'below' });
+  if ((step.comparesWith ?? -1) >= index)
+    return refused('out-of-range', 'comparesWith', { expected: `<${index}`, received: String(step.comparesWith) });
   const unfit = checkFields(step, scene) ?? (step.bet && checkBet(step.bet));
   if (unfit) return unfit;
   const scenario = checkRuns(step, scene);
@@ -268,7 +298,7 @@ function checkStep(
   const said = Object.values(lesson.words ?? {});
   const unsaid = wordsOf(step).find((name) => !said.some((all) => Object.hasOwn(all, name)));
   return unsaid === undefined
-    ? (checkNames(step, scene, scenario.value) ?? checkFree(step, scene, scenario.value))
+    ? (checkNames(step, scene, scenario.value) ?? checkFree(step, scene, scenario.value) ?? checkSolution(step, scene))
     : unknown('words', unsaid, '');
 }
 

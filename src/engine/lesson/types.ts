@@ -1,6 +1,7 @@
 /**
  * The lesson format: a run, steps and texts. The right option of a bet is found by simulation, unless its author names it.
  */
+import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
 import type { Condition, ReadingValue, ReadingValues } from '../reading/conditions.ts';
 import type { Intervention, ShownData, Run } from '../scenario/types.ts';
@@ -43,6 +44,12 @@ export interface Dimension {
   readonly values: readonly (string | number)[];
 }
 
+/** One way to reach an exercise's goal. Its times count from the end of the step. */
+interface ExerciseSolution extends Partial<Pick<Run, 'mode' | 'settings'>> {
+  readonly acts?: readonly TimedLessonIntervention[];
+  readonly plays?: Micros;
+}
+
 export interface Exercise {
   readonly goal: readonly Condition[];
   /**
@@ -53,6 +60,7 @@ export interface Exercise {
   /** The maximum number of interventions that the learner may make. */
   readonly hands?: number;
   readonly hint?: string;
+  readonly solution?: ExerciseSolution;
   /** Alternative captions for the step. The first whose conditions hold in the learner's run is shown. */
   readonly notes?: readonly { readonly if: readonly Condition[]; readonly say: string }[];
   /** Interventions for which the exercise shows a button, so that the learner can apply them with one click. */
@@ -106,6 +114,10 @@ export interface LessonStep {
   /** Conditions that must hold at the end of the step for its caption to be true. */
   readonly holds?: readonly Condition[];
   readonly figure?: LessonFigure;
+  /** The view under the map, from this step on. A `figure` takes its place once its step has played. */
+  readonly mechanism?: Mechanism;
+  /** Index of the earlier step whose run counts as the previous run. */
+  readonly comparesWith?: number;
   readonly bet?: Bet;
   readonly exercise?: Exercise;
 }

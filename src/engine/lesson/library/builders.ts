@@ -1,10 +1,12 @@
 import { ms } from '../../scenario/common.ts';
 import type { Setting } from '../../scenario/types.ts';
+import { scheduled } from '../scenes.ts';
 import type {
   Condition,
   TimedLessonIntervention,
   LessonIntervention,
   LessonRun,
+  LessonStep,
 } from '../types.ts';
 
 /** With this seed, the replica at BKC (a Mumbai site) is the Raft leader when a lesson begins. */
@@ -45,3 +47,18 @@ export const unanswered = (client: string): Condition => [
   'in',
   ['failed', 'unknown'],
 ];
+
+/** The id keeps a system's own titles out of a lesson that runs on its scenario. */
+export const VALUES = { view: 'values', id: 'lesson' } as const;
+export const LANES = { view: 'lanes', manual: true } as const;
+export const LOG = { view: 'log' } as const;
+
+/** A step over a finished run of its own, so that a conclusion has its evidence whatever the learner did before. */
+export const replayed = (
+  { acts, plays = 0 }: Pick<LessonStep, 'acts' | 'plays'>,
+  run: LessonStep['run'] = {},
+): LessonStep => ({
+  again: true,
+  starts: STARTS + plays,
+  run: { ...run, interventions: scheduled(STARTS, acts) },
+});

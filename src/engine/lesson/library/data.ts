@@ -1,6 +1,6 @@
 import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
-import { SEED, at, lessonRead, cut, heal } from './builders.ts';
+import { SEED, VALUES, at, lessonRead, cut, heal } from './builders.ts';
 
 const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
@@ -11,6 +11,8 @@ const FANS_STOP = ['mumbai', 'delhi', 'bengaluru'].flatMap((city) =>
     value: ms(4800),
   })),
 );
+const SHARES = [{ path: SEATS, value: 'shares' }];
+const ALL_SELL_SAFELY = [['oversold', 'is', 0], ['placesSelling', 'is', 3]] as const;
 const NEWEST = { kind: 'newest', say: 'newest' } as const;
 const strategy = (value: string) => [{ path: 'strategy', value }];
 
@@ -22,7 +24,7 @@ export const likes: Lesson = {
   starts: ms(1000),
   steps: [
     {
-      say: 'threeCities',
+      say: 'threeCities', mechanism: VALUES,
       shown: { service: 'likes', key: 'likes' },
       gate: 'hand',
       acts: [at(0, cut(APART))],
@@ -41,11 +43,10 @@ export const likes: Lesson = {
       acts: [at(0, heal(APART))],
       plays: ms(3000),
       holds: [['agree', 'is', true]],
-      figure: { kind: 'sum', say: 'merged' },
       bet: {
         ask: 'howManyLost',
         options: [
-          { say: 'twoCities', if: [['lost', '>=', 100]], reply: 'added' },
+          { say: 'none', if: [['lost', 'is', 0]], why: 'keptApart' },
           {
             say: 'sameInstant',
             if: [
@@ -54,7 +55,7 @@ export const likes: Lesson = {
             ],
             reply: 'noOrder',
           },
-          { say: 'none', if: [['lost', 'is', 0]], why: 'keptApart' },
+          { say: 'twoCities', if: [['lost', '>=', 100]], reply: 'added' },
         ],
       },
     },
@@ -68,25 +69,19 @@ export const likes: Lesson = {
       acts: [at(0, cut(APART))],
       plays: ms(2000),
       exercise: {
-        goal: [
-          ['oversold', 'is', 0],
-          ['placesSelling', 'is', 3],
-        ],
+        goal: ALL_SELL_SAFELY,
         may: [],
-        hint: 'beforeTheCut',
+        hint: 'beforeTheCut', solution: { settings: SHARES },
         notes: [
           {
-            if: [
-              ['oversold', 'is', 0],
-              ['placesSelling', 'is', 3],
-            ],
+            if: ALL_SELL_SAFELY,
             say: 'ownThirty',
           },
         ],
         space: [{ say: 'how', path: SEATS, values: ['counter', 'shares'] }],
       },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', starts: ms(17_000), run: { settings: SHARES, interventions: [{ kind: 'heal', at: ms(14_000), fibres: APART }] }, holds: ALL_SELL_SAFELY },
   ],
 };
 
@@ -100,7 +95,7 @@ export const boards: Lesson = {
   starts: ms(5000),
   steps: [
     {
-      say: 'line',
+      say: 'line', mechanism: VALUES,
       gate: 'hand',
       acts: [at(0, cut(NORTH)), at(600, kabirLooks)],
       plays: ms(7000),
@@ -127,8 +122,8 @@ export const boards: Lesson = {
         ask: 'whatAtDadar',
         options: [
           { say: 'rightTime', if: [['dadar.missed', 'is', 0]], reply: 'lastNews' },
-          { say: 'pleaseWait', if: [['dadar.shows', 'is', null]], reply: 'threeOfFive' },
           { say: 'lastBefore', if: [['dadar.missed', '>=', 1]], why: 'lastNews' },
+          { say: 'pleaseWait', if: [['dadar.shows', 'is', null]], reply: 'threeOfFive' },
         ],
       },
     },
@@ -143,7 +138,7 @@ export const boards: Lesson = {
           ['borivali.answered', '>=', 33],
         ],
         may: [],
-        hint: 'between',
+        hint: 'between', solution: { settings: strategy('say-how-old') },
         notes: [
           { if: [['oldestMs', '>=', 10_001]], say: 'tooOld' },
           { if: [['borivali.answered', '>=', 33]], say: 'thenWaits' },
@@ -156,7 +151,7 @@ export const boards: Lesson = {
       again: true,
       starts: ms(11_000),
       run: { settings: strategy('say-how-old') },
-      holds: [['borivali.shows', '>=', 0]],
+      holds: [['borivali.shows', '>=', 0], ['oldestMs', '<=', 10_000]],
     },
   ],
 };

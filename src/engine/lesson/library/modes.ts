@@ -2,7 +2,7 @@ import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
 import {
   ISLAND,
-  STARTS,
+  LANES, LOG, STARTS, VALUES, replayed,
   at,
   lessonRead,
   cut,
@@ -18,7 +18,11 @@ const ANDHERI = ['western-line', 'airoli'];
 const NAVI = ['harbour', 'sion-panvel-bridge', 'airoli'];
 
 const REACH = { kind: 'reach', say: 'reach' } as const;
-const LAST_WRITE = { kind: 'writes', say: 'lastWrite' } as const;
+
+const THREE_SIDES = {
+  acts: [at(0, cut(ISLAND)), at(500, cut(ANDHERI)), at(1700, lessonPayment('asha', 100)), at(1800, lessonPayment('ravi', 300))],
+  plays: ms(2100),
+};
 
 export const refuseLesson: Lesson = {
   version: 1,
@@ -27,7 +31,7 @@ export const refuseLesson: Lesson = {
   starts: STARTS,
   steps: [
     {
-      say: 'five',
+      say: 'five', mechanism: LOG,
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 100))],
       plays: ms(200),
@@ -48,23 +52,23 @@ export const refuseLesson: Lesson = {
       bet: {
         ask: 'whoIsPaid',
         options: [
-          { say: 'nobody', if: [unanswered('asha'), unanswered('ravi')], reply: 'aSide' },
           { say: 'ashaOnly', if: [paid('asha'), unanswered('ravi')], why: 'aSide' },
           { say: 'both', if: [paid('asha'), paid('ravi')], reply: 'twoYeses' },
+          { say: 'nobody', if: [unanswered('asha'), unanswered('ravi')], reply: 'aSide' },
         ],
       },
     },
     {
-      say: 'noSide',
+      say: 'noSide', mechanism: VALUES,
       again: true,
       exercise: {
         goal: [['largestSide', '<=', 2]],
         may: ['cut', 'heal', 'asha', 'ravi'],
-        hint: 'twoCuts',
+        hint: 'twoCuts', solution: THREE_SIDES,
         offers: [cut(ISLAND), cut(ANDHERI), cut(NAVI)],
       },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', ...replayed(THREE_SIDES), holds: [['largestSide', '<=', 2], unanswered('asha'), unanswered('ravi')], figure: REACH },
   ],
 };
 
@@ -76,13 +80,17 @@ const shows = (rupees: number) =>
     ['bkc.shows', 'is', rupees],
   ] as const;
 
+const PAY_AND_REPAIR = [at(500, lessonPayment('asha', 400)), at(900, lessonPayment('ravi', 300)), at(1500, heal(ISLAND))];
+const LOST_PAYMENT = { acts: [at(0, cut(ISLAND)), ...PAY_AND_REPAIR], plays: ms(4500) };
+const CLOCK_AHEAD = { kind: 'skew', host: 'nariman-point', offset: ms(120_000) } as const;
+
 export const alwaysLesson: Lesson = {
   version: 1,
   id: 'always',
   run: inMumbai('ap', FIVE_HUNDRED),
   starts: STARTS,
   steps: [
-    { say: 'otherRule', gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(500) },
+    { say: 'otherRule', mechanism: VALUES, gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(500) },
     {
       say: 'bothPay',
       gate: 'hand',
@@ -92,14 +100,12 @@ export const alwaysLesson: Lesson = {
     {
       say: 'bothPaid',
       holds: [paid('asha'), paid('ravi')],
-      figure: { kind: 'writes', say: 'splitBrain' },
     },
     {
       say: 'repaired',
       gate: 'hand',
       acts: [at(0, heal(ISLAND))],
       plays: ms(3000),
-      figure: LAST_WRITE,
       bet: {
         ask: 'whatIsLeft',
         options: [
@@ -116,34 +122,34 @@ export const alwaysLesson: Lesson = {
       exercise: {
         goal: [LOSES],
         may: ['cut', 'heal', 'asha', 'ravi'],
-        hint: 'cutPayRepair',
+        hint: 'cutPayRepair', solution: LOST_PAYMENT,
         offers: [cut(ISLAND)],
       },
     },
     {
-      say: 'withoutCut',
+      say: 'withoutCut', mechanism: LANES,
       again: true,
       exercise: {
         goal: [LOSES],
         may: ['asha', 'ravi'],
-        hint: 'quickly',
+        hint: 'quickly', solution: { acts: [at(0, lessonPayment('asha', 400)), at(10, lessonPayment('ravi', 300))], plays: ms(500) },
         notes: [{ if: [LOSES], say: 'inTransit' }],
       },
     },
     {
-      say: 'earlierWins',
+      say: 'earlierWins', mechanism: VALUES,
       again: true,
       acts: [at(0, cut(ISLAND))],
       plays: ms(300),
       exercise: {
         goal: [['lostToClock', '>=', 1]],
         may: ['cut', 'heal', 'skew', 'asha', 'ravi'],
-        hint: 'clockAhead',
+        hint: 'clockAhead', solution: { acts: [at(0, CLOCK_AHEAD), ...PAY_AND_REPAIR], plays: ms(4500) },
         notes: [{ if: [['lostToClock', '>=', 1]], say: 'lookedNewer' }],
-        offers: [{ kind: 'skew', host: 'nariman-point', offset: ms(120_000) }],
+        offers: [CLOCK_AHEAD],
       },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', ...replayed(LOST_PAYMENT), holds: [paid('asha'), paid('ravi'), LOSES] },
   ],
 };
 
@@ -154,6 +160,12 @@ const cutAfter = (millis: number) => [
 ];
 const PENDING = ['asha.says', 'is', 'unknown'] as const;
 
+const PAYS_TWICE = {
+  acts: [at(0, lessonPayment('asha', 200)), at(40, cut(ISLAND)), at(1500, heal(ISLAND)), at(3000, lessonPayment('asha', 200))],
+  plays: ms(3500),
+};
+const DEBITED_TWICE = [['asha.taken', 'is', 400], ['asha.told', 'is', 200]] as const;
+
 export const pendingLesson: Lesson = {
   version: 1,
   id: 'pending',
@@ -161,7 +173,7 @@ export const pendingLesson: Lesson = {
   starts: STARTS,
   steps: [
     {
-      say: 'tap',
+      say: 'tap', mechanism: LANES,
       // The payment is due just before the cut, so the fault's window would leave it out.
       shown: { service: 'main', key: 'wallet', window: { since: 0 } },
       gate: 'hand',
@@ -190,12 +202,9 @@ export const pendingLesson: Lesson = {
       say: 'twice',
       again: true,
       exercise: {
-        goal: [
-          ['asha.taken', 'is', 400],
-          ['asha.told', 'is', 200],
-        ],
+        goal: DEBITED_TWICE,
         may: ['asha', 'ravi', 'cut', 'heal'],
-        hint: 'again',
+        hint: 'again', solution: PAYS_TWICE,
         notes: [
           { if: [PENDING, ['asha.taken', 'is', 0]], say: 'tooEarly' },
           { if: [PENDING, ['asha.taken', 'is', 200], ['asha.told', 'is', 0]], say: 'justRight' },
@@ -204,7 +213,7 @@ export const pendingLesson: Lesson = {
         offers: [cut(ISLAND)],
       },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', ...replayed(PAYS_TWICE), holds: DEBITED_TWICE },
   ],
 };
 
@@ -215,7 +224,7 @@ export const introLesson: Lesson = {
   run: inMumbai('cp', FIVE_HUNDRED),
   starts: STARTS,
   steps: [
-    { say: 'wallet' },
+    { say: 'wallet', mechanism: VALUES },
     {
       say: 'southOff',
       gate: 'hand',
@@ -254,16 +263,15 @@ export const introLesson: Lesson = {
       gate: 'hand',
       acts: [at(0, heal(DOUBLE_SPEND.cutFibres))],
       plays: ms(3000),
-      figure: LAST_WRITE,
       bet: {
         ask: 'whatIsLeft',
         options: [
-          { say: 'minus200', if: shows(-200), reply: 'receipt' },
-          { say: 'rs100', if: shows(100), reply: 'receipt' },
           { say: 'rs200', if: shows(200), why: 'receipt' },
+          { say: 'rs100', if: shows(100), reply: 'receipt' },
+          { say: 'minus200', if: shows(-200), reply: 'receipt' },
         ],
       },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', holds: [paid('asha'), paid('ravi'), LOSES] },
   ],
 };

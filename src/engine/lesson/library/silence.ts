@@ -2,8 +2,7 @@ import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import type { Lesson } from '../types.ts';
 import {
-  SEED,
-  STARTS,
+  ISLAND, LANES, LOG, SEED, STARTS, VALUES, replayed,
   at,
   lessonRead,
   cut,
@@ -15,6 +14,7 @@ import {
 
 const ASHAS = 'nariman-point';
 const OTHERS = ['worli', 'bkc', 'andheri', 'vashi'];
+const MAJORITY = ['worli', 'bkc', 'vashi'];
 
 export const down: Lesson = {
   version: 1,
@@ -23,14 +23,14 @@ export const down: Lesson = {
   starts: STARTS,
   steps: [
     {
-      say: 'stops',
+      say: 'stops', mechanism: LOG,
       gate: 'hand',
       acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
       plays: ms(1500),
     },
     { say: 'goesOn', holds: [paid('asha')] },
     {
-      say: 'deaf',
+      say: 'deaf', mechanism: LANES,
       again: true,
       gate: 'hand',
       acts: [
@@ -53,8 +53,8 @@ export const down: Lesson = {
       bet: {
         ask: 'herPhone',
         options: [
-          { say: 'failed', if: [['asha.says', 'is', 'failed']], reply: 'believes' },
           { say: 'pending', if: [['asha.says', 'is', 'unknown']], why: 'believes' },
+          { say: 'failed', if: [['asha.says', 'is', 'failed']], reply: 'believes' },
           { say: 'paid', if: [paid('asha')], reply: 'noYes' },
         ],
       },
@@ -65,8 +65,8 @@ export const down: Lesson = {
       exercise: {
         goal: [['largestSide', '<=', 2], unanswered('asha')],
         may: ['crash', 'restart', 'asha', 'ravi'],
-        hint: 'twoNoHarm',
-        offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'crash', host })),
+        hint: 'twoNoHarm', solution: { acts: [...MAJORITY.map((host, index) => at(300 * index, { kind: 'crash', host })), at(1800, lessonPayment('asha', 100))], plays: ms(2100) },
+        offers: MAJORITY.map((host) => ({ kind: 'crash', host })),
       },
     },
     {
@@ -74,7 +74,7 @@ export const down: Lesson = {
       again: true,
       starts: ms(2500),
       run: {
-        interventions: ['worli', 'bkc', 'vashi'].map((host) => ({
+        interventions: MAJORITY.map((host) => ({
           kind: 'crash',
           at: STARTS,
           host,
@@ -85,11 +85,11 @@ export const down: Lesson = {
       exercise: {
         goal: [paid('asha'), paid('ravi')],
         may: ['rule'],
-        hint: 'otherRule',
+        hint: 'otherRule', solution: { mode: 'ap' },
         notes: [{ if: [paid('asha'), paid('ravi')], say: 'atAPrice' }],
       },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', ...replayed({ acts: [at(0, cut(ISLAND)), at(1500, lessonPayment('asha', 100))], plays: ms(2000) }), holds: [['largestSide', 'is', 3], ['asha.says', 'is', 'failed']], figure: { kind: 'reach', say: 'sameSilence' } },
   ],
 };
 
@@ -136,7 +136,7 @@ export const beat: Lesson = {
   run: { scenario: twoCities, seed: SEED },
   starts: STARTS,
   steps: [
-    { say: 'twoMachines', gate: 'hand', acts: [at(0, cut(CABLE))], plays: ms(100) },
+    { say: 'twoMachines', mechanism: VALUES, gate: 'hand', acts: [at(0, cut(CABLE))], plays: ms(100) },
     {
       say: 'shePays',
       gate: 'hand',
@@ -164,6 +164,6 @@ export const beat: Lesson = {
       },
     },
     { say: 'choose', exercise: { goal: [SOME], may: [], answers: true } },
-    { say: 'afterwards' },
+    { say: 'afterwards', ...replayed({ acts: [at(0, cut(CABLE)), at(100, lessonPayment('asha', 400)), at(200, lessonRead('ravi'))], plays: ms(300) }), holds: [paid('asha'), ['ravi.sees', 'is', 500], ['stale', 'is', 1], ['faultless', 'is', 0]] },
   ],
 };

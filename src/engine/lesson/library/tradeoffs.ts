@@ -2,7 +2,7 @@ import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
 import {
   ISLAND,
-  STARTS,
+  LANES, STARTS, VALUES, replayed,
   at,
   lessonRead,
   cut,
@@ -16,14 +16,16 @@ const LINEARIZABLE = ['contradictions', 'is', 0] as const;
 
 const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const;
 
+/** They stop early, so that the followers have caught up with the leader when the step ends. */
+const CUSTOMERS = [{ path: 'crowd.size', value: 12 }, { path: 'crowd.end', value: ms(6500) }];
+
 export const sunny: Lesson = {
   version: 1,
   id: 'sunny',
-  // Stop the clients early, so that the followers have caught up with the leader when the lesson step ends.
-  run: inMumbai('ap', { path: 'crowd.size', value: 12 }, { path: 'crowd.end', value: ms(6500) }),
+  run: inMumbai('ap', ...CUSTOMERS),
   starts: STARTS,
   steps: [
-    { say: 'noCut', shown: { service: 'main', key: 'family-1' }, plays: ms(6000) },
+    { say: 'noCut', mechanism: { view: 'lanes', operation: 'write', span: ms(100) }, shown: { service: 'main', key: 'family-1' }, plays: ms(6000) },
     { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]] },
     {
       say: 'asksFirst',
@@ -55,18 +57,18 @@ export const sunny: Lesson = {
       figure: LATENCY,
     },
     {
-      say: 'quicker',
+      say: 'quicker', mechanism: { ...LANES, span: ms(100) },
       again: true,
       run: { settings: [] },
       shown: { service: 'main', key: 'wallet' },
       exercise: {
         goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
         may: ['asha', 'move'],
-        hint: 'toTheLeader',
+        hint: 'toTheLeader', solution: { acts: [at(0, lessonPayment('asha', 100)), at(300, { kind: 'move', client: 'asha', host: 'bkc' }), at(600, lessonPayment('asha', 100))], plays: ms(900) },
         offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'move', client: 'asha', host })),
       },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', ...replayed({ plays: ms(6000) }, { settings: CUSTOMERS }), shown: { service: 'main', key: 'family-1' }, comparesWith: 1, holds: [['dearerMs', '>=', 1], LINEARIZABLE], figure: LATENCY },
   ],
 };
 
@@ -87,7 +89,7 @@ export const quorum: Lesson = {
   run: inMumbai('tunable', ...levels(3, 3)),
   starts: STARTS,
   steps: [
-    { say: 'wAndR', gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(1200) },
+    { say: 'wAndR', mechanism: VALUES, gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(1200) },
     {
       say: 'threeAndThree',
       gate: 'hand',
@@ -113,22 +115,22 @@ export const quorum: Lesson = {
       bet: {
         ask: 'whoCanPay',
         options: [
-          { say: 'everybody', if: [paid('asha'), paid('ravi')], reply: 'readsFirst' },
-          { say: 'north', if: [unanswered('asha'), paid('ravi')], reply: 'mostNotAll' },
           { say: 'nobody', if: [unanswered('asha'), unanswered('ravi')], why: 'mostNotAll' },
+          { say: 'north', if: [unanswered('asha'), paid('ravi')], reply: 'mostNotAll' },
+          { say: 'everybody', if: [paid('asha'), paid('ravi')], reply: 'readsFirst' },
         ],
       },
     },
     {
       say: 'paySouth',
-      exercise: { goal: [paid('asha')], may: [], hint: 'twoCopies', space: W_AND_R },
+      exercise: { goal: [paid('asha')], may: [], hint: 'twoCopies', solution: { settings: levels(2, 2) }, space: W_AND_R },
     },
     {
       say: 'andRight',
       run: { settings: levels(2, 2) },
       exercise: { goal: [paid('asha'), LINEARIZABLE], may: [], hint: 'tryAll', space: W_AND_R },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', holds: [paid('asha'), paid('ravi'), ['agree', 'is', false]] },
   ],
 };
 
@@ -147,7 +149,7 @@ export const lock: Lesson = {
   starts: STARTS,
   steps: [
     {
-      say: 'overlap',
+      say: 'overlap', mechanism: LANES,
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 100)), at(120, lessonRead('ravi'))],
       plays: ms(300),
@@ -176,16 +178,16 @@ export const lock: Lesson = {
             ],
             reply: 'notWrittenYet',
           },
-          { say: 'bothPaid', if: [['paid', 'is', 2]], why: 'noLock' },
           { say: 'oneWaits', if: [['waiting', '>=', 1]], reply: 'noLock' },
+          { say: 'bothPaid', if: [['paid', 'is', 2]], why: 'noLock' },
         ],
       },
     },
     {
       say: 'onlyOne',
-      exercise: { goal: [['paid', 'is', 1], LINEARIZABLE], may: ['rule'], hint: 'oneOrder' },
+      exercise: { goal: [['paid', 'is', 1], LINEARIZABLE], may: ['rule'], hint: 'oneOrder', solution: { mode: 'cp' } },
     },
-    { say: 'afterwards' },
+    { say: 'afterwards', holds: [['paid', 'is', 2]], figure: { kind: 'quorums', say: 'atOnce' } },
     {
       say: 'conditional',
       again: true,

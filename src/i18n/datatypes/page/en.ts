@@ -112,6 +112,7 @@ export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Message
       left: (p) => `now ${formatAmount(p.balanceLeft)}`,
       checked: 'Looked up',
       sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'not yet' : mapLabel(p.valueSeen)),
+      declined: 'Not enough left',
       failedPay: 'nothing was changed',
       onlyLeft: (p) =>
         p.requestedAmount <= p.balanceLeft

@@ -110,6 +110,7 @@ export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Message
       left: (p) => `ab ${formatAmount(p.balanceLeft)}`,
       checked: 'Dekha',
       sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'abhi nahi' : mapLabel(p.valueSeen)),
+      declined: 'Itne nahi bache',
       failedPay: 'kuch nahi badla',
       onlyLeft: (p) =>
         p.requestedAmount <= p.balanceLeft

@@ -110,6 +110,7 @@ export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Message
       left: (p) => `अब ${formatAmount(p.balanceLeft)}`,
       checked: 'देखा',
       sees: (p) => (name === 'platform' && p.valueSeen === 0 ? 'अभी नहीं' : mapLabel(p.valueSeen)),
+      declined: 'इतने नहीं बचे',
       failedPay: 'कुछ नहीं बदला',
       onlyLeft: (p) =>
         p.requestedAmount <= p.balanceLeft

@@ -39,14 +39,14 @@ export const en = {
     removed: (p: { item: string }) => `removed ${p.item}`,
     checked: 'Checked',
     sees: (p: { valueSeen: number }) => rupees(p.valueSeen),
-    failed: 'Failed',
+    failed: 'Unavailable',
     failedPay: 'nothing was paid',
     'partition-limit': 'at the partition limit',
     'share-limit': 'over this replica’s share',
     'size-limit': 'size limit reached',
     failedCheck: 'nothing was shown',
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
-    declined: 'Declined',
+    declined: 'Not enough money',
     /**
      * Explains why a request for the amount `asked` was declined. `left` can exceed `asked` under escrow, where each
      * replica may sell only its own share of the stock.

@@ -12,7 +12,7 @@ export const en = {
     reach: 'CP: a payment needs a majority',
     bothTry: 'Ravi pays, then Asha. There is money for both.',
     whoIsPaid: 'Whose payment goes through?',
-    nobody: 'Nobody’s: there is a partition',
+    nobody: 'Nobody’s',
     ashaOnly: 'Only Asha’s',
     both: 'Both',
     aSide: 'Four replicas still form a majority. A partition stops the minority, not the system.',
@@ -31,12 +31,10 @@ export const en = {
     bothPay: 'The wallet holds ₹500. Asha pays ₹400 in the south, Ravi ₹300 in the north.',
     bothPaid:
       'Both are told Paid: ₹700 out of ₹500. This is split brain: both sides of a partition accept writes, each unaware of the other’s.',
-    splitBrain: 'Split brain: each side writes alone',
-    lastWrite: 'Last write wins: the earlier write is lost',
     repaired: 'The south says ₹100, the north ₹200. Next, the cables are repaired.',
     whatIsLeft: 'What will be in the wallet?',
-    minus200: 'Minus ₹200: both count',
-    rs100: '₹100: who paid first wins',
+    minus200: 'Minus ₹200',
+    rs100: '₹100',
     rs200: '₹200',
     error: 'The replicas report an error',
     noList:
@@ -70,7 +68,6 @@ export const en = {
       'Every tap was answered. Each replica misses the likes of the other two, and nobody is harmed.',
     repaired:
       'The liking has stopped. Each replica has counted only its own city. Next, the cables are repaired.',
-    merged: 'CRDT counter: the cities’ likes add up',
     howManyLost: 'How many likes will be lost?',
     twoCities: 'Those of two cities',
     sameInstant: 'A few: those of the same instant',
@@ -104,7 +101,7 @@ export const en = {
     controlOff:
       'Back to CP. This time the line breaks south of Dadar. The control room, cut off, goes on announcing.',
     whatAtDadar: 'What will Dadar show?',
-    rightTime: 'The right time: the boards agree',
+    rightTime: 'The right time',
     pleaseWait: 'Wait',
     lastBefore: 'The last time it heard',
     lastNews:
@@ -166,8 +163,8 @@ export const en = {
     ap: 'AP: nearest replica',
     cp: 'CP: leader and majority',
     howLong: 'How long will a payment take?',
-    asBefore: 'As before: nothing is broken',
-    oneJourney: '10 to 50 ms: one round trip',
+    asBefore: 'As before',
+    oneJourney: '10 to 50 ms',
     more: 'More than 50 ms',
     thereAndBack: 'Asking a majority takes round trips, partition or not.',
     twoJourneys: 'Two round trips: to the leader, and from there to a majority.',
@@ -191,8 +188,8 @@ export const en = {
     reachFive: 'Quorums of W = 1 and R = 5',
     oneAndFive: 'The same partition and the same taps, with W = 1 and R = 5.',
     whoCanPay: 'Who can pay?',
-    everybody: 'Everybody: one replica is enough',
-    north: 'The north: it has the majority',
+    everybody: 'Everybody',
+    north: 'The north',
     nobody: 'Nobody',
     readsFirst: 'To write, yes. But a payment first reads the balance, here from all five.',
     mostNotAll: 'A majority is not enough here. A read quorum of R = 5 needs every replica.',
@@ -216,7 +213,7 @@ export const en = {
     atOnce: '₹400 and ₹300 at once: both read, then write',
     sameInstant: 'From ₹600, Asha pays ₹400 and Ravi ₹300 in the same instant.',
     whatTold: 'What are they told?',
-    oneDeclined: 'One is declined: the quorums overlap',
+    oneDeclined: 'One is told Not enough money',
     bothPaid: 'Both are told Paid',
     oneWaits: 'One has to wait',
     notWrittenYet:
@@ -229,7 +226,7 @@ export const en = {
     conditional:
       'A conditional write needs no leader. At SERIAL, a majority agrees on each payment through Paxos. The same two taps again.',
     isLock:
-      'A conditional write is a lock: one payment is Paid, the other declined. The price is latency: Asha waited {asha.waitedMs}, Ravi {ravi.waitedMs}.',
+      'A conditional write is a lock: one pays, the other has not enough money. The price is latency: Asha waited {asha.waitedMs}, Ravi {ravi.waitedMs}.',
   },
   down: {
     title: 'Failure detection: crashed or cut off?',
@@ -238,13 +235,14 @@ export const en = {
     goesOn:
       'After a timeout the other four held an election. They have a new leader, and Asha’s payment goes through.',
     deaf: 'Now a one-way partition: all replicas run, but Nariman Point can send and not receive. Asha pays there.',
-    refuses: 'It missed the leader’s heartbeats, so it refused her: Failed, nothing was paid.',
+    refuses: 'It missed the leader’s heartbeats, so it refused her: Unavailable, nothing was paid.',
+    sameSilence: 'Three replicas cut off, not crashed: Asha gets the same answer',
     oneWay: 'One-way partition, in each direction',
     cannotHear: 'Before: Asha’s replica hears nobody',
     notHeard: 'Now: nobody hears Asha’s replica',
     mute: 'Turn it round: Nariman Point hears, but nobody hears it. Asha pays there.',
     herPhone: 'What will her phone say?',
-    failed: 'Failed, as before',
+    failed: 'Unavailable, as before',
     pending: 'Pending',
     paid: 'Paid',
     believes:
@@ -304,7 +302,6 @@ export const en = {
       'Her replica cannot reach a majority. It gives up availability to keep consistency.',
     otherRule:
       'Same partition, same taps, under AP: always answer. Both are told Paid. Each side writes alone: split brain.',
-    lastWrite: 'Last write wins: the earlier write is lost',
     repaired: 'Under AP, ₹700 was paid from ₹500. Next, the cables are repaired.',
     whatIsLeft: 'What will be left?',
     minus200: 'Minus ₹200',

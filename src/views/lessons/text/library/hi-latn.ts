@@ -12,7 +12,7 @@ export const hiLatn: LessonMessages = {
     reach: 'CP: payment ko majority chahiye',
     bothTry: 'Pehle Ravi ka payment, phir Asha ka. Paise dono ke liye kaafi hain.',
     whoIsPaid: 'Kiska payment hoga?',
-    nobody: 'Kisi ka nahi: network kata hai',
+    nobody: 'Kisi ka nahi',
     ashaOnly: 'Sirf Asha ka',
     both: 'Dono ka',
     aSide:
@@ -34,12 +34,10 @@ export const hiLatn: LessonMessages = {
       'Wallet mein ₹500 hain. South mein Asha ka ₹400 ka payment hai, North mein Ravi ka ₹300 ka.',
     bothPaid:
       'Dono ko Paid dikha: ₹500 mein se ₹700 kharch. Yeh split brain hai: partition ki dono sides ek doosre se bekhabar writes leti hain.',
-    splitBrain: 'Split brain: dono taraf alag write',
-    lastWrite: 'Last write wins: pehla write kho gaya',
     repaired: 'South mein ₹100 dikh raha hai, North mein ₹200. Ab cables repair hongi.',
     whatIsLeft: 'Wallet mein kya bachega?',
-    minus200: 'Minus ₹200: dono katenge',
-    rs100: '₹100: pehla payment jeetega',
+    minus200: 'Minus ₹200',
+    rs100: '₹100',
     rs200: '₹200',
     error: 'Replicas error denge',
     noList:
@@ -73,7 +71,6 @@ export const hiLatn: LessonMessages = {
       'Har tap ka jawab mila. Kisi replica ke paas baaki do ke likes nahi hain, par nuksaan kisi ka nahi hua.',
     repaired:
       'Likes aane band ho gaye. Har replica ne sirf apne sheher ke likes gine hain. Ab cables repair hongi.',
-    merged: 'CRDT counter: sab sheheron ke likes jud gaye',
     howManyLost: 'Kitne likes kho jayenge?',
     twoCities: 'Do sheheron ke saare',
     sameInstant: 'Thode se: jo ek saath aaye',
@@ -107,7 +104,7 @@ export const hiLatn: LessonMessages = {
     controlOff:
       'Mode phir CP hai. Is baar line Dadar ke south mein kategi. Control room udhar se announce karta rahega.',
     whatAtDadar: 'Dadar mein kya dikhega?',
-    rightTime: 'Sahi time: boards ek jaise hain',
+    rightTime: 'Sahi time',
     pleaseWait: 'Rukiye',
     lastBefore: 'Aakhri suna hua time',
     lastNews:
@@ -173,8 +170,8 @@ export const hiLatn: LessonMessages = {
     ap: 'AP: paas wala replica',
     cp: 'CP: leader aur majority',
     howLong: 'Ek payment mein kitna time lagega?',
-    asBefore: 'Pehle jitna: kuch toota nahi hai',
-    oneJourney: '10 se 50 ms: ek round trip',
+    asBefore: 'Pehle jitna',
+    oneJourney: '10 se 50 ms',
     more: '50 ms se zyada',
     thereAndBack: 'Majority se poochne mein aana-jaana lagta hi hai, partition ho ya na ho.',
     twoJourneys: 'Round trip do lagte hain: pehle leader tak, phir wahan se majority tak.',
@@ -199,8 +196,8 @@ export const hiLatn: LessonMessages = {
     reachFive: 'Quorum: W = 1 aur R = 5',
     oneAndFive: 'Partition aur taps wahi hain, par ab W = 1 aur R = 5.',
     whoCanPay: 'Kiska payment hoga?',
-    everybody: 'Sabka: ek replica kaafi hai',
-    north: 'North ka: wahan majority hai',
+    everybody: 'Sabka',
+    north: 'North ka',
     nobody: 'Kisi ka nahi',
     readsFirst:
       'Likhne ke liye ek kaafi hai. Par payment pehle balance padhta hai, yahan paanchon replicas se.',
@@ -227,7 +224,7 @@ export const hiLatn: LessonMessages = {
     sameInstant:
       'Wallet mein ₹600 hain. Ek hi pal mein Asha ka ₹400 ka payment hai, aur Ravi ka ₹300 ka.',
     whatTold: 'Dono ko kya jawab milega?',
-    oneDeclined: 'Ek decline hoga: quorums mein overlap hai',
+    oneDeclined: 'Ek ko jawab milega: paise kam hain',
     bothPaid: 'Dono ka payment hoga',
     oneWaits: 'Ek ko rukna padega',
     notWrittenYet:
@@ -241,7 +238,7 @@ export const hiLatn: LessonMessages = {
     conditional:
       'Conditional write ko leader nahi chahiye. SERIAL par majority har payment ko Paxos se tay karti hai. Ab wahi do taps phir se.',
     isLock:
-      'Conditional write lock hai: ek payment hua, doosra decline. Keemat hai latency: Asha ko {asha.waitedMs} lage, Ravi ko {ravi.waitedMs}.',
+      'Conditional write lock hai: ek payment hua, doosre ke liye paise kam. Keemat hai latency: Asha ko {asha.waitedMs} lage, Ravi ko {ravi.waitedMs}.',
   },
   down: {
     title: 'Failure detection: band ya kata?',
@@ -251,13 +248,14 @@ export const hiLatn: LessonMessages = {
       'Timeout ke baad baaki chaar ne election se naya leader chuna, aur Asha ka payment ho gaya.',
     deaf: 'Ab one-way partition hai: Nariman Point message bhej sakta hai, par usko koi message nahi milta. Asha ka payment wahin aayega.',
     refuses:
-      'Usko leader ki heartbeat nahi mili, isliye usne Asha ko mana kar diya: Failed, paise nahi kate.',
+      'Usko leader ki heartbeat nahi mili, isliye usne Asha ko mana kar diya: Unavailable, paise nahi kate.',
+    sameSilence: 'Teen replicas band nahi, sirf kate hain: Asha ko wahi jawab',
     oneWay: 'One-way partition, dono dishaon mein',
     cannotHear: 'Pehle: Asha ka replica kisi ko nahi sunta',
     notHeard: 'Ab: Asha ke replica ko koi nahi sunta',
     mute: 'Ab ulta: Nariman Point sunta hai, par uski koi nahi sunta. Asha ka payment wahin aayega.',
     herPhone: 'Asha ke phone par kya aayega?',
-    failed: 'Failed, pehle ki tarah',
+    failed: 'Unavailable, pehle ki tarah',
     pending: 'Pending',
     paid: 'Paid',
     believes:
@@ -323,7 +321,6 @@ export const hiLatn: LessonMessages = {
       'Asha ka replica majority tak nahi pahunchta. Consistency bachane ke liye woh availability chhod deta hai.',
     otherRule:
       'Partition aur taps wahi, par mode AP hai: jawab zaroor. Dono ko Paid dikha. Har side akele likhti hai: yeh split brain hai.',
-    lastWrite: 'Last write wins: pehla write kho gaya',
     repaired: 'AP mein ₹500 mein se ₹700 kharch hue. Ab cables repair hongi.',
     whatIsLeft: 'Kya bachega?',
     minus200: 'Minus ₹200',
