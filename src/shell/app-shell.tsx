@@ -112,15 +112,17 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       ) : (
         <>
           {isPrerendering !== true && place}
-          {story ? (
+          {lesson ? (
+            <lesson.Column />
+          ) : story ? (
             <story.Column />
           ) : (
             <section className="side" aria-label={words.app.column} inert={covered}>
               <Top />
-              {lesson ? <lesson.Column /> : <Caption />}
+              <Caption />
               <div className={showsMode ? 'part-rule' : 'part-rule later'}>
                 <ModeRow />
-                {isLive && !lesson && !system && <Slot name="belowMode" />}
+                {isLive && !system && <Slot name="belowMode" />}
               </div>
               {isLive && <DashboardPlace />}
               <Phones />

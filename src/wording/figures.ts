@@ -9,6 +9,8 @@ export type Grade = 'good' | 'partial' | 'bad' | 'none';
 
 /** Below this many requests, show counts: a percentage would imply too much precision. */
 export const COUNTS_BELOW = 20;
+/** Of fewer answers than this, the 99th percentile is just the slowest. */
+export const LEAST_FOR_P99 = 100;
 /** The lowest availability rated good: the smallest value that rounds to 95%. */
 const GOOD_FROM = 0.945;
 /** Availability below this is rated `bad`. It is set low so that a service that answers only reads rates `partial`. */

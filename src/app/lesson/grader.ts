@@ -2,6 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { isAlike, isSound, scenesOf } from '../../engine/index.ts';
 import type { Lesson, ProofWorld, Run } from '../../engine/index.ts';
+import { solutionScene } from '../../engine/internal.ts';
 import type { OpenTaskWorker } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type { App } from '../state/app.ts';
@@ -52,6 +53,24 @@ export class Grader {
         onError: this.onError,
       }),
     );
+  }
+
+  /** Plays the exercise's solution, or tries every choice if it has none. Returns false if there is nothing new to show. */
+  showSolution(): boolean {
+    const { scenes, stepIndex, stepResults, shownSolution, settingsOutcomes } = this.state;
+    const exercise = stepOf(this.state)?.exercise;
+    if (!exercise || shownSolution) return false;
+    const scene = solutionScene(exercise, scenes[stepIndex]!);
+    const answers = stepResults[stepIndex]?.desk?.judged;
+    if (scene) {
+      this.store.setState({ shownSolution: scene, solution: null, latestJudgement: null });
+      this.app.player.playExcerpt({ run: scene.run, at: scene.from }, scene.until);
+    } else if (answers) {
+      this.store.setState({ triedAnswerIndexes: [...answers.keys()] });
+      this.tryProofAnswer(0);
+    } else if (exercise.space && !settingsOutcomes) this.tryAllSettings();
+    else return false;
+    return true;
   }
 
   tryAllSettings(): void {

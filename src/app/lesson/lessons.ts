@@ -11,6 +11,7 @@ import type { LessonPlace, State } from '../state/state.ts';
 import { FinishedLessons } from './finished.ts';
 import { Grader } from './grader.ts';
 import { compileLessonStep, isRemark } from './lesson-steps.ts';
+import { isDone } from './progress.ts';
 import { builtInLesson, closingPanel, indexOfStop, stopBeside, stopsOf } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { inLesson, currentLessonPlace, lessonPlaceholder } from '../player/guided.ts';
@@ -105,6 +106,7 @@ class Lessons {
     return {
       ...step,
       keepsRun: () => this.commentsOnRun(stop),
+      onNext: () => this.continueExercise(),
       onEnter: ({ keptRun }) => {
         this.grader.beginAttempt(stop, talkMinutes);
         store.setState({ notice: null, sharedRun: null });
@@ -120,6 +122,16 @@ class Lessons {
         this.grader.judgeAttempt();
       },
     };
+  }
+
+  /** A press skips to the end of a solution that is playing. A clicker cannot solve an exercise, so it asks for one. */
+  private continueExercise(): boolean {
+    const { playhead, isPresenterPaced } = this.app.store.getState();
+    const grading = this.grader.store.getState();
+    const end = grading.shownSolution?.until ?? 0;
+    if (playhead >= end) return isPresenterPaced && !isDone(grading) && this.grader.showSolution();
+    this.app.actions.seekAndPause(end);
+    return true;
   }
 
   /** A remark is about what is on screen if it follows the learner's solution, or a step that the talk leaves out. */
@@ -151,7 +163,8 @@ class Lessons {
       actions.compare([]);
     if (stopAt === null) return;
     const start = (phase === 'waiting' && step.promptOver) || step.start!;
-    const run = this.grader.store.getState().shownProofRun?.run ?? start.run!;
+    const { shownProofRun, shownSolution } = this.grader.store.getState();
+    const run = (shownProofRun ?? shownSolution ?? start).run!;
     if (now.run !== before.run && !isSameRun(now.run, run)) player.restartStep();
     else if (now.playhead > stopAt && now.playhead !== before.playhead)
       actions.seekAndPause(stopAt);

@@ -36,6 +36,8 @@ export interface StepAttempt {
   readonly triedAnswerIndexes: readonly number[];
   /** The CAP proof compares two executions, one with a payment and one without. This is the one on screen. */
   readonly shownProofRun: ProofWorld | null;
+  /** The lesson's own solution, while it is on screen in place of the learner's run. */
+  readonly shownSolution: Scene | null;
 }
 
 export interface Grading extends StepAttempt {
@@ -64,6 +66,7 @@ export const UNTRIED: StepAttempt = {
   settingsOutcomes: null,
   triedAnswerIndexes: [],
   shownProofRun: null,
+  shownSolution: null,
 };
 
 export const CLOSED: Grading = {
@@ -79,12 +82,12 @@ export const CLOSED: Grading = {
 export const stepOf = ({ lesson, stepIndex }: Grading): LessonStep | undefined =>
   lesson?.steps[stepIndex];
 
-export const isSpaceTried = (progress: LessonProgress): boolean =>
+export const isSpaceTried = (progress: Grading): boolean =>
   progress.settingsOutcomes?.length ===
   settingCombinations(stepOf(progress)?.exercise?.space ?? []).length;
 
 /** True if the exercise is solved, or every option has been tried without a solution. */
-export function isDone(progress: LessonProgress): boolean {
+export function isDone(progress: Grading): boolean {
   const { solution, settingsOutcomes, triedAnswerIndexes, stepResults, stepIndex } = progress;
   const isHopeless = isSpaceTried(progress) && !settingsOutcomes?.some(({ solves }) => solves);
   return (

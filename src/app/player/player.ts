@@ -94,7 +94,7 @@ export class Player {
     }
     if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
     else if (guided.phase === 'playing') this.skipWaiting(guided);
-    else this.move(guided, 1);
+    else if (guided.step.onNext?.() !== true) this.move(guided, 1);
   }
 
   /** Shows the result of a step that has a `start`, without the wait, and stays on it. */

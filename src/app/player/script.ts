@@ -77,6 +77,8 @@ export interface Step {
   readonly lessonPlace?: LessonPlace;
   readonly onEnter?: StepHook;
   readonly onDone?: StepHook;
+  /** Called on a press once the step is done. If true, the step had more to show, and stays. */
+  readonly onNext?: () => boolean;
 }
 
 export interface CaptionText {

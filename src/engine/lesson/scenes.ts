@@ -34,8 +34,10 @@ function runOf(written: LessonRun, acts: readonly Intervention[]): Run {
 }
 
 /** Adds 1 µs, because an intervention must be later than the simulation's current time. */
-export const scheduled = (from: Micros, acts: readonly TimedLessonIntervention[] = []): Intervention[] =>
-  acts.map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
+export const scheduled = (
+  from: Micros,
+  acts: readonly TimedLessonIntervention[] = [],
+): Intervention[] => acts.map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
 
 function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPart {
   if (step.bet) return 'bet';
@@ -54,14 +56,15 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
     acts = [...(step.again ? [] : acts), ...scheduled(from, step.acts)];
     written = { ...written, ...step.run };
     const other = scenes[step.comparesWith ?? index - 1];
-const left = other && { run: other.run, until: other.until, shown: other.shown };
+    const left = other && { run: other.run, until: other.until, shown: other.shown };
     scenes.push({
       run: runOf(written, acts),
       from,
       until: from + (step.plays ?? 0),
       shown: step.shown ?? last?.shown ?? null,
       part: partOf(step, index === lesson.steps.length - 1, last?.part ?? 'see'),
-      before: (step.again || step.run || step.comparesWith !== undefined ? left : last?.before) ?? null,
+      before:
+        (step.again || step.run || step.comparesWith !== undefined ? left : last?.before) ?? null,
     });
   }
   return scenes;

@@ -91,7 +91,9 @@ const exercise = v.strictObject({
   may: may(listSchema(id, LIMITS.clients)),
   hands: may(integer(0, LIMITS.interventions)),
   hint: may(word),
-  solution: may(v.strictObject({ mode: run.mode, settings: run.settings, acts: timedActs, plays: may(time) })),
+  solution: may(
+    v.strictObject({ mode: run.mode, settings: run.settings, acts: timedActs, plays: may(time) }),
+  ),
   notes: may(listSchema(v.strictObject({ if: conditions, say: word }), MOST.notes)),
   offers: may(listSchema(untimedIntervention, MOST.offers)),
   space: may(listSchema(dimension, MOST.dimensions)),
@@ -202,7 +204,10 @@ function checkFields(
   return checkTimes({ acts, plays }, scene.from);
 }
 
-function checkTimes({ acts = [], plays = 0 }: Pick<LessonStep, 'acts' | 'plays'>, from: number): ValidationFailure | null {
+function checkTimes(
+  { acts = [], plays = 0 }: Pick<LessonStep, 'acts' | 'plays'>,
+  from: number,
+): ValidationFailure | null {
   const late = acts.findIndex(({ after }) => after >= plays);
   if (late >= 0)
     return refused('contradicts', `acts.${late}.after`, { with: 'plays', how: 'above' });
@@ -276,7 +281,10 @@ function checkSolution({ exercise }: LessonStep, scene: Scene): ValidationFailur
   const checked = checkTimes(exercise.solution, scene.until) ?? resolveScenario(solved);
   if (!checked.ok) return within(path, checked.problem);
   const { foul } = conductIn(exercise, scene.run, solved);
-  return foul && refused('contradicts', path, either(foul === 'too-many' ? 'exercise.hands' : 'exercise.may'));
+  return (
+    foul &&
+    refused('contradicts', path, either(foul === 'too-many' ? 'exercise.hands' : 'exercise.may'))
+  );
 }
 
 function checkStep(
@@ -290,7 +298,10 @@ function checkStep(
   if (!step.again && scene.from < (last?.until ?? 0))
     return refused('contradicts', 'starts', { with: `steps.${index - 1}.plays`, how: 'below' });
   if ((step.comparesWith ?? -1) >= index)
-    return refused('out-of-range', 'comparesWith', { expected: `<${index}`, received: String(step.comparesWith) });
+    return refused('out-of-range', 'comparesWith', {
+      expected: `<${index}`,
+      received: String(step.comparesWith),
+    });
   const unfit = checkFields(step, scene) ?? (step.bet && checkBet(step.bet));
   if (unfit) return unfit;
   const scenario = checkRuns(step, scene);
@@ -298,7 +309,9 @@ function checkStep(
   const said = Object.values(lesson.words ?? {});
   const unsaid = wordsOf(step).find((name) => !said.some((all) => Object.hasOwn(all, name)));
   return unsaid === undefined
-    ? (checkNames(step, scene, scenario.value) ?? checkFree(step, scene, scenario.value) ?? checkSolution(step, scene))
+    ? (checkNames(step, scene, scenario.value) ??
+        checkFree(step, scene, scenario.value) ??
+        checkSolution(step, scene))
     : unknown('words', unsaid, '');
 }
 

@@ -10,7 +10,7 @@ import { count, shortTime } from '../../i18n/format.ts';
 import type { CompareMessages } from '../../i18n/compare/en.ts';
 import { useActions, useApp, useMessages } from '../../kit/context.ts';
 import { useEverySystem } from '../../kit/systems.ts';
-import { availabilityText, sideColour } from '../../wording/figures.ts';
+import { LEAST_FOR_P99, availabilityText, sideColour } from '../../wording/figures.ts';
 import { outcomeGrade, gradedVerdict, windowName } from '../../wording/outcomes.ts';
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
 import { sideName } from '../../wording/sides.ts';
@@ -198,7 +198,8 @@ function LatencyRows({ text, outcomes, axisMax }: Part & { readonly axisMax: num
       headingExtra={isStretched && <small>{latency.stretched}</small>}
     >
       {(['p50', 'p99'] as const).map((quantile, index) => {
-        const micros = outcomes.latency[quantile];
+        const isTooFew = quantile === 'p99' && outcomes.latency.count < LEAST_FOR_P99;
+        const micros = isTooFew ? null : outcomes.latency[quantile];
         return (
           <MetricBar
             key={quantile}

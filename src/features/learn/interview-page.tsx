@@ -3,6 +3,7 @@ import { builtInLesson } from '../../app/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
 import type { LearnMessages } from '../../views/lessons/text/all-en.ts';
 import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
 import { LearnPage } from './learn-page.tsx';
 import { linkTerms } from '../../kit/terms.tsx';
 import { QuietButton } from '../../kit/buttons.tsx';
@@ -55,6 +56,9 @@ export const INTERVIEW_SYSTEMS: Readonly<
 
 const SECONDS = 30;
 
+/** Interviews are mostly held in English. */
+const loadEnglish = async () => (await import('../../i18n/card/en.ts')).en.interview.questions;
+
 export function InterviewPage() {
   const context = useLessonTextContext();
   return (
@@ -73,7 +77,9 @@ function Question({
   questionId,
 }: LessonTextProps & { readonly questionId: QuestionId }) {
   const { interview: text } = textContext.text;
-  const { app } = useShell();
+  const { app, language } = useShell();
+  const [isEnglishShown, showEnglish] = useState(false);
+  const english = useLazy(isEnglishShown ? loadEnglish : null, app.actions.reportPanelLoadFailure);
   const lessons = useLessons();
   // Seconds left on the question's timer. Null before it starts; at 0 the model answer is shown.
   const [left, setLeft] = useState<number | null>(null);
@@ -100,6 +106,13 @@ function Question({
         {left !== null && left > 0 && text.left({ secondsLeft: left })}
       </p>
       <p aria-live="polite">{left === 0 && linkTerms(answer)}</p>
+      <div aria-live="polite" lang="en">
+        {isEnglishShown && english && language !== 'en' && (
+          <p>
+            <b>{english[questionId][0]}</b> {english[questionId][1]}
+          </p>
+        )}
+      </div>
       <div className="panel-buttons learn-buttons">
         <button
           type="button"
@@ -111,6 +124,11 @@ function Question({
         <QuietButton aria-expanded={left === 0} onClick={() => setLeft(left === 0 ? null : 0)}>
           {text.ours}
         </QuietButton>
+        {language !== 'en' && (
+          <QuietButton aria-expanded={isEnglishShown} onClick={() => showEnglish(!isEnglishShown)}>
+            {text.inEnglish}
+          </QuietButton>
+        )}
         {(lesson !== undefined || BUILT_IN_NAMES.includes(id)) && (
           <QuietButton onClick={show}>{text.show}</QuietButton>
         )}

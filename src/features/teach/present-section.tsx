@@ -2,10 +2,15 @@ import { useState } from 'react';
 import type { Lesson } from '../../engine/index.ts';
 import { PageSection } from '../../kit/page.tsx';
 import { useRunTitle } from '../../kit/use-run-title.ts';
-import { TALKS, stopsOf } from '../../app/lesson/talks.ts';
+import { NUMBERED, TALKS, stopsOf } from '../../app/lesson/talks.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
-import { Radio } from '../../kit/inputs.tsx';
+import { Radio, Select } from '../../kit/inputs.tsx';
+import { useLazy } from '../../kit/lazy.ts';
+import type { Load } from '../../kit/lazy.ts';
+import type { Texts } from '../../kit/load-system.ts';
+import { PLAYGROUNDS, playgroundOf } from '../../app/state/destinations.ts';
+import { openSystem } from '../../views/systems/open-system.ts';
 import { useLessonTextContext, useLessons, useProgress } from '../../views/lessons/kit.ts';
 import { enterPresenterView } from './presenter/presenter.ts';
 import { usePageAddress } from '../../views/share/page-address.ts';
@@ -18,65 +23,117 @@ import { hasPanel } from '../../app/state/panels.ts';
 import '../../views/lessons/learn.css';
 import './teach.css';
 
-/** What is presented: the open run or lesson, the opening, or a talk of so many minutes. */
-type Subject = 'current' | 'opening' | number;
+type Subject = keyof LessonTextContext['text']['hall']['subjects'];
 
-/** The talk whose handout is offered while the subject has none. */
 const USUAL_TALK = 20;
+
+const loadSystemTexts: Load<Texts> = async (language) =>
+  (await import('../../kit/load-system.ts')).loadTexts(language);
 
 export function PresentSection() {
   const context = useLessonTextContext();
   const shell = useShell();
   const { actions } = shell.app;
   const lessons = useLessons();
-  const { lesson, talkMinutes } = useProgress();
+  const { lesson: openLesson, talkMinutes } = useProgress();
   const runTitle = useRunTitle();
   const isOpening = useApp(inOpening);
-  const [subject, setSubject] = useState<Subject>(
-    isOpening ? 'opening' : (lesson && talkMinutes) || 'current',
-  );
+  const isPlayground = useApp((state) => playgroundOf(state) !== null);
+  const open = isOpening ? 'opening' : isPlayground ? 'playground' : 'current';
+  const [chosen, choose] = useState<Subject | null>(talkMinutes > 0 ? 'talk' : null);
+  const subject = chosen ?? open;
+  const [minutes, setMinutes] = useState(talkMinutes || USUAL_TALK);
+  const [lessonIndex, setLessonIndex] = useState(0);
+  const [system, setSystem] = useState<string | null>(null);
+  const systemTexts = useLazy(subject === 'system' ? loadSystemTexts : null);
   if (!context) return null;
   const { hall: text } = context.text;
-  const option = (value: Subject, name: string, hint: string) => (
-    <Radio
-      key={value}
-      name="subject"
-      checked={value === subject}
-      onChange={() => setSubject(value)}
-    >
-      <span>
-        <b>{name}</b> <small>{hint}</small>
-      </span>
-    </Radio>
-  );
-  const present = (): void => {
-    const isTalk = typeof subject === 'number';
-    actions.dismissNotice();
-    if (isTalk) lessons.start(stopsOf(subject)[0]!, subject);
-    else if (subject === 'opening') {
-      actions.pushHistoryEntry();
-      actions.startOpening();
-    } else actions.openPanel(null);
-    enterPresenterView(shell, () => isTalk && actions.openPanel('intro'));
-  };
+  const lesson = NUMBERED[lessonIndex]!;
+  const systems = Object.entries(systemTexts ?? {})
+    .filter(([id]) => !Object.hasOwn(PLAYGROUNDS, id))
+    .map(([id, { name = id }]) => [id, name] as const);
+  const systemId = system ?? systems[0]?.[0] ?? '';
   // Talks and handouts are made of lessons.
   const hasLessons = hasPanel('learn');
+  const subjects: readonly Subject[] = [
+    ...(open === 'current' ? (['current'] as const) : []),
+    'playground',
+    'opening',
+    ...(hasLessons ? (['talk', 'lesson'] as const) : []),
+    ...(hasPanel('systems') ? (['system'] as const) : []),
+  ];
+  const start: Readonly<Record<Subject, () => void>> = {
+    current: () => actions.openPanel(null),
+    playground: () => (isPlayground ? actions.openPanel(null) : actions.openPlayground('mumbai')),
+    opening: () => {
+      actions.pushHistoryEntry();
+      actions.startOpening();
+    },
+    talk: () => lessons.start(stopsOf(minutes)[0]!, minutes),
+    lesson: () => lessons.start({ lesson, stepIndex: 0 }),
+    system: () => openSystem(shell.app, systemId),
+  };
+  const present = (): void => {
+    actions.dismissNotice();
+    start[subject]();
+    enterPresenterView(shell, () => subject === 'talk' && actions.openPanel('intro'));
+  };
+  const openTitle = openLesson ? titleOf(context, openLesson) : runTitle;
   const handoutOf =
-    typeof subject === 'number' ? subject : (subject === 'current' && lesson) || USUAL_TALK;
+    subject === 'lesson' ? lesson : (subject === 'current' && openLesson) || minutes;
   return (
     <PageSection title={text.present} hint={text.presentHint}>
       <fieldset className="teach-subjects">
         <legend className="sr-only">{text.subject}</legend>
-        {!isOpening &&
-          option('current', text.current, lesson ? titleOf(context, lesson) : runTitle)}
-        {option('opening', text.opening, text.openingHint)}
-        {hasLessons &&
-          TALKS.map((minutes) => option(minutes, text.minutes({ minutes }), text.talk))}
+        {subjects.map((each) => (
+          <Radio key={each} name="subject" checked={each === subject} onChange={() => choose(each)}>
+            <span>
+              <b>{text.subjects[each][0]}</b> <small>{text.subjects[each][1] ?? openTitle}</small>
+            </span>
+          </Radio>
+        ))}
       </fieldset>
-      <Button onClick={present}>{text.start}</Button>
-      <p className="second">{text.how}</p>
+      <div className="teach-start">
+        {subject === 'talk' && (
+          <Select<number>
+            aria-label={text.which.talk}
+            value={minutes}
+            options={TALKS.map((each) => [each, text.minutes({ minutes: each })])}
+            onChange={setMinutes}
+          />
+        )}
+        {subject === 'lesson' && (
+          <Select<number>
+            aria-label={text.which.lesson}
+            value={lessonIndex}
+            options={NUMBERED.map((each, index) => [
+              index,
+              `${index + 1}. ${titleOf(context, each)}`,
+            ])}
+            onChange={setLessonIndex}
+          />
+        )}
+        {subject === 'system' && (
+          <Select<string>
+            aria-label={text.which.system}
+            value={systemId}
+            options={systems}
+            onChange={setSystem}
+          />
+        )}
+        <Button disabled={subject === 'system' && !systemTexts} onClick={present}>
+          {text.start}
+        </Button>
+      </div>
+      {(subject === 'talk' || subject === 'lesson') && <p className="second">{text.how}</p>}
       {/* The key discards a handout that was prepared for another subject. */}
-      {hasLessons && <Notes key={subject} context={context} lessonOrTalk={handoutOf} />}
+      {hasLessons && (
+        <Notes
+          key={`${subject} ${minutes} ${lessonIndex}`}
+          context={context}
+          lessonOrTalk={handoutOf}
+        />
+      )}
     </PageSection>
   );
 }

@@ -127,7 +127,11 @@ export const LESSON_ALIASES = object({
       offers: { alias: 'buttons', ...interventions },
       space: { alias: 'settings', ...each({ say: 'label', path }) },
       answers: 'capProof',
-      solution: object({ settings: each({ path }), acts: { alias: 'interventions', ...interventions }, plays: 'duration' }),
+      solution: object({
+        settings,
+        acts: { alias: 'interventions', ...interventions },
+        plays: 'duration',
+      }),
     }),
   }),
 });

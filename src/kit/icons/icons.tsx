@@ -178,6 +178,7 @@ export type ToolKind =
   | 'sliders'
   | 'beside'
   | 'inspect'
+  | 'present'
   | 'together'
   | 'end'
   | 'share'
@@ -225,6 +226,7 @@ const TOOLS: Readonly<Record<ToolKind, ReactNode>> = {
       strokeWidth="2"
     />
   ),
+  present: <path d="M2.5 3h15v10h-15zM10 13v4M6 17.5h8" {...line} strokeWidth="2" />,
   beside: <path d="M2 4h6v12H2zM12 4h6v12h-6z" {...line} strokeWidth="2" />,
   share: <path d="M10 12V2.8M6.4 6L10 2.5 13.6 6M4 10v7h12v-7" {...line} strokeWidth="2" />,
   settings: (

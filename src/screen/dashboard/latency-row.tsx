@@ -1,14 +1,13 @@
 import type { Micros } from '../../engine/index.ts';
 import { shortTime } from '../../i18n/format.ts';
 import { latencyPoints, recentSeconds } from '../../wording/chart-series.ts';
+import { LEAST_FOR_P99 } from '../../wording/figures.ts';
 import { hasStretchedDelays } from '../../wording/map-choice.ts';
 import { OtherFigure, RowChart } from './chart.tsx';
 import { Figure, RowHeading } from './parts.tsx';
 import type { WindowOutcomes, ViewProps } from './view.ts';
 
 const LEAST_MAX: Micros = 10_000;
-/** Of fewer answers than this, the 99th percentile is just the slowest. */
-const LEAST_FOR_P99 = 100;
 
 const figureOf = ({ outcomes: { latency } }: WindowOutcomes): string | null =>
   latency.p50 === null ? null : shortTime(latency.p50);

@@ -10,19 +10,16 @@ const hasMechanism = ({ scenario, summary }: State): boolean =>
   (summary.blockTree ?? summary.flows ?? scenario.waitingRoom) !== undefined ||
   focusOf(scenario).isSumOfWrites;
 
-/** The view under any map but a system's, whose page has its own place for it. */
+/** The view under any map but a system's or a lesson's, which have their own place for it. */
 export function MechanismPlace() {
   const { system } = useShell();
   const isWanted = useApp((state) => {
-    const { blockTree, flows } = state.summary;
+    const { blockTree } = state.summary;
     if (state.comparedRuns.length > 0) return blockTree !== undefined;
     // `system` loads later than the run, and the view must not appear here in the meantime.
     const isPlain =
       typeof state.run.scenario !== 'string' && state.run.scenario.system === undefined;
-    // A lesson reveals a sum itself, after its bet.
-    return inLesson(state)
-      ? (blockTree ?? flows) !== undefined
-      : isPlain && !system && hasMechanism(state);
+    return isPlain && !system && !inLesson(state) && hasMechanism(state);
   });
   return (
     isWanted && (

@@ -29,10 +29,11 @@ export function useTicket({ lastOperation, displayValue }: PhoneState): PhoneRes
   return lastOperation && ticketText(words, lastOperation, host, displayValue);
 }
 
-/** Drops a phone's opening balance where traffic spends from the wallet at once, since it would contradict the map. */
+/** Drops a phone's opening balance where it would contradict the map: under traffic on its wallet, and in a lesson. */
 export function useDisplayedPhone(phone: PhoneState): PhoneState {
   const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === phone.key && crowd.size > 0);
-  return isShared && phone.repliedAt === 0
+  const isLesson = useApp(inLesson);
+  return (isShared || isLesson) && phone.repliedAt === 0
     ? { ...phone, balance: null, repliedAt: null, staleFor: null }
     : phone;
 }

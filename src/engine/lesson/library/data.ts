@@ -12,7 +12,10 @@ const FANS_STOP = ['mumbai', 'delhi', 'bengaluru'].flatMap((city) =>
   })),
 );
 const SHARES = [{ path: SEATS, value: 'shares' }];
-const ALL_SELL_SAFELY = [['oversold', 'is', 0], ['placesSelling', 'is', 3]] as const;
+const ALL_SELL_SAFELY = [
+  ['oversold', 'is', 0],
+  ['placesSelling', 'is', 3],
+] as const;
 const NEWEST = { kind: 'newest', say: 'newest' } as const;
 const strategy = (value: string) => [{ path: 'strategy', value }];
 
@@ -24,7 +27,8 @@ export const likes: Lesson = {
   starts: ms(1000),
   steps: [
     {
-      say: 'threeCities', mechanism: VALUES,
+      say: 'threeCities',
+      mechanism: VALUES,
       shown: { service: 'likes', key: 'likes' },
       gate: 'hand',
       acts: [at(0, cut(APART))],
@@ -71,7 +75,8 @@ export const likes: Lesson = {
       exercise: {
         goal: ALL_SELL_SAFELY,
         may: [],
-        hint: 'beforeTheCut', solution: { settings: SHARES },
+        hint: 'beforeTheCut',
+        solution: { settings: SHARES },
         notes: [
           {
             if: ALL_SELL_SAFELY,
@@ -81,7 +86,12 @@ export const likes: Lesson = {
         space: [{ say: 'how', path: SEATS, values: ['counter', 'shares'] }],
       },
     },
-    { say: 'afterwards', starts: ms(17_000), run: { settings: SHARES, interventions: [{ kind: 'heal', at: ms(14_000), fibres: APART }] }, holds: ALL_SELL_SAFELY },
+    {
+      say: 'afterwards',
+      starts: ms(17_000),
+      run: { settings: SHARES, interventions: [{ kind: 'heal', at: ms(14_000), fibres: APART }] },
+      holds: ALL_SELL_SAFELY,
+    },
   ],
 };
 
@@ -95,7 +105,8 @@ export const boards: Lesson = {
   starts: ms(5000),
   steps: [
     {
-      say: 'line', mechanism: VALUES,
+      say: 'line',
+      mechanism: VALUES,
       gate: 'hand',
       acts: [at(0, cut(NORTH)), at(600, kabirLooks)],
       plays: ms(7000),
@@ -138,7 +149,8 @@ export const boards: Lesson = {
           ['borivali.answered', '>=', 33],
         ],
         may: [],
-        hint: 'between', solution: { settings: strategy('say-how-old') },
+        hint: 'between',
+        solution: { settings: strategy('say-how-old') },
         notes: [
           { if: [['oldestMs', '>=', 10_001]], say: 'tooOld' },
           { if: [['borivali.answered', '>=', 33]], say: 'thenWaits' },
@@ -151,7 +163,10 @@ export const boards: Lesson = {
       again: true,
       starts: ms(11_000),
       run: { settings: strategy('say-how-old') },
-      holds: [['borivali.shows', '>=', 0], ['oldestMs', '<=', 10_000]],
+      holds: [
+        ['borivali.shows', '>=', 0],
+        ['oldestMs', '<=', 10_000],
+      ],
     },
   ],
 };

@@ -2,7 +2,11 @@ import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
 import {
   ISLAND,
-  LANES, LOG, STARTS, VALUES, replayed,
+  LANES,
+  LOG,
+  STARTS,
+  VALUES,
+  replayed,
   at,
   lessonRead,
   cut,
@@ -20,7 +24,12 @@ const NAVI = ['harbour', 'sion-panvel-bridge', 'airoli'];
 const REACH = { kind: 'reach', say: 'reach' } as const;
 
 const THREE_SIDES = {
-  acts: [at(0, cut(ISLAND)), at(500, cut(ANDHERI)), at(1700, lessonPayment('asha', 100)), at(1800, lessonPayment('ravi', 300))],
+  acts: [
+    at(0, cut(ISLAND)),
+    at(500, cut(ANDHERI)),
+    at(1700, lessonPayment('asha', 100)),
+    at(1800, lessonPayment('ravi', 300)),
+  ],
   plays: ms(2100),
 };
 
@@ -31,7 +40,8 @@ export const refuseLesson: Lesson = {
   starts: STARTS,
   steps: [
     {
-      say: 'five', mechanism: LOG,
+      say: 'five',
+      mechanism: LOG,
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 100))],
       plays: ms(200),
@@ -59,16 +69,23 @@ export const refuseLesson: Lesson = {
       },
     },
     {
-      say: 'noSide', mechanism: VALUES,
+      say: 'noSide',
+      mechanism: VALUES,
       again: true,
       exercise: {
         goal: [['largestSide', '<=', 2]],
         may: ['cut', 'heal', 'asha', 'ravi'],
-        hint: 'twoCuts', solution: THREE_SIDES,
+        hint: 'twoCuts',
+        solution: THREE_SIDES,
         offers: [cut(ISLAND), cut(ANDHERI), cut(NAVI)],
       },
     },
-    { say: 'afterwards', ...replayed(THREE_SIDES), holds: [['largestSide', '<=', 2], unanswered('asha'), unanswered('ravi')], figure: REACH },
+    {
+      say: 'afterwards',
+      ...replayed(THREE_SIDES),
+      holds: [['largestSide', '<=', 2], unanswered('asha'), unanswered('ravi')],
+      figure: REACH,
+    },
   ],
 };
 
@@ -80,7 +97,11 @@ const shows = (rupees: number) =>
     ['bkc.shows', 'is', rupees],
   ] as const;
 
-const PAY_AND_REPAIR = [at(500, lessonPayment('asha', 400)), at(900, lessonPayment('ravi', 300)), at(1500, heal(ISLAND))];
+const PAY_AND_REPAIR = [
+  at(500, lessonPayment('asha', 400)),
+  at(900, lessonPayment('ravi', 300)),
+  at(1500, heal(ISLAND)),
+];
 const LOST_PAYMENT = { acts: [at(0, cut(ISLAND)), ...PAY_AND_REPAIR], plays: ms(4500) };
 const CLOCK_AHEAD = { kind: 'skew', host: 'nariman-point', offset: ms(120_000) } as const;
 
@@ -90,7 +111,13 @@ export const alwaysLesson: Lesson = {
   run: inMumbai('ap', FIVE_HUNDRED),
   starts: STARTS,
   steps: [
-    { say: 'otherRule', mechanism: VALUES, gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(500) },
+    {
+      say: 'otherRule',
+      mechanism: VALUES,
+      gate: 'hand',
+      acts: [at(0, cut(ISLAND))],
+      plays: ms(500),
+    },
     {
       say: 'bothPay',
       gate: 'hand',
@@ -122,29 +149,37 @@ export const alwaysLesson: Lesson = {
       exercise: {
         goal: [LOSES],
         may: ['cut', 'heal', 'asha', 'ravi'],
-        hint: 'cutPayRepair', solution: LOST_PAYMENT,
+        hint: 'cutPayRepair',
+        solution: LOST_PAYMENT,
         offers: [cut(ISLAND)],
       },
     },
     {
-      say: 'withoutCut', mechanism: LANES,
+      say: 'withoutCut',
+      mechanism: LANES,
       again: true,
       exercise: {
         goal: [LOSES],
         may: ['asha', 'ravi'],
-        hint: 'quickly', solution: { acts: [at(0, lessonPayment('asha', 400)), at(10, lessonPayment('ravi', 300))], plays: ms(500) },
+        hint: 'quickly',
+        solution: {
+          acts: [at(0, lessonPayment('asha', 400)), at(10, lessonPayment('ravi', 300))],
+          plays: ms(500),
+        },
         notes: [{ if: [LOSES], say: 'inTransit' }],
       },
     },
     {
-      say: 'earlierWins', mechanism: VALUES,
+      say: 'earlierWins',
+      mechanism: VALUES,
       again: true,
       acts: [at(0, cut(ISLAND))],
       plays: ms(300),
       exercise: {
         goal: [['lostToClock', '>=', 1]],
         may: ['cut', 'heal', 'skew', 'asha', 'ravi'],
-        hint: 'clockAhead', solution: { acts: [at(0, CLOCK_AHEAD), ...PAY_AND_REPAIR], plays: ms(4500) },
+        hint: 'clockAhead',
+        solution: { acts: [at(0, CLOCK_AHEAD), ...PAY_AND_REPAIR], plays: ms(4500) },
         notes: [{ if: [['lostToClock', '>=', 1]], say: 'lookedNewer' }],
         offers: [CLOCK_AHEAD],
       },
@@ -161,10 +196,18 @@ const cutAfter = (millis: number) => [
 const PENDING = ['asha.says', 'is', 'unknown'] as const;
 
 const PAYS_TWICE = {
-  acts: [at(0, lessonPayment('asha', 200)), at(40, cut(ISLAND)), at(1500, heal(ISLAND)), at(3000, lessonPayment('asha', 200))],
+  acts: [
+    at(0, lessonPayment('asha', 200)),
+    at(40, cut(ISLAND)),
+    at(1500, heal(ISLAND)),
+    at(3000, lessonPayment('asha', 200)),
+  ],
   plays: ms(3500),
 };
-const DEBITED_TWICE = [['asha.taken', 'is', 400], ['asha.told', 'is', 200]] as const;
+const DEBITED_TWICE = [
+  ['asha.taken', 'is', 400],
+  ['asha.told', 'is', 200],
+] as const;
 
 export const pendingLesson: Lesson = {
   version: 1,
@@ -173,7 +216,8 @@ export const pendingLesson: Lesson = {
   starts: STARTS,
   steps: [
     {
-      say: 'tap', mechanism: LANES,
+      say: 'tap',
+      mechanism: LANES,
       // The payment is due just before the cut, so the fault's window would leave it out.
       shown: { service: 'main', key: 'wallet', window: { since: 0 } },
       gate: 'hand',
@@ -204,7 +248,8 @@ export const pendingLesson: Lesson = {
       exercise: {
         goal: DEBITED_TWICE,
         may: ['asha', 'ravi', 'cut', 'heal'],
-        hint: 'again', solution: PAYS_TWICE,
+        hint: 'again',
+        solution: PAYS_TWICE,
         notes: [
           { if: [PENDING, ['asha.taken', 'is', 0]], say: 'tooEarly' },
           { if: [PENDING, ['asha.taken', 'is', 200], ['asha.told', 'is', 0]], say: 'justRight' },

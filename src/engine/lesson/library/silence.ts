@@ -2,7 +2,13 @@ import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import type { Lesson } from '../types.ts';
 import {
-  ISLAND, LANES, LOG, SEED, STARTS, VALUES, replayed,
+  ISLAND,
+  LANES,
+  LOG,
+  SEED,
+  STARTS,
+  VALUES,
+  replayed,
   at,
   lessonRead,
   cut,
@@ -23,14 +29,16 @@ export const down: Lesson = {
   starts: STARTS,
   steps: [
     {
-      say: 'stops', mechanism: LOG,
+      say: 'stops',
+      mechanism: LOG,
       gate: 'hand',
       acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
       plays: ms(1500),
     },
     { say: 'goesOn', holds: [paid('asha')] },
     {
-      say: 'deaf', mechanism: LANES,
+      say: 'deaf',
+      mechanism: LANES,
       again: true,
       gate: 'hand',
       acts: [
@@ -65,7 +73,14 @@ export const down: Lesson = {
       exercise: {
         goal: [['largestSide', '<=', 2], unanswered('asha')],
         may: ['crash', 'restart', 'asha', 'ravi'],
-        hint: 'twoNoHarm', solution: { acts: [...MAJORITY.map((host, index) => at(300 * index, { kind: 'crash', host })), at(1800, lessonPayment('asha', 100))], plays: ms(2100) },
+        hint: 'twoNoHarm',
+        solution: {
+          acts: [
+            ...MAJORITY.map((host, index) => at(300 * index, { kind: 'crash', host })),
+            at(1800, lessonPayment('asha', 100)),
+          ],
+          plays: ms(2100),
+        },
         offers: MAJORITY.map((host) => ({ kind: 'crash', host })),
       },
     },
@@ -85,11 +100,23 @@ export const down: Lesson = {
       exercise: {
         goal: [paid('asha'), paid('ravi')],
         may: ['rule'],
-        hint: 'otherRule', solution: { mode: 'ap' },
+        hint: 'otherRule',
+        solution: { mode: 'ap' },
         notes: [{ if: [paid('asha'), paid('ravi')], say: 'atAPrice' }],
       },
     },
-    { say: 'afterwards', ...replayed({ acts: [at(0, cut(ISLAND)), at(1500, lessonPayment('asha', 100))], plays: ms(2000) }), holds: [['largestSide', 'is', 3], ['asha.says', 'is', 'failed']], figure: { kind: 'reach', say: 'sameSilence' } },
+    {
+      say: 'afterwards',
+      ...replayed({
+        acts: [at(0, cut(ISLAND)), at(1500, lessonPayment('asha', 100))],
+        plays: ms(2000),
+      }),
+      holds: [
+        ['largestSide', 'is', 3],
+        ['asha.says', 'is', 'failed'],
+      ],
+      figure: { kind: 'reach', say: 'sameSilence' },
+    },
   ],
 };
 
@@ -136,7 +163,13 @@ export const beat: Lesson = {
   run: { scenario: twoCities, seed: SEED },
   starts: STARTS,
   steps: [
-    { say: 'twoMachines', mechanism: VALUES, gate: 'hand', acts: [at(0, cut(CABLE))], plays: ms(100) },
+    {
+      say: 'twoMachines',
+      mechanism: VALUES,
+      gate: 'hand',
+      acts: [at(0, cut(CABLE))],
+      plays: ms(100),
+    },
     {
       say: 'shePays',
       gate: 'hand',
@@ -164,6 +197,13 @@ export const beat: Lesson = {
       },
     },
     { say: 'choose', exercise: { goal: [SOME], may: [], answers: true } },
-    { say: 'afterwards', ...replayed({ acts: [at(0, cut(CABLE)), at(100, lessonPayment('asha', 400)), at(200, lessonRead('ravi'))], plays: ms(300) }), holds: [paid('asha'), ['ravi.sees', 'is', 500], ['stale', 'is', 1], ['faultless', 'is', 0]] },
+    {
+      say: 'afterwards',
+      ...replayed({
+        acts: [at(0, cut(CABLE)), at(100, lessonPayment('asha', 400)), at(200, lessonRead('ravi'))],
+        plays: ms(300),
+      }),
+      holds: [paid('asha'), ['ravi.sees', 'is', 500], ['stale', 'is', 1], ['faultless', 'is', 0]],
+    },
   ],
 };

@@ -2,7 +2,10 @@ import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
 import {
   ISLAND,
-  LANES, STARTS, VALUES, replayed,
+  LANES,
+  STARTS,
+  VALUES,
+  replayed,
   at,
   lessonRead,
   cut,
@@ -17,7 +20,10 @@ const LINEARIZABLE = ['contradictions', 'is', 0] as const;
 const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const;
 
 /** They stop early, so that the followers have caught up with the leader when the step ends. */
-const CUSTOMERS = [{ path: 'crowd.size', value: 12 }, { path: 'crowd.end', value: ms(6500) }];
+const CUSTOMERS = [
+  { path: 'crowd.size', value: 12 },
+  { path: 'crowd.end', value: ms(6500) },
+];
 
 export const sunny: Lesson = {
   version: 1,
@@ -25,7 +31,12 @@ export const sunny: Lesson = {
   run: inMumbai('ap', ...CUSTOMERS),
   starts: STARTS,
   steps: [
-    { say: 'noCut', mechanism: { view: 'lanes', operation: 'write', span: ms(100) }, shown: { service: 'main', key: 'family-1' }, plays: ms(6000) },
+    {
+      say: 'noCut',
+      mechanism: { view: 'lanes', operation: 'write', span: ms(100) },
+      shown: { service: 'main', key: 'family-1' },
+      plays: ms(6000),
+    },
     { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]] },
     {
       say: 'asksFirst',
@@ -57,18 +68,34 @@ export const sunny: Lesson = {
       figure: LATENCY,
     },
     {
-      say: 'quicker', mechanism: { ...LANES, span: ms(100) },
+      say: 'quicker',
+      mechanism: { ...LANES, span: ms(100) },
       again: true,
       run: { settings: [] },
       shown: { service: 'main', key: 'wallet' },
       exercise: {
         goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
         may: ['asha', 'move'],
-        hint: 'toTheLeader', solution: { acts: [at(0, lessonPayment('asha', 100)), at(300, { kind: 'move', client: 'asha', host: 'bkc' }), at(600, lessonPayment('asha', 100))], plays: ms(900) },
+        hint: 'toTheLeader',
+        solution: {
+          acts: [
+            at(0, lessonPayment('asha', 100)),
+            at(300, { kind: 'move', client: 'asha', host: 'bkc' }),
+            at(600, lessonPayment('asha', 100)),
+          ],
+          plays: ms(900),
+        },
         offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'move', client: 'asha', host })),
       },
     },
-    { say: 'afterwards', ...replayed({ plays: ms(6000) }, { settings: CUSTOMERS }), shown: { service: 'main', key: 'family-1' }, comparesWith: 1, holds: [['dearerMs', '>=', 1], LINEARIZABLE], figure: LATENCY },
+    {
+      say: 'afterwards',
+      ...replayed({ plays: ms(6000) }, { settings: CUSTOMERS }),
+      shown: { service: 'main', key: 'family-1' },
+      comparesWith: 1,
+      holds: [['dearerMs', '>=', 1], LINEARIZABLE],
+      figure: LATENCY,
+    },
   ],
 };
 
@@ -123,7 +150,13 @@ export const quorum: Lesson = {
     },
     {
       say: 'paySouth',
-      exercise: { goal: [paid('asha')], may: [], hint: 'twoCopies', solution: { settings: levels(2, 2) }, space: W_AND_R },
+      exercise: {
+        goal: [paid('asha')],
+        may: [],
+        hint: 'twoCopies',
+        solution: { settings: levels(2, 2) },
+        space: W_AND_R,
+      },
     },
     {
       say: 'andRight',
@@ -149,7 +182,8 @@ export const lock: Lesson = {
   starts: STARTS,
   steps: [
     {
-      say: 'overlap', mechanism: LANES,
+      say: 'overlap',
+      mechanism: LANES,
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 100)), at(120, lessonRead('ravi'))],
       plays: ms(300),
@@ -185,7 +219,12 @@ export const lock: Lesson = {
     },
     {
       say: 'onlyOne',
-      exercise: { goal: [['paid', 'is', 1], LINEARIZABLE], may: ['rule'], hint: 'oneOrder', solution: { mode: 'cp' } },
+      exercise: {
+        goal: [['paid', 'is', 1], LINEARIZABLE],
+        may: ['rule'],
+        hint: 'oneOrder',
+        solution: { mode: 'cp' },
+      },
     },
     { say: 'afterwards', holds: [['paid', 'is', 2]], figure: { kind: 'quorums', say: 'atOnce' } },
     {

@@ -5,6 +5,7 @@ import { count, duration } from '../../../i18n/format.ts';
 import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { focusOptions } from '../../../app/run/focus.ts';
 import { useApp } from '../../../kit/context.ts';
+import { LEAST_FOR_P99 } from '../../../wording/figures.ts';
 import { RowTable } from '../../../kit/facts.tsx';
 import { operationsWithReplies } from '../../../wording/evidence.ts';
 import { AllServices } from '../focus-notes.tsx';
@@ -65,7 +66,7 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
                 {count(n)}
               </OperationsLink>,
               cell(kind, p50),
-              cell(kind, p99),
+              cell(kind, n < LEAST_FOR_P99 ? null : p99),
               cell(kind, max),
             ],
           };

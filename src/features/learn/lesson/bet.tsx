@@ -41,7 +41,7 @@ export function BetOptions({ textContext, progress, lesson, step }: StepProps) {
 export function BetResult({ textContext, progress, lesson, step }: StepProps) {
   const { store, actions } = useShell().app;
   const { bet: text } = textContext.text;
-  const { options } = step.bet!;
+  const { options, answer } = step.bet!;
   const { chosenOption, otherSeedResults } = progress;
   const marked = progress.stepResults[progress.stepIndex];
   const right = options[marked?.right[0] ?? -1];
@@ -72,23 +72,28 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
         </p>
       )}
       <p className="lesson-caption">
-        {text.runResult}: {optionText(textContext, lesson, right)}
+        {answer === undefined ? text.runResult : text.answer}:{' '}
+        {optionText(textContext, lesson, right)}
       </p>
       {reply && <p className="lesson-reply">{linkTerms(reply, isBuiltIn)}</p>}
-      <p className="lesson-evidence">
-        <span>
-          {readingsIn(right.if)
-            .map((name) => readingText(textContext, name, marked.readings))
-            .join(' · ')}
-        </span>{' '}
-        <button type="button" className="link" onClick={seeWhy}>
-          {textContext.words.verdict.seeWhy}
-        </button>
-      </p>
-      {/* The results with other seeds. `aria-live` is off so that screen readers do not announce every update. */}
-      <p className="lesson-seeds" aria-live="off">
-        {otherSeedResults && text.seeds(otherSeedResults)}
-      </p>
+      {answer === undefined && (
+        <>
+          <p className="lesson-evidence">
+            <span>
+              {readingsIn(right.if)
+                .map((name) => readingText(textContext, name, marked.readings))
+                .join(' · ')}
+            </span>{' '}
+            <button type="button" className="link" data-slide="omit" onClick={seeWhy}>
+              {textContext.words.verdict.seeWhy}
+            </button>
+          </p>
+          {/* The results with other seeds. `aria-live` is off so that screen readers do not announce every update. */}
+          <p className="lesson-seeds" aria-live="off">
+            {otherSeedResults && text.seeds(otherSeedResults)}
+          </p>
+        </>
+      )}
     </div>
   );
 }

@@ -181,16 +181,17 @@ function Bars({ textContext, rows, runs }: DrawingProps<'bars'>) {
 }
 
 /**
- * A note shown while a client or replica holds a stale value. It explains that there is no violation until a read
+ * A note shown while a replica holds a stale value. It explains that there is no violation until a read
  * returns that value.
  */
 export function StaleNote({ textContext }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;
   const isUnread = useApp(
-    ({ summary }) =>
+    ({ summary, scenario }) =>
+      isBehind &&
       summary.wholeRun.anomalies === 0 &&
-      (isBehind || summary.phones.some(({ staleFor }) => staleFor !== null)),
+      !scenario.clients.some(({ workload }) => workload),
   );
   return isUnread && <p className="lesson-stale">{linkTerms(textContext.text.figures.unread)}</p>;
 }

@@ -1,27 +1,34 @@
+/** A lesson's page, but for the map and the bar: the view under the map, and the column. */
 import { createElement, useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { Scenario } from '../../../engine/index.ts';
-import { allMet, readingsIn } from '../../../engine/index.ts';
 import { stepOf } from '../../../app/lesson/progress.ts';
 import type { LessonProgress, UnplayableReason } from '../../../app/lesson/progress.ts';
-import { builtInLesson } from '../../../app/lesson/talks.ts';
+import { isInputLocked } from '../../../app/player/guided.ts';
+import { isModeless } from '../../../app/state/panels.ts';
 import { loadProblems } from '../../../i18n/problems/load.ts';
 import { problemText } from '../../../i18n/problems.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
-import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useLazy } from '../../../kit/lazy.ts';
-import { linkTerms } from '../../../kit/terms.tsx';
-import { useLessonTextContext, useLessons, useProgress } from '../../../views/lessons/kit.ts';
+import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
+import { LiveLine } from '../../../screen/story/live-line.tsx';
+import { useLessonTextContext, useProgress } from '../../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
-import { readingText, stepText, lessonTextOf } from '../../../views/lessons/lesson-text.ts';
-import { BetOptions, BetResult } from './bet.tsx';
-import { ReplyExercise } from './reply-exercise.tsx';
+import { readingText } from '../../../views/lessons/lesson-text.ts';
+import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
+import { BetOptions } from './bet.tsx';
+import { EarlierSteps, StepCaption } from './captions.tsx';
 import { StepFigureView, StaleNote } from './figure.tsx';
+import { LessonHeading } from './heading.tsx';
+import { LessonPhones } from './lesson-phones.tsx';
+import { MainButton } from './main-button.tsx';
+import { ReplyExercise } from './reply-exercise.tsx';
+import { contentOf } from './step.ts';
 import type { StepProps } from './step.ts';
 import { LessonTask } from './task.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
-import { isInputLocked } from '../../../app/player/guided.ts';
+import '../../../screen/story/story.css';
 import './lesson.css';
+import './task.css';
 
 export { LessonBar } from './lesson-bar.tsx';
 
@@ -29,116 +36,96 @@ const loadCode = async () => (await import('./task-code.tsx')).TaskCode;
 
 export function LessonCorner() {
   const context = useLessonTextContext();
-  const lessons = useLessons();
   const progress = useProgress();
   const exercise = stepOf(progress)?.exercise;
-  const isForPairs = progress.talkMinutes > 0 && exercise !== undefined && !exercise.answers;
+  const isForPairs =
+    progress.talkMinutes > 0 &&
+    exercise !== undefined &&
+    !exercise.answers &&
+    !progress.shownSolution;
   const code = useLazy(isForPairs ? loadCode : null);
-  return (
-    <div className="corner lesson-corner" data-map-overlay="">
-      {isForPairs && context && code && createElement(code, { textContext: context })}
-      {context && (
-        <button
-          type="button"
-          className="chip skip"
-          aria-label={context.text.lesson.leave}
-          onClick={() => lessons.leave()}
-        >
-          <ToolIcon kind="close" />
-          <span className="only-wide">{context.text.lesson.leave}</span>
-        </button>
-      )}
-    </div>
-  );
+  return isForPairs && context && code && createElement(code, { textContext: context });
 }
 
 export function Column() {
-  const context = useLessonTextContext();
+  const textContext = useLessonTextContext();
   const progress = useProgress();
+  const isCovered = useApp(({ panel }) => isModeless(panel));
+  const isCompact = useBreakpoint('compact');
   const { lesson, refusalReason } = progress;
   const step = stepOf(progress);
   useLessonKeys();
   usePhones(progress);
-  useLessonLockNotice(context?.text.lesson.led);
-  if (!context) return null;
-  if (refusalReason) return <Refusal textContext={context} unplayable={refusalReason} />;
-  return lesson && step && <Step {...{ textContext: context, progress, lesson, step }} />;
-}
-
-/** The kind of content shown below the lesson's caption, so that the stylesheet can make space for it. */
-function belowOf({ step, progress: { phase } }: StepProps) {
-  if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
-  if (!step.exercise || phase !== 'done') return 'nothing';
-  return step.exercise.answers ? 'desk' : 'task';
-}
-
-/** The state of the clients' controls in this step: usable (`free`), read-only (`watched`) or hidden (`idle`). */
-function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
-  const { exercise } = step;
-  if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))
-    return 'free';
-  const isUsed = progress.scenes[progress.stepIndex]!.run.interventions.some(
-    ({ kind }) => kind === 'invoke',
+  useLessonLockNotice(textContext?.text.lesson.led);
+  if (!textContext) return null;
+  const props = !refusalReason && lesson && step ? { textContext, progress, lesson, step } : null;
+  return (
+    <>
+      {props && <UnderMap {...props} />}
+      <section
+        className="side story-column lesson"
+        aria-label={textContext.words.app.column}
+        inert={isCovered}
+        data-content={props && contentOf(props)}
+      >
+        {refusalReason && <Refusal textContext={textContext} unplayable={refusalReason} />}
+        {props && <Step {...props} />}
+        {!isCompact && <MainButton textContext={textContext} />}
+        {props && <Figures {...props} />}
+      </section>
+    </>
   );
-  return isUsed || !clients.some(({ workload }) => workload) ? 'watched' : 'idle';
+}
+
+function UnderMap(props: StepProps) {
+  const { progress, lesson, step } = props;
+  const { phase, stepIndex, stepResults } = progress;
+  const isCompact = useBreakpoint('compact');
+  const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
+  const mechanism = lesson.steps.findLast(
+    (one, index) => one.mechanism && index <= stepIndex,
+  )?.mechanism;
+  // A phone has room for this or for controls, and for no view that the author did not ask for.
+  const hasControls = step.exercise !== undefined || contentOf(props) === 'bet';
+  if (isCompact && (hasControls || !(mechanism ?? step.figure))) return null;
+  return (
+    <div className="system-mechanism lesson-view">
+      {drawing ? (
+        <StepFigureView {...props} drawing={drawing} />
+      ) : (
+        <LazyMechanism mechanism={mechanism} />
+      )}
+    </div>
+  );
 }
 
 function Step(props: StepProps) {
-  const { textContext, progress, lesson, step } = props;
-  const { text } = textContext;
-  const scenario = useApp((state) => state.scenario);
-  const marked = progress.stepResults[progress.stepIndex];
-  const below = belowOf(props);
-  const { latestJudgement } = progress;
-  const note = step.exercise?.notes?.find(
-    (one) => latestJudgement && allMet(one.if, latestJudgement.readings),
-  );
-  const caption =
-    lessonTextOf(textContext, lesson, note?.say) ??
-    stepText(
-      textContext,
-      { lesson, step, scenario, isDone: progress.phase === 'done' },
-      marked?.readings ?? null,
-    );
-  const isSaid = progress.scenes[progress.stepIndex]?.part === 'say';
-  const isUntrue = progress.phase === 'done' && marked?.holds === false;
-  const drawing = progress.phase === 'done' ? marked?.drawing : null;
+  const { textContext, progress, step } = props;
+  const content = contentOf(props);
   return (
-    <div
-      className="lesson"
-      data-below={below}
-      data-large={step.large}
-      data-said={isSaid}
-      data-crowd={scenario.clients.some(({ workload }) => workload)}
-      data-rule={step.exercise?.may?.includes('rule') ?? true}
-      data-phones={phonesOf(props, scenario)}
-    >
-      <div className="lesson-said" aria-live="polite" aria-atomic="true">
-        {below === 'result' ? (
-          <BetResult {...props} />
-        ) : (
-          <p className="lesson-caption">
-            {isSaid && <small>{text.lesson.sayIt} </small>}
-            {linkTerms(caption, builtInLesson(lesson.id) === lesson)}
-          </p>
-        )}
-        {isUntrue && (
-          <p className="lesson-otherwise">
-            <b>{text.lesson.otherwise}</b>{' '}
-            {readingsIn(step.holds ?? [])
-              .map((name) => readingText(textContext, name, marked.readings))
-              .join(' · ')}
-          </p>
-        )}
-      </div>
-      {drawing && <StepFigureView {...props} drawing={drawing} />}
-      {progress.phase === 'done' && !step.exercise && !isSaid && (
+    <>
+      <LessonHeading {...props} />
+      {content === 'caption' && <EarlierSteps {...props} />}
+      <StepCaption {...props} />
+      {content === 'bet' && <BetOptions key={progress.stepGeneration} {...props} />}
+      {content === 'task' && <LessonTask key={progress.stepGeneration} {...props} />}
+      {content === 'proof' && <ReplyExercise key={progress.stepGeneration} {...props} />}
+      {!['bet', 'proof', 'conclusion'].includes(content) && <LessonPhones {...props} />}
+      {progress.phase === 'done' && !step.exercise && !step.figure?.runs && (
         <StaleNote textContext={textContext} />
       )}
-      {below === 'bet' && <BetOptions key={progress.stepGeneration} {...props} />}
-      {below === 'task' && <LessonTask key={progress.stepGeneration} {...props} />}
-      {below === 'desk' && <ReplyExercise key={progress.stepGeneration} {...props} />}
-    </div>
+    </>
+  );
+}
+
+/** The live line is about the run on the map, so it stays out where the step compares two runs. */
+function Figures({ step, progress }: StepProps) {
+  const hasRequests = useApp(({ summary }) => summary.wholeRun.requests > 0);
+  const comparesRuns = step.figure?.runs !== undefined || step.exercise?.answers === true;
+  return hasRequests && !comparesRuns ? (
+    <LiveLine key={progress.stepGeneration} opensByDefault={false} />
+  ) : (
+    <div className="lesson-foot only-wide" />
   );
 }
 
@@ -159,8 +146,8 @@ function Refusal({
     return `${text.notOne({ step: unplayable.stepIndex + 1, correctOptionCount: right.length })} ${read.join(' · ')}`;
   };
   return (
-    <div className="lesson" data-below="refusal">
-      <div className="lesson-said" role="alert">
+    <div className="lesson-said" role="alert">
+      <div>
         <p className="lesson-caption">{text.refused}</p>
         <p className="lesson-otherwise">{why()}</p>
       </div>

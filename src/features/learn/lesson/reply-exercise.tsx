@@ -114,6 +114,13 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
           {isOver && !judged.some((one) => one.worlds.every(isSound)) && <b>{messages.none}</b>}
         </p>
       </div>
+      {exercise && !isOver && (
+        <div className="lesson-aids" data-slide="omit">
+          <button type="button" className="link" onClick={() => grader.showSolution()}>
+            {all.task.tryAll({ settingCount: combinationCount })}
+          </button>
+        </div>
+      )}
     </div>
   );
 }

@@ -2,12 +2,30 @@ import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Lesson, LessonStep } from '../../../engine/index.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
+import { indexOfStop, stopsOf } from '../../../app/lesson/talks.ts';
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 
 export interface StepProps extends LessonTextProps {
   readonly progress: LessonProgress;
   readonly lesson: Lesson;
   readonly step: LessonStep;
+}
+
+/** What the column is about at this moment. */
+export function contentOf({ step, progress: { phase, scenes, stepIndex } }: StepProps) {
+  if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
+  if (step.exercise && phase === 'done') return step.exercise.answers ? 'proof' : 'task';
+  return scenes[stepIndex]?.part === 'say' && !step.plays && !step.result
+    ? 'conclusion'
+    : 'caption';
+}
+
+/** The steps that are counted on screen, and the index of the current one. A talk's span several lessons. */
+export function placeOf(lesson: Lesson, { stepIndex, talkMinutes }: LessonProgress) {
+  const stops = stopsOf(talkMinutes);
+  const index = indexOfStop(stops, { lesson, stepIndex });
+  if (index >= 0) return { stops, index };
+  return { stops: lesson.steps.map((_, each) => ({ lesson, stepIndex: each })), index: stepIndex };
 }
 
 /**

@@ -18,7 +18,7 @@ export function TaskCode({ textContext }: LessonTextProps) {
   );
   return (
     code && (
-      <figure className="lesson-code only-wide">
+      <figure className="lesson-code only-wide" data-map-overlay="">
         <img src={code} alt="" />
         <figcaption>{warning ?? textContext.text.task.scan}</figcaption>
       </figure>

@@ -3,6 +3,9 @@ import type { Condition, Dimension } from '../../../engine/index.ts';
 import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
 import { isSpaceTried } from '../../../app/lesson/progress.ts';
 import { useActions, useApp, useShell } from '../../../kit/context.ts';
+import { shortTime } from '../../../i18n/format.ts';
+import { ModeRow } from '../../../screen/mode/mode.tsx';
+import { useLessons } from '../../../views/lessons/kit.ts';
 import { Tick } from '../sheets/tick.tsx';
 import {
   lessonActionText,
@@ -23,9 +26,18 @@ export function LessonTask(props: StepProps) {
   const { textContext, progress, lesson, step } = props;
   const { task: text } = textContext.text;
   const { player } = useShell().app;
+  const { grader } = useLessons();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { goal, hint, hands: maxInterventions, offers = [], space = [] } = step.exercise!;
+  const {
+    goal,
+    hint,
+    may,
+    solution,
+    hands: maxInterventions,
+    offers = [],
+    space = [],
+  } = step.exercise!;
   const [open, setOpen] = useState<'hint' | 'means' | null>(null);
   useEffect(() => {
     const timer = setTimeout(() => setOpen((now) => now ?? 'hint'), HINT_AFTER_MS);
@@ -36,6 +48,7 @@ export function LessonTask(props: StepProps) {
     onClick: () => setOpen(open === part ? null : part),
   });
   const settings = space.length > 0 ? settingCombinations(space).length : 0;
+  const isOpen = !progress.solution && !progress.shownSolution;
   return (
     <div className="lesson-below lesson-task">
       <ul ref={useEntry<HTMLUListElement>()} tabIndex={-1} className="lesson-goal">
@@ -51,11 +64,17 @@ export function LessonTask(props: StepProps) {
           </li>
         )}
       </ul>
+      {progress.shownSolution && <SolutionActions {...props} />}
       <TaskStatus {...props} />
+      {(may?.includes('rule') ?? true) && (
+        <fieldset disabled={progress.shownSolution !== null}>
+          <ModeRow />
+        </fieldset>
+      )}
       {space.map((dimension) => (
         <Choice key={dimension.path} {...props} dimension={dimension} />
       ))}
-      {offers.length > 0 && !progress.solution && (
+      {offers.length > 0 && isOpen && (
         <div className="lesson-offers">
           {offers.map((offer, index) => (
             <button
@@ -69,15 +88,20 @@ export function LessonTask(props: StepProps) {
           ))}
         </div>
       )}
-      <div className="lesson-aids">
-        {settings >= WORTH_TRYING && (
+      <div className="lesson-aids" data-slide="omit">
+        {settings >= WORTH_TRYING && !progress.shownSolution && (
           <button type="button" className="link" onClick={() => actions.openPanel('cells')}>
             {text.tryAll({ settingCount: settings })}
           </button>
         )}
-        {hint !== undefined && !progress.solution && (
+        {hint !== undefined && isOpen && (
           <button type="button" className="link" {...turn('hint')}>
             {text.hint}
+          </button>
+        )}
+        {solution && isOpen && (
+          <button type="button" className="link" onClick={() => grader.showSolution()}>
+            {text.showSolution}
           </button>
         )}
         <button type="button" className="link" onClick={() => player.restartStep()}>
@@ -93,7 +117,7 @@ export function LessonTask(props: StepProps) {
         </button>
       </div>
       <div className="lesson-aside" aria-live="polite">
-        {open === 'hint' && !progress.solution && <p>{lessonTextOf(textContext, lesson, hint)}</p>}
+        {open === 'hint' && isOpen && <p>{lessonTextOf(textContext, lesson, hint)}</p>}
         {open === 'means' &&
           readingsIn(goal).map((name) => (
             <p key={name}>
@@ -128,6 +152,27 @@ function GoalLine({
   );
 }
 
+/** The actions of the solution that is playing, each highlighted as it happens. */
+function SolutionActions({ textContext, progress, step }: StepProps) {
+  const scenario = useApp((state) => state.scenario);
+  const { acts = [] } = step.exercise!.solution!;
+  const { until } = progress.scenes[progress.stepIndex]!;
+  const inOrder = acts.toSorted((a, b) => a.after - b.after);
+  const doneCount = useApp(
+    ({ playhead }) => acts.filter(({ after }) => until + after < playhead).length,
+  );
+  if (acts.length === 0) return null;
+  return (
+    <ol className="lesson-solution" aria-label={textContext.text.task.solution}>
+      {inOrder.map((action, index) => (
+        <li key={index} data-done={index < doneCount}>
+          {lessonActionText(textContext, scenario, action)} <small>{shortTime(action.after)}</small>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 function TaskStatus({ textContext, progress }: StepProps) {
   const { task: text, lesson } = textContext.text;
   const actions = useActions();
@@ -136,7 +181,8 @@ function TaskStatus({ textContext, progress }: StepProps) {
   const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
     <output className="lesson-standing" data-solved={solution !== null}>
-      {solution && (
+      {solution && progress.shownSolution && <b>{text.reachesGoal}</b>}
+      {solution && !progress.shownSolution && (
         <>
           <b>{text.solved}</b>{' '}
           <button type="button" className="link" onClick={() => actions.openPanel('parts')}>
@@ -153,13 +199,22 @@ function TaskStatus({ textContext, progress }: StepProps) {
   );
 }
 
-function Choice({ textContext, lesson, dimension }: StepProps & { readonly dimension: Dimension }) {
+function Choice({
+  textContext,
+  progress,
+  lesson,
+  dimension,
+}: StepProps & { readonly dimension: Dimension }) {
   const actions = useActions();
   const { path, values, say } = dimension;
   const now = useApp(({ run }) => run.settings.findLast((setting) => setting.path === path)?.value);
   const name = lessonTextOf(textContext, lesson, say) ?? say;
   return (
-    <fieldset className="lesson-choice" aria-label={name}>
+    <fieldset
+      className="lesson-choice"
+      aria-label={name}
+      disabled={progress.shownSolution !== null}
+    >
       <b aria-hidden="true">{name}</b>
       {values.map((value) => (
         <button

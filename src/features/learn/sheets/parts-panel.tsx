@@ -1,6 +1,7 @@
 import { Fragment } from 'react';
 import { fragmentOf } from '../../../app/lesson/links.ts';
-import { useActions, useApp } from '../../../kit/context.ts';
+import { useActions, useApp, useShell } from '../../../kit/context.ts';
+import { provided } from '../../../kit/registry.ts';
 import { Panel } from '../../../kit/panel/panel.tsx';
 import { stepText, titleOf } from '../../../views/lessons/lesson-text.ts';
 import { RowButton } from '../../../kit/buttons.tsx';
@@ -13,7 +14,11 @@ export function PartsPanel() {
   const lessons = useLessons();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const { lesson, scenes, stepIndex: here, talkMinutes, stepResults, solution } = useProgress();
+  const shell = useShell();
+  const progress = useProgress();
+  const { lesson, scenes, stepIndex: here, talkMinutes, stepResults } = progress;
+  const solution = progress.shownSolution ? null : progress.solution;
+  const present = provided('enterPresenterView');
   if (!lesson) return <NoLesson />;
   if (!context) return null;
   const { lesson: text, menu } = context.text;
@@ -33,6 +38,16 @@ export function PartsPanel() {
           {link}
         </>
       )}
+      {present && (
+        <RowButton
+          onClick={() => {
+            actions.openPanel(null);
+            present(shell);
+          }}
+        >
+          <b>{context.text.hall.present}</b>
+        </RowButton>
+      )}
       {lesson.steps.map((step, index) => {
         const { part } = scenes[index]!;
         const isFirst = part !== scenes[index - 1]?.part;
@@ -47,7 +62,7 @@ export function PartsPanel() {
               {isRevealed(index) || step.exercise
                 ? stepText(
                     context,
-                    { lesson, step, scenario },
+                    { lesson, step, scenario, isDone: index < here },
                     stepResults[index]?.readings ?? null,
                   )
                 : text.later({ stepNumber: index + 1 })}

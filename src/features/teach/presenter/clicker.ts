@@ -18,7 +18,7 @@ const TYPES = 'input:not([type=radio], [type=checkbox]), textarea';
  * Controls that handle the arrow keys themselves once the user has focused them by keyboard. Anywhere else, the arrow
  * keys step through the presentation.
  */
-const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex], [role=button]';
+const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex="0"], [role=button]';
 
 function setBlanked(app: App, blank: boolean): void {
   page.toggleAttribute('data-blanked', blank);

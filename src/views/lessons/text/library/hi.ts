@@ -223,7 +223,8 @@ export const hi: LessonMessages = {
     stops: 'Leader BKC crash हो जाता है। एक सेकंड बाद आशा का पेमेंट आता है।',
     goesOn: 'Timeout के बाद बाक़ी चार ने election से नया leader चुना, और आशा का पेमेंट हो गया।',
     deaf: 'अब one-way partition है: नरीमन पॉइंट मैसेज भेज सकता है, पर उसे कोई मैसेज नहीं मिलता। आशा का पेमेंट वहीं आएगा।',
-    refuses: 'उसे leader की heartbeat नहीं मिली, इसलिए उसने आशा को मना कर दिया: Unavailable, पैसे नहीं कटे।',
+    refuses:
+      'उसे leader की heartbeat नहीं मिली, इसलिए उसने आशा को मना कर दिया: Unavailable, पैसे नहीं कटे।',
     sameSilence: 'तीन replica बंद नहीं, सिर्फ़ कटे हैं: आशा को वही जवाब',
     oneWay: 'One-way partition, दोनों दिशाओं में',
     cannotHear: 'पहले: आशा का replica किसी को नहीं सुनता',

@@ -1,0 +1,56 @@
+import { currentMode, isTuned } from '../../../app/run/main-service.ts';
+import { useApp, useShell } from '../../../kit/context.ts';
+import { ToolIcon } from '../../../kit/icons/icons.tsx';
+import { useSubject } from '../../../kit/use-subject.ts';
+import { useLessons } from '../../../views/lessons/kit.ts';
+import { titleOf } from '../../../views/lessons/lesson-text.ts';
+import { levelsInForce } from '../../../wording/caption-text.ts';
+import { placeOf } from './step.ts';
+import type { StepProps } from './step.ts';
+
+export function LessonHeading({ textContext, progress, lesson }: StepProps) {
+  const { words, text } = textContext;
+  const { app, system } = useShell();
+  const lessons = useLessons();
+  const mode = useApp(currentMode);
+  const scenario = useApp((state) => state.scenario);
+  const title = titleOf(textContext, lesson);
+  const { stops, index } = placeOf(lesson, progress);
+  useSubject(`${title} (${progress.stepIndex + 1})`);
+  const { technicalName, plainName } = words.rules[mode];
+  return (
+    <div className="story-heading">
+      <div>
+        <button
+          type="button"
+          className="lesson-where"
+          onClick={() => app.actions.openPanel('parts')}
+        >
+          <span className="sr-only">{text.lesson.menu}: </span>
+          {text.lesson.where({ stepNumber: index + 1, stepCount: stops.length })}
+          <ToolIcon kind="down" />
+        </button>
+        {/* A system has strategies instead of modes, and the captions name them. */}
+        {!system && (
+          <span className="lesson-mode">
+            <b>{technicalName}</b>{' '}
+            <span>
+              {isTuned(mode) ? words.mode.levels(levelsInForce(scenario, mode)) : plainName}
+            </span>
+          </span>
+        )}
+        <button
+          type="button"
+          className="lesson-leave"
+          data-slide="omit"
+          aria-label={text.lesson.leave}
+          title={text.lesson.leave}
+          onClick={() => lessons.leave()}
+        >
+          <ToolIcon kind="close" />
+        </button>
+      </div>
+      <h2>{title}</h2>
+    </div>
+  );
+}

@@ -1,0 +1,68 @@
+import { useEffect, useRef } from 'react';
+import type { Scenario } from '../../../engine/index.ts';
+import { isDone, stepOf } from '../../../app/lesson/progress.ts';
+import type { LessonProgress } from '../../../app/lesson/progress.ts';
+import { builtInLesson, closingPanel, stopBeside } from '../../../app/lesson/talks.ts';
+import { useApp, useScreen, useShell } from '../../../kit/context.ts';
+import { useProgress } from '../../../views/lessons/kit.ts';
+import type { LessonTextProps } from '../../../views/lessons/kit.ts';
+import { gateText } from '../../../views/lessons/lesson-text.ts';
+import type { LessonTextContext } from '../../../views/lessons/lesson-text.ts';
+
+interface Press {
+  readonly label: string;
+  /** Set if the button skips something that the learner was asked to do. */
+  readonly skipsTask?: true;
+}
+
+function pressOf(
+  context: LessonTextContext,
+  progress: LessonProgress,
+  scenario: Scenario,
+  isSolutionPlaying: boolean,
+): Press {
+  const { text, words } = context;
+  const { lesson, phase, chosenOption } = progress;
+  const step = stepOf(progress);
+  if (!lesson || !step || progress.refusalReason) return { label: text.lesson.leave };
+  if (phase === 'playing' || isSolutionPlaying) return { label: text.lesson.skip, skipsTask: true };
+  if (phase === 'waiting') {
+    if (step.bet && chosenOption === null) return { label: text.bet.justShow, skipsTask: true };
+    return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
+  }
+  if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skipsTask: true };
+  const next = stopBeside({ lesson, stepIndex: progress.stepIndex }, progress.talkMinutes, 1);
+  if (next) return { label: next.lesson === lesson ? words.buttons.next : text.lesson.next };
+  if (closingPanel(lesson, progress.talkMinutes) === 'recap') return { label: text.recap.title };
+  return { label: builtInLesson(lesson.id) === lesson ? text.lesson.toCard : text.lesson.finish };
+}
+
+/** One button throughout, so that it keeps the focus. Presenter view has its own. */
+export function MainButton({ textContext }: LessonTextProps) {
+  const { player } = useShell().app;
+  const progress = useProgress();
+  const scenario = useApp((state) => state.scenario);
+  const isSolutionPlaying = useApp(
+    ({ playhead }) => playhead < (progress.shownSolution?.until ?? 0),
+  );
+  const isPresenterView = useScreen((screen) => screen.isPresenterView);
+  const button = useRef<HTMLButtonElement>(null);
+  // The control that had the focus may be gone, because the lesson moved on or a panel closed.
+  useEffect(() => {
+    if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
+  });
+  if (isPresenterView) return null;
+  const { label, skipsTask } = pressOf(textContext, progress, scenario, isSolutionPlaying);
+  return (
+    <button
+      ref={button}
+      type="button"
+      className={`button story-next lesson-on ${skipsTask ? 'quiet' : ''}`}
+      data-slide="omit"
+      // The first click of a double click may turn this button into Skip; the second must not trigger that.
+      onClick={({ detail }) => (detail < 2 || !skipsTask) && player.next()}
+    >
+      {label}
+    </button>
+  );
+}
