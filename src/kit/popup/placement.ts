@@ -1,5 +1,15 @@
-import { flip, offset, shift, size } from '@floating-ui/dom';
-import type { Boundary, ComputePositionConfig, Placement } from '@floating-ui/dom';
+import { autoUpdate, computePosition, flip, offset, shift, size } from '@floating-ui/dom';
+import type {
+  Boundary,
+  ComputePositionConfig,
+  Placement,
+  Rect,
+  VirtualElement,
+} from '@floating-ui/dom';
+import type { RefObject } from 'react';
+
+/** An element, or a part of a drawing. A rectangle is relative to the popup's offset parent, which it then stays in. */
+export type Anchor = RefObject<Element | null> | Rect;
 
 export interface PlacementOptions {
   /** Sides of the anchor, of which the first with enough room is taken; or `centre`, on top of the anchor. */
@@ -37,4 +47,26 @@ export function positionConfig(
         }),
     ],
   };
+}
+
+const partOf = (parent: Element, { x, y, width, height }: Rect): VirtualElement => ({
+  contextElement: parent,
+  getBoundingClientRect: () => {
+    const { left, top } = parent.getBoundingClientRect();
+    return new DOMRect(left + x, top + y, width, height);
+  },
+});
+
+/** Places `element`, and again whenever it or its anchor moves. Returns a function that stops this. */
+export function followAnchor(element: HTMLElement, anchor: Anchor, options: PlacementOptions) {
+  const parent = element.offsetParent ?? document.body;
+  const reference = 'current' in anchor ? anchor.current : partOf(parent, anchor);
+  if (!reference) return undefined;
+  const config = positionConfig(options, 'current' in anchor ? undefined : parent);
+  const strategy = getComputedStyle(element).position === 'fixed' ? 'fixed' : 'absolute';
+  const place = async (): Promise<void> => {
+    const { x, y } = await computePosition(reference, element, { ...config, strategy });
+    Object.assign(element.style, { left: `${x}px`, top: `${y}px` });
+  };
+  return autoUpdate(reference, element, () => void place());
 }

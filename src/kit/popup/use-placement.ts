@@ -1,20 +1,14 @@
-import { autoUpdate, computePosition } from '@floating-ui/dom';
-import type { Rect, VirtualElement } from '@floating-ui/dom';
 import { useEffectEvent, useLayoutEffect } from 'react';
 import type { RefObject } from 'react';
-import { positionConfig } from './placement.ts';
-import type { PlacementOptions } from './placement.ts';
+import type { Anchor, PlacementOptions, followAnchor as FollowAnchor } from './placement.ts';
 
-/** An element, or a part of a drawing. A rectangle is relative to the popup's offset parent, which it then stays in. */
-export type Anchor = RefObject<Element | null> | Rect;
+let loaded: typeof FollowAnchor | undefined;
 
-const partOf = (parent: Element, { x, y, width, height }: Rect): VirtualElement => ({
-  contextElement: parent,
-  getBoundingClientRect: () => {
-    const { left, top } = parent.getBoundingClientRect();
-    return new DOMRect(left + x, top + y, width, height);
-  },
-});
+/** Floating UI is 7 KB gzipped, and no popup is open before the first interaction. */
+export async function loadPlacement(): Promise<void> {
+  const { followAnchor } = await import('./placement.ts');
+  loaded = followAnchor;
+}
 
 /** Keeps a positioned element at its anchor while either moves or resizes. A closed popup has no anchor. */
 export function usePlacement(
@@ -25,16 +19,20 @@ export function usePlacement(
   const follow = useEffectEvent(() => {
     const element = popup.current;
     if (!element || !anchor) return undefined;
-    const parent = element.offsetParent ?? document.body;
-    const reference = 'current' in anchor ? anchor.current : partOf(parent, anchor);
-    if (!reference) return undefined;
-    const config = positionConfig(options, 'current' in anchor ? undefined : parent);
-    const strategy = getComputedStyle(element).position === 'fixed' ? 'fixed' : 'absolute';
-    const place = async (): Promise<void> => {
-      const { x, y } = await computePosition(reference, element, { ...config, strategy });
-      Object.assign(element.style, { left: `${x}px`, top: `${y}px` });
+    if (loaded) return loaded(element, anchor, options);
+    let isOpen = true;
+    let stop: (() => void) | undefined;
+    // Transparent rather than hidden, so that it can take the focus. If the download fails, it shows unplaced.
+    element.style.opacity = '0';
+    const show = (): void => {
+      element.style.opacity = '';
+      if (isOpen) stop = loaded?.(element, anchor, options);
     };
-    return autoUpdate(reference, element, () => void place());
+    void loadPlacement().then(show, show);
+    return () => {
+      isOpen = false;
+      stop?.();
+    };
   });
   // Compared by value, so that a render in every frame measures nothing.
   const anchorKey = anchor && 'current' in anchor ? anchor : JSON.stringify(anchor);

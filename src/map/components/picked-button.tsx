@@ -4,7 +4,8 @@ import { squareAround, type Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { shownPlace } from '../render/zoomed.ts';
 import { usePopup } from '../../kit/popup/use-popup.ts';
-import { usePlacement, type Anchor } from '../../kit/popup/use-placement.ts';
+import type { Anchor } from '../../kit/popup/placement.ts';
+import { usePlacement } from '../../kit/popup/use-placement.ts';
 
 /** An action offered for a selected map element. `secondaryActions` lists further actions, shown after it in a menu. */
 export interface MapAction {
