@@ -26,7 +26,6 @@ const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
     negative: "[data-negative='true']",
     part: tag('part'),
     lacks: tag('lacks'),
-    sum: '.sum-note',
     'in-flight': tag('money'),
     'cut-off': '[data-cut-off]',
     calls: '.map-lines-calls',

@@ -130,7 +130,6 @@ const tag = (text: string, tone: Tone): ReactNode => (
 const TAGS = {
   part: ['+120', 'plain'],
   lacks: ['240', 'wait'],
-  sum: ['2 + 3 = 5', 'plain'],
   'in-flight': [rupees(300), 'wait'],
   breaker: ['open', 'bad'],
 } as const;
@@ -175,7 +174,6 @@ function sample(mark: Mark, words: Messages): ReactNode {
       return <g data-cut-off="">{sign(words, false)}</g>;
     case 'part':
     case 'lacks':
-    case 'sum':
     case 'in-flight':
     case 'breaker':
       return tag(TAGS[mark][0], TAGS[mark][1]);

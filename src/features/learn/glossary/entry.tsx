@@ -44,7 +44,9 @@ export function GlossaryEntry({ text, term }: EntryProps) {
           </span>
           <Button
             aria-label={`${text.show}: ${name}`}
-            onClick={() => {
+            onClick={({ currentTarget }) => {
+              // Only `close` returns the focus to the term; unmounting the dialog does not.
+              currentTarget.closest('dialog')?.close();
               openExample(shell, example, watch);
               shell.screen.setState({ glossaryTerm: null });
             }}

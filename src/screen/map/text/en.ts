@@ -22,7 +22,6 @@ export const en = {
     negative: 'A replica’s value is below zero',
     part: 'What the writes confirmed here add to the value',
     lacks: 'Confirmed writes that this replica has lacked for a second',
-    sum: 'The sum of all confirmed writes: what every replica should hold',
     'in-flight': 'In flight: money that is debited and not yet credited',
     'cut-off': 'Cut off: the calling service cannot reach it',
     calls: 'Calls without a reply, and the service they wait for',

@@ -24,7 +24,6 @@ export const hiLatn: LegendMessages = {
     negative: 'Replica ki value minus mein hai',
     part: 'Yahan confirm hue writes ne value mein kitna joda',
     lacks: 'Confirmed writes jo ek second se is replica par nahi hain',
-    sum: 'Saare confirmed writes ka jod: har replica par yahi hona chahiye',
     'in-flight': 'Raaste mein: paisa jo kat gaya hai, par abhi jama nahi hua',
     'cut-off': 'Network kata: call karne wali service is tak nahi pahunch sakti',
     calls: 'Bina jawab ki calls, aur woh service jiska intezaar hai',
