@@ -1,0 +1,49 @@
+name: Prove
+
+on:
+  schedule:
+    - cron: '23 21 * * 6'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  parts:
+    runs-on: ubuntu-24.04
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - id: list
+        run: |
+          node --input-type=module >> "$GITHUB_OUTPUT" <<'SCRIPT'
+          import { PARTS } from './test/parts.mjs';
+          console.log('names=' + JSON.stringify(Object.keys(PARTS)));
+          SCRIPT
+
+  prove:
+    needs: parts
+    runs-on: ubuntu-24.04
+    # As root on Debian, the tests install the browsers that they need.
+    container:
+      image: node:20-bookworm
+      options: --init --shm-size 2g
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Give the checkout to the container's user, as Git and Firefox require
+        run: chown -R root "$GITHUB_WORKSPACE" "$HOME"
+      - run: npm ci --no-audit --no-fund
+      - run: npm run prove -- --part "$PART"
+        env:
+          PART: ${{ matrix.part }}
