@@ -9,6 +9,7 @@ import { networkFile } from './src/build/network-file.ts';
 import { offline } from './src/build/offline.ts';
 import { oldBrowser } from './src/build/old-browser.ts';
 import { plainExports } from './src/build/plain-exports.ts';
+import { publicUrl } from './src/build/public-url.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 import { BREAKPOINTS } from './src/kit/breakpoints.ts';
 
@@ -26,7 +27,7 @@ const DOM_APART = [
 
 const config: ViteUserConfig = {
   base: './',
-  plugins: [react(), firstFramePlugin(), oldBrowser(), plainExports()],
+  plugins: [react(), firstFramePlugin(), oldBrowser(), plainExports(), publicUrl()],
   css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
   worker: { format: 'es' },
   build: {

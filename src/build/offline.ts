@@ -35,7 +35,7 @@ export function offline(): Plugin {
           .toSorted();
         const hash = createHash('sha256');
         for (const name of names) hash.update(name).update(readFileSync(join(folder, name)));
-        const files = names.map((name) => (name === 'index.html' ? './' : name));
+        const files = names.map((name) => `./${name}`.replace(/\/index\.html$/, '/'));
         const worker = join(folder, WORKER);
         const text = readFileSync(worker, 'utf8')
           .replaceAll('PAGE_FILES', JSON.stringify(files))

@@ -15,6 +15,12 @@ const ANSWER_MS = 3000;
 
 const shownUrl = (): string => location.href.replace(/[?#].*$/s, '');
 
+/** The address that the site was published with (build/public-url.ts), or '' if it has none. */
+const publicUrl = (): string =>
+  globalThis.document?.querySelector<HTMLMetaElement>('meta[name="public-url"]')?.content ?? '';
+
+const baseUrl = (): string => publicUrl() || shownUrl();
+
 /** Fetches the LAN URL from `network.json`, which only the app's own server provides (build/network-file.ts). */
 async function networkUrl(page: string): Promise<string | null> {
   // The development server does not serve `network.json`.
@@ -32,12 +38,13 @@ async function networkUrl(page: string): Promise<string | null> {
 /**
  * Finds the page's address for use in share links. Never rejects. Not cached, because the computer may change networks.
  */
-export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
+export async function findPageAddress(url = baseUrl()): Promise<PageAddress> {
   const { protocol, hostname } = new URL(url);
   // Treat any non-HTTP scheme as a file: Android opens downloads at a `content:` address.
   if (!protocol.startsWith('http')) return { url, reachableFrom: 'file' };
   if (!LOOPBACK.test(hostname)) return { url, reachableFrom: null };
-  const network = await networkUrl(url);
+  // A public address on this computer may be another server's, which the page must not request.
+  const network = publicUrl() ? null : await networkUrl(url);
   return network === null
     ? { url, reachableFrom: 'loopback' }
     : { url: network, reachableFrom: 'network' };
@@ -46,10 +53,10 @@ export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
 export const isLocalOnly = ({ reachableFrom }: PageAddress): boolean =>
   reachableFrom === 'loopback' || reachableFrom === 'file';
 
-/** The page's address for share links. While the LAN address is being looked up, returns the address bar's URL. */
+/** The page's address for share links. While the LAN address is being looked up, returns the public address or the address bar's. */
 export function usePageAddress(): PageAddress {
   const [address, setAddress] = useState<PageAddress>(() => ({
-    url: shownUrl(),
+    url: baseUrl(),
     reachableFrom: null,
   }));
   useEffect(() => {

@@ -24,9 +24,13 @@ async function deleteOldCaches(): Promise<void> {
   await self.clients.claim();
 }
 
+/** An `index.html` is cached under its folder's URL, to which many hosts redirect it. */
+const folderOfIndex = (url: string): string =>
+  url.replace(/[?#].*$/s, '').replace(/\/index\.html$/, '/');
+
 async function fromCache(request: Request): Promise<Response | undefined> {
   const cache = await caches.open(name);
-  const wanted = request.mode === 'navigate' ? self.registration.scope : request;
+  const wanted = request.mode === 'navigate' ? folderOfIndex(request.url) : request;
   // Ignore Vary, or module scripts would miss the cache: they send an Origin header that responses vary by.
   const options = { ignoreVary: true, ignoreSearch: true };
   const own = await cache.match(wanted, options);
@@ -44,11 +48,10 @@ const withPolicy = ({ body }: Response): Response =>
 async function answer(request: Request): Promise<Response> {
   const file = await fromCache(request).catch(() => undefined);
   if (!file) return fetch(request);
-  return request.destination === 'worker' ? withPolicy(file) : file;
+  if (request.destination === 'worker') return withPolicy(file);
+  // Some hosts redirect `page.html` to `page`, and a navigation rejects a response that was redirected.
+  return file.redirected ? new Response(file.body, file) : file;
 }
-
-const isPage = ({ pathname }: URL): boolean =>
-  ['', 'index.html'].includes(pathname.slice(new URL(self.registration.scope).pathname.length));
 
 self.addEventListener('install', (event) => event.waitUntil(precache()));
 self.addEventListener('activate', (event) => event.waitUntil(deleteOldCaches()));
@@ -57,10 +60,8 @@ self.addEventListener('message', (event) => {
 });
 self.addEventListener('fetch', (event) => {
   const { request } = event;
-  const url = new URL(request.url);
   const ownFile = request.method === 'GET' && request.url.startsWith(self.registration.scope);
-  // Let the server handle a navigation to any page other than the app itself.
-  if (ownFile && (request.mode !== 'navigate' || isPage(url))) event.respondWith(answer(request));
+  if (ownFile) event.respondWith(answer(request));
 });
 
 // Makes this file a module, so that its names are not global. The build removes this line.
