@@ -4,6 +4,7 @@ import { decide } from './decide.ts';
 import { defineCommand } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
 import { SCHEMA } from './definitions/schema.ts';
+import { exportCommand } from './export.ts';
 import { scenarioJsonSchema } from './schema.ts';
 import { serveCommand } from './serve.ts';
 import { simulate } from './simulate.ts';
@@ -14,6 +15,7 @@ import { systems } from './systems.ts';
 /** The package's commands, in the order of the help. `pageFolder` holds the built page. */
 export const commandsFor = (pageFolder: string): CliCommand[] => [
   serveCommand(pageFolder),
+  exportCommand(pageFolder),
   simulate,
   check,
   swarm,

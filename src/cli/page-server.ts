@@ -1,12 +1,12 @@
 /** HTTP server for the built page, with the same content types, caching and CSP as `npm start`. */
 import { createHash } from 'node:crypto';
-import { readFileSync, readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { OutgoingHttpHeaders, Server } from 'node:http';
-import { extname, join, relative } from 'node:path';
+import { extname } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { WORKER_POLICY } from '../build/content-policy.ts';
 import { NETWORK_PATH } from '../build/network-file.ts';
+import type { Site } from './site.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css',
@@ -57,29 +57,20 @@ function acceptsGzip(header = ''): boolean {
   return coding !== undefined && !/;q=0(\.0*)?$/.test(coding);
 }
 
-function filesOf(folder: string): Map<string, Served> {
-  const files = new Map<string, Served>();
-  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile()) continue;
-    const file = join(entry.parentPath, entry.name);
-    const path = encodeURI(`/${relative(folder, file).replaceAll('\\', '/')}`);
-    files.set(path, served(path, readFileSync(file)));
-  }
-  return files;
-}
-
 /**
  * Creates the server without starting it. It serves the files (a few MB) from memory, which rules out path traversal.
  * `network` returns the URLs at which other devices can open the page.
  */
-export function pageServer(folder: string, network: () => readonly string[]): Server {
-  const files = filesOf(folder);
+export function pageServer(site: Site['files'], network: () => readonly string[]): Server {
+  const files = new Map(
+    [...site].map(([name, body]) => [encodeURI(`/${name}`), served(`/${name}`, body)]),
+  );
   return createServer(({ method, url = '/', headers }, response) => {
     const [path = '/'] = url.split('?');
     const found =
       path === NETWORK_PATH
         ? served(path, Buffer.from(JSON.stringify(network())))
-        : files.get(path === '/' ? '/index.html' : path);
+        : files.get(path.endsWith('/') ? `${path}index.html` : path);
     const file = found?.(acceptsGzip(headers['accept-encoding']));
     if (method !== 'GET' && method !== 'HEAD') {
       response.writeHead(405, { Allow: 'GET, HEAD' }).end();

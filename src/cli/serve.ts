@@ -1,10 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { join } from 'node:path';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { defineCommand } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
@@ -13,6 +11,7 @@ import { isLoopback, listensEverywhere, networkAddresses, ownUrl } from './netwo
 import type { Interfaces, NetworkAddress } from './network.ts';
 import { integerOption } from './options.ts';
 import { pageServer } from './page-server.ts';
+import { readSite } from './site.ts';
 import { UsageError } from './usage.ts';
 
 export function serveCommand(
@@ -30,15 +29,17 @@ export function serveCommand(
     const host = values.host ?? SERVE.options.host.default;
     // Node treats an empty host as all interfaces; an unset shell variable must not expose the server.
     if (host === '') throw new UsageError(words.usage.wantsValue({ option: '--host' }));
-    if (!existsSync(join(folder, 'index.html')))
-      throw new UsageError(words.serve.noPage({ folder }));
+    const { files, publicUrl } = readSite(folder, values['public-url'], words);
     // Recomputed for each request, because the machine may join a network after the server starts.
     const network = () => networkAddresses(server.address() as AddressInfo, listed(interfaces));
-    const server: Server = pageServer(folder, () => network().map(({ url }) => url));
+    const server: Server = pageServer(files, () => network().map(({ url }) => url));
     const bound = await listen(server, host, port, words);
     const address = ownUrl(bound);
     if (values.open) openBrowser(address, () => process.stderr.write(`${words.serve.notOpened}\n`));
-    return `${[words.serve.at({ address }), ...reachLines(bound, network(), words)].join('\n')}\n`;
+    const reach = reachLines(bound, network(), words);
+    if (publicUrl) reach.push(words.site.linksUse({ address: publicUrl }));
+    else if (listensEverywhere(bound) && network().length > 1) reach.push(words.serve.firstShared);
+    return `${[words.serve.at({ address }), ...reach].join('\n')}\n`;
   });
 }
 
@@ -59,7 +60,7 @@ function reachLines(
   if (!listensEverywhere(bound)) return isLoopback(bound) ? [serve.onlyHere] : [];
   if (network.length === 0) return [serve.noNetwork];
   const lines = network.map(({ url, name }) => `  ${url}  (${name})`);
-  return [serve.network, ...lines, ...(network.length > 1 ? [serve.firstShared] : [])];
+  return [serve.network, ...lines];
 }
 
 async function listen(server: Server, host: string, port: number, words: CliWords) {

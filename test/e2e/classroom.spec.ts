@@ -5,6 +5,8 @@ import type { Locator, Page } from '@playwright/test';
 import { encode } from 'uqr';
 import { networkAddresses, ownUrl } from '../../src/cli/network.ts';
 import { pageServer } from '../../src/cli/page-server.ts';
+import { readSite } from '../../src/cli/site.ts';
+import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 import { CLASSROOM, HAS_SECOND_LOOPBACK } from '../cli/interfaces.ts';
 import { fragmentOf, openRun, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
@@ -15,7 +17,7 @@ const DIST = fileURLToPath(new URL('../../dist', import.meta.url));
 async function inClassroom(visit: (own: string, network: string) => Promise<void>): Promise<void> {
   const bound = () => server.address() as AddressInfo;
   const network = (): string[] => networkAddresses(bound(), CLASSROOM).map(({ url }) => url);
-  const server = pageServer(DIST, network).listen(0, '0.0.0.0');
+  const server = pageServer(readSite(DIST, '', CLI_WORDS.en).files, network).listen(0, '0.0.0.0');
   await once(server, 'listening');
   try {
     await visit(ownUrl(bound()), network()[0]!);

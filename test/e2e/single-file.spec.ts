@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { launch } from 'puppeteer-core';
 import { build } from 'vite';
+import { publicUrl } from '../../src/build/public-url.ts';
 import { en } from '../../src/i18n/en.ts';
 import { findFirefox } from '../find-browsers.mjs';
 import { CHECKER_CATALOGUES, check, openHistories } from './steps/histories.ts';
@@ -19,6 +20,7 @@ test.beforeAll(async () => {
     root,
     mode: 'single',
     logLevel: 'error',
+    plugins: [publicUrl('https://example.org/cap')],
     build: { outDir: folder, emptyOutDir: true },
   });
 });
@@ -39,6 +41,11 @@ test('in Chromium, the single-file build works without network requests @prove',
   await on.button(visit, words.buttons.skip).click();
   await on.modeRadioLabel(visit, 'ap').click();
   await expect(on.modeRadioLabel(visit, 'ap').getByRole('radio')).toBeChecked();
+  await on.button(visit, words.bar.share).click();
+  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(
+    /^https:\/\/example\.org\/cap\/#1\./,
+  );
+  await page.keyboard.press('Escape');
   const panel = await openHistories(page);
   await check(
     panel,

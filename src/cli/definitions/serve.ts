@@ -1,3 +1,4 @@
+import { PUBLIC_URL_OPTION } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
 export const SERVE = {
@@ -13,6 +14,7 @@ export const SERVE = {
       default: '127.0.0.1',
     },
     open: { description: 'Open the page in the default browser, or with the program in `BROWSER`' },
+    ...PUBLIC_URL_OPTION,
   },
   examples: [
     ['Open the page', '--open'],

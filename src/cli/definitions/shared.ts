@@ -65,3 +65,11 @@ export const RUN_OPTIONS = {
       "Use the defaults of the original systems, such as the timeouts of etcd and Cassandra, in place of the simulator's",
   },
 } as const satisfies OptionDefinitions;
+
+export const PUBLIC_URL_OPTION = {
+  'public-url': {
+    value: 'URL',
+    description:
+      'Where the site is published, for links, QR codes, embeds and the preview image. Without it: `CAP_LOCAL_URL`, or else the address that the page is opened at',
+  },
+} as const;

@@ -44,6 +44,7 @@ export const en = {
   },
   commands: {
     serve: 'Serves the page on this computer, and prints its address.',
+    export: 'Writes the page and the manual into a folder, for any static host.',
     simulate: 'Runs a scenario, a saved run or a link.',
     check: 'Checks recorded histories for consistency.',
     swarm: 'Searches random systems and faults for broken guarantees.',
@@ -59,6 +60,17 @@ export const en = {
     ofCommand: 'Explains a command, with its options and examples.',
     examples: 'Examples:',
     exitCodes: 'Exit codes:',
+  },
+  site: {
+    noFolder: 'Name the folder to write the site into.',
+    badUrl: (p: { option: string; example: string }) =>
+      `${p.option} takes an address such as ${p.example}, without ?, # or a password.`,
+    occupied: (p: { folder: string }) =>
+      `${p.folder} has other files that the site would replace. Choose a new or empty folder.`,
+    written: (p: { folder: string }) =>
+      `The site is in ${p.folder}. Upload that folder to any static host.`,
+    linksUse: (p: { address: string }) => `Links, QR codes and embeds use ${p.address}`,
+    noUrl: 'For a preview image in chats, give the site’s address with --public-url.',
   },
   serve: {
     at: (p: { address: string }) => `CAP Local is at ${p.address} (Ctrl+C stops it)`,

@@ -41,6 +41,8 @@ export const hiLatn: CliMessages = {
   },
   commands: {
     serve: 'Page ko isi computer par chalata hai, aur uska address batata hai.',
+    export:
+      'Page aur manual ko ek folder mein likhta hai, jise kisi bhi static host par rakh sakte hain.',
     simulate: 'Scenario, save kiya hua run ya link chalata hai.',
     check: 'Record ki hui histories ki consistency check karta hai.',
     swarm: 'Random systems aur faults mein tooti hui guarantees dhoondhta hai.',
@@ -57,6 +59,18 @@ export const hiLatn: CliMessages = {
     ofCommand: 'Kisi command ko options aur examples ke saath samjhata hai.',
     examples: 'Kuch examples:',
     exitCodes: 'Exit codes ka matlab:',
+  },
+  site: {
+    noFolder: 'Bataiye ki site kis folder mein likhni hai.',
+    badUrl: (p) =>
+      `${p.option} mein ${p.example} jaisa address dijiye, jismein ?, # ya password na ho.`,
+    occupied: (p) =>
+      `${p.folder} mein pehle se rakhi files mit jayengi. Koi naya ya khaali folder chuniye.`,
+    written: (p) =>
+      `Site ${p.folder} mein taiyaar hai. Yeh folder kisi bhi static host par upload kar dijiye.`,
+    linksUse: (p) => `Links, QR codes aur embeds mein yeh address jayega: ${p.address}`,
+    noUrl:
+      'Chat mein link ke saath picture dikhani ho, toh --public-url se site ka address dijiye.',
   },
   serve: {
     at: (p) => `CAP Local yahan chal raha hai: ${p.address} (rokne ke liye Ctrl+C)`,

@@ -1,0 +1,36 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { defineCommand } from './define-command.ts';
+import type { CliCommand } from './define-command.ts';
+import { EXPORT } from './definitions/export.ts';
+import { readSite } from './site.ts';
+import { UsageError } from './usage.ts';
+
+/** True if the folder is new, holds an earlier export, or has nothing that the site's files would replace. */
+function isSafeToWrite(folder: string, names: readonly string[]): boolean {
+  if (!existsSync(folder)) return true;
+  const worker = join(folder, 'sw.js');
+  if (existsSync(worker) && readFileSync(worker, 'utf8').includes('cap-local')) return true;
+  return !names.some((name) => existsSync(join(folder, name)));
+}
+
+export const exportCommand = (pageFolder: string): CliCommand =>
+  defineCommand(EXPORT, ({ values, positionals: [folder, stray], words, usageText }) => {
+    if (!folder) throw new UsageError(`${words.site.noFolder} ${usageText}`);
+    if (stray !== undefined) throw new UsageError(words.usage.stray({ givenArgument: stray }));
+    const { files, publicUrl } = readSite(pageFolder, values['public-url'], words);
+    try {
+      if (!isSafeToWrite(folder, [...files.keys()]))
+        throw new UsageError(words.site.occupied({ folder }));
+      for (const [name, body] of files) {
+        mkdirSync(dirname(join(folder, name)), { recursive: true });
+        writeFileSync(join(folder, name), body);
+      }
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      const { code: reason = words.unknownReason } = error as NodeJS.ErrnoException;
+      throw new UsageError(words.usage.cannotWrite({ option: 'export', path: folder, reason }));
+    }
+    const links = publicUrl ? words.site.linksUse({ address: publicUrl }) : words.site.noUrl;
+    return `${words.site.written({ folder })}\n${links}\n`;
+  });
