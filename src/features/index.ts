@@ -4,6 +4,7 @@ export const FEATURE_NAMES = [
   'learn',
   'systems',
   'teach',
+  'slides',
   'tools',
   'compare',
   'inspect',

@@ -43,7 +43,6 @@ export type SlotName =
   /** A `PageSection` of Teach, below Present. */
   | 'teachSection'
   | 'shareSlides'
-  | 'teachSlides'
   | 'dialog';
 
 /** What one feature supplies to the rest of the page, which must also work without it. */

@@ -8,7 +8,6 @@ import { incidentIn } from '../../src/engine/internal.ts';
 import { wordingIn } from '../../src/cli/incident.ts';
 import { summaryOf } from '../../src/formats/report/operate/incident-report.ts';
 import { rendered } from '../../src/kit/report.tsx';
-import { below } from '../../src/features/share/export/picture.ts';
 import { measureMetrics } from '../../src/worker/run/figures.ts';
 import { availabilitySteps } from '../../src/wording/chart-series.ts';
 import { availabilityText } from '../../src/wording/figures.ts';
@@ -59,7 +58,7 @@ test.each([
   ['ap', true],
   ['cp', false],
 ] as [Mode, boolean][])(
-  'under %s (whole run: %s), dashboard, side by side, picture and incident report give the counts of simulate --json',
+  'under %s (whole run: %s), dashboard, side by side and incident report give the counts of simulate --json',
   async (mode, isWholeRun) => {
     const interventions = [CUT!, ...outage('vashi', ms(6000), ms(7000)), HEAL!];
     const house = await paused({
@@ -90,12 +89,6 @@ test.each([
     const ratios = shares.map(({ answered, closed }) => `${answered} of ${closed}`);
 
     expectSame(get.region('Live metrics').textContent, `${anomalies} anomalies`, ...ratios);
-    expectSame(
-      below(house.words, house.state())
-        .map(({ text }) => text)
-        .join('\n'),
-      ...ratios,
-    );
 
     const incident = incidentIn({ run: house.state().run, until: UNTIL })!;
     const { container } = render(rendered(summaryOf(wordingIn('en'), incident)));

@@ -108,15 +108,6 @@ export class Player {
     if (phase === 'playing') this.load({ ...guided.step.start, at: stopAt! });
   }
 
-  /** Like `next`, but never leaves the step. Call it on every frame until the step is done. */
-  hurry(): void {
-    const { guided } = this.state;
-    if (!guided || this.isBusy()) return;
-    if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
-    else if (guided.phase === 'playing' && !this.isAtStop(guided))
-      this.session.seek(guided.stopAt!);
-  }
-
   /** Goes back a step. Returns false if the run is the user's, who goes back on the timeline. */
   back(): boolean {
     const { guided } = this.state;

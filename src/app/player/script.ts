@@ -101,7 +101,7 @@ export interface Script {
   readonly inputMode: 'free' | 'locked' | 'prompted';
   /** The readings that conditions name, at the playhead. Null while they are being measured. */
   readonly read?: (state: State, frame: Frame, previous: ReadingValues) => ReadingValues | null;
-  /** Words the caption for the main column and for exported pictures. */
+  /** Words the caption for the main column. */
   readonly captionText?: (
     words: Messages,
     guided: Guided,

@@ -71,11 +71,7 @@ const shareMessages = (nouns: ValueNounsEn) => ({
   },
 
   keep: {
-    title: 'Pictures, numbers, files',
-    picture: 'Picture of the map',
-    pictureMeans: 'As it stands now. SVG stays sharp at any size.',
-    png: 'Save as PNG',
-    svg: 'Save as SVG',
+    title: 'Slides, numbers, files',
     numbers: 'The numbers',
     numbersMean: (p: { time: number }) =>
       `All metrics, up to ${moment(p.time)}, as CSV for any spreadsheet.`,

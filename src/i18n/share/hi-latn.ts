@@ -71,11 +71,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   },
 
   keep: {
-    title: 'Picture, numbers, files',
-    picture: 'Map ki picture',
-    pictureMeans: 'Jaisa abhi dikh raha hai. SVG kisi bhi size mein saaf rehti hai.',
-    png: 'PNG save kijiye',
-    svg: 'SVG save kijiye',
+    title: 'Slides, numbers, files',
     numbers: 'Saare numbers',
     numbersMean: (p) =>
       `${moment(p.time)} tak ke saare metrics, kisi bhi spreadsheet ke liye, CSV mein.`,

@@ -68,11 +68,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   },
 
   keep: {
-    title: 'तस्वीर, नंबर, फ़ाइल',
-    picture: 'मैप की तस्वीर',
-    pictureMeans: 'जैसा अभी दिख रहा है। SVG किसी भी साइज़ में साफ़ रहती है।',
-    png: 'PNG सेव कीजिए',
-    svg: 'SVG सेव कीजिए',
+    title: 'स्लाइड, नंबर, फ़ाइल',
     numbers: 'सारे नंबर',
     numbersMean: (p) => `${moment(p.time)} तक के सारे आँकड़े, किसी भी स्प्रेडशीट के लिए, CSV में।`,
     totals: 'कुल नंबर सेव कीजिए',

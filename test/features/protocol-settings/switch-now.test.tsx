@@ -2,7 +2,6 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import type { Intervention } from '../../../src/engine/index.ts';
 import { totals } from '../../../src/features/share/export/metrics.ts';
-import { below } from '../../../src/features/share/export/picture.ts';
 import { en as lanes } from '../../../src/i18n/compare/en.ts';
 import { en as meters } from '../../../src/i18n/meters/en.ts';
 import { renderApp } from '../../shell/render-app.tsx';
@@ -65,7 +64,6 @@ it('after a mid-run switch from CP to AP, “About this run” and the exports n
     ([name]) => name === 'rule',
   );
   expect(rule).toContain('ap');
-  expect(below(words, house.state()).at(-1)?.text).toMatch(/^AP/);
 });
 
 it('the side-by-side view compares three different modes even if the run switched mode partway through', async () => {

@@ -1,9 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { csvOf, mergeTables } from '../../../src/formats/report/csv.ts';
-import { wrapImageText } from '../../../src/features/share/export/picture.ts';
-import { paintOf } from '../../../src/features/share/export/svg-snapshot.ts';
-import { textWidth } from '../../../src/map/render/text-width.ts';
 import { renderPlayed } from '../../shell/render-app.tsx';
 import type { RenderedApp } from '../../shell/render-app.tsx';
 import { DOUBLE_SPEND, ISLAND, check, ms, pay, runOf } from '../../shell/runs.ts';
@@ -152,21 +149,4 @@ it('CSV export preserves commas, quotes and newlines, and escapes spreadsheet fo
 
 it('CSV export quotes a cell that holds a semicolon or a tab', () => {
   expect(csvOf([['b;=2*3', 'c\t@d', 'e f']])).toBe('\uFEFF"b;=2*3","c\t@d",e f\r\n');
-});
-
-it('image export converts CSS colours to a hex colour and a separate opacity', () => {
-  expect(paintOf('rgb(21, 32, 42)')).toEqual({ colour: '#15202a', opacity: 1 });
-  expect(paintOf('rgba(21, 32, 42, 0.5)')).toEqual({ colour: '#15202a', opacity: 0.5 });
-  expect(paintOf('color(srgb 1 0.5 0 / 0.25)')).toEqual({ colour: '#ff8000', opacity: 0.25 });
-  expect(paintOf('rgba(0, 0, 0, 0)').colour).toBe('none');
-  expect(paintOf('none').colour).toBe('none');
-  expect(paintOf('url("http://here/#stripes")')).toEqual({ colour: 'url(#stripes)', opacity: 1 });
-});
-
-it('image export wraps text to the given width without losing words', () => {
-  const text = 'The island city is cut off. The south refuses, the north goes on.';
-  const lines = wrapImageText({ text, fontSize: 22, fontWeight: 700 }, 300);
-  expect(lines.join(' ')).toBe(text);
-  expect(lines.length).toBeGreaterThan(1);
-  for (const line of lines) expect(textWidth(line, 22)).toBeLessThanOrEqual(300);
 });

@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 import { runFile } from '../../../app/jobs/run-file.ts';
 import { runFileText } from '../../../app/persistence/documents.ts';
 import { exactSeconds } from '../../../i18n/format.ts';
-import { loadEnabledBugsText } from '../../../wording/bug-text.ts';
+import { currentMode } from '../../../app/run/main-service.ts';
+import { modeWithLevelsText } from '../../../wording/caption-text.ts';
 import { loadMeters } from '../../../i18n/meters/load.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { saveFile } from '../../../kit/save-file.ts';
@@ -13,7 +14,7 @@ import type { Table } from '../../../formats/report/csv.ts';
 import { QuietButton } from '../../../kit/buttons.tsx';
 import { bySecond, totals } from './metrics.ts';
 import type { MetricsExportSource } from './metrics.ts';
-import { headingOf, pngPicture, svgPicture } from './picture.ts';
+import { Slot } from '../../../kit/slot.tsx';
 
 interface ExportOptionsProps {
   readonly text: ShareMessages;
@@ -45,13 +46,6 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
   const time = useApp((state) => state.summary.time);
   const { save, failed } = useSaving();
   const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
-  const svg = async () => {
-    const systems = states().map(async (state) => {
-      const bugLabel = await loadEnabledBugsText(state.scenario, language);
-      return { state, bugLabel };
-    });
-    return svgPicture(words, await Promise.all(systems));
-  };
   /** Builds a CSV. With several compared runs, adds a column titled `heading` that names each row's run. */
   const table = async (
     heading: string,
@@ -59,7 +53,7 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
   ): Promise<Blob> => {
     const metricsText = await loadMeters(language);
     const tables = states().map((state, i) => ({
-      of: headingOf(words, state, i),
+      of: `${i + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`,
       table: tableOf({ words, metricsText, state }),
     }));
     return new Blob([csvOf(mergeTables(heading, tables))], { type: 'text/csv;charset=utf-8' });
@@ -77,16 +71,7 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
         <b>{keep.title}</b>
       </summary>
       {failed && <p role="alert">{keep.failed}</p>}
-      <ExportGroup title={keep.picture} description={keep.pictureMeans}>
-        <QuietButton onClick={save('png', async () => pngPicture(await svg()))}>
-          {keep.png}
-        </QuietButton>
-        <QuietButton
-          onClick={save('svg', async () => new Blob([await svg()], { type: 'image/svg+xml' }))}
-        >
-          {keep.svg}
-        </QuietButton>
-      </ExportGroup>
+      <Slot name="shareSlides" />
       <ExportGroup title={keep.numbers} description={keep.numbersMean({ time })}>
         <QuietButton onClick={save('csv', () => table('system', totals))}>
           {keep.totals}

@@ -17,6 +17,7 @@ export async function embeddedFontsStyle(families: string): Promise<string> {
     const url = /url\("?([^")]+)"?\)/.exec(style.getPropertyValue('src'))?.[1];
     if (url === undefined || !families.includes(family)) return '';
     const response = await fetch(new URL(url, parentStyleSheet?.href ?? location.href));
+    if (!response.ok) throw new Error(`no font at ${url}`);
     const data = inBase64(new Uint8Array(await response.arrayBuffer()));
     const descriptors = ['font-weight', 'unicode-range'].map(
       (name) => `${name}:${style.getPropertyValue(name)};`,

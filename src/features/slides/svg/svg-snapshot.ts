@@ -1,4 +1,6 @@
 /** Snapshots an on-page SVG with its computed styles inlined, since the page's stylesheets are not exported. */
+import { aboutOrigin, matrixOf, paintOf } from './css-values.ts';
+import { placeOf, rounded, tag } from './markup.ts';
 
 /** The stroke properties to inline. A property is omitted if it has the default value given here. */
 const STROKE_DEFAULTS: Readonly<Record<string, string>> = {
@@ -6,38 +8,31 @@ const STROKE_DEFAULTS: Readonly<Record<string, string>> = {
   'stroke-linecap': 'butt',
   'stroke-linejoin': 'miter',
   'stroke-dasharray': 'none',
+  'stroke-dashoffset': '0',
 };
 const TYPE: Readonly<Record<string, string>> = {
+  'dominant-baseline': 'auto',
   'font-size': '',
+  'font-style': 'normal',
   'font-weight': '400',
   'letter-spacing': 'normal',
   'paint-order': 'normal',
   'text-anchor': 'start',
 };
-const SHAPES = new Set(['path', 'circle', 'ellipse', 'rect', 'line', 'text', 'tspan', 'use']);
+const SHAPES = new Set([
+  'path',
+  'circle',
+  'ellipse',
+  'rect',
+  'line',
+  'polyline',
+  'polygon',
+  'text',
+  'tspan',
+  'use',
+]);
 /** Attributes needed only for page styling, keyboard use and screen readers; removed on export. */
 const PAGE_ONLY_ATTRIBUTES = /^(class|style|role|tabindex|aria-.*|data-.*)$/;
-
-interface Paint {
-  readonly colour: string;
-  readonly opacity: number;
-}
-
-const NOTHING: Paint = { colour: 'none', opacity: 0 };
-
-const hex = (part: number): string => Math.round(part).toString(16).padStart(2, '0');
-
-/** Splits a computed fill or stroke into a hex colour and an opacity, which any SVG viewer can read. */
-export function paintOf(value: string): Paint {
-  const pattern = /^url\("?[^"#]*#([^")]+)"?\)/.exec(value);
-  if (pattern) return { colour: `url(#${pattern[1]})`, opacity: 1 };
-  const numbers = value.match(/[\d.]+(?:e-?\d+)?/g)?.map(Number) ?? [];
-  const [red = 0, green = 0, blue = 0, opacity = 1] = numbers;
-  if (value === 'none' || numbers.length < 3 || opacity === 0) return NOTHING;
-  // Channels range up to 1 in `color(srgb 0 0.5 1)` and up to 255 in `rgb(0, 128, 255)`.
-  const scale = value.startsWith('color(') ? 255 : 1;
-  return { colour: `#${[red, green, blue].map((part) => hex(part * scale)).join('')}`, opacity };
-}
 
 function unseen(style: CSSStyleDeclaration): boolean {
   const [a = 1, b = 0, c = 0, d = 1] =
@@ -71,6 +66,52 @@ function inlineStyle(copy: Element, style: CSSStyleDeclaration): boolean {
   return seen;
 }
 
+/** Scales path data or a list of points. Arcs are not handled. */
+export function scaledPath(data: string, x: number, y: number): string {
+  let command = '';
+  let index = 0;
+  return data.replaceAll(/-?\d*\.?\d+(?:e[-+]?\d+)?|([a-z])/gi, (token, letter?: string) => {
+    if (letter) {
+      [command, index] = [letter.toUpperCase(), 0];
+      return token;
+    }
+    const isAcross = command === 'H' || (command !== 'V' && index++ % 2 === 0);
+    return ` ${rounded(Number(token) * (isAcross ? x : y))}`;
+  });
+}
+
+/** Many programs ignore `vector-effect`, so stretch the coordinates instead of the drawing. */
+function unscaleStroke(shown: SVGGraphicsElement, copy: Element): void {
+  const { a: x, d: y } = shown.getCTM() ?? new DOMMatrix();
+  if (copy.matches('circle, ellipse, [d*=a i]') || x * y === 0)
+    return copy.setAttribute('vector-effect', 'non-scaling-stroke');
+  for (const attribute of copy.attributes) {
+    const { name, value } = attribute;
+    if (/^(d|points|x\d?|width)$/.test(name)) attribute.value = scaledPath(value, x, y).trim();
+    else if (/^(y\d?|height)$/.test(name)) attribute.value = scaledPath(value, y, y).trim();
+  }
+  const before = copy.getAttribute('transform') ?? '';
+  copy.setAttribute('transform', `${before} scale(${1 / x} ${1 / y})`.trim());
+}
+
+function inlineTransform(shown: SVGGraphicsElement, copy: Element, style: CSSStyleDeclaration) {
+  const matrix = matrixOf(style);
+  if (!matrix.isIdentity) {
+    const box = style.transformBox === 'fill-box' ? shown.getBBox() : { x: 0, y: 0 };
+    copy.setAttribute('transform', aboutOrigin(matrix, style, box));
+  }
+  if (style.vectorEffect === 'non-scaling-stroke' && shown instanceof SVGGeometryElement)
+    unscaleStroke(shown, copy);
+}
+
+/** SVG 1.1 has no `paint-order`, and would draw a label's halo over its letters. */
+function separateHalo(text: Element): void {
+  const halo = text.cloneNode(true) as Element;
+  halo.setAttribute('aria-hidden', 'true');
+  text.before(halo);
+  for (const part of [text, ...text.children]) part.setAttribute('stroke', 'none');
+}
+
 /** Recursively inlines the styles of `shown` into its clone. Returns false if the element should be dropped. */
 function inlineStyles(shown: Element, copy: Element, defined = false): boolean {
   const style = getComputedStyle(shown);
@@ -88,14 +129,25 @@ function inlineStyles(shown: Element, copy: Element, defined = false): boolean {
   if (style.opacity !== '1' && style.opacity !== '') copy.setAttribute('opacity', style.opacity);
   const clip = paintOf(style.clipPath).colour;
   if (clip.startsWith('url')) copy.setAttribute('clip-path', clip);
-  if (SHAPES.has(copy.localName)) return inlineStyle(copy, style) || defined;
-  return copy.childElementCount > 0;
+  if (shown instanceof SVGGraphicsElement) inlineTransform(shown, copy, style);
+  if (!SHAPES.has(copy.localName)) return defined || copy.childElementCount > 0;
+  const isSeen = inlineStyle(copy, style);
+  if (copy.localName === 'text' && copy.hasAttribute('paint-order')) separateHalo(copy);
+  return isSeen || defined;
 }
 
-/** Serialises the children of an on-page SVG for embedding. */
-export function svgSnapshot(shown: SVGSVGElement): string {
+export function svgSnapshot(shown: SVGSVGElement, box: DOMRect): string {
   const copy = shown.cloneNode(true) as SVGSVGElement;
-  inlineStyles(shown, copy);
+  if (!inlineStyles(shown, copy)) return '';
   const writer = new XMLSerializer();
-  return Array.from(copy.children, (child) => writer.serializeToString(child)).join('');
+  return tag(
+    'svg',
+    {
+      ...placeOf(box),
+      viewBox: shown.getAttribute('viewBox') ?? false,
+      preserveAspectRatio: shown.getAttribute('preserveAspectRatio') ?? false,
+      overflow: getComputedStyle(shown).overflowX === 'visible' && 'visible',
+    },
+    Array.from(copy.children, (child) => writer.serializeToString(child)).join(''),
+  );
 }

@@ -1,0 +1,72 @@
+/** Takes the player through its script, and makes a slide of each step. */
+import type { Script } from '../../app/player/script.ts';
+import type { App } from '../../app/state/app.ts';
+import type { State } from '../../app/state/state.ts';
+import { captureSlide } from './capture.ts';
+import type { Capture, Slide } from './capture.ts';
+import { until } from './wait.ts';
+
+/** The indexes of the steps that can be shown by themselves. */
+const printableSteps = ({ steps }: Script): number[] =>
+  steps.flatMap(({ start }, index) => (start ? [index] : []));
+
+function finishStep({ store, player }: App, signal?: AbortSignal): Promise<void> {
+  player.finish();
+  return until(() => {
+    const { guided, summary, playhead } = store.getState();
+    if (!guided) throw new Error('the script has ended');
+    return guided.phase === 'done' && summary.time === playhead;
+  }, signal);
+}
+
+/** Returns to the user's step, with their answer or their attempt at its exercise. */
+async function restore(app: App, { guided, run, playhead }: State): Promise<void> {
+  const { player, actions, store } = app;
+  if (!guided || store.getState().guided?.script !== guided.script) return;
+  if (!guided.step.start) {
+    player.goTo(guided.index - 1);
+    await finishStep(app);
+  }
+  player.goTo(guided.index);
+  if (guided.chosenOption !== null) player.choose(guided.chosenOption);
+  if (guided.phase === 'waiting') return;
+  if (guided.phase === 'done') await finishStep(app);
+  if (guided.stopAt === null) actions.showRun(run, playhead);
+  else actions.seekAndPause(playhead);
+}
+
+export async function captureDeck(
+  capture: Capture,
+  onProgress: (share: number) => void,
+): Promise<Slide[]> {
+  const { shell, signal } = capture;
+  const { app } = shell;
+  const { store, player } = app;
+  // A system's demo starts once it is planned.
+  await until(() => store.getState().guided !== null, signal);
+  const before = store.getState();
+  const steps = printableSteps(before.guided!.script);
+  const slides: Slide[] = [];
+  let previous = '';
+  const addPage = async (): Promise<void> => {
+    const slide = await captureSlide(capture, slides.length + 1);
+    // A demo often ends at its last step, which then shows the ending too.
+    const content = `${store.getState().playhead} ${slide.description}`;
+    if (content !== previous) slides.push(slide);
+    previous = content;
+  };
+  player.isStepping = true;
+  try {
+    for (const [done, index] of steps.entries()) {
+      onProgress(done / steps.length);
+      player.goTo(index);
+      // A question gets a page before its answer.
+      if (store.getState().guided?.prompt === 'answer') await addPage();
+      await finishStep(app, signal);
+      await addPage();
+    }
+    return slides;
+  } finally {
+    await restore(app, before).finally(() => (player.isStepping = false));
+  }
+}

@@ -1,0 +1,90 @@
+/** Makes a picture or a deck behind a dialog that covers the page, and puts the page back as it was. */
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import { exactSeconds } from '../../i18n/format.ts';
+import type { ShellContext } from '../../kit/context.ts';
+import { saveFile } from '../../kit/save-file.ts';
+import { captureSlide } from './capture.ts';
+import type { Capture } from './capture.ts';
+import { captureDeck } from './deck.ts';
+import { pngOf } from './png.ts';
+import { SlideLayout } from './slide-layout.ts';
+import { SlidesDialog } from './slides-dialog.tsx';
+import type { Status } from './slides-dialog.tsx';
+import { loadSlidesMessages } from './text/load.ts';
+import './slide-layout.css';
+
+export type Format = 'png' | 'svg' | 'print';
+
+let isWorking = false;
+
+async function savePicture(capture: Capture, format: Format): Promise<void> {
+  const { svg } = await captureSlide(capture);
+  const { scenario, summary } = capture.shell.app.store.getState();
+  saveFile(
+    `${scenario.name}-at-${exactSeconds(summary.time)}s.${format}`,
+    format === 'png'
+      ? await pngOf(svg, capture.signal)
+      : new Blob([svg], { type: 'image/svg+xml' }),
+  );
+}
+
+/** `startScript` starts what is to be printed, if that is not playing yet. */
+export async function makeSlides(
+  shell: ShellContext,
+  format: Format,
+  startScript?: () => void,
+): Promise<void> {
+  const text = await loadSlidesMessages(shell.language);
+  if (isWorking) return;
+  isWorking = true;
+  const { store, actions } = shell.app;
+  const { page, playing } = store.getState();
+  const { mapView } = shell.screen.getState();
+  const opener = document.activeElement;
+  const cancellation = new AbortController();
+  const { signal } = cancellation;
+  const host = document.body.appendChild(document.createElement('div'));
+  host.className = 'slides-host';
+  const root = createRoot(host);
+  const close = (): void => {
+    cancellation.abort();
+    root.unmount();
+    host.remove();
+    if (opener instanceof HTMLElement) opener.focus();
+  };
+  const show = (status: Status): void => {
+    if (!signal.aborted)
+      flushSync(() => root.render(<SlidesDialog text={text} status={status} onClose={close} />));
+  };
+  const layout = new SlideLayout();
+  const capture = { shell, layout, signal };
+  // Steps start playback, which would make a slide depend on the speed of the device.
+  const pause = (): void => {
+    if (store.getState().playing) store.setState({ playing: false });
+  };
+  const stopPausing = store.subscribe(pause);
+  let result: Status | null = null;
+  try {
+    show({ kind: 'working' });
+    pause();
+    // A page hides the run, and Share stops the player.
+    if (page !== null || format === 'print') actions.openPanel(null);
+    startScript?.();
+    layout.enter();
+    if (format === 'print') {
+      const slides = await captureDeck(capture, (share) => show({ kind: 'working', share }));
+      result = { kind: 'deck', slides };
+    } else await savePicture(capture, format);
+  } catch {
+    result = { kind: 'failed' };
+  }
+  isWorking = false;
+  layout.leave();
+  stopPausing();
+  shell.screen.setState({ mapView });
+  if (page !== null) actions.openPanel(page);
+  if (format !== 'print') store.setState({ playing });
+  if (result) show(result);
+  else close();
+}

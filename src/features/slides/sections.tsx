@@ -1,0 +1,103 @@
+/** The buttons that make slides, in Share and on the Teach page. */
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { TALKS, builtInLesson, stopsOf } from '../../app/lesson/talks.ts';
+import { inOpening } from '../../app/player/guided.ts';
+import { hasPanel } from '../../app/state/panels.ts';
+import { LESSONS } from '../../engine/index.ts';
+import { QuietButton } from '../../kit/buttons.tsx';
+import { useApp, useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { PageSection } from '../../kit/page.tsx';
+import { useRunTitle } from '../../kit/use-run-title.ts';
+import { useLessonTextContext, useLessons, useProgress } from '../../views/lessons/kit.ts';
+import { titleOf } from '../../views/lessons/lesson-text.ts';
+import { storyOf } from '../../views/systems/story.ts';
+import { makeSlides } from './make-slides.tsx';
+import type { SlidesMessages } from './text/en.ts';
+import { loadSlidesMessages } from './text/load.ts';
+
+function CurrentButtons({ text }: { readonly text: SlidesMessages }) {
+  const shell = useShell();
+  const story = storyOf(shell);
+  const isAtQuestion = useStore(story.store, (state) => state.isAtQuestion);
+  const hasSteps = useApp((state) => !inOpening(state) && !!state.guided?.script.steps[0]?.start);
+  return (
+    <div className="panel-buttons">
+      {(['png', 'svg'] as const).map((format) => (
+        <QuietButton key={format} onClick={() => void makeSlides(shell, format)}>
+          {text[format]}
+        </QuietButton>
+      ))}
+      {(hasSteps || isAtQuestion) && (
+        <QuietButton
+          onClick={() => void makeSlides(shell, 'print', () => hasSteps || story.next())}
+        >
+          {text.print}
+        </QuietButton>
+      )}
+    </div>
+  );
+}
+
+export function ShareSlides() {
+  const text = useLazy(loadSlidesMessages);
+  return (
+    text && (
+      <section>
+        <h3>{text.title}</h3>
+        <small>{text.pictureHint}</small>
+        <CurrentButtons text={text} />
+      </section>
+    )
+  );
+}
+
+export function TeachSlides() {
+  const shell = useShell();
+  const text = useLazy(loadSlidesMessages);
+  const context = useLessonTextContext();
+  const lessons = useLessons();
+  const { lesson: open } = useProgress();
+  const runTitle = useRunTitle();
+  /** Empty for what is open, or else a lesson's id or a talk's minutes. */
+  const [subject, setSubject] = useState('');
+  if (!text || !context) return null;
+  const start = (): void => {
+    const lesson = builtInLesson(subject);
+    if (lesson) lessons.start({ lesson, stepIndex: 0 });
+    else lessons.start(stopsOf(Number(subject))[0]!, Number(subject));
+  };
+  const others = [
+    ...TALKS.map((minutes) => [String(minutes), text.talk({ minutes })]),
+    ...LESSONS.map((lesson) => [lesson.id, titleOf(context, lesson)]),
+  ];
+  return (
+    <PageSection title={text.title} hint={text.hint}>
+      <label className="field">
+        {text.subject}
+        <select value={subject} onChange={({ target }) => setSubject(target.value)}>
+          <option value="">
+            {text.current({ title: open ? titleOf(context, open) : runTitle })}
+          </option>
+          {hasPanel('learn') &&
+            others.map(([id, name]) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+        </select>
+      </label>
+      {subject === '' ? (
+        <CurrentButtons text={text} />
+      ) : (
+        <div className="panel-buttons">
+          <QuietButton onClick={() => void makeSlides(shell, 'print', start)}>
+            {text.print}
+          </QuietButton>
+        </div>
+      )}
+      <p className="second">{text.elsewhere}</p>
+    </PageSection>
+  );
+}

@@ -1,0 +1,78 @@
+/** Reads computed CSS values. */
+import type { Attributes } from './markup.ts';
+
+interface Paint {
+  readonly colour: string;
+  readonly opacity: number;
+}
+
+const NOTHING: Paint = { colour: 'none', opacity: 0 };
+
+const hex = (part: number): string => Math.round(part).toString(16).padStart(2, '0');
+
+/** Splits a computed fill or stroke into a hex colour and an opacity, which any SVG viewer can read. */
+export function paintOf(value: string): Paint {
+  const pattern = /^url\("?[^"#]*#([^")]+)"?\)/.exec(value);
+  if (pattern) return { colour: `url(#${pattern[1]})`, opacity: 1 };
+  const rgb = /^(ok)?l(ab|ch)\(/.test(value) ? inRgb(value) : value;
+  const numbers = rgb.match(/[\d.]+(?:e-?\d+)?/g)?.map(Number) ?? [];
+  const [red = 0, green = 0, blue = 0, opacity = 1] = numbers;
+  if (value === 'none' || numbers.length < 3 || opacity === 0) return NOTHING;
+  // Channels range up to 1 in `color(srgb 0 0.5 1)` and up to 255 in `rgb(0, 128, 255)`.
+  const scale = value.startsWith('color(') ? 255 : 1;
+  return { colour: `#${[red, green, blue].map((part) => hex(part * scale)).join('')}`, opacity };
+}
+
+function inRgb(colour: string): string {
+  const context = document.createElement('canvas').getContext('2d')!;
+  context.fillStyle = colour;
+  context.fillRect(0, 0, 1, 1);
+  const [red, green, blue, alpha] = context.getImageData(0, 0, 1, 1).data;
+  return `rgba(${red}, ${green}, ${blue}, ${alpha! / 255})`;
+}
+
+export function painted(part: 'fill' | 'stroke', value: string): Attributes {
+  const { colour, opacity } = paintOf(value);
+  return { [part]: colour, [`${part}-opacity`]: opacity > 0 && opacity < 1 && opacity };
+}
+
+/** Splits at the separators that stand outside parentheses. */
+export function split(value: string, separator: ',' | ' '): string[] {
+  const parts = [''];
+  let depth = 0;
+  for (const letter of value) {
+    depth += Number(letter === '(') - Number(letter === ')');
+    if (letter === separator && depth === 0) parts.push('');
+    else parts[parts.length - 1] += letter;
+  }
+  return parts.map((part) => part.trim()).filter(Boolean);
+}
+
+export const argumentsOf = (call: string): string[] =>
+  split(call.slice(call.indexOf('(') + 1, -1), ',');
+
+/** Resolves a length, a percentage of `whole`, or a `calc()` that adds the two. */
+export function pixels(value: string, whole = 0): number {
+  const terms = value.replaceAll(' ', '').matchAll(/(-?[\d.]+(?:e[-+]?\d+)?)(%?)/g);
+  return [...terms].reduce(
+    (sum, [, amount, percent]) => sum + Number(amount) * (percent ? whole / 100 : 1),
+    0,
+  );
+}
+
+/** `rotate`, `scale` and `transform` as one matrix, about the element's origin. */
+export function matrixOf({ rotate, scale, transform }: CSSStyleDeclaration): DOMMatrix {
+  const [x = 1, y = x] = scale === 'none' ? [] : scale.split(' ').map(Number);
+  return new DOMMatrix().rotate(pixels(rotate)).scale(x, y).multiply(new DOMMatrix(transform));
+}
+
+/** An SVG `transform` that applies `matrix` about the `transform-origin` within `box`. */
+export function aboutOrigin(
+  { a, b, c, d, e, f }: DOMMatrix,
+  style: CSSStyleDeclaration,
+  box: Pick<DOMRect, 'x' | 'y'>,
+): string {
+  const [left = 0, top = 0] = style.transformOrigin.split(' ').map((part) => pixels(part));
+  const [x, y] = [box.x + left, box.y + top];
+  return `translate(${x} ${y}) matrix(${[a, b, c, d, e, f].join(' ')}) translate(${-x} ${-y})`;
+}

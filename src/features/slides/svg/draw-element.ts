@@ -1,0 +1,169 @@
+/** Redraws a part of the page as plain SVG shapes and text, in the window's coordinates. It knows no screen. */
+import { drawBox, edgeOf, polygonOf } from './box.ts';
+import type { Box } from './box.ts';
+import { aboutOrigin, matrixOf } from './css-values.ts';
+import { linearGradient } from './gradient.ts';
+import { Definitions, group, placeOf, tag } from './markup.ts';
+import { svgSnapshot } from './svg-snapshot.ts';
+import { drawField, drawListMarker, drawText } from './text.ts';
+
+type Styled = HTMLElement | SVGSVGElement;
+
+interface Layer {
+  zIndex: number;
+  markup: string;
+}
+
+interface Context {
+  readonly definitions: Definitions;
+  readonly canvases: ReadonlyMap<Element, string>;
+  /** The positioned elements of the nearest stacking context, in document order. */
+  readonly layers: Layer[];
+  /** The clip paths between that stacking context and the element. */
+  readonly clips: readonly string[];
+  /** The boxes of all ancestors that hide their overflow. */
+  readonly viewports: readonly DOMRect[];
+  readonly isStruck: boolean;
+}
+
+const overlap = (a: DOMRect, b: DOMRect): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+/** A pseudo-element cannot be measured, so a real element with its styles takes its place for a moment. */
+function drawPseudo(element: HTMLElement, which: 'before' | 'after', context: Context): string {
+  const style = getComputedStyle(element, `::${which}`);
+  const text = /^"((?:[^"\\]|\\.)*)"/.exec(style.content)?.[1];
+  if (text === undefined || style.display === 'none') return '';
+  const copy = document.createElement('slide-pseudo');
+  for (const name of style) copy.style.setProperty(name, style.getPropertyValue(name));
+  copy.textContent = text.replaceAll(/\\a ?/g, '\n').replaceAll(/\\(.)/g, '$1');
+  element.dataset['slidePseudo'] = which;
+  element[which === 'before' ? 'prepend' : 'append'](copy);
+  try {
+    return draw(copy, context);
+  } finally {
+    copy.remove();
+    delete element.dataset['slidePseudo'];
+  }
+}
+
+function drawContent(element: Styled, box: Box, context: Context): string {
+  const { rect, style } = box;
+  const ifVisible = (make: () => string): string => (style.visibility === 'visible' ? make() : '');
+  if (element instanceof SVGSVGElement) return svgSnapshot(element, rect);
+  if (element instanceof HTMLCanvasElement)
+    return ifVisible(() => tag('svg', placeOf(rect), context.canvases.get(element)));
+  if (element instanceof HTMLImageElement && element.src.startsWith('data:'))
+    return ifVisible(() => tag('image', { ...placeOf(rect), href: element.src }));
+  if (element instanceof HTMLInputElement || element instanceof HTMLSelectElement)
+    return ifVisible(() => drawField(element, box));
+  const isInView = (line: DOMRect) => context.viewports.every((one) => overlap(one, line));
+  const isFolded = element instanceof HTMLDetailsElement && !element.open;
+  const children: Node[] = [
+    ...(isFolded ? element.querySelectorAll(':scope > summary') : element.childNodes),
+  ];
+  return [
+    element instanceof HTMLLIElement ? ifVisible(() => drawListMarker(element, box)) : '',
+    drawPseudo(element, 'before', context),
+    ...children.map((child) => {
+      if (child instanceof Text)
+        return ifVisible(() => drawText(child, style, context.isStruck, isInView));
+      return child instanceof HTMLElement || child instanceof SVGSVGElement
+        ? draw(child, context)
+        : '';
+    }),
+    drawPseudo(element, 'after', context),
+  ].join('');
+}
+
+function maskOf({ rect, style }: Box, definitions: Definitions): string | false {
+  if (!style.maskImage?.includes('linear-gradient(')) return false;
+  // A CSS mask goes by opacity, and an SVG mask by brightness.
+  const white = style.maskImage.replaceAll(/(rgba?\()\d+, \d+, \d+/g, '$1 255, 255, 255');
+  const fill = linearGradient(white, rect, definitions);
+  const place = placeOf(rect);
+  return definitions.add(
+    'mask',
+    { ...place, maskUnits: 'userSpaceOnUse' },
+    tag('rect', { ...place, fill }),
+  );
+}
+
+function drawUntransformed(element: Styled, outer: Context, isStacking: boolean): string {
+  const { definitions } = outer;
+  const style = getComputedStyle(element);
+  const box = { rect: element.getBoundingClientRect(), style };
+  const hidesOverflow =
+    style.overflowY !== 'visible' &&
+    element instanceof HTMLElement &&
+    !/^(inline|contents)$/.test(style.display);
+  const clip = hidesOverflow && definitions.clipPath(edgeOf(box, element.clientTop));
+  const own: Layer[] = [];
+  const content = drawContent(element, box, {
+    ...outer,
+    layers: isStacking ? own : outer.layers,
+    clips: [...(isStacking ? [] : outer.clips), ...(clip ? [clip] : [])],
+    viewports: clip ? [...outer.viewports, box.rect] : outer.viewports,
+    isStruck: outer.isStruck || style.textDecorationLine.includes('line-through'),
+  });
+  const rects = style.visibility === 'visible' ? [...element.getClientRects()] : [];
+  const layers = [{ zIndex: -0.5, markup: group({ 'clip-path': clip }, content) }, ...own];
+  const polygon = polygonOf(box);
+  return group(
+    {
+      opacity: style.opacity !== '1' && style.opacity,
+      'clip-path': polygon !== null && definitions.clipPath(polygon),
+      mask: maskOf(box, definitions),
+    },
+    [
+      ...rects.map((rect) => drawBox({ rect, style }, definitions)),
+      ...layers.toSorted((a, b) => a.zIndex - b.zIndex).map(({ markup }) => markup),
+    ].join(''),
+  );
+}
+
+/** The element is measured with its transform switched off, and the transform is applied to the drawing. */
+function drawTransformed(element: Styled, matrix: DOMMatrix, context: Context): string {
+  element.dataset['slideUpright'] = '';
+  try {
+    const transform = aboutOrigin(
+      matrix,
+      getComputedStyle(element),
+      element.getBoundingClientRect(),
+    );
+    return group({ transform }, drawUntransformed(element, { ...context, viewports: [] }, true));
+  } finally {
+    delete element.dataset['slideUpright'];
+  }
+}
+
+/** Returns the element's markup, unless it is positioned: then it joins the context's layers. */
+function draw(element: Styled, context: Context): string {
+  const style = getComputedStyle(element);
+  const isForScreenReaders = style.clipPath === 'inset(50%)';
+  if (style.display === 'none' || style.opacity === '0' || isForScreenReaders) return '';
+  const matrix = matrixOf(style);
+  const isStacking =
+    !matrix.isIdentity ||
+    style.zIndex !== 'auto' ||
+    style.opacity !== '1' ||
+    style.isolation === 'isolate';
+  if (!isStacking && style.position === 'static') return drawUntransformed(element, context, false);
+  const layer = { zIndex: Number(style.zIndex) || 0, markup: '' };
+  context.layers.push(layer);
+  layer.markup = context.clips.reduce(
+    (markup, clip) => group({ 'clip-path': clip }, markup),
+    matrix.isIdentity
+      ? drawUntransformed(element, context, isStacking)
+      : drawTransformed(element, matrix, context),
+  );
+  return '';
+}
+
+/** `canvases` has the drawing of each canvas, as markup. */
+export function drawElement(element: HTMLElement, canvases: Context['canvases']): string {
+  const definitions = new Definitions();
+  const context = { definitions, canvases, layers: [], clips: [], viewports: [], isStruck: false };
+  const markup = drawUntransformed(element, context, true);
+  return tag('defs', {}, definitions.markup) + markup;
+}

@@ -1,0 +1,45 @@
+import { argumentsOf, paintOf, pixels, split } from './css-values.ts';
+import { tag } from './markup.ts';
+import type { Definitions } from './markup.ts';
+
+const DEGREES: Readonly<Record<string, number>> = {
+  'to top': 0,
+  'to right': 90,
+  'to bottom': 180,
+  'to left': 270,
+};
+
+/** Defines a CSS linear gradient over `box`, and returns its reference. */
+export function linearGradient(value: string, box: DOMRect, definitions: Definitions): string {
+  const parts = argumentsOf(value);
+  const direction = /^to |deg$/.test(parts[0]!) ? parts.shift()! : 'to bottom';
+  const angle = ((DEGREES[direction] ?? pixels(direction)) * Math.PI) / 180;
+  const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
+  const length = Math.abs(box.width * dx) + Math.abs(box.height * dy);
+  let reached = 0;
+  const stops = parts.flatMap((part, index) => {
+    const [colour, ...places] = split(part, ' ');
+    if (places.length === 0) places.push(`${(100 * index) / (parts.length - 1 || 1)}%`);
+    return places.map((place) => {
+      reached = Math.max(reached, pixels(place, length));
+      return { ...paintOf(colour!), at: reached };
+    });
+  });
+  const repeats = value.startsWith('repeating');
+  const period = repeats ? reached : length;
+  const x1 = box.x + (box.width - dx * length) / 2;
+  const y1 = box.y + (box.height - dy * length) / 2;
+  const line = { x1, y1, x2: x1 + dx * period, y2: y1 + dy * period };
+  const markup = stops.map(({ colour, opacity, at }) =>
+    tag('stop', {
+      offset: (at / period).toFixed(4),
+      'stop-color': opacity > 0 && colour,
+      'stop-opacity': opacity,
+    }),
+  );
+  return definitions.add(
+    'linearGradient',
+    { ...line, gradientUnits: 'userSpaceOnUse', spreadMethod: repeats && 'repeat' },
+    markup.join(''),
+  );
+}

@@ -1,0 +1,179 @@
+import type { Page } from '@playwright/test';
+import { lessonPlaceOf } from '../../src/app/lesson/lesson-steps.ts';
+import { NUMBERED } from '../../src/app/lesson/talks.ts';
+import { scenesOf } from '../../src/engine/index.ts';
+import type { Lesson } from '../../src/engine/index.ts';
+import type { Language } from '../../src/i18n/load.ts';
+import { ISLAND_CITY, fragmentOf, openFreePlay, pay, runOf } from './run-by-link.ts';
+import { download } from './steps/elements.ts';
+import { closeBanner } from './steps/open-panel.ts';
+import { button, goTo } from './steps/page.ts';
+import {
+  differingSquares,
+  keep,
+  linesIn,
+  openSlides,
+  printedPages,
+  squeezed,
+  textIn,
+  textsOnScreen,
+  withScreenshot,
+} from './steps/slides.ts';
+import { expect, test } from './steps/test.ts';
+
+const PARTITION = runOf('ap', {
+  settings: [{ path: 'traffic', value: 'light' }],
+  interventions: [
+    { kind: 'cut', at: 4_000_001, fibres: ISLAND_CITY },
+    pay(5_000_001, 'asha', 400),
+    pay(6_000_001, 'ravi', 300),
+  ],
+});
+
+/** The parts of the screen that hold sentences and figures. */
+const CONTENT =
+  '.caption, .dashboard, .row-balance, .map-sign, .story-heading h2, .story-steps [aria-current], .story-conclusion, ' +
+  '.strategy-table, .system-mechanism, .lesson-said, .lanes-lead, .lane-said, .lane-result';
+
+async function openPlayground(page: Page, language: Language = 'en'): Promise<void> {
+  await openFreePlay(page, `./#${fragmentOf(PARTITION, 12_000_000, { language })}`);
+  await closeBanner(page);
+  await page.locator('.live-dashed').waitFor({ state: 'attached' });
+}
+
+async function openSystem(page: Page, language: Language = 'en'): Promise<void> {
+  const run = { scenario: 'irctc', seed: PARTITION.seed, settings: [], interventions: [] };
+  await openFreePlay(page, `./#${fragmentOf(run, 0, { language })}`);
+  await closeBanner(page);
+  await page.locator('.story-next').waitFor();
+}
+
+async function openLesson(page: Page, lesson: Lesson, index: number, language: Language = 'en') {
+  const { run, from } = scenesOf(lesson)[index]!;
+  await page.goto(
+    `./#${fragmentOf(run, from, { language, lesson: lessonPlaceOf(lesson, index) })}`,
+  );
+  await page.locator('.lesson-said').waitFor();
+}
+
+const LESSON = NUMBERED[0]!;
+const QUESTION = LESSON.steps.findIndex(({ bet }) => bet);
+
+const SCREENS: Record<string, (page: Page, language: Language) => Promise<void>> = {
+  playground: openPlayground,
+  async system(page, language) {
+    await openSystem(page, language);
+    await page.locator('.story-next').click();
+    await page.locator('.story-steps button').last().click();
+  },
+  async 'side-by-side'(page, language) {
+    await openPlayground(page, language);
+    await page.keyboard.press('s');
+    await expect(page.locator('.lane .map-stage')).toHaveCount(3);
+  },
+  lesson: (page, language) => openLesson(page, LESSON, QUESTION, language),
+};
+
+async function expectScreenOn(svg: string, page: Page): Promise<void> {
+  const slide = textIn(svg);
+  await expect(async () => {
+    const texts = await textsOnScreen(page, CONTENT);
+    expect(texts.length).toBeGreaterThan(5);
+    expect(texts.filter((text) => !slide.includes(squeezed(text)))).toEqual([]);
+  }).toPass({ timeout: 20_000 });
+}
+
+const pageCountOf = (pdf: Buffer) =>
+  pdf.toString('latin1').match(/\/MediaBox \[0 0 960 540\]/g)?.length;
+
+for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+  for (const [name, open] of Object.entries(SCREENS)) {
+    const tier = language === 'en' && name === 'playground' ? '' : ' @prove';
+    test(`the ${name} slide has the screen's figures, sentences and look (${language})${tier}`, async ({
+      page,
+    }) => {
+      await open(page, language);
+      const slides = await openSlides(page, language);
+      const svg = await slides.svg();
+      const [png, painted] = await withScreenshot(page, slides.png);
+      keep(`${name}-${language}.svg`, svg);
+      keep(`${name}-${language}.png`, png);
+      await page.keyboard.press('Escape');
+      keep(`${name}-${language}-screen.png`, await page.screenshot({ caret: 'initial' }));
+
+      await expectScreenOn(svg, page);
+      expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2560, 1440]);
+      expect(await differingSquares(page, [png, painted])).toBeLessThan(10);
+      expect(svg).not.toMatch(
+        /<(foreignObject|script|image)| (class|style)=|url\((?!#|data:)|href="[^#]|="[^"]*NaN/,
+      );
+      for (const [, id] of svg.matchAll(/url\(#([^)]*)\)/g))
+        expect(svg.includes(`id="${id}"`), id).toBe(true);
+      const font = language === 'hi' ? 'Noto Sans Devanagari' : 'Source Sans 3';
+      expect(svg.includes(`@font-face{font-family:'${font} Variable'`)).toBe(true);
+    });
+  }
+}
+
+test('a phone makes the same slide as a laptop, and gets its own layout back @touch-only @prove', async ({
+  page,
+  browser,
+}) => {
+  await openPlayground(page);
+  const map = await page.locator('.map').boundingBox();
+  const slides = await openSlides(page);
+  const svg = await slides.svg();
+  keep('playground-from-phone.png', await slides.png());
+  await expect.poll(() => page.locator('.map').boundingBox()).toEqual(map);
+
+  const laptop = await browser.newPage({
+    viewport: { width: 1440, height: 900 },
+    isMobile: false,
+    hasTouch: false,
+  });
+  await openPlayground(laptop);
+  expect(linesIn(svg)).toEqual(linesIn(await (await openSlides(laptop)).svg()));
+  await laptop.close();
+});
+
+test('a title stays text, even with characters that XML forbids @prove', async ({ page }) => {
+  const title = 'Bell\u0007tab\u000b<रात> & 🌧\uffff';
+  await openFreePlay(page, `./#${fragmentOf(runOf('ap'), 3_600_000, { title })}`);
+  const slides = await openSlides(page);
+  expect(linesIn(await slides.svg())).toContain('Bell tab <रात> & 🌧 ');
+  expect((await slides.png()).length).toBeGreaterThan(10_000);
+});
+
+test("a system's demo prints as one step a page @prove", async ({ page }) => {
+  await openSystem(page);
+  const pages = await (await openSlides(page)).print();
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  keep('system-en.pdf', pdf);
+  keep('preview-screen.png', await page.screenshot({ caret: 'initial' }));
+  expect(pageCountOf(pdf)).toBe(pages.length);
+  await button({ page }, 'Close').click();
+  const steps = await page.locator('.story-steps .story-caption').allTextContents();
+  expect(steps.length).toBeGreaterThan(1);
+  for (const [index, caption] of steps.entries())
+    expect(pages.findIndex((svg) => textIn(svg).includes(squeezed(caption)))).toBe(index);
+});
+
+test('printing a lesson from Teach neither finishes it nor loses the place in it @prove', async ({
+  page,
+}) => {
+  await openLesson(page, LESSON, QUESTION);
+  await goTo({ page }, 'teach');
+  await button({ page }, 'Print all steps').click();
+  await button({ page }, 'Cancel').click();
+  await button({ page }, 'Print all steps').click();
+  const pages = await printedPages(page);
+  keep('lesson-en.pdf', await page.pdf({ preferCSSPageSize: true }));
+  expect(pages).toHaveLength(LESSON.steps.length + LESSON.steps.filter(({ bet }) => bet).length);
+  await button({ page }, 'Close').click();
+  const current = await download(button({ page }, 'Save as SVG'));
+  // The last line is the page's number, or the time.
+  expect(linesIn(current.toString()).slice(0, -1)).toEqual(linesIn(pages[QUESTION]!).slice(0, -1));
+  await button({ page }, 'Save as SVG').scrollIntoViewIfNeeded();
+  keep('teach-screen.png', await page.screenshot({ caret: 'initial' }));
+  expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('finished');
+});
