@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { MechanismReader, builtInSystem, evaluate } from '../../src/engine/internal.ts';
 import type { Mechanism, MechanismSnapshot } from '../../src/engine/internal.ts';
+import { orderBy } from '../../src/engine/systems/microservices/scenario.ts';
 import { judgeSystem } from '../../src/engine/systems/schema.ts';
 import { focusOf } from '../../src/worker/shared/focus.ts';
 import { ISLAND, SECOND, check, ms, partition, pay, simulated } from './runs.ts';
@@ -165,6 +166,44 @@ describe('the lanes', () => {
     expect(at(ms(1020))).toMatchObject({ lanes: early.lanes, replays: 1 });
   });
 
+  it('show the same median as the reading', () => {
+    const lanes = [{ id: 'village', site: 'village' }];
+    const at = watch(
+      { scenario: 'tiers' },
+      { view: 'lanes', by: 'median', operation: 'read', lanes },
+    );
+    const seen = at(9 * SECOND);
+    expect(seen.lanes[0]!.request!.latency / 1000).toBe(seen.reading('village-wait'));
+  });
+
+  it('keep an outage in view after its repair', () => {
+    const interventions = partition(['village-line'], 6 * SECOND, 12 * SECOND);
+    const lanes = ['village', 'metro'].map((site) => ({ id: site, site }));
+    const at = watch({ scenario: 'tiers', interventions }, { view: 'lanes', by: 'time', lanes });
+    const [village, metro] = at(22 * SECOND).lanes.map(({ intervals }) =>
+      [2, 7, 17].map((n) => intervals[n]),
+    );
+    const served = { outcome: 'answered', isCutOff: false };
+    expect(village).toMatchObject([served, { outcome: 'unanswered', isCutOff: true }, served]);
+    expect(metro).toMatchObject([served, served, served]);
+  });
+
+  it.each([
+    ['reply', ['pay', 'desk'], 1],
+    ['request', ['desk', 'pay'], 0],
+  ] as const)(
+    'know after the retry whether a call with a lost %s had taken effect',
+    (_, pair, count) => {
+      const interventions: Intervention[] = [
+        { kind: 'block', at: SECOND, pairs: [[...pair]] },
+        { ...orderBy('meera'), at: 2 * SECOND },
+        { kind: 'unblock', at: 4 * SECOND, pairs: [[...pair]] },
+      ];
+      const at = watch({ scenario: 'microservices', interventions }, { view: 'lanes', by: 'call' });
+      expect(at(7 * SECOND)).toHaveProperty('unacknowledged.length', count);
+    },
+  );
+
   it('show the latest request of each filter', () => {
     const interventions = [
       partition(ISLAND, SECOND, 9 * SECOND)[0]!,
@@ -184,6 +223,19 @@ describe('the lanes', () => {
 describe('the values', () => {
   const [cut, heal] = partition(firstCut('paytm'), 2 * SECOND, 6 * SECOND);
   const interventions = [cut!, pay(4 * SECOND, 'divya', 200), pay(5 * SECOND, 'kabir', 200), heal!];
+
+  it.each([
+    ['shared-out', { shares: [60, 60] }, { shares: [60, 60, 60], isOverwritten: false }],
+    ['later-wins', { isOverwritten: false }, { shares: [], isOverwritten: true }],
+    ['majority', { isOverwritten: false }, { shares: [], isOverwritten: false }],
+  ])('name the shares or the timestamp that decided (%s)', (strategy, north, south) => {
+    const at = watch(under('paytm', strategy, ...interventions), { view: 'values' });
+    const { sides } = at(9 * SECOND).partition!;
+    expect(Object.fromEntries(sides.map((side) => [side.name, side]))).toMatchObject({
+      north,
+      south,
+    });
+  });
 
   it.each([
     ['a CRDT', { scenario: 'paytm', interventions }, -100, 0],

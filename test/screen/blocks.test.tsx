@@ -117,7 +117,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
       summary.blockTree?.replicas[0]?.tally !== undefined &&
       inspection?.replicas[0]?.inspection?.protocol === 'tendermint',
   );
-  await expectChains(/Delhi.*3 of 5 votes.*Mumbai, Bengaluru.*4 of 5 votes/);
+  await expectChains(/Delhi.*3 votes, needs 5.*Mumbai, Bengaluru.*4 votes, needs 5/);
   expect(chains()).not.toHaveTextContent('on top');
   // No request has settled on either side, so the dashboard has no side to list.
   expect(screen.getByText('requests are waiting')).toBeVisible();

@@ -46,11 +46,13 @@ const rows = () => within(view()).getAllByRole('listitem');
 
 it('the values view shows both sides and the merge, and follows a seek back', async () => {
   const app = await open('ap', { view: 'values' });
-  await app.eventually(() => expect(view()).toHaveTextContent(/before ₹600.*all agree ₹300/));
+  await app.eventually(() =>
+    expect(view()).toHaveTextContent(/before ₹600.*latest timestamp wins ₹300/),
+  );
   expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed, then lost ₹200');
   act(() => app.actions.seekAndPause(5 * SECOND));
   await app.eventually(() => expect(rows()[1]).toHaveTextContent('Asha pays ₹400: confirmed ₹200'));
-  expect(view()).not.toHaveTextContent('all agree');
+  expect(view()).not.toHaveTextContent('timestamp wins');
 });
 
 it('the log view names the lost write, and its counts add up', async () => {
@@ -69,7 +71,7 @@ it('the lanes view says how many replicas each request had, and takes a system�
   );
   await app.eventually(() => expect(view()).toHaveTextContent('1 payment made'));
   expect(view()).toHaveTextContent(
-    /Asha pays ₹400 refused.*3 cut off.*Ravi pays ₹300.*waited for 3 of 5 replicas/,
+    /Asha pays ₹400 unavailable.*3 cut off.*Ravi pays ₹300.*waited for 3 of 5 replicas/,
   );
 });
 

@@ -150,6 +150,8 @@ export interface Kind {
    * to its peers. Returns the new content, or null for no change.
    */
   readonly tend?: (content: Content, among: ReachablePeers) => Content | null;
+  /** Under escrow: what one replica may spend without asking the others. */
+  readonly shareOf?: (content: Content, at: ChangeContext) => number;
   /** If set, changes are queued and applied in a batch each `every` µs. `first` returns the oldest queued one. */
   readonly batches?: {
     readonly every: Micros;

@@ -1,13 +1,16 @@
 /** Chooses the requests that get a lane. */
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
+import { latencyOf } from '../reading/select.ts';
+import { intervalsOf } from './intervals.ts';
+import type { LaneInterval } from './intervals.ts';
 import { replicaLanes } from './round-trips.ts';
 import type { ReplicaLane } from './round-trips.ts';
 import {
+  cutOffAt,
   findingsOf,
   hostOf,
   isUnanswered,
-  latestPartitionOf,
   regionOf,
   select,
   shownRequest,
@@ -32,6 +35,7 @@ export interface RequestLane {
   /** True if the request went to the smaller side of a partition that still lasts. */
   readonly isCutOff: boolean;
   readonly replicas: readonly ReplicaLane[];
+  readonly intervals: readonly LaneInterval[];
 }
 
 export interface LanesSnapshot {
@@ -50,7 +54,8 @@ function groupsOf(source: MechanismSource, mechanism: LanesMechanism, most: numb
     return mechanism.lanes.map((lane) => [lane.id, select(source, { ...mechanism, ...lane })]);
   const requests = select(source, mechanism);
   const manual = requests.filter(({ byHand }) => byHand).slice(-most);
-  if (manual.length > 0) return manual.map((one) => [null, [one]]);
+  const isAggregate = mechanism.by === 'median' || mechanism.by === 'time';
+  if (manual.length > 0 && !isAggregate) return manual.map((one) => [null, [one]]);
   const regions = new Map(
     simulation.scenario.hosts.map(({ id }) => [id, regionOf(simulation, id)]),
   );
@@ -62,36 +67,40 @@ function groupsOf(source: MechanismSource, mechanism: LanesMechanism, most: numb
     .filter(([, own]) => own.length > 0);
 }
 
+/** By nearest rank among those that succeeded, as in the reading `latency`. */
+function medianOf(requests: readonly OperationRecord[]): OperationRecord | undefined {
+  const ok = requests.filter(({ outcome }) => outcome === 'ok');
+  return ok.toSorted((a, b) => latencyOf(a) - latencyOf(b))[Math.ceil(ok.length / 2) - 1];
+}
+
 export function lanesOf(source: MechanismSource, mechanism: LanesMechanism): LanesSnapshot {
   const { simulation } = source;
   const isTraced = mechanism.by === 'replica';
   const most = isTraced ? MAX_TRACED : MAX_ROWS;
   const { isStale, isLost, isViolation } = findingsOf(simulation);
-  const partition = latestPartitionOf(simulation);
-  const inUse = new Set(Object.values(simulation.scenario.services).flatMap(({ hosts }) => hosts));
-  const cutOff = (partition?.until === null ? partition.sides : []).flatMap(({ hosts }) =>
-    2 * hosts.filter((host) => inUse.has(host)).length <= inUse.size ? hosts : [],
-  );
+  const isCutOff = cutOffAt(simulation);
+  const groups = groupsOf(source, mechanism, most).slice(0, most);
+  const since = Math.min(...groups.map(([, [first]]) => first?.invokedAt ?? simulation.now));
   // A background request stays for a second, so that it can be read.
   const second = simulation.now - (simulation.now % SECOND);
-  const lanes = groupsOf(source, mechanism, most)
-    .slice(0, most)
-    .map(([name, requests]): RequestLane => {
-      const latest =
-        requests.findLast((one) => one.byHand || (one.outcome && one.finishedAt <= second)) ??
-        requests[0];
-      return {
-        name,
-        request: latest ? shownRequest(simulation, latest) : null,
-        isManual: latest?.byHand ?? false,
-        settled: requests.filter(({ outcome }) => outcome).length,
-        unanswered: requests.filter(isUnanswered).length,
-        stale: requests.filter(isStale).length,
-        lost: requests.filter(isLost).length,
-        anomalies: requests.filter((one) => isStale(one) || isLost(one) || isViolation(one)).length,
-        isCutOff: !!latest && cutOff.includes(hostOf(simulation, latest)),
-        replicas: isTraced && latest ? replicaLanes(source, latest) : [],
-      };
-    });
+  const lanes = groups.map(([name, requests]): RequestLane => {
+    const shown =
+      (mechanism.by === 'median' ? medianOf(requests) : undefined) ??
+      requests.findLast((one) => one.byHand || (one.outcome && one.finishedAt <= second)) ??
+      requests[0];
+    return {
+      name,
+      request: shown ? shownRequest(simulation, shown) : null,
+      isManual: shown?.byHand ?? false,
+      settled: requests.filter(({ outcome }) => outcome).length,
+      unanswered: requests.filter(isUnanswered).length,
+      stale: requests.filter(isStale).length,
+      lost: requests.filter(isLost).length,
+      anomalies: requests.filter((one) => isStale(one) || isLost(one) || isViolation(one)).length,
+      isCutOff: !!shown && isCutOff(hostOf(simulation, shown), simulation.now),
+      replicas: isTraced && shown ? replicaLanes(source, shown) : [],
+      intervals: mechanism.by === 'time' ? intervalsOf(source, requests, since) : [],
+    };
+  });
   return { view: 'lanes', lanes };
 }

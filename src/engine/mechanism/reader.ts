@@ -1,5 +1,7 @@
 import type { Key } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
+import { callsOf } from './calls.ts';
+import type { CallsSnapshot } from './calls.ts';
 import { lanesOf } from './lanes.ts';
 import type { LanesSnapshot } from './lanes.ts';
 import { logOf } from './log.ts';
@@ -12,7 +14,12 @@ import { valuesOf } from './values.ts';
 import type { ValuesSnapshot } from './values.ts';
 
 /** What a view draws at one moment. Its size does not grow with the run. */
-export type MechanismSnapshot = QueueSnapshot | LogSnapshot | LanesSnapshot | ValuesSnapshot;
+export type MechanismSnapshot =
+  | QueueSnapshot
+  | LogSnapshot
+  | LanesSnapshot
+  | CallsSnapshot
+  | ValuesSnapshot;
 
 export interface MechanismQuery {
   readonly mechanism: Mechanism;
@@ -40,6 +47,8 @@ export class MechanismReader {
     const source: MechanismSource = { simulation, service, key, replay: this.replay, cached };
     if (mechanism.view === 'queue') return queueOf(source, mechanism);
     if (mechanism.view === 'log') return logOf(source, mechanism);
-    return mechanism.view === 'lanes' ? lanesOf(source, mechanism) : valuesOf(source, mechanism);
+    if (mechanism.view === 'values') return valuesOf(source, mechanism);
+    const isByCall = mechanism.by === 'call' && !mechanism.lanes && simulation.flows;
+    return isByCall ? callsOf(source) : lanesOf(source, mechanism);
   }
 }

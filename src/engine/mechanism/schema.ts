@@ -20,7 +20,7 @@ export const mechanismSchema: v.GenericSchema<unknown, Mechanism> = v.variant('v
     view: v.literal('lanes'),
     ...named,
     ...requests,
-    by: optional(v.picklist(['request', 'replica', 'call'])),
+    by: optional(v.picklist(['request', 'median', 'time', 'replica', 'call'])),
     lanes: optional(listSchema(fieldsOf<LaneFilter>({ id: word, ...requests }), MAX_ROWS, 1)),
     span: optional(timer),
   }),

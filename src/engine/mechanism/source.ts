@@ -135,6 +135,21 @@ export function hostsToShow(
   return (hosts.length > MAX_ROWS && firsts.length > 1 ? firsts : hosts).slice(0, MAX_ROWS);
 }
 
-export function latestPartitionOf({ scenario, requests, run, now }: Simulation) {
-  return new FaultTimeline(scenario, requests.measurer.world, run.interventions).latestSplit(now);
+const faultsOf = ({ scenario, requests, run }: Simulation) =>
+  new FaultTimeline(scenario, requests.measurer.world, run.interventions);
+
+export function latestPartitionOf(simulation: Simulation) {
+  return faultsOf(simulation).latestSplit(simulation.now);
+}
+
+/** Returns a test of whether a host's side of a partition lacked a majority of the hosts in use. */
+export function cutOffAt(simulation: Simulation): (host: string, time: Micros) => boolean {
+  const faults = faultsOf(simulation);
+  const inUse = new Set(Object.values(simulation.scenario.services).flatMap(({ hosts }) => hosts));
+  return (host, time) => {
+    const partition = faults.latestSplit(time);
+    const side =
+      partition?.until === null && partition.sides.find(({ hosts }) => hosts.includes(host));
+    return !!side && 2 * side.hosts.filter((one) => inUse.has(one)).length <= inUse.size;
+  };
 }

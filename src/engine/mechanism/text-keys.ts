@@ -19,7 +19,7 @@ const LABELS: Readonly<Record<Mechanism['view'], readonly string[]>> = {
     'oversold',
     'rate',
   ],
-  log: [...OF_REQUESTS, 'leader', 'follower', 'replica', 'down', 'discarded'],
+  log: [...OF_REQUESTS, 'leader', 'follower', 'replica', 'down', 'discarded', 'unanswered'],
   lanes: OF_REQUESTS,
   values: [...OF_REQUESTS, 'belowZero'],
 };
@@ -34,6 +34,6 @@ export const mechanismTextKeys = (mechanism: Mechanism, places: readonly string[
     'legend',
     'summary',
     ...LABELS[mechanism.view],
-    ...(mechanism.view === 'log' ? places.map((id) => `row.${id}`) : []),
+    ...(['log', 'lanes'].includes(mechanism.view) ? places.map((id) => `row.${id}`) : []),
     ...(mechanism.view === 'lanes' ? (mechanism.lanes ?? []).map(({ id }) => `lane.${id}`) : []),
   ].map((name) => mechanismTextPrefix(mechanism) + name);

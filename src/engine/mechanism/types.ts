@@ -30,8 +30,8 @@ export interface LaneFilter extends MechanismFilter {
 export interface LanesMechanism extends Named, MechanismFilter {
   readonly view: 'lanes';
   /** What a lane stands for. Absent: `call` where clients ask a flow, otherwise `request`. */
-  readonly by?: 'request' | 'replica' | 'call';
-  /** Each shows the latest request that it matches. */
+  readonly by?: 'request' | 'median' | 'time' | 'replica' | 'call';
+  /** Each stands for the requests that it matches. */
   readonly lanes?: readonly LaneFilter[];
   /** The least length of the time axis, so that runs can be compared. */
   readonly span?: Micros;

@@ -1,5 +1,7 @@
 /** One key's value before the latest partition, on each of its sides, and after the repair. */
 import { calleeOf } from '../datatypes/flow/record.ts';
+import { KINDS } from '../datatypes/index.ts';
+import { kindsAmong } from '../scenario/kinds.ts';
 import { flowStateOf, payeeOf } from '../money/flow-state.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { amountOf } from '../model.ts';
@@ -24,6 +26,12 @@ export interface ValueSide {
   readonly hosts: readonly string[];
   /** Now, or just before the repair. Null if its replicas are down. */
   readonly value: ShownValue | null;
+  /** Under escrow: what each of its replicas could still spend. */
+  readonly shares: readonly number[];
+  /** How far ahead the clock of the replica that wrote its value was. */
+  readonly clockOffset: Micros;
+  /** True if its writes gave way to another side's later timestamp. */
+  readonly isOverwritten: boolean;
   /** The sum of the writes that this side confirmed during the partition. */
   readonly change: number;
   readonly writes: number;
@@ -51,6 +59,8 @@ export interface ValuesSnapshot {
     readonly sides: readonly ValueSide[];
     /** The value now, once the sides have exchanged what they held. */
     readonly merged: ShownValue | null;
+    /** True if `merged` was written after the repair. */
+    readonly hasMovedOn: boolean;
   } | null;
 }
 
@@ -63,15 +73,31 @@ const changeOf = (requests: readonly OperationRecord[]): number =>
 /** How many of a side's requests decide whether it is unavailable. */
 const RECENT = 5;
 
-type Held = ReadonlyMap<string, Value>;
+interface HeldValue extends Value {
+  /** Only where last write wins. */
+  readonly timestamp: number | undefined;
+  readonly share: number | undefined;
+  readonly clockOffset: Micros;
+}
+
+type Held = ReadonlyMap<string, HeldValue>;
 
 function heldIn(simulation: Simulation, { service, key }: MechanismSource): Held {
   const owners = simulation.keepers(service, key);
+  const { shareOf, join } = kindsAmong(KINDS)(simulation.scenario.services[service]!)(key);
   return new Map(
-    [...replicasOf(simulation, service)].flatMap(([host, { slot }]) => {
-      const value = owners.includes(host) && simulation.held(slot, key);
-      return value ? [[host, value] as const] : [];
-    }),
+    [...replicasOf(simulation, service)].flatMap(
+      ([host, { id, slot, protocol, state, clockOffset }]) => {
+        const value = owners.includes(host) && simulation.held(slot, key);
+        if (!value) return [];
+        const isLeaderless = simulation.facts(slot)?.role === 'member';
+        const timestamp =
+          isLeaderless && !join ? protocol.versionOf?.(state!, key)?.stamp[0] : undefined;
+        const copies = simulation.scenario.services[service]!.hosts.length;
+        const share = isLeaderless ? shareOf?.(value, { replica: id, copies }) : undefined;
+        return [[host, { ...value, timestamp, share, clockOffset }] as const];
+      },
+    ),
   );
 }
 
@@ -123,20 +149,31 @@ function partitionOf(
   );
   const { isLost, isStale } = findingsOf(simulation);
   const isMerged = until !== null && hasMerged(source, apart, now);
+  const timestampOf = (hosts: readonly string[]) =>
+    Math.max(...hosts.map((host) => apart.get(host)?.timestamp ?? 0));
   return {
     since,
     until,
     before: newest(heldBefore(since)),
     totalBefore: initial + changeOf(requests.filter(({ invokedAt }) => invokedAt < since)),
     merged: isMerged ? newest(now) : null,
+    hasMovedOn: isMerged && [...now.values()].some((value) => writtenAt(value) >= until),
     sides: sides.map(({ name, hosts }) => {
       const own = during.filter((one) => hosts.includes(hostOf(simulation, one)));
       const recent = own.filter(({ outcome }) => outcome).slice(-RECENT);
       const latest = own.findLast(({ byHand }) => byHand);
+      const lastWrite = own.findLast(isConfirmedWrite);
       return {
         name,
         hosts,
         value: newest(apart, hosts),
+        shares: hosts.flatMap((host) => apart.get(host)?.share ?? []),
+        clockOffset: (lastWrite && apart.get(hostOf(simulation, lastWrite))?.clockOffset) ?? 0,
+        isOverwritten:
+          isMerged &&
+          !!lastWrite &&
+          timestampOf(hosts) > 0 &&
+          timestampOf(hosts) < timestampOf(owners),
         change: changeOf(own),
         writes: own.filter(isConfirmedWrite).length,
         lost: own.filter(isLost).length,

@@ -19,6 +19,7 @@ import { hostIsolation } from './connectivity.ts';
 import type { FaultTextContext } from '../../wording/fault-text-context.ts';
 import { isPair } from '../../wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../wording/host-pairs.ts';
+import { cityIn } from '../../wording/sides.ts';
 import './map-marks.css';
 
 interface MarksProps {
@@ -109,6 +110,22 @@ function isBehindMarks(
   return !reached.has(to);
 }
 
+/** Where all of one city's hosts are blocked from all of another's, one pair stands for them. */
+function collapseCities(
+  blocked: readonly Pair[],
+  { layout, textContext: { scenario } }: MarksProps,
+): readonly Pair[] {
+  const cityOf = cityIn(scenario);
+  const cities = new Map(scenario.hosts.map(({ id, site }) => [id, cityOf(site)]));
+  const neighbours = (host: string) =>
+    [...cities.keys()].filter((other) => cities.get(other) === cities.get(host));
+  return blocked.filter(([from, to]) => {
+    const all = neighbours(from).flatMap((a) => neighbours(to).map((b): Pair => [a, b]));
+    if (all.length < 2 || !all.every((pair) => blocked.some(isPair(...pair)))) return true;
+    return isPair(from, to)(all.find((pair) => pathBetween(layout, pair)?.direct) ?? all[0]!);
+  });
+}
+
 function BlockedDirections(props: MarksProps) {
   const { layout, textContext, summary } = props;
   const { held } = summary.faults;
@@ -117,7 +134,7 @@ function BlockedDirections(props: MarksProps) {
   const muted = (host: string): boolean =>
     !['none', 'partly-blocked'].includes(hostIsolation(summary, host, hosts).kind);
   const marked = [
-    ...blocked.map((pair) => ({ pair, kind: 'block' as const })),
+    ...collapseCities(blocked, props).map((pair) => ({ pair, kind: 'block' as const })),
     ...held.map((pair) => ({ pair, kind: 'hold' as const })),
   ];
   return marked.map(({ pair, kind }) => {

@@ -1,6 +1,6 @@
 /** The lanes view where clients ask a flow: the phone's lane, and one for each call with its commit or compensation. */
 import type { Micros } from '../../engine/index.ts';
-import type { Trail } from '../../engine/internal.ts';
+import type { Trail, TrailCall } from '../../engine/internal.ts';
 import { rupees, shortTime } from '../../i18n/format.ts';
 import { personName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
@@ -43,7 +43,6 @@ function timingOf({ operation, calls, heard, lateReply }: Trail, now: Micros) {
   return {
     phone: { from: 0, to: share(answeredAt) },
     waited: answeredAt - invokedAt,
-    total: times.at(-1)! - invokedAt,
     of: (name: string) => ({ from: share(spans.get(name)![0]), to: share(spans.get(name)![1]) }),
   };
 }
@@ -58,7 +57,45 @@ function Money({ labels, inFlight }: { readonly labels: Labels; readonly inFligh
   );
 }
 
-export function CallsView({ labels }: { readonly labels: Labels }) {
+const MAX_RETRIES = 4;
+
+/** A call with its retries, which are spread evenly, and a tick for each time that it took effect. */
+function Call(props: {
+  readonly call: TrailCall;
+  readonly from: number;
+  readonly to: number;
+  readonly tone: Tone;
+  readonly note: string | false;
+}) {
+  const { call, from, to, tone, note } = props;
+  const at = (share: number) => from + share * (to - from);
+  const retries = Math.min(MAX_RETRIES, Math.max(0, call.attempts - 1));
+  const isRepeated = !!call.repeats && call.of === undefined;
+  if (note)
+    return (
+      <>
+        <Bar from={from} to={at(0.1)} tone="ok" />
+        <Bar from={at(0.1)} to={to} tone={tone} note={note} />
+      </>
+    );
+  return (
+    <>
+      {Array.from({ length: retries }, (_, n) => (
+        <Bar key={n} from={at(n / (retries + 1))} to={at((n + 1) / (retries + 1))} tone="wait" />
+      ))}
+      <Bar from={at(retries / (retries + 1))} to={to} tone={isRepeated ? 'ok' : tone} />
+      {isRepeated && <Bar from={at(0.88)} to={at(0.88)} tone="ok" />}
+    </>
+  );
+}
+
+export function CallsView({
+  labels,
+  unacknowledged,
+}: {
+  readonly labels: Labels;
+  readonly unacknowledged: readonly number[];
+}) {
   const { text, words, scenario } = labels;
   const flowText = useFlowWords();
   const trail = useTrail();
@@ -107,10 +144,22 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
             <li key={column}>
               <RowName name={own[0]!.serviceId} />
               <span className="lanes-track">
-                {own.map(
-                  ({ id, mark }) =>
-                    timing && mark && <Bar key={id} {...timing.of(id)} tone={TONES[mark]} />,
-                )}
+                {own.map(({ id, mark }) => {
+                  const call = trail?.calls.find(({ name }) => name === id);
+                  return (
+                    timing &&
+                    mark &&
+                    call && (
+                      <Call
+                        key={id}
+                        call={call}
+                        {...timing.of(id)}
+                        tone={TONES[mark]}
+                        note={unacknowledged.includes(call.call) && text.lanes.noReply}
+                      />
+                    )
+                  );
+                })}
               </span>
               <span className="mechanism-status">
                 {own.map(({ id, name, mark, state, details }) => (
@@ -123,14 +172,6 @@ export function CallsView({ labels }: { readonly labels: Labels }) {
             </li>
           );
         })}
-        {timing && (
-          <li className="lanes-axis" aria-hidden="true">
-            <span>
-              <small>{shortTime(0)}</small>
-              <small>{shortTime(timing.total)}</small>
-            </span>
-          </li>
-        )}
       </ul>
     </Frame>
   );

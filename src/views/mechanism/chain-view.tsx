@@ -23,15 +23,12 @@ function nameOf({ words, scenario }: Labels, { hosts, isDiscarded }: ChainLane):
   return places.map((place) => placeName(words, place)).join(', ');
 }
 
-function rangesOf(
-  { height, blocks, confirmed, isDiscarded, tally }: ChainLane,
-  isFirst: boolean,
-): LogRange[] {
+function rangesOf({ height, blocks, confirmed, isDiscarded, tally }: ChainLane): LogRange[] {
   const fork = height - blocks.length;
   if (isDiscarded) return [{ state: 'lost', from: fork, to: height }];
   const ranges: LogRange[] = [
     { state: 'shared', from: 0, to: Math.min(fork, confirmed) },
-    { state: isFirst ? 'new' : 'rival', from: fork, to: confirmed },
+    { state: 'new', from: fork, to: confirmed },
     { state: 'unconfirmed', from: Math.max(0, confirmed), to: height },
     { state: 'missing', from: height, to: height + (tally ? 1 : 0) },
   ];
@@ -56,7 +53,7 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
       blocks.reduce((sum, { writeCount }) => sum + writeCount, 0),
     );
     return {
-      ranges: rangesOf(lane, lane === followed[0]),
+      ranges: rangesOf(lane),
       authors: [...(isDiscarded ? [] : trunk), ...blocks].flatMap((block) =>
         block.userClients.map((client) => ({ position: block.height, client })),
       ),
@@ -70,10 +67,20 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
       ),
       status: (
         <>
-          <b data-tone={isDiscarded ? 'bad' : 'plain'}>
-            {text.log.blocks(isDiscarded ? blocks.length : height)}
-          </b>{' '}
-          {tally && <small data-tone="wait">{text.log.votes(tally.have, tally.need)}</small>}
+          {tally ? (
+            <>
+              <span className="log-votes" data-tone="wait" aria-hidden="true">
+                {Array.from({ length: tally.need }, (_, at) => (
+                  <i key={at} data-cast={at < tally.have || undefined} />
+                ))}
+              </span>
+              <b data-tone="wait">{text.log.votes(tally.have, tally.need)}</b>
+            </>
+          ) : (
+            <strong data-tone={isDiscarded ? 'bad' : 'plain'}>
+              {text.log.blocks(isDiscarded ? blocks.length : height)}
+            </strong>
+          )}{' '}
           {isDiscarded && undone > 0 && <small data-tone="bad">{text.log.undone(undone)}</small>}
         </>
       ),

@@ -64,10 +64,13 @@ export function seenText(labels: Labels, { seen, op, service }: ShownRequest): s
 }
 
 export function resultText(labels: Labels, request: ShownRequest): string {
-  const { results, answered, tooOld } = labels.text.request;
-  const { result, op, why } = request;
+  const { results, answered, tooOld, overShare, noMoney } = labels.text.request;
+  const { result, op, why, service } = request;
   if (why === 'too-old') return tooOld;
-  if (op.f !== 'read') return labels.custom(result) ?? results[result];
+  if (why === 'share-limit') return overShare;
+  const isMoney = valueKindOfKey(labels.scenario.services[service]!, op.key) === 'rupees';
+  if (op.f !== 'read' || result === 'refused')
+    return labels.custom(result) ?? (isMoney && why === 'insufficient' ? noMoney : results[result]);
   const seen = seenText(labels, request);
   if (result === 'ok') return seen ?? answered;
   return result === 'stale' ? `${seen ?? answered}, ${results.stale}` : results[result];

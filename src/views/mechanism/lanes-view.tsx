@@ -7,6 +7,7 @@ import type {
 } from '../../engine/internal.ts';
 import { shortTime } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
+import { IntervalKey, Intervals } from './intervals.tsx';
 import { RESULT_TONES, actionText, resultText, seenText } from './labels.ts';
 import type { Labels } from './labels.ts';
 import { Bar, Frame, RowName, roundUp } from './parts.tsx';
@@ -41,7 +42,7 @@ export function LanesView(props: {
   const { labels, mechanism } = props;
   const { lanes } = props.snapshot;
   const { lanes: text } = labels.text;
-  const by = mechanism.by === 'replica' ? 'replica' : 'request';
+  const by = !mechanism.by || mechanism.by === 'call' ? 'request' : mechanism.by;
   // A request that times out would squeeze all the others, so it runs off the axis.
   const longest = Math.max(
     0,
@@ -52,7 +53,12 @@ export function LanesView(props: {
   const least = mechanism.span ?? LEAST_SPAN;
   const span = longest <= least ? least : roundUp(longest, [1, 1.5, 2, 3, 5, 10]);
   return (
-    <Frame labels={labels} title={text[by]} legend={text[`${by}Key`]}>
+    <Frame
+      labels={labels}
+      title={text[by]}
+      legend={text[`${by}Key`]}
+      summary={by === 'time' && <IntervalKey labels={labels} lanes={lanes} />}
+    >
       {lanes.length === 0 && <p className="mechanism-empty">{text.none}</p>}
       {lanes.length > 0 && by === 'replica' && (
         <div className="lanes-quorums">
@@ -61,10 +67,26 @@ export function LanesView(props: {
           ))}
         </div>
       )}
-      {lanes.length > 0 && by === 'request' && (
+      {lanes.length > 0 && by === 'time' && (
+        <ul className="mechanism-rows lanes-time">
+          {lanes.map((lane, at) => (
+            <li key={at}>
+              <RowName name={nameOf(labels, lane)} />
+              <Intervals labels={labels} lane={lane} />
+              <span className="mechanism-status">
+                <Totals labels={labels} lane={lane} />
+                {lane.settled > 0 && lane.unanswered + lane.anomalies === 0 && (
+                  <b data-tone="ok">{text.allAnswered}</b>
+                )}
+              </span>
+            </li>
+          ))}
+        </ul>
+      )}
+      {lanes.length > 0 && (by === 'request' || by === 'median') && (
         <ul className="mechanism-rows lanes-view" data-dense={lanes.length > 3 || undefined}>
           {lanes.map((lane, at) => (
-            <Request key={at} labels={labels} lane={lane} span={span} />
+            <Request key={at} isMedian={by === 'median'} labels={labels} lane={lane} span={span} />
           ))}
           <li className="lanes-axis" aria-hidden="true">
             <span>
@@ -79,16 +101,27 @@ export function LanesView(props: {
   );
 }
 
-function Request({ labels, lane, span }: LaneProps) {
-  const { text, words } = labels;
-  const { name, request, unanswered, stale, lost, anomalies, isCutOff } = lane;
-  const others = anomalies - stale - lost;
+function Totals({ labels: { text }, lane }: Omit<LaneProps, 'span'>) {
+  const { unanswered, stale, lost, anomalies } = lane;
   const totals = [
-    unanswered > 0 && text.unansweredOf(unanswered, lane.settled),
+    unanswered > 0 && text.unanswered(unanswered),
     lost > 0 && text.lost(lost),
     stale > 0 && text.stale(stale),
-    others > 0 && text[others < anomalies ? 'otherAnomalies' : 'anomalies'](others),
+    anomalies > 0 && stale + lost === 0 && text.anomalies(anomalies),
   ];
+  return (
+    <b className="lanes-totals" data-tone={lost + unanswered > 0 || stale === 0 ? 'bad' : 'wait'}>
+      {totals.filter(Boolean).join(', ')}
+    </b>
+  );
+}
+
+function Request({ labels, lane, span, isMedian }: LaneProps & { readonly isMedian: boolean }) {
+  const { text, words } = labels;
+  const { name, request, isCutOff } = lane;
+  // A median stands for all the lane's answers, so what this one returned is beside the point.
+  const isTypical = isMedian && ['ok', 'stale', 'lost'].includes(request?.result ?? '');
+  const tone = isTypical || !request ? 'active' : RESULT_TONES[request.result];
   return (
     <li>
       <RowName
@@ -97,26 +130,20 @@ function Request({ labels, lane, span }: LaneProps) {
         isPlain={name === null}
       />
       <span className="lanes-track">
-        {request && (
-          <Bar from={0} to={request.latency / span} tone={RESULT_TONES[request.result]} />
-        )}
+        {request && <Bar from={0} to={request.latency / span} tone={tone} />}
       </span>
       <span className="mechanism-status">
-        {request ? (
+        {!request && text.lanes.none}
+        {request && isTypical && <strong data-tone={tone}>{shortTime(request.latency)} </strong>}
+        {request && !isTypical && (
           <span>
-            <b data-tone={RESULT_TONES[request.result]}>
+            <b data-tone={tone}>
               {resultText(labels, lane.isManual ? request : { ...request, seen: null })}
-            </b>{' '}
-            · {shortTime(request.latency)}{' '}
+            </b>
+            {request.result !== 'refused' && ` · ${shortTime(request.latency)}`}{' '}
           </span>
-        ) : (
-          text.lanes.none
         )}
-        {name !== null && (
-          <small data-tone={anomalies > stale || unanswered > 0 ? 'bad' : 'wait'}>
-            {totals.filter(Boolean).join(', ')}
-          </small>
-        )}
+        {name !== null && <Totals labels={labels} lane={lane} />}
       </span>
     </li>
   );

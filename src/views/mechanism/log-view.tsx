@@ -1,6 +1,7 @@
 import { useRef } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
 import type { LogRange, LogRow, LogSnapshot } from '../../engine/internal.ts';
+import { count } from '../../i18n/format.ts';
 import { personName, placeName } from '../../i18n/names.ts';
 import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import type { Labels } from './labels.ts';
@@ -32,7 +33,12 @@ export function Logs(props: {
   const isShort = end <= SHORT_LOG;
   // A narrow row would be mostly ellipses, so there each range is one bar with its length.
   const hasBars = most === LEAST_COLUMNS && end > most;
-  const columns = logColumns([...edges, fork ?? 0], hasBars ? 0 : most);
+  const named = hasBars
+    ? []
+    : rows
+        .flatMap(({ authors }) => authors.slice(-1))
+        .flatMap(({ position }) => [position - 1, position]);
+  const columns = logColumns([...edges, ...named, fork ?? 0], hasBars ? 0 : most);
   const widths = hasBars
     ? columns.map(({ from, to }) => 1 + (3 * (to - from)) / end)
     : Array.from({ length: isShort ? SHORT_LOG : Math.max(most, columns.length) }, () => 1);
@@ -109,12 +115,12 @@ function Status({
   const isNoted = request && (request.op.f === 'read' || !['ok', 'lost'].includes(request.result));
   return (
     <>
-      <b data-tone={tone}>{words}</b>{' '}
+      <strong data-tone={tone}>{words}</strong>{' '}
       <small>
         {isNoted ? (
           <RequestNote labels={labels} request={request} />
         ) : (
-          unanswered > 0 && text.unanswered(unanswered)
+          unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered))
         )}
       </small>
     </>
@@ -130,11 +136,9 @@ export function LogView({
 }) {
   const { words, text, custom } = labels;
   const { fork, confirmed, everywhere, lost } = snapshot;
+  const nameOf = (id: string) => custom(`row.${id}`) ?? placeName(words, id);
   const rows = snapshot.rows.map((row): DrawnLog => {
-    const places =
-      row.places.length > 1
-        ? ''
-        : row.places.map((id) => custom(`row.${id}`) ?? placeName(words, id)).join(', ');
+    const places = row.places.length > 1 ? '' : nameOf(row.places[0]!);
     const role = custom(row.role) ?? (row.role === 'service' ? '' : text.log.roles[row.role]);
     return {
       ...row,
@@ -148,9 +152,16 @@ export function LogView({
     };
   });
   const partly = confirmed - everywhere - lost;
+  const ahead = snapshot.rows.filter(({ ranges }) =>
+    ranges.some(({ state }) => state === 'new' || state === 'rival'),
+  );
+  const own = ahead.length === 1 ? ahead[0]!.ranges.at(-1)! : null;
   const terms = [
     everywhere > 0 && text.log.everywhere(everywhere),
-    partly > 0 && text.log.notEverywhere(partly),
+    partly > 0 &&
+      (own && own.to - own.from === partly
+        ? text.log.onlyAt(partly, nameOf(ahead[0]!.places[0]!))
+        : text.log.notEverywhere(partly)),
     text.lost(lost),
   ];
   return (
@@ -159,7 +170,7 @@ export function LogView({
       title={text.log.title}
       legend={text.log.key}
       summary={
-        confirmed > 0 && (
+        confirmed > 1 && (
           <>
             <b>{text.log.confirmed(confirmed)}</b> = {terms.filter(Boolean).join(' + ')}
           </>

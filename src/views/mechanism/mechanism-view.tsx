@@ -32,6 +32,26 @@ function useCustomText(mechanism: Mechanism): Labels['custom'] {
   };
 }
 
+function useSnapshot({ scenario }: Labels, mechanism: Mechanism) {
+  const { service, key } = focusOf(scenario);
+  const request = JSON.stringify({ mechanism, service, key });
+  useWanted([request]);
+  const current = useApp(
+    ({ timelineResults }) => timelineResults?.readings && timelineResults.mechanisms?.[request],
+  );
+  return { request, current };
+}
+
+function Calls({ labels }: { readonly labels: Labels }) {
+  const { current } = useSnapshot(labels, { view: 'lanes', by: 'call' });
+  return (
+    <CallsView
+      labels={labels}
+      unacknowledged={current?.view === 'calls' ? current.unacknowledged : []}
+    />
+  );
+}
+
 function Measured({
   labels,
   mechanism,
@@ -39,13 +59,7 @@ function Measured({
   readonly labels: Labels;
   readonly mechanism: Mechanism;
 }) {
-  const { service, key } = focusOf(labels.scenario);
-
-  const request = JSON.stringify({ mechanism, service, key });
-  useWanted([request]);
-  const current = useApp(
-    ({ timelineResults }) => timelineResults?.readings && timelineResults.mechanisms?.[request],
-  );
+  const { request, current } = useSnapshot(labels, mechanism);
   // During a seek the last picture stays, dimmed, so that scrubbing does not flicker.
   const [last, setLast] = useState({ request, snapshot: current });
   if (current && current !== last.snapshot) setLast({ request, snapshot: current });
@@ -68,6 +82,8 @@ function Drawing(props: {
   const track = useShell().system?.record.track;
   if (snapshot.view === 'queue') return <QueueView labels={labels} snapshot={snapshot} />;
   if (snapshot.view === 'log') return <LogView labels={labels} snapshot={snapshot} />;
+  if (snapshot.view === 'calls')
+    return <CallsView labels={labels} unacknowledged={snapshot.unacknowledged} />;
   if (snapshot.view === 'lanes')
     return (
       mechanism.view === 'lanes' && (
@@ -101,6 +117,6 @@ export function MechanismView(props: {
     !mechanism.lanes &&
     (mechanism.by ?? 'call') === 'call'
   )
-    return <CallsView labels={labels} />;
+    return <Calls labels={labels} />;
   return <Measured labels={labels} mechanism={mechanism} />;
 }

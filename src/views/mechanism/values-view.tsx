@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { ShownValue, ValueSide, ValuesSnapshot } from '../../engine/internal.ts';
-import { count, plural, rupees } from '../../i18n/format.ts';
+import { count, plural, rupees, shortTime } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
 import { sideName } from '../../wording/sides.ts';
@@ -22,10 +22,18 @@ const amountText = ({ scenario }: Labels, amount: number): string =>
 const signed = (labels: Labels, amount: number): string =>
   `${amount < 0 ? '−' : '+'}\u00a0${amountText(labels, Math.abs(amount))}`;
 
-function Value({ labels, value }: { readonly labels: Labels; readonly value: ShownValue | null }) {
+function Value({
+  labels,
+  value,
+  note,
+}: {
+  readonly labels: Labels;
+  readonly value: ShownValue | null;
+  readonly note?: string | false;
+}) {
   return (
     <b className="values-value" data-long={value?.display ? '' : undefined}>
-      <span>{valueText(labels, value)}</span>{' '}
+      <span>{valueText(labels, value)}</span> {note && <small>{note} </small>}
     </b>
   );
 }
@@ -63,16 +71,18 @@ function Side(props: {
   readonly side: ValueSide;
   readonly start: number;
   readonly colour: string;
+  readonly isRepaired: boolean;
 }) {
-  const { labels, side, start, colour } = props;
+  const { labels, side, start, colour, isRepaired } = props;
   const { words, text, scenario, noun } = labels;
-  const { request, change, writes, lost, stale, unanswered } = side;
+  const { request, change, writes, lost, stale, unanswered, shares, clockOffset } = side;
+  const isWithheld = side.isUnavailable && !isRepaired && shares.length === 0;
   // A phone's request speaks for itself, unless there were others like it.
   const isOnly = (n: number, ...results: string[]) =>
     n === 0 || (n === 1 && results.includes(request?.result ?? ''));
   const problems = [
     !isOnly(lost, 'lost') && text.lost(lost),
-    !isOnly(stale, 'stale') && text.stale(stale),
+    !isRepaired && !isOnly(stale, 'stale') && text.stale(stale),
     !isOnly(unanswered, 'refused', 'timedOut') && text.unanswered(unanswered),
   ].filter(Boolean);
   const isSum = focusOf(scenario).isSumOfWrites && change !== 0;
@@ -85,16 +95,13 @@ function Side(props: {
   return (
     <li
       data-named={isNamed || undefined}
-      data-unavailable={side.isUnavailable || undefined}
+      data-unavailable={isWithheld || undefined}
+      data-overwritten={side.isOverwritten || undefined}
       style={{ '--side': colour } as CSSProperties}
     >
       <p>
         <b>{sideName(words, scenario, [side.name])}</b>{' '}
-        {!isNamed && (
-          <span data-none={writes === 0 || undefined}>
-            {isSum ? signed(labels, change) : written}
-          </span>
-        )}{' '}
+        {!isNamed && writes > 0 && <span>{isSum ? signed(labels, change) : written} </span>}
       </p>
       <small>
         {request && <RequestNote labels={labels} request={request} />}
@@ -103,9 +110,23 @@ function Side(props: {
             {text.values.unapplied(amountText(labels, unapplied))}{' '}
           </span>
         )}
+        {clockOffset !== 0 && (
+          <b className="values-clock" data-tone="wait">
+            {text.values[clockOffset > 0 ? 'clockFast' : 'clockSlow'](
+              shortTime(Math.abs(clockOffset)),
+            )}{' '}
+          </b>
+        )}
         {problems.length > 0 && <b data-tone="bad">{problems.join(', ')} </b>}
       </small>
-      <Value labels={labels} value={side.value} />
+      {shares.length > 0 ? (
+        <b className="values-value">
+          <small>{text.values.shares(shares.length)}</small>{' '}
+          {shares.map((share) => amountText(labels, share)).join(' + ')}
+        </b>
+      ) : (
+        <Value labels={labels} value={side.value} note={isWithheld && text.values.withheld} />
+      )}
     </li>
   );
 }
@@ -139,7 +160,7 @@ function Fan({
 
 function Branches({ labels, snapshot }: Props) {
   const { values } = labels.text;
-  const { before, merged, until, sides: all } = snapshot.partition!;
+  const { before, merged, hasMovedOn, until, sides: all } = snapshot.partition!;
   const periods = useApp(({ summary }) => summary.periods);
   const onMap = periods.findLast(({ sides }) => sides.length > 1)?.sides;
   const start = startOf(labels, snapshot);
@@ -148,6 +169,11 @@ function Branches({ labels, snapshot }: Props) {
     ({ name }, at) =>
       `var(--group-${onMap?.find((side) => side.name === name)?.sideColour ?? at + 1})`,
   );
+  const outcome = all.some(({ isOverwritten }) => isOverwritten)
+    ? 'laterWins'
+    : snapshot.agree
+      ? 'agree'
+      : 'merged';
   const isNegative = (merged?.data ?? 0) < 0;
   return (
     <div className="values-view" data-dense={sides.length > 2 || undefined}>
@@ -161,17 +187,27 @@ function Branches({ labels, snapshot }: Props) {
       <Fan colours={colours} state="split" />
       <ul>
         {sides.map((side, at) => (
-          <Side key={side.name} labels={labels} side={side} start={start} colour={colours[at]!} />
+          <Side
+            key={side.name}
+            labels={labels}
+            side={side}
+            start={start}
+            colour={colours[at]!}
+            isRepaired={until !== null}
+          />
         ))}
       </ul>
-      <Fan colours={colours} state={until === null ? 'apart' : merged ? 'merged' : 'converging'} />
+      <Fan
+        colours={colours.map((colour, at) => (sides[at]!.isOverwritten ? 'none' : colour))}
+        state={until === null ? 'apart' : merged ? 'merged' : 'converging'}
+      />
       <p className="values-end">
         {merged && (
           <>
             <small data-tone={isNegative ? 'bad' : undefined}>
               {isNegative
                 ? (labels.custom('belowZero') ?? values.belowZero)
-                : values[snapshot.agree ? 'agree' : 'merged']}{' '}
+                : values[hasMovedOn ? 'movedOn' : outcome]}{' '}
             </small>
             <Value labels={labels} value={merged} />
           </>
@@ -204,7 +240,10 @@ export function ValuesView(props: Props & { readonly children?: ReactNode }) {
     <Frame
       labels={labels}
       title={partition ? text.values.title : text.values.together}
-      summary={focusOf(scenario).isSumOfWrites && <Sum labels={labels} snapshot={snapshot} />}
+      summary={
+        focusOf(scenario).isSumOfWrites &&
+        snapshot.total !== snapshot.initial && <Sum labels={labels} snapshot={snapshot} />
+      }
     >
       {partition ? (
         <Branches labels={labels} snapshot={snapshot} />

@@ -93,6 +93,7 @@ const mayTake = (content: Content, { replica, copies: replicaCount }: ChangeCont
 export const shares: Kind = {
   ...counter,
   name: 'shares',
+  shareOf: mayTake,
   change: (seen, change, at) =>
     takenBy(change) > Math.max(0, mayTake(seen, at)) ? null : counter.change(seen, change, at),
   limited: (seen, change) => (takenBy(change) > (seen.data ?? 0) ? null : { why: 'share-limit' }),

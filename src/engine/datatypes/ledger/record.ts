@@ -126,6 +126,7 @@ function sharedOut(rights: Kind): Partial<Kind> {
         ? seen
         : having(change(seen, request, at), rights.change(rightsIn(seen), request, at)),
     limited: limitedBy({ why: 'share-limit' }),
+    shareOf: (content, at) => rights.shareOf!(rightsIn(content), at),
     join: (a, b) => having(join(a, b), rights.join!(rightsIn(a), rightsIn(b)))!,
     move: (content, moving) => having(content, rights.move!(rightsIn(content), moving))!,
     tend: (content, among) => having(content, rights.tend!(rightsIn(content), among)),

@@ -1,0 +1,48 @@
+/** A lane's outcomes over time. */
+import type { OperationRecord } from '../history/history.ts';
+import type { Micros } from '../model.ts';
+import { answererOf, cutOffAt, findingsOf, hostOf, isUnanswered } from './source.ts';
+import type { MechanismSource } from './source.ts';
+
+export interface LaneInterval {
+  /** The worst outcome of the requests sent in it. Null if none of them has finished. */
+  readonly outcome: 'answered' | 'stale' | 'lost' | 'unanswered' | null;
+  /** The host that last answered, or the one that the clients have moved to since. */
+  readonly host: string | null;
+  readonly isCutOff: boolean;
+}
+
+const INTERVALS = 20;
+
+/** Divides the time from `since` until now into equal intervals. */
+export function intervalsOf(
+  { simulation }: MechanismSource,
+  requests: readonly OperationRecord[],
+  since: Micros,
+): LaneInterval[] {
+  const { isStale, isLost } = findingsOf(simulation);
+  const isCutOff = cutOffAt(simulation);
+  const length = (simulation.now + 1 - since) / INTERVALS;
+  const groups = Array.from({ length: INTERVALS }, (): OperationRecord[] => []);
+  for (const one of requests) groups[Math.floor((one.invokedAt - since) / length)]!.push(one);
+  const worstOf = (own: readonly OperationRecord[]): LaneInterval['outcome'] => {
+    if (own.some(isUnanswered)) return 'unanswered';
+    if (own.some(isLost)) return 'lost';
+    if (own.some(isStale)) return 'stale';
+    return own.some(({ outcome }) => outcome) ? 'answered' : null;
+  };
+  let asked: string | null = null;
+  let host: string | null = null;
+  return groups.map((own, at) => {
+    for (const one of own) {
+      if (one.outcome === 'ok' || hostOf(simulation, one) !== asked)
+        host = answererOf(simulation, one);
+      asked = hostOf(simulation, one);
+    }
+    return {
+      outcome: worstOf(own),
+      host,
+      isCutOff: asked !== null && isCutOff(asked, since + (at + 0.5) * length),
+    };
+  });
+}

@@ -1,0 +1,68 @@
+/** A lane's outcomes from left to right, under bands that say when it was cut off or who served it. */
+import type { RequestLane } from '../../engine/internal.ts';
+import type { Labels } from './labels.ts';
+
+const MARKS = {
+  answered: ['ok', 'M1 1h8v8H1z'],
+  stale: ['wait', 'M5 1.5a3.5 3.5 0 1 0 .01 0z'],
+  lost: ['bad', 'M5 1.5l4 7H1z'],
+  unanswered: ['bad', 'M1.5 1.5l7 7m0-7l-7 7'],
+} as const;
+type Outcome = keyof typeof MARKS;
+
+function Mark({ outcome }: { readonly outcome: Outcome | null }) {
+  const [tone, path] = outcome ? MARKS[outcome] : ['plain', 'M4 5h2'];
+  return (
+    <svg className="lanes-mark" viewBox="-1 -1 12 12" data-tone={tone} aria-hidden="true">
+      <path d={path} />
+    </svg>
+  );
+}
+
+export function Intervals(props: { readonly labels: Labels; readonly lane: RequestLane }) {
+  const { text, custom } = props.labels;
+  const { intervals } = props.lane;
+  const names = intervals.map(({ host, isCutOff }) =>
+    isCutOff ? text.cutOff : custom(`row.${host}`),
+  );
+  const starts = names.flatMap((name, at) => (at > 0 && name === names[at - 1] ? [] : at));
+  return (
+    <span className="lanes-intervals">
+      {starts.map(
+        (start, at) =>
+          names[start] && (
+            <small
+              key={start}
+              style={{ gridColumn: `${start + 1} / ${(starts[at + 1] ?? names.length) + 1}` }}
+            >
+              {names[start]}{' '}
+            </small>
+          ),
+      )}
+      {intervals.map(({ outcome }, at) => (
+        <Mark key={at} outcome={outcome} />
+      ))}
+    </span>
+  );
+}
+
+export function IntervalKey(props: {
+  readonly labels: Labels;
+  readonly lanes: readonly RequestLane[];
+}) {
+  const { text } = props.labels;
+  const drawn = new Set(
+    props.lanes.flatMap(({ intervals }) => intervals.map(({ outcome }) => outcome)),
+  );
+  return (
+    <span className="lanes-key" aria-hidden="true">
+      {(Object.keys(MARKS) as Outcome[])
+        .filter((outcome) => drawn.has(outcome))
+        .map((outcome) => (
+          <span key={outcome}>
+            <Mark outcome={outcome} /> {text.lanes.outcomes[outcome]}
+          </span>
+        ))}
+    </span>
+  );
+}
