@@ -1,4 +1,4 @@
-import type { Filter, Measurement, NamedReading, Readings } from '../../reading/types.ts';
+import type { Filter, Reading, NamedReading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { claimsOn } from '../system.ts';
 import type { Variant } from '../system.ts';
@@ -11,7 +11,7 @@ export const VARIANTS: Readonly<Record<string, Variant>> = {
 };
 
 /** Converts a time metric to the distance in metres that a delivery rider covers in that time. */
-const metres = (time: Measurement): NamedReading => ({
+export const metres = (time: Reading): NamedReading => ({
   op: 'ratio',
   of: [time, 3600 / TRACK.speed],
   unit: 'metres',

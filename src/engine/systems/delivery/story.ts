@@ -4,15 +4,21 @@ import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
 import type { Action, SystemStory, Demo } from '../story.ts';
 import type { Variant } from '../system.ts';
-import { behind } from './claims.ts';
+import { behind, metres } from './claims.ts';
 import { CUT, HANDOVER, HEAL, SKEW, TRACK, delivery } from './scenario.ts';
 
 const asha = { client: TRACK.watcher };
 
 export const STORY_READINGS: Readings = {
   'stale-reads': { measure: 'staleReads', ...asha, unit: 'count' },
-  // She reads every 3 s, so this is her latest answer.
-  'behind-now': behind(100, { ...asha, last: ms(3000) }),
+  // A position is stored as the time at which Imran was there.
+  'behind-now': metres({
+    op: 'minus',
+    of: [
+      { measure: 'elapsed', since: 0 },
+      { measure: 'lastRead', ...asha },
+    ],
+  }),
   'behind-in-cut': behind(100, { ...asha, from: 'partition', to: 'heal' }),
   'reads-in-cut': { measure: 'requests', ...asha, from: 'partition', unit: 'count' },
   'reads-after-repair': { measure: 'requests', ...asha, from: 'heal', unit: 'count' },
@@ -31,7 +37,6 @@ export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
 // Cut the links off-centre, or the cut's label on the map would cover the delivery rider's marker.
 const cut: Action = { kind: 'cut', fibres: CUT.fibres, where: [750, 300] };
 
-/** The demos end on one of Asha's reads, where the table and the close-up show the same distance. */
 const partition = (id: string, strategy: string, symptom: string): Demo => ({
   id,
   strategy,
@@ -69,6 +74,7 @@ const skewedClock = (id: string): Demo => ({
 const BEHIND = { reading: 'behind-now', goal: ['behind-now', '<=', 40] } as const;
 
 export const STORY: SystemStory = {
+  boards: ['bkc', 'andheri'],
   chapters: [
     { id: 'cut', columns: [BEHIND, ideallyZero('stale-reads'), ideallyZero('refused')] },
     {

@@ -29,7 +29,7 @@ const phonesOnly = (...settings: NonNullable<Variant['settings']>): Variant => (
 
 export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
   phones: phonesOnly(),
-  // The leader must be one of the three replicas whose logs are drawn.
+  // With the leader in Bengaluru, Divya's payment waits for no election.
   'phones-raft': phonesOnly({
     path: 'services.main.raft.start.bengaluru-1.elapsed',
     value: ms(800),
@@ -57,6 +57,13 @@ const bothPay =
     strategy,
     variant,
     from: ms(4000),
+    ...(chapter === 'liar' && {
+      mechanism: { view: 'log', id: 'liar' },
+      boards: ['delhi', 'bengaluru'],
+    }),
+    ...(strategy === 'bank' && {
+      mechanism: { view: 'lanes', id: 'raft', by: 'replica', manual: true },
+    }),
     steps: [
       { action: fault, say: `try.${id}.1` },
       { wait: chapter === 'cut' ? ms(3000) : ms(100), action: pays('kabir', 400) },

@@ -91,7 +91,7 @@ export const STORY: SystemStory = {
     { ...apart('majority', 'likes', 'likes-refused'), variant: 'burst-cp' },
     apart('together', 'likes', 'likes-ok'),
     apart('seats', 'seats', 'seats-oversold'),
-    { ...apart('shared-out', 'seats', 'buyers-refused'), strategy: 'shared-out' },
+    { ...apart('shared-out', 'seats', 'buyers-refused'), strategy: 'shared-out', boards: [] },
   ],
   endings: [
     { if: [['likes-lost', 'is', 0]], say: 'end.likes', continues: true },

@@ -30,6 +30,7 @@ export const STORY_READINGS: Readings = {
 const demo = (id: string, steps: DemoStep[]): Demo => ({
   id,
   from: BUSY,
+  boards: [],
   view: { service: 'desk', key: keyOf('meera') },
   steps,
   endings: [{ say: `end.${id}` }],

@@ -40,11 +40,12 @@ const copying = (id: string, ...steps: DemoStep[]): Demo => ({
 const switching = (id: string, variant: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, steps),
   chapter: 'phases',
+  boards: [],
   variant,
   mechanism: {
     view: 'lanes',
     id: 'phases',
-    span: SECOND,
+    by: 'time',
     lanes: [
       { id: 'payments', operation: 'write' },
       { id: 'reads', operation: 'read' },
@@ -53,6 +54,7 @@ const switching = (id: string, variant: string, ...steps: DemoStep[]): Demo => (
 });
 
 export const STORY: SystemStory = {
+  boards: ['mumbai', 'hyderabad'],
   chapters: [
     {
       id: 'data',
@@ -103,7 +105,7 @@ export const STORY: SystemStory = {
       'phases',
       on('try.way-back.1', ['stale', '>=', 1]),
       { ...at(2 * PHASE + SECOND), say: 'try.way-back.2' },
-      { ...at(4 * PHASE + SECOND), say: 'try.way-back.3' },
+      { ...at(4 * PHASE + 3 * SECOND), say: 'try.way-back.3' },
     ),
   ],
 };

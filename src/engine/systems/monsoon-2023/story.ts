@@ -25,12 +25,14 @@ export const STORY_READINGS: Readings = {
     of: [{ ...REFUSED, strategy: 'hands-off' }, REFUSED],
     unit: 'count',
   },
+  'updates-unanswered': { ...REFUSED, operation: 'write', unit: 'count' },
   'andheri-served': { ...REFUSED, measure: 'ok', from: hour(5), unit: 'count' },
   'reads-alone': { ...REFUSED, measure: 'ok', operation: 'read', minority: true, unit: 'count' },
   'refused-last-hour': { ...REFUSED, last: hour(1), unit: 'count' },
   'requests-last-hour': { ...REFUSED, measure: 'requests', last: hour(1), unit: 'count' },
 };
 
+const ELSEWHERE = monsoon.sites.map(({ id }) => id).filter((id) => id !== 'andheri');
 const START = 3.8;
 
 /** A step that waits for this hour of the story's clock, and then for its conditions. */
@@ -44,6 +46,17 @@ const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   strategy,
   from: hour(START),
   view: ORDER,
+  // By the end the logs agree again, and no longer show who was refused.
+  mechanism: {
+    view: 'lanes',
+    id: 'night',
+    by: 'time',
+    operation: 'write',
+    lanes: [
+      { id: 'andheri', site: 'andheri' },
+      { id: 'others', site: ELSEWHERE },
+    ],
+  },
   steps,
   endings: [{ say: `end.${id}` }],
 });
@@ -56,12 +69,13 @@ const BOARDS_AGREE: Condition = ['board-spread', 'is', 0];
 const REFUSES = at(4.1, 'say.refused', ['andheri-unanswered', '>=', 1]);
 
 export const STORY: SystemStory = {
+  boards: [],
   clock: { hour: hour(1) },
   chapters: [
     {
       id: 'night',
       columns: [
-        ideallyZero('andheri-unanswered'),
+        ideallyZero('updates-unanswered'),
         mustBeZero('orders-lost'),
         ideallyZero('reads-alone'),
       ],

@@ -1,5 +1,5 @@
 import type { Readings } from '../../reading/types.ts';
-import { DEFAULT_CHOICE, mustBeZero } from '../controls.ts';
+import { DEFAULT_CHOICE, ideallyZero, mustBeZero } from '../controls.ts';
 import type { Controls, ScoreboardRow } from '../controls.ts';
 import { ACCOUNT, CARD, WALLET } from './scenario.ts';
 
@@ -73,7 +73,8 @@ export const CONTROLS: Controls = {
       scoreboard: scoreboardOf(
         'neft',
         { reading: 'neft-unposted' },
-        mustBeZero('neft-declined-later'),
+        // An order was only accepted, so declining it breaks no promise.
+        ideallyZero('neft-declined-later'),
       ),
     },
   ],

@@ -39,11 +39,15 @@ export const STORY_READINGS: Readings = {
   'family-neft-delay': { measure: 'postingDelay', key: ACCOUNT, unit: 'ms' },
 };
 
+/** Other customers start after the demos end, so that every count on the page is Kabir's and Divya's. */
+const FAMILY_ONLY = { path: 'clients.customer-*.workload.start', value: ms(25_000) };
+
 export const STORY_VARIANTS: Readonly<Record<string, Variant>> = {
-  // Other customers start after the demos end, so that every count on the page is Kabir's and Divya's.
-  family: {
+  family: { timeline: [], settings: [FAMILY_ONLY] },
+  // The account starts with as much as the card, so that the two compare.
+  'equal-balances': {
     timeline: [],
-    settings: [{ path: 'clients.customer-*.workload.start', value: ms(25_000) }],
+    settings: [FAMILY_ONLY, { path: `services.neft.initial.${ACCOUNT}`, value: 500 }],
   },
 };
 
@@ -76,7 +80,7 @@ const bothPay = (id: string): Demo => ({
 const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string): Demo => ({
   id,
   chapter: 'bank',
-  variant: 'family',
+  variant: id === 'neft' ? 'equal-balances' : 'family',
   // The partition spans the batch at 10 s.
   from: ms(4000),
   view,
@@ -98,6 +102,7 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
 });
 
 export const STORY: SystemStory = {
+  boards: ['delhi', 'bengaluru'],
   chapters: [
     {
       id: 'wallet',

@@ -7,9 +7,13 @@ import { on } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
 import { REPAIR, START, TIERS, VILLAGE_CUT } from './scenario.ts';
 
+const lanes = TIERS.map((id) => ({ id, site: id }));
+
 export const LANES: LanesMechanism = {
   view: 'lanes',
-  lanes: TIERS.map((id) => ({ id, site: id })),
+  by: 'median',
+  operation: 'read',
+  lanes,
   span: ms(500),
 };
 
@@ -29,8 +33,8 @@ export const STORY_READINGS: Readings = {
 const dry = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy: id,
-  from: START,
-  steps: [{ say: `try.${id}.1` }, ...steps, { after: 30 * SECOND, say: `try.${id}.3` }],
+  from: START + 2 * SECOND,
+  steps: [{ say: `try.${id}.1` }, ...steps, { after: 28 * SECOND, say: `try.${id}.3` }],
   endings: [{ say: `end.${id}` }],
 });
 
@@ -41,7 +45,7 @@ const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo =>
     chapter: 'monsoon',
     strategy,
     variant: 'monsoon',
-    mechanism: { ...LANES, from: 'partition', span: ms(1500) },
+    mechanism: { view: 'lanes', id: 'monsoon', by: 'time', lanes, from: 'partition' },
     from: VILLAGE_CUT - SECOND,
     steps: [
       { say: `try.${id}.1` },

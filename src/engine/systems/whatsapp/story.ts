@@ -53,7 +53,8 @@ const outage = (id: string, variant: string): Demo => ({
   strategy: 'session',
   variant,
   from,
-  mechanism: { view: 'lanes', id: 'outage', manual: true },
+  mechanism: { view: 'lanes', id, manual: true, span: ms(10) },
+  boards: [],
   steps: [
     { action: { kind: 'cut', fibres: BACKBONE.fibres }, say: `try.${id}.1` },
     { wait: ms(2500), action: posts },
@@ -65,6 +66,7 @@ const outage = (id: string, variant: string): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  boards: ['mumbai', 'kolkata', 'guwahati'],
   chapters: [
     {
       id: 'journey',

@@ -2,7 +2,7 @@ export const endings = {
   'dual-writes': /^The new database lacks [23]\d\d confirmed payments\.$/,
   'stop-and-copy': /^The price: [67]\d\d requests/,
   'log-shipping': /up to 1\d\d\sms at the handover\.$/,
-  slow: /^The price: (1[89]|2[01])\d payments got no answer\.$/,
+  slow: /too slow: (1[89]|2[01])\d payments fail\.$/,
   'reads-first': /^The price: 1\d\d reads got no answer\.$/,
-  'way-back': /^Payments lost: 0\. The price: [3-5]\d stale reads\.$/,
+  'way-back': /^Payments lost: 0\. The price: [3-5]\d stale \(old\) reads\.$/,
 };

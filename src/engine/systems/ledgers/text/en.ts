@@ -6,9 +6,8 @@ export const text = {
   why: 'Blockchains are often called CP. See what this one does in a partition.',
   question: 'A blockchain says “Paid”. Is that final if the network splits?',
   setting:
-    'Kabir in Delhi and Divya in Bengaluru share ₹500. He pays ₹400, she ₹300. Seven servers record payments in a chain of blocks (batches).',
-  answer:
-    'On a longest chain, “Paid” can be undone. Enough votes make it final, but then a split stops some or all payers.',
+    'Kabir in Delhi and Divya in Bengaluru share ₹500. He pays ₹400, she ₹300. Seven replicas (servers) record payments in a chain of blocks (batches).',
+  answer: 'A longest chain can undo “Paid”. Votes make it final, but stop payers in a split.',
   'chapter.cut': 'Delhi cut off',
   'chapter.liar': 'A server lies',
   'chapter.liar.question': 'Mumbai’s server lies. Is a majority still enough?',
@@ -33,16 +32,16 @@ export const text = {
   'try.votes.next': 'Vote on each block',
   'try.votes.1': 'Delhi is cut off. BFT, voting that survives liars, needs 5.',
   'try.votes.3': 'Delhi has 3 votes, the others 4. Both payers wait.',
-  'try.votes.rule': 'Without enough votes, everybody waits.',
+  'try.votes.rule': 'BFT, voting that survives liars, waits for 5.',
   'end.votes': 'The price: {unserved|payment waits|payments wait} for the repair.',
   'end.byzantine': 'The price: {unserved|payment waits|payments wait} for the repair.',
   'try.bank': '4 of 7 vote',
   'try.majority': '4 of 7 vote',
   'try.bank.gloss': 'Raft',
   'try.bank.next': 'Trust a majority',
-  'try.bank.1': 'Delhi is cut off. Raft trusts its servers, so 4 votes do.',
+  'try.bank.1': 'Delhi is cut off. A bank’s own servers need only 4 votes.',
   'try.bank.3': 'Divya’s side has 4 votes, and pays. Kabir is refused.',
-  'try.bank.rule': 'If nobody lies, a majority is final.',
+  'try.bank.rule': 'Raft trusts its servers: a majority is final.',
   'end.bank': 'The price: {unserved|payment|payments} refused, in Delhi.',
   'try.majority.next': 'Let one server lie',
   'try.majority.1': 'Delhi and Bengaluru hear only Mumbai, the liar.',
@@ -111,4 +110,5 @@ export const text = {
   'reading.payment-p50': 'Payment p50',
 
   'cut.one-rack': 'One of Delhi’s racks',
+  'mechanism.liar.summary': 'The 7th replica, Mumbai, lies: it votes on both sides.',
 };

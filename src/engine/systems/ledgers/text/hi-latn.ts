@@ -6,9 +6,9 @@ export const text = {
   why: 'Blockchains ko aksar CP kaha jaata hai. Dekhiye yeh wali partition mein kya karti hai.',
   question: 'Blockchain ne kaha “Paid”. Network kate toh bhi pakka?',
   setting:
-    'Wallet mein ₹500 hain. Delhi se Kabir ko ₹400 dene hain, Bengaluru se Divya ko ₹300. Saat servers payments ko blocks (batches) ki chain mein likhte hain.',
+    'Delhi ke Kabir aur Bengaluru ki Divya ke saajhe ₹500 hain. Kabir ₹400 deta hai, Divya ₹300. Saat replicas (servers) payments ko blocks (batches) ki chain mein likhte hain.',
   answer:
-    'Longest chain par “Paid” radd ho sakta hai. Kaafi votes se woh pakka hota hai, par network katne par kuch ya sab rukte hain.',
+    'Longest chain “Paid” palat sakti hai. Vote use final karte hain, par network katne par payment rokte hain.',
   'chapter.cut': 'Delhi kat gayi',
   'chapter.liar': 'Jhootha server',
   'chapter.liar.question': 'Mumbai ka server jhootha hai. Kya majority kaafi hai?',
@@ -33,16 +33,16 @@ export const text = {
   'try.votes.next': 'Har block par vote lijiye',
   'try.votes.1': 'Delhi kat gayi. Jhooth jhelne wali voting (BFT) ko 5 chahiye.',
   'try.votes.3': 'Delhi ke 3 votes, baaki ke 4. Dono payments atke hain.',
-  'try.votes.rule': 'Votes kam hon toh sab rukte hain.',
+  'try.votes.rule': 'BFT jhooth jhel leta hai, par 5 vote maangta hai.',
   'end.votes': 'Keemat: network judne tak {unserved} payments atke hain.',
   'end.byzantine': 'Keemat: network judne tak {unserved} payments atke hain.',
   'try.bank': '7 mein se 4 vote',
   'try.majority': '7 mein se 4 vote',
   'try.bank.gloss': 'Raft',
   'try.bank.next': 'Majority ki maaniye',
-  'try.bank.1': 'Delhi kat gayi. Raft ko servers par bharosa hai: 4 votes kaafi.',
+  'try.bank.1': 'Delhi kat gaya. Bank ke apne servers ko 4 vote kaafi hain.',
   'try.bank.3': 'Divya ki side ke 4 votes: payment hua. Kabir ko mana.',
-  'try.bank.rule': 'Koi jhootha na ho toh majority pakki hai.',
+  'try.bank.rule': 'Raft ko servers par bharosa hai: majority final hai.',
   'end.bank': 'Keemat: Delhi mein {unserved} payment mana hua.',
   'try.majority.next': 'Ek server jhootha banaiye',
   'try.majority.1': 'Delhi aur Bengaluru sirf jhoothe Mumbai ko sunte hain.',
@@ -111,4 +111,5 @@ export const text = {
   'reading.payment-p50': 'Payment p50',
 
   'cut.one-rack': 'Delhi ka ek rack',
+  'mechanism.liar.summary': 'Saatvan replica, Mumbai, jhootha hai: dono taraf vote deta hai.',
 };

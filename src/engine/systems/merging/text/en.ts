@@ -31,7 +31,7 @@ export const text = {
   'try.together.next': 'Add the counts up',
   'try.together.1': 'The same cut, with a CRDT: data made to be merged.',
   'try.together.3': 'Repaired. The three cities’ counts are added up.',
-  'try.together.rule': 'A count that merges loses no like.',
+  'try.together.rule': 'A CRDT, data that merges, loses no like.',
   'end.together': 'The price: every count was too low until the repair.',
   'try.seats': 'Add up later',
   'try.seats.gloss': 'CRDT',
@@ -47,7 +47,7 @@ export const text = {
   'try.shared-out.1': 'The same cut, with escrow: each city owns 30 seats.',
   'try.shared-out.2': 'Mumbai and Delhi sell theirs, then turn buyers away.',
   'try.shared-out.3': 'Repaired. Bengaluru had no buyers for its share.',
-  'try.shared-out.rule': 'A seat with one owner is never sold twice.',
+  'try.shared-out.rule': 'Escrow: each city sells only its own share.',
   'end.shared-out': 'The price: {seats-empty} seats stay empty.',
   'end.sold': 'Of 90 seats {seats-sold} are sold.',
   'end.oversold':
@@ -130,5 +130,6 @@ export const text = {
   'claim.seats-left': 'Seats left of 90 that three cities sold during a partition',
   'claim.seats-shared-sold': 'Escrow: seats sold if each city has 30 of its own to sell',
   'claim.seats-one-city': 'The same, if only Mumbai buys: 60 stay free',
-  'mechanism.seats.title': 'Unsold seats of all 90, as each city counts them',
+  'mechanism.seats.title': 'Seats that each city can still sell',
+  'mechanism.title': 'The likes that each city counts',
 };
