@@ -90,7 +90,7 @@ it('the payment view shows that money was created if the payer is refunded altho
   house.until((state) => trailOf(state)?.operation.outcome === 'declined');
   expect(calls()).toEqual([
     'Mumbai bank debit ₹300: rolled back refund: done',
-    'Bengaluru bank credit ₹300: done, no reply',
+    'Bengaluru bank no reply credit ₹300: done',
   ]);
   await tag(/: ₹300 from nowhere$/);
   act(() => house.actions.openPanel('payments'));

@@ -106,6 +106,8 @@ export function CallsView({
   const steps = trailSteps(flowText, trail, longest && (trail?.table ?? longest), now);
   const columns = [...new Set(steps.map(({ column }) => column))].toSorted((a, b) => a - b);
   const timing = trail && timingOf(trail, now);
+  const isUnacknowledged = (id: string) =>
+    !!trail?.calls.some(({ name, call }) => name === id && unacknowledged.includes(call));
   const ticket = trail && ticketOf(flowText, trail);
   return (
     <Frame
@@ -155,7 +157,7 @@ export function CallsView({
                         call={call}
                         {...timing.of(id)}
                         tone={TONES[mark]}
-                        note={unacknowledged.includes(call.call) && text.lanes.noReply}
+                        note={isUnacknowledged(id) && flowText.text.trail.replyLost}
                       />
                     )
                   );
@@ -165,7 +167,13 @@ export function CallsView({
                 {own.map(({ id, name, mark, state, details }) => (
                   <span key={id}>
                     {name}: <b data-tone={mark ? TONES[mark] : 'plain'}>{state}</b>
-                    {id === own.at(-1)!.id && details.map((detail) => `, ${detail}`)}{' '}
+                    {id === own.at(-1)!.id &&
+                      details
+                        .filter(
+                          (detail) =>
+                            detail !== flowText.text.trail.replyLost || !isUnacknowledged(id),
+                        )
+                        .map((detail) => `, ${detail}`)}{' '}
                   </span>
                 ))}
               </span>

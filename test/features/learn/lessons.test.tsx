@@ -409,7 +409,7 @@ it('a practice interview question opens a system that illustrates its answer', a
   act(() => house.actions.openPanel('interview'));
   const [question] = text.interview.questions.eventual;
   const part = within((await screen.findByText(question!)).closest('details')!);
-  fireEvent.click(await part.findByText('Likes and lists'));
+  fireEvent.click(await part.findByText('Likes and seats'));
   house.until(({ scenario }) => scenario.name === 'merging');
   expect(house.state().panel).toBeNull();
 });

@@ -12,6 +12,10 @@ const count = (measure: 'requests' | 'ok', filter: Filter) =>
 const cutOff = (service: string) => ({ service, operation: 'write', minority: true }) as const;
 const rupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
+/** The partition of the bank's demos spans the batch at 10 s. */
+const BANK_CUT = ms(4000);
+const KABIR_ORDERS = ms(7000);
+
 export const STORY_READINGS: Readings = {
   wallets: { measure: 'keys', ...wallet, unit: 'count' },
   'wallet-requests': count('requests', wallet),
@@ -36,6 +40,12 @@ export const STORY_READINGS: Readings = {
   'family-ok': count('ok', { ...wallet, key: WALLET }),
   'family-unanswered': { measure: 'unanswered', ...wallet, key: WALLET, unit: 'count' },
   'family-overdraft-rupees': { ...rupees, kind: 'overdraft', key: WALLET },
+  'order-wait': {
+    measure: 'completionTime',
+    client: 'kabir-neft',
+    since: KABIR_ORDERS,
+    unit: 'ms',
+  },
   'family-neft-delay': { measure: 'postingDelay', key: ACCOUNT, unit: 'ms' },
 };
 
@@ -81,14 +91,13 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
   id,
   chapter: 'bank',
   variant: id === 'neft' ? 'equal-balances' : 'family',
-  // The partition spans the batch at 10 s.
-  from: ms(4000),
+  from: BANK_CUT,
   view,
   mechanism: { view: 'values', id },
   steps: [
     { action: cut },
     { wait: ELECTION, action: pays(`divya-${id}`, 400), say: `try.${id}.1` },
-    { wait: ms(1000), action: pays(`kabir-${id}`, 300), say: `try.${id}.2` },
+    { after: KABIR_ORDERS - BANK_CUT, action: pays(`kabir-${id}`, 300), say: `try.${id}.2` },
     { wait: ms(4000), action: repair },
     {
       when: [
@@ -114,7 +123,7 @@ export const STORY: SystemStory = {
     },
     {
       id: 'bank',
-      columns: [mustBeZero('family-card-declined-rupees'), ideallyZero('family-neft-delay')],
+      columns: [mustBeZero('family-card-declined-rupees'), ideallyZero('order-wait')],
     },
   ],
   tries: [
@@ -124,7 +133,7 @@ export const STORY: SystemStory = {
       strategy,
     })),
     throughBank('card', { service: 'cards', key: CARD }, 'family-card-declined-rupees'),
-    throughBank('neft', { service: 'neft', key: ACCOUNT }, 'family-neft-delay'),
+    throughBank('neft', { service: 'neft', key: ACCOUNT }, 'order-wait'),
   ],
   endings: [...WALLET_ENDINGS, { if: [['minority-requests', '>=', 1]], say: 'end.minority' }],
 };

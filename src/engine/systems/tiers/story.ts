@@ -72,8 +72,8 @@ export const STORY: SystemStory = {
     },
   ],
   tries: [
-    dry('quorum', on('try.quorum.2', ['metro-answers', '>=', 8])),
-    dry('one', on('try.one.2', ['stale', '>=', 1])),
+    dry('quorum', { wait: SECOND, ...on('try.quorum.2', ['metro-answers', '>=', 8]) }),
+    dry('one', { wait: SECOND, ...on('try.one.2', ['stale', '>=', 1]) }),
     dry('by-tier', on('try.by-tier.2', ['village-writes', '>=', 1])),
     monsoon('quorum', 'village-unanswered', 'metro-unanswered'),
     monsoon('by-tier', 'metro-stale-in-floods', 'metro-unanswered'),

@@ -106,7 +106,6 @@ export const en = {
       unanswered: 'some or all unanswered',
     },
     allAnswered: 'all answered',
-    noReply: 'no reply',
     requestKey: 'One bar is one request',
     replicaKey: 'One lane is one replica; a dot is an answer',
     callKey: 'In order of time, not to scale',

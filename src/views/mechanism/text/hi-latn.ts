@@ -106,7 +106,6 @@ export const hiLatn: MechanismMessages = {
       unanswered: 'kuch ya sab bina jawab',
     },
     allAnswered: 'sabko jawab mila',
-    noReply: 'jawab nahi',
     requestKey: 'Ek patti, ek request',
     replicaKey: 'Ek line, ek replica; dot uska jawab hai',
     callKey: 'Time ke order mein, scale par nahi',

@@ -106,7 +106,6 @@ export const hi: MechanismMessages = {
       unanswered: 'कुछ या सब बिना जवाब',
     },
     allAnswered: 'सबको जवाब मिला',
-    noReply: 'जवाब नहीं',
     requestKey: 'एक पट्टी, एक request',
     replicaKey: 'एक लाइन, एक replica; बिंदु उसका जवाब है',
     callKey: 'समय के क्रम में, पैमाने पर नहीं',

@@ -1,5 +1,5 @@
 export const text = {
-  name: 'Likes and lists',
+  name: 'Likes and seats',
   summary:
     'Three cities share CRDTs, data that merges: a counter of likes, a shopping list and a page. In a network partition every replica accepts writes, and after the repair all converge. That does not stop a seat from being sold twice.',
   about: 'Three cities count likes apart. Will the total be right?',

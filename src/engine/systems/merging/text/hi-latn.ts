@@ -1,5 +1,5 @@
 export const text = {
-  name: 'Likes aur lists',
+  name: 'Likes aur seats',
   summary:
     'Teen sheher CRDT, yaani merge hone wala data, share karte hain: likes ka counter, shopping list aur ek page. Network partition mein bhi har replica writes leta hai, aur repair ke baad sab converge karte hain, yaani ek jaise ho jaate hain. Par isse ek seat ka do baar bikna nahi rukta.',
   about: 'Teen shehar alag-alag likes ginein, toh total sahi aayega?',

@@ -52,7 +52,7 @@ export const text = {
   'try.neft.2': 'Kabir’s order for ₹300 is queued. The shop waits.',
   'try.neft.3': 'Repaired. The bank declines it before anything is sold.',
   'try.neft.rule': 'A shop that waits for the bank loses nothing.',
-  'end.neft': 'The price: Kabir’s order waited {family-neft-delay}.',
+  'end.neft': 'The price: Kabir’s order waited {order-wait}.',
   'end.no-payments': 'Nobody has paid from a wallet yet.',
   'end.answered': '{wallet-answered} of {wallet-requests} wallet payments were answered.',
   'end.overdrafts':
@@ -83,7 +83,7 @@ export const text = {
   'view.neft.neft:family.gloss': 'Orders are posted in a batch every $batch.',
   'reading.family-unanswered': 'Refused',
   'reading.family-card-declined-rupees': 'Shop’s loss',
-  'reading.family-neft-delay': 'Order waited',
+  'reading.order-wait': 'Order waited',
   'reading.wallet-overdrawn': 'Below zero',
   'reading.wallet-never-debited': 'Never debited',
   'reading.cards-approved-offline': 'Offline sales',

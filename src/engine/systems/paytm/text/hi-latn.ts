@@ -52,7 +52,7 @@ export const text = {
   'try.neft.2': 'Kabir ka ₹300 ka order queue mein hai. Dukaan rukti hai.',
   'try.neft.3': 'Cable judi. Kuch bikne se pehle bank mana kar deta hai.',
   'try.neft.rule': 'Bank ke liye rukne wali dukaan kuch nahi khoti.',
-  'end.neft': 'Keemat: Kabir ka order {family-neft-delay} ruka.',
+  'end.neft': 'Keemat: Kabir ka order {order-wait} ruka.',
   'end.no-payments': 'Abhi wallet se koi payment nahi hua.',
   'end.answered': 'Wallet payments jinka jawab aaya: {wallet-requests} mein se {wallet-answered}.',
   'end.overdrafts':
@@ -83,7 +83,7 @@ export const text = {
   'view.neft.neft:family.gloss': 'Orders har $batch mein ek batch mein darj hote hain.',
   'reading.family-unanswered': 'Mana hue',
   'reading.family-card-declined-rupees': 'Dukaan ka nuksaan',
-  'reading.family-neft-delay': 'Order ruka',
+  'reading.order-wait': 'Order ruka',
   'reading.wallet-overdrawn': 'Minus mein',
   'reading.wallet-never-debited': 'Paise kate nahi',
   'reading.cards-approved-offline': 'Offline sales',
