@@ -180,12 +180,14 @@ export class InterventionController {
 
   readonly undo = (): void => {
     const { player, session, replays } = this.app;
+    const editHistory = this.state.guided?.script.editHistory;
     if (isInputPrompted(this.state)) {
       // Only a presenter may go back from the closing card.
       if (this.state.isPresenterPaced || !isScriptOver(this.state)) player.back();
     }
     // If the worker is busy, queue the undo. But if it is loading a new run, undo at once, which cancels the load.
     else if (replays.mustQueue && !session.outgoingRun) replays.enqueue(() => this.undo());
+    else if (editHistory) editHistory.undo();
     else if (this.state.canUndo) replays.undo(() => this.undoIntervention());
   };
 
@@ -206,7 +208,8 @@ export class InterventionController {
       replays.enqueue(() => this.redo());
       return;
     }
-    const { canRedo, notice } = this.state;
+    const { canRedo, notice, guided } = this.state;
+    if (guided?.script.editHistory) return guided.script.editHistory.redo();
     if (!canRedo) return;
     replays.redo(() => session.redo());
     if (notice?.key === 'undone') this.updateState({ notice: null });

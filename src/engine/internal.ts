@@ -152,3 +152,11 @@ export type { ListedRequest, RequestList, RequestQuery } from './analysis/reques
 export { breaches } from './measure/invariants.ts';
 export { folded } from './validation/spelling.ts';
 export { solutionScene } from './lesson/scenes.ts';
+export {
+  MAX_DRAFT_STEPS,
+  isPlayableDemo,
+  lessonOfDemo,
+  parseRecordedDemo,
+  scenesOfDemo,
+} from './lesson/demo.ts';
+export type { DemoQuestion, RecordedDemo, RecordedStep } from './lesson/demo.ts';

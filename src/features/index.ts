@@ -4,6 +4,7 @@ export const FEATURE_NAMES = [
   'learn',
   'systems',
   'teach',
+  'record',
   'slides',
   'tools',
   'compare',

@@ -52,6 +52,8 @@ export interface Provided {
   readonly loadLessonStage: Load<Record<'LessonCorner' | 'Column' | 'LessonBar', ComponentType>>;
   /** What a system shows in place of the side column and the bar's controls. */
   readonly loadSystemStage: Load<Record<'Column' | 'BarControls', ComponentType>>;
+  /** The same, while a demo is being recorded. */
+  readonly loadRecorderStage: Provided['loadSystemStage'];
   /** What compared runs show in place of the map and the side column. */
   readonly loadComparisonStage: Load<{
     readonly ComparisonView: ComponentType<{ readonly text: CompareMessages }>;

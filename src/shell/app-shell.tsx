@@ -28,7 +28,13 @@ import { useLazy } from '../kit/lazy.ts';
 import { useNames } from '../kit/names.ts';
 import { isModeless } from '../app/state/panels.ts';
 import { AppAlerts } from './alerts.tsx';
-import { inOpening, inLesson, layoutStepOf, isRevealed } from '../app/player/guided.ts';
+import {
+  inOpening,
+  inLesson,
+  isRecording,
+  layoutStepOf,
+  isRevealed,
+} from '../app/player/guided.ts';
 import { Slot } from '../kit/slot.tsx';
 import { provided } from '../kit/registry.ts';
 
@@ -84,7 +90,9 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
   const isLive = !useApp(inOpening);
   const isSystem = isLive && system !== undefined && !lesson && !awaited && !(comparing && beside);
   const loadedStory = useLazy(isSystem ? provided('loadSystemStage') : null);
-  const story = isSystem && loadedStory;
+  const recording = useApp(isRecording);
+  const recorder = useLazy(recording ? provided('loadRecorderStage') : null);
+  const story = recording ? recorder : isSystem && loadedStory;
   const place = (
     <div className="map">
       {map}
@@ -101,7 +109,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       data-opening={isLive ? undefined : ''}
       data-step={stepId}
       data-live={isLive ? '' : undefined}
-      data-playground={isLive && !system && !lesson ? '' : undefined}
+      data-playground={isLive && !system && !lesson && !recording ? '' : undefined}
       data-awaited={awaited ? '' : undefined}
       data-rewinding={rewinding ? '' : undefined}
       data-blank={seekStatus === 'blank' || isTextLoading === true ? '' : undefined}

@@ -113,48 +113,6 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   expect(found).toEqual([]);
 });
 
-test('a lesson authored in the page can be played from its share link on a phone, in Hindi', async ({
-  page,
-  browser,
-}) => {
-  await page.goto('/?learn');
-  await goTo({ page }, 'playground');
-  await button(page, 'Side by side').waitFor();
-  await page.keyboard.press('1');
-  await expect(page.getByRole('button', { name: /: Refuses/ }).first()).toBeVisible();
-  await page
-    .getByRole('region', { name: /^Ravi/ })
-    .getByRole('button', { name: /pay.*₹300/i })
-    .click();
-  await expect(page.getByRole('region', { name: /^Ravi/ }).getByRole('status')).toContainText(
-    'Paid',
-  );
-  await goTo({ page }, 'teach');
-  await button(page, 'Make one from this run').click();
-  await page.getByLabel('Ask before this').last().check();
-  await page.getByLabel('Set a task').check();
-  await expect(text(page, 'Paid: right in this run')).toBeVisible();
-  await expect(page.locator('[aria-busy=false]')).toBeVisible();
-  const address = await page.getByRole('textbox', { name: /link/i }).inputValue();
-  await expectAccessible(page);
-
-  const context = await browser.newContext({
-    viewport: { width: 360, height: 640 },
-    locale: 'hi-IN',
-  });
-  const phone = await context.newPage();
-  await phone.goto(address);
-  await button(phone, 'काटिए: साउथ मुंबई').click();
-  await button(phone, 'आगे').click();
-  await phone
-    .getByRole('group', { name: 'रवि का पेमेंट?' })
-    .getByRole('button', { name: 'पेमेंट हुआ' })
-    .click();
-  await button(phone, 'रवि: ₹300 का पेमेंट').click();
-  await expect(text(phone, 'आपने सही कहा')).toBeVisible();
-  await context.close();
-});
-
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   test(`the class handout prints on two A4 pages, and the teacher’s copy on three, in ${language} @prove`, async ({
     page,

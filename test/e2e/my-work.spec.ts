@@ -56,8 +56,8 @@ test('each kind of work survives navigation, a reload, a second tab and full sto
     await (await nameField(page)).fill('pune');
     await button(page, editorText.run).click();
     await button(page, 'Pause').click();
-    await openPanel(page, 'maker');
-    await page.getByRole('group', { name: 'Add an action' }).getByRole('button').first().click();
+    await goTo({ page }, 'teach');
+    await button(page, 'Use the open run').click();
     await demoTitle(page).fill('Monday');
     await goTo({ page }, 'work');
     await button(page, text.create.targets).click();

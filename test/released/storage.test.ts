@@ -4,7 +4,7 @@ import { openPastedLink, loadForms } from '../../src/features/my-work/open.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { editorOf } from '../../src/features/editor/state/editing.ts';
 import { draft as decisionDraft } from '../../src/features/decide/jobs.ts';
-import { demoOf, readDemo } from '../../src/features/learn/state/draft-storage.ts';
+import { readReleasedDraft } from '../../src/features/record/released-draft.ts';
 import { FinishedLessons } from '../../src/app/lesson/finished.ts';
 import { isShown, openAppHarness } from '../app/app-harness.ts';
 import { released } from './fixture.ts';
@@ -57,10 +57,11 @@ test('a released link to a decision opens when it is pasted into My work', () =>
 test('released drafts of a topology and of a lesson come back whole, and a finished lesson stays finished', () => {
   const { app, state, stored, storage } = returnTo('storage.json');
   expect(editorOf(app).store.getState().draft).toMatchObject(stored('cap-local-draft'));
-  expect(demoOf(app, state).store.getState()).toMatchObject(stored('cap-local-lesson').draft);
   const items = app.work.list().toSorted((a, b) => a.kind.localeCompare(b.kind));
   expect(items.map(({ kind }) => kind)).toEqual(['demo', 'topology']);
-  expect(readDemo(items[0]!.text)?.recording?.run.interventions).toEqual(state.run.interventions);
+  const { draft, source } = readReleasedDraft(items[0]!.text)!;
+  expect(draft).toEqual(stored('cap-local-lesson').draft);
+  expect(source?.run.interventions).toEqual(state.run.interventions);
   const finished = new FinishedLessons(storage);
   expect(LESSONS.filter((one) => finished.has(one)).map(({ id }) => id)).toEqual(['pending']);
 });

@@ -16,14 +16,14 @@ const MERGED = {
     'why ladder operations inspector feed space-time measures series incident cases bill payments',
   tunable: 'tunable crowd switch mistakes model sliders',
   cap: 'cap card',
-  teach: 'hall',
+  teach: 'hall maker',
   settings: 'more',
   work: 'open',
   system: 'system grid',
 } satisfies Partial<Record<PanelId, string>>;
 const UNCHANGED =
   `systems learn decide operate laboratory glossary interview editor histories share keys about
-  break time speed maker intro recap parts cells decisions`.split(/\s+/);
+  break time speed intro recap parts cells decisions`.split(/\s+/);
 
 const RELEASED = new Map([
   ...Object.entries(MERGED).flatMap(([view, ids]) =>

@@ -5,6 +5,8 @@ import type { Control, Guided, PlayerState, Prompt, Script } from './script.ts';
 
 export const inOpening = ({ guided }: PlayerState): boolean => guided?.script.kind === 'opening';
 export const inLesson = ({ guided }: PlayerState): boolean => guided?.script.kind === 'lesson';
+export const isRecording = ({ guided }: PlayerState): boolean =>
+  guided?.script.kind === 'recording';
 
 export const promptOf = ({ guided }: PlayerState): Prompt | null => guided?.prompt ?? null;
 export const isScriptOver = (state: PlayerState): boolean => promptOf(state) === 'exit';

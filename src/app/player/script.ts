@@ -91,7 +91,7 @@ export interface CaptionText {
 
 export interface Script {
   /** Says which feature draws the script. The player does not read it. */
-  readonly kind: 'opening' | 'lesson' | 'demo';
+  readonly kind: 'opening' | 'lesson' | 'demo' | 'recording';
   readonly id: string;
   readonly steps: readonly Step[];
   /**
@@ -107,6 +107,8 @@ export interface Script {
     guided: Guided,
     run: Pick<State, 'scenario' | 'summary'>,
   ) => CaptionText;
+  /** Takes the place of the run's own Undo and Redo. */
+  readonly editHistory?: Record<'undo' | 'redo', () => void>;
   readonly onStateChange?: (now: State, before: State) => void;
   /** Called on going past the last step (1) or back from the first (-1). */
   readonly onEnd?: (direction: 1 | -1) => void;

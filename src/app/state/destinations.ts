@@ -1,6 +1,6 @@
 import { descriptorOf, panelIds } from './panels.ts';
 import type { PanelId, State } from './state.ts';
-import { inOpening, inLesson } from '../player/guided.ts';
+import { inOpening, inLesson, isRecording } from '../player/guided.ts';
 
 /** The maps available for free play, each with the URL query parameter that starts a fresh run on it. */
 export const PLAYGROUNDS = { mumbai: 'playground', india: 'india' } as const;
@@ -36,9 +36,12 @@ export const playgroundIn = (search: string): Playground | null => namedIn(searc
 export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
-/** The current free-play scenario. Null in the opening, a lesson, a system or a custom scenario. */
+/** The current free-play scenario. Null in the opening, a lesson, the recorder, a system or a custom scenario. */
 export function playgroundOf({ run, guided }: State): Playground | null {
-  return isPlayground(run) && !inOpening({ guided }) && !inLesson({ guided })
+  return isPlayground(run) &&
+    !inOpening({ guided }) &&
+    !inLesson({ guided }) &&
+    !isRecording({ guided })
     ? (run.scenario as Playground)
     : null;
 }

@@ -71,6 +71,11 @@ const run = {
   interventions: may(listSchema(intervention, MOST.acts)),
 };
 
+const runChange = v.strictObject({ ...run, scenario: may(run.scenario), seed: may(run.seed) });
+
+/** The parts that a demo's draft shares with a lesson. */
+export const LESSON_FIELDS = { time, conditions, untimedIntervention, run, runChange };
+
 const option = v.strictObject({
   say: may(word),
   if: may(listSchema(condition, MOST.conditions), []),
@@ -105,7 +110,7 @@ const step = v.strictObject({
   result: may(word),
   large: may(v.literal(true)),
   again: may(v.literal(true)),
-  run: may(v.strictObject({ ...run, scenario: may(run.scenario), seed: may(run.seed) })),
+  run: may(runChange),
   starts: may(time),
   shown: may(shownData),
   gate: may(v.literal('hand')),

@@ -38,13 +38,11 @@ export const feature: Feature = {
     },
   ],
   sheets: [
-    { id: 'maker', load: async () => (await import('./sheets/maker-panel.tsx')).MakerPanel },
     { id: 'intro', load: async () => (await import('./sheets/all.ts')).IntroPanel },
     { id: 'recap', load: async () => (await import('./sheets/all.ts')).RecapPanel },
     { id: 'parts', load: async () => (await import('./sheets/all.ts')).PartsPanel },
     { id: 'cells', load: async () => (await import('./sheets/all.ts')).CellsPanel },
   ],
-  loadWorkForm: async () => (await import('./work-form.ts')).workForm,
   slots: { dialog: TermPlace },
   provides: { loadLessonStage: () => import('./lesson/lesson.tsx') },
 };

@@ -14,7 +14,7 @@ export const feature: Feature = {
         hi: 'प्रोजेक्टर, अपना डेमो, स्लाइड, होमवर्क',
       },
       load: async () => (await import('./teach-page.tsx')).TeachPage,
-      formerIds: ['hall'],
+      formerIds: ['hall', 'maker'],
     },
   ],
   onStart: enterPresenterOnPageDown,

@@ -73,6 +73,13 @@ const isBroken = (apps: readonly App[]): boolean =>
     return anyBroken(summary) || hostsDown(scenario, frame()?.replicas ?? []).length > 0;
   });
 
+export function RepairTool() {
+  const { bar } = useMessages();
+  const { repairAll } = useActions();
+  const broken = useEverySystem(isBroken);
+  return <Tool icon="repair" label={bar.repairAll} disabled={!broken} onClick={repairAll} />;
+}
+
 export function FreeBar() {
   const words = useMessages();
   const actions = useActions();
@@ -80,7 +87,6 @@ export function FreeBar() {
   const isPresenterView = useScreen((state) => state.isPresenterView);
   const isCompact = useBreakpoint('compact');
   const canUndo = useApp((state) => state.canUndo);
-  const broken = useEverySystem(isBroken);
   const { app, system } = useShell();
   const beside = useApp((state) => state.comparedRuns.length > 0);
   const isFolded = isCompact || isPresenterView;
@@ -105,12 +111,7 @@ export function FreeBar() {
       {!isFolded && <SpeedChip />}
       <div className="bar-time">{scrubber && createElement(scrubber)}</div>
       {!isFolded && undo}
-      <Tool
-        icon="repair"
-        label={words.bar.repairAll}
-        disabled={!broken}
-        onClick={actions.repairAll}
-      />
+      <RepairTool />
       {isFolded ? (
         <Dropdown
           className="bar-menu"

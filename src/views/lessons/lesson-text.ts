@@ -136,6 +136,12 @@ export function lessonActionText(
     : actionText.other;
 }
 
+export const replayText = (
+  { words, text }: LessonTextContext,
+  { mode }: NonNullable<LessonStep['run']>,
+): string =>
+  mode ? text.actions.replayUnder({ mode: words.rules[mode].technicalName }) : text.actions.replay;
+
 export function gateText(
   context: LessonTextContext,
   scenario: Scenario,
@@ -166,7 +172,8 @@ export function stepText(
     const acts = step.acts
       ?.map((intervention) => lessonActionText(context, scenario, intervention))
       .join(' · ');
-    return step.exercise ? context.text.task.yours : (acts ?? '');
+    if (step.exercise) return context.text.task.yours;
+    return acts ?? (step.run ? replayText(context, step.run) : '');
   }
   return written.replaceAll(/\{([^{}]+)\}/g, (whole, name: string) => {
     if (!step.holds?.some(([held]) => held === name)) return whole;

@@ -2,7 +2,6 @@ import { act, cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { describe, expect, it } from 'vitest';
 import { LESSONS } from '../../../src/engine/index.ts';
 import { LINK_LANGUAGES, encodeLink } from '../../../src/formats/link/link.ts';
-import { demoOf, readDemo } from '../../../src/features/learn/state/draft-storage.ts';
 import { fragmentOf } from '../../../src/app/lesson/links.ts';
 import { builtInLesson, stopsOf } from '../../../src/app/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../../src/app/run/systems.ts';
@@ -283,86 +282,6 @@ describe('a share link to a lesson step', () => {
       /sees ₹400.*This run came out otherwise\. Asha’s payment: Pending · Ravi sees: ₹400/,
     );
   });
-});
-
-it('a lesson authored from a run can be shared by URL and opened in another language', async () => {
-  const { house, app, settle } = await renderLessonApp();
-  const interventions = [
-    { kind: 'cut' as const, at: ms(1600), fibres: ISLAND },
-    pay(ms(9000), 'asha', 400),
-  ];
-  act(() =>
-    app.actions.openFile(
-      JSON.stringify({ ...runOf({ mode: 'cp', interventions }), playhead: ms(11_000) }),
-    ),
-  );
-  await settle();
-  act(() => app.actions.openPanel('maker'));
-  const hers = within(await screen.findByRole('region', { name: '2. Asha: pay ₹400' }));
-  change(screen.getByLabelText('Title'), '<b>South</b> {x}');
-  change(hers.getByLabelText('What you say here'), 'She has the money.');
-  fireEvent.click(hers.getByLabelText('Ask before this'));
-  await settle();
-  expect(hers.getByText('Failed: right in this run')).toBeVisible();
-  change(hers.getByLabelText(/reply to “Paid”/), 'Two of five cannot decide.');
-  fireEvent.click(screen.getByLabelText('Set a task'));
-  await settle();
-  change(screen.getByLabelText('Must be'), '"ok"');
-  await settle();
-  expect(screen.getByRole('alert')).toHaveTextContent('once your own run reaches its goal');
-  change(screen.getByLabelText('Must be'), '"failed"');
-  await settle();
-  const link = await screen.findByDisplayValue<HTMLInputElement>(/#1\./);
-  const fragment = link.value.split('#')[1]!;
-  click('Try it');
-  await settle();
-  click('Leave lesson');
-  expect(await screen.findByLabelText('Title')).toHaveValue('<b>South</b> {x}');
-  expect(house.state().run.interventions).toEqual(interventions);
-  const { run } = house.state();
-  expect(readDemo(app.work.list()[0]!.text)).toMatchObject({
-    draft: demoOf(app, app.store.getState()).store.getState(),
-    recording: { run },
-  });
-  const otherRun = { run: { ...run, seed: run.seed + 1 }, playhead: 0 };
-  expect(demoOf(app, otherRun).store.getState().title).toBe('');
-  cleanup();
-
-  const pupil = await renderLessonApp({ fragment, language: 'hi' });
-  expect(get.button(/^<b>South<\/b> \{x\}/)).toBeVisible();
-  click('काटिए: साउथ मुंबई');
-  pupil.skip();
-  click('आगे');
-  await pupil.settle();
-  click(/पेमेंट हुआ$/);
-  fireEvent.click(lessonMainButton());
-  pupil.skip();
-  expect(said()).toMatch(/नतीजा: फ़ेल.*Two of five cannot decide/);
-});
-
-it('the lesson editor adds and removes scripted actions, such as a partition or a payment', async () => {
-  const { house, app, settle } = await renderLessonApp();
-  act(() => app.actions.openPanel('maker'));
-  const add = within(await screen.findByRole('group', { name: 'Add an action' }));
-  for (const name of [
-    'Cut off: South Mumbai',
-    'Asha: pay ₹400',
-    'Ravi: check',
-    'Remove the last action',
-  ]) {
-    fireEvent.click(add.getByRole('button', { name }));
-    await settle();
-  }
-  expect(add.getByRole('button', { name: 'Cut off: South Mumbai' })).toBeDisabled();
-  expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
-  const hers = within(get.region('2. Asha: pay ₹400'));
-  fireEvent.click(hers.getByLabelText('Ask before this'));
-  await settle();
-  expect(hers.getByText('Failed: right in this run')).toBeVisible();
-  fireEvent.click(screen.getByLabelText('Set a task'));
-  change(screen.getByRole('combobox', { name: 'Goal 1' }), 'ravi.sees');
-  await settle();
-  expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
 it('PageDown visits every lesson step of the 10-minute classroom talk in order', async () => {

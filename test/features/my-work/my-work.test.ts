@@ -5,7 +5,6 @@ import { editorOf } from '../../../src/features/editor/state/editing.ts';
 import { createDraft, decisionText } from '../../../src/features/decide/state/decision-draft.ts';
 import { decisionStorageOf } from '../../../src/features/decide/state/decision-storage.ts';
 import { operateOf } from '../../../src/features/operate/state.ts';
-import { demoOf, readDemo } from '../../../src/features/learn/state/draft-storage.ts';
 import { NO_STORAGE } from '../../../src/app/persistence/saved.ts';
 import type { WorkLibrary } from '../../../src/app/state/work.ts';
 import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
@@ -158,23 +157,6 @@ test('choosing presets spares the user’s own targets', () => {
   for (const targets of Object.values(TARGETS)) store.setState({ targets });
   expect(app.work.list()).toContainEqual(own);
   expect(app.work.list()).toHaveLength(2);
-});
-
-test('a demo grows in place, and another that starts at the same moment spares its steps', () => {
-  const { app } = openTab();
-  const save = (amounts: number[], title: string) => {
-    const interventions = amounts.map((amount, at) => pay((at + 1) * SECOND, 'asha', amount));
-    const recording = { run: runOf({ interventions }), playhead: 5 * SECOND };
-    demoOf(app, recording).save(recording, { title });
-  };
-  save([100], 'Mon');
-  save([100, 200], 'Monday');
-  save([50], 'Tuesday');
-  save([100, 200, 300], 'Monday');
-  const steps = app.work
-    .list()
-    .map(({ title, text }) => `${title} ${readDemo(text)?.recording?.run.interventions.length}`);
-  expect(steps.toSorted()).toEqual(['Monday 3', 'Tuesday 1']);
 });
 
 test.each([{ availability: 99 }, { availability: '1' }, { lostWrites: -1 }, { uptime: 1 }, null])(

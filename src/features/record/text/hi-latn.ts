@@ -1,0 +1,67 @@
+import type { RecordMessages } from './en.ts';
+
+export const hiLatn: RecordMessages = {
+  title: 'Demo record kijiye',
+  hint: 'Apna demo, ek link mein',
+  introduction:
+    'Map par aap jo bhi karenge, woh ek step ban jayega. Caption aur sawaal jodiye, phir projector par dikhaiye ya link bhejiye.',
+  start: 'Recording shuru kijiye',
+  startOnIndia: 'India ke map par record kijiye',
+  startFromRun: 'Khule hue run se banaiye',
+  resume: (p) => `“${p.name}” jaari rakhiye`,
+  notOpened:
+    'Yeh demo khul nahi paya. “Mera kaam” mein wajah dikhegi, aur wahin se text export kar sakte hain.',
+  untitled: 'Demo',
+  recording: 'Recording',
+  close: 'Save karke band kijiye',
+  firstAction:
+    'Cables ke aar-paar line kheenchkar unhe kaatiye, phone se pay kijiye, phir mode badaliye. Har action ek step banega.',
+  nextAction: (p) => `Aapka agla action step ${p.step} banega.`,
+  steps: 'Demo ke steps',
+  step: (p) => `Step ${p.step}`,
+  opening: 'Shuruaat',
+  remark: 'Ek baat',
+  wait: 'Thoda intezaar',
+  task: 'Task',
+  name: 'Title',
+  caption: (p) => `Step ${p.step} ka caption`,
+  captionHint: 'Caption: nateeje mein kya dikhta hai?',
+  full: (p) => `Yahan sirf ${p.maxLength} akshar aate hain.`,
+  moveUp: 'Pehle le jaiye',
+  moveDown: 'Baad mein le jaiye',
+  remove: 'Step hataiye',
+  join: (p) => `Step ${p.step} se jodiye`,
+  duration: 'Samay',
+  addRemark: 'Koi baat ya intezaar jodiye',
+  ask: 'Pehle sawaal poochhiye',
+  askedBefore: 'Yeh step chalne se pehle poochha jayega',
+  question: 'Sawaal',
+  option: (p) => `Option ${p.option}`,
+  feedback: (p) => `Option ${p.option} par aapka jawab`,
+  correct: 'Sahi',
+  addOption: 'Option jodiye',
+  removeOption: (p) => `Option ${p.option} hataiye`,
+  removeQuestion: 'Sawaal hataiye',
+  warnings: {
+    checkLater: 'Ab doosre steps ka nateeja badal sakta hai. Unke caption aur jawab dekh lijiye.',
+    unplayable:
+      'Badlav nahi hua: demo bahut lamba ho jata, ya koi step apne mode mein nahi chalta.',
+    notAStep: 'Iska step nahi ban sakta. Steps ko isi list mein khiskaiye ya hataiye.',
+  },
+  missing: {
+    text: 'Sawaal likhiye, ya use hata dijiye.',
+    option: 'Sawaal ka ek option khaali hai.',
+    answer: 'Sahi option chuniye.',
+  },
+  noSteps: 'Abhi koi step nahi hai. Koi cable kaatiye, ya phone se pay kijiye.',
+  tooMany: (p) =>
+    `Ek demo mein zyada se zyada ${p.maxSteps} steps aate hain. Kuch ko aapas mein jodiye ya hataiye.`,
+  tooLong: 'Yeh link ke liye bahut bada hai. File bhejiye; woh “Seekhiye” mein khulegi.',
+  preview: 'Preview',
+  share: 'Demo bhejiye',
+  edit: 'Steps par lautiye',
+  linkNote:
+    'Poora demo link ke andar hai, isliye badlav ke baad link phir se copy kijiye. Aapki copy “Mera kaam” mein rahegi.',
+  present: 'Projector par dikhaiye',
+  save: 'File save kijiye',
+};

@@ -1,0 +1,184 @@
+import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { parseLesson, scenesOf, walkLesson } from '../../../src/engine/index.ts';
+import type { Lesson } from '../../../src/engine/index.ts';
+import { isRecording } from '../../../src/app/player/guided.ts';
+import { readDemo } from '../../../src/features/record/demo-file.ts';
+import { recorderOf } from '../../../src/features/record/recorder.ts';
+import { EMPTY_STEP } from '../../../src/features/record/steps.ts';
+import { workForm } from '../../../src/features/record/work-form.ts';
+import { decodeLink } from '../../../src/formats/link/link.ts';
+import { released } from '../../released/fixture.ts';
+import { change, click, find, get } from '../../shell/user.ts';
+import { renderLessonApp } from '../learn/render-lesson.ts';
+
+const CUT = 'Cut off: South Mumbai';
+const write = (label: string, value: string) => change(screen.getByLabelText(label), value);
+const names = () =>
+  [...document.querySelectorAll('.record-name > span')].slice(1).map((one) => one.textContent);
+
+async function startRecording() {
+  const rendered = await renderLessonApp();
+  const { house, app, settle } = rendered;
+  await house.openPanel('teach');
+  fireEvent.click(await find.button('Start recording'));
+  await settle();
+  await find.button(CUT);
+  const perform = (action: () => void): void => {
+    act(action);
+    house.settle();
+    house.until(({ guided }) => guided?.phase === 'done');
+  };
+  const press = (name: string | RegExp) => perform(() => click(name));
+  const kinds = () => house.state().run.interventions.map(({ kind }) => kind);
+  return { ...rendered, perform, press, kinds, recorder: recorderOf(app) };
+}
+
+async function sharedLesson(): Promise<Lesson> {
+  click('Share demo');
+  const { value } = await screen.findByDisplayValue<HTMLInputElement>(/#/);
+  const link = decodeLink(value.split('#')[1]!);
+  const lesson = parseLesson(link.ok && link.value.lesson?.source);
+  if (!lesson.ok) throw new Error(lesson.problem.path);
+  return lesson.value;
+}
+
+it('each step of the link ends in the very run that its author saw', async () => {
+  const { house, perform } = await startRecording();
+  const { actions } = house;
+  const hashes = [
+    () => click(CUT),
+    () => click(/^Both pay/),
+    () => actions.setMode('ap'),
+    () => actions.intervene({ kind: 'pause', host: 'bkc' }),
+    actions.repairAll,
+  ].map((action) => {
+    perform(action);
+    house.settle();
+    return house.state().summary.traceHash;
+  });
+  expect(names().slice(2, 4)).toEqual(['Replay under AP', 'BKC’s pause']);
+  const results = [...walkLesson(await sharedLesson())];
+  expect(results.slice(1).map(({ hash }) => hash)).toEqual(hashes);
+});
+
+it('steps are reordered, inserted, joined and deleted with their captions, and Undo takes each back', async () => {
+  const { house, app, perform, press, kinds } = await startRecording();
+  press(CUT);
+  perform(() => house.actions.pay('asha', 100));
+  write('Caption of step 2', 'Refused.');
+  press('Move earlier');
+  expect(kinds()).toEqual(['invoke']);
+  expect(screen.getByLabelText('Caption of step 1')).toHaveValue('Refused.');
+  expect(screen.getByText(/Check their captions/)).toBeVisible();
+  perform(() => house.actions.read('ravi'));
+  const { run } = house.state();
+  press('Join with step 1');
+  expect(house.state().run).toEqual(run);
+  press('Delete the step');
+  expect(names()).toEqual([CUT]);
+  press('Undo');
+  perform(house.actions.undo);
+  expect(names()).toEqual(['Asha: pay ₹100', 'Ravi: check', CUT]);
+  perform(house.actions.redo);
+  expect(names()).toEqual(['Asha: pay ₹100 · Ravi: check', CUT]);
+  expect(app.work.list().map(({ text }) => readDemo(text)?.steps.length)).toEqual([3]);
+});
+
+it('an early action waits for the result of the step before it, unless the author paused', async () => {
+  const { house, recorder, perform } = await startRecording();
+  click(CUT);
+  house.settle();
+  act(() => house.actions.pay('asha', 100));
+  house.settle();
+  act(() => house.actions.play(false));
+  house.settle();
+  const { playhead } = house.state();
+  perform(house.actions.repairAll);
+  const [, cut, payment] = recorder.store.getState()!.demo.steps;
+  expect(cut!.duration).toBe(4_000_000);
+  expect(payment!.duration).toBeLessThan(1_200_000);
+  expect(house.state().run.interventions.at(-1)).toMatchObject({ kind: 'heal', at: playhead + 1 });
+});
+
+it('there is no link until the question is whole, and then it holds the last keystroke', async () => {
+  const { house, press } = await startRecording();
+  const expectRefusal = async (problem: string) => {
+    act(() => house.actions.openPanel('share'));
+    expect(await screen.findByRole('alert')).toHaveTextContent(problem);
+    expect(screen.queryByDisplayValue(/#/)).toBeNull();
+    click('Back to the steps');
+  };
+  await expectRefusal('no steps yet');
+  press(CUT);
+  click('Ask a question first');
+  await expectRefusal('Step 1: Write the question');
+  write('Question', '<b>Who</b> answers? {x}');
+  click('Add an option');
+  await expectRefusal('is empty');
+  for (const [index, label] of ['Nobody', 'South', 'North'].entries())
+    write(`Option ${index + 1}`, label);
+  await expectRefusal('Mark the correct option');
+  fireEvent.click(screen.getByLabelText('Option 3: Correct'));
+  click('Remove option 1');
+  write('Option 2', 'उत्तर');
+  const { steps, words } = await sharedLesson();
+  const { ask, options, answer } = steps[1]!.bet!;
+  expect([ask!, options[answer!]!.say!].map((key) => words!.en![key])).toEqual([
+    '<b>Who</b> answers? {x}',
+    'उत्तर',
+  ]);
+});
+
+it('a preview returns to the recorder, and a second recording leaves the first as it was', async () => {
+  const { house, app, lessons, settle, perform, press, kinds } = await startRecording();
+  perform(() => house.actions.setMode('ap'));
+  press(CUT);
+  expect(names()).toEqual([CUT]);
+  click('Preview');
+  await settle();
+  expect(house.state()).toMatchObject({ mode: 'ap', run: { interventions: [] } });
+  perform(() => lessons.leave());
+  expect(kinds()).toEqual(['cut']);
+  fireEvent.click(await find.button('Save and close'));
+  fireEvent.click(await find.button('Start recording'));
+  await settle();
+  write('Title', 'Tuesday');
+  const saved = app.work.list().map(({ title, text }) => [title, readDemo(text)?.steps.length]);
+  expect(Object.fromEntries(saved)).toEqual({ '': 2, Tuesday: 1 });
+});
+
+it('a step beyond the limit is kept, and the author is told to shorten the demo', async () => {
+  const { recorder, perform, press } = await startRecording();
+  perform(() => Array.from({ length: 24 }).forEach(() => recorder.insert(EMPTY_STEP)));
+  expect(screen.getByText(/23 steps at most/)).toBeVisible();
+  press('Delete the step');
+  expect((await sharedLesson()).steps).toHaveLength(24);
+});
+
+it('a released draft opens with its texts, question, reply and task, and makes the runs of the released lesson', async () => {
+  const { house, app, settle } = await renderLessonApp();
+  const storage = JSON.parse(released('storage.json'));
+  const { of, draft } = JSON.parse(storage['cap-local-lesson']);
+  draft.acts['6500002'].bet.replies['ravi.says,is,failed'] = 'He has three of five.';
+  const { fragment } = JSON.parse(storage['cap-local']);
+  const open = (file: object) =>
+    workForm.open(app, app.work.add(workForm.readFile(JSON.stringify(file))!));
+  expect(open({ of, draft })).toBe('noRun');
+  expect(open({ of, draft, fragment })).toBeNull();
+  await waitFor(async () => {
+    await settle();
+    expect(isRecording(house.state())).toBe(true);
+    get.button('Share demo');
+  });
+  const lesson = await sharedLesson();
+  const old: Lesson = JSON.parse(released('lesson.json'));
+  const runsOf = (one: Lesson) => scenesOf(one).map(({ run, from }) => ({ run, from }));
+  expect(runsOf(lesson).slice(1)).toEqual(runsOf(old));
+  const words = lesson.words!.en!;
+  expect(Object.values(words)).toEqual(expect.arrayContaining(Object.values(old.words!.en!)));
+  const { options, answer } = lesson.steps[2]!.bet!;
+  expect(words[options[answer!]!.say!]).toBe('Paid');
+  expect(words[options[1]!.reply!]).toBe('He has three of five.');
+  expect(lesson.steps[3]).toEqual(old.steps[2]);
+});
