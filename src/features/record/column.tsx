@@ -19,9 +19,15 @@ export { BarControls } from './bar.tsx';
 export function Column() {
   const recording = useRecording();
   const isCovered = useApp(({ panel }) => isModeless(panel));
+  const phase = useApp(({ guided }) => guided?.phase);
   usePresenting(recording);
   return (
-    <section className="side record-column" aria-label={recording?.text.title} inert={isCovered}>
+    <section
+      className="side record-column"
+      aria-label={recording?.text.title}
+      inert={isCovered}
+      data-phase={phase}
+    >
       {recording && <Editor recording={recording} />}
       <div className="part-rule">
         <ModeRow />

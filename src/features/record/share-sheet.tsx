@@ -12,7 +12,7 @@ import { provided } from '../../kit/registry.ts';
 import { saveFile } from '../../kit/save-file.ts';
 import { titleOf } from '../../views/lessons/lesson-text.ts';
 import { ShareLink } from '../../views/share/share-link.tsx';
-import { publish } from './publish.ts';
+import { preview, publish } from './publish.ts';
 import { useRecording } from './use-recording.ts';
 import type { RecordingProps } from './use-recording.ts';
 import '../../views/share/share.css';
@@ -53,6 +53,11 @@ function Ready({ recording, lesson }: RecordingProps & { readonly lesson: Lesson
   const shell = useShell();
   const shareText = usePanelChunk(loadShare);
   const present = provided('enterPresenterView');
+  const printSlides = provided('printSlides');
+  const print = (): void => {
+    preview(recording);
+    printSlides?.(shell);
+  };
   const fragment = fragmentOf({ lesson, stepIndex: 0 });
   const opening = demo.steps[0]!;
   const save = (): void =>
@@ -82,6 +87,7 @@ function Ready({ recording, lesson }: RecordingProps & { readonly lesson: Lesson
       <p className="second">{text.linkNote}</p>
       <div className="panel-buttons record-buttons">
         {present && <QuietButton onClick={() => present(shell)}>{text.present}</QuietButton>}
+        {printSlides && <QuietButton onClick={print}>{text.print}</QuietButton>}
         <QuietButton onClick={save}>{text.save}</QuietButton>
       </div>
     </>

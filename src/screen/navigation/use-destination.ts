@@ -3,7 +3,7 @@ import { playgroundOf } from '../../app/state/destinations.ts';
 import { useApp, useScreen, useMessages, useShell } from '../../kit/context.ts';
 import { findPage } from '../../kit/registry.ts';
 import type { PanelId } from '../../app/state/panels.ts';
-import { inOpening, inLesson } from '../../app/player/guided.ts';
+import { inOpening, inLesson, isRecording } from '../../app/player/guided.ts';
 
 /** The title and hint of a page, or else of the playground. */
 export function useDestinationText(id: PanelId) {
@@ -19,12 +19,14 @@ export function useDestinationText(id: PanelId) {
 export function useDestination(): PanelId {
   const page = useApp((state) => state.page);
   const learning = useApp(inLesson);
+  const recording = useApp(isRecording);
   const system = useApp((state) => {
     const { scenario } = state.run;
     const isSystem = typeof scenario === 'string' || scenario.system !== undefined;
     return !inOpening(state) && isSystem && !playgroundOf(state);
   });
   if (page) return findPage(page)?.parent ?? page;
+  if (recording) return 'teach';
   return learning ? 'learn' : system ? 'systems' : 'playground';
 }
 

@@ -8,7 +8,8 @@ import { recorderOf } from '../../../src/features/record/recorder.ts';
 import { EMPTY_STEP } from '../../../src/features/record/steps.ts';
 import { workForm } from '../../../src/features/record/work-form.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { released } from '../../released/fixture.ts';
+import releasedLesson from '../../released/edbeb77c/lesson.json' with { type: 'json' };
+import storage from '../../released/edbeb77c/storage.json' with { type: 'json' };
 import { change, click, find, get } from '../../shell/user.ts';
 import { renderLessonApp } from '../learn/render-lesson.ts';
 
@@ -158,7 +159,6 @@ it('a step beyond the limit is kept, and the author is told to shorten the demo'
 
 it('a released draft opens with its texts, question, reply and task, and makes the runs of the released lesson', async () => {
   const { house, app, settle } = await renderLessonApp();
-  const storage = JSON.parse(released('storage.json'));
   const { of, draft } = JSON.parse(storage['cap-local-lesson']);
   draft.acts['6500002'].bet.replies['ravi.says,is,failed'] = 'He has three of five.';
   const { fragment } = JSON.parse(storage['cap-local']);
@@ -172,7 +172,7 @@ it('a released draft opens with its texts, question, reply and task, and makes t
     get.button('Share demo');
   });
   const lesson = await sharedLesson();
-  const old: Lesson = JSON.parse(released('lesson.json'));
+  const old = releasedLesson as unknown as Lesson;
   const runsOf = (one: Lesson) => scenesOf(one).map(({ run, from }) => ({ run, from }));
   expect(runsOf(lesson).slice(1)).toEqual(runsOf(old));
   const words = lesson.words!.en!;
