@@ -1,6 +1,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { View } from '../engine/internal.ts';
+import type { Scenario } from '../engine/index.ts';
+import type { MapAtlas } from '../map/atlas/mumbai.ts';
 import { WHOLE } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';
 import type { Term } from '../i18n/glossary-terms.ts';
@@ -57,6 +59,7 @@ export interface StoryMap {
   /** The hosts whose labels show a value. If undefined, all do that have one, as far as there is room. */
   readonly boards?: readonly string[] | undefined;
   readonly isCompact?: boolean;
+  readonly fitAtlas?: (atlas: MapAtlas, scenario: Scenario) => MapAtlas;
 }
 
 export function shownPhones<T extends { readonly client: string }>(

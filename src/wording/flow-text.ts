@@ -123,6 +123,9 @@ export function checksText(
   return earlier > 0 ? `${next} ${text.phone.earlier(earlier)}` : next;
 }
 
+const isPrepare = (act?: TrailCall['act']): boolean =>
+  act === 'hold-to-take' || act === 'hold-to-give';
+
 export function callName(
   flowContext: FlowWords,
   {
@@ -132,10 +135,13 @@ export function callName(
     amount,
     isMoney,
   }: Pick<TrailCall, 'name' | 'act' | 'of' | 'amount' | 'isMoney'>,
+  trail?: Trail,
 ): string {
   const verb = lookUp(flowContext, `call.${name}`) ?? flowContext.text.trail.acts[intervention];
-  const isPrepare = intervention === 'hold-to-take' || intervention === 'hold-to-give';
-  if (isPrepare) return flowContext.text.trail.acts[intervention];
+  // Nothing has moved before a commit, so undoing a prepare is no refund.
+  if (intervention === 'undo' && isPrepare(trail?.table.calls[of ?? '']?.act))
+    return flowContext.text.trail.acts.abort;
+  if (isPrepare(intervention)) return flowContext.text.trail.acts[intervention];
   return of === undefined && isMoney ? `${verb} ${rupees(amount)}` : verb;
 }
 
@@ -186,7 +192,7 @@ export function flightLabel(
     hosts.map(() => id),
   )[flight.to];
   const call = trail?.calls.findLast((one) => one.service === service);
-  if (call) return callName(flowContext, call);
+  if (call) return callName(flowContext, call, trail);
   // The worker has not yet sent the name of this service-to-service call, so show a placeholder.
   if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
   return trail && trail.operation.outcome !== null ? flowContext.text.map.status : undefined;
@@ -217,7 +223,8 @@ function stageCaption(flowContext: FlowWords, summary: RunSummary, trail: Trail)
   const names = calls
     .filter(({ name }) => open.includes(name))
     .map(
-      (call) => `${callName(flowContext, call)} → ${placeName(flowContext.words, call.service)}`,
+      (call) =>
+        `${callName(flowContext, call, trail)} → ${placeName(flowContext.words, call.service)}`,
     );
   return (
     sentence(flowContext, `stage.${stage}`, trail) ?? caption.stage(stage, names.join(', ') || '…')

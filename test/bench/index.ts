@@ -25,6 +25,7 @@ import { BENCH_GOALS, notMeasured } from './rows.ts';
 import { listsCost } from './lists.ts';
 import type { BenchRow, RowName } from './rows.ts';
 import { requestsTime } from './requests.ts';
+import { systemOpeningTime } from './systems.ts';
 import { seekTimes } from './seek.ts';
 import { modeSwitchTime } from './mode-switch.ts';
 
@@ -49,6 +50,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
   P19: batchSpeed,
   P20: decisionSpeed,
   P21: requestsTime,
+  P22: systemOpeningTime,
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 

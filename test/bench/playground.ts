@@ -78,3 +78,19 @@ export async function openLink(
   await page.goto(`${url}#${encoded.value}`);
   return page;
 }
+
+/** Times the next click until `selector` is painted. A message posted from an animation frame arrives after painting. */
+export const timeNextClick = (
+  selector: string,
+): string => `void (window.opened = new Promise((resolve, reject) => {
+  addEventListener('click', ({ timeStamp }) => {
+    const look = () => {
+      if (performance.now() - timeStamp > ${PAGE_TIMEOUT_MS}) return reject(new Error('${selector} did not come'));
+      if (!document.querySelector('${selector}')) return requestAnimationFrame(look);
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => resolve(performance.now() - timeStamp);
+      port2.postMessage(0);
+    };
+    requestAnimationFrame(look);
+  }, { capture: true, once: true });
+}))`;

@@ -2,7 +2,7 @@
 import { SECOND } from '../../src/engine/internal.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
-import { PAGE_TIMEOUT_MS, openLink, playground, waitUntilIdle } from './playground.ts';
+import { openLink, playground, timeNextClick, waitUntilIdle } from './playground.ts';
 import { measuredRow, notMeasured, tenths } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 import { COUNT_COMMITS, gapAt, watch } from './watch.ts';
@@ -10,20 +10,6 @@ import { COUNT_COMMITS, gapAt, watch } from './watch.ts';
 const SCROLL_SECONDS = 4;
 const PIXELS_A_FRAME = 60;
 const SCROLL_P95_MAX_MS = 33;
-
-/** Times the next click until rows are painted. A message posted from an animation frame arrives after painting. */
-const TIME_OPENING = `void (window.opened = new Promise((resolve, reject) => {
-  addEventListener('click', ({ timeStamp }) => {
-    const look = () => {
-      if (performance.now() - timeStamp > ${PAGE_TIMEOUT_MS}) return reject(new Error('the requests did not come'));
-      if (!document.querySelector('.request-table td')) return requestAnimationFrame(look);
-      const { port1, port2 } = new MessageChannel();
-      port1.onmessage = () => resolve(performance.now() - timeStamp);
-      port2.postMessage(0);
-    };
-    requestAnimationFrame(look);
-  }, { capture: true, once: true });
-}))`;
 
 /** Scrolls upwards for good, and counts the frames in which the list has no rows. */
 const SCROLL = `{
@@ -44,7 +30,7 @@ async function measure(built: BuiltPage): Promise<BenchRow> {
   await waitUntilIdle(page);
   const open = async (role: 'button' | 'tab', name: string): Promise<number> => {
     await waitUntilIdle(page);
-    await page.evaluate(TIME_OPENING);
+    await page.evaluate(timeNextClick('.request-table td'));
     await page.getByRole(role, { name, exact: true }).click();
     return page.evaluate<number>('window.opened');
   };

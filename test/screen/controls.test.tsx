@@ -169,8 +169,8 @@ it('in the UPI payments system, the injected bug “Refund on timeout” creates
   );
   await user.click(get.button('Compare side by side: Injected bug'));
   await house.eventually(() => {
-    expect(resultsOf('Refund on timeout')[0]).toBe('Money from nowhere ₹300, failed');
-    expect(resultsOf('No bug')[0]).toBe('Money from nowhere ₹0, passed');
+    expect(resultsOf('Refund on timeout')[0]).toBe('Money from nowhere ₹300, invariant broken');
+    expect(resultsOf('No bug')[0]).toBe('Money from nowhere ₹0');
   });
 });
 

@@ -30,10 +30,10 @@ it('the train booking system lets the user pick three of its four overload strat
     document.querySelector<HTMLElement>(`.lane [aria-label="${label}"]`)!;
   const board = (name: string) => textOf(labelled(`Results: ${name}`));
   const SCORES: Record<string, RegExp> = {
-    'One queue': /Sold twice.* 0, passedHad to retry 1\d\d/,
-    'Waiting room': /Sold twice.* 0, passedHad to retry 0/,
-    'Divide the berths': /Sold twice.* 0, passedHad to retry 3\d/,
-    'Say yes': /Sold twice.* \d+, failed/,
+    'One queue': /Oversold 0Left empty .*Had to retry 1\d\d/,
+    'Waiting room': /Oversold 0Left empty .*Had to retry 0/,
+    'Divide the berths': /Oversold 0Left empty .*Had to retry 3\d/,
+    'Say yes': /Oversold.* \d+, invariant broken/,
   };
   const shown = ['One queue', 'Say yes', 'Divide the berths'];
   const expectShown = () => {

@@ -130,7 +130,7 @@ class ReferenceChecker {
     yield* this.checkEndings(endings, 'endings');
     yield* this.checkReadings();
     yield* this.checkGrid();
-    yield* this.checkBoards(this.system.boards, 'boards');
+    yield* this.checkMap(this.system, '');
     yield* mechanismProblems(this.system, idsIn(this.scenarios));
     if (this.system.track) yield* trackProblems(this.system.track, plain.value);
     if (preview) yield this.checkSetup(preview, 'preview');
@@ -245,7 +245,7 @@ class ReferenceChecker {
       const { view, host, chapter, variant, endings } = demo;
       yield view && this.checkView(view, `tries.${i}.view`);
       yield among('host', host, idsOf(this.scenarios[0]!.hosts), `tries.${i}.host`);
-      yield* this.checkBoards(demo.boards, `tries.${i}.boards`);
+      yield* this.checkMap(demo, `tries.${i}.`);
       yield among('chapter', chapter, idsOf(chapters), `tries.${i}.chapter`);
       const problem =
         among('variant', variant, this.playableVariants, `tries.${i}.variant`) ||
@@ -347,10 +347,12 @@ class ReferenceChecker {
     }
   }
 
-  private *checkBoards(boards: readonly string[] | undefined, path: string) {
-    const { hosts, sites } = this.scenarios[0]!;
-    const known = [...idsOf(hosts), ...idsOf(sites)];
-    for (const [i, id] of (boards ?? []).entries()) yield among('host', id, known, `${path}.${i}`);
+  private *checkMap({ boards = [], omit = [] }: Pick<Demo, 'boards' | 'omit'>, prefix: string) {
+    const { hosts, sites, fibres } = this.scenarios[0]!;
+    for (const [i, id] of boards.entries())
+      yield among('host', id, [...new Set(idsOf([...hosts, ...sites]))], `${prefix}boards.${i}`);
+    for (const [i, id] of omit.entries())
+      yield among('site', id, idsOf([...sites, ...fibres]), `${prefix}omit.${i}`);
   }
 
   private *checkGrid(): Found {

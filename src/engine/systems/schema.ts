@@ -152,7 +152,7 @@ const step = fieldsOf<DemoStep>({
   say: optional(textKey),
   pause: yes,
 });
-const boards = optional(listSchema(id, LIMITS.hosts));
+const mapIds = optional(listSchema(id, LIMITS.hosts));
 
 const demoSchema = fieldsOf<Demo>({
   id: word,
@@ -162,7 +162,8 @@ const demoSchema = fieldsOf<Demo>({
   view: optional(fieldsOf<ScenarioFocus>({ service: word, key })),
   host: optional(id),
   mechanism: optional(mechanismSchema),
-  boards,
+  boards: mapIds,
+  omit: mapIds,
   steps: listSchema(step, MOST.steps, 1),
   endings,
 });
@@ -226,7 +227,8 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   track: optional(track),
   chapters: optional(listSchema(chapter, MOST.chapters)),
   mechanism: optional(mechanismSchema),
-  boards,
+  boards: mapIds,
+  omit: mapIds,
   tries: optional(listSchema(demoSchema, MOST.tries)),
   endings,
   readings: optional(named(namedReading, MOST.readings), {}),

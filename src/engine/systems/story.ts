@@ -61,6 +61,8 @@ export interface Demo {
   readonly mechanism?: Mechanism;
   /** Replaces the system's `boards` during the demo. */
   readonly boards?: readonly string[];
+  /** Replaces the system's `omit` during the demo. */
+  readonly omit?: readonly string[];
   readonly steps: readonly DemoStep[];
   /** The demo's closing sentences. If none matches the run, the system's `endings` are used. */
   readonly endings?: readonly Ending[];
@@ -78,6 +80,8 @@ export interface SystemStory {
   readonly chapters?: readonly Chapter[];
   /** The hosts or cities whose labels on the map show a value during a demo. The others show only their name. */
   readonly boards?: readonly string[];
+  /** The sites and fibres that the map leaves out during a demo. They are still simulated. */
+  readonly omit?: readonly string[];
   /** Shows a fictional clock that starts at midnight and advances one hour per `hour` of simulated time. */
   readonly clock?: { readonly hour: Micros };
   readonly tries?: readonly Demo[];

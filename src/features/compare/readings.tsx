@@ -1,12 +1,11 @@
 import { useState } from 'react';
-import { isMet, readingsOfConditions } from '../../engine/internal.ts';
+import { readingsOfColumns } from '../../engine/internal.ts';
 import { loadControls } from '../../i18n/controls/load.ts';
 import { useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { useScoreboard } from '../../kit/scoreboard.ts';
-import { formatReading } from '../../i18n/readings.ts';
 import { useReadings } from '../../kit/system.ts';
-import { GradeMark } from '../../views/meters/grade-mark.tsx';
+import { ColumnValue, useColumns } from '../../views/systems/columns.tsx';
 import './readings.css';
 
 /** The columns of a system's table, under the compared run that `runName` names. */
@@ -14,14 +13,10 @@ export function RunReadings({ runName }: { readonly runName: string }) {
   const { app, screen } = useShell();
   const words = useLazy(loadControls);
   const text = words?.readings;
-  const { rows, readings, labelOf } = useScoreboard(words?.cases);
-  const measured = useReadings(
-    [
-      ...rows.map(({ reading }) => reading),
-      ...readingsOfConditions(rows.flatMap(({ must }) => (must ? [must] : []))),
-    ],
-    readings,
-  );
+  const { rows: usual, readings, labelOf } = useScoreboard(words?.cases);
+  const columns = useColumns().filter(({ reading }) => Object.hasOwn(readings, reading));
+  const rows = columns.length > 0 ? columns : usual;
+  const measured = useReadings(readingsOfColumns(rows), readings);
   // During a seek, keep showing the last measured figures, dimmed.
   const [last, setLast] = useState(measured);
   if (measured && JSON.stringify(measured) !== JSON.stringify(last)) setLast(measured);
@@ -33,15 +28,13 @@ export function RunReadings({ runName }: { readonly runName: string }) {
       aria-busy={measured === null}
       aria-label={`${text.label}: ${runName}`}
     >
-      {rows.map(({ reading, must }) => {
-        const value = values?.[reading] ?? null;
-        const grade = must && value !== null ? (isMet(must, values!) ? 'good' : 'bad') : undefined;
+      {rows.map((column) => {
+        const { reading } = column;
         const label = labelOf(reading);
         return (
           <li key={reading}>
             <button
               type="button"
-              data-grade={grade}
               title={label}
               onClick={() => {
                 screen.setState({ casesMetric: reading });
@@ -49,11 +42,7 @@ export function RunReadings({ runName }: { readonly runName: string }) {
               }}
             >
               <span>{label}</span>{' '}
-              <b>
-                {grade && <GradeMark grade={grade} />}
-                {formatReading(readings[reading]!, value)}
-              </b>
-              {grade && <span className="sr-only">, {text[grade]}</span>}
+              <ColumnValue column={column} readings={readings} values={values ?? {}} />
             </button>
           </li>
         );

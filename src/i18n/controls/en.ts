@@ -7,7 +7,7 @@ export const en = {
     lead: 'Change something, and the run is replayed.',
     compare: 'Compare side by side',
   },
-  readings: { label: 'Results', good: 'passed', bad: 'failed' },
+  readings: { label: 'Results', must: 'invariant broken', goal: 'the price', soFar: 'so far' },
   cases: {
     title: 'Cases',
     /** `reconciliation`, `moneyCreated` and `reading` are default metric names, used if the system gives none. */

@@ -8,7 +8,7 @@ export const hiLatn: ControlMessages = {
     lead: 'Kuch badaliye, run phir se chalega.',
     compare: 'Aamne-saamne compare kijiye',
   },
-  readings: { label: 'Nateeje', good: 'pass', bad: 'fail' },
+  readings: { label: 'Nateeje', must: 'invariant toota', goal: 'keemat', soFar: 'ab tak' },
   cases: {
     title: 'Cases',
     reconciliation: 'Reconciliation',

@@ -8,7 +8,7 @@ export const hi: ControlMessages = {
     lead: 'कुछ बदलिए, रन फिर से चलेगा।',
     compare: 'आमने-सामने तुलना कीजिए',
   },
-  readings: { label: 'नतीजे', good: 'पास', bad: 'फ़ेल' },
+  readings: { label: 'नतीजे', must: 'invariant टूटा', goal: 'क़ीमत', soFar: 'अब तक' },
   cases: {
     title: 'मामले',
     reconciliation: 'Reconciliation: हिसाब का मिलान',

@@ -45,7 +45,8 @@ export const en = {
   line: {
     retrying: 'clients must retry',
     inTime: 'answered in time',
-    inFault: 'answered, during the fault',
+    inFault: 'during the fault',
+    but: 'but',
     withoutDown: 'at servers that are up',
     notLinearizable: 'not as if one copy',
     converged: 'all copies agree',

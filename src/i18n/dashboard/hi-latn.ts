@@ -46,7 +46,8 @@ export const hiLatn: DashboardMessages = {
   line: {
     retrying: 'retry chal rahe hain',
     inTime: 'time par jawab',
-    inFault: 'fault ke dauraan jawab',
+    inFault: 'fault ke dauraan',
+    but: 'lekin',
     withoutDown: 'sirf chalu servers par',
     notLinearizable: 'ek copy jaisa nahi',
     converged: 'sab copies ek jaisi',

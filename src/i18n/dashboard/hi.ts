@@ -45,7 +45,8 @@ export const hi: DashboardMessages = {
   line: {
     retrying: 'retry चल रहे हैं',
     inTime: 'समय पर जवाब',
-    inFault: 'ख़राबी के दौरान जवाब',
+    inFault: 'ख़राबी के दौरान',
+    but: 'लेकिन',
     withoutDown: 'सिर्फ़ चालू सर्वरों पर',
     notLinearizable: 'एक कॉपी जैसा नहीं',
     converged: 'सब कॉपी एक जैसी',

@@ -38,6 +38,7 @@ export const en = {
       'hold-to-take': 'prepare',
       'hold-to-give': 'prepare',
       settle: 'commit',
+      abort: 'abort',
       undo: 'roll back',
       order: 'order',
     },

@@ -39,6 +39,7 @@ export const hi: FlowMessages = {
       'hold-to-take': 'prepare',
       'hold-to-give': 'prepare',
       settle: 'commit',
+      abort: 'abort',
       undo: 'rollback',
       order: 'ऑर्डर',
     },

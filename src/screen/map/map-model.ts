@@ -71,7 +71,7 @@ export function mapModel(
   const used = storyMap
     ? storySigns(words, gathered, withoutIdleShards(gathered, state.scenario), storyMap)
     : gathered;
-  const shown = short ? fewEnough(used, state).map(withOneAge) : used;
+  const shown = short ? (storyMap ? used : fewEnough(used, state)).map(withOneAge) : used;
   const { groups, recentRepair } = state.summary;
   return {
     signs: shown,
@@ -96,9 +96,11 @@ export function mapModel(
         };
       })
       .filter(({ client }) => storyMap?.clients.includes(client) ?? true),
-    // After a repair the labels count lost writes, which a story leaves to its table.
+    // After a repair the labels count lost writes, which a story leaves to its table. Between cities they would
+    // only repeat the cities' names.
     sideLabels:
-      storyMap && (groups.length < 2 || groups.length > MAX_STORY_DETAILS)
+      storyMap &&
+      (groups.length < 2 || groups.length > MAX_STORY_DETAILS || storyMap.isCompact || mergeSigns)
         ? []
         : sideLabels(words, state, coloured, {
             isSilent: !isRevealed(state, 'refusals'),

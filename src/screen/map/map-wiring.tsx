@@ -103,6 +103,11 @@ export function LiveMap({ runName }: { readonly runName?: string }) {
   const hasPolicy = useApp(hasPolicyChart);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
   const atlas = useAtlas(state.scenario);
+  const { storyMap, scenario } = state;
+  const drawn = useMemo(
+    () => storyMap?.fitAtlas?.(atlas, scenario) ?? atlas,
+    [storyMap, atlas, scenario],
+  );
   const hold = (isDrawingCut: boolean): void => {
     screen.setState({ isDrawingCut });
     actions.suspendPlayback(isDrawingCut);
@@ -139,7 +144,7 @@ export function LiveMap({ runName }: { readonly runName?: string }) {
     <div className="map-place" ref={place} data-short={isPhoneLayout || undefined}>
       <MapStage
         model={faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model}
-        atlas={atlas}
+        atlas={drawn}
         collapsibleItems={idle}
         label={runName === undefined ? label : `${runName}: ${label}`}
         initialSize={WIDE_VIEWPORT}

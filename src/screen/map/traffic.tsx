@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { OperationRecord, Scenario } from '../../engine/index.ts';
 import { isAbout, focusOf, focusOptions } from '../../app/run/focus.ts';
-import { isServed, trafficOf } from '../../engine/internal.ts';
+import { isServed, isVoted, trafficOf } from '../../engine/internal.ts';
 import { RunningCount } from '../../app/run/running-count.ts';
 import type { State } from '../../app/state/state.ts';
 import { crowdSpots, type ClientOutcome } from '../../map/render/crowd.ts';
@@ -162,17 +162,15 @@ export function MapTraffic(props: TrafficProps) {
   const blocks = useBlocks();
   // Draw no request queues on a small, crowded map. `dataTags` shows the long queues as text instead.
   const queued = isStory || (isSmall && isCrowded(scenario, signs)) ? [] : [...queues.keys()];
-  const levels = policyTags(
-    words,
-    { scenario, summary, mode },
-    system?.text,
-    signs,
-    isSmall || isStory,
-  );
+  // A story's captions tell of a failover; only consistency levels are tagged.
+  const levels =
+    isStory && isVoted(mode)
+      ? []
+      : policyTags(words, { scenario, summary, mode }, system?.text, signs, isSmall || isStory);
   const texts = [
     ...levels,
     ...(flowContext ? dataTags(flowContext, summary, signs, isSmall) : []).filter(
-      ({ text }) => !isStory || !/\d/.test(text),
+      ({ id, text }) => !isStory || !(/\d/.test(text) || id.endsWith(' breaker')),
     ),
     ...(isStory ? [] : (blocks?.blockTags(blocks.text, summary, signs, isSmall) ?? [])),
   ].map((tag) => ({

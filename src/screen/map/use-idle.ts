@@ -8,15 +8,15 @@ import { shownPhones } from '../../kit/screen.ts';
 /**
  * The playground's clients that have no phone on screen and have done nothing, and the places where only they live.
  * Undefined if the map must show everything, as it must to mark a fault between two hosts.
- * In a story, the idle clients are those that it does not use.
+ * A story chooses its own clients and places, and collapses only racks.
  */
 export function useIdle({ places = [], clients: people }: MapModel): CollapsibleItems | undefined {
   const scenario = useApp((state) => state.scenario);
-  const actors = useScreen(({ storyMap }) => storyMap?.clients);
+  const isStory = useScreen(({ storyMap }) => storyMap !== null);
   const shown = useScreen(
     useShallow((all) => shownPhones(all, people).map(({ client }) => client)),
   );
-  const unused = useApp(
+  const clients = useApp(
     useShallow(({ run, summary: { phones, faults } }) =>
       isPlayground(run) && faults.blocked.length + faults.held.length === 0
         ? phones
@@ -28,11 +28,7 @@ export function useIdle({ places = [], clients: people }: MapModel): Collapsible
         : undefined,
     ),
   );
-  const clients = actors
-    ? scenario.clients
-        .filter(({ id, workload }) => !workload && !actors.includes(id))
-        .map(({ id }) => id)
-    : unused;
+  if (isStory) return { clients: [], nodes: [] };
   if (!clients) return undefined;
   const active = scenario.clients.filter(({ id }) => !clients.includes(id));
   const nodes = places.map(({ node }) => node);

@@ -91,7 +91,8 @@ function Figures() {
         <small>
           {isBroken ? (
             <b data-grade="bad">
-              <GradeMark grade="bad" /> {systemMessage(shell, `reading.${broken}`) ?? broken}
+              {verdict.text !== verdicts.unchecked && text.but} <GradeMark grade="bad" />{' '}
+              {systemMessage(shell, `reading.${broken}`) ?? broken}
             </b>
           ) : (
             gloss

@@ -64,7 +64,7 @@ export function trailSteps(
           : isFollowed
             ? 'followed'
             : 'step',
-      name: callName(flowContext, plan ? { ...call, isMoney: false } : call),
+      name: callName(flowContext, plan ? { ...call, isMoney: false } : call, trail),
       serviceId: placeName(flowContext.words, call.service),
     };
   });

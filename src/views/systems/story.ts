@@ -29,6 +29,7 @@ interface StoryState {
 
 /** Free play starts this long before the demo did, to leave time for a cut. */
 const LEAD_IN = 3_000_000;
+const LATEST_QUESTION = 6_000_000;
 
 const CLOSED: StoryState = {
   source: null,
@@ -44,6 +45,13 @@ export function demoAfter(system: SystemRecord, demo: Demo | null): Demo | undef
   const all = chaptersOf(system).flatMap(({ demos }) => demos);
   return all[all.findIndex(({ id }) => id === demo?.id) + 1];
 }
+
+/** The question is shown just before the first demo starts, so that leaders are elected, unless that is slow to reach. */
+const questionTime = (first: Demo | undefined): number =>
+  Math.max(SCENARIO_OPENS_AT, Math.min(LATEST_QUESTION, (first?.from ?? 0) - 1000));
+
+const isAtStart = (system: SystemRecord, playhead: number): boolean =>
+  playhead <= SCENARIO_OPENS_AT || playhead === questionTime(demoAfter(system, null));
 
 class Story {
   readonly store = createStore<StoryState>(() => CLOSED);
@@ -66,7 +74,10 @@ class Story {
           this.store.setState({ isAtQuestion: false, pending: null });
         else this.close();
       } else if (page !== null && pending) this.store.setState({ pending: null });
-      else if (isAtQuestion && ((playing && !before.playing) || playhead > SCENARIO_OPENS_AT))
+      else if (
+        isAtQuestion &&
+        ((playing && !before.playing) || !isAtStart(source.system, playhead))
+      )
         this.store.setState({ isAtQuestion: false });
     });
   }
@@ -90,7 +101,7 @@ class Story {
       run.mode === undefined &&
       run.settings.length + run.interventions.length === 0 &&
       source.scenario === run.scenario;
-    if (isUntouched && (playhead <= SCENARIO_OPENS_AT || (playing && !sharedRun)))
+    if (isUntouched && (isAtStart(system, playhead) || (playing && !sharedRun)))
       this.showQuestion(first);
     else if (!playing) this.resume(source);
     const { requested } = this;
@@ -157,8 +168,9 @@ class Story {
   /** Hands over the demo's run from its start, without the demo's actions. */
   tryYourself(): void {
     const { actions, player, store } = this.app;
-    const { current } = this.store.getState();
+    const { current, isAtQuestion } = this.store.getState();
     player.stop();
+    if (isAtQuestion) actions.seekAndPause(SCENARIO_OPENS_AT);
     this.store.setState({ isAtQuestion: false, pending: null });
     if (current)
       actions.openRun(
@@ -170,7 +182,7 @@ class Story {
 
   private showQuestion(first: Demo): void {
     const { actions } = this.app;
-    actions.seekAndPause(SCENARIO_OPENS_AT);
+    actions.seekAndPause(questionTime(first));
     if (first.view) actions.setFocus(first.view);
     this.store.setState({ isAtQuestion: true });
     this.withPlan(first);

@@ -34,7 +34,7 @@ it('a system waits at its question, and one press plays to the first rule within
       void house.theatre.until(() => house.state().playhead === currentPlan(house)!.end.at, 15_000),
   );
   await house.eventually(() =>
-    expect(tableRows()[0]).toMatch(/^Say yes AP \| 17, invariant broken/),
+    expect(tableRows()[0]).toMatch(/^Say yes AP: availability first \| 17, invariant broken/),
   );
   expect(textAt('.story-conclusion')[0]).toMatch(/oversells\. The price: 17 tickets/);
   expect(document.activeElement).toHaveTextContent('Next: Divide the berths');
@@ -120,7 +120,7 @@ it('a linearizable run loses its green, in the line and the dashboard, once an i
   await house.eventually(() => expect(verdict()).toHaveAttribute('data-grade', 'good'));
   skipToEnd(house);
   await house.eventually(() =>
-    expect(textAt('.story-figures [data-grade=bad]')).toContain('Reads unanswered'),
+    expect(textAt('.story-figures [data-grade=bad]')).toContain('but Reads unanswered'),
   );
   expect(verdict()).toHaveAttribute('data-grade', 'none');
   click(/^Dashboard/);

@@ -46,6 +46,7 @@ const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  boards: [],
   chapters: [
     { id: 'peak', columns: ['unanswered', 'stale'].map(ideallyZero) },
     { id: 'one-way', columns: ['unanswered-in-fault', 'stale'].map(ideallyZero) },

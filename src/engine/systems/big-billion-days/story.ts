@@ -51,6 +51,7 @@ const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo =>
 });
 
 export const STORY: SystemStory = {
+  boards: [],
   chapters: [
     {
       id: 'rush',

@@ -60,7 +60,10 @@ const BALANCE = [{ reading: 'paid' }, mustBeZero('double-spends')];
 
 export const STORY: SystemStory = {
   chapters: [
-    { id: 'race', columns: [...BALANCE, { reading: 'longest-wait' }] },
+    {
+      id: 'race',
+      columns: [...BALANCE, { reading: 'longest-wait', goal: ['longest-wait', '<=', 200] }],
+    },
     { id: 'cut', columns: [...BALANCE, ideallyZero('unanswered')] },
   ],
   tries: [

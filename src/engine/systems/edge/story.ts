@@ -91,6 +91,8 @@ const payments = (strategy: string, result: Condition): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  boards: ['ahmedabad', 'mumbai'],
+  omit: ['goa', 'chennai', 'bengaluru'],
   chapters: [
     {
       id: 'reads',

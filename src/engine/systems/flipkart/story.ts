@@ -3,13 +3,12 @@ import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import { on } from '../story.ts';
 import type { SystemStory, Demo, DemoStep } from '../story.ts';
-import { HYDERABAD_OFF, PLENTY, SALE, STOCK, edits } from './scenario.ts';
+import { HYDERABAD_OFF, SALE, STOCK, edits } from './scenario.ts';
 
 export const STORY_READINGS: Readings = {
   'buyers-done': { measure: 'requests', service: 'checkout-*', unit: 'count' },
   'sold-in-hyderabad': { measure: 'ok', service: 'checkout-hyderabad', unit: 'count' },
   'left-in-hyderabad': { measure: 'stored', ...STOCK, host: 'hyderabad', unit: 'count' },
-  declined: { measure: 'requests', service: 'checkout-*', outcome: 'declined', unit: 'count' },
   'time-apart': { measure: 'partitionTime', unit: 'ms' },
 };
 
@@ -56,12 +55,11 @@ const cart = (id: string, cartsWithLamp: number): Demo => ({
 export const STORY: SystemStory = {
   chapters: [
     { id: 'stock', columns: [{ reading: 'sold' }, mustBeZero('oversold'), ideallyZero('refused')] },
-    { id: 'cart', columns: [mustBeZero('cart-lost'), ideallyZero('time-apart')] },
+    { id: 'cart', columns: [mustBeZero('cart-lost'), { reading: 'time-apart' }] },
   ],
   tries: [
     sale('ap', [UNDER_AP], BOTH_SELL),
     sale('cp', [], on('try.cp.2', ['refused-in-hyderabad', '>=', 10])),
-    sale('plenty', [{ action: { kind: 'settings', settings: [PLENTY] } }, UNDER_AP], BOTH_SELL),
     { ...cart('cart', 0), strategy: 'cart-lww' },
     cart('cart-merge', 3),
   ],

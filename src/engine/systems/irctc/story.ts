@@ -28,7 +28,12 @@ const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   endings: [{ say: `end.${id}` }],
 });
 
-const withMumbaiCutOff = (demo: Demo): Demo => ({ ...demo, chapter: 'cut', variant: 'cut' });
+const withMumbaiCutOff = (demo: Demo): Demo => ({
+  ...demo,
+  chapter: 'cut',
+  variant: 'cut',
+  mechanism: { view: 'queue', service: '*', id: 'cut' },
+});
 
 export const STORY: SystemStory = {
   chapters: [
@@ -36,13 +41,14 @@ export const STORY: SystemStory = {
       id: 'rush',
       columns: [
         mustBeZero('sold-twice'),
+        ideallyZero('empty'),
         ideallyZero('retried'),
         { reading: 'last-answer', goal: ['last-answer', '<=', 5000], related: ['last-berth'] },
       ],
     },
     {
       id: 'cut',
-      columns: [mustBeZero('sold-twice'), ideallyZero('gave-up'), ideallyZero('empty')],
+      columns: [mustBeZero('sold-twice'), ideallyZero('empty'), ideallyZero('gave-up')],
     },
   ],
   tries: [

@@ -48,6 +48,7 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
 const CUT_OFF = { say: 'say.cut' };
 
 export const STORY: SystemStory = {
+  boards: [],
   chapters: [
     {
       id: 'outage',

@@ -80,6 +80,7 @@ const DEBITED = on('say.debited', ['in-transit', '>=', 1]);
 const CREDITED = on('say.credited', ['divya-received', '>=', 1]);
 
 export const STORY: SystemStory = {
+  omit: ['bank-delhi', 'delhi'],
   chapters: [
     {
       id: 'silence',

@@ -10,7 +10,7 @@ import type { Scenario, Setting } from '../../scenario/types.ts';
 const WALLET = 'family-1';
 
 const DELHI_OFF = INDIA_CUTS[0]!;
-const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
+export const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
 
 /**
  * Backup satellite links, used only when the fibres are cut. Light needs 7.5 ms from Mumbai to Delhi via a 550 km

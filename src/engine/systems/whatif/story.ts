@@ -4,6 +4,7 @@ import { ms } from '../../scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../controls.ts';
 import type { SystemStory, Demo } from '../story.ts';
 import type { Setup } from '../system.ts';
+import { DELHI_SATELLITES } from './scenario.ts';
 
 const today = { strategy: 'today', mode: 'cp' } as const;
 const refused = { measure: 'unanswered', unit: 'count' } as const;
@@ -36,7 +37,12 @@ const storm = (id: string, setup: Setup, effect: Condition, say = `try.${id}.3`)
 });
 const cp = (strategy: string): Setup => ({ strategy, variant: 'storm-mumbai' });
 
+const SOUTH_SATELLITE = 'mumbai-bengaluru-satellite';
+const withSatellites = (demo: Demo): Demo => ({ ...demo, omit: [SOUTH_SATELLITE] });
+
 export const STORY: SystemStory = {
+  boards: [],
+  omit: [...DELHI_SATELLITES, SOUTH_SATELLITE],
   chapters: [
     {
       id: 'speed',
@@ -51,8 +57,8 @@ export const STORY: SystemStory = {
     storm('no-delay-ap', { strategy: 'nothing', variant: 'ap' }, ['stale-reads', '>=', 1]),
     ...[
       storm('coin', { strategy: 'heads' }, ['south-unanswered', '>=', 20]),
-      storm('high-satellite', cp('high-satellite'), DELHI_UNANSWERED),
-      storm('satellites', cp('low-satellites'), ['delhi-served', '>=', 20]),
+      withSatellites(storm('high-satellite', cp('high-satellite'), DELHI_UNANSWERED)),
+      withSatellites(storm('satellites', cp('low-satellites'), ['delhi-served', '>=', 20])),
     ].map((demo) => ({ ...demo, chapter: 'links' })),
   ],
   endings: [

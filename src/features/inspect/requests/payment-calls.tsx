@@ -56,7 +56,7 @@ function Calls({ flowContext, trail }: { readonly flowContext: FlowWords; readon
   const rows = trail.calls.map((call) => ({
     id: call.call,
     cells: [
-      `${placeName(flowContext.words, call.service)}: ${callName(flowContext, call)}`,
+      `${placeName(flowContext.words, call.service)}: ${callName(flowContext, call, trail)}`,
       moment(call.askedAt),
       count(call.attempts),
       call.answer

@@ -1,17 +1,17 @@
 /** Try it yourself: the table measures every strategy under the user's own cuts and requests. */
 import { useMemo } from 'react';
-import { changesTo, choicesInView, viewIn } from '../../../app/run/choices.ts';
+import { changesTo, choicesInView } from '../../../app/run/choices.ts';
 import type { Control } from '../../../app/run/choices.ts';
 import { tuned } from '../../../app/run/tuning.ts';
 import { resolveScenario } from '../../../engine/index.ts';
-import { defaultColumns, pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
-import type { ScoreboardRow } from '../../../engine/internal.ts';
+import { pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { choose, labelOf, useChoiceKey, useOptionInForce } from '../../../kit/controls.ts';
 import { Caption } from '../../../screen/caption/caption.tsx';
 import { Dials } from '../../../screen/mode/dials.tsx';
 import { ModeNumbers } from '../../../screen/mode/mode.tsx';
 import { Phones } from '../../../screen/phones/phones.tsx';
+import { useColumns } from '../../../views/systems/columns.tsx';
 import { DecisionsLink } from '../decisions/decisions-link.tsx';
 import { VariantSelect } from './variant-select.tsx';
 import { StrategyTable } from './strategy-table.tsx';
@@ -39,14 +39,6 @@ export function FreeColumn({ text }: StoryProps) {
       <Phones />
     </>
   );
-}
-
-/** The columns of the chapter that the user came from, or else those of the data on display. */
-function useColumns(): readonly ScoreboardRow[] {
-  const { system, chapter, latest } = useStory();
-  const view = useApp(({ scenario }) => viewIn(system, scenario));
-  const isOfDemo = latest !== null && (latest.view ?? system.views?.[0])?.service === view?.service;
-  return chapter && isOfDemo ? chapter.columns : defaultColumns(system, view);
 }
 
 function ChoiceTable({ text, choices }: StoryProps & { readonly choices: Control }) {

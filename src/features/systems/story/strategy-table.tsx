@@ -1,13 +1,12 @@
 import { useId, useState } from 'react';
-import { readingsOfColumns, unmetCondition } from '../../../engine/internal.ts';
+import { readingsOfColumns } from '../../../engine/internal.ts';
 import type { ScoreboardRow } from '../../../engine/internal.ts';
-import { formatReading } from '../../../i18n/readings.ts';
 import type { SystemReadingValues } from '../../../i18n/readings.ts';
 import { useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
 import { useReadings } from '../../../kit/system.ts';
 import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
-import { GradeMark } from '../../../views/meters/grade-mark.tsx';
+import { ColumnValue } from '../../../views/systems/columns.tsx';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import './strategy-table.css';
@@ -34,7 +33,7 @@ export function StrategyTable({
   ...props
 }: StrategyTableProps & { readonly rows: readonly StrategyRow[] }) {
   const { text, columns } = props;
-  const { message } = useStory();
+  const { system, message } = useStory();
   const group = useId();
   const position = rows.findIndex(({ isCurrent }) => isCurrent) + 1;
   const [isUnfolded, setUnfolded] = useState(false);
@@ -100,7 +99,7 @@ export function StrategyTable({
             ) : (
               columns.map((column) => (
                 <td key={column.reading}>
-                  <Value text={text} column={column} values={result} />
+                  <ColumnValue readings={system.readings} column={column} values={result} />
                 </td>
               ))
             )}
@@ -111,7 +110,8 @@ export function StrategyTable({
   );
 }
 
-function CurrentCells({ text, columns, isPartial = false }: StrategyTableProps) {
+function CurrentCells({ columns, isPartial = false }: StrategyTableProps) {
+  const { system } = useStory();
   const { app, screen } = useShell();
   const measured = useReadings(readingsOfColumns(columns));
   // During a seek the last figures stay, as the map does.
@@ -124,33 +124,13 @@ function CurrentCells({ text, columns, isPartial = false }: StrategyTableProps) 
   return columns.map((column) => (
     <td key={column.reading} aria-busy={measured === null}>
       <button type="button" onClick={() => openCases(column.reading)}>
-        <Value text={text} column={column} values={last ?? {}} isPartial={isPartial} />
+        <ColumnValue
+          readings={system.readings}
+          column={column}
+          values={last ?? {}}
+          isPartial={isPartial}
+        />
       </button>
     </td>
   ));
-}
-
-function Value(
-  props: StoryProps & {
-    readonly column: ScoreboardRow;
-    readonly values: SystemReadingValues;
-    readonly isPartial?: boolean;
-  },
-) {
-  const { text, column, values, isPartial } = props;
-  const { system } = useStory();
-  const value = values[column.reading] ?? null;
-  const unmet = unmetCondition(column, values);
-  // A goal may yet be met.
-  const mark = unmet === 'goal' && isPartial ? undefined : unmet;
-  return (
-    <>
-      <b data-unmet={mark}>
-        {formatReading(system.readings[column.reading]!, value)}
-        {mark && <GradeMark grade={mark === 'must' ? 'bad' : 'partial'} />}
-      </b>
-      {mark && <span className="sr-only">, {text[mark]}</span>}
-      {isPartial && value !== null && <small> {text.soFar}</small>}
-    </>
-  );
 }

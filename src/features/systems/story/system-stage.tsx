@@ -10,9 +10,11 @@ import { useSubject } from '../../../kit/use-subject.ts';
 import { FreeBar } from '../../../screen/bar/bar.tsx';
 import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
 import { actorsOf } from '../../../views/systems/story.ts';
+import { Countdown } from './countdown.tsx';
 import { DemoColumn } from './demo-column.tsx';
 import { FreeColumn } from './free-column.tsx';
 import { LiveLine } from '../../../screen/story/live-line.tsx';
+import { storyAtlas } from './story-atlas.ts';
 import { StoryBar } from './story-bar.tsx';
 import { loadStoryMessages } from './text/load.ts';
 import { useStory } from './use-story.ts';
@@ -44,7 +46,6 @@ export function Column() {
   const words = useMessages();
   const { column } = words.app;
   const isCompact = useBreakpoint('compact');
-  const boards = demo?.boards ?? system.boards;
   const leaderName = leaderNameIn(opened!.text, words.map.leader);
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isOutdated = useApp(({ run }) => run.seed !== source?.seed);
@@ -55,15 +56,24 @@ export function Column() {
   });
   useLayoutEffect(() => {
     if (isFree || !demo) return undefined;
-    screen.setState({ storyMap: { clients: actorsOf(demo), leaderName, boards, isCompact } });
+    const parts = { clients: actorsOf(demo), omit: demo.omit ?? system.omit ?? [], isCompact };
+    screen.setState({
+      storyMap: {
+        ...parts,
+        leaderName,
+        boards: demo.boards ?? system.boards,
+        fitAtlas: (atlas, scenario) => storyAtlas(atlas, scenario, parts),
+      },
+    });
     return () => screen.setState({ storyMap: null });
-  }, [screen, isFree, demo, leaderName, boards, isCompact]);
+  }, [screen, isFree, demo, leaderName, system, isCompact]);
   if (!source || !text) return null;
   const isDemoView =
     !isFree || service === undefined || service === (demo?.view ?? system.views?.[0])?.service;
   return (
     <>
       <div className="system-mechanism">
+        {isFree && <Countdown />}
         <LazyMechanism mechanism={isDemoView ? (demo?.mechanism ?? system.mechanism) : undefined} />
       </div>
       <section

@@ -38,8 +38,8 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
   seats: {
     mapLabel: (n) => plural(n, 'seat', 'seats'),
     buttonLabel: (n) => `Book ${count(n)}`,
-    amountPrompt: 'How many seats',
-    hintClause: 'book a seat',
+    amountPrompt: 'How many',
+    hintClause: 'book one',
   },
   pieces: {
     mapLabel: (n) => plural(n, 'piece', 'pieces'),
@@ -68,11 +68,11 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
 };
 
 export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
-  const isBare = name === 'board' || name === 'count';
+  const takesSystemNoun = name === 'board' || name === 'count' || name === 'seats';
   const it = {
     ...valueNouns[name],
     ...terms,
-    ...(isBare && terms.mapLabel && { formatAmount: terms.mapLabel }),
+    ...(takesSystemNoun && terms.mapLabel && { formatAmount: terms.mapLabel }),
   };
   const { formatAmount, changeSingular, changePlural } = it;
   const adds = name === 'likes' || name === 'count';

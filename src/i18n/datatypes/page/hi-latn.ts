@@ -36,8 +36,8 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
   seats: {
     mapLabel: (n) => plural(n, 'seat'),
     buttonLabel: (n) => `Book ${count(n)}`,
-    amountPrompt: 'Kitni seats',
-    hintClause: 'kisi ki seat book kijiye',
+    amountPrompt: 'Kitni',
+    hintClause: 'kisi ki booking kijiye',
   },
   pieces: {
     mapLabel: (n) => plural(n, 'piece'),
@@ -66,11 +66,11 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
 };
 
 export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
-  const isBare = name === 'board' || name === 'count';
+  const takesSystemNoun = name === 'board' || name === 'count' || name === 'seats';
   const it = {
     ...valueNouns[name],
     ...terms,
-    ...(isBare && terms.mapLabel && { formatAmount: terms.mapLabel }),
+    ...(takesSystemNoun && terms.mapLabel && { formatAmount: terms.mapLabel }),
   };
   const adds = name === 'likes' || name === 'count';
   const { formatAmount, changeSingular, changePlural } = it;

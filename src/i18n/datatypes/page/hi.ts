@@ -36,8 +36,8 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
   seats: {
     mapLabel: (n) => plural(n, 'सीट', 'सीटें'),
     buttonLabel: (n) => `${count(n)} बुक`,
-    amountPrompt: 'कितनी सीटें',
-    hintClause: 'किसी की सीट बुक कीजिए',
+    amountPrompt: 'कितनी',
+    hintClause: 'किसी की बुकिंग कीजिए',
   },
   pieces: {
     mapLabel: (n) => `${count(n)} पीस`,
@@ -66,11 +66,11 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
 };
 
 export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Messages> {
-  const isBare = name === 'board' || name === 'count';
+  const takesSystemNoun = name === 'board' || name === 'count' || name === 'seats';
   const it = {
     ...valueNouns[name],
     ...terms,
-    ...(isBare && terms.mapLabel && { formatAmount: terms.mapLabel }),
+    ...(takesSystemNoun && terms.mapLabel && { formatAmount: terms.mapLabel }),
   };
   const adds = name === 'likes' || name === 'count';
   const { formatAmount, changeSingular } = it;

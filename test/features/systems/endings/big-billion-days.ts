@@ -1,6 +1,6 @@
 export const endings = {
   'hands-off': /2,9\d\d refused or timed out; only 1,0\d\d/,
-  stock: / 9\d\d pieces sold/,
+  stock: / 9\d\d items sold/,
   'room-first': /2,5\d\d buyers/,
   again: / 10\d customers/,
   'same-id': / 6\d were charged/,

@@ -38,7 +38,7 @@ export const text = {
   'try.blind.next': 'Delhi ke messages rokiye',
   'try.blind.2': 'Baaki ab apne shehar mein hi poochhte hain: LOCAL_QUORUM.',
   'try.blind.3': 'Delhi ko koi chup nahi lagta. Woh 5 ke liye ruki hai.',
-  'try.blind.rule': 'Signal galat ho, toh galat shehar badalta hai.',
+  'try.blind.rule': 'Delhi ko sab sunai deta hai, isliye woh nahi badalta.',
   'end.blind': 'Keemat: {unanswered-in-fault} ko jawab nahi, jinmein {delhi-unanswered} Delhi ke.',
   'try.late': 'Der par nazar',
   'try.late.next': 'Der par nazar rakhiye',
@@ -54,7 +54,7 @@ export const text = {
   'mechanism.one-way.title': 'Delhi ansuni hone ke baad ki requests',
   'mechanism.one-way.ok': 'taaza jawab',
   'mechanism.one-way.stale': 'stale reads',
-  'mechanism.one-way.summary': 'Sirf Delhi mein bina jawab: {delhi-unanswered}',
+  'mechanism.one-way.summary': 'QUORUM: 9 mein se 5. LOCAL_QUORUM: sirf apna shehar.',
   'reading.unanswered-in-fault': 'Jawab nahi',
   'reading.unanswered': 'Jawab nahi',
   'end.changes':

@@ -37,7 +37,7 @@ export const text = {
   'try.blind.next': 'दिल्ली के मैसेज रोकिए',
   'try.blind.2': 'बाक़ी अब अपने शहर में ही पूछते हैं: LOCAL_QUORUM।',
   'try.blind.3': 'दिल्ली को कोई चुप नहीं लगता। वह 5 के लिए रुकी है।',
-  'try.blind.rule': 'संकेत ग़लत हो, तो ग़लत शहर बदलता है।',
+  'try.blind.rule': 'दिल्ली को सब सुनाई देता है, इसलिए वह नहीं बदलती।',
   'end.blind': 'क़ीमत: {unanswered-in-fault} को जवाब नहीं, जिनमें {delhi-unanswered} दिल्ली के।',
   'try.late': 'देर पर नज़र',
   'try.late.next': 'देर पर नज़र रखिए',
@@ -53,7 +53,7 @@ export const text = {
   'mechanism.one-way.title': 'दिल्ली अनसुनी होने के बाद की रिक्वेस्ट',
   'mechanism.one-way.ok': 'ताज़ा जवाब',
   'mechanism.one-way.stale': 'stale read',
-  'mechanism.one-way.summary': 'सिर्फ़ दिल्ली में बिना जवाब: {delhi-unanswered}',
+  'mechanism.one-way.summary': 'QUORUM: 9 में से 5। LOCAL_QUORUM: सिर्फ़ अपना शहर।',
   'reading.unanswered-in-fault': 'जवाब नहीं',
   'reading.unanswered': 'जवाब नहीं',
   'end.changes':

@@ -7,8 +7,7 @@ export const text = {
   question: 'Sabse paas ka server kat gaya. Ab woh kya bata sakta hai?',
   setting:
     'Asha aur Ravi ke ₹600 Mumbai mein hain. Edge yaani paas ka server, jis par copy hai. Asha ka edge Ahmedabad mein hai, Ravi ka Lucknow mein.',
-  answer:
-    'Kata edge wahi bataye jo purana bhi chal jaye. Payment wallet ke home se hi hona chahiye.',
+  answer: 'Kata edge purana data dikha sakta hai, payment pass nahi kar sakta.',
   'chapter.reads': 'Balance dekhna',
   'chapter.payments': 'Payment',
   'chapter.payments.question': 'Wahi cut. Kya edge payment approve kar sakta hai?',

@@ -27,6 +27,7 @@ export const text = {
   'try.quota.2': 'Ek shehar mein “sold out”, baaki mein berth bachi hain.',
   'try.quota.3': 'Sabko jawab mila. Chennai mein kharidaar kam nikle.',
   'try.quota.rule': 'Owner ek ho toh berth do baar nahi bikti.',
+  'try.quota.gloss': 'har shehar ko 15',
   'end.quota': 'Keemat: {empty} berth khaali reh gayi.',
   'try.plain': 'Ek queue',
   'try.plain.gloss': 'CP',
@@ -51,14 +52,14 @@ export const text = {
   'try.cut-later.1': 'Mumbai kata hai. Uski copy mein har berth khaali hai.',
   'try.cut-later.2': 'Train bhar gayi, par kisi taraf khabar nahi.',
   'try.cut-later.3': 'Dono taraf poori train bik gayi.',
-  'try.cut-later.rule': 'Partition mein AP sab do baar bech sakta hai.',
+  'try.cut-later.rule': 'Network kata toh dono taraf poori train bikti hai.',
   'try.cut': 'Ek queue',
   'try.cut.gloss': 'CP',
   'try.cut.next': 'Ek queue lagaiye',
   'try.cut.1': 'Saari berth Delhi mein hain, aur Mumbai kata hai.',
   'try.cut.2': 'Baaki shehar train bhar dete hain. Mumbai mein timeout.',
   'try.cut.3': 'Mumbai ke yatri retry karke haar jaate hain.',
-  'try.cut.rule': 'Partition mein CP ek taraf jawab nahi deta.',
+  'try.cut.rule': 'Queue tak pahunch nahi, toh booking nahi.',
   'end.cut': 'Keemat: {gave-up} logon ko jawab hi nahi mila.',
   'try.split': 'Berth baant do',
   'try.split.next': 'Berth baantiye',
@@ -66,6 +67,7 @@ export const text = {
   'try.split.1': 'Mumbai kata hai, par uski apni 15 berth hain.',
   'try.split.2': 'Woh kisi se poochhe bina sab bech deta hai.',
   'try.split.rule': 'Apni berth shehar akele bech sakta hai.',
+  'try.split.gloss': 'har shehar ko 15',
 
   'said.1': '“Das baje 95 % bookings fail hoti hain.”',
   'measured.1':
@@ -92,7 +94,7 @@ export const text = {
   'variant.whole': 'Partition nahi',
   'variant.cut': 'Mumbai kata hai',
   'reading.confirmed': 'Confirm, 60 berth par',
-  'reading.sold-twice': 'Do baar biki',
+  'reading.sold-twice': 'Zyada biki',
   'reading.sold-twice.gloss':
     '60 berth se upar ki confirm bookings. Har ek muaavza dekar wapas li jaati hai.',
   'reading.gave-up': 'Jawab nahi mila',
@@ -104,7 +106,7 @@ export const text = {
   'reading.retried': 'Retry karna pada',
   'reading.retried.gloss': 'Jinki pehli koshish mana hui ya timeout ho gayi.',
   'reading.retried-share': 'Pehli koshish mana ya timeout',
-  'reading.last-answer': 'Aakhri jawab tak',
+  'reading.last-answer': 'Aakhri jawab',
   'reading.last-answer.gloss': 'Das baje se aakhri haan ya “sold out” tak ka time.',
   'reading.last-berth': 'Aakhri berth bikne tak',
 
@@ -130,5 +132,10 @@ export const text = {
   'cut.one-line': 'Mumbai–Delhi',
 
   'mechanism.sold': 'berth biki, kul #',
-  'mechanism.oversold': 'do baar biki',
+  'mechanism.cut.sold': 'berth biki, kul #',
+  'mechanism.oversold': 'zyada biki',
+  'mechanism.cut.oversold': 'zyada biki',
+  'mechanism.cut.timedOut': 'ko jawab nahi mila',
+  'mechanism.cut.summary': 'Mumbai kata hai: wahan 72 mein se {mumbai-answered} ko jawab mila',
+  countdown: 'Booking # s mein khulegi',
 };

@@ -1,0 +1,49 @@
+/** The columns of a system's table and their figures, which side by side shows too. */
+import { useStore } from 'zustand';
+import { viewIn } from '../../app/run/choices.ts';
+import { chapterOf, defaultColumns, unmetCondition } from '../../engine/internal.ts';
+import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
+import { loadControls } from '../../i18n/controls/load.ts';
+import { formatReading } from '../../i18n/readings.ts';
+import type { SystemReadingValues } from '../../i18n/readings.ts';
+import { useApp, useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { GradeMark } from '../meters/grade-mark.tsx';
+import { storyOf } from './story.ts';
+import './columns.css';
+
+/** The columns of the chapter that the user came from, or else those of the data on display. */
+export function useColumns(): readonly ScoreboardRow[] {
+  const { app, mainApp = app, screen, system: opened } = useShell();
+  const latest = useStore(storyOf({ app: mainApp, screen }).store, (state) => state.latest);
+  const system = opened?.base?.record ?? opened?.record;
+  const view = useApp(({ scenario }) => system && viewIn(system, scenario));
+  if (!system) return [];
+  const isOfDemo = latest !== null && (latest.view ?? system.views?.[0])?.service === view?.service;
+  return (isOfDemo && chapterOf(system, latest.id)?.columns) || defaultColumns(system, view);
+}
+
+export function ColumnValue(props: {
+  readonly column: ScoreboardRow;
+  readonly readings: Readings;
+  readonly values: SystemReadingValues;
+  /** True while the figure is still growing. */
+  readonly isPartial?: boolean;
+}) {
+  const { column, readings, values, isPartial } = props;
+  const text = useLazy(loadControls)?.readings;
+  const value = values[column.reading] ?? null;
+  const unmet = unmetCondition(column, values);
+  // A goal may yet be met.
+  const mark = unmet === 'goal' && isPartial ? undefined : unmet;
+  return (
+    <>
+      <b className="column-value" data-unmet={mark}>
+        {formatReading(readings[column.reading]!, value)}
+        {mark && <GradeMark grade={mark === 'must' ? 'bad' : 'partial'} />}
+      </b>
+      {mark && <span className="sr-only">, {text?.[mark]}</span>}
+      {isPartial && value !== null && <small> {text?.soFar}</small>}
+    </>
+  );
+}
