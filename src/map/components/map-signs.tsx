@@ -129,6 +129,7 @@ function Halves({
 function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitPx: number }) {
   const { x, y, width, height } = box.rect;
   const lamp = sign.statusLight;
+  const badge = { x: x + width + 0.15 * unitPx, y: y + 0.25 * unitPx };
   return (
     <g
       aria-hidden="true"
@@ -149,8 +150,8 @@ function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitP
       </text>
       {lamp !== 'running' && (
         <>
-          <circle className="map-flap" cx={x + width} cy={y} r={0.5 * unitPx} />
-          <StatusLamp x={x + width} y={y} unitPx={0.85 * unitPx} lamp={lamp} />
+          <circle className="map-flap" cx={badge.x} cy={badge.y} r={0.5 * unitPx} />
+          <StatusLamp {...badge} unitPx={0.85 * unitPx} lamp={lamp} />
         </>
       )}
     </g>

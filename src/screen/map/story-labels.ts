@@ -13,10 +13,10 @@ export const storyWords = ({ map, ...words }: Messages, waits: boolean): Message
   },
 });
 
-/** Gives the leader's flag the story's name for it, or removes the flag if there is none. A primary keeps its own. */
+/** Gives the leader's flag the story's name for it, or removes the flag if there is none. */
 export function withLeaderName(sign: SignModel, name: string | null): SignModel {
   const { leaderBadgeText, ...rest } = sign;
-  if (sign.status || leaderBadgeText === undefined || (name && !sign.isLeader)) return sign;
+  if (leaderBadgeText === undefined || (name && !sign.isLeader)) return sign;
   const ariaLabel = sign.ariaLabel.replace(`, ${leaderBadgeText}`, () => (name ? `, ${name}` : ''));
   return name
     ? { ...rest, ariaLabel, leaderBadgeText: name, widestBadgeText: name }

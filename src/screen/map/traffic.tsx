@@ -171,7 +171,7 @@ export function MapTraffic(props: TrafficProps) {
   const texts = [
     ...levels,
     ...(flowContext ? dataTags(flowContext, summary, signs, isSmall) : []).filter(
-      ({ id, text }) => !isStory || !(/\d/.test(text) || id.endsWith(' breaker')),
+      ({ text }) => !isStory || text === flowContext?.text.map.cutOff,
     ),
     ...(isStory ? [] : (blocks?.blockTags(blocks.text, summary, signs, isSmall) ?? [])),
   ].map((tag) => ({

@@ -180,6 +180,27 @@ it('a released system file tells its story, and a request’s caption waits for 
   );
 });
 
+it('a step with `pause` and no caption stops the demo under the caption before it', async () => {
+  const file = JSON.parse(readFileSync('test/released/edbeb77c/system.json', 'utf8'));
+  file.tries[0].steps.push({ after: 12 * SECOND, pause: true });
+  const { steps } = await startDemo(await openFile(JSON.stringify(file)), 'async');
+  expect(steps.at(-1)).toMatchObject({
+    at: file.tries[0].from + 12 * SECOND,
+    textKeys: steps.at(-2)!.textKeys,
+  });
+});
+
+it('free play counts down to the opening of the booking, and speaks only of berths', async () => {
+  const house = await renderStage('irctc');
+  act(() => house.actions.seekAndPause(3 * SECOND));
+  await house.eventually(() =>
+    expect(textAt('.story-countdown')).toEqual(['Booking opens in 2 s']),
+  );
+  expect(textAt('.stage').join()).not.toMatch(/seat/);
+  act(() => house.actions.seekAndPause(5 * SECOND));
+  await house.eventually(() => expect(textAt('.story-countdown')).toEqual([]));
+});
+
 it('a demo can be asked for before its system has loaded', async () => {
   const house = await renderApp({ free: true });
   act(() => storyOf(house.shell).openDemo('irctc', 'room'));

@@ -28,6 +28,18 @@ function hiddenNodes({ sites, hosts, clients, fibres }: Scenario, story: StoryPa
   return [...hidden, ...hosts.filter(({ site }) => hidden.includes(site)).map(({ id }) => id)];
 }
 
+/** A phone's map is wide and low, so each label goes level with its node, on the nearer side. */
+function signsBeside(hosts: MapAtlas['hosts']): MapAtlas['signs'] {
+  const longitudes = Object.values(hosts).map(([longitude]) => longitude);
+  const middle = (Math.min(...longitudes) + Math.max(...longitudes)) / 2;
+  return Object.fromEntries(
+    Object.entries(hosts).map(([id, [longitude]]) => {
+      const spot = { side: longitude < middle ? 'west' : 'east', dx: 0, dy: 0 } as const;
+      return [id, { wide: spot, phone: spot }];
+    }),
+  );
+}
+
 export function storyAtlas(
   { outline, ...atlas }: MapAtlas,
   scenario: Scenario,
@@ -46,7 +58,13 @@ export function storyAtlas(
     hosts,
     cables: atlas.cables.filter(({ fibre }) => !story.omit.includes(fibre)),
     clients: actors(atlas),
-    ...(phone && { phone: { ...phone, clients: actors(phone) } }),
+    ...(phone && {
+      phone: {
+        ...phone,
+        clients: actors(phone),
+        ...(outline && story.isCompact && { signs: signsBeside(hosts) }),
+      },
+    }),
     ...(shortScreen && {
       shortScreen: { ...shortScreen, clients: actors({ ...phone, ...shortScreen }) },
     }),
