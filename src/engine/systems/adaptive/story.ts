@@ -42,7 +42,7 @@ const oneWay = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   ...demo(id, strategy, [DELHI_UNHEARD, ...steps]),
   chapter: 'one-way',
   from: ms(1500),
-  mechanism: { view: 'queue', id: 'one-way', from: 'partition' },
+  mechanism: { view: 'lanes', by: 'time', id: 'one-way', from: 'partition' },
 });
 
 export const STORY: SystemStory = {

@@ -59,7 +59,11 @@ export const STORY: SystemStory = {
       storm('coin', { strategy: 'heads' }, ['south-unanswered', '>=', 20]),
       withSatellites(storm('high-satellite', cp('high-satellite'), DELHI_UNANSWERED)),
       withSatellites(storm('satellites', cp('low-satellites'), ['delhi-served', '>=', 20])),
-    ].map((demo) => ({ ...demo, chapter: 'links' })),
+    ].map((demo): Demo => ({
+      ...demo,
+      chapter: 'links',
+      mechanism: { view: 'lanes', by: 'time', id: 'links', from: 'partition' },
+    })),
   ],
   endings: [
     { if: [['violations', '>=', 1]], say: 'end.violations' },

@@ -51,8 +51,6 @@ export const text = {
   'mechanism.one.stale': 'stale reads',
   'mechanism.peak.summary': 'Busy Mumbai checks fewer copies; the rest, 5 of 9.',
   'mechanism.one-way.title': 'Requests since nobody hears Delhi',
-  'mechanism.one-way.ok': 'fresh answers',
-  'mechanism.one-way.stale': 'stale reads',
   'mechanism.one-way.summary': 'QUORUM: 5 of 9 copies. LOCAL_QUORUM: own city only.',
   'reading.unanswered-in-fault': 'Unanswered',
   'reading.unanswered': 'Unanswered',

@@ -52,8 +52,6 @@ export const text = {
   'mechanism.one.stale': 'stale reads',
   'mechanism.peak.summary': 'Busy servers kam copies se poochhte hain, baaki 5 se.',
   'mechanism.one-way.title': 'Delhi ansuni hone ke baad ki requests',
-  'mechanism.one-way.ok': 'taaza jawab',
-  'mechanism.one-way.stale': 'stale reads',
   'mechanism.one-way.summary': 'QUORUM: 9 mein se 5. LOCAL_QUORUM: sirf apna shehar.',
   'reading.unanswered-in-fault': 'Jawab nahi',
   'reading.unanswered': 'Jawab nahi',
