@@ -3,11 +3,12 @@ import { lessonPlaceOf } from '../../src/app/lesson/lesson-steps.ts';
 import { NUMBERED } from '../../src/app/lesson/talks.ts';
 import { scenesOf } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
+import { text as irctc } from '../../src/engine/systems/irctc/text/en.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { ISLAND_CITY, fragmentOf, openFreePlay, pay, runOf } from './run-by-link.ts';
 import { download } from './steps/elements.ts';
 import { closeBanner } from './steps/open-panel.ts';
-import { button, goTo } from './steps/page.ts';
+import { button, chooseLanguage, goTo } from './steps/page.ts';
 import {
   differingSquares,
   keep,
@@ -42,9 +43,9 @@ async function openPlayground(page: Page, language: Language = 'en'): Promise<vo
 }
 
 async function openSystem(page: Page, language: Language = 'en'): Promise<void> {
-  const run = { scenario: 'irctc', seed: PARTITION.seed, settings: [], interventions: [] };
-  await openFreePlay(page, `./#${fragmentOf(run, 0, { language })}`);
-  await closeBanner(page);
+  await page.goto('./?systems');
+  await page.getByRole('main').getByRole('button', { name: irctc.name }).click();
+  await chooseLanguage({ page }, language);
   await page.locator('.story-next').waitFor();
 }
 
