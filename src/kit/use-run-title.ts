@@ -1,11 +1,12 @@
-import { playgroundOf } from '../app/state/destinations.ts';
+import { isPlayground } from '../app/state/destinations.ts';
+import type { Playground } from '../app/state/destinations.ts';
 import { useApp, useShell } from './context.ts';
 import { useRunName } from './controls.ts';
 
 /** Names the run behind a page by its system or map, and its mode. */
 export function useRunTitle(): string {
   const { words, system } = useShell();
-  const map = useApp(playgroundOf);
+  const map = useApp(({ run }) => isPlayground(run) && (run.scenario as Playground));
   const scenario = useApp((state) => state.scenario.name);
   const { name: mode } = useRunName();
   return `${map ? words.navigation[map] : (system?.text['name'] ?? scenario)} · ${mode}`;

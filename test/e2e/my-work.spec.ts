@@ -4,7 +4,6 @@ import { en as text } from '../../src/features/my-work/text/en.ts';
 import { released } from '../released/fixture.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { saved, unfold } from './steps/editor.ts';
-import { openPanel } from './steps/open-panel.ts';
 import { goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 

@@ -11,7 +11,7 @@ const CAPTIONS = [
   'The south is cut off, and refuses.',
   'Under CP only Ravi can pay.',
   'Under AP both pay, and the balances differ.',
-  'Healed: one balance again, but writes are lost.',
+  'Healed: one balance again, but a payment is lost.',
 ];
 const QUESTION = 'Who can pay under AP?';
 const HOSTS = ['andheri', 'bkc', 'vashi', 'worli'];
@@ -66,11 +66,12 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
   };
   const results: unknown[] = [];
   const describeResult = async () => {
-    await write(`Caption of step ${results.length + 1}`, CAPTIONS[results.length]!);
+    await write(`Caption of step ${results.length + 2}`, CAPTIONS[results.length]!);
     await stopped(page);
     results.push(await boardsOf(page));
   };
 
+  await stayWindowed(page);
   await page.goto('/');
   await click(page.getByRole('link', { name: 'Teach' }));
   await click(button(page, 'Start recording'));
@@ -99,7 +100,20 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
   await test.step('a reload returns to the recorder', async () => {
     await page.keyboard.press('Escape');
     await page.reload();
-    await expect(field(page, 'Caption of step 4')).toHaveValue(CAPTIONS[3]!);
+    await expect(field(page, 'Caption of step 5')).toHaveValue(CAPTIONS[3]!);
+  });
+
+  await test.step('Back returns from a preview, and so does the end of presenting', async () => {
+    await button(page, 'Preview').click();
+    await expect(caption(page)).toContainText('Demo');
+    await page.goBack();
+    await button(page, 'Share demo').click();
+    await button(page, 'Present').click();
+    await expect(caption(page)).toContainText('Demo');
+    await expect(page.locator('html[data-room]')).toBeVisible();
+    await button(page, 'Leave lesson').click();
+    await stopped(page);
+    await expect(page.locator('html[data-room]')).toHaveCount(0);
   });
 
   await test.step('on a fresh phone', async () => {
@@ -128,7 +142,7 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
   });
 });
 
-test('a released lesson opens from its link and from its file, and its draft in the recorder', async ({
+test('a released lesson opens from its link and from its file, and its draft in the recorder @prove', async ({
   page,
 }) => {
   const entries: Record<string, string> = JSON.parse(released('storage.json'));
@@ -137,18 +151,16 @@ test('a released lesson opens from its link and from its file, and its draft in 
   }, entries);
   await page.goto('/?teach');
   await button(page, 'Continue “Who can pay? कौन?”').click();
-  await expect(field(page, 'Caption of step 1')).toHaveValue('The south is cut off.');
-  await expect(field(page, 'Caption of step 4')).toHaveValue('The majority goes on.');
+  await expect(field(page, 'Caption of step 2')).toHaveValue('The south is cut off.');
+  await expect(field(page, 'Caption of step 5')).toHaveValue('The majority goes on.');
   await page.goto(`/?embed${released('lesson.link').trim()}`);
   await expect(caption(page)).toContainText('The south is cut off.');
   await page.goto('/?learn');
-  await page
-    .getByLabel('Open a lesson file')
-    .setInputFiles({
-      name: 'lesson.json',
-      mimeType: 'application/json',
-      buffer: Buffer.from(released('lesson.json')),
-    });
+  await page.getByLabel('Open a lesson file').setInputFiles({
+    name: 'lesson.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(released('lesson.json')),
+  });
   await expect(caption(page)).toBeVisible();
   await expect(caption(page)).toContainText('The south is cut off.');
 });

@@ -26,7 +26,7 @@ export function compileLessonStep(
   talkMinutes: number,
 ): Step {
   const { lesson, stepIndex: index } = stop;
-  const { say, gate, bet, exercise, again, run: changes } = lesson.steps[index]!;
+  const { say, result, gate, bet, exercise, again, run: changes } = lesson.steps[index]!;
   // The result of such a step is on screen as soon as its run has loaded.
   const isReplay = changes !== undefined && !again && !exercise && until === from;
   const id = `${lesson.id}/${index}`;
@@ -48,8 +48,8 @@ export function compileLessonStep(
     ...((until > from || isReplay) && { until: { at: until } }),
     pauseMs: leadsOn ? 0 : Infinity,
     ...(say !== undefined && { caption: say }),
-    // Refusals would give away the answer to the coming question.
-    ...(!bet && lesson.steps[index + 1]?.bet && { reveals: ['mode', 'verdict'] }),
+    // Refusals would give away the answer to the coming question. A result's caption may be about them, though.
+    ...(!bet && !result && lesson.steps[index + 1]?.bet && { reveals: ['mode', 'verdict'] }),
     isExercise,
   };
 }

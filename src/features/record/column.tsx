@@ -53,7 +53,7 @@ function Editor({ recording }: RecordingProps) {
   const { text, recorder, demo, selected, warning } = recording;
   const problem = lengthProblem(recording) ?? (warning && text.warnings[warning]);
   const isEmpty = demo.steps.length === 1;
-  const next = isEmpty ? text.firstAction : text.nextAction({ step: selected + 1 });
+  const next = isEmpty ? text.firstAction : text.nextAction({ step: selected + 2 });
   return (
     <div className="record-editor" data-empty={isEmpty}>
       <div className="record-head">
@@ -63,11 +63,11 @@ function Editor({ recording }: RecordingProps) {
             <button
               key={step}
               type="button"
-              aria-label={text.step({ step })}
+              aria-label={text.step({ step: step + 1 })}
               aria-current={step === selected ? 'step' : undefined}
               onClick={() => recorder.select(step)}
             >
-              <b className="story-number">{step}</b>
+              <b className="story-number">{step + 1}</b>
             </button>
           ))}
         </div>

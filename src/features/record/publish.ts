@@ -19,9 +19,7 @@ function missingPart({ text, options, answer }: DemoQuestion) {
 }
 
 export const lengthProblem = ({ demo, text }: Recording): string | null =>
-  demo.steps.length > LESSON_LIMITS.steps
-    ? text.tooMany({ maxSteps: LESSON_LIMITS.steps - 1 })
-    : null;
+  demo.steps.length > LESSON_LIMITS.steps ? text.tooMany({ maxSteps: LESSON_LIMITS.steps }) : null;
 
 export function publish(recording: Recording): Published {
   const { demo, text, problems, lessonContext } = recording;
@@ -30,7 +28,11 @@ export function publish(recording: Recording): Published {
   for (const [step, { question }] of demo.steps.entries()) {
     const part = question && missingPart(question);
     if (part)
-      return { lesson: null, step, problem: `${text.step({ step })}: ${text.missing[part]}` };
+      return {
+        lesson: null,
+        step,
+        problem: `${text.step({ step: step + 1 })}: ${text.missing[part]}`,
+      };
   }
   const parsed = parseLesson(
     lessonOfDemo(demo, lessonContext.language, (step, index) => {

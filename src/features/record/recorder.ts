@@ -15,7 +15,7 @@ import { perApp } from '../../app/state/per-app.ts';
 import type { State } from '../../app/state/state.ts';
 import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
 import { contentOf, readDemo } from './demo-file.ts';
-import { changedFields, joined, stepOfInterventions } from './steps.ts';
+import { changedFields, joined, stepOfInterventions, withMoreCables } from './steps.ts';
 import { setWasRecording, wasRecording } from './was-recording.ts';
 
 interface Version {
@@ -223,9 +223,11 @@ class Recorder {
     const step = stepOfInterventions(added);
     const [first] = added as [Intervention];
     const duration = first.at - 1 - this.scene.from;
+    const wider = duration < current.duration && withMoreCables(current, added);
     const isTimed = first.at - 1 === this.pausedAt || 'message' in first;
     if (isTimed && duration > (current.interventions.at(-1)?.after ?? 0))
       this.splice(selected, 1, [{ ...current, duration }, step], selected + 1, true);
+    else if (wider) this.splice(selected, 1, [wider], selected, true);
     else this.insert(step);
   }
 

@@ -29,7 +29,9 @@ export function RecordSection() {
   const last = resumedItem(app, 'demo');
   const startOn = (map: Playground): void => {
     app.actions.openScenario(map);
-    recorderOf(app).load(demoOfRun(app.store.getState().run, undefined), 0);
+    // Without background traffic, every change of a balance comes from a step.
+    const run = { ...app.store.getState().run, settings: [] };
+    recorderOf(app).load(demoOfRun(run, undefined), 0);
   };
   const startFromRun = (): void => {
     const { run, scenario } = app.store.getState();

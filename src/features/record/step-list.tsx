@@ -67,7 +67,7 @@ function Step(props: StepProps) {
           aria-current={isSelected ? 'step' : undefined}
           onClick={() => recorder.select(index)}
         >
-          <b className="story-number">{index}</b>{' '}
+          <b className="story-number">{index + 1}</b>{' '}
           <span>{isTitle ? text.opening : stepName(recording, step)}</span>{' '}
           {question && !isSelected && <small>{text.question}</small>}
         </button>
@@ -87,10 +87,11 @@ function Step(props: StepProps) {
       )}
       <TextBox
         text={text}
-        label={isTitle ? text.name : text.caption({ step: index })}
+        label={isTitle ? text.name : text.caption({ step: index + 1 })}
         placeholder={isTitle ? text.name : text.captionHint}
         value={step.caption}
-        onFocus={() => recorder.select(index)}
+        // Naming the demo halfway must not send the next action to its start.
+        onFocus={() => isTitle || recorder.select(index)}
         onChange={(caption) => recorder.write(index, { ...step, caption })}
       />
       {isSelected && !isTitle && !step.goal && <StepOptions {...props} />}
@@ -138,7 +139,7 @@ function StepOptions({ recording: { demo, text, recorder }, index, editAndFocus 
       )}
       {joined(demo.steps[index - 1]!, step) && (
         <button type="button" onClick={() => editAndFocus(() => recorder.joinWithPrevious())}>
-          {text.join({ step: index - 1 })}
+          {text.join({ step: index })}
         </button>
       )}
       {!step.run && (

@@ -71,3 +71,15 @@ export function joined(first: RecordedStep, second: RecordedStep): RecordedStep 
     ? { ...first, caption, interventions, duration, ...(question && { question }) }
     : null;
 }
+
+/** Cables tapped in quick succession make one cut, or one repair. Null if `added` does not continue `step`. */
+export function withMoreCables(
+  step: RecordedStep,
+  added: readonly Intervention[],
+): RecordedStep | null {
+  const [first, second, ...others] = [...step.interventions, ...added];
+  if (step.interventions.length !== 1 || others.length > 0 || step.caption !== '') return null;
+  if ((first?.kind !== 'cut' && first?.kind !== 'heal') || second?.kind !== first.kind) return null;
+  const fibres = [...new Set([...first.fibres, ...second.fibres])];
+  return { ...step, interventions: [{ after: 0, kind: first.kind, fibres }] };
+}

@@ -10,6 +10,7 @@ import { workForm } from '../../../src/features/record/work-form.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import releasedLesson from '../../released/edbeb77c/lesson.json' with { type: 'json' };
 import storage from '../../released/edbeb77c/storage.json' with { type: 'json' };
+import { ISLAND } from '../../shell/runs.ts';
 import { change, click, find, get } from '../../shell/user.ts';
 import { renderLessonApp } from '../learn/render-lesson.ts';
 
@@ -28,6 +29,7 @@ async function startRecording() {
   const perform = (action: () => void): void => {
     act(action);
     house.settle();
+    act(() => app.player.finish());
     house.until(({ guided }) => guided?.phase === 'done');
   };
   const press = (name: string | RegExp) => perform(() => click(name));
@@ -67,14 +69,14 @@ it('steps are reordered, inserted, joined and deleted with their captions, and U
   const { house, app, perform, press, kinds } = await startRecording();
   press(CUT);
   perform(() => house.actions.pay('asha', 100));
-  write('Caption of step 2', 'Refused.');
+  write('Caption of step 3', 'Refused.');
   press('Move earlier');
   expect(kinds()).toEqual(['invoke']);
-  expect(screen.getByLabelText('Caption of step 1')).toHaveValue('Refused.');
+  expect(screen.getByLabelText('Caption of step 2')).toHaveValue('Refused.');
   expect(screen.getByText(/Check their captions/)).toBeVisible();
   perform(() => house.actions.read('ravi'));
   const { run } = house.state();
-  press('Join with step 1');
+  press('Join with step 2');
   expect(house.state().run).toEqual(run);
   press('Delete the step');
   expect(names()).toEqual([CUT]);
@@ -102,6 +104,15 @@ it('an early action waits for the result of the step before it, unless the autho
   expect(house.state().run.interventions.at(-1)).toMatchObject({ kind: 'heal', at: playhead + 1 });
 });
 
+it('cables tapped in quick succession are one step', async () => {
+  const { house } = await startRecording();
+  for (const fibre of ISLAND) {
+    act(() => house.actions.cut([fibre]));
+    house.settle();
+  }
+  expect(names()).toEqual([CUT]);
+});
+
 it('there is no link until the question is whole, and then it holds the last keystroke', async () => {
   const { house, press } = await startRecording();
   const expectRefusal = async (problem: string) => {
@@ -113,7 +124,7 @@ it('there is no link until the question is whole, and then it holds the last key
   await expectRefusal('no steps yet');
   press(CUT);
   click('Ask a question first');
-  await expectRefusal('Step 1: Write the question');
+  await expectRefusal('Step 2: Write the question');
   write('Question', '<b>Who</b> answers? {x}');
   click('Add an option');
   await expectRefusal('is empty');
@@ -152,7 +163,7 @@ it('a preview returns to the recorder, and a second recording leaves the first a
 it('a step beyond the limit is kept, and the author is told to shorten the demo', async () => {
   const { recorder, perform, press } = await startRecording();
   perform(() => Array.from({ length: 24 }).forEach(() => recorder.insert(EMPTY_STEP)));
-  expect(screen.getByText(/23 steps at most/)).toBeVisible();
+  expect(screen.getByText(/24 steps at most/)).toBeVisible();
   press('Delete the step');
   expect((await sharedLesson()).steps).toHaveLength(24);
 });
