@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { build } from 'vite';
 
-export async function bundle(root, name, folder) {
+/** Bundles `entry` and its dependencies into the one file `folder/name.mjs`. */
+export async function bundle(root, name, folder, entry = `src/cli/${name}.ts`) {
   await build({
     configFile: false,
     root,
@@ -9,7 +10,7 @@ export async function bundle(root, name, folder) {
     publicDir: false,
     ssr: { noExternal: true, external: ['vite', 'playwright'] },
     build: {
-      ssr: join(root, 'src', 'cli', `${name}.ts`),
+      ssr: join(root, entry),
       outDir: folder,
       emptyOutDir: true,
       target: 'node20',

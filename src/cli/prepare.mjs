@@ -1,4 +1,4 @@
-/** Builds dist/ (the page) and dist-cli/ (the CLI). Runs as npm's `prepare`, since git installs do not run `prepack`. */
+/** Builds dist/ (the page) and dist-cli/ (the CLI and library). Runs as npm's `prepare`, since git installs do not run `prepack`. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -48,7 +48,7 @@ if (!isInstallingOwnDependencies()) {
   if (isGlobal && isNpmClone) unlinkClone();
   if (isGlobal && !existsSync(join(root, 'node_modules', 'vite'))) installDependencies();
   const { build } = await import('vite');
-  const { bundle } = await import('./bundle.mjs');
+  const { buildPackage } = await import('./build-package.mjs');
   await build({ root, logLevel: 'warn' });
-  await bundle(root, 'installed', join(root, 'dist-cli'));
+  await buildPackage(root, join(root, 'dist-cli'));
 }

@@ -1,7 +1,8 @@
 import type { Aliases } from '../formats/scenario/aliases.ts';
 
-interface SchemaNode {
+export interface SchemaNode {
   readonly properties?: Readonly<Record<string, SchemaNode>>;
+  readonly description?: string;
   readonly required?: readonly string[];
   readonly items?: SchemaNode | boolean;
   readonly additionalProperties?: SchemaNode | boolean;
@@ -42,7 +43,7 @@ function aliasedFields(node: SchemaNode, { fields }: Aliases, pointer: string): 
     const $ref = `${pointer}/properties/${plain}`;
     properties[plain] = withAliases(field, fields[name] ?? {}, $ref);
     if (plain === name) continue;
-    properties[name] = { $ref, description: `The released name of ${plain}.` };
+    properties[name] = { $ref, description: `An older name of ${plain}. ${field.description}` };
     allOf.push(
       node.required?.includes(name)
         ? { oneOf: [having(plain), having(name)] }

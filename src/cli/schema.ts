@@ -4,6 +4,7 @@ import { DEFAULTED_FIELDS } from '../engine/internal.ts';
 import { SCENARIO_ALIASES } from '../formats/scenario/alias-tables.ts';
 import {
   schemaDescriptions,
+  schemaField,
   schemaMeans,
   schemaTime,
   schemaTitle,
@@ -32,7 +33,7 @@ export function scenarioJsonSchema(): string {
     description: schemaMeans,
     ...whole,
     // Allow `$schema`, by which code editors find this schema. The engine never sees it.
-    properties: { $schema: { type: 'string' }, ...(whole['properties'] as Node) },
+    properties: { $schema: schemaField, ...(whole['properties'] as Node) },
     $defs: {
       [LATENCY.named]: {
         anyOf: [

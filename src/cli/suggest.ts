@@ -1,6 +1,8 @@
 import { closestMatch } from 'leven';
 import type { CliWords } from '../i18n/cli/index.ts';
 
+const sortedLetters = (word: string): string => word.split('').sort().join('');
+
 /** Adds "Did you mean …?" to `message` if `typed` is the start of just one known name, or a slip away from one. */
 export function withSuggestion(
   message: string,
@@ -12,10 +14,12 @@ export function withSuggestion(
   const [word, names] = [bare(typed), known.map(bare)];
   if (word.length < 3) return message;
   const completions = names.filter((name) => name.startsWith(word));
+  // Edit distance counts two swapped letters as two slips, so "sede" would be as close to "mode" as to "seed".
+  const swapped = names.find((name) => sortedLetters(name) === sortedLetters(word));
   const closest =
     completions.length === 1
       ? completions[0]
-      : closestMatch(word, names, { maxDistance: word.length > 3 ? 2 : 1 });
+      : (swapped ?? closestMatch(word, names, { maxDistance: word.length > 3 ? 2 : 1 }));
   const name = known.find((one) => bare(one) === closest);
   return name === undefined ? message : `${message} ${usage.didYouMean({ name })}`;
 }

@@ -2,11 +2,12 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { TIME_TEXT } from '../engine/index.ts';
 import { ownScenario, systemSchema } from '../engine/internal.ts';
-import type { SystemRecord } from '../engine/internal.ts';
 import { SYSTEM_ALIASES } from '../formats/scenario/alias-tables.ts';
-import { systemDescriptions, systemMeans, systemTitle } from '../i18n/cli/schema.ts';
+import { schemaField } from '../i18n/cli/schema.ts';
+import { systemMeans, systemTitle } from '../i18n/cli/system-schema.ts';
 import { withAliases } from './schema-aliases.ts';
 import { scenarioJsonSchema } from './schema.ts';
+import { withDescriptions } from './system-descriptions.ts';
 
 type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;
@@ -49,15 +50,15 @@ function mapped(part: unknown, replace: (part: Node) => unknown): unknown {
 /** A scenario inside a system takes the file's `version`, so it is described field by field. */
 function innerScenario(): Node {
   const { properties, required } = JSON.parse(scenarioJsonSchema()) as {
-    properties: Node;
+    properties: Record<string, Node>;
     required: string[];
   };
   return {
     type: 'object',
     properties: Object.fromEntries(
-      Object.keys(properties).map((name) => [
+      Object.entries(properties).map(([name, { description }]) => [
         name,
-        { $ref: `scenario.schema.json#/properties/${name}` },
+        { $ref: `scenario.schema.json#/properties/${name}`, description },
       ]),
     ),
     required: required.filter((name) => name !== 'version'),
@@ -102,21 +103,15 @@ export function systemJsonSchema(): string {
         return isMeasure ? { oneOf: mergedByMeasure(json.oneOf as Node[]) } : undefined;
       },
     });
-    return node;
+    return withDescriptions(node as Node);
   };
   const { properties, ...root } = convert(systemSchema);
-  const fields = Object.entries(properties as Record<keyof SystemRecord | 'version', Node>).map(
-    ([name, field]) => [
-      name,
-      { ...field, description: systemDescriptions[name as keyof SystemRecord | 'version'] },
-    ],
-  );
   const described = {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: systemTitle,
     description: systemMeans,
     ...root,
-    properties: { $schema: { type: 'string' }, ...Object.fromEntries(fields) },
+    properties: { $schema: schemaField, ...(properties as Node) },
     $defs: definitions,
   };
   return `${JSON.stringify(withAliases(described, SYSTEM_ALIASES))}\n`;

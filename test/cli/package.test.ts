@@ -1,12 +1,12 @@
 /** Installs the package in an empty folder as the manual describes. PROVE=1 also tests a rebuild and a git install. */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
-import { rmSync, symlinkSync } from 'node:fs';
+import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
-import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import { PAGES, commandsOf } from '../docs/pages.ts';
+import * as engine from '../../src/engine/index.ts';
+import { PAGES, blocksOf, commandsOf, pageAt } from '../docs/pages.ts';
 import { root } from './command.ts';
 import { copySources, shellOrThrow, withServer, shell } from './shell.ts';
 
@@ -32,7 +32,7 @@ async function fromTarball(source: string): Promise<string> {
   } else {
     for (const name of ['dist', 'package.json', 'README.md', 'LICENSE'])
       cpSync(join(root, name), join(source, name), { recursive: true });
-    const build = `import('./src/cli/bundle.mjs').then((m) => m.bundle('.', 'installed', process.argv[1]))`;
+    const build = `import('./src/cli/build-package.mjs').then((m) => m.buildPackage(process.cwd(), process.argv[1]))`;
     await shellOrThrow(`node -e "${build}" "${source}/dist-cli"`, root);
     // npm 10 runs `prepare` despite --ignore-scripts. Setting the script shell to `true` makes it a no-op.
     await shellOrThrow('npm pack --ignore-scripts --script-shell true', source);
@@ -77,17 +77,20 @@ describe.each(INSTALL_SOURCES)(
       await shellOrThrow(`${install} --prefix . && chmod -R a-w node_modules`, folder);
     }, LONG);
 
-    test('contains only the built page and one script, with no dependencies or source maps', () => {
+    test('contains only the built page, command and library, with no dependencies or source maps', () => {
       const packages = readdirSync(join(folder, 'node_modules')).filter((name) => name[0] !== '.');
       expect(packages).toEqual(['cap-local']);
       const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
       expect(
-        files.filter((file) => !file.startsWith('dist/') || file.endsWith('.map')).sort(),
+        files
+          .filter((file) => !/^dist\/|^dist-cli\/engine\//.test(file) || file.endsWith('.map'))
+          .sort(),
       ).toEqual([
         'LICENSE',
         'README.md',
         'dist',
         'dist-cli',
+        'dist-cli/engine',
         'dist-cli/installed.mjs',
         'package.json',
       ]);
@@ -132,9 +135,38 @@ describe.each(INSTALL_SOURCES)(
 
     test('the `simulate` command prints the same trace hash as a run from the sources', async () => {
       const run = { scenario: 'mumbai', seed: 1, settings: [], interventions: [] };
-      const { report } = simulateRun({ ...run, engineRevision: ENGINE_REVISION }, 2_000_000);
+      const { report } = simulateRun({ ...run, engineRevision: engine.ENGINE_REVISION }, 2_000_000);
       const printed = await shellOrThrow(`${direct} simulate mumbai --until 2s --json`, folder);
       expect(JSON.parse(printed).traceHash).toBe(report.traceHash);
+    });
+
+    // Without `skipLibCheck`, so that a broken import in the declarations cannot turn a type into `any`.
+    const tsc = `"${join(root, 'node_modules/.bin/tsc')}" --strict --module nodenext --target es2023`;
+
+    test('the manual’s TypeScript examples type-check, and print what the manual shows', async () => {
+      const { text } = pageAt('src/docs/api.md');
+      const examples = blocksOf(text, 'ts');
+      expect(examples).not.toEqual([]);
+      examples.forEach((code, at) => writeFileSync(join(folder, `example-${at}.mts`), code));
+      await shellOrThrow(`${tsc} example-*.mts`, folder);
+      for (const at of examples.keys())
+        expect(await shellOrThrow(`node example-${at}.mjs`, folder)).toBe(
+          blocksOf(text, 'text')[at],
+        );
+    });
+
+    test('the library’s types reject an unknown mode', async () => {
+      const code = `import type { Run } from 'cap-local/engine'; export const mode: Run['mode'] = 'ca';`;
+      writeFileSync(join(folder, 'wrong.mts'), code);
+      expect((await shell(`${tsc} --noEmit wrong.mts`, folder)).stdout).toContain(
+        `'"ca"' is not assignable`,
+      );
+    });
+
+    test('`cap-local/engine` has every export of the engine', async () => {
+      const code = `import('cap-local/engine').then((all) => console.log(Object.keys(all).join()))`;
+      const names = (await shellOrThrow(`node -e "${code}"`, folder)).trim().split(',');
+      expect(names.sort()).toEqual(Object.keys(engine).sort());
     });
 
     test('a batch of runs, which uses worker threads, completes', async () => {

@@ -3,10 +3,12 @@ import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioJsonSchema } from '../../src/cli/schema.ts';
+import { systemJsonSchema } from '../../src/cli/system-schema.ts';
 import { BUILT_IN, LIMITS } from '../../src/engine/index.ts';
 import { respelledScenario } from '../../src/engine/run/respell.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { schemaDescriptions, schemaTitles } from '../../src/i18n/cli/schema.ts';
+import { readingDescriptions, systemDescriptions } from '../../src/i18n/cli/system-schema.ts';
 import { RICH } from '../links/rich.ts';
 import { command } from './command.ts';
 import { forAll } from '../for-all.ts';
@@ -28,6 +30,41 @@ test('the published schema equals the generated one and the output of the schema
 test('the published schema includes every title and description from the message catalogue', () => {
   const texts = [...Object.values(schemaDescriptions), ...Object.values(schemaTitles)];
   expect(texts.filter((text) => !published.includes(JSON.stringify(text)))).toEqual([]);
+});
+
+/** Lists the properties that lack a sentence of three words or more. */
+function undescribed(node: unknown, path = '#'): string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const { properties = {} } = node as { properties?: Record<string, { description?: string }> };
+  return [
+    ...Object.entries(properties)
+      .filter(([, { description = '' }]) => !/ .+ .+\.$/.test(description))
+      .map(([name]) => `${path}/properties/${name}`),
+    // `allOf` defines no property: it only forbids giving a field under both of its names.
+    ...Object.entries(node).flatMap(([key, part]) =>
+      key === 'allOf' ? [] : undescribed(part, `${path}/${key}`),
+    ),
+  ];
+}
+
+test.each([
+  ['scenario', scenarioJsonSchema],
+  ['system', systemJsonSchema],
+])('every property of the %s schema has a description', (_, schema) => {
+  expect(undescribed(JSON.parse(schema()))).toEqual([]);
+});
+
+test('the check for descriptions finds a nested property without one', () => {
+  const properties = { a: {}, b: { description: 'Id of a place.' } };
+  expect(undescribed({ oneOf: [{ items: { properties } }] })).toEqual([
+    '#/oneOf/0/items/properties/a',
+  ]);
+});
+
+test('the system schema uses every description of its catalogue', () => {
+  const schema = systemJsonSchema();
+  const texts = [...Object.values(systemDescriptions), ...Object.values(readingDescriptions)];
+  expect(texts.filter((text) => !schema.includes(JSON.stringify(text)))).toEqual([]);
 });
 
 test.each([...BUILT_IN, RICH].map((scenario) => [scenario.name, scenario] as const))(

@@ -27,9 +27,9 @@ export const SYSTEMS = {
     json: JSON_OPTION,
   },
   examples: [
-    ['See which systems there are', '--list'],
+    ['Measure the claims of one system', 'trains --runs 5'],
     ['Start a system of your own', '--starter > my-system.json'],
-    ['Measure its claims', 'my-system.json --runs 5'],
+    ['Play its demos', 'my-system.json --demos'],
   ],
   exitCodes: { 1: 'A claim does not hold, or a step of a demo was never reached' },
 } as const satisfies CommandDefinition;

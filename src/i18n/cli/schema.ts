@@ -7,6 +7,11 @@ export const schemaMeans =
   'Places, cables, machines, services, clients and a timeline of faults. All times are whole microseconds, or texts with a unit such as "15 ms". References (which place, cable, machine, client) are checked when the file is opened.';
 export const schemaTime = 'A number and its unit: us, µs, ms, s, min or h.';
 
+export const schemaField = {
+  type: 'string',
+  description: 'Where an editor finds this schema. It has no effect on the run.',
+};
+
 /** Titles of array items and map values, by path. */
 export const schemaTitles: Readonly<Record<string, string>> = {
   'sites[]': 'Place',
@@ -35,7 +40,7 @@ export const schemaTitles: Readonly<Record<string, string>> = {
 };
 
 export const schemaDescriptions: Readonly<Record<string, string>> = {
-  version: 'Of this format.',
+  version: 'The version of the file format.',
   name: 'What the scenario is called: one line, in any script.',
   duration: 'How long the scenario runs.',
   detectionDelay: 'How long after a cut or a repair the routing tables learn of it.',
@@ -43,8 +48,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'What becomes of a message that a fibre loses. tcp, the default: its sender retransmits it. datagram: it is gone.',
   sites: 'Places on the map.',
   id: 'Unique in its list; other fields refer to it.',
-  lon: 'Degrees east.',
-  lat: 'Degrees north.',
+  lon: 'Longitude, in degrees east.',
+  lat: 'Latitude, in degrees north.',
   'clients[].lon': 'Where the person stands, if not at the place itself; only together with lat.',
   'clients[].lat': 'Where the person stands, if not at the place itself; only together with lon.',
   region: 'Data centre for LOCAL and EACH levels; places without one share the default.',
@@ -53,18 +58,18 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'cuts[].fibres': 'Ids of the cables that are cut.',
   a: 'Id of the place at one end.',
   b: 'Id of the place at the other end.',
-  latency: 'One way. Routes are chosen by it alone.',
+  latency: 'One-way latency. Messages take the route with the least.',
   reverse: 'From b to a, where that direction has another latency.',
   classes: 'By class of message, both ways, in place of latency and reverse.',
-  request: 'A request from one replica to another on behalf of a client.',
-  copy: 'Data sent to a replica.',
-  vote: 'A request for a vote.',
-  answer: 'An answer.',
-  beat: 'A heartbeat.',
-  repair: 'Anti-entropy, hints and read repair.',
-  'vote-reply': 'The answer to a request for a vote.',
-  'beat-reply': 'The answer to a heartbeat.',
-  'repair-reply': 'The answer to a repair.',
+  request: 'Latency of a request from one replica to another on behalf of a client.',
+  copy: 'Latency of data sent to a replica.',
+  vote: 'Latency of a request for a vote.',
+  answer: 'Latency of a reply.',
+  beat: 'Latency of a heartbeat.',
+  repair: 'Latency of anti-entropy, hints and read repair.',
+  'vote-reply': 'Latency of the reply to a request for a vote.',
+  'beat-reply': 'Latency of the reply to a heartbeat.',
+  'repair-reply': 'Latency of the reply to a repair.',
   'copy-reply': 'The acknowledgement of data sent to a replica; absent: like every answer.',
   loss: 'Probability that a message that enters is lost.',
   duplication:
@@ -75,7 +80,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   from: 'Id of the place where the route begins.',
   to: 'Id of the place where the route ends.',
   remoteExtra: 'Added to every crossing of a cable that joins two regions.',
-  hosts: 'Machines.',
+  hosts: 'The machines that run replicas, each at a place.',
   'services.*.hosts': 'Ids of the machines that hold a replica.',
   'services.*.keys': 'The kind of data of keys that are not wallets, by key name or prefix.',
   'services.*.keys.*.kind': 'The kind of data.',
@@ -236,8 +241,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   onlyReads: 'Its phone offers only reads, like a passenger’s view of a station board.',
   retries: 'How often a failed operation is tried again before the deadline.',
   retryAfter: 'Without any answer for this long the request is sent again, within retries.',
-  key: 'A wallet of the service.',
-  workload: 'Absent: a phone that the user operates.',
+  key: 'A key of the service, such as a wallet.',
+  workload: 'The requests that the client sends by itself. Absent: a phone that the user operates.',
   follows: 'Reads back what another client wrote; in place of a workload.',
   'clients[].follows.client': 'Id of the client that writes.',
   after: 'How long after each acknowledged write its read begins.',
@@ -246,8 +251,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   gapMax: 'Greatest time between two operations.',
   'clients[].workload.start': 'When the first gap begins.',
   'crowd.start': 'When the first gap begins.',
-  end: 'Absent: until the end.',
-  keys: 'Wallets that are drawn from.',
+  end: 'When the requests stop. Default: at the end of the run.',
+  keys: 'The keys from which each request picks one at random.',
   phase: 'Time from the start to the first operation; default: drawn, up to gapMax.',
   'crowd.key': 'Name of the first and busiest wallet, which may be a phone’s; default: family-1.',
   turns: 'The first client at each site only pays, and these clients take turns.',
@@ -311,7 +316,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   rush: 'A period with a higher arrival rate.',
   'clients[].workload.rush.start': 'When it begins.',
   'clients[].workload.rush.end': 'When it is over.',
-  times: 'How many times as often.',
+  times: 'The factor by which the request rate rises.',
   breaker: 'Circuit breaker: new payments that need a silent service are refused for a while.',
   'services.*.raft.breaker.after': 'How many timeouts in a row open it.',
   'services.*.raft.breaker.pause': 'How long it stays open before a trial.',
@@ -333,7 +338,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'What the page looks at: a service, and one of its keys; absent: the first phone’s, else the first.',
   cuts: 'Named network partitions, on the keys 1 2 3.',
   where: 'For each cable, where along it from end a the cut is drawn, per mille.',
-  groups: 'The sides it makes.',
+  groups: 'The sides of the partition.',
   timeline: 'Interventions: faults and requests, each at its time.',
   'timeline[].id': 'Unique in the timeline; settings name the entry by it, as in timeline.ID.at.',
   by: 'Who or what decided it, such as operator or rain. It has no effect on the run.',
@@ -346,7 +351,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'An operation of the kind of data. set: add, remove. text: insert, remove, write.',
   fields:
     'The operation’s arguments. set: item. text: text; at, a place in what its client saw last; count.',
-  amount: 'Rupees.',
+  amount: 'The amount to pay, add or set; for money, in rupees.',
   pairs: 'Machines, [from, to]; one way each.',
   offset: 'How far the clock is ahead from now on.',
   path: 'fibres.ID.loss, fibres.ID.extra, hosts.ID.disk or waitingRoom.rate.',
@@ -356,18 +361,18 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   deed: 'drop: it is lost where it is. double: it is duplicated. hold: it waits at its receiver. release: it is let go.',
   message:
     'One message, by what it is for. If it is not on its way then, it is met when it comes, while its client waits.',
-  'timeline[].message.class': 'What it is for.',
+  'timeline[].message.class': 'The class of the message, such as a vote or a heartbeat.',
   between:
     'Hosts, from and to. Absent: between a client and the host it uses, a request there or an answer back.',
   relayed: 'A client’s request that one host passes on to another, or what came of it there.',
   serves: 'The operation it serves; absent: none.',
-  'timeline[].message.serves.client': 'Whose operation.',
-  operation: 'Which of theirs, counted from 0.',
+  'timeline[].message.serves.client': 'Id of the client that invoked the operation.',
+  operation: 'The number of the operation among that client’s, counted from 0.',
   nth: 'Which of several alike that are on their way, in the order in which they left. Default 0.',
   tells:
     'The number that the client’s next read returns, in its machine’s place. Absent: its next request is refused.',
   invariants: 'Invariants, and the modes or strategies that guarantee them.',
-  'invariants[].name': 'Which invariant.',
+  'invariants[].name': 'The invariant to check.',
   'cuts[].groups[].name': 'Id of the side’s name.',
   promisedIn: 'Modes and strategies that guarantee it.',
   strategies:
@@ -375,41 +380,14 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'strategies.*[].path': 'A field of the scenario, as `--set` takes it.',
   'strategies.*[].value':
     'What is put there: a text, a number, true or false, or a list of texts and numbers.',
-  note: 'For whoever reads the file.',
-  micros: 'Always this long.',
-  min: 'At least this long.',
-  max: 'At most this long.',
-  mean: 'This long on average.',
-  scale: 'At least this long.',
-  alpha: 'The greater, the shorter the tail.',
-  parts: 'Drawn by weight.',
-  weight: 'Against the weights of the other parts.',
-  of: 'A latency of its own.',
-};
-
-export const systemTitle = 'CAP Local system, version 1';
-export const systemMeans =
-  'A scenario with its readings, claims, controls, demos and text. Only version and scenario are required. References are checked when the file is opened.';
-export const systemDescriptions = {
-  version: 'The version of the format.',
-  scenario: 'The topology, services, clients and strategies.',
-  freePlay: 'The page and simulate start without the scenario’s timeline, which only claims use.',
-  choices: 'What the row of modes offers: strategies, modes, and "default" for no strategy.',
-  scoreboard:
-    'The table’s columns where no chapter gives them, each perhaps with a condition that must hold.',
-  views: 'The keys between which the viewer can switch.',
-  sliders: 'Settings with a few named steps, which combine with any choice.',
-  chapters: 'Groups of demos that share a table, each with up to three readings as its columns.',
-  clock: 'The time of day in the story: how much of the run one of its hours is.',
-  mechanism: 'The view under the map: a queue, a log for each replica, request lanes, or values.',
-  track: 'A client that travels between two sites and writes the time, and one that watches it.',
-  tries: 'Demonstrations that the page plays by itself.',
-  endings: 'The first whose conditions hold sums up the run.',
-  readings: 'Numbers of a run, by name.',
-  variants: 'Changes to the scenario, by name, for claims and the grid.',
-  grid: 'Its columns are the variants that Try it yourself offers.',
-  teaches: 'The group of the gallery that lists a built-in system.',
-  preview: 'A typical run of the system. The page does not use it.',
-  claims: 'Ranges in which readings must lie.',
-  text: 'Sentences by language and key. {name} stands for the value of a reading.',
+  note: 'A comment. It has no effect on the run.',
+  micros: 'The constant latency.',
+  min: 'The least latency.',
+  max: 'The greatest latency.',
+  mean: 'The mean latency.',
+  scale: 'The scale of the Pareto distribution, which is its least latency.',
+  alpha: 'The shape of the Pareto distribution: the greater, the shorter its tail.',
+  parts: 'The distributions of the mixture; each draw picks one by weight.',
+  weight: 'How often this part is picked, relative to the others.',
+  of: 'The latency distribution of this part.',
 };

@@ -1,0 +1,38 @@
+import { schemaDescriptions } from '../i18n/cli/schema.ts';
+import { readingDescriptions, systemDescriptions } from '../i18n/cli/system-schema.ts';
+import type { SchemaNode } from './schema-aliases.ts';
+
+/** A demo's action and a variant's timeline entry have the fields of a scenario's timeline entry. */
+const INTERVENTION = /^.*\.(action|timeline\[\])(?=\.)/;
+
+function descriptionOf(path: string, { properties = {} }: SchemaNode): string | undefined {
+  const parts = path.split('.');
+  const name = parts.at(-1)!;
+  if ('measure' in properties || 'op' in properties) return readingDescriptions[name];
+  const own = parts.map((_, at) => systemDescriptions[parts.slice(at).join('.')]).find(Boolean);
+  if (own !== undefined) return own;
+  if (INTERVENTION.test(path))
+    return schemaDescriptions[path.replace(INTERVENTION, 'timeline[]')] ?? schemaDescriptions[name];
+  return parts.includes('mechanism') ? readingDescriptions[name] : undefined;
+}
+
+/** Adds a description to each property in a part of the system schema. */
+export function withDescriptions(node: SchemaNode, path = ''): SchemaNode {
+  const { properties, items, additionalProperties, oneOf, anyOf } = node;
+  const described = ([name, field]: [string, SchemaNode]) => {
+    const at = `${path}.${name}`;
+    return [name, { ...withDescriptions(field, at), description: descriptionOf(at, node) }];
+  };
+  return {
+    ...node,
+    ...(properties && {
+      properties: Object.fromEntries(Object.entries(properties).map(described)),
+    }),
+    ...(typeof items === 'object' && { items: withDescriptions(items, `${path}[]`) }),
+    ...(typeof additionalProperties === 'object' && {
+      additionalProperties: withDescriptions(additionalProperties, `${path}.*`),
+    }),
+    ...(oneOf && { oneOf: oneOf.map((one) => withDescriptions(one, path)) }),
+    ...(anyOf && { anyOf: anyOf.map((one) => withDescriptions(one, path)) }),
+  };
+}

@@ -1,0 +1,104 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import manifest from '../../package.json';
+import { commandsFor } from '../../src/cli/commands.ts';
+import { systems } from '../../src/cli/systems.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { command, root } from './command.ts';
+import { scratchFolder } from './scratch.ts';
+import { shell, shellOrThrow } from './shell.ts';
+
+const COMMANDS = new Map(commandsFor('dist').map((one) => [one.definition.name as string, one]));
+const cli = `node "${join(root, 'src/cli/launch.mjs')}"`;
+const { folder, put } = scratchFolder();
+put('round-trips.csv', 'Mumbai,Delhi,28\nMumbai,Chennai,24\nDelhi,Chennai,38\n');
+
+test.each([...COMMANDS])(
+  'the help of %s explains every option and has examples',
+  async (name, run) => {
+    const help = await run(['--help'], (one) => `cap-local ${one}`);
+    for (const option of Object.keys(run.definition.options))
+      expect(help).toMatch(new RegExp(`^  (-\\w, )?--${option}( <\\S+>)?  +[A-Z]`, 'm'));
+    expect(help).toMatch(new RegExp(`^Examples:\n  # .+\n  cap-local ${name} `, 'm'));
+  },
+);
+
+test('`help COMMAND` prints that command’s help, and `--version` the version', async () => {
+  expect((await command(['help', 'systems'])).stdout).toBe(await systems(['-h']));
+  expect((await command(['--version'])).stdout).toBe(`${manifest.version}\n`);
+});
+
+test.each([
+  ['simulate mumbai --sede 3', 'Did you mean --seed?'],
+  ['simulate mumbai -json', 'Did you mean --json?'],
+  ['simulate mumbai --print', 'Did you mean --print-scenario?'],
+  ['simulate mumbai --mode tuneable', 'Did you mean tunable?'],
+  ['simulate mumbay', 'Did you mean mumbai?'],
+  ['simulate mumbai --colour', /Unknown option "--colour"\.$/],
+  ['simulate mumbai --history --json', '--history needs a value.'],
+  ['simulate mumbai --json=true', '--json takes no value.'],
+  ['swarm mumbai', 'Unexpected "mumbai"'],
+  ['systems --list --demos', '--list does not go with --demos'],
+])('`%s` is refused with: %s', async (line, message) => {
+  const [name, ...rest] = line.split(' ');
+  await expect(COMMANDS.get(name!)!(rest)).rejects.toThrow(message);
+});
+
+test('a misspelled command gets a suggestion', async () => {
+  expect(await command(['simualte'])).toEqual({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringContaining('Did you mean simulate?'),
+  });
+});
+
+test('`systems --list` has every system, with its translated title and its strategies', async () => {
+  const rows = JSON.parse((await systems(['--list', '--json', '--lang', 'hi'])) as string);
+  expect(rows).toHaveLength(BUILT_IN_SYSTEMS.length);
+  expect(rows).toContainEqual({
+    name: 'trains',
+    title: expect.stringMatching(/\p{Script=Devanagari}/u),
+    strategies: expect.arrayContaining(['wait']),
+  });
+});
+
+describe('`-` reads standard input', () => {
+  test('a piped scenario gives the same run as the original', async () => {
+    const hash = async (line: string): Promise<string> =>
+      JSON.parse(await shellOrThrow(`${line} --until 1s --json`, folder)).traceHash;
+    expect(await hash(`${cli} simulate mumbai --print-scenario | ${cli} simulate -`)).toBe(
+      await hash(`${cli} simulate mumbai`),
+    );
+  });
+
+  test.each([
+    ['printf "{\\n,"', 'systems', /^stdin, line 2/],
+    ['yes', 'simulate', /^stdin: /],
+    ['true', 'decide', /^stdin: /],
+    ['echo nonsense', 'check', /stdin/],
+  ])('the output of `%s` is refused by %s @ci', async (source, name, message) => {
+    expect(await shell(`${source} | ${cli} ${name} -`, folder)).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(message),
+    });
+  });
+});
+
+// In order, since one example may read what another wrote. The other commands need a built page or a user's files.
+const EXAMPLES = ['simulate', 'check', 'swarm', 'battery', 'systems', 'decide', 'schema'].flatMap(
+  (name) => COMMANDS.get(name)!.definition.examples.map(([, rest]) => `${name} ${rest}`),
+);
+
+/** The slowest examples run only with PROVE=1. */
+const isRun = (example: string) => process.env['PROVE'] || !/^(decide|battery)/.test(example);
+
+test.each(EXAMPLES.filter(isRun))(
+  'the example `%s` works @ci',
+  async (example) => {
+    const line = example.replace(/--runs \d+/, '--runs 1').replace(/^decide/, '$& --runs 1');
+    const { code, stderr } = await shell(`${cli} ${line}`, folder);
+    expect(code, stderr).toBe(Number(/exits with (\d)/.exec(example)?.[1] ?? 0));
+    expect(stderr).not.toMatch(/^\s+at /m);
+  },
+  300_000,
+);
