@@ -26,7 +26,7 @@ export async function buildPackage(root, folder) {
 
 function emitDeclarations(root, folder) {
   const options =
-    '-p src/engine --rootDir src/engine --noEmit false --noCheck --declaration --emitDeclarationOnly';
+    '-p src/engine --rootDir src/engine --noEmit false --noCheck --emitDeclarationOnly';
   const command = ['node_modules/typescript/bin/tsc', ...options.split(' '), '--outDir', folder];
   execFileSync(process.execPath, command, { cwd: root, stdio: 'inherit' });
 }

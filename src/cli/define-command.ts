@@ -35,11 +35,14 @@ export function defineCommand<Definition extends CommandDefinition>(
   const command = async (argv: readonly string[], invocation = NPM_RUN) => {
     const language = languageOf(argv);
     const words = CLI_WORDS[language];
-    const { values, operands, unknown } = parse(argv, options, words);
     const refuse = (text: string): void => {
       if (!definition.ignoresUnknown) throw new UsageError(text);
       process.stderr.write(`${words.warnings.line({ text })}\n`);
     };
+    const bare = optionsWithoutValue(argv, options);
+    for (const option of bare) refuse(words.usage.wantsValue({ option }));
+    const complete = argv.filter((word) => !bare.includes(word));
+    const { values, operands, unknown } = parse(complete, options);
     if (unknown[0] !== undefined) refuse(unknownOptionText(unknown[0], options, words));
     if (!definition.ignoresUnknown)
       choice(words, '--lang', String(values['lang'] ?? language), COMMON_OPTIONS.lang.choices);
@@ -57,8 +60,7 @@ export function defineCommand<Definition extends CommandDefinition>(
   return Object.assign(command, { definition });
 }
 
-function parse(argv: readonly string[], options: OptionDefinitions, words: CliWords) {
-  requireValues(argv, options, words);
+function parse(argv: readonly string[], options: OptionDefinitions) {
   const parser = new Command().helpOption(false);
   const values: Record<string, string | boolean | string[]> = {};
   for (const [name, option] of Object.entries(options)) {
@@ -71,18 +73,13 @@ function parse(argv: readonly string[], options: OptionDefinitions, words: CliWo
 }
 
 /** Commander takes any next word as the value, so `--history --json` would write a file called "--json". */
-function requireValues(
-  argv: readonly string[],
-  options: OptionDefinitions,
-  { usage }: CliWords,
-): void {
-  for (const [at, option] of argv.entries()) {
-    if (option === '--') return;
-    const next = argv[at + 1];
-    const takesValue = option.startsWith('--') && options[option.slice(2)]?.value !== undefined;
-    if (takesValue && (next === undefined || /^-\D/.test(next)))
-      throw new UsageError(usage.wantsValue({ option }));
-  }
+function optionsWithoutValue(argv: readonly string[], options: OptionDefinitions): string[] {
+  const words = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
+  return words.filter((word, at) => {
+    const next = words[at + 1];
+    const takesValue = word.startsWith('--') && options[word.slice(2)]?.value !== undefined;
+    return takesValue && (next === undefined || /^-\D/.test(next));
+  });
 }
 
 function unknownOptionText(typed: string, options: OptionDefinitions, words: CliWords): string {

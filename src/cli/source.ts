@@ -87,12 +87,10 @@ function invalidFileError(path: string, words: CliWords, problems: readonly Prob
 }
 
 export function fileRun(path: string, words: CliWords): Source {
-  if (path !== STDIN.argument && !existsSync(path)) {
-    const message = words.usage.nothingCalled({ givenArgument: path });
+  const text = fileText(path, words, () => {
     const names = BUILT_IN.map(({ name }) => name);
-    throw new UsageError(withSuggestion(message, path, names, words));
-  }
-  const text = fileText(path, words);
+    return withSuggestion(words.usage.nothingCalled({ givenArgument: path }), path, names, words);
+  });
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
   throw invalidFileError(path, words, [read.problem, ...(read.otherProblems ?? [])]);
@@ -142,7 +140,11 @@ function placeIn(
   return [column === undefined ? problems.line(where) : problems.column(where)];
 }
 
-export function fileText(path: string, words: CliWords): string {
+export function fileText(
+  path: string,
+  words: CliWords,
+  missingText = () => words.usage.noFile({ path }),
+): string {
   try {
     if (path === STDIN.argument) {
       const bytes = readStandardInput(BYTES_MAX);
@@ -152,7 +154,7 @@ export function fileText(path: string, words: CliWords): string {
     const reason = (error as NodeJS.ErrnoException).code;
     throw new UsageError(
       reason === 'ENOENT'
-        ? words.usage.noFile({ path })
+        ? missingText()
         : words.usage.cannotRead({ path, reason: reason ?? words.unknownReason }),
     );
   }

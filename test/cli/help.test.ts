@@ -44,6 +44,13 @@ test.each([
   await expect(COMMANDS.get(name!)!(rest)).rejects.toThrow(message);
 });
 
+test('`schema` warns of an unknown option, and still exits with 0', async () => {
+  expect(await command(['schema', '--sytem'])).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('Did you mean --system?'),
+  });
+});
+
 test('a misspelled command gets a suggestion', async () => {
   expect(await command(['simualte'])).toEqual({
     code: 2,

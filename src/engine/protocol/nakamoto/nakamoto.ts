@@ -56,7 +56,7 @@ export interface NakamotoState {
   blocksMined: number;
 }
 
-interface Types {
+export interface Types {
   State: NakamotoState;
   Config: NakamotoConfig;
   /** Blocks that arrive together are journaled as one record, so that replay after a restart chooses the same chain. */
