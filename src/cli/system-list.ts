@@ -1,10 +1,15 @@
 import { BUILT_IN_SYSTEMS, loadText } from '../engine/internal.ts';
-import type { Language } from '../engine/internal.ts';
 import { json } from './chosen-run.ts';
-import { forTerminal } from './usage.ts';
+import type { CommandInput } from './define-command.ts';
+import type { SYSTEMS } from './definitions/systems.ts';
+import { UsageError, forTerminal } from './usage.ts';
 
 /** The output of `systems --list`. */
-export async function systemList(language: Language, asJson: boolean): Promise<string> {
+export async function systemList(input: CommandInput<typeof SYSTEMS>): Promise<string> {
+  const { values, positionals, language, words } = input;
+  const other = Object.keys(values).find((name) => !['list', 'json', 'lang'].includes(name));
+  const otherOption = other ? `--${other}` : positionals[0];
+  if (otherOption) throw new UsageError(words.usage.notBoth({ option: '--list', otherOption }));
   const rows = await Promise.all(
     BUILT_IN_SYSTEMS.map(async ({ scenario: { name, strategies = {} } }) => ({
       name,
@@ -12,7 +17,7 @@ export async function systemList(language: Language, asJson: boolean): Promise<s
       strategies: Object.keys(strategies),
     })),
   );
-  if (asJson) return json(rows);
+  if (values.json) return json(rows);
   const width = Math.max(...rows.map(({ name }) => name.length));
   const line = (name: string, text: string): string => `${name.padEnd(width)}  ${text}\n`;
   return rows

@@ -35,20 +35,12 @@ interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
   readonly says: string;
 }
 
-export const systems = defineCommand(SYSTEMS, runSystems);
+export const systems = defineCommand(SYSTEMS, (input) =>
+  input.values.list ? systemList(input) : runSystems(input),
+);
 
-async function runSystems({
-  values,
-  positionals,
-  language,
-  words,
-}: CommandInput<typeof SYSTEMS>): Promise<string | CommandResult> {
-  if (values.list) {
-    const other = Object.keys(values).find((name) => !['list', 'json', 'lang'].includes(name));
-    const otherOption = other ? `--${other}` : positionals[0];
-    if (otherOption) throw new UsageError(words.usage.notBoth({ option: '--list', otherOption }));
-    return systemList(language, values.json ?? false);
-  }
+async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string | CommandResult> {
+  const { values, positionals, language, words } = input;
   if (positionals.length > 1)
     throw new UsageError(words.usage.oneScenario({ givenArgument: positionals.join(', ') }));
   if (
