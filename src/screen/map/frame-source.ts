@@ -69,7 +69,7 @@ export function createFrameSource(
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
     // A paused demo is a picture to be read, in which frozen messages would be unexplained marks.
     if (!playing && demoIdOf({ guided }) !== null && app.store.getState().panel === null)
-      return { dots: [], epoch, isPaused: true };
+      return { dots: [], epoch: -1, isPaused: true };
     return {
       dots: dotsOf({
         frame: { ...frame, flights: exact },

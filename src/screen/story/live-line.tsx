@@ -35,6 +35,7 @@ function Figures() {
   const words = useMessages();
   const labels = useLazy(loadDashboard);
   const shell = useShell();
+  const isCompact = useBreakpoint('compact');
   const scenario = useApp((state) => state.scenario);
   const metrics = useApp((state) => metricsOf(state.summary));
   const isWholeRun = useApp((state) => state.showWholeRun);
@@ -59,7 +60,10 @@ function Figures() {
     if (down > 0) return text.withoutDown;
     if (firstTry && firstTry.answered < firstTry.closed)
       return labels.availability.firstTry({ answeredPercent: availabilityText(firstTry) });
-    return isInFault ? text.inFault : text.inTime;
+    if (!isInFault) return text.inTime;
+    return isCompact && verdict.text !== verdicts.unchecked
+      ? text.inFault
+      : `${text.inTime}, ${text.inFault}`;
   };
   const verdicts = words.outcomes.verdict;
   const gloss = new Map([

@@ -50,8 +50,7 @@ export const text = {
   'mechanism.one.ok': 'fresh answers',
   'mechanism.one.stale': 'stale reads',
   'mechanism.peak.summary': 'Busy Mumbai checks fewer copies; the rest, 5 of 9.',
-  'mechanism.one-way.title': 'Requests since nobody hears Delhi',
-  'mechanism.one-way.summary': 'QUORUM: 5 of 9 copies. LOCAL_QUORUM: own city only.',
+  'mechanism.one-way.title': 'Requests by city (LOCAL_QUORUM: asks only its own)',
   'reading.unanswered-in-fault': 'Unanswered',
   'reading.unanswered': 'Unanswered',
   'end.changes':

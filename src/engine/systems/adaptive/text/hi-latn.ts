@@ -51,8 +51,7 @@ export const text = {
   'mechanism.one.ok': 'taaza jawab',
   'mechanism.one.stale': 'stale reads',
   'mechanism.peak.summary': 'Busy servers kam copies se poochhte hain, baaki 5 se.',
-  'mechanism.one-way.title': 'Delhi ansuni hone ke baad ki requests',
-  'mechanism.one-way.summary': 'QUORUM: 9 mein se 5. LOCAL_QUORUM: sirf apna shehar.',
+  'mechanism.one-way.title': 'Har shehar ki requests (LOCAL_QUORUM: sirf apna shehar)',
   'reading.unanswered-in-fault': 'Jawab nahi',
   'reading.unanswered': 'Jawab nahi',
   'end.changes':

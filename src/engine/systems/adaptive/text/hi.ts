@@ -50,8 +50,7 @@ export const text = {
   'mechanism.one.ok': 'ताज़ा जवाब',
   'mechanism.one.stale': 'stale read',
   'mechanism.peak.summary': 'व्यस्त सर्वर कम कॉपियों से पूछते हैं, बाक़ी 5 से।',
-  'mechanism.one-way.title': 'दिल्ली अनसुनी होने के बाद की रिक्वेस्ट',
-  'mechanism.one-way.summary': 'QUORUM: 9 में से 5। LOCAL_QUORUM: सिर्फ़ अपना शहर।',
+  'mechanism.one-way.title': 'हर शहर की requests (LOCAL_QUORUM: सिर्फ़ अपना शहर)',
   'reading.unanswered-in-fault': 'जवाब नहीं',
   'reading.unanswered': 'जवाब नहीं',
   'end.changes':
