@@ -1,0 +1,99 @@
+/** A protocol whose steps are the user's handlers. */
+import { INITIAL } from '../../model.ts';
+import type { Input, Out, Protocol, ReplicaId } from '../../model.ts';
+import { loadedSandbox } from './load.ts';
+import { MILLISECOND, NodeMethods } from './node.ts';
+import { ProtocolError } from './problem.ts';
+import type { CustomConfig, CustomRecord, CustomState, CustomTypes, Handler } from './types.ts';
+import { initialVersion, toUserRequest } from './values.ts';
+
+const HEADER_BYTES = 40;
+
+function boot(self: ReplicaId, config: CustomConfig, journal: readonly CustomRecord[]): CustomState {
+  const store = new Map(
+    Object.entries(config.initial).map(([key, data]) => [key, initialVersion(key, data)]),
+  );
+  const list: string[] = [];
+  for (const { versions, listFrom, entries } of journal) {
+    for (const version of versions) store.set(version.key, version);
+    list.length = listFrom;
+    for (const entry of entries) list.push(entry);
+  }
+  return {
+    self,
+    replicas: [...config.hosts.keys()],
+    memory: '{}',
+    disk: journal.at(-1)?.disk ?? '{}',
+    list,
+    listSize: list.reduce((sum, entry) => sum + entry.length, 0),
+    store,
+    timers: new Map(),
+    printed: [],
+    recordsSinceSnapshot: journal.length,
+    randomDraws: 0,
+    usage: { second: 0, effects: 0, sent: 0 },
+    changed: [],
+    created: [],
+  };
+}
+
+/** The handler for an input, with its arguments as JSON. Null if the interface has none. */
+function dispatch(
+  state: CustomState,
+  input: Input<CustomTypes>,
+  out: Out<CustomTypes>,
+): readonly [Handler, ...string[]] | null {
+  if (input.kind === 'started') return ['onStart'];
+  if (input.kind === 'deliver') return ['onMessage', String(input.from), input.message.json];
+  if (input.kind === 'timeout') {
+    const name = input.timer.slice(0, input.timer.lastIndexOf('/'));
+    state.timers.delete(name);
+    return ['onTimer', JSON.stringify(name)];
+  }
+  if (input.kind !== 'invoke') return null;
+  const request = toUserRequest(input.request, state.self);
+  if (request) return ['onRequest', JSON.stringify(request)];
+  out.respond(input.request.id, { outcome: 'failed', why: 'unsupported', answeredBy: [] });
+  return null;
+}
+
+export const customProtocol: Protocol<CustomTypes> = {
+  name: 'custom',
+  agreesBy: 'versions',
+  boot,
+  step(state, input, config, out) {
+    const { self, replicas, list, memory, disk } = state;
+    const node = new NodeMethods(state, input, config, out);
+    const [handler, ...given] = dispatch(state, input, out) ?? [];
+    if (!handler) return node.commit(memory, disk);
+    const now = Math.floor(input.now / MILLISECOND);
+    const header = `[${[self, replicas.length, now, list.length, ...given].join()}]`;
+    const event = { handler, header, memory, disk, call: node.call.bind(node) };
+    try {
+      node.commit(...loadedSandbox().run(config.source, event));
+    } catch (error) {
+      if (!(error instanceof ProtocolError) || handler === 'onStart') throw error;
+      throw new ProtocolError({ ...error.problem, host: config.hosts[self]! });
+    }
+  },
+  clone: (state) => ({
+    ...state,
+    list: state.list.slice(),
+    store: new Map(state.store),
+    timers: new Map(state.timers),
+    usage: { ...state.usage },
+  }),
+  bytes: ({ json }) => HEADER_BYTES + json.length,
+  messageClass: ({ messageClass }) => messageClass,
+  carries: ({ carries }) => carries,
+  serves: ({ serves }) => serves,
+  facts: () => ({ role: 'member', term: 0, commitIndex: 0, lastApplied: 0, lastLogIndex: 0, hints: 0 }),
+  responsible: () => true,
+  deciders: ({ replicas }) => ({ groups: [replicas], since: 0 }),
+  held: ({ store }, key) => store.get(key)?.value ?? { id: INITIAL, data: null },
+  changed: ({ changed }) => changed,
+  created: ({ created }) => created,
+  versions: ({ store }) => [...store.values()],
+  versionOf: ({ store }, key) => store.get(key),
+  hintsFor: () => [],
+};

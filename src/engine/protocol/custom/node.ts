@@ -1,0 +1,244 @@
+/** The methods of `node`, for the duration of one event. Every argument comes from the user's code, and is checked. */
+import { hashIntegers, hashText32 } from '../../causality/hash.ts';
+import { SECOND } from '../../model.ts';
+import type { HeldVersion, Input, Key, Out, Reply } from '../../model.ts';
+import { LIMITS } from '../../validation/limits.ts';
+import { PROTOCOL_LIMITS } from './limits.ts';
+import { ProtocolError, badArgument, checkSize } from './problem.ts';
+import type { CustomConfig, CustomRecord, CustomState, CustomTypes } from './types.ts';
+import {
+  applyRequest,
+  isNewer,
+  parseRequest,
+  parseVersion,
+  replyTo,
+  versionJson,
+  versionsIn,
+} from './values.ts';
+
+export const MILLISECOND = 1000;
+/** Journal records between two snapshots. */
+const SNAPSHOT_AFTER = 256;
+
+function indexFrom(name: string, given: unknown, max = Infinity): number {
+  if (typeof given === 'number' && Number.isInteger(given) && given >= 0 && given <= max)
+    return given;
+  throw badArgument(name, given);
+}
+
+function delayFrom(name: string, given: unknown, least: number): number {
+  const micros = typeof given === 'number' ? Math.round(given * MILLISECOND) : -1;
+  if (micros < least || micros > LIMITS.timer) throw badArgument(name, given);
+  return micros;
+}
+
+function timerNameFrom(given: unknown): string {
+  if (typeof given !== 'string') throw badArgument('name', given);
+  checkSize('name', given.length, PROTOCOL_LIMITS.timerName);
+  return given;
+}
+
+export class NodeMethods {
+  private readonly state: CustomState;
+  private readonly input: Input<CustomTypes>;
+  private readonly config: CustomConfig;
+  private readonly out: Out<CustomTypes>;
+  private readonly steady: number;
+  private readonly stored = new Map<Key, HeldVersion>();
+  private readonly created: HeldVersion[] = [];
+  private listChangedFrom = Infinity;
+  /** Messages and replies, which leave only after the event's journal record. */
+  private readonly outgoing: (() => void)[] = [];
+
+  constructor(
+    state: CustomState,
+    input: Input<CustomTypes>,
+    config: CustomConfig,
+    out: Out<CustomTypes>,
+  ) {
+    this.state = state;
+    this.input = input;
+    this.config = config;
+    this.out = out;
+    this.steady = input.steady ?? input.now;
+  }
+
+  call(method: string, json: string): string | undefined {
+    checkSize(`node.${method}(…)`, json.length, PROTOCOL_LIMITS.message);
+    const given = JSON.parse(json) as readonly unknown[];
+    const [first, second, third] = given;
+    const { state } = this;
+    switch (method) {
+      case 'keys':
+        return JSON.stringify([...state.store.keys()]);
+      case 'get':
+        return versionJson(this.get(first));
+      case 'newer':
+        return String(isNewer(parseVersion(first), parseVersion(second)));
+      case 'apply':
+        return versionJson(this.apply(first, second, third ?? 0));
+      case 'random': {
+        const draw = [this.config.seed, state.self, this.steady, state.randomDraws++];
+        return String(hashIntegers(draw) / 2 ** 32);
+      }
+      case 'list.get':
+        return first === -1 ? undefined : state.list[indexFrom('index', first)];
+      case 'list.slice': {
+        const to = indexFrom('to', second ?? state.list.length);
+        return `[${state.list.slice(indexFrom('from', first ?? 0), to).join()}]`;
+      }
+      case 'list.push':
+        return String(this.replaceList(state.list.length, given));
+      case 'list.truncate':
+        return String(this.replaceList(indexFrom('length', first, state.list.length), []));
+      default:
+        this.perform(method, given);
+        return undefined;
+    }
+  }
+
+  private perform(method: string, given: readonly unknown[]): void {
+    const [first, second, third] = given;
+    const { replicas, self } = this.state;
+    switch (method) {
+      case 'put':
+        return this.put(parseVersion(first));
+      case 'reply':
+        return this.respond(first, replyTo(parseRequest(first), parseVersion(second)));
+      case 'refuse':
+        return this.respond(first, { outcome: 'failed', why: 'refused', answeredBy: [] });
+      case 'send':
+        return this.send([indexFrom('to', first, replicas.length - 1)], second);
+      case 'broadcast':
+        return this.send(replicas.toSpliced(self, 1), first);
+      case 'setTimer':
+        return this.setTimer(timerNameFrom(first), second, third ?? second);
+      case 'cancelTimer':
+        return this.cancelTimer(timerNameFrom(first));
+      case 'log':
+        return this.print(given);
+    }
+  }
+
+  /** Ends the event: journals what it made durable, then sends. */
+  commit(memory: string, disk: string): void {
+    const { state, stored, created } = this;
+    const isDurable = stored.size > 0 || disk !== state.disk || this.listChangedFrom < Infinity;
+    state.memory = memory;
+    state.disk = disk;
+    state.created = created;
+    state.changed = [...stored.keys(), ...created.map(({ key }) => key)];
+    if (isDurable) this.out.persist(this.journalRecord());
+    for (const send of this.outgoing) send();
+  }
+
+  private journalRecord(): CustomRecord {
+    const { state } = this;
+    const isSnapshot = ++state.recordsSinceSnapshot >= SNAPSHOT_AFTER;
+    if (isSnapshot) state.recordsSinceSnapshot = 0;
+    const listFrom = isSnapshot ? 0 : Math.min(this.listChangedFrom, state.list.length);
+    return {
+      kind: isSnapshot ? 'snapshot' : 'event',
+      versions: [...(isSnapshot ? state.store : this.stored).values()],
+      disk: state.disk,
+      listFrom,
+      entries: state.list.slice(listFrom),
+    };
+  }
+
+  private get(key: unknown): HeldVersion {
+    const version = this.state.store.get(key as Key);
+    if (!version) throw badArgument('key', key);
+    return version;
+  }
+
+  private put(version: HeldVersion): void {
+    const before = this.get(version.key);
+    if (!isNewer(version, before) && !isNewer(before, version)) return;
+    this.state.store.set(version.key, version);
+    this.stored.set(version.key, version);
+  }
+
+  private apply(request: unknown, version: unknown, time: unknown): HeldVersion {
+    if (typeof time !== 'number') throw badArgument('time', time);
+    const [parsed, base] = [parseRequest(request), parseVersion(version)];
+    const result = applyRequest(parsed, base, time, this.config.kindOf);
+    if (result !== base) this.created.push(result);
+    return result;
+  }
+
+  private respond(request: unknown, reply: Reply): void {
+    const { id, replica } = parseRequest(request);
+    if (replica !== this.state.self)
+      throw new ProtocolError({ cause: 'wrong-replica', detail: String(replica) });
+    this.outgoing.push(() => this.out.respond(id, reply));
+  }
+
+  private send(recipients: readonly number[], message: unknown): void {
+    if (message === undefined) throw badArgument('message', message);
+    const { input } = this;
+    const json = JSON.stringify(message);
+    this.countUsage(recipients.length, recipients.length * json.length);
+    const cause = input.kind === 'deliver' ? input : null;
+    const serves = input.kind === 'invoke' ? input.request.id : (cause?.message.serves ?? 0);
+    const [hash, carries] = [hashText32(json), versionsIn(json)];
+    const isAnswer = recipients.length === 1 && recipients[0] === cause?.from;
+    const background = carries.length > 0 ? 'repair' : 'beat';
+    const messageClass = serves === 0 ? background : isAnswer ? 'answer' : 'copy';
+    const sent = { kind: 'custom', json, hash, messageClass, serves, carries } as const;
+    for (const to of recipients) this.outgoing.push(() => this.out.send(to, sent));
+  }
+
+  private setTimer(name: string, min: unknown, max: unknown): void {
+    const { timers } = this.state;
+    const shortest = delayFrom('ms', min, 0);
+    const longest = delayFrom('maxMs', max, shortest);
+    this.countUsage(1, 0);
+    // The kernel forgets a fired timer whose name has a slash. The time gives each use its own random draws.
+    if (!timers.has(name)) timers.set(name, `${name}/${this.steady}`);
+    const limit = PROTOCOL_LIMITS.pendingTimers;
+    if (timers.size > limit)
+      throw new ProtocolError({ cause: 'too-many-timers', detail: name, limit });
+    const { timerMin } = LIMITS;
+    this.out.setTimer(timers.get(name)!, Math.max(timerMin, shortest), Math.max(timerMin, longest));
+  }
+
+  private cancelTimer(name: string): void {
+    const timer = this.state.timers.get(name);
+    if (timer !== undefined) this.out.cancelTimer(timer);
+    this.state.timers.delete(name);
+  }
+
+  private countUsage(effects: number, size: number): void {
+    const { state } = this;
+    const second = Math.floor(this.steady / SECOND);
+    if (state.usage.second !== second) state.usage = { second, effects: 0, sent: 0 };
+    state.usage.effects += effects;
+    state.usage.sent += size;
+    const { effectsPerSecond, sentPerSecond } = PROTOCOL_LIMITS;
+    if (state.usage.effects > effectsPerSecond || state.usage.sent > sentPerSecond)
+      throw new ProtocolError({ cause: 'message-storm', detail: '', limit: effectsPerSecond });
+  }
+
+  private replaceList(from: number, entries: readonly unknown[]): number {
+    const { state } = this;
+    if (from === state.list.length && entries.length === 0) return from;
+    for (const entry of state.list.splice(from)) state.listSize -= entry.length;
+    for (const entry of entries) {
+      const json = JSON.stringify(entry);
+      state.list.push(json);
+      state.listSize += json.length;
+    }
+    checkSize('node.list', state.listSize, PROTOCOL_LIMITS.list);
+    this.listChangedFrom = Math.min(this.listChangedFrom, from);
+    return state.list.length;
+  }
+
+  private print(parts: readonly unknown[]): void {
+    const { logLine, logLines } = PROTOCOL_LIMITS;
+    const whole = parts.join(' ');
+    const text = whole.length > logLine ? `${whole.slice(0, logLine)}…` : whole;
+    const now = Math.floor(this.input.now / MILLISECOND);
+    this.state.printed = [...this.state.printed.slice(1 - logLines), { now, text }];
+  }
+}

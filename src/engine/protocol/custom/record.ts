@@ -1,0 +1,83 @@
+import * as v from 'valibot';
+import { SECOND } from '../../model.ts';
+import type { Key } from '../../model.ts';
+import { refused } from '../../validation/problem.ts';
+import type { ProtocolRecord, ProtocolSetup, ReplicaInspection } from '../record.ts';
+import { allReplicas, checkWalletsOnly, writtenVersions } from '../state-machine/blocks.ts';
+import { customProtocol as protocol } from './custom.ts';
+import { PROTOCOL_LIMITS } from './limits.ts';
+import { CUSTOM_MODES } from './modes.ts';
+import type { CustomConfig, CustomState, PrintedLine } from './types.ts';
+
+export const sourceSchema = v.pipe(v.string(), v.maxLength(PROTOCOL_LIMITS.source));
+const schema = v.strictObject({ source: sourceSchema });
+type Settings = v.InferOutput<typeof schema>;
+
+/** The time that a user's protocol is given to converge, since its timers are unknown. */
+export const SETTLING_TIME = 3 * SECOND;
+const ROWS_SHOWN = 12;
+const CHARACTERS_SHOWN = 2000;
+
+export interface CustomInspection extends ReplicaInspection {
+  readonly protocol: 'custom';
+  readonly id: number;
+  /** JSON, cut short with an ellipsis if it is long. */
+  readonly state: string;
+  readonly disk: string;
+  readonly listLength: number;
+  readonly lastEntries: readonly string[];
+  readonly keyCount: number;
+  readonly versions: readonly { readonly key: Key; readonly json: string }[];
+  readonly timers: string;
+  readonly printed: readonly PrintedLine[];
+}
+
+const shorten = (text: string): string =>
+  text.length > CHARACTERS_SHOWN ? `${text.slice(0, CHARACTERS_SHOWN)}…` : text;
+
+const inspect = (state: CustomState): CustomInspection => ({
+  protocol: 'custom',
+  operations: [],
+  id: state.self,
+  state: shorten(state.memory),
+  disk: shorten(state.disk),
+  listLength: state.list.length,
+  lastEntries: state.list.slice(-ROWS_SHOWN).map(shorten),
+  keyCount: state.store.size,
+  versions: [...state.store.values()].slice(0, ROWS_SHOWN).map(({ key, value, stamp }) => ({
+    key,
+    json: JSON.stringify({ value: value.data, time: stamp[0] }),
+  })),
+  timers: shorten(JSON.stringify([...state.timers.keys()])),
+  printed: state.printed,
+});
+
+function configOf(setup: ProtocolSetup): CustomConfig {
+  const { hosts, initial, kindOf, settings } = setup;
+  const seed = Math.floor(setup.draw('random') * 2 ** 32);
+  return { source: (settings as Settings).source, hosts, initial, kindOf, seed };
+}
+
+export const custom = {
+  name: protocol.name,
+  agreesBy: protocol.agreesBy,
+  modes: CUSTOM_MODES,
+  settings: schema,
+  check: (setup, service) =>
+    'source' in setup.settings
+      ? checkWalletsOnly(setup, service)
+      : refused('missing', `${service}.custom`),
+  originals: [],
+  build: (setup) => {
+    const config = configOf(setup);
+    return { protocol, configs: setup.hosts.map(() => config), syncInterval: 0 };
+  },
+  inside: (state) => inspect(state as CustomState),
+  keepers: allReplicas,
+  deciders: allReplicas,
+  // Nothing is known to stop a replica from answering. `isUserCode` keeps the page from promising that it will.
+  powers: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
+  heartbeat: () => SECOND,
+  settles: () => SETTLING_TIME,
+  leave: ({ state }) => writtenVersions(protocol.versions(state as CustomState)),
+} satisfies ProtocolRecord<Settings>;

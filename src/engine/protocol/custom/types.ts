@@ -1,0 +1,91 @@
+import type { KindOf } from '../../datatypes/record.ts';
+import type {
+  HeldVersion,
+  Key,
+  MessageClass,
+  OperationId,
+  ProtocolTypes,
+  ReplicaId,
+  VersionId,
+} from '../../model.ts';
+
+export interface CustomConfig {
+  readonly source: string;
+  readonly hosts: readonly string[];
+  readonly initial: Readonly<Record<Key, number>>;
+  readonly kindOf: KindOf;
+  readonly seed: number;
+}
+
+export interface CustomMessage {
+  readonly kind: 'custom';
+  readonly json: string;
+  /** A hash of `json`, since the trace hash covers only a message's numbers. */
+  readonly hash: number;
+  readonly messageClass: MessageClass;
+  readonly serves: OperationId;
+  readonly carries: readonly VersionId[];
+}
+
+/** All that one event made durable, so that a crash keeps all of it or none. A snapshot has everything. */
+export interface CustomRecord {
+  readonly kind: 'event' | 'snapshot';
+  readonly versions: readonly HeldVersion[];
+  readonly disk: string;
+  /** `entries` replace the list from this index on. */
+  readonly listFrom: number;
+  readonly entries: readonly string[];
+}
+
+export interface PrintedLine {
+  /** The replica's clock, in milliseconds. */
+  readonly now: number;
+  readonly text: string;
+}
+
+/** A replica's whole state. None of it stays in the sandbox, so a keyframe is a plain copy. */
+export interface CustomState {
+  readonly self: ReplicaId;
+  readonly replicas: readonly ReplicaId[];
+  /** `node.state`, `node.disk` and the entries of `node.list`, as JSON. */
+  memory: string;
+  disk: string;
+  readonly list: string[];
+  listSize: number;
+  readonly store: Map<Key, HeldVersion>;
+  /** The kernel's name for each pending timer. */
+  readonly timers: Map<string, string>;
+  printed: readonly PrintedLine[];
+  recordsSinceSnapshot: number;
+  randomDraws: number;
+  /** What counts against the limits in the current simulated second. */
+  usage: { readonly second: number; effects: number; sent: number };
+  /** The keys and new versions of the last event. */
+  changed: readonly Key[];
+  created: readonly HeldVersion[];
+}
+
+export interface CustomTypes extends ProtocolTypes {
+  State: CustomState;
+  Config: CustomConfig;
+  Record: CustomRecord;
+  Message: CustomMessage;
+}
+
+export const HANDLERS = ['onStart', 'onRequest', 'onMessage', 'onTimer'] as const;
+export type Handler = (typeof HANDLERS)[number];
+
+export interface SandboxEvent {
+  readonly handler: Handler;
+  /** JSON: the replica's id, the number of replicas, its clock, the list's length, then the handler's arguments. */
+  readonly header: string;
+  readonly memory: string;
+  readonly disk: string;
+  /** Performs a method of `node`. Arguments and result are JSON. */
+  call(method: string, json: string): string | undefined;
+}
+
+export interface Sandbox {
+  /** Runs one handler, and returns the new `node.state` and `node.disk`. Throws a `ProtocolError`. */
+  run(source: string, event: SandboxEvent): readonly [memory: string, disk: string];
+}

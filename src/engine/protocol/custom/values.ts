@@ -1,0 +1,131 @@
+/**
+ * Requests and versions as the user's code sees them. Their `tag` holds the ids that the checkers need, with a
+ * checksum, so that a made-up object is refused at its line. Amounts are not protected: checking them is the checker's job.
+ */
+import { hashText32 } from '../../causality/hash.ts';
+import type { KindOf } from '../../datatypes/record.ts';
+import { INITIAL, amountOf } from '../../model.ts';
+import type { HeldVersion, Key, ReplicaId, Reply, Request, VersionId } from '../../model.ts';
+import { ProtocolError, badArgument } from './problem.ts';
+
+interface UserRequest {
+  readonly id: number;
+  readonly client: number;
+  readonly replica: ReplicaId;
+  readonly key: Key;
+  readonly kind: 'read' | 'write' | 'pay' | 'add';
+  readonly amount?: number;
+  readonly value?: number | null;
+  readonly tag: string;
+}
+
+const checksum = (text: string): string => hashText32(text).toString(36);
+const fieldsOf = (value: unknown) => (value ?? {}) as Readonly<Record<string, unknown>>;
+const isAmount = (value: unknown): value is number | null =>
+  value === null || typeof value === 'number';
+
+const requestTag = ({ id, key, kind, replica }: Omit<UserRequest, 'tag'>): string =>
+  checksum(JSON.stringify([id, key, kind === 'read', replica]));
+
+/** Null for an operation that the interface does not offer. */
+export function toUserRequest({ id, client, op }: Request, replica: ReplicaId): UserRequest | null {
+  const kind = op.f === 'update' ? op.change.kind : op.f;
+  if (kind === 'cas' || kind === 'act') return null;
+  const request = {
+    id,
+    client,
+    replica,
+    key: op.key,
+    kind,
+    ...(op.f === 'update' && { amount: amountOf(op.change) }),
+    ...(op.f === 'write' && { value: op.data }),
+  };
+  return { ...request, tag: requestTag(request) };
+}
+
+export function parseRequest(given: unknown): UserRequest {
+  const request = (given ?? {}) as UserRequest;
+  const { kind, amount, value, tag } = request;
+  const isWhole =
+    kind === 'read' || (kind === 'write' ? isAmount(value) : typeof amount === 'number');
+  if (!isWhole || tag !== requestTag(request)) throw badArgument('request', given);
+  return request;
+}
+
+export const initialVersion = (key: Key, data: number | null): HeldVersion => ({
+  key,
+  value: { id: INITIAL, data },
+  stamp: [0, INITIAL],
+});
+
+/** The tag is `vID_BASE_VALUE_KEY_CHECKSUM`: the version's id, the id and value that it replaced, and its key's hash. */
+export function versionJson({ key, value, stamp, seen }: HeldVersion): string {
+  const fields = [value.id.toString(36), seen?.id.toString(36), seen?.data, checksum(key)];
+  const body = `v${fields.join('_')}`;
+  const tag = `${body}_${checksum(body)}`;
+  return JSON.stringify({ key, value: value.data, time: stamp[0], tag });
+}
+
+function parseTag(tag: unknown): readonly string[] | null {
+  if (typeof tag !== 'string') return null;
+  const end = tag.lastIndexOf('_');
+  return checksum(tag.slice(0, end)) === tag.slice(end + 1) ? tag.slice(1, end).split('_') : null;
+}
+
+export function parseVersion(given: unknown): HeldVersion {
+  const { key, value, time, tag } = fieldsOf(given);
+  const [own = '', base, baseValue, keyHash] = parseTag(tag) ?? [];
+  const isOfKey = typeof key === 'string' && keyHash === checksum(key);
+  if (!isOfKey || !isAmount(value) || typeof time !== 'number') throw badArgument('version', given);
+  const id = parseInt(own, 36);
+  const seen = base ? { id: parseInt(base, 36), data: baseValue ? Number(baseValue) : null } : null;
+  return { key, value: { id, data: value }, stamp: [time, id], seen };
+}
+
+/** The written versions in a message, wherever the code put them. */
+export function versionsIn(json: string): VersionId[] {
+  const ids = new Set<VersionId>();
+  for (const [, tag] of json.matchAll(/"tag":"(v[^"]*)"/g))
+    ids.add(parseInt(parseTag(tag)?.[0] ?? '0', 36));
+  ids.delete(INITIAL);
+  return [...ids];
+}
+
+/** A total order. The value decides last, because a retried request may have been applied to two versions. */
+export const isNewer = (a: HeldVersion, b: HeldVersion): boolean =>
+  (a.stamp[0] - b.stamp[0] || a.stamp[1] - b.stamp[1] || a.value.data! - b.value.data!) > 0;
+
+/** Returns `base` itself for a read or a declined payment. The result is the same on every replica. */
+export function applyRequest(
+  { id, key, kind, amount = 0, value = null }: UserRequest,
+  base: HeldVersion,
+  time: number,
+  kindOf: KindOf,
+): HeldVersion {
+  if (base.key !== key) throw badArgument('version.key', base.key);
+  if (kind === 'read') return base;
+  const content =
+    kind === 'write'
+      ? { data: value }
+      : kindOf(key).change(base.value, { kind, amount }, { replica: 0 });
+  if (!content) return base;
+  const stamp = [Math.max(time, base.stamp[0] + 1), id] as const;
+  return { key, value: { id, data: content.data }, stamp, seen: base.value };
+}
+
+export function replyTo({ id, key, kind, replica }: UserRequest, version: HeldVersion): Reply {
+  const { value, seen } = version;
+  if (version.key !== key) throw badArgument('version.key', version.key);
+  const answeredBy = [replica];
+  if (kind === 'read') return { outcome: 'ok', seen: value, answeredBy };
+  if (value.id !== id) {
+    if (kind !== 'pay') throw new ProtocolError({ cause: 'not-applied', detail: kind });
+    return { outcome: 'declined', why: 'insufficient', seen: value, answeredBy };
+  }
+  return {
+    outcome: 'ok',
+    ...(kind !== 'write' && seen && { seen }),
+    ...(value.data !== null && { data: value.data }),
+    answeredBy,
+  };
+}
