@@ -10,6 +10,7 @@ import { offline } from './src/build/offline.ts';
 import { oldBrowser } from './src/build/old-browser.ts';
 import { plainExports } from './src/build/plain-exports.ts';
 import { publicUrl } from './src/build/public-url.ts';
+import { withoutWasmUrl } from './src/build/quickjs.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 import { BREAKPOINTS } from './src/kit/breakpoints.ts';
 
@@ -27,9 +28,9 @@ const DOM_APART = [
 
 const config: ViteUserConfig = {
   base: './',
-  plugins: [react(), firstFramePlugin(), oldBrowser(), plainExports(), publicUrl()],
+  plugins: [react(), firstFramePlugin(), oldBrowser(), plainExports(), withoutWasmUrl(), publicUrl()],
   css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [withoutWasmUrl()] },
   build: {
     target: 'es2023',
     sourcemap: true,

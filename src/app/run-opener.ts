@@ -1,6 +1,7 @@
 /** Puts another run on screen: the opening, the playground, or one from a link, a file or the last visit. */
 import { ENGINE_REVISION } from '../engine/index.ts';
 import type { Run } from '../engine/index.ts';
+import { protocolSourcesIn } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
 import type { OpenResult } from './persistence/documents.ts';
 import { freshStart } from './fresh.ts';
@@ -85,11 +86,22 @@ export class RunOpener {
 
   /** Opens a run from a file and starts playing it. */
   openAndPlay(opened: OpenResult): void {
-    if (this.open(opened)) this.app.store.setState({ playing: true });
+    if (!this.open(opened) || this.state.notice?.heldCode) return;
+    this.app.store.setState({ playing: true });
     if (opened.ok && opened.warning) this.app.store.setState({ notice: opened.warning });
   }
 
+  /** A link that holds code opens only on a press. */
   openLinkValue(link: LinkContent): void {
+    const sources = protocolSourcesIn(link);
+    if (sources.length === 0) return this.showLink(link);
+    if (!this.hasRun) this.freePlay();
+    const heldCode = { sources, run: () => this.showLink(link) };
+    const notice = { key: 'heldCode', parameters: {}, action: 'run-code', heldCode } as const;
+    this.app.store.setState({ playing: false, notice });
+  }
+
+  private showLink(link: LinkContent): void {
     const savesBranch = !inOpening(this.state);
     this.leaveScript();
     this.restoreMotion();

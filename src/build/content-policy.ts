@@ -8,9 +8,9 @@ import type { Plugin } from 'vite';
 
 /**
  * Workers need their own CSP header, because they do not inherit the page's policy. `blob:` workers do inherit it, but
- * Firefox cannot load their imports offline.
+ * Firefox cannot load their imports offline. WebAssembly is allowed for the sandbox of users' protocols; `eval` is not.
  */
-export const WORKER_POLICY = "default-src 'none'; script-src 'self'";
+export const WORKER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
 
 const hashOf = (text: string): string =>
   `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
@@ -28,7 +28,8 @@ export function policyOf(html: string, isSingleFile: boolean): string {
   const sameOrigin = isSingleFile ? [] : ["'self'"];
   const directives: Readonly<Record<string, readonly string[]>> = {
     'default-src': isSingleFile ? ["'none'"] : sameOrigin,
-    'script-src': [...sameOrigin, ...inlineHashes(html, 'script')],
+    // The single file's workers inherit this policy.
+    'script-src': [isSingleFile ? "'wasm-unsafe-eval'" : "'self'", ...inlineHashes(html, 'script')],
     'style-src': [...sameOrigin, ...inlineHashes(html, 'style')],
     // Rendering a map to an image needs both `data:` and `blob:`.
     'img-src': [...sameOrigin, 'data:', 'blob:'],

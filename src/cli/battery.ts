@@ -61,7 +61,7 @@ async function runBattery({
     .flatMap((list) => list.trim().split(/\s*,\s*/))
     .map((name) => choice(cli, '--require', name, BATTERY.options.require.choices));
   const targets = TARGETS[options.targets];
-  const chosen = chosenRun(what, options, cli);
+  const chosen = await chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const { battery: messages, checklist } = w.messages;
   const [[plan]] = (await runTasks('planBattery', [chosen.run])) as [[BatteryPlan]];

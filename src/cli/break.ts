@@ -21,7 +21,7 @@ export async function breakScenario(
   const options = optionsFrom(values, cli);
   const { runs: maxRuns, from: firstSeed } = seedOptions(cli, values, BREAK_RUNS);
   const goals = values.goal === undefined ? GOALS : [choice(cli, '--goal', values.goal, GOALS)];
-  const chosen = chosenRun(what, options, cli);
+  const chosen = await chosenRun(what, options, cli);
   const w = wordingIn(options.language);
   const progress = await runTasks(
     'break',

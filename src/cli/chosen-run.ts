@@ -6,7 +6,13 @@ import {
   withPlainTimes,
 } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
-import { systemOf, COMMON_READINGS, FAILOVER_READINGS } from '../engine/internal.ts';
+import {
+  loadSandboxFor,
+  systemOf,
+  withProtocol,
+  COMMON_READINGS,
+  FAILOVER_READINGS,
+} from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
 import { RUN_ALIASES } from '../formats/scenario/alias-tables.ts';
 import { AliasResolver } from '../formats/scenario/aliases.ts';
@@ -18,6 +24,7 @@ import type { Source, Warning } from './source.ts';
 import { UsageError, problemLine } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { warningsOf } from './warnings.ts';
+import { protocolSource } from './protocol-file.ts';
 
 export interface ChosenRun {
   readonly run: Run;
@@ -28,7 +35,11 @@ export interface ChosenRun {
   readonly locationOf: Source['locationOf'];
 }
 
-export function chosenRun(what: string, options: SimulateOptions, words: CliWords): ChosenRun {
+export async function chosenRun(
+  what: string,
+  options: SimulateOptions,
+  words: CliWords,
+): Promise<ChosenRun> {
   const loaded = sourceRun(what, words);
   const resolver = new AliasResolver(RUN_ALIASES);
   const { settings } = resolver.resolve({ settings: options.settings }) as Pick<Run, 'settings'>;
@@ -36,7 +47,11 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
     ...loaded,
     asWritten: (problem) => resolver.asWritten(loaded.asWritten(problem)),
   };
-  const { mode, ...given } = source.run;
+  const { protocolPath } = options;
+  const { mode, ...given } =
+    protocolPath === null
+      ? source.run
+      : withProtocol(source.run, protocolSource(protocolPath, words));
   // Precedence of the consistency mode: `--mode`, then `--strategy`, then the loaded run's own mode.
   const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
@@ -58,6 +73,7 @@ export function chosenRun(what: string, options: SimulateOptions, words: CliWord
       `${source.locationOf(run, problem.path)}${problemLine(words, source.asWritten(problem))}`,
     );
   }
+  await loadSandboxFor(run);
   // A saved run may extend past the scenario's duration; simulate up to the saved time.
   const endTime = options.until ?? Math.max(scenario.value.duration, source.savedPlayhead);
   const warnings = warningsOf(run, scenario.value, endTime, options, source, words);

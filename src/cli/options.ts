@@ -14,6 +14,7 @@ export interface SimulateOptions {
   /** A built-in scenario's name, a file, a share link or just its URL fragment. Null with --list. */
   readonly source: string | null;
   readonly mode: Mode | null;
+  readonly protocolPath: string | null;
   /** Name of one of the scenario's strategies; null if none was chosen. */
   readonly strategy: string | null;
   readonly settings: Run['settings'];
@@ -85,8 +86,11 @@ type Values = OptionValues<typeof SIMULATE.options>;
 
 /** Validates the parsed options of `simulate`, and of other commands that share them. */
 export function optionsFrom(values: Values, words: CliWords): SimulateOptions {
+  if (values.protocol !== undefined && values.mode !== undefined)
+    throw new UsageError(words.usage.notBoth({ option: '--protocol', otherOption: '--mode' }));
   return {
     source: null,
+    protocolPath: values.protocol ?? null,
     mode: values.mode === undefined ? null : choice(words, '--mode', values.mode, MODES),
     strategy: values.strategy ?? null,
     settings: (values.set ?? []).map((text) => setting(words, text)),

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ProtocolError } from '../engine/internal.ts';
+import { protocolProblemText } from '../i18n/protocol-problem.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliCommand } from './define-command.ts';
 import { programHelp } from './help.ts';
@@ -65,6 +67,11 @@ export async function runProgram(program: Program, argv: readonly string[]): Pro
     if (result.stderr !== null) process.stderr.write(`${result.stderr}\n`);
     return result.exitCode;
   } catch (error) {
+    if (error instanceof ProtocolError) {
+      const { problems } = CLI_WORDS[languageOf(argv)];
+      process.stderr.write(`${protocolProblemText(problems, error.problem)}\n`);
+      return 2;
+    }
     if (!(error instanceof UsageError)) throw error;
     for (const line of [error.message, ...error.furtherMessages]) {
       process.stderr.write(`${line.replaceAll('\n', ' ')}\n`);

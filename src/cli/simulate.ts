@@ -34,7 +34,7 @@ async function simulateOrList(
     const all = BUILT_IN.map((one) => (builtInSystem(one.name) ? expandCrowd(one) : one));
     return options.json ? json(all.map(listed)) : listText(all, cli);
   }
-  const chosen = chosenRun(options.source, options, cli);
+  const chosen = await chosenRun(options.source, options, cli);
   const { run, endTime, readings, warnings } = chosen;
   if (options.printScenario) return printed(scenarioText(run), warnings, [], cli);
   if (options.runs !== null) {

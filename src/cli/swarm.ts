@@ -1,16 +1,17 @@
 import { DEFAULT_PROFILE, BUGS, SWARM_PROPERTIES, modesOf, withoutBug } from '../engine/index.ts';
-import { SERIAL_PROFILE } from '../engine/internal.ts';
+import { SERIAL_PROFILE, customProfile, loadSandboxFor } from '../engine/internal.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { breakScenario } from './break.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
-import { SWARM, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
+import { SWARM, SWARM_PROTOCOLS, SWARM_RUNS, TABLE_RUNS } from './definitions/swarm.ts';
 import { choice, seedOptions } from './options.ts';
 import { swarmOf } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
 import { bugTable } from './swarm-table.ts';
 import { UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
+import { protocolSource } from './protocol-file.ts';
 
 const RUNS_MAX = 10_000_000;
 /** Options that apply only to randomly generated systems, not to one given with `--scenario`. */
@@ -25,7 +26,6 @@ const DRAWING = [
   'list-promises',
 ];
 const BUG_NAMES = BUGS.map(({ name }) => name);
-const PROTOCOLS = SWARM.options.protocol.choices;
 
 export const swarm = defineCommand(SWARM, runSwarm);
 
@@ -34,14 +34,13 @@ async function runSwarm({
   words,
 }: CommandInput<typeof SWARM>): Promise<string | CommandResult> {
   const isGiven = (name: string): boolean => name in values;
-  if (values.scenario !== undefined) {
-    const other = DRAWING.find(isGiven);
-    if (other)
-      throw new UsageError(
-        words.usage.notBoth({ option: '--scenario', otherOption: `--${other}` }),
-      );
-    return breakScenario(values.scenario, values, words);
+  const file = /[./\\]|^-$/.test(values.protocol ?? '') ? values.protocol : undefined;
+  if (values.scenario !== undefined || file) {
+    const other = DRAWING.find((name) => isGiven(name) && !(file && name === 'protocol'));
+    const option = file ? `--protocol ${file}` : '--scenario';
+    if (other) throw new UsageError(words.usage.notBoth({ option, otherOption: `--${other}` }));
   }
+  if (values.scenario !== undefined) return breakScenario(values.scenario, values, words);
   const lone = ['goal', 'mode', 'strategy', 'set', 'as-shipped'].find(isGiven);
   if (lone)
     throw new UsageError(words.usage.needs({ option: `--${lone}`, otherOption: '--scenario' }));
@@ -55,7 +54,8 @@ async function runSwarm({
     RUNS_MAX,
   );
   const named = values.bug && choice(words, '--bug', values.bug, BUG_NAMES);
-  const protocol = values.protocol && choice(words, '--protocol', values.protocol, PROTOCOLS);
+  const protocol =
+    !file && values.protocol && choice(words, '--protocol', values.protocol, SWARM_PROTOCOLS);
   const bug = BUGS.find(({ name }) => name === named);
   if (bug && protocol && bug.protocol !== protocol) {
     throw new UsageError(words.swarm.otherProtocol({ bug: bug.name, protocol: bug.protocol }));
@@ -76,12 +76,13 @@ async function runSwarm({
   const modes = protocol ? modesOf(protocol) : aimed.modes;
   const onlyProperty = injectBug ? bug.promise : undefined;
   const request = {
-    profile: { ...aimed, modes },
+    profile: file ? customProfile(protocolSource(file, words)) : { ...aimed, modes },
     firstSeed,
     runs,
     onlyProperty,
     linksFirstFailure: true,
   };
+  await loadSandboxFor(request);
   const result = await swarmOf(request, injectBug && !values.all);
   return {
     text: json ? `${JSON.stringify(result)}\n` : formatResult(result, words),

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { trySeed } from '../engine/index.ts';
-import { SHARED_TASKS, TaskRunner, measureClaims, taskReplies } from '../engine/internal.ts';
+import { SHARED_TASKS, TaskRunner, measureClaims, serveTask } from '../engine/internal.ts';
 import type {
   OpenTaskWorker,
   TaskInput,
@@ -52,6 +52,6 @@ export async function runTasks<Name extends keyof Tasks>(
 // Entry point of the worker threads, which load this same bundle.
 if (!isMainThread && workerData === ROLE) {
   parentPort!.on('message', (request: TaskRequest) => {
-    for (const reply of taskReplies(TASKS, request)) parentPort!.postMessage(reply, []);
+    void serveTask(TASKS, request, (reply) => parentPort!.postMessage(reply, []));
   });
 }

@@ -109,7 +109,7 @@ export type { LevelRanking } from './decision/standing.ts';
 export { parseDecisionFile } from './decision/schema.ts';
 export type { LoadPoint } from './decision/load.ts';
 export type { RunFigures } from './decision/measure.ts';
-export { TaskRunner, taskReplies } from './task-runner.ts';
+export { TaskRunner, serveTask } from './task-runner.ts';
 export type {
   OpenTaskWorker,
   TaskInput,
@@ -127,11 +127,22 @@ export { branchOf } from './measure/branches.ts';
 export { lagOf, rivalPrimaries } from './measure/replication.ts';
 export type { ReplicationLag } from './measure/replication.ts';
 export { activeRules } from './protocol/policy/config.ts';
-export { agreesOnBlocks } from './scenario/presets.ts';
+export { agreesOnBlocks, runsUserCode } from './scenario/presets.ts';
 export type { BlockNote } from './event-log/happenings.ts';
 export type { ReplicaBlocks, VoteTally } from './protocol/blocks.ts';
 export type { ChainInspection } from './protocol/state-machine/blocks.ts';
 export type { NakamotoMessage, NakamotoTimer } from './protocol/nakamoto/messages.ts';
+export { PROTOCOL_LIMITS } from './protocol/custom/limits.ts';
+export { ProtocolError } from './protocol/custom/problem.ts';
+export type { ProtocolProblem } from './protocol/custom/problem.ts';
+export type { CustomInspection } from './protocol/custom/record.ts';
+export type { CustomMessage } from './protocol/custom/types.ts';
+export { loadSandboxFor, needsSandbox } from './run/sandbox.ts';
+export { protocolSourcesIn, withProtocol } from './scenario/custom-protocol.ts';
+export { customProfile } from './swarm/custom/properties.ts';
+export { CHALLENGES } from './challenge/challenges.ts';
+export type { ChallengeId } from './challenge/challenges.ts';
+export type { ChallengeResult } from './challenge/search.ts';
 export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';
 export type { NakamotoInspection } from './protocol/nakamoto/record.ts';
 export type { TendermintMessage, TendermintTimer } from './protocol/tendermint/messages.ts';

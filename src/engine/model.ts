@@ -394,6 +394,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   held(state: T['State'], key: Key): Value;
   /** The keys whose value the last `step` call changed. If absent, any key may have changed. */
   changed?(state: T['State']): readonly Key[];
+  /** The versions that the last `step` made, oldest first. Needed only if it may make some that it does not hold. */
+  created?(state: T['State']): readonly HeldVersion[];
   /** All versions that this replica holds, excluding hints (Raft: applied state; Dynamo: store). */
   versions(state: T['State']): readonly HeldVersion[];
   /** Optional fast lookup of one key's entry in `versions`. */

@@ -1,4 +1,7 @@
 /** Both ends of the protocol by which tasks run on workers. The page and the command line each supply the workers. */
+import { ProtocolError } from './protocol/custom/problem.ts';
+import type { ProtocolProblem } from './protocol/custom/problem.ts';
+import { loadSandboxFor } from './run/sandbox.ts';
 
 /** Tasks by name. Inputs and results cross threads, so they must be plain data. */
 export type TaskTable = Readonly<Record<string, (input: never) => Iterable<unknown>>>;
@@ -14,15 +17,35 @@ export interface TaskRequest {
 export type TaskReply =
   | { readonly kind: 'result'; readonly result: unknown }
   | { readonly kind: 'finished' }
-  | { readonly kind: 'failed'; readonly message: string };
+  | { readonly kind: 'failed'; readonly message: string; readonly problem?: ProtocolProblem };
 
-/** The worker's end: runs one task, and yields the messages to post. */
+const failureOf = (error: unknown): TaskReply => ({
+  kind: 'failed',
+  message: (error instanceof Error && error.stack) || String(error),
+  ...(error instanceof ProtocolError && { problem: error.problem }),
+});
+
+/** Runs one task, and yields the messages to post. */
 export function* taskReplies(tasks: TaskTable, { name, input }: TaskRequest): Generator<TaskReply> {
   try {
     for (const result of tasks[name]!(input as never)) yield { kind: 'result', result };
     yield { kind: 'finished' };
   } catch (error) {
-    yield { kind: 'failed', message: (error instanceof Error && error.stack) || String(error) };
+    yield failureOf(error);
+  }
+}
+
+/** The worker's end: loads the sandbox if the task needs it, and posts the task's replies. */
+export async function serveTask(
+  tasks: TaskTable,
+  request: TaskRequest,
+  post: (reply: TaskReply) => void,
+): Promise<void> {
+  try {
+    await loadSandboxFor(request.input);
+    for (const reply of taskReplies(tasks, request)) post(reply);
+  } catch (error) {
+    post(failureOf(error));
   }
 }
 
@@ -144,7 +167,8 @@ export class TaskRunner<Tasks extends TaskTable> {
     if (!job || !task) return;
     if (reply.kind === 'result')
       job.listener.onResult(reply.result as never, task.inputIndex, task.resultCount++);
-    else if (reply.kind === 'failed') this.fail(new Error(reply.message));
+    else if (reply.kind === 'failed')
+      this.fail(reply.problem ? new ProtocolError(reply.problem) : new Error(reply.message));
     else if (job.nextInput < job.inputs.length) this.assign(job, worker);
     else {
       this.busyWorkers.delete(worker);

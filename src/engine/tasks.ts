@@ -1,4 +1,5 @@
 /** The tasks that both the page and the command line run. */
+import { testChallenge } from './challenge/search.ts';
 import { measureLoad } from './decision/load.ts';
 import { measureFailures } from './decision/measure.ts';
 import { planBattery } from './operate/battery.ts';
@@ -13,5 +14,6 @@ export const SHARED_TASKS = {
   load: measureLoad,
   incident: (run: TimedRun) => [incidentIn(run)],
   planBattery: (run: Run) => [planBattery(run)],
+  challenge: testChallenge,
   break: searchForBreak,
 } satisfies TaskTable;

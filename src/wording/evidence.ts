@@ -97,6 +97,14 @@ function headlineOf(
   const { verdict } = evidence.words;
   const readerName = clientName(evidence, blame);
   const valueShown = blame.seen?.data ?? 0;
+  const { wrongValue } = violation;
+  if (wrongValue) {
+    const [expected, actual] = [wrongValue.expected ?? 0, wrongValue.actual ?? 0];
+    if (wrongValue.kind === 'decline') return verdict.wrongDecline({ readerName, balance: actual });
+    if (wrongValue.kind === 'overdraft')
+      return verdict.overdraft({ readerName, balance: expected });
+    return verdict.wrongAmount({ readerName, valueShown: actual, balance: expected });
+  }
   if (violation.kind === 'thin-air') return verdict.thinAir({ readerName, valueShown });
   const newer = newerOf(evidence, violation);
   const plain = verdict.order({ readerName });

@@ -36,6 +36,7 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'skipped':
     case 'intervention':
     case 'systemOmitted':
+    case 'protocolFailed':
       return notices.notFetched;
     case 'undone':
       return notices.undone({ actionName: undoneText(words, notice) });
@@ -50,6 +51,7 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'in-the-past':
     case 'unknown-entity':
     case 'busy':
+    case 'heldCode':
     case 'runFailed':
     case 'runFailedFresh':
     case 'workerReplaced':

@@ -16,6 +16,7 @@ import { revisionText } from '../i18n/revisions.ts';
 import type { Amount, WarningLike } from '../i18n/problems.ts';
 import { shownIn, unitOf } from './units.ts';
 import { wordsAt } from './words-at.ts';
+import { protocolProblemText } from '../i18n/protocol-problem.ts';
 
 export interface ProblemTextContext {
   readonly words: Messages;
@@ -187,6 +188,7 @@ function interventionText(context: ProblemTextContext, { parameters }: Notice): 
 
 export function openedText(context: ProblemTextContext, notice: Notice): string {
   const { problems, text: editorText } = context;
+  if (notice.problem) return protocolProblemText(problems, notice.problem);
   if (notice.key === 'otherRevision') return revisionText(problems.revisions, notice.parameters);
   if (notice.key === 'intervention') return interventionText(context, notice);
   if (notice.key === 'skipped') {

@@ -1,13 +1,13 @@
 /** The caption outside the opening: what is wrong with the system now or, if nothing is, what came of it. */
-import { agreesOnBlocks, isSerial, raftTiming } from '../engine/internal.ts';
+import { agreesOnBlocks, isSerial, raftTiming, runsUserCode } from '../engine/internal.ts';
 import { upperFirst } from '../i18n/datatypes/record.ts';
 import type { Messages } from '../i18n/en.ts';
 import { list } from '../i18n/format.ts';
 import { placeName } from '../i18n/names.ts';
 import { shardsOf } from '../app/run/focus.ts';
-import { currentMode, isVoted } from '../app/run/main-service.ts';
+import { currentMode, hasLevels, isVoted } from '../app/run/main-service.ts';
 import { isPlayground } from '../app/state/destinations.ts';
-import { enabledBugs, mainService, votesOf } from '../worker/shared/groups.ts';
+import { enabledBugs, isPredictable, mainService, votesOf } from '../worker/shared/groups.ts';
 import {
   cutOffName,
   decidingSide,
@@ -102,6 +102,7 @@ function partitionCaption(words: Messages, state: CaptionedRun): Headlined | nul
   if (parts < 2) return null;
   const cutName = cutOffName(words, state);
   if (enabledBugs(scenario).length > 0) return [headline.partition, free.mistaken({ cutName })];
+  if (runsUserCode(currentMode(state))) return [headline.partition, free.userCode({ cutName })];
   if (!isVoted(currentMode(state))) return quorumCaption(words, state, cutName, parts);
   if (mainService(scenario).raft?.reads === 'local')
     return [headline.partition, free.localReads({ cutName })];
@@ -170,11 +171,11 @@ function crashCaption(words: Messages, state: CaptionedRun): Headlined | null {
   if (refusals.every((refused) => refused === 'all')) return [headline.tooFew, line];
   if (refusals.every(Boolean)) return [headline.onlyReads, line];
   const { blocked, held } = state.summary.faults;
-  // With an injected bug, refusals cannot be predicted and none are reported.
+  // With an injected bug or the user's code, refusals cannot be predicted and none are reported.
   const goesOn =
     !refusals.some(Boolean) &&
     blocked.length + held.length === 0 &&
-    enabledBugs(state.scenario).length === 0;
+    isPredictable(state.scenario, currentMode(state));
   return [
     headline[goesOn ? 'restGoOn' : 'down']({ downCount: down.length }),
     withEffect(words, state, line),
@@ -207,7 +208,7 @@ function linkCaption(words: Messages, state: CaptionedRun): Headlined | null {
         : free.notAllHear;
     const mode = currentMode(state);
     // The failure detector is why boards also diverge in the direction that still works.
-    if (isOneWay && isPlayground(state.run) && !isVoted(mode) && !agreesOnBlocks(mode))
+    if (isOneWay && isPlayground(state.run) && hasLevels(mode))
       return [headline.oneWay, `${line} ${caption.suspected}`];
     return [isOneWay ? headline.oneWay : headline.unheard, withEffect(words, state, line)];
   }

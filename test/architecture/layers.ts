@@ -61,6 +61,14 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...engine('protocol/blocks.ts'),
     'valibot',
   ],
+  'engine/protocol/custom/sandbox/': [
+    'engine/protocol/custom/',
+    'acorn',
+    'quickjs-emscripten-core',
+    '@jitl/quickjs-wasmfile-release-sync',
+    '@jitl/quickjs-wasmfile-release-sync/wasm?url&inline',
+  ],
+  'engine/challenge/': engine(...RUNS, 'protocol/custom', 'swarm/*.ts'),
   'engine/workload/': engine('kernel', 'history'),
   'engine/measure/': engine('causality', 'kernel', 'history', 'checker'),
   'engine/event-log/': [

@@ -20,12 +20,15 @@ export class FallbackRuns {
     this.checkpoints = [...this.checkpoints.slice(0, 1), before];
   }
 
-  next(): { readonly checkpoint: RunCheckpoint; readonly isFresh: boolean } | null {
+  /** A user's code may fail any number of times, so that does not use up the fresh run. */
+  next(
+    isUserCode = false,
+  ): { readonly checkpoint: RunCheckpoint; readonly isFresh: boolean } | null {
     const checkpoint = this.checkpoints.at(-1);
     this.checkpoints = this.checkpoints.slice(0, -1);
     if (checkpoint) return { checkpoint, isFresh: false };
     const { freshCheckpoint } = this;
-    this.freshCheckpoint = null;
+    if (!isUserCode) this.freshCheckpoint = null;
     return freshCheckpoint && { checkpoint: freshCheckpoint, isFresh: true };
   }
 }

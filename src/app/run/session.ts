@@ -28,6 +28,7 @@ import { checkpointState } from './checkpoint-state.ts';
 import { closedBy, watchedBy } from './watched.ts';
 import type { PendingSeek } from './pending-seek.ts';
 import { inLesson } from '../player/guided.ts';
+import type { ProtocolProblem } from '../../engine/internal.ts';
 
 /** Interval between periodic store updates: just over 200 ms, to stay under five per second. */
 const COMMIT_MS = 215;
@@ -65,7 +66,7 @@ export class RunSession {
       onFrame: (frame, ended) => this.handleFrame(frame, ended),
       onProgress: () => this.commit({}),
       onIntervened: (result) => this.handleIntervened(result),
-      onRunFailed: (detail, why) => this.fallBack(detail, why),
+      onRunFailed: (...failure) => this.fallBack(...failure),
       onQueryResult: (found) => this.onQueryResult?.(found),
       onWorkerReplaced: () => this.onWorkerReplaced(),
       onFatalError: (key, detail) =>
@@ -146,8 +147,8 @@ export class RunSession {
   }
 
   /** After a run fails, falls back to the latest checkpoint, then to a new run, and finally reports a crash. */
-  private fallBack(detail: string, why: RunFailure): void {
-    const next = this.fallbacks.next();
+  private fallBack(detail: string, why: RunFailure, problem?: ProtocolProblem): void {
+    const next = this.fallbacks.next(problem !== undefined);
     if (!next) {
       this.client.close();
       this.store.setState({ fatalError: { key: 'crashed', parameters: { detail } } });
@@ -157,7 +158,8 @@ export class RunSession {
     this.store.setState({ playing: false });
     this.showCheckpoint(next.checkpoint);
     const broke = next.isFresh ? 'runFailedFresh' : 'runFailed';
-    this.showNotice({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
+    if (problem) this.showNotice({ key: 'protocolFailed', parameters: {}, problem });
+    else this.showNotice({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
   }
 
   private onWorkerReplaced(): void {

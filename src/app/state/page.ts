@@ -3,6 +3,7 @@ import type { RequestFilter } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Feed, ServiceInspection } from '../../worker/shared/summary-types.ts';
 import type { PanelId } from './panels.ts';
+import type { ProtocolProblem } from '../../engine/internal.ts';
 
 export type { PanelId } from './panels.ts';
 
@@ -10,10 +11,14 @@ export type { PanelId } from './panels.ts';
 export interface Notice {
   readonly key: string;
   readonly parameters: Readonly<Record<string, string | number>>;
-  readonly action?: 'undo' | 'redo' | 'play' | 'start-again' | 'cut-for-me';
+  readonly action?: 'undo' | 'redo' | 'play' | 'start-again' | 'cut-for-me' | 'run-code';
   readonly fibre?: string;
   /** The intervention that the notice describes, if any. */
   readonly intervention?: UntimedIntervention;
+  /** Why the user's protocol stopped the run. */
+  readonly problem?: ProtocolProblem;
+  /** The code in a link or file that is held back, and the function that opens it. */
+  readonly heldCode?: { readonly sources: readonly string[]; readonly run: () => void };
 }
 
 /** The moment when an operation failed to see an earlier payment. The map shows it to explain a violation. */

@@ -50,6 +50,10 @@ export const RUN_OPTIONS = {
     choices: MODES,
     default: "the scenario's",
   },
+  protocol: {
+    value: 'FILE.js',
+    description: 'Run your own protocol, written in JavaScript, in place of a mode',
+  },
   strategy: {
     value: 'NAME',
     description: "Apply one of the scenario's named groups of settings (see `systems --list`)",

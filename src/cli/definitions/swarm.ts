@@ -7,6 +7,8 @@ export const SWARM_RUNS = 1000;
 /** Default number of seeds that `--table` runs with each bug, and again without it. */
 export const TABLE_RUNS = 2000;
 
+export const SWARM_PROTOCOLS = [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))];
+
 export const SWARM = {
   name: 'swarm',
   details:
@@ -18,12 +20,6 @@ export const SWARM = {
       default: `${SWARM_RUNS}; ${TABLE_RUNS} with \`--table\`; ${BREAK_RUNS} for each goal with \`--scenario\``,
     },
     from: FROM_OPTION,
-    protocol: {
-      value: 'NAME',
-      description: 'Test only this protocol',
-      choices: [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))],
-      default: 'raft and dynamo',
-    },
     serial: { description: 'Test only contended conditional writes (Paxos)' },
     bug: { value: 'NAME', description: 'Inject a well-known bug, and stop at the first failure' },
     all: { description: 'With `--bug`: go on after the first failure' },
@@ -43,6 +39,11 @@ export const SWARM = {
       default: 'each in turn',
     },
     ...RUN_OPTIONS,
+    protocol: {
+      value: 'NAME',
+      description: `Test only this protocol: ${SWARM_PROTOCOLS.join(', ')}, or your own as \`FILE.js\`, which must be linearizable and answer again after the repair`,
+      default: 'raft and dynamo',
+    },
     json: JSON_OPTION,
   },
   examples: [

@@ -18,15 +18,19 @@ export class LinearizabilityChecker {
     this.startsMidRun = startsMidRun;
   }
 
-  /** Processes the next event. Returns the violation that the event makes certain, or null. */
-  push(event: HistoryEvent): Violation | null {
+  /**
+   * Processes the next event. Returns the violation that the event makes certain, or null. `wrongValue` is
+   * what the value checker found in it, and comes first.
+   */
+  push(event: HistoryEvent, wrongValue: Violation | null = null): Violation | null {
     const { service, key } = event;
     let register = this.registers.get(service, key);
     if (!register) {
       register = new RegisterChecker(this.startsMidRun ? new PreSwitchVersions() : null);
       this.registers.set(service, key, register);
     }
-    const found = register.push(event);
+    const wrongOrder = register.push(event);
+    const found = wrongValue ?? wrongOrder;
     if (found) this.violated = true;
     return found;
   }

@@ -33,6 +33,20 @@ export interface Violation {
     readonly why: EdgeWhy;
   }[];
   readonly basis: 'values' | 'versions' | 'state';
+  /** Set on a `thin-air` violation whose amount, rather than its version, is impossible. */
+  readonly wrongValue?: WrongValue;
+}
+
+export interface WrongValue {
+  /**
+   * - `invented`: a version was shown with another amount than it has.
+   * - `result`: a write or update left the wrong amount.
+   * - `decline`: a payment was declined although the balance, `actual`, covers it.
+   * - `overdraft`: a payment was accepted although the balance, `expected`, does not cover it.
+   */
+  readonly kind: 'invented' | 'result' | 'decline' | 'overdraft';
+  readonly expected: number | null;
+  readonly actual: number | null;
 }
 
 export type Guarantee =

@@ -92,9 +92,14 @@ function reach(seen: ObservedRun): FigureData {
   const mode = seen.simulation.mode(seen.service);
   const levels = [read, write].map((level) => (typeof level === 'number' ? level : majority));
   const bft = Math.floor((2 * hosts.length) / 3) + 1;
-  const needed = { ap: 1, cp: majority, tunable: Math.max(...levels), 'longest-chain': 1, bft }[
-    mode
-  ];
+  const needed = {
+    ap: 1,
+    cp: majority,
+    tunable: Math.max(...levels),
+    'longest-chain': 1,
+    bft,
+    custom: 1,
+  }[mode];
   const running = runningReplicas(seen.simulation, seen.service).map(({ host }) => host);
   const latest = new Map(paymentsIn(seen).map((one) => [one.client, one]));
   const rows = [...latest.values()].map((one) => ({

@@ -193,6 +193,11 @@ export class LostWrites {
     const logged = view.protocol.agreesBy === 'log';
     const leftLog = !logged && this.wasRaftReplica[slot];
     this.wasRaftReplica[slot] = logged;
+    view.protocol.created?.(view.state).forEach((version) => {
+      if (this.ancestry.recordAppearance(version.value.id))
+        newborn = appended(newborn, version.value.id);
+      this.recordNewVersion(version, version.value.id);
+    });
     for (let i = 0; i < keysToCheck.length; i++) {
       const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;

@@ -3,6 +3,7 @@ import { LinearizabilityChecker, verdictSinceSwitch } from '../checker/lineariza
 import { SessionChecker } from '../checker/sessions.ts';
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
+import { ValueChecker } from '../checker/values.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -48,6 +49,7 @@ export class Measurer implements Observer {
   private readonly replicasByService: ReadonlyMap<string, readonly Slot[]>;
   private runState: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
+  private valueChecker = new ValueChecker();
   private sessions: SessionRounds;
   private stalenessMeter = new StalenessMeter();
   private trafficMeter = new TrafficMeter();
@@ -102,6 +104,7 @@ export class Measurer implements Observer {
       this.crdtMeter?.clone() ?? null,
     );
     copy.checker = this.checker.clone();
+    copy.valueChecker = this.valueChecker.clone();
     copy.sessions = copy.batched(sessions.clone((a, b) => copy.compareVersions(a, b)));
     copy.stalenessMeter = this.stalenessMeter.clone();
     copy.trafficMeter = this.trafficMeter.clone();
@@ -357,10 +360,13 @@ export class Measurer implements Observer {
   private checkRegister(event: HistoryEvent, record: OperationRecord): void {
     if (event.type !== 'invoke') this.measureStaleness(event, record);
     this.sessions.push(event, record);
-    const inAll = this.checker.push(event);
+    const rules = event.type === 'ok' && this.world.valueRules?.get(event.service, event.key);
+    const { history } = this.attached();
+    const wrongValue = rules ? this.valueChecker.push(event, record, rules, history) : null;
+    const inAll = this.checker.push(event, wrongValue);
     const later =
       this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;
-    const sinceSwitch = later ? later.push(event) : inAll;
+    const sinceSwitch = later ? later.push(event, wrongValue) : inAll;
     // If the whole run is linearizable, so is the part since the protocol switch. Ignore `sinceSwitch` then.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
     // Either linearizability checker may miss a violation that the other finds. `inAll` is the result for the whole

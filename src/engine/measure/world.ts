@@ -1,3 +1,5 @@
+import type { ValueRules } from '../checker/values.ts';
+import type { ByKey } from '../history/by-key.ts';
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { AgreesBy, Content, HeldVersion, Key, Micros } from '../model.ts';
@@ -30,6 +32,7 @@ export interface World {
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns a CRDT's displayed value. Absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;
+  readonly valueRules?: ByKey<ValueRules>;
   /** True if any client makes blind writes. */
   readonly overwrites: boolean;
   /** The simulated length of the run. */

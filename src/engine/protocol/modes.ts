@@ -1,4 +1,5 @@
 /** Each mode's protocol and consistency levels. A separate module, so that it can load before the protocol code. */
+import { CUSTOM_MODES } from './custom/modes.ts';
 import { DYNAMO_MODES } from './dynamo/modes.ts';
 import { NAKAMOTO_MODES } from './nakamoto/modes.ts';
 import { RAFT_MODES } from './raft/modes.ts';
@@ -11,6 +12,7 @@ export const MODE_PRESETS = {
   ...SWITCHABLE,
   ...NAKAMOTO_MODES,
   ...TENDERMINT_MODES,
+  ...CUSTOM_MODES,
 } satisfies Record<string, ModePreset>;
 export type Mode = keyof typeof MODE_PRESETS;
 /**

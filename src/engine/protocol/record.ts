@@ -36,6 +36,8 @@ export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
    * (`chosen`). Sizes that the user sets do not carry over to other modes.
    */
   readonly numbers: 'none' | 'fixed' | 'chosen';
+  /** Set if the user wrote the protocol, so that nothing is known about its quorums or what it will answer. */
+  readonly isUserCode?: true;
 }
 
 /** The service configuration that a protocol needs to build its replicas. */

@@ -17,6 +17,7 @@ import { parseChosen } from '../scenario/schema.ts';
 import { STRATEGY, dropStrandedMoves, settingsOfStrategy } from '../scenario/strategies.ts';
 import { TRAFFIC, TRAFFIC_CROWDS, trafficOf } from '../scenario/traffic.ts';
 import type { Crowd, Run, Scenario, Setting } from '../scenario/types.ts';
+import { PROTOCOL, applyProtocol, protocolSourceOf } from '../scenario/custom-protocol.ts';
 
 /**
  * Returns the validated scenario, ready to run. Applies the settings, generates the background clients and removes
@@ -68,9 +69,10 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
     const problem = assign(draft, path, value);
     if (problem) return problem;
   }
+  applyProtocol(draft, protocolSourceOf(run));
   applyMode(draft, run.mode);
   for (const { path, value } of run.settings) {
-    if (path === STRATEGY || path === TRAFFIC) continue;
+    if (path === STRATEGY || path === TRAFFIC || path === PROTOCOL) continue;
     const problem = path === AS_SHIPPED ? notYesOrNo(value) : assign(draft, path, value);
     if (problem) return problem;
   }

@@ -24,6 +24,8 @@ export const modePreset = (mode: Mode): ModePreset => MODE_PRESETS[mode];
 
 export const agreesOnBlocks = (mode: Mode): boolean => MODE_PRESETS[mode].agreesBy === 'blocks';
 
+export const runsUserCode = (mode: Mode): boolean => modePreset(mode).isUserCode === true;
+
 export const modesOf = (protocol: string): readonly Mode[] =>
   SERVICE_MODES.filter((mode) => MODE_PRESETS[mode].protocol === protocol);
 

@@ -31,6 +31,7 @@ import { allReferenceProblems, checkReferences, checkRunReferences } from './ref
 import { checkStrategies } from './strategies.ts';
 import type { ClientRequest, Intervention, Run, Scenario, TimelineEntry } from './types.ts';
 import { retry, workload } from './workload-schema.ts';
+import { sourceSchema } from '../protocol/custom/record.ts';
 
 const rupees = integer(-LIMITS.money, LIMITS.money);
 const at = micros(1, LIMITS.duration);
@@ -261,7 +262,8 @@ const finite = v.pipe(v.number(), v.finite('number'));
 export const setting = v.strictObject({
   path: shortTextSchema,
   value: v.union([
-    shortTextSchema,
+    // The longest text that a setting holds. Each field has its own limit as well.
+    sourceSchema,
     finite,
     v.boolean(),
     listSchema(v.union([shortTextSchema, finite]), LIMITS.keys),

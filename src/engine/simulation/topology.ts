@@ -15,6 +15,7 @@ import type { EngineParts } from './plain-parts.ts';
 import { resolveServices } from '../scenario/presets.ts';
 import type { ResolvedService } from '../scenario/presets.ts';
 import type { Scenario } from '../scenario/types.ts';
+import { valueRulesOf } from './value-rules.ts';
 
 export interface Topology {
   readonly services: readonly ServiceSpec[];
@@ -202,6 +203,7 @@ export function buildTopology(scenario: Scenario, seed: number, parts: EnginePar
     })),
     clientSlots: clients.map(({ slot }) => slot),
     ...mergingIn(resolved, parts),
+    valueRules: valueRulesOf(resolved, parts),
     overwrites: clients.some(({ workload }) => workload?.blind === true),
     duration: scenario.duration,
   };

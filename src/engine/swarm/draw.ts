@@ -218,6 +218,7 @@ function serviceOf(
     hosts: hosts.map(({ id }) => id),
     initial: Object.fromEntries(KEYS.map((key) => [key, BALANCE])),
   };
+  if (given.custom) return { ...common, custom: given.custom };
   if (isLogged(mode)) return { ...common, raft: { ...drawRaft(dice, more), ...given.raft } };
   return {
     ...common,

@@ -30,6 +30,7 @@ export interface Profile {
   readonly raft: RaftScenarioSettings;
   readonly dynamo: DynamoScenarioSettings;
   readonly tendermint?: TendermintSettings;
+  readonly custom?: { readonly source: string };
   /** Overrides the default fault weights; 0 disables a fault kind. */
   readonly weather: Partial<FaultWeights>;
   /** Retries per client operation; 0 = none, null = random. */

@@ -1,6 +1,7 @@
 import { modeAt, modePreset, resolveServiceInMode } from '../scenario/presets.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { mergesAny } from '../scenario/kinds.ts';
+import { CUSTOM_PROPERTIES } from './custom/properties.ts';
 import { END } from './draw.ts';
 import { DYNAMO_PROPERTIES } from './dynamo/properties.ts';
 import { NAKAMOTO_PROPERTIES } from './nakamoto/properties.ts';
@@ -28,7 +29,7 @@ export function applicableProperties(scenario: Scenario): {
   const conditions = { scenario, service, faults };
   const pays = isPaying(scenario);
   const merges = mergesAny(service.settings);
-  const properties = SWARM_PROPERTIES.filter(
+  const properties = [...SWARM_PROPERTIES, ...CUSTOM_PROPERTIES].filter(
     ({ protocol, kind, given, merging, paying, afterSwitch }) =>
       protocol === service.protocol &&
       pays === (paying === true) &&

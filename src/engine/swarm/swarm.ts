@@ -12,6 +12,7 @@ import { evidenceOf } from './raft/evidence.ts';
 import type { RaftEvidence } from './raft/evidence.ts';
 import { RaftInvariants, observeRaft } from './raft/invariants.ts';
 import { observeTendermint } from './tendermint/properties.ts';
+import { shrinkList } from './shrink.ts';
 
 export interface SwarmFailure {
   readonly seed: number;
@@ -89,24 +90,13 @@ export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
   const whole = run.scenario;
   const repairedAt = whole.timeline.at(-1)?.at ?? 0;
   const repair = whole.timeline.filter(({ at }) => at >= repairedAt);
-  const runOf = (faults: Scenario['timeline']): SwarmRun => ({
+  const runOf = (faults: Readonly<Scenario['timeline']>): SwarmRun => ({
     ...run,
     scenario: { ...whole, timeline: [...faults, ...repair] },
   });
   // Faults after the violation cannot have caused it.
-  let faults = whole.timeline.filter(({ at }) => at < repairedAt && at <= brokenAt);
-  let tries = 0;
-  for (let size = Math.ceil(faults.length / 2); size >= 1 && tries < most;) {
-    let found = false;
-    for (let from = 0; from < faults.length && tries < most; tries++) {
-      const fewer = [...faults.slice(0, from), ...faults.slice(from + size)];
-      if (firstViolatedProperty(runOf(fewer), property, until)) {
-        faults = fewer;
-        found = true;
-      } else from += size;
-    }
-    if (size === 1 && !found) break;
-    size = size === 1 ? 1 : Math.ceil(size / 2);
-  }
-  return runOf(faults);
+  const faults = whole.timeline.filter(({ at }) => at < repairedAt && at <= brokenAt);
+  const stillFails = (fewer: Readonly<typeof faults>): boolean =>
+    firstViolatedProperty(runOf(fewer), property, until) !== null;
+  return runOf(shrinkList(faults, stillFails, most));
 }

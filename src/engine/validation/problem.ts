@@ -51,7 +51,7 @@ export type FieldConflictKind =
   | 'serial-sloppy'
   | 'serial-merging'
   | 'serial-age'
-  /** A blockchain mode is combined with a data type other than wallets. */
+  /** A blockchain mode or a user's protocol is combined with a data type other than wallets. */
   | 'wallets-only'
   /** A mid-run mode switch would enable SERIAL (Paxos) on replicas that may already differ. */
   | 'serial-switch'

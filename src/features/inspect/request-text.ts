@@ -34,6 +34,7 @@ export function briefText(
     if (outcome === 'waiting') return record ? '' : text.queued;
     if (outcome !== 'staleRead' && outcome !== 'otherAnomaly')
       return replacedBy ? text.brief.replaced(describeWrite(words, scenario, replacedBy)) : '';
+    if (violation?.wrongValue) return text.brief.wrongValue;
     if (violation?.kind === 'thin-air') return text.brief.neverWritten;
     const describe = outcome === 'staleRead' ? text.brief.missed : text.brief.conflicts;
     return missedWrite ? describe(describeWrite(words, scenario, missedWrite)) : '';
@@ -72,6 +73,7 @@ export function requestFinding(
             : lostWrite && strings.lostCause[lostWrite.cause],
         ];
       case 'otherAnomaly':
+        if (violation?.wrongValue) return [text.wrongValue];
         if (violation?.kind === 'thin-air') return [text.neverWritten];
         if (!missedWrite) return [words.verdict.noOrder];
         if (violation?.kind === 'order')

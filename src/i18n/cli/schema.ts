@@ -137,7 +137,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   waitingRoom: 'One queue in front of all clients. It is outside the network and cannot fail.',
   'waitingRoom.rate': 'Requests let in per second; 0: no limit.',
   services: 'Services by their ids, 1 to 16 of them.',
-  mode: 'cp: Raft, linearizable reads. ap: Dynamo, ONE/ONE, sloppy quorum. tunable: Dynamo, strict QUORUM/QUORUM. longest-chain: Nakamoto consensus. bft: Tendermint.',
+  mode: 'cp: Raft, linearizable reads. ap: Dynamo, ONE/ONE, sloppy quorum. tunable: Dynamo, strict QUORUM/QUORUM. longest-chain: Nakamoto consensus. custom: your own code. bft: Tendermint.',
   switchable: 'Whether the page’s mode switch and --mode apply.',
   initial: 'Balance of every wallet at the start, in rupees.',
   read: 'R, the read quorum: how many replicas a read waits for, as a consistency level or a count; default by mode. Raft ignores it.',
@@ -189,6 +189,9 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
     'Whether replicas pass on and rebroadcast waiting payments at every heartbeat. Default: true.',
   hashPower: 'Relative mining power by host; 1 for a host that is not listed.',
   'services.*.nakamoto.heartbeat': 'How often a replica announces its height; default 1 s.',
+  custom: 'Your own protocol, for mode custom.',
+  'services.*.custom.source':
+    'JavaScript that defines onRequest, and onStart, onMessage and onTimer as needed.',
   tendermint: 'Settings of Tendermint, for mode bft.',
   'services.*.tendermint.timeout': 'How long a step of the first round waits; default 300 ms.',
   timeoutDelta: 'How much longer each later round waits; default 100 ms.',

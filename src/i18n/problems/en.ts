@@ -5,6 +5,33 @@ const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =
   suggestedValue === '' ? '.' : `; is it ${suggestedValue}?`;
 
 export const en = {
+  protocol: {
+    syntax: (p: { detail: string }) => `Syntax error: ${p.detail}.`,
+    'no-handler': (p: { detail: string }) => `The code needs a function called ${p.detail}.`,
+    unavailable: (p: { detail: string }) =>
+      `A replica has no ${p.detail}. Write plain functions, and use node.now, node.setTimer, node.send and node.disk.`,
+    'shared-variable': (p: { detail: string }) =>
+      `Shared variable (${p.detail}): only messages may pass between replicas. Keep what changes in node.state, and the rest in a const.`,
+    exception: (p: { detail: string }) => `The code threw ${p.detail}.`,
+    'bad-argument': (p: { detail: string }) =>
+      `A method of node got an argument that it cannot use: ${p.detail}.`,
+    'not-applied': 'A write must be answered with the version that node.apply made for it.',
+    'wrong-replica': (p: { detail: string }) =>
+      `Only replica ${p.detail}, which received this request, can answer it. Send it the result in a message.`,
+    'not-json': (p: { detail: string }) =>
+      `State and messages must be JSON, which has no ${p.detail}. Use plain objects, arrays, strings and finite numbers.`,
+    'endless-loop': (p: { limit: string }) =>
+      `Endless loop: one event took more than ${p.limit} steps. To wait, return and let a timer or a message continue.`,
+    recursion: 'The recursion is too deep: the stack overflowed.',
+    memory: (p: { limit: string }) => `Out of memory: the sandbox has ${p.limit} MB.`,
+    'message-storm': (p: { limit: string; megabytes: string }) =>
+      `Message storm: one replica exceeded ${p.limit} messages and timers, or ${p.megabytes} MB, in a second. Does every message cause more?`,
+    'too-many-timers': (p: { limit: string }) =>
+      `One replica has more than ${p.limit} pending timers.`,
+    'too-large': (p: { detail: string; limit: string }) =>
+      `Too large: ${p.detail} has more than ${p.limit} characters.`,
+    atLine: (p: { line: string; text: string }) => `Line ${p.line}: ${p.text}`,
+  },
   link: (p: { reason: string }) => `This link cannot be opened. ${p.reason} Your run stays.`,
   file: (p: { reason: string }) => `This file cannot be opened. ${p.reason} Your run stays.`,
   systemOmitted: (p: { reason: string }) =>
@@ -148,7 +175,7 @@ export const en = {
     'no-voters': (p: { fieldPath: string; otherField: string }) =>
       `${p.fieldPath} changes the voters, but ${p.otherField} runs a protocol that has none. Turn that entry off, or use the mode cp.`,
     'wallets-only': (p: { fieldPath: string; otherField: string }) =>
-      `${p.fieldPath} is a mode that agrees on blocks, and those hold only wallets. Remove the other kinds of data from ${p.otherField}, or choose another mode.`,
+      `${p.fieldPath} is a mode that holds only wallets. Remove the other kinds of data from ${p.otherField}, or choose another mode.`,
     'nobody-keeps': (p: { fieldPath: string; otherField: string }) =>
       `${p.fieldPath} is "outside", and clients ask each of ${p.otherField}: no host is left to be a replica.`,
   },

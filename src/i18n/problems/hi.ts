@@ -5,6 +5,30 @@ const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =
   suggestedValue === '' ? '।' : `; क्या ${suggestedValue} लिखना था?`;
 
 export const hi: ProblemMessages = {
+  protocol: {
+    syntax: (p) => `Syntax ग़लत है: ${p.detail}।`,
+    'no-handler': (p) => `कोड में ${p.detail} नाम का function चाहिए।`,
+    unavailable: (p) =>
+      `Replica में ${p.detail} नहीं होता। सादे function लिखिए, और node.now, node.setTimer, node.send और node.disk से काम लीजिए।`,
+    'shared-variable': (p) =>
+      `Shared variable (${p.detail}): एक replica से दूसरे तक सिर्फ़ मैसेज जा सकते हैं। जो बदलता है उसे node.state में रखिए, बाक़ी const में।`,
+    exception: (p) => `कोड में error आया: ${p.detail}।`,
+    'bad-argument': (p) => `node के method को ग़लत argument मिला: ${p.detail}।`,
+    'not-applied': 'Write के जवाब में वही version दीजिए जो node.apply ने उसके लिए बनाया।',
+    'wrong-replica': (p) =>
+      `यह रिक्वेस्ट replica ${p.detail} को मिली थी, इसलिए जवाब वहीं से जा सकता है। नतीजा उसे मैसेज में भेजिए।`,
+    'not-json': (p) =>
+      `State और मैसेज JSON होने चाहिए, और JSON में ${p.detail} नहीं होता। सादे object, array, string और संख्याएँ रखिए।`,
+    'endless-loop': (p) =>
+      `Endless loop: एक इवेंट में ${p.limit} से ज़्यादा स्टेप लगे। इंतज़ार करना हो तो return कीजिए, और टाइमर या मैसेज आने पर आगे बढ़िए।`,
+    recursion: 'Recursion बहुत गहरा हो गया: stack overflow हुआ।',
+    memory: (p) => `मेमोरी भर गई: sandbox में ${p.limit} MB हैं।`,
+    'message-storm': (p) =>
+      `Message storm: एक replica ने एक सेकंड में ${p.limit} मैसेज और टाइमर, या ${p.megabytes} MB, की सीमा पार कर दी। कहीं हर मैसेज से और मैसेज तो नहीं बन रहे?`,
+    'too-many-timers': (p) => `एक replica पर ${p.limit} से ज़्यादा टाइमर चल रहे हैं।`,
+    'too-large': (p) => `${p.detail} बहुत बड़ा है: इसमें ${p.limit} से ज़्यादा अक्षर हैं।`,
+    atLine: (p) => `लाइन ${p.line}: ${p.text}`,
+  },
   link: (p) => `यह लिंक नहीं खुल सकता। ${p.reason} आपका रन वैसा ही है।`,
   file: (p) => `यह फ़ाइल नहीं खुल सकती। ${p.reason} आपका रन वैसा ही है।`,
   systemOmitted: (p) => `सिनेरियो अपने सिस्टम के बिना खुला है: उसके डेमो, टेबल और टेक्स्ट नहीं हैं। ${p.reason}`,
@@ -125,7 +149,7 @@ export const hi: ProblemMessages = {
     'no-voters': (p) =>
       `${p.fieldPath} voter बदलता है, पर ${p.otherField} के प्रोटोकॉल में voter होते ही नहीं। यह एंट्री बंद कीजिए, या cp mode लीजिए।`,
     'wallets-only': (p) =>
-      `${p.fieldPath} में block वाला mode है, और block में सिर्फ़ वॉलेट रहते हैं। ${p.otherField} से बाक़ी तरह का डेटा हटाइए, या दूसरा mode चुनिए।`,
+      `${p.fieldPath} में जो mode है, उसमें सिर्फ़ वॉलेट रहते हैं। ${p.otherField} से बाक़ी तरह का डेटा हटाइए, या दूसरा mode चुनिए।`,
     'nobody-keeps': (p) =>
       `${p.fieldPath} में "outside" है, और क्लाइंट ${p.otherField} में हर मशीन से पूछते हैं: replica बनने के लिए कोई मशीन नहीं बचती।`,
   },

@@ -1,11 +1,18 @@
 import type { Language } from '../../engine/internal.ts';
+import { customNames } from './custom.ts';
 import { dynamoNames } from './dynamo.ts';
 import { nakamotoNames } from './nakamoto.ts';
 import { raftNames } from './raft.ts';
 import type { ModeLabels } from './record.ts';
 import { tendermintNames } from './tendermint.ts';
 
-const MODE_LABELS = { ...raftNames, ...dynamoNames, ...nakamotoNames, ...tendermintNames };
+const MODE_LABELS = {
+  ...raftNames,
+  ...dynamoNames,
+  ...nakamotoNames,
+  ...tendermintNames,
+  ...customNames,
+};
 type Called = Readonly<Record<keyof typeof MODE_LABELS, ModeLabels>>;
 
 export const modeLabelsIn = (language: Language): Called =>

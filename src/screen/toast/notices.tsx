@@ -22,6 +22,7 @@ const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
   'intervention',
   'systemOmitted',
   'runFailed',
+  'protocolFailed',
   'notFetched',
 ]);
 
@@ -122,6 +123,12 @@ function NoticeAction({ notice }: { readonly notice: Notice }) {
       return (
         <button type="button" className="toast-action" onClick={act(actions.restart)}>
           {words.bar.again}
+        </button>
+      );
+    case 'run-code':
+      return (
+        <button type="button" className="toast-action" onClick={act(notice.heldCode!.run)}>
+          {words.notices.runCode}
         </button>
       );
     case 'cut-for-me':

@@ -47,6 +47,7 @@ const OPENED: ReadonlySet<Notice['key']> = new Set([
   'skipped',
   'intervention',
   'systemOmitted',
+  'protocolFailed',
 ]);
 
 /** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */

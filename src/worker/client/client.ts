@@ -353,7 +353,7 @@ export class EngineClient {
         this.loading = this.isFramePending = false;
         this.hasFailed = true;
         this.lastAnsweredId = this.lastRequestId;
-        this.listener.onRunFailed(message.detail, message.why);
+        this.listener.onRunFailed(message.detail, message.why, message.problem);
         return;
       case 'fetching':
     }

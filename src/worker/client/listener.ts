@@ -8,6 +8,7 @@ import type {
 } from '../shared/messages.ts';
 import type { Metrics } from '../shared/metrics.ts';
 import type { Feed, ServiceInspection, RunSummary } from '../shared/summary-types.ts';
+import type { ProtocolProblem } from '../../engine/internal.ts';
 
 export interface EngineListener {
   readonly onLoaded: (scenario: Scenario) => void;
@@ -21,7 +22,7 @@ export interface EngineListener {
   readonly onQueryResult: (found: RunQueryResult) => void;
   readonly onWorkerReplaced: () => void;
   /** Called if the current run cannot be simulated further, or code that it needs failed to load. */
-  readonly onRunFailed: (detail: string, why: RunFailure) => void;
+  readonly onRunFailed: (detail: string, why: RunFailure, problem?: ProtocolProblem) => void;
   /** Called if workers are unavailable or keep crashing. */
   readonly onFatalError: (kind: 'noWorker' | 'crashed', detail: string) => void;
 }

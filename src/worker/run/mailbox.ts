@@ -1,4 +1,4 @@
-/** The worker's inbox. Once a message needs the lazy-loaded full engine, all messages are queued until it has loaded. */
+/** The worker's inbox. Once a message needs the full engine or the sandbox, all messages are queued until it has loaded. */
 import {
   composeSimulation,
   interventionNeedsFullEngine,
@@ -6,6 +6,7 @@ import {
   plainRaft,
 } from '../../engine/index.ts';
 import type { Run, Simulation } from '../../engine/index.ts';
+import { loadSandboxFor, needsSandbox } from '../../engine/internal.ts';
 import type { FromWorker, ToWorker } from '../shared/messages.ts';
 import { serve } from './serve.ts';
 import type { ServePorts } from './serve.ts';
@@ -40,14 +41,15 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
     waiting = behind;
     const { runId } = message;
     post({ type: 'fetching', runId });
-    let failure = '';
+    let failure: string | null = null;
     try {
-      fullEngine = await ports.loadFullEngine();
+      fullEngine ??= await ports.loadFullEngine();
+      if (needsSandbox(message)) await loadSandboxFor(message);
     } catch (error) {
       failure = String(error);
     }
     waiting = null;
-    if (fullEngine) handle(message);
+    if (failure === null) handle(message);
     else post({ type: 'trouble', runId, why: 'notFetched', detail: failure });
     for (const later of behind) take(later);
   };
@@ -62,7 +64,11 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
 
   const take = (message: ToWorker): void => {
     if (waiting) waiting.push(message);
-    else if (!fullEngine && needsMore(message)) void fetchFor(message);
+    else if (
+      (!fullEngine && needsMore(message)) ||
+      (message.type === 'load' && needsSandbox(message))
+    )
+      void fetchFor(message);
     else {
       if (!fullEngine && breaksSomething(message)) void fetchAhead();
       handle(message);

@@ -1,5 +1,6 @@
 /** Handles the engine worker's messages, and simulates ahead while idle. Independent of the Worker API. */
 import type { Run, Simulation } from '../../engine/index.ts';
+import { ProtocolError } from '../../engine/internal.ts';
 import { FeedSender } from '../shared/feed-delta.ts';
 import type {
   InterventionResult,
@@ -115,7 +116,8 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     } catch (error) {
       runs.delete(runId);
       const detail = error instanceof Error ? error.message : String(error);
-      ports.post({ type: 'trouble', runId, why: 'broke', detail }, []);
+      const ofUserCode = error instanceof ProtocolError && { problem: error.problem };
+      ports.post({ type: 'trouble', runId, why: 'broke', detail, ...ofUserCode }, []);
       return null;
     }
   };

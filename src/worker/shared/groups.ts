@@ -25,6 +25,10 @@ export const enabledBugs = ({ services }: Scenario): readonly string[] =>
     (service) => protocolSettingsOf(service, modePreset(service.mode).protocol).bug ?? [],
   );
 
+/** False if an injected bug or the user's own code decides who answers, so that no quorum tells. */
+export const isPredictable = (scenario: Scenario, mode: Mode): boolean =>
+  enabledBugs(scenario).length === 0 && !modePreset(mode).isUserCode;
+
 /** The quorum that a consistency level requires, such as 2 (`need`) of 3 (`of`) replicas. */
 export interface QuorumNeed {
   readonly need: number;
@@ -230,8 +234,9 @@ export function groupsOf(
     voterSetsFor: () => [(votes && service.raft?.members) || service.hosts],
     abilitiesFor: () => null,
   };
-  // Omit the text on what each side can serve if there is no partition, or if a bug or sharding could make it wrong.
-  const silent = sides.length === 1 || enabledBugs(scenario).length + shardsOf(scenario).length > 0;
+  // Omit the text on what each side can serve if there is no partition, or if it could be wrong.
+  const silent =
+    sides.length === 1 || !isPredictable(scenario, mode) || shardsOf(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : abilitiesFor(side.hosts)]));
   const paying = sides.filter((side) => powers.get(side)?.some(canPay));

@@ -14,6 +14,7 @@ import type { Branch, ServiceInspection, RunSummary } from './summary-types.ts';
 import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
 import type { SummaryDelta } from './summary-delta.ts';
+import type { ProtocolProblem } from '../../engine/internal.ts';
 
 export type RunId = number;
 
@@ -224,7 +225,12 @@ type RunReply =
   /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
   | { readonly type: 'fetching' }
   /** The worker cannot simulate this run. `detail` describes the error. */
-  | { readonly type: 'trouble'; readonly why: RunFailure; readonly detail: string };
+  | {
+      readonly type: 'trouble';
+      readonly why: RunFailure;
+      readonly detail: string;
+      readonly problem?: ProtocolProblem;
+    };
 
 /** An operation's outcome so far. `lost` means acknowledged, but no longer on any replica. */
 export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';

@@ -1,4 +1,5 @@
 import { createSimulation } from '../../engine/index.ts';
+import { loadSandboxFor } from '../../engine/internal.ts';
 import { holdLifeline } from '../base/lifeline.ts';
 import type { ToDiagramWorker } from './messages.ts';
 import { serveDiagramWorker } from './serve.ts';
@@ -15,4 +16,12 @@ const hear = serveDiagramWorker({
   defer: createLater(),
 });
 
-self.addEventListener('message', ({ data }: MessageEvent<ToDiagramWorker>) => hear(data));
+/** Keeps the messages in order while the sandbox loads. If it cannot, simulating the run reports the failure. */
+let queue = Promise.resolve();
+
+self.addEventListener('message', ({ data }: MessageEvent<ToDiagramWorker>) => {
+  queue = queue
+    .then(() => loadSandboxFor(data))
+    .catch(() => undefined)
+    .then(() => hear(data));
+});

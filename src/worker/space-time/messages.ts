@@ -15,7 +15,12 @@ import type {
   Run,
   Scenario,
 } from '../../engine/index.ts';
-import type { HealthCheck, NakamotoMessage, TendermintMessage } from '../../engine/internal.ts';
+import type {
+  CustomMessage,
+  HealthCheck,
+  NakamotoMessage,
+  TendermintMessage,
+} from '../../engine/internal.ts';
 import type { TraceNames } from '../../formats/history/chrome-trace.ts';
 import type { DiagramStretch } from './time.ts';
 
@@ -103,6 +108,7 @@ export type Payload =
   | HealthCheck
   | NakamotoMessage
   | TendermintMessage
+  | CustomMessage
   | Request
   | ReplyMessage;
 

@@ -1,4 +1,4 @@
-import { taskReplies } from '../../engine/internal.ts';
+import { serveTask } from '../../engine/internal.ts';
 import type { TaskRequest } from '../../engine/internal.ts';
 import { holdLifeline } from '../base/lifeline.ts';
 import { createTasks } from './tasks.ts';
@@ -9,15 +9,13 @@ holdLifeline(self);
 
 const tasks = createTasks();
 
-function run(request: TaskRequest): void {
-  for (const reply of taskReplies(tasks, request)) self.postMessage(reply, []);
-}
-
 self.addEventListener('message', ({ data }: MessageEvent<TaskRequest>) => {
   // Wait until this worker holds the Web Lock that lets the page detect its death (lifeline.ts), because a task blocks
   // the event loop. To wait, request a second lock, which is granted after the first.
   const held = navigator.locks
     ?.request(`${self.name} begins`, () => undefined)
     .catch(() => undefined);
-  void Promise.resolve(held).then(() => run(data));
+  void Promise.resolve(held).then(() =>
+    serveTask(tasks, data, (reply) => self.postMessage(reply, [])),
+  );
 });

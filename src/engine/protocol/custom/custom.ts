@@ -9,7 +9,11 @@ import { initialVersion, toUserRequest } from './values.ts';
 
 const HEADER_BYTES = 40;
 
-function boot(self: ReplicaId, config: CustomConfig, journal: readonly CustomRecord[]): CustomState {
+function boot(
+  self: ReplicaId,
+  config: CustomConfig,
+  journal: readonly CustomRecord[],
+): CustomState {
   const store = new Map(
     Object.entries(config.initial).map(([key, data]) => [key, initialVersion(key, data)]),
   );
@@ -87,7 +91,14 @@ export const customProtocol: Protocol<CustomTypes> = {
   messageClass: ({ messageClass }) => messageClass,
   carries: ({ carries }) => carries,
   serves: ({ serves }) => serves,
-  facts: () => ({ role: 'member', term: 0, commitIndex: 0, lastApplied: 0, lastLogIndex: 0, hints: 0 }),
+  facts: () => ({
+    role: 'member',
+    term: 0,
+    commitIndex: 0,
+    lastApplied: 0,
+    lastLogIndex: 0,
+    hints: 0,
+  }),
   responsible: () => true,
   deciders: ({ replicas }) => ({ groups: [replicas], since: 0 }),
   held: ({ store }, key) => store.get(key)?.value ?? { id: INITIAL, data: null },

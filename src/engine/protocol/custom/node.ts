@@ -106,7 +106,7 @@ export class NodeMethods {
       case 'reply':
         return this.respond(first, replyTo(parseRequest(first), parseVersion(second)));
       case 'refuse':
-        return this.respond(first, { outcome: 'failed', why: 'refused', answeredBy: [] });
+        return this.respond(first, { outcome: 'failed', answeredBy: [] });
       case 'send':
         return this.send([indexFrom('to', first, replicas.length - 1)], second);
       case 'broadcast':

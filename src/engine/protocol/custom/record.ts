@@ -14,7 +14,7 @@ const schema = v.strictObject({ source: sourceSchema });
 type Settings = v.InferOutput<typeof schema>;
 
 /** The time that a user's protocol is given to converge, since its timers are unknown. */
-export const SETTLING_TIME = 3 * SECOND;
+const SETTLING_TIME = 3 * SECOND;
 const ROWS_SHOWN = 12;
 const CHARACTERS_SHOWN = 2000;
 

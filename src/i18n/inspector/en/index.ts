@@ -2,6 +2,7 @@ import { asShipped } from './as-shipped.ts';
 import type { ValueKind } from '../../datatypes/record.ts';
 import { forValueKind as feedForValueKind } from './feed.ts';
 import { blocks } from './blocks.ts';
+import { custom } from './custom.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
@@ -13,6 +14,7 @@ export const forValueKind = (name: ValueKind) => ({
   modelCard,
   paxos,
   blocks,
+  custom,
 });
 export const en = forValueKind('rupees');
 

@@ -3,6 +3,7 @@ import type { ValueKind } from '../../datatypes/record.ts';
 import { asShipped } from './as-shipped.ts';
 import { forValueKind as feedForValueKind } from './feed.ts';
 import { blocks } from './blocks.ts';
+import { custom } from './custom.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
@@ -14,5 +15,6 @@ export const forValueKind = (name: ValueKind): InsideMessages => ({
   modelCard,
   paxos,
   blocks,
+  custom,
 });
 export const hiLatn = forValueKind('rupees');

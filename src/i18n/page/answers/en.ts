@@ -101,6 +101,12 @@ export const en = {
     own: (p: { writerName: string }) => `${p.writerName} paid, looked again: the payment was gone.`,
     lost: (p: { writerName: string; amount: number; repaired: boolean }) =>
       `${p.writerName}’s ${rupees(p.amount)} was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
+    wrongAmount: (p: { readerName: string; balance: number; valueShown: number }) =>
+      `${p.readerName} was shown ${rupees(p.valueShown)}, where the right amount is ${rupees(p.balance)}.`,
+    wrongDecline: (p: { readerName: string; balance: number }) =>
+      `${p.readerName} was declined, although ${rupees(p.balance)} was enough.`,
+    overdraft: (p: { readerName: string; balance: number }) =>
+      `${p.readerName} paid more than the balance of ${rupees(p.balance)}.`,
     thinAir: (p: { readerName: string; valueShown: number }) =>
       `${p.readerName} was shown ${rupees(p.valueShown)}, a number nobody had made.`,
     order: (p: { readerName: string }) =>

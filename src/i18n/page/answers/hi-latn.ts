@@ -76,6 +76,11 @@ export const hiLatn: AnswerMessages = {
     own: (p) => `${p.writerName} ne pay kiya, phir balance dekha: payment gayab.`,
     lost: (p) =>
       `${p.writerName} ka ${rupees(p.amount)} ka payment confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica ke paas nahi.`,
+    wrongAmount: (p) =>
+      `${p.readerName} ko ${rupees(p.valueShown)} dikhe, jabki sahi amount ${rupees(p.balance)} hai.`,
+    wrongDecline: (p) =>
+      `${p.readerName} ka payment decline hua, jabki ${rupees(p.balance)} kaafi the.`,
+    overdraft: (p) => `${p.readerName} ne ${rupees(p.balance)} ke balance se zyada pay kar diya.`,
     thinAir: (p) =>
       `${p.readerName} ko ${rupees(p.valueShown)} dikhe, jabki itna balance kabhi tha hi nahi.`,
     order: (p) => `${p.readerName} ko jo bataya gaya, woh kisi order mein nahi baithta.`,

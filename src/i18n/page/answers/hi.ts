@@ -73,6 +73,10 @@ export const hi: AnswerMessages = {
     own: (p) => `${p.writerName} ने पेमेंट किया, फिर बैलेंस देखा: पेमेंट ग़ायब।`,
     lost: (p) =>
       `${p.writerName} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica के पास नहीं।`,
+    wrongAmount: (p) =>
+      `${p.readerName} को ${rupees(p.valueShown)} दिखे, जबकि सही रकम ${rupees(p.balance)} है।`,
+    wrongDecline: (p) => `${p.readerName} का पेमेंट मना हुआ, जबकि ${rupees(p.balance)} काफ़ी थे।`,
+    overdraft: (p) => `${p.readerName} ने ${rupees(p.balance)} के बैलेंस से ज़्यादा का पेमेंट कर दिया।`,
     thinAir: (p) => `${p.readerName} को ${rupees(p.valueShown)} दिखे, जबकि इतना बैलेंस कभी था ही नहीं।`,
     order: (p) => `${p.readerName} को जो बताया गया, वह किसी क्रम में नहीं बैठता।`,
     noOrder: 'इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।',

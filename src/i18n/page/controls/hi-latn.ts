@@ -55,6 +55,9 @@ export const hiLatn: ControlMessages = {
     restored: 'Sab wahin hai jahan chhoda tha.',
     stopped: 'Rok diya: run waisa hi hai jaisa tha.',
     newSeed: (p) => `Seed ${p.seed} · naya run`,
+    heldCode:
+      'Us run ka apna protocol hai, JavaScript mein likha hua. Woh sandbox mein chalta hai.',
+    runCode: 'Code chalaiye',
     runFailed:
       'Us run mein engine crash ho gaya, isliye woh dikh nahi sakta. Pichhla run wapas hai, paused.',
     runFailedFresh:

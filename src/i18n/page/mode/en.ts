@@ -44,6 +44,7 @@ export const en = {
       `Split brain: ${p.primaryNames} each act as primary. Only one’s writes will survive.`,
     localReads: (p: { cutName: string }) =>
       `${partition(p.cutName)} Writes need a majority; local reads may be stale.`,
+    userCode: (p: { cutName: string }) => `${partition(p.cutName)} Your code decides who answers.`,
     mistaken: (p: { cutName: string }) =>
       `${partition(p.cutName)} With this bug, no side’s answer is sure.`,
     tunable: (p: { cutName: string }) =>

@@ -34,6 +34,7 @@ export const hi: ModeMessages = {
     splitBrain: (p) => `Split brain: ${p.primaryNames} एक साथ primary हैं। Write सिर्फ़ एक के बचेंगे।`,
     localReads: (p) =>
       `${partition(p.cutName)} Write को majority चाहिए; local read stale हो सकता है।`,
+    userCode: (p) => `${partition(p.cutName)} जवाब कौन देगा, यह आपका कोड तय करता है।`,
     mistaken: (p) => `${partition(p.cutName)} इस बग के रहते किसी तरफ़ का जवाब पक्का नहीं।`,
     tunable: (p) => `${partition(p.cutName)} जवाब वहीं मिलेगा जहाँ quorum है।`,
     tunableRace: (p) => `${partition(p.cutName)} जवाब quorum देता है, पर quorum कोई lock नहीं।`,

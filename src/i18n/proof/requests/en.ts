@@ -18,6 +18,7 @@ export const requests = {
     missed: (p: Write) => `Missed ${p.clientName}’s write in ${p.place}`,
     conflicts: (p: Write) => `Conflicts with a write in ${p.place}`,
     replaced: (p: Write) => `${p.clientName}’s write replaced it`,
+    wrongValue: 'The amounts do not add up',
     neverWritten: 'Nobody wrote this value',
     notSent: 'The client was still waiting',
   },
@@ -27,6 +28,7 @@ export const requests = {
   conflicts: (p: Write & { value: string }) =>
     `Conflicts with the ${p.value} that ${p.clientName} wrote at ${p.time}: one copy would not show both.`,
   sameValue: 'Two writes started from the same value.',
+  wrongValue: 'This answer does not follow from the balance that it was based on.',
   neverWritten: 'A value was read that no successful write had made.',
   lost: 'It was confirmed, so it should have been kept.',
   replaced: (p: Write) =>

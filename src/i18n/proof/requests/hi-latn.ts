@@ -16,6 +16,7 @@ export const requests: typeof en = {
     missed: (p) => `${p.place} mein ${p.clientName} ka write nahi dikha`,
     conflicts: (p) => `${p.place} ke write se conflict`,
     replaced: (p) => `${p.clientName} ke write ne jagah le li`,
+    wrongValue: 'Hisaab nahi milta',
     neverWritten: 'Yeh value kisi ne nahi likhi',
     notSent: 'Client pehle se intezaar mein tha',
   },
@@ -26,6 +27,7 @@ export const requests: typeof en = {
   conflicts: (p) =>
     `${p.clientName} ne ${p.time} par ${p.value} likha tha, usse yeh takrata hai: ek hi copy dono nahi dikha sakti.`,
   sameValue: 'Do writes ek hi value se shuru hue.',
+  wrongValue: 'Yeh jawab jis balance se bana, usse iska hisaab nahi milta.',
   neverWritten: 'Aisi value padhi gayi jo kisi successful write ne likhi hi nahi thi.',
   lost: 'Yeh confirm hua tha, isliye bacha rehna chahiye tha.',
   replaced: (p) => `${p.clientName} ke ${p.time} wale write ne isko dekhe bina iski jagah le li.`,

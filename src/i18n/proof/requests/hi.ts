@@ -16,6 +16,7 @@ export const requests: typeof en = {
     missed: (p) => `${p.place} में ${p.clientName} का write नहीं दिखा`,
     conflicts: (p) => `${p.place} के write से टकराव`,
     replaced: (p) => `${p.clientName} के write ने जगह ले ली`,
+    wrongValue: 'हिसाब नहीं मिलता',
     neverWritten: 'यह वैल्यू किसी ने नहीं लिखी',
     notSent: 'क्लाइंट पहले से इंतज़ार में था',
   },
@@ -25,6 +26,7 @@ export const requests: typeof en = {
   conflicts: (p) =>
     `${p.clientName} ने ${p.time} पर ${p.value} लिखा था, उससे यह टकराता है: एक ही कॉपी दोनों नहीं दिखा सकती।`,
   sameValue: 'दो write एक ही वैल्यू से शुरू हुए।',
+  wrongValue: 'यह जवाब जिस बैलेंस से बना, उससे इसका हिसाब नहीं मिलता।',
   neverWritten: 'ऐसी वैल्यू पढ़ी गई जो किसी सफल write ने लिखी ही नहीं थी।',
   lost: 'यह कन्फ़र्म हुआ था, इसलिए बचा रहना चाहिए था।',
   replaced: (p) => `${p.clientName} के ${p.time} वाले write ने इसे देखे बिना इसकी जगह ले ली।`,

@@ -4,9 +4,17 @@ import type { ProtocolProblem } from '../problem.ts';
 
 export const FILE_NAME = 'protocol.js';
 
-export const ENDLESS_LOOP: ProtocolProblem = { cause: 'endless-loop', detail: '', limit: PROTOCOL_LIMITS.steps };
+export const ENDLESS_LOOP: ProtocolProblem = {
+  cause: 'endless-loop',
+  detail: '',
+  limit: PROTOCOL_LIMITS.steps,
+};
 export const RECURSION: ProtocolProblem = { cause: 'recursion', detail: '' };
-export const MEMORY: ProtocolProblem = { cause: 'memory', detail: '', limit: PROTOCOL_LIMITS.memoryMegabytes };
+export const MEMORY: ProtocolProblem = {
+  cause: 'memory',
+  detail: '',
+  limit: PROTOCOL_LIMITS.memoryMegabytes,
+};
 
 /** Globals that people expect from a browser or from Node. */
 const UNAVAILABLE =
@@ -28,8 +36,10 @@ export function lineOfThrown(thrown: unknown): number | undefined {
 function assignsConstant(message: string, source: string): boolean {
   const name = /^'([a-z_]\w*)' is read-only/i.exec(message)?.[1];
   if (name === undefined) return false;
-  return new RegExp(`const\\b[^=]*\\b${name}\\b`).test(source) &&
-    !new RegExp(`\\.${name}\\s*(\\+\\+|--|[-+*/?|&]*=[^=])`).test(source);
+  return (
+    new RegExp(`const\\b[^=]*\\b${name}\\b`).test(source) &&
+    !new RegExp(`\\.${name}\\s*(\\+\\+|--|[-+*/?|&]*=[^=])`).test(source)
+  );
 }
 
 export function diagnose(thrown: unknown, source: string): ProtocolProblem {
@@ -37,7 +47,10 @@ export function diagnose(thrown: unknown, source: string): ProtocolProblem {
   if (thrown === null || thrown === '') return MEMORY;
   const { name, message } = (thrown ?? {}) as Thrown;
   if (typeof message !== 'string' || typeof name !== 'string')
-    return { cause: 'exception', detail: typeof thrown === 'object' ? JSON.stringify(thrown) : String(thrown as string) };
+    return {
+      cause: 'exception',
+      detail: typeof thrown === 'object' ? JSON.stringify(thrown) : String(thrown as string),
+    };
   if (/^(out of memory|string too long)/.test(message)) return MEMORY;
   if (message === 'stack overflow') return RECURSION;
   if (message === 'circular reference') return { cause: 'not-json', detail: message };

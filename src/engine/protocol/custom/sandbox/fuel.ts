@@ -26,6 +26,8 @@ const [I32, MUTABLE, NO_RESULT, GLOBAL_EXPORT] = [0x7f, 1, 0x40, 3];
 /** The module's only global is its stack pointer. The other two are added. */
 const [STACK_POINTER, FUEL, BYTE_COUNT] = [0, 1, 2];
 const PREAMBLE_BYTES = 8;
+/** For the module's start function. This value is encoded alike, signed or not. */
+const START_FUEL = 2 ** 24;
 
 const burn = (...amount: number[]): number[] =>
   [
@@ -134,7 +136,7 @@ function meterSection(id: number, section: Reader): Uint8Array {
     concat([leb128(count + items.length), section.bytes.subarray(section.at), ...items]);
   if (id === SECTION.global) {
     if (count !== FUEL) throw new Error('the interpreter has unexpected globals');
-    const counter = [I32, MUTABLE, OP.const, 0, OP.end];
+    const counter = [I32, MUTABLE, OP.const, ...leb128(START_FUEL), OP.end];
     return extend(counter, counter);
   }
   if (id === SECTION.export)
@@ -149,7 +151,7 @@ export interface MeteredExports {
   readonly stackPointer: { value: number };
 }
 
-/** Returns the module with `MeteredExports` added. It starts without fuel. */
+/** Returns the module with `MeteredExports` added. */
 export function withFuel(wasm: Uint8Array): Uint8Array {
   const reader = new Reader(wasm.subarray(PREAMBLE_BYTES));
   const parts: ArrayLike<number>[] = [wasm.subarray(0, PREAMBLE_BYTES)];

@@ -43,20 +43,36 @@
   let header, listLength, stateJson, diskJson, state, disk;
 
   const node = {
-    get id() { return header[0]; },
+    get id() {
+      return header[0];
+    },
     get others() {
       const others = [];
       for (let id = 0; id < header[1]; id++) if (id !== header[0]) others.push(id);
       return others;
     },
-    get majority() { return (header[1] >> 1) + 1; },
-    get now() { return header[2]; },
-    get state() { return state === undefined ? (state = parse(stateJson)) : state; },
-    set state(value) { state = value ?? null; },
-    get disk() { return disk === undefined ? (disk = parse(diskJson)) : disk; },
-    set disk(value) { disk = value ?? null; },
+    get majority() {
+      return (header[1] >> 1) + 1;
+    },
+    get now() {
+      return header[2];
+    },
+    get state() {
+      return state === undefined ? (state = parse(stateJson)) : state;
+    },
+    set state(value) {
+      state = value ?? null;
+    },
+    get disk() {
+      return disk === undefined ? (disk = parse(diskJson)) : disk;
+    },
+    set disk(value) {
+      disk = value ?? null;
+    },
     list: {
-      get length() { return listLength; },
+      get length() {
+        return listLength;
+      },
       get: method('list.get', 1),
       slice: method('list.slice'),
       push: (...entries) => (listLength = push(...entries)),
@@ -85,7 +101,8 @@
       if (!isObject(object)) continue;
       reached.add(getPrototypeOf(freeze(object)));
       for (const key of Reflect.ownKeys(object))
-        for (const part of Object.values(Object.getOwnPropertyDescriptor(object, key))) reached.add(part);
+        for (const part of Object.values(Object.getOwnPropertyDescriptor(object, key)))
+          reached.add(part);
     }
   }
 
@@ -99,8 +116,11 @@
     Object.values(freeze(value)).forEach(freezeConstant);
   }
 
-  const GLOBALS = `globalThis undefined NaN Infinity Object Array String Number Boolean Symbol BigInt Math JSON Map Set
-    RegExp Reflect Error TypeError RangeError SyntaxError ReferenceError parseInt parseFloat isNaN isFinite`.split(/\s+/);
+  const GLOBALS =
+    `globalThis undefined NaN Infinity Object Array String Number Boolean Symbol BigInt Math JSON Map Set
+    RegExp Reflect Error TypeError RangeError SyntaxError ReferenceError parseInt parseFloat isNaN isFinite`.split(
+      /\s+/,
+    );
   const generator = function* () {};
   // No property leads to these prototypes, but syntax or a call does.
   const hidden = [

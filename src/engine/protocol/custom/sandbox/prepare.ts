@@ -11,7 +11,11 @@ const lineOf = ({ loc }: AnyNode): number => loc!.start.line;
 
 function parseSource(source: string): Program {
   try {
-    const options = { ecmaVersion: 2023, locations: true, allowImportExportEverywhere: true } as const;
+    const options = {
+      ecmaVersion: 2023,
+      locations: true,
+      allowImportExportEverywhere: true,
+    } as const;
     return parse(STRICT + source, options);
   } catch (error) {
     const { message, loc } = error as Error & { loc?: { line: number } };
@@ -28,7 +32,11 @@ function refuseUnavailable(program: Program): void {
     const node = value as AnyNode;
     const keyword = 'async' in node && node.async ? 'async' : /^(Im|Ex)port/.exec(node.type)?.[0];
     if (keyword)
-      throw new ProtocolError({ cause: 'unavailable', detail: keyword.toLowerCase(), line: lineOf(node) });
+      throw new ProtocolError({
+        cause: 'unavailable',
+        detail: keyword.toLowerCase(),
+        line: lineOf(node),
+      });
     pending.push(...Object.values(node));
   }
 }
@@ -69,7 +77,8 @@ export function prepareSource(source: string): PreparedSource {
       declare(constants, name);
     }
   }
-  if (!lines.has('onRequest')) throw new ProtocolError({ cause: 'no-handler', detail: 'onRequest' });
+  if (!lines.has('onRequest'))
+    throw new ProtocolError({ cause: 'no-handler', detail: 'onRequest' });
   const handlers = HANDLERS.filter((name) => lines.has(name));
   const lists = [functions, constants, classes].map((names) => `[${names.join()}]`);
   const code = `(() => {${STRICT}${source}\n;return [{${handlers.join()}},${lists.join()}]})`;

@@ -133,4 +133,5 @@ class QuickJsSandbox implements Sandbox {
   }
 }
 
-export const createSandbox = async (): Promise<Sandbox> => new QuickJsSandbox(await startInterpreter());
+export const createSandbox = async (): Promise<Sandbox> =>
+  new QuickJsSandbox(await startInterpreter());

@@ -77,6 +77,7 @@ export function contentsText(context: DiagramTextContext, details: DiagramMessag
   const parts = new PayloadDescriber(context, message, byId(details.operations));
   if ('reply' in payload) return parts.reply(payload);
   if ('client' in payload) return parts.request(payload);
+  if ('json' in payload) return payload.json;
   return parts.replicaMessage(payload);
 }
 

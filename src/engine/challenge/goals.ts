@@ -1,0 +1,101 @@
+/** What the challenges ask of a run. Each goal reads only what clients were told, and returns the first failure. */
+import type { OperationRecord } from '../history/history.ts';
+import type { FoundViolation } from '../measure/measures.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { DEADLINE, GRACE } from './schedules.ts';
+
+export interface GoalFailure {
+  readonly kind:
+    | 'wrong-value'
+    | 'not-linearizable'
+    | 'unanswered'
+    | 'own-write-missed'
+    | 'diverged';
+  /** The request whose answer shows the failure. */
+  readonly operation: OperationRecord;
+  /** The other requests of the proof. */
+  readonly others: readonly OperationRecord[];
+  readonly violation?: FoundViolation;
+}
+
+export type Goal = (simulation: Simulation) => GoalFailure | undefined;
+
+const violationWhere =
+  (matches: (violation: FoundViolation) => boolean): Goal =>
+  (simulation) => {
+    const violation = simulation.measures().violations.find(matches);
+    if (!violation) return undefined;
+    const { kind, blame, operations, versions } = violation;
+    const involved = new Set([...operations, ...versions]);
+    return {
+      kind: kind === 'thin-air' ? 'wrong-value' : 'not-linearizable',
+      operation: simulation.operation(blame)!,
+      others: simulation.history.filter(({ id }) => id !== blame && involved.has(id)),
+      violation,
+    };
+  };
+
+export const rightValues: Goal = violationWhere(({ kind }) => kind === 'thin-air');
+export const linearizable: Goal = violationWhere(() => true);
+
+const REPAIRS = { cut: 'heal', crash: 'restart', block: 'unblock' } as const;
+
+/** The faults that may have touched a request, if each counts for `grace` after its repair. */
+function faultsAround({ run }: Simulation, { invokedAt }: OperationRecord, grace: number) {
+  return run.interventions.filter(({ kind, at }) => {
+    if (!(kind in REPAIRS) || at > invokedAt + DEADLINE) return false;
+    const repair = run.interventions.find(
+      (later) => later.kind === REPAIRS[kind as keyof typeof REPAIRS] && later.at > at,
+    );
+    return !repair || invokedAt < repair.at + grace;
+  });
+}
+
+function firstUnanswered(
+  { history }: Simulation,
+  isRequired: (request: OperationRecord) => boolean,
+): GoalFailure | undefined {
+  const operation = history.find(
+    (one) => (one.outcome === 'failed' || one.outcome === 'unknown') && isRequired(one),
+  );
+  return operation && { kind: 'unanswered', operation, others: [] };
+}
+
+export const alwaysAnswers: Goal = (simulation) => firstUnanswered(simulation, () => true);
+
+/** Without this, refusing everything would be a way never to be wrong. */
+export const answersWithoutFaults: Goal = (simulation) =>
+  firstUnanswered(simulation, (request) => faultsAround(simulation, request, GRACE).length === 0);
+
+export const answersDespiteCrash: Goal = (simulation) =>
+  firstUnanswered(simulation, (request) =>
+    faultsAround(simulation, request, DEADLINE).every(
+      (fault) =>
+        fault.kind === 'crash' && fault.host !== simulation.scenario.clients[request.client]!.host,
+    ),
+  );
+
+/** No client is shown a version that its own payment replaced. Without this, a replica need store nothing. */
+export const keepsOwnWrites: Goal = ({ history }) => {
+  const replacedBy = new Map<string, OperationRecord>();
+  for (const operation of history) {
+    if (!operation.seen) continue;
+    const version = `${operation.client} ${operation.seen.id}`;
+    const payment = replacedBy.get(version);
+    if (payment) return { kind: 'own-write-missed', operation, others: [payment] };
+    if (operation.op.f === 'update' && operation.outcome === 'ok')
+      replacedBy.set(version, operation);
+  }
+  return undefined;
+};
+
+/** Reads agree once the last repair and the last write lie `GRACE` back. */
+export const converges: Goal = ({ run, history }) => {
+  const changes = run.interventions.filter(
+    (one) => one.kind !== 'invoke' || one.act.kind !== 'check',
+  );
+  const quietFrom = (changes.at(-1)?.at ?? 0) + GRACE;
+  const [first, ...later] = history.filter(({ invokedAt, seen }) => seen && invokedAt >= quietFrom);
+  const operation = later.find(({ seen }) => seen!.data !== first!.seen!.data);
+  return operation && { kind: 'diverged', operation, others: [first!] };
+};

@@ -1,0 +1,48 @@
+/**
+ * The run setting `protocol`: the source of a user's protocol. It is applied before the run's `mode`, so choosing a
+ * mode replays the run under a built-in protocol and keeps the code.
+ */
+import type { Run, Scenario } from './types.ts';
+
+export const PROTOCOL = 'protocol';
+
+export function protocolSourceOf({ settings }: Pick<Run, 'settings'>): string | undefined {
+  // The scenario's schema refuses anything but text.
+  return settings.findLast(({ path }) => path === PROTOCOL)?.value as string | undefined;
+}
+
+/** The same run under the protocol in `source`. Await `loadSandbox()` before simulating it. */
+export function withProtocol({ mode: _, ...run }: Run, source: string): Run {
+  const others = run.settings.filter(({ path }) => path !== PROTOCOL);
+  return { ...run, settings: [...others, { path: PROTOCOL, value: source }] };
+}
+
+/** Gives the protocol to the switchable services or, if there are none, to the first service. */
+export function applyProtocol(draft: Scenario, source: string | undefined): void {
+  if (source === undefined) return;
+  const all = Object.values(draft.services);
+  const switchable = all.filter((service) => service.switchable);
+  for (const service of switchable.length > 0 ? switchable : all.slice(0, 1))
+    Object.assign(service, { mode: 'custom', custom: { source } });
+}
+
+/** The sources of all users' protocols in some plain data, such as a run, a link or a task's input. */
+export function protocolSourcesIn(data: unknown): string[] {
+  const sources = new Set<string>();
+  // Not recursive, because a link's lesson has not been validated yet.
+  const objects = new Set<object>([[data]]);
+  for (const object of objects) {
+    const { path, value, custom } = object as {
+      path?: unknown;
+      value?: unknown;
+      custom?: { source?: unknown };
+    };
+    const isSetting =
+      path === PROTOCOL || (typeof path === 'string' && path.endsWith('.custom.source'));
+    const source = isSetting ? value : custom?.source;
+    if (typeof source === 'string') sources.add(source);
+    for (const part of Object.values(object))
+      if (typeof part === 'object' && part) objects.add(part);
+  }
+  return [...sources];
+}

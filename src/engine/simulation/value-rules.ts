@@ -1,0 +1,24 @@
+import type { ValueRules } from '../checker/values.ts';
+import { ByKey } from '../history/by-key.ts';
+import type { ResolvedService } from '../scenario/presets.ts';
+import type { EngineParts } from './plain-parts.ts';
+
+/** The rules of the keys that hold one number. The other kinds of data have invariants of their own. */
+export function valueRulesOf(
+  services: readonly ResolvedService[],
+  parts: EngineParts,
+): ByKey<ValueRules> {
+  const rules = new ByKey<ValueRules>();
+  for (const { id, mode, settings, initial: balances } of services) {
+    const kindOf = parts.kindsOf(settings);
+    const hasOneValuePerUpdate = parts.rules[mode]!.isUserCode === true;
+    for (const [key, initial] of Object.entries(balances)) {
+      const kind = kindOf(key);
+      if (kind.initial(initial).is !== undefined) continue;
+      const change: ValueRules['change'] = (seen, asked) =>
+        kind.change(seen, asked, { replica: 0 });
+      rules.set(id, key, { initial, change, hasOneValuePerUpdate });
+    }
+  }
+  return rules;
+}

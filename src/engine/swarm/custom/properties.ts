@@ -1,0 +1,25 @@
+/** A user's protocol declares no guarantees, so random runs hold it to those of CP, as its clients see them. */
+import { DEFAULT_PROFILE } from '../profile.ts';
+import type { Profile } from '../profile.ts';
+import { answeredAfterRecovery, propertiesFor } from '../property.ts';
+
+const { safety, liveness } = propertiesFor('custom');
+const given = (): boolean => true;
+
+export const CUSTOM_PROPERTIES = [
+  safety('linearizable', {
+    given,
+    kept: ({ simulation }) => simulation.measures().verdict === 'ok',
+  }),
+  liveness('answers-again', { given, kept: answeredAfterRecovery }),
+];
+
+/** Clients do not retry, so that a protocol needs no sessions to pass. */
+export const customProfile = (source: string): Profile => ({
+  ...DEFAULT_PROFILE,
+  modes: ['custom'],
+  custom: { source },
+  retries: 0,
+  retryAfter: 0,
+  switches: 0,
+});

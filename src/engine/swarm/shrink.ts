@@ -1,0 +1,22 @@
+/** Removes groups of items, largest first, for as long as `stillFails` holds. Calls it at most `most` times. */
+export function shrinkList<Item>(
+  all: readonly Item[],
+  stillFails: (items: readonly Item[]) => boolean,
+  most: number,
+): readonly Item[] {
+  let items = all;
+  let tries = 0;
+  for (let size = Math.ceil(items.length / 2); size >= 1 && tries < most;) {
+    let found = false;
+    for (let from = 0; from < items.length && tries < most; tries++) {
+      const fewer = items.toSpliced(from, size);
+      if (stillFails(fewer)) {
+        items = fewer;
+        found = true;
+      } else from += size;
+    }
+    if (size === 1 && !found) break;
+    size = Math.ceil(size / 2);
+  }
+  return items;
+}

@@ -1,0 +1,41 @@
+import type { CustomInspection } from '../../../engine/internal.ts';
+import { FactTable, TitledTable } from '../../../kit/facts.tsx';
+import type { PartsProps } from '../protocol.ts';
+import './inspector.css';
+
+const code = (text: string | number) => <code>{text}</code>;
+
+/** Each row is labelled with the expression that reads it in the user's code. */
+export function CustomParts({ inspectorContext, inspection }: PartsProps) {
+  if (inspection?.protocol !== 'custom') return null;
+  const { id, state, disk, versions, keyCount, listLength, lastEntries, timers, printed } =
+    inspection as CustomInspection;
+  const { custom: text, inspector } = inspectorContext.textContext.inspectorText;
+  const firstShown = listLength - lastEntries.length;
+  const rows: readonly (readonly [string, string | number])[] = [
+    ['node.id', id],
+    ['node.state', state],
+    ['node.disk', disk],
+    ...(keyCount > versions.length ? [['node.keys().length', keyCount] as const] : []),
+    ...versions.map(({ key, json }) => [`node.get('${key}')`, json] as const),
+    ...lastEntries.map((json, at) => [`node.list.get(${firstShown + at})`, json] as const),
+    [text.timers, timers],
+  ];
+  return (
+    <div className="custom-inspector">
+      <FactTable
+        caption={inspector.state}
+        facts={rows.map(([label, value]) => [label, code(value)])}
+      />
+      {printed.length > 0 && (
+        <TitledTable
+          caption={text.printed}
+          headers={['node.now', 'node.log']}
+          rows={printed
+            .map((line, at) => ({ id: at, cells: [line.now, code(line.text)] }))
+            .toReversed()}
+        />
+      )}
+    </div>
+  );
+}
