@@ -28,7 +28,14 @@ const DOM_APART = [
 
 const config: ViteUserConfig = {
   base: './',
-  plugins: [react(), firstFramePlugin(), oldBrowser(), plainExports(), withoutWasmUrl(), publicUrl()],
+  plugins: [
+    react(),
+    firstFramePlugin(),
+    oldBrowser(),
+    plainExports(),
+    withoutWasmUrl(),
+    publicUrl(),
+  ],
   css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
   worker: { format: 'es', plugins: () => [withoutWasmUrl()] },
   build: {

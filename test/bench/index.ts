@@ -28,6 +28,7 @@ import { requestsTime } from './requests.ts';
 import { systemOpeningTime } from './systems.ts';
 import { seekTimes } from './seek.ts';
 import { modeSwitchTime } from './mode-switch.ts';
+import { ownProtocolRate } from './own-protocol.ts';
 
 const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<BenchRow>>> = {
   P1: eventCost,
@@ -51,6 +52,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
   P20: decisionSpeed,
   P21: requestsTime,
   P22: systemOpeningTime,
+  P23: ownProtocolRate,
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 

@@ -76,7 +76,9 @@ test('serves every file with the same content type, caching and CSP headers as `
   } finally {
     await vite.close();
   }
-  expect(await seen(`${ours}assets/worker.js`)).toContain("default-src 'none'; script-src 'self'");
+  expect(await seen(`${ours}assets/worker.js`)).toContain(
+    "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'",
+  );
 });
 
 test('`serve` listens only on the loopback interface and serves only the app’s own files', async () => {

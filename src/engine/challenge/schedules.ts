@@ -136,10 +136,12 @@ function drawPartialWrite(dice: SeededRandom, round: number): Step[] {
   ];
 }
 
-export const registerSchedule = (dice: SeededRandom, seed: number): Step[] =>
-  seed % 2 === 1
-    ? [...drawRounds(dice, 'set'), drawCrash(dice, crashingHost(seed))]
-    : Array.from({ length: ROUNDS }, (_, round) => drawPartialWrite(dice, round)).flat();
+export function registerSchedule(dice: SeededRandom, seed: number): Step[] {
+  if (seed % 2 === 1) return [...drawRounds(dice, 'set'), drawCrash(dice, crashingHost(seed))];
+  // A partition shows quorums that do not overlap.
+  if (seed % 4 === 0) return [...drawRounds(dice, 'set'), drawPartition(dice)];
+  return Array.from({ length: ROUNDS }, (_, round) => drawPartialWrite(dice, round)).flat();
+}
 
 /** Gilbert and Lynch's execution: a partition that lasts, a payment on one side, and then a read on the other. */
 export function proofSchedule(dice: SeededRandom): readonly [cut: Step, payment: Step, read: Step] {

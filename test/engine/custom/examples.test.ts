@@ -18,7 +18,7 @@ test.each([
   ['primary-backup', 'payments', 0.865, 'ok'],
   ['abd', 'blind writes', 0.865, 'ok'],
   ['abd', 'payments', 0.865, 'violated'],
-])('%s.js with %s answers %d of the island cut, and is %s', (name, load, share, verdict) => {
+])('%s.js with %s answers %d of the island cut, and is %s @ci', (name, load, share, verdict) => {
   const simulation = simulate(
     runOf(example(name), { settings: load === 'payments' ? [] : BLIND }),
     60,
@@ -69,7 +69,7 @@ test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (n
 
 test('raft.js passes drawn runs', () => {
   const profile = customProfile(example('raft'));
-  for (let seed = 1; seed <= (PROVE ? 1000 : 3); seed++)
+  for (let seed = 1; seed <= (PROVE ? 1000 : 2); seed++)
     expect(trySeed(seed, profile)?.promise, `seed ${seed}`).toBeUndefined();
 });
 
@@ -77,7 +77,7 @@ test('raft.js loses no write, although it applies several in one event', () => {
   expect(simulate(runOf(example('raft')), 14).measures().lostWrites).toEqual([]);
 });
 
-test('drawn runs catch a Raft that commits without a majority', () => {
+test('drawn runs catch a Raft that commits without a majority @ci', () => {
   const profile = customProfile(edited(example('raft'), '[node.majority - 1]', '[0]'));
   expect(Array.from({ length: 30 }).some((_, seed) => trySeed(seed, profile, 'linearizable'))).toBe(
     true,

@@ -1,5 +1,5 @@
 // Runs inside QuickJS, as text. It freezes all that outlives an event, and returns the function that runs one.
-// oxlint-disable no-restricted-globals, no-restricted-properties, no-extend-native, no-unused-expressions
+// oxlint-disable no-restricted-globals, no-restricted-properties, no-extend-native, no-unused-expressions, max-lines-per-function
 (callHost) => {
   'use strict';
   const { parse, stringify } = JSON;
