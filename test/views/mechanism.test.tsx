@@ -112,8 +112,12 @@ it.each([
 
 it('every built-in system names a mechanism, and has no text for one that it never shows', async () => {
   for (const system of BUILT_IN_SYSTEMS) {
-    const { name, hosts, services } = system.scenario;
-    const places = [...hosts.map(({ id }) => id), ...Object.keys(services)];
+    const { name, hosts, services, cuts } = system.scenario;
+    const places = [
+      ...hosts.map(({ id }) => id),
+      ...Object.keys(services),
+      ...cuts.flatMap(({ groups }) => groups.map((side) => side.name)),
+    ];
     const shown = [system, ...(system.tries ?? [])].flatMap(({ mechanism }) =>
       mechanism ? mechanismTextKeys(mechanism, places) : [],
     );

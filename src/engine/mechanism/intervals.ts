@@ -7,7 +7,7 @@ import type { MechanismSource } from './source.ts';
 export interface LaneInterval {
   /** The worst outcome of the requests sent in it. Null if none of them has finished. */
   readonly outcome: 'answered' | 'stale' | 'lost' | 'unanswered' | null;
-  /** The host that last answered, or the one that the clients have moved to since. */
+  /** The host that last answered, or the one that the clients or the votes have moved to since. */
   readonly host: string | null;
   readonly isCutOff: boolean;
 }
@@ -31,12 +31,20 @@ export function intervalsOf(
     if (own.some(isStale)) return 'stale';
     return own.some(({ outcome }) => outcome) ? 'answered' : null;
   };
+  const handovers = [...simulation.scenario.timeline, ...simulation.run.interventions]
+    .filter((one) => one.kind === 'members')
+    .toSorted((a, b) => a.at - b.at);
+  // No reply says where an unanswered write was due, but a change of voters does.
+  const voterFor = ({ service, invokedAt }: OperationRecord) =>
+    handovers.findLast((one) => one.at <= invokedAt && (one.service ?? service) === service)
+      ?.hosts[0];
   let asked: string | null = null;
   let host: string | null = null;
   return groups.map((own, at) => {
     for (const one of own) {
       if (one.outcome === 'ok' || hostOf(simulation, one) !== asked)
         host = answererOf(simulation, one);
+      else if (one.op.f !== 'read' && isUnanswered(one)) host = voterFor(one) ?? host;
       asked = hostOf(simulation, one);
     }
     return {

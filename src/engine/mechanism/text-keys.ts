@@ -27,13 +27,13 @@ const LABELS: Readonly<Record<Mechanism['view'], readonly string[]>> = {
 export const mechanismTextPrefix = ({ id }: Mechanism): string =>
   id === undefined ? 'mechanism.' : `mechanism.${id}.`;
 
-/** The keys of a system's text that this view can show. `places` are the ids that a log's row can have. */
+/** The keys of a system's text that this view can show. `places` are the ids that a row or a side can have. */
 export const mechanismTextKeys = (mechanism: Mechanism, places: readonly string[]): string[] =>
   [
     'title',
     'legend',
     'summary',
     ...LABELS[mechanism.view],
-    ...(['log', 'lanes'].includes(mechanism.view) ? places.map((id) => `row.${id}`) : []),
+    ...(mechanism.view !== 'queue' ? places.map((id) => `row.${id}`) : []),
     ...(mechanism.view === 'lanes' ? (mechanism.lanes ?? []).map(({ id }) => `lane.${id}`) : []),
   ].map((name) => mechanismTextPrefix(mechanism) + name);

@@ -111,7 +111,7 @@ function Totals({ labels: { text }, lane }: Omit<LaneProps, 'span'>) {
   ];
   return (
     <b className="lanes-totals" data-tone={lost + unanswered > 0 || stale === 0 ? 'bad' : 'wait'}>
-      {totals.filter(Boolean).join(', ')}
+      {totals.flatMap((total) => (total ? total.replace(' ', '\u00a0') : [])).join(', ')}
     </b>
   );
 }

@@ -162,7 +162,7 @@ export function LogView({
       (own && own.to - own.from === partly
         ? text.log.onlyAt(partly, nameOf(ahead[0]!.places[0]!))
         : text.log.notEverywhere(partly)),
-    text.lost(lost),
+    (lost > 0 || partly === 0) && text.lost(lost),
   ];
   return (
     <Frame

@@ -100,7 +100,7 @@ function Side(props: {
       style={{ '--side': colour } as CSSProperties}
     >
       <p>
-        <b>{sideName(words, scenario, [side.name])}</b>{' '}
+        <b>{labels.custom(`row.${side.name}`) ?? sideName(words, scenario, [side.name])}</b>{' '}
         {!isNamed && writes > 0 && <span>{isSum ? signed(labels, change) : written} </span>}
       </p>
       <small>
@@ -122,7 +122,9 @@ function Side(props: {
       {shares.length > 0 ? (
         <b className="values-value">
           <small>{text.values.shares(shares.length)}</small>{' '}
-          {shares.map((share) => amountText(labels, share)).join(' + ')}
+          {shares.length > 1 && new Set(shares).size === 1
+            ? `${shares.length} × ${amountText(labels, shares[0]!)}`
+            : shares.map((share) => amountText(labels, share)).join(' + ')}
         </b>
       ) : (
         <Value labels={labels} value={side.value} note={isWithheld && text.values.withheld} />

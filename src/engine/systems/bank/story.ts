@@ -48,6 +48,7 @@ const partition = (id: string, strategy: string): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  omit: ['bengaluru'],
   chapters: [
     {
       id: 'crash',
@@ -70,6 +71,6 @@ export const STORY: SystemStory = {
     failover('async'),
     failover('sync'),
     partition('split-brain', 'async'),
-    partition('majority', 'majority'),
+    { ...partition('majority', 'majority'), omit: [] },
   ],
 };

@@ -75,6 +75,7 @@ const SEAT_ENDINGS: readonly Ending[] = [
 ];
 
 export const STORY: SystemStory = {
+  omit: ['indore'],
   chapters: [
     {
       id: 'likes',

@@ -62,6 +62,7 @@ const coldStart = (id: string): Demo => ({
 const list = (id: string, symptom: string): Demo => ({
   id,
   chapter: 'list',
+  omit: ['pay', 'kitchen', 'points'],
   variant: id,
   from: FIRST_ORDER,
   view: { service: 'orders', key: keyOf('meera') },

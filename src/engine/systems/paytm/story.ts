@@ -105,7 +105,7 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
         ['neft-unposted', 'is', 0],
       ],
     },
-    { wait: ms(1000), say: `try.${id}.3` },
+    { wait: ms(id === 'card' ? 1000 : 1), say: `try.${id}.3` },
   ],
   endings: [{ say: `end.${id}` }],
 });

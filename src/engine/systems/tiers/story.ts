@@ -57,6 +57,7 @@ const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo =>
 };
 
 export const STORY: SystemStory = {
+  omit: ['delhi', 'bengaluru'],
   chapters: [
     {
       id: 'dry',
@@ -77,6 +78,6 @@ export const STORY: SystemStory = {
     dry('by-tier', on('try.by-tier.2', ['village-writes', '>=', 1])),
     monsoon('quorum', 'village-unanswered', 'metro-unanswered'),
     monsoon('by-tier', 'metro-stale-in-floods', 'metro-unanswered'),
-    monsoon('five', 'village-unanswered', 'town-unanswered'),
+    { ...monsoon('five', 'village-unanswered', 'town-unanswered'), omit: [] },
   ],
 };

@@ -3,6 +3,6 @@ export const endings = {
   'stop-and-copy': /^The price: [67]\d\d requests/,
   'log-shipping': /up to 1\d\d\sms at the handover\.$/,
   slow: /too slow: (1[89]|2[01])\d payments fail\.$/,
-  'reads-first': /^The price: 1\d\d reads got no answer\.$/,
+  'reads-first': /^The price: 1\d\d reads fail before they move back\.$/,
   'way-back': /^Payments lost: 0\. The price: [3-5]\d stale \(old\) reads\.$/,
 };
