@@ -107,7 +107,12 @@ export function replicaLanes(source: MechanismSource, record: OperationRecord): 
       const last = own.findLastIndex(({ kind }) => kind === lastRound);
       const ownAt = questions.findLast(({ kind }) => kind === lastRound)?.sentAt ?? decidedAt;
       // The coordinator asks itself without a message.
-      if (slot === coordinator && own.length === 0 && ownAt <= now && outcome !== 'failed')
+      if (
+        slot === coordinator &&
+        own.length === 0 &&
+        ownAt <= now &&
+        (outcome !== 'failed' || questions.length > 0)
+      )
         trips.push({ from: ownAt - invokedAt, to: ownAt - invokedAt, state: 'answered' });
       const silent = side && !side.hosts.includes(host) ? 'unreachable' : 'notAsked';
       return {

@@ -61,7 +61,11 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
 function keysOfRecord(record: SystemRecord): string[] {
   const { tries = [], views = [], variants, claims, readings } = record;
   const sliders = [record, ...views].flatMap((one) => one.sliders ?? []);
-  const places = [...idsOf(record.scenario.hosts), ...Object.keys(record.scenario.services)];
+  const places = [
+    ...idsOf(record.scenario.hosts),
+    ...Object.keys(record.scenario.services),
+    ...record.scenario.cuts.flatMap(({ groups }) => groups.map(({ name }) => name)),
+  ];
   const sayings = [
     ...tries.flatMap(({ steps }) => steps),
     ...[record, ...tries].flatMap(({ endings = [] }) => endings),

@@ -81,10 +81,16 @@ function Call(props: {
   return (
     <>
       {Array.from({ length: retries }, (_, n) => (
-        <Bar key={n} from={at(n / (retries + 1))} to={at((n + 1) / (retries + 1))} tone="wait" />
+        <Bar
+          key={n}
+          from={at(n / (retries + 1))}
+          to={at((n + 1) / (retries + 1))}
+          tone="wait"
+          isMinor={retries > 1}
+        />
       ))}
       <Bar from={at(retries / (retries + 1))} to={to} tone={isRepeated ? 'ok' : tone} />
-      {isRepeated && <Bar from={at(0.88)} to={at(0.88)} tone="ok" />}
+      {isRepeated && <Bar from={at(0.8)} to={at(0.8)} tone="ok" />}
     </>
   );
 }

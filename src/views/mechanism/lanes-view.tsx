@@ -217,7 +217,11 @@ function Quorum({ labels, lane, span }: LaneProps) {
             )}{' '}
           </b>
         )}
-        {unreachable > 0 && <span data-tone="bad">{text.lanes.unreachable(unreachable)}</span>}
+        {unreachable > 0 && (
+          <span className="lanes-unreachable" data-tone="bad">
+            {text.lanes.unreachable(unreachable)}
+          </span>
+        )}
       </small>
     </div>
   );

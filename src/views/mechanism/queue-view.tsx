@@ -215,6 +215,9 @@ function Load({
           <span data-tone="bad">
             {bars.some(({ unanswered }) => unanswered > 0) && queue.unanswered}
           </span>
+          {bars.some(({ waiting }) => waiting > 0) && (
+            <span data-tone="active">{queue.places.waiting}</span>
+          )}
           <span>{queue.time} →</span>
         </small>
       </div>

@@ -253,7 +253,7 @@ export function ValuesView(props: Props & { readonly children?: ReactNode }) {
         <ul className="values-replicas">
           {replicas.map(({ host, value }) => (
             <li key={host}>
-              <RowName name={placeName(words, host)} isPlain />
+              <RowName name={labels.custom(`row.${host}`) ?? placeName(words, host)} isPlain />
               <Value labels={labels} value={value} />
             </li>
           ))}

@@ -62,7 +62,7 @@ const bothPay =
       boards: ['delhi', 'bengaluru'],
     }),
     ...(strategy === 'bank' && {
-      mechanism: { view: 'lanes', id: 'raft', by: 'replica', manual: true },
+      mechanism: { view: 'values', id: 'raft' },
     }),
     steps: [
       { action: fault, say: `try.${id}.1` },

@@ -30,7 +30,6 @@ export const STORY_READINGS: Readings = {
 const demo = (id: string, steps: DemoStep[]): Demo => ({
   id,
   from: BUSY,
-  boards: [],
   view: { service: 'desk', key: keyOf('meera') },
   steps,
   endings: [{ say: `end.${id}` }],
@@ -62,7 +61,6 @@ const coldStart = (id: string): Demo => ({
 const list = (id: string, symptom: string): Demo => ({
   id,
   chapter: 'list',
-  omit: ['pay', 'kitchen', 'points'],
   variant: id,
   from: FIRST_ORDER,
   view: { service: 'orders', key: keyOf('meera') },
@@ -76,6 +74,7 @@ const list = (id: string, symptom: string): Demo => ({
 });
 
 export const STORY: SystemStory = {
+  boards: [],
   chapters: [
     {
       id: 'kitchen',

@@ -7,16 +7,16 @@ import { REFUSED } from './controls.ts';
 import { hour, monsoon } from './scenario.ts';
 
 const ORDER = { service: 'orders', key: 'order-1' };
-const BOARDS = monsoon.hosts.map(
-  ({ id }) => ({ measure: 'displayed', ...ORDER, host: id }) as const,
+const REPLICAS = monsoon.hosts.map(
+  ({ id }) => ({ measure: 'stored', service: ORDER.service, host: id }) as const,
 );
 
 export const STORY_READINGS: Readings = {
-  'board-spread': {
+  'replica-spread': {
     op: 'minus',
     of: [
-      { op: 'max', of: BOARDS },
-      { op: 'min', of: BOARDS },
+      { op: 'max', of: REPLICAS },
+      { op: 'min', of: REPLICAS },
     ],
     unit: 'count',
   },
@@ -65,7 +65,7 @@ const SERVED: Condition = ['andheri-served', '>=', 1];
 const LOST: Condition = ['orders-lost', '>=', 1];
 const NONE_LOST: Condition = ['orders-lost', 'is', 0];
 /** An update on its way would look like a repair that failed. */
-const BOARDS_AGREE: Condition = ['board-spread', 'is', 0];
+const REPLICAS_AGREE: Condition = ['replica-spread', 'is', 0];
 const REFUSES = at(4.1, 'say.refused', ['andheri-unanswered', '>=', 1]);
 
 export const STORY: SystemStory = {
@@ -87,28 +87,28 @@ export const STORY: SystemStory = {
       'hands-off',
       REFUSES,
       at(10, 'say.waiting', ['andheri-served', 'is', 0]),
-      at(12, 'say.caught-up', SERVED, NONE_LOST, BOARDS_AGREE),
+      at(12.5, 'say.caught-up', SERVED, NONE_LOST, REPLICAS_AGREE),
     ),
     night(
       'night',
       'story',
       at(5.1, 'say.ap', SERVED),
       at(10.5, 'say.cp', ['refused-last-hour', '>=', 1]),
-      at(12, 'say.discarded', LOST, BOARDS_AGREE),
+      at(12.5, 'say.discarded', LOST, REPLICAS_AGREE),
     ),
     night(
       'stay',
       'stay',
       at(5.1, 'say.ap', SERVED),
       at(10.5, 'say.still-ap', ['refused-last-hour', 'is', 0]),
-      at(12, 'say.overwritten', LOST, BOARDS_AGREE),
+      at(12.5, 'say.overwritten', LOST, REPLICAS_AGREE),
     ),
     night(
       'forward',
       'forward',
       { say: 'say.only-forward' },
       at(10, 'say.forward', SERVED),
-      at(12, 'say.merged', NONE_LOST, BOARDS_AGREE),
+      at(12.5, 'say.merged', NONE_LOST, REPLICAS_AGREE),
     ),
   ],
   endings: [

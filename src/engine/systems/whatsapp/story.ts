@@ -53,7 +53,7 @@ const outage = (id: string, variant: string): Demo => ({
   strategy: 'session',
   variant,
   from,
-  mechanism: { view: 'lanes', id, manual: true, span: ms(10) },
+  mechanism: { view: 'lanes', id, manual: true, span: ms(150) },
   boards: [],
   steps: [
     { action: { kind: 'cut', fibres: BACKBONE.fibres }, say: `try.${id}.1` },

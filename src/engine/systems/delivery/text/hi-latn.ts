@@ -101,5 +101,5 @@ export const text = {
   'person.rider-#': 'Rider #',
   'person.customer-#': 'Customer #',
 
-  'mechanism.title': 'BKC se Imran ki doori',
+  'mechanism.title': 'BKC se nikle Imran ki position',
 };

@@ -97,5 +97,5 @@ export const text = {
   'person.rider-#': 'राइडर #',
   'person.customer-#': 'ग्राहक #',
 
-  'mechanism.title': 'BKC से इमरान की दूरी',
+  'mechanism.title': 'BKC से निकले इमरान की जगह',
 };

@@ -111,4 +111,6 @@ export const text = {
 
   'cut.one-rack': 'One of Delhi’s racks',
   'mechanism.liar.summary': 'The 7th replica, Mumbai, lies: it votes on both sides.',
+  'mechanism.raft.title': 'The balance on each side',
+  'mechanism.raft.refused': 'refused, too few votes',
 };

@@ -112,4 +112,6 @@ export const text = {
 
   'cut.one-rack': 'Delhi ka ek rack',
   'mechanism.liar.summary': 'Saatvan replica, Mumbai, jhootha hai: dono taraf vote deta hai.',
+  'mechanism.raft.title': 'Har side ka balance',
+  'mechanism.raft.refused': 'mana, vote kam hain',
 };

@@ -111,4 +111,6 @@ export const text = {
 
   'cut.one-rack': 'दिल्ली का एक रैक',
   'mechanism.liar.summary': 'सातवाँ replica, मुंबई, झूठा है: दोनों तरफ़ वोट देता है।',
+  'mechanism.raft.title': 'हर हिस्से का बैलेंस',
+  'mechanism.raft.refused': 'मना, वोट कम हैं',
 };

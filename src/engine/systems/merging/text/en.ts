@@ -132,4 +132,10 @@ export const text = {
   'claim.seats-one-city': 'The same, if only Mumbai buys: 60 stay free',
   'mechanism.seats.title': 'Seats that each city can still sell',
   'mechanism.title': 'The likes that each city counts',
+  'mechanism.row.mumbai-1': 'Mumbai',
+  'mechanism.seats.row.mumbai-1': 'Mumbai',
+  'mechanism.row.delhi-1': 'Delhi',
+  'mechanism.seats.row.delhi-1': 'Delhi',
+  'mechanism.row.bengaluru-1': 'Bengaluru',
+  'mechanism.seats.row.bengaluru-1': 'Bengaluru',
 };

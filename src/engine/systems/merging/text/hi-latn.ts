@@ -132,4 +132,10 @@ export const text = {
   'claim.seats-one-city': 'Wahi ginti, agar sirf Mumbai kharide: 60 seats khaali rehti hain',
   'mechanism.seats.title': 'Har sheher kitni seats aur bech sakta hai',
   'mechanism.title': 'Har sheher ki likes ki ginti',
+  'mechanism.row.mumbai-1': 'Mumbai',
+  'mechanism.seats.row.mumbai-1': 'Mumbai',
+  'mechanism.row.delhi-1': 'Delhi',
+  'mechanism.seats.row.delhi-1': 'Delhi',
+  'mechanism.row.bengaluru-1': 'Bengaluru',
+  'mechanism.seats.row.bengaluru-1': 'Bengaluru',
 };

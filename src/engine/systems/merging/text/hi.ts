@@ -127,4 +127,10 @@ export const text = {
   'claim.seats-one-city': 'वही गिनती, अगर सिर्फ़ मुंबई ख़रीदे: 60 सीटें ख़ाली रहती हैं',
   'mechanism.seats.title': 'हर शहर कितनी सीटें और बेच सकता है',
   'mechanism.title': 'हर शहर में लाइक की गिनती',
+  'mechanism.row.mumbai-1': 'मुंबई',
+  'mechanism.seats.row.mumbai-1': 'मुंबई',
+  'mechanism.row.delhi-1': 'दिल्ली',
+  'mechanism.seats.row.delhi-1': 'दिल्ली',
+  'mechanism.row.bengaluru-1': 'बेंगलुरु',
+  'mechanism.seats.row.bengaluru-1': 'बेंगलुरु',
 };

@@ -133,7 +133,7 @@ export const text = {
   'value.orders.pay:meera': '# order|# orders',
 
   'mechanism.list.title': 'Everybody’s orders, in the source and its copy',
-  'mechanism.list.legend': 'The map shows only Meera’s',
+  'mechanism.list.legend': 'One box is one order',
   'mechanism.list.leader': 'source',
   'mechanism.list.follower': 'copy',
   'mechanism.title': 'The calls behind one order',

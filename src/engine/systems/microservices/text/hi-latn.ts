@@ -134,7 +134,7 @@ export const text = {
   'value.orders.pay:meera': '# order|# orders',
 
   'mechanism.list.title': 'Sabke orders: service mein aur copy mein',
-  'mechanism.list.legend': 'Map par sirf Meera ke hain',
+  'mechanism.list.legend': 'Ek dabba, ek order',
   'mechanism.list.leader': 'source',
   'mechanism.list.follower': 'copy',
   'mechanism.title': 'Ek order ke peeche ki calls',

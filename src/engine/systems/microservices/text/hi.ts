@@ -132,7 +132,7 @@ export const text = {
   'value.orders.pay:meera': '# ऑर्डर',
 
   'mechanism.list.title': 'सबके ऑर्डर: सर्विस में और कॉपी में',
-  'mechanism.list.legend': 'नक़्शे पर सिर्फ़ मीरा के हैं',
+  'mechanism.list.legend': 'एक डिब्बा, एक ऑर्डर',
   'mechanism.list.leader': 'मूल',
   'mechanism.list.follower': 'कॉपी',
   'mechanism.title': 'एक ऑर्डर के पीछे की कॉल',

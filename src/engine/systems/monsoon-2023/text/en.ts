@@ -18,8 +18,7 @@ export const text = {
   question: 'Rain cuts Andheri off. Keep refusing, or let it work alone?',
   setting:
     'Five sites in Mumbai keep each food order’s status: placed, cooked, delivered. A site that is cut off can refuse (CP), or work from its own copy (AP).',
-  answer:
-    'Let it work alone only if its updates can merge. Otherwise you trade refusals for lost writes.',
+  answer: 'Let it work alone only if its updates can merge.',
   'try.hands-off': 'Keep refusing',
   'try.hands-off.next': 'Let it rain',
   'say.refused': 'Andheri’s last cable fails. Under CP, it refuses.',
@@ -39,13 +38,13 @@ export const text = {
   'try.stay.next': 'Leave it alone longer',
   'say.still-ap': 'You keep AP. Both sides change the same orders.',
   'say.overwritten': 'One cable is repaired. Each order keeps one side’s work.',
-  'try.stay.rule': 'Longer alone: fewer refused, more to lose.',
+  'try.stay.rule': 'At the repair, each side overwrites the other.',
   'try.forward': 'Alone, then merge',
-  'try.forward.next': 'Make the updates merge',
+  'try.forward.next': 'Merge the updates',
   'say.only-forward': 'A new design: an order’s status can only advance.',
   'say.forward': 'Andheri is cut off, and answers from its own copy.',
   'say.merged': 'One cable is repaired. The furthest status covers both.',
-  'try.forward.rule': 'What only moves forward can merge.',
+  'try.forward.rule': 'Merge by keeping the furthest status.',
   'end.forward': 'The price: {reads-alone} reads may be old, and no status can go back.',
   'said.1': '“Switching to AP in an outage saves money.”',
   'measured.1':

@@ -18,8 +18,7 @@ export const text = {
   question: 'Baarish mein Andheri kata. Mana karna hai, ya akele chalana?',
   setting:
     'Mumbai ki paanch sites har order ka status rakhti hain: mila, bana, pahuncha. Kati hui site mana kar sakti hai (CP), ya apni copy se chal sakti hai (AP).',
-  answer:
-    'Akele tabhi chalaiye jab updates merge ho sakein. Warna mana karne ki jagah writes khoyenge.',
+  answer: 'Akele tabhi chalne do jab updates merge ho sakein.',
   'try.hands-off': 'Mana karte raho',
   'try.hands-off.next': 'Baarish shuru kijiye',
   'say.refused': 'Andheri ki aakhri cable kati. CP mein woh mana karta hai.',
@@ -39,13 +38,13 @@ export const text = {
   'try.stay.next': 'Aur der akele chalao',
   'say.still-ap': 'AP jaari hai. Dono sides wahi orders badalti hain.',
   'say.overwritten': 'Ek cable judi. Har order mein ek hi side ka kaam bacha.',
-  'try.stay.rule': 'Lamba AP: mana kam, khone ko zyada.',
+  'try.stay.rule': 'Repair par dono sides ek doosre ko mitati hain.',
   'try.forward': 'Akele, phir merge',
-  'try.forward.next': 'Updates merge kijiye',
+  'try.forward.next': 'Updates merge karo',
   'say.only-forward': 'Naya design: order ka status sirf aage badhta hai.',
   'say.forward': 'Andheri kata hai, aur apni copy se jawab deta hai.',
   'say.merged': 'Ek cable judi. Aage wale status mein dono shaamil hain.',
-  'try.forward.rule': 'Jo sirf aage badhe, woh merge ho sakta hai.',
+  'try.forward.rule': 'Merge mein sabse aage wala status rakho.',
   'end.forward': 'Keemat: {reads-alone} reads shayad purane, aur status peeche nahi jaata.',
   'said.1': '“Outage mein AP chalu karne se paisa bachta hai.”',
   'measured.1':

@@ -19,7 +19,7 @@ export const text = {
   'try.vanishes.rule': 'The nearest copy is fast, and may be behind.',
   'end.vanishes': 'The price: Asha’s own post seems to have vanished.',
   'try.session': 'Read your writes',
-  'try.session.next': 'Let her phone remember',
+  'try.session.next': 'Remember her post',
   'try.session.1': 'Asha posts. Her phone remembers the post’s number.',
   'try.session.2': 'Kolkata lacks that number, so it asks Mumbai for her.',
   'try.session.3': 'She sees her post. Ravi still gets a stale read.',
@@ -136,4 +136,5 @@ export const text = {
   'mechanism.october.title': 'Every city is cut off, and goes offline',
   'mechanism.routes-stay.title': 'Every city is cut off, and stays online',
   'mechanism.october.refused': 'cannot reach the server',
+  'mechanism.routes-stay.refused': 'refused: cannot ask Mumbai',
 };

@@ -19,7 +19,7 @@ export const text = {
   'try.vanishes.rule': 'Paas ki copy tez hai, par pichhad sakti hai.',
   'end.vanishes': 'Keemat: Asha ko apni hi post nahi dikhi.',
   'try.session': 'Read your writes',
-  'try.session.next': 'Phone ko yaad dilaiye',
+  'try.session.next': 'Post yaad rakho',
   'try.session.1': 'Asha ne post ki. Phone ko uska number yaad hai.',
   'try.session.2': 'Kolkata mein woh number nahi, toh Mumbai se poocha.',
   'try.session.3': 'Asha ko post dikhi. Ravi ko ab bhi stale read mila.',
@@ -137,4 +137,5 @@ export const text = {
   'mechanism.october.title': 'Har sheher kata hai, aur offline hai',
   'mechanism.routes-stay.title': 'Har sheher kata hai, par online hai',
   'mechanism.october.refused': 'server tak rasta nahi',
+  'mechanism.routes-stay.refused': 'mana: Mumbai tak rasta nahi',
 };

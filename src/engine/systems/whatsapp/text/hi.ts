@@ -19,7 +19,7 @@ export const text = {
   'try.vanishes.rule': 'पास की कॉपी तेज़ है, पर पिछड़ सकती है।',
   'end.vanishes': 'क़ीमत: आशा को अपनी ही पोस्ट नहीं दिखी।',
   'try.session': 'Read your writes',
-  'try.session.next': 'फ़ोन को याद दिलाइए',
+  'try.session.next': 'पोस्ट याद रखें',
   'try.session.1': 'आशा ने पोस्ट की। फ़ोन को उसका नंबर याद है।',
   'try.session.2': 'कोलकाता में वह नंबर नहीं, तो मुंबई से पूछा।',
   'try.session.3': 'आशा को पोस्ट दिखी। रवि को अब भी stale read मिला।',
@@ -134,4 +134,5 @@ export const text = {
   'mechanism.october.title': 'हर शहर कटा है, और ऑफ़लाइन है',
   'mechanism.routes-stay.title': 'हर शहर कटा है, पर ऑनलाइन है',
   'mechanism.october.refused': 'सर्वर तक रास्ता नहीं',
+  'mechanism.routes-stay.refused': 'मना: मुंबई तक रास्ता नहीं',
 };
