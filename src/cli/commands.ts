@@ -5,6 +5,7 @@ import { defineCommand } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
 import { SCHEMA } from './definitions/schema.ts';
 import { exportCommand } from './export.ts';
+import { grade } from './grade.ts';
 import { scenarioJsonSchema } from './schema.ts';
 import { serveCommand } from './serve.ts';
 import { simulate } from './simulate.ts';
@@ -22,6 +23,7 @@ export const commandsFor = (pageFolder: string): CliCommand[] => [
   battery,
   systems,
   decide,
+  grade,
   defineCommand(SCHEMA, ({ values }) =>
     values.system ? systemJsonSchema() : scenarioJsonSchema(),
   ),

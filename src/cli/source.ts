@@ -66,7 +66,7 @@ export function sourceRun(what: string, words: CliWords): Source {
 
 const unplaced = (text: string): Warning => ({ text, location: '' });
 
-function shortened(link: string): string {
+export function shortened(link: string): string {
   const shown = 40;
   return link.length > shown ? `${link.slice(0, shown)}…` : link;
 }
@@ -144,12 +144,14 @@ export function fileText(
   path: string,
   words: CliWords,
   missingText = () => words.usage.noFile({ path }),
+
+  limit = { bytes: BYTES_MAX, message: problemLine(words, TOO_LONG) },
 ): string {
   try {
     if (path === STDIN.argument) {
-      const bytes = readStandardInput(BYTES_MAX);
+      const bytes = readStandardInput(limit.bytes);
       if (bytes) return decoded(bytes);
-    } else if (statSync(path).size <= BYTES_MAX) return decoded(readFileSync(path));
+    } else if (statSync(path).size <= limit.bytes) return decoded(readFileSync(path));
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code;
     throw new UsageError(
@@ -158,5 +160,5 @@ export function fileText(
         : words.usage.cannotRead({ path, reason: reason ?? words.unknownReason }),
     );
   }
-  throw new UsageError(`${inputName(path)}: ${problemLine(words, TOO_LONG)}`);
+  throw new UsageError(`${inputName(path)}: ${limit.message}`);
 }

@@ -11,12 +11,15 @@ import type {
   TaskResult,
   TaskTable,
 } from '../engine/internal.ts';
+import { gradeAnswer } from '../formats/homework/grade.ts';
+import type { GradeInput } from '../formats/homework/grade.ts';
 import { measureBatchRun } from './batch-run.ts';
 import { showProgress } from './usage.ts';
 
 const TASKS = {
   ...SHARED_TASKS,
   batchRun: measureBatchRun,
+  grade: (input: GradeInput) => [gradeAnswer(input)],
   claims: (input: Readonly<Parameters<typeof measureClaims>>) => [measureClaims(...input)],
   swarmRun: (input: Readonly<Parameters<typeof trySeed>>) => [trySeed(...input)],
 } satisfies TaskTable;

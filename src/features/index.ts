@@ -6,6 +6,7 @@ export const FEATURE_NAMES = [
   'teach',
   'record',
   'slides',
+  'homework',
   'tools',
   'compare',
   'inspect',

@@ -131,11 +131,12 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'formats/link/': [...ENGINE, 'fflate'],
   'formats/history/': [...ENGINE, 'jsonc-parser'],
   'formats/scenario/': [...ENGINE, 'jsonc-parser', 'd3-dsv'],
+  'formats/homework/': [...ENGINE, 'formats/', 'i18n/', 'd3-dsv'],
   'map/render/': ['map/atlas/', 'd3'],
   ...ordered(
     'worker',
     ['base', 'shared', 'run', 'check', 'tasks', 'space-time'],
-    [...ENGINE, 'formats/history/', 'formats/scenario/'],
+    [...ENGINE, 'formats/history/', 'formats/homework/', 'formats/scenario/'],
   ),
   // The main thread's client never imports the code that runs in the worker.
   'worker/client/': [...ENGINE, 'worker/base/', 'worker/shared/'],
@@ -155,7 +156,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts'],
   'screen/': FEATURE,
   // Features never import each other. What two of them need moves down.
-  'features/*/': [...FEATURE, ...APP],
+  'features/*/': [...FEATURE, ...APP, 'formats/homework/'],
   'features/index.ts': [],
   'shell/': FEATURE,
   'shell/features.ts': ['kit/feature.ts', 'features/index.ts', 'features/*/feature.ts'],

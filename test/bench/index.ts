@@ -16,6 +16,7 @@ import {
 } from './engine.ts';
 import { decisionSpeed } from './decide.ts';
 import { frameTimes } from './frames.ts';
+import { gradingTime } from './grade.ts';
 import { checkGrowth } from './growth.ts';
 import { frameTransferCost } from './frame-transfer.ts';
 import { firstLoad } from './load.ts';
@@ -53,6 +54,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<Ben
   P21: requestsTime,
   P22: systemOpeningTime,
   P23: ownProtocolRate,
+  P24: gradingTime,
 };
 const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 

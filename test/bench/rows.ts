@@ -59,6 +59,7 @@ export const BENCH_GOALS = {
   P21: goal('opening Requests after five minutes of heavy traffic', 'ms', 300, 100, 'less'),
   P22: goal('opening a system from the gallery, the slowest', 'ms', 1000, 300, 'less'),
   P23: goal('gossip.js with light traffic', 'simulated seconds a second', 20, 100, 'more'),
+  P24: goal('grading 200 solution links', 's', 60, 10, 'less'),
 } as const;
 
 export type RowName = keyof typeof BENCH_GOALS;

@@ -16,7 +16,7 @@ export interface ExerciseConduct {
 const MODE_SETTING_PATH = /^services\.[^.]+\.(mode|read|write)$/;
 
 /** JSON with sorted keys, because decoding a share link may reorder fields. */
-const canonicalJson = (part: unknown): string =>
+export const canonicalJson = (part: unknown): string =>
   JSON.stringify(part, (_, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))

@@ -51,6 +51,7 @@ export const en = {
     battery: 'Tests a system against six failures, and answers the readiness checklist.',
     systems: 'Measures the claims of the built-in systems.',
     decide: 'Recommends a consistency level for your data centres.',
+    grade: 'Grades a class’s solution links against your task.',
     schema: 'Prints the JSON Schema of scenario files.',
     bench: 'Measures speed against its budgets.',
   },

@@ -50,6 +50,7 @@ export const hiLatn: CliMessages = {
       'System ko chhah failures mein parakhta hai, aur readiness checklist ke jawab deta hai.',
     systems: 'Built-in systems ke daave naap kar dekhta hai.',
     decide: 'Aapke data centres ke liye consistency level ki salaah deta hai.',
+    grade: 'Class ke solution links ko aapke task se check karti hai.',
     schema: 'Scenario files ka JSON Schema print karta hai.',
     bench: 'Speed naap kar budget se milata hai.',
   },

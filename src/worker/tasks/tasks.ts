@@ -1,6 +1,8 @@
 import { LessonEvaluator, walkLesson } from '../../engine/index.ts';
 import { SHARED_TASKS, planDemo } from '../../engine/internal.ts';
 import type { DemoInput, TaskTable } from '../../engine/internal.ts';
+import { gradeAnswer } from '../../formats/homework/grade.ts';
+import type { GradeInput } from '../../formats/homework/grade.ts';
 import { searchForBug } from './bug-search.ts';
 import { measureExperiment } from './experiment.ts';
 import { tryAllSettings, tryOtherSeeds } from './lessons.ts';
@@ -22,6 +24,7 @@ export function createTasks() {
     bugSearch: searchForBug,
     demoPlan: (input: DemoInput) => [planDemo(input)],
     experiment: measureExperiment,
+    grade: (input: GradeInput) => [gradeAnswer(input)],
     lessonReadings: ({ readingNames, moment, previousMoment }: LessonReadingsInput) => [
       evaluator.read(readingNames, moment, previousMoment),
     ],

@@ -9,6 +9,7 @@ export const en = {
     decision: 'Decision',
     targets: 'Targets',
     demo: 'Demo',
+    task: 'Homework',
   },
   create: { topology: 'New topology', decision: 'New decision', targets: 'New targets' },
   open: 'Open',

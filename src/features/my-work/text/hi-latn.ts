@@ -11,6 +11,7 @@ export const hiLatn: WorkMessages = {
     decision: 'Faisla',
     targets: 'Targets',
     demo: 'Demo',
+    task: 'Homework',
   },
   create: { topology: 'Nayi topology', decision: 'Naya faisla', targets: 'Naye targets' },
   open: 'Kholiye',

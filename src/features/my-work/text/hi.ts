@@ -10,6 +10,7 @@ export const hi: WorkMessages = {
     decision: 'फ़ैसला',
     targets: 'लक्ष्य',
     demo: 'डेमो',
+    task: 'होमवर्क',
   },
   create: { topology: 'नई टोपोलॉजी', decision: 'नया फ़ैसला', targets: 'नए लक्ष्य' },
   open: 'खोलिए',

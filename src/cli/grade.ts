@@ -1,0 +1,123 @@
+import { existsSync } from 'node:fs';
+import {
+  VERDICTS,
+  detailsText,
+  gradedRows,
+  identicalText,
+  resultsCsv,
+  studentName,
+  submissionsProblemText,
+  taskProblemText,
+} from '../formats/homework/results.ts';
+import type { DescribeMiss, GradedRow } from '../formats/homework/results.ts';
+import { SUBMISSION_LIMITS, readSubmissions } from '../formats/homework/submissions.ts';
+import type { Submissions } from '../formats/homework/submissions.ts';
+import { readTask } from '../formats/homework/task.ts';
+import type { HomeworkTask } from '../formats/homework/task.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { en } from '../i18n/homework/en.ts';
+import type { HomeworkMessages } from '../i18n/homework/en.ts';
+import { hiLatn } from '../i18n/homework/hi-latn.ts';
+import { hi } from '../i18n/homework/hi.ts';
+import { defineCommand } from './define-command.ts';
+import { GRADE } from './definitions/grade.ts';
+import { fileText, shortened } from './source.ts';
+import { inputName } from './standard-input.ts';
+import { runTasks } from './tasks.ts';
+import { UsageError, forTerminal } from './usage.ts';
+
+const TEXT = { en, 'hi-Latn': hiLatn, hi };
+/** One very long name should not push every verdict off the screen. */
+const NAME_WIDTH_MAX = 32;
+
+const describe: DescribeMiss = ({ condition: [name], value }) => `${name} = ${value}`;
+
+export const grade = defineCommand(
+  GRADE,
+  async ({ values, positionals, language, words, usageText }) => {
+    const text = TEXT[language];
+    if (positionals.length !== 2) throw new UsageError(text.problems.arguments({ usageText }));
+    if (values.csv && values.json) throw new UsageError(text.problems.oneFormat);
+    const task = taskFrom(positionals[0]!, text, words);
+    const submissions = submissionsFrom(positionals[1]!, values.column, text, words);
+    const inputs = submissions.rows.map(({ answer }) => ({ task, answer }));
+    const grades = await runTasks('grade', inputs, (done) =>
+      text.links.progress({ done, total: inputs.length }),
+    );
+    const rows = gradedRows(submissions, grades.flat());
+    if (values.csv) return resultsCsv(text, submissions, rows, describe);
+    if (!values.json) return tableText(text, submissions, rows);
+    const headerLine = submissions.header?.line ?? null;
+    return `${JSON.stringify({ counts: Object.fromEntries(countsOf(rows)), headerLine, rows: rows.map(rowJson) })}\n`;
+  },
+);
+
+function taskFrom(argument: string, text: HomeworkMessages, words: CliWords): HomeworkTask {
+  const isLink = !existsSync(argument) && /[#?]|^\d+\.[\w-]+$|^[a-z]+-\d+$/i.test(argument);
+  const read = readTask(isLink ? argument : fileText(argument, words));
+  if (read.ok) return read.task;
+  const problem = forTerminal(taskProblemText(text, words.problems, read.problem));
+  throw new UsageError(`${isLink ? shortened(argument) : inputName(argument)}: ${problem}`);
+}
+
+function submissionsFrom(
+  path: string,
+  column: string | undefined,
+  text: HomeworkMessages,
+  words: CliWords,
+): Submissions {
+  const limit = {
+    bytes: SUBMISSION_LIMITS.bytes,
+    message: submissionsProblemText(text, { kind: 'tooLarge' }),
+  };
+  const read = readSubmissions(fileText(path, words, undefined, limit), column);
+  if (read.ok) return read.value;
+  const { problem } = read;
+  throw new UsageError(
+    `${inputName(path)}: ${submissionsProblemText(text, problem)}`,
+    problem.kind === 'whichColumn'
+      ? problem.columns.map(({ number, heading }) => `  --column ${number}  ${heading}`)
+      : [],
+  );
+}
+
+const countsOf = (rows: readonly GradedRow[]) =>
+  VERDICTS.map(
+    (verdict) => [verdict, rows.filter((row) => row.verdict === verdict).length] as const,
+  );
+
+const rowJson = (row: GradedRow) => ({
+  line: row.line,
+  name: row.name,
+  verdict: row.verdict,
+  reason: row.reason,
+  actions: row.actions ?? null,
+  missed: row.missed ?? [],
+  taskChanged: row.isTaskChanged ?? false,
+  identicalGroup: row.identical.length > 1 ? row.identical[0]!.line : null,
+  link: row.address ?? null,
+});
+
+function tableText(
+  text: HomeworkMessages,
+  { header }: Submissions,
+  rows: readonly GradedRow[],
+): string {
+  const nameWidth = Math.min(
+    NAME_WIDTH_MAX,
+    Math.max(...rows.map((row) => studentName(text, row).length)),
+  );
+  const verdictWidth = Math.max(...VERDICTS.map((verdict) => text.verdicts[verdict].length));
+  const lines = rows.map((row) => {
+    const others = identicalText(text, row);
+    return [
+      studentName(text, row).padEnd(nameWidth),
+      text.verdicts[row.verdict].padEnd(verdictWidth),
+      detailsText(text, row, describe) + (others && ` · ${text.results.identical}: ${others}`),
+    ].join('  ');
+  });
+  const totals = countsOf(rows).map(([verdict, count]) => `${text.verdicts[verdict]}: ${count}`);
+  return [...lines, '', ...(header ? [text.links.header(header)] : []), totals.join(', '), ''].join(
+    '\n',
+  );
+}

@@ -1,0 +1,94 @@
+import { LESSON_LIMITS } from '../../engine/index.ts';
+import type { LessonReadings } from '../../engine/index.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import { Select } from '../../kit/inputs.tsx';
+import { NumberField } from '../../kit/number-field.tsx';
+import { readingName, readingValueText } from '../../views/lessons/lesson-text.ts';
+import { goalFor, valuesOf } from './own-task.ts';
+import type { GoalDraft } from './own-task.ts';
+import type { TextProps } from './props.ts';
+
+const COMPARISONS = ['>=', '<=', 'is'] as const;
+
+interface Props extends TextProps {
+  readonly goals: readonly GoalDraft[];
+  /** Every reading on offer, as measured in the teacher's run. */
+  readonly measured: LessonReadings;
+  readonly onChange: (goals: readonly GoalDraft[]) => void;
+}
+
+export function GoalFields({ text: { form: text }, lessonText, goals, measured, onChange }: Props) {
+  const names = Object.keys(measured);
+  const unused = names.find((name) => goals.every(({ reading }) => reading !== name))!;
+  return (
+    <>
+      {goals.map((goal, index) => {
+        const label = text.goal({ goalNumber: index + 1 });
+        const change = (fields: Partial<GoalDraft>) =>
+          onChange(goals.with(index, { ...goal, ...fields }));
+        const values = valuesOf(goal.reading);
+        return (
+          <fieldset key={index} className="homework-fields" aria-label={label}>
+            <label className="field">
+              {label}
+              <Select
+                value={goal.reading}
+                options={names.map((name) => [name, readingName(lessonText, name)])}
+                onChange={(reading) => change(goalFor(reading, measured))}
+              />
+            </label>
+            <label className="field">
+              {text.comparison}
+              {values ? (
+                <Select
+                  value={values.indexOf(goal.value)}
+                  options={values.map((value, at) => [
+                    at,
+                    readingValueText(lessonText, goal.reading, value),
+                  ])}
+                  onChange={(at) => change({ value: values[at]! })}
+                />
+              ) : (
+                <Select
+                  value={goal.comparison}
+                  options={COMPARISONS.map((one) => [one, text.comparisons[one]])}
+                  onChange={(comparison) => change({ comparison })}
+                />
+              )}
+            </label>
+            {!values && (
+              <label className="field">
+                {text.value}
+                <NumberField
+                  value={Number(goal.value)}
+                  inputMode="text"
+                  revertsOnBlur
+                  onChange={(value) => change({ value })}
+                />
+              </label>
+            )}
+            <p className="second">
+              {text.measured({
+                measuredValue: readingValueText(
+                  lessonText,
+                  goal.reading,
+                  measured[goal.reading] ?? null,
+                ),
+              })}
+              {goals.length > 1 && (
+                <LinkButton onClick={() => onChange(goals.toSpliced(index, 1))}>
+                  {text.removeGoal}
+                </LinkButton>
+              )}
+            </p>
+          </fieldset>
+        );
+      })}
+      {goals.length < LESSON_LIMITS.conditions && (
+        <LinkButton onClick={() => onChange([...goals, goalFor(unused, measured)])}>
+          {text.addGoal}
+        </LinkButton>
+      )}
+    </>
+  );
+}

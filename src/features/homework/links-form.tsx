@@ -1,0 +1,60 @@
+import { useStore } from 'zustand';
+import { submissionsProblemText } from '../../formats/homework/results.ts';
+import { Button, QuietButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { FileButton } from '../../kit/inputs.tsx';
+import type { TextProps } from './props.ts';
+import { homeworkOf } from './state.ts';
+
+export function LinksForm({ text }: Pick<TextProps, 'text'>) {
+  const homework = homeworkOf(useShell().app);
+  const { pasted, grading } = useStore(homework.store);
+  const isRunning = grading.status === 'running';
+  return (
+    <div className="homework-links">
+      <label className="field">
+        {text.links.paste}
+        <textarea
+          rows={4}
+          wrap="off"
+          spellCheck={false}
+          value={pasted}
+          onChange={({ target }) => homework.store.setState({ pasted: target.value })}
+        />
+      </label>
+      <div className="panel-buttons">
+        <Button onClick={() => (isRunning ? homework.stop() : homework.grade(pasted))}>
+          {isRunning ? text.links.stop : text.links.grade}
+        </Button>
+        <FileButton accept=".csv,.tsv,.txt,text/csv" onFile={(file) => homework.gradeFile(file)}>
+          {text.links.file}
+        </FileButton>
+        {isRunning && (
+          <label>
+            <progress value={grading.done} max={grading.total} /> {text.links.progress(grading)}
+          </label>
+        )}
+      </div>
+      {(grading.status === 'failed' || grading.status === 'unreadable') && (
+        <p role="alert">{text.problems[grading.status]}</p>
+      )}
+      {grading.status === 'refused' && (
+        <>
+          <p role="alert">{submissionsProblemText(text, grading.problem)}</p>
+          {grading.problem.kind === 'whichColumn' && (
+            <div className="panel-buttons">
+              {grading.problem.columns.map(({ number, heading }) => (
+                <QuietButton
+                  key={number}
+                  onClick={() => homework.grade(grading.list, String(number))}
+                >
+                  {heading || number}
+                </QuietButton>
+              ))}
+            </div>
+          )}
+        </>
+      )}
+    </div>
+  );
+}

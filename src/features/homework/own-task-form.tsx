@@ -1,0 +1,177 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { LESSON_LIMITS, LIMITS } from '../../engine/index.ts';
+import type { LessonReadings } from '../../engine/index.ts';
+import { Button, LinkButton } from '../../kit/buttons.tsx';
+import { useApp, useShell } from '../../kit/context.ts';
+import { Checkbox } from '../../kit/inputs.tsx';
+import { NumberField } from '../../kit/number-field.tsx';
+import { panelTitle } from '../../kit/registry.ts';
+import { useLessons } from '../../views/lessons/kit.ts';
+import { createTaskRunner } from '../../worker/tasks/client.ts';
+import { GoalFields } from './goal-fields.tsx';
+import { isSolvingStore } from './is-solving.ts';
+import { PERMISSIONS, goalReadings, makeOwnTask, shownIn, suggestedGoal } from './own-task.ts';
+import type { OwnTaskProblem, TaskDraft, TeacherRun } from './own-task.ts';
+import type { TextProps } from './props.ts';
+import { homeworkOf } from './state.ts';
+import { describeTask } from './task-text.ts';
+
+export function OwnTask(props: TextProps) {
+  const { form: text } = props.text;
+  const { app } = useShell();
+  const run = useApp((state) => state.run);
+  const scenario = useApp((state) => state.scenario);
+  const playhead = useApp((state) => state.playhead);
+  const isGuided = useApp((state) => state.guided !== null);
+  const teacher = useMemo(() => ({ run, scenario, playhead }), [run, scenario, playhead]);
+  const count = new Set(run.interventions.map(({ at }) => at)).size;
+  const goToMap = (): void => {
+    isSolvingStore(app).setState(true);
+    if (isGuided) app.actions.openPlayground('mumbai');
+    else app.actions.openPanel(null);
+  };
+  return isGuided || count === 0 ? (
+    <>
+      <p>{text.solveFirst}</p>
+      <Button onClick={goToMap}>{text.toMap}</Button>
+    </>
+  ) : (
+    <>
+      <p>
+        {text.yourRun({ count })} <LinkButton onClick={goToMap}>{text.toMap}</LinkButton>
+      </p>
+      <TaskForm {...props} teacher={teacher} />
+    </>
+  );
+}
+
+function useTeacherReadings(teacher: TeacherRun) {
+  const { openWorker } = useLessons().grader;
+  const [runner] = useState(() => createTaskRunner({ openWorker }));
+  const [measured, setMeasured] = useState<LessonReadings | null>(null);
+  const [status, setStatus] = useState<OwnTaskProblem | 'checking' | null>(null);
+  useEffect(() => {
+    const { run, scenario, playhead } = teacher;
+    const moment = { run, until: playhead + 1, shown: shownIn(scenario) };
+    const input = { readingNames: goalReadings(scenario), moment, previousMoment: null };
+    runner.start('lessonReadings', [input], {
+      onResult: (readings) => setMeasured(readings),
+      onError: () => setStatus('failed'),
+    });
+    return runner.stop;
+  }, [runner, teacher]);
+  return { runner, measured, status, setStatus };
+}
+
+function TaskForm(props: TextProps & { readonly teacher: TeacherRun }) {
+  const { teacher } = props;
+  const { form: text } = props.text;
+  const { app, language } = useShell();
+  const homework = homeworkOf(app);
+  const draft = useStore(homework.store, (state) => state.draft);
+  const { runner, measured, status, setStatus } = useTeacherReadings(teacher);
+  const message =
+    status && status !== 'checking' ? (
+      <p role="alert">{text.problems[status]}</p>
+    ) : (
+      <output>{(status !== null || !measured) && text.checking}</output>
+    );
+  if (!measured) return message;
+
+  // Goals chosen on another map may name phones and replicas that this one lacks.
+  const goals = draft.goals?.every(({ reading }) => reading in measured)
+    ? draft.goals
+    : [suggestedGoal(measured)];
+  const change = (fields: Partial<TaskDraft>): void => {
+    runner.stop();
+    setStatus(null);
+    homework.store.setState({ draft: { ...draft, ...fields } });
+  };
+  const submit = async (): Promise<void> => {
+    setStatus('checking');
+    const title = panelTitle('homework', language);
+    const task = await makeOwnTask(runner, teacher, { ...draft, goals }, { language, title });
+    if (typeof task === 'string') setStatus(task);
+    else homework.setTask(task, describeTask(props, task).title);
+  };
+  const textField = (field: 'instruction' | 'hint') => (
+    <label className="field">
+      {text[field]}
+      <input
+        type="text"
+        maxLength={LESSON_LIMITS.text}
+        value={draft[field]}
+        onChange={({ target }) => change({ [field]: target.value })}
+      />
+    </label>
+  );
+  return (
+    <form
+      className="homework-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        submit().catch(() => setStatus('failed'));
+      }}
+    >
+      {textField('instruction')}
+      <GoalFields
+        {...props}
+        goals={goals}
+        measured={measured}
+        onChange={(next) => change({ goals: next })}
+      />
+      <Permissions text={props.text} chosen={draft.permissions} onChange={change} />
+      <div className="homework-fields">
+        {textField('hint')}
+        <label className="field">
+          {text.maxActions}
+          <NumberField
+            value={draft.maxActions}
+            min={1}
+            max={LIMITS.interventions}
+            isWhole
+            revertsOnBlur
+            onChange={(maxActions) => change({ maxActions })}
+            onEmpty={() => change({ maxActions: null })}
+          />
+        </label>
+      </div>
+      <div className="panel-buttons">
+        <Button type="submit">{text.submit}</Button>
+        {message}
+      </div>
+    </form>
+  );
+}
+
+function Permissions({
+  text: { form: text },
+  chosen,
+  onChange,
+}: Pick<TextProps, 'text'> & {
+  readonly chosen: TaskDraft['permissions'];
+  readonly onChange: (fields: Partial<TaskDraft>) => void;
+}) {
+  return (
+    <fieldset className="homework-permissions">
+      <legend>{text.allowed}</legend>
+      {PERMISSIONS.map((one) => (
+        <Checkbox
+          key={one}
+          checked={chosen.includes(one)}
+          onChange={(isOn) =>
+            onChange({
+              permissions: PERMISSIONS.filter((each) =>
+                each === one ? isOn : chosen.includes(each),
+              ),
+            })
+          }
+        >
+          {text.permissions[one]}
+        </Checkbox>
+      ))}
+      <p className="second">{text.alwaysAllowed}</p>
+    </fieldset>
+  );
+}

@@ -1,0 +1,166 @@
+/** Turns the teacher's run and form into a lesson of one exercise. The run proves that it can be solved. */
+import { CURTAIN } from '../../app/run/first-run.ts';
+import { focusOf } from '../../app/run/focus.ts';
+import type { State } from '../../app/state/state.ts';
+import { LESSON_READINGS, OUTCOMES, parseLesson, readingOf } from '../../engine/index.ts';
+import type { LessonReadings, ReadingValue, Scenario } from '../../engine/index.ts';
+import { permissionFor } from '../../engine/internal.ts';
+import type { Language } from '../../engine/internal.ts';
+import { taskAddress } from '../../formats/homework/task.ts';
+import type { ExerciseTask } from '../../formats/homework/task.ts';
+import type { PageTaskRunner } from '../../worker/tasks/client.ts';
+
+export type TeacherRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
+
+export const PERMISSIONS = ['phones', 'cuts', 'crashes', 'mode'] as const;
+type Permission = (typeof PERMISSIONS)[number];
+
+export interface GoalDraft {
+  readonly reading: string;
+  readonly comparison: 'is' | '>=' | '<=';
+  readonly value: ReadingValue;
+}
+
+export interface TaskDraft {
+  readonly instruction: string;
+  readonly hint: string;
+  /** Null until the teacher changes the suggested goal. */
+  readonly goals: readonly GoalDraft[] | null;
+  readonly permissions: readonly Permission[];
+  readonly maxActions: number | null;
+}
+
+export type OwnTaskProblem = 'unsolved' | 'trivial' | 'tooManyActions' | 'tooLong' | 'failed';
+
+export const EMPTY_DRAFT: TaskDraft = {
+  instruction: '',
+  hint: '',
+  goals: null,
+  permissions: ['phones', 'cuts'],
+  maxActions: null,
+};
+
+/** How much longer than the teacher an idle student is taken to wait. */
+const IDLE_WAIT = 60_000_000;
+
+const phonesOf = (scenario: Scenario): string[] => {
+  const { service } = focusOf(scenario);
+  return scenario.clients.flatMap((one) =>
+    one.service === service && one.key !== undefined ? one.id : [],
+  );
+};
+
+/** The readings that a goal can be about. */
+export function goalReadings(scenario: Scenario): string[] {
+  const { settings, valueKind } = focusOf(scenario);
+  const ofPhone = [
+    'says',
+    'sees',
+    ...(valueKind === 'rupees' ? ['told', 'taken', 'waitedMs'] : []),
+  ];
+  return [
+    'lost',
+    'stale',
+    'contradictions',
+    'agree',
+    'largestSide',
+    'deciding',
+    'write.p50Ms',
+    ...phonesOf(scenario).flatMap((id) => ofPhone.map((kind) => `${id}.${kind}`)),
+    ...settings.hosts.map((host) => `${host}.shows`),
+  ];
+}
+
+/** All values of a reading, or null if it is a number. */
+export function valuesOf(reading: string): readonly ReadingValue[] | null {
+  const { unit } = LESSON_READINGS[readingOf(reading)!.kind];
+  if (unit === 'outcome') return OUTCOMES;
+  return unit === 'truth' ? [true, false] : null;
+}
+
+/** The goal of doing as well as the teacher. */
+export function goalFor(reading: string, measured: LessonReadings): GoalDraft {
+  const value = measured[reading] ?? valuesOf(reading)?.[0] ?? 0;
+  if (['lost', 'stale', 'contradictions'].includes(reading) && value !== 0)
+    return { reading, comparison: '>=', value };
+  return { reading, comparison: /^(largestSide|deciding)$|Ms$/.test(reading) ? '<=' : 'is', value };
+}
+
+/** A goal about what went wrong in the teacher's run. */
+export function suggestedGoal(measured: LessonReadings): GoalDraft {
+  const unanswered = Object.keys(measured).find(
+    (name) => measured[name] === 'failed' || measured[name] === 'unknown',
+  );
+  return goalFor(unanswered ?? (measured['lost'] ? 'lost' : 'largestSide'), measured);
+}
+
+export const shownIn = (scenario: Scenario) => {
+  const { service, key } = focusOf(scenario);
+  return { service, key };
+};
+
+function lessonFrom(
+  { run, scenario }: TeacherRun,
+  draft: TaskDraft,
+  language: Language,
+  title: string,
+) {
+  const { interventions, engineRevision: _, ...start } = run;
+  const names = {
+    phones: phonesOf(scenario),
+    cuts: ['cut', 'heal'],
+    crashes: ['crash', 'restart'],
+    mode: ['rule'],
+  };
+  const [instruction, hint] = [draft.instruction.trim(), draft.hint.trim()];
+  const exercise = {
+    goal: draft.goals?.map(({ reading, comparison, value }) => [reading, comparison, value]),
+    may: [
+      ...new Set([
+        ...draft.permissions.flatMap((one) => names[one]),
+        ...interventions.map(permissionFor),
+      ]),
+    ],
+    ...(draft.maxActions !== null && { hands: draft.maxActions }),
+    ...(hint && { hint: 'hint' }),
+  };
+  return {
+    version: 1,
+    id: 'homework',
+    run: start,
+    starts: Math.min(CURTAIN, ...interventions.map(({ at }) => at - 1)),
+    steps: [
+      {
+        ...(instruction && { say: 'task' }),
+        ...(scenario.shown && { shown: shownIn(scenario) }),
+        exercise,
+      },
+    ],
+    words: {
+      [language]: { title, ...(instruction && { task: instruction }), ...(hint && { hint }) },
+    },
+  };
+}
+
+/** Grades two links like any student's: the teacher's run must pass, and doing nothing must not. */
+export async function makeOwnTask(
+  runner: PageTaskRunner,
+  teacher: TeacherRun,
+  draft: TaskDraft,
+  { language, title }: { readonly language: Language; readonly title: string },
+): Promise<ExerciseTask | OwnTaskProblem> {
+  const lesson = parseLesson(lessonFrom(teacher, draft, language, title));
+  if (!lesson.ok) return 'failed';
+  const task = { source: lesson.value, step: 0 };
+  const { run, playhead } = teacher;
+  const solution = taskAddress(task, { run, playhead });
+  const nothing = taskAddress(task, {
+    run: { ...run, interventions: [] },
+    playhead: playhead + IDLE_WAIT,
+  });
+  if (solution === null || nothing === null) return 'tooLong';
+  const inputs = [solution, nothing].map((answer) => ({ task, answer }));
+  const [own, idle] = (await runner.collect('grade', inputs)).flat().map(({ reason }) => reason);
+  if (own !== 'goalReached') return own === 'tooManyActions' ? own : 'unsolved';
+  return idle === 'goalReached' ? 'trivial' : task;
+}

@@ -1,0 +1,66 @@
+import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { loadHomework } from '../../i18n/homework/load.ts';
+import { useShell } from '../../kit/context.ts';
+import { usePanelChunk } from '../../kit/lazy.ts';
+import { Page, PageSection } from '../../kit/page.tsx';
+import { panelTitle } from '../../kit/registry.ts';
+import { useLessonTextContext } from '../../views/lessons/kit.ts';
+import { isSolvingStore } from './is-solving.ts';
+import { LinksForm } from './links-form.tsx';
+import { Results } from './results.tsx';
+import { homeworkOf } from './state.ts';
+import { TaskCard } from './task-card.tsx';
+import { TaskChoice } from './task-choice.tsx';
+import '../../kit/panel/inside.css';
+// Names may be in Devanagari whatever the page's language. The font is fetched only if one is.
+import '../../kit/hindi-font.css';
+import './homework.css';
+
+export function HomeworkPage() {
+  const { app, language } = useShell();
+  const text = usePanelChunk(loadHomework);
+  const lessonText = useLessonTextContext();
+  const { task, grading } = useStore(homeworkOf(app).store);
+  useEffect(() => isSolvingStore(app).setState(false), [app]);
+  // The button that changed the task is gone, and with it the focus.
+  const previousTask = useRef(task);
+  useEffect(() => {
+    if (previousTask.current !== task) document.getElementById('homework-task')?.focus();
+    previousTask.current = task;
+  }, [task]);
+  useFileDrop();
+  if (!text || !lessonText) return null;
+  const props = { text, lessonText };
+  return (
+    <Page title={panelTitle('homework', language)} introduction={text.lead}>
+      <PageSection id="homework-task" title={text.task.title}>
+        {task ? <TaskCard {...props} task={task} /> : <TaskChoice {...props} />}
+      </PageSection>
+      <PageSection id="homework-links" title={text.links.title}>
+        {task ? <LinksForm text={text} /> : <p className="second">{text.links.needsTask}</p>}
+      </PageSection>
+      {grading.status === 'done' && <Results {...props} {...grading} />}
+    </Page>
+  );
+}
+
+/** Takes dropped files before the listener that would open them as a history. */
+function useFileDrop(): void {
+  const { app } = useShell();
+  useEffect(() => {
+    const take = (event: DragEvent): void => {
+      if (!event.dataTransfer?.types.includes('Files')) return;
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      const [file] = event.dataTransfer.files;
+      if (event.type !== 'drop' || !file) return;
+      document.getElementById('homework-links')?.focus();
+      void homeworkOf(app).gradeFile(file);
+    };
+    const listening = new AbortController();
+    for (const type of ['dragover', 'drop'] as const)
+      addEventListener(type, take, { capture: true, signal: listening.signal });
+    return () => listening.abort();
+  }, [app]);
+}

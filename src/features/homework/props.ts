@@ -1,0 +1,7 @@
+import type { HomeworkMessages } from '../../i18n/homework/en.ts';
+import type { LessonTextContext } from '../../views/lessons/lesson-text.ts';
+
+export interface TextProps {
+  readonly text: HomeworkMessages;
+  readonly lessonText: LessonTextContext;
+}

@@ -1,0 +1,111 @@
+import { useEffect, useState } from 'react';
+import {
+  VERDICTS,
+  detailsText,
+  identicalText,
+  resultsCsv,
+  studentName,
+} from '../../formats/homework/results.ts';
+import type { DescribeMiss, GradedRow } from '../../formats/homework/results.ts';
+import { count } from '../../i18n/format.ts';
+import { QuietButton, ToggleButton } from '../../kit/buttons.tsx';
+import { PageSection } from '../../kit/page.tsx';
+import { saveFile } from '../../kit/save-file.ts';
+import { readingText } from '../../views/lessons/lesson-text.ts';
+import type { TextProps } from './props.ts';
+import type { Grading } from './state.ts';
+
+const FILTERS = ['all', ...VERDICTS, 'identical'] as const;
+type Filter = (typeof FILTERS)[number];
+
+const passes = (filter: Filter) => (row: GradedRow) =>
+  filter === 'identical' ? row.identical.length > 1 : filter === 'all' || filter === row.verdict;
+
+export function Results({
+  text,
+  lessonText,
+  submissions,
+  rows,
+}: TextProps & Extract<Grading, { status: 'done' }>) {
+  const { results } = text;
+  const [filter, setFilter] = useState<Filter>('all');
+  useEffect(() => {
+    const heading = document.getElementById('homework-results');
+    heading?.focus();
+    heading?.scrollIntoView();
+  }, []);
+  const describe: DescribeMiss = ({ condition: [name], value }) =>
+    readingText(lessonText, name, { [name]: value });
+  const save = (): void =>
+    saveFile(
+      'grades.csv',
+      new Blob([resultsCsv(text, submissions, rows, describe)], { type: 'text/csv' }),
+    );
+  const filterNames = { ...text.verdicts, all: results.all, identical: results.identicalOnly };
+  return (
+    <PageSection
+      id="homework-results"
+      title={results.title}
+      hint={submissions.header ? text.links.header(submissions.header) : undefined}
+    >
+      <div className="panel-views homework-filters">
+        {FILTERS.map((one) => (
+          <ToggleButton key={one} aria-pressed={one === filter} onClick={() => setFilter(one)}>
+            {filterNames[one]} <b>{count(rows.filter(passes(one)).length)}</b>
+          </ToggleButton>
+        ))}
+        <QuietButton onClick={save}>{results.save}</QuietButton>
+      </div>
+      <table className="homework-table" aria-labelledby="homework-results">
+        <thead>
+          <tr>
+            {(['name', 'verdict', 'details', 'link'] as const).map((column) => (
+              <th key={column} scope="col">
+                {results[column]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.filter(passes(filter)).map((row) => (
+            <ResultRow key={row.line} text={text} row={row} describe={describe} />
+          ))}
+        </tbody>
+      </table>
+    </PageSection>
+  );
+}
+
+function ResultRow({
+  text,
+  row,
+  describe,
+}: Pick<TextProps, 'text'> & { readonly row: GradedRow; readonly describe: DescribeMiss }) {
+  const { open, identical } = text.results;
+  const name = studentName(text, row);
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      <td data-verdict={row.verdict}>{text.verdicts[row.verdict]}</td>
+      <td>
+        {detailsText(text, row, describe)}
+        {row.identical.length > 1 && (
+          <strong>{` ${identical}: ${identicalText(text, row)}`}</strong>
+        )}
+      </td>
+      <td>
+        {/* Always on this site, whichever site the student's link named. */}
+        {row.address !== undefined && (
+          <a
+            href={location.pathname + row.address}
+            target="_blank"
+            rel="noreferrer"
+            aria-label={`${open}: ${name}`}
+          >
+            {open}
+          </a>
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,100 @@
+/** Tasks are saved in My work. Students' names and results are never stored. */
+import { createStore } from 'zustand/vanilla';
+import { lessonsOf } from '../../app/lesson/lessons.ts';
+import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
+import type { App } from '../../app/state/app.ts';
+import { perApp } from '../../app/state/per-app.ts';
+import type { WorkItem } from '../../app/state/work.ts';
+import { gradedRows } from '../../formats/homework/results.ts';
+import type { GradedRow } from '../../formats/homework/results.ts';
+import { SUBMISSION_LIMITS, readSubmissions } from '../../formats/homework/submissions.ts';
+import type { Submissions, SubmissionsProblem } from '../../formats/homework/submissions.ts';
+import { readTask, taskAddress, taskFileText } from '../../formats/homework/task.ts';
+import type { HomeworkTask } from '../../formats/homework/task.ts';
+import { decoded } from '../../formats/scenario/decode.ts';
+import { createTaskRunner } from '../../worker/tasks/client.ts';
+import type { PageTaskRunner } from '../../worker/tasks/client.ts';
+import { EMPTY_DRAFT } from './own-task.ts';
+import type { TaskDraft } from './own-task.ts';
+
+export type Grading =
+  | { readonly status: 'idle' | 'unreadable' | 'failed' }
+  | { readonly status: 'refused'; readonly problem: SubmissionsProblem; readonly list: string }
+  | { readonly status: 'running'; readonly done: number; readonly total: number }
+  | {
+      readonly status: 'done';
+      readonly submissions: Submissions;
+      readonly rows: readonly GradedRow[];
+    };
+
+interface HomeworkState {
+  readonly task: HomeworkTask | null;
+  readonly draft: TaskDraft;
+  readonly pasted: string;
+  readonly grading: Grading;
+}
+
+class Homework {
+  readonly store = createStore<HomeworkState>(() => ({
+    task: null,
+    draft: EMPTY_DRAFT,
+    pasted: '',
+    grading: { status: 'idle' },
+  }));
+  private readonly app: App;
+  private readonly runner: PageTaskRunner;
+
+  constructor(app: App) {
+    this.app = app;
+    this.runner = createTaskRunner({ openWorker: lessonsOf(app).grader.openWorker });
+    this.open(resumedItem(app, 'task'));
+  }
+
+  /** Without an item, the page asks for a task. */
+  open(item?: WorkItem): void {
+    const read = item && readTask(item.text);
+    setResumed(this.app.storage, 'task', item?.id ?? null);
+    this.stop();
+    this.store.setState({ task: read?.ok ? read.task : null });
+  }
+
+  /** Returns false if the task is too large for a link. */
+  setTask(task: HomeworkTask, title: string): boolean {
+    const link = taskAddress(task);
+    if (link === null) return false;
+    this.open(this.app.work.add({ kind: 'task', title, text: taskFileText(title, link) }));
+    return true;
+  }
+
+  stop(grading: Grading = { status: 'idle' }): void {
+    this.runner.stop();
+    this.store.setState({ grading });
+  }
+
+  async gradeFile(file: File): Promise<void> {
+    if (file.size > SUBMISSION_LIMITS.bytes)
+      return this.stop({ status: 'refused', problem: { kind: 'tooLarge' }, list: '' });
+    const bytes = await file.arrayBuffer().catch(() => null);
+    if (bytes) this.grade(decoded(new Uint8Array(bytes)));
+    else this.stop({ status: 'unreadable' });
+  }
+
+  grade(list: string, column?: string): void {
+    const { task } = this.store.getState();
+    if (!task) return;
+    const read = readSubmissions(list, column);
+    if (!read.ok) return this.stop({ status: 'refused', problem: read.problem, list });
+    const submissions = read.value;
+    const inputs = submissions.rows.map(({ answer }) => ({ task, answer }));
+    const showProgress = (done: number): void =>
+      this.store.setState({ grading: { status: 'running', done, total: inputs.length } });
+    showProgress(0);
+    this.runner.collect('grade', inputs, showProgress).then(
+      (grades) =>
+        this.stop({ status: 'done', submissions, rows: gradedRows(submissions, grades.flat()) }),
+      () => this.stop({ status: 'failed' }),
+    );
+  }
+}
+
+export const homeworkOf = perApp((app) => new Homework(app));

@@ -1,0 +1,39 @@
+import { taskAddress } from '../../formats/homework/task.ts';
+import type { HomeworkTask } from '../../formats/homework/task.ts';
+import { loadShare } from '../../i18n/share/load.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { useLazy } from '../../kit/lazy.ts';
+import { ShareLink } from '../../views/share/share-link.tsx';
+import type { TextProps } from './props.ts';
+import { homeworkOf } from './state.ts';
+import { describeTask } from './task-text.ts';
+import '../../views/share/share.css';
+
+export function TaskCard(props: TextProps & { readonly task: HomeworkTask }) {
+  const { text, task } = props;
+  const { app } = useShell();
+  const shareText = useLazy(loadShare);
+  const { title, goal } = describeTask(props, task);
+  const address = taskAddress(task) ?? '';
+  const [query = '', fragment = ''] = address.split('#');
+  return (
+    <div className="homework-task">
+      <div className="page-card">
+        <b>{title}</b> {goal !== title && <small>{goal}</small>}
+        <div className="panel-buttons">
+          <a className="link" href={location.pathname + address} target="_blank" rel="noreferrer">
+            {text.task.preview}
+          </a>
+          <LinkButton onClick={() => homeworkOf(app).open()}>{text.task.change}</LinkButton>
+        </div>
+      </div>
+      <div>
+        <p>{text.task.send}</p>
+        {shareText && (
+          <ShareLink text={shareText} query={query} fragment={fragment} title={title} />
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,105 @@
+import { useState } from 'react';
+import { NUMBERED } from '../../app/lesson/talks.ts';
+import { textOfFile } from '../../app/persistence/documents.ts';
+import { taskProblemText } from '../../formats/homework/results.ts';
+import { exercisesIn, readTask } from '../../formats/homework/task.ts';
+import { loadProblems } from '../../i18n/problems/load.ts';
+import { Button, ToggleButton } from '../../kit/buttons.tsx';
+import { useShell } from '../../kit/context.ts';
+import { FileButton } from '../../kit/inputs.tsx';
+import { useLazy } from '../../kit/lazy.ts';
+import { CardButton } from '../../kit/page.tsx';
+import { OwnTask } from './own-task-form.tsx';
+import type { TextProps } from './props.ts';
+import { homeworkOf } from './state.ts';
+import { describeTask } from './task-text.ts';
+
+const SOURCES = ['own', 'builtIn', 'earlier'] as const;
+
+export function TaskChoice(props: TextProps) {
+  const [source, setSource] = useState<(typeof SOURCES)[number]>('own');
+  return (
+    <>
+      <div className="panel-views">
+        {SOURCES.map((one) => (
+          <ToggleButton key={one} aria-pressed={one === source} onClick={() => setSource(one)}>
+            {props.text.task[one]}
+          </ToggleButton>
+        ))}
+      </div>
+      {source === 'own' && <OwnTask {...props} />}
+      {source === 'builtIn' && <BuiltInTasks {...props} />}
+      {source === 'earlier' && <EarlierTask {...props} />}
+    </>
+  );
+}
+
+function BuiltInTasks(props: TextProps) {
+  const homework = homeworkOf(useShell().app);
+  const tasks = NUMBERED.flatMap(({ id }) => exercisesIn(id));
+  return (
+    <>
+      <p className="second">{props.text.task.builtInNote}</p>
+      <div className="page-cards">
+        {tasks.map((task, at) => {
+          const { title, origin } = describeTask(props, task);
+          return (
+            <CardButton
+              key={at}
+              title={origin}
+              hint={title}
+              onPress={() => homework.setTask(task, title)}
+            />
+          );
+        })}
+      </div>
+    </>
+  );
+}
+
+function EarlierTask(props: TextProps) {
+  const { text } = props;
+  const { app } = useShell();
+  const homework = homeworkOf(app);
+  const problems = useLazy(loadProblems);
+  const [link, setLink] = useState('');
+  const [error, setError] = useState('');
+  if (!problems) return null;
+  const choose = (given: unknown): void => {
+    if (typeof given !== 'string') return setError(text.problems.unreadable);
+    const read = readTask(given);
+    if (!read.ok) setError(taskProblemText(text, problems, read.problem));
+    else if (!homework.setTask(read.task, describeTask(props, read.task).title))
+      setError(text.form.problems.tooLong);
+  };
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        choose(link);
+      }}
+    >
+      <div className="page-cards">
+        {app.work
+          .list()
+          .filter(({ kind }) => kind === 'task')
+          .map((item) => (
+            <CardButton
+              key={item.id}
+              title={item.name || item.title}
+              onPress={() => homework.open(item)}
+            />
+          ))}
+      </div>
+      <label className="field">
+        {text.task.link}
+        <input type="text" value={link} onChange={({ target }) => setLink(target.value)} />
+      </label>
+      <div className="panel-buttons">
+        <Button type="submit">{text.task.use}</Button>
+        <FileButton onFile={(file) => textOfFile(file).then(choose)}>{text.task.file}</FileButton>
+      </div>
+      {error && <p role="alert">{error}</p>}
+    </form>
+  );
+}

@@ -1,0 +1,16 @@
+import { lessonOf } from '../../formats/homework/task.ts';
+import type { HomeworkTask } from '../../formats/homework/task.ts';
+import { lessonTextOf, readingName, titleOf, wantedText } from '../../views/lessons/lesson-text.ts';
+import type { TextProps } from './props.ts';
+
+export function describeTask({ lessonText }: TextProps, task: HomeworkTask) {
+  const lesson = lessonOf(task);
+  const { say, exercise } = lesson.steps[task.step]!;
+  const goal = exercise!.goal
+    .map((one) => `${readingName(lessonText, one[0])}: ${wantedText(lessonText, one)}`)
+    .join(' · ');
+  const instruction = lessonTextOf(lessonText, lesson, say);
+  // A caption's placeholders are filled in only while the lesson plays.
+  const title = instruction === null || /\{[\w.-]+\}/.test(instruction) ? goal : instruction;
+  return { title, goal, origin: titleOf(lessonText, lesson) };
+}

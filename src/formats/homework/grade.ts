@@ -1,0 +1,93 @@
+/** Judges one handed-in answer against the teacher's task. It runs on a worker, for the page and for `grade`. */
+import { ENGINE_REVISION, conductIn, isAlike, isMet, scenesOf } from '../../engine/index.ts';
+import type { Condition, ReadingValue } from '../../engine/index.ts';
+import { canonicalJson, judgeAttempt } from '../../engine/internal.ts';
+import { decodeLink } from '../link/link.ts';
+import type { LinkContent } from '../link/link.ts';
+import { linksIn } from './submissions.ts';
+import { lessonOf, taskAddress, taskAt } from './task.ts';
+import type { ExerciseTask, HomeworkTask } from './task.ts';
+
+export type GradeReason =
+  | 'goalReached'
+  | 'goalMissed'
+  | 'untouched'
+  | 'notAllowed'
+  | 'tooManyActions'
+  | 'otherRun'
+  | 'damaged'
+  | 'newerVersion'
+  | 'notALink'
+  | 'severalLinks'
+  | 'empty';
+
+export interface Grade {
+  readonly reason: GradeReason;
+  readonly actions?: number;
+  /** The conditions that did not hold at the end of the run, each with the measured value. */
+  readonly missed?: readonly { readonly condition: Condition; readonly value: ReadingValue }[];
+  /** The link holds a task that is not the teacher's. This has no bearing on the verdict. */
+  readonly isTaskChanged?: boolean;
+  /** Equal for identical solutions. */
+  readonly fingerprint?: string;
+  /** The query and fragment that open the solution under the teacher's task. */
+  readonly address?: string;
+}
+
+export interface GradeInput {
+  readonly task: HomeworkTask;
+  readonly answer: string;
+}
+
+export function gradeAnswer({ task, answer }: GradeInput): Grade {
+  const [fragment, second] = linksIn(answer);
+  if (fragment === undefined) return { reason: answer === '' ? 'empty' : 'notALink' };
+  if (second !== undefined) return { reason: 'severalLinks' };
+  const link = decodeLink(fragment);
+  if (link.ok) return { address: `#${fragment}`, ...gradeExercise(task, link.value) };
+  return { reason: link.problem.kind === 'unknown-version' ? 'newerVersion' : 'damaged' };
+}
+
+/** What decides an attempt, without the task's wording. */
+function rulesOf(task: ExerciseTask) {
+  const lesson = lessonOf(task);
+  const { goal, may, hands, space } = lesson.steps[task.step]!.exercise!;
+  const exercise = {
+    goal,
+    ...(may && { may }),
+    ...(hands !== undefined && { hands }),
+    ...(space && { space }),
+  };
+  return { exercise, scene: scenesOf(lesson)[task.step]! };
+}
+
+function gradeExercise(task: ExerciseTask, link: LinkContent): Grade {
+  const rules = rulesOf(task);
+  const { exercise, scene } = rules;
+  const run = { ...link.run, engineRevision: ENGINE_REVISION };
+  const own = taskAt(link.lesson);
+  const isTaskChanged = own.ok && !isAlike(rulesOf(own.task), rules);
+  if (run.seed !== scene.run.seed || !isAlike(run.scenario, scene.run.scenario))
+    return { reason: 'otherRun', isTaskChanged };
+
+  const { hands: actions, foul } = conductIn(exercise, scene.run, run);
+  const isUntouched = isAlike(run, scene.run);
+  const gradeAt = (playhead: number, reason: GradeReason): Grade => {
+    const address = taskAddress(task, { run, playhead });
+    return {
+      reason,
+      actions,
+      isTaskChanged,
+      ...(address !== null && { address }),
+      ...(!isUntouched && { fingerprint: canonicalJson({ ...run, scenario: null }) }),
+    };
+  };
+  if (foul) return gradeAt(link.playhead, foul === 'too-many' ? 'tooManyActions' : 'notAllowed');
+  const { isSolved, at, readings } = judgeAttempt(exercise, scene, run, link.playhead);
+  if (isSolved) return gradeAt(at, 'goalReached');
+  if (isUntouched) return gradeAt(at, 'untouched');
+  const missed = exercise.goal
+    .filter((condition) => !isMet(condition, readings))
+    .map((condition) => ({ condition, value: readings[condition[0]] ?? null }));
+  return { ...gradeAt(at, 'goalMissed'), missed };
+}

@@ -1,0 +1,119 @@
+/** The class's results as sentences and as CSV. */
+import type { HomeworkMessages } from '../../i18n/homework/en.ts';
+import { problemText } from '../../i18n/problems.ts';
+import type { ProblemMessages } from '../../i18n/problems/en.ts';
+import { csvOf } from '../report/csv.ts';
+import type { Grade, GradeReason } from './grade.ts';
+import { SUBMISSION_LIMITS } from './submissions.ts';
+import type { Submission, Submissions, SubmissionsProblem } from './submissions.ts';
+import type { TaskProblem } from './task.ts';
+
+export const VERDICTS = ['solved', 'unsolved', 'broken', 'missing'] as const;
+export type HomeworkVerdict = (typeof VERDICTS)[number];
+
+const VERDICT_OF: Readonly<Record<GradeReason, HomeworkVerdict>> = {
+  goalReached: 'solved',
+  goalMissed: 'unsolved',
+  untouched: 'unsolved',
+  notAllowed: 'unsolved',
+  tooManyActions: 'unsolved',
+  otherRun: 'unsolved',
+  damaged: 'broken',
+  newerVersion: 'broken',
+  notALink: 'broken',
+  severalLinks: 'broken',
+  empty: 'missing',
+};
+
+export interface GradedRow extends Submission, Grade {
+  readonly verdict: HomeworkVerdict;
+  /** All who handed in this solution, this row among them. */
+  readonly identical: readonly Submission[];
+}
+
+/** `grades` has one entry for each row. */
+export function gradedRows({ rows }: Submissions, grades: readonly Grade[]): GradedRow[] {
+  const groups = new Map<string | number, Submission[]>();
+  return rows.map((row, at) => {
+    const grade = grades[at]!;
+    const key = grade.fingerprint ?? at;
+    const identical = groups.get(key) ?? [];
+    identical.push(row);
+    groups.set(key, identical);
+    return { ...row, ...grade, verdict: VERDICT_OF[grade.reason], identical };
+  });
+}
+
+export const studentName = (text: HomeworkMessages, { name, line }: Submission): string =>
+  name || text.results.line({ line });
+
+const NAMES_LISTED = 3;
+
+export function identicalText(text: HomeworkMessages, { identical, line }: GradedRow): string {
+  const names = identical
+    .slice(0, NAMES_LISTED + 1)
+    .filter((other) => other.line !== line)
+    .slice(0, NAMES_LISTED)
+    .map((other) => studentName(text, other));
+  const count = identical.length - 1 - names.length;
+  return [...names, ...(count > 0 ? [text.results.more({ count })] : [])].join('; ');
+}
+
+export type DescribeMiss = (miss: NonNullable<Grade['missed']>[number]) => string;
+
+export function detailsText(text: HomeworkMessages, row: Grade, describe: DescribeMiss): string {
+  const reason = text.reasons[row.reason];
+  return [
+    typeof reason === 'string' ? reason : reason({ count: row.actions ?? 0 }),
+    row.missed?.map(describe).join('; '),
+    row.isTaskChanged && text.results.taskChanged,
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
+
+/** The teacher's own columns, followed by the results. */
+export function resultsCsv(
+  text: HomeworkMessages,
+  { header }: Submissions,
+  rows: readonly GradedRow[],
+  describe: DescribeMiss,
+): string {
+  const { name, link, verdict, details, identical } = text.results;
+  const length = Math.max(header?.cells.length ?? 0, ...rows.map(({ cells }) => cells.length));
+  const padded = (cells: readonly string[]) => Array.from({ length }, (_, at) => cells[at] ?? '');
+  return csvOf([
+    [...(header ? padded(header.cells) : [name, link]), verdict, details, identical],
+    ...rows.map((row) => [
+      ...(header ? padded(row.cells) : [row.name, row.answer]),
+      text.verdicts[row.verdict],
+      detailsText(text, row, describe),
+      identicalText(text, row),
+    ]),
+  ]);
+}
+
+export function submissionsProblemText(
+  { problems }: HomeworkMessages,
+  problem: SubmissionsProblem,
+): string {
+  if (problem.kind === 'quote') return problems.quote(problem);
+  if (problem.kind !== 'tooLarge') return problems[problem.kind];
+  const { rows, columns, bytes } = SUBMISSION_LIMITS;
+  return problems.tooLarge({ maxRows: rows, maxColumns: columns, megabytes: bytes / 1e6 });
+}
+
+export function taskProblemText(
+  text: HomeworkMessages,
+  problems: ProblemMessages,
+  problem: TaskProblem,
+): string {
+  if (problem.kind !== 'invalid') return text.problems[problem.kind];
+  const { cause } = problem;
+  const sentence = problemText(problems, {
+    ...cause,
+    field: 'path' in cause ? cause.path : cause.field,
+  });
+  const { line } = cause.parameters;
+  return typeof line === 'number' ? `${text.results.line({ line })}: ${sentence}` : sentence;
+}

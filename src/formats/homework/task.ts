@@ -1,0 +1,91 @@
+/** The task that a teacher sets. It travels as a link, and its file holds that link. */
+import { LESSONS, parseLesson, scenesOf } from '../../engine/index.ts';
+import type { Lesson, Problem } from '../../engine/index.ts';
+import { decodeLink, encodeLink } from '../link/link.ts';
+import type { LessonPlace, LinkContent, LinkProblem } from '../link/link.ts';
+import { readShortFragment } from '../link/short-address.ts';
+import { LESSON_ALIASES } from '../scenario/alias-tables.ts';
+import { readWithAliases } from '../scenario/aliases.ts';
+
+export interface ExerciseTask {
+  /** A built-in lesson's id, or a whole lesson. */
+  readonly source: string | Lesson;
+  readonly step: number;
+}
+
+export type HomeworkTask = ExerciseTask;
+
+export type TaskProblem =
+  | { readonly kind: 'noTask' | 'severalTasks' }
+  | { readonly kind: 'invalid'; readonly cause: Problem | LinkProblem };
+
+export type TaskResult =
+  | { readonly ok: true; readonly task: HomeworkTask }
+  | { readonly ok: false; readonly problem: TaskProblem };
+
+const NO_TASK = { ok: false, problem: { kind: 'noTask' } } as const;
+const invalid = (cause: Problem | LinkProblem): TaskResult => ({
+  ok: false,
+  problem: { kind: 'invalid', cause },
+});
+
+export const lessonOf = ({ source }: Pick<ExerciseTask, 'source'>): Lesson =>
+  typeof source === 'string' ? LESSONS.find(({ id }) => id === source)! : source;
+
+/** The CAP proof is left out: it is done when every answer has been tried, which no link shows. */
+export const exercisesIn = (source: ExerciseTask['source']): ExerciseTask[] =>
+  lessonOf({ source }).steps.flatMap(({ exercise }, step) =>
+    exercise && !exercise.answers ? [{ source, step }] : [],
+  );
+
+function chosenExercise(source: ExerciseTask['source'], step?: number): TaskResult {
+  const all = exercisesIn(source);
+  const task = all.length === 1 ? all[0] : all.find((one) => one.step === step);
+  if (task) return { ok: true, task };
+  return all.length === 0 ? NO_TASK : { ok: false, problem: { kind: 'severalTasks' } };
+}
+
+export function taskAt(place: LessonPlace | null): TaskResult {
+  if (!place) return NO_TASK;
+  const { source, step } = place;
+  if (typeof source === 'string')
+    return LESSONS.some(({ id }) => id === source) ? chosenExercise(source, step) : NO_TASK;
+  const lesson = parseLesson(source);
+  return lesson.ok ? chosenExercise(lesson.value, step) : invalid(lesson.problem);
+}
+
+/** The query and fragment that open the task, or an attempt at it. Null if they would be too long. */
+export function taskAddress(
+  task: HomeworkTask,
+  attempt?: Pick<LinkContent, 'run' | 'playhead'>,
+): string | null {
+  const { run, from } = scenesOf(lessonOf(task))[task.step]!;
+  const link = encodeLink({ run, playhead: from, ...attempt, lesson: { ...task, talkMinutes: 0 } });
+  return link.ok ? `#${link.value}` : null;
+}
+
+export const taskFileText = (title: string, link: string): string =>
+  `${JSON.stringify({ version: 1, kind: 'task', title, link }, null, 2)}\n`;
+
+export function readTaskFile(text: string): { title: string; link: string } | null {
+  try {
+    const { kind, title, link } = JSON.parse(text) as Record<string, unknown>;
+    if (kind !== 'task' || typeof link !== 'string') return null;
+    return { title: typeof title === 'string' ? title : '', link };
+  } catch {
+    return null;
+  }
+}
+
+/** Reads a link, a short address such as `pending-4`, a task's file or a lesson file. */
+export function readTask(given: string): TaskResult {
+  const text = (readTaskFile(given)?.link ?? given).trim();
+  if (text.includes('{')) {
+    const lesson = readWithAliases(given, LESSON_ALIASES, parseLesson);
+    return lesson.ok ? chosenExercise(lesson.value) : invalid(lesson.problem);
+  }
+  const short = readShortFragment(text.replace(/^[^#]*#/, ''));
+  if (short) return taskAt(short.lesson);
+  const link = decodeLink(text);
+  return link.ok ? taskAt(link.value.lesson) : invalid(link.problem);
+}

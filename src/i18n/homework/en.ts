@@ -1,0 +1,124 @@
+import { count, plural } from '../format.ts';
+
+export const en = {
+  lead: 'Send the class one link. Each student hands in a link to a solution, and all are graded here, on your device.',
+  open: 'Set or grade homework',
+  task: {
+    title: 'Set a task',
+    own: 'Make your own',
+    builtIn: 'Choose a ready one',
+    earlier: 'One you set before',
+    builtInNote: 'Students can look up the solutions to these in Learn. For marks, make your own.',
+    link: 'The link that you sent to the class',
+    use: 'Use this task',
+    file: 'Open a task’s file',
+    send: 'Send this link to the class, and collect the links to their solutions in a form. The task is saved in My work.',
+    preview: 'Try it as a student',
+    change: 'Another task',
+  },
+  form: {
+    solveFirst:
+      'First solve it once yourself: cut, crash or pay on the map, then come back. Students get the same map and mode, without your actions.',
+    yourRun: (p: { count: number }) =>
+      `Your run on the map, with ${plural(p.count, 'action')}, shows that the task can be solved. Students do not see it.`,
+    toMap: 'Go to the map',
+    onMap: 'Solve your task once, then choose its goal.',
+    back: 'Back to the task',
+    instruction: 'The task, in your words',
+    hint: 'A hint (optional)',
+    goal: (p: { goalNumber: number }) => `Goal ${p.goalNumber}`,
+    addGoal: 'Add a goal',
+    removeGoal: 'Remove',
+    comparison: 'Must be',
+    comparisons: {
+      '>=': 'at least',
+      '<=': 'at most',
+      is: 'exactly',
+    },
+    value: 'Value',
+    measured: (p: { measuredValue: string }) => `In your run: ${p.measuredValue}`,
+    allowed: 'Students may',
+    permissions: {
+      phones: 'Use the phones',
+      cuts: 'Cut and repair',
+      crashes: 'Crash and restart',
+      mode: 'Change the mode',
+    },
+    alwaysAllowed: 'Whatever you used yourself is always allowed.',
+    maxActions: 'Most actions allowed (optional)',
+    submit: 'Make the link',
+    checking: 'Replaying your run…',
+    problems: {
+      unsolved: 'Your own run does not reach this goal. Change the goal, or play on.',
+      trivial: 'This goal is reached without doing anything. Raise it, or add another.',
+      tooManyActions: 'Your own run has more actions than you allow.',
+      tooLong: 'This run is too large for a link.',
+      failed: 'Your run could not be replayed as a task.',
+    },
+  },
+  links: {
+    title: 'Grade the class',
+    needsTask:
+      'Choose the task first: every link is judged against your task, not the one inside it.',
+    paste: 'Paste names and links from your spreadsheet, or drop its CSV file here',
+    file: 'Open a CSV file',
+    grade: 'Grade',
+    stop: 'Stop',
+    progress: (p: { done: number; total: number }) =>
+      `Graded ${count(p.done)} of ${count(p.total)}`,
+    header: (p: { line: number }) => `Line ${p.line} was read as the header.`,
+  },
+  results: {
+    title: 'Results',
+    all: 'All',
+    name: 'Name',
+    link: 'Link',
+    verdict: 'Verdict',
+    details: 'Details',
+    identical: 'Identical to',
+    identicalOnly: 'Identical',
+    open: 'Open',
+    save: 'Save as CSV',
+    line: (p: { line: number }) => `Line ${p.line}`,
+    more: (p: { count: number }) => `${count(p.count)} more`,
+    taskChanged: 'The task in the link differs from yours',
+  },
+  verdicts: {
+    solved: 'Solved',
+    unsolved: 'Not solved',
+    broken: 'Broken link',
+    missing: 'No link',
+  },
+  reasons: {
+    goalReached: (p: { count: number }) => `Goal reached with ${plural(p.count, 'action')}`,
+    goalMissed: 'Goal not reached',
+    untouched: 'This is the task’s own link, with nothing done',
+    notAllowed: 'Uses an action, mode or setting that the task does not allow',
+    tooManyActions: (p: { count: number }) =>
+      `${plural(p.count, 'action')}, more than the task allows`,
+    otherRun: 'Not an attempt at this task: another map or seed',
+    damaged: 'The link is cut off or damaged',
+    newerVersion: 'The link needs a newer version of CAP Local',
+    notALink: 'This is not a link to a solution',
+    severalLinks: 'Several different links in one cell',
+    empty: 'Nothing was handed in',
+  },
+  problems: {
+    noTask: 'There is no task in this that can be graded.',
+    severalTasks: 'This lesson has several exercises. Give the link to the step of one.',
+    noLinks:
+      'No links to solutions were found. The cells must hold the whole addresses, not shortened links or titles.',
+    workbook: 'This is a workbook or a ZIP archive. Save the sheet as CSV, or unpack the archive.',
+    whichColumn: 'Which column holds the links for this task?',
+    quote: (p: { line: number }) =>
+      `Line ${p.line}: a cell begins with a quotation mark, and does not end with one.`,
+    tooLarge: (p: { maxRows: number; maxColumns: number; megabytes: number }) =>
+      `The list is too large. The limits are ${count(p.maxRows)} students, ${p.maxColumns} columns and ${p.megabytes} MB.`,
+    arguments: (p: { usageText: string }) => `Give a task and a file of links: ${p.usageText}`,
+    oneFormat: 'Give either --csv or --json.',
+    unreadable: 'The file could not be read.',
+    failed: 'Grading stopped with an error. Try again.',
+  },
+};
+
+export type HomeworkMessages = typeof en;

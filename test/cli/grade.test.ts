@@ -1,0 +1,58 @@
+import { csvParseRows } from 'd3-dsv';
+import { expect, test } from 'vitest';
+import { TASK, TASK_LINK, classOf, formCsv } from '../formats/homework/class.ts';
+import { command, commandJson } from './command.ts';
+import { scratchFolder } from './scratch.ts';
+
+const { put } = scratchFolder();
+
+test('grade gives each student the right verdict, and marks copies and changed tasks', async () => {
+  const students = classOf(process.env['PROVE'] ? 200 : 14);
+  const { rows } = await commandJson<{ rows: unknown[] }>(
+    'grade',
+    TASK_LINK,
+    put('class.csv', formCsv(students)),
+  );
+  expect(rows).toMatchObject(
+    students.map(({ name, verdict, reason }, at) => ({
+      line: at + 2,
+      name,
+      verdict,
+      reason,
+      identicalGroup: [2, 3].includes(at % 25) ? 4 : null,
+      taskChanged: [4, 8].includes(at % 25),
+    })),
+  );
+});
+
+test('--csv keeps the teacher’s columns, and writes no formula', async () => {
+  const copied = classOf(3)[2]!;
+  const names = ['=1+1', '@SUM(A1)', '+91 98', ' -2+3'];
+  const file = put('formulas.csv', formCsv(names.map((name) => ({ ...copied, name }))));
+  const { stdout } = await command(['grade', put('lesson.json', TASK.source), file, '--csv']);
+  const table = csvParseRows(stdout);
+  expect(table[1]!.slice(1)).toEqual([
+    "'=1+1",
+    copied.answer,
+    'Solved',
+    'Goal reached with 3 actions',
+    "'@SUM(A1); +91 98; -2+3",
+  ]);
+  expect(table.flat().filter((cell) => /^\s*[=+@-]/.test(cell))).toEqual([]);
+});
+
+test.each([
+  ['a missing argument', () => [TASK_LINK], 'a task and a file of links'],
+  ['a file past the limit', () => [TASK_LINK, put('big.csv', 'x'.repeat(8_000_001))], '8 MB'],
+  [
+    'two columns of links',
+    () => [TASK_LINK, put('two.csv', `Name,A,B\nAsha,${TASK_LINK},${TASK_LINK}`)],
+    '--column 3  B',
+  ],
+])('grade refuses %s', async (_, argv, message) => {
+  expect(await command(['grade', ...argv()])).toEqual({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringContaining(message),
+  });
+});
