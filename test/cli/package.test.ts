@@ -105,7 +105,7 @@ describe.each(INSTALL_SOURCES)(
           const page = await fetch(`${address}?embed`);
           expect(await page.text()).toBe(readFileSync(join(installed, 'dist/index.html'), 'utf8'));
           const worker = await (await fetch(`${address}sw.js`)).text();
-          const precached: string[] = JSON.parse(/\["[^\]]*"assets\/[^\]]*\]/.exec(worker)![0]);
+          const precached: string[] = JSON.parse(/\["[^\]]*"\.\/assets\/[^\]]*\]/.exec(worker)![0]);
           expect(precached.length).toBeGreaterThan(100);
           for (const file of precached.filter((_, at) => PROVE || at % 20 === 0)) {
             const { status } = await fetch(address + file, { method: 'HEAD' });

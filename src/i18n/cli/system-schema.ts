@@ -18,6 +18,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   mechanism: 'The view under the map: a queue, a log for each replica, request lanes, or values.',
   boards:
     'Ids of the machines or cities whose signs show a value during a demo. The others show only their name.',
+  omit: 'Ids of the places and cables that the map leaves out during a demo.',
   track: 'A client that travels between two sites and writes the time, and one that watches it.',
   tries: 'Demonstrations that the page plays by itself.',
   endings: 'The first whose conditions hold sums up the run.',
