@@ -7,6 +7,7 @@ import { publicUrl } from '../../src/build/public-url.ts';
 import { en } from '../../src/i18n/en.ts';
 import { findFirefox } from '../find-browsers.mjs';
 import { CHECKER_CATALOGUES, check, openHistories } from './steps/histories.ts';
+import { openSlides } from './steps/slides.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -41,7 +42,8 @@ test('in Chromium, the single-file build works without network requests @prove',
   await on.button(visit, words.buttons.skip).click();
   await on.modeRadioLabel(visit, 'ap').click();
   await expect(on.modeRadioLabel(visit, 'ap').getByRole('radio')).toBeChecked();
-  await on.button(visit, words.bar.share).click();
+  const slides = await openSlides(page);
+  expect((await slides.png()).length).toBeGreaterThan(100_000);
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(
     /^https:\/\/example\.org\/cap\/#1\./,
   );

@@ -75,12 +75,19 @@ const SCREENS: Record<string, (page: Page, language: Language) => Promise<void>>
   lesson: (page, language) => openLesson(page, LESSON, QUESTION, language),
 };
 
+const numbersIn = (texts: string[]): string[] => texts.join(' ').match(/\d+(?:[.,]\d+)*/g) ?? [];
+
+/** The slide lacks no text of the screen, and has no number that the screen lacks. */
 async function expectScreenOn(svg: string, page: Page): Promise<void> {
   const slide = textIn(svg);
   await expect(async () => {
     const texts = await textsOnScreen(page, CONTENT);
     expect(texts.length).toBeGreaterThan(5);
     expect(texts.filter((text) => !slide.includes(squeezed(text)))).toEqual([]);
+    const numbers = numbersIn(await textsOnScreen(page, '.stage'));
+    const drawn = numbersIn(linesIn(svg));
+    const chosen = numbersIn(await page.locator('.stage option:checked').allTextContents());
+    expect(drawn.filter((one) => ![...numbers, ...chosen].includes(one))).toEqual([]);
   }).toPass({ timeout: 20_000 });
 }
 
@@ -172,9 +179,7 @@ test('printing a lesson from Teach neither finishes it nor loses the place in it
   expect(pages).toHaveLength(LESSON.steps.length + LESSON.steps.filter(({ bet }) => bet).length);
   await button({ page }, 'Close').click();
   const current = await download(button({ page }, 'Save as SVG'));
-  // The last line is the page's number, or the time.
-  expect(linesIn(current.toString()).slice(0, -1)).toEqual(linesIn(pages[QUESTION]!).slice(0, -1));
-  await button({ page }, 'Save as SVG').scrollIntoViewIfNeeded();
-  keep('teach-screen.png', await page.screenshot({ caret: 'initial' }));
+  // A page's last line is its number.
+  expect(linesIn(current.toString())).toEqual(linesIn(pages[QUESTION]!).slice(0, -1));
   expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('finished');
 });

@@ -2,7 +2,6 @@
 import { lessonsOf } from '../../app/lesson/lessons.ts';
 import { inLesson } from '../../app/player/guided.ts';
 import type { App } from '../../app/state/app.ts';
-import { moment } from '../../i18n/format.ts';
 import type { ShellContext } from '../../kit/context.ts';
 import { SvgContext, escaped } from '../../map/render/svg-context.ts';
 import type { SlideLayout } from './slide-layout.ts';
@@ -68,7 +67,6 @@ async function recorded(canvas: HTMLCanvasElement): Promise<[Element, string]> {
   return [canvas, context.markup.replaceAll(/ font-family="[^"]*"/g, '')];
 }
 
-/** The footer ends with `pageNumber`, or else with the run's time. */
 export async function captureSlide(capture: Capture, pageNumber?: number): Promise<Slide> {
   const { shell, layout } = capture;
   const { root } = layout;
@@ -82,10 +80,11 @@ export async function captureSlide(capture: Capture, pageNumber?: number): Promi
   const canvases = new Map(
     await Promise.all(Array.from(root.querySelectorAll('canvas'), recorded)),
   );
-  const { title, summary } = shell.app.store.getState();
-  const subject = title ?? shell.screen.getState().subject;
+  const state = shell.app.store.getState();
+  // A lesson has its title above its steps.
+  const subject = inLesson(state) ? null : (state.title ?? shell.screen.getState().subject);
   const { name } = shell.words.app;
-  layout.setFooter([name, subject ?? '', String(pageNumber ?? moment(summary.time))]);
+  layout.setFooter([name, subject ?? '', String(pageNumber ?? '')]);
   const { x, y, width, height } = root.getBoundingClientRect();
   const attributes = {
     xmlns: 'http://www.w3.org/2000/svg',

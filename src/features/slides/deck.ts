@@ -30,7 +30,8 @@ async function restore(app: App, { guided, run, playhead }: State): Promise<void
   player.goTo(guided.index);
   if (guided.chosenOption !== null) player.choose(guided.chosenOption);
   if (guided.phase === 'waiting') return;
-  if (guided.phase === 'done') await finishStep(app);
+  // Finishing holds a step until a press, but a system's demo must play on.
+  if (guided.phase === 'done' && guided.script.inputMode !== 'free') await finishStep(app);
   if (guided.stopAt === null) actions.showRun(run, playhead);
   else actions.seekAndPause(playhead);
 }
@@ -45,7 +46,8 @@ export async function captureDeck(
   // A system's demo starts once it is planned.
   await until(() => store.getState().guided !== null, signal);
   const before = store.getState();
-  const steps = printableSteps(before.guided!.script);
+  const { script } = before.guided!;
+  const steps = printableSteps(script);
   const slides: Slide[] = [];
   let previous = '';
   const addPage = async (): Promise<void> => {
@@ -59,9 +61,13 @@ export async function captureDeck(
   try {
     for (const [done, index] of steps.entries()) {
       onProgress(done / steps.length);
+      if (store.getState().guided?.script !== script) throw new Error('the script was left');
       player.goTo(index);
-      // A question gets a page before its answer.
-      if (store.getState().guided?.prompt === 'answer') await addPage();
+      const { prompt, pauseMs } = script.steps[index]!;
+      // Such a step only asks for an action, and the next one tells its result.
+      const leadsOn = prompt !== undefined && pauseMs === 0;
+      if (prompt === 'answer' || leadsOn) await addPage();
+      if (leadsOn) continue;
       await finishStep(app, signal);
       await addPage();
     }

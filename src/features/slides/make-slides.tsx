@@ -49,6 +49,8 @@ export async function makeSlides(
   const root = createRoot(host);
   const close = (): void => {
     cancellation.abort();
+    // The page stays covered until it is put back.
+    if (isWorking) return;
     root.unmount();
     host.remove();
     if (opener instanceof HTMLElement) opener.focus();
@@ -85,6 +87,6 @@ export async function makeSlides(
   shell.screen.setState({ mapView });
   if (page !== null) actions.openPanel(page);
   if (format !== 'print') store.setState({ playing });
-  if (result) show(result);
+  if (result && !signal.aborted) show(result);
   else close();
 }

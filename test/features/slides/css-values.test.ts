@@ -18,7 +18,10 @@ it('resolves lengths, percentages and their sums', () => {
 });
 
 it('does not split arguments inside a colour', () => {
-  expect(argumentsOf('linear-gradient(90deg, rgb(1, 2, 3) 4px)')).toEqual(['90deg', 'rgb(1, 2, 3) 4px']);
+  expect(argumentsOf('linear-gradient(90deg, rgb(1, 2, 3) 4px)')).toEqual([
+    '90deg',
+    'rgb(1, 2, 3) 4px',
+  ]);
 });
 
 it('stretches each coordinate of a path along its own axis', () => {
