@@ -4,8 +4,10 @@ import { NUMBERED } from '../../src/app/lesson/talks.ts';
 import { scenesOf } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
 import { text as irctc } from '../../src/engine/systems/irctc/text/en.ts';
+import { loadRecord } from '../../src/features/record/text/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { ISLAND_CITY, fragmentOf, openFreePlay, pay, runOf } from './run-by-link.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { download } from './steps/elements.ts';
 import { closeBanner } from './steps/open-panel.ts';
 import { button, chooseLanguage, goTo } from './steps/page.ts';
@@ -20,6 +22,7 @@ import {
   textsOnScreen,
   withScreenshot,
 } from './steps/slides.ts';
+import { draw, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 
 const PARTITION = runOf('ap', {
@@ -78,7 +81,7 @@ const SCREENS: Record<string, (page: Page, language: Language) => Promise<void>>
 const numbersIn = (texts: string[]): string[] => texts.join(' ').match(/\d+(?:[.,]\d+)*/g) ?? [];
 
 /** The slide lacks no text of the screen, and has no number that the screen lacks. */
-async function expectScreenOn(svg: string, page: Page): Promise<void> {
+async function expectScreenOn(svg: string, page: Page, pageNumber?: number): Promise<void> {
   const slide = textIn(svg);
   await expect(async () => {
     const texts = await textsOnScreen(page, CONTENT);
@@ -87,7 +90,9 @@ async function expectScreenOn(svg: string, page: Page): Promise<void> {
     const numbers = numbersIn(await textsOnScreen(page, '.stage'));
     const drawn = numbersIn(linesIn(svg));
     const chosen = numbersIn(await page.locator('.stage option:checked').allTextContents());
-    expect(drawn.filter((one) => ![...numbers, ...chosen].includes(one))).toEqual([]);
+    expect(
+      drawn.filter((one) => ![...numbers, ...chosen, String(pageNumber)].includes(one)),
+    ).toEqual([]);
   }).toPass({ timeout: 20_000 });
 }
 
@@ -107,11 +112,14 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
       keep(`${name}-${language}.svg`, svg);
       keep(`${name}-${language}.png`, png);
       await page.keyboard.press('Escape');
-      keep(`${name}-${language}-screen.png`, await page.screenshot({ caret: 'initial' }));
+      const screen = await page.screenshot({ caret: 'initial' });
+      keep(`${name}-${language}-screen.png`, screen);
 
       await expectScreenOn(svg, page);
       expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2560, 1440]);
       expect(await differingSquares(page, [png, painted])).toBeLessThan(10);
+      // The comparison must notice the header and the bar.
+      expect(await differingSquares(page, [png, screen])).toBeGreaterThan(100);
       expect(svg).not.toMatch(
         /<(foreignObject|script|image)| (class|style)=|url\((?!#|data:)|href="[^#]|="[^"]*NaN/,
       );
@@ -157,13 +165,15 @@ test("a system's demo prints as one step a page @prove", async ({ page }) => {
   const pages = await (await openSlides(page)).print();
   const pdf = await page.pdf({ preferCSSPageSize: true });
   keep('system-en.pdf', pdf);
-  keep('preview-screen.png', await page.screenshot({ caret: 'initial' }));
+  await expectAccessible(page);
   expect(pageCountOf(pdf)).toBe(pages.length);
   await button({ page }, 'Close').click();
   const steps = await page.locator('.story-steps .story-caption').allTextContents();
   expect(steps.length).toBeGreaterThan(1);
   for (const [index, caption] of steps.entries())
     expect(pages.findIndex((svg) => textIn(svg).includes(squeezed(caption)))).toBe(index);
+  await button({ page }, 'Play').click();
+  await expect(page.locator('.story-steps [aria-current]')).toContainText(steps[1]!);
 });
 
 test('printing a lesson from Teach neither finishes it nor loses the place in it @prove', async ({
@@ -183,3 +193,90 @@ test('printing a lesson from Teach neither finishes it nor loses the place in it
   expect(linesIn(current.toString())).toEqual(linesIn(pages[QUESTION]!).slice(0, -1));
   expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain('finished');
 });
+
+const DEMOS = {
+  en: {
+    captions: [
+      'The south is cut off.',
+      'Under CP only Ravi can pay.',
+      'Under AP both pay.',
+      'Repaired, but a payment is lost.',
+    ],
+    question: ['Who can pay under AP?', 'Only Ravi', 'Both of them'],
+  },
+  'hi-Latn': {
+    captions: [
+      'South kat gaya.',
+      'CP mein sirf Ravi pay kar paata hai.',
+      'AP mein dono pay karte hain.',
+      'Cable jud gayi, par ek payment kho gaya.',
+    ],
+    question: ['AP mein kaun pay kar sakta hai?', 'Sirf Ravi', 'Dono'],
+  },
+  hi: {
+    captions: [
+      'दक्षिण का नेटवर्क कट गया।',
+      'CP में सिर्फ़ रवि का पेमेंट होता है।',
+      'AP में दोनों का पेमेंट होता है।',
+      'केबल जुड़ गई, पर एक पेमेंट खो गया।',
+    ],
+    question: ['AP में किसका पेमेंट होगा?', 'सिर्फ़ रवि का', 'दोनों का'],
+  },
+} as const;
+
+async function recordDemo(page: Page, { captions, question }: (typeof DEMOS)[Language]) {
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
+  const write = (name: string, text: string) =>
+    page.getByRole('textbox', { name, exact: true }).fill(text);
+  const stopped = page.locator('.record-column[data-phase=done]');
+  const describe = async (index: number) => {
+    await write(`Caption of step ${index + 2}`, captions[index]!);
+    await stopped.waitFor();
+  };
+  await page.goto('./?teach');
+  await press('Start recording');
+  await stopped.waitFor();
+  await draw(mouse(page), await lineAcross(page, ISLAND_CITY));
+  await describe(0);
+  await press('Both pay');
+  await describe(1);
+  await page.locator('label', { hasText: 'Always answer' }).click();
+  await describe(2);
+  await press('Ask a question first');
+  await page.keyboard.insertText(question[0]);
+  await write('Option 1', question[1]);
+  await write('Option 2', question[2]);
+  await page.getByLabel('Option 2: Correct').click();
+  await press(/^Repair/);
+  await describe(3);
+}
+
+for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+  test(`a recorded demo prints each step as it plays (${language}) @prove`, async ({ page }) => {
+    test.slow();
+    const { captions, question } = DEMOS[language];
+    const text = await loadRecord(language);
+    await recordDemo(page, DEMOS[language]);
+    await chooseLanguage({ page }, language);
+    await button({ page }, text.share).click();
+    await button({ page }, text.print).click();
+    const pages = await printedPages(page);
+    const pdf = await page.pdf({ preferCSSPageSize: true });
+    keep(`demo-${language}.pdf`, pdf);
+    expect(pageCountOf(pdf)).toBe(6);
+
+    await page.keyboard.press('Escape');
+    for (const [index, sentence] of [
+      captions[0],
+      captions[1],
+      question[0],
+      captions[2],
+      captions[3],
+    ].entries()) {
+      expect(textIn(pages[index]!)).not.toContain(squeezed(sentence));
+      await page.locator('.lesson-on').click();
+      await expect(page.locator('.side')).toContainText(sentence);
+      await expectScreenOn(pages[index + 1]!, page, index + 2);
+    }
+  });
+}

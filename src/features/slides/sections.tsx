@@ -1,9 +1,10 @@
 /** The buttons that make slides, in Share and on the Teach page. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { NUMBERED, TALKS, builtInLesson, stopsOf } from '../../app/lesson/talks.ts';
+import { TALKS, builtInLesson, stopsOf } from '../../app/lesson/talks.ts';
 import { inOpening } from '../../app/player/guided.ts';
 import { hasPanel } from '../../app/state/panels.ts';
+import { LESSONS } from '../../engine/index.ts';
 import { QuietButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
@@ -68,9 +69,8 @@ export function TeachSlides() {
     else lessons.start(stopsOf(Number(subject))[0]!, Number(subject));
   };
   const others = [
-    ['story', context.text.hall.opening],
     ...TALKS.map((minutes) => [String(minutes), text.talk({ minutes })]),
-    ...NUMBERED.map((lesson) => [lesson.id, titleOf(context, lesson)]),
+    ...LESSONS.map((lesson) => [lesson.id, titleOf(context, lesson)]),
   ];
   return (
     <PageSection title={text.title} hint={text.hint}>
