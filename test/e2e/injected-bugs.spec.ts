@@ -2,13 +2,13 @@ import type { Locator, Page } from '@playwright/test';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as lab } from '../../src/features/laboratory/text/en.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
-import { en as share } from '../../src/i18n/share/en.ts';
 import { openRun, readShareLink, reloadFreePlay, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
+import { openSlides } from './steps/slides.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
-import { dialog, download } from './steps/elements.ts';
+import { dialog } from './steps/elements.ts';
 import { openSettings } from './steps/protocol-settings.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -32,11 +32,9 @@ test('an injected bug can be enabled, shown to cause a violation, and removed @p
     const { link } = await readShareLink(page);
     const path = 'services.main.raft.bug';
     expect(link.run.settings).toEqual([{ path, value: 'read-without-read-index' }]);
-    await on.button({ page }, words.bar.share).click();
-    await dialog(page).getByText(share.keep.title).click();
-    const picture = String(await download(on.button({ page }, share.keep.svg)));
+    const picture = await (await openSlides(page)).svg();
     expect(picture).toContain(says.on({ bugs: [name] }));
-    expect(picture).toContain('stroke="url(#broken)"');
+    expect(picture).toContain('stop-color="#f5c81e"');
     await page.keyboard.press('Escape');
   });
 

@@ -39,43 +39,40 @@ const CONTENT =
   '.caption, .dashboard, .row-balance, .map-sign, .story-heading h2, .story-steps [aria-current], .story-conclusion, ' +
   '.strategy-table, .system-mechanism, .lesson-said, .lanes-lead, .lane-said, .lane-result';
 
-async function openPlayground(page: Page, language: Language = 'en'): Promise<void> {
-  await openFreePlay(page, `./#${fragmentOf(PARTITION, 12_000_000, { language })}`);
+async function openPlayground(page: Page): Promise<void> {
+  await openFreePlay(page, `./#${fragmentOf(PARTITION, 12_000_000)}`);
   await closeBanner(page);
   await page.locator('.live-dashed').waitFor({ state: 'attached' });
 }
 
-async function openSystem(page: Page, language: Language = 'en'): Promise<void> {
+async function openSystem(page: Page): Promise<void> {
   await page.goto('./?systems');
   await page.getByRole('main').getByRole('button', { name: irctc.name }).click();
-  await chooseLanguage({ page }, language);
   await page.locator('.story-next').waitFor();
 }
 
-async function openLesson(page: Page, lesson: Lesson, index: number, language: Language = 'en') {
+async function openLesson(page: Page, lesson: Lesson, index: number) {
   const { run, from } = scenesOf(lesson)[index]!;
-  await page.goto(
-    `./#${fragmentOf(run, from, { language, lesson: lessonPlaceOf(lesson, index) })}`,
-  );
+  await page.goto(`./#${fragmentOf(run, from, { lesson: lessonPlaceOf(lesson, index) })}`);
   await page.locator('.lesson-said').waitFor();
 }
 
 const LESSON = NUMBERED[0]!;
 const QUESTION = LESSON.steps.findIndex(({ bet }) => bet);
 
-const SCREENS: Record<string, (page: Page, language: Language) => Promise<void>> = {
+const SCREENS: Record<string, (page: Page) => Promise<void>> = {
   playground: openPlayground,
-  async system(page, language) {
-    await openSystem(page, language);
+  async system(page) {
+    await openSystem(page);
     await page.locator('.story-next').click();
     await page.locator('.story-steps button').last().click();
   },
-  async 'side-by-side'(page, language) {
-    await openPlayground(page, language);
+  async 'side-by-side'(page) {
+    await openPlayground(page);
     await page.keyboard.press('s');
     await expect(page.locator('.lane .map-stage')).toHaveCount(3);
   },
-  lesson: (page, language) => openLesson(page, LESSON, QUESTION, language),
+  lesson: (page) => openLesson(page, LESSON, QUESTION),
 };
 
 const numbersIn = (texts: string[]): string[] => texts.join(' ').match(/\d+(?:[.,]\d+)*/g) ?? [];
@@ -105,7 +102,8 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     test(`the ${name} slide has the screen's figures, sentences and look (${language})${tier}`, async ({
       page,
     }) => {
-      await open(page, language);
+      await open(page);
+      await chooseLanguage({ page }, language);
       const slides = await openSlides(page, language);
       const svg = await slides.svg();
       const [png, painted] = await withScreenshot(page, slides.png);

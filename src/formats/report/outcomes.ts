@@ -30,7 +30,7 @@ export const anomalyParts = ({ outcomes: { count } }: OutcomeMessages, outcomes:
   }));
 
 /** "96 anomalies = 90 stale reads + 6 lost writes". */
-export function anomalySum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
+function anomalySum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
   const parts = anomalyParts(words, outcomes).map(({ text }) => text);
   const sum = words.outcomes.count.anomalies({ count: outcomes.anomalies });
   return parts.length === 0 ? sum : `${sum} = ${parts.join(' + ')}`;
