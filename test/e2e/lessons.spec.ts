@@ -28,7 +28,9 @@ test('opening a share link to an exercise’s solution marks the exercise as sol
 }) => {
   await page.goto(`/#${solutions['pending twice']}`);
   await expect(text(page, 'Solved.')).toBeVisible();
-  await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');
+  await expect(page.getByRole('listitem').filter({ hasText: 'goal:' }).first()).toContainText(
+    'Taken for Asha: ₹400',
+  );
 });
 
 test('the playground controls are hidden while a lesson loads, and reappear if loading fails @prove', async ({
@@ -85,9 +87,7 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   await look();
   await button(page, '5 Pending').click();
   await button(page, 'Asha: pay ₹200').click();
-  await expect(page.getByRole('region', { name: /^Asha/ }).getByRole('status')).toContainText(
-    'Pending',
-  );
+  await expect(page.getByRole('figure')).toContainText(/Asha pays ₹200.*timed out/);
   await expect(page.getByRole('main')).toContainText('nothing was taken');
   await look();
   await button(page, 'Next').click();
@@ -100,7 +100,9 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   await expect(page.getByRole('main')).toContainText('Pending is not a polite No');
   await look();
   await button(page, 'Next').click();
-  await expect(page.getByRole('listitem').first()).toContainText('Not met');
+  await expect(page.getByRole('listitem').filter({ hasText: 'goal:' }).first()).toContainText(
+    'Not met',
+  );
   await look();
   await button(page, 'Hint').click();
   await expect(page.getByRole('main')).toContainText('Cut once her payment has reached BKC');
@@ -125,7 +127,9 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
       window.print = () => document.body.setAttribute('data-printed', '');
     });
     for (const minutes of [20, 45]) {
-      await page.getByLabel(hall.minutes({ minutes })).check();
+      await page.getByRole('radio', { name: hall.subjects.talk[0] }).check();
+      await page.getByRole('combobox', { name: hall.which.talk }).selectOption(String(minutes));
+      await text(page, hall.notes).click();
       for (const [name, pages] of [
         [hall.print, 2],
         [hall.printOwn, 3],

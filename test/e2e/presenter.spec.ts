@@ -108,11 +108,11 @@ test('the 20-minute presentation can be run from start to end with a presentatio
   const end = page.getByRole('main', { name: card.title });
   const isAt = (stepNumber: number) =>
     expect(page.locator('.lesson-where')).toContainText(
-      `· ${text.where({ stepNumber, stepCount: stops.length })}`,
+      text.where({ stepNumber, stepCount: stops.length }),
     );
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/?teach');
-  await page.getByLabel(hall.minutes({ minutes: 20 })).check();
+  await page.getByRole('radio', { name: 'A talk' }).check();
   await page.getByRole('button', { name: hall.start }).click();
   for (const key of ['PageUp', null]) {
     for (const line of [...Object.values(card.letters).flat(), hall.begin])
@@ -128,10 +128,12 @@ test('the 20-minute presentation can be run from start to end with a presentatio
     if (asked) await expect(page.locator('.lesson-options')).toBeInViewport({ ratio: 1 });
     if (asked || gate) await page.keyboard.press('PageDown');
     if (asked) await expect(page.getByText(bet.runResult)).toBeInViewport({ timeout: 60_000 });
-    await expect(page.locator('.lesson-on')).not.toHaveText(text.skip, { timeout: 60_000 });
+    await expect(page.locator('.lesson')).toHaveAttribute('data-phase', /done|waiting/, {
+      timeout: 60_000,
+    });
     // The lesson may already have advanced by itself, so press only if it is still on this step.
     const where = await page.locator('.lesson-where').innerText();
-    if (where.includes(`· ${index + 1} `)) await page.keyboard.press('PageDown');
+    if (where.includes(`Step ${index + 1} `)) await page.keyboard.press('PageDown');
   }
   await expect(end).toContainText(card.choice);
   await expect(async () => {
@@ -139,6 +141,37 @@ test('the 20-minute presentation can be run from start to end with a presentatio
     await expect(end.getByText('PACELC')).toBeInViewport({ timeout: 500 });
   }).toPass();
   await expect(presenterView(page)).toHaveCount(1);
+});
+
+test('a lesson, a system and the playground are each presented from Teach, by a remote that sends arrows', async ({
+  page,
+}) => {
+  const present = async (subject: string, which?: string): Promise<void> => {
+    await page.getByRole('radio', { name: subject }).check();
+    if (which) await page.locator('.teach-start').getByRole('combobox').selectOption(which);
+    await page.getByRole('button', { name: 'Start on the projector' }).click();
+    await expect(page.getByRole('button', { name: 'Stop presenting' })).toBeVisible();
+  };
+  const pressUntil = (shown: Locator) =>
+    expect(async () => {
+      if (!(await shown.isVisible())) await page.keyboard.press('ArrowRight');
+      await expect(shown).toBeVisible({ timeout: 1500 });
+    }).toPass({ intervals: [0] });
+  const stop = async (): Promise<void> => {
+    await page.getByRole('button', { name: 'Stop presenting' }).click();
+    await on.goTo({ page }, 'teach');
+  };
+  await page.goto('/?teach');
+  await present('A lesson', '8. R + W > N is not enough');
+  await pressUntil(page.getByText('The run says: Both are told Paid'));
+  await stop();
+  await present('A system', 'paytm');
+  await expect(page.locator('.story-setting')).toBeVisible();
+  await pressUntil(page.locator('.story-steps [aria-current]'));
+  await stop();
+  await present('The playground');
+  await expect(page.locator('.stage[data-playground]')).toBeVisible();
+  await pressUntil(page.locator('.caption', { hasText: 'Next: Asha pays' }));
 });
 
 const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {

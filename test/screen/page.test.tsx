@@ -27,7 +27,7 @@ describe('the app outside the opening', () => {
     press('w');
     house.untilAnswered(2);
     house.settle();
-    expect(get.region(/Asha/)).toHaveTextContent('Failed');
+    expect(get.region(/Asha/)).toHaveTextContent('Unavailable');
     expect(get.region(/Ravi/)).toHaveTextContent('Paid');
     expect(get.button('0/1 South')).toBeVisible();
     click('1/1 North');

@@ -177,7 +177,7 @@ export async function goTo(on: On, target: PanelId): Promise<Locator> {
 
 /** Starts presenter view from Teach, with what is on screen. */
 export async function present(on: On): Promise<void> {
-  await (await goTo(on, 'teach')).locator('.teach-subjects + button').click();
+  await (await goTo(on, 'teach')).locator('.teach-start > button').click();
 }
 
 export async function chooseLanguage({ page }: On, language: Language): Promise<void> {

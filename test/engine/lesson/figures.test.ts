@@ -21,6 +21,10 @@ function drawn<As extends FigureData['as']>(as: As, lesson: Lesson, step: number
 }
 
 const lessonOf = (id: string): Lesson => builtInLesson(id)!;
+const withFigure = (lesson: Lesson, kind: (typeof FIGURES)[number]): Lesson => ({
+  ...lesson,
+  steps: lesson.steps.map((step) => ({ ...step, figure: { kind, say: 'title' } })),
+});
 const numberOf = ({ value }: FigureBox) => (typeof value === 'object' ? value?.data : value);
 const boxes = (lesson: Lesson, step: number): string[] =>
   drawn('boxes', lesson, step).rows.map((row) =>
@@ -46,7 +50,10 @@ describe.each(SEEDS)('the diagrams in lessons, with seed %i', (seed) => {
     const sum = apart!.reduce((all: number, one) => all + Number(one), 0);
     expect(sum).toBeGreaterThan(300);
     expect(merged).toEqual([sum, sum, sum]);
-    expect(drawn('boxes', likes, 2).rows[0]!.boxes.map(numberOf)).toEqual([...apart!, sum]);
+    expect(drawn('boxes', withFigure(likes, 'sum'), 2).rows[0]!.boxes.map(numberOf)).toEqual([
+      ...apart!,
+      sum,
+    ]);
   });
 
   test('the latency diagram shows that CP is slower than AP, and that only AP has violations', () => {
@@ -85,7 +92,7 @@ test('a lesson’s diagram shows a payment as acknowledged only if the payment r
 });
 
 test('a lesson’s diagram marks a write as lost only after the partition heals', () => {
-  const always = lessonOf('always');
+  const always = withFigure(lessonOf('always'), 'writes');
   expect(boxes(always, 2).join()).not.toMatch(/lost|kept/);
   expect(boxes(always, 3)).toEqual([
     'nariman-point 500 nariman-point 100 lost asha ok',
@@ -156,16 +163,21 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   'in the language %s, the first eight lessons mention every key technical term',
   async (language) => {
     const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
-    // The lesson text that every learner sees, whichever options they choose.
-    const seen = LESSONS.slice(0, 8)
-      .flatMap(({ id, steps }) =>
-        steps.flatMap(({ say, figure }) => [say, figure?.say].map((key) => words[id]![key ?? ''])),
-      )
-      .join(' ')
-      .toLowerCase();
+    // A step shows one text of each group, depending on the option that the learner chooses.
+    const groups = LESSONS.slice(0, 8).flatMap(({ id, steps }) =>
+      steps
+        .flatMap(({ say, figure, bet }) => [
+          [say],
+          [figure?.say],
+          bet?.options.map(({ reply, why }) => why ?? reply) ?? [say],
+        ])
+        .map((keys) => keys.map((key) => words[id]![key ?? '']?.toLowerCase())),
+    );
+    const isSeen = (term: string) =>
+      groups.some((texts) => texts.every((text) => text?.includes(term)));
     const terms =
       'network partition,replica,linearizable,stale read,quorum,split brain,pacelc,last write wins,crdt,idempotency,latency,leader,majority,r + w > n';
-    expect(terms.split(',').filter((term) => !seen.includes(term))).toEqual([]);
+    expect(terms.split(',').filter((term) => !isSeen(term))).toEqual([]);
   },
 );
 

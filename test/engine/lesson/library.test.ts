@@ -4,7 +4,10 @@ import {
   LessonEvaluator,
   allMet,
   conductIn,
+  isReached,
+  markStep,
   parseLesson,
+  readingsFor,
   readingsIn,
   scenesOf,
   trySpace,
@@ -13,6 +16,7 @@ import {
   wordsOf,
 } from '../../../src/engine/index.ts';
 import type { Lesson } from '../../../src/engine/index.ts';
+import { solutionScene } from '../../../src/engine/internal.ts';
 import { LINK_LANGUAGES, decodeLink } from '../../../src/formats/link/link.ts';
 import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../../src/app/lesson/talks.ts';
 import { loadLearn } from '../../../src/views/lessons/text/load.ts';
@@ -96,7 +100,44 @@ describe.each(LESSONS)('the built-in lesson $id', (lesson) => {
   );
 });
 
+test('the position of an option does not give a bet away', () => {
+  const positions = LESSONS.flatMap(({ id, steps }) =>
+    steps
+      .flatMap(({ bet }) => bet ?? [])
+      .map(({ options }, index) => options.findIndex(({ say }) => say === RIGHT[id]![index])),
+  );
+  for (const position of [0, 1, 2])
+    expect(positions.filter((one) => one === position).length / positions.length).toBeGreaterThan(
+      0.25,
+    );
+});
+
+test.each(LESSONS)(
+  'the conclusion of the lesson $id asserts something that is untrue before anything has happened',
+  (lesson) => {
+    const scene = scenesOf(lesson).at(-1)!;
+    expect(markStep(lesson.steps.at(-1)!, { ...scene, until: 1 }).holds).toBe(false);
+  },
+);
+
 describe('the exercises of the built-in lessons', () => {
+  const solvable = LESSONS.flatMap((lesson) =>
+    lesson.steps.flatMap(({ say, exercise }, index) =>
+      exercise ? { name: `${lesson.id} ${say}`, lesson, exercise, index } : [],
+    ),
+  ).filter(({ name }) => !UNSOLVABLE.includes(name));
+
+  test.each(solvable)(
+    'the solution that $name shows reaches its goal within its rules',
+    ({ lesson, exercise, index }) => {
+      const scene = scenesOf(lesson)[index]!;
+      const solved = solutionScene(exercise, scene)!;
+      const readings = new LessonEvaluator().read(readingsFor(exercise), solved, scene.before);
+      expect(isReached(exercise.goal, readings), JSON.stringify(readings)).toBe(true);
+      expect(conductIn(exercise, scene.run, solved.run).foul).toBeNull();
+    },
+  );
+
   test('every exercise has a recorded solution, unless it is deliberately unsolvable', () => {
     const all = LESSONS.flatMap(({ id, steps }) =>
       steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])),

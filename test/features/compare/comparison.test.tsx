@@ -78,7 +78,7 @@ test('a comparison during a partition shows which mode is available, which is li
       '+ lost writes': String(lostWrite),
       '+ others': String(otherAnomaly),
       p50: shortTime(latency.p50!),
-      p99: shortTime(latency.p99!),
+      p99: latency.count < 100 ? '–' : shortTime(latency.p99!),
     });
     expect(barWidth(n, 'anomalies')).toBeCloseTo((100 * anomalies) / most);
     expect(barWidth(n, 'p50')).toBeCloseTo((100 * latency.p50!) / slowest);

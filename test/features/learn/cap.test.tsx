@@ -36,7 +36,7 @@ describe('the “See why” button that explains a client’s result', () => {
   it('explains a failed payment by saying how many replicas were reachable', async () => {
     const house = await played('cp');
     const phone = get.region(/^Asha’s phone/);
-    click('Failed: See why', phone);
+    click('Unavailable: See why', phone);
     await listedRequests(house);
     expect(get.region('Selected request').textContent).toMatch(
       /Nariman Point reaches 2 of 5 replicas/,

@@ -34,7 +34,7 @@ describe('a diagram shown in a lesson step', () => {
   });
 
   it('comes with a note that a stale value is not a violation until it has been read', async () => {
-    expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Failed/);
+    expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Unavailable/);
     expect(screen.getByText(/no read has returned the stale value/)).toBeInTheDocument();
   });
 });

@@ -287,7 +287,8 @@ describe('a share link to a lesson step', () => {
 it('PageDown visits every lesson step of the 10-minute classroom talk in order', async () => {
   const { house, now, settle } = await renderLessonApp();
   act(() => house.actions.openPanel('teach'));
-  fireEvent.click(await screen.findByLabelText(/^10 min/));
+  fireEvent.click(await screen.findByLabelText(/^A talk/));
+  fireEvent.change(screen.getByLabelText('Length'), { target: { value: '10' } });
   click('Start on the projector');
   await settle();
   await settle();
@@ -321,6 +322,33 @@ it('an open lesson is presented from its current step', async () => {
   expect(now()).toMatchObject({ lesson: pending, stepIndex: 2 });
   press('PageUp');
   expect(now().stepIndex).toBe(1);
+});
+
+it('a lesson is presented from its menu, and a clicker shows a task’s solution before it goes on', async () => {
+  const { now, settle, start } = await renderLessonApp();
+  await start(pending, 3);
+  click(/^Lesson menu/);
+  click('Present', await find.dialog(/^Pending/));
+  await find.button('Stop presenting');
+  for (const key of ['PageDown', 'PageDown']) {
+    press(key);
+    await settle();
+    await settle();
+  }
+  expect(screen.getByText('This solution reaches the goal.')).toBeVisible();
+  press('PageDown');
+  expect(now().stepIndex).toBe(4);
+});
+
+it('an interview answer in Hindi has the English one a tap away', async () => {
+  const { house, text } = await renderLessonApp({ language: 'hi' });
+  act(() => house.actions.openPanel('interview'));
+  const part = within(
+    (await screen.findByText(text.interview.questions.timeout[0]!)).closest('details')!,
+  );
+  fireEvent.click(part.getByText(text.interview.inEnglish));
+  const english = await part.findByText((await loadLearn('en')).interview.questions.timeout[1]!);
+  expect(english.closest('[lang]')).toHaveAttribute('lang', 'en');
 });
 
 it('a practice interview question opens a system that illustrates its answer', async () => {

@@ -66,6 +66,7 @@ export function Column() {
         className="side story-column lesson"
         aria-label={textContext.words.app.column}
         inert={isCovered}
+        data-phase={progress.phase}
         data-content={props && contentOf(props)}
       >
         {refusalReason && <Refusal textContext={textContext} unplayable={refusalReason} />}
