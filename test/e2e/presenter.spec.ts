@@ -163,7 +163,7 @@ test('a lesson, a system and the playground are each presented from Teach, by a 
   };
   await page.goto('/?teach');
   await present('A lesson', '8. R + W > N is not enough');
-  await pressUntil(page.getByText('The run says: Both are told Paid'));
+  await pressUntil(page.getByText('The run says: Both are told “Paid”'));
   await stop();
   await present('A system', 'paytm');
   await expect(page.locator('.story-setting')).toBeVisible();

@@ -32,6 +32,7 @@ export function compileLessonStep(
   const id = `${lesson.id}/${index}`;
   const isExercise = exercise !== undefined && !exercise.answers;
   const next = stopBeside(stop, talkMinutes, 1);
+  const following = lesson.steps[index + 1];
   const leadsOn =
     gate &&
     !bet &&
@@ -48,8 +49,8 @@ export function compileLessonStep(
     ...((until > from || isReplay) && { until: { at: until } }),
     pauseMs: leadsOn ? 0 : Infinity,
     ...(say !== undefined && { caption: say }),
-    // Refusals would give away the answer to the coming question. A result's caption may be about them, though.
-    ...(!bet && !result && lesson.steps[index + 1]?.bet && { reveals: ['mode', 'verdict'] }),
+    // Refusals would give away a coming question about this run. A result's caption may be about them, though.
+    ...(!bet && !result && following?.bet && !following.again && { reveals: ['mode', 'verdict'] }),
     isExercise,
   };
 }

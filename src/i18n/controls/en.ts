@@ -29,7 +29,7 @@ export const en = {
     },
     read: 'read',
     write: 'write',
-    outcomes: { ok: 'ok', declined: 'declined', failed: 'failed', unknown: 'timed out' },
+    outcomes: { ok: 'ok', declined: 'declined', failed: 'unavailable', unknown: 'timed out' },
     before: (p: { balanceBefore: number }) => `The wallet had ${rupees(p.balanceBefore)}.`,
     postedAt: (p: { batchTime: number }) => `Paid with the batch at ${moment(p.batchTime)}.`,
     seek: 'Go to this moment',

@@ -29,7 +29,7 @@ export const hiLatn: ControlMessages = {
     },
     read: 'read',
     write: 'write',
-    outcomes: { ok: 'ok', declined: 'decline hua', failed: 'fail hua', unknown: 'timeout hua' },
+    outcomes: { ok: 'ok', declined: 'decline hua', failed: 'unavailable', unknown: 'timeout hua' },
     before: (p) => `Wallet mein ${rupees(p.balanceBefore)} tha.`,
     postedAt: (p) => `${moment(p.batchTime)} wale batch mein pahuncha.`,
     seek: 'Is pal par jaiye',

@@ -29,7 +29,7 @@ export const hi: ControlMessages = {
     },
     read: 'read',
     write: 'write',
-    outcomes: { ok: 'सफल', declined: 'डिक्लाइन हुआ', failed: 'फ़ेल हुआ', unknown: 'timeout हुआ' },
+    outcomes: { ok: 'सफल', declined: 'डिक्लाइन हुआ', failed: 'unavailable', unknown: 'timeout हुआ' },
     before: (p) => `वॉलेट में ${rupees(p.balanceBefore)} थे।`,
     postedAt: (p) => `${moment(p.batchTime)} वाले बैच में पहुँचा।`,
     seek: 'इस पल पर जाइए',

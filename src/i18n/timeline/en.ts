@@ -120,7 +120,7 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
     outcome: {
       ok: 'done',
       declined: 'declined',
-      failed: 'failed',
+      failed: 'unavailable',
       unknown: 'pending for good',
       lost: 'confirmed, then lost',
       open: 'no answer yet',

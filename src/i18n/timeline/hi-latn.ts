@@ -112,7 +112,7 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
     outcome: {
       ok: 'ho gaya',
       declined: 'declined',
-      failed: 'failed',
+      failed: 'unavailable',
       unknown: 'pending hi raha',
       lost: 'confirm hua, phir kho gaya',
       open: 'jawab abhi nahi',

@@ -109,7 +109,7 @@ const timelineMessages = (nouns: ValueNounsHi): TimeMessages => ({
     outcome: {
       ok: 'हो गया',
       declined: 'डिक्लाइन',
-      failed: 'फ़ेल',
+      failed: 'unavailable',
       unknown: 'पेंडिंग ही रहा',
       lost: 'कन्फ़र्म हुआ, फिर खो गया',
       open: 'जवाब अभी नहीं',

@@ -7,7 +7,7 @@ import type { FrameSource } from '../../map/components/use-painter.ts';
 import type { useFlowWords } from '../../wording/use-flows.ts';
 import { SAMPLED_FROM, dotsOf } from './dots.ts';
 import { MessageSample } from './message-sample.ts';
-import { demoIdOf, inOpening } from '../../app/player/guided.ts';
+import { demoIdOf, inLesson, inOpening } from '../../app/player/guided.ts';
 
 /** Indexes the user's operations by id. Background operations get no label on the map, so they are skipped. */
 const userOperationsById = (
@@ -68,7 +68,10 @@ export function createFrameSource(
     // Votes serve no request. While the sample moves, it shows them.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
     // A paused demo is a picture to be read, in which frozen messages would be unexplained marks.
-    if (!playing && demoIdOf({ guided }) !== null && app.store.getState().panel === null)
+    const isAtRest = inLesson({ guided })
+      ? frame.time === guided?.stopAt
+      : !playing && demoIdOf({ guided }) !== null;
+    if (isAtRest && app.store.getState().panel === null)
       return { dots: [], epoch: -1, isPaused: true };
     return {
       dots: dotsOf({

@@ -30,7 +30,13 @@ import { whereIs } from '../../wording/client-location.ts';
 import { lagsOf, withBriefStatus, withOneAge, withReplication } from './replication-signs.ts';
 import { isWallet, sideLabels, withSideColours } from './side-labels.ts';
 import { MAX_STORY_DETAILS, storySigns, storyWords, withLeaderName } from './story-labels.ts';
-import { inOpening, promptOf, isBeforeFirstPrompt, isRevealed } from '../../app/player/guided.ts';
+import {
+  inLesson,
+  inOpening,
+  promptOf,
+  isBeforeFirstPrompt,
+  isRevealed,
+} from '../../app/player/guided.ts';
 
 export type MapState = Pick<
   State,
@@ -55,7 +61,9 @@ export function mapModel(
   byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
   const { storyMap } = state;
-  const words = storyMap ? storyWords(messages, waitsForQuorum(state)) : messages;
+  // Lessons teach the terms that a system's story avoids.
+  const words =
+    storyMap && !inLesson(state) ? storyWords(messages, waitsForQuorum(state)) : messages;
   // Show no value labels until the run has loaded, or their first values would trigger the flip animation.
   const visibleSigns =
     state.seekStatus === 'blank'
@@ -105,7 +113,7 @@ export function mapModel(
         : sideLabels(words, state, coloured, {
             isSilent: !isRevealed(state, 'refusals'),
             waits: waitsForQuorum(state),
-          }).map((chip) => (storyMap ? { ...chip, shortCountText: '' } : chip)),
+          }).map((chip) => (storyMap && !inLesson(state) ? { ...chip, shortCountText: '' } : chip)),
     ...(recentRepair && { repairedLinks: recentRepair.cut }),
     quorumCounter: counter(words, state),
   };

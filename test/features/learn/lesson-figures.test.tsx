@@ -8,7 +8,7 @@ describe('a diagram shown in a lesson step', () => {
   const reveal = async (id: string, step: number) => {
     const { start, skip, settle } = await renderLessonApp();
     await start(builtInLesson(id)!, step);
-    expect(screen.queryByRole('figure')).toBeNull();
+    expect(document.querySelector('.figure')).toBeNull();
     click('Just show me');
     skip();
     await settle();
@@ -33,8 +33,17 @@ describe('a diagram shown in a lesson step', () => {
     expect(marks.map(({ style }) => style.gridColumn)).toEqual(['5', '7']);
   });
 
-  it('comes with a note that a stale value is not a violation until it has been read', async () => {
+  it('says why a payment was refused', async () => {
     expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Unavailable/);
-    expect(screen.getByText(/no read has returned the stale value/)).toBeInTheDocument();
   });
+});
+
+it('a stale value under the map comes with a note that it is no violation until it has been read', async () => {
+  const { start, skip, settle } = await renderLessonApp();
+  const refuse = builtInLesson('refuse')!;
+  await start({ ...refuse, steps: refuse.steps.map(({ figure: _, ...step }) => step) }, 3);
+  click('Just show me');
+  skip();
+  await settle();
+  expect(screen.getByText(/no read has returned the stale value/)).toBeInTheDocument();
 });

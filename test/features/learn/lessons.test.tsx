@@ -15,7 +15,7 @@ import { ISLAND, ms, pay, runOf } from '../../shell/runs.ts';
 import { change, click, find, get } from '../../shell/user.ts';
 
 const PROVE = Boolean(process.env['PROVE']);
-const said = () => document.querySelector('.lesson-said')?.textContent;
+const said = () => document.querySelector('.lesson-said > div')?.textContent;
 const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
 
 const pending = builtInLesson('pending')!;
@@ -106,7 +106,7 @@ describe('a lesson exercise', () => {
   it('is solved once the user’s partitions meet its goal, and becomes unsolved after undo', async () => {
     const { settle, start } = await renderLessonApp();
     await start(builtInLesson('refuse')!, 4);
-    const line = () => screen.getByRole('listitem').textContent;
+    const line = () => screen.getByText(/goal:/).closest('li')!.textContent;
     expect(line()).toBe('Not met: Replicas on the largest side: 5 (goal: at most 2)');
     for (const side of ['South Mumbai', 'Navi Mumbai']) {
       click(`Cut off: ${side}`);

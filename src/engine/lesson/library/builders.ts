@@ -50,8 +50,7 @@ export const unanswered = (client: string): Condition => [
 
 /** The id keeps a system's own titles out of a lesson that runs on its scenario. */
 export const VALUES = { view: 'values', id: 'lesson' } as const;
-export const LANES = { view: 'lanes', manual: true } as const;
-export const LOG = { view: 'log' } as const;
+export const LANES = { view: 'lanes', manual: true, span: ms(200) } as const;
 
 /** A step over a finished run of its own, so that a conclusion has its evidence whatever the learner did before. */
 export const replayed = (

@@ -140,6 +140,13 @@ export const boards: Lesson = {
     },
     {
       say: 'withAge',
+      mechanism: {
+        view: 'lanes',
+        id: 'lesson',
+        by: 'time',
+        from: ms(5000),
+        lanes: ['borivali', 'andheri'].map((site) => ({ id: site, site })),
+      },
       again: true,
       starts: ms(25_000),
       run: { interventions: [{ kind: 'cut', at: ms(5000), fibres: NORTH }] },
@@ -162,10 +169,11 @@ export const boards: Lesson = {
       say: 'afterwards',
       again: true,
       starts: ms(11_000),
+      mechanism: VALUES,
       run: { settings: strategy('say-how-old') },
       holds: [
         ['borivali.shows', '>=', 0],
-        ['oldestMs', '<=', 10_000],
+        ['stale', '>=', 1],
       ],
     },
   ],

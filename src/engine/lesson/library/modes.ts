@@ -3,7 +3,6 @@ import type { Lesson } from '../types.ts';
 import {
   ISLAND,
   LANES,
-  LOG,
   STARTS,
   VALUES,
   replayed,
@@ -41,13 +40,13 @@ export const refuseLesson: Lesson = {
   steps: [
     {
       say: 'five',
-      mechanism: LOG,
+      mechanism: VALUES,
       gate: 'hand',
       acts: [at(0, lessonPayment('asha', 100))],
       plays: ms(200),
       holds: [paid('asha')],
     },
-    { say: 'agreed', holds: [paid('asha')] },
+    { say: 'agreed', holds: [paid('asha')], figure: REACH },
     {
       say: 'cutOff',
       acts: [at(0, cut(ANDHERI))],
@@ -70,7 +69,6 @@ export const refuseLesson: Lesson = {
     },
     {
       say: 'noSide',
-      mechanism: VALUES,
       again: true,
       exercise: {
         goal: [['largestSide', '<=', 2]],

@@ -4,7 +4,6 @@ import type { Lesson } from '../types.ts';
 import {
   ISLAND,
   LANES,
-  LOG,
   SEED,
   STARTS,
   VALUES,
@@ -30,7 +29,7 @@ export const down: Lesson = {
   steps: [
     {
       say: 'stops',
-      mechanism: LOG,
+      mechanism: VALUES,
       gate: 'hand',
       acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
       plays: ms(1500),

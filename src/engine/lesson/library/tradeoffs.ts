@@ -33,7 +33,7 @@ export const sunny: Lesson = {
   steps: [
     {
       say: 'noCut',
-      mechanism: { view: 'lanes', operation: 'write', span: ms(100) },
+      mechanism: { view: 'lanes', by: 'median', operation: 'write', span: ms(100) },
       shown: { service: 'main', key: 'family-1' },
       plays: ms(6000),
     },

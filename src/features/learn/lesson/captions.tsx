@@ -76,6 +76,10 @@ export function StepCaption(props: StepProps) {
           {placeOf(lesson, progress).index + 1}
         </b>
         <div aria-live="polite" aria-atomic="true">
+          {/* The caption tells of actions that the map does not show yet. */}
+          {progress.phase === 'waiting' && step.acts && (
+            <p className="lesson-up-next">{text.upNext} </p>
+          )}
           {content === 'conclusion' ? (
             <Conclusion headline={undefined}>
               <small>{text.sayIt} </small>

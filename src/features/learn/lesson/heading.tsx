@@ -1,3 +1,4 @@
+import { focusOf } from '../../../app/run/focus.ts';
 import { currentMode, isTuned } from '../../../app/run/main-service.ts';
 import { useApp, useShell } from '../../../kit/context.ts';
 import { ToolIcon } from '../../../kit/icons/icons.tsx';
@@ -8,7 +9,7 @@ import { levelsInForce } from '../../../wording/caption-text.ts';
 import { placeOf } from './step.ts';
 import type { StepProps } from './step.ts';
 
-export function LessonHeading({ textContext, progress, lesson }: StepProps) {
+export function LessonHeading({ textContext, progress, lesson, step }: StepProps) {
   const { words, text } = textContext;
   const { app, system } = useShell();
   const lessons = useLessons();
@@ -18,6 +19,10 @@ export function LessonHeading({ textContext, progress, lesson }: StepProps) {
   const { stops, index } = placeOf(lesson, progress);
   useSubject(`${title} (${progress.stepIndex + 1})`);
   const { technicalName, plainName } = words.rules[mode];
+  const { write } = focusOf(scenario).settings;
+  const levels = String(write).endsWith('SERIAL')
+    ? write
+    : words.mode.levels(levelsInForce(scenario, mode));
   return (
     <div className="story-heading">
       <div>
@@ -30,13 +35,10 @@ export function LessonHeading({ textContext, progress, lesson }: StepProps) {
           {text.lesson.where({ stepNumber: index + 1, stepCount: stops.length })}
           <ToolIcon kind="down" />
         </button>
-        {/* A system has strategies instead of modes, and the captions name them. */}
-        {!system && (
+        {/* A system has strategies instead of modes, and the captions name them. In the proof, the learner answers. */}
+        {!system && !step.exercise?.answers && (
           <span className="lesson-mode">
-            <b>{technicalName}</b>{' '}
-            <span>
-              {isTuned(mode) ? words.mode.levels(levelsInForce(scenario, mode)) : plainName}
-            </span>
+            <b>{technicalName}</b> <span>{isTuned(mode) ? levels : plainName}</span>
           </span>
         )}
         <button

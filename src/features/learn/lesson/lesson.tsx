@@ -15,6 +15,7 @@ import { useLessonTextContext, useProgress } from '../../../views/lessons/kit.ts
 import type { LessonTextProps } from '../../../views/lessons/kit.ts';
 import { readingText } from '../../../views/lessons/lesson-text.ts';
 import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
+import { metricsOf, outcomesIn } from '../../../worker/shared/metrics.ts';
 import { BetOptions } from './bet.tsx';
 import { EarlierSteps, StepCaption } from './captions.tsx';
 import { StepFigureView, StaleNote } from './figure.tsx';
@@ -26,6 +27,7 @@ import { contentOf } from './step.ts';
 import type { StepProps } from './step.ts';
 import { LessonTask } from './task.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
+import { useStoryMap } from './use-story-map.ts';
 import '../../../screen/story/story.css';
 import './lesson.css';
 import './task.css';
@@ -56,6 +58,7 @@ export function Column() {
   const step = stepOf(progress);
   useLessonKeys();
   usePhones(progress);
+  useStoryMap(progress);
   useLessonLockNotice(textContext?.text.lesson.led);
   if (!textContext) return null;
   const props = !refusalReason && lesson && step ? { textContext, progress, lesson, step } : null;
@@ -82,6 +85,8 @@ function UnderMap(props: StepProps) {
   const { progress, lesson, step } = props;
   const { phase, stepIndex, stepResults } = progress;
   const isCompact = useBreakpoint('compact');
+  // Lanes would be empty before the first request.
+  const isIdle = useApp(({ summary }) => summary.operations.length === 0);
   const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
   const mechanism = lesson.steps.findLast(
     (one, index) => one.mechanism && index <= stepIndex,
@@ -94,7 +99,7 @@ function UnderMap(props: StepProps) {
       {drawing ? (
         <StepFigureView {...props} drawing={drawing} />
       ) : (
-        <LazyMechanism mechanism={mechanism} />
+        <LazyMechanism mechanism={mechanism?.view === 'lanes' && isIdle ? undefined : mechanism} />
       )}
     </div>
   );
@@ -112,7 +117,7 @@ function Step(props: StepProps) {
       {content === 'task' && <LessonTask key={progress.stepGeneration} {...props} />}
       {content === 'proof' && <ReplyExercise key={progress.stepGeneration} {...props} />}
       {!['bet', 'proof', 'conclusion'].includes(content) && <LessonPhones {...props} />}
-      {progress.phase === 'done' && !step.exercise && !step.figure?.runs && (
+      {progress.phase === 'done' && !step.exercise && !step.figure && (
         <StaleNote textContext={textContext} />
       )}
     </>
@@ -121,7 +126,9 @@ function Step(props: StepProps) {
 
 /** The live line is about the run on the map, so it stays out where the step compares two runs. */
 function Figures({ step, progress }: StepProps) {
-  const hasRequests = useApp(({ summary }) => summary.wholeRun.requests > 0);
+  const hasRequests = useApp(
+    ({ summary, showWholeRun }) => outcomesIn(metricsOf(summary), showWholeRun).requests > 0,
+  );
   const comparesRuns = step.figure?.runs !== undefined || step.exercise?.answers === true;
   return hasRequests && !comparesRuns ? (
     <LiveLine key={progress.stepGeneration} opensByDefault={false} />

@@ -166,7 +166,8 @@ function SolutionActions({ textContext, progress, step }: StepProps) {
     <ol className="lesson-solution" aria-label={textContext.text.task.solution}>
       {inOrder.map((action, index) => (
         <li key={index} data-done={index < doneCount}>
-          {lessonActionText(textContext, scenario, action)} <small>{shortTime(action.after)}</small>
+          {lessonActionText(textContext, scenario, action)}{' '}
+          <small>{textContext.text.task.at({ time: shortTime(action.after) })}</small>
         </li>
       ))}
     </ol>

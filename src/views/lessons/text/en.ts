@@ -102,6 +102,7 @@ export const en = {
     where: (p: { stepNumber: number; stepCount: number }) =>
       `Step ${p.stepNumber} of ${p.stepCount}`,
     steps: 'Steps',
+    upNext: 'Up next',
     earlier: 'Earlier steps',
     menu: 'Lesson menu',
     evidence: 'In the run on the map',
@@ -144,6 +145,7 @@ export const en = {
     solved: 'Solved.',
     showSolution: 'Show a solution',
     solution: 'A solution',
+    at: (p: { time: string }) => `at ${p.time}`,
     reachesGoal: 'This solution reaches the goal.',
     hint: 'Hint',
     again: 'Start again',

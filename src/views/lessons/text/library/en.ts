@@ -40,7 +40,7 @@ export const en = {
     noList:
       'Replicas keep a balance, not a list of payments. Last write wins: the newest timestamp replaces the other.',
     noFirst:
-      'It is the other way round. Last write wins: the balance with the newest timestamp stays.',
+      'Paying first does not help. Last write wins: the balance with the newest timestamp stays.',
     silently:
       'They settle it silently. Last write wins: the balance with the newest timestamp stays.',
     newest:
@@ -170,7 +170,7 @@ export const en = {
     twoJourneys: 'Two round trips: to the leader, and from there to a majority.',
     price: 'No partition. Consistency still costs {dearerMs} more a payment.',
     otherPrice:
-      'AP paid for its low latency with violations: answers that no single order explains, even without a partition.',
+      'AP paid for its low latency with anomalies: stale reads, lost writes and other wrong answers, even without a partition.',
     quicker: 'Your turn: stay in CP, and get Asha’s latency down to 50 ms or less.',
     toTheLeader: 'Carry her phone to the leader, then pay. That saves one round trip.',
     afterwards:
@@ -213,8 +213,8 @@ export const en = {
     atOnce: '₹400 and ₹300 at once: both read, then write',
     sameInstant: 'From ₹600, Asha pays ₹400 and Ravi ₹300 in the same instant.',
     whatTold: 'What are they told?',
-    oneDeclined: 'One is told Not enough money',
-    bothPaid: 'Both are told Paid',
+    oneDeclined: 'One is told “Not enough money”',
+    bothPaid: 'Both are told “Paid”',
     oneWaits: 'One has to wait',
     notWrittenYet:
       'Overlap shows only what has been written. Both read ₹600 before either wrote: ₹700 is paid.',
@@ -226,7 +226,7 @@ export const en = {
     conditional:
       'A conditional write needs no leader. At SERIAL, a majority agrees on each payment through Paxos. The same two taps again.',
     isLock:
-      'A conditional write is a lock: one pays, the other has not enough money. The price is latency: Asha waited {asha.waitedMs}, Ravi {ravi.waitedMs}.',
+      'A conditional write is a lock: one pays, the other gets “Not enough money”. The price is latency: Asha waited {asha.waitedMs}, Ravi {ravi.waitedMs}.',
   },
   down: {
     title: 'Failure detection: crashed or cut off?',
@@ -236,7 +236,7 @@ export const en = {
       'After a timeout the other four held an election. They have a new leader, and Asha’s payment goes through.',
     deaf: 'Now a one-way partition: all replicas run, but Nariman Point can send and not receive. Asha pays there.',
     refuses: 'It missed the leader’s heartbeats, so it refused her: Unavailable, nothing was paid.',
-    sameSilence: 'Three replicas cut off, not crashed: Asha gets the same answer',
+    sameSilence: 'CP with three replicas cut off: to Asha, the same as three crashed',
     oneWay: 'One-way partition, in each direction',
     cannotHear: 'Before: Asha’s replica hears nobody',
     notHeard: 'Now: nobody hears Asha’s replica',

@@ -42,7 +42,8 @@ export const hiLatn: LessonMessages = {
     error: 'Replicas error denge',
     noList:
       'Replica sirf balance rakhta hai, payments ki list nahi. Last write wins: sabse naye timestamp wala balance bachta hai.',
-    noFirst: 'Hota iska ulta hai. Last write wins: sabse naye timestamp wala balance bachta hai.',
+    noFirst:
+      'Pehle pay karne se kuch nahi hota. Last write wins: sabse naye timestamp wala balance bachta hai.',
     silently:
       'Koi error nahi aata. Last write wins: sabse naye timestamp wala balance chupchaap reh jaata hai.',
     newest:
@@ -177,7 +178,7 @@ export const hiLatn: LessonMessages = {
     twoJourneys: 'Round trip do lagte hain: pehle leader tak, phir wahan se majority tak.',
     price: 'Partition nahi, phir bhi consistency se har payment {dearerMs} slow hai.',
     otherPrice:
-      'AP ki kam latency ki keemat violations hain: aise jawab jo kisi ek order mein nahi baithte. Woh bina partition ke bhi hue.',
+      'AP ki kam latency ki keemat anomalies hain: stale reads, lost writes aur doosre galat jawab. Woh bina partition ke bhi hue.',
     quicker: 'Aapki baari: CP mein hi Asha ke payment ki latency 50 ms ke andar laiye.',
     toTheLeader:
       'Asha ka phone leader ke paas le jaiye, phir payment kijiye. Ek round trip bach jayega.',
@@ -249,7 +250,7 @@ export const hiLatn: LessonMessages = {
     deaf: 'Ab one-way partition hai: Nariman Point message bhej sakta hai, par usko koi message nahi milta. Asha ka payment wahin aayega.',
     refuses:
       'Usko leader ki heartbeat nahi mili, isliye usne Asha ko mana kar diya: Unavailable, paise nahi kate.',
-    sameSilence: 'Teen replicas band nahi, sirf kate hain: Asha ko wahi jawab',
+    sameSilence: 'CP mein teen replicas kate hain: Asha ke liye waisa hi, jaise teen band hon',
     oneWay: 'One-way partition, dono dishaon mein',
     cannotHear: 'Pehle: Asha ka replica kisi ko nahi sunta',
     notHeard: 'Ab: Asha ke replica ko koi nahi sunta',

@@ -38,7 +38,7 @@ export const hi: LessonMessages = {
     error: 'Replica एरर देंगे',
     noList:
       'Replica सिर्फ़ बैलेंस रखता है, पेमेंट की लिस्ट नहीं। Last write wins: सबसे नए timestamp वाला बैलेंस बचता है।',
-    noFirst: 'होता इसका उल्टा है। Last write wins: सबसे नए timestamp वाला बैलेंस बचता है।',
+    noFirst: 'पहले पेमेंट करने से कुछ नहीं होता। Last write wins: सबसे नए timestamp वाला बैलेंस बचता है।',
     silently: 'कोई एरर नहीं आता। Last write wins: सबसे नए timestamp वाला बैलेंस चुपचाप रह जाता है।',
     newest:
       'इसलिए नहीं कि नॉर्थ बड़ा है। Last write wins: रवि वाले बैलेंस का timestamp सबसे नया है, तो वही बचता है।',
@@ -159,7 +159,7 @@ export const hi: LessonMessages = {
     twoJourneys: 'Round trip दो लगते हैं: पहले leader तक, फिर वहाँ से majority तक।',
     price: 'Partition नहीं, फिर भी consistency से हर पेमेंट {dearerMs} धीमा है।',
     otherPrice:
-      'AP की कम latency की क़ीमत violations हैं: ऐसे जवाब जो किसी एक क्रम में नहीं बैठते। वे बिना partition के भी हुए।',
+      'AP की कम latency की क़ीमत anomalies हैं: stale read, lost write और दूसरे ग़लत जवाब। वे बिना partition के भी हुए।',
     quicker: 'आपकी बारी: CP में ही आशा के पेमेंट की latency 50 ms के अंदर लाइए।',
     toTheLeader: 'आशा का फ़ोन leader के पास ले जाइए, फिर पेमेंट कीजिए। एक round trip बच जाएगा।',
     afterwards:
@@ -225,7 +225,7 @@ export const hi: LessonMessages = {
     deaf: 'अब one-way partition है: नरीमन पॉइंट मैसेज भेज सकता है, पर उसे कोई मैसेज नहीं मिलता। आशा का पेमेंट वहीं आएगा।',
     refuses:
       'उसे leader की heartbeat नहीं मिली, इसलिए उसने आशा को मना कर दिया: Unavailable, पैसे नहीं कटे।',
-    sameSilence: 'तीन replica बंद नहीं, सिर्फ़ कटे हैं: आशा को वही जवाब',
+    sameSilence: 'CP में तीन replica कटे हैं: आशा के लिए वैसा ही, जैसे तीन बंद हों',
     oneWay: 'One-way partition, दोनों दिशाओं में',
     cannotHear: 'पहले: आशा का replica किसी को नहीं सुनता',
     notHeard: 'अब: आशा के replica को कोई नहीं सुनता',
