@@ -77,6 +77,7 @@ if (HAS_SECOND_LOOPBACK) {
         };
       });
       await page.goto(`${own}?teach`);
+      await page.getByText('Handout and notes').click();
       await page.getByRole('button', { name: 'Print the handout' }).click();
       await expect(page.locator('body')).toHaveAttribute('data-printed', `${network},${network}`);
     }));

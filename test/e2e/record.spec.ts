@@ -48,7 +48,7 @@ async function watch(
   }
 }
 
-test('a newcomer records a demo in at most 25 actions, and its link plays on a phone and by clicker', async ({
+test('a newcomer records a demo in at most 25 actions, and its link plays on a phone and by clicker @prove', async ({
   page,
   context,
   browser,
@@ -142,7 +142,7 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
   });
 });
 
-test('a released lesson opens from its link and from its file, and its draft in the recorder @prove', async ({
+test('a released lesson opens from its link and from its file, and its draft in the recorder', async ({
   page,
 }) => {
   const entries: Record<string, string> = JSON.parse(released('storage.json'));

@@ -3,14 +3,7 @@ import { useApp, useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
 import { Dropdown } from '../../kit/popup/dropdown.tsx';
 import { useBreakpoint } from '../../kit/use-breakpoint.ts';
-import {
-  InspectTool,
-  PlayTool,
-  RepairTool,
-  RunHash,
-  SpeedChip,
-  Tool,
-} from '../../screen/bar/bar.tsx';
+import { PlayTool, RepairTool, RunHash, SpeedChip, Tool } from '../../screen/bar/bar.tsx';
 import { TrafficChoice } from '../../screen/bar/traffic.tsx';
 import { BothPay } from '../../screen/phones/both-pay.tsx';
 import { AmountFields } from '../../screen/phones/phone-buttons.tsx';
@@ -71,7 +64,7 @@ export function BarControls() {
         <Tool icon="onward" label={text.addRemark} onClick={() => recorder.insert(EMPTY_STEP)} />
         <TrafficChoice />
         {isCompact ? <AmountFields /> : <SpeedChip />}
-        <InspectTool />
+        <Tool icon="inspect" label={bar.inspect} onClick={() => app.actions.openPanel('inspect')} />
       </Dropdown>
       {!isCompact && history}
       <QuietButton onClick={() => preview(recording)}>{text.preview}</QuietButton>

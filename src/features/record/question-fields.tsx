@@ -64,7 +64,7 @@ export function QuestionFields(props: {
             </label>
             {options.length > 2 && (
               <IconButton
-                icon="close"
+                icon="delete"
                 label={text.removeOption(numbered)}
                 onPress={() => onChange(withoutOption(question, index), 'textarea')}
               />

@@ -45,7 +45,7 @@ class Recorder {
     this.app = app;
     this.document = app.work.open();
     app.store.subscribe((now, before) => {
-      // A run that the user builds up by hand may equal a step too, but it leaves the undo history as it is.
+      // The undo history changes whenever a whole run is opened.
       if (now.undoHistory !== before.undoHistory) queueMicrotask(() => this.resumeIfOnScreen());
     });
   }
@@ -179,8 +179,13 @@ class Recorder {
   private follow(now: State, before: State): void {
     if (this.isLoading) return;
     const { actions } = this.app;
+    const { demo, selected } = this.state;
+    const { shown, services } = now.scenario;
+    const isNewFocus =
+      services === before.scenario.services && !isAlike(shown, before.scenario.shown);
     const stopAt = now.guided!.stopAt!;
     if (now.run !== before.run && !isAlike(now.run, this.scene.run)) this.record(now.run);
+    else if (shown && isNewFocus) this.commit({ demo: { ...demo, shown }, selected });
     else if (now.panel === 'share' && now.page === null) actions.openPanel('share-demo');
     else if (now.comparedRuns.length > before.comparedRuns.length) {
       actions.compare([]);

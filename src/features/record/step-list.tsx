@@ -117,7 +117,7 @@ function OrderTools({ recording: { demo, text, recorder }, index, editAndFocus }
         onPress={() => editAndFocus(() => recorder.move(1), '.record-down')}
       />
       <IconButton
-        icon="close"
+        icon="delete"
         label={text.remove}
         onPress={() => editAndFocus(() => recorder.remove())}
       />

@@ -243,6 +243,7 @@ const TOOLS: Readonly<Record<ToolKind, ReactNode>> = {
     </g>
   ),
   close: <path d="M5 5l10 10M15 5L5 15" {...line} strokeWidth="2.2" />,
+  delete: <path d="M3.5 6h13M8 3h4M5.5 6l.8 11h7.4l.8-11" {...line} strokeWidth="2.2" />,
   down: <path d="M4 7.5l6 6 6-6" {...line} strokeWidth="2.2" />,
   onward: <path d="M7 3l7 7-7 7" {...line} strokeWidth="2.4" />,
 };
