@@ -3,11 +3,10 @@ import { LESSONS } from '../../src/engine/index.ts';
 import { fragmentOf } from '../../src/app/lesson/links.ts';
 import { loadLearn } from '../../src/views/lessons/text/load.ts';
 import solutions from '../engine/lesson/solutions.json' with { type: 'json' };
-import { axeViolations, expectAccessible } from './steps/axe.ts';
+import { axeViolations } from './steps/axe.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import { openPanel } from './steps/open-panel.ts';
-import { goTo } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();

@@ -22,10 +22,11 @@ export function stepOfInterventions(timed: readonly Intervention[]): RecordedSte
 
 /** A demo that plays exactly this run. An action for which `startsStep` is false plays with the one before it. */
 export function demoOfRun(
-  { interventions, engineRevision: _, ...run }: Run,
+  source: Run,
   shown: RecordedDemo['shown'],
   startsStep: (at: Micros) => boolean = () => true,
 ): RecordedDemo {
+  const { interventions, engineRevision: _, ...run } = source;
   const times = [...new Set(interventions.map(({ at }) => at))]
     .filter((at, index) => index === 0 || startsStep(at))
     .slice(0, MAX_DRAFT_STEPS - 1);

@@ -185,6 +185,7 @@ export type ToolKind =
   | 'settings'
   | 'more'
   | 'close'
+  | 'delete'
   | 'down'
   | 'onward';
 

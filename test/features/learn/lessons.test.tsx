@@ -12,7 +12,7 @@ import { EXAMPLE, lessonOf } from '../../engine/lesson/example.ts';
 import solutions from '../../engine/lesson/solutions.json' with { type: 'json' };
 import { lessonMainButton, renderLessonApp } from './render-lesson.ts';
 import { ISLAND, ms, pay, runOf } from '../../shell/runs.ts';
-import { change, click, find, get } from '../../shell/user.ts';
+import { click, find, get } from '../../shell/user.ts';
 
 const PROVE = Boolean(process.env['PROVE']);
 const said = () => document.querySelector('.lesson-said > div')?.textContent;

@@ -11,7 +11,6 @@ import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
 import { importReleasedDrafts } from '../../../src/app/my-work/released-drafts.ts';
 import { readTargets } from '../../../src/features/operate/targets.ts';
 import { released } from '../../released/fixture.ts';
-import { SECOND, pay, runOf } from '../../shell/runs.ts';
 import { openAppHarness, storageIn } from '../../app/app-harness.ts';
 
 const content = (text: string) => ({ kind: 'topology', title: text, text }) as const;
