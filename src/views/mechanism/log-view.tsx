@@ -38,7 +38,10 @@ export function Logs(props: {
     : rows
         .flatMap(({ authors }) => authors.slice(-1))
         .flatMap(({ position }) => [position - 1, position]);
-  const columns = logColumns([...edges, ...named, fork ?? 0], hasBars ? 0 : most);
+  const columns = logColumns(
+    [...edges, ...named, fork ?? 0, fork && !hasBars ? fork - 1 : 0],
+    hasBars ? 0 : most,
+  );
   const widths = hasBars
     ? columns.map(({ from, to }) => 1 + (3 * (to - from)) / end)
     : Array.from({ length: isShort ? SHORT_LOG : Math.max(most, columns.length) }, () => 1);

@@ -183,7 +183,10 @@ class Story {
   private showQuestion(first: Demo): void {
     const { actions } = this.app;
     actions.seekAndPause(questionTime(first));
-    if (first.view) actions.setFocus(first.view);
+    // The question shows the default run, in which a service that only the demo's strategy brings into use is idle.
+    const { strategies } = this.store.getState().source!.system.scenario;
+    const isIdle = strategies?.[first.strategy ?? '']?.some(({ path }) => path === 'shown.service');
+    if (first.view && !isIdle) actions.setFocus(first.view);
     this.store.setState({ isAtQuestion: true });
     this.withPlan(first);
   }

@@ -73,6 +73,7 @@ export const STORY: SystemStory = {
         { ...at(8 * SECOND), action: pays, say: 'try.dual-writes.2' },
         { ...at(MOVE), ...on('try.dual-writes.3', ['lost', '>=', 1], ['unfinished', 'is', 0]) },
       ),
+      view: { service: 'app', key: walletOf('asha') },
       mechanism: { view: 'log', id: 'dual', hosts: ['mumbai', 'hyderabad'] },
     },
     copying(

@@ -54,7 +54,7 @@ export function storyAtlas(
   const { phone, shortScreen } = atlas;
   return {
     ...atlas,
-    ...(outline && (story.isCompact ? { pointsInView: [] } : !isRegional && { outline })),
+    ...(outline && (story.isCompact || isRegional ? { pointsInView: [] } : { outline })),
     hosts,
     cables: atlas.cables.filter(({ fibre }) => !story.omit.includes(fibre)),
     clients: actors(atlas),

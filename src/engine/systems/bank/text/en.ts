@@ -26,7 +26,7 @@ export const text = {
   'end.async': 'The price: {lost} confirmed payments are gone.',
   'try.sync': 'Copy first',
   'try.sync.gloss': 'sync',
-  'try.sync.next': 'Copy before confirming',
+  'try.sync.next': 'Copy first',
   'try.sync.1': 'Asha pays ₹500, and waits until both sites have it.',
   'try.sync.3': 'Hyderabad has every payment, and goes on alone.',
   'try.sync.rule': 'What is copied first survives the crash.',

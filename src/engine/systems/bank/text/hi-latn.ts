@@ -25,7 +25,7 @@ export const text = {
   'end.async': 'Keemat: {lost} confirmed payments kho gaye.',
   'try.sync': 'Pehle copy',
   'try.sync.gloss': 'sync',
-  'try.sync.next': 'Pehle copy kijiye',
+  'try.sync.next': 'Pehle copy karo',
   'try.sync.1': 'Asha ke ₹500 dono sites par likhkar confirm hue.',
   'try.sync.3': 'Hyderabad ke paas har payment hai; ab akela chalta hai.',
   'try.sync.rule': 'Jo pehle copy hua, woh crash mein bachta hai.',
