@@ -165,7 +165,13 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],
   'cli/': [...CLI, '@valibot/to-json-schema', 'commander', 'd3-dsv', 'leven'],
   'cli/*.mjs': ['node:', 'vite'],
-  'cli/page-server.ts': ['node:', 'build/content-policy.ts', 'build/network-file.ts'],
+  'cli/site.ts': [...CLI, 'build/public-url.ts'],
+  'cli/page-server.ts': [
+    'node:',
+    'cli/site.ts',
+    'build/content-policy.ts',
+    'build/network-file.ts',
+  ],
   // Only the repository's own entry point has the `bench` command.
   'cli/main.ts': ['cli/', '../test/bench/index.ts'],
 };
