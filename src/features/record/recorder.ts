@@ -23,7 +23,7 @@ interface Version {
   readonly selected: number;
 }
 
-export interface RecorderState extends Version {
+interface RecorderState extends Version {
   readonly past: readonly Version[];
   readonly future: readonly Version[];
   readonly warning: 'checkLater' | 'unplayable' | 'notAStep' | null;

@@ -15,7 +15,7 @@ export const hiLatn: RecordMessages = {
   recording: 'Recording',
   close: 'Save karke band kijiye',
   firstAction:
-    'Cables ke aar-paar line kheenchkar unhe kaatiye, phone se pay kijiye, phir mode badaliye. Har action ek step banega.',
+    'Cables ke aar-paar line kheenchkar unko kaatiye, phone se pay kijiye, phir mode badaliye. Har action ek step banega.',
   nextAction: (p) => `Aapka agla action step ${p.step} banega.`,
   steps: 'Demo ke steps',
   step: (p) => `Step ${p.step}`,
@@ -31,7 +31,7 @@ export const hiLatn: RecordMessages = {
   moveDown: 'Baad mein le jaiye',
   remove: 'Step hataiye',
   join: (p) => `Step ${p.step} se jodiye`,
-  duration: 'Samay',
+  duration: 'Time',
   addRemark: 'Koi baat ya intezaar jodiye',
   ask: 'Pehle sawaal poochhiye',
   askedBefore: 'Yeh step chalne se pehle poochha jayega',
@@ -49,7 +49,7 @@ export const hiLatn: RecordMessages = {
     notAStep: 'Iska step nahi ban sakta. Steps ko isi list mein khiskaiye ya hataiye.',
   },
   missing: {
-    text: 'Sawaal likhiye, ya use hata dijiye.',
+    text: 'Sawaal likhiye, ya usko hata dijiye.',
     option: 'Sawaal ka ek option khaali hai.',
     answer: 'Sahi option chuniye.',
   },
