@@ -29,7 +29,8 @@ export function playgroundOpener(
   return () => {
     const state = store.getState();
     const { scenario } = state.run;
-    const isOwnTopology = typeof scenario !== 'string' && !scenario.system && !inLesson(state);
+    const isOwnTopology =
+      typeof scenario !== 'string' && !scenario.system && !inLesson(state) && !state.codeEditor;
     // A topology of the user's own runs in the playground, so the way back from a page leads to it.
     if (isOwnTopology && state.page !== null && !wanted) return actions.openPanel(null);
     // The free-play map now on screen, if any. A read-only shared run does not count, as the user cannot change it.

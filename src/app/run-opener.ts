@@ -96,9 +96,9 @@ export class RunOpener {
     const sources = protocolSourcesIn(link);
     if (sources.length === 0) return this.showLink(link);
     if (!this.hasRun) this.freePlay();
-    const heldCode = { sources, run: () => this.showLink(link) };
+    const heldCode = { sources, link, run: () => this.showLink(link) };
     const notice = { key: 'heldCode', parameters: {}, action: 'run-code', heldCode } as const;
-    this.app.store.setState({ playing: false, notice });
+    this.app.store.setState({ playing: false, panel: null, notice });
   }
 
   private showLink(link: LinkContent): void {
@@ -107,7 +107,14 @@ export class RunOpener {
     this.restoreMotion();
     this.app.replays.reset();
     const { title, lock, lesson } = link;
-    this.app.store.setState({ playing: false, panel: null, title, lock, sharedRun: null });
+    this.app.store.setState({
+      playing: false,
+      panel: null,
+      title,
+      lock,
+      sharedRun: null,
+      codeEditor: null,
+    });
     if (lesson && hasPanel('learn')) this.app.player.play(lessonPlaceholder(lesson));
     // Use the current engine revision, even if another revision created the share link.
     const run = { ...link.run, engineRevision: ENGINE_REVISION };
@@ -130,7 +137,13 @@ export class RunOpener {
     this.restoreMotion();
     this.app.replays.reset();
     this.app.linkRestore.reset();
-    this.app.store.setState({ playing: true, panel: null, inspectedHost: null, sharedRun: null });
+    this.app.store.setState({
+      playing: true,
+      panel: null,
+      inspectedHost: null,
+      sharedRun: null,
+      codeEditor: null,
+    });
     const { run, at, blank: hidesMetrics } = freshStart(scenario, this.app.ports.tabStorage);
     this.app.replays.replaceRun(
       'run',
@@ -165,7 +178,13 @@ export class RunOpener {
     const script = this.app.ports.openingScript?.(seed);
     if (!script) return this.freePlay();
     this.app.player.play({ ...script, onEnd: () => this.freePlay() });
-    this.app.store.setState({ panel: null, notice: null, sharedRun: null, ...UNSHARED_RUN_STATE });
+    this.app.store.setState({
+      panel: null,
+      notice: null,
+      sharedRun: null,
+      codeEditor: null,
+      ...UNSHARED_RUN_STATE,
+    });
   }
 
   leaveScript(): void {

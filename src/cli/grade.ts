@@ -93,6 +93,8 @@ const rowJson = (row: GradedRow) => ({
   reason: row.reason,
   actions: row.actions ?? null,
   missed: row.missed ?? [],
+  failure: row.failure ?? null,
+  publishedSolution: row.isPublishedSolution ?? false,
   taskChanged: row.isTaskChanged ?? false,
   identicalGroup: row.identical.length > 1 ? row.identical[0]!.line : null,
   link: row.address ?? null,

@@ -138,11 +138,18 @@ export type { ProtocolProblem } from './protocol/custom/problem.ts';
 export type { CustomInspection } from './protocol/custom/record.ts';
 export type { CustomMessage } from './protocol/custom/types.ts';
 export { loadSandboxFor, needsSandbox } from './run/sandbox.ts';
-export { protocolSourcesIn, withProtocol } from './scenario/custom-protocol.ts';
+export { protocolSourceOf, protocolSourcesIn, withProtocol } from './scenario/custom-protocol.ts';
 export { customProfile } from './swarm/custom/properties.ts';
 export { CHALLENGES } from './challenge/challenges.ts';
 export type { ChallengeId } from './challenge/challenges.ts';
-export type { ChallengeResult } from './challenge/search.ts';
+export { findSourceProblem } from './protocol/custom/load.ts';
+export { testChallenge } from './challenge/search.ts';
+export type {
+  ChallengeInput,
+  ChallengeProgress,
+  ChallengeResult,
+  Counterexample,
+} from './challenge/search.ts';
 export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';
 export type { NakamotoInspection } from './protocol/nakamoto/record.ts';
 export type { TendermintMessage, TendermintTimer } from './protocol/tendermint/messages.ts';

@@ -15,6 +15,7 @@ export const FEATURE_NAMES = [
   'editor',
   'histories',
   'laboratory',
+  'code',
   'my-work',
   'faults',
   'protocol-settings',

@@ -42,6 +42,8 @@ export type SlotName =
   | 'belowMode'
   /** A `PageSection` of Teach, below Present. */
   | 'teachSection'
+  /** Below the lessons. */
+  | 'learnSection'
   | 'shareSlides'
   | 'dialog';
 
@@ -61,6 +63,8 @@ export interface Provided {
   }>;
   /** Prints the lesson or demo that is playing, one step a page. */
   readonly printSlides: (shell: ShellContext) => void;
+  /** What stands in place of the side column while a protocol is edited. */
+  readonly loadCodeColumn: Load<ComponentType>;
   readonly enterPresenterView: (shell: ShellContext) => void;
 }
 

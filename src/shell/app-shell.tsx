@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react';
+import { createElement, useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { Bar, FreeBar } from '../screen/bar/bar.tsx';
@@ -71,6 +71,13 @@ function useLesson() {
   return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
 }
 
+/** Null unless a protocol is being edited. Its `column` is null while the editor loads. */
+function useCodeColumn() {
+  const isOpen = useApp(({ codeEditor }) => codeEditor !== null);
+  const Column = useLazy(isOpen ? provided('loadCodeColumn') : null);
+  return isOpen ? { column: Column && createElement(Column) } : null;
+}
+
 function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: boolean }) {
   const words = useMessages();
   const { isPrerendering, isTextLoading, system } = useShell();
@@ -88,7 +95,9 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
   );
   const { lesson, awaited } = useLesson();
   const isLive = !useApp(inOpening);
-  const isSystem = isLive && system !== undefined && !lesson && !awaited && !(comparing && beside);
+  const code = useCodeColumn();
+  const isSystem =
+    isLive && !code && system !== undefined && !lesson && !awaited && !(comparing && beside);
   const loadedStory = useLazy(isSystem ? provided('loadSystemStage') : null);
   const recording = useApp(isRecording);
   const recorder = useLazy(recording ? provided('loadRecorderStage') : null);
@@ -109,7 +118,7 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
       data-opening={isLive ? undefined : ''}
       data-step={stepId}
       data-live={isLive ? '' : undefined}
-      data-playground={isLive && !system && !lesson && !recording ? '' : undefined}
+      data-playground={isLive && !system && !lesson && !recording && !code ? '' : undefined}
       data-awaited={awaited ? '' : undefined}
       data-rewinding={rewinding ? '' : undefined}
       data-blank={seekStatus === 'blank' || isTextLoading === true ? '' : undefined}
@@ -122,6 +131,8 @@ function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: b
           {isPrerendering !== true && place}
           {lesson ? (
             <lesson.Column />
+          ) : code ? (
+            code.column
           ) : story ? (
             <story.Column />
           ) : (

@@ -1,5 +1,8 @@
 import { csvParseRows } from 'd3-dsv';
 import { expect, test } from 'vitest';
+import { ENGINE_REVISION } from '../../src/engine/index.ts';
+import { CHALLENGES, withProtocol } from '../../src/engine/internal.ts';
+import { encodeLink } from '../../src/formats/link/link.ts';
 import { TASK, TASK_LINK, classOf, formCsv } from '../formats/homework/class.ts';
 import { command, commandJson } from './command.ts';
 import { scratchFolder } from './scratch.ts';
@@ -39,6 +42,44 @@ test('--csv keeps the teacher’s columns, and writes no formula', async () => {
     "'@SUM(A1); +91 98; -2+3",
   ]);
   expect(table.flat().filter((cell) => /^\s*[=+@-]/.test(cell))).toEqual([]);
+});
+
+test('a challenge is graded by its test, whichever challenge the link names', async () => {
+  const [first, second] = CHALLENGES;
+  const run = {
+    scenario: 'mumbai',
+    seed: 1,
+    settings: [],
+    interventions: [],
+    engineRevision: ENGINE_REVISION,
+  };
+  const sources = [
+    first.solution,
+    `// Mine\n${first.solution}`,
+    first.solution.replace('node.put(version);', ''),
+    'function onRequest() { for (;;); }',
+    first.starter,
+  ];
+  const links = sources.map((source) => {
+    const link = encodeLink({ run: withProtocol(run, source), playhead: 0, challenge: second.id });
+    return link.ok && `#${link.value}`;
+  });
+  const file = put('code.csv', [...links, TASK_LINK].join('\n'));
+  const { rows } = await commandJson<{ rows: unknown[] }>('grade', `?code=${first.id}`, file);
+  const copied = {
+    verdict: 'solved',
+    identicalGroup: 1,
+    publishedSolution: true,
+    taskChanged: true,
+  };
+  expect(rows).toMatchObject([
+    copied,
+    copied,
+    { verdict: 'unsolved', failure: 'own-write-missed', publishedSolution: false },
+    { reason: 'codeError' },
+    { reason: 'untouched' },
+    { reason: 'noCode' },
+  ]);
 });
 
 test.each([

@@ -1,4 +1,5 @@
 /** Actions that replay or compare the run on screen. */
+import { protocolSourceOf } from '../../engine/internal.ts';
 import type { Actions } from '../state/state.ts';
 import { chooseTraffic } from '../traffic-choice.ts';
 import type { AppParts } from '../parts.ts';
@@ -35,6 +36,7 @@ export function runActions(app: AppParts) {
       }),
     openRun: (run, at) => {
       if (store.getState().page !== null) store.setState({ panel: null });
+      if (protocolSourceOf(run) === undefined) store.setState({ codeEditor: null });
       replays.replaceRun('run', { run, savedTunableSettings: [] }, at);
     },
   } satisfies Partial<Actions>;

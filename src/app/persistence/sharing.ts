@@ -1,5 +1,6 @@
 import { BUILT_IN, ENGINE_REVISION, isSameRunPart } from '../../engine/index.ts';
 import type { Micros } from '../../engine/index.ts';
+import { protocolSourcesIn } from '../../engine/internal.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { BRANCHES_MAX } from '../../formats/link/others.ts';
@@ -72,10 +73,16 @@ export function offerOf(
     comparedRuns: state.comparedRuns,
     shown: chosenFocus(state),
     lesson: currentLessonPlace(state),
+    ...(state.codeEditor?.challenge && { challenge: state.codeEditor.challenge }),
   };
   const { playedUntil } = state;
-  const branches =
+  const all =
     choice.includesBranches === false ? [] : otherBranches(run, playedUntil, state.branches);
+  // A link must not give away code that its sender has left behind.
+  const sources = protocolSourcesIn(run);
+  const branches = all.filter((one) =>
+    protocolSourcesIn(one.run).every((source) => sources.includes(source)),
+  );
   let count = Math.min(branches.length, BRANCHES_MAX);
   for (;;) {
     const newest = branches.slice(branches.length - count);

@@ -91,7 +91,7 @@ export interface CaptionText {
 
 export interface Script {
   /** Says which feature draws the script. The player does not read it. */
-  readonly kind: 'opening' | 'lesson' | 'demo' | 'recording';
+  readonly kind: 'opening' | 'lesson' | 'demo' | 'recording' | 'counterexample';
   readonly id: string;
   readonly steps: readonly Step[];
   /**

@@ -164,6 +164,7 @@ export function initialState(
     playedUntil: 0,
     timelineResults: null,
     ...UNSHARED_RUN_STATE,
+    codeEditor: null,
     embedded: false,
     notice: null,
     panel: null,

@@ -36,9 +36,10 @@ export const playgroundIn = (search: string): Playground | null => namedIn(searc
 export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
-/** The current free-play scenario. Null in the opening, a lesson, the recorder, a system or a custom scenario. */
-export function playgroundOf({ run, guided }: State): Playground | null {
+/** The current free-play scenario. Null in the opening, a lesson, the recorder, the code editor, a system or a custom scenario. */
+export function playgroundOf({ run, guided, codeEditor }: State): Playground | null {
   return isPlayground(run) &&
+    !codeEditor &&
     !inOpening({ guided }) &&
     !inLesson({ guided }) &&
     !isRecording({ guided })

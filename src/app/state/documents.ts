@@ -37,6 +37,8 @@ export interface DocumentState {
   /** The run opened from a shared link, while its banner is showing. */
   readonly sharedRun?: Run | null;
   readonly embedded: boolean;
+  /** Set while the editor of a user's protocol stands beside the map. */
+  readonly codeEditor: { readonly challenge: string | null } | null;
 }
 
 export interface DocumentActions {

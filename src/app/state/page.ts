@@ -1,5 +1,6 @@
 import type { FoundViolation, Micros, OperationRecord } from '../../engine/index.ts';
 import type { RequestFilter } from '../../engine/internal.ts';
+import type { LinkContent } from '../../formats/link/link.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Feed, ServiceInspection } from '../../worker/shared/summary-types.ts';
 import type { PanelId } from './panels.ts';
@@ -18,7 +19,11 @@ export interface Notice {
   /** Why the user's protocol stopped the run. */
   readonly problem?: ProtocolProblem;
   /** The code in a link or file that is held back, and the function that opens it. */
-  readonly heldCode?: { readonly sources: readonly string[]; readonly run: () => void };
+  readonly heldCode?: {
+    readonly sources: readonly string[];
+    readonly link: LinkContent;
+    readonly run: () => void;
+  };
 }
 
 /** The moment when an operation failed to see an earlier payment. The map shows it to explain a violation. */

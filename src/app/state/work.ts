@@ -1,7 +1,15 @@
 /** What the user has made, kept on the device. */
 import type { StoreApi } from 'zustand/vanilla';
 
-export const WORK_KINDS = ['topology', 'system', 'decision', 'targets', 'demo', 'task'] as const;
+export const WORK_KINDS = [
+  'topology',
+  'system',
+  'decision',
+  'targets',
+  'demo',
+  'task',
+  'protocol',
+] as const;
 export type WorkKind = (typeof WORK_KINDS)[number];
 
 export interface WorkContent {

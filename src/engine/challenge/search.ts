@@ -40,6 +40,8 @@ export interface ChallengeInput {
 
 export interface Counterexample extends GoalFailure {
   readonly run: Run;
+  /** Every request of `run`, with its answer. */
+  readonly requests: readonly OperationRecord[];
   /** The first request or fault, and the moment at which the failure shows. */
   readonly from: Micros;
   readonly at: Micros;
@@ -95,6 +97,7 @@ function play(source: string, seed: number, steps: readonly Step[], goals: reado
   const counterexample: Counterexample | undefined = failure && {
     ...failure,
     run,
+    requests: [...simulation.history],
     from: interventions[0]!.at,
     at: Math.max(...[failure.operation, ...failure.others].map(({ finishedAt }) => finishedAt)),
   };

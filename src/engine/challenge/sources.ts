@@ -1,9 +1,10 @@
 /** The starter code and the solutions of the challenges. */
 
-export const EMPTY = `// Each of the five replicas runs this code, and has its own copy of the wallet.
+export const EMPTY = `// Five replicas run this, each with its own copy of the wallet.
 function onRequest(node, request) {
   const stored = node.get(request.key);
-  // To do: apply the request to \`stored\`, put the result, and reply with it.
+  // To do: apply the request to \`stored\`, put the result,
+  // and reply with it.
   node.refuse(request);
 }
 `;
@@ -25,7 +26,8 @@ function onRequest(node, request) {
   node.reply(request, version);
 }
 function onTimer(node, name) {
-  // To do: tell the others what this replica holds. A timer fires only once.
+  // To do: tell the others what this replica holds.
+  // A timer fires only once.
 }
 function onMessage(node, from, message) {
   // To do: decide which version to keep.

@@ -1,4 +1,5 @@
 import type { Mode, Scenario } from '../../engine/index.ts';
+import { runsUserCode } from '../../engine/internal.ts';
 import { levelsOf } from '../../worker/shared/groups.ts';
 import { isVoted, currentMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -7,7 +8,7 @@ import { useRunName } from '../../kit/controls.ts';
 
 /** Returns the text shown beside a mode's name: its protocol ("Raft"), quorum sizes or consistency levels. */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
-  if (isVoted(mode)) return words.rules[mode].protocolName;
+  if (isVoted(mode) || runsUserCode(mode)) return words.rules[mode].protocolName;
   const { read, write } = levelsOf(scenario, mode);
   return read.where === 'anywhere' && write.where === 'anywhere'
     ? `N\u00a0${write.total}, R\u00a0${read.need}, W\u00a0${write.need}`

@@ -1,8 +1,9 @@
 import { useState } from 'react';
 import { NUMBERED } from '../../app/lesson/talks.ts';
 import { textOfFile } from '../../app/persistence/documents.ts';
+import { hasPanel } from '../../app/state/panels.ts';
 import { taskProblemText } from '../../formats/homework/results.ts';
-import { exercisesIn, readTask } from '../../formats/homework/task.ts';
+import { challengeTasks, exercisesIn, readTask } from '../../formats/homework/task.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';
 import { Button, ToggleButton } from '../../kit/buttons.tsx';
 import { useShell } from '../../kit/context.ts';
@@ -36,7 +37,10 @@ export function TaskChoice(props: TextProps) {
 
 function BuiltInTasks(props: TextProps) {
   const homework = homeworkOf(useShell().app);
-  const tasks = NUMBERED.flatMap(({ id }) => exercisesIn(id));
+  const tasks = [
+    ...(hasPanel('learn') ? NUMBERED.flatMap(({ id }) => exercisesIn(id)) : []),
+    ...(hasPanel('code') ? challengeTasks() : []),
+  ];
   return (
     <>
       <p className="second">{props.text.task.builtInNote}</p>

@@ -1,9 +1,18 @@
 import { lessonOf } from '../../formats/homework/task.ts';
 import type { HomeworkTask } from '../../formats/homework/task.ts';
+import { panelTitle } from '../../kit/registry.ts';
 import { lessonTextOf, readingName, titleOf, wantedText } from '../../views/lessons/lesson-text.ts';
 import type { TextProps } from './props.ts';
 
-export function describeTask({ lessonText }: TextProps, task: HomeworkTask) {
+export function describeTask({ text, lessonText }: TextProps, task: HomeworkTask) {
+  if ('challenge' in task) {
+    const { titles, summaries } = text.challenges;
+    return {
+      title: titles[task.challenge],
+      goal: summaries[task.challenge],
+      origin: panelTitle('code', lessonText.language),
+    };
+  }
   const lesson = lessonOf(task);
   const { say, exercise } = lesson.steps[task.step]!;
   const goal = exercise!.goal

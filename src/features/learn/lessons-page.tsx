@@ -13,6 +13,7 @@ import { lessonTextOf, titleOf } from '../../views/lessons/lesson-text.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 import { FileButton } from '../../kit/inputs.tsx';
 import { CardButton, PageSection } from '../../kit/page.tsx';
+import { Slot } from '../../kit/slot.tsx';
 import { useLessonTextContext, useLessons } from '../../views/lessons/kit.ts';
 import type { LessonTextProps } from '../../views/lessons/kit.ts';
 import { Tick } from './sheets/tick.tsx';
@@ -71,6 +72,7 @@ export function LessonsPage() {
         {cards(further)}
         <LessonFile textContext={context} />
       </PageSection>
+      <Slot name="learnSection" />
       <PageSection title={menu.opening}>
         <div className="panel-buttons learn-buttons">
           <QuietButton onClick={inNewEntry(actions.startOpening)}>{menu.replay}</QuietButton>

@@ -46,7 +46,9 @@ export function OpenOther({
       <Button type="submit" disabled={pasted.trim() === ''}>
         {labels.open}
       </Button>
-      <FileButton onFile={read}>{labels.file}</FileButton>
+      <FileButton accept=".json,.jsonc,.js,application/json" onFile={read}>
+        {labels.file}
+      </FileButton>
       {message && <p role="alert">{message}</p>}
       <p className="second">
         {labels.fileMeans} {labels.stays}

@@ -1,8 +1,15 @@
 /** Judges one handed-in answer against the teacher's task. It runs on a worker, for the page and for `grade`. */
 import { ENGINE_REVISION, conductIn, isAlike, isMet, scenesOf } from '../../engine/index.ts';
 import type { Condition, ReadingValue } from '../../engine/index.ts';
-import { canonicalJson, judgeAttempt } from '../../engine/internal.ts';
-import { decodeLink } from '../link/link.ts';
+import {
+  CHALLENGES,
+  canonicalJson,
+  judgeAttempt,
+  protocolSourceOf,
+  testChallenge,
+} from '../../engine/internal.ts';
+import type { ChallengeInput, Counterexample } from '../../engine/internal.ts';
+import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LinkContent } from '../link/link.ts';
 import { linksIn } from './submissions.ts';
 import { lessonOf, taskAddress, taskAt } from './task.ts';
@@ -15,6 +22,10 @@ export type GradeReason =
   | 'notAllowed'
   | 'tooManyActions'
   | 'otherRun'
+  | 'testsPassed'
+  | 'testFailed'
+  | 'codeError'
+  | 'noCode'
   | 'damaged'
   | 'newerVersion'
   | 'notALink'
@@ -28,6 +39,8 @@ export interface Grade {
   readonly missed?: readonly { readonly condition: Condition; readonly value: ReadingValue }[];
   /** The link holds a task that is not the teacher's. This has no bearing on the verdict. */
   readonly isTaskChanged?: boolean;
+  readonly failure?: Counterexample['kind'];
+  readonly isPublishedSolution?: boolean;
   /** Equal for identical solutions. */
   readonly fingerprint?: string;
   /** The query and fragment that open the solution under the teacher's task. */
@@ -44,8 +57,32 @@ export function gradeAnswer({ task, answer }: GradeInput): Grade {
   if (fragment === undefined) return { reason: answer === '' ? 'empty' : 'notALink' };
   if (second !== undefined) return { reason: 'severalLinks' };
   const link = decodeLink(fragment);
-  if (link.ok) return { address: `#${fragment}`, ...gradeExercise(task, link.value) };
-  return { reason: link.problem.kind === 'unknown-version' ? 'newerVersion' : 'damaged' };
+  if (!link.ok)
+    return { reason: link.problem.kind === 'unknown-version' ? 'newerVersion' : 'damaged' };
+  const grade = 'challenge' in task ? gradeCode(task, link.value) : gradeExercise(task, link.value);
+  return { address: `#${fragment}`, ...grade };
+}
+
+/** A new comment or layout does not make other code. */
+const bareCode = (source: string): string => source.replace(/\/\/.*|\/\*[^]*?(\*\/|$)|[\s;]+/g, '');
+
+function gradeCode({ challenge, custom }: ChallengeInput, link: LinkContent): Grade {
+  const source = protocolSourceOf(link.run);
+  if (source === undefined) return { reason: 'noCode' };
+  const fingerprint = bareCode(source);
+  if (fingerprint === bareCode(custom.source)) return { reason: 'untouched' };
+  const { solution } = CHALLENGES.find(({ id }) => id === challenge)!;
+  const opened = encodeLink({ run: link.run, playhead: link.playhead, challenge });
+  const facts = {
+    fingerprint,
+    isTaskChanged: (link.challenge ?? challenge) !== challenge,
+    isPublishedSolution: fingerprint === bareCode(solution!),
+    ...(opened.ok && { address: `#${opened.value}` }),
+  };
+  const result = [...testChallenge({ challenge, custom: { source } })].at(-1)!;
+  if (result.kind === 'failed')
+    return { ...facts, reason: 'testFailed', failure: result.counterexample.kind };
+  return { ...facts, reason: result.kind === 'passed' ? 'testsPassed' : 'codeError' };
 }
 
 /** What decides an attempt, without the task's wording. */

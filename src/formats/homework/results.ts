@@ -18,6 +18,10 @@ const VERDICT_OF: Readonly<Record<GradeReason, HomeworkVerdict>> = {
   notAllowed: 'unsolved',
   tooManyActions: 'unsolved',
   otherRun: 'unsolved',
+  testsPassed: 'solved',
+  testFailed: 'unsolved',
+  codeError: 'unsolved',
+  noCode: 'unsolved',
   damaged: 'broken',
   newerVersion: 'broken',
   notALink: 'broken',
@@ -66,6 +70,8 @@ export function detailsText(text: HomeworkMessages, row: Grade, describe: Descri
   return [
     typeof reason === 'string' ? reason : reason({ count: row.actions ?? 0 }),
     row.missed?.map(describe).join('; '),
+    row.failure && text.challenges.failures[row.failure],
+    row.isPublishedSolution && text.results.published,
     row.isTaskChanged && text.results.taskChanged,
   ]
     .filter(Boolean)

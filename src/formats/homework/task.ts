@@ -1,6 +1,8 @@
 /** The task that a teacher sets. It travels as a link, and its file holds that link. */
 import { LESSONS, parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, Problem } from '../../engine/index.ts';
+import { CHALLENGES } from '../../engine/internal.ts';
+import type { ChallengeInput } from '../../engine/internal.ts';
 import { decodeLink, encodeLink } from '../link/link.ts';
 import type { LessonPlace, LinkContent, LinkProblem } from '../link/link.ts';
 import { readShortFragment } from '../link/short-address.ts';
@@ -13,18 +15,30 @@ export interface ExerciseTask {
   readonly step: number;
 }
 
-export type HomeworkTask = ExerciseTask;
+/** A challenge comes with its starter code, by which a worker also knows to load the sandbox. */
+export type HomeworkTask = ExerciseTask | ChallengeInput;
+
+/** The challenges that can be passed. */
+export const challengeTasks = (): ChallengeInput[] =>
+  CHALLENGES.flatMap(({ id, starter, solution }) =>
+    solution === null ? [] : { challenge: id, custom: { source: starter } },
+  );
+
+function challengeCalled(id: string): TaskResult {
+  const task = challengeTasks().find(({ challenge }) => challenge === id);
+  return task ? { ok: true, task } : NO_TASK;
+}
 
 export type TaskProblem =
   | { readonly kind: 'noTask' | 'severalTasks' }
   | { readonly kind: 'invalid'; readonly cause: Problem | LinkProblem };
 
-export type TaskResult =
-  | { readonly ok: true; readonly task: HomeworkTask }
+export type TaskResult<Task = HomeworkTask> =
+  | { readonly ok: true; readonly task: Task }
   | { readonly ok: false; readonly problem: TaskProblem };
 
 const NO_TASK = { ok: false, problem: { kind: 'noTask' } } as const;
-const invalid = (cause: Problem | LinkProblem): TaskResult => ({
+const invalid = (cause: Problem | LinkProblem): TaskResult<never> => ({
   ok: false,
   problem: { kind: 'invalid', cause },
 });
@@ -38,14 +52,14 @@ export const exercisesIn = (source: ExerciseTask['source']): ExerciseTask[] =>
     exercise && !exercise.answers ? [{ source, step }] : [],
   );
 
-function chosenExercise(source: ExerciseTask['source'], step?: number): TaskResult {
+function chosenExercise(source: ExerciseTask['source'], step?: number): TaskResult<ExerciseTask> {
   const all = exercisesIn(source);
   const task = all.length === 1 ? all[0] : all.find((one) => one.step === step);
   if (task) return { ok: true, task };
   return all.length === 0 ? NO_TASK : { ok: false, problem: { kind: 'severalTasks' } };
 }
 
-export function taskAt(place: LessonPlace | null): TaskResult {
+export function taskAt(place: LessonPlace | null): TaskResult<ExerciseTask> {
   if (!place) return NO_TASK;
   const { source, step } = place;
   if (typeof source === 'string')
@@ -59,6 +73,7 @@ export function taskAddress(
   task: HomeworkTask,
   attempt?: Pick<LinkContent, 'run' | 'playhead'>,
 ): string | null {
+  if ('challenge' in task) return `?code=${task.challenge}`;
   const { run, from } = scenesOf(lessonOf(task))[task.step]!;
   const link = encodeLink({ run, playhead: from, ...attempt, lesson: { ...task, talkMinutes: 0 } });
   return link.ok ? `#${link.value}` : null;
@@ -84,8 +99,12 @@ export function readTask(given: string): TaskResult {
     const lesson = readWithAliases(given, LESSON_ALIASES, parseLesson);
     return lesson.ok ? chosenExercise(lesson.value) : invalid(lesson.problem);
   }
+  const challenge = /[?&]code=([\w-]+)/.exec(text)?.[1];
+  if (challenge !== undefined) return challengeCalled(challenge);
   const short = readShortFragment(text.replace(/^[^#]*#/, ''));
   if (short) return taskAt(short.lesson);
   const link = decodeLink(text);
-  return link.ok ? taskAt(link.value.lesson) : invalid(link.problem);
+  if (!link.ok) return invalid(link.problem);
+  const { value } = link;
+  return value.challenge === undefined ? taskAt(value.lesson) : challengeCalled(value.challenge);
 }

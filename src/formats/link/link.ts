@@ -45,6 +45,8 @@ export interface LinkContent {
   /** The service and key to display. Null means the run's default. */
   readonly shown: NonNullable<Scenario['shown']> | null;
   readonly lesson: LessonPlace | null;
+  /** The challenge that the run's code was written for. */
+  readonly challenge?: string;
   /** Set if a run in the share link was migrated from an earlier engine revision. Not stored in the URL. */
   readonly migrated?: true;
 }
@@ -89,6 +91,7 @@ const AT = {
   lock: 14,
   title: 15,
   playing: 16,
+  challenge: 17,
 } as const;
 
 /**
@@ -124,6 +127,7 @@ export function encodeLink(
     lock: LOCKS.indexOf(link.lock),
     title: title.value ?? 0,
     playing: link.playing ? 1 : 0,
+    challenge: link.challenge ?? 0,
   };
   const tuple: unknown[] = [];
   for (const [name, at] of Object.entries(AT)) tuple[at] = fields[name as keyof typeof AT];
@@ -196,6 +200,7 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   const lesson = readLesson(field('lesson'));
   if (!lesson.ok) return lesson;
   const { playhead, prefixHash, firstContradiction, language, lock, playing } = numbers.value;
+  const challenge = field('challenge');
   const value: LinkContent = {
     run: run.value,
     playhead,
@@ -209,6 +214,7 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
     lock: LOCKS[lock]!,
     shown: keys[shown.value - 1] ?? null,
     lesson: lesson.value,
+    ...(typeof challenge === 'string' && { challenge }),
     ...found,
   };
   return { ok: true, value };

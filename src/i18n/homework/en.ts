@@ -1,6 +1,8 @@
+import { en as challenges } from '../challenges/en.ts';
 import { count, plural } from '../format.ts';
 
 export const en = {
+  challenges,
   lead: 'Send the class one link. Each student hands in a link to a solution, and all are graded here, on your device.',
   open: 'Set or grade homework',
   task: {
@@ -8,7 +10,7 @@ export const en = {
     own: 'Make your own',
     builtIn: 'Choose a ready one',
     earlier: 'One you set before',
-    builtInNote: 'Students can look up the solutions to these in Learn. For marks, make your own.',
+    builtInNote: 'Students can look up the solutions to these. For marks, make your own.',
     link: 'The link that you sent to the class',
     use: 'Use this task',
     file: 'Open a task’s file',
@@ -50,7 +52,7 @@ export const en = {
     checking: 'Replaying your run…',
     problems: {
       unsolved: 'Your own run does not reach this goal. Change the goal, or play on.',
-      trivial: 'This goal is reached without doing anything. Raise it, or add another.',
+      trivial: 'This goal is reached without doing anything. Make it harder, or add another.',
       tooManyActions: 'Your own run has more actions than you allow.',
       tooLong: 'This run is too large for a link.',
       failed: 'Your run could not be replayed as a task.',
@@ -81,6 +83,7 @@ export const en = {
     save: 'Save as CSV',
     line: (p: { line: number }) => `Line ${p.line}`,
     more: (p: { count: number }) => `${count(p.count)} more`,
+    published: 'Same as the published solution',
     taskChanged: 'The task in the link differs from yours',
   },
   verdicts: {
@@ -97,6 +100,10 @@ export const en = {
     tooManyActions: (p: { count: number }) =>
       `${plural(p.count, 'action')}, more than the task allows`,
     otherRun: 'Not an attempt at this task: another map or seed',
+    testsPassed: 'Passed every run of the test',
+    testFailed: 'Failed the test',
+    codeError: 'The code stops with an error',
+    noCode: 'The link holds no code',
     damaged: 'The link is cut off or damaged',
     newerVersion: 'The link needs a newer version of CAP Local',
     notALink: 'This is not a link to a solution',

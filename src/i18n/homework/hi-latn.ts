@@ -1,7 +1,9 @@
+import { hiLatn as challenges } from '../challenges/hi-latn.ts';
 import { count } from '../format.ts';
 import type { HomeworkMessages } from './en.ts';
 
 export const hiLatn: HomeworkMessages = {
+  challenges,
   lead: 'Class ko ek link bhejiye. Har student apne solution ka link jama karega, aur sab yahin, aapke device par check honge.',
   open: 'Homework dijiye ya check kijiye',
   task: {
@@ -10,7 +12,7 @@ export const hiLatn: HomeworkMessages = {
     builtIn: 'Taiyar task chuniye',
     earlier: 'Pehle diya hua task',
     builtInNote:
-      'Inke solutions students Seekhiye page par dekh sakte hain. Marks dene hon, toh apna task banaiye.',
+      'Inke solutions students khud dekh sakte hain. Marks dene hon, toh apna task banaiye.',
     link: 'Jo link aapne class ko bheja tha',
     use: 'Yeh task lijiye',
     file: 'Task ki file kholiye',
@@ -83,6 +85,7 @@ export const hiLatn: HomeworkMessages = {
     save: 'CSV save kijiye',
     line: (p) => `Line ${p.line}`,
     more: (p) => `${count(p.count)} aur`,
+    published: 'Page par diye solution jaisa hi',
     taskChanged: 'Link ka task aapke task se alag hai',
   },
   verdicts: {
@@ -98,6 +101,10 @@ export const hiLatn: HomeworkMessages = {
     notAllowed: 'Aisa action, mode ya setting li hai jiski ijazat nahi thi',
     tooManyActions: (p) => `${count(p.count)} action, limit se zyada`,
     otherRun: 'Yeh is task ka run nahi hai: map ya seed alag hai',
+    testsPassed: 'Test ke har run mein pass',
+    testFailed: 'Test mein fail',
+    codeError: 'Code error dekar ruk jaata hai',
+    noCode: 'Link mein code nahi hai',
     damaged: 'Link adhoora ya kharab hai',
     newerVersion: 'Is link ke liye CAP Local ka naya version chahiye',
     notALink: 'Yeh kisi solution ka link nahi hai',

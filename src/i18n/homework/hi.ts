@@ -1,7 +1,9 @@
+import { hi as challenges } from '../challenges/hi.ts';
 import { count } from '../format.ts';
 import type { HomeworkMessages } from './en.ts';
 
 export const hi: HomeworkMessages = {
+  challenges,
   lead: 'क्लास को एक लिंक भेजिए। हर छात्र अपने हल का लिंक जमा करेगा, और सब यहीं, आपके डिवाइस पर जाँचे जाएँगे।',
   open: 'होमवर्क दीजिए या जाँचिए',
   task: {
@@ -9,7 +11,7 @@ export const hi: HomeworkMessages = {
     own: 'अपना काम बनाइए',
     builtIn: 'तैयार काम चुनिए',
     earlier: 'पहले दिया हुआ काम',
-    builtInNote: 'इनके हल छात्र “सीखिए” पेज पर देख सकते हैं। नंबर देने हों, तो अपना काम बनाइए।',
+    builtInNote: 'इनके हल छात्र ख़ुद देख सकते हैं। नंबर देने हों, तो अपना काम बनाइए।',
     link: 'जो लिंक आपने क्लास को भेजा था',
     use: 'यह काम चुनिए',
     file: 'काम की फ़ाइल खोलिए',
@@ -80,6 +82,7 @@ export const hi: HomeworkMessages = {
     save: 'CSV सेव कीजिए',
     line: (p) => `लाइन ${p.line}`,
     more: (p) => `${count(p.count)} और`,
+    published: 'पेज पर दिए हल जैसा ही',
     taskChanged: 'लिंक का काम आपके दिए काम से अलग है',
   },
   verdicts: {
@@ -95,6 +98,10 @@ export const hi: HomeworkMessages = {
     notAllowed: 'ऐसा ऐक्शन, मोड या सेटिंग ली है जिसकी इजाज़त नहीं थी',
     tooManyActions: (p) => `${count(p.count)} ऐक्शन, सीमा से ज़्यादा`,
     otherRun: 'यह इस काम का रन नहीं है: नक़्शा या seed अलग है',
+    testsPassed: 'टेस्ट के हर रन में पास',
+    testFailed: 'टेस्ट में फ़ेल',
+    codeError: 'कोड गड़बड़ी से रुक जाता है',
+    noCode: 'लिंक में कोड नहीं है',
     damaged: 'लिंक अधूरा या ख़राब है',
     newerVersion: 'इस लिंक के लिए CAP Local का नया वर्ज़न चाहिए',
     notALink: 'यह किसी हल का लिंक नहीं है',

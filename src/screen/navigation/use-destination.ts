@@ -20,12 +20,14 @@ export function useDestination(): PanelId {
   const page = useApp((state) => state.page);
   const learning = useApp(inLesson);
   const recording = useApp(isRecording);
+  const isCoding = useApp(({ codeEditor }) => codeEditor !== null);
   const system = useApp((state) => {
     const { scenario } = state.run;
     const isSystem = typeof scenario === 'string' || scenario.system !== undefined;
     return !inOpening(state) && isSystem && !playgroundOf(state);
   });
   if (page) return findPage(page)?.parent ?? page;
+  if (isCoding) return 'tools';
   if (recording) return 'teach';
   return learning ? 'learn' : system ? 'systems' : 'playground';
 }
@@ -34,7 +36,7 @@ export function useDestination(): PanelId {
 export function useTitle(): void {
   const { app, navigation: text } = useMessages();
   const destination = useDestination();
-  const page = useApp((state) => state.page);
+  const page = useApp((state) => state.page ?? (state.codeEditor && 'code'));
   const opening = useApp(inOpening);
   const map = useApp(playgroundOf);
   const subject = useScreen((state) => state.subject);

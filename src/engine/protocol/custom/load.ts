@@ -1,3 +1,6 @@
+import { PROTOCOL_LIMITS } from './limits.ts';
+import { ProtocolError, checkSize } from './problem.ts';
+import type { ProtocolProblem } from './problem.ts';
 import type { Sandbox } from './types.ts';
 
 let sandbox: Sandbox | null = null;
@@ -12,6 +15,19 @@ export function loadSandbox(): Promise<void> {
       throw error;
     });
   return loading;
+}
+
+/** The first error that shows without running the code. It loads only the parser. */
+export async function findSourceProblem(source: string): Promise<ProtocolProblem | null> {
+  const { prepareSource } = await import('./sandbox/prepare.ts');
+  try {
+    checkSize('source', source.length, PROTOCOL_LIMITS.source);
+    prepareSource(source);
+    return null;
+  } catch (error) {
+    if (error instanceof ProtocolError) return error.problem;
+    throw error;
+  }
 }
 
 export const isSandboxLoaded = (): boolean => sandbox !== null;

@@ -10,6 +10,7 @@ export const en = {
     targets: 'Targets',
     demo: 'Demo',
     task: 'Homework',
+    protocol: 'Protocol',
   },
   create: { topology: 'New topology', decision: 'New decision', targets: 'New targets' },
   open: 'Open',

@@ -12,6 +12,7 @@ export const hiLatn: WorkMessages = {
     targets: 'Targets',
     demo: 'Demo',
     task: 'Homework',
+    protocol: 'Protocol',
   },
   create: { topology: 'Nayi topology', decision: 'Naya faisla', targets: 'Naye targets' },
   open: 'Kholiye',

@@ -11,6 +11,7 @@ export const hi: WorkMessages = {
     targets: 'लक्ष्य',
     demo: 'डेमो',
     task: 'होमवर्क',
+    protocol: 'प्रोटोकॉल',
   },
   create: { topology: 'नई टोपोलॉजी', decision: 'नया फ़ैसला', targets: 'नए लक्ष्य' },
   open: 'खोलिए',

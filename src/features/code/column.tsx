@@ -1,0 +1,153 @@
+import { useEffect, useRef, useState } from 'react';
+import { isModeless } from '../../app/state/panels.ts';
+import { CHALLENGES } from '../../engine/internal.ts';
+import { loadProblems } from '../../i18n/problems/load.ts';
+import { protocolProblemText } from '../../i18n/protocol-problem.ts';
+import { Button, LinkButton, QuietButton } from '../../kit/buttons.tsx';
+import { useActions, useApp } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { useLazy } from '../../kit/lazy.ts';
+import { saveFile } from '../../kit/save-file.ts';
+import { useDestinationText } from '../../screen/navigation/use-destination.ts';
+import { Editor } from './editor/editor.tsx';
+import type { EditorHandle } from './editor/editor.tsx';
+import { Help } from './help.tsx';
+import type { HelpTopic } from './help.tsx';
+import { LiveRun } from './live-run.tsx';
+import { showMap } from './show-map.ts';
+import { TestResult } from './test-result.tsx';
+import { loadCode } from './text/load.ts';
+import type { TextProps } from './text/load.ts';
+import { useWorkbench } from './use-workbench.ts';
+import { isTesting } from './workbench.ts';
+import '../../screen/story/story.css';
+import './code.css';
+
+/** Half-typed code is nearly always wrong, so errors wait for a pause. */
+const CHECK_AFTER_MS = 900;
+
+export function CodeColumn() {
+  const text = useLazy(loadCode);
+  const { generation } = useWorkbench();
+  return text && <OpenDraft key={generation} text={text} />;
+}
+
+function OpenDraft({ text }: TextProps) {
+  const state = useWorkbench();
+  const { workbench, source, challenge, problem } = state;
+  const problems = useLazy(loadProblems);
+  const isCovered = useApp(({ panel }) => isModeless(panel));
+  const editor = useRef<EditorHandle>(null);
+  const [topic, setTopic] = useState<HelpTopic | null>(null);
+  useEffect(() => {
+    const timer = setTimeout(() => void workbench.check(source), CHECK_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [workbench, source]);
+  const run = async (): Promise<void> => {
+    if (!(await workbench.run())) return;
+    setTopic(null);
+    showMap();
+  };
+  const test = (): void => {
+    setTopic(null);
+    if (isTesting(state)) workbench.stopTest();
+    else void workbench.test();
+  };
+  const helpButton = (one: HelpTopic) => (
+    <LinkButton
+      id={`code-${one}`}
+      aria-expanded={topic === one}
+      onClick={() => setTopic(topic === one ? null : one)}
+    >
+      {text.help[one]}
+    </LinkButton>
+  );
+  const closeHelp = (): void => {
+    document.getElementById(`code-${topic}`)?.focus();
+    setTopic(null);
+  };
+  const errorMessage = problem && problems ? protocolProblemText(problems, problem) : '';
+  const RunButton = challenge ? QuietButton : Button;
+  return (
+    <>
+      <section className="code-column" aria-labelledby="code-title" inert={isCovered}>
+        <Heading text={text} />
+        <Editor
+          ref={editor}
+          text={text}
+          source={source}
+          errorLine={problem?.line}
+          errorMessage={errorMessage}
+          onChange={(next) => workbench.edit(next)}
+          onRun={() => void run()}
+        />
+        <small className="code-keys" data-slide="omit">
+          {text.editor.keys}
+        </small>
+        <div className="code-buttons" data-slide="omit">
+          <RunButton onClick={() => void run()}>{text.run}</RunButton>
+          {challenge && (
+            <Button onClick={test}>{isTesting(state) ? text.test.stop : text.test.start}</Button>
+          )}
+          {helpButton('reference')}
+          {challenge && helpButton('hints')}
+        </div>
+        {errorMessage ? (
+          <p className="code-result" data-grade="bad" role="alert">
+            {errorMessage}{' '}
+            {problem?.line !== undefined && (
+              <LinkButton onClick={() => editor.current?.goToLine(problem.line!)}>
+                {text.editor.goToLine}
+              </LinkButton>
+            )}
+          </p>
+        ) : (
+          <TestResult text={text} />
+        )}
+      </section>
+      <Help text={text} topic={topic} onClose={closeHelp} />
+      <LiveRun text={text} />
+    </>
+  );
+}
+
+function Heading({ text }: TextProps) {
+  const { source, challenge, held, isForeign } = useWorkbench();
+  const { openPanel } = useActions();
+  const { title } = useDestinationText('code');
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (document.activeElement === document.body) heading.current?.focus();
+  }, []);
+  const number = CHALLENGES.findIndex(({ id }) => id === challenge) + 1;
+  const save = (): void =>
+    saveFile(`${challenge ?? 'protocol'}.js`, new Blob([source], { type: 'text/javascript' }));
+  return (
+    <div className="story-heading">
+      <div data-slide="omit">
+        <button type="button" className="story-back" onClick={() => openPanel('code')}>
+          <ToolIcon kind="down" />
+          {title}
+        </button>
+        <button type="button" className="story-resume" onClick={save}>
+          {text.download}
+        </button>
+      </div>
+      <h2 ref={heading} id="code-title" tabIndex={-1}>
+        {challenge ? `${number}. ${text.challenges.titles[challenge]}` : text.untitled}
+      </h2>
+      <p>{challenge ? text.goals[challenge] : text.freeGoal}</p>
+      {isForeign && (
+        <p className="code-result" data-grade="partial">
+          {text.foreign}
+        </p>
+      )}
+      {held?.sources.slice(1).map((other) => (
+        <details key={other}>
+          <summary>{text.otherCode}</summary>
+          <pre>{other}</pre>
+        </details>
+      ))}
+    </div>
+  );
+}

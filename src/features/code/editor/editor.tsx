@@ -1,0 +1,132 @@
+import {
+  acceptCompletion,
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+} from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
+import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { lintGutter, setDiagnostics } from '@codemirror/lint';
+import { Compartment, EditorState } from '@codemirror/state';
+import {
+  EditorView,
+  highlightActiveLine,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
+import { useEffect, useEffectEvent, useImperativeHandle, useRef } from 'react';
+import type { Ref } from 'react';
+import type { TextProps } from '../text/load.ts';
+import { completeInterface } from './completion.ts';
+import { INPUT_HANDLERS } from './input.ts';
+import { THEME } from './theme.ts';
+
+export interface EditorHandle {
+  readonly goToLine: (line: number) => void;
+}
+
+interface Props extends TextProps {
+  readonly ref: Ref<EditorHandle>;
+  readonly source: string;
+  readonly errorLine: number | undefined;
+  readonly errorMessage: string;
+  readonly onChange: (source: string) => void;
+  readonly onRun: () => void;
+}
+
+const EXTENSIONS = [
+  lineNumbers(),
+  lintGutter(),
+  history(),
+  highlightActiveLine(),
+  highlightSpecialChars(),
+  indentOnInput(),
+  bracketMatching(),
+  closeBrackets(),
+  javascriptLanguage,
+  THEME,
+  INPUT_HANDLERS,
+  // Wrapped, so that no part of somebody else's code is out of sight.
+  EditorView.lineWrapping,
+  keymap.of([
+    { key: 'Tab', run: acceptCompletion },
+    indentWithTab,
+    ...closeBracketsKeymap,
+    ...defaultKeymap,
+    ...historyKeymap,
+  ]),
+];
+
+const translated = new Compartment();
+
+const lineOf = ({ state: { doc } }: EditorView, line: number) =>
+  doc.line(Math.max(1, Math.min(line, doc.lines)));
+
+export function Editor({ ref, text, source, errorLine, errorMessage, onChange, onRun }: Props) {
+  const host = useRef<HTMLDivElement>(null);
+  const view = useRef<EditorView>(null);
+  const firstSource = useRef(source);
+  const change = useEffectEvent(onChange);
+  const run = useEffectEvent(() => {
+    onRun();
+    return true;
+  });
+  useEffect(() => {
+    // In a shadow root CodeMirror adopts its style sheet. Elsewhere it adds a <style>, which the content policy blocks.
+    const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: 'open' });
+    const created = new EditorView({
+      root,
+      parent: root,
+      doc: firstSource.current,
+      extensions: [
+        keymap.of([{ key: 'Mod-Enter', run: () => run() }]),
+        EXTENSIONS,
+        translated.of([]),
+        EditorView.updateListener.of(
+          ({ docChanged, state }) => docChanged && change(state.doc.toString()),
+        ),
+      ],
+    });
+    // The page's shortcuts cannot see into the shadow root, and would take typing for commands.
+    for (const type of ['keydown', 'keyup'])
+      created.dom.addEventListener(type, (event) => event.stopPropagation());
+    view.current = created;
+    return () => created.destroy();
+  }, []);
+  useEffect(() => {
+    const { label, keys, completions } = text.editor;
+    const effects = translated.reconfigure([
+      autocompletion({ icons: false, override: [completeInterface(text), localCompletionSource] }),
+      EditorView.contentAttributes.of({
+        'aria-label': label,
+        'aria-description': keys,
+        tabindex: '0',
+      }),
+      EditorState.phrases.of({ Completions: completions }),
+    ]);
+    view.current!.dispatch({ effects });
+  }, [text]);
+  useEffect(() => {
+    const { doc } = view.current!.state;
+    if (doc.toString() !== source)
+      view.current!.dispatch({ changes: { from: 0, to: doc.length, insert: source } });
+  }, [source]);
+  useEffect(() => {
+    const editor = view.current!;
+    const lines = errorLine === undefined ? [] : [lineOf(editor, errorLine)];
+    const diagnostics = lines.map(
+      ({ from, to }) => ({ from, to, severity: 'error', message: errorMessage }) as const,
+    );
+    editor.dispatch(setDiagnostics(editor.state, diagnostics));
+  }, [errorLine, errorMessage]);
+  useImperativeHandle(ref, () => ({
+    goToLine(line) {
+      const editor = view.current!;
+      editor.focus();
+      editor.dispatch({ selection: { anchor: lineOf(editor, line).to }, scrollIntoView: true });
+    },
+  }));
+  return <div ref={host} className="code-editor" />;
+}

@@ -1,0 +1,134 @@
+import { Fragment, useEffect, useRef, useState } from 'react';
+import { focusOf } from '../../app/run/focus.ts';
+import type { ChallengeId } from '../../engine/internal.ts';
+import { placeName } from '../../i18n/names.ts';
+import { LinkButton, QuietButton, ToolButton } from '../../kit/buttons.tsx';
+import { useApp, useMessages } from '../../kit/context.ts';
+import { ToolIcon } from '../../kit/icons/icons.tsx';
+import { challengeOf } from './draft.ts';
+import { INTERFACE, membersOf } from './interface.ts';
+import type { Owner } from './interface.ts';
+import type { TextProps } from './text/load.ts';
+import { useWorkbench } from './use-workbench.ts';
+
+export type HelpTopic = 'reference' | 'hints';
+
+const withCode = (sentence: string) =>
+  sentence.split('`').map((part, at) => (at % 2 === 1 ? <code key={at}>{part}</code> : part));
+
+/** Takes the map's place, so that it can be read while typing. */
+export function Help({
+  text,
+  topic,
+  onClose,
+}: TextProps & { readonly topic: HelpTopic | null; readonly onClose: () => void }) {
+  const { buttons } = useMessages();
+  const { challenge } = useWorkbench();
+  const heading = useRef<HTMLHeadingElement>(null);
+  const [shownCount, setShownCount] = useState(1);
+  useEffect(() => {
+    if (topic) heading.current?.focus();
+  }, [topic]);
+  if (!topic) return null;
+  return (
+    <section key={topic} className="code-help" aria-label={text.help[topic]}>
+      <header>
+        <h2 ref={heading} tabIndex={-1}>
+          {text.help[topic]}
+        </h2>
+        <ToolButton aria-label={buttons.close} onClick={onClose}>
+          <ToolIcon kind="close" />
+        </ToolButton>
+      </header>
+      {topic === 'hints' && challenge ? (
+        <Hints
+          text={text}
+          challenge={challenge}
+          shownCount={shownCount}
+          onMore={() => setShownCount(shownCount + 1)}
+        />
+      ) : (
+        <Reference text={text} />
+      )}
+    </section>
+  );
+}
+
+function Reference({ text }: TextProps) {
+  const words = useMessages();
+  const { hosts } = focusOf(useApp((state) => state.scenario)).settings;
+  const replicas = hosts.map((host, id) => `\`${id}\`\u00a0${placeName(words, host)}`).join(', ');
+  const prefixes: Partial<Record<Owner, string>> = { handlers: '', list: 'node.list.' };
+  return (
+    <>
+      <p>{withCode(text.help.introduction({ replicas }))}</p>
+      {(Object.keys(INTERFACE) as Owner[]).map((owner) => (
+        <Fragment key={owner}>
+          <h3>{text.help.owners[owner]}</h3>
+          <dl>
+            {membersOf(owner, text.members).map(({ name, parameters, description }) => (
+              <div key={name}>
+                <dt>
+                  <code>
+                    {prefixes[owner] ?? `${owner}.`}
+                    <b>{name}</b>
+                    {parameters}
+                  </code>
+                </dt>
+                <dd>{withCode(description)}</dd>
+              </div>
+            ))}
+          </dl>
+        </Fragment>
+      ))}
+      <h3>{text.help.rulesTitle}</h3>
+      <ul>
+        {text.help.rules.map((rule) => (
+          <li key={rule}>{withCode(rule)}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Hints(
+  props: TextProps & {
+    readonly challenge: ChallengeId;
+    readonly shownCount: number;
+    readonly onMore: () => void;
+  },
+) {
+  const { text, challenge, shownCount, onMore } = props;
+  const { workbench } = useWorkbench();
+  const { starter, solution } = challengeOf(challenge)!;
+  const hints = text.hints[challenge];
+  return (
+    <>
+      <ol aria-live="polite">
+        {hints.slice(0, shownCount).map((hint) => (
+          <li key={hint}>{withCode(hint)}</li>
+        ))}
+      </ol>
+      <QuietButton aria-disabled={shownCount >= hints.length} onClick={onMore}>
+        {text.help.nextHint}
+      </QuietButton>
+      <details>
+        <summary>{text.help.solution}</summary>
+        {solution === null ? (
+          <p>{text.lessons[challenge]}</p>
+        ) : (
+          <>
+            <pre>{solution}</pre>
+            <QuietButton onClick={() => workbench.replace(solution)}>
+              {text.help.useSolution}
+            </QuietButton>
+          </>
+        )}
+      </details>
+      <LinkButton onClick={() => workbench.replace(starter)}>{text.help.startOver}</LinkButton>
+      <p>
+        <small>{text.help.staysSaved}</small>
+      </p>
+    </>
+  );
+}

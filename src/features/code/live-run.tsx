@@ -1,0 +1,50 @@
+import { useMemo } from 'react';
+import { currentMode } from '../../app/run/main-service.ts';
+import { protocolSourcesIn, runsUserCode } from '../../engine/internal.ts';
+import { LinkButton } from '../../kit/buttons.tsx';
+import { useApp, useShell } from '../../kit/context.ts';
+import { Phones } from '../../screen/phones/phones.tsx';
+import { LiveLine } from '../../screen/story/live-line.tsx';
+import { withPlainNewlines } from './draft.ts';
+import type { TextProps } from './text/load.ts';
+import { useWorkbench } from './use-workbench.ts';
+
+/** The phones and figures below the map, and whose code they come from. */
+export function LiveRun({ text }: TextProps) {
+  const {
+    app: { actions },
+    words,
+  } = useShell();
+  const { workbench, source, isWaiting } = useWorkbench();
+  const run = useApp((state) => state.run);
+  const mode = useApp(currentMode);
+  const running = useMemo(() => protocolSourcesIn(run).map(withPlainNewlines), [run]);
+  // A built-in protocol's figures beside the editor would pass for those of the code.
+  if (isWaiting || running.length === 0) return <p className="code-idle">{text.live.idle}</p>;
+  const isCustom = runsUserCode(mode);
+  const isCurrent = isCustom && running.includes(source);
+  const otherwise = isCustom
+    ? text.live.outdated
+    : text.live.builtIn({ mode: words.rules[mode].technicalName });
+  const compare = (): void => {
+    actions.compare([{ run: { ...run, mode: 'cp' }, savedTunableSettings: [] }]);
+    actions.play(true);
+  };
+  return (
+    <section className="code-live" aria-label={text.live.label}>
+      <div className="code-status">
+        <b data-grade={isCurrent ? 'none' : 'partial'}>
+          {isCurrent ? text.live.current : otherwise}
+        </b>
+        <LinkButton data-slide="omit" onClick={() => void workbench.run({ isFresh: true })}>
+          {text.live.fresh}
+        </LinkButton>
+        <LinkButton data-slide="omit" onClick={compare}>
+          {text.live.compare}
+        </LinkButton>
+      </div>
+      <LiveLine opensByDefault={false} />
+      <Phones />
+    </section>
+  );
+}

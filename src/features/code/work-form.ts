@@ -1,0 +1,24 @@
+import type { WorkItemOpener } from '../../kit/feature.ts';
+import { challengeOf, contentOf, readDraft } from './draft.ts';
+import { workbenchOf } from './workbench.ts';
+
+export const workForm: WorkItemOpener = {
+  kinds: ['protocol'],
+  open(app, item) {
+    const draft = item && readDraft(item.text);
+    if (!draft) return 'unreadable';
+    workbenchOf(app).open(draft, item);
+    return null;
+  },
+  readFile(text) {
+    const isScript = /^(function|const) onRequest\b/m.test(text);
+    const draft = isScript ? { source: text, challenge: null } : readDraft(text);
+    return draft && contentOf(draft);
+  },
+  openInvalidFile: () => 'unreadable',
+  openQuery(app, query) {
+    const challenge = challengeOf(query.get('code'));
+    if (challenge) workbenchOf(app).openChallenge(challenge.id);
+    return challenge !== undefined;
+  },
+};

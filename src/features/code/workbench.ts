@@ -1,0 +1,286 @@
+/** The code in the editor, its tests, and its run on the map. The draft lives here, because a run that fails is dropped. */
+import { createStore } from 'zustand/vanilla';
+import { orNull } from '../../app/my-work/library.ts';
+import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
+import { inLesson } from '../../app/player/guided.ts';
+import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from '../../app/run/first-run.ts';
+import { blankRun } from '../../app/run/initial.ts';
+import { unswitched } from '../../app/run/main-service.ts';
+import { withLightTraffic } from '../../app/run/traffic.ts';
+import type { App } from '../../app/state/app.ts';
+import { perApp } from '../../app/state/per-app.ts';
+import type { Notice } from '../../app/state/state.ts';
+import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
+import { ENGINE_REVISION, resolveScenario } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import { findSourceProblem, protocolSourceOf, withProtocol } from '../../engine/internal.ts';
+import type {
+  ChallengeId,
+  ChallengeProgress,
+  Counterexample,
+  ProtocolProblem,
+} from '../../engine/internal.ts';
+import { createTaskRunner } from '../../worker/tasks/client.ts';
+import { challengeOf, contentOf, readDraft, savedDrafts, withPlainNewlines } from './draft.ts';
+import type { Draft } from './draft.ts';
+
+type HeldCode = NonNullable<Notice['heldCode']>;
+
+interface WorkbenchState extends Draft {
+  /** Changes when another draft is opened, which must not inherit the editor's undo history. */
+  readonly generation: number;
+  /** True from opening a draft until it first runs. */
+  readonly isWaiting: boolean;
+  /** The link that Run opens. */
+  readonly held: HeldCode | null;
+  readonly isForeign: boolean;
+  readonly problem: ProtocolProblem | null;
+  readonly test:
+    | Exclude<ChallengeProgress, { kind: 'error' }>
+    | { readonly kind: 'crashed' }
+    | null;
+  readonly testedSource: string;
+}
+
+const UNTRIED = {
+  isWaiting: true,
+  isFinished: false,
+  held: null,
+  isForeign: false,
+  problem: null,
+  test: null,
+  testedSource: '',
+} as const;
+
+/** Holds the code that last ran, by which a reload is told from somebody else's link. */
+const LAST_RUN_KEY = 'cap-local-last-protocol';
+/** Playback starts this long before the first action. */
+const LEAD_IN: Micros = 500_000;
+
+const freshRun = (): Run => withLightTraffic(blankRun(OPENING_SCENARIO, OPENING_SEED));
+const startOf = ({ interventions }: Run): Micros =>
+  Math.max(CURTAIN, (interventions[0]?.at ?? 0) - LEAD_IN);
+
+class Workbench {
+  readonly store = createStore<WorkbenchState>(() => ({
+    ...UNTRIED,
+    source: '',
+    challenge: null,
+    generation: 0,
+  }));
+  private readonly app: App;
+  private readonly runner = createTaskRunner();
+  private readonly sourcesRun = new Set<string>();
+  private document: WorkDocument;
+  /** The code last sent to the map, to which the line of a failure refers. */
+  private startedSource = '';
+
+  constructor(app: App) {
+    this.app = app;
+    this.document = app.work.open();
+    app.store.subscribe(({ codeEditor, notice, run }, before) => {
+      if (!codeEditor) return before.codeEditor && this.stopTest();
+      const source = run === before.run ? undefined : protocolSourceOf(run);
+      if (source !== undefined) this.remember(source);
+      if (notice === before.notice || !notice?.problem || this.startedSource !== this.state.source)
+        return;
+      this.store.setState({ problem: notice.problem });
+      app.actions.dismissNotice();
+    });
+  }
+
+  private get state(): WorkbenchState {
+    return this.store.getState();
+  }
+
+  /** Shows the code without running it. It is saved from the first edit on. */
+  open(draft: Draft, item?: WorkItem): void {
+    this.app.actions.openScenario(OPENING_SCENARIO);
+    this.load(draft, item);
+  }
+
+  openBuiltIn(draft: Draft): void {
+    this.open(draft);
+    this.play(freshRun());
+  }
+
+  openChallenge(challenge: ChallengeId): void {
+    const saved = savedDrafts(this.app.work).find(({ draft }) => draft.challenge === challenge);
+    if (saved) this.open(saved.draft, saved.item);
+    else this.openBuiltIn({ challenge, source: challengeOf(challenge)!.starter });
+  }
+
+  /** Shows the code of a link, a file or the last visit. */
+  openHeld(held: HeldCode): void {
+    const { store, actions, storage } = this.app;
+    const source = protocolSourceOf(held.link.run) ?? held.sources[0]!;
+    const challenge = challengeOf(held.link.challenge)?.id ?? null;
+    const isLast = source === orNull(() => storage.getItem(LAST_RUN_KEY));
+    const isOwn = isLast || this.sourcesRun.has(source);
+    const { page, guided } = store.getState();
+    actions.dismissNotice();
+    // The user came for a page, and the run only waits behind it.
+    if (isOwn && page !== null) return;
+    if (guided) actions.openScenario(OPENING_SCENARIO);
+    const item = isLast ? resumedItem(this.app, 'protocol') : undefined;
+    const resumed = item && readDraft(item.text);
+    if (resumed?.challenge === challenge) this.load(resumed, item);
+    else this.load({ source, challenge });
+    this.store.setState({ held, isForeign: !isOwn });
+  }
+
+  edit(source: string): void {
+    if (source === this.state.source) return;
+    this.stopTest();
+    this.store.setState({ source, problem: null });
+    this.save();
+  }
+
+  /** Starts a new item, so that the user's own code stays in My work. */
+  replace(source: string): void {
+    if (source === this.state.source) return;
+    this.document = this.app.work.open();
+    this.edit(source);
+  }
+
+  /** Looks for the errors that show without running the code. Resolves to true if there are none. */
+  async check(source = this.state.source): Promise<boolean> {
+    // If the parser cannot be fetched, the worker still finds the error.
+    const problem = await findSourceProblem(source).catch(() => null);
+    if (source !== this.state.source) return false;
+    if (problem) this.store.setState({ problem });
+    return !problem && this.app.store.getState().codeEditor !== null;
+  }
+
+  /** Replays the actions on the map under the code in the editor. Resolves to false if the code has an error. */
+  async run({ isFresh = false } = {}): Promise<boolean> {
+    if (!(await this.check())) return false;
+    const { held, source, challenge } = this.state;
+    const { store } = this.app;
+    if (isFresh) this.play(freshRun());
+    else if (!held?.sources.map(withPlainNewlines).includes(source))
+      this.play(held?.link.run ?? store.getState().run);
+    else {
+      this.markStarted();
+      held.run();
+      const { scenario } = held.link.run;
+      const hasOwnColumn =
+        inLesson(store.getState()) || (typeof scenario !== 'string' && scenario.system);
+      if (!hasOwnColumn) store.setState({ codeEditor: { challenge } });
+      // A link with actions is about its moment, and opens paused there.
+      if (!hasOwnColumn && held.link.run.interventions.length === 0)
+        store.setState({ playing: true });
+    }
+    return true;
+  }
+
+  async test(): Promise<void> {
+    if (!(await this.check())) return;
+    const { source, challenge } = this.state;
+    if (!challenge) return;
+    // A phone has no core to spare for the map.
+    this.app.actions.play(false);
+    this.store.setState({
+      problem: null,
+      test: { kind: 'searching', runCount: 0 },
+      testedSource: source,
+    });
+    this.runner.start('challenge', [{ challenge, custom: { source } }], {
+      onResult: (progress) => this.showProgress(progress),
+      onError: () => this.store.setState({ test: { kind: 'crashed' } }),
+    });
+  }
+
+  stopTest(): void {
+    this.runner.stop();
+    if (isTesting(this.state)) this.store.setState({ test: null });
+  }
+
+  /** Plays the counterexample or its twin, and pauses at the last answer. */
+  playFailure(failure: Counterexample, run = failure.run): void {
+    const until = Math.max(...failure.requests.map(({ finishedAt }) => finishedAt));
+    const { player } = this.app;
+    this.markStarted(this.state.testedSource);
+    const step = {
+      id: 'failure',
+      start: { run, at: startOf(run) },
+      until: { at: until },
+      pauseMs: Infinity,
+      onDone: () => player.stop(),
+    };
+    player.play({ kind: 'counterexample', id: 'counterexample', inputMode: 'free', steps: [step] });
+  }
+
+  /** Puts the code on the map first, because Share gives what is there. */
+  share(): void {
+    const { actions } = this.app;
+    this.play(freshRun());
+    actions.afterActions(() => actions.openPanel('share'));
+  }
+
+  private showProgress(test: ChallengeProgress): void {
+    if (test.kind === 'error') return this.store.setState({ problem: test.problem, test: null });
+    this.store.setState({ test });
+    const counterexample = test.kind === 'failed' ? test.counterexample : null;
+    if (counterexample) this.playFailure(counterexample);
+    else if (test.kind === 'passed') this.play(freshRun());
+    if (test.kind !== 'passed' && !counterexample?.twin) return;
+    this.store.setState({ isFinished: true });
+    this.save();
+  }
+
+  private load(draft: Draft, item?: WorkItem): void {
+    const { store, actions, work, storage } = this.app;
+    this.runner.stop();
+    this.document = work.open(item);
+    setResumed(storage, 'protocol', item?.id ?? null);
+    const generation = this.state.generation + 1;
+    this.store.setState({
+      ...UNTRIED,
+      ...draft,
+      source: withPlainNewlines(draft.source),
+      generation,
+    });
+    actions.compare([]);
+    store.setState({
+      codeEditor: { challenge: draft.challenge },
+      playing: false,
+      panel: null,
+      sharedRun: null,
+      lock: 'none',
+    });
+  }
+
+  private play(base: Run): void {
+    const { store, actions, player } = this.app;
+    const { source } = this.state;
+    const wanted = withProtocol({ ...unswitched(base), engineRevision: ENGINE_REVISION }, source);
+    // Some settings and actions exist only under a built-in protocol.
+    const run = resolveScenario(wanted).ok ? wanted : withProtocol(freshRun(), source);
+    this.markStarted();
+    player.stop();
+    actions.showRun(run, startOf(run));
+    store.setState({ playing: true, notice: null, playheadBeforeRewind: null });
+  }
+
+  private markStarted(source = this.state.source): void {
+    this.startedSource = source;
+    this.remember(source);
+    this.store.setState({ isWaiting: false, held: null, isForeign: false, problem: null });
+  }
+
+  private remember(source: string): void {
+    this.sourcesRun.add(source);
+    orNull(() => this.app.storage.setItem(LAST_RUN_KEY, source));
+  }
+
+  private save(): void {
+    this.document.save(contentOf(this.state));
+    setResumed(this.app.storage, 'protocol', this.document.id());
+  }
+}
+
+export const isTesting = ({ test }: WorkbenchState): boolean =>
+  test?.kind === 'searching' || test?.kind === 'shrinking';
+
+export const workbenchOf = perApp((app) => new Workbench(app));

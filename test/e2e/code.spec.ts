@@ -1,0 +1,161 @@
+import type { Page } from '@playwright/test';
+import { CHALLENGES, withProtocol } from '../../src/engine/internal.ts';
+import { commandJson } from '../cli/command.ts';
+import { example } from '../engine/custom/protocols.ts';
+import { fragmentOf, runOf } from './run-by-link.ts';
+import { expectAccessible } from './steps/axe.ts';
+import { presetLanguage } from './steps/languages.ts';
+import { expect, test } from './steps/test.ts';
+
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
+const editor = (page: Page) => page.getByRole('textbox', { name: 'The replica’s code' });
+const heading = (page: Page, name: string) => page.getByRole('heading', { name });
+
+async function write(page: Page, source: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+}
+
+const hashInNode = async (fragment: string, until: string): Promise<string> =>
+  (await commandJson<{ traceHash: string }>('simulate', `#${fragment}`, '--until', until))
+    .traceHash;
+
+test('a student fails a challenge, solves it, and hands in a link that passes', async ({
+  page,
+  browser,
+}) => {
+  await page.goto('/?learn');
+  await page.getByRole('main').getByRole('button', { name: 'Write a protocol' }).click();
+  await button(page, /^1\. Always answer/).click();
+  await button(page, 'Test').click();
+  await expect(heading(page, 'A request was not answered')).toBeVisible();
+  await expect(button(page, 'Play')).toBeVisible();
+  await expectAccessible(page);
+  await button(page, 'Reference').click();
+  await write(
+    page,
+    'function onRequest(node, request) {\nconst version = node.apply(request, node.get(request.key));\nnode.put(version);\n',
+  );
+  await page.keyboard.type('node.rep');
+  await page.getByRole('option', { name: /^reply/ }).click();
+  await page.keyboard.type('(request, version); }');
+  for (const key of ['Escape', 'Tab', 'Tab']) await page.keyboard.press(key);
+  await expect(button(page, 'Test')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(heading(page, 'Passed all 30 runs')).toBeVisible();
+  await button(page, 'Link to my solution').click();
+  const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
+
+  const teacher = await browser.newPage();
+  await teacher.goto('/?homework');
+  await button(teacher, 'Choose a ready one').click();
+  await button(teacher, 'Write a protocol Always answer').click();
+  await expect(teacher.getByRole('textbox', { name: /^Link/ })).toHaveValue(
+    /\?code=always-answer$/,
+  );
+  await teacher.getByLabel('Paste names and links').fill(`Meera\t${link}`);
+  await button(teacher, 'Grade').click();
+  await expect(teacher.getByRole('row', { name: 'Meera' })).toContainText('Passed every run');
+  await teacher.goto(link);
+  await expect(heading(teacher, '1. Always answer')).toBeVisible();
+  await teacher.close();
+});
+
+for (const [name, tag] of [
+  ['gossip', ''],
+  ['primary-backup', ' @prove'],
+  ['abd', ' @prove'],
+] as const) {
+  test(`${name}.js in a link is shown first, and then has Node’s hash, also after a seek${tag}`, async ({
+    page,
+  }) => {
+    const fragment = fragmentOf(withProtocol(runOf('cp'), example(name)), 4_000_000);
+    const expected = await hashInNode(fragment, '4s');
+    const hash = page.locator('.run-hash');
+    await page.goto(`./#${fragment}`);
+    await expect(editor(page)).toContainText(example(name).split('\n')[0]!);
+    await expect(page.getByText('This code came with a link')).toBeVisible();
+    await expect(hash).toHaveAttribute('value', /./);
+    await expect(hash).not.toHaveAttribute('value', expected);
+    await button(page, 'Run').click();
+    await expect(hash).toHaveAttribute('value', expected);
+    await page.getByRole('slider').press('Home');
+    await expect(hash).toHaveAttribute('value', new RegExp(`^(?!${expected}).`));
+    await page.getByRole('slider').press('End');
+    await expect(hash).toHaveAttribute('value', expected);
+    await expect(page.getByText('must refuse')).toBeHidden();
+  });
+}
+
+const RUNAWAY = [
+  ['for (;;);', 'Endless loop'],
+  ['if (1 1);', 'Syntax error'],
+  ['Array(2 ** 32 - 1).includes(1);', 'Endless loop'],
+  ['onRequest();', 'The recursion is too deep'],
+  ['const all = []; for (;;) all.push(Array(1e5).fill(1));', 'Out of memory'],
+  ['node.broadcast(1); } function onMessage(node) { node.broadcast(1);', 'Message storm'],
+  ["throw new Error('<b>bold</b>');", 'The code threw Error: <b>bold</b>'],
+] as const;
+
+test('runaway code is named at its line, the page lives, and a reload keeps the code', async ({
+  page,
+}) => {
+  await page.goto('/?code=converge');
+  for (const [code, message] of RUNAWAY.slice(0, process.env['PROVE'] ? undefined : 2)) {
+    await write(page, `// Runaway\nfunction onRequest(node) { ${code} }`);
+    await expect(page.getByRole('alert').filter({ hasText: 'Line' })).toBeHidden();
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await expect(page.getByRole('alert').filter({ hasText: `Line 2: ${message}` })).toBeVisible();
+    await expect(page.locator('.cm-line:has(.cm-lintRange-error)')).toContainText(code);
+  }
+  await page.reload();
+  await expect(editor(page)).toContainText('// Runaway');
+  await write(page, CHALLENGES[1].solution);
+  await button(page, 'Run').click();
+  await button(page, /^Asha: pay/).click();
+  await expect(page.getByRole('region', { name: /Asha/ })).toContainText('Paid');
+});
+
+test('the last challenge ends with the proof, beside Raft too, and the editor can be left @prove', async ({
+  page,
+}) => {
+  await page.goto('/?code=beat-cap');
+  await button(page, 'Test').click();
+  await expect(page.getByText('Your code gave up availability.')).toBeVisible();
+  await write(page, CHALLENGES[1].solution);
+  await button(page, 'Test').click();
+  await expect(page.getByText('without Asha’s payment, Ravi got: ₹600.')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'The run on the map' })).toContainText(
+    'Not linearizable',
+  );
+  await button(page, 'Beside Raft').click();
+  await expect(editor(page)).toBeHidden();
+  await button(page, 'Side by side').click();
+  await expect(editor(page)).toContainText('Last write wins');
+  await button(page, 'Write a protocol').click();
+  await expect(button(page, /^5\. Beat CAP/)).toContainText('Done');
+  await page.getByRole('link', { name: 'Playground' }).click();
+  await expect(page.getByRole('radio', { name: /^CP/ })).toBeChecked();
+  await page.reload();
+  await expect(page.getByRole('radio', { name: /^CP/ })).toBeChecked();
+  await expect(editor(page)).toBeHidden();
+});
+
+test('a challenge can be failed and then solved from its hints on a phone, in Hindi @prove', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await presetLanguage(page, 'hi');
+  await page.goto('/?code=never-wrong');
+  await button(page, 'टेस्ट').click();
+  await expect(heading(page, 'Linearizable नहीं')).toBeInViewport();
+  await button(page, 'इशारे').click();
+  await page.getByText('एक हल देखिए').click();
+  await heading(page, 'ग़लत जवाब कभी नहीं').scrollIntoViewIfNeeded();
+  await expectAccessible(page);
+  await button(page, 'एडिटर में डालिए').click();
+  await button(page, 'टेस्ट').click();
+  await expect(heading(page, 'सभी 60 रन में पास')).toBeInViewport();
+});
