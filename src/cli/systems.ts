@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import {
+  loadSandboxFor,
   BUILT_IN_SYSTEMS,
   loadText,
   systemOf,
@@ -86,6 +87,7 @@ async function runSystems(input: CommandInput<typeof SYSTEMS>): Promise<string |
     };
   }
   if (values.demos) {
+    await loadSandboxFor(chosen);
     const texts = await Promise.all(chosen.map((system) => textOf(system, language)));
     const transcripts = chosen.flatMap((system, i) => {
       const input = { system, text: texts[i]!, scenario: startingScenario(system) };

@@ -74,6 +74,9 @@ export {
   resolveServiceInMode,
 } from './scenario/presets.ts';
 export { STRATEGY, strategyOf } from './scenario/strategies.ts';
+export { loadSandbox } from './protocol/custom/load.ts';
+export { ProtocolError } from './protocol/custom/problem.ts';
+export { withProtocol } from './scenario/custom-protocol.ts';
 export { MODES } from './protocol/modes.ts';
 export { plainParts } from './simulation/plain-parts.ts';
 export { interventionNeedsFullEngine, plainRaft } from './simulation/plain.ts';

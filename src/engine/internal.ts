@@ -139,6 +139,7 @@ export type { CustomInspection } from './protocol/custom/record.ts';
 export type { CustomMessage } from './protocol/custom/types.ts';
 export { loadSandboxFor, needsSandbox } from './run/sandbox.ts';
 export { protocolSourceOf, protocolSourcesIn, withProtocol } from './scenario/custom-protocol.ts';
+export { valueRulesIn } from './analysis/run-report.ts';
 export { customProfile } from './swarm/custom/properties.ts';
 export { CHALLENGES } from './challenge/challenges.ts';
 export type { ChallengeId } from './challenge/challenges.ts';

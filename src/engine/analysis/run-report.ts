@@ -10,16 +10,24 @@ import { isRegisterAt, mergesAt } from '../scenario/key-operations.ts';
 import { settlingTime } from './settling.ts';
 import type { Faults, Simulation } from '../simulation/simulation.ts';
 import type { Mode, Scenario } from '../scenario/types.ts';
+import { MODE_PRESETS } from '../protocol/modes.ts';
+import { kindsOf } from '../scenario/built-in-kinds.ts';
+import { resolveServices } from '../scenario/presets.ts';
+import { valueRulesOf } from '../simulation/value-rules.ts';
 
 /** Causes of lost writes that are the normal result of last-write-wins. */
 const CONFLICT_LOSSES: ReadonlySet<LostWrite['cause']> = new Set(['concurrent-lww', 'skew']);
+
+export const valueRulesIn = (scenario: Scenario) =>
+  valueRulesOf(resolveServices(scenario), { kindsOf, rules: MODE_PRESETS });
 
 export function modelReportOfRun(
   simulation: Simulation,
   options: ModelReportOptions = {},
 ): ModelReport {
   const convergence = convergenceStatusOf(simulation, simulation.measures());
-  return modelReportOf(simulation.history, { copies: convergence, ...options });
+  const valueRules = valueRulesIn(simulation.scenario);
+  return modelReportOf(simulation.history, { copies: convergence, valueRules, ...options });
 }
 
 export function domainOfRun({

@@ -29,6 +29,9 @@ import { concurrentPairs, proofOfLag, recencyOf } from './weak/recency.ts';
 import type { Bounds } from './weak/recency.ts';
 import { judgeTransactions } from './weak/transactional.ts';
 import type { WeakModelTransaction } from './weak/transactions.ts';
+import type { ByKey } from '../history/by-key.ts';
+import { ValueChecker } from './values.ts';
+import type { ValueRules } from './values.ts';
 
 export interface ModelResult {
   readonly verdict: Verdict;
@@ -69,6 +72,8 @@ export interface ModelReportOptions {
   readonly bounds?: Bounds;
   /** The most steps that the search for a sequential order may take. A step appends one operation to the order. */
   readonly budget?: number;
+  /** Without these, only versions are compared, and not their amounts. */
+  readonly valueRules?: ByKey<ValueRules>;
 }
 
 const BOUNDS: Bounds = { k: 10, t: 5_000_000 };
@@ -135,7 +140,7 @@ export function modelReportOfTransactions(
 
 function judged(
   records: readonly OperationRecord[],
-  { copies: replicas, bounds = BOUNDS, budget }: ModelReportOptions,
+  { copies: replicas, bounds = BOUNDS, budget, valueRules }: ModelReportOptions,
   undecided: number,
   offline: Judgement | null,
 ): ModelReport {
@@ -180,6 +185,11 @@ function judged(
     checked: measured,
     proof: first === null ? null : proofOfLag(records, replay.positionOf(first)),
   });
+  const wrongValue = valueRules && replay.proofOfWrongValue(valueRules);
+  // No order, however weak, explains an impossible amount.
+  if (wrongValue)
+    for (const model of ['linearizable', ...WEAK_MODELS] as const)
+      results[model] = result({ verdict: 'violated', proof: wrongValue });
   Object.assign(results, agreement(records, replicas));
   return {
     rungs: propagateVerdicts(results as Record<ConsistencyModel, ModelResult>),
@@ -263,6 +273,17 @@ class HistoryReplay {
 
   positionOf(id: OperationId): number {
     return this.positionsById.get(id) ?? -1;
+  }
+
+  proofOfWrongValue(valueRules: ByKey<ValueRules>): ModelProof | null {
+    const [checker, history] = [new ValueChecker(), { operation: this.lookup }];
+    for (const event of this.events) {
+      const rules = event.type === 'ok' && valueRules.get(event.service, event.key);
+      if (!rules || !checker.push(event, this.lookup(event.operation)!, rules, history)) continue;
+      const blame = this.positionOf(event.operation);
+      return { kind: 'thin-air', operations: [blame], blame, cycle: [], support: [] };
+    }
+    return null;
   }
 
   checkLinearizability(models: WeakModels): Pick<ModelResult, 'verdict' | 'proof' | 'operations'> {

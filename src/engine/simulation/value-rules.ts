@@ -6,7 +6,7 @@ import type { EngineParts } from './plain-parts.ts';
 /** The rules of the keys that hold one number. The other kinds of data have invariants of their own. */
 export function valueRulesOf(
   services: readonly ResolvedService[],
-  parts: EngineParts,
+  parts: Pick<EngineParts, 'kindsOf' | 'rules'>,
 ): ByKey<ValueRules> {
   const rules = new ByKey<ValueRules>();
   for (const { id, mode, settings, initial: balances } of services) {
@@ -14,7 +14,7 @@ export function valueRulesOf(
     const hasOneValuePerUpdate = parts.rules[mode]!.isUserCode === true;
     for (const [key, initial] of Object.entries(balances)) {
       const kind = kindOf(key);
-      if (kind.initial(initial).is !== undefined) continue;
+      if (kind.join || kind.told || kind.initial(initial).is !== undefined) continue;
       const change: ValueRules['change'] = (seen, asked) =>
         kind.change(seen, asked, { replica: 0 });
       rules.set(id, key, { initial, change, hasOneValuePerUpdate });

@@ -21,6 +21,7 @@ import type { Explanation } from '../../formats/history/explain.ts';
 import type { JudgedRecord } from '../../formats/history/check.ts';
 import { isUnchecked } from '../../formats/history/models.ts';
 import type { ReadRecord } from '../../formats/history/record.ts';
+import { valueRulesIn } from '../../engine/internal.ts';
 
 export interface ExplainedModelResult extends Omit<ModelResult, 'proof'> {
   readonly explanation: Explanation | null;
@@ -33,13 +34,13 @@ export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
 /** Checks a run against each consistency model. Omits the values read and written: the main thread has them. */
 export function explainedReportOfRun(
   all: readonly OperationRecord[],
-  { services }: Pick<Scenario, 'services'>,
+  scenario: Scenario,
   convergence: ReplicaConvergence,
 ): ExplainedModelReport {
   // The consistency models apply only to registers, so skip operations on other data types.
   const positions = [...all.keys()].filter((at) => {
     const { service, op } = all[at]!;
-    return isRegisterAt(services[service]!, op.key);
+    return isRegisterAt(scenario.services[service]!, op.key);
   });
   const history = positions.length === all.length ? all : positions.map((at) => all[at]!);
   const operations = history.map(
@@ -55,7 +56,8 @@ export function explainedReportOfRun(
       end: finishedIndex < 0 ? Infinity : finishedIndex,
     }),
   );
-  const report = withExplanations(modelReportOf(history, { copies: convergence }), (proof) =>
+  const options = { copies: convergence, valueRules: valueRulesIn(scenario) };
+  const report = withExplanations(modelReportOf(history, options), (proof) =>
     explainCausal(proof, operations),
   );
   if (history === all) return report;

@@ -1,6 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
-import { BUGS, BUILT_IN, DEFAULT_PROFILE, trySeed } from '../../../src/engine/index.ts';
-import { CHALLENGES, customProfile } from '../../../src/engine/internal.ts';
+import {
+  BUGS,
+  BUILT_IN,
+  DEFAULT_PROFILE,
+  modelReportOf,
+  modelReportOfRun,
+  trySeed,
+} from '../../../src/engine/index.ts';
+import { CHALLENGES, customProfile, valueRulesIn } from '../../../src/engine/internal.ts';
 import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
@@ -98,4 +105,25 @@ test('the built-in protocols give no wrong amount or decline @ci', () => {
         .measures()
         .violations.filter(({ wrongValue }) => wrongValue),
     ).toEqual([]);
+});
+
+test('a primary that declines everything is not linearizable, live or offline', () => {
+  const source = edited(
+    example('primary-backup'),
+    'node.apply(request, node.get(request.key))',
+    'node.get(request.key)',
+  );
+  const simulation = simulate(runOf(source), 2);
+  const { linearizable, sequential } = modelReportOfRun(simulation).rungs;
+  for (const { verdict } of [simulation.measures(), linearizable, sequential])
+    expect(verdict).toBe('violated');
+});
+
+test('a wrong amount in the history of the built-in Raft is found', () => {
+  const { history, scenario } = simulate({ ...runOf(''), settings: [] }, 2);
+  const verdictOf = (records: typeof history) =>
+    modelReportOf(records, { valueRules: valueRulesIn(scenario) }).rungs.linearizable.verdict;
+  const at = history.findIndex(({ data }) => data !== undefined);
+  expect(verdictOf(history)).toBe('ok');
+  expect(verdictOf(history.with(at, { ...history[at]!, data: 1 }))).toBe('violated');
 });
