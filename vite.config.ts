@@ -37,7 +37,11 @@ const config: ViteUserConfig = {
     publicUrl(),
   ],
   css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
-  worker: { format: 'es', plugins: () => [withoutWasmUrl()] },
+  worker: {
+    format: 'es',
+    plugins: () => [withoutWasmUrl()],
+    rolldownOptions: { checks: { pluginTimings: false } },
+  },
   build: {
     target: 'es2023',
     sourcemap: true,

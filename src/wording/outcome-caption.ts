@@ -1,5 +1,5 @@
 /** The parts of a caption that explain the figures. They read the same window as the dashboard. */
-import { raftTiming, serialLevelIn } from '../engine/internal.ts';
+import { raftTiming, runsUserCode, serialLevelIn } from '../engine/internal.ts';
 import type { Messages } from '../i18n/en.ts';
 import { personName } from '../i18n/names.ts';
 import { focusOf } from '../app/run/focus.ts';
@@ -35,10 +35,10 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
   });
 }
 
-/** How the mode can give anomalies in a healthy network. Null if it cannot. */
+/** How the mode can give anomalies in a healthy network. Null if it cannot, or if that is unknown. */
 function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null {
   const mode = currentMode(state);
-  if (isVoted(mode)) return null;
+  if (isVoted(mode) || runsUserCode(mode)) return null;
   const serial = serialLevelIn(mainService(state.scenario), mode);
   if (serial === 'LOCAL_SERIAL') return 'localSerial';
   const { write, read, standIns } = levelsOf(state.scenario, mode);

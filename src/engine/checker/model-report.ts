@@ -278,8 +278,7 @@ class HistoryReplay {
   proofOfWrongValue(valueRules: ByKey<ValueRules>): ModelProof | null {
     const [checker, history] = [new ValueChecker(), { operation: this.lookup }];
     for (const event of this.events) {
-      const rules = event.type === 'ok' && valueRules.get(event.service, event.key);
-      if (!rules || !checker.push(event, this.lookup(event.operation)!, rules, history)) continue;
+      if (!checker.push(event, valueRules, history)) continue;
       const blame = this.positionOf(event.operation);
       return { kind: 'thin-air', operations: [blame], blame, cycle: [], support: [] };
     }

@@ -2,6 +2,7 @@
  * Checks amounts and declines against the data type. The linearizability checker compares only version ids, so by
  * itself it would accept a payment that adds, or a service that declines everything.
  */
+import type { ByKey } from '../history/by-key.ts';
 import { ByOperation } from '../history/by-operation.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -32,13 +33,15 @@ export class ValueChecker {
   /** The amount first shown for each update's version, by its acknowledgement or by a read. */
   private shown = new ByOperation<Content>();
 
-  /** Takes the event that answers `record`. */
+  /** Processes the next event. Keys without rules are not checked. */
   push(
     event: HistoryEvent,
-    record: OperationRecord,
-    rules: ValueRules,
+    rulesByKey: ByKey<ValueRules> | undefined,
     history: Pick<History, 'operation'>,
   ): Violation | null {
+    const rules = event.type === 'ok' && rulesByKey?.get(event.service, event.key);
+    if (!rules) return null;
+    const record = history.operation(event.operation)!;
     const { seen, id } = record;
     const wrongValue =
       (seen && this.checkSeen(seen, rules, history)) ?? this.checkResult(record, rules);

@@ -49,7 +49,7 @@ export class Measurer implements Observer {
   private readonly replicasByService: ReadonlyMap<string, readonly Slot[]>;
   private runState: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
-  private valueChecker = new ValueChecker();
+  private values = new ValueChecker();
   private sessions: SessionRounds;
   private stalenessMeter = new StalenessMeter();
   private trafficMeter = new TrafficMeter();
@@ -104,7 +104,7 @@ export class Measurer implements Observer {
       this.crdtMeter?.clone() ?? null,
     );
     copy.checker = this.checker.clone();
-    copy.valueChecker = this.valueChecker.clone();
+    copy.values = this.values.clone();
     copy.sessions = copy.batched(sessions.clone((a, b) => copy.compareVersions(a, b)));
     copy.stalenessMeter = this.stalenessMeter.clone();
     copy.trafficMeter = this.trafficMeter.clone();
@@ -331,10 +331,8 @@ export class Measurer implements Observer {
   switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
     this.epoch = { since: now, switched: true, verdict: 'ok', violations: 0 };
     if (protocol === null) return;
-    this.checkersSinceSwitch.set(
-      this.world.services[service]!.name,
-      new LinearizabilityChecker(true),
-    );
+    const { name } = this.world.services[service]!;
+    this.checkersSinceSwitch.set(name, new LinearizabilityChecker(true));
     this.activeMissedWrites = this.missedWrites;
     this.missedWrites?.switched(now, service, protocol.agreesBy, this.attached());
     this.convergence.onModeSwitch(now, this.attached().replicas);
@@ -360,9 +358,7 @@ export class Measurer implements Observer {
   private checkRegister(event: HistoryEvent, record: OperationRecord): void {
     if (event.type !== 'invoke') this.measureStaleness(event, record);
     this.sessions.push(event, record);
-    const rules = event.type === 'ok' && this.world.valueRules?.get(event.service, event.key);
-    const { history } = this.attached();
-    const wrongValue = rules ? this.valueChecker.push(event, record, rules, history) : null;
+    const wrongValue = this.values.push(event, this.world.valueRules, this.attached().history);
     const inAll = this.checker.push(event, wrongValue);
     const later =
       this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;

@@ -12,7 +12,8 @@ export function protocolSourceOf({ settings }: Pick<Run, 'settings'>): string | 
 }
 
 /** The same run under the protocol in `source`. Await `loadSandbox()` before simulating it. */
-export function withProtocol({ mode: _, ...run }: Run, source: string): Run {
+export function withProtocol(original: Run, source: string): Run {
+  const { mode: _, ...run } = original;
   const others = run.settings.filter(({ path }) => path !== PROTOCOL);
   return { ...run, settings: [...others, { path: PROTOCOL, value: source }] };
 }

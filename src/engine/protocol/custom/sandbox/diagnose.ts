@@ -49,7 +49,7 @@ export function diagnose(thrown: unknown, source: string): ProtocolProblem {
   if (typeof message !== 'string' || typeof name !== 'string')
     return {
       cause: 'exception',
-      detail: typeof thrown === 'object' ? JSON.stringify(thrown) : String(thrown as string),
+      detail: JSON.stringify(thrown) ?? 'undefined',
     };
   if (/^(out of memory|string too long)/.test(message)) return MEMORY;
   if (message === 'stack overflow') return RECURSION;
