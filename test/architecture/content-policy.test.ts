@@ -23,9 +23,11 @@ describe('the Content Security Policy of a built page', () => {
     expect(allowed(page('', '<style>p{}</style>'), 'style-src', true)).toEqual([hash('p{}')]);
   });
 
-  test('has no unsafe-* keyword, host or wildcard', () => {
+  test('has no unsafe-* keyword, host or wildcard, but the single file’s workers may compile WebAssembly', () => {
     for (const singleFile of [true, false]) {
-      expect(policyOf(html, singleFile)).not.toMatch(/unsafe|https?:|\*/);
+      expect(policyOf(html, singleFile).match(/[\w-]*unsafe[\w-]*|https?:|\*/g)).toEqual(
+        singleFile ? ['wasm-unsafe-eval'] : null,
+      );
       expect(policyOf(html, singleFile)).toMatch(/^default-src '(self|none)'; /);
     }
   });

@@ -11,22 +11,22 @@ export const hiLatn: ProblemMessages = {
     unavailable: (p) =>
       `Replica mein ${p.detail} nahi hota. Saade functions likhiye, aur node.now, node.setTimer, node.send aur node.disk se kaam lijiye.`,
     'shared-variable': (p) =>
-      `Shared variable (${p.detail}): replicas ke beech sirf messages ja sakte hain. Jo badalta hai use node.state mein rakhiye, baaki const mein.`,
+      `Shared variable (${p.detail}): replicas ke beech sirf messages ja sakte hain. Jo badalta hai usko node.state mein rakhiye, baaki const mein.`,
     exception: (p) => `Code mein error aaya: ${p.detail}.`,
     'bad-argument': (p) => `node ke method ko galat argument mila: ${p.detail}.`,
     'not-applied': 'Write ke jawab mein wahi version dijiye jo node.apply ne uske liye banaya.',
     'wrong-replica': (p) =>
-      `Yeh request replica ${p.detail} ko mili thi, isliye jawab wahi de sakta hai. Result use message mein bhejiye.`,
+      `Yeh request replica ${p.detail} ko mili thi, isliye jawab wahi de sakta hai. Result usko message mein bhejiye.`,
     'not-json': (p) =>
       `State aur messages JSON hone chahiye, aur JSON mein ${p.detail} nahi hota. Saade objects, arrays, strings aur numbers rakhiye.`,
     'endless-loop': (p) =>
-      `Endless loop: ek event mein ${p.limit} se zyada steps lage. Intezaar karna ho to return kijiye, aur timer ya message aane par aage badhiye.`,
+      `Endless loop: ek event mein ${p.limit} se zyada steps lage. Intezaar karna ho toh return kijiye, aur timer ya message aane par aage badhiye.`,
     recursion: 'Recursion bahut gehra ho gaya: stack overflow hua.',
     memory: (p) => `Memory khatam ho gayi: sandbox mein ${p.limit} MB hain.`,
     'message-storm': (p) =>
-      `Message storm: ek replica ne ek second mein ${p.limit} messages aur timers, ya ${p.megabytes} MB, ki limit paar kar di. Kahin har message se aur messages to nahi ban rahe?`,
+      `Message storm: ek replica ne ek second mein ${p.limit} messages aur timers, ya ${p.megabytes} MB, ki limit paar kar di. Kahin har message se aur messages toh nahi ban rahe?`,
     'too-many-timers': (p) => `Ek replica par ${p.limit} se zyada timers chal rahe hain.`,
-    'too-large': (p) => `${p.detail} bahut bada hai: isme ${p.limit} se zyada characters hain.`,
+    'too-large': (p) => `${p.detail} bahut bada hai: ismein ${p.limit} se zyada characters hain.`,
     atLine: (p) => `Line ${p.line} par: ${p.text}`,
   },
   link: (p) => `Yeh link nahi khul sakta. ${p.reason} Aapka run waisa hi hai.`,
@@ -156,7 +156,7 @@ export const hiLatn: ProblemMessages = {
     'no-voters': (p) =>
       `${p.fieldPath} voters badalta hai, par ${p.otherField} ke protocol mein voters hote hi nahi. Yeh entry off kijiye, ya cp mode lijiye.`,
     'wallets-only': (p) =>
-      `${p.fieldPath} mein jo mode hai, usme sirf wallets rehte hain. ${p.otherField} se baaki tarah ka data hataiye, ya doosra mode chuniye.`,
+      `${p.fieldPath} mein jo mode hai, usmein sirf wallets rehte hain. ${p.otherField} se baaki tarah ka data hataiye, ya doosra mode chuniye.`,
     'nobody-keeps': (p) =>
       `${p.fieldPath} mein "outside" hai, aur clients ${p.otherField} mein har machine se poochte hain: replica banne ke liye koi machine nahi bachti.`,
   },

@@ -24,11 +24,15 @@ const FALLBACK = `${edited(PRIMARY, FORWARD, `${FORWARD} node.state[request.id] 
   function onTimer(node, id) { node.reply(node.state[id], node.apply(node.state[id], node.get('wallet'))); }`;
 
 test.each(CHALLENGES.filter(({ solution }) => solution))(
-  'the solution of $id passes',
+  'the solution of $id passes @ci',
   ({ id, solution, runs }) => {
     expect(resultOf(id, solution!)).toEqual({ kind: 'passed', runCount: runs });
   },
 );
+
+test('a pass says in how many runs', () => {
+  expect(resultOf('always-answer', LOCAL)).toEqual({ kind: 'passed', runCount: 30 });
+});
 
 test('Raft is never wrong either @ci', () => {
   expect(resultOf('never-wrong', example('raft')).kind).toBe('passed');

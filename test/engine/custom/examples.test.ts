@@ -74,9 +74,9 @@ test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (n
   expect(refusingIn(simulation, simulation.scenario, groups)).toEqual({ refusedByHost: {} });
 });
 
-test('raft.js passes drawn runs', () => {
+test.each(PROVE ? [1, 251, 501, 751] : [1])('raft.js passes drawn runs from seed %d', (first) => {
   const profile = customProfile(example('raft'));
-  for (let seed = 1; seed <= (PROVE ? 1000 : 2); seed++)
+  for (let seed = first; seed < first + (PROVE ? 250 : 2); seed++)
     expect(trySeed(seed, profile)?.promise, `seed ${seed}`).toBeUndefined();
 });
 

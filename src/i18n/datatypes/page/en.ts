@@ -142,6 +142,12 @@ export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Message
       own: (p) => `${p.writerName} wrote, then read: the write was missing.`,
       lost: (p) =>
         `${it.changeByAuthor({ clientName: p.writerName, amount: p.amount })} (${formatAmount(p.amount)}) was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
+      wrongAmount: (p) =>
+        `${p.readerName} was told ${formatAmount(p.valueShown)}, where ${formatAmount(p.balance)} is right.`,
+      wrongDecline: (p) =>
+        `${p.readerName} was told no, although ${formatAmount(p.balance)} was enough.`,
+      overdraft: (p) =>
+        `${p.readerName} took more than the ${formatAmount(p.balance)} that remained.`,
       thinAir: (p) =>
         `${p.readerName} was told ${formatAmount(p.valueShown)}, which nobody had ever written.`,
       steps: {

@@ -140,6 +140,11 @@ export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Message
       own: (p) => `${p.writerName} ne write kiya, phir read: apna hi write nahi dikha.`,
       lost: (p) =>
         `${p.writerName} ka ${it.changeName('write', p.amount)} confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica par nahi hai.`,
+      wrongAmount: (p) =>
+        `${p.readerName} ko ${formatAmount(p.valueShown)} bataya gaya, jabki sahi ${formatAmount(p.balance)} hai.`,
+      wrongDecline: (p) =>
+        `${formatAmount(p.balance)} hote hue bhi ${p.readerName} ko mana kar diya gaya.`,
+      overdraft: (p) => `${p.readerName} ne bache hue ${formatAmount(p.balance)} se zyada le liya.`,
       thinAir: (p) =>
         `${p.readerName} ko ${formatAmount(p.valueShown)} bataya gaya, jo kisi ne kabhi likha hi nahi.`,
       steps: {

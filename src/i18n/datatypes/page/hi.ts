@@ -140,6 +140,11 @@ export function forValueKind(name: ValueKind, terms: Terms = {}): Partly<Message
       own: (p) => `${p.writerName} ने write किया, फिर read: अपना ही write नहीं दिखा।`,
       lost: (p) =>
         `${p.writerName} का ${it.changeName('write', p.amount)} कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica पर नहीं है।`,
+      wrongAmount: (p) =>
+        `${p.readerName} को ${formatAmount(p.valueShown)} बताया गया, जबकि सही ${formatAmount(p.balance)} है।`,
+      wrongDecline: (p) =>
+        `${formatAmount(p.balance)} होते हुए भी ${p.readerName} को मना कर दिया गया।`,
+      overdraft: (p) => `${p.readerName} ने बचे हुए ${formatAmount(p.balance)} से ज़्यादा ले लिया।`,
       thinAir: (p) =>
         `${p.readerName} को ${formatAmount(p.valueShown)} बताया गया, जो किसी ने कभी लिखा ही नहीं।`,
       steps: {

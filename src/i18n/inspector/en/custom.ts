@@ -1,4 +1,5 @@
 export const custom = {
+  state: 'State of the replica',
   timers: 'Pending timers',
   printed: 'Log output, newest first',
   modelCard: {

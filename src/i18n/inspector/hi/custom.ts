@@ -1,6 +1,7 @@
 import type { InsideMessages } from '../en/index.ts';
 
 export const custom: InsideMessages['custom'] = {
+  state: 'Replica की स्थिति',
   timers: 'चल रहे टाइमर',
   printed: 'लॉग आउटपुट, सबसे नया पहले',
   modelCard: {

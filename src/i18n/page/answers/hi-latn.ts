@@ -79,7 +79,7 @@ export const hiLatn: AnswerMessages = {
     wrongAmount: (p) =>
       `${p.readerName} ko ${rupees(p.valueShown)} dikhe, jabki sahi amount ${rupees(p.balance)} hai.`,
     wrongDecline: (p) =>
-      `${p.readerName} ka payment decline hua, jabki ${rupees(p.balance)} kaafi the.`,
+      `${p.readerName} ka payment decline hua, jabki ${rupees(p.balance)} ka balance kaafi tha.`,
     overdraft: (p) => `${p.readerName} ne ${rupees(p.balance)} ke balance se zyada pay kar diya.`,
     thinAir: (p) =>
       `${p.readerName} ko ${rupees(p.valueShown)} dikhe, jabki itna balance kabhi tha hi nahi.`,

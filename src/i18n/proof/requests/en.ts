@@ -28,7 +28,7 @@ export const requests = {
   conflicts: (p: Write & { value: string }) =>
     `Conflicts with the ${p.value} that ${p.clientName} wrote at ${p.time}: one copy would not show both.`,
   sameValue: 'Two writes started from the same value.',
-  wrongValue: 'This answer does not follow from the balance that it was based on.',
+  wrongValue: 'This answer does not follow from the value that it was based on.',
   neverWritten: 'A value was read that no successful write had made.',
   lost: 'It was confirmed, so it should have been kept.',
   replaced: (p: Write) =>

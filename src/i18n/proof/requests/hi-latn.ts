@@ -27,7 +27,7 @@ export const requests: typeof en = {
   conflicts: (p) =>
     `${p.clientName} ne ${p.time} par ${p.value} likha tha, usse yeh takrata hai: ek hi copy dono nahi dikha sakti.`,
   sameValue: 'Do writes ek hi value se shuru hue.',
-  wrongValue: 'Yeh jawab jis balance se bana, usse iska hisaab nahi milta.',
+  wrongValue: 'Yeh jawab jis value se bana, usse iska hisaab nahi milta.',
   neverWritten: 'Aisi value padhi gayi jo kisi successful write ne likhi hi nahi thi.',
   lost: 'Yeh confirm hua tha, isliye bacha rehna chahiye tha.',
   replaced: (p) => `${p.clientName} ke ${p.time} wale write ne isko dekhe bina iski jagah le li.`,

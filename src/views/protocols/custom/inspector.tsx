@@ -10,7 +10,7 @@ export function CustomParts({ inspectorContext, inspection }: PartsProps) {
   if (inspection?.protocol !== 'custom') return null;
   const { id, state, disk, versions, keyCount, listLength, lastEntries, timers, printed } =
     inspection as CustomInspection;
-  const { custom: text, inspector } = inspectorContext.textContext.inspectorText;
+  const { custom: text } = inspectorContext.textContext.inspectorText;
   const firstShown = listLength - lastEntries.length;
   const rows: readonly (readonly [string, string | number])[] = [
     ['node.id', id],
@@ -23,10 +23,7 @@ export function CustomParts({ inspectorContext, inspection }: PartsProps) {
   ];
   return (
     <div className="custom-inspector">
-      <FactTable
-        caption={inspector.state}
-        facts={rows.map(([label, value]) => [label, code(value)])}
-      />
+      <FactTable caption={text.state} facts={rows.map(([label, value]) => [label, code(value)])} />
       {printed.length > 0 && (
         <TitledTable
           caption={text.printed}
