@@ -18,6 +18,7 @@ const LABELS: Readonly<Record<Mechanism['view'], readonly string[]>> = {
     'sold',
     'oversold',
     'rate',
+    'full',
   ],
   log: [...OF_REQUESTS, 'leader', 'follower', 'replica', 'down', 'discarded', 'unanswered'],
   lanes: OF_REQUESTS,

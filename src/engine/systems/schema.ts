@@ -35,7 +35,7 @@ const MOST = {
   readings: 128,
   claims: 128,
   chapters: 8,
-  columns: 3,
+  columns: 4,
   tries: 16,
   steps: 64,
   endings: 32,

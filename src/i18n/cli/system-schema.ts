@@ -13,7 +13,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
     'The table’s columns where no chapter gives them, each perhaps with a condition that must hold.',
   views: 'The keys between which the viewer can switch.',
   sliders: 'Settings with a few named steps, which combine with any choice.',
-  chapters: 'Groups of demos that share a table, each with up to three readings as its columns.',
+  chapters: 'Groups of demos that share a table, each with up to four readings as its columns.',
   clock: 'The time of day in the story: how much of the run one of its hours is.',
   mechanism: 'The view under the map: a queue, a log for each replica, request lanes, or values.',
   boards:
@@ -92,7 +92,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
   'steps[].action':
     'What the step does: a timeline entry without its time, or repair, mode, strategy, settings, compare or speed.',
   'steps[].say': 'The text key of the caption, which appears once the step has had its effect.',
-  'steps[].pause': 'Accepted for older files. It has no effect.',
+  'steps[].pause': 'Stops at this step even if it has no caption.',
   'action.name': 'The name of the strategy to switch to.',
   'action.strategy': 'The strategy under which the same run is added to the table.',
   'action.factor': 'The playback speed: simulated seconds for each real second.',

@@ -45,6 +45,7 @@ export const en = {
   line: {
     retrying: 'clients must retry',
     inTime: 'answered in time',
+    othersWait: 'but others still wait',
     inFault: 'during the fault',
     but: 'but',
     withoutDown: 'at servers that are up',

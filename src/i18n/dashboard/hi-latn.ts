@@ -46,6 +46,7 @@ export const hiLatn: DashboardMessages = {
   line: {
     retrying: 'retry chal rahe hain',
     inTime: 'time par jawab',
+    othersWait: 'baaki intezaar mein',
     inFault: 'fault ke dauraan',
     but: 'lekin',
     withoutDown: 'sirf chalu servers par',

@@ -45,6 +45,7 @@ export const hi: DashboardMessages = {
   line: {
     retrying: 'retry चल रहे हैं',
     inTime: 'समय पर जवाब',
+    othersWait: 'बाक़ी इंतज़ार में हैं',
     inFault: 'ख़राबी के दौरान',
     but: 'लेकिन',
     withoutDown: 'सिर्फ़ चालू सर्वरों पर',

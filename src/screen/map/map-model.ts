@@ -83,7 +83,8 @@ export function mapModel(
   const { groups, recentRepair } = state.summary;
   return {
     signs: shown,
-    places: shown.length > 0 ? unnamedPlaces(words, state.scenario, shown) : [],
+    places:
+      shown.length > 0 && !storyMap?.isCompact ? unnamedPlaces(words, state.scenario, shown) : [],
     lags: storyMap ? {} : lagsOf(gathered),
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
     clients: state.summary.phones

@@ -55,7 +55,7 @@ function Figures() {
   const grade = outcomeGrade(outcomes);
   // The table and the mechanism view have the counts, so this only says what the share is of.
   const qualifier = (): string => {
-    if (overdue > 0) return words.outcomes.count.overdue({ count: overdue });
+    if (overdue > 0) return text.othersWait;
     if (retrying > 0) return '';
     if (down > 0) return text.withoutDown;
     if (firstTry && firstTry.answered < firstTry.closed)
@@ -95,7 +95,7 @@ function Figures() {
         <small>
           {isBroken ? (
             <b data-grade="bad">
-              {verdict.text !== verdicts.unchecked && text.but} <GradeMark grade="bad" />{' '}
+              <GradeMark grade="bad" /> {verdict.text !== verdicts.unchecked && `${text.but} `}
               {systemMessage(shell, `reading.${broken}`) ?? broken}
             </b>
           ) : (

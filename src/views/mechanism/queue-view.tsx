@@ -101,7 +101,7 @@ export function QueueView({ labels, snapshot }: Props) {
         <div>
           <p>
             {named(['waiting'])}
-            {isFull && <strong>{queue.full}</strong>}
+            {isFull && <strong>{labels.custom('full') ?? queue.full}</strong>}
           </p>
           <div className="queue-line" data-full={isFull || undefined}>
             <Marks

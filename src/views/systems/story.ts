@@ -29,7 +29,7 @@ interface StoryState {
 
 /** Free play starts this long before the demo did, to leave time for a cut. */
 const LEAD_IN = 3_000_000;
-const LATEST_QUESTION = 6_000_000;
+export const LATEST_QUESTION = 6_000_000;
 
 const CLOSED: StoryState = {
   source: null,

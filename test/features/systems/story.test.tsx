@@ -185,7 +185,7 @@ it('a step with `pause` and no caption stops the demo under the caption before i
   file.tries[0].steps.push({ after: 12 * SECOND, pause: true });
   const { steps } = await startDemo(await openFile(JSON.stringify(file)), 'async');
   expect(steps.at(-1)).toMatchObject({
-    at: file.tries[0].from + 12 * SECOND,
+    at: 17 * SECOND,
     textKeys: steps.at(-2)!.textKeys,
   });
 });

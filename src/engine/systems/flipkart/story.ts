@@ -42,9 +42,8 @@ const cart = (id: string, cartsWithLamp: number): Demo => ({
   mechanism: { view: 'values', id: 'cart' },
   steps: [
     { action: edits('asha-cart', 'add', 'toaster') },
-    { wait: ms(100), action: edits('asha-cart', 'add', 'kettle') },
-    { wait: ms(400), action: cut },
-    { wait: ms(500), action: edits('asha-cart', 'add', 'lamp'), say: 'say.lamp' },
+    { wait: ms(500), action: cut },
+    { wait: ms(1), action: edits('asha-cart', 'add', 'lamp'), say: 'say.lamp' },
     { wait: ms(1000), action: edits('ravi-cart', 'remove', 'toaster'), say: 'say.toaster' },
     { wait: ms(1000), action: repair },
     on(`try.${id}.3`, ['carts-with-toaster', 'is', 0], ['carts-with-lamp', 'is', cartsWithLamp]),

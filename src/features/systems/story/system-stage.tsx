@@ -9,7 +9,7 @@ import { useBreakpoint } from '../../../kit/use-breakpoint.ts';
 import { useSubject } from '../../../kit/use-subject.ts';
 import { FreeBar } from '../../../screen/bar/bar.tsx';
 import { LazyMechanism } from '../../../views/mechanism/lazy-mechanism.tsx';
-import { actorsOf } from '../../../views/systems/story.ts';
+import { LATEST_QUESTION, actorsOf } from '../../../views/systems/story.ts';
 import { Countdown } from './countdown.tsx';
 import { DemoColumn } from './demo-column.tsx';
 import { FreeColumn } from './free-column.tsx';
@@ -68,11 +68,17 @@ export function Column() {
     return () => screen.setState({ storyMap: null });
   }, [screen, isFree, demo, leaderName, system, isCompact]);
   if (!source || !text) return null;
+  // The view would count requests from long before the story begins.
+  const isTooEarly = isAtQuestion && (demo?.from ?? 0) > LATEST_QUESTION;
   const isDemoView =
     !isFree || service === undefined || service === (demo?.view ?? system.views?.[0])?.service;
   return (
     <>
-      <div className="system-mechanism">
+      <div
+        className="system-mechanism"
+        data-at-question={isAtQuestion || undefined}
+        hidden={isTooEarly}
+      >
         {isFree && <Countdown />}
         <LazyMechanism mechanism={isDemoView ? (demo?.mechanism ?? system.mechanism) : undefined} />
       </div>

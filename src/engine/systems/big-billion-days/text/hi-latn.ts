@@ -52,7 +52,7 @@ export const text = {
   'mechanism.room-first.waiting': 'ki baari hai',
   'mechanism.retry.title': 'Rush ke payments',
   'mechanism.stock.summary': 'Har shehar apni adhoori ginti se bechta hai.',
-  'mechanism.room-first.summary': 'Waiting room har second kareeb 35 ko andar bhejta hai.',
+  'mechanism.room-first.summary': 'Waiting room utne hi bhejta hai jitne leader sambhal sake.',
   'mechanism.retry.ok': 'confirm',
   'mechanism.retry.summary': 'Timeout par bhi paise kat sakte hain. Do baar kate: {charged-twice}',
   'reading.buyers-unanswered': 'Mana ya timeout',

@@ -52,7 +52,7 @@ export const text = {
   'mechanism.room-first.waiting': 'की बारी है',
   'mechanism.retry.title': 'रश के पेमेंट',
   'mechanism.stock.summary': 'हर शहर अपनी अधूरी गिनती से बेचता है।',
-  'mechanism.room-first.summary': 'वेटिंग रूम हर सेकंड क़रीब 35 को अंदर भेजता है।',
+  'mechanism.room-first.summary': 'वेटिंग रूम उतने ही भेजता है जितने leader सँभाल सके।',
   'mechanism.retry.ok': 'कन्फ़र्म',
   'mechanism.retry.summary': 'timeout पर भी पैसे कट सकते हैं। दो बार कटे: {charged-twice}',
   'reading.buyers-unanswered': 'मना या timeout',

@@ -32,7 +32,7 @@ export const text = {
   'say.toaster': 'In Hyderabad, Ravi removes the toaster.',
   'try.cart': 'Newest cart wins',
   'try.cart.next': 'Share a cart',
-  'try.cart.3': 'Repaired. Ravi’s cart is newer, and replaces Asha’s.',
+  'try.cart.3': 'Repaired. Ravi’s empty cart is newer, so it wins.',
   'try.cart.rule': 'Picking a winner drops the other edit.',
   'end.cart': 'The price: Asha’s lamp is gone, and nobody tells her.',
   'try.cart-merge': 'Merge the edits',

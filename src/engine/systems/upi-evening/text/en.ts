@@ -9,7 +9,7 @@ export const text = {
   question: 'One bank is cut off at the peak. Must the others fail too?',
   setting:
     'All payments between banks pass through the switch, one service on three servers. After 15 s with no result, a phone says Pending and keeps checking the status.',
-  answer: 'No. Backing off protects them, and a breaker limits Pending.',
+  answer: 'No. Back off, and stop calling a bank that is silent.',
   'say.cut': 'Bengaluru bank is cut off. Its payments will hang.',
   'try.storm': 'Keep asking',
   'try.storm.next': 'Cut the bank off',
@@ -38,7 +38,8 @@ export const text = {
   'mechanism.outage.rate': 'payments/s',
   'mechanism.outage.waiting': 'under way',
   'mechanism.outage.summary': 'Refused between the two healthy banks: {bystanders-refused}',
-  'mechanism.outage.declined': 'lacked money',
+  'mechanism.outage.declined': 'not paid',
+  'mechanism.outage.full': '+ checks: full',
   'reading.refused-by-overload': 'Refused by overload',
   'end.none-pending': 'Payments so far: {payments}, none Pending.',
   'end.pending': 'Were Pending: {timed-out}. Paid since: {paid-late}, reversed: {reversed-late}.',

@@ -9,7 +9,7 @@ export const text = {
   question: 'Peak par ek bank kat gaya. Kya baaki bhi fail honge?',
   setting:
     'Banks ke beech har payment ek hi service, switch, se jaata hai. 15 s tak nateeja na mile, toh phone Pending dikhakar status poochhne lagta hai.',
-  answer: 'Nahi. Backoff baaki banks ko bachata hai, aur breaker Pending ka dher nahi lagne deta.',
+  answer: 'Nahi. Ruk-ruk kar poochhiye, aur chup bank ko payment mat bhejiye.',
   'say.cut': 'Bengaluru bank kat gaya. Uske payments atkenge.',
   'try.storm': 'Poochhte rehna',
   'try.storm.next': 'Bank ki line kaatiye',
@@ -38,7 +38,8 @@ export const text = {
   'mechanism.outage.rate': 'payments/s',
   'mechanism.outage.waiting': 'chal rahe',
   'mechanism.outage.summary': 'Do chalu banks ke beech mana hue: {bystanders-refused}',
-  'mechanism.outage.declined': 'mein paise kam',
+  'mechanism.outage.declined': 'nahi hue',
+  'mechanism.outage.full': '+ checks: full',
   'reading.refused-by-overload': 'Overload se mana',
   'end.none-pending': 'Ab tak payments: {payments}, koi Pending nahi.',
   'end.pending':
