@@ -2,16 +2,17 @@ import { useState } from 'react';
 import type { Lesson } from '../../engine/index.ts';
 import { PageSection } from '../../kit/page.tsx';
 import { useRunTitle } from '../../kit/use-run-title.ts';
+import { lessonsOf } from '../../app/lesson/lessons.ts';
+import type { ShellContext } from '../../kit/context.ts';
 import { NUMBERED, TALKS, stopsOf } from '../../app/lesson/talks.ts';
 import { Button, QuietButton } from '../../kit/buttons.tsx';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { Radio, Select } from '../../kit/inputs.tsx';
 import { useLazy } from '../../kit/lazy.ts';
 import type { Load } from '../../kit/lazy.ts';
-import type { Texts } from '../../kit/load-system.ts';
 import { PLAYGROUNDS, playgroundOf } from '../../app/state/destinations.ts';
 import { openSystem } from '../../views/systems/open-system.ts';
-import { useLessonTextContext, useLessons, useProgress } from '../../views/lessons/kit.ts';
+import { useLessonTextContext, useProgress } from '../../views/lessons/kit.ts';
 import { enterPresenterView } from './presenter/presenter.ts';
 import { usePageAddress } from '../../views/share/page-address.ts';
 import { ReachNote } from '../../views/share/reach-note.tsx';
@@ -27,41 +28,25 @@ type Subject = keyof LessonTextContext['text']['hall']['subjects'];
 
 const USUAL_TALK = 20;
 
-const loadSystemTexts: Load<Texts> = async (language) =>
-  (await import('../../kit/load-system.ts')).loadTexts(language);
-
-export function PresentSection() {
-  const context = useLessonTextContext();
-  const shell = useShell();
-  const { actions } = shell.app;
-  const lessons = useLessons();
-  const { lesson: openLesson, talkMinutes } = useProgress();
-  const runTitle = useRunTitle();
-  const isOpening = useApp(inOpening);
-  const isPlayground = useApp((state) => playgroundOf(state) !== null);
-  const open = isOpening ? 'opening' : isPlayground ? 'playground' : 'current';
-  const [chosen, choose] = useState<Subject | null>(talkMinutes > 0 ? 'talk' : null);
-  const subject = chosen ?? open;
-  const [minutes, setMinutes] = useState(talkMinutes || USUAL_TALK);
-  const [lessonIndex, setLessonIndex] = useState(0);
-  const [system, setSystem] = useState<string | null>(null);
-  const systemTexts = useLazy(subject === 'system' ? loadSystemTexts : null);
-  if (!context) return null;
-  const { hall: text } = context.text;
-  const lesson = NUMBERED[lessonIndex]!;
-  const systems = Object.entries(systemTexts ?? {})
+const loadSystemNames: Load<readonly (readonly [id: string, name: string])[]> = async (language) =>
+  Object.entries(await (await import('../../kit/load-system.ts')).loadTexts(language))
     .filter(([id]) => !Object.hasOwn(PLAYGROUNDS, id))
-    .map(([id, { name = id }]) => [id, name] as const);
-  const systemId = system ?? systems[0]?.[0] ?? '';
-  // Talks and handouts are made of lessons.
-  const hasLessons = hasPanel('learn');
-  const subjects: readonly Subject[] = [
-    ...(open === 'current' ? (['current'] as const) : []),
-    'playground',
-    'opening',
-    ...(hasLessons ? (['talk', 'lesson'] as const) : []),
-    ...(hasPanel('systems') ? (['system'] as const) : []),
-  ];
+    .map(([id, { name = id }]) => [id, name]);
+
+interface Choice {
+  readonly subject: Subject;
+  readonly minutes: number;
+  readonly lesson: Lesson;
+  readonly systemId: string;
+}
+
+function startPresenting(
+  shell: ShellContext,
+  { subject, minutes, lesson, systemId }: Choice,
+): void {
+  const { actions, store } = shell.app;
+  const lessons = lessonsOf(shell.app);
+  const isPlayground = playgroundOf(store.getState()) !== null;
   const start: Readonly<Record<Subject, () => void>> = {
     current: () => actions.openPanel(null),
     playground: () => (isPlayground ? actions.openPanel(null) : actions.openPlayground('mumbai')),
@@ -73,26 +58,39 @@ export function PresentSection() {
     lesson: () => lessons.start({ lesson, stepIndex: 0 }),
     system: () => openSystem(shell.app, systemId),
   };
-  const present = (): void => {
-    actions.dismissNotice();
-    start[subject]();
-    enterPresenterView(shell, () => subject === 'talk' && actions.openPanel('intro'));
-  };
+  actions.dismissNotice();
+  start[subject]();
+  enterPresenterView(shell, () => subject === 'talk' && actions.openPanel('intro'));
+}
+
+export function PresentSection() {
+  const context = useLessonTextContext();
+  const shell = useShell();
+  const { lesson: openLesson, talkMinutes } = useProgress();
+  const runTitle = useRunTitle();
+  const isOpening = useApp(inOpening);
+  const isPlayground = useApp((state) => playgroundOf(state) !== null);
+  const open = isOpening ? 'opening' : isPlayground ? 'playground' : 'current';
+  const [chosen, choose] = useState<Subject | null>(talkMinutes > 0 ? 'talk' : null);
+  const subject = chosen ?? open;
+  const [minutes, setMinutes] = useState(talkMinutes || USUAL_TALK);
+  const [lessonIndex, setLessonIndex] = useState(0);
+  const [system, setSystem] = useState<string | null>(null);
+  const systems = useLazy(subject === 'system' ? loadSystemNames : null) ?? [];
+  if (!context) return null;
+  const { hall: text } = context.text;
+  const lesson = NUMBERED[lessonIndex]!;
+  const systemId = system ?? systems[0]?.[0] ?? '';
+  const present = (): void => startPresenting(shell, { subject, minutes, lesson, systemId });
   const openTitle = openLesson ? titleOf(context, openLesson) : runTitle;
   const handoutOf =
     subject === 'lesson' ? lesson : (subject === 'current' && openLesson) || minutes;
   return (
     <PageSection title={text.present} hint={text.presentHint}>
-      <fieldset className="teach-subjects">
-        <legend className="sr-only">{text.subject}</legend>
-        {subjects.map((each) => (
-          <Radio key={each} name="subject" checked={each === subject} onChange={() => choose(each)}>
-            <span>
-              <b>{text.subjects[each][0]}</b> <small>{text.subjects[each][1] ?? openTitle}</small>
-            </span>
-          </Radio>
-        ))}
-      </fieldset>
+      <Subjects
+        {...{ context, subject, choose }}
+        openTitle={open === 'current' ? openTitle : null}
+      />
       <div className="teach-start">
         {subject === 'talk' && (
           <Select<number>
@@ -121,13 +119,13 @@ export function PresentSection() {
             onChange={setSystem}
           />
         )}
-        <Button disabled={subject === 'system' && !systemTexts} onClick={present}>
+        <Button disabled={subject === 'system' && systems.length === 0} onClick={present}>
           {text.start}
         </Button>
       </div>
       {(subject === 'talk' || subject === 'lesson') && <p className="second">{text.how}</p>}
       {/* The key discards a handout that was prepared for another subject. */}
-      {hasLessons && (
+      {hasPanel('learn') && (
         <Notes
           key={`${subject} ${minutes} ${lessonIndex}`}
           context={context}
@@ -135,6 +133,36 @@ export function PresentSection() {
         />
       )}
     </PageSection>
+  );
+}
+
+function Subjects(props: {
+  readonly context: LessonTextContext;
+  readonly subject: Subject;
+  /** Null if what is open has a choice of its own. */
+  readonly openTitle: string | null;
+  readonly choose: (subject: Subject) => void;
+}) {
+  const { subject, openTitle, choose } = props;
+  const { hall: text } = props.context.text;
+  const subjects: readonly Subject[] = [
+    ...(openTitle === null ? [] : (['current'] as const)),
+    'playground',
+    'opening',
+    ...(hasPanel('learn') ? (['talk', 'lesson'] as const) : []),
+    ...(hasPanel('systems') ? (['system'] as const) : []),
+  ];
+  return (
+    <fieldset className="teach-subjects">
+      <legend className="sr-only">{text.subject}</legend>
+      {subjects.map((each) => (
+        <Radio key={each} name="subject" checked={each === subject} onChange={() => choose(each)}>
+          <span>
+            <b>{text.subjects[each][0]}</b> <small>{text.subjects[each][1] ?? openTitle}</small>
+          </span>
+        </Radio>
+      ))}
+    </fieldset>
   );
 }
 

@@ -85,29 +85,9 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
         )}
       <div aria-live="polite" aria-atomic="true">
         <div className="lesson-worlds" hidden={!exercise}>
-          {[messages.pays(payer), messages.paysNot(payer)].map((name, index) => {
-            const world = worlds?.[index];
-            return (
-              <button
-                key={name}
-                type="button"
-                disabled={!world}
-                aria-pressed={world === progress.shownProofRun}
-                onClick={() => grader.tryProofAnswer(position, world?.pays)}
-              >
-                <b>
-                  <Tick status={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
-                </b>{' '}
-                {world && lostIn(world, textContext)}
-                {world && (
-                  <small>
-                    {' '}
-                    {world === progress.shownProofRun ? messages.onMap : messages.showIt}
-                  </small>
-                )}
-              </button>
-            );
-          })}
+          {[messages.pays(payer), messages.paysNot(payer)].map((name, index) => (
+            <WorldButton key={name} {...{ textContext, progress, name }} world={worlds?.[index]} />
+          ))}
         </div>
         <p className="lesson-seeds">
           {exercise ? messages.tried({ triedCount, combinationCount }) : all.bet.marking}{' '}
@@ -122,5 +102,34 @@ export function ReplyExercise({ textContext, progress }: StepProps) {
         </div>
       )}
     </div>
+  );
+}
+
+function WorldButton({
+  textContext,
+  progress,
+  name,
+  world,
+}: Pick<StepProps, 'textContext' | 'progress'> & {
+  readonly name: string;
+  readonly world: ProofWorld | undefined;
+}) {
+  const { desk: messages } = textContext.text;
+  const { grader } = useLessons();
+  return (
+    <button
+      type="button"
+      disabled={!world}
+      aria-pressed={world === progress.shownProofRun}
+      onClick={() => grader.tryProofAnswer(progress.triedAnswerIndexes.at(-1)!, world?.pays)}
+    >
+      <b>
+        <Tick status={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
+      </b>{' '}
+      {world && lostIn(world, textContext)}
+      {world && (
+        <small> {world === progress.shownProofRun ? messages.onMap : messages.showIt}</small>
+      )}
+    </button>
   );
 }

@@ -23,31 +23,11 @@ const HINT_AFTER_MS = 60_000;
 const WORTH_TRYING = 5;
 
 export function LessonTask(props: StepProps) {
-  const { textContext, progress, lesson, step } = props;
+  const { textContext, progress, step } = props;
   const { task: text } = textContext.text;
-  const { player } = useShell().app;
-  const { grader } = useLessons();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
-  const {
-    goal,
-    hint,
-    may,
-    solution,
-    hands: maxInterventions,
-    offers = [],
-    space = [],
-  } = step.exercise!;
-  const [open, setOpen] = useState<'hint' | 'means' | null>(null);
-  useEffect(() => {
-    const timer = setTimeout(() => setOpen((now) => now ?? 'hint'), HINT_AFTER_MS);
-    return () => clearTimeout(timer);
-  }, []);
-  const turn = (part: typeof open) => ({
-    'aria-expanded': open === part,
-    onClick: () => setOpen(open === part ? null : part),
-  });
-  const settings = space.length > 0 ? settingCombinations(space).length : 0;
+  const { goal, may, hands: maxInterventions, offers = [], space = [] } = step.exercise!;
   const isOpen = !progress.solution && !progress.shownSolution;
   return (
     <div className="lesson-below lesson-task">
@@ -88,6 +68,34 @@ export function LessonTask(props: StepProps) {
           ))}
         </div>
       )}
+      <Aids {...props} isOpen={isOpen} />
+    </div>
+  );
+}
+
+function Aids({
+  textContext,
+  progress,
+  lesson,
+  step,
+  isOpen,
+}: StepProps & { readonly isOpen: boolean }) {
+  const { task: text } = textContext.text;
+  const { player, actions } = useShell().app;
+  const { grader } = useLessons();
+  const { goal, hint, solution, space = [] } = step.exercise!;
+  const [open, setOpen] = useState<'hint' | 'means' | null>(null);
+  useEffect(() => {
+    const timer = setTimeout(() => setOpen((now) => now ?? 'hint'), HINT_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  const turn = (part: typeof open) => ({
+    'aria-expanded': open === part,
+    onClick: () => setOpen(open === part ? null : part),
+  });
+  const settings = space.length > 0 ? settingCombinations(space).length : 0;
+  return (
+    <>
       <div className="lesson-aids" data-slide="omit">
         {settings >= WORTH_TRYING && !progress.shownSolution && (
           <button type="button" className="link" onClick={() => actions.openPanel('cells')}>
@@ -125,7 +133,7 @@ export function LessonTask(props: StepProps) {
             </p>
           ))}
       </div>
-    </div>
+    </>
   );
 }
 
