@@ -79,11 +79,13 @@ const numbersIn = (texts: string[]): string[] => texts.join(' ').match(/\d+(?:[.
 
 /** The slide lacks no text of the screen, and has no number that the screen lacks. */
 async function expectScreenOn(svg: string, page: Page, pageNumber?: number): Promise<void> {
-  const slide = textIn(svg);
+  // A smaller map shortens this name.
+  const inFull = (text: string) => squeezed(text).replaceAll('NarimanPt', 'NarimanPoint');
+  const slide = inFull(textIn(svg));
   await expect(async () => {
     const texts = await textsOnScreen(page, CONTENT);
     expect(texts.length).toBeGreaterThan(5);
-    expect(texts.filter((text) => !slide.includes(squeezed(text)))).toEqual([]);
+    expect(texts.filter((text) => !slide.includes(inFull(text)))).toEqual([]);
     const numbers = numbersIn(await textsOnScreen(page, '.stage'));
     const drawn = numbersIn(linesIn(svg));
     const chosen = numbersIn(await page.locator('.stage option:checked').allTextContents());

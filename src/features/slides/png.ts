@@ -1,35 +1,46 @@
+import { tag } from './svg/markup.ts';
 import { until } from './wait.ts';
 
-const PNG_WIDTH = 2560;
-const PROBE_WIDTH = 320;
+const [WIDTH, HEIGHT] = [1280, 720];
+const DENSITY = 2;
+const CELL = 40;
 
 export const svgUrl = (svg: string): string =>
   `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
 
-async function imageOf(svg: string): Promise<HTMLImageElement> {
+function contextOf(width: number, height: number): CanvasRenderingContext2D {
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  return canvas.getContext('2d', { willReadFrequently: true })!;
+}
+
+/**
+ * An image is decoded before its embedded fonts are. They then arrive one by one, with no event, and until then their
+ * text is invisible. So one letter of each font file stands in a strip below the slide, and is waited for.
+ */
+async function imageWithFonts(svg: string, signal: AbortSignal): Promise<HTMLImageElement> {
+  const letters = ['a', '₹', ...(/\p{Script=Devanagari}/u.test(svg) ? ['अ'] : [])];
+  const font = { 'font-family': getComputedStyle(document.body).fontFamily, 'font-size': CELL / 2 };
+  const strip = letters.map((letter, i) =>
+    tag('text', { x: (i + 0.25) * CELL, y: HEIGHT + 0.75 * CELL, ...font }, letter),
+  );
+  const frame = { xmlns: 'http://www.w3.org/2000/svg', width: WIDTH, height: HEIGHT + CELL };
   const image = new Image();
-  image.src = svgUrl(svg);
+  image.src = svgUrl(tag('svg', frame, svg + strip.join('')));
   await image.decode();
+  const probe = contextOf(letters.length * CELL, CELL);
+  await until(() => {
+    // The margin keeps the slide's lower edge out of the probe.
+    probe.drawImage(image, 0, -HEIGHT - 4);
+    return letters.every((_, i) => probe.getImageData(i * CELL, 0, CELL, CELL).data.some(Boolean));
+  }, signal);
   return image;
 }
 
-function canvasOf(image: HTMLImageElement, width: number): HTMLCanvasElement {
-  const canvas = document.createElement('canvas');
-  canvas.width = width;
-  canvas.height = (width * image.height) / image.width;
-  canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
-  return canvas;
-}
-
 export async function pngOf(svg: string, signal: AbortSignal): Promise<Blob> {
-  const image = await imageOf(svg);
-  // An image can be decoded before its embedded fonts are, and until then its text is invisible.
-  const textless = await imageOf(svg.replace('</title>', '$&<style>text{display:none}</style>'));
-  const blank = canvasOf(textless, PROBE_WIDTH).toDataURL();
-  await until(() => canvasOf(image, PROBE_WIDTH).toDataURL() !== blank, signal);
+  const image = await imageWithFonts(svg, signal);
+  const context = contextOf(WIDTH * DENSITY, HEIGHT * DENSITY);
+  context.drawImage(image, 0, 0, image.width * DENSITY, image.height * DENSITY);
   return new Promise((resolve, reject) => {
-    canvasOf(image, PNG_WIDTH).toBlob((blob) =>
-      blob ? resolve(blob) : reject(new Error('no PNG')),
-    );
+    context.canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('no PNG'))));
   });
 }
