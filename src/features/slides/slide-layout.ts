@@ -6,9 +6,9 @@ type Undo = () => void;
 const VIEWPORT_LENGTH = /([\d.]+)[dsl]?v(w|h|min|max)\b/g;
 
 function* rulesIn(list: CSSRuleList): Generator<CSSRule> {
-  for (const rule of list) {
-    yield rule;
-    if ('cssRules' in rule) yield* rulesIn(rule.cssRules as CSSRuleList);
+  for (const cssRule of list) {
+    yield cssRule;
+    if ('cssRules' in cssRule) yield* rulesIn(cssRule.cssRules as CSSRuleList);
   }
 }
 
@@ -60,9 +60,9 @@ export class SlideLayout {
     for (const sheet of document.styleSheets) {
       if (this.fixed.has(sheet)) continue;
       this.fixed.add(sheet);
-      for (const rule of rulesIn(sheet.cssRules)) {
-        if (rule instanceof CSSMediaRule) this.undo.push(...fixQuery(rule, view));
-        else if (rule instanceof CSSStyleRule) this.undo.push(...fixLengths(rule, view));
+      for (const cssRule of rulesIn(sheet.cssRules)) {
+        if (cssRule instanceof CSSMediaRule) this.undo.push(...fixQuery(cssRule, view));
+        else if (cssRule instanceof CSSStyleRule) this.undo.push(...fixLengths(cssRule, view));
       }
     }
   }

@@ -7,7 +7,7 @@ export const hiLatn: SlidesMessages = {
   subject: 'Kiski slides banani hain',
   current: (p) => `Abhi khula hai: ${p.title}`,
   talk: (p) => `${p.minutes} minute ka lecture`,
-  elsewhere: 'Kisi system ya apne demo ki slides chahiye, to use kholkar Share dabaiye.',
+  elsewhere: 'Kisi system ya apne demo ki slides chahiye, toh usko kholkar Share dabaiye.',
   png: 'PNG save kijiye',
   svg: 'SVG save kijiye',
   print: 'Saare steps print kijiye',
