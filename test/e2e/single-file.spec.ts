@@ -1,9 +1,8 @@
+import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { launch } from 'puppeteer-core';
-import { build } from 'vite';
-import { publicUrl } from '../../src/build/public-url.ts';
 import { en } from '../../src/i18n/en.ts';
 import { findFirefox } from '../find-browsers.mjs';
 import { CHECKER_CATALOGUES, check, openHistories } from './steps/histories.ts';
@@ -16,13 +15,11 @@ const folder = join(root, 'node_modules/.cache/cap-local/single');
 const address = pathToFileURL(join(folder, 'cap-local.html')).href;
 
 test.describe.configure({ mode: 'serial' });
-test.beforeAll(async () => {
-  await build({
-    root,
-    mode: 'single',
-    logLevel: 'error',
-    plugins: [publicUrl('https://example.org/cap')],
-    build: { outDir: folder, emptyOutDir: true },
+// In a process of its own: this one has loaded React's development build, which the first frame cannot use.
+test.beforeAll(() => {
+  execFileSync('npx', ['vite', 'build', '--mode', 'single', '--outDir', folder, '--emptyOutDir'], {
+    cwd: root,
+    env: { ...process.env, CAP_LOCAL_URL: 'https://example.org/cap' },
   });
 });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
