@@ -5,6 +5,7 @@ import { contentPolicy, workerPolicy } from './src/build/content-policy.ts';
 import { customMedia } from './src/build/custom-media.ts';
 import { firstFramePlugin } from './src/build/first-frame.ts';
 import { FIRST_LOAD } from './src/build/first-load.ts';
+import { manual } from './src/build/manual/plugin.ts';
 import { networkFile } from './src/build/network-file.ts';
 import { offline } from './src/build/offline.ts';
 import { oldBrowser } from './src/build/old-browser.ts';
@@ -120,6 +121,12 @@ export default defineConfig(({ mode }) =>
         plugins: [singleFile(), contentPolicy({ isSingleFile: true })],
       })
     : mergeConfig(config, {
-        plugins: [offline(), contentPolicy({ isSingleFile: false }), workerPolicy(), networkFile()],
+        plugins: [
+          manual(),
+          offline(),
+          contentPolicy({ isSingleFile: false }),
+          workerPolicy(),
+          networkFile(),
+        ],
       }),
 );

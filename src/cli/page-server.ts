@@ -5,23 +5,11 @@ import type { OutgoingHttpHeaders, Server } from 'node:http';
 import { extname } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { WORKER_POLICY } from '../build/content-policy.ts';
+import { contentTypeOf } from '../build/content-types.ts';
 import { NETWORK_PATH } from '../build/network-file.ts';
 import type { Site } from './site.ts';
 
-const TYPES: Readonly<Record<string, string>> = {
-  '.css': 'text/css',
-  '.html': 'text/html;charset=utf-8',
-  '.js': 'text/javascript',
-  '.json': 'application/json',
-  '.map': 'application/json',
-  '.png': 'image/png',
-  '.svg': 'image/svg+xml',
-  '.txt': 'text/plain',
-  '.webmanifest': 'application/manifest+json',
-  '.woff2': 'font/woff2',
-};
-
-const COMPRESSED = new Set(['.png', '.woff2']);
+const COMPRESSED = new Set(['.png', '.webp', '.woff2']);
 
 interface Representation {
   readonly body: Buffer;
@@ -34,7 +22,7 @@ type Served = (gzip: boolean) => Representation;
 function served(path: string, body: Buffer): Served {
   const hash = createHash('sha256').update(body).digest('base64url');
   const headers = {
-    'Content-Type': TYPES[extname(path)] ?? 'application/octet-stream',
+    'Content-Type': contentTypeOf(path),
     'Cache-Control': 'no-cache',
     Vary: 'Accept-Encoding',
     ...(path.startsWith('/assets/') && { 'Content-Security-Policy': WORKER_POLICY }),
@@ -74,6 +62,8 @@ export function pageServer(site: Site['files'], network: () => readonly string[]
     const file = found?.(acceptsGzip(headers['accept-encoding']));
     if (method !== 'GET' && method !== 'HEAD') {
       response.writeHead(405, { Allow: 'GET, HEAD' }).end();
+    } else if (files.has(`${path}/index.html`)) {
+      response.writeHead(301, { Location: `${path}/` }).end();
     } else if (file === undefined) {
       response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');
     } else if (headers['if-none-match'] === file.headers.ETag) {

@@ -1,5 +1,5 @@
 /** What `systems --starter` prints. It is kept as text, because its layout and comments are part of it. */
-export const STARTER = `{ // Edit this file, then drop it on the page. The manual: src/engine/systems/your-own.md
+export const STARTER = `{ // Edit this file, then drop it on the page. See "Systems" in the manual.
   "version": 1,
   "scenario": {
     "name": "gold", "duration": "60 s",

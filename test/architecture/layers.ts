@@ -163,6 +163,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'shell/features.ts': ['kit/feature.ts', 'features/index.ts', 'features/*/feature.ts'],
   '*.tsx': [...FEATURE, 'shell/', 'worker/base/'],
 
+  'build/manual/': ['node:', 'vite', 'marked', 'github-slugger', 'build/content-types.ts'],
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],
   'cli/': [...CLI, '@valibot/to-json-schema', 'commander', 'd3-dsv', 'leven'],
   'cli/*.mjs': ['node:', 'vite'],
@@ -171,6 +172,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'node:',
     'cli/site.ts',
     'build/content-policy.ts',
+    'build/content-types.ts',
     'build/network-file.ts',
   ],
   // Only the repository's own entry point has the `bench` command.

@@ -18,7 +18,9 @@ const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 /** Patterns that classify a documented command. The first match wins. */
 const KINDS = {
   quick:
-    /^npm run (?:--silent )?(simulate|check|swarm|battery|systems|decide|schema)\b(?: --(?= ))?/,
+    /^npm run (?:--silent )?(simulate|check|swarm|battery|systems|decide|grade|schema)\b(?: --(?= ))?/,
+  /** Writes the input of a later command. */
+  input: /^(printf|echo) .* >>? [\w.]+$/,
   server: /^npm (start|run dev)\b/,
   /** Never run here: these commands start the suite that contains this test. */
   suite: /^npm (test|run prove( -- --part \S+)?)$/,
@@ -31,7 +33,7 @@ const KINDS = {
 type Kind = keyof typeof KINDS;
 const kindOf = (command: string): Kind | undefined =>
   (Object.keys(KINDS) as Kind[]).find((kind) => KINDS[kind].test(command));
-const RUN_HERE: readonly unknown[] = PROVE ? ['quick', 'server', 'slow'] : ['quick'];
+const RUN_HERE: readonly unknown[] = ['quick', 'input', ...(PROVE ? ['server', 'slow'] : [])];
 
 function shortened(command: string, code: number): string {
   // A command that is expected to fail keeps all its runs, which it may need to find a violation.
@@ -48,6 +50,10 @@ function shortened(command: string, code: number): string {
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-manual-'));
 
+/** The manual writes commands as an installed package takes them. */
+const inClone = (command: string): string =>
+  command.replace(/^cap-local (\w+)/, 'npm run --silent $1 --');
+
 /** Calls the launcher as its npm script does, which saves starting npm and installing a copy of the sources. */
 const withoutNpm = (command: string): string =>
   command.replace(KINDS.quick, (_, name) => `node '${join(root, 'src/cli/launch.mjs')}' ${name}`);
@@ -58,7 +64,7 @@ beforeAll(async () => {
     await shellOrThrow('npm ci', folder);
     if (existsSync(join(folder, 'dist'))) throw new Error('`npm ci` must not build the app');
   } else {
-    symlinkSync(join(root, 'test'), join(folder, 'test'));
+    for (const name of ['src', 'test']) symlinkSync(join(root, name), join(folder, name));
     mkdirSync(join(folder, 'public'));
   }
 }, LONG);
@@ -67,7 +73,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }), LONG);
 const WITH_COMMANDS = PAGES.filter((page) => commandsOf(page).length > 0);
 
 describe.each(WITH_COMMANDS)('the shell commands shown in the documentation page $path', (page) => {
-  const commands = commandsOf(page);
+  const commands = commandsOf(page).map((each) => ({ ...each, command: inClone(each.command) }));
 
   // Save the manual page's named JSON examples as files, because its commands may refer to them.
   beforeAll(() => {

@@ -77,13 +77,11 @@ test('every page of the manual can be reached from the README', () => {
   expect(PAGES.map(({ path }) => path).filter((path) => !reached.has(path))).toEqual([]);
 });
 
-describe('the JSON examples in the engine’s manual, each merged into a complete scenario', () => {
-  const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
-  // Skip the pages on lessons and metrics, whose JSON examples are not scenarios.
-  const examples = PAGES.filter(({ path }) =>
-    /^src\/engine\/(?!lesson\/|reading\/)/.test(path),
-  ).flatMap(({ path, text }) =>
-    blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
+describe('the JSON examples in the manual, each merged into a complete scenario', () => {
+  const [complete] = blocksOf(pageAt('src/docs/scenarios.md').text, 'json');
+  // Skip the pages on decisions and readings, whose JSON examples are not scenarios.
+  const examples = PAGES.filter(({ path }) => /^src\/docs\/(?!decide|readings)/.test(path)).flatMap(
+    ({ path, text }) => blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
   );
 
   test.each(examples)('in the page %s, JSON example %i parses and runs', (_, __, json) => {

@@ -13,9 +13,12 @@ const below = (folder: string): string[] =>
     .filter((file) => file.endsWith('.md'))
     .map((file) => `${folder}/${file.replaceAll('\\', '/')}`);
 
-export const PAGES: readonly Page[] = ['README.md', ...below('src'), ...below('test')].map(
-  (path) => ({ path, text: readFileSync(join(root, path), 'utf8') }),
-);
+export const PAGES: readonly Page[] = [
+  'README.md',
+  ...below('.github'),
+  ...below('src'),
+  ...below('test'),
+].map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
 
 export const pageAt = (path: string): Page => PAGES.find((page) => page.path === path)!;
 

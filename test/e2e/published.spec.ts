@@ -6,6 +6,7 @@ import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { exportCommand } from '../../src/cli/export.ts';
 import { fragmentOf, openFreePlay, runOf } from './run-by-link.ts';
+import { expectAccessible } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
 const exportSite = exportCommand(fileURLToPath(new URL('../../dist', import.meta.url)));
@@ -72,4 +73,40 @@ test('links and embeds made in a local copy open on the site under its sub-path,
   await page.goto('about:blank');
   await page.goto(link);
   await expect(page.getByRole('region', metrics)).toContainText('₹700 was paid');
+});
+
+test('the manual opens from Tools and Settings under a sub-path, and its unvisited pages open offline', async ({
+  page,
+}, info) => {
+  const host = await staticHost(info.outputPath());
+  const site = `${host.origin}/courses/cap/`;
+  await exportSite([info.outputPath('courses/cap')]);
+  const link = { name: /^Manual/ };
+
+  // Before the app has run, so that the host answers and not the service worker.
+  await page.goto(`${site}manual/systems.html`);
+  await expect(page.locator('main img')).toHaveJSProperty('naturalWidth', 1280);
+  await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toBeAttached();
+  await expectAccessible(page);
+
+  await page.goto(`${site}?tools`);
+  await expect(page.getByRole('main').getByRole('link', link)).toHaveJSProperty(
+    'href',
+    `${site}manual/`,
+  );
+  await page.getByRole('button', { name: 'Settings', exact: true }).click();
+  const fromSettings = page.locator('.settings').getByRole('link', link);
+  await expect(fromSettings).toBeVisible();
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  expect(host.missing).toEqual([]);
+
+  host.close();
+  const [manual] = await Promise.all([page.context().waitForEvent('page'), fromSettings.click()]);
+  await manual.setViewportSize({ width: 360, height: 640 });
+  await manual.emulateMedia({ colorScheme: 'dark' });
+  await manual.getByRole('link', { name: 'Decide', exact: true }).click();
+  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Decide');
+  await expect(manual.locator('main img')).toHaveJSProperty('naturalWidth', 1280);
+  await expect(manual.locator('html')).toHaveJSProperty('scrollWidth', 360);
+  await expectAccessible(manual);
 });

@@ -68,9 +68,9 @@ it('a sheet opens above a page, and Back and Escape each undo one step', async (
   const app = await renderFreePlay();
   const page = await app.openPanel('tools');
   await userEvent.click(get.button('Settings'));
-  click('Manual');
-  click('Back', await find.dialog('Manual'));
-  expect(get.button('Manual')).toHaveFocus();
+  click('Quick help');
+  click('Back', await find.dialog('Quick help'));
+  expect(get.button('Quick help')).toHaveFocus();
   press('Escape');
   expect(get.page('Tools')).toBe(page);
   expect(get.button('Settings')).toHaveFocus();

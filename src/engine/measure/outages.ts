@@ -1,4 +1,4 @@
-/** Finds outages in the history. The longest is the measured recovery time (RTO); see README.md. */
+/** Finds outages in the history. The longest is the measured recovery time (RTO); see docs/measures.md. */
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';

@@ -18,7 +18,7 @@ export const feature: Feature = {
     },
     {
       id: 'manual',
-      title: { en: 'Manual', 'hi-Latn': 'Manual', hi: 'मैनुअल' },
+      title: { en: 'Quick help', 'hi-Latn': 'Jhatpat madad', hi: 'झटपट मदद' },
       overPage: true,
       preload: true,
       load: async () => (await import('./sheets.ts')).Manual,

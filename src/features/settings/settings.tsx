@@ -7,6 +7,7 @@ import { Checkbox, Radio } from '../../kit/inputs.tsx';
 import { usePanelWords } from '../../views/panel-words.tsx';
 import { Panel } from '../../kit/panel/panel.tsx';
 import { DestinationMenu } from '../../screen/navigation/destinations.tsx';
+import { ManualLink } from '../../screen/navigation/manual-link.tsx';
 import { panelTitle } from '../../kit/registry.ts';
 import './settings.css';
 
@@ -20,6 +21,7 @@ export function SettingsPanel() {
   const page = useApp((state) => state.page);
   const isEmbedded = useApp((state) => state.embedded);
   const isPresenting = useScreen((state) => state.isPresenterView);
+  const hasHeader = !isEmbedded && !isPresenting;
   const fullscreen = () => {
     actions.openPanel(page);
     document.documentElement.requestFullscreen().catch(() => undefined);
@@ -27,8 +29,8 @@ export function SettingsPanel() {
   return (
     <Panel title={words.bar.settings}>
       <div className="settings">
-        {/* These two views have no header, so its menu and languages are here. */}
-        {(isEmbedded || isPresenting) && (
+        {/* An embed and presenter view have no header, so its menu and languages are here. */}
+        {!hasHeader && (
           <>
             <DestinationMenu />
             <LanguageChips />
@@ -61,6 +63,7 @@ export function SettingsPanel() {
             <b>{panelTitle(panel, language)}</b>
           </RowButton>
         ))}
+        {hasHeader && <ManualLink className="panel-row" />}
       </div>
     </Panel>
   );

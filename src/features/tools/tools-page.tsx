@@ -1,6 +1,7 @@
 import { Page } from '../../kit/page.tsx';
 import { useShell } from '../../kit/context.ts';
 import { DescribedLink } from '../../screen/navigation/destinations.tsx';
+import { ManualLink } from '../../screen/navigation/manual-link.tsx';
 import { pagesUnder, panelTitle } from '../../kit/registry.ts';
 
 /** Lists the tools where the header has no space for their menu. */
@@ -12,6 +13,7 @@ export function ToolsPage() {
         {pagesUnder('tools').map(({ id }) => (
           <DescribedLink key={id} to={id} className="page-card" />
         ))}
+        <ManualLink className="page-card" />
       </nav>
     </Page>
   );

@@ -1,5 +1,6 @@
 /** Finds the base URL for shared links and QR codes, and which devices can open it. */
 import { useEffect, useState } from 'react';
+import { publicUrl } from './public-url.ts';
 
 export interface PageAddress {
   /** The page's URL without query and fragment. */
@@ -14,10 +15,6 @@ const LOOPBACK = /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|\[::ff
 const ANSWER_MS = 3000;
 
 const shownUrl = (): string => location.href.replace(/[?#].*$/s, '');
-
-/** The address that the site was published with (build/public-url.ts), or '' if it has none. */
-const publicUrl = (): string =>
-  globalThis.document?.querySelector<HTMLMetaElement>('meta[name="public-url"]')?.content ?? '';
 
 const baseUrl = (): string => publicUrl() || shownUrl();
 

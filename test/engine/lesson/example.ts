@@ -3,11 +3,9 @@ import { join } from 'node:path';
 import type { Lesson } from '../../../src/engine/index.ts';
 import { readLessonText } from '../../../src/app/lesson/links.ts';
 
-export const PAGE = readFileSync(
-  join(import.meta.dirname, '../../../src/engine/lesson/README.md'),
-  'utf8',
-);
-export const EXAMPLE = /```json\n(.*?)```/s.exec(PAGE)![1]!;
+const DOCS = join(import.meta.dirname, '../../../src/docs');
+export const PAGE = readFileSync(join(DOCS, 'lesson-files.md'), 'utf8');
+export const EXAMPLE = readFileSync(join(DOCS, 'example-lesson.json'), 'utf8');
 
 export function lessonOf(text: string): Lesson {
   const read = readLessonText(text);

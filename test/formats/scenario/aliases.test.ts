@@ -224,7 +224,7 @@ test('the manual lists every alias beside its released name', () => {
     ]),
     ...(itemAliases ? pairsIn(itemAliases) : []),
   ];
-  const page = source('src/formats/scenario/aliases.md').replaceAll(' ', '');
+  const page = source('src/docs/aliases.md').replaceAll(' ', '');
   const pairs = [
     ...[SYSTEM_ALIASES, LESSON_ALIASES, DECISION_ALIASES].flatMap(pairsIn),
     ...READING_ALIASES,

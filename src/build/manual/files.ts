@@ -1,0 +1,76 @@
+/** Turns src/docs into the files of manual/. Throws for a dead link, and for a page that the contents omit. */
+import { posix } from 'node:path';
+import { layout } from './layout.ts';
+import type { Page, Section } from './layout.ts';
+import { renderArticle } from './markdown.ts';
+
+export const DOCS = 'src/docs';
+const CONTENTS = 'README.md';
+const STYLES = ['src/kit/fonts.css', 'src/kit/tokens.css', 'src/build/manual/manual.css'];
+
+export interface Sources {
+  /** The names of the Markdown files in `DOCS`. */
+  readonly pages: readonly string[];
+  /** Reads a file by its path in the repository, or throws. */
+  readonly read: (path: string) => Buffer;
+}
+
+const hrefOf = (name: string): string =>
+  name === CONTENTS ? './' : name.replace(/\.md$/, '.html');
+
+/** Each heading of the contents page is a section, and each item of its list begins with a link to a page. */
+function sectionsOf(contents: string, pages: ReadonlyMap<string, Page>): Section[] {
+  const [, ...parts] = contents.split(/^## /m);
+  const sections = parts.map((part) => ({
+    title: part.split('\n')[0]!,
+    pages: Array.from(part.matchAll(/^- \[.*?\]\((.*?)\)/gm), ([, name]) => pages.get(name!)!),
+  }));
+  for (const [name, page] of pages) {
+    if (name !== CONTENTS && !sections.some((section) => section.pages.includes(page)))
+      throw new Error(`${DOCS}/${CONTENTS} does not list ${name}`);
+  }
+  return sections;
+}
+
+export function manualFiles({ pages: names, read }: Sources): Map<string, string | Buffer> {
+  const files = new Map<string, string | Buffer>();
+  const pageLinks: { from: string; href: string }[] = [];
+  const textOf = (name: string): string => String(read(`${DOCS}/${name}`));
+
+  /** Ships a linked file, and returns its address. Vite already copies public/ to the site's root. */
+  function include(path: string): string {
+    const body = read(path);
+    if (path.startsWith('public/')) return path.replace('public', '..');
+    const name = path.startsWith(`${DOCS}/`) ? path.slice(DOCS.length + 1) : posix.basename(path);
+    files.set(name, body);
+    return name;
+  }
+
+  function resolve(from: string, href: string): string {
+    if (!/^#|\.md(#|$)/.test(href)) return include(posix.join(DOCS, href));
+    pageLinks.push({ from, href });
+    return href.replace(/^[^#]+/, hrefOf);
+  }
+
+  const pages = new Map<string, Page>();
+  for (const name of names) {
+    const article = renderArticle(textOf(name), (href) => resolve(name, href));
+    pages.set(name, { ...article, href: hrefOf(name) });
+  }
+  for (const { from, href } of pageLinks) {
+    const [name, anchor] = href.split('#');
+    const target = pages.get(name || from);
+    if (!target || (anchor && !target.headings.some(({ id }) => id === anchor)))
+      throw new Error(`${DOCS}/${from} links to ${href}, which is not in the manual`);
+  }
+
+  const sections = sectionsOf(textOf(CONTENTS), pages);
+  for (const [name, page] of pages)
+    files.set(name === CONTENTS ? 'index.html' : page.href, layout(page, sections));
+  const styles = STYLES.map((path) => String(read(path))).join('\n');
+  files.set(
+    'manual.css',
+    styles.replaceAll(/@fontsource[^']+/g, (font) => include(`node_modules/${font}`)),
+  );
+  return files;
+}

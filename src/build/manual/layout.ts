@@ -1,0 +1,61 @@
+/** The HTML around an article. It has no script; content-policy.ts adds its policy. */
+import type { Article } from './markdown.ts';
+
+export interface Page extends Article {
+  readonly href: string;
+}
+
+export interface Section {
+  readonly title: string;
+  readonly pages: readonly Page[];
+}
+
+const list = (items: readonly string[]): string =>
+  `<ul>${items.map((item) => `<li>${item}</li>`).join('')}</ul>`;
+
+const link = ({ href, title }: Page, attributes = ''): string =>
+  `<a href="${href}"${attributes}>${title}</a>`;
+
+function contents(current: Page, sections: readonly Section[]): string {
+  const entry = (page: Page) => link(page, page === current ? ' aria-current="page"' : '');
+  return sections.map(({ title, pages }) => `<p>${title}</p>${list(pages.map(entry))}`).join('');
+}
+
+function withOutline({ html, headings }: Page): string {
+  const links = headings
+    .filter(({ depth }) => depth === 2)
+    .map((heading) => `<a href="#${heading.id}">${heading.html}</a>`);
+  if (links.length < 4) return html;
+  const outline = `<nav class="outline" aria-label="On this page">${list(links)}</nav>`;
+  return html.replace('</h1>', (end) => end + outline);
+}
+
+export function layout(page: Page, sections: readonly Section[]): string {
+  const order = sections.flatMap(({ pages }) => pages);
+  const index = order.indexOf(page);
+  const [previous, next] = [order[index - 1], order[index + 1]];
+  return `<!doctype html>
+<html lang="en">
+  <head>
+    <meta charset="utf-8" />
+    <meta name="viewport" content="width=device-width, initial-scale=1" />
+    <title>${page.title}${index < 0 ? '' : ' · CAP Local manual'}</title>
+    <link rel="icon" href="../icon.svg" />
+    <link rel="stylesheet" href="manual.css" />
+  </head>
+  <body>
+    <header>
+      <a href="./"><img src="../icon.svg" alt="" />Manual: contents</a>
+      <a href="../">Open CAP Local</a>
+    </header>
+    <main>
+      ${withOutline(page)}
+      <nav class="neighbours" aria-label="Previous and next page">
+        ${previous ? link(previous, ' rel="prev"') : ''}${next ? link(next, ' rel="next"') : ''}
+      </nav>
+    </main>
+    <nav class="contents" aria-label="Contents">${contents(page, sections)}</nav>
+  </body>
+</html>
+`;
+}

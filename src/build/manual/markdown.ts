@@ -1,0 +1,48 @@
+/** Renders one page of Markdown, with the same anchors as on GitHub. */
+import Slugger from 'github-slugger';
+import { Marked, Renderer } from 'marked';
+
+export interface Heading {
+  readonly depth: number;
+  readonly id: string;
+  readonly html: string;
+}
+
+export interface Article {
+  readonly title: string;
+  readonly html: string;
+  readonly headings: readonly Heading[];
+}
+
+/** `resolve` gives the address on the site of each relative link and picture. */
+export function renderArticle(markdown: string, resolve: (href: string) => string): Article {
+  const slugger = new Slugger();
+  const headings: Heading[] = [];
+  const marked = new Marked({
+    walkTokens: (token) => {
+      if ((token.type === 'link' || token.type === 'image') && !/^https?:/.test(token.href))
+        token.href = resolve(token.href);
+    },
+    renderer: {
+      heading({ depth, text, tokens }) {
+        const [id, html] = [slugger.slug(text), this.parser.parseInline(tokens)];
+        headings.push({ depth, id, html });
+        return `<h${depth} id="${id}">${html}</h${depth}>\n`;
+      },
+      // A placeholder such as <file> would vanish if it were taken for a tag.
+      html: ({ text }) => text.replaceAll('<', '&lt;'),
+      image(token) {
+        return `<a href="${token.href}">${Renderer.prototype.image.call(this, token)}</a>`;
+      },
+      // Tables and code may scroll sideways, which the keyboard can do only if they take the focus.
+      table(token) {
+        return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`;
+      },
+      code(token) {
+        return Renderer.prototype.code.call(this, token).replace('<pre>', '<pre tabindex="0">');
+      },
+    },
+  });
+  const html = marked.parse(markdown, { async: false });
+  return { title: headings[0]?.html ?? '', html, headings };
+}

@@ -1,0 +1,141 @@
+/** Takes the manual's pictures and the README's animation. Each waits for what its caption claims. */
+import { fileURLToPath } from 'node:url';
+import { expect, test } from '@playwright/test';
+import type { Page } from '@playwright/test';
+import sharp from 'sharp';
+import { STARTER } from '../../../src/cli/system-starter.ts';
+import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
+import { en as decide } from '../../../src/i18n/decide/en.ts';
+import { en as words } from '../../../src/i18n/en.ts';
+import { openFreePlay } from '../../e2e/run-by-link.ts';
+import { consistency } from '../../e2e/steps/dashboard.ts';
+import { button, modeRadioLabel } from '../../e2e/steps/page.ts';
+import { lineAcross } from '../../e2e/steps/strokes.ts';
+
+const SLOW = { timeout: 180_000 };
+const FRAME_MS = 125;
+
+const pathOf = (name: string): string =>
+  fileURLToPath(new URL(`../../../src/docs/pictures/${name}`, import.meta.url));
+
+async function save(page: Page, name: string): Promise<void> {
+  const picture = await page.screenshot({ animations: 'disabled' });
+  await sharp(picture)
+    .webp({ quality: 80 })
+    .toFile(pathOf(`${name}.webp`));
+}
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Screenshots have no mouse pointer. */
+const POINTER = Buffer.from(
+  '<svg width="26" height="36"><path d="M2 2v27l7-6 5 11 5-2-5-11h9z" stroke="white" stroke-width="2"/></svg>',
+);
+
+/** Steps the page's clock from frame to frame, so that a slow machine makes the same animation. */
+class Recording {
+  private readonly frames: Buffer[] = [];
+  private pointer: Point = { x: 120, y: 420 };
+  private readonly page: Page;
+
+  constructor(page: Page) {
+    this.page = page;
+  }
+
+  async play(frames: number): Promise<void> {
+    for (let frame = 0; frame < frames; frame++) {
+      await this.page.clock.runFor(2 * FRAME_MS);
+      const { x, y } = this.pointer;
+      const picture = sharp(await this.page.screenshot({ animations: 'disabled' }));
+      picture.composite([{ input: POINTER, left: Math.round(x), top: Math.round(y) }]);
+      this.frames.push(await picture.toBuffer());
+    }
+  }
+
+  async moveTo(to: Point, frames: number): Promise<void> {
+    for (let left = frames; left > 0; left--) {
+      const { x, y } = this.pointer;
+      this.pointer = { x: x + (to.x - x) / left, y: y + (to.y - y) / left };
+      await this.page.mouse.move(this.pointer.x, this.pointer.y, { steps: 3 });
+      await this.play(1);
+    }
+  }
+
+  async save(name: string): Promise<void> {
+    const delay = this.frames.map(() => FRAME_MS).with(-1, 2000);
+    await sharp(this.frames, { join: { animated: true } })
+      .gif({ delay, dither: 0, interFrameMaxError: 8, effort: 4 })
+      .toFile(pathOf(name));
+  }
+}
+
+test('drag, toggle and watch', async ({ page }) => {
+  await page.clock.install();
+  await openFreePlay(page, './?playground');
+  await expect(consistency({ page })).toContainText('Linearizable');
+  const [start, ...stroke] = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2000);
+  const recording = new Recording(page);
+  await recording.moveTo(start!, 6);
+  await page.mouse.down();
+  for (const point of stroke) await recording.moveTo(point, Math.ceil(8 / stroke.length));
+  await page.mouse.up();
+  await recording.play(30);
+  await expect(page.locator('.map-stage')).toContainText(/refuses/i);
+  await save(page, 'partition-cp');
+
+  const toggle = (await modeRadioLabel({ page, words, language: 'en' }, 'ap').boundingBox())!;
+  await recording.moveTo({ x: toggle.x + toggle.width * 0.8, y: toggle.y + toggle.height / 2 }, 5);
+  await page.mouse.down();
+  await page.mouse.up();
+  await recording.play(26);
+  await expect(consistency({ page })).toContainText(/not linearizable/i);
+  await save(page, 'partition-ap');
+
+  await page.clock.resume();
+  await page
+    .getByRole('button', { name: /See why/ })
+    .first()
+    .click();
+  await expect(page.getByRole('button', { name: /Show the moment/ })).toBeVisible();
+  await save(page, 'proof');
+  await page.close();
+  await recording.save('drag-toggle-watch.gif');
+});
+
+test('a lesson’s bet', async ({ page }) => {
+  await page.goto('./#pending-3');
+  await expect(page.locator('.lesson[data-content=bet]')).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  await save(page, 'lesson');
+});
+
+test('the starter system', async ({ page }) => {
+  await openFreePlay(page, './?playground');
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const dropped = new DataTransfer();
+    dropped.items.add(new File([text], 'mine.json'));
+    return dropped;
+  }, STARTER);
+  await page.dispatchEvent('main', 'drop', { dataTransfer });
+  await page.getByRole('button', { name: /Show me/ }).click();
+  await expect(page.getByText(/is never wrong/).first()).toBeVisible(SLOW);
+  await page
+    .getByRole('button', { name: /Show the old price/ })
+    .last()
+    .click();
+  await expect(page.getByText(/but may be out of date/).first()).toBeVisible(SLOW);
+  await save(page, 'system');
+});
+
+test('a recommendation', async ({ page }) => {
+  await page.goto('./?decide');
+  await expect(button({ page }, decide.extra.add)).toBeVisible(SLOW);
+  await page
+    .getByRole('region', { name: decide.verdict.label })
+    .evaluate((verdict) => verdict.scrollIntoView());
+  await save(page, 'decide');
+});
