@@ -109,7 +109,7 @@ test('drag, toggle and watch', async ({ page }) => {
 test('a lesson’s bet', async ({ page }) => {
   await page.goto('./#pending-3');
   await expect(page.locator('.lesson[data-content=bet]')).toBeVisible();
-  await page.waitForLoadState('networkidle');
+  await expect(page.locator('.system-mechanism')).toContainText(/\w/);
   await save(page, 'lesson');
 });
 
