@@ -61,7 +61,7 @@ export function lampsOf({
   const lamps = replicas?.some(({ refusalText }) => !refusalText)
     ? replicas.map((replica) => replica.statusLight)
     : [statusLight];
-  return detail && lamps.every((lamp) => lamp === 'running') ? [] : lamps;
+  return detail && lamps.every((lamp) => lamp === 'running' || lamp === 'read-only') ? [] : lamps;
 }
 
 export function Lamps(props: {

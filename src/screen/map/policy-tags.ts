@@ -28,6 +28,7 @@ export function policyTags(
   text: SystemText | undefined,
   signs: readonly SignModel[],
   isSmall: boolean,
+  isStory = false,
 ): DataTag[] {
   if (!state.summary.policyChanges) return [];
   const name = ruleNamer(state, text);
@@ -40,7 +41,13 @@ export function policyTags(
         )
         .map(({ changes }) => changes.at(-1));
       const names = latest.map((change) => name(change?.rule ?? null));
-      return [...new Set(names)].filter(Boolean).map((level): DataTag => {
+      const levels = [...new Set(names)].filter(Boolean);
+      const countOf = (level: string) => names.filter((one) => one === level).length;
+      // A story gives each city one tag: the level of most of its replicas, in the story's words.
+      const shown = isStory
+        ? levels.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, 1)
+        : levels;
+      return shown.map((level): DataTag => {
         const alike = latest.filter((_, index) => names[index] === level);
         const seen = alike[0]?.rule && alike[0].seen && signalsText(words, alike[0].seen);
         const short = alike.length < latest.length ? `${alike.length}× ${level}` : level;
@@ -51,7 +58,7 @@ export function policyTags(
           host,
           tone,
           fullText,
-          text: isSmall ? short : fullText,
+          text: isStory ? (text?.[`level.${level}`] ?? level) : isSmall ? short : fullText,
         };
       });
     },

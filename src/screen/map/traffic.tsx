@@ -167,7 +167,7 @@ export function MapTraffic(props: TrafficProps) {
   const levels =
     isStory && isVoted(mode)
       ? []
-      : policyTags(words, { scenario, summary, mode }, system?.text, signs, isSmall || isStory);
+      : policyTags(words, { scenario, summary, mode }, system?.text, signs, isSmall, isStory);
   const texts = [
     ...levels,
     ...(flowContext ? dataTags(flowContext, summary, signs, isSmall) : []).filter(

@@ -82,12 +82,17 @@ function collapseOneWayCuts(
   return scenario.cuts.reduce((pairs, cut) => {
     const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
     if (own.length === 0 || !own.every((pair) => pairs.some(isPair(...pair)))) return pairs;
-    const isUnheard = (site: string | undefined): boolean =>
-      scenario.hosts.some((host) => host.site === site && cut.groups[0]!.hosts.includes(host.id));
+    // A cable may end at a junction that has no host, so follow the links that the cut leaves whole.
+    const unheard = new Set(
+      scenario.hosts.filter(({ id }) => cut.groups[0]!.hosts.includes(id)).map(({ site }) => site),
+    );
+    for (const site of unheard)
+      for (const { id, a, b } of scenario.fibres)
+        if (!cut.fibres.includes(id) && (a === site || b === site)) unheard.add(a).add(b);
     const cables = layout.cables
       .filter(({ fibre }) => cut.fibres.includes(fibre))
       .map(({ fibre, a, b }): Pair =>
-        isUnheard(scenario.fibres.find(({ id }) => id === fibre)?.a) ? [a, b] : [b, a],
+        unheard.has(scenario.fibres.find(({ id }) => id === fibre)!.a) ? [a, b] : [b, a],
       );
     return [...pairs.filter((pair) => !own.some(isPair(...pair))), ...cables];
   }, blocked);

@@ -75,7 +75,7 @@ function Call(props: {
     return (
       <>
         <Bar from={from} to={at(0.1)} tone="ok" />
-        <Bar from={at(0.1)} to={to} tone={tone} note={note} />
+        <Bar from={at(0.1)} to={to} tone={call.answer ? tone : 'wait'} note={note} />
       </>
     );
   return (
@@ -135,7 +135,11 @@ export function CallsView({
               isPlain
             />
             <span className="lanes-track">
-              <Bar {...timing.phone} tone={TONES[ticket.mark ?? 'sent']} />
+              <Bar
+                {...timing.phone}
+                {...(trail.operation.outcome === 'unknown' && { note: text.queue.places.pending })}
+                tone={TONES[ticket.mark ?? 'sent']}
+              />
             </span>
             <span className="mechanism-status">
               <span>
@@ -162,7 +166,7 @@ export function CallsView({
                         key={id}
                         call={call}
                         {...timing.of(id)}
-                        tone={TONES[mark]}
+                        tone={mark === 'declined' && call.answer?.yes ? 'ok' : TONES[mark]}
                         note={isUnacknowledged(id) && flowText.text.trail.replyLost}
                       />
                     )

@@ -76,6 +76,9 @@ export function QueueView({ labels, snapshot }: Props) {
     tone: 'plain',
     count: Math.ceil((total - counts.notAsked - counts.waitingRoom) / scale),
   } as const;
+  const retries = Math.min(departed.count, Math.ceil(retried / scale));
+  // Once everybody has asked, the left side only tells who had to ask again.
+  const isOver = !load && total > 0 && counts.notAsked + counts.waitingRoom === 0;
   const away = occupied(hasStock ? [...TURNED_AWAY, 'declined'] : TURNED_AWAY);
   const answered: QueuePlace[] = ['ok', ...occupied(['declined', 'stale', 'late'])];
   return (
@@ -83,18 +86,32 @@ export function QueueView({ labels, snapshot }: Props) {
       labels={labels}
       title={load ? queue.requests(total) : queue.people(total)}
       legend={scale > 1 ? queue.scale(scale) : load ? queue.oneRequest : queue.onePerson}
-      summary={[
-        admissionRate > 0 && queue.admits(admissionRate),
-        !load && `${count(retried)} ${queue.retried}`,
-      ]
-        .filter(Boolean)
-        .join(' · ')}
+      summary={admissionRate > 0 && queue.admits(admissionRate)}
     >
       <div className="queue-view">
         <div>
-          {load ? <Load labels={labels} load={load} /> : <p>{named(['notAsked'])}</p>}
-          {hasRoom && <p>{named(['waitingRoom'])}</p>}
-          {!load && <Marks groups={[...groups(['waitingRoom', 'notAsked']), departed]} />}
+          {load ? (
+            <Load labels={labels} load={load} />
+          ) : (
+            <p>
+              {!isOver && named(['notAsked'])}
+              {(isOver || retried > 0) && (
+                <Count n={retried} tone="wait">
+                  {queue.retried}
+                </Count>
+              )}
+            </p>
+          )}
+          {hasRoom && !isOver && <p>{named(['waitingRoom'])}</p>}
+          {!load && (
+            <Marks
+              groups={[
+                ...groups(['waitingRoom', 'notAsked']),
+                { ...STYLES.retrying, count: retries },
+                { ...departed, count: departed.count - retries },
+              ]}
+            />
+          )}
 
           {hasRoom && load && <Marks groups={groups(['waitingRoom'])} />}
         </div>

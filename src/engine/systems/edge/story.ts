@@ -81,6 +81,7 @@ const payments = (strategy: string, result: Condition): Demo => ({
   strategy,
   variant: 'phones',
   ...START,
+  mechanism: { view: 'values', id: 'paying' },
   steps: [
     { ...CUT, say: `try.${strategy}.1` },
     { after: ms(3000), action: pays('ravi', 400), say: `try.${strategy}.2` },

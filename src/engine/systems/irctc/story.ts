@@ -24,6 +24,8 @@ const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: TEN_O_CLOCK,
+  // The mechanism view draws each city's share.
+  boards: strategy === 'split' ? [] : ['delhi'],
   steps: [{ say: `try.${id}.1` }, ...steps],
   endings: [{ say: `end.${id}` }],
 });
@@ -32,6 +34,7 @@ const withMumbaiCutOff = (demo: Demo): Demo => ({
   ...demo,
   chapter: 'cut',
   variant: 'cut',
+  boards: [],
   mechanism: { view: 'queue', service: '*', id: 'cut' },
 });
 

@@ -27,7 +27,7 @@ const storm = (id: string, setup: Setup, effect: Condition, say = `try.${id}.3`)
   id,
   ...setup,
   from: ms(9500),
-  mechanism: { view: 'lanes', from: 'partition', span: ms(250) },
+  mechanism: { view: 'lanes', by: 'time', id: 'storm', from: 'partition' },
   steps: [
     { say: `try.${id}.1` },
     { when: [['since-cut', '>=', 1]], say: 'say.storm' },
@@ -62,7 +62,6 @@ export const STORY: SystemStory = {
     ].map((demo): Demo => ({
       ...demo,
       chapter: 'links',
-      mechanism: { view: 'lanes', by: 'time', id: 'links', from: 'partition' },
     })),
   ],
   endings: [

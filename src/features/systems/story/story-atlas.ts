@@ -1,9 +1,16 @@
 /** Fits the map to a story: what takes no part in it is not drawn, and leaves its room to the rest. */
 import type { Scenario } from '../../../engine/index.ts';
 import type { MapAtlas } from '../../../map/atlas/mumbai.ts';
+import { cornersOf } from '../../../map/components/scenario-atlas.ts';
 
 /** A network that spans fewer degrees of latitude would be lost in a map of the whole country. */
-const REGIONAL_SPAN = 10;
+const REGIONAL_SPAN = 12;
+/** The least span in degrees by which a region can still be recognised. */
+const LEAST_SPAN = 8;
+/** On a phone, racks and banks keep this share of their height above or below their city. */
+const FLATTENED = 0.3;
+/** A pin in the west stands outside the network, where it covers no cable. */
+const WESTERN_PIN = { dx: -0.7, dy: -2 };
 
 interface StoryParts {
   readonly clients: readonly string[];
@@ -14,6 +21,9 @@ interface StoryParts {
 
 const filtered = <T>(all: Readonly<Record<string, T>>, isShown: (id: string) => boolean) =>
   Object.fromEntries(Object.entries(all).filter(([id]) => isShown(id)));
+
+const mapped = <T, U>(all: Readonly<Record<string, T>>, change: (one: T) => U) =>
+  Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));
 
 function hiddenNodes({ sites, hosts, clients, fibres }: Scenario, story: StoryParts): string[] {
   const active = clients.filter(({ id, workload }) => workload ?? story.clients.includes(id));
@@ -28,18 +38,6 @@ function hiddenNodes({ sites, hosts, clients, fibres }: Scenario, story: StoryPa
   return [...hidden, ...hosts.filter(({ site }) => hidden.includes(site)).map(({ id }) => id)];
 }
 
-/** A phone's map is wide and low, so each label goes level with its node, on the nearer side. */
-function signsBeside(hosts: MapAtlas['hosts']): MapAtlas['signs'] {
-  const longitudes = Object.values(hosts).map(([longitude]) => longitude);
-  const middle = (Math.min(...longitudes) + Math.max(...longitudes)) / 2;
-  return Object.fromEntries(
-    Object.entries(hosts).map(([id, [longitude]]) => {
-      const spot = { side: longitude < middle ? 'west' : 'east', dx: 0, dy: 0 } as const;
-      return [id, { wide: spot, phone: spot }];
-    }),
-  );
-}
-
 export function storyAtlas(
   { outline, ...atlas }: MapAtlas,
   scenario: Scenario,
@@ -47,26 +45,40 @@ export function storyAtlas(
 ): MapAtlas {
   const hidden = hiddenNodes(scenario, story);
   const hosts = filtered(atlas.hosts, (id) => !hidden.includes(id));
-  const actors = ({ clients = atlas.clients }: Partial<MapAtlas>) =>
-    filtered(clients, (id) => story.clients.includes(id));
-  const latitudes = Object.values(hosts).map(([, latitude]) => latitude);
+  const places = Object.values(hosts);
+  const [longitudes, latitudes] = [places.map(([lon]) => lon), places.map(([, lat]) => lat)];
+  const middle = (Math.min(...longitudes) + Math.max(...longitudes)) / 2;
   const isRegional = Math.max(...latitudes) - Math.min(...latitudes) < REGIONAL_SPAN;
+  const placed = ({ clients, signs, hostOffsets = {} }: MapAtlas) => {
+    const actors = filtered(clients, (id) => story.clients.includes(id));
+    if (!outline) return { clients: actors, signs, hostOffsets };
+    const pins = mapped(actors, (one) =>
+      one.at[0] < middle && one.pinOffset.dx > 1 ? { ...one, pinOffset: WESTERN_PIN } : one,
+    );
+    if (!story.isCompact) return { clients: pins, signs, hostOffsets };
+    // A phone's map is wide and low, so each label goes level with its node, on the nearer side.
+    return {
+      clients: pins,
+      hostOffsets: mapped(hostOffsets, ({ dx, dy }) => ({ dx, dy: FLATTENED * dy })),
+      signs: Object.fromEntries(
+        Object.entries(hosts).map(([id, [longitude]]) => {
+          const isWest = (hostOffsets[id]?.dx ?? longitude - middle) < 0;
+          const spot = { side: isWest ? 'west' : 'east', dx: 0, dy: 0 } as const;
+          return [id, { wide: spot, phone: spot }];
+        }),
+      ),
+    };
+  };
+  const isZoomed = story.isCompact || isRegional;
+  const pointsInView = story.isCompact || places.length === 0 ? [] : cornersOf(places, LEAST_SPAN);
   const { phone, shortScreen } = atlas;
   return {
     ...atlas,
-    ...(outline && (story.isCompact || isRegional ? { pointsInView: [] } : { outline })),
+    ...(outline && (isZoomed ? { pointsInView } : { outline })),
+    ...placed(atlas),
     hosts,
     cables: atlas.cables.filter(({ fibre }) => !story.omit.includes(fibre)),
-    clients: actors(atlas),
-    ...(phone && {
-      phone: {
-        ...phone,
-        clients: actors(phone),
-        ...(outline && story.isCompact && { signs: signsBeside(hosts) }),
-      },
-    }),
-    ...(shortScreen && {
-      shortScreen: { ...shortScreen, clients: actors({ ...phone, ...shortScreen }) },
-    }),
+    phone: { ...phone, ...placed({ ...atlas, ...phone }) },
+    shortScreen: { ...shortScreen, ...placed({ ...atlas, ...phone, ...shortScreen }) },
   };
 }

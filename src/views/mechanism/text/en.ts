@@ -34,7 +34,7 @@ export const en = {
     requests: (n: number) => `What became of ${plural(n, 'request')}`,
     onePerson: 'One mark is one person',
     oneRequest: 'One mark is one request',
-    scale: (n: number) => `One mark is ${count(n)} requests; in the queue, one`,
+    scale: (n: number) => `A mark is ${count(n)} requests; a blue dot is one`,
     places: {
       notAsked: 'yet to ask',
       waitingRoom: 'in the waiting room',
@@ -54,7 +54,7 @@ export const en = {
     soldOut: 'told “sold out”',
     sold: 'of # sold',
     oversold: 'oversold',
-    retried: 'had to retry so far',
+    retried: 'had to retry',
     perSecond: 'requests/s',
     statusChecks: 'status checks/s',
     admits: (n: number) => `The waiting room lets in ${count(n)} a second`,

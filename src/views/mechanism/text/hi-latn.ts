@@ -55,7 +55,7 @@ export const hiLatn: MechanismMessages = {
     soldOut: 'ne suna “sold out”',
     sold: 'bike, kul #',
     oversold: 'zyada bike',
-    retried: 'ko ab tak retry karna pada',
+    retried: 'ko retry karna pada',
     perSecond: 'requests/s',
     statusChecks: 'status checks/s',
     admits: (n) => `Waiting room har second ${count(n)} ko andar bhejta hai`,

@@ -55,7 +55,7 @@ export const hi: MechanismMessages = {
     soldOut: 'ने सुना “बिक गया”',
     sold: 'बिके, कुल #',
     oversold: 'ज़्यादा बिके',
-    retried: 'को अब तक retry करना पड़ा',
+    retried: 'को retry करना पड़ा',
     perSecond: 'requests/s',
     statusChecks: 'status checks/s',
     admits: (n) => `वेटिंग रूम हर सेकंड ${count(n)} को अंदर भेजता है`,

@@ -6,7 +6,7 @@ export const text = {
   why: 'The nearest machine answers first, but it cannot know what it has not been told.',
   question: 'The nearest server is cut off. What may it still answer?',
   setting:
-    'Asha and Ravi share ₹600, kept in Mumbai. Each uses an edge: a nearby server with a copy. Hers is in Ahmedabad, his in Lucknow.',
+    'Asha and Ravi share ₹600, kept in Mumbai. Each uses an edge: a nearby server with a copy. Hers is in Ahmedabad. His, in Lucknow, reaches Mumbai through Delhi and the cloud.',
   answer: 'A cut-off edge may show old data, but must not approve payments.',
   'chapter.reads': 'Reading',
   'chapter.payments': 'Paying',
@@ -75,7 +75,7 @@ export const text = {
   'reading.refused': 'Refused',
   'reading.stale': 'Stale reads',
   'reading.pay-time': 'Ravi’s wait',
-  'reading.read-time': 'Wait before cut',
+  'reading.read-time': 'A normal read takes',
   'reading.pay-now': 'Edge: payments',
   'reading.pay-now.gloss': 'Availability of payments in Ahmedabad in the last 2 s.',
   'reading.exact-now': 'Exact balances',
@@ -152,5 +152,7 @@ export const text = {
   'mechanism.lane.bounded': 'Recent balance',
   'mechanism.lane.page': 'Cached page',
   'mechanism.lane.like': 'Like',
-  'mechanism.phones.title': 'Requests to the shared wallet of ₹600, in order',
+  'mechanism.phones.title': 'Requests in order; the cut comes after the first',
+  'mechanism.paying.title': 'The wallet, as each side sees it',
+  'mechanism.paying.summary': 'Paid from ₹600: {paid}. Overspent: {overspent}',
 };

@@ -152,5 +152,7 @@ export const text = {
   'mechanism.lane.bounded': 'Haal ka balance',
   'mechanism.lane.page': 'Cached page',
   'mechanism.lane.like': 'Like',
-  'mechanism.phones.title': '₹600 ke wallet ki requests, ek ke baad ek',
+  'mechanism.phones.title': 'Requests, kram se; pehli ke baad cable katti hai',
+  'mechanism.paying.title': 'Wallet, har taraf ki nazar se',
+  'mechanism.paying.summary': '₹600 mein se diye: {paid}. Zyada kharch: {overspent}',
 };

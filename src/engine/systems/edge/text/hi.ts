@@ -149,5 +149,7 @@ export const text = {
   'mechanism.lane.bounded': 'हाल का बैलेंस',
   'mechanism.lane.page': 'कैश का पेज',
   'mechanism.lane.like': 'लाइक',
-  'mechanism.phones.title': '₹600 के वॉलेट की रिक्वेस्ट, क्रम से',
+  'mechanism.phones.title': 'requests, क्रम से; पहली के बाद केबल कटती है',
+  'mechanism.paying.title': 'वॉलेट, हर तरफ़ की नज़र से',
+  'mechanism.paying.summary': '₹600 में से दिए: {paid}। ज़्यादा ख़र्च: {overspent}',
 };

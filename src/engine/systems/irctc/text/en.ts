@@ -7,11 +7,10 @@ export const text = {
   question: '240 people want 60 berths. Say yes, divide them, or queue?',
   setting:
     'Railway booking opens at ten, and four cities rush for one train’s berths (beds). A city can say yes from its own copy of the list, or ask Delhi, which is in charge.',
-  answer:
-    'Give each berth one owner. Queue for it, or divide the berths if a city must sell while cut off.',
+  answer: 'Give each berth one owner: one queue, or a share for each city.',
   'chapter.rush': 'The rush',
   'chapter.cut': 'Mumbai cut off',
-  'chapter.cut.question': 'The same rush, with Mumbai cut off. Who may sell it a berth?',
+  'chapter.cut.question': 'The same rush, with Mumbai cut off. Can Mumbai still book?',
 
   'try.later': 'Say yes',
   'try.later.gloss': 'AP',
@@ -136,5 +135,6 @@ export const text = {
   'mechanism.cut.oversold': 'oversold',
   'mechanism.cut.timedOut': 'never answered',
   'mechanism.cut.summary': 'Mumbai is cut off: {mumbai-answered} of its 72 people got an answer',
+  'mechanism.legend': 'One mark is one person. Whoever finds a queue full must retry',
   countdown: 'Booking opens in # s',
 };

@@ -7,8 +7,7 @@ export const text = {
   question: '240 yatri, 60 berth. Haan kahein, berth baantein, ya line lagayein?',
   setting:
     'Das baje booking khulti hai, aur chaar shehron ke yatri do second ke andar berth maangte hain. Shehar apni copy se turant jawab de (AP), ya leader se poochhe (CP)?',
-  answer:
-    'Har berth ka ek hi owner rakhiye. Uske aage line lagaiye; kate shehar ko bhi bechna ho toh berth baant dijiye.',
+  answer: 'Har berth ka ek owner ho: ek queue, ya har shehar ka apna hissa.',
   'chapter.rush': 'Das baje ka rush',
   'chapter.cut': 'Mumbai kata hai',
   'chapter.cut.question': 'Wahi rush, par Mumbai kata hai. Wahan berth kaun beche?',
@@ -137,5 +136,6 @@ export const text = {
   'mechanism.cut.oversold': 'zyada biki',
   'mechanism.cut.timedOut': 'ko jawab nahi mila',
   'mechanism.cut.summary': 'Mumbai kata hai: wahan 72 mein se {mumbai-answered} ko jawab mila',
+  'mechanism.legend': 'Ek nishaan, ek yatri. Queue bhari mili toh retry',
   countdown: 'Booking # s mein khulegi',
 };
