@@ -61,11 +61,10 @@ function Figures() {
     if (firstTry && firstTry.answered < firstTry.closed)
       return labels.availability.firstTry({ answeredPercent: availabilityText(firstTry) });
     if (!isInFault) return text.inTime;
-    return isCompact && verdict.text !== verdicts.unchecked
-      ? text.inFault
-      : `${text.inTime}, ${text.inFault}`;
+    return isCompact && hasVerdict ? text.inFault : `${text.inTime}, ${text.inFault}`;
   };
   const verdicts = words.outcomes.verdict;
+  const hasVerdict = verdict.text !== verdicts.unchecked && verdict.text !== verdicts.noAnswers;
   const gloss = new Map([
     [verdicts.linearizable, labels.consistency.gloss],
     [verdicts.notLinearizable, text.notLinearizable],
@@ -84,7 +83,7 @@ function Figures() {
         <small>{qualifier()}</small>{' '}
       </span>
       <span>
-        {verdict.text !== verdicts.unchecked && (
+        {hasVerdict && (
           <>
             {labels.consistency.term}{' '}
             <b data-grade={verdict.grade}>
@@ -95,7 +94,7 @@ function Figures() {
         <small>
           {isBroken ? (
             <b data-grade="bad">
-              <GradeMark grade="bad" /> {verdict.text !== verdicts.unchecked && `${text.but} `}
+              <GradeMark grade="bad" /> {hasVerdict && `${text.but} `}
               {systemMessage(shell, `reading.${broken}`) ?? broken}
             </b>
           ) : (

@@ -193,7 +193,7 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
   );
 }
 
-/** Requests over time: the answered ones above the line, the unanswered and the waiting below it. */
+/** Requests over time: the answered ones above the line, the unanswered and the waiting below it. Status checks, if any, are drawn instead. */
 function Load({
   labels,
   load,
@@ -218,26 +218,38 @@ function Load({
           </Count>
         )}
       </p>
-      <div className="queue-load" aria-hidden="true">
-        <svg
-          viewBox={`0 ${-up} ${Math.max(LEAST_BARS, bars.length)} ${up + down}`}
-          preserveAspectRatio="none"
-        >
-          <path data-tone="ok" d={path(bars.map(({ answered }) => -answered))} />
-          <path data-tone="active" d={path(below)} />
-          <path data-tone="bad" d={path(bars.map(({ unanswered }) => unanswered))} />
-          <line x2="100%" />
-        </svg>
-        <small>
-          <span data-tone="bad">
-            {bars.some(({ unanswered }) => unanswered > 0) && queue.unanswered}
-          </span>
-          {bars.some(({ waiting }) => waiting > 0) && (
-            <span data-tone="active">{queue.places.waiting}</span>
-          )}
-          <span>{queue.time} →</span>
-        </small>
-      </div>
+      {load.statusChecks > 0 ? (
+        <Marks
+          groups={[
+            {
+              shape: 'dot',
+              tone: 'wait',
+              count: Math.min(MAX_MARKS, Math.round(load.statusChecks)),
+            },
+          ]}
+        />
+      ) : (
+        <div className="queue-load" aria-hidden="true">
+          <svg
+            viewBox={`0 ${-up} ${Math.max(LEAST_BARS, bars.length)} ${up + down}`}
+            preserveAspectRatio="none"
+          >
+            <path data-tone="ok" d={path(bars.map(({ answered }) => -answered))} />
+            <path data-tone="active" d={path(below)} />
+            <path data-tone="bad" d={path(bars.map(({ unanswered }) => unanswered))} />
+            <line x2="100%" />
+          </svg>
+          <small>
+            <span data-tone="bad">
+              {bars.some(({ unanswered }) => unanswered > 0) && queue.unanswered}
+            </span>
+            {bars.some(({ waiting }) => waiting > 0) && (
+              <span data-tone="active">{queue.places.waiting}</span>
+            )}
+            <span>{queue.time} →</span>
+          </small>
+        </div>
+      )}
     </>
   );
 }

@@ -46,6 +46,8 @@ const race = (strategy: string, ...steps: DemoStep[]): Demo => ({
 const withDelhiCutOff = (strategy: string, ...result: Condition[]): Demo => ({
   id: `cut-${strategy}`,
   chapter: 'cut',
+  mechanism: { view: 'values', id: 'cut' },
+  boards: [],
   strategy,
   from: ms(1000),
   steps: [

@@ -49,6 +49,7 @@ const CUT_OFF = { say: 'say.cut' };
 
 export const STORY: SystemStory = {
   boards: [],
+  omit: ['delhi-bengaluru', 'mumbai-bengaluru'],
   chapters: [
     {
       id: 'outage',

@@ -9,6 +9,8 @@ const REGIONAL_SPAN = 12;
 const LEAST_SPAN = 8;
 /** On a phone, racks and banks keep this share of their height above or below their city. */
 const FLATTENED = 0.3;
+/** They stand further to the side instead, so that their links can still show a fault. */
+const WIDENED = 1.9;
 /** A pin in the west stands outside the network, where it covers no cable. */
 const WESTERN_PIN = { dx: -0.7, dy: -2 };
 
@@ -59,7 +61,7 @@ export function storyAtlas(
     // A phone's map is wide and low, so each label goes level with its node, on the nearer side.
     return {
       clients: pins,
-      hostOffsets: mapped(hostOffsets, ({ dx, dy }) => ({ dx, dy: FLATTENED * dy })),
+      hostOffsets: mapped(hostOffsets, ({ dx, dy }) => ({ dx: WIDENED * dx, dy: FLATTENED * dy })),
       signs: Object.fromEntries(
         Object.entries(hosts).map(([id, [longitude]]) => {
           const isWest = (hostOffsets[id]?.dx ?? longitude - middle) < 0;

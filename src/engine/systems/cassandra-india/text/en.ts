@@ -122,4 +122,8 @@ export const text = {
 
   'cut.all-apart': 'All cities apart',
   'cut.two-racks': 'Two of Mumbai’s racks',
+  'mechanism.title': 'A line is a copy, a dot its reply, a tick its last reply',
+  'mechanism.legend': 'Grey replies were not waited for',
+  'mechanism.cut.title': 'The wallet, as each side sees it',
+  'mechanism.cut.summary': 'Meera reaches 6 copies, Kabir 3. Paid from ₹600: {paid}',
 };

@@ -123,4 +123,8 @@ export const text = {
 
   'cut.all-apart': 'Teeno shehar alag',
   'cut.two-racks': 'Mumbai ke do racks',
+  'mechanism.title': 'Line ek copy hai, dot uska jawab, tick aakhri jawab',
+  'mechanism.legend': 'Grey jawabon ka intezaar nahi hua',
+  'mechanism.cut.title': 'Wallet, har taraf ki nazar se',
+  'mechanism.cut.summary': 'Meera 6 copies tak pahunchti hai, Kabir 3 tak. Diye: {paid}',
 };

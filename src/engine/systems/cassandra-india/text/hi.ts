@@ -118,4 +118,8 @@ export const text = {
 
   'cut.all-apart': 'तीनों शहर अलग',
   'cut.two-racks': 'मुंबई के दो rack',
+  'mechanism.title': 'रेखा एक कॉपी है, बिंदु उसका जवाब, टिक आख़िरी जवाब',
+  'mechanism.legend': 'धूसर जवाबों का इंतज़ार नहीं हुआ',
+  'mechanism.cut.title': 'वॉलेट, हर तरफ़ की नज़र से',
+  'mechanism.cut.summary': 'मीरा 6 कॉपी तक पहुँचती है, कबीर 3 तक। दिए: {paid}',
 };

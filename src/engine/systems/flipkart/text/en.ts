@@ -44,7 +44,7 @@ export const text = {
   'mechanism.stock.belowZero': 'oversold',
   'mechanism.cart.title': 'The cart, as each side sees it',
   'reading.time-apart': 'Cut lasted',
-  'mechanism.stock.summary': 'Of 150 buyers, {sold} ordered and {refused} got no answer.',
+  'mechanism.stock.summary': '{sold} ordered, {refused} got no answer, the others were told no.',
   'end.oversold': '{sold} people were told yes. For {oversold} of them there is no phone.',
   'end.missed': '{sold} sold, {left} left. Refusing buyers cost {sales-missed|sale|sales}.',
   'end.refused': '{refused} could not buy, yet all {sold} phones are sold, each once.',

@@ -44,7 +44,7 @@ export const text = {
   'mechanism.stock.belowZero': 'stock se zyada bike',
   'mechanism.cart.title': 'Har taraf cart kaisa dikhta hai',
   'reading.time-apart': 'Itni der alag',
-  'mechanism.stock.summary': '150 mein se {sold} ka order hua, {refused} ko jawab nahi mila.',
+  'mechanism.stock.summary': '{sold} ka order hua, {refused} ko jawab nahi, baaki ko mana.',
   'end.oversold': '{sold} logon ka order hua. Unmein se {oversold} ke liye phone hai hi nahi.',
   'end.missed': '{sold} bike, {left} bache. Mana karne se {sales-missed} ki bikri chhoot gayi.',
   'end.refused': '{refused} customers khareed na paaye, phir bhi saare {sold} phones bike.',

@@ -43,7 +43,7 @@ export const text = {
   'mechanism.stock.belowZero': 'स्टॉक से ज़्यादा बिके',
   'mechanism.cart.title': 'हर तरफ़ कार्ट कैसा दिखता है',
   'reading.time-apart': 'इतनी देर अलग',
-  'mechanism.stock.summary': '150 में से {sold} का ऑर्डर हुआ, {refused} को जवाब नहीं मिला।',
+  'mechanism.stock.summary': '{sold} का ऑर्डर हुआ, {refused} को जवाब नहीं, बाक़ी को मना।',
   'end.oversold': '{sold} लोगों का ऑर्डर हुआ। उनमें से {oversold} के लिए फ़ोन है ही नहीं।',
   'end.missed': '{sold} बिके, {left} बचे। मना करने से {sales-missed} फ़ोन की बिक्री छूट गई।',
   'end.refused': '{refused} लोग ख़रीद नहीं पाए, फिर भी सारे {sold} फ़ोन बिके।',

@@ -39,7 +39,8 @@ export const text = {
   'mechanism.outage.waiting': 'chal rahe',
   'mechanism.outage.summary': 'Do chalu banks ke beech mana hue: {bystanders-refused}',
   'mechanism.outage.declined': 'nahi hue',
-  'mechanism.outage.full': '+ checks: full',
+  'mechanism.outage.full': 'checks se bhari',
+  'mechanism.outage.legend': '15 s tak atka payment Pending hota hai',
   'reading.refused-by-overload': 'Overload se mana',
   'end.none-pending': 'Ab tak payments: {payments}, koi Pending nahi.',
   'end.pending':

@@ -123,7 +123,7 @@ export const text = {
   'try.two-phase.2': 'Meera’s ₹300 is locked. Bengaluru’s “ready” is lost.',
   'try.two-phase.3': 'Divya has nothing yet, so the switch calls it off.',
   'try.two-phase.rule': 'Until money moves, calling it off is safe.',
-  'end.two-phase': 'A prompt no. The price: locked money, and then no payment.',
+  'end.two-phase': 'The price: locked money, and then no payment.',
   'mechanism.title': 'What the switch asked each bank to do',
   'mechanism.legend': 'Tick: done · Clock: timed out · Minus: not paid',
   'reading.resolution-time': 'Meera waited',
