@@ -43,6 +43,7 @@ export const likes: Lesson = {
     },
     {
       say: 'repaired',
+      result: 'converged',
       gate: 'hand',
       acts: [at(0, heal(APART))],
       plays: ms(3000),

@@ -69,6 +69,7 @@ export const refuseLesson: Lesson = {
     },
     {
       say: 'noSide',
+      mechanism: LANES,
       again: true,
       exercise: {
         goal: [['largestSide', '<=', 2]],

@@ -17,7 +17,8 @@ import {
 
 const LINEARIZABLE = ['contradictions', 'is', 0] as const;
 
-const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const;
+const ONE_LATENCY = { kind: 'latency', say: 'latency' } as const;
+const LATENCY = { ...ONE_LATENCY, runs: ['ap', 'cp'] } as const;
 
 /** They stop early, so that the followers have caught up with the leader when the step ends. */
 const CUSTOMERS = [
@@ -33,11 +34,12 @@ export const sunny: Lesson = {
   steps: [
     {
       say: 'noCut',
-      mechanism: { view: 'lanes', by: 'median', operation: 'write', span: ms(100) },
+      mechanism: VALUES,
+      figure: ONE_LATENCY,
       shown: { service: 'main', key: 'family-1' },
       plays: ms(6000),
     },
-    { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]] },
+    { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]], figure: ONE_LATENCY },
     {
       say: 'asksFirst',
       again: true,
@@ -77,13 +79,13 @@ export const sunny: Lesson = {
         goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
         may: ['asha', 'move'],
         hint: 'toTheLeader',
+        notes: [{ if: [paid('asha'), ['asha.waitedMs', '<=', 50]], say: 'oneTrip' }],
         solution: {
           acts: [
-            at(0, lessonPayment('asha', 100)),
-            at(300, { kind: 'move', client: 'asha', host: 'bkc' }),
-            at(600, lessonPayment('asha', 100)),
+            at(0, { kind: 'move', client: 'asha', host: 'bkc' }),
+            at(300, lessonPayment('asha', 400)),
           ],
-          plays: ms(900),
+          plays: ms(600),
         },
         offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'move', client: 'asha', host })),
       },

@@ -155,15 +155,18 @@ function Grid({ textContext, hosts, rows }: DrawingProps<'grid'>) {
   );
 }
 
+/** In µs. A quick run on its own must not fill the width. */
+const LEAST_BAR_SCALE = 75_000;
+
 function Bars({ textContext, rows, runs }: DrawingProps<'bars'>) {
   const { figures: messages } = textContext.text;
-  const longest = Math.max(1, ...rows.map(({ p50 }) => p50));
+  const longest = Math.max(LEAST_BAR_SCALE, ...rows.map(({ p50 }) => p50));
   return (
     <>
       {rows.map(({ p50, anomalies }, index) => (
         <div key={index} className="figure-bar">
           <span>
-            {runs[index]} ·{' '}
+            {runs[index] && `${runs[index]} · `}
             <b data-outcome={anomalies > 0 ? 'failed' : 'ok'}>
               {textContext.words.outcomes.count.anomalies({ count: anomalies })}
             </b>

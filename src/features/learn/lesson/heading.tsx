@@ -41,6 +41,7 @@ export function LessonHeading({ textContext, progress, lesson, step }: StepProps
             <b>{technicalName}</b> <span>{isTuned(mode) ? levels : plainName}</span>
           </span>
         )}
+        {step.again && <small className="lesson-restart only-wide">{text.lesson.newRun}</small>}
         <button
           type="button"
           className="lesson-leave"

@@ -116,7 +116,8 @@ function Step(props: StepProps) {
       {content === 'bet' && <BetOptions key={progress.stepGeneration} {...props} />}
       {content === 'task' && <LessonTask key={progress.stepGeneration} {...props} />}
       {content === 'proof' && <ReplyExercise key={progress.stepGeneration} {...props} />}
-      {!['bet', 'proof', 'conclusion'].includes(content) && <LessonPhones {...props} />}
+      {!['bet', 'proof', 'conclusion'].includes(content) &&
+        !(step.figure?.runs && progress.phase === 'done') && <LessonPhones {...props} />}
       {progress.phase === 'done' && !step.exercise && !step.figure && (
         <StaleNote textContext={textContext} />
       )}

@@ -102,6 +102,7 @@ export const en = {
     where: (p: { stepNumber: number; stepCount: number }) =>
       `Step ${p.stepNumber} of ${p.stepCount}`,
     steps: 'Steps',
+    newRun: 'A new run',
     upNext: 'Up next',
     earlier: 'Earlier steps',
     menu: 'Lesson menu',

@@ -93,6 +93,7 @@ export const hiLatn: LessonUiMessages = {
     parts: { see: 'Dekhiye', bet: 'Bataiye', do: 'Kijiye', say: 'Kahiye' },
     where: (p) => `Step ${p.stepNumber}/${p.stepCount}`,
     steps: 'Steps',
+    newRun: 'Naya run',
     upNext: 'Ab yeh hoga',
     earlier: 'Pichhle steps',
     menu: 'Lesson ka menu',

@@ -72,6 +72,7 @@ export const hi: LessonUiMessages = {
     parts: { see: 'देखिए', bet: 'बताइए', do: 'कीजिए', say: 'कहिए' },
     where: (p) => `स्टेप ${p.stepNumber}/${p.stepCount}`,
     steps: 'स्टेप',
+    newRun: 'नया रन',
     upNext: 'अब यह होगा',
     earlier: 'पिछले स्टेप',
     menu: 'पाठ का मेन्यू',

@@ -79,13 +79,14 @@ export const en = {
     keptApart:
       'This counter is a CRDT, data that merges: it keeps each city’s count and adds them. All replicas converge on the sum.',
     seats:
-      'Three cities sell 90 seats. In a partition each thinks it has all 90. Keep all three selling, but no seat twice.',
+      'Three cities sell 90 seats. In a partition each starts from all 90. Keep all three selling, but no seat twice.',
     how: 'The seats are',
     counter: 'One stock for all',
     shares: 'Shared out before',
     beforeTheCut: 'During a partition nobody can ask. What could be agreed before it?',
     ownThirty:
       'This is escrow: each city sells only its own 30. Its replica still counts the others’ 60: it has not heard of their sales.',
+    converged: 'Converged is eventual consistency, not CAP’s C.',
     afterwards:
       'If writes merge, like likes, use AP with a CRDT. If only one can win, like a seat, share the stock out first, or refuse.',
   },
@@ -94,7 +95,7 @@ export const en = {
     aim: 'Replicas can agree, and still be behind the world',
     line: 'Five station boards, each a replica, show the next train. The control room is at Mumbai Central. Cut the line north of Dadar.',
     waits:
-      'Under CP, Borivali’s board cannot reach a majority, so it says: wait. It is unavailable, but never wrong.',
+      'Under CP, Borivali’s board cannot reach a majority, so it says: wait. It is unavailable, but never stale.',
     guesses:
       'Under AP, Borivali shows the last it heard. That is a stale read: an old value, returned after a newer write was confirmed.',
     newest: 'The newest announcement, and the boards',
@@ -119,7 +120,7 @@ export const en = {
       'Bounded staleness: boards answered, with the age of their news, up to a limit. Now both sides say wait: neither has heard the other.',
     tooOld: 'Everybody is answered, but the reads get ever more stale, and nobody is warned.',
     afterwards:
-      'Linearizable means as if there were one copy, not that it is true. If reads may be stale, say how old, as these boards do.',
+      'If reads may be stale, say so. Each board here says when it last heard from the other side, which may have newer news.',
   },
   pending: {
     title: 'Pending: a retry needs idempotency',
@@ -148,7 +149,7 @@ export const en = {
     tooLate:
       'She was told Paid for all that was taken. Start again, and cut just as her payment reaches BKC.',
     afterwards:
-      'Pending means it may have happened, so do not pay again. A safe retry needs idempotency: the same payment id, sent twice, counts once.',
+      'Pending may mean paid: Asha paid again, and was debited twice. A safe retry needs idempotency: with the same payment id, it would count once.',
   },
   sunny: {
     title: 'PACELC: the price of consistency',
@@ -170,11 +171,12 @@ export const en = {
     twoJourneys: 'Two round trips: to the leader, and from there to a majority.',
     price: 'No partition. Consistency still costs {dearerMs} more a payment.',
     otherPrice:
-      'AP paid for its low latency with anomalies: stale reads, lost writes and other wrong answers, even without a partition.',
+      'The earlier AP run paid for its low latency with anomalies: wrong answers, even without a partition.',
     quicker: 'Your turn: stay in CP, and get Asha’s latency down to 50 ms or less.',
     toTheLeader: 'Carry her phone to the leader, then pay. That saves one round trip.',
+    oneTrip: 'At the leader, Asha’s payment needs one round trip, to a majority, instead of two.',
     afterwards:
-      'PACELC: in a Partition, choose Availability or Consistency. Else, choose Latency or Consistency. The second bill comes every day.',
+      'PACELC: in a Partition, choose Availability or Consistency. Else, choose Latency or Consistency. That second choice comes every day.',
   },
   quorum: {
     title: 'Quorums: you choose R and W',
@@ -248,12 +250,14 @@ export const en = {
     believes:
       'It still hears the leader, so it forwards her payment. That never arrives: a timeout.',
     noYes: 'A yes has to come from a majority. The others never got the request.',
-    stopThem: 'Your turn: stop replicas until no majority is left. Then let Asha pay.',
+    stopThem:
+      'Your turn: stop replicas until no majority is left. Then let Asha pay. Messages still pass a stopped replica’s site.',
     twoNoHarm: 'Two do no harm. Stop three, then let her pay.',
-    serveBoth: 'Three replicas are down. Change the mode so that both are served.',
+    serveBoth:
+      'Three replicas are down. Change the mode so that both are served. The cables still carry messages.',
     otherRule: 'In one mode a replica asks nobody before it answers.',
     atAPrice:
-      'Both are served, by replicas that ask nobody. Were the silent three only cut off, they could be spending the same money: split brain.',
+      'Both are served: two replicas still talk. Were the silent three only cut off, they could be spending the same money: split brain.',
     afterwards:
       'A replica cannot tell crashed from cut off from slow. It can only choose a timeout, and what to do after it.',
   },
@@ -267,7 +271,7 @@ export const en = {
       'Second world: Asha does not pay. Delhi has heard the same in both worlds: nothing. To Delhi they are indistinguishable.',
     worlds: 'Two worlds that Delhi cannot tell apart',
     first: 'World 1: Asha pays ₹400',
-    second: 'World 2: Asha does not pay',
+    second: 'World 2: Asha does not pay (on the map)',
     youAnswer: 'Now you answer for both replicas. Delhi cannot know which world it is in.',
     canYou: 'Can you keep both C and A?',
     ifItWaits: 'Yes, if Delhi waits for the repair',
@@ -276,7 +280,8 @@ export const en = {
     asLongAs: 'The partition may never end. A replica that waits for it gives up availability.',
     bothWorlds:
       'Delhi’s answer must be right in both worlds, and it cannot see which one it is in.',
-    choose: 'Your turn: answer for both replicas. The checker judges both worlds.',
+    choose:
+      'Your turn: answer for both replicas. The checker judges both worlds. The map starts on world 2.',
     afterwards:
       'If Mumbai confirms and Delhi answers, Delhi is wrong in one world: no consistency. If either refuses: no availability. That is the CAP theorem.',
   },

@@ -90,6 +90,7 @@ export const hiLatn: LessonMessages = {
     beforeTheCut: 'Partition mein kisi se pooch nahi sakte. Usse pehle kya tay ho sakta tha?',
     ownThirty:
       'Yeh escrow hai: har sheher sirf apni 30 seats bechta hai. Baaki 60 ab bhi dikhti hain, kyunki unki sale ki khabar nahi aayi.',
+    converged: 'Yeh eventual consistency hai, CAP ka C nahi.',
     afterwards:
       'Agar writes merge ho sakein, jaise likes, toh AP aur CRDT lijiye. Seat ek ko hi milegi: stock pehle baantiye, warna mana kijiye.',
   },
@@ -124,7 +125,7 @@ export const hiLatn: LessonMessages = {
     tooOld:
       'Jawab sabko milta hai, par reads aur stale hote jaate hain, aur kisi ko pata nahi chalta.',
     afterwards:
-      'Linearizable ka matlab hai jaise ek hi copy ho; sach hona alag baat hai. Agar read stale ho sakta hai, toh uski umar bataiye.',
+      'Agar read stale ho sakta hai, toh bata dijiye. Yahan har board batata hai ki doosri taraf se aakhri khabar kab aayi.',
   },
   pending: {
     title: 'Pending: retry ko idempotency chahiye',
@@ -156,7 +157,7 @@ export const hiLatn: LessonMessages = {
     tooLate:
       'Jitne paise kate, sab par Paid dikha. Phir se kijiye: payment BKC pahunchte hi cables kaatiye.',
     afterwards:
-      'Pending matlab shayad ho gaya: naya payment mat kijiye. Retry ke liye idempotency chahiye: ek payment id do baar aaye, toh ek baar gini jaye.',
+      'Pending ke baad Asha ne dobara pay kiya: paise do baar kate. Idempotency chahiye: agar payment id wahi hoti, toh ek hi baar katte.',
   },
   sunny: {
     title: 'PACELC: consistency ki keemat',
@@ -178,10 +179,11 @@ export const hiLatn: LessonMessages = {
     twoJourneys: 'Round trip do lagte hain: pehle leader tak, phir wahan se majority tak.',
     price: 'Partition nahi, phir bhi consistency se har payment {dearerMs} slow hai.',
     otherPrice:
-      'AP ki kam latency ki keemat anomalies hain: stale reads, lost writes aur doosre galat jawab. Woh bina partition ke bhi hue.',
+      'Pichhle AP run ki kam latency ki keemat anomalies hain: galat jawab, bina partition ke bhi.',
     quicker: 'Aapki baari: CP mein hi Asha ke payment ki latency 50 ms ke andar laiye.',
     toTheLeader:
       'Asha ka phone leader ke paas le jaiye, phir payment kijiye. Ek round trip bach jayega.',
+    oneTrip: 'Leader ke paas Asha ke payment ko do nahi, ek hi round trip chahiye: majority tak.',
     afterwards:
       'PACELC: agar Partition ho, toh Availability ya Consistency chuniye. Warna (Else) Latency ya Consistency chuniye. Doosri keemat roz lagti hai.',
   },
@@ -263,10 +265,11 @@ export const hiLatn: LessonMessages = {
       'Leader sunai deta hai, toh woh payment bhej deta hai. Payment pahunchta nahi: timeout.',
     noYes: 'Haan majority se aani thi. Baaki replicas tak request pahunchi hi nahi.',
     stopThem:
-      'Aapki baari: itne replicas band kijiye ki majority na bache. Phir Asha se payment karwaiye.',
+      'Aapki baari: itne replicas band kijiye ki majority na bache. Phir Asha se payment karwaiye. Cables chalu rahengi.',
     twoNoHarm:
       'Do band hone se kuch nahi bigadta. Teen band kijiye, phir Asha se payment karwaiye.',
-    serveBoth: 'Teen replicas band hain. Mode badaliye, taaki dono ka payment ho.',
+    serveBoth:
+      'Teen replicas band hain. Mode badaliye, taaki dono ka payment ho. Cables ab bhi chalu hain.',
     otherRule: 'Ek mode mein replica jawab dene se pehle kisi se nahi poochta.',
     atAPrice:
       'Dono ka payment hua. Par agar teenon replicas band nahi, sirf kate hote, toh wahi paisa wahan bhi kharch ho sakta tha: split brain.',
@@ -284,7 +287,7 @@ export const hiLatn: LessonMessages = {
       'Doosri duniya: Asha ka payment nahi hota. Delhi tak dono mein koi khabar nahi aayi. Uske liye dono indistinguishable hain, bilkul ek jaisi.',
     worlds: 'Do duniya, jo Delhi ko ek jaisi dikhti hain',
     first: 'Duniya 1: Asha ne ₹400 diye',
-    second: 'Duniya 2: Asha ne kuch nahi diya',
+    second: 'Duniya 2: Asha ne kuch nahi diya (map par)',
     youAnswer:
       'Ab dono replicas ka jawab aapko dena hai. Delhi ko nahi pata ki yeh kaun si duniya hai.',
     canYou: 'Kya C aur A dono bach sakte hain?',
@@ -295,7 +298,8 @@ export const hiLatn: LessonMessages = {
       'Ho sakta hai partition kabhi khatam na ho. Agar replica rukta hai, toh availability toot jaati hai.',
     bothWorlds:
       'Delhi ka jawab dono duniya mein sahi hona chahiye, aur usko nahi dikhta ki yeh kaun si hai.',
-    choose: 'Aapki baari: dono replicas ka jawab chuniye. Checker dono duniya jaanchega.',
+    choose:
+      'Aapki baari: dono replicas ka jawab chuniye. Checker dono duniya jaanchega. Map par pehle doosri duniya hai.',
     afterwards:
       'Agar dono jawab dein, toh Delhi ek duniya mein galat hai: consistency tooti. Agar koi mana kare, toh availability tooti. Yahi CAP theorem hai.',
   },

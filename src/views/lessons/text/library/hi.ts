@@ -81,6 +81,7 @@ export const hi: LessonMessages = {
     beforeTheCut: 'Partition में किसी से पूछ नहीं सकते। उससे पहले क्या तय हो सकता था?',
     ownThirty:
       'यह escrow है: हर शहर सिर्फ़ अपनी 30 सीटें बेचता है। बाक़ी 60 अब भी दिखती हैं, क्योंकि उनकी बिक्री की ख़बर नहीं आई।',
+    converged: 'यह eventual consistency है, CAP का C नहीं।',
     afterwards:
       'अगर write मर्ज हो सकें, जैसे लाइक, तो AP और CRDT लीजिए। सीट एक को ही मिलेगी: स्टॉक पहले बाँटिए, वरना मना कीजिए।',
   },
@@ -112,7 +113,7 @@ export const hi: LessonMessages = {
       'यह bounded staleness है: बोर्डों ने एक सीमा तक, ख़बर की उम्र बताकर, जवाब दिया। अब दोनों हिस्से रुकने को कहते हैं।',
     tooOld: 'जवाब सबको मिलता है, पर read और stale होते जाते हैं, और किसी को पता नहीं चलता।',
     afterwards:
-      'Linearizable का मतलब है जैसे एक ही कॉपी हो; सच होना अलग बात है। अगर read stale हो सकता है, तो उसकी उम्र बताइए।',
+      'अगर read stale हो सकता है, तो बता दीजिए। यहाँ हर बोर्ड बताता है कि दूसरी तरफ़ से आख़िरी ख़बर कब आई।',
   },
   pending: {
     title: 'पेंडिंग: retry को idempotency चाहिए',
@@ -138,7 +139,7 @@ export const hi: LessonMessages = {
     justRight: '₹200 कट गए, और फ़ोन पर पेंडिंग है। रिपेयर के बाद वही कीजिए जो लोग करते हैं: दोबारा पेमेंट।',
     tooLate: 'जितने पैसे कटे, सबका जवाब मिल गया। फिर से कीजिए: पेमेंट BKC पहुँचते ही केबल काटिए।',
     afterwards:
-      'पेंडिंग यानी शायद हो गया: नया पेमेंट मत कीजिए। Retry के लिए idempotency चाहिए: एक पेमेंट id दो बार आए, तो एक बार गिनी जाए।',
+      'पेंडिंग के बाद आशा ने दोबारा पेमेंट किया: पैसे दो बार कटे। Idempotency चाहिए: अगर पेमेंट id वही होती, तो एक ही बार कटते।',
   },
   sunny: {
     title: 'PACELC: consistency की क़ीमत',
@@ -158,10 +159,10 @@ export const hi: LessonMessages = {
     thereAndBack: 'Majority से पूछने में आना-जाना लगता ही है, partition हो या न हो।',
     twoJourneys: 'Round trip दो लगते हैं: पहले leader तक, फिर वहाँ से majority तक।',
     price: 'Partition नहीं, फिर भी consistency से हर पेमेंट {dearerMs} धीमा है।',
-    otherPrice:
-      'AP की कम latency की क़ीमत anomalies हैं: stale read, lost write और दूसरे ग़लत जवाब। वे बिना partition के भी हुए।',
+    otherPrice: 'पिछले AP रन की कम latency की क़ीमत anomalies हैं: ग़लत जवाब, बिना partition के भी।',
     quicker: 'आपकी बारी: CP में ही आशा के पेमेंट की latency 50 ms के अंदर लाइए।',
     toTheLeader: 'आशा का फ़ोन leader के पास ले जाइए, फिर पेमेंट कीजिए। एक round trip बच जाएगा।',
+    oneTrip: 'Leader के पास आशा के पेमेंट को दो नहीं, एक ही round trip चाहिए: majority तक।',
     afterwards:
       'PACELC: अगर Partition हो, तो Availability या Consistency चुनिए। वरना (Else) Latency या Consistency चुनिए। दूसरी क़ीमत रोज़ लगती है।',
   },
@@ -236,9 +237,10 @@ export const hi: LessonMessages = {
     paid: 'पेमेंट हुआ',
     believes: 'उसे leader सुनाई देता है, तो वह पेमेंट आगे भेज देता है। पेमेंट पहुँचता नहीं: timeout।',
     noYes: 'हाँ majority से आनी थी। बाक़ी replica तक रिक्वेस्ट पहुँची ही नहीं।',
-    stopThem: 'आपकी बारी: इतने replica बंद कीजिए कि majority न बचे। फिर आशा से पेमेंट करवाइए।',
+    stopThem:
+      'आपकी बारी: इतने replica बंद कीजिए कि majority न बचे। फिर आशा से पेमेंट करवाइए। केबल चालू रहेंगी।',
     twoNoHarm: 'दो बंद होने से कुछ नहीं बिगड़ता। तीन बंद कीजिए, फिर आशा से पेमेंट करवाइए।',
-    serveBoth: 'तीन replica बंद हैं। Mode बदलिए, ताकि दोनों का पेमेंट हो।',
+    serveBoth: 'तीन replica बंद हैं। Mode बदलिए, ताकि दोनों का पेमेंट हो। केबल अब भी चालू हैं।',
     otherRule: 'एक mode में replica जवाब देने से पहले किसी से नहीं पूछता।',
     atAPrice:
       'दोनों का पेमेंट हुआ। पर अगर तीनों replica बंद नहीं, सिर्फ़ कटे होते, तो वही पैसा वहाँ भी ख़र्च हो सकता था: split brain।',
@@ -254,7 +256,7 @@ export const hi: LessonMessages = {
       'दूसरी दुनिया: आशा का पेमेंट नहीं होता। दिल्ली तक दोनों में कोई ख़बर नहीं आई। उसके लिए दोनों indistinguishable हैं, बिल्कुल एक जैसी।',
     worlds: 'दो दुनिया, जो दिल्ली को एक जैसी दिखती हैं',
     first: 'दुनिया 1: आशा ने ₹400 दिए',
-    second: 'दुनिया 2: आशा ने कुछ नहीं दिया',
+    second: 'दुनिया 2: आशा ने कुछ नहीं दिया (नक़्शे पर)',
     youAnswer: 'अब दोनों replica का जवाब आपको देना है। दिल्ली को नहीं पता कि यह कौन सी दुनिया है।',
     canYou: 'क्या C और A दोनों बच सकते हैं?',
     ifItWaits: 'हाँ, अगर दिल्ली रिपेयर तक रुके',
@@ -262,7 +264,7 @@ export const hi: LessonMessages = {
     no: 'नहीं',
     asLongAs: 'हो सकता है partition कभी ख़त्म न हो। अगर replica रुकता है, तो availability टूट जाती है।',
     bothWorlds: 'दिल्ली का जवाब दोनों दुनिया में सही होना चाहिए, और उसे नहीं दिखता कि यह कौन सी है।',
-    choose: 'आपकी बारी: दोनों replica का जवाब चुनिए। चेकर दोनों दुनिया जाँचेगा।',
+    choose: 'आपकी बारी: दोनों replica का जवाब चुनिए। चेकर दोनों दुनिया जाँचेगा। नक़्शे पर पहले दूसरी दुनिया है।',
     afterwards:
       'अगर दोनों जवाब दें, तो दिल्ली एक दुनिया में ग़लत है: consistency टूटी। अगर कोई मना करे, तो availability टूटी। यही CAP theorem है।',
   },
