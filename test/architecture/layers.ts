@@ -97,8 +97,11 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...engine(...RUNS, 'checker', 'kernel/ports.ts', 'reading', 'validation'),
     'valibot',
   ],
-  'engine/lesson/': [...engine(...RUNS, 'checker', 'reading', 'validation'), 'valibot'],
-  'engine/lesson/library/': engine(...SCENARIO_DATA, 'lesson/types.ts'),
+  'engine/lesson/': [
+    ...engine(...RUNS, 'checker', 'mechanism', 'reading', 'validation'),
+    'valibot',
+  ],
+  'engine/lesson/library/': engine(...SCENARIO_DATA, 'lesson/scenes.ts', 'lesson/types.ts'),
   'engine/systems/': [
     ...engine(...RUNS, 'datatypes', 'mechanism', 'protocol/modes.ts', 'reading', 'validation'),
     'valibot',
