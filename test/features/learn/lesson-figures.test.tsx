@@ -41,7 +41,8 @@ describe('a diagram shown in a lesson step', () => {
 it('a stale value under the map comes with a note that it is no violation until it has been read', async () => {
   const { start, skip, settle } = await renderLessonApp();
   const refuse = builtInLesson('refuse')!;
-  await start({ ...refuse, steps: refuse.steps.map(({ figure: _, ...step }) => step) }, 3);
+  const { figure: _, ...step } = refuse.steps[3]!;
+  await start({ ...refuse, steps: refuse.steps.with(3, step) }, 3);
   click('Just show me');
   skip();
   await settle();
