@@ -10,7 +10,8 @@ export const CHECK = {
       'A history from `simulate --history`, Jepsen, Maelstrom or Porcupine, or `-` for standard input',
   },
   details:
-    'Registers are checked for linearizability, and transactions for isolation anomalies. A violation comes with the operations that prove it.',
+    'Registers are checked for linearizability, and transactions for isolation anomalies. A violation comes with the operations that prove it.\n\n' +
+    'To write a history yourself, give each operation two lines in the order of time, such as `{"process":0,"type":"invoke","f":"write","value":1}`. The second has the type `ok`, `fail` or `info` (outcome unknown). `f` is `read`, `write` or `cas`; a read has its result in the second line.',
   options: {
     format: {
       value: 'FORMAT',

@@ -16,7 +16,7 @@ export const DECIDE = {
       'A table of round trips in ms, a decision file or link from the Decide page, or `-` for standard input',
   },
   details:
-    'Simulates each level under each failure. The table is a CSV matrix, or has a line for each pair of sites, such as `Mumbai,Delhi,28`. Options override a decision file; the defaults apply to a table.',
+    'Simulates each level under each failure. The table is a CSV matrix, or has a line for each pair of sites, such as `Mumbai,Delhi,28`. Options override a decision file; the defaults apply to a table. Costs and failure rates are set in a decision file.',
   options: {
     sites: { value: 'A,B,C', description: 'The sites to take from a table', default: 'all' },
     data: {
@@ -27,7 +27,8 @@ export const DECIDE = {
     },
     levels: {
       value: 'A,B',
-      description: 'The consistency levels to compare',
+      description:
+        'The consistency levels to compare. `RAFT` has one leader. The others are Cassandra’s: `SERIAL` is Paxos, the rest say how many replicas must answer, and `LOCAL_` counts only the client’s site',
       choices: DECISION_LEVELS,
       default: DEFAULT_DECISION.levels.join(','),
     },

@@ -20,7 +20,10 @@ export const SYSTEMS = {
       default: `${CLAIM_RUNS}; 1 with \`--demos\``,
     },
     from: FROM_OPTION,
-    demos: { description: 'Play the demos, and print their steps and tables' },
+    demos: {
+      description:
+        'Play the demos, and print their steps and tables; ✗ marks a broken invariant, and ! a missed goal',
+    },
     starter: { description: 'Print a short system file from which to begin your own' },
     print: { description: 'Print the named system as a file, and run nothing' },
     'all-languages': { description: 'With `--print`: include the text in all three languages' },
