@@ -1,4 +1,5 @@
 /** Actions that open another run, or share this one. */
+import { protocolSourcesIn } from '../../engine/internal.ts';
 import { playgroundOpener } from '../playground.ts';
 import type { ShareLinkOptions, ShareLinkResult, Actions } from '../state/state.ts';
 import type { AppParts } from '../parts.ts';
@@ -15,10 +16,13 @@ export function createShareLink(
 export function openActions(app: AppParts) {
   const { store, opener, linkRestore, autosave, lazyCode } = app;
   return {
-    openScenario: (scenario) =>
-      typeof scenario === 'string'
-        ? opener.openScenario(scenario)
-        : opener.openScenario(scenario.name, { scenario, settings: [] }),
+    openScenario: (scenario) => {
+      if (typeof scenario === 'string') opener.openScenario(scenario);
+      // The topology editor does not show a file's code, so that is held back here.
+      else if (protocolSourcesIn(scenario).length > 0)
+        app.actions.openFile(JSON.stringify(scenario));
+      else opener.openScenario(scenario.name, { scenario, settings: [] });
+    },
     // Wait for the lazy-loaded URL encoder, which is needed to save the current run in the browser history.
     openPlayground: (map) => lazyCode.whenLoaded(playgroundOpener(app, opener.openScenario, map)),
     pushHistoryEntry: () => autosave.pushHistoryEntry(),

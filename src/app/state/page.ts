@@ -21,7 +21,7 @@ export interface Notice {
   /** The code in a link or file that is held back, and the function that opens it. */
   readonly heldCode?: {
     readonly sources: readonly string[];
-    readonly link: LinkContent;
+    readonly link: Pick<LinkContent, 'run' | 'challenge'>;
     readonly run: () => void;
   };
 }

@@ -2,7 +2,6 @@
 import { createStore } from 'zustand/vanilla';
 import { orNull } from '../../app/my-work/library.ts';
 import { resumedItem, setResumed } from '../../app/my-work/resume.ts';
-import { inLesson } from '../../app/player/guided.ts';
 import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
 import { unswitched } from '../../app/run/main-service.ts';
@@ -165,7 +164,7 @@ class Workbench {
       held.run();
       const { scenario } = held.link.run;
       const hasOwnColumn =
-        inLesson(store.getState()) || (typeof scenario !== 'string' && scenario.system);
+        store.getState().guided !== null || (typeof scenario !== 'string' && scenario.system);
       if (!hasOwnColumn) store.setState({ codeEditor: { challenge } });
       // A link with actions is about its moment, and opens paused there.
       if (!hasOwnColumn && held.link.run.interventions.length === 0)

@@ -27,6 +27,7 @@ export type GradeReason =
   | 'codeError'
   | 'noCode'
   | 'damaged'
+  | 'unplayable'
   | 'newerVersion'
   | 'notALink'
   | 'severalLinks'
@@ -59,8 +60,14 @@ export function gradeAnswer({ task, answer }: GradeInput): Grade {
   const link = decodeLink(fragment);
   if (!link.ok)
     return { reason: link.problem.kind === 'unknown-version' ? 'newerVersion' : 'damaged' };
-  const grade = 'challenge' in task ? gradeCode(task, link.value) : gradeExercise(task, link.value);
-  return { address: `#${fragment}`, ...grade };
+  try {
+    const grade =
+      'challenge' in task ? gradeCode(task, link.value) : gradeExercise(task, link.value);
+    return { address: `#${fragment}`, ...grade };
+  } catch {
+    // One student's run must not cost the class its results.
+    return { address: `#${fragment}`, reason: 'unplayable' };
+  }
 }
 
 /** A new comment or layout does not make other code. */

@@ -23,6 +23,7 @@ const VERDICT_OF: Readonly<Record<GradeReason, HomeworkVerdict>> = {
   codeError: 'unsolved',
   noCode: 'unsolved',
   damaged: 'broken',
+  unplayable: 'broken',
   newerVersion: 'broken',
   notALink: 'broken',
   severalLinks: 'broken',

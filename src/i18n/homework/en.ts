@@ -105,6 +105,7 @@ export const en = {
     codeError: 'The code stops with an error',
     noCode: 'The link holds no code',
     damaged: 'The link is cut off or damaged',
+    unplayable: 'The run in the link could not be replayed',
     newerVersion: 'The link needs a newer version of CAP Local',
     notALink: 'This is not a link to a solution',
     severalLinks: 'Several different links in one cell',

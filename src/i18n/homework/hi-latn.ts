@@ -106,6 +106,7 @@ export const hiLatn: HomeworkMessages = {
     codeError: 'Code error dekar ruk jaata hai',
     noCode: 'Link mein code nahi hai',
     damaged: 'Link adhoora ya kharab hai',
+    unplayable: 'Link ka run dobara nahi chal saka',
     newerVersion: 'Is link ke liye CAP Local ka naya version chahiye',
     notALink: 'Yeh kisi solution ka link nahi hai',
     severalLinks: 'Ek hi cell mein kai alag links hain',

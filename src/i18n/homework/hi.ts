@@ -103,6 +103,7 @@ export const hi: HomeworkMessages = {
     codeError: 'कोड गड़बड़ी से रुक जाता है',
     noCode: 'लिंक में कोड नहीं है',
     damaged: 'लिंक अधूरा या ख़राब है',
+    unplayable: 'लिंक का रन दोबारा नहीं चल सका',
     newerVersion: 'इस लिंक के लिए CAP Local का नया वर्ज़न चाहिए',
     notALink: 'यह किसी हल का लिंक नहीं है',
     severalLinks: 'एक ही सेल में कई अलग लिंक हैं',

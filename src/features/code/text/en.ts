@@ -24,7 +24,7 @@ export const en = {
   freeGoal:
     'Every replica runs this code. Drag across the cables, and see what becomes of availability and consistency.',
   foreign:
-    'This code came with a link or a file. It runs only when you press Run, and cannot reach your files or the network.',
+    'This code came with a link or a file. It waits for your press, and cannot reach your files or the network.',
   otherCode: 'More code that came with it',
   run: 'Run',
   download: 'Download',

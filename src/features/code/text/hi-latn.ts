@@ -25,7 +25,7 @@ export const hiLatn: CodeMessages = {
   freeGoal:
     'Har replica yahi code chalata hai. Cable kaatiye, aur dekhiye availability aur consistency ka kya hota hai.',
   foreign:
-    'Yeh code kisi link ya file se aaya hai. Chalaiye dabane par hi chalega, aur aapki files ya network tak nahi pahunch sakta.',
+    'Yeh code kisi link ya file se aaya hai. Aapke button dabane par hi chalega, aur aapki files ya network tak nahi pahunch sakta.',
   otherCode: 'Saath mein aaya aur code',
   run: 'Chalaiye',
   download: 'Download',
