@@ -158,9 +158,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'views/': VIEWS,
   'views/protocols/*/': [...VIEWS, 'views/protocols/*.ts'],
   'screen/': FEATURE,
+  'features/code/': [...FEATURE, ...APP, 'docs/protocols/', '@codemirror/', '@lezer/highlight'],
   // Features never import each other. What two of them need moves down.
   'features/*/': [...FEATURE, ...APP, 'formats/homework/'],
-  'features/code/': [...FEATURE, ...APP, 'docs/protocols/', '@codemirror/', '@lezer/highlight'],
   'features/index.ts': [],
   'shell/': FEATURE,
   'shell/features.ts': ['kit/feature.ts', 'features/index.ts', 'features/*/feature.ts'],

@@ -83,8 +83,8 @@ function Reference({ text }: TextProps) {
       ))}
       <h3>{text.help.rulesTitle}</h3>
       <ul>
-        {text.help.rules.map((rule) => (
-          <li key={rule}>{withCode(rule)}</li>
+        {text.help.rules.map((sentence) => (
+          <li key={sentence}>{withCode(sentence)}</li>
         ))}
       </ul>
     </>

@@ -21,7 +21,7 @@ const EXAMPLES = [
   ['gossip', gossip],
   ['primaryBackup', primaryBackup],
   ['abd', abd],
-  ['raft', raft],
+  ['consensus', raft],
 ] as const;
 
 export function CodePage() {

@@ -158,7 +158,7 @@ export function readSubmissions(given: string, column?: string): Result {
   const lines = given
     .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')
-    .replace(/^sep=.$/im, '');
+    .replace(/^(sep=.|```\w*)$/gim, '');
   const delimiter = delimiterOf(lines);
   // People type a space after the comma, which would hide an opening quote.
   const padding = new RegExp(`(?<![^${delimiter}\\n]) +(?=")|(?<=") +(?![^${delimiter}\\n])`, 'g');

@@ -24,6 +24,7 @@ test.each(
     'spaces around quotes': `Name, Link\nMeera, ""\n"Asha Rao" , "${A}"\nRavi, ${B} `,
     'a link in the wrong column': `Name,Link\nMeera,\nAsha Rao,${A}\nRavi,,${B}`,
     'pasted cells without a header': `Meera\t\nAsha Rao\t${A}\nRavi\t${B}\n`,
+    'a code fence': ['```csv', 'Meera,', `Asha Rao,${A}`, `Ravi,${B}`, '```'].join('\n'),
     'typed lines': `Meera\nAsha Rao: ${A}\nRavi - ${B}`,
   }),
 )('a list with %s reads the same', (_, text) => {

@@ -18,7 +18,7 @@ export const en = {
     gossip: ['Gossip', 'Answer at once, and tell the others later'],
     primaryBackup: ['Primary-backup', 'One replica decides everything'],
     abd: ['ABD', 'A quorum register. Racing payments break it'],
-    raft: ['Raft', 'An elected leader and a replicated log'],
+    consensus: ['Raft', 'An elected leader and a replicated log'],
   },
   untitled: 'Your protocol',
   freeGoal:

@@ -19,7 +19,7 @@ export const hiLatn: CodeMessages = {
     gossip: ['Gossip', 'Jawab turant, baaki replicas ko khabar baad mein'],
     primaryBackup: ['Primary-backup', 'Har faisla ek hi replica karta hai'],
     abd: ['ABD', 'Quorum register. Ek saath do payment hon, toh toot jaata hai'],
-    raft: ['Raft', 'Chuna hua leader, aur replicated log'],
+    consensus: ['Raft', 'Chuna hua leader, aur replicated Raft log'],
   },
   untitled: 'Aapka protocol',
   freeGoal:
@@ -50,7 +50,7 @@ export const hiLatn: CodeMessages = {
     converge:
       'Jawab ab bhi sabko dijiye. Aur network judne aur aakhri payment ke 3 s baad har replica ek hi balance bataye. Kate cable par bheja message kabhi nahi pahunchta.',
     'never-wrong':
-      'Linearizable rahiye: jawab aise, jaise ek hi copy ho. Partition ya crash mein, aur uske 3 s baad tak, chup rehna chalega. Baaki waqt 1 s mein jawab dijiye.',
+      'Linearizable rahiye: jawab aise, jaise ek hi copy ho. Partition ya crash mein, aur uske 3 s baad tak, chup rehna chalega. Baaki time 1 s mein jawab dijiye.',
     'survive-a-crash':
       'Linearizable rahiye, aur koi bhi ek doosra replica band ho tab bhi jawab dijiye. Test mein clients balance sirf padhte aur overwrite karte hain; payment koi nahi karta.',
     'beat-cap':
@@ -119,7 +119,7 @@ export const hiLatn: CodeMessages = {
     pay: (p) => `${p.amount} ka payment`,
     write: (p) => `${p.amount} likha`,
     refused: 'mana kar diya',
-    timedOut: 'waqt par jawab nahi',
+    timedOut: 'time par jawab nahi',
     confirmed: 'confirm hua',
     declined: (p) => `${p.balance} par “paise kam hain”`,
     paid: (p) => `${p.before} se ${p.after}`,

@@ -19,7 +19,7 @@ export const hi: CodeMessages = {
     gossip: ['Gossip', 'जवाब तुरंत, बाक़ी replicas को ख़बर बाद में'],
     primaryBackup: ['Primary-backup', 'हर फ़ैसला एक ही replica करता है'],
     abd: ['ABD', 'Quorum register। एक साथ दो पेमेंट हों, तो टूट जाता है'],
-    raft: ['Raft', 'चुना हुआ लीडर, और replicated log'],
+    consensus: ['Raft', 'चुना हुआ लीडर, और replicated log'],
   },
   untitled: 'आपका प्रोटोकॉल',
   freeGoal:
