@@ -106,7 +106,7 @@ test('the lesson on pending payments can be completed using the ARIA roles and n
   await button(page, 'Hint').click();
   await expect(page.getByRole('main')).toContainText('Cut once her payment has reached BKC');
   await button(page, 'Skip').click();
-  await expect(page.getByRole('main')).toContainText('do not pay again');
+  await expect(page.getByRole('main')).toContainText('A safe retry needs idempotency');
   for (const panel of ['parts', 'cap', 'interview', 'teach'] as const) {
     await openPanel(page, panel);
     await look();
