@@ -42,6 +42,7 @@ export function conductIn(
   const isFree = (what: string): boolean => may?.includes(what) ?? true;
   const given = new Set(set.interventions.map(canonicalJson));
   const own = run.interventions.filter((act) => !given.has(canonicalJson(act)));
+  const scripted = run.interventions.map(canonicalJson).filter((act) => given.has(act));
   const [was, is] = [valuesOf(set.settings), valuesOf(run.settings)];
   const isChoice = (path: string): boolean =>
     space.some((one) => one.path === path && one.values.some((value) => value === is.get(path)));
@@ -49,7 +50,7 @@ export function conductIn(
     isAlike(set.scenario, run.scenario) &&
     set.seed === run.seed &&
     (set.mode === run.mode || isFree('rule')) &&
-    run.interventions.length - own.length === set.interventions.length &&
+    isAlike(scripted.toSorted(), set.interventions.map(canonicalJson).toSorted()) &&
     own.every((act) => isFree(permissionFor(act))) &&
     [...was.keys(), ...is.keys()].every(
       (path) =>

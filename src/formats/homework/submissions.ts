@@ -37,8 +37,8 @@ interface Row {
 
 const refused = (problem: SubmissionsProblem): Result => ({ ok: false, problem });
 
-/** Mail filters wrap a link in their own, and escape it. A bare fragment must be too long for a number. */
-const LINK = /(?:#|%23)(\d{1,6}\.[\w-]+)|(?<!\S)(1\.[\w-]{24,})/g;
+/** Mail filters wrap a link in their own, and escape it. A fragment must be too long for a number, as in "Task #2.1". */
+const LINK = /(?:#|%23)(\d{1,6}\.[\w-]{4,})|(?<!\S)(1\.[\w-]{24,})/g;
 
 /** The distinct links in a text, each as its fragment. */
 export const linksIn = (text: string): string[] => [
@@ -124,8 +124,14 @@ function linkColumnsOf(rows: readonly Row[]): number[] {
   for (const at of columnsByRow.flat()) counts.set(at, (counts.get(at) ?? 0) + 1);
   const ranked = [...counts].sort(([, a], [, b]) => b - a);
   const isAmbiguous = columnsByRow.some((columns) => columns.length > 1);
+  // This week's column may still be nearly empty beside last week's.
+  const isMostlyLinks = (at: number, count: number): boolean =>
+    count * 2 >= rows.filter(({ cells }) => cells[at]).length;
   return ranked
-    .filter(([, count], rank) => rank === 0 || (isAmbiguous && count * 4 >= ranked[0]![1]))
+    .filter(
+      ([at, count], rank) =>
+        rank === 0 || (isAmbiguous && (count * 4 >= ranked[0]![1] || isMostlyLinks(at, count))),
+    )
     .map(([at]) => at)
     .sort((a, b) => a - b);
 }

@@ -32,6 +32,14 @@ test('another mode or less traffic is not allowed', () => {
   expect(grade(linkOf(solution, { settings: [] })).reason).toBe('notAllowed');
 });
 
+test('a scripted action cannot be replaced by a copy of another', () => {
+  const [cut, asha] = solution;
+  const { source } = TASK;
+  const task = { ...TASK, source: { ...source, run: { ...source.run, interventions: solution } } };
+  const answer = linkOf([cut!, asha!, asha!], { task });
+  expect(gradeAnswer({ task, answer }).reason).toBe('notAllowed');
+});
+
 test('a link is found in a sentence and in a mail filter’s wrapper, but two links are refused', () => {
   const link = linkOf(solution);
   for (const answer of [

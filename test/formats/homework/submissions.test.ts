@@ -25,6 +25,7 @@ test.each(
     'a link in the wrong column': `Name,Link\nMeera,\nAsha Rao,${A}\nRavi,,${B}`,
     'pasted cells without a header': `Meera\t\nAsha Rao\t${A}\nRavi\t${B}\n`,
     'a code fence': ['```csv', 'Meera,', `Asha Rao,${A}`, `Ravi,${B}`, '```'].join('\n'),
+    'a numbered heading': `Name,Link to task #2.1\nMeera,\nAsha Rao,${A}\nRavi,${B}`,
     'typed lines': `Meera\nAsha Rao: ${A}\nRavi - ${B}`,
   }),
 )('a list with %s reads the same', (_, text) => {
@@ -43,6 +44,13 @@ test('of two columns of links, the user chooses one', () => {
   for (const column of ['3', 'week 2'])
     expect(read(text, column)).toEqual([['Asha', '1.BBBB'], ['Ravi']]);
   expect(read(text, 'Name')).toMatchObject({ kind: 'whichColumn' });
+});
+
+test('a column with few links is offered too, unless it holds comments', () => {
+  const list = (cell: string) =>
+    `Name,Week 1,Other\nAsha,${A},${B}\n${`Ravi,${A},${cell}\n`.repeat(9)}`;
+  expect(read(list(''))).toMatchObject({ kind: 'whichColumn' });
+  expect(read(list('Thanks'))).toHaveLength(10);
 });
 
 test('an unclosed quote, a workbook and a list without links are refused', () => {
