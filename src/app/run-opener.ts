@@ -5,6 +5,7 @@ import { protocolSourcesIn } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
 import type { OpenResult } from './persistence/documents.ts';
 import { freshStart } from './fresh.ts';
+import { openOrHoldCode } from './held-code.ts';
 import { UNSHARED_RUN_STATE } from './run/initial.ts';
 import { OPENING_SCENARIO, OPENING_SEED } from './run/first-run.ts';
 import type { State } from './state/state.ts';
@@ -93,12 +94,8 @@ export class RunOpener {
 
   /** A link that holds code opens only on a press. */
   openLinkValue(link: LinkContent): void {
-    const sources = protocolSourcesIn(link);
-    if (sources.length === 0) return this.showLink(link);
-    if (!this.hasRun) this.freePlay();
-    const heldCode = { sources, link, run: () => this.showLink(link) };
-    const notice = { key: 'heldCode', parameters: {}, action: 'run-code', heldCode } as const;
-    this.app.store.setState({ playing: false, panel: null, notice });
+    if (!this.hasRun && protocolSourcesIn(link).length > 0) this.freePlay();
+    openOrHoldCode(this.app, link, () => this.showLink(link));
   }
 
   private showLink(link: LinkContent): void {

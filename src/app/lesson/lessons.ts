@@ -3,6 +3,7 @@ import { isAlike, isSameRun, parseLesson, scenesOf } from '../../engine/index.ts
 import type { Lesson, LessonStep, Parsed } from '../../engine/index.ts';
 import type { OpenTaskWorker } from '../../engine/internal.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
+import { openOrHoldCode } from '../held-code.ts';
 import type { Script, Step } from '../player/script.ts';
 import { OPENING_SCENARIO } from '../run/first-run.ts';
 import type { App } from '../state/app.ts';
@@ -59,6 +60,11 @@ class Lessons {
     else actions.openScenario(OPENING_SCENARIO);
     actions.openPanel(null);
     this.open(stop, talkMinutes);
+  }
+
+  startFromFile(lesson: Lesson): void {
+    const content = { run: scenesOf(lesson)[0]!.run, steps: lesson.steps };
+    openOrHoldCode(this.app, content, () => this.start({ lesson, stepIndex: 0 }));
   }
 
   /** Plays a lesson that the user is writing. `onLeave` takes them back to their form. */

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import type { Lesson, Problem } from '../../engine/index.ts';
-import { protocolSourcesIn } from '../../engine/internal.ts';
 import { textOfFile } from '../../app/persistence/documents.ts';
-import { fragmentOf, readLessonText } from '../../app/lesson/links.ts';
+import { readLessonText } from '../../app/lesson/links.ts';
 import { BEGINNER_PATH, NUMBERED } from '../../app/lesson/talks.ts';
 import { loadProblems } from '../../i18n/problems/load.ts';
 import { problemText } from '../../i18n/problems.ts';
@@ -86,7 +85,7 @@ export function LessonsPage() {
 
 function LessonFile({ textContext }: LessonTextProps) {
   const { menu } = textContext.text;
-  const { store, actions } = useShell().app;
+  const { store } = useShell().app;
   const lessons = useLessons();
   const [problem, setProblem] = useState<Problem | null>(null);
   const problems = useLazy(problem && loadProblems);
@@ -97,11 +96,8 @@ function LessonFile({ textContext }: LessonTextProps) {
       return;
     }
     const read = readLessonText(text);
-    if (!read.ok) return setProblem(read.problem);
-    const start = { lesson: read.value, stepIndex: 0 };
-    // As a link, a lesson shows its code before running it.
-    if (protocolSourcesIn(start).length > 0) actions.openLink(fragmentOf(start));
-    else lessons.start(start);
+    if (read.ok) lessons.startFromFile(read.value);
+    else setProblem(read.problem);
   };
   return (
     <>

@@ -1,0 +1,16 @@
+import { protocolSourcesIn } from '../engine/internal.ts';
+import type { App } from './state/app.ts';
+import type { Notice } from './state/state.ts';
+
+/** Calls `open` at once or, if any part of `content` holds a user's protocol, when the user has agreed to run it. */
+export function openOrHoldCode(
+  { store }: Pick<App, 'store'>,
+  content: NonNullable<Notice['heldCode']>['link'] & { readonly steps?: readonly object[] },
+  open: () => void,
+): void {
+  const sources = protocolSourcesIn(content);
+  if (sources.length === 0) return open();
+  const heldCode = { sources, link: content, run: open };
+  const notice = { key: 'heldCode', parameters: {}, action: 'run-code', heldCode } as const;
+  store.setState({ playing: false, panel: null, notice });
+}

@@ -1,0 +1,43 @@
+import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import {
+  CHALLENGES,
+  lessonOfDemo,
+  loadSandboxFor,
+  protocolSourceOf,
+  withProtocol,
+} from '../../../src/engine/internal.ts';
+import { workbenchOf } from '../../../src/features/code/workbench.ts';
+import { contentOf } from '../../../src/features/record/demo-file.ts';
+import { demoOfRun } from '../../../src/features/record/steps.ts';
+import { workForm } from '../../../src/features/record/work-form.ts';
+import { ms, pay, runOf } from '../../shell/runs.ts';
+import { renderLessonApp } from '../learn/render-lesson.ts';
+
+const source = CHALLENGES[0]!.starter;
+const run = withProtocol(runOf({ interventions: [pay(ms(2000), 'asha', 100)] }), source);
+const demo = demoOfRun(run, undefined);
+
+it.each(['lesson', 'recording'])(
+  'the file of a %s shows its protocol code, and opens only on Run',
+  async (kind) => {
+    await loadSandboxFor(run);
+    const { house, app } = await renderLessonApp();
+    const workbench = workbenchOf(app);
+    await house.openPanel('learn');
+    if (kind === 'lesson') {
+      const file = new File([JSON.stringify(lessonOfDemo(demo, 'en', () => 'Pay'))], 'lesson.json');
+      fireEvent.change(await screen.findByLabelText('Open a lesson file'), {
+        target: { files: [file] },
+      });
+    } else act(() => void workForm.open(app, app.work.add(contentOf(demo))));
+    await waitFor(() => expect(house.state().notice?.heldCode?.sources).toEqual([source]));
+    act(() => workbench.openHeld(house.state().notice!.heldCode!));
+    expect(house.state()).toMatchObject({ guided: null, page: null });
+    expect(protocolSourceOf(house.state().run)).toBeUndefined();
+    await act(() => workbench.run());
+    house.settle();
+    expect(house.state()).toMatchObject({ guided: { script: { kind } }, codeEditor: null });
+    expect(protocolSourceOf(house.state().run)).toBe(source);
+  },
+);
