@@ -91,7 +91,7 @@ export function QueueView({ labels, snapshot }: Props) {
       <div className="queue-view">
         <div>
           {load ? (
-            <Load labels={labels} load={load} />
+            <Load labels={labels} load={load} hasChecks={load.statusChecks + counts.pending > 0} />
           ) : (
             <p>
               {!isOver && named(['notAsked'])}
@@ -197,7 +197,9 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
 function Load({
   labels,
   load,
+  hasChecks,
 }: {
+  readonly hasChecks: boolean;
   readonly labels: Labels;
   readonly load: NonNullable<QueueSnapshot['load']>;
 }) {
@@ -212,13 +214,13 @@ function Load({
     <>
       <p>
         <Count n={load.requests}>{labels.custom('rate') ?? queue.perSecond}</Count>
-        {load.statusChecks > 0 && (
+        {hasChecks && (
           <Count n={load.statusChecks} tone="wait">
             {queue.statusChecks}
           </Count>
         )}
       </p>
-      {load.statusChecks > 0 ? (
+      {hasChecks ? (
         <Marks
           groups={[
             {

@@ -9,8 +9,10 @@ const REGIONAL_SPAN = 12;
 const LEAST_SPAN = 8;
 /** On a phone, racks and banks keep this share of their height above or below their city. */
 const FLATTENED = 0.3;
-/** They stand further to the side instead, so that their links can still show a fault. */
-const WIDENED = 1.9;
+/** Banks stand further to the side instead, so that their links can still show a fault. */
+const WIDENED = 1.7;
+/** No rack is drawn further from its city, in drawing units. */
+const RACK_REACH = 2;
 /** A pin in the west stands outside the network, where it covers no cable. */
 const WESTERN_PIN = { dx: -0.7, dy: -2 };
 
@@ -60,8 +62,13 @@ export function storyAtlas(
     if (!story.isCompact) return { clients: pins, signs, hostOffsets };
     // A phone's map is wide and low, so each label goes level with its node, on the nearer side.
     return {
-      clients: pins,
-      hostOffsets: mapped(hostOffsets, ({ dx, dy }) => ({ dx: WIDENED * dx, dy: FLATTENED * dy })),
+      clients: mapped(pins, (one) =>
+        one.pinOffset.dx < -1 ? { ...one, pinOffset: { dx: -2.6, dy: 0 } } : one,
+      ),
+      hostOffsets: mapped(hostOffsets, ({ dx, dy }) => ({
+        dx: Math.abs(dx) > RACK_REACH ? WIDENED * dx : dx,
+        dy: FLATTENED * dy,
+      })),
       signs: Object.fromEntries(
         Object.entries(hosts).map(([id, [longitude]]) => {
           const isWest = (hostOffsets[id]?.dx ?? longitude - middle) < 0;
