@@ -12,7 +12,6 @@ import type { Mechanism } from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { scenarioCarrying } from '../../src/engine/systems/carried.ts';
 import { defaultMechanism } from '../../src/views/mechanism/default-mechanism.ts';
-import { logColumns } from '../../src/views/mechanism/log-columns.ts';
 import { ISLAND, SECOND, check, pay } from '../engine/runs.ts';
 import { renderApp, renderStage } from '../shell/render-app.tsx';
 
@@ -132,9 +131,13 @@ it('every built-in system names a mechanism, and has no text for one that it nev
   }
 });
 
-it('a log of a million entries fits ten columns, none of which crosses an edge', () => {
-  const edges = [45, 48, 1_000_000];
-  const ends = logColumns(edges, 10).map(({ to }) => to);
-  expect(ends).toHaveLength(10);
-  expect(ends).toEqual(expect.arrayContaining([...edges, 46, 47]));
+it('a long log is drawn as a few bars whose lengths add up', async () => {
+  const app = await renderStage('bank');
+  act(() => app.actions.seekAndPause(5.5 * SECOND));
+  const log = () => view(/^The payments/);
+  await app.eventually(() => expect(log()).toHaveTextContent(/has 2\d\d/));
+  const [primary] = within(log()).getAllByRole('listitem');
+  const bars = [...primary!.querySelectorAll('[data-state]')].map((bar) => Number(bar.textContent));
+  expect(bars).toHaveLength(2);
+  expect(primary).toHaveTextContent(`has ${bars[0]! + bars[1]!}`);
 });

@@ -3,6 +3,7 @@ import { calleeOf } from '../datatypes/flow/record.ts';
 import { KINDS } from '../datatypes/index.ts';
 import { kindsAmong } from '../scenario/kinds.ts';
 import { flowStateOf, payeeOf } from '../money/flow-state.ts';
+import { reconcile } from '../money/reconciliation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { amountOf } from '../model.ts';
 import type { Micros, Value } from '../model.ts';
@@ -40,6 +41,8 @@ export interface ValueSide {
   readonly unanswered: number;
   /** True if its latest requests all went unanswered. */
   readonly isUnavailable: boolean;
+  /** True if `request` was accepted, and later declined by the service that holds the account. */
+  readonly isDeclinedLater: boolean;
   /** The latest request from a phone. */
   readonly request: ShownRequest | null;
 }
@@ -93,8 +96,10 @@ function heldIn(simulation: Simulation, { service, key }: MechanismSource): Held
         const isLeaderless = simulation.facts(slot)?.role === 'member';
         const timestamp =
           isLeaderless && !join ? protocol.versionOf?.(state!, key)?.stamp[0] : undefined;
-        const copies = simulation.scenario.services[service]!.hosts.length;
-        const share = isLeaderless ? shareOf?.(value, { replica: id, copies }) : undefined;
+        const replicaCount = simulation.scenario.services[service]!.hosts.length;
+        const share = isLeaderless
+          ? shareOf?.(value, { replica: id, copies: replicaCount })
+          : undefined;
         return [[host, { ...value, timestamp, share, clockOffset }] as const];
       },
     ),
@@ -148,6 +153,10 @@ function partitionOf(
     ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
   );
   const { isLost, isStale } = findingsOf(simulation);
+  const isThroughFlow = during.some((one) => one.byHand && one.service !== service);
+  const declined = (isThroughFlow ? reconcile(simulation).conflicts : []).flatMap(
+    ({ kind, payments }) => (kind === 'declined' ? payments : []),
+  );
   const isMerged = until !== null && hasMerged(source, apart, now);
   const timestampOf = (hosts: readonly string[]) =>
     Math.max(...hosts.map((host) => apart.get(host)?.timestamp ?? 0));
@@ -180,6 +189,7 @@ function partitionOf(
         stale: own.filter(isStale).length,
         unanswered: own.filter(isUnanswered).length,
         isUnavailable: recent.length > 0 && recent.every(isUnanswered),
+        isDeclinedLater: declined.some(({ id }) => id === latest?.id),
         request: latest ? { ...shownRequest(simulation, latest), service } : null,
       };
     }),

@@ -89,8 +89,14 @@ function Call(props: {
           isMinor={retries > 1}
         />
       ))}
-      <Bar from={at(retries / (retries + 1))} to={to} tone={isRepeated ? 'ok' : tone} />
-      {isRepeated && <Bar from={at(0.8)} to={at(0.8)} tone="ok" />}
+      <Bar
+        from={at(retries / (retries + 1))}
+        to={isRepeated ? at((retries + 0.5) / (retries + 1)) : to}
+        tone={isRepeated ? 'ok' : tone}
+      />
+      {isRepeated && (
+        <Bar from={at((retries + 0.5) / (retries + 1))} to={to} tone="bad" symbol="ok" />
+      )}
     </>
   );
 }

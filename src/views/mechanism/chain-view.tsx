@@ -44,9 +44,12 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
     summary,
     (host) => -latitudeOf(scenario, host),
   );
+  const byzantine = summary.blockTree.replicas.filter(({ isByzantine }) => isByzantine);
   const followed = lanes.filter(({ isDiscarded }) => !isDiscarded);
   const rows = lanes.map((lane): DrawnLog => {
     const { blocks, isDiscarded, tally, hosts, height } = lane;
+    const side = summary.groups.find((group) => group.hosts.includes(hosts[0]!))?.hosts;
+    const liars = byzantine.filter(({ host }) => side?.includes(host)).length;
     // `lostWrites` does not say which fork a write was on, so the fork's own writes bound the count.
     const undone = Math.min(
       summary.lostWrites.length,
@@ -62,7 +65,9 @@ export function ChainView({ labels }: { readonly labels: Labels }) {
       ) : (
         <RowName
           name={followed.length > 1 ? nameOf(labels, lane) : text.log.everybody}
-          detail={text.lanes.replicas(hosts.length)}
+          detail={
+            text.lanes.replicas(hosts.length) + (liars > 0 ? ` + ${text.log.liars(liars)}` : '')
+          }
         />
       ),
       status: (

@@ -11,9 +11,15 @@ const MARKS = {
 type Outcome = keyof typeof MARKS;
 
 function Mark({ outcome }: { readonly outcome: Outcome | null }) {
-  const [tone, path] = outcome ? MARKS[outcome] : ['plain', 'M4 5h2'];
+  const [tone, path] = outcome ? MARKS[outcome] : ['plain', ''];
   return (
-    <svg className="lanes-mark" viewBox="-1 -1 12 12" data-tone={tone} aria-hidden="true">
+    <svg
+      className="lanes-mark"
+      viewBox="-1 -1 12 12"
+      data-tone={tone}
+      data-outcome={outcome}
+      aria-hidden="true"
+    >
       <path d={path} />
     </svg>
   );

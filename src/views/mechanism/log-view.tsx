@@ -5,7 +5,6 @@ import { count } from '../../i18n/format.ts';
 import { personName, placeName } from '../../i18n/names.ts';
 import { useMeasured, widthAndFontSize } from '../../kit/use-measured.ts';
 import type { Labels } from './labels.ts';
-import { logColumns } from './log-columns.ts';
 import { Frame, RequestNote, RowName } from './parts.tsx';
 import './log.css';
 
@@ -17,6 +16,8 @@ export interface DrawnLog extends Pick<LogRow, 'ranges' | 'authors'> {
 /** A log of so few entries leaves its width to the words beside it. */
 const SHORT_LOG = 3;
 const LEAST_COLUMNS = 6;
+/** In a longer log, each range is one bar with its length. */
+const MAX_BOXES = 20;
 
 export function Logs(props: {
   readonly labels: Labels;
@@ -27,24 +28,20 @@ export function Logs(props: {
   const { words, text } = labels;
   const ref = useRef<HTMLUListElement>(null);
   const { width, fontSizePx } = useMeasured(ref, widthAndFontSize, { width: 720, fontSizePx: 15 });
-  const most = Math.max(LEAST_COLUMNS, Math.floor(width / fontSizePx / 4.4));
+  const fitting = Math.max(LEAST_COLUMNS, Math.floor(width / fontSizePx / 4.4));
   const edges = rows.flatMap(({ ranges }) => ranges.flatMap(({ from, to }) => [from, to]));
   const end = Math.max(0, ...edges);
   const isShort = end <= SHORT_LOG;
-  // A narrow row would be mostly ellipses, so there each range is one bar with its length.
-  const hasBars = most === LEAST_COLUMNS && end > most;
-  const named = hasBars
-    ? []
-    : rows
-        .flatMap(({ authors }) => authors.slice(-1))
-        .flatMap(({ position }) => [position - 1, position]);
-  const columns = logColumns(
-    [...edges, ...named, fork ?? 0, fork && !hasBars ? fork - 1 : 0],
-    hasBars ? 0 : most,
-  );
+  const hasBars = end > MAX_BOXES;
+  const most = Math.max(fitting, end);
+  const hasNumbers = hasBars || end <= 1.5 * fitting;
+  const ends = hasBars
+    ? [...new Set([...edges, fork ?? 0])].filter(Boolean).toSorted((a, b) => a - b)
+    : Array.from({ length: end }, (_, at) => at + 1);
+  const columns = ends.map((to, at) => ({ from: ends[at - 1] ?? 0, to }));
   const widths = hasBars
     ? columns.map(({ from, to }) => 1 + (3 * (to - from)) / end)
-    : Array.from({ length: isShort ? SHORT_LOG : Math.max(most, columns.length) }, () => 1);
+    : Array.from({ length: isShort ? SHORT_LOG : most }, () => 1);
   const lineAt = (position: number) => 1 + columns.filter(({ to }) => to <= position).length;
   const widthOf = (count: number) => widths.slice(0, count).reduce((sum, one) => sum + one, 0);
   const style = {
@@ -79,7 +76,7 @@ export function Logs(props: {
                   data-state={state}
                   style={{ gridColumn: `${lineAt(from)} / ${lineAt(to)}` }}
                 >
-                  {state && (hasBars ? to - from : to - from > 1 ? '…' : state !== 'missing' && to)}
+                  {state && hasNumbers && (hasBars ? to - from : state !== 'missing' && to)}
                   {names.length > 0 && <small>{[...new Set(names)].join(', ')}</small>}
                 </i>
               );
@@ -116,15 +113,19 @@ function Status({
   }[last?.state ?? 'shared'];
   // A confirmed write is named on its entry.
   const isNoted = request && (request.op.f === 'read' || !['ok', 'lost'].includes(request.result));
+  const refusals = unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered));
+  // A short log can be counted at a glance, so what the phone saw takes the place of its length.
+  if (isNoted && (ranges.at(-1)?.to ?? 0) <= SHORT_LOG && last?.state !== 'lost')
+    return (
+      <span className="log-request">
+        <RequestNote labels={labels} request={request} />
+      </span>
+    );
   return (
     <>
-      <strong data-tone={tone}>{words}</strong>{' '}
+      <strong data-tone={refusals ? 'bad' : tone}>{refusals || words}</strong>{' '}
       <small>
-        {isNoted ? (
-          <RequestNote labels={labels} request={request} />
-        ) : (
-          unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered))
-        )}
+        {isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words}
       </small>
     </>
   );

@@ -71,18 +71,19 @@ export function Bar(props: {
   readonly from: number;
   readonly to: number;
   readonly tone: Tone;
+  readonly symbol?: Tone;
   readonly isMinor?: boolean;
   /** Says why the stretch is a wait. */
   readonly note?: string;
 }) {
-  const { from, to, tone, isMinor, note } = props;
+  const { from, to, tone, symbol = tone, isMinor, note } = props;
   const style = { '--from': Math.min(1, from), '--to': Math.min(1, to) } as CSSProperties;
   return (
     <i className="mechanism-bar" data-tone={tone} style={style}>
       {note && <small data-tone="bad">{note} </small>}
       <svg viewBox="-7 -7 14 14" aria-hidden="true">
         <circle r={isMinor || tone === 'active' ? 4 : 7} />
-        {!isMinor && <path d={SYMBOLS[tone]} />}
+        {!isMinor && <path d={SYMBOLS[symbol]} />}
       </svg>
     </i>
   );

@@ -105,7 +105,8 @@ function Side(props: {
       </p>
       <small>
         {request && <RequestNote labels={labels} request={request} />}
-        {unapplied > 0 && (
+        {side.isDeclinedLater && <b data-tone="bad">{text.values.declinedLater} </b>}
+        {unapplied > 0 && !side.isDeclinedLater && (
           <span className="values-unapplied">
             {text.values.unapplied(amountText(labels, unapplied))}{' '}
           </span>
@@ -117,7 +118,9 @@ function Side(props: {
             )}{' '}
           </b>
         )}
-        {problems.length > 0 && <b data-tone="bad">{problems.join(', ')} </b>}
+        {problems.length > 0 && (
+          <b data-tone={lost + unanswered > 0 ? 'bad' : 'wait'}>{problems.join(', ')} </b>
+        )}
       </small>
       {shares.length > 0 ? (
         <b className="values-value">

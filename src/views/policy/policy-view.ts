@@ -24,7 +24,10 @@ export function ruleNamer(state: Shown, text: SystemText = {}): (rule: Named | n
     if (rule && (rule.read ?? rule.write) === undefined)
       return text[`policy.${rule.id}`] ?? rule.id;
     if (isVoted(mode)) return '';
-    return ruleLevels({ read: rule?.read ?? own.read, write: rule?.write ?? own.write });
+    return (
+      (rule && text[`policy.${rule.id}`]) ??
+      ruleLevels({ read: rule?.read ?? own.read, write: rule?.write ?? own.write })
+    );
   };
 }
 

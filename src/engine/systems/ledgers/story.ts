@@ -59,10 +59,11 @@ const bothPay =
     from: ms(4000),
     ...(chapter === 'liar' && {
       mechanism: { view: 'log', id: 'liar' },
+      omit: ['delhi-bengaluru'],
       boards: ['delhi', 'bengaluru'],
     }),
     ...(strategy === 'bank' && {
-      mechanism: { view: 'values', id: 'raft' },
+      mechanism: { view: 'values', id: 'bank' },
     }),
     steps: [
       { action: fault, say: `try.${id}.1` },

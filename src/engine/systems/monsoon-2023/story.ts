@@ -49,7 +49,7 @@ const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   // By the end the logs agree again, and no longer show who was refused.
   mechanism: {
     view: 'lanes',
-    id: 'night',
+    id: id === 'forward' ? 'merge' : 'night',
     by: 'time',
     operation: 'write',
     lanes: [

@@ -33,6 +33,7 @@ export const STORY_READINGS: Readings = {
 const dry = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy: id,
+  boards: [],
   from: START + 2 * SECOND,
   steps: [{ say: `try.${id}.1` }, ...steps, { after: 28 * SECOND, say: `try.${id}.3` }],
   endings: [{ say: `end.${id}` }],

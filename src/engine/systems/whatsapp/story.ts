@@ -54,7 +54,6 @@ const outage = (id: string, variant: string): Demo => ({
   variant,
   from,
   mechanism: { view: 'lanes', id, manual: true, span: ms(150) },
-  boards: [],
   steps: [
     { action: { kind: 'cut', fibres: BACKBONE.fibres }, say: `try.${id}.1` },
     { wait: ms(2500), action: posts },
@@ -81,7 +80,7 @@ export const STORY: SystemStory = {
   tries: [
     journey('vanishes', 'eventual'),
     journey('session', 'session'),
-    journey('majority', 'majority'),
+    { ...journey('majority', 'majority'), mechanism: { view: 'log', key } },
     outage('october', 'quiet-withdrawn'),
     outage('routes-stay', 'quiet'),
   ],

@@ -29,7 +29,10 @@ const filtered = <T>(all: Readonly<Record<string, T>>, isShown: (id: string) => 
 const mapped = <T, U>(all: Readonly<Record<string, T>>, change: (one: T) => U) =>
   Object.fromEntries(Object.entries(all).map(([id, one]) => [id, change(one)]));
 
-function hiddenNodes({ sites, hosts, clients, fibres }: Scenario, story: StoryParts): string[] {
+function hiddenNodes(
+  { sites, hosts, clients, fibres, services }: Scenario,
+  story: StoryParts,
+): string[] {
   const active = clients.filter(({ id, workload }) => workload ?? story.clients.includes(id));
   const isDeadEnd = (id: string): boolean =>
     ![...hosts, ...active].some(({ site }) => site === id) &&
@@ -39,7 +42,18 @@ function hiddenNodes({ sites, hosts, clients, fibres }: Scenario, story: StoryPa
       ({ id, region }) => isDeadEnd(id) || story.omit.some((one) => one === id || one === region),
     )
     .map(({ id }) => id);
-  return [...hidden, ...hosts.filter(({ site }) => hidden.includes(site)).map(({ id }) => id)];
+  const inUse = hosts.filter(({ id }) =>
+    Object.values(services).some((one) => one.hosts.includes(id)),
+  );
+  const spare = hosts.filter(
+    (host) => !inUse.includes(host) && inUse.some(({ site }) => site === host.site),
+  );
+  return [
+    ...hidden,
+    ...hosts
+      .filter((host) => hidden.includes(host.site) || spare.includes(host))
+      .map(({ id }) => id),
+  ];
 }
 
 export function storyAtlas(

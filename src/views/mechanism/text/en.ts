@@ -62,7 +62,7 @@ export const en = {
   },
   log: {
     title: 'The writes that each replica has',
-    key: 'One box is one confirmed write',
+    key: 'Numbers count confirmed writes',
     roles: {
       leader: 'leader',
       follower: 'follower',
@@ -83,9 +83,10 @@ export const en = {
     notEverywhere: (n: number) => `${count(n)} copied to some`,
     onlyAt: (n: number, place: string) => `${count(n)} only in ${place}`,
     chain: 'The chain that each side follows',
-    blockKey: 'One box is one block',
+    blockKey: 'Numbers count blocks',
     depth: (n: number) =>
       `A hollow block is not confirmed yet: it needs ${plural(n, 'block')} on top.`,
+    liars: (n: number) => plural(n, 'liar'),
     everybody: 'All replicas',
     blocks: (n: number) => plural(n, 'block'),
     votes: (have: number, need: number) => `${plural(have, 'vote')}, needs ${need}`,
@@ -133,6 +134,7 @@ export const en = {
     shares: (n: number): string => (n === 1 ? 'share left' : 'shares'),
     clockFast: (time: string) => `clock ${time} fast`,
     clockSlow: (time: string) => `clock ${time} slow`,
+    declinedLater: 'then declined',
     converging: 'catching up',
     empty: 'empty',
     writes: (n: number) => plural(n, 'write'),

@@ -63,7 +63,7 @@ export const hiLatn: MechanismMessages = {
   },
   log: {
     title: 'Kis replica ke paas kaun se writes hain',
-    key: 'Ek dabba, ek confirmed write',
+    key: 'Ginti confirmed writes ki hai',
     roles: {
       leader: 'leader',
       follower: 'follower',
@@ -84,8 +84,9 @@ export const hiLatn: MechanismMessages = {
     notEverywhere: (n) => `${count(n)} kuch ke paas`,
     onlyAt: (n, place) => `${count(n)} sirf ${place} mein`,
     chain: 'Kaun si side kis chain par hai',
-    blockKey: 'Ek dabba, ek block',
+    blockKey: 'Ginti blocks ki hai',
     depth: (n) => `Khaali block abhi confirm nahi hai: uske upar ${plural(n, 'block')} chahiye.`,
+    liars: (n) => plural(n, 'jhootha', 'jhoothe'),
     everybody: 'Saare replicas',
     blocks: (n) => plural(n, 'block'),
     votes: (have, need) => `zaroori ${need} mein se ${have} vote`,
@@ -133,6 +134,7 @@ export const hiLatn: MechanismMessages = {
     shares: (n) => (n === 1 ? 'bacha hissa' : 'hisse'),
     clockFast: (time) => `ghadi ${time} aage`,
     clockSlow: (time) => `ghadi ${time} peeche`,
+    declinedLater: 'phir decline',
     converging: 'sync ho raha hai',
     empty: 'khaali',
     writes: (n) => plural(n, 'write'),

@@ -63,7 +63,7 @@ export const hi: MechanismMessages = {
   },
   log: {
     title: 'किस replica के पास कौन से writes हैं',
-    key: 'एक डिब्बा, एक कन्फ़र्म write',
+    key: 'गिनती कन्फ़र्म writes की है',
     roles: {
       leader: 'leader',
       follower: 'follower',
@@ -84,8 +84,9 @@ export const hi: MechanismMessages = {
     notEverywhere: (n) => `${count(n)} कुछ के पास`,
     onlyAt: (n, place) => `${count(n)} सिर्फ़ ${place} में`,
     chain: 'कौन सा हिस्सा किस chain पर है',
-    blockKey: 'एक डिब्बा, एक block',
+    blockKey: 'गिनती blocks की है',
     depth: (n) => `खाली block अभी कन्फ़र्म नहीं है: उसके ऊपर ${plural(n, 'block')} चाहिए।`,
+    liars: (n) => plural(n, 'झूठा', 'झूठे'),
     everybody: 'सारे replicas',
     blocks: (n) => plural(n, 'block'),
     votes: (have, need) => `ज़रूरी ${need} में से ${have} वोट`,
@@ -133,6 +134,7 @@ export const hi: MechanismMessages = {
     shares: (n) => (n === 1 ? 'बचा हिस्सा' : 'हिस्से'),
     clockFast: (time) => `घड़ी ${time} आगे`,
     clockSlow: (time) => `घड़ी ${time} पीछे`,
+    declinedLater: 'फिर नामंज़ूर',
     converging: 'sync हो रहा है',
     empty: 'खाली',
     writes: (n) => plural(n, 'write'),

@@ -96,7 +96,7 @@ export const text = {
   'person.customer-#': 'Customer #',
 
   'mechanism.title': 'The payments that each site has',
-  'mechanism.legend': 'One box is one confirmed payment',
+  'mechanism.legend': 'Numbers count confirmed payments',
   'mechanism.leader': 'primary',
   'mechanism.down': 'crashed',
 };

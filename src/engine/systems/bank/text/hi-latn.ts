@@ -7,7 +7,8 @@ export const text = {
   question: 'Bank ki main site band. Aapka payment doosri par hai?',
   setting:
     'Mumbai primary hai: payment confirm karta hai. Hyderabad follower hai: copy rakhta hai. Boards par Asha aur Ravi ka joint account hai.',
-  answer: 'Payment tabhi confirm karo jab do sites ke paas ho. Takeover par teesri ka vote lo.',
+  answer:
+    'Payment tabhi confirm kijiye jab do sites ke paas ho. Takeover par teesri ka vote lijiye.',
   'chapter.crash': 'Mumbai crash hua',
   'chapter.cut': 'Mumbai kat gaya',
   'chapter.cut.question': 'Mumbai kata hai, par chalu hai. Bank kaun si site hai?',
@@ -25,7 +26,7 @@ export const text = {
   'end.async': 'Keemat: {lost} confirmed payments kho gaye.',
   'try.sync': 'Pehle copy',
   'try.sync.gloss': 'sync',
-  'try.sync.next': 'Pehle copy karo',
+  'try.sync.next': 'Pehle copy kijiye',
   'try.sync.1': 'Asha ke ₹500 dono sites par likhkar confirm hue.',
   'try.sync.3': 'Hyderabad ke paas har payment hai; ab akela chalta hai.',
   'try.sync.rule': 'Jo pehle copy hua, woh crash mein bachta hai.',
@@ -95,7 +96,7 @@ export const text = {
   'person.customer-#': 'Customer #',
 
   'mechanism.title': 'Kis site ke paas kaun se payments hain',
-  'mechanism.legend': 'Ek dabba, ek confirmed payment',
+  'mechanism.legend': 'Ginti confirmed payments ki hai',
   'mechanism.leader': 'primary',
   'mechanism.down': 'crash hua',
 };

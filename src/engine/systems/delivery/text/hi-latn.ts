@@ -25,7 +25,7 @@ export const text = {
   'try.refuse.next': 'Majority se poochiye',
   'try.refuse.2': 'Read ko 3 mein se 2 server chahiye. Andheri akela hai.',
   'try.refuse.3': 'Bike chal rahi hai, Asha ka map khaali hai.',
-  'try.refuse.rule': 'Majority nahi, to dot bhi nahi.',
+  'try.refuse.rule': 'Majority nahi, toh dot bhi nahi.',
   'end.refuse': 'Keemat: Asha ko {refused} baar jawab nahi mila.',
   'try.clock': 'Ghadi par bharosa',
   'try.clock.next': 'Ghadi galat kijiye',

@@ -190,11 +190,12 @@ export const text = {
   'mechanism.neft.title': 'The bank account on each side',
   'mechanism.neft.ok': 'queued',
   'try.neft.gloss': 'NEFT',
-  'mechanism.neft.summary': 'Queued, then declined for lack of money: {neft-declined-later}',
+  'mechanism.neft.summary': 'Declined before the shop gave any goods: {neft-declined-later}',
   'mechanism.row.north': 'North, 2 cities',
   'mechanism.card.row.north': 'North, 2 cities',
   'mechanism.neft.row.north': 'North, 2 cities',
   'mechanism.row.south': 'South, 3 cities',
   'mechanism.card.row.south': 'South, 3 cities',
   'mechanism.neft.row.south': 'South, 3 cities',
+  'mechanism.refused': 'refused',
 };

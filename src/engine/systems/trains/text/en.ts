@@ -6,7 +6,7 @@ export const text = {
   why: 'It refuses rather than be wrong: no answer is better than the wrong platform.',
   question: 'A board is cut off. Show the old time, or nothing?',
   setting:
-    'Five stations show the next train, each from its own replica: a copy of the data. One cable joins them. Cut it, and you have a partition.',
+    'Five stations on one cable show the next train, each from its own copy. Kabir (K) waits in the north, and the announcer (A) is in the south. A cut between them is a partition.',
   answer: 'It cannot know the new time. Choose: the old one, or none.',
   'try.guess': 'Always answer',
   'try.guess.gloss': 'AP',
@@ -29,7 +29,7 @@ export const text = {
   'try.say-how-old.next': 'Limit the data’s age',
   'try.say-how-old.1': 'The same cut. Boards may answer alone for 10 s.',
   'try.say-how-old.3': 'Then both sides refuse: either may have missed news.',
-  'try.say-how-old.rule': 'Past the limit, both sides must refuse.',
+  'try.say-how-old.rule': 'Never over 10 s old, but then both refuse.',
   'end.say-how-old': 'Both prices: {stale-reads} stale reads, then {blank-boards} unanswered.',
   'end.no-reads': 'So far nobody has read a board that was cut off.',
   'end.unavailable':
@@ -106,4 +106,5 @@ export const text = {
   'mechanism.title': 'When the next train comes, on each side',
   'mechanism.read': '# looks',
   'mechanism.write': 'New time announced',
+  'mechanism.refused': 'refused',
 };

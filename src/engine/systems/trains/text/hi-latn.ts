@@ -6,7 +6,7 @@ export const text = {
   why: 'Sahi jawab, warna mana: galat platform batane se jawab na dena behtar hai.',
   question: 'Board kat gaya. Purana time dikhaye, ya kuch nahi?',
   setting:
-    'Paanch station agli train dikhate hain, har ek apni replica (data ki copy) se. Sabko ek hi cable jodti hai. Uska katna hi partition hai.',
+    'Ek cable par paanch stations apni-apni copy se agli train dikhate hain. Kabir (K) north mein hai, announcer (A) south mein. Beech ki cable katna partition hai.',
   answer:
     'Jo khabar aayi hi nahi, woh board nahi jaan sakta. Chuniye: purana time, ya khaali board.',
   'try.guess': 'Hamesha jawab',
@@ -17,7 +17,7 @@ export const text = {
   'try.wait.2': 'Train late hai: 15 min. Khabar sirf south ko mili.',
   'try.say-how-old.2': 'Train late hai: 15 min. Khabar sirf south ko mili.',
   'try.guess.3': 'North mein Kabir ko ab bhi 7 min dikha: stale read.',
-  'try.guess.rule': 'Hamesha jawab doge, to time stale (purana) ho sakta hai.',
+  'try.guess.rule': 'Hamesha jawab denge, toh time stale (purana) ho sakta hai.',
   'end.guess': 'Keemat: {stale-reads} baar purana time dikha.',
   'try.wait': 'Majority se poochna',
   'try.wait.gloss': 'CP',
@@ -30,7 +30,7 @@ export const text = {
   'try.say-how-old.next': '10 s ki limit lagaiye',
   'try.say-how-old.1': 'Wahi cut. Board 10 s tak khud jawab de sakte hain.',
   'try.say-how-old.3': 'Phir dono taraf mana: khabar kahin bhi chhoot sakti hai.',
-  'try.say-how-old.rule': 'Limit ke baad dono sides mana karti hain.',
+  'try.say-how-old.rule': '10 s se purana kabhi nahi, par phir dono taraf mana.',
   'end.say-how-old': 'Dono keematein: {stale-reads} stale reads, phir {blank-boards} bina jawab.',
   'end.no-reads': 'Abhi tak kisi kate hue board par read nahi hua.',
   'end.unavailable':
@@ -107,4 +107,5 @@ export const text = {
   'mechanism.title': 'Dono taraf agli train ka time',
   'mechanism.read': '# ne dekha',
   'mechanism.write': 'Naye time ka elaan',
+  'mechanism.refused': 'mana kiya',
 };

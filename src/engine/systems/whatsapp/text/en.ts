@@ -7,7 +7,7 @@ export const text = {
   question: 'Friends may see your post late. May it vanish for you?',
   setting:
     'Asha posts to Mumbai, the primary, then connects to Kolkata. Ravi is in Guwahati. Both cities read a copy that can be 20 s stale: out of date.',
-  answer: 'Let friends see a post late, but never its author: fetch it from home, or refuse.',
+  answer: 'Friends can wait. For the author, ask the primary, or refuse.',
   'chapter.journey': 'Asha travels',
   'chapter.outage': 'The 2021 outage',
   'chapter.outage.question': 'Every city is cut off. Go offline, or carry on alone?',
@@ -36,7 +36,7 @@ export const text = {
   'try.october.next': 'Cut every cable',
   'try.october.1': 'As on 4 October 2021, all links between cities fail.',
   'try.october.2': 'Each thinks it is the broken one, and goes offline.',
-  'try.october.3': 'The servers work, but no phone has a route to them.',
+  'try.october.3': 'The servers work, but no request gets through to them.',
   'try.october.rule': 'A copy helps only if phones can reach it.',
   'end.october': 'The price: all {unanswered} requests went unanswered.',
   'try.routes-stay': 'Carry on alone',
@@ -137,4 +137,6 @@ export const text = {
   'mechanism.routes-stay.title': 'Every city is cut off, and stays online',
   'mechanism.october.refused': 'cannot reach the server',
   'mechanism.routes-stay.refused': 'refused: cannot ask Mumbai',
+  'try.session.gloss': 'if behind, ask Mumbai',
+  'try.majority.gloss': '3 of 5 cities agree',
 };

@@ -7,7 +7,7 @@ export const text = {
   question: 'Doston ko post der se dikhe, theek. Par aapko hi na dikhe?',
   setting:
     'Asha Mumbai (primary) mein post karke Kolkata jaati hai. Ravi Guwahati mein hai. Dono shehron ki copy 20 s tak stale, yaani purani, ho sakti hai.',
-  answer: 'Doston ke liye der chalegi, likhne wale ke liye nahi: post mangaiye, ya mana kijiye.',
+  answer: 'Dost ruk sakte hain. Post karne wale ke liye primary se poochhiye, ya mana kijiye.',
   'chapter.journey': 'Asha ka safar',
   'chapter.outage': '2021 ka outage',
   'chapter.outage.question': 'Har shehar kat gaya. Offline ho jaaye, ya akela chale?',
@@ -19,7 +19,7 @@ export const text = {
   'try.vanishes.rule': 'Paas ki copy tez hai, par pichhad sakti hai.',
   'end.vanishes': 'Keemat: Asha ko apni hi post nahi dikhi.',
   'try.session': 'Read your writes',
-  'try.session.next': 'Post yaad rakho',
+  'try.session.next': 'Post yaad rakhiye',
   'try.session.1': 'Asha ne post ki. Phone ko uska number yaad hai.',
   'try.session.2': 'Kolkata mein woh number nahi, toh Mumbai se poocha.',
   'try.session.3': 'Asha ko post dikhi. Ravi ko ab bhi stale read mila.',
@@ -36,7 +36,7 @@ export const text = {
   'try.october.next': 'Saari cables kaatiye',
   'try.october.1': '4 October 2021 ki tarah, shehron ke saare link toote.',
   'try.october.2': 'Har shehar khud ko kharab maankar offline ho gaya.',
-  'try.october.3': 'Server chal rahe hain, par un tak koi route nahi.',
+  'try.october.3': 'Servers chalu hain, par un tak koi request nahi pahunchti.',
   'try.october.rule': 'Copy tabhi kaam ki hai jab phone pahunche.',
   'end.october': 'Keemat: saari {unanswered} requests bina jawab rahi.',
   'try.routes-stay': 'Akele chalna',
@@ -138,4 +138,6 @@ export const text = {
   'mechanism.routes-stay.title': 'Har sheher kata hai, par online hai',
   'mechanism.october.refused': 'server tak rasta nahi',
   'mechanism.routes-stay.refused': 'mana: Mumbai tak rasta nahi',
+  'try.session.gloss': 'peeche ho toh Mumbai se',
+  'try.majority.gloss': '5 mein 3 sheher maanein',
 };

@@ -7,7 +7,7 @@ export const text = {
   question: 'दोस्तों को पोस्ट देर से दिखे, ठीक। पर आपको ही न दिखे?',
   setting:
     'आशा मुंबई (primary) में पोस्ट करके कोलकाता जाती है। रवि गुवाहाटी में है। दोनों शहरों की कॉपी 20 s तक stale, यानी पुरानी, हो सकती है।',
-  answer: 'दोस्तों के लिए देर चलेगी, लिखने वाले के लिए नहीं: पोस्ट मँगाइए, या मना कीजिए।',
+  answer: 'दोस्त रुक सकते हैं। पोस्ट करने वाले के लिए primary से पूछिए, या मना कीजिए।',
   'chapter.journey': 'आशा का सफ़र',
   'chapter.outage': '2021 का outage',
   'chapter.outage.question': 'हर शहर कट गया। ऑफ़लाइन हो जाए, या अकेला चले?',
@@ -19,7 +19,7 @@ export const text = {
   'try.vanishes.rule': 'पास की कॉपी तेज़ है, पर पिछड़ सकती है।',
   'end.vanishes': 'क़ीमत: आशा को अपनी ही पोस्ट नहीं दिखी।',
   'try.session': 'Read your writes',
-  'try.session.next': 'पोस्ट याद रखें',
+  'try.session.next': 'पोस्ट याद रखिए',
   'try.session.1': 'आशा ने पोस्ट की। फ़ोन को उसका नंबर याद है।',
   'try.session.2': 'कोलकाता में वह नंबर नहीं, तो मुंबई से पूछा।',
   'try.session.3': 'आशा को पोस्ट दिखी। रवि को अब भी stale read मिला।',
@@ -36,7 +36,7 @@ export const text = {
   'try.october.next': 'सारी केबल काटिए',
   'try.october.1': '4 अक्टूबर 2021 की तरह, शहरों के सारे लिंक टूटे।',
   'try.october.2': 'हर शहर ख़ुद को ख़राब मानकर ऑफ़लाइन हो गया।',
-  'try.october.3': 'सर्वर चल रहे हैं, पर उन तक कोई रास्ता नहीं।',
+  'try.october.3': 'सर्वर चालू हैं, पर उन तक कोई request नहीं पहुँचती।',
   'try.october.rule': 'कॉपी तभी काम की है जब फ़ोन उस तक पहुँचे।',
   'end.october': 'क़ीमत: सभी {unanswered} request बिना जवाब रहीं।',
   'try.routes-stay': 'अकेले चलना',
@@ -135,4 +135,6 @@ export const text = {
   'mechanism.routes-stay.title': 'हर शहर कटा है, पर ऑनलाइन है',
   'mechanism.october.refused': 'सर्वर तक रास्ता नहीं',
   'mechanism.routes-stay.refused': 'मना: मुंबई तक रास्ता नहीं',
+  'try.session.gloss': 'पीछे हो तो मुंबई से',
+  'try.majority.gloss': '5 में 3 शहर मानें',
 };
