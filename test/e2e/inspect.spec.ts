@@ -57,9 +57,9 @@ test('the list of requests follows a change of mode while the run is paused', as
   const list = (await inspect(page, 'Requests')).getByRole('grid');
   await expect(list).toContainText('Stale read');
   for (const [mode, outcome] of [
-    [/^CP/, 'Refused'],
+    [/^CP/, 'Unavailable'],
     [/^AP/, 'Stale read'],
-    [/^Tunable/, 'Refused'],
+    [/^Tunable/, 'Unavailable'],
   ] as const) {
     await page.getByRole('radio', { name: mode }).press('Space');
     await expect(list).toContainText(outcome);

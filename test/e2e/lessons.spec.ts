@@ -73,7 +73,7 @@ test('the first lesson can be completed by keyboard alone', async ({ page }) => 
   }
   await expect(text(page, 'Solved.')).toBeVisible();
   await enter('Next');
-  await expect(text(page, /CP stays linearizable by refusing/)).toBeVisible();
+  await expect(text(page, /CP refuses whoever cannot reach/)).toBeVisible();
 });
 
 test('the lesson on pending payments can be completed using the ARIA roles and names of its controls @prove @touch', async ({

@@ -48,7 +48,8 @@ const IN_FREE_PLAY: readonly Control[] = ['mode', 'verdict', 'refusals'];
 
 export function isRevealed({ guided }: PlayerState, control: Control): boolean {
   // Replicas marked as refusing would give the answer away.
-  if (control === 'refusals' && guided?.prompt === 'answer') return false;
+  if (control === 'refusals' && guided?.prompt === 'answer')
+    return guided.step.keepsRefusals === true;
   if (!guided?.step.reveals) return IN_FREE_PLAY.includes(control);
   return guided.step.reveals.some((one) =>
     typeof one === 'string'

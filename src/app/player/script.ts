@@ -71,6 +71,8 @@ export interface Step {
   readonly question?: string;
   /** Defaults to what free play shows. */
   readonly reveals?: readonly (Control | { control: Control; if: readonly Condition[] })[];
+  /** Refusing replicas stay marked during the prediction, because the previous answer has shown them. */
+  readonly keepsRefusals?: boolean;
   /** Once the step is done, the run is the user's to change and to play on. */
   readonly isExercise?: boolean;
   /** How a link names this step. A step that has it gets an entry in the browser's history. */

@@ -128,7 +128,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     declined: (p: { amount: number; valueAfter: number }) =>
       `wants to ${nouns.infinitive('pay', p.amount)}: only ${nouns.formatAmount(p.valueAfter)} left`,
     refused: (p: { operationKind: Change; amount: number }) =>
-      `wants to ${nouns.infinitive(p.operationKind, p.amount)}: refused`,
+      `wants to ${nouns.infinitive(p.operationKind, p.amount)}: unavailable`,
     noAnswer: (p: { operationKind: Change; amount: number }) =>
       `${nouns.presentTense(p.operationKind, p.amount)}: no answer`,
     nothing: 'reads: nothing stored',

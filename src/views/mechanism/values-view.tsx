@@ -1,5 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { ShownValue, ValueSide, ValuesSnapshot } from '../../engine/internal.ts';
+import { isRevealed } from '../../app/player/guided.ts';
 import { count, plural, rupees, shortTime } from '../../i18n/format.ts';
 import { placeName } from '../../i18n/names.ts';
 import { useApp } from '../../kit/context.ts';
@@ -76,7 +77,13 @@ function Side(props: {
   const { labels, side, start, colour, isRepaired } = props;
   const { words, text, scenario, noun } = labels;
   const { request, change, writes, lost, stale, unanswered, shares, clockOffset } = side;
-  const isWithheld = side.isUnavailable && !isRepaired && shares.length === 0;
+  // As on the map, a side without a quorum is marked before any request has failed there.
+  const isRefusing = useApp(
+    (state) =>
+      isRevealed(state, 'refusals') &&
+      side.hosts.every((host) => state.summary.refusedByHost?.[host] === 'all'),
+  );
+  const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
   // A phone's request speaks for itself, unless there were others like it.
   const isOnly = (n: number, ...results: string[]) =>
     n === 0 || (n === 1 && results.includes(request?.result ?? ''));

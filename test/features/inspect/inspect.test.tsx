@@ -90,7 +90,7 @@ test('each count lists as many requests as the dashboard has, also after a seek 
     /cut, 2 s.*now, 10 s/,
   );
   fireEvent.click(get.radio(/^CP/, get.dialog('Inspect')));
-  await house.eventually(() => expect(grid()).toHaveTextContent('Refused'));
+  await house.eventually(() => expect(grid()).toHaveTextContent('Unavailable'));
   expect(total()).toBe(house.state().summary.outcomes.requests);
   expect(get.region('Headline figures')).toHaveTextContent('Linearizable');
 });

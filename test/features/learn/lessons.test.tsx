@@ -204,7 +204,7 @@ describe('a lesson exercise', () => {
       }),
     );
     expect(lost).toEqual(['C -', '- C', 'A A', 'A -', 'CA C', 'A A']);
-    expect(screen.getByText('None keeps both C and A.')).toBeVisible();
+    expect(screen.getByText('Each loses C or A in at least one world.')).toBeVisible();
   });
 
   it('in the “beat CAP” exercise, a read that reflects a payment is a violation only if nobody made the payment', async () => {

@@ -77,7 +77,7 @@ export const sunny: Lesson = {
       shown: { service: 'main', key: 'wallet' },
       exercise: {
         goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
-        may: ['asha', 'move'],
+        may: ['asha', 'ravi', 'move'],
         hint: 'toTheLeader',
         notes: [{ if: [paid('asha'), ['asha.waitedMs', '<=', 50]], say: 'oneTrip' }],
         solution: {

@@ -12,6 +12,9 @@ import {
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
+/** Agreement among fewer runs says little. */
+const MIN_RUNS_SHOWN = 5;
+
 export function BetOptions({ textContext, progress, lesson, step }: StepProps) {
   const { player } = useShell().app;
   const bet = step.bet!;
@@ -90,7 +93,9 @@ export function BetResult({ textContext, progress, lesson, step }: StepProps) {
           </p>
           {/* The results with other seeds. `aria-live` is off so that screen readers do not announce every update. */}
           <p className="lesson-seeds" aria-live="off">
-            {otherSeedResults && text.seeds(otherSeedResults)}
+            {otherSeedResults &&
+              otherSeedResults.runs >= MIN_RUNS_SHOWN &&
+              text.seeds(otherSeedResults)}
           </p>
         </>
       )}

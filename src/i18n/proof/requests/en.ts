@@ -8,7 +8,7 @@ export const requests = {
     lostWrite: 'Lost write',
     otherAnomaly: 'Fits no single order',
     unchecked: 'Not checked',
-    refused: 'Refused',
+    refused: 'Unavailable',
     timedOut: 'Timed out',
     notSent: 'Not sent',
     waiting: 'Waiting',

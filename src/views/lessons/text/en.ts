@@ -176,7 +176,7 @@ export const en = {
       `Availability is lost: a replica refused ${p.refusedClients}.`,
     tried: (p: { triedCount: number; combinationCount: number }) =>
       `Tried: ${p.triedCount} of ${p.combinationCount}.`,
-    none: 'None keeps both C and A.',
+    none: 'Each loses C or A in at least one world.',
   },
   menu: {
     title: 'Learn',

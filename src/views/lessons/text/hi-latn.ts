@@ -163,7 +163,7 @@ export const hiLatn: LessonUiMessages = {
     lostC: 'Consistency tooti: yeh balance kisi order mein nahi baithta.',
     lostA: (p) => `Availability tooti: replica ne ${p.refusedClients} ko mana kiya.`,
     tried: (p) => `${p.combinationCount} mein se ${p.triedCount} try hue.`,
-    none: 'Kisi mein C aur A dono nahi bachte.',
+    none: 'Har baar kisi ek duniya mein C ya A toot jaata hai.',
   },
   menu: {
     title: 'Seekhiye',

@@ -142,7 +142,7 @@ export const hi: LessonUiMessages = {
     lostC: 'Consistency टूटी: यह बैलेंस किसी क्रम में नहीं बैठता।',
     lostA: (p) => `Availability टूटी: replica ने ${p.refusedClients} को मना किया।`,
     tried: (p) => `${p.combinationCount} में से ${p.triedCount} आज़माए।`,
-    none: 'किसी में C और A दोनों नहीं बचते।',
+    none: 'हर बार किसी एक दुनिया में C या A टूटता है।',
   },
   menu: {
     title: 'सीखिए',

@@ -21,7 +21,7 @@ export const en = {
     noSide: 'Your turn: cut cables until no side has a majority of three replicas.',
     twoCuts: 'Two sides always leave three replicas together. Make three sides.',
     afterwards:
-      'In a partition, CP stays linearizable by refusing whoever cannot reach a majority. If no side has one, everybody is refused.',
+      'In a partition, CP refuses whoever cannot reach a majority. Here no side has one: no answers at all, so no wrong ones.',
   },
   always: {
     title: 'AP: always answer',
@@ -50,14 +50,14 @@ export const en = {
     withoutCut: 'Lose one again, without a partition.',
     quickly: 'Let Ravi pay while Asha’s write is still on its way to his replica.',
     inTransit:
-      'No partition was needed. Replication takes time: each replica said yes before it heard of the other write.',
+      'No partition was needed. Each replica confirmed at once, before it heard of the other payment. One of the two was then lost.',
     earlierWins:
       'Each replica takes timestamps from its own clock. The south is cut off: make the earlier payment wipe out the later one.',
     clockAhead: 'Put the south’s clock ahead. Let Asha pay, then Ravi. Repair.',
     lookedNewer:
       'Clock skew: one clock ran ahead, so the earlier write got the newer timestamp, and won.',
     afterwards:
-      'There is no CA, consistent and available: nobody can opt out of partitions. A cut-off replica refuses (CP), or answers and may be wrong (AP).',
+      'There is no CA, consistent and available: nobody can opt out of partitions. Here AP answered both and lost a payment. CP would refuse Asha.',
   },
   likes: {
     title: 'CRDT: data that merges',
@@ -88,7 +88,7 @@ export const en = {
       'This is escrow: each city sells only its own 30. Its replica still counts the others’ 60: it has not heard of their sales.',
     converged: 'Converged is eventual consistency, not CAP’s C.',
     afterwards:
-      'If writes merge, like likes, use AP with a CRDT. If only one can win, like a seat, share the stock out first, or refuse.',
+      'A CRDT was enough for likes. A seat has one buyer, so share the stock out first: here three cities sold, and no seat twice.',
   },
   boards: {
     title: 'Stale reads: wait or guess',
@@ -100,7 +100,7 @@ export const en = {
       'Under AP, Borivali shows the last it heard. That is a stale read: an old value, returned after a newer write was confirmed.',
     newest: 'The newest announcement, and the boards',
     controlOff:
-      'Back to CP. This time the line breaks south of Dadar. The control room, cut off, goes on announcing.',
+      'Back to CP, with the line whole. It is about to break south of Dadar. The control room, cut off, will go on announcing.',
     whatAtDadar: 'What will Dadar show?',
     rightTime: 'The right time',
     pleaseWait: 'Wait',
@@ -117,7 +117,7 @@ export const en = {
     'say-how-old': 'Says how old',
     between: 'There is something between waiting and guessing.',
     thenWaits:
-      'Bounded staleness: boards answered, with the age of their news, up to a limit. Now both sides say wait: neither has heard the other.',
+      'Bounded staleness: a board answers for 10 s after it last heard from the other side. That has passed, so both sides say wait.',
     tooOld: 'Everybody is answered, but the reads get ever more stale, and nobody is warned.',
     afterwards:
       'If reads may be stale, say so. Each board here says when it last heard from the other side, which may have newer news.',
@@ -125,11 +125,11 @@ export const en = {
   pending: {
     title: 'Pending: a retry needs idempotency',
     aim: 'A timeout is neither yes nor no',
-    tap: 'Asha pays ₹200 in the south. 15 ms after her tap the cables break.',
+    tap: 'Asha is about to pay ₹200 in the south. 15 ms after her tap the cables will break.',
     notTaken:
       'A timeout: no answer came, so her phone says Pending. Ravi, in the north, reads ₹600: nothing was taken.',
     later:
-      'Asha pays ₹200 again, but the cables break after 40 ms, not 15. Her phone will say Pending again.',
+      'This time the cables will break 40 ms after Asha pays ₹200. The leader is about 20 ms away. She will see Pending again.',
     twoRuns: 'One Pending, two outcomes',
     early: 'Asha pays ₹200; partition after 15 ms',
     late: 'Asha pays ₹200; partition after 40 ms',
@@ -224,25 +224,26 @@ export const en = {
     onlyOne: 'Your turn: the same two taps. Change the mode so that only one goes through.',
     oneOrder: 'In which mode does one leader put all payments in order?',
     afterwards:
-      'R + W > N cannot protect a balance: two payments can both read before either writes. Consensus, one agreed order as in CP, can.',
+      'Back to quorums. R + W > N cannot protect a balance: here both payments read ₹600 before either wrote.',
     conditional:
-      'A conditional write needs no leader. At SERIAL, a majority agrees on each payment through Paxos. The same two taps again.',
+      'Next, the same taps as conditional writes (SERIAL). A majority will agree on each payment through Paxos, a consensus protocol that needs no leader.',
     isLock:
-      'A conditional write is a lock: one pays, the other gets “Not enough money”. The price is latency: Asha waited {asha.waitedMs}, Ravi {ravi.waitedMs}.',
+      'A conditional write is a lock: one pays, the other gets “Not enough money”. Agreeing takes time: Asha waited {asha.waitedMs}, Ravi {ravi.waitedMs}.',
   },
   down: {
     title: 'Failure detection: crashed or cut off?',
     aim: 'From outside, a crash and a partition look alike',
-    stops: 'BKC, the leader, crashes. A second later Asha pays.',
+    stops: 'BKC, the leader, is about to crash. A second later Asha will pay.',
     goesOn:
       'After a timeout the other four held an election. They have a new leader, and Asha’s payment goes through.',
-    deaf: 'Now a one-way partition: all replicas run, but Nariman Point can send and not receive. Asha pays there.',
-    refuses: 'It missed the leader’s heartbeats, so it refused her: Unavailable, nothing was paid.',
-    sameSilence: 'CP with three replicas cut off: to Asha, the same as three crashed',
+    deaf: 'Next, a one-way partition: all replicas run, but Nariman Point will send and not receive. Asha will pay there.',
+    refuses:
+      'Nariman Point still holds ₹600, but misses the leader’s heartbeats. So Asha’s phone says Unavailable: nothing was paid.',
+    sameSilence: 'CP with three replicas running, but out of Asha’s reach',
     oneWay: 'One-way partition, in each direction',
     cannotHear: 'Before: Asha’s replica hears nobody',
     notHeard: 'Now: nobody hears Asha’s replica',
-    mute: 'Turn it round: Nariman Point hears, but nobody hears it. Asha pays there.',
+    mute: 'The cables are about to fail the other way: Nariman Point will hear, but nobody will hear it. Asha will pay there.',
     herPhone: 'What will her phone say?',
     failed: 'Unavailable, as before',
     pending: 'Pending',
@@ -259,7 +260,7 @@ export const en = {
     atAPrice:
       'Both are served: two replicas still talk. Were the silent three only cut off, they could be spending the same money: split brain.',
     afterwards:
-      'A replica cannot tell crashed from cut off from slow. It can only choose a timeout, and what to do after it.',
+      'Nothing crashed here, yet Asha gets Unavailable, as when three replicas were down. A replica cannot tell crashed from cut off: both are silence.',
   },
   beat: {
     title: 'CAP theorem: try to beat it',
@@ -283,7 +284,7 @@ export const en = {
     choose:
       'Your turn: answer for both replicas. The checker judges both worlds. The map starts on world 2.',
     afterwards:
-      'If Mumbai confirms and Delhi answers, Delhi is wrong in one world: no consistency. If either refuses: no availability. That is the CAP theorem.',
+      'Here both replicas answered, and Delhi’s ₹500 is stale: no consistency. Had either refused: no availability. That is the CAP theorem.',
   },
   story: {
     title: 'CAP in one wallet',
@@ -291,7 +292,7 @@ export const en = {
     wallet:
       'One family wallet with ₹500. Two phones. Five data centres each keep a replica: a copy of the balance.',
     southOff:
-      'The mode is CP: refuse rather than be wrong. A network partition cuts the south off: two replicas there, three in the north.',
+      'The mode is CP: refuse rather than be wrong. A network partition is about to cut the south’s two replicas off from the north’s three.',
     whoCanPay: 'Who can still pay?',
     nobody: 'Nobody',
     north: 'Only the north',
@@ -315,7 +316,7 @@ export const en = {
     receipt:
       'Last write wins: the newest balance replaces the other. Asha’s debit is gone, so the shop or the bank has lost ₹400.',
     afterwards:
-      'In a network partition you can have availability, every request answered, or consistency, as if there were one copy. Not both. That is CAP.',
+      'In a network partition: availability or consistency, not both. CP refused Asha earlier. Here AP answered everybody, and lost her payment. That is CAP.',
   },
 };
 

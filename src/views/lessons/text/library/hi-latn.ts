@@ -23,7 +23,7 @@ export const hiLatn: LessonMessages = {
       'Aapki baari: cables aise kaatiye ki kisi side ke paas teen replicas ki majority na bache.',
     twoCuts: 'Do sides mein se ek ke paas hamesha majority hogi. Teen sides banaiye.',
     afterwards:
-      'Partition mein CP linearizable rehta hai: jo majority tak na pahunche, usko mana karta hai. Agar majority kahin nahi, toh sabko mana karta hai.',
+      'Partition mein jo majority tak na pahunche, CP usko mana karta hai. Yahan majority kahin nahi: koi jawab nahi, toh galat jawab bhi nahi.',
   },
   always: {
     title: 'AP: jawab zaroor',
@@ -53,7 +53,7 @@ export const hiLatn: LessonMessages = {
     withoutCut: 'Ek payment phir gayab karwaiye, is baar bina partition ke.',
     quickly: 'Jab Asha ka write raaste mein ho, tabhi Ravi ke phone se payment kijiye.',
     inTransit:
-      'Partition ki zaroorat nahi padi. Replication mein time lagta hai: doosre write ki khabar se pehle dono replicas ne haan keh di.',
+      'Partition ki zaroorat nahi padi. Doosre payment ki khabar se pehle hi dono replicas ne haan keh di. Phir ek payment kho gaya.',
     earlierWins:
       'Har replica apni ghadi se timestamp lagata hai. South alag hai: aisa kijiye ki pehla payment doosre ko mita de.',
     clockAhead:
@@ -61,7 +61,7 @@ export const hiLatn: LessonMessages = {
     lookedNewer:
       'Yeh clock skew hai: ek ghadi aage thi, isliye purane write ko naya timestamp mila, aur wahi bacha.',
     afterwards:
-      'CA hota hi nahi, kyunki partition roka nahi ja sakta. Kata hua replica ya mana karega (CP), ya galti ka risk lekar jawab dega (AP).',
+      'CA hota hi nahi, kyunki partition roka nahi ja sakta. Yahan AP ne dono ko jawab dekar ek payment khoya. CP Asha ko mana karta.',
   },
   likes: {
     title: 'CRDT: merge hone wala data',
@@ -92,14 +92,14 @@ export const hiLatn: LessonMessages = {
       'Yeh escrow hai: har sheher sirf apni 30 seats bechta hai. Baaki 60 ab bhi dikhti hain, kyunki unki sale ki khabar nahi aayi.',
     converged: 'Yeh eventual consistency hai, CAP ka C nahi.',
     afterwards:
-      'Agar writes merge ho sakein, jaise likes, toh AP aur CRDT lijiye. Seat ek ko hi milegi: stock pehle baantiye, warna mana kijiye.',
+      'Likes ke liye CRDT kaafi tha. Seat ek ko hi milegi, isliye stock pehle baantiye: yahan koi seat do baar nahi biki.',
   },
   boards: {
     title: 'Stale read: intezaar ya andaaza',
     aim: 'Replicas ke jawab mel khaakar bhi purane ho sakte hain',
     line: 'Paanch station boards agli train dikhate hain; har board ek replica hai. Control room Mumbai Central mein hai. Dadar ke north mein line kaatiye.',
     waits:
-      'CP mein Borivali ka board majority tak nahi pahunchta, isliye rukne ko kehta hai. Availability tooti, par galat jawab nahi mila.',
+      'CP mein Borivali ka board majority tak nahi pahunchta, isliye rukne ko kehta hai. Availability tooti, par stale jawab nahi mila.',
     guesses:
       'AP mein Borivali aakhri suni khabar dikhata hai. Yeh stale read hai: naya write confirm hone ke baad bhi purani value milna.',
     newest: 'Sabse naya announcement, aur boards',
@@ -121,7 +121,7 @@ export const hiLatn: LessonMessages = {
     'say-how-old': 'Bataye kitna purana',
     between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
     thenWaits:
-      'Yeh bounded staleness hai: boards ne ek limit tak, khabar ki umar batakar, jawab diya. Ab dono sides rukne ko kehti hain.',
+      'Yeh bounded staleness hai: doosri side ki aakhri khabar ke baad board 10 s tak jawab deta hai. Ab dono sides rukne ko kehti hain.',
     tooOld:
       'Jawab sabko milta hai, par reads aur stale hote jaate hain, aur kisi ko pata nahi chalta.',
     afterwards:
@@ -130,11 +130,11 @@ export const hiLatn: LessonMessages = {
   pending: {
     title: 'Pending: retry ko idempotency chahiye',
     aim: 'Timeout na haan hai, na inkaar',
-    tap: 'South mein Asha ka ₹200 ka payment hai. Tap ke 15 ms baad cables kat jaati hain.',
+    tap: 'South mein Asha ka ₹200 ka payment hai. Tap ke 15 ms baad cables kat jayengi.',
     notTaken:
       'Jawab nahi aaya, yaani timeout: Asha ke phone par Pending hai. North mein Ravi ko ₹600 dikhe: paise nahi kate.',
     later:
-      'Asha ka phir ₹200 ka payment hai, par cables 15 nahi, 40 ms baad katengi. Phone par phir Pending aayega.',
+      'Is baar cables Asha ke ₹200 ke payment ke 40 ms baad katengi. Leader lagbhag 20 ms door hai. Phone par phir Pending aayega.',
     twoRuns: 'Pending ek, nateeje do',
     early: 'Asha ka ₹200 ka payment; 15 ms baad partition',
     late: 'Asha ka ₹200 ka payment; 40 ms baad partition',
@@ -237,26 +237,26 @@ export const hiLatn: LessonMessages = {
     onlyOne: 'Aapki baari: taps wahi do hain. Mode badaliye, taaki sirf ek payment ho.',
     oneOrder: 'Kis mode mein ek leader saare payments ko line mein lagata hai?',
     afterwards:
-      'R + W > N balance nahi bachata: do payments likhne se pehle wahi balance padh sakte hain. Isko consensus ya conditional write rokta hai.',
+      'Ab phir quorum. R + W > N balance nahi bachata: yahan dono payments ne likhne se pehle ₹600 padhe.',
     conditional:
-      'Conditional write ko leader nahi chahiye. SERIAL par majority har payment ko Paxos se tay karti hai. Ab wahi do taps phir se.',
+      'Ab wahi taps, conditional write (SERIAL) se. Majority har payment ko Paxos se tay karegi: is consensus protocol ko leader nahi chahiye.',
     isLock:
-      'Conditional write lock hai: ek payment hua, doosre ke liye paise kam. Keemat hai latency: Asha ko {asha.waitedMs} lage, Ravi ko {ravi.waitedMs}.',
+      'Conditional write lock hai: ek payment hua, doosre ke liye paise kam. Consensus mein Asha ko {asha.waitedMs} lage, Ravi ko {ravi.waitedMs}.',
   },
   down: {
     title: 'Failure detection: band ya kata?',
     aim: 'Bahar se crash aur partition ek jaise dikhte hain',
-    stops: 'Leader BKC crash ho jaata hai. Ek second baad Asha ka payment aata hai.',
+    stops: 'Leader BKC crash hone wala hai. Ek second baad Asha ka payment aayega.',
     goesOn:
       'Timeout ke baad baaki chaar ne election se naya leader chuna, aur Asha ka payment ho gaya.',
-    deaf: 'Ab one-way partition hai: Nariman Point message bhej sakta hai, par usko koi message nahi milta. Asha ka payment wahin aayega.',
+    deaf: 'Ab one-way partition hoga: Nariman Point message bhej sakega, par usko koi message nahi milega. Asha ka payment wahin aayega.',
     refuses:
-      'Usko leader ki heartbeat nahi mili, isliye usne Asha ko mana kar diya: Unavailable, paise nahi kate.',
-    sameSilence: 'CP mein teen replicas kate hain: Asha ke liye waisa hi, jaise teen band hon',
+      'Nariman Point mein ab bhi ₹600 hain, par leader ki heartbeat nahi aati. Isliye Asha ko Unavailable dikha: paise nahi kate.',
+    sameSilence: 'CP mein teen replicas chalu hain, par Asha ki pahunch se bahar',
     oneWay: 'One-way partition, dono dishaon mein',
     cannotHear: 'Pehle: Asha ka replica kisi ko nahi sunta',
     notHeard: 'Ab: Asha ke replica ko koi nahi sunta',
-    mute: 'Ab ulta: Nariman Point sunta hai, par uski koi nahi sunta. Asha ka payment wahin aayega.',
+    mute: 'Ab ulta hoga: Nariman Point sunega, par uski koi nahi sunega. Asha ka payment wahin aayega.',
     herPhone: 'Asha ke phone par kya aayega?',
     failed: 'Unavailable, pehle ki tarah',
     pending: 'Pending',
@@ -274,7 +274,7 @@ export const hiLatn: LessonMessages = {
     atAPrice:
       'Dono ka payment hua. Par agar teenon replicas band nahi, sirf kate hote, toh wahi paisa wahan bhi kharch ho sakta tha: split brain.',
     afterwards:
-      'Doosra replica band hai, kata hai ya slow, yeh pata nahi chalta. Bas yeh tay ho sakta hai ki kitna rukein, aur phir kya ho.',
+      'Yahan koi crash nahi hua, phir bhi Asha ko Unavailable mila, jaise teen replicas band hone par. Band aur kata replica ek jaise dikhte hain.',
   },
   beat: {
     title: 'CAP theorem: harakar dikhaiye',
@@ -301,7 +301,7 @@ export const hiLatn: LessonMessages = {
     choose:
       'Aapki baari: dono replicas ka jawab chuniye. Checker dono duniya jaanchega. Map par pehle doosri duniya hai.',
     afterwards:
-      'Agar dono jawab dein, toh Delhi ek duniya mein galat hai: consistency tooti. Agar koi mana kare, toh availability tooti. Yahi CAP theorem hai.',
+      'Yahan dono ne jawab diya, aur Delhi ka ₹500 stale hai: consistency tooti. Agar koi mana karta, toh availability toot jaati. Yahi CAP theorem hai.',
   },
   story: {
     title: 'Ek wallet mein CAP',
@@ -334,7 +334,7 @@ export const hiLatn: LessonMessages = {
     receipt:
       'Last write wins: sabse naya balance bachta hai. Asha ka debit mit gaya, yaani dukaan ya bank ko ₹400 ka nuksaan hua.',
     afterwards:
-      'Network partition mein ya availability milegi (har request ka jawab), ya consistency (jaise ek hi copy ho). Dono nahi. Yahi CAP hai.',
+      'Network partition mein ya availability milegi, ya consistency. CP ne Asha ko mana kiya tha. Yahan AP ne jawab dekar payment khoya. Yahi CAP hai.',
   },
 };
 
