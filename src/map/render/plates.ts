@@ -157,9 +157,28 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   // On a phone, a short label inside its side is better than a full one outside it.
   const inner =
     layout.kind === 'phone' ? forms.filter(({ nameLineCount }) => nameLineCount === 1) : fullest;
+  // A label in one row with another side's value label, and close to it, reads as that replica's.
+  const isUnambiguous = (rect: Rect): boolean =>
+    layout.signs.every(
+      ({ host, rect: sign }) =>
+        chip.hosts.includes(host) ||
+        gapBetween(rect, sign) > layout.unitPx ||
+        Math.abs(rect.y + rect.height / 2 - sign.y - sign.height / 2) > sign.height / 2,
+    );
+  const unambiguous = inner
+    .filter(({ line }) => layout.kind === 'phone' && line !== null)
+    .flatMap((form) =>
+      [1, 2.5].map((reach) => ({
+        form,
+        obstacles: taken,
+        maxDistance: reach * request.maxDistance,
+        isAllowed: (rect: Rect) => isUnambiguous(rect) && isOffEdge(rect),
+      })),
+    );
   const tries = [
     ...fullest.map((form) => ({ form, ...roomy, obstacles: taken, among: aligned(form) })),
     ...inner.map((form) => ({ form, obstacles: taken, isAllowed: isInside })),
+    ...(outline.length > 0 ? [] : unambiguous),
     ...[
       ...fullest.map((form) => ({ form, ...roomy })),
       ...forms.map((form) => ({ form, obstacles: taken })),
