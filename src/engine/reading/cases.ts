@@ -23,6 +23,7 @@ interface CaseOperation {
   readonly at: Micros;
   readonly isRead: boolean;
   readonly outcome: Outcome | null;
+  readonly why: OperationRecord['why'];
   /** The requested payment amount; 0 if the operation is not a payment. */
   readonly amount: number;
 }
@@ -142,6 +143,7 @@ export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
     at: one.invokedAt,
     isRead: one.op.f === 'read',
     outcome: one.outcome,
+    why: one.why,
     amount: paidBy(one),
   });
   const isOwn = ({ operations }: Found): boolean => operations.some(({ byHand }) => byHand);

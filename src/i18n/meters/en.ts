@@ -39,7 +39,7 @@ const meterMessages = (nouns: ValueNounsEn) => ({
   many: 'Answered',
   through: 'Succeeded',
   declinedToo: (p: { declinedCount: number }) =>
-    `${plural(p.declinedCount, `${nouns.changeSingular} was`, `${nouns.changePlural} were`)} declined: an answer as well, but not one of these.`,
+    `${plural(p.declinedCount, `${nouns.changeSingular} was`, `${nouns.changePlural} were`)} told no: an answer as well, but not one of these.`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',

@@ -40,7 +40,7 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   many: 'Jawab mile',
   through: 'Safal',
   declinedToo: (p) =>
-    `${plural(p.declinedCount, nouns.changeSingular, nouns.changePlural)} declined: yeh bhi jawab hai, par yahan nahi gina gaya.`,
+    `${plural(p.declinedCount, nouns.changeSingular, nouns.changePlural)} par “nahi” mila: yeh bhi jawab hai, par yahan nahi gina gaya.`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',

@@ -38,7 +38,7 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   many: 'जवाब मिले',
   through: 'सफल',
   declinedToo: (p) =>
-    `${count(p.declinedCount)} ${nouns.changePlural} डिक्लाइन: यह भी जवाब है, पर यहाँ नहीं गिना गया।`,
+    `${count(p.declinedCount)} ${nouns.changePlural} पर “नहीं” मिला: यह भी जवाब है, पर यहाँ नहीं गिना गया।`,
   half: 'p50',
   most: 'p99',
   slowest: 'Max',

@@ -97,7 +97,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
         `${nouns.attemptName('pay', p.amount)}: sirf ${nouns === money ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
-      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: mana kiya`,
+      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: unavailable`,
       noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: jawab nahi aaya`,
       nothing: `${nouns.readName}: kuch nahi mila`,
     },

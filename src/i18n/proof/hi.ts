@@ -95,7 +95,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
       check: (p) => `${nouns.readName}: ${nouns.formatAmount(p.valueSeen)}`,
       declined: (p) =>
         `${nouns.attemptName('pay', p.amount)}: सिर्फ़ ${nouns === money ? nouns.valueAfter(p.valueAfter) : nouns.formatAmount(p.valueAfter)}`,
-      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: मना किया`,
+      refused: (p) => `${nouns.attemptName(p.operationKind, p.amount)}: unavailable`,
       noAnswer: (p) => `${nouns.changeName(p.operationKind, p.amount)}: जवाब नहीं आया`,
       nothing: `${nouns.readName}: कुछ नहीं मिला`,
     },

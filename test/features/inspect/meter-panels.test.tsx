@@ -134,7 +134,7 @@ describe('the Metrics panel', () => {
     const drawer = await openNumbers(house);
     const table = get.table('Latency', drawer);
     expect(get.row(/^Write/, table)).toHaveTextContent(/^Write0/);
-    expect(drawer).toHaveTextContent('1 payment was declined: an answer as well');
+    expect(drawer).toHaveTextContent('1 payment was told no: an answer as well');
   });
 
   it('reports message cost and convergence after a partition in AP mode', async () => {

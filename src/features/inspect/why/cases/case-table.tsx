@@ -110,7 +110,7 @@ function CaseLines({ text, format, item }: CaseFormatting & { readonly item: Cas
   );
   return (
     <>
-      {operations.map(({ operationId, client, site, at, isRead, outcome, amount }) => (
+      {operations.map(({ operationId, client, site, at, isRead, outcome, why, amount }) => (
         <span key={operationId}>
           {personName(words, client)}, {placeName(words, site)},{' '}
           <LinkButton
@@ -123,7 +123,9 @@ function CaseLines({ text, format, item }: CaseFormatting & { readonly item: Cas
             {moment(at)}
           </LinkButton>
           : {format && amount !== 0 ? format(amount) : text[isRead ? 'read' : 'write']}
-          {outcome !== null && outcome !== 'ok' && `, ${text.outcomes[outcome]}`}{' '}
+          {outcome !== null &&
+            outcome !== 'ok' &&
+            `, ${why === 'insufficient' ? words.outcome.declined : text.outcomes[outcome]}`}{' '}
         </span>
       ))}
       {balanceBefore !== undefined && <span>{text.before({ balanceBefore: balanceBefore })} </span>}
