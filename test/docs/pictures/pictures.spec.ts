@@ -65,7 +65,7 @@ class Recording {
   }
 
   async save(name: string): Promise<void> {
-    const delay = this.frames.map(() => FRAME_MS).with(-1, 2000);
+    const delay = [...this.frames.slice(1).map(() => FRAME_MS), 2000];
     await sharp(this.frames, { join: { animated: true } })
       .gif({ delay, dither: 0, interFrameMaxError: 8, effort: 4 })
       .toFile(pathOf(name));
