@@ -170,7 +170,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'build/': ['node:', 'vite', '@vitejs/plugin-react'],
   'cli/': [...CLI, '@valibot/to-json-schema', 'commander', 'd3-dsv', 'leven'],
   'cli/*.mjs': ['node:', 'vite'],
-  'cli/site.ts': [...CLI, 'build/public-url.ts'],
+  'cli/site.ts': [...CLI, 'cli/usage.ts', 'build/public-url.ts'],
   'cli/page-server.ts': [
     'node:',
     'cli/site.ts',

@@ -1,6 +1,6 @@
 /** Technical terms that stay in Latin script in Hindi. */
 const TERMS = `
-  anti-entropy, availability, ballot, branch, branches, injected bug, injected bugs, quorum settings, replica inspector, interventions,
+  anti-entropy, availability, unavailable, ballot, branch, branches, injected bug, injected bugs, quorum settings, replica inspector, interventions,
   candidate, clock skew, commit index, distribution, majority, consistency models, election timeout, elections,
   event log, failure detector, faults, follower, heartbeat, hinted handoff, index, key, last applied,
   latency, leader, log entries, match index, max, membership, merkle root, metrics, n, network partition,

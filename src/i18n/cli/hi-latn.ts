@@ -42,7 +42,7 @@ export const hiLatn: CliMessages = {
   commands: {
     serve: 'Page ko isi computer par chalata hai, aur uska address batata hai.',
     export:
-      'Page aur manual ko ek folder mein likhta hai, jise kisi bhi static host par rakh sakte hain.',
+      'Page aur manual ko ek folder mein likhta hai, jisko kisi bhi static host par rakh sakte hain.',
     simulate: 'Scenario, save kiya hua run ya link chalata hai.',
     check: 'Record ki hui histories ki consistency check karta hai.',
     swarm: 'Random systems aur faults mein tooti hui guarantees dhoondhta hai.',
