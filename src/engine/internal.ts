@@ -14,7 +14,7 @@ export type { FlowsSeen, Trail, TrailCall } from './money/flows-seen.ts';
 export * from './operate/index.ts';
 export { casesOf } from './reading/cases.ts';
 export type { Case, CaseGroup } from './reading/cases.ts';
-export { isMet, readingsIn as readingsOfConditions } from './reading/conditions.ts';
+export { isMet } from './reading/conditions.ts';
 export { valueAt } from './scenario/assign.ts';
 export type { ScoreboardRow, View } from './systems/controls.ts';
 export { expandCrowd } from './scenario/crowd.ts';

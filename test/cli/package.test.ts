@@ -104,12 +104,12 @@ describe.each(INSTALL_SOURCES)(
           expect(address).toMatch(/^http:\/\/127\.0\.0\.1:/);
           const page = await fetch(`${address}?embed`);
           expect(await page.text()).toBe(readFileSync(join(installed, 'dist/index.html'), 'utf8'));
-const manual = await fetch(`${address}manual`);
-expect(manual.url).toBe(`${address}manual/`);
-expect(await manual.text()).toContain('href="first-ten-minutes.html"');
-const picture = await fetch(`${address}manual/pictures/system.webp`, { method: 'HEAD' });
-expect(picture.headers.get('Content-Type')).toBe('image/webp');
-const worker = await (await fetch(`${address}sw.js`)).text();
+          const manual = await fetch(`${address}manual`);
+          expect(manual.url).toBe(`${address}manual/`);
+          expect(await manual.text()).toContain('href="first-ten-minutes.html"');
+          const picture = await fetch(`${address}manual/pictures/system.webp`, { method: 'HEAD' });
+          expect(picture.headers.get('Content-Type')).toBe('image/webp');
+          const worker = await (await fetch(`${address}sw.js`)).text();
           const precached: string[] = JSON.parse(/\["[^\]]*"\.\/assets\/[^\]]*\]/.exec(worker)![0]);
           expect(precached.length).toBeGreaterThan(100);
           for (const file of precached.filter((_, at) => PROVE || at % 20 === 0)) {

@@ -2,7 +2,7 @@
 import Slugger from 'github-slugger';
 import { Marked, Renderer } from 'marked';
 
-export interface Heading {
+interface Heading {
   readonly depth: number;
   readonly id: string;
   readonly html: string;

@@ -17,6 +17,8 @@ import { STRATEGY } from '../scenario/strategies.ts';
 import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
 import type { Controls, ScoreboardRow } from './controls.ts';
+import { among, at, below, idsOf, listed, unique } from './reference-checks.ts';
+import type { Found } from './reference-checks.ts';
 import { runOf } from './runs.ts';
 import { SETUPS_MAX, TooManySetups } from './setup-resolver.ts';
 import type { SetupResolver } from './setup-resolver.ts';
@@ -25,32 +27,7 @@ import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import type { TrackSettings } from './track.ts';
 
-type Found = Generator<ValidationFailure | null | undefined | false>;
 type Ids = ReturnType<typeof idsIn>;
-
-/** Maximum number of valid ids to list in an error message. */
-const MOST_CHOICES = 40;
-
-const listed = (ids: readonly string[]): string =>
-  [...ids.slice(0, MOST_CHOICES), ...(ids.length > MOST_CHOICES ? ['…'] : [])].join(', ');
-
-const among = (what: string, id: string | undefined, ids: readonly string[], path: string) =>
-  id !== undefined &&
-  !ids.includes(id) &&
-  refused('unknown-reference', path, { what, id, choices: listed(ids) });
-
-const below = (path: string, { problem }: ValidationFailure): ValidationFailure =>
-  refused(problem.kind, [path, problem.path].filter(Boolean).join('.'), problem.parameters);
-
-const at = (path: string, found: Parsed<unknown> | null) =>
-  found && !found.ok && refused(found.problem.kind, path, found.problem.parameters);
-
-function* unique(ids: readonly string[], pathOf: (index: number) => string): Found {
-  for (const [index, id] of ids.entries())
-    yield ids.indexOf(id) < index && refused('duplicate', pathOf(index), { id });
-}
-
-const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
 
 /** Collects the ids that a system may refer to, by kind of entity. */
 function allIds(scenarios: readonly Scenario[]): Ids {

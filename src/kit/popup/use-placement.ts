@@ -10,6 +10,26 @@ export async function loadPlacement(): Promise<void> {
   loaded = followAnchor;
 }
 
+function followOnceLoaded(
+  element: HTMLElement,
+  anchor: Anchor,
+  options: PlacementOptions,
+): () => void {
+  let isOpen = true;
+  let stop: (() => void) | undefined;
+  // Transparent rather than hidden, so that it can take the focus. If the download fails, it shows unplaced.
+  element.style.opacity = '0';
+  const show = (): void => {
+    element.style.opacity = '';
+    if (isOpen) stop = loaded?.(element, anchor, options);
+  };
+  void loadPlacement().then(show, show);
+  return () => {
+    isOpen = false;
+    stop?.();
+  };
+}
+
 /** Keeps a positioned element at its anchor while either moves or resizes. A closed popup has no anchor. */
 export function usePlacement(
   popup: RefObject<HTMLElement | null>,
@@ -19,20 +39,7 @@ export function usePlacement(
   const follow = useEffectEvent(() => {
     const element = popup.current;
     if (!element || !anchor) return undefined;
-    if (loaded) return loaded(element, anchor, options);
-    let isOpen = true;
-    let stop: (() => void) | undefined;
-    // Transparent rather than hidden, so that it can take the focus. If the download fails, it shows unplaced.
-    element.style.opacity = '0';
-    const show = (): void => {
-      element.style.opacity = '';
-      if (isOpen) stop = loaded?.(element, anchor, options);
-    };
-    void loadPlacement().then(show, show);
-    return () => {
-      isOpen = false;
-      stop?.();
-    };
+    return (loaded ?? followOnceLoaded)(element, anchor, options);
   });
   // Compared by value, so that a render in every frame measures nothing.
   const anchorKey = anchor && 'current' in anchor ? anchor : JSON.stringify(anchor);

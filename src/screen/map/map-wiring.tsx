@@ -88,6 +88,13 @@ function useHighlights() {
   );
 }
 
+function useFittedAtlas(
+  atlas: ReturnType<typeof useAtlas>,
+  { storyMap, scenario }: ReturnType<typeof useMapState>,
+) {
+  return useMemo(() => storyMap?.fitAtlas?.(atlas, scenario) ?? atlas, [storyMap, atlas, scenario]);
+}
+
 /** The live map. `runName` names its run when several are shown side by side. */
 export function LiveMap({ runName }: { readonly runName?: string }) {
   const { app, words, screen } = useShell();
@@ -103,11 +110,7 @@ export function LiveMap({ runName }: { readonly runName?: string }) {
   const hasPolicy = useApp(hasPolicyChart);
   const policy = useLazy(hasPolicy ? loadPolicyChart : null);
   const atlas = useAtlas(state.scenario);
-  const { storyMap, scenario } = state;
-  const drawn = useMemo(
-    () => storyMap?.fitAtlas?.(atlas, scenario) ?? atlas,
-    [storyMap, atlas, scenario],
-  );
+  const drawn = useFittedAtlas(atlas, state);
   const hold = (isDrawingCut: boolean): void => {
     screen.setState({ isDrawingCut });
     actions.suspendPlayback(isDrawingCut);

@@ -146,6 +146,11 @@ function usePlaces(
   }, [layout, scenario, moved, key, first]);
 }
 
+/** The host of the sign that shows `host`, alone or among its replicas. */
+const signHostOf = (signs: TrafficProps['signs'], host: string): string =>
+  signs.find((sign) => [sign, ...(sign.replicas ?? [])].some((one) => one.host === host))?.host ??
+  '';
+
 export function MapTraffic(props: TrafficProps) {
   const { layout, signs } = props;
   const { words, system } = useShell();
@@ -174,12 +179,7 @@ export function MapTraffic(props: TrafficProps) {
       ({ text }) => !isStory || text === flowContext?.text.map.cutOff,
     ),
     ...(isStory ? [] : (blocks?.blockTags(blocks.text, summary, signs, isSmall) ?? [])),
-  ].map((tag) => ({
-    ...tag,
-    host:
-      signs.find((sign) => [sign, ...(sign.replicas ?? [])].some(({ host }) => host === tag.host))
-        ?.host ?? '',
-  }));
+  ].map((tag) => ({ ...tag, host: signHostOf(signs, tag.host) }));
   const { byNode, queueRects, textRects, radius, spots } = usePlaces(
     props,
     queued,

@@ -101,6 +101,39 @@ function Call(props: {
   );
 }
 
+function PhoneLane(props: {
+  readonly labels: Labels;
+  readonly flowText: NonNullable<ReturnType<typeof useFlowWords>>;
+  readonly trail: Trail;
+  readonly timing: ReturnType<typeof timingOf>;
+  readonly ticket: NonNullable<ReturnType<typeof ticketOf>>;
+}) {
+  const { flowText, trail, timing, ticket } = props;
+  const { text, words, scenario } = props.labels;
+  return (
+    <li>
+      <RowName
+        name={personName(words, scenario.clients[trail.operation.client]!.id)}
+        detail={paymentText(flowText, trail)}
+        isPlain
+      />
+      <span className="lanes-track">
+        <Bar
+          {...timing.phone}
+          {...(trail.operation.outcome === 'unknown' && { note: text.queue.places.pending })}
+          tone={TONES[ticket.mark ?? 'sent']}
+        />
+      </span>
+      <span className="mechanism-status">
+        <span>
+          {text.lanes.phone}: <b data-tone={TONES[ticket.mark ?? 'sent']}>{ticket.headline}</b>
+          {trail.lateReply === null && ` · ${shortTime(timing.waited)}`}
+        </span>
+      </span>
+    </li>
+  );
+}
+
 export function CallsView({
   labels,
   unacknowledged,
@@ -108,7 +141,7 @@ export function CallsView({
   readonly labels: Labels;
   readonly unacknowledged: readonly number[];
 }) {
-  const { text, words, scenario } = labels;
+  const { text, scenario } = labels;
   const flowText = useFlowWords();
   const trail = useTrail();
   const now = useApp(({ summary }) => summary.time);
@@ -133,29 +166,7 @@ export function CallsView({
         className="mechanism-rows lanes-view lanes-calls"
         data-dense={columns.length > 2 || undefined}
       >
-        {timing && ticket && (
-          <li>
-            <RowName
-              name={personName(words, scenario.clients[trail.operation.client]!.id)}
-              detail={paymentText(flowText, trail)}
-              isPlain
-            />
-            <span className="lanes-track">
-              <Bar
-                {...timing.phone}
-                {...(trail.operation.outcome === 'unknown' && { note: text.queue.places.pending })}
-                tone={TONES[ticket.mark ?? 'sent']}
-              />
-            </span>
-            <span className="mechanism-status">
-              <span>
-                {text.lanes.phone}:{' '}
-                <b data-tone={TONES[ticket.mark ?? 'sent']}>{ticket.headline}</b>
-                {trail.lateReply === null && ` · ${shortTime(timing.waited)}`}
-              </span>
-            </span>
-          </li>
-        )}
+        {timing && ticket && <PhoneLane {...{ labels, flowText, trail, timing, ticket }} />}
         {columns.map((column) => {
           const own = steps.filter((step) => step.column === column);
           return (

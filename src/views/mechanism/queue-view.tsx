@@ -46,6 +46,23 @@ function Count(props: { readonly n: number; readonly tone?: Tone; readonly child
   );
 }
 
+function PlaceCount({
+  labels,
+  snapshot: { counts, stock },
+  place,
+}: Props & { readonly place: QueuePlace }) {
+  const { queue } = labels.text;
+  return (
+    <Count n={counts[place]} tone={STYLES[place].tone}>
+      {labels
+        .custom(place)
+        ?.split('|')
+        .at(counts[place] === 1 ? 0 : -1) ??
+        (place === 'declined' && stock.length > 0 ? queue.soldOut : queue.places[place])}
+    </Count>
+  );
+}
+
 export function QueueView({ labels, snapshot }: Props) {
   const { counts, load, stock, isFull, admissionRate, retried } = snapshot;
   const { queue } = labels.text;
@@ -59,15 +76,7 @@ export function QueueView({ labels, snapshot }: Props) {
   const hasStock = stock.length > 0;
   const occupied = (places: readonly QueuePlace[]) => places.filter((place) => counts[place] > 0);
   const named = (places: readonly QueuePlace[]) =>
-    places.map((place) => (
-      <Count key={place} n={counts[place]} tone={STYLES[place].tone}>
-        {labels
-          .custom(place)
-          ?.split('|')
-          .at(counts[place] === 1 ? 0 : -1) ??
-          (place === 'declined' && hasStock ? queue.soldOut : queue.places[place])}
-      </Count>
-    ));
+    places.map((place) => <PlaceCount key={place} {...{ labels, snapshot, place }} />);
   const groups = (places: readonly QueuePlace[]) =>
     places.map((place) => ({ ...STYLES[place], count: Math.ceil(counts[place] / scale) }));
   const hasRoom = admissionRate + counts.waitingRoom > 0;

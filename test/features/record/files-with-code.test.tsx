@@ -14,7 +14,7 @@ import { workForm } from '../../../src/features/record/work-form.ts';
 import { ms, pay, runOf } from '../../shell/runs.ts';
 import { renderLessonApp } from '../learn/render-lesson.ts';
 
-const source = CHALLENGES[0]!.starter;
+const source = CHALLENGES[0].starter;
 const run = withProtocol(runOf({ interventions: [pay(ms(2000), 'asha', 100)] }), source);
 const demo = demoOfRun(run, undefined);
 
