@@ -5,7 +5,7 @@ import { protocolSourcesIn } from '../engine/internal.ts';
 import type { LinkContent } from '../formats/link/link.ts';
 import type { OpenResult } from './persistence/documents.ts';
 import { freshStart } from './fresh.ts';
-import { openOrHoldCode } from './held-code.ts';
+import { openOrHoldCode } from './run/held-code.ts';
 import { UNSHARED_RUN_STATE } from './run/initial.ts';
 import { OPENING_SCENARIO, OPENING_SEED } from './run/first-run.ts';
 import type { State } from './state/state.ts';

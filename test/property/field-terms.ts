@@ -6,7 +6,7 @@ const TERMS = `
   latency, leader, log entries, match index, max, membership, merkle root, metrics, n, network partition,
   p50, p99, partition, pre-candidate, proposal, quorum, r, raft state, read, read repair, replica, replication,
   space-time diagram, stale reads, term, violation, violations, w, write,
-  2pc, 4g, 6g, all, bounded, circuit breaker, compensate, consistency level, cp, crdt, double spend, each_quorum, escrow,
+  2pc, two-phase commit, 4g, 6g, all, bounded, circuit breaker, compensate, consistency level, cp, crdt, double spend, each_quorum, escrow,
   exponential backoff, last write wins, local_one, local_quorum, local_serial, lost write, lost writes, lww, neft, one,
   rate limit, retry, retry storm, saga, serial, siblings, stale read, three, two,
   adaptive consistency, ap, async, bft, cloud, confirmation, dual write, dual writes, edge, eventual, failover, home region,

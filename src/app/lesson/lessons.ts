@@ -3,7 +3,7 @@ import { isAlike, isSameRun, parseLesson, scenesOf } from '../../engine/index.ts
 import type { Lesson, LessonStep, Parsed } from '../../engine/index.ts';
 import type { OpenTaskWorker } from '../../engine/internal.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
-import { openOrHoldCode } from '../held-code.ts';
+import { openOrHoldCode } from '../run/held-code.ts';
 import type { Script, Step } from '../player/script.ts';
 import { OPENING_SCENARIO } from '../run/first-run.ts';
 import type { App } from '../state/app.ts';

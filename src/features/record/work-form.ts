@@ -1,5 +1,5 @@
 import { protocolSourcesIn, scenesOfDemo } from '../../engine/internal.ts';
-import { openOrHoldCode } from '../../app/held-code.ts';
+import { openOrHoldCode } from '../../app/run/held-code.ts';
 import type { WorkItemOpener } from '../../kit/feature.ts';
 import { contentOf, readDemo } from './demo-file.ts';
 import { recorderOf } from './recorder.ts';

@@ -117,8 +117,10 @@ describe('the Metrics panel', () => {
     const table = get.table('Latency', drawer);
     const payments = get.row(/^Write/, table);
     expect(payments).toHaveTextContent(`Write3${Math.round((latency.write.p50 ?? 0) / 1000)}`);
-    const [, , , slowest] = within(payments).getAllByRole('button');
-    fireEvent.click(slowest!);
+    // The count, p50 and the maximum: three writes are too few for a p99.
+    const links = within(payments).getAllByRole('button');
+    expect(links).toHaveLength(3);
+    fireEvent.click(links[2]!);
     const max = house
       .state()
       .summary.operations.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok')

@@ -1,6 +1,6 @@
-import { protocolSourcesIn } from '../engine/internal.ts';
-import type { App } from './state/app.ts';
-import type { Notice } from './state/state.ts';
+import { protocolSourcesIn } from '../../engine/internal.ts';
+import type { App } from '../state/app.ts';
+import type { Notice } from '../state/state.ts';
 
 /** Calls `open` at once or, if any part of `content` holds a user's protocol, when the user has agreed to run it. */
 export function openOrHoldCode(
