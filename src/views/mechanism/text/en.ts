@@ -83,7 +83,7 @@ export const en = {
     notEverywhere: (n: number) => `${count(n)} copied to some`,
     onlyAt: (n: number, place: string) => `${count(n)} only in ${place}`,
     chain: 'The chain that each side follows',
-    blockKey: 'Numbers count blocks',
+    blockKey: 'Blocks run from left to right',
     depth: (n: number) =>
       `A hollow block is not confirmed yet: it needs ${plural(n, 'block')} on top.`,
     liars: (n: number) => plural(n, 'liar'),

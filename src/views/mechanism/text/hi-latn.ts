@@ -84,7 +84,7 @@ export const hiLatn: MechanismMessages = {
     notEverywhere: (n) => `${count(n)} kuch ke paas`,
     onlyAt: (n, place) => `${count(n)} sirf ${place} mein`,
     chain: 'Kaun si side kis chain par hai',
-    blockKey: 'Ginti blocks ki hai',
+    blockKey: 'Blocks left se right judte hain',
     depth: (n) => `Khaali block abhi confirm nahi hai: uske upar ${plural(n, 'block')} chahiye.`,
     liars: (n) => plural(n, 'jhootha', 'jhoothe'),
     everybody: 'Saare replicas',

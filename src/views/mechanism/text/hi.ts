@@ -84,7 +84,7 @@ export const hi: MechanismMessages = {
     notEverywhere: (n) => `${count(n)} कुछ के पास`,
     onlyAt: (n, place) => `${count(n)} सिर्फ़ ${place} में`,
     chain: 'कौन सा हिस्सा किस chain पर है',
-    blockKey: 'गिनती blocks की है',
+    blockKey: 'Blocks बाएँ से दाएँ जुड़ते हैं',
     depth: (n) => `खाली block अभी कन्फ़र्म नहीं है: उसके ऊपर ${plural(n, 'block')} चाहिए।`,
     liars: (n) => plural(n, 'झूठा', 'झूठे'),
     everybody: 'सारे replicas',

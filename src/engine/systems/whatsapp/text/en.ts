@@ -7,7 +7,7 @@ export const text = {
   question: 'Friends may see your post late. May it vanish for you?',
   setting:
     'Asha posts to Mumbai, the primary, then connects to Kolkata. Ravi is in Guwahati. Both cities read a copy that can be 20 s stale: out of date.',
-  answer: 'Friends can wait. For the author, ask the primary, or refuse.',
+  answer: 'Friends may see it late. For the author, ask the primary, or refuse.',
   'chapter.journey': 'Asha travels',
   'chapter.outage': 'The 2021 outage',
   'chapter.outage.question': 'Every city is cut off. Go offline, or carry on alone?',

@@ -7,7 +7,8 @@ export const text = {
   question: 'Doston ko post der se dikhe, theek. Par aapko hi na dikhe?',
   setting:
     'Asha Mumbai (primary) mein post karke Kolkata jaati hai. Ravi Guwahati mein hai. Dono shehron ki copy 20 s tak stale, yaani purani, ho sakti hai.',
-  answer: 'Dost ruk sakte hain. Post karne wale ke liye primary se poochhiye, ya mana kijiye.',
+  answer:
+    'Doston ko der se dikhe, chalega. Post karne wale ke liye primary se poochhiye, ya mana kijiye.',
   'chapter.journey': 'Asha ka safar',
   'chapter.outage': '2021 ka outage',
   'chapter.outage.question': 'Har shehar kat gaya. Offline ho jaaye, ya akela chale?',
