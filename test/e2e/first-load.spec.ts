@@ -28,7 +28,7 @@ test('the first page load, including the worker script, is within its download s
 test('the app shows a notice when the network fails right after the first load @prove', async ({
   page,
 }) => {
-  await page.route(/assets\/(?!index-|engine\.worker-)/, (route) => route.abort());
+  await page.route(/assets\/(?!index-|engine\.worker-|compose-)/, (route) => route.abort());
   await page.goto('/');
   await expect(page.locator('.ticket').first()).toBeAttached();
   await page.getByRole('button', { name: en.buttons.skip, exact: true }).click();
