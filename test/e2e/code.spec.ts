@@ -44,13 +44,14 @@ test('a student fails a challenge, solves it, and hands in a link that passes', 
   await expect(button(page, 'Test')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(heading(page, 'Passed all 30 runs')).toBeVisible();
+  await expect(page.getByText(/“Not linearizable” under the map is expected/)).toBeVisible();
   await button(page, 'Link to my solution').click();
   const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
 
   const teacher = await browser.newPage();
   await teacher.goto('/?homework');
   await button(teacher, 'Choose a ready one').click();
-  await button(teacher, 'Write a protocol Always answer').click();
+  await button(teacher, 'Always answer Write a protocol').click();
   await expect(teacher.getByRole('textbox', { name: /^Link/ })).toHaveValue(
     /\?code=always-answer$/,
   );

@@ -34,7 +34,11 @@ test('a teacher sets a task, a student solves it, and the teacher grades the lin
   await expect(student.getByText('Get Asha’s payment through.').first()).toBeVisible();
   await button(student, /^Asha: pay/).click();
   await expect(student.getByText('Solved.').first()).toBeVisible();
-  await button(student, /my solution/).click();
+  await button(student, 'Leave lesson').click();
+  await expect(student.getByText('Solved.')).toBeHidden();
+  await student.goBack();
+  await expect(student.getByText('Solved.').first()).toBeVisible();
+  await button(student, 'Hand in').click();
   const solution = await student.getByRole('textbox', { name: /^Link/ }).inputValue();
   await student.close();
 
@@ -53,6 +57,10 @@ test('a teacher sets a task, a student solves it, and the teacher grades the lin
 test('a dropped CSV is graded, filtered and saved, and its names stay text', async ({ page }) => {
   const students = classOf(14);
   await page.goto('/?homework');
+  await button(page, 'Choose a ready one').click();
+  await expect(button(page, /AP: always answer · goal: /)).toBeVisible();
+  const titles = await page.locator('.page-card > b').allTextContents();
+  expect([...new Set(titles)]).toEqual(titles);
   await button(page, 'One you set before').click();
   await page.getByLabel('The link that you sent').fill(TASK_LINK);
   await page.keyboard.press('Enter');

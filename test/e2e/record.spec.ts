@@ -45,7 +45,9 @@ async function watch(
     await expect(caption(page)).toContainText(text, { timeout: 60_000 });
     expect(await boardsOf(page)).toEqual(results[index]);
     if (index === 2) await expect(caption(page)).toContainText('Both of them');
+    if (index > 0) await expect(button(page, /Availability.*Consistency/)).toBeVisible();
   }
+  await expect(page.locator('.map-stage')).toContainText(/1 (payment )?lost/);
 }
 
 test('a newcomer records a demo in at most 25 actions, and its link plays on a phone and by clicker @prove', async ({
@@ -105,11 +107,11 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
 
   await test.step('Back returns from a preview, and so does the end of presenting', async () => {
     await button(page, 'Preview').click();
-    await expect(caption(page)).toContainText('Demo');
+    await expect(caption(page)).toContainText('The demo starts here');
     await page.goBack();
     await button(page, 'Share demo').click();
     await button(page, 'Present').click();
-    await expect(caption(page)).toContainText('Demo');
+    await expect(caption(page)).toContainText('The demo starts here');
     await expect(page.locator('html[data-room]')).toBeVisible();
     await button(page, 'Leave lesson').click();
     await stopped(page);
@@ -133,7 +135,7 @@ test('a newcomer records a demo in at most 25 actions, and its link plays on a p
     const projector = await browser.newPage();
     await stayWindowed(projector);
     await projector.goto(link);
-    await expect(caption(projector)).toContainText('Demo');
+    await expect(caption(projector)).toContainText('The demo starts here');
     const next = () => projector.keyboard.press('PageDown');
     await next();
     await projector.locator('html[data-room]').waitFor();

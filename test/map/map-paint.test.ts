@@ -229,3 +229,21 @@ test('when the user drags across the map to cut links, the trail tapers towards 
   expect(width(200, 380)).toBeLessThan(14);
   expect(draw()).toEqual(draw());
 });
+
+test('a message on a cut cable gets neither an arrow nor a name', () => {
+  const dots = [dot({ name: 'PreVote' })];
+  const painted = (cuts: { fibre: string; cutPosition: number }[]): boolean[] => {
+    const { ctx, calls } = recorder();
+    paintMessages(
+      ctx,
+      layout,
+      routes,
+      { dots, labelledDots: dots, dropMarks: [], cuts },
+      palette,
+      true,
+    );
+    return ['lineTo', 'fillText'].map((name) => named(calls, name).length > 0);
+  };
+  expect(painted([])).toEqual([true, true]);
+  expect(painted([{ fibre: 'harbour', cutPosition: 500 }])).toEqual([false, false]);
+});

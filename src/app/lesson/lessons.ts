@@ -12,7 +12,7 @@ import type { LessonPlace, State } from '../state/state.ts';
 import { FinishedLessons } from './finished.ts';
 import { Grader } from './grader.ts';
 import { compileLessonStep, isRemark } from './lesson-steps.ts';
-import { isDone } from './progress.ts';
+import { isDone, isHomework } from './progress.ts';
 import { builtInLesson, closingPanel, indexOfStop, stopBeside, stopsOf } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { inLesson, currentLessonPlace, lessonPlaceholder } from '../player/guided.ts';
@@ -158,6 +158,7 @@ class Lessons {
     else if (direction < 0) player.restartStep();
     else if (builtInLesson(edge.lesson.id) === edge.lesson)
       actions.openPanel(closingPanel(edge.lesson, talkMinutes));
+    else if (isHomework(edge.lesson)) actions.openPanel('solution');
     else this.leave();
   }
 

@@ -96,3 +96,11 @@ export function isDone(progress: Grading): boolean {
     triedAnswerIndexes.length === stepResults[stepIndex]?.desk?.judged.length
   );
 }
+
+/** A lesson of nothing but one exercise, which is what a teacher's own task is. */
+export const isHomework = ({ steps }: Lesson): boolean =>
+  steps.length === 1 && steps[0]!.exercise !== undefined && !steps[0]!.exercise.answers;
+
+/** The learner's solution, unless the one on screen is the lesson's. */
+export const ownSolution = ({ solution, shownSolution }: StepAttempt): StepAttempt['solution'] =>
+  shownSolution ? null : solution;

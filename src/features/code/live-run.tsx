@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { currentMode } from '../../app/run/main-service.ts';
+import { hasOtherPayers } from '../../app/run/other-payers.ts';
 import { protocolSourcesIn, runsUserCode } from '../../engine/internal.ts';
 import { LinkButton } from '../../kit/buttons.tsx';
 import { useApp, useShell } from '../../kit/context.ts';
@@ -18,6 +19,7 @@ export function LiveRun({ text }: TextProps) {
   const { workbench, source, isWaiting } = useWorkbench();
   const run = useApp((state) => state.run);
   const mode = useApp(currentMode);
+  const othersPay = useApp(hasOtherPayers);
   const running = useMemo(() => protocolSourcesIn(run).map(withPlainNewlines), [run]);
   // A built-in protocol's figures beside the editor would pass for those of the code.
   if (isWaiting || running.length === 0) return <p className="code-idle">{text.live.idle}</p>;
@@ -42,6 +44,7 @@ export function LiveRun({ text }: TextProps) {
         <LinkButton data-slide="omit" onClick={compare}>
           {text.live.compare}
         </LinkButton>
+        {othersPay && <small>{text.live.othersPay}</small>}
       </div>
       <LiveLine opensByDefault={false} />
       <Phones />

@@ -43,7 +43,10 @@ export function TestResult({ text }: TextProps) {
           <h3>
             <GradeMark grade="good" /> {text.challenges.passed(test)}
           </h3>
-          <p>{text.lessons[challenge]}</p>
+          <p>
+            {text.lessons[challenge]}{' '}
+            {(challenge === 'always-answer' || challenge === 'converge') && text.live.staleAllowed}
+          </p>
           {next && (
             <LinkButton onClick={() => workbench.openChallenge(next.id)}>
               {text.test.next}

@@ -46,12 +46,16 @@ function BuiltInTasks(props: TextProps) {
       <p className="second">{props.text.task.builtInNote}</p>
       <div className="page-cards">
         {tasks.map((task, at) => {
-          const { title, origin } = describeTask(props, task);
+          const { title, goal, origin } = describeTask(props, task);
           return (
             <CardButton
               key={at}
-              title={origin}
-              hint={title}
+              title={title}
+              hint={
+                goal === title
+                  ? origin
+                  : `${origin} · ${props.lessonText.text.task.goal({ targetValue: goal })}`
+              }
               onPress={() => homework.setTask(task, title)}
             />
           );

@@ -41,6 +41,7 @@ export const feature: Feature = {
     { id: 'intro', load: async () => (await import('./sheets/all.ts')).IntroPanel },
     { id: 'recap', load: async () => (await import('./sheets/all.ts')).RecapPanel },
     { id: 'parts', load: async () => (await import('./sheets/all.ts')).PartsPanel },
+    { id: 'solution', load: async () => (await import('./sheets/all.ts')).SolutionPanel },
     { id: 'cells', load: async () => (await import('./sheets/all.ts')).CellsPanel },
   ],
   slots: { dialog: TermPlace },

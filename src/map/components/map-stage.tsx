@@ -252,6 +252,7 @@ export function MapStage(props: MapStageProps) {
     layout,
     frameSource: props.frameSource,
     occupiedAreas: occupied,
+    cables: model.cables,
     stroke,
     cutPoints: placesOn(layout, stroke.marks),
     reducedMotion,

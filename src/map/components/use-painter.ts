@@ -8,7 +8,7 @@ import { crossesAt } from '../render/dropped-messages.ts';
 import type { DroppedMessageMarks } from '../render/dropped-messages.ts';
 import type { Point, Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
-import type { DotModel } from '../render/map-model.ts';
+import type { CableModel, DotModel } from '../render/map-model.ts';
 import { namedAt } from '../render/message-names.ts';
 import type { NamesShown } from '../render/message-names.ts';
 import { paintTrail } from '../render/paint-trail.ts';
@@ -45,6 +45,7 @@ interface PainterInput {
   readonly frameSource: FrameSource | undefined;
   /** Areas occupied by labels and overlays, which message labels avoid. */
   readonly occupiedAreas: readonly Rect[];
+  readonly cables: readonly CableModel[];
   readonly stroke: Stroke;
   /** Points where the line that the user is drawing has cut cables so far. */
   readonly cutPoints: readonly Point[];
@@ -135,7 +136,8 @@ const createPainter = (
     return routes.routes;
   };
   const paintDots = (now: number): void => {
-    const { frameSource, layout, reducedMotion, occupiedAreas } = latest.current;
+    const { frameSource, layout, reducedMotion, occupiedAreas, cables } = latest.current;
+    const cuts = cables.filter(({ state }) => state === 'cut');
     const frame = frameSource?.() ?? null;
     if (frame?.epoch !== epoch) {
       lostMessages.clear();
@@ -150,7 +152,9 @@ const createPainter = (
     const palette = colours.current();
     const content =
       nothing ||
-      (frame?.isPaused ? JSON.stringify([dots, dropMarks, labelledDots, occupiedAreas]) : now);
+      (frame?.isPaused
+        ? JSON.stringify([dots, dropMarks, labelledDots, occupiedAreas, cuts])
+        : now);
     // An export swaps the context to capture the picture.
     const next = [content, layout, palette, reducedMotion, canvas?.getContext('2d')];
     if (next.every((input, i) => input === inputs[i])) return;
@@ -161,7 +165,7 @@ const createPainter = (
         ctx,
         layout,
         routesNow(layout),
-        { dots, dropMarks, labelledDots, occupiedAreas },
+        { dots, dropMarks, labelledDots, occupiedAreas, cuts },
         palette,
         reducedMotion,
       );

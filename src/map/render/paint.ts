@@ -1,11 +1,11 @@
 /** Paints messages on a canvas, without DOM access. Shape shows a message's kind; size shows its importance. */
 import { cutUnit, pointOnCable, portion } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
-import { distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
+import { distance, grown, holds, lerpPoint, overlaps, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { plateType } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
-import type { DotModel } from './map-model.ts';
+import type { CableModel, DotModel } from './map-model.ts';
 import { textWidth } from './text-width.ts';
 
 /** Colours as plain CSS colour strings, resolved once per theme. */
@@ -373,11 +373,16 @@ export const paintMessages = (
     readonly dropMarks: readonly DroppedMessageCross[];
     readonly labelledDots?: readonly DotModel[];
     readonly occupiedAreas?: readonly Rect[];
+    readonly cuts?: readonly Pick<CableModel, 'fibre' | 'cutPosition'>[];
   },
   palette: Palette,
   still: boolean,
 ): void => {
   const labels: Label[] = [];
+  const { cuts = [] } = frame;
+  // An arrow would make a cut cable look whole, and a name would hide the cut.
+  const isOnCut = ({ at }: DotModel): boolean =>
+    'fibre' in at && cuts.some(({ fibre }) => fibre === at.fibre);
   paintFaint(ctx, routes, frame.dots, RADIUS.background * layout.unitPx, palette);
   ctx.lineJoin = 'round';
   for (const dot of still ? [] : frame.dots) {
@@ -397,7 +402,7 @@ export const paintMessages = (
       if (dot.prominence !== weight || dot.isDropped) continue;
       const at = messagePosition(routes, dot);
       if (at === null) continue;
-      if (still) paintHop(ctx, routes, dot, palette);
+      if (still && !isOnCut(dot)) paintHop(ctx, routes, dot, palette);
       paintShape(ctx, at, dot.shape, RADIUS[weight] * layout.unitPx, palette);
       if (dot.label !== null) labels.push({ at, text: dot.label });
     }
@@ -410,8 +415,12 @@ export const paintMessages = (
   if (layout.isPresenterView && layout.kind === 'phone') return;
   for (const dot of frame.labelledDots ?? []) {
     const at = messagePosition(routes, dot);
-    if (at && dot.name) labels.push({ at, text: dot.name, isName: true });
+    if (at && dot.name && !isOnCut(dot)) labels.push({ at, text: dot.name, isName: true });
   }
   const taken = [...(frame.occupiedAreas ?? [])];
+  for (const { fibre, cutPosition } of labels.length > 0 ? cuts : []) {
+    const cable = routes.cables.get(fibre);
+    if (cable) taken.push(squareAround(pointOnCable(cable, cutPosition), layout.unitPx));
+  }
   for (const label of labels) paintLabel(ctx, layout, label, palette, taken);
 };

@@ -105,11 +105,14 @@ export function mapModel(
         };
       })
       .filter(({ client }) => storyMap?.clients.includes(client) ?? true),
-    // After a repair the labels count lost writes, which a story leaves to its table. Between cities they would
-    // only repeat the cities' names.
+    // After a repair the labels count lost writes, which a system's story leaves to its table. Between cities they
+    // would only repeat the cities' names.
     sideLabels:
       storyMap &&
-      (groups.length < 2 || groups.length > MAX_STORY_DETAILS || storyMap.isCompact || mergeSigns)
+      ((groups.length < 2 && !inLesson(state)) ||
+        groups.length > MAX_STORY_DETAILS ||
+        storyMap.isCompact ||
+        mergeSigns)
         ? []
         : sideLabels(words, state, coloured, {
             isSilent: !isRevealed(state, 'refusals'),

@@ -40,6 +40,9 @@ export const en = {
     current: 'On the map: this code',
     outdated: 'On the map: earlier code. Press Run',
     builtIn: (p: { mode: string }) => `On the map: ${p.mode}, not your code`,
+    othersPay: 'Other customers are paying too, so the balance keeps changing.',
+    staleAllowed:
+      '“Not linearizable” under the map is expected: this challenge allows stale answers.',
     fresh: 'New run',
     compare: 'Beside Raft',
   },

@@ -41,6 +41,9 @@ export const hiLatn: CodeMessages = {
     current: 'Map par: yahi code',
     outdated: 'Map par: purana code. Chalaiye dabaiye',
     builtIn: (p) => `Map par: ${p.mode}, aapka code nahi`,
+    othersPay: 'Doosre customers bhi payment kar rahe hain, isliye balance badalta rehta hai.',
+    staleAllowed:
+      'Map ke neeche “Linearizable nahi” dikhe toh theek hai: is challenge mein purane jawab chalte hain.',
     fresh: 'Naya run',
     compare: 'Raft se tulna',
   },

@@ -63,8 +63,11 @@ export function StepCaption(props: StepProps) {
   const note = step.exercise?.notes?.find(
     (one) => latestJudgement && allMet(one.if, latestJudgement.readings),
   );
+  // A recorded demo opens with its title, which the heading already shows.
+  const isTitle = step.say === 'title' && lesson.id === 'demo';
   const caption = linkTerms(
-    lessonTextOf(textContext, lesson, note?.say) ??
+    (isTitle ? text.demoStart : null) ??
+      lessonTextOf(textContext, lesson, note?.say) ??
       stepText(textContext, { lesson, step, scenario, isDone }, result?.readings ?? null),
     builtInLesson(lesson.id) === lesson,
   );

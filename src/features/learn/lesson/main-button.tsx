@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
-import { isDone, stepOf } from '../../../app/lesson/progress.ts';
+import { isDone, isHomework, ownSolution, stepOf } from '../../../app/lesson/progress.ts';
 import type { LessonProgress } from '../../../app/lesson/progress.ts';
 import { builtInLesson, closingPanel, stopBeside } from '../../../app/lesson/talks.ts';
 import { useApp, useScreen, useShell } from '../../../kit/context.ts';
@@ -30,6 +30,8 @@ function pressOf(
     if (step.bet && chosenOption === null) return { label: text.bet.justShow, skipsTask: true };
     return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
   }
+  if (isHomework(lesson))
+    return { label: text.lesson.handIn, ...(!ownSolution(progress) && { skipsTask: true }) };
   if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skipsTask: true };
   const next = stopBeside({ lesson, stepIndex: progress.stepIndex }, progress.talkMinutes, 1);
   if (next) return { label: next.lesson === lesson ? words.buttons.next : text.lesson.next };

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { Condition, Dimension } from '../../../engine/index.ts';
 import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
-import { isSpaceTried } from '../../../app/lesson/progress.ts';
+import { isHomework, isSpaceTried } from '../../../app/lesson/progress.ts';
+import { hasOtherPayers } from '../../../app/run/other-payers.ts';
 import { useActions, useApp, useShell } from '../../../kit/context.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import { ModeRow } from '../../../screen/mode/mode.tsx';
@@ -68,8 +69,23 @@ export function LessonTask(props: StepProps) {
           ))}
         </div>
       )}
+      {isOpen && <TaskNotes {...props} />}
       <Aids {...props} isOpen={isOpen} />
     </div>
+  );
+}
+
+/** What a student needs who opens the task from a link. On a phone, a lesson's longer caption leaves no room for it. */
+function TaskNotes({ textContext, lesson, step }: StepProps) {
+  const { task: text } = textContext.text;
+  const othersPay = useApp(hasOtherPayers);
+  const mayCut = step.exercise!.may?.includes('cut') ?? true;
+  return (
+    (mayCut || othersPay) && (
+      <p className={`lesson-notes ${isHomework(lesson) ? '' : 'only-wide'}`} data-slide="omit">
+        {mayCut && text.howToCut} {othersPay && text.othersPay}
+      </p>
+    )
   );
 }
 
@@ -194,7 +210,7 @@ function TaskStatus({ textContext, progress }: StepProps) {
       {solution && !progress.shownSolution && (
         <>
           <b>{text.solved}</b>{' '}
-          <button type="button" className="link" onClick={() => actions.openPanel('parts')}>
+          <button type="button" className="link" onClick={() => actions.openPanel('solution')}>
             {lesson.solutionLink}
           </button>
         </>

@@ -17,27 +17,16 @@ export function PartsPanel() {
   const shell = useShell();
   const progress = useProgress();
   const { lesson, scenes, stepIndex: here, talkMinutes, stepResults } = progress;
-  const solution = progress.shownSolution ? null : progress.solution;
   const present = provided('enterPresenterView');
   if (!lesson) return <NoLesson />;
   if (!context) return null;
   const { lesson: text, menu } = context.text;
   const title = titleOf(context, lesson);
-  const link = (
-    <LessonLink title={title} fragment={fragmentOf({ lesson, stepIndex: here }, solution)} />
-  );
   // Hide the captions of steps that follow the next prediction question, since they would reveal its answer.
   const bet = lesson.steps.findIndex((step, index) => step.bet && index >= here);
   const isRevealed = (index: number): boolean => bet < 0 || index <= bet;
   return (
     <Panel title={title}>
-      {solution && (
-        <>
-          <h3>{text.solutionLink}</h3>
-          <p className="second">{text.solutionMeans}</p>
-          {link}
-        </>
-      )}
       {present && (
         <RowButton
           onClick={() => {
@@ -70,12 +59,8 @@ export function PartsPanel() {
           </Fragment>
         );
       })}
-      {!solution && (
-        <>
-          <h3>{text.stepLink}</h3>
-          {link}
-        </>
-      )}
+      <h3>{text.stepLink}</h3>
+      <LessonLink title={title} fragment={fragmentOf({ lesson, stepIndex: here })} />
       <RowButton onClick={() => actions.openPanel('inspect')}>
         <b>{context.words.bar.inspect}</b>
       </RowButton>

@@ -124,6 +124,11 @@ export const en = {
     later: (p: { stepNumber: number }) => `Step ${p.stepNumber}, after the bet`,
     stepLink: 'Link to this step',
     solutionLink: 'Link to my solution',
+    handIn: 'Hand in',
+    sendToTeacher: 'Copy this link and send it to your teacher. Nothing is sent for you.',
+    sendIfHomework: 'If this is homework, send this link to your teacher.',
+    notSolved: 'Not solved yet. Reach the goal, and the link for your teacher appears here.',
+    demoStart: 'The demo starts here. Each step plays on the map, then waits for you.',
     solutionMeans: 'Whoever opens it sees it played and judged again.',
   },
   bet: {
@@ -139,6 +144,8 @@ export const en = {
   },
   task: {
     yours: 'Your turn.',
+    howToCut: 'To cut cables, drag across them or tap one.',
+    othersPay: 'Other customers are paying too, so the balance keeps changing.',
     scan: 'Solve it on your phone',
     goal: (p: { targetValue: string }) => `goal: ${p.targetValue}`,
     met: 'Met',

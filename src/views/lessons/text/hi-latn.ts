@@ -115,6 +115,11 @@ export const hiLatn: LessonUiMessages = {
     later: (p) => `Step ${p.stepNumber}, sawaal ke baad`,
     stepLink: 'Is step ka link',
     solutionLink: 'Mere solution ka link',
+    handIn: 'Jama kijiye',
+    sendToTeacher: 'Yeh link copy karke apne teacher ko bhejiye. Apne aap kuch nahi jaata.',
+    sendIfHomework: 'Agar yeh homework hai, toh yeh link apne teacher ko bhejiye.',
+    notSolved: 'Task abhi baaki hai. Poora hote hi teacher ke liye link yahan milega.',
+    demoStart: 'Demo yahan se shuru hota hai. Har step map par chalega, phir aapke liye rukega.',
     solutionMeans: 'Link kholne par run dobara chalega aur dobara jaancha jayega.',
   },
   bet: {
@@ -129,6 +134,8 @@ export const hiLatn: LessonUiMessages = {
   },
   task: {
     yours: 'Aapki baari.',
+    howToCut: 'Cable kaatne ke liye uske aar-paar line kheenchiye ya tap kijiye.',
+    othersPay: 'Doosre customers bhi payment kar rahe hain, isliye balance badalta rehta hai.',
     scan: 'Apne phone par kijiye',
     goal: (p) => `chahiye: ${p.targetValue}`,
     met: 'Poora',
