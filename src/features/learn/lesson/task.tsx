@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Condition, Dimension } from '../../../engine/index.ts';
-import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
+import { settingCombinations, isAlike, isMet, readingsIn } from '../../../engine/index.ts';
 import { isHomework, isSpaceTried } from '../../../app/lesson/progress.ts';
 import { hasOtherPayers } from '../../../app/run/other-payers.ts';
 import { useActions, useApp, useShell } from '../../../kit/context.ts';
@@ -202,10 +202,18 @@ function TaskStatus({ textContext, progress }: StepProps) {
   const { task: text, lesson } = textContext.text;
   const actions = useActions();
   const { solution, latestJudgement, settingsOutcomes } = progress;
+  // A run that comes from a link or from Back is simulated again before it has a verdict.
+  const isChecking = useApp(
+    ({ run }) =>
+      !latestJudgement &&
+      !progress.shownSolution &&
+      !isAlike(run.interventions, progress.scenes[progress.stepIndex]!.run.interventions),
+  );
   const foul = latestJudgement?.conduct.foul;
   const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
     <output className="lesson-standing" data-solved={solution !== null}>
+      {isChecking && text.checkingRun}
       {solution && progress.shownSolution && <b>{text.reachesGoal}</b>}
       {solution && !progress.shownSolution && (
         <>

@@ -28,7 +28,7 @@ export function SolutionPanel() {
           <p className="second">{text.solutionMeans}</p>
         </>
       ) : (
-        <p>{text.notSolved}</p>
+        <p>{progress.latestJudgement ? text.notSolved : context.text.task.checkingRun}</p>
       )}
     </Panel>
   );

@@ -144,6 +144,7 @@ export const en = {
   },
   task: {
     yours: 'Your turn.',
+    checkingRun: 'Checking your run…',
     howToCut: 'To cut cables, drag across them or tap one.',
     othersPay: 'Other customers are paying too, so the balance keeps changing.',
     scan: 'Solve it on your phone',

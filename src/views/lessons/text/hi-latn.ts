@@ -134,6 +134,7 @@ export const hiLatn: LessonUiMessages = {
   },
   task: {
     yours: 'Aapki baari.',
+    checkingRun: 'Aapka run jaancha ja raha hai…',
     howToCut: 'Cable kaatne ke liye uske aar-paar line kheenchiye ya tap kijiye.',
     othersPay: 'Doosre customers bhi payment kar rahe hain, isliye balance badalta rehta hai.',
     scan: 'Apne phone par kijiye',

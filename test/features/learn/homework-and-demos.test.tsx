@@ -1,7 +1,9 @@
 import { act, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { lessonOfDemo } from '../../../src/engine/internal.ts';
 import { gradeAnswer } from '../../../src/formats/homework/grade.ts';
-import { TASK, linkOf, solutionAt } from '../../formats/homework/class.ts';
+import { mapModel } from '../../../src/screen/map/map-model.ts';
+import { TASK, heal, linkOf, solutionAt } from '../../formats/homework/class.ts';
 import { click } from '../../shell/user.ts';
 import { renderLessonApp } from './render-lesson.ts';
 
@@ -18,7 +20,8 @@ it('homework explains cutting and the moving balance, and gives no link until it
 it('homework is still solved on returning to it, and Hand in gives a link that passes', async () => {
   const page = await renderLessonApp();
   const open = async () => {
-    act(() => page.app.actions.openLink(linkOf(solutionAt(2_000_000)).split('#')[1]!));
+    await act(async () => page.app.actions.openLink(linkOf(solutionAt(2_000_000)).split('#')[1]!));
+    expect(await screen.findByText('Checking your run…')).toBeVisible();
     await page.settle();
     await page.settle();
   };
@@ -33,4 +36,26 @@ it('homework is still solved on returning to it, and Hand in gives a link that p
   expect(screen.queryByText('All lessons')).toBeNull();
   const { value } = await screen.findByRole<HTMLInputElement>('textbox', { name: /^Link/ });
   expect(gradeAnswer({ task: TASK, answer: value }).reason).toBe('goalReached');
+});
+
+it('a demo shows its title once, and the lost payment on the map after a repair', async () => {
+  const page = await renderLessonApp();
+  const interventions = [...solutionAt(0), heal(5_000_000)].map(({ at, ...action }) => ({
+    ...action,
+    after: at,
+  }));
+  const steps = [
+    { caption: '', interventions: [], duration: 0 },
+    { caption: 'Repaired.', interventions, duration: 9_000_000 },
+  ];
+  const run = { scenario: 'mumbai', mode: 'ap', seed: 7 } as const;
+  const demo = lessonOfDemo({ run, startsAt: 1_000_000, steps }, 'en', () => 'Demo');
+  await page.start(demo);
+  expect(screen.getAllByText('Demo')).toHaveLength(1);
+  await page.start(demo, 1);
+  page.skip();
+  await page.settle();
+  const state = { ...page.house.state(), storyMap: { clients: [], leaderName: '' } };
+  const { sideLabels } = mapModel(page.house.words, state, [], true);
+  expect(sideLabels.map(({ statement }) => statement?.full)).toContain('1 payment lost');
 });
