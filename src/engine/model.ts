@@ -84,6 +84,10 @@ export interface Value extends Content {
   readonly id: VersionId;
   /** For a CRDT: a hash of all merged changes. Needed because `id` names only the latest one. */
   readonly mark?: number;
+  /** Under a user's protocol: the amount that the clients' requests lead to, if the code made `data` differ from it. */
+  readonly derived?: number | null;
+  /** Under a user's protocol that applied an update to its own result: the amount after the first time. */
+  readonly appliedOnce?: number | null;
 }
 
 /** A client operation on a key. An `update` is a read-modify-write recorded as a single operation. */

@@ -62,6 +62,12 @@ it('the log view names the lost write, and its counts add up', async () => {
   expect(rows()[2]).toHaveTextContent(/^Discarded.*Asha.*1 lost/);
 });
 
+it('the log view counts unanswered requests without a label for them', async () => {
+  const timeline = [TIMELINE[0]!, pay(3 * SECOND, 'asha', 100), pay(7 * SECOND, 'asha', 100)];
+  const app = await open('cp', { view: 'log' }, {}, timeline);
+  await app.eventually(() => expect(view()).toHaveTextContent('2 unanswered'));
+});
+
 it('the lanes view says how many replicas each request had, and takes a system’s own words', async () => {
   const app = await open(
     'cp',

@@ -10,7 +10,6 @@ import { isRegisterAt, mergesAt } from '../scenario/key-operations.ts';
 import { settlingTime } from './settling.ts';
 import type { Faults, Simulation } from '../simulation/simulation.ts';
 import type { Mode, Scenario } from '../scenario/types.ts';
-import { MODE_PRESETS } from '../protocol/modes.ts';
 import { kindsOf } from '../scenario/built-in-kinds.ts';
 import { resolveServices } from '../scenario/presets.ts';
 import { valueRulesOf } from '../simulation/value-rules.ts';
@@ -19,7 +18,7 @@ import { valueRulesOf } from '../simulation/value-rules.ts';
 const CONFLICT_LOSSES: ReadonlySet<LostWrite['cause']> = new Set(['concurrent-lww', 'skew']);
 
 export const valueRulesIn = (scenario: Scenario) =>
-  valueRulesOf(resolveServices(scenario), { kindsOf, rules: MODE_PRESETS });
+  valueRulesOf(resolveServices(scenario), { kindsOf });
 
 export function modelReportOfRun(
   simulation: Simulation,

@@ -30,7 +30,7 @@ import type { Bounds } from './weak/recency.ts';
 import { judgeTransactions } from './weak/transactional.ts';
 import type { WeakModelTransaction } from './weak/transactions.ts';
 import type { ByKey } from '../history/by-key.ts';
-import { ValueChecker } from './values.ts';
+import { checkValues } from './values.ts';
 import type { ValueRules } from './values.ts';
 
 export interface ModelResult {
@@ -276,9 +276,8 @@ class HistoryReplay {
   }
 
   proofOfWrongValue(valueRules: ByKey<ValueRules>): ModelProof | null {
-    const [checker, history] = [new ValueChecker(), { operation: this.lookup }];
     for (const event of this.events) {
-      if (!checker.push(event, valueRules, history)) continue;
+      if (!checkValues(event, valueRules, { operation: this.lookup })) continue;
       const blame = this.positionOf(event.operation);
       return { kind: 'thin-air', operations: [blame], blame, cycle: [], support: [] };
     }

@@ -3,7 +3,6 @@
  * itself it would accept a payment that adds, or a service that declines everything.
  */
 import type { ByKey } from '../history/by-key.ts';
-import { ByOperation } from '../history/by-operation.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import { INITIAL } from '../model.ts';
@@ -16,11 +15,6 @@ export interface ValueRules {
   readonly initial: number;
   /** Null if the change must be declined. */
   readonly change: (seen: Content, change: Change) => Content | null;
-  /**
-   * Whether all who see an update's version must see one amount. Not so under the built-in protocols, where a retry at
-   * another coordinator keeps its id and may start from another balance.
-   */
-  readonly hasOneValuePerUpdate: boolean;
 }
 
 const compare = (
@@ -29,64 +23,46 @@ const compare = (
   actual: number | null,
 ): WrongValue | null => (expected === actual ? null : { kind, expected, actual });
 
-export class ValueChecker {
-  /** The amount first shown for each update's version, by its acknowledgement or by a read. */
-  private shown = new ByOperation<Content>();
+/** Keys without rules are not checked. */
+export function checkValues(
+  event: HistoryEvent,
+  rulesByKey: ByKey<ValueRules> | undefined,
+  history: Pick<History, 'operation'>,
+): Violation | null {
+  const rules = event.type === 'ok' && rulesByKey?.get(event.service, event.key);
+  if (!rules) return null;
+  const record = history.operation(event.operation)!;
+  const { seen, id } = record;
+  const wrongValue = (seen && checkSeen(seen, rules, history)) ?? checkResult(record, rules);
+  return wrongValue && { ...thinAir(event, seen?.id ?? id), wrongValue };
+}
 
-  /** Processes the next event. Keys without rules are not checked. */
-  push(
-    event: HistoryEvent,
-    rulesByKey: ByKey<ValueRules> | undefined,
-    history: Pick<History, 'operation'>,
-  ): Violation | null {
-    const rules = event.type === 'ok' && rulesByKey?.get(event.service, event.key);
-    if (!rules) return null;
-    const record = history.operation(event.operation)!;
-    const { seen, id } = record;
-    const wrongValue =
-      (seen && this.checkSeen(seen, rules, history)) ?? this.checkResult(record, rules);
-    return wrongValue && { ...thinAir(event, seen?.id ?? id), wrongValue };
-  }
+function checkSeen(
+  seen: Value,
+  rules: ValueRules,
+  history: Pick<History, 'operation'>,
+): WrongValue | null {
+  if (seen.id === INITIAL) return compare('invented', rules.initial, seen.data);
+  const op = history.operation(seen.id)?.op;
+  // A version that nobody wrote is left to the linearizability checker.
+  if (!op || op.f === 'read') return null;
+  if (op.f !== 'update') return compare('invented', op.data, seen.data);
+  // One update may have several amounts: a retry or a replay keeps its id, and may start from another balance.
+  if (seen.derived !== undefined) return compare('invented', seen.derived, seen.data);
+  return seen.appliedOnce === undefined ? null : compare('result', seen.appliedOnce, seen.data);
+}
 
-  clone(): ValueChecker {
-    const copy = new ValueChecker();
-    copy.shown = this.shown.clone();
-    return copy;
-  }
-
-  private checkSeen(
-    seen: Value,
-    rules: ValueRules,
-    history: Pick<History, 'operation'>,
-  ): WrongValue | null {
-    if (seen.id === INITIAL) return compare('invented', rules.initial, seen.data);
-    const op = history.operation(seen.id)?.op;
-    // A version that nobody wrote is left to the linearizability checker.
-    if (!op || op.f === 'read') return null;
-    if (op.f !== 'update') return compare('invented', op.data, seen.data);
-    return rules.hasOneValuePerUpdate ? this.checkSameAsShown(seen) : null;
-  }
-
-  private checkResult(
-    { id, op, outcome, seen, data }: OperationRecord,
-    rules: ValueRules,
-  ): WrongValue | null {
-    if (op.f === 'read') return null;
-    if (op.f !== 'update') return data === undefined ? null : compare('result', op.data, data);
-    if (!seen) return null;
-    const expected = rules.change(seen, op.change);
-    if (outcome === 'declined')
-      return expected && { kind: 'decline', expected: expected.data, actual: seen.data };
-    const actual = data ?? null;
-    if (!expected) return { kind: 'overdraft', expected: seen.data, actual };
-    const differs = rules.hasOneValuePerUpdate ? this.checkSameAsShown({ id, data: actual }) : null;
-    return compare('result', expected.data, actual) ?? differs;
-  }
-
-  private checkSameAsShown(version: Value): WrongValue | null {
-    const first = this.shown.get(version.id);
-    if (first) return compare('invented', first.data, version.data);
-    this.shown.set(version.id, version);
-    return null;
-  }
+function checkResult(
+  { op, outcome, seen, data }: OperationRecord,
+  rules: ValueRules,
+): WrongValue | null {
+  if (op.f === 'read') return null;
+  if (op.f !== 'update') return data === undefined ? null : compare('result', op.data, data);
+  if (!seen) return null;
+  const expected = rules.change(seen, op.change);
+  if (outcome === 'declined')
+    return expected && { kind: 'decline', expected: expected.data, actual: seen.data };
+  const actual = data ?? null;
+  if (!expected) return { kind: 'overdraft', expected: seen.data, actual };
+  return compare('result', expected.data, actual);
 }

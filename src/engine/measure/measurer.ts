@@ -3,7 +3,7 @@ import { LinearizabilityChecker, verdictSinceSwitch } from '../checker/lineariza
 import { SessionChecker } from '../checker/sessions.ts';
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
-import { ValueChecker } from '../checker/values.ts';
+import { checkValues } from '../checker/values.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -49,7 +49,6 @@ export class Measurer implements Observer {
   private readonly replicasByService: ReadonlyMap<string, readonly Slot[]>;
   private runState: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
-  private values = new ValueChecker();
   private sessions: SessionRounds;
   private stalenessMeter = new StalenessMeter();
   private trafficMeter = new TrafficMeter();
@@ -104,7 +103,6 @@ export class Measurer implements Observer {
       this.crdtMeter?.clone() ?? null,
     );
     copy.checker = this.checker.clone();
-    copy.values = this.values.clone();
     copy.sessions = copy.batched(sessions.clone((a, b) => copy.compareVersions(a, b)));
     copy.stalenessMeter = this.stalenessMeter.clone();
     copy.trafficMeter = this.trafficMeter.clone();
@@ -358,7 +356,7 @@ export class Measurer implements Observer {
   private checkRegister(event: HistoryEvent, record: OperationRecord): void {
     if (event.type !== 'invoke') this.measureStaleness(event, record);
     this.sessions.push(event, record);
-    const wrongValue = this.values.push(event, this.world.valueRules, this.attached().history);
+    const wrongValue = checkValues(event, this.world.valueRules, this.attached().history);
     const inAll = this.checker.push(event, wrongValue);
     const later =
       this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;

@@ -6,18 +6,17 @@ import type { EngineParts } from './plain-parts.ts';
 /** The rules of the keys that hold one number. The other kinds of data have invariants of their own. */
 export function valueRulesOf(
   services: readonly ResolvedService[],
-  parts: Pick<EngineParts, 'kindsOf' | 'rules'>,
+  parts: Pick<EngineParts, 'kindsOf'>,
 ): ByKey<ValueRules> {
   const rules = new ByKey<ValueRules>();
-  for (const { id, mode, settings, initial: balances } of services) {
+  for (const { id, settings, initial: balances } of services) {
     const kindOf = parts.kindsOf(settings);
-    const hasOneValuePerUpdate = parts.rules[mode]!.isUserCode === true;
     for (const [key, initial] of Object.entries(balances)) {
       const kind = kindOf(key);
       if (kind.join || kind.told || kind.initial(initial).is !== undefined) continue;
       const change: ValueRules['change'] = (seen, asked) =>
         kind.change(seen, asked, { replica: 0 });
-      rules.set(id, key, { initial, change, hasOneValuePerUpdate });
+      rules.set(id, key, { initial, change });
     }
   }
   return rules;

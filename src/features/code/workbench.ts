@@ -73,6 +73,9 @@ class Workbench {
   private document: WorkDocument;
   /** The code last sent to the map, to which the line of a failure refers. */
   private startedSource = '';
+  /** Whether the last run came from this draft. Only then may that run's link reopen the draft. */
+  private ownsLastRun = false;
+  private isFromLink = false;
 
   constructor(app: App) {
     this.app = app;
@@ -125,6 +128,8 @@ class Workbench {
     const resumed = item && readDraft(item.text);
     if (resumed?.challenge === challenge) this.load(resumed, item);
     else this.load({ source, challenge });
+    this.ownsLastRun = isLast;
+    this.isFromLink = true;
     this.store.setState({ held, isForeign: !isOwn });
   }
 
@@ -138,6 +143,7 @@ class Workbench {
   /** Starts a new item, so that the user's own code stays in My work. */
   replace(source: string): void {
     if (source === this.state.source) return;
+    if (this.hasUnsavedCode()) this.app.work.add(contentOf(this.state));
     this.document = this.app.work.open();
     this.edit(source);
   }
@@ -224,15 +230,18 @@ class Workbench {
     if (counterexample) this.playFailure(counterexample);
     else if (test.kind === 'passed') this.play(freshRun());
     if (test.kind !== 'passed' && !counterexample?.twin) return;
+    // Testing a link, as a teacher does, must not displace the user's own draft.
+    if (this.isFromLink && this.hasUnsavedCode()) return;
     this.store.setState({ isFinished: true });
     this.save();
   }
 
   private load(draft: Draft, item?: WorkItem): void {
-    const { store, actions, work, storage } = this.app;
+    const { store, actions, work } = this.app;
     this.runner.stop();
     this.document = work.open(item);
-    setResumed(storage, 'protocol', item?.id ?? null);
+    this.ownsLastRun = false;
+    this.isFromLink = false;
     const generation = this.state.generation + 1;
     this.store.setState({
       ...UNTRIED,
@@ -264,6 +273,8 @@ class Workbench {
 
   private markStarted(source = this.state.source): void {
     this.startedSource = source;
+    this.ownsLastRun = true;
+    setResumed(this.app.storage, 'protocol', this.document.id());
     this.remember(source);
     this.store.setState({ isWaiting: false, held: null, isForeign: false, problem: null });
   }
@@ -273,9 +284,15 @@ class Workbench {
     orNull(() => this.app.storage.setItem(LAST_RUN_KEY, source));
   }
 
+  /** True for unedited code from a link or a file. */
+  private hasUnsavedCode(): boolean {
+    const { source, challenge } = this.state;
+    return this.document.id() === null && source !== challengeOf(challenge)?.starter;
+  }
+
   private save(): void {
     this.document.save(contentOf(this.state));
-    setResumed(this.app.storage, 'protocol', this.document.id());
+    if (this.ownsLastRun) setResumed(this.app.storage, 'protocol', this.document.id());
   }
 }
 

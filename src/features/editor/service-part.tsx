@@ -56,6 +56,10 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
   const { editor, draft, text } = useEditor();
   const places = useOptions();
   const path = `services.${id}`;
+  // This form has no field for a protocol's code.
+  const modes = SERVICE_MODES.filter(
+    (mode) => mode !== 'custom' || mode === settings.mode || 'custom' in settings,
+  );
   return (
     <>
       <NameField entity={{ kind: 'service', id }} />
@@ -63,7 +67,7 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
         wide
         path={`${path}.mode`}
         label={text.fields.mode}
-        options={SERVICE_MODES.map((value) => [value, words.rules[value].choiceLabel])}
+        options={modes.map((value) => [value, words.rules[value].choiceLabel])}
       />
       <CheckField path={`${path}.switchable`} label={text.fields.switchable} />
       <PicksField

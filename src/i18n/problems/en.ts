@@ -24,6 +24,8 @@ export const en = {
       `Endless loop: one event took more than ${p.limit} steps. To wait, return and let a timer or a message continue.`,
     recursion: 'The recursion is too deep: the stack overflowed.',
     memory: (p: { limit: string }) => `Out of memory: the sandbox has ${p.limit} MB.`,
+    'too-much-work': (p: { limit: string }) =>
+      `One replica took more than ${p.limit} steps in a simulated second. Does a long loop run on every timer or message?`,
     'message-storm': (p: { limit: string; megabytes: string }) =>
       `Message storm: one replica exceeded ${p.limit} messages and timers, or ${p.megabytes} MB, in a second. Does every message cause more?`,
     'too-many-timers': (p: { limit: string }) =>

@@ -114,11 +114,18 @@ function Status({
   // A confirmed write is named on its entry.
   const isNoted = request && (request.op.f === 'read' || !['ok', 'lost'].includes(request.result));
   const refusals = unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered));
+  // A system's own label makes the count the headline. Otherwise it follows, unless the note already gives the only one.
+  const isOnlyNoted =
+    unanswered === 1 && isNoted && ['refused', 'timedOut'].includes(request.result);
+  const total = unanswered > 0 && !refusals && !isOnlyNoted && (
+    <b data-tone="bad"> {text.unanswered(unanswered)}</b>
+  );
   // A short log can be counted at a glance, so what the phone saw takes the place of its length.
   if (isNoted && (ranges.at(-1)?.to ?? 0) <= SHORT_LOG && last?.state !== 'lost')
     return (
       <span className="log-request">
         <RequestNote labels={labels} request={request} />
+        {total}
       </span>
     );
   return (
@@ -126,6 +133,7 @@ function Status({
       <strong data-tone={refusals ? 'bad' : tone}>{refusals || words}</strong>{' '}
       <small>
         {isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words}
+        {total}
       </small>
     </>
   );

@@ -16,12 +16,13 @@ const hear = serveDiagramWorker({
   defer: createLater(),
 });
 
-/** Keeps the messages in order while the sandbox loads. If it cannot, simulating the run reports the failure. */
+/** Keeps the messages in order while the sandbox loads. */
 let queue = Promise.resolve();
 
 self.addEventListener('message', ({ data }: MessageEvent<ToDiagramWorker>) => {
   queue = queue
     .then(() => loadSandboxFor(data))
-    .catch(() => undefined)
-    .then(() => hear(data));
+    .then(() => hear(data))
+    // A rejection does not reach the page. An error event does, and the page then starts a new worker.
+    .catch((error: unknown) => self.reportError(error));
 });

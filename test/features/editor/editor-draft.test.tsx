@@ -138,3 +138,11 @@ it('a link cut that the user made during a run appears in the scenario editor’
   expect(house.state().run.scenario).toEqual(draftIn(house));
   expect(house.state().panel).toBeNull();
 });
+
+it('a service without code is not offered the custom mode', async () => {
+  const { house, field } = await renderEditor();
+  act(() => editorOf(house.theatre.app).revealNewItem('services.main'));
+  const modes = [...field(en.fields.mode).querySelectorAll('option')].map(({ value }) => value);
+  expect(modes).toContain('cp');
+  expect(modes).not.toContain('custom');
+});

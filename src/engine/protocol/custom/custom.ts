@@ -35,7 +35,7 @@ function boot(
     printed: [],
     recordsSinceSnapshot: journal.length,
     randomDraws: 0,
-    usage: { second: 0, effects: 0, sent: 0 },
+    usage: { second: 0, effects: 0, sent: 0, steps: 0 },
     changed: [],
     created: [],
   };
@@ -72,7 +72,14 @@ export const customProtocol: Protocol<CustomTypes> = {
     if (!handler) return node.commit(memory, disk);
     const now = Math.floor(input.now / MILLISECOND);
     const header = `[${[self, replicas.length, now, list.length, ...given].join()}]`;
-    const event = { handler, header, memory, disk, call: node.call.bind(node) };
+    const event = {
+      handler,
+      header,
+      memory,
+      disk,
+      call: node.call.bind(node),
+      countSteps: node.countSteps.bind(node),
+    };
     try {
       node.commit(...loadedSandbox().run(config.source, event));
     } catch (error) {

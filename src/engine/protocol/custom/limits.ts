@@ -3,6 +3,8 @@ export const PROTOCOL_LIMITS = {
   source: 30_000,
   /** Loop iterations and function calls in one event. */
   steps: 2_000_000,
+  /** The same, in all events of one replica in one simulated second. */
+  stepsPerSecond: 10_000_000,
   memoryMegabytes: 32,
   /** Each of `node.state` and `node.disk`. */
   state: 64_000,

@@ -209,14 +209,26 @@ export class NodeMethods {
     this.state.timers.delete(name);
   }
 
-  private countUsage(effects: number, size: number): void {
+  private currentUsage(): CustomState['usage'] {
     const { state } = this;
     const second = Math.floor(this.steady / SECOND);
-    if (state.usage.second !== second) state.usage = { second, effects: 0, sent: 0 };
-    state.usage.effects += effects;
-    state.usage.sent += size;
+    if (state.usage.second !== second) state.usage = { second, effects: 0, sent: 0, steps: 0 };
+    return state.usage;
+  }
+
+  countSteps(steps: number): void {
+    const usage = this.currentUsage();
+    usage.steps += steps;
+    const limit = PROTOCOL_LIMITS.stepsPerSecond;
+    if (usage.steps > limit) throw new ProtocolError({ cause: 'too-much-work', detail: '', limit });
+  }
+
+  private countUsage(effects: number, size: number): void {
+    const usage = this.currentUsage();
+    usage.effects += effects;
+    usage.sent += size;
     const { effectsPerSecond, sentPerSecond } = PROTOCOL_LIMITS;
-    if (state.usage.effects > effectsPerSecond || state.usage.sent > sentPerSecond)
+    if (usage.effects > effectsPerSecond || usage.sent > sentPerSecond)
       throw new ProtocolError({ cause: 'message-storm', detail: '', limit: effectsPerSecond });
   }
 

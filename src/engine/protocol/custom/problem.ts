@@ -11,6 +11,7 @@ export interface ProtocolProblem {
     | 'wrong-replica'
     | 'not-json'
     | 'endless-loop'
+    | 'too-much-work'
     | 'recursion'
     | 'memory'
     | 'message-storm'

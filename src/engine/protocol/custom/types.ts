@@ -59,7 +59,7 @@ export interface CustomState {
   recordsSinceSnapshot: number;
   randomDraws: number;
   /** What counts against the limits in the current simulated second. */
-  usage: { readonly second: number; effects: number; sent: number };
+  usage: { readonly second: number; effects: number; sent: number; steps: number };
   /** The keys and new versions of the last event. */
   changed: readonly Key[];
   created: readonly HeldVersion[];
@@ -83,6 +83,8 @@ export interface SandboxEvent {
   readonly disk: string;
   /** Performs a method of `node`. Arguments and result are JSON. */
   call(method: string, json: string): string | undefined;
+  /** Receives the work that the handler did. Throws if the replica has done too much. */
+  countSteps(steps: number): void;
 }
 
 export interface Sandbox {

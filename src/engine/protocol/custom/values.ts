@@ -1,11 +1,12 @@
 /**
  * Requests and versions as the user's code sees them. Their `tag` holds the ids that the checkers need, with a
- * checksum, so that a made-up object is refused at its line. Amounts are not protected: checking them is the checker's job.
+ * checksum, so that a made-up object is refused at its line. The code can alter amounts, so the tag also holds the
+ * right ones, for the checker to compare.
  */
 import { hashText32 } from '../../causality/hash.ts';
 import type { KindOf } from '../../datatypes/record.ts';
 import { INITIAL, amountOf } from '../../model.ts';
-import type { HeldVersion, Key, ReplicaId, Reply, Request, VersionId } from '../../model.ts';
+import type { HeldVersion, Key, ReplicaId, Reply, Request, Value, VersionId } from '../../model.ts';
 import { ProtocolError, badArgument } from './problem.ts';
 
 interface UserRequest {
@@ -24,8 +25,21 @@ const fieldsOf = (value: unknown) => (value ?? {}) as Readonly<Record<string, un
 const isAmount = (value: unknown): value is number | null =>
   value === null || typeof value === 'number';
 
-const requestTag = ({ id, key, kind, replica }: Omit<UserRequest, 'tag'>): string =>
-  checksum(JSON.stringify([id, key, kind === 'read', replica]));
+const amountFrom = (field = ''): number | null => (field === '' ? null : Number(field));
+const derivedOf = ({ data, derived = data }: Value): number | null => derived;
+
+/** The tag is `KIND_AMOUNT_CHECKSUM`, as the client asked. */
+function requestTag({ id, key, kind, replica, amount, value }: Omit<UserRequest, 'tag'>): string {
+  const body = [kind, amount ?? value].join('_');
+  return `${body}_${checksum(JSON.stringify([id, key, replica, body]))}`;
+}
+
+/** The request without the code's changes to its kind and amount. */
+function originalOf({ id, client, replica, key, tag }: UserRequest): UserRequest {
+  const [kind, field] = tag.split('_') as [UserRequest['kind'], string?];
+  const value = amountFrom(field);
+  return { id, client, replica, key, tag, kind, value, ...(value !== null && { amount: value }) };
+}
 
 /** Null for an operation that the interface does not offer. */
 export function toUserRequest({ id, client, op }: Request, replica: ReplicaId): UserRequest | null {
@@ -48,7 +62,9 @@ export function parseRequest(given: unknown): UserRequest {
   const { kind, amount, value, tag } = request;
   const isWhole =
     kind === 'read' || (kind === 'write' ? isAmount(value) : typeof amount === 'number');
-  if (!isWhole || tag !== requestTag(request)) throw badArgument('request', given);
+  const original = isWhole && typeof tag === 'string' && originalOf(request);
+  if (!original || tag !== requestTag(original) || (kind === 'read') !== (original.kind === 'read'))
+    throw badArgument('request', given);
   return request;
 }
 
@@ -58,9 +74,30 @@ export const initialVersion = (key: Key, data: number | null): HeldVersion => ({
   stamp: [0, INITIAL],
 });
 
-/** The tag is `vID_BASE_VALUE_KEY_CHECKSUM`: the version's id, the id and value that it replaced, and its key's hash. */
+/** `ID:DERIVED`, then `:APPLIED_ONCE` if there is one. */
+function valueField(value: Value): string {
+  const { id, appliedOnce } = value;
+  return [
+    id.toString(36),
+    derivedOf(value),
+    ...(appliedOnce === undefined ? [] : [appliedOnce]),
+  ].join(':');
+}
+
+function parseValue(field: string, data: number | null): Value {
+  const [id = '', amount, once] = field.split(':');
+  const derived = amountFrom(amount);
+  return {
+    id: parseInt(id, 36),
+    data,
+    ...(derived !== data && { derived }),
+    ...(once !== undefined && { appliedOnce: amountFrom(once) }),
+  };
+}
+
+/** The tag is `vOWN_BASE_VALUE_KEY_CHECKSUM`: the version, the one that it replaced with its value, and its key's hash. */
 export function versionJson({ key, value, stamp, seen }: HeldVersion): string {
-  const fields = [value.id.toString(36), seen?.id.toString(36), seen?.data, checksum(key)];
+  const fields = [valueField(value), seen && valueField(seen), seen?.data, checksum(key)];
   const body = `v${fields.join('_')}`;
   const tag = `${body}_${checksum(body)}`;
   return JSON.stringify({ key, value: value.data, time: stamp[0], tag });
@@ -77,9 +114,9 @@ export function parseVersion(given: unknown): HeldVersion {
   const [own = '', base, baseValue, keyHash] = parseTag(tag) ?? [];
   const isOfKey = typeof key === 'string' && keyHash === checksum(key);
   if (!isOfKey || !isAmount(value) || typeof time !== 'number') throw badArgument('version', given);
-  const id = parseInt(own, 36);
-  const seen = base ? { id: parseInt(base, 36), data: baseValue ? Number(baseValue) : null } : null;
-  return { key, value: { id, data: value }, stamp: [time, id], seen };
+  const parsed = parseValue(own, value);
+  const seen = base ? parseValue(base, amountFrom(baseValue)) : null;
+  return { key, value: parsed, stamp: [time, parsed.id], seen };
 }
 
 /** The written versions in a message, wherever the code put them. */
@@ -97,20 +134,32 @@ export const isNewer = (a: HeldVersion, b: HeldVersion): boolean =>
 
 /** Returns `base` itself for a read or a declined payment. The result is the same on every replica. */
 export function applyRequest(
-  { id, key, kind, amount = 0, value = null }: UserRequest,
+  request: UserRequest,
   base: HeldVersion,
   time: number,
   kindOf: KindOf,
 ): HeldVersion {
+  const { id, key } = request;
   if (base.key !== key) throw badArgument('version.key', base.key);
-  if (kind === 'read') return base;
-  const content =
-    kind === 'write'
+  const after = ({ kind, amount = 0, value = null }: UserRequest, data: number | null) => {
+    if (kind === 'read') return null;
+    return kind === 'write'
       ? { data: value }
-      : kindOf(key).change(base.value, { kind, amount }, { replica: 0 });
+      : kindOf(key).change({ data }, { kind, amount }, { replica: 0 });
+  };
+  const content = after(request, base.value.data);
   if (!content) return base;
+  const before = derivedOf(base.value);
+  const { data: derived } = after(originalOf(request), before) ?? { data: before };
+  const value = {
+    id,
+    data: content.data,
+    ...(derived !== content.data && { derived }),
+    // The id stays the same, so the linearizability checker would miss the double charge.
+    ...(base.value.id === id && { appliedOnce: base.value.appliedOnce ?? before }),
+  };
   const stamp = [Math.max(time, base.stamp[0] + 1), id] as const;
-  return { key, value: { id, data: content.data }, stamp, seen: base.value };
+  return { key, value, stamp, seen: base.value };
 }
 
 export function replyTo({ id, key, kind, replica }: UserRequest, version: HeldVersion): Reply {

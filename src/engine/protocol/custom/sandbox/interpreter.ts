@@ -48,6 +48,8 @@ export async function startInterpreter() {
   return {
     context: quickJs.newRuntime({ maxStackSizeBytes: STACK_BYTES }).newContext(),
     refuel,
+    /** The fuel burnt since `refuel`, in steps. Unlike QuickJS's own count, it includes built-in functions. */
+    stepsBurnt: (): number => (1 - meters.fuel.value / FUEL) * PROTOCOL_LIMITS.steps,
     isOutOfFuel: (): boolean => meters.fuel.value < 0,
     /** Returns a function that puts the interpreter back as it is now, even after a trap. */
     checkpoint(): () => void {

@@ -55,6 +55,7 @@ class QuickJsSandbox implements Sandbox {
       if (memory === undefined || disk === undefined) throw new ProtocolError(MEMORY);
       checkSize('node.state', memory.length, PROTOCOL_LIMITS.state);
       checkSize('node.disk', disk.length, PROTOCOL_LIMITS.state);
+      event.countSteps(Math.max(this.steps, this.interpreter.stepsBurnt()));
       return [memory, disk];
     } catch (error) {
       const problem = this.problemOf(error);

@@ -1,0 +1,53 @@
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { CHALLENGES, withProtocol } from '../../../src/engine/internal.ts';
+import { loadSandbox } from '../../../src/engine/protocol/custom/load.ts';
+import { savedDrafts } from '../../../src/features/code/draft.ts';
+import { workbenchOf } from '../../../src/features/code/workbench.ts';
+import { openAppHarness } from '../../app/app-harness.ts';
+import { runOf } from '../../shell/runs.ts';
+
+beforeAll(loadSandbox);
+
+const { id: challenge, starter, solution } = CHALLENGES[0];
+const [A, B] = [`// A\n${solution}`, `// B\n${solution}`];
+
+function open() {
+  const { app } = openAppHarness();
+  onTestFinished(() => app.stop());
+  const workbench = workbenchOf(app);
+  const link = { run: withProtocol(runOf({}), A), challenge };
+  return {
+    workbench,
+    openLinkOfA: () => workbench.openHeld({ sources: [A], link, run: () => undefined }),
+    saved: () => savedDrafts(app.work).map(({ draft }) => draft),
+  };
+}
+
+it('the link of the last run reopens its own draft, with later edits', async () => {
+  const { workbench, openLinkOfA } = open();
+  workbench.open({ source: A, challenge });
+  await workbench.run();
+  workbench.edit(`${A}// more`);
+  workbench.open({ source: starter, challenge });
+  workbench.edit(B);
+  openLinkOfA();
+  expect(workbench.store.getState().source).toBe(`${A}// more`);
+});
+
+it('starting over keeps the unedited code of a link', () => {
+  const { workbench, openLinkOfA, saved } = open();
+  openLinkOfA();
+  workbench.replace(starter);
+  expect(saved().map(({ source }) => source)).toContain(A);
+});
+
+it('a pass saves the code of a link only once the user has edited it', () => {
+  const { workbench, openLinkOfA, saved } = open();
+  const pass = () => workbench['showProgress']({ kind: 'passed', runCount: 30 });
+  openLinkOfA();
+  pass();
+  expect(saved()).toEqual([]);
+  workbench.edit(B);
+  pass();
+  expect(saved()).toEqual([{ source: B, challenge, isFinished: true }]);
+});
