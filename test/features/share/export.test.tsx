@@ -58,11 +58,14 @@ it('the totals exported as CSV match the numbers on the page', async () => {
   const latency = get.table('Latency', drawer);
   for (const [i, kind] of ['read', 'write'].entries()) {
     const row = within(latency).getAllByRole('row')[i + 1]!;
-    const [, many, ...times] = textsOf(row.children);
+    const [, many, p50, p99, max] = textsOf(row.children);
     expect(many).toBe(String(value(`latencyMs.${kind}.count`)));
-    for (const [j, part] of ['p50', 'p99', 'max'].entries()) {
+    // Of so few answers the p99 is the slowest, so the page leaves it out.
+    expect(p99).toBe('none yet');
+    expect(value(`latencyMs.${kind}.p99`)).toBe(value(`latencyMs.${kind}.max`));
+    for (const [part, shown] of Object.entries({ p50, max })) {
       const millis = Math.round(value(`latencyMs.${kind}.${part}`));
-      expect(times[j]).toMatch(new RegExp(`^${millis}\\sms`));
+      expect(shown).toMatch(new RegExp(`^${millis}\\sms`));
     }
   }
   // Each reply counts in exactly one row: read, write or declined.
