@@ -48,6 +48,7 @@ test('a student fails a challenge, solves it, and hands in a link that passes', 
   await button(page, 'Link to my solution').click();
   const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
 
+  await page.close();
   const teacher = await browser.newPage();
   await teacher.goto('/?homework');
   await button(teacher, 'Choose a ready one').click();
