@@ -55,8 +55,8 @@ function Figures() {
   const grade = outcomeGrade(outcomes);
   // The table and the mechanism view have the counts, so this only says what the share is of.
   const qualifier = (): string => {
-    if (overdue > 0) return text.othersWait;
     if (retrying > 0) return '';
+    if (overdue > 0) return text.othersWait;
     if (down > 0) return text.withoutDown;
     if (firstTry && firstTry.answered < firstTry.closed)
       return labels.availability.firstTry({ answeredPercent: availabilityText(firstTry) });

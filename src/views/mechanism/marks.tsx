@@ -41,7 +41,13 @@ function packedColumns(total: number, width: number, height: number, pitch: numb
 /** Prefers a number of rows that leaves no gap in the last. */
 function evenColumns(total: number, aspect: number): number {
   const ideal = Math.max(1, Math.sqrt(total / aspect));
-  const rows = [Math.round(ideal), Math.floor(ideal), Math.ceil(ideal), Math.floor(ideal) - 1];
+  const rows = [
+    Math.round(ideal),
+    Math.floor(ideal),
+    Math.ceil(ideal),
+    Math.floor(ideal) - 1,
+    Math.ceil(ideal) + 1,
+  ];
   return Math.max(
     1,
     Math.ceil(total / (rows.find((one) => total % one === 0 && one > 0.7 * ideal) ?? rows[0]!)),

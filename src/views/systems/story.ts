@@ -187,6 +187,8 @@ class Story {
     const { strategies } = this.store.getState().source!.system.scenario;
     const isIdle = strategies?.[first.strategy ?? '']?.some(({ path }) => path === 'shown.service');
     if (first.view && !isIdle) actions.setFocus(first.view);
+    // A link's banner would cover the story's button, and lead into free play.
+    this.app.store.setState({ sharedRun: null });
     this.store.setState({ isAtQuestion: true });
     this.withPlan(first);
   }

@@ -79,6 +79,17 @@ it('the steps follow a seek in either direction, and a step that is ahead keeps 
   expect(house.state().playhead).toBe(steps[1]!.at);
 });
 
+it('a link made at the question opens at the question, without the banner of a shared run', async () => {
+  const house = await openFile();
+  const { fragment } = house.actions.link({});
+  act(() => house.actions.openScenario('mumbai'));
+  house.settle();
+  act(() => house.actions.openLink(fragment));
+  await house.eventually(() => expect(get.button('Show me')).toBeVisible());
+  house.settle();
+  expect(house.state().sharedRun).toBeNull();
+});
+
 it('a link made during a demo opens that demo at the same step', async () => {
   const house = await openFile();
   await startDemo(house, 'answer');

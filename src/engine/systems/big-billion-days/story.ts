@@ -29,6 +29,9 @@ const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: saleSecond(0),
+  ...(id === 'stock' && {
+    boards: ['mumbai', 'delhi', 'bengaluru'].map((city) => `stock-${city}`),
+  }),
   view: { service: 'stock', key: 'deal' },
   mechanism: { view: 'queue', id },
   steps: lasting(ms(40_000), steps),

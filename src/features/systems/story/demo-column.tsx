@@ -1,4 +1,5 @@
 /** The column while the story is told: the steps of a demo, the table, the rule, and the button that leads on. */
+import type { ReactNode } from 'react';
 import { otherRun, pickReadings, readingsOfColumns } from '../../../engine/internal.ts';
 import type { DemoMoment, Demo } from '../../../engine/internal.ts';
 import { filled } from '../../../i18n/readings.ts';
@@ -72,7 +73,12 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
     >
       <div aria-live="polite">
         {isOver ? (
-          <Ending text={text} demo={demo} plan={plan} />
+          <Ending
+            text={text}
+            demo={demo}
+            plan={plan}
+            fallback={<b className="story-caption">{shown?.caption}</b>}
+          />
         ) : (
           <>
             <small>{shown?.name}</small> <b className="story-caption">{shown?.caption}</b>
@@ -83,15 +89,23 @@ function Steps({ text, demo, plan }: StoryProps & PlannedDemo) {
   );
 }
 
-function Ending({ text, demo, plan }: StoryProps & PlannedDemo) {
+/** `fallback` is shown for a demo that has no closing words. */
+function Ending({
+  text,
+  demo,
+  plan,
+  fallback,
+}: StoryProps & PlannedDemo & { readonly fallback?: ReactNode }) {
   const { system } = useStory();
   const sentences = useSentences();
   if (plan.missedStep !== null)
     return <Conclusion headline={undefined}>{text.missedStep}</Conclusion>;
   const sentence = (key: string): string => sentences({ ...plan.end, textKeys: [key] });
   const answer = !demoAfter(system, demo) && sentence('answer');
+  const headline = sentence(`try.${demo.id}.rule`);
+  if (fallback && !headline && !answer && !sentences(plan.end)) return fallback;
   return (
-    <Conclusion headline={sentence(`try.${demo.id}.rule`)}>
+    <Conclusion headline={headline}>
       {linkTerms(sentences(plan.end))}{' '}
       {answer && (
         <span className="story-answer">

@@ -50,7 +50,6 @@ export const text = {
   'mechanism.hands-off.summary': 'The leader also works on orders that have timed out.',
   'mechanism.hands-off.full': 'overload',
   'mechanism.room-first.rate': 'let in/s',
-  'mechanism.room-first.waiting': 'being served',
   'mechanism.retry.title': 'Payments in the rush: {charged-twice} charged twice',
   'mechanism.stock.summary': 'Three cities sell faster, but miss each other’s sales.',
   'mechanism.stock.full': 'overload',

@@ -50,7 +50,6 @@ export const text = {
   'mechanism.hands-off.summary': 'Leader timeout ho chuke orders par bhi kaam karta hai.',
   'mechanism.hands-off.full': 'overload',
   'mechanism.room-first.rate': 'andar/s',
-  'mechanism.room-first.waiting': 'ki baari hai',
   'mechanism.retry.title': 'Rush ke payments: {charged-twice} ke paise do baar kate',
   'mechanism.stock.summary': 'Har shehar apni adhoori ginti se bechta hai.',
   'mechanism.stock.full': 'overload',

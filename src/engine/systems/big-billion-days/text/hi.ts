@@ -50,7 +50,6 @@ export const text = {
   'mechanism.hands-off.summary': 'leader timeout हो चुके ऑर्डर पर भी काम करता है।',
   'mechanism.hands-off.full': 'ओवरलोड',
   'mechanism.room-first.rate': 'अंदर/s',
-  'mechanism.room-first.waiting': 'की बारी है',
   'mechanism.retry.title': 'रश के पेमेंट: {charged-twice} के पैसे दो बार कटे',
   'mechanism.stock.summary': 'हर शहर अपनी अधूरी गिनती से बेचता है।',
   'mechanism.stock.full': 'ओवरलोड',

@@ -7,7 +7,7 @@ export const text = {
   question: 'Two people pay from one wallet. How many copies must agree?',
   setting:
     'Meera in Mumbai and Kabir in Delhi share ₹600. The database keeps nine replicas (copies), three in each city. A quorum is a majority of them.',
-  answer: 'Counting copies is not enough. Payments must take turns, across all cities.',
+  answer: 'Counting copies is not enough. Payments must take turns at a majority of all copies.',
   'chapter.race': 'Nothing cut',
   'chapter.cut': 'Delhi cut off',
   'chapter.cut.question': 'The same payments, with Delhi cut off. Who may pay?',

@@ -154,5 +154,5 @@ export const text = {
   'mechanism.lane.like': 'Like',
   'mechanism.phones.title': 'Requests in order; the cut comes after the first',
   'mechanism.paying.title': 'The wallet, as each side sees it',
-  'mechanism.paying.summary': 'Paid from ₹600: {paid}. Overspent: {overspent}',
+  'mechanism.paying.summary': 'A wallet of ₹600 paid {paid}: {overspent} overspent',
 };

@@ -50,7 +50,7 @@ export const text = {
   'try.cut-later.next': 'Cut Mumbai off',
   'try.cut-later.1': 'Mumbai is cut off. Its copy shows every berth free.',
   'try.cut-later.2': 'The train is full, and neither side knows.',
-  'try.cut-later.3': 'Each side has sold the whole train.',
+  'try.cut-later.3': 'Each side has sold the whole train, or more.',
   'try.cut-later.rule': 'Cut apart, each side sells the whole train.',
   'try.cut': 'One queue',
   'try.cut.gloss': 'CP',

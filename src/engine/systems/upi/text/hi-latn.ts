@@ -125,7 +125,7 @@ export const text = {
   'try.two-phase.rule': 'Commit se pehle switch radd kar sakta hai.',
   'end.two-phase': 'Keemat: paise lock rahe, aur payment nahi hua.',
   'mechanism.title': 'Switch ne har bank se kya karne ko kaha',
-  'mechanism.legend': 'Tick: hua · Ghadi: timeout · Minus: payment nahi hua',
+  'mechanism.legend': 'Tick: hua ya confirm · Ghadi: timeout · Bhura dot: retry',
   'reading.resolution-time': 'Meera ka intezaar',
   'reading.divya-received': 'Divya ko mile',
   'end.balances': 'Meera ke paas {meera-balance}, Divya ke paas {divya-balance} hain.',

@@ -125,7 +125,7 @@ export const text = {
   'try.two-phase.rule': 'Commit से पहले स्विच रद्द कर सकता है।',
   'end.two-phase': 'क़ीमत: पैसे लॉक रहे, और पेमेंट नहीं हुआ।',
   'mechanism.title': 'स्विच ने हर बैंक से क्या करने को कहा',
-  'mechanism.legend': 'टिक: हुआ · घड़ी: timeout · माइनस: पेमेंट नहीं हुआ',
+  'mechanism.legend': 'टिक: हुआ या कन्फ़र्म · घड़ी: timeout · भूरा बिंदु: retry',
   'reading.resolution-time': 'मीरा का इंतज़ार',
   'reading.divya-received': 'दिव्या को मिले',
   'end.balances': 'मीरा के पास {meera-balance}, दिव्या के पास {divya-balance} हैं।',

@@ -110,7 +110,7 @@ export const text = {
   'reading.south-in-storm': 'Unanswered elsewhere',
   'reading.stale-reads': 'Stale reads',
   'reading.unanswered': 'Unanswered',
-  'reading.payment-p50': 'Typical payment',
+  'reading.payment-p50': 'Time to pay',
   'reading.payment-p50.gloss': 'Half of the payments that succeeded took at most this long.',
   'reading.delhi-now': 'Delhi served, last 2 s',
   'reading.delhi-now.gloss': 'Availability in Delhi in the last 2 s.',
