@@ -106,6 +106,15 @@ function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]
   return { isInside, isOffEdge };
 }
 
+/** A label in one row with another side's value label, and close to it, reads as that replica's. */
+const isBesideOtherSide = ({ signs, unitPx }: MapLayout, chip: ChipShape, spot: Rect): boolean =>
+  signs.some(
+    ({ host, rect }) =>
+      !chip.hosts.includes(host) &&
+      gapBetween(spot, rect) < 3 * unitPx &&
+      Math.abs(spot.y + spot.height / 2 - rect.y - rect.height / 2) < rect.height / 2,
+  );
+
 /** Places a side's label, in the fullest form that fits nearer to that side than to any other. */
 function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): PlacedChip[] {
   const things = [
@@ -157,28 +166,9 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
   // On a phone, a short label inside its side is better than a full one outside it.
   const inner =
     layout.kind === 'phone' ? forms.filter(({ nameLineCount }) => nameLineCount === 1) : fullest;
-  // A label in one row with another side's value label, and close to it, reads as that replica's.
-  const isUnambiguous = (rect: Rect): boolean =>
-    layout.signs.every(
-      ({ host, rect: sign }) =>
-        chip.hosts.includes(host) ||
-        gapBetween(rect, sign) > layout.unitPx ||
-        Math.abs(rect.y + rect.height / 2 - sign.y - sign.height / 2) > sign.height / 2,
-    );
-  const unambiguous = inner
-    .filter(({ line }) => layout.kind === 'phone' && line !== null)
-    .flatMap((form) =>
-      [1, 2.5].map((reach) => ({
-        form,
-        obstacles: taken,
-        maxDistance: reach * request.maxDistance,
-        isAllowed: (rect: Rect) => isUnambiguous(rect) && isOffEdge(rect),
-      })),
-    );
   const tries = [
     ...fullest.map((form) => ({ form, ...roomy, obstacles: taken, among: aligned(form) })),
     ...inner.map((form) => ({ form, obstacles: taken, isAllowed: isInside })),
-    ...(outline.length > 0 ? [] : unambiguous),
     ...[
       ...fullest.map((form) => ({ form, ...roomy })),
       ...forms.map((form) => ({ form, obstacles: taken })),
@@ -186,8 +176,15 @@ function placeChip(layout: MapLayout, chip: ChipShape, taken: readonly Rect[]): 
     { form: FORMS.at(-1)!, obstacles: taken, mayCrossCables: true },
   ];
   for (const { form, ...rules } of tries) {
-    const rect = freeSpot(layout, { ...request, ...rules, size: chipSize(layout, chip, form) });
-    if (rect) return [{ chip, rect, form }];
+    const wanted = { ...request, ...rules, size: chipSize(layout, chip, form) };
+    const rect = freeSpot(layout, wanted);
+    if (!rect) continue;
+    const isAllowed = (spot: Rect): boolean => !isBesideOtherSide(layout, chip, spot);
+    const clearer =
+      layout.kind === 'phone' && !isAllowed(rect) && !isInside(rect)
+        ? freeSpot(layout, { ...wanted, isAllowed, maxDistance: CHIP_REACH.wide * layout.unitPx })
+        : null;
+    return [{ chip, rect: clearer ?? rect, form }];
   }
   return [];
 }
