@@ -26,7 +26,10 @@ export const test = plain.extend<{ policyKept: void }>({
       // No need to await: the commands that `watchPolicy` sends reach the browser before the test's own.
       const watch = (context: BrowserContext): void => void watchPolicy(context, broken);
       browser.on('context', watch);
+      const earlier = new Set(browser.contexts());
       await use();
+      // A page that a test leaves open goes on simulating, and slows every later test.
+      await Promise.all(browser.contexts().flatMap((one) => (earlier.has(one) ? [] : one.close())));
       browser.off('context', watch);
       expect(broken).toEqual([]);
     },
