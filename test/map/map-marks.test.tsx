@@ -135,7 +135,8 @@ describe('on the map, a replica', () => {
 });
 
 test('in a lesson, the map marks replicas as unavailable only after the user has predicted the outcome', async () => {
-  const lesson = builtInLesson('pending')!;
+  // This lesson's bet is about who is refused, in the run that is already on the map.
+  const lesson = builtInLesson('refuse')!;
   const step = lesson.steps.findIndex(({ bet }) => bet);
   const shell = await show(appAt('cp', { interventions: [CUT] }, 5e6));
   const steps = scenesOf(lesson).map((scene, index) =>

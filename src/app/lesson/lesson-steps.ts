@@ -33,7 +33,7 @@ export function compileLessonStep(
   const isExercise = exercise !== undefined && !exercise.answers;
   const next = stopBeside(stop, talkMinutes, 1);
   const following = lesson.steps[index + 1];
-  const precedesBet = following?.bet && !(following.again && following.run);
+  const precedesBet = following?.bet && !following.again;
   const followsBet = lesson.steps[index - 1]?.bet && !again && !changes;
   const leadsOn =
     gate &&
@@ -51,7 +51,7 @@ export function compileLessonStep(
     ...((until > from || isReplay) && { until: { at: until } }),
     pauseMs: leadsOn ? 0 : Infinity,
     ...(say !== undefined && { caption: say }),
-    // Refusals would give away a coming question about this setup. A result's caption may be about them, though.
+    // Refusals would give away a coming question about this run. A result's caption may be about them, though.
     ...(!bet && !result && precedesBet && { reveals: ['mode', 'verdict'] }),
     ...(bet && followsBet && { keepsRefusals: true }),
     isExercise,

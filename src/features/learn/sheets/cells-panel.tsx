@@ -38,14 +38,16 @@ export function CellsPanel() {
   return (
     <Panel title={text.allSettings}>
       <output className="panel-lead">
-        {isSpaceTried(progress) &&
-          text.tried({ settingCount: settingsOutcomes!.length, solvingCount })}
+        {isSpaceTried(progress)
+          ? text.tried({ settingCount: settingsOutcomes!.length, solvingCount })
+          : text.trying}
       </output>
       <p className="second">{text.cells}</p>
       <ol className="learn-goals">
         {goal.map((condition, index) => (
           <li key={index}>
-            {readingName(context, condition[0])}: {wantedText(context, condition)}
+            {readingName(context, condition[0])} (
+            {text.goal({ targetValue: wantedText(context, condition) })})
           </li>
         ))}
       </ol>

@@ -164,6 +164,7 @@ export const en = {
     notFree: 'This task does not allow that change. Undo it, or start again.',
     tooMany: 'That is too many actions. Undo some, or start again.',
     tryAll: (p: { settingCount: number }) => `Try all ${p.settingCount}`,
+    trying: 'Trying every setting …',
     allSettings: 'All settings',
     tried: (p: { settingCount: number; solvingCount: number }) =>
       p.solvingCount === 0

@@ -153,6 +153,7 @@ export const hiLatn: LessonUiMessages = {
     notFree: 'Is task mein yeh badlav nahi chalega. Undo kijiye, ya phir se shuru kijiye.',
     tooMany: 'Actions zyada ho gaye. Kuch undo kijiye, ya phir se shuru kijiye.',
     tryAll: (p) => `Sab ${p.settingCount} try kijiye`,
+    trying: 'Har setting try ho rahi hai …',
     allSettings: 'Saari settings',
     tried: (p) =>
       p.solvingCount === 0

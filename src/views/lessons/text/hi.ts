@@ -132,6 +132,7 @@ export const hi: LessonUiMessages = {
     notFree: 'इस काम में यह बदलाव नहीं चलेगा। Undo कीजिए, या फिर से शुरू कीजिए।',
     tooMany: 'ऐक्शन ज़्यादा हो गए। कुछ Undo कीजिए, या फिर से शुरू कीजिए।',
     tryAll: (p) => `सब ${p.settingCount} आज़माइए`,
+    trying: 'हर सेटिंग आज़माई जा रही है …',
     allSettings: 'सारी सेटिंग',
     tried: (p) =>
       p.solvingCount === 0

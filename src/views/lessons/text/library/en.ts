@@ -63,7 +63,7 @@ export const en = {
     title: 'CRDT: data that merges',
     aim: 'Likes: where AP is right',
     threeCities:
-      'People in three cities like one post. Each city has a replica, in AP mode. Cut the cities apart, and watch their counts.',
+      'People like one post. Mumbai, Delhi and Bengaluru each have a replica, in AP mode. Cut these three apart, and watch their counts.',
     short:
       'Every tap was answered. Each replica misses the likes of the other two, and nobody is harmed.',
     repaired:
@@ -117,7 +117,7 @@ export const en = {
     'say-how-old': 'Says how old',
     between: 'There is something between waiting and guessing.',
     thenWaits:
-      'Bounded staleness: a board answers for 10 s after it last heard from the other side. That has passed, so both sides say wait.',
+      'Bounded staleness: of these 20 s cut off, the boards answered for the first 10, their limit. Now both sides say wait.',
     tooOld: 'Everybody is answered, but the reads get ever more stale, and nobody is warned.',
     afterwards:
       'If reads may be stale, say so. Each board here says when it last heard from the other side, which may have newer news.',
@@ -239,7 +239,7 @@ export const en = {
     deaf: 'Next, a one-way partition: all replicas run, but Nariman Point will send and not receive. Asha will pay there.',
     refuses:
       'Nariman Point still holds ₹600, but misses the leader’s heartbeats. So Asha’s phone says Unavailable: nothing was paid.',
-    sameSilence: 'CP with three replicas running, but out of Asha’s reach',
+    sameSilence: 'CP with three replicas out of Asha’s reach',
     oneWay: 'One-way partition, in each direction',
     cannotHear: 'Before: Asha’s replica hears nobody',
     notHeard: 'Now: nobody hears Asha’s replica',
@@ -255,12 +255,12 @@ export const en = {
       'Your turn: stop replicas until no majority is left. Then let Asha pay. Messages still pass a stopped replica’s site.',
     twoNoHarm: 'Two do no harm. Stop three, then let her pay.',
     serveBoth:
-      'Three replicas are down. Change the mode so that both are served. The cables still carry messages.',
+      'Three replicas are down. The other two’s messages still pass those sites, but win no majority. Change the mode so that both are served.',
     otherRule: 'In one mode a replica asks nobody before it answers.',
     atAPrice:
       'Both are served: two replicas still talk. Were the silent three only cut off, they could be spending the same money: split brain.',
     afterwards:
-      'Nothing crashed here, yet Asha gets Unavailable, as when three replicas were down. A replica cannot tell crashed from cut off: both are silence.',
+      'Back in CP, a partition gives Asha Unavailable, just as three crashes did. A replica cannot tell crashed from cut off: both are silence.',
   },
   beat: {
     title: 'CAP theorem: try to beat it',
@@ -282,7 +282,7 @@ export const en = {
     bothWorlds:
       'Delhi’s answer must be right in both worlds, and it cannot see which one it is in.',
     choose:
-      'Your turn: answer for both replicas. The checker judges both worlds. The map starts on world 2.',
+      'Your turn: answer for both replicas. The checker judges both worlds; the map shows one at a time.',
     afterwards:
       'Here both replicas answered, and Delhi’s ₹500 is stale: no consistency. Had either refused: no availability. That is the CAP theorem.',
   },

@@ -67,7 +67,7 @@ export const hiLatn: LessonMessages = {
     title: 'CRDT: merge hone wala data',
     aim: 'Likes: jahan AP hi sahi hai',
     threeCities:
-      'Teen sheheron se ek post par likes aayenge. Har sheher mein ek AP replica hai. Teenon ko alag kijiye, aur ginti dekhiye.',
+      'Ek post par likes aayenge. Mumbai, Delhi aur Bengaluru mein ek-ek AP replica hai. Teenon ko alag kijiye, aur ginti dekhiye.',
     short:
       'Har tap ka jawab mila. Kisi replica ke paas baaki do ke likes nahi hain, par nuksaan kisi ka nahi hua.',
     repaired:
@@ -121,7 +121,7 @@ export const hiLatn: LessonMessages = {
     'say-how-old': 'Bataye kitna purana',
     between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
     thenWaits:
-      'Yeh bounded staleness hai: doosri side ki aakhri khabar ke baad board 10 s tak jawab deta hai. Ab dono sides rukne ko kehti hain.',
+      'Yeh bounded staleness hai: partition ke 20 s mein se pehle 10 s boards ne jawab diya. Ab dono sides rukne ko kehti hain.',
     tooOld:
       'Jawab sabko milta hai, par reads aur stale hote jaate hain, aur kisi ko pata nahi chalta.',
     afterwards:
@@ -252,7 +252,7 @@ export const hiLatn: LessonMessages = {
     deaf: 'Ab one-way partition hoga: Nariman Point message bhej sakega, par usko koi message nahi milega. Asha ka payment wahin aayega.',
     refuses:
       'Nariman Point mein ab bhi ₹600 hain, par leader ki heartbeat nahi aati. Isliye Asha ko Unavailable dikha: paise nahi kate.',
-    sameSilence: 'CP mein teen replicas chalu hain, par Asha ki pahunch se bahar',
+    sameSilence: 'CP mein teen replicas Asha ki pahunch se bahar hain',
     oneWay: 'One-way partition, dono dishaon mein',
     cannotHear: 'Pehle: Asha ka replica kisi ko nahi sunta',
     notHeard: 'Ab: Asha ke replica ko koi nahi sunta',
@@ -269,12 +269,12 @@ export const hiLatn: LessonMessages = {
     twoNoHarm:
       'Do band hone se kuch nahi bigadta. Teen band kijiye, phir Asha se payment karwaiye.',
     serveBoth:
-      'Teen replicas band hain. Mode badaliye, taaki dono ka payment ho. Cables ab bhi chalu hain.',
+      'Teen replicas band hain. Baaki do ke messages wahan se guzarte hain, par majority nahi banti. Mode badaliye, taaki dono ka payment ho.',
     otherRule: 'Ek mode mein replica jawab dene se pehle kisi se nahi poochta.',
     atAPrice:
       'Dono ka payment hua. Par agar teenon replicas band nahi, sirf kate hote, toh wahi paisa wahan bhi kharch ho sakta tha: split brain.',
     afterwards:
-      'Yahan koi crash nahi hua, phir bhi Asha ko Unavailable mila, jaise teen replicas band hone par. Band aur kata replica ek jaise dikhte hain.',
+      'Ab phir CP: partition mein bhi Asha ko Unavailable mila, jaise teen replicas band hone par. Band aur kata replica ek jaise dikhte hain.',
   },
   beat: {
     title: 'CAP theorem: harakar dikhaiye',
@@ -299,7 +299,7 @@ export const hiLatn: LessonMessages = {
     bothWorlds:
       'Delhi ka jawab dono duniya mein sahi hona chahiye, aur usko nahi dikhta ki yeh kaun si hai.',
     choose:
-      'Aapki baari: dono replicas ka jawab chuniye. Checker dono duniya jaanchega. Map par pehle doosri duniya hai.',
+      'Aapki baari: dono replicas ka jawab chuniye. Checker dono duniya jaanchega; map ek baar mein ek dikhata hai.',
     afterwards:
       'Yahan dono ne jawab diya, aur Delhi ka ₹500 stale hai: consistency tooti. Agar koi mana karta, toh availability toot jaati. Yahi CAP theorem hai.',
   },
